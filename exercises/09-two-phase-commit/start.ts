@@ -1,5 +1,5 @@
 /** Two-phase commit: your answer. The task is in task.md; `splitbrain check two-phase-commit` checks it. */
-import { type Context, defineNode, type OperationId } from 'splitbrain'
+import { defineNode, type OperationId } from 'splitbrain'
 
 type Decision = 'commit' | 'abort'
 
@@ -22,7 +22,7 @@ interface CoordinatorState {
 
 export const coordinator = defineNode<CoordinatorState, ToCoordinator>({
   /** Runs at the first boot and after every crash. Only synced writes are still on the disk. */
-  start(_ctx: Context) {
+  start(_ctx) {
     return { open: new Map() }
   },
 
@@ -68,14 +68,22 @@ interface ParticipantState {
   phases: Map<string, Phase>
 }
 
-export const participant = defineNode<ParticipantState, ToParticipant>({
-  start(_ctx: Context) {
+/** The type of a participant's `ctx.config`. The coordinator has no configuration. */
+type ParticipantConfig = {
+  /** The name of the coordinator. */
+  coordinator: string
+  /** How to vote. For 'any', use ctx.pick([true, false]). */
+  votes: 'yes' | 'no' | 'any'
+}
+
+export const participant = defineNode<ParticipantState, ToParticipant, ParticipantConfig>({
+  start(_ctx) {
     return { phases: new Map() }
   },
 
   on: {
     prepare(_state, _message, _ctx) {
-      // ctx.config['votes'] says how to vote: 'yes', 'no', or 'any' (then ctx.pick([true, false])).
+      // ctx.config.votes says how to vote: 'yes', 'no', or 'any' (then ctx.pick([true, false])).
       // A vote is a promise that has to survive a crash. What must be on the disk, and when?
       //   ctx.output({ type: 'vote', tx, yes })
       //   ctx.send(message.from, { type: 'vote', tx, yes })
@@ -90,7 +98,7 @@ export const participant = defineNode<ParticipantState, ToParticipant>({
 
   timers: {
     inquire(_state, _ctx, _tx) {
-      // Still in doubt after a while, so ask the coordinator, ctx.config['coordinator'].
+      // Still in doubt after a while, so ask the coordinator, ctx.config.coordinator.
     },
   },
 })

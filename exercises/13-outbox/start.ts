@@ -1,5 +1,5 @@
 /** Outbox and inbox: your answer. The task is in task.md, and `splitbrain check outbox` runs the checks. */
-import { type Context, defineNode } from 'splitbrain'
+import { defineNode } from 'splitbrain'
 
 // ---------------------------------------------------------------------------------------------------------
 // The producer, orders
@@ -11,15 +11,21 @@ type ToProducer = { type: 'pay'; tx: string } | { type: 'published'; tx: string 
 /** The in-memory state, which a crash erases. Add what you need. */
 type ProducerState = Record<string, never>
 
-export const producer = defineNode<ProducerState, ToProducer>({
+/** The type of the producer's `ctx.config`. */
+type ProducerConfig = {
+  /** Whether payments are allowed. For 'any', use ctx.pick([true, false]). */
+  commits: 'yes' | 'no' | 'any'
+}
+
+export const producer = defineNode<ProducerState, ToProducer, ProducerConfig>({
   /** Runs at the first boot and after every crash. The disk may hold orders that the broker is missing. */
-  start(_ctx: Context) {
+  start(_ctx) {
     return {}
   },
 
   on: {
     pay(_state, _message, _ctx) {
-      // ctx.config['commits'] is 'yes', 'no' or 'any' (use ctx.pick([true, false])). If it allows the payment:
+      // ctx.config.commits is 'yes', 'no' or 'any' (use ctx.pick([true, false])). If it allows the payment:
       //   const { tx } = message.body
       //   ctx.disk.write(`paid ${tx}`, true)
       //   ctx.reply(message, { type: 'pay_ok', tx, decision: 'commit' })
@@ -51,15 +57,23 @@ interface ToConsumer {
 
 type ConsumerState = Record<string, never>
 
-export const consumer = defineNode<ConsumerState, ToConsumer>({
-  start(_ctx: Context) {
+/** The type of the consumer's `ctx.config`. */
+type ConsumerConfig = {
+  /** The orders whose accounts are closed. */
+  closed: readonly string[]
+  /** The stock until `shelf` is first written. */
+  pieces: number
+}
+
+export const consumer = defineNode<ConsumerState, ToConsumer, ConsumerConfig>({
+  start(_ctx) {
     return {}
   },
 
   on: {
     event(_state, _message, _ctx) {
       // Ship the order message.body.tx, unless you have shipped it before:
-      //   const shelf = ctx.disk.read<number>('shelf') ?? Number(ctx.config['pieces'])
+      //   const shelf = ctx.disk.read<number>('shelf') ?? ctx.config.pieces
       //   ctx.disk.write('shelf', shelf - 1)
       // The broker redelivers the order until you reply:
       //   ctx.send('broker', { type: 'ack', tx })   or   { type: 'reject', tx }

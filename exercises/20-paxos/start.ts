@@ -1,5 +1,5 @@
 /** Paxos: your answer. The task is in task.md, and `splitbrain check paxos` runs the checks. */
-import { type Context, defineNode, type OperationId } from 'splitbrain'
+import { defineNode, type OperationId } from 'splitbrain'
 
 // ---------------------------------------------------------------------------------------------------------
 // An acceptor: a1, a2, a3, ...
@@ -16,7 +16,7 @@ interface AcceptorState {
 
 export const acceptor = defineNode<AcceptorState, ToAcceptor>({
   /** Runs at the first boot and after every crash. Recover the state from the disk here. */
-  start(_ctx: Context) {
+  start(_ctx) {
     return { promised: null }
   },
 
@@ -50,8 +50,16 @@ interface ProposerState {
   clients: { from: string; op: OperationId | null }[]
 }
 
-export const proposer = defineNode<ProposerState, ToProposer>({
-  start(_ctx: Context) {
+/** The type of a proposer's `ctx.config`. An acceptor has no configuration. */
+type ProposerConfig = {
+  /** The number of proposers, up to 12. */
+  proposers: number
+  /** This proposer's index among them, counted from 0. */
+  rank: number
+}
+
+export const proposer = defineNode<ProposerState, ToProposer, ProposerConfig>({
+  start(_ctx) {
     return { clients: [] }
   },
 

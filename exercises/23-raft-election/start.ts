@@ -1,4 +1,4 @@
-/** Raft's election: your answer. The task is in task.md; `splitbrain check raft-election` runs the checks. */
+/** Raft leader election: your answer. See task.md, and run `splitbrain check raft-election`. */
 import { type Context, defineNode } from 'splitbrain'
 
 type Message =
@@ -6,6 +6,18 @@ type Message =
   | { type: 'RequestVoteResult'; term: number; voteGranted: boolean }
   | { type: 'AppendEntries'; term: number }
   | { type: 'AppendEntriesResult'; term: number }
+
+/** The type of `ctx.config`. */
+type Config = {
+  /** The minimum election timeout. The maximum is twice as long. */
+  electionMs: number
+  /** The interval between a leader's heartbeats. */
+  heartbeatMs: number
+  /** The term of the last entry in this server's log. */
+  lastLogTerm: number
+  /** The index of that entry. */
+  lastLogIndex: number
+}
 
 /** The server's in-memory state, which a crash erases. Add whatever else you need. */
 interface State {
@@ -15,19 +27,19 @@ interface State {
 }
 
 /** Makes the term and the vote durable. Call it before you send anything that depends on them. */
-function keep(_state: State, _ctx: Context): void {
+function persist(_state: State, _ctx: Context): void {
   // ctx.disk.write('vote', { currentTerm, votedFor }) is not durable by itself.
 }
 
 /** Restarts the election timeout with a new random duration. */
-function waitForLeader(_ctx: Context): void {
+function resetElectionTimer(_ctx: Context<Config>): void {
   // ctx.arm('election', [from, to]) draws a delay from that range, and replaces a running timer.
 }
 
-export const server = defineNode<State, Message>({
+export const server = defineNode<State, Message, Config>({
   /** Runs at the first boot and after every crash. Recover the term and the vote from the disk. */
   start(ctx) {
-    waitForLeader(ctx)
+    resetElectionTimer(ctx)
     return { role: 'follower', currentTerm: 0, votedFor: null }
   },
 
@@ -56,7 +68,7 @@ export const server = defineNode<State, Message>({
   timers: {
     election(state, ctx) {
       // Start a new term, vote for yourself, and ctx.broadcast({ type: 'RequestVote', ... }).
-      keep(state, ctx)
+      persist(state, ctx)
     },
   },
 })

@@ -1,4 +1,4 @@
-/** Raft's log: your answer. The task is in task.md; `splitbrain check raft-log` runs the checks. */
+/** Raft log replication: your answer. See task.md, and run `splitbrain check raft-log`. */
 import { type Context, defineNode, type OperationId } from 'splitbrain'
 
 type Entry = { term: number; command: string }
@@ -16,6 +16,14 @@ type Message =
       leaderCommit: number
     }
   | { type: 'AppendEntriesResult'; term: number; success: boolean; index: number }
+
+/** The type of `ctx.config`. */
+type Config = {
+  /** The minimum election timeout. The maximum is twice as long. */
+  electionMs: number
+  /** The interval between a leader's heartbeats. */
+  heartbeatMs: number
+}
 
 /** The state that must survive a crash, besides the log. */
 interface Vote {
@@ -40,34 +48,34 @@ const termAt = (log: readonly Entry[], index: number) => log[index - 1]?.term ??
 
 // The election from the previous exercise.
 
-function keep({ currentTerm, votedFor }: Vote, ctx: Context): void {
+function persist({ currentTerm, votedFor }: Vote, ctx: Context): void {
   ctx.disk.write('vote', { currentTerm, votedFor })
   ctx.disk.sync()
 }
 
-function waitForLeader(ctx: Context): void {
-  const electionMs = Number(ctx.config['electionMs'])
+function resetElectionTimer(ctx: Context<Config>): void {
+  const { electionMs } = ctx.config
   ctx.arm('election', [electionMs, 2 * electionMs])
 }
 
-function seeTerm(state: State, term: number, ctx: Context): void {
+function seeTerm(state: State, term: number, ctx: Context<Config>): void {
   if (term <= state.currentTerm) return
   if (state.role === 'leader') {
     ctx.disarm('heartbeat')
-    waitForLeader(ctx)
+    resetElectionTimer(ctx)
   }
   state.role = 'follower'
   state.currentTerm = term
   state.votedFor = null
-  keep(state, ctx)
+  persist(state, ctx)
 }
 
 function isUpToDate(state: State, lastLogTerm: number, lastLogIndex: number): boolean {
-  const own = termAt(state.log, state.log.length)
-  return lastLogTerm > own || (lastLogTerm === own && lastLogIndex >= state.log.length)
+  const ownTerm = termAt(state.log, state.log.length)
+  return lastLogTerm > ownTerm || (lastLogTerm === ownTerm && lastLogIndex >= state.log.length)
 }
 
-function count(state: State, ctx: Context): void {
+function countVotes(state: State, ctx: Context<Config>): void {
   if (2 * state.votes.size <= ctx.peers.length + 1) return
   state.role = 'leader'
   state.nextIndex = new Map(ctx.peers.map((peer) => [peer, state.log.length + 1]))
@@ -75,14 +83,14 @@ function count(state: State, ctx: Context): void {
   state.clients = new Map()
   ctx.disarm('election')
   ctx.output({ type: 'elected', term: state.currentTerm, log: state.log.map(({ term }) => term) })
-  beat(state, ctx)
+  sendHeartbeat(state, ctx)
 }
 
 // The log.
 
-function beat(state: State, ctx: Context): void {
+function sendHeartbeat(state: State, ctx: Context<Config>): void {
   for (const peer of ctx.peers) replicate(state, ctx, peer)
-  ctx.arm('heartbeat', Number(ctx.config['heartbeatMs']))
+  ctx.arm('heartbeat', ctx.config.heartbeatMs)
 }
 
 /** Sends a follower the entries that it may lack. */
@@ -91,7 +99,7 @@ function replicate(_state: State, _ctx: Context, _peer: string): void {
 }
 
 /** Commits the entries that a majority has acknowledged. */
-function advance(_state: State, _ctx: Context): void {
+function advanceCommit(_state: State, _ctx: Context): void {
   // ctx.output({ type: 'commit', index, term, by: state.currentTerm })
 }
 
@@ -101,10 +109,10 @@ function apply(_state: State, _ctx: Context): void {
   // A leader also replies to the client: ctx.reply(client, { type: 'submit_ok', index })
 }
 
-export const server = defineNode<State, Message>({
+export const server = defineNode<State, Message, Config>({
   start(ctx) {
     const vote = ctx.disk.read<Vote>('vote') ?? { currentTerm: 0, votedFor: null }
-    waitForLeader(ctx)
+    resetElectionTimer(ctx)
     return {
       ...vote,
       role: 'follower',
@@ -124,18 +132,18 @@ export const server = defineNode<State, Message>({
         return ctx.reply({ from, op }, { type: 'error', code: 11, text: 'this server is not the leader' })
       state.log.push({ term: state.currentTerm, command })
       // Make the entry durable, remember its client, and replicate it.
-      advance(state, ctx)
+      advanceCommit(state, ctx)
     },
 
     RequestVote(state, { from, body }, ctx) {
       seeTerm(state, body.term, ctx)
-      const isFree = state.votedFor === null || state.votedFor === from
-      const isNew = isUpToDate(state, body.lastLogTerm, body.lastLogIndex)
-      const voteGranted = body.term === state.currentTerm && isFree && isNew
+      const canVote = state.votedFor === null || state.votedFor === from
+      const isLogOk = isUpToDate(state, body.lastLogTerm, body.lastLogIndex)
+      const voteGranted = body.term === state.currentTerm && canVote && isLogOk
       if (voteGranted) {
         state.votedFor = from
-        keep(state, ctx)
-        waitForLeader(ctx)
+        persist(state, ctx)
+        resetElectionTimer(ctx)
       }
       ctx.send(from, { type: 'RequestVoteResult', term: state.currentTerm, voteGranted })
     },
@@ -144,7 +152,7 @@ export const server = defineNode<State, Message>({
       seeTerm(state, body.term, ctx)
       if (state.role !== 'candidate' || body.term !== state.currentTerm || !body.voteGranted) return
       state.votes.add(from)
-      count(state, ctx)
+      countVotes(state, ctx)
     },
 
     AppendEntries(state, { body }, ctx) {
@@ -166,16 +174,16 @@ export const server = defineNode<State, Message>({
       state.currentTerm += 1
       state.votedFor = ctx.self
       state.votes = new Set([ctx.self])
-      keep(state, ctx)
+      persist(state, ctx)
       ctx.broadcast({
         type: 'RequestVote',
         term: state.currentTerm,
         lastLogTerm: termAt(state.log, state.log.length),
         lastLogIndex: state.log.length,
       })
-      waitForLeader(ctx)
-      count(state, ctx)
+      resetElectionTimer(ctx)
+      countVotes(state, ctx)
     },
-    heartbeat: beat,
+    heartbeat: sendHeartbeat,
   },
 })

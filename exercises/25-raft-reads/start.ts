@@ -1,4 +1,4 @@
-/** Reads in Raft: your answer. The task is in task.md; `splitbrain check raft-reads` runs the checks. */
+/** Linearizable reads in Raft: your answer. See task.md, and run `splitbrain check raft-reads`. */
 import { type Context, defineNode, type OperationId } from 'splitbrain'
 
 /** A waiting client. Respond with `ctx.reply(client, { type: 'get_ok', value })`. */
@@ -15,16 +15,24 @@ interface ReadState {
   waiting: Client[]
 }
 
+/** The type of `ctx.config`. */
+type Config = {
+  /** The minimum election timeout. The maximum is twice as long. */
+  electionMs: number
+  /** The interval between a leader's heartbeats. */
+  heartbeatMs: number
+}
+
 type State = LogState & ReadState
 type Message = LogMessage | ReadMessage
 type Received<Type> = Client & { body: Extract<Message, { type: Type }> }
 
 /** Called whenever entries have been committed or applied. Answer the reads that are now safe. */
-function answerReads(_state: State, _ctx: Context): void {
+function answerReads(_state: State, _ctx: Context<Config>): void {
   // ctx.reply(client, { type: 'get_ok', value: state.value })
 }
 
-export const server = defineNode<State, Message>({
+export const server = defineNode<State, Message, Config>({
   start: (ctx) => ({ ...startLog(ctx), waiting: [] }),
   on: {
     ...logHandlers(),
@@ -84,9 +92,9 @@ function termAt(log: readonly Entry[], index: number): number {
   return log[index - 1]?.term ?? 0
 }
 
-function startLog(ctx: Context): LogState {
+function startLog(ctx: Context<Config>): LogState {
   const vote = ctx.disk.read<{ currentTerm: number; votedFor: string | null }>('vote')
-  waitForLeader(ctx)
+  resetElectionTimer(ctx)
   return {
     role: 'follower',
     currentTerm: vote?.currentTerm ?? 0,
@@ -104,31 +112,31 @@ function startLog(ctx: Context): LogState {
   }
 }
 
-function keep({ currentTerm, votedFor }: State, ctx: Context): void {
+function persist({ currentTerm, votedFor }: State, ctx: Context<Config>): void {
   ctx.disk.write('vote', { currentTerm, votedFor })
   ctx.disk.sync()
 }
 
-function waitForLeader(ctx: Context): void {
-  const electionMs = Number(ctx.config['electionMs'])
+function resetElectionTimer(ctx: Context<Config>): void {
+  const { electionMs } = ctx.config
   ctx.arm('election', [electionMs, 2 * electionMs])
 }
 
 /** Adopts `term` if it is later than the current one. A leader then steps down. */
-function seeTerm(state: State, term: number, ctx: Context): void {
+function seeTerm(state: State, term: number, ctx: Context<Config>): void {
   if (term <= state.currentTerm) return
   if (state.role === 'leader') {
     ctx.disarm('heartbeat')
-    waitForLeader(ctx)
+    resetElectionTimer(ctx)
   }
   state.role = 'follower'
   state.leader = null
   state.currentTerm = term
   state.votedFor = null
-  keep(state, ctx)
+  persist(state, ctx)
 }
 
-function countVotes(state: State, ctx: Context): void {
+function countVotes(state: State, ctx: Context<Config>): void {
   if (2 * state.votes.size <= ctx.peers.length + 1) return
   state.role = 'leader'
   state.leader = ctx.self
@@ -141,19 +149,23 @@ function countVotes(state: State, ctx: Context): void {
   sendHeartbeat(state, ctx)
 }
 
-function append(state: State, ctx: Context, entry: Entry): void {
+function append(state: State, ctx: Context<Config>, entry: Entry): void {
   state.log.push(entry)
   ctx.disk.append('log', entry)
   ctx.disk.sync()
   commitMajority(state, ctx)
 }
 
-function sendHeartbeat(state: State, ctx: Context): void {
+function sendHeartbeat(state: State, ctx: Context<Config>): void {
   for (const peer of ctx.peers) replicate(state, ctx, peer)
-  ctx.arm('heartbeat', Number(ctx.config['heartbeatMs']))
+  ctx.arm('heartbeat', ctx.config.heartbeatMs)
 }
 
-function replicate({ currentTerm, log, nextIndex, commitIndex }: State, ctx: Context, peer: string): void {
+function replicate(
+  { currentTerm, log, nextIndex, commitIndex }: State,
+  ctx: Context<Config>,
+  peer: string,
+): void {
   const prevLogIndex = nextIndex.get(peer)! - 1
   ctx.send(peer, {
     type: 'AppendEntries',
@@ -165,20 +177,20 @@ function replicate({ currentTerm, log, nextIndex, commitIndex }: State, ctx: Con
   })
 }
 
-function commitMajority(state: State, ctx: Context): void {
+function commitMajority(state: State, ctx: Context<Config>): void {
   const matches = [state.log.length, ...state.matchIndex.values()].sort((a, b) => b - a)
   const index = matches[Math.floor(matches.length / 2)]!
   if (termAt(state.log, index) === state.currentTerm) commit(state, ctx, index)
 }
 
-function commit(state: State, ctx: Context, index: number): void {
+function commit(state: State, ctx: Context<Config>, index: number): void {
   if (index <= state.commitIndex) return
   if (state.lastApplied === state.commitIndex) ctx.arm('apply', APPLY_MS)
   state.commitIndex = index
   answerReads(state, ctx)
 }
 
-function apply(state: State, ctx: Context): void {
+function apply(state: State, ctx: Context<Config>): void {
   for (const { id, value } of state.log.slice(state.lastApplied, state.commitIndex)) {
     state.lastApplied++
     if (id !== '' && !state.written.has(id)) {
@@ -193,7 +205,7 @@ function apply(state: State, ctx: Context): void {
 
 function logHandlers() {
   return {
-    put(state: State, { from, op, body }: Received<'put'>, ctx: Context) {
+    put(state: State, { from, op, body }: Received<'put'>, ctx: Context<Config>) {
       // Code 0 leaves the outcome open, because a duplicate of this request may still reach a leader.
       if (state.role !== 'leader')
         return ctx.reply({ from, op }, { type: 'error', code: 0, text: 'this server is not the leader' })
@@ -202,39 +214,39 @@ function logHandlers() {
       for (const peer of ctx.peers) replicate(state, ctx, peer)
     },
 
-    RequestVote(state: State, { from, body }: Received<'RequestVote'>, ctx: Context) {
+    RequestVote(state: State, { from, body }: Received<'RequestVote'>, ctx: Context<Config>) {
       seeTerm(state, body.term, ctx)
       const last = termAt(state.log, state.log.length)
       const isUpToDate =
         body.lastLogTerm > last || (body.lastLogTerm === last && body.lastLogIndex >= state.log.length)
-      const isFree = state.votedFor === null || state.votedFor === from
-      const voteGranted = body.term === state.currentTerm && isFree && isUpToDate
+      const canVote = state.votedFor === null || state.votedFor === from
+      const voteGranted = body.term === state.currentTerm && canVote && isUpToDate
       if (voteGranted) {
         state.votedFor = from
-        keep(state, ctx)
-        waitForLeader(ctx)
+        persist(state, ctx)
+        resetElectionTimer(ctx)
       }
       ctx.send(from, { type: 'RequestVoteResult', term: state.currentTerm, voteGranted })
     },
 
-    RequestVoteResult(state: State, { from, body }: Received<'RequestVoteResult'>, ctx: Context) {
+    RequestVoteResult(state: State, { from, body }: Received<'RequestVoteResult'>, ctx: Context<Config>) {
       seeTerm(state, body.term, ctx)
       if (state.role !== 'candidate' || body.term !== state.currentTerm || !body.voteGranted) return
       state.votes.add(from)
       countVotes(state, ctx)
     },
 
-    AppendEntries(state: State, { from, body }: Received<'AppendEntries'>, ctx: Context) {
+    AppendEntries(state: State, { from, body }: Received<'AppendEntries'>, ctx: Context<Config>) {
       const { term, prevLogIndex, prevLogTerm, entries, leaderCommit } = body
       seeTerm(state, term, ctx)
-      const answer = (success: boolean, index: number) =>
+      const reply = (success: boolean, index: number) =>
         ctx.send(from, { type: 'AppendEntriesResult', term: state.currentTerm, success, index })
-      if (term < state.currentTerm) return answer(false, 0)
+      if (term < state.currentTerm) return reply(false, 0)
       state.role = 'follower'
       state.leader = from
-      waitForLeader(ctx)
+      resetElectionTimer(ctx)
       if (termAt(state.log, prevLogIndex) !== prevLogTerm)
-        return answer(false, Math.min(prevLogIndex - 1, state.log.length))
+        return reply(false, Math.min(prevLogIndex - 1, state.log.length))
       const firstNew = entries.findIndex(({ term }, i) => termAt(state.log, prevLogIndex + i + 1) !== term)
       if (firstNew >= 0) {
         state.log.length = prevLogIndex + firstNew
@@ -247,10 +259,10 @@ function logHandlers() {
       }
       const index = prevLogIndex + entries.length
       commit(state, ctx, Math.min(leaderCommit, index))
-      answer(true, index)
+      reply(true, index)
     },
 
-    AppendEntriesResult(state: State, { from, body }: Received<'AppendEntriesResult'>, ctx: Context) {
+    AppendEntriesResult(state: State, { from, body }: Received<'AppendEntriesResult'>, ctx: Context<Config>) {
       const { term, success, index } = body
       seeTerm(state, term, ctx)
       if (state.role !== 'leader' || term !== state.currentTerm) return
@@ -265,17 +277,17 @@ function logHandlers() {
 
 function logTimers() {
   return {
-    election(state: State, ctx: Context) {
+    election(state: State, ctx: Context<Config>) {
       state.role = 'candidate'
       state.leader = null
       state.currentTerm++
       state.votedFor = ctx.self
       state.votes = new Set([ctx.self])
-      keep(state, ctx)
+      persist(state, ctx)
       const lastLogIndex = state.log.length
       const lastLogTerm = termAt(state.log, lastLogIndex)
       ctx.broadcast({ type: 'RequestVote', term: state.currentTerm, lastLogTerm, lastLogIndex })
-      waitForLeader(ctx)
+      resetElectionTimer(ctx)
       countVotes(state, ctx)
     },
     heartbeat: sendHeartbeat,

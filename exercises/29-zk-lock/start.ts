@@ -18,7 +18,17 @@ interface State {
   number: number | null
 }
 
-export const worker = defineNode<State, ToWorker>({
+/** The type of `ctx.config`. */
+type Config = {
+  /** The name of zk. */
+  service: string
+  /** The name of the store. */
+  store: string
+  /** How long zk waits for a message before it expires a session. */
+  sessionMs: number
+}
+
+export const worker = defineNode<State, ToWorker, Config>({
   start(_ctx) {
     // Session names and IDs from before a crash must not be reused. What could you count on the disk?
     return { number: null }
@@ -27,21 +37,21 @@ export const worker = defineNode<State, ToWorker>({
   on: {
     put(_state, _message, _ctx) {
       // A client wants message.body.value written. Join the queue:
-      //   ctx.send(String(ctx.config['service']), { type: 'create', session, id })
+      //   ctx.send(ctx.config.service, { type: 'create', session, id })
       // Once the value is written:
       //   ctx.reply(message, { type: 'put_ok' })
     },
 
     created(_state, _message, _ctx) {
       // message.body.number is the number of your znode. Find out who is ahead of you:
-      //   ctx.send(String(ctx.config['service']), { type: 'list', session })
+      //   ctx.send(ctx.config.service, { type: 'list', session })
     },
 
     nodes(_state, _message, _ctx) {
       // If your number is the lowest, you hold the lock:
-      //   ctx.send(String(ctx.config['store']), { type: 'write', token, value })
+      //   ctx.send(ctx.config.store, { type: 'write', token, value })
       // Otherwise, watch your predecessor:
-      //   ctx.send(String(ctx.config['service']), { type: 'watch', session, number })
+      //   ctx.send(ctx.config.service, { type: 'watch', session, number })
     },
 
     gone(_state, _message, _ctx) {
@@ -50,7 +60,7 @@ export const worker = defineNode<State, ToWorker>({
 
     written(_state, _message, _ctx) {
       // Release the lock:
-      //   ctx.send(String(ctx.config['service']), { type: 'remove', session, number })
+      //   ctx.send(ctx.config.service, { type: 'remove', session, number })
     },
 
     removed(_state, _message, _ctx) {

@@ -12,7 +12,15 @@ interface CacheState {
   values: Map<string, string | null>
 }
 
-export const cache = defineNode<CacheState, ToCache>({
+/** The type of `ctx.config`. */
+type Config = {
+  /** How long a lease lasts after its miss. */
+  leaseMs: number
+  /** How long a value stays cached after its fill. */
+  ttlMs: number
+}
+
+export const cache = defineNode<CacheState, ToCache, Config>({
   /** Runs at the first boot and after every crash. ctx.disk.read, write and sync give you durable storage. */
   start(_ctx) {
     return { values: new Map() }
@@ -23,7 +31,7 @@ export const cache = defineNode<CacheState, ToCache>({
       // Reply with hit, wait or miss:
       //   const { key, id } = message.body
       //   ctx.send(message.from, { type: 'miss', key, id, token })
-      // Make the lease expire: ctx.arm('expiry', Number(ctx.config['leaseMs']), key)
+      // Make the lease expire: ctx.arm('expiry', ctx.config.leaseMs, key)
     },
 
     fill(_state, _message, _ctx) {

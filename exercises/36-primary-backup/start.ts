@@ -16,12 +16,16 @@ type ToServer =
 
 type Heartbeat = { type: 'heartbeat'; synced: number }
 
-function serversOf(ctx: Context): string[] {
-  return ctx.config['servers'] as string[]
+/** The type of `ctx.config`, for the servers and the view service. */
+type Config = {
+  /** The names of all servers. The first two are the primary and the backup of view 1. */
+  servers: readonly string[]
+  /** How long the view service waits for a heartbeat. */
+  timeoutMs: number
 }
 
-function firstView(ctx: Context): View {
-  const [primary, backup] = serversOf(ctx)
+function firstView(ctx: Context<Config>): View {
+  const [primary, backup] = ctx.config.servers
   return { number: 1, primary: primary!, backup: backup! }
 }
 
@@ -41,7 +45,7 @@ interface ServerState {
   synced: number
 }
 
-export const server = defineNode<ServerState, ToServer>({
+export const server = defineNode<ServerState, ToServer, Config>({
   /** Runs at the first boot and after every crash. What has to come back from the disk? */
   start(ctx) {
     ctx.arm('heartbeat', 100)
@@ -79,9 +83,9 @@ export const server = defineNode<ServerState, ToServer>({
   },
 })
 
-export const views = defineNode<{ view: View }, Heartbeat>({
+export const views = defineNode<{ view: View }, Heartbeat, Config>({
   start(ctx) {
-    // ctx.arm('timeout', Number(ctx.config['timeoutMs']), name) starts or restarts one timer per name.
+    // ctx.arm('timeout', ctx.config.timeoutMs, name) starts or restarts one timer per name.
     return { view: firstView(ctx) }
   },
 

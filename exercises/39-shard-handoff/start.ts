@@ -11,7 +11,13 @@ type ToServer =
   | { type: 'install'; shard: string; epoch: number; rows: Row[]; sessions: Session[] }
   | { type: 'installed'; shard: string; epoch: number }
 
-export const server = defineNode<object, ToServer, { shards: string[] }>({
+/** The type of `ctx.config`. */
+type Config = {
+  /** The shards that this server owns at first. */
+  shards: string[]
+}
+
+export const server = defineNode<object, ToServer, Config>({
   /** The server needs no memory if it keeps everything on the disk. */
   start: () => ({}),
 

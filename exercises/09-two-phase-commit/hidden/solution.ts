@@ -34,7 +34,7 @@ function decide(state: CoordinatorState, ctx: Context, tx: string, decision: Dec
   if (request) ctx.reply(request, { type: 'begin_ok', tx, decision })
 }
 
-function answer(state: CoordinatorState, ctx: Context, from: string, tx: string): void {
+function sendDecision(state: CoordinatorState, ctx: Context, from: string, tx: string): void {
   const decision = decisionOf(ctx, tx)
   if (decision !== null) ctx.send(from, { type: 'decision', tx, decision })
   else if (!state.collecting.has(tx)) decide(state, ctx, tx, 'abort')
@@ -50,14 +50,14 @@ export const coordinator = defineNode<CoordinatorState, ToCoordinator>({
       ctx.arm('votes', 300, tx)
     },
     vote(state, { from, body: { tx, yes } }: Message<{ type: 'vote'; tx: string; yes: boolean }>, ctx) {
-      const own = state.collecting.get(tx)
-      if (own === undefined) return answer(state, ctx, from, tx)
+      const pending = state.collecting.get(tx)
+      if (pending === undefined) return sendDecision(state, ctx, from, tx)
       if (!yes) return decide(state, ctx, tx, 'abort')
-      if (!own.yes.includes(from)) own.yes.push(from)
-      if (ctx.peers.every((name) => own.yes.includes(name))) decide(state, ctx, tx, 'commit')
+      if (!pending.yes.includes(from)) pending.yes.push(from)
+      if (ctx.peers.every((name) => pending.yes.includes(name))) decide(state, ctx, tx, 'commit')
     },
     inquire(state, { from, body: { tx } }, ctx) {
-      answer(state, ctx, from, tx)
+      sendDecision(state, ctx, from, tx)
     },
   },
   timers: {
@@ -73,22 +73,30 @@ interface ParticipantState {
   phases: Map<string, Phase>
 }
 
-const ASK_AGAIN_MS: readonly [number, number] = [200, 400]
+/** The type of a participant's `ctx.config`. The coordinator has no configuration. */
+type ParticipantConfig = {
+  /** The name of the coordinator. */
+  coordinator: string
+  /** How to vote. For 'any', use ctx.pick([true, false]). */
+  votes: 'yes' | 'no' | 'any'
+}
 
-function keep(state: ParticipantState, ctx: Context, tx: string, phase: Phase): void {
+const INQUIRE_MS: readonly [number, number] = [200, 400]
+
+function savePhase(state: ParticipantState, ctx: Context, tx: string, phase: Phase): void {
   state.phases.set(tx, phase)
   ctx.disk.write(`phase ${tx}`, phase)
   ctx.disk.sync()
 }
 
-export const participant = defineNode<ParticipantState, ToParticipant>({
+export const participant = defineNode<ParticipantState, ToParticipant, ParticipantConfig>({
   start(ctx) {
     const phases = new Map<string, Phase>()
     for (const key of ctx.disk.keys()) {
       const tx = key.slice('phase '.length)
       const phase = ctx.disk.read<Phase>(key)!
       phases.set(tx, phase)
-      if (phase === 'prepared') ctx.arm('inquire', ASK_AGAIN_MS, tx)
+      if (phase === 'prepared') ctx.arm('inquire', INQUIRE_MS, tx)
     }
     return { phases }
   },
@@ -97,26 +105,26 @@ export const participant = defineNode<ParticipantState, ToParticipant>({
       const phase = state.phases.get(tx)
       if (phase === 'prepared') return ctx.send(from, { type: 'vote', tx, yes: true })
       if (phase !== undefined) return
-      const yes = ctx.config['votes'] === 'any' ? ctx.pick([true, false]) : ctx.config['votes'] === 'yes'
-      keep(state, ctx, tx, yes ? 'prepared' : 'abort')
+      const yes = ctx.config.votes === 'any' ? ctx.pick([true, false]) : ctx.config.votes === 'yes'
+      savePhase(state, ctx, tx, yes ? 'prepared' : 'abort')
       ctx.output({ type: 'vote', tx, yes })
       ctx.send(from, { type: 'vote', tx, yes })
-      if (yes) ctx.arm('inquire', ASK_AGAIN_MS, tx)
+      if (yes) ctx.arm('inquire', INQUIRE_MS, tx)
       else ctx.output({ type: 'decide', tx, decision: 'abort' })
     },
     decision(state, { body: { tx, decision } }, ctx) {
       const phase = state.phases.get(tx)
       if (phase === 'commit' || phase === 'abort') return
-      keep(state, ctx, tx, decision)
+      savePhase(state, ctx, tx, decision)
       ctx.disarm('inquire', tx)
       ctx.output({ type: 'decide', tx, decision })
     },
   },
   timers: {
-    /** In doubt: only the coordinator knows, so ask until it answers. */
+    /** Only the coordinator can resolve an in-doubt transaction, so retry until it replies. */
     inquire(_state, ctx, tx) {
-      ctx.send(String(ctx.config['coordinator']), { type: 'inquire', tx: String(tx) })
-      ctx.arm('inquire', ASK_AGAIN_MS, tx)
+      ctx.send(ctx.config.coordinator, { type: 'inquire', tx: String(tx) })
+      ctx.arm('inquire', INQUIRE_MS, tx)
     },
   },
 })

@@ -284,9 +284,7 @@ describe('one scenario', () => {
       crash.receive('stock', 'broker', { ...EVENT, attempt })
     }
     if (times(crash, 'reject', 't1') === 0)
-      crash.fail(
-        'stock crashed and restarted, and then did not reject the fifth delivery of t1',
-      )
+      crash.fail('stock crashed and restarted, and then did not reject the fifth delivery of t1')
     const run = paid({ closed: ['t1'] }).wait(5000)
     expect(run).not.toAnnounce({ node: 'stock', type: 'effect', id: 't1' })
     expect(run).not.toSend({ from: 'stock', type: 'ack', tx: 't1' })
@@ -346,9 +344,7 @@ describe('one scenario', () => {
       const before = times(run, 'publish', 't1')
       for (let n = 1; n <= 7; n++) pay(run, `t${second === 1 ? n : n + 7}`).wait(150)
       if (times(run, 'publish', 't1') === before)
-        run.fail(
-          't1 is unconfirmed, but was not published for a second while other orders arrived',
-        )
+        run.fail('t1 is unconfirmed, but was not published for a second while other orders arrived')
     }
     const copies = pay(pay(byHand(cluster()), 't2').wait(2000), 't1')
     for (let n = 1; n <= 7; n++) copies.receive('orders', 'broker', { type: 'published', tx: 't2' }).wait(150)

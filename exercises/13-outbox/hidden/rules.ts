@@ -5,7 +5,7 @@ export const rules = {
   producer: {
     reply: {
       says: "Reply to `pay` from its handler, with `commit` if the payment is allowed and `abort` if it isn't.",
-      hint: "Check ctx.config['commits'] first, and call ctx.reply on both paths.",
+      hint: 'Check ctx.config.commits first, and call ctx.reply on both paths.',
     },
     paid: {
       says: 'An order is paid once the key `paid TX` (such as `paid t1`) is `true` on the disk, and it must stay paid.',
@@ -31,7 +31,7 @@ export const rules = {
   consumer: {
     shelf: {
       says: 'Shipping an order lowers the key `shelf` on the disk by one, and nothing else may change that key.',
-      hint: "Read shelf from the disk, and fall back to ctx.config['pieces'] only if it is null.",
+      hint: 'Read shelf from the disk, and fall back to ctx.config.pieces only if it is null.',
     },
     once: {
       says: 'Ship each order at most once, however often its event arrives.',
@@ -43,7 +43,7 @@ export const rules = {
     },
     closed: {
       says: 'Never ship or acknowledge an order whose account is closed, and never reject any other order.',
-      hint: "Look for exactly this ID in ctx.config['closed'] before you do anything else.",
+      hint: 'Look for exactly this ID in ctx.config.closed before you do anything else.',
     },
     reject: {
       says: 'Reject an order with a closed account within five deliveries, and again if its events keep coming.',

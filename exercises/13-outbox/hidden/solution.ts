@@ -9,7 +9,13 @@ const ROW = 'outbox '
 const rows = (ctx: Context) =>
   ctx.disk.keys().filter((key) => key.startsWith(ROW) && ctx.disk.read(key) === true)
 
-export const producer = defineNode<object, ToProducer>({
+/** The type of the producer's `ctx.config`. */
+type ProducerConfig = {
+  /** Whether payments are allowed. For 'any', use ctx.pick([true, false]). */
+  commits: 'yes' | 'no' | 'any'
+}
+
+export const producer = defineNode<object, ToProducer, ProducerConfig>({
   start(ctx) {
     if (rows(ctx).length > 0) ctx.arm('relay', 200)
     return {}
@@ -42,14 +48,21 @@ export const producer = defineNode<object, ToProducer>({
   },
 })
 
-export const consumer = defineNode<object, { type: 'event'; tx: string; attempt: number }>({
+/** The type of the consumer's `ctx.config`. */
+type ConsumerConfig = {
+  /** The orders whose accounts are closed. */
+  closed: readonly string[]
+  /** The stock until `shelf` is first written. */
+  pieces: number
+}
+
+export const consumer = defineNode<object, { type: 'event'; tx: string; attempt: number }, ConsumerConfig>({
   start: () => ({}),
   on: {
     event(_state, { from, body: { tx } }, ctx) {
-      if ((ctx.config['closed'] as readonly string[]).includes(tx))
-        return ctx.send(from, { type: 'reject', tx })
+      if (ctx.config.closed.includes(tx)) return ctx.send(from, { type: 'reject', tx })
       if (ctx.disk.read(`inbox ${tx}`) !== true) {
-        ctx.disk.write('shelf', (ctx.disk.read<number>('shelf') ?? Number(ctx.config['pieces'])) - 1)
+        ctx.disk.write('shelf', (ctx.disk.read<number>('shelf') ?? ctx.config.pieces) - 1)
         ctx.disk.write(`inbox ${tx}`, true)
         ctx.disk.sync()
       }

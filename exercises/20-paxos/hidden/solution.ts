@@ -11,7 +11,7 @@ interface Acceptor {
 type ToAcceptor = { type: 'prepare'; ballot: number } | { type: 'accept'; ballot: number; value: string }
 
 /** Promises and votes must survive a crash, so they are synced before any message reveals them. */
-function keep(state: Acceptor, ctx: Context): void {
+function persist(state: Acceptor, ctx: Context): void {
   ctx.disk.write('acceptor', state)
   ctx.disk.sync()
 }
@@ -24,7 +24,7 @@ export const acceptor = defineNode<Acceptor, ToAcceptor>({
     prepare(state, { from, body: { ballot } }, ctx) {
       if (isBelow(ballot, state.promised)) return
       state.promised = ballot
-      keep(state, ctx)
+      persist(state, ctx)
       const { vballot, vval } = state.vote ?? { vballot: null, vval: null }
       ctx.send(from, { type: 'promise', ballot, vballot, vval })
     },
@@ -32,7 +32,7 @@ export const acceptor = defineNode<Acceptor, ToAcceptor>({
       if (isBelow(ballot, state.promised)) return
       state.promised = ballot
       state.vote = { vballot: ballot, vval: value }
-      keep(state, ctx)
+      persist(state, ctx)
       ctx.broadcast({ type: 'accepted', ballot, value })
     },
   },
@@ -40,7 +40,7 @@ export const acceptor = defineNode<Acceptor, ToAcceptor>({
 
 interface Proposer {
   /** The first value that a client proposed, or null if there is none yet. */
-  wanted: string | null
+  clientValue: string | null
   clients: { from: string; op: OperationId | null }[]
   ballot: number
   /** The promises for this ballot and the votes that they report, or null once accept has been sent. */
@@ -55,14 +55,22 @@ type ToProposer =
   | { type: 'promise'; ballot: number; vballot: number | null; vval: string | null }
   | { type: 'accepted'; ballot: number; value: string }
 
-const isMajority = (some: number, ctx: Context) => 2 * some > ctx.peers.length
+/** The type of a proposer's `ctx.config`. An acceptor has no configuration. */
+type ProposerConfig = {
+  /** The number of proposers, up to 12. */
+  proposers: number
+  /** This proposer's index among them, counted from 0. */
+  rank: number
+}
+
+const isMajority = (count: number, ctx: Context) => 2 * count > ctx.peers.length
 
 /** Begins a ballot that neither this proposer nor any other has used. */
-function begin(state: Proposer, ctx: Context): void {
+function startBallot(state: Proposer, ctx: Context<ProposerConfig>): void {
   const attempts = ctx.disk.read<number>('attempts') ?? 0
   ctx.disk.write('attempts', attempts + 1)
   ctx.disk.sync()
-  state.ballot = attempts * Number(ctx.config['proposers']) + Number(ctx.config['rank'])
+  state.ballot = attempts * ctx.config.proposers + ctx.config.rank
   state.promises = new Map()
   ctx.broadcast({ type: 'prepare', ballot: state.ballot })
   // A random timeout lets one of two dueling proposers finish first.
@@ -70,16 +78,16 @@ function begin(state: Proposer, ctx: Context): void {
 }
 
 /** Returns the value of the highest-ballot vote, because that value may already be chosen. */
-function safeValue(promises: Map<string, Vote | null>, wanted: string): string {
+function safeValue(promises: Map<string, Vote | null>, clientValue: string): string {
   let highest: Vote | null = null
   for (const vote of promises.values())
     if (vote !== null && (highest === null || vote.vballot > highest.vballot)) highest = vote
-  return highest?.vval ?? wanted
+  return highest?.vval ?? clientValue
 }
 
-export const proposer = defineNode<Proposer, ToProposer>({
+export const proposer = defineNode<Proposer, ToProposer, ProposerConfig>({
   start: () => ({
-    wanted: null,
+    clientValue: null,
     clients: [],
     ballot: -1,
     promises: null,
@@ -90,15 +98,15 @@ export const proposer = defineNode<Proposer, ToProposer>({
     propose(state, { from, op, body: { value } }, ctx) {
       if (state.decided !== null) return ctx.reply({ from, op }, { type: 'propose_ok', value: state.decided })
       state.clients.push({ from, op })
-      if (state.wanted !== null) return
-      state.wanted = value
-      begin(state, ctx)
+      if (state.clientValue !== null) return
+      state.clientValue = value
+      startBallot(state, ctx)
     },
     promise(state, { from, body: { ballot, vballot, vval } }, ctx) {
-      if (ballot !== state.ballot || state.promises === null || state.wanted === null) return
+      if (ballot !== state.ballot || state.promises === null || state.clientValue === null) return
       state.promises.set(from, vballot === null || vval === null ? null : { vballot, vval })
       if (!isMajority(state.promises.size, ctx)) return
-      const value = safeValue(state.promises, state.wanted)
+      const value = safeValue(state.promises, state.clientValue)
       state.promises = null
       ctx.broadcast({ type: 'accept', ballot, value })
     },
@@ -115,6 +123,6 @@ export const proposer = defineNode<Proposer, ToProposer>({
     },
   },
   timers: {
-    retry: (state, ctx) => begin(state, ctx),
+    retry: (state, ctx) => startBallot(state, ctx),
   },
 })

@@ -729,7 +729,8 @@ describe('one scenario', () => {
         return run.fail(`${servers} servers elected no leader in 1 s, although nothing failed`)
       const before = electedTerms(run).length
       run.crash(leader).wait(2000)
-      if (electedTerms(run).length === before) run.fail(`${leader} is down, but no new leader was elected within 2 s`)
+      if (electedTerms(run).length === before)
+        run.fail(`${leader} is down, but no new leader was elected within 2 s`)
       const then = electedTerms(run).length
       run.restart(leader).wait(2000)
       if (electedTerms(run).length > then)

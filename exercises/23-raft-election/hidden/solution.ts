@@ -7,6 +7,18 @@ type Message =
   | { type: 'AppendEntries'; term: number }
   | { type: 'AppendEntriesResult'; term: number }
 
+/** The type of `ctx.config`. */
+type Config = {
+  /** The minimum election timeout. The maximum is twice as long. */
+  electionMs: number
+  /** The interval between a leader's heartbeats. */
+  heartbeatMs: number
+  /** The term of the last entry in this server's log. */
+  lastLogTerm: number
+  /** The index of that entry. */
+  lastLogIndex: number
+}
+
 /** The state that must survive a crash. */
 interface Vote {
   currentTerm: number
@@ -19,67 +31,68 @@ interface State extends Vote {
   votes: Set<string>
 }
 
-const numberOf = (ctx: Context, name: string) => Number(ctx.config[name])
-
-function keep({ currentTerm, votedFor }: Vote, ctx: Context): void {
+function persist({ currentTerm, votedFor }: Vote, ctx: Context): void {
   ctx.disk.write('vote', { currentTerm, votedFor })
   ctx.disk.sync()
 }
 
 /** Draws a new delay each time, so that a split vote is unlikely to repeat. */
-function waitForLeader(ctx: Context): void {
-  const electionMs = numberOf(ctx, 'electionMs')
+function resetElectionTimer(ctx: Context<Config>): void {
+  const { electionMs } = ctx.config
   ctx.arm('election', [electionMs, 2 * electionMs])
 }
 
 /** Adopts a later term, in which this server is a follower and hasn't voted yet. */
-function seeTerm(state: State, term: number, ctx: Context): void {
+function seeTerm(state: State, term: number, ctx: Context<Config>): void {
   if (term <= state.currentTerm) return
   if (state.role === 'leader') {
     ctx.disarm('heartbeat')
-    waitForLeader(ctx)
+    resetElectionTimer(ctx)
   }
   state.role = 'follower'
   state.currentTerm = term
   state.votedFor = null
-  keep(state, ctx)
+  persist(state, ctx)
 }
 
 /** Whether the candidate's log is at least as up to date: compares last terms, then lengths. */
-function isUpToDate({ lastLogTerm, lastLogIndex }: Message & { type: 'RequestVote' }, ctx: Context): boolean {
-  const own = numberOf(ctx, 'lastLogTerm')
-  return lastLogTerm > own || (lastLogTerm === own && lastLogIndex >= numberOf(ctx, 'lastLogIndex'))
+function isUpToDate(
+  { lastLogTerm, lastLogIndex }: Message & { type: 'RequestVote' },
+  ctx: Context<Config>,
+): boolean {
+  const ownTerm = ctx.config.lastLogTerm
+  return lastLogTerm > ownTerm || (lastLogTerm === ownTerm && lastLogIndex >= ctx.config.lastLogIndex)
 }
 
-function count(state: State, ctx: Context): void {
+function countVotes(state: State, ctx: Context<Config>): void {
   if (2 * state.votes.size <= ctx.peers.length + 1) return
   state.role = 'leader'
   ctx.disarm('election')
   ctx.output({ type: 'elected', term: state.currentTerm })
-  beat(state, ctx)
+  sendHeartbeat(state, ctx)
 }
 
-function beat(state: State, ctx: Context): void {
+function sendHeartbeat(state: State, ctx: Context<Config>): void {
   ctx.broadcast({ type: 'AppendEntries', term: state.currentTerm })
-  ctx.arm('heartbeat', numberOf(ctx, 'heartbeatMs'))
+  ctx.arm('heartbeat', ctx.config.heartbeatMs)
 }
 
-export const server = defineNode<State, Message>({
+export const server = defineNode<State, Message, Config>({
   start(ctx) {
     const vote = ctx.disk.read<Vote>('vote') ?? { currentTerm: 0, votedFor: null }
-    waitForLeader(ctx)
+    resetElectionTimer(ctx)
     return { ...vote, role: 'follower', votes: new Set() }
   },
 
   on: {
     RequestVote(state, { from, body }, ctx) {
       seeTerm(state, body.term, ctx)
-      const isFree = state.votedFor === null || state.votedFor === from
-      const voteGranted = body.term === state.currentTerm && isFree && isUpToDate(body, ctx)
+      const canVote = state.votedFor === null || state.votedFor === from
+      const voteGranted = body.term === state.currentTerm && canVote && isUpToDate(body, ctx)
       if (voteGranted) {
         state.votedFor = from
-        keep(state, ctx)
-        waitForLeader(ctx)
+        persist(state, ctx)
+        resetElectionTimer(ctx)
       }
       ctx.send(from, { type: 'RequestVoteResult', term: state.currentTerm, voteGranted })
     },
@@ -88,14 +101,14 @@ export const server = defineNode<State, Message>({
       seeTerm(state, body.term, ctx)
       if (state.role !== 'candidate' || body.term !== state.currentTerm || !body.voteGranted) return
       state.votes.add(from)
-      count(state, ctx)
+      countVotes(state, ctx)
     },
 
     AppendEntries(state, { from, body }, ctx) {
       seeTerm(state, body.term, ctx)
       if (body.term === state.currentTerm) {
         state.role = 'follower'
-        waitForLeader(ctx)
+        resetElectionTimer(ctx)
       }
       ctx.send(from, { type: 'AppendEntriesResult', term: state.currentTerm })
     },
@@ -111,16 +124,16 @@ export const server = defineNode<State, Message>({
       state.currentTerm += 1
       state.votedFor = ctx.self
       state.votes = new Set([ctx.self])
-      keep(state, ctx)
+      persist(state, ctx)
       ctx.broadcast({
         type: 'RequestVote',
         term: state.currentTerm,
-        lastLogTerm: numberOf(ctx, 'lastLogTerm'),
-        lastLogIndex: numberOf(ctx, 'lastLogIndex'),
+        lastLogTerm: ctx.config.lastLogTerm,
+        lastLogIndex: ctx.config.lastLogIndex,
       })
-      waitForLeader(ctx)
-      count(state, ctx)
+      resetElectionTimer(ctx)
+      countVotes(state, ctx)
     },
-    heartbeat: beat,
+    heartbeat: sendHeartbeat,
   },
 })

@@ -975,7 +975,9 @@ describe('chaos', () => {
       const logs = run.model.cluster.names.map((node) => applied(run, node))
       const behind = logs.findIndex((log) => log.split(' ').at(-1) !== 'last')
       if (behind >= 0)
-        run.fail(`all servers have been up for 3 s, but n${behind + 1} has applied ${logs[behind] || 'nothing'}`)
+        run.fail(
+          `all servers have been up for 3 s, but n${behind + 1} has applied ${logs[behind] || 'nothing'}`,
+        )
       if (new Set(logs).size > 1)
         run.fail(`the servers have applied different logs: ${[...new Set(logs)].join(' | ')}`)
     }

@@ -17,6 +17,14 @@ type Message =
     }
   | { type: 'AppendEntriesResult'; term: number; success: boolean; index: number }
 
+/** The type of `ctx.config`. */
+type Config = {
+  /** The minimum election timeout. The maximum is twice as long. */
+  electionMs: number
+  /** The interval between a leader's heartbeats. */
+  heartbeatMs: number
+}
+
 /** The state that must survive a crash, besides the log. */
 interface Vote {
   currentTerm: number
@@ -40,34 +48,34 @@ const termAt = (log: readonly Entry[], index: number) => log[index - 1]?.term ??
 
 // The election from the previous exercise.
 
-function keep({ currentTerm, votedFor }: Vote, ctx: Context): void {
+function persist({ currentTerm, votedFor }: Vote, ctx: Context): void {
   ctx.disk.write('vote', { currentTerm, votedFor })
   ctx.disk.sync()
 }
 
-function waitForLeader(ctx: Context): void {
-  const electionMs = Number(ctx.config['electionMs'])
+function resetElectionTimer(ctx: Context<Config>): void {
+  const { electionMs } = ctx.config
   ctx.arm('election', [electionMs, 2 * electionMs])
 }
 
-function seeTerm(state: State, term: number, ctx: Context): void {
+function seeTerm(state: State, term: number, ctx: Context<Config>): void {
   if (term <= state.currentTerm) return
   if (state.role === 'leader') {
     ctx.disarm('heartbeat')
-    waitForLeader(ctx)
+    resetElectionTimer(ctx)
   }
   state.role = 'follower'
   state.currentTerm = term
   state.votedFor = null
-  keep(state, ctx)
+  persist(state, ctx)
 }
 
 function isUpToDate(state: State, lastLogTerm: number, lastLogIndex: number): boolean {
-  const own = termAt(state.log, state.log.length)
-  return lastLogTerm > own || (lastLogTerm === own && lastLogIndex >= state.log.length)
+  const ownTerm = termAt(state.log, state.log.length)
+  return lastLogTerm > ownTerm || (lastLogTerm === ownTerm && lastLogIndex >= state.log.length)
 }
 
-function count(state: State, ctx: Context): void {
+function countVotes(state: State, ctx: Context<Config>): void {
   if (2 * state.votes.size <= ctx.peers.length + 1) return
   state.role = 'leader'
   state.nextIndex = new Map(ctx.peers.map((peer) => [peer, state.log.length + 1]))
@@ -75,14 +83,14 @@ function count(state: State, ctx: Context): void {
   state.clients = new Map()
   ctx.disarm('election')
   ctx.output({ type: 'elected', term: state.currentTerm, log: state.log.map(({ term }) => term) })
-  beat(state, ctx)
+  sendHeartbeat(state, ctx)
 }
 
 // The log.
 
-function beat(state: State, ctx: Context): void {
+function sendHeartbeat(state: State, ctx: Context<Config>): void {
   for (const peer of ctx.peers) replicate(state, ctx, peer)
-  ctx.arm('heartbeat', Number(ctx.config['heartbeatMs']))
+  ctx.arm('heartbeat', ctx.config.heartbeatMs)
 }
 
 /** Sends everything that a follower may lack, so the next heartbeat also retries lost entries. */
@@ -99,7 +107,7 @@ function replicate({ currentTerm, log, nextIndex, commitIndex }: State, ctx: Con
 }
 
 /** Stores entries after `prev`. Only a conflict deletes entries, because the request may be an old one. */
-function take(state: State, ctx: Context, prev: number, entries: readonly Entry[]): void {
+function storeEntries(state: State, ctx: Context, prev: number, entries: readonly Entry[]): void {
   const first = entries.findIndex(({ term }, i) => termAt(state.log, prev + i + 1) !== term)
   if (first < 0) return
   state.log.length = prev + first
@@ -112,15 +120,15 @@ function take(state: State, ctx: Context, prev: number, entries: readonly Entry[
 }
 
 /** Returns the last index that may match: just before the conflicting term, or the end of the log. */
-function lastHope(log: readonly Entry[], prevLogIndex: number): number {
-  const wrong = termAt(log, prevLogIndex)
-  return wrong === 0 ? log.length : log.findIndex(({ term }) => term === wrong)
+function conflictHint(log: readonly Entry[], prevLogIndex: number): number {
+  const conflictTerm = termAt(log, prevLogIndex)
+  return conflictTerm === 0 ? log.length : log.findIndex(({ term }) => term === conflictTerm)
 }
 
 /** Commits the highest index that a majority has, provided that its entry is from this term. */
-function advance(state: State, ctx: Context): void {
-  const held = [state.log.length, ...state.matchIndex.values()].sort((a, b) => b - a)
-  const index = held[Math.floor(held.length / 2)]!
+function advanceCommit(state: State, ctx: Context): void {
+  const matches = [state.log.length, ...state.matchIndex.values()].sort((a, b) => b - a)
+  const index = matches[Math.floor(matches.length / 2)]!
   const term = termAt(state.log, index)
   if (index <= state.commitIndex || term !== state.currentTerm) return
   state.commitIndex = index
@@ -137,10 +145,10 @@ function apply(state: State, ctx: Context): void {
   }
 }
 
-export const server = defineNode<State, Message>({
+export const server = defineNode<State, Message, Config>({
   start(ctx) {
     const vote = ctx.disk.read<Vote>('vote') ?? { currentTerm: 0, votedFor: null }
-    waitForLeader(ctx)
+    resetElectionTimer(ctx)
     return {
       ...vote,
       role: 'follower',
@@ -158,21 +166,21 @@ export const server = defineNode<State, Message>({
     submit(state, { from, op, body: { command } }, ctx) {
       if (state.role !== 'leader')
         return ctx.reply({ from, op }, { type: 'error', code: 11, text: 'this server is not the leader' })
-      take(state, ctx, state.log.length, [{ term: state.currentTerm, command }])
+      storeEntries(state, ctx, state.log.length, [{ term: state.currentTerm, command }])
       state.clients.set(state.log.length, { from, op })
       for (const peer of ctx.peers) replicate(state, ctx, peer)
-      advance(state, ctx)
+      advanceCommit(state, ctx)
     },
 
     RequestVote(state, { from, body }, ctx) {
       seeTerm(state, body.term, ctx)
-      const isFree = state.votedFor === null || state.votedFor === from
-      const isNew = isUpToDate(state, body.lastLogTerm, body.lastLogIndex)
-      const voteGranted = body.term === state.currentTerm && isFree && isNew
+      const canVote = state.votedFor === null || state.votedFor === from
+      const isLogOk = isUpToDate(state, body.lastLogTerm, body.lastLogIndex)
+      const voteGranted = body.term === state.currentTerm && canVote && isLogOk
       if (voteGranted) {
         state.votedFor = from
-        keep(state, ctx)
-        waitForLeader(ctx)
+        persist(state, ctx)
+        resetElectionTimer(ctx)
       }
       ctx.send(from, { type: 'RequestVoteResult', term: state.currentTerm, voteGranted })
     },
@@ -181,24 +189,24 @@ export const server = defineNode<State, Message>({
       seeTerm(state, body.term, ctx)
       if (state.role !== 'candidate' || body.term !== state.currentTerm || !body.voteGranted) return
       state.votes.add(from)
-      count(state, ctx)
+      countVotes(state, ctx)
     },
 
     AppendEntries(state, { from, body }, ctx) {
       const { term, prevLogIndex, prevLogTerm, entries, leaderCommit } = body
       seeTerm(state, term, ctx)
-      const answer = (success: boolean, index: number) =>
+      const reply = (success: boolean, index: number) =>
         ctx.send(from, { type: 'AppendEntriesResult', term: state.currentTerm, success, index })
-      if (term < state.currentTerm) return answer(false, 0)
+      if (term < state.currentTerm) return reply(false, 0)
       state.role = 'follower'
-      waitForLeader(ctx)
+      resetElectionTimer(ctx)
       if (termAt(state.log, prevLogIndex) !== prevLogTerm)
-        return answer(false, lastHope(state.log, prevLogIndex))
-      take(state, ctx, prevLogIndex, entries)
+        return reply(false, conflictHint(state.log, prevLogIndex))
+      storeEntries(state, ctx, prevLogIndex, entries)
       const index = prevLogIndex + entries.length
       state.commitIndex = Math.max(state.commitIndex, Math.min(leaderCommit, index))
       apply(state, ctx)
-      answer(true, index)
+      reply(true, index)
     },
 
     AppendEntriesResult(state, { from, body: { term, success, index } }, ctx) {
@@ -208,7 +216,7 @@ export const server = defineNode<State, Message>({
       if (success) {
         state.matchIndex.set(from, Math.max(matched, index))
         state.nextIndex.set(from, Math.max(matched, index) + 1)
-        return advance(state, ctx)
+        return advanceCommit(state, ctx)
       }
       state.nextIndex.set(from, Math.max(matched, index) + 1)
       replicate(state, ctx, from)
@@ -221,16 +229,16 @@ export const server = defineNode<State, Message>({
       state.currentTerm += 1
       state.votedFor = ctx.self
       state.votes = new Set([ctx.self])
-      keep(state, ctx)
+      persist(state, ctx)
       ctx.broadcast({
         type: 'RequestVote',
         term: state.currentTerm,
         lastLogTerm: termAt(state.log, state.log.length),
         lastLogIndex: state.log.length,
       })
-      waitForLeader(ctx)
-      count(state, ctx)
+      resetElectionTimer(ctx)
+      countVotes(state, ctx)
     },
-    heartbeat: beat,
+    heartbeat: sendHeartbeat,
   },
 })

@@ -15,7 +15,7 @@ type ReadMessage =
   | { type: 'ConfirmResult'; term: number; round: number }
 
 /** A ReadIndex request, which waits until a majority has confirmed the leader in `round` or later. */
-interface Question {
+interface IndexRequest {
   from: string
   read: string
   round: number
@@ -26,8 +26,16 @@ interface ReadState {
   /** The pending reads, by request ID. `index` is null until the leader has supplied it. */
   reads: Map<string, { client: Client; index: number | null }>
   /** On a leader: the requests that await confirmation. */
-  questions: Question[]
+  requests: IndexRequest[]
   round: number
+}
+
+/** The type of `ctx.config`. */
+type Config = {
+  /** The minimum election timeout. The maximum is twice as long. */
+  electionMs: number
+  /** The interval between a leader's heartbeats. */
+  heartbeatMs: number
 }
 
 type State = LogState & ReadState
@@ -35,21 +43,21 @@ type Message = LogMessage | ReadMessage
 type Received<Type> = Client & { body: Extract<Message, { type: Type }> }
 
 /** Requests a read index for each read that has none, and retries until the leader responds. */
-function askForIndexes(state: State, ctx: Context): void {
+function requestIndexes(state: State, ctx: Context<Config>): void {
   const open = [...state.reads].filter(([, { index }]) => index === null)
   if (open.length === 0) return
   for (const [read] of open) {
-    if (state.role === 'leader') question(state, ctx, ctx.self, read)
+    if (state.role === 'leader') confirmLeadership(state, ctx, ctx.self, read)
     else if (state.leader !== null) ctx.send(state.leader, { type: 'ReadIndex', read })
   }
-  ctx.arm('ask', Number(ctx.config['heartbeatMs']))
+  ctx.arm('ask', ctx.config.heartbeatMs)
 }
 
 /** Asks the peers to confirm this leader. A request that is still pending keeps its round. */
-function question(state: State, ctx: Context, from: string, read: string): void {
-  if (!state.questions.some((other) => other.from === from && other.read === read)) {
+function confirmLeadership(state: State, ctx: Context<Config>, from: string, read: string): void {
+  if (!state.requests.some((other) => other.from === from && other.read === read)) {
     state.round++
-    state.questions.push({ from, read, round: state.round, confirmedBy: new Set([ctx.self]) })
+    state.requests.push({ from, read, round: state.round, confirmedBy: new Set([ctx.self]) })
   }
   ctx.broadcast({ type: 'Confirm', term: state.currentTerm, round: state.round })
   answerReads(state, ctx)
@@ -61,12 +69,12 @@ function learnIndex(state: State, read: string, index: number): void {
 }
 
 /** Called whenever entries have been committed or applied. */
-function answerReads(state: State, ctx: Context): void {
-  if (state.role !== 'leader') state.questions = []
-  const isConfirmed = ({ confirmedBy }: Question) => 2 * confirmedBy.size > ctx.peers.length + 1
-  const knowsAll = termAt(state.log, state.commitIndex) === state.currentTerm
-  const due = knowsAll ? state.questions.filter(isConfirmed) : []
-  state.questions = state.questions.filter((each) => !due.includes(each))
+function answerReads(state: State, ctx: Context<Config>): void {
+  if (state.role !== 'leader') state.requests = []
+  const isConfirmed = ({ confirmedBy }: IndexRequest) => 2 * confirmedBy.size > ctx.peers.length + 1
+  const hasCommittedInTerm = termAt(state.log, state.commitIndex) === state.currentTerm
+  const due = hasCommittedInTerm ? state.requests.filter(isConfirmed) : []
+  state.requests = state.requests.filter((each) => !due.includes(each))
   for (const { from, read } of due) {
     if (from === ctx.self) learnIndex(state, read, state.commitIndex)
     else ctx.send(from, { type: 'ReadIndexResult', read, index: state.commitIndex })
@@ -78,16 +86,16 @@ function answerReads(state: State, ctx: Context): void {
   }
 }
 
-export const server = defineNode<State, Message>({
-  start: (ctx) => ({ ...startLog(ctx), reads: new Map(), questions: [], round: 0 }),
+export const server = defineNode<State, Message, Config>({
+  start: (ctx) => ({ ...startLog(ctx), reads: new Map(), requests: [], round: 0 }),
   on: {
     ...logHandlers(),
     get(state, { from, op }, ctx) {
       state.reads.set(`${from} ${op?.n}`, { client: { from, op }, index: null })
-      askForIndexes(state, ctx)
+      requestIndexes(state, ctx)
     },
     ReadIndex(state, { from, body }, ctx) {
-      if (state.role === 'leader') question(state, ctx, from, body.read)
+      if (state.role === 'leader') confirmLeadership(state, ctx, from, body.read)
     },
     ReadIndexResult(state, { body }, ctx) {
       learnIndex(state, body.read, body.index)
@@ -99,11 +107,11 @@ export const server = defineNode<State, Message>({
     },
     ConfirmResult(state, { from, body: { term, round } }, ctx) {
       if (state.role !== 'leader' || term !== state.currentTerm) return
-      for (const each of state.questions) if (each.round <= round) each.confirmedBy.add(from)
+      for (const each of state.requests) if (each.round <= round) each.confirmedBy.add(from)
       answerReads(state, ctx)
     },
   },
-  timers: { ...logTimers(), ask: askForIndexes },
+  timers: { ...logTimers(), ask: requestIndexes },
 })
 
 // The log: a register whose writes are entries. Leave this part as it is, because the checks use its
@@ -155,9 +163,9 @@ function termAt(log: readonly Entry[], index: number): number {
   return log[index - 1]?.term ?? 0
 }
 
-function startLog(ctx: Context): LogState {
+function startLog(ctx: Context<Config>): LogState {
   const vote = ctx.disk.read<{ currentTerm: number; votedFor: string | null }>('vote')
-  waitForLeader(ctx)
+  resetElectionTimer(ctx)
   return {
     role: 'follower',
     currentTerm: vote?.currentTerm ?? 0,
@@ -175,31 +183,31 @@ function startLog(ctx: Context): LogState {
   }
 }
 
-function keep({ currentTerm, votedFor }: State, ctx: Context): void {
+function persist({ currentTerm, votedFor }: State, ctx: Context<Config>): void {
   ctx.disk.write('vote', { currentTerm, votedFor })
   ctx.disk.sync()
 }
 
-function waitForLeader(ctx: Context): void {
-  const electionMs = Number(ctx.config['electionMs'])
+function resetElectionTimer(ctx: Context<Config>): void {
+  const { electionMs } = ctx.config
   ctx.arm('election', [electionMs, 2 * electionMs])
 }
 
 /** Adopts `term` if it is later than the current one. A leader then steps down. */
-function seeTerm(state: State, term: number, ctx: Context): void {
+function seeTerm(state: State, term: number, ctx: Context<Config>): void {
   if (term <= state.currentTerm) return
   if (state.role === 'leader') {
     ctx.disarm('heartbeat')
-    waitForLeader(ctx)
+    resetElectionTimer(ctx)
   }
   state.role = 'follower'
   state.leader = null
   state.currentTerm = term
   state.votedFor = null
-  keep(state, ctx)
+  persist(state, ctx)
 }
 
-function countVotes(state: State, ctx: Context): void {
+function countVotes(state: State, ctx: Context<Config>): void {
   if (2 * state.votes.size <= ctx.peers.length + 1) return
   state.role = 'leader'
   state.leader = ctx.self
@@ -212,19 +220,23 @@ function countVotes(state: State, ctx: Context): void {
   sendHeartbeat(state, ctx)
 }
 
-function append(state: State, ctx: Context, entry: Entry): void {
+function append(state: State, ctx: Context<Config>, entry: Entry): void {
   state.log.push(entry)
   ctx.disk.append('log', entry)
   ctx.disk.sync()
   commitMajority(state, ctx)
 }
 
-function sendHeartbeat(state: State, ctx: Context): void {
+function sendHeartbeat(state: State, ctx: Context<Config>): void {
   for (const peer of ctx.peers) replicate(state, ctx, peer)
-  ctx.arm('heartbeat', Number(ctx.config['heartbeatMs']))
+  ctx.arm('heartbeat', ctx.config.heartbeatMs)
 }
 
-function replicate({ currentTerm, log, nextIndex, commitIndex }: State, ctx: Context, peer: string): void {
+function replicate(
+  { currentTerm, log, nextIndex, commitIndex }: State,
+  ctx: Context<Config>,
+  peer: string,
+): void {
   const prevLogIndex = nextIndex.get(peer)! - 1
   ctx.send(peer, {
     type: 'AppendEntries',
@@ -236,20 +248,20 @@ function replicate({ currentTerm, log, nextIndex, commitIndex }: State, ctx: Con
   })
 }
 
-function commitMajority(state: State, ctx: Context): void {
+function commitMajority(state: State, ctx: Context<Config>): void {
   const matches = [state.log.length, ...state.matchIndex.values()].sort((a, b) => b - a)
   const index = matches[Math.floor(matches.length / 2)]!
   if (termAt(state.log, index) === state.currentTerm) commit(state, ctx, index)
 }
 
-function commit(state: State, ctx: Context, index: number): void {
+function commit(state: State, ctx: Context<Config>, index: number): void {
   if (index <= state.commitIndex) return
   if (state.lastApplied === state.commitIndex) ctx.arm('apply', APPLY_MS)
   state.commitIndex = index
   answerReads(state, ctx)
 }
 
-function apply(state: State, ctx: Context): void {
+function apply(state: State, ctx: Context<Config>): void {
   for (const { id, value } of state.log.slice(state.lastApplied, state.commitIndex)) {
     state.lastApplied++
     if (id !== '' && !state.written.has(id)) {
@@ -264,7 +276,7 @@ function apply(state: State, ctx: Context): void {
 
 function logHandlers() {
   return {
-    put(state: State, { from, op, body }: Received<'put'>, ctx: Context) {
+    put(state: State, { from, op, body }: Received<'put'>, ctx: Context<Config>) {
       // Code 0 leaves the outcome open, because a duplicate of this request may still reach a leader.
       if (state.role !== 'leader')
         return ctx.reply({ from, op }, { type: 'error', code: 0, text: 'this server is not the leader' })
@@ -273,39 +285,39 @@ function logHandlers() {
       for (const peer of ctx.peers) replicate(state, ctx, peer)
     },
 
-    RequestVote(state: State, { from, body }: Received<'RequestVote'>, ctx: Context) {
+    RequestVote(state: State, { from, body }: Received<'RequestVote'>, ctx: Context<Config>) {
       seeTerm(state, body.term, ctx)
       const last = termAt(state.log, state.log.length)
       const isUpToDate =
         body.lastLogTerm > last || (body.lastLogTerm === last && body.lastLogIndex >= state.log.length)
-      const isFree = state.votedFor === null || state.votedFor === from
-      const voteGranted = body.term === state.currentTerm && isFree && isUpToDate
+      const canVote = state.votedFor === null || state.votedFor === from
+      const voteGranted = body.term === state.currentTerm && canVote && isUpToDate
       if (voteGranted) {
         state.votedFor = from
-        keep(state, ctx)
-        waitForLeader(ctx)
+        persist(state, ctx)
+        resetElectionTimer(ctx)
       }
       ctx.send(from, { type: 'RequestVoteResult', term: state.currentTerm, voteGranted })
     },
 
-    RequestVoteResult(state: State, { from, body }: Received<'RequestVoteResult'>, ctx: Context) {
+    RequestVoteResult(state: State, { from, body }: Received<'RequestVoteResult'>, ctx: Context<Config>) {
       seeTerm(state, body.term, ctx)
       if (state.role !== 'candidate' || body.term !== state.currentTerm || !body.voteGranted) return
       state.votes.add(from)
       countVotes(state, ctx)
     },
 
-    AppendEntries(state: State, { from, body }: Received<'AppendEntries'>, ctx: Context) {
+    AppendEntries(state: State, { from, body }: Received<'AppendEntries'>, ctx: Context<Config>) {
       const { term, prevLogIndex, prevLogTerm, entries, leaderCommit } = body
       seeTerm(state, term, ctx)
-      const answer = (success: boolean, index: number) =>
+      const reply = (success: boolean, index: number) =>
         ctx.send(from, { type: 'AppendEntriesResult', term: state.currentTerm, success, index })
-      if (term < state.currentTerm) return answer(false, 0)
+      if (term < state.currentTerm) return reply(false, 0)
       state.role = 'follower'
       state.leader = from
-      waitForLeader(ctx)
+      resetElectionTimer(ctx)
       if (termAt(state.log, prevLogIndex) !== prevLogTerm)
-        return answer(false, Math.min(prevLogIndex - 1, state.log.length))
+        return reply(false, Math.min(prevLogIndex - 1, state.log.length))
       const firstNew = entries.findIndex(({ term }, i) => termAt(state.log, prevLogIndex + i + 1) !== term)
       if (firstNew >= 0) {
         state.log.length = prevLogIndex + firstNew
@@ -318,10 +330,10 @@ function logHandlers() {
       }
       const index = prevLogIndex + entries.length
       commit(state, ctx, Math.min(leaderCommit, index))
-      answer(true, index)
+      reply(true, index)
     },
 
-    AppendEntriesResult(state: State, { from, body }: Received<'AppendEntriesResult'>, ctx: Context) {
+    AppendEntriesResult(state: State, { from, body }: Received<'AppendEntriesResult'>, ctx: Context<Config>) {
       const { term, success, index } = body
       seeTerm(state, term, ctx)
       if (state.role !== 'leader' || term !== state.currentTerm) return
@@ -336,17 +348,17 @@ function logHandlers() {
 
 function logTimers() {
   return {
-    election(state: State, ctx: Context) {
+    election(state: State, ctx: Context<Config>) {
       state.role = 'candidate'
       state.leader = null
       state.currentTerm++
       state.votedFor = ctx.self
       state.votes = new Set([ctx.self])
-      keep(state, ctx)
+      persist(state, ctx)
       const lastLogIndex = state.log.length
       const lastLogTerm = termAt(state.log, lastLogIndex)
       ctx.broadcast({ type: 'RequestVote', term: state.currentTerm, lastLogTerm, lastLogIndex })
-      waitForLeader(ctx)
+      resetElectionTimer(ctx)
       countVotes(state, ctx)
     },
     heartbeat: sendHeartbeat,

@@ -113,7 +113,9 @@ export function elect(run: HandRun, node: string): HandRun {
 
 /** Who leads the latest term. */
 export function leaderOf(run: HandRun): string {
-  return run.outputs.findLast(({ body }) => body.type === 'elected')?.node ?? run.fail('no leader was elected')
+  return (
+    run.outputs.findLast(({ body }) => body.type === 'elected')?.node ?? run.fail('no leader was elected')
+  )
 }
 
 /** The response that a client received, or null. */

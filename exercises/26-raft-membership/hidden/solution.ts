@@ -6,7 +6,7 @@ interface Configuration {
   members: readonly string[]
 }
 
-type Question =
+type Request =
   | { type: 'groups'; configurations: readonly Configuration[]; commitIndex: number }
   | { type: 'mayLead'; configurations: readonly Configuration[]; commitIndex: number }
   | {
@@ -19,41 +19,40 @@ type Question =
       wanted: readonly string[]
     }
 
-export const membership = defineNode<object, Question>({
+export const membership = defineNode<object, Request>({
   start: () => ({}),
 
   on: {
     /** The latest configuration is in effect, whether it is committed or not. */
-    groups(_state, question, ctx) {
-      const latest = question.body.configurations.at(-1)!
-      ctx.reply(question, { type: 'groups_ok', groups: [latest.members] })
+    groups(_state, message, ctx) {
+      const latest = message.body.configurations.at(-1)!
+      ctx.reply(message, { type: 'groups_ok', groups: [latest.members] })
     },
 
     /** A server may lead until its removal is committed. */
-    mayLead(_state, question, ctx) {
-      const { configurations, commitIndex } = question.body
+    mayLead(_state, message, ctx) {
+      const { configurations, commitIndex } = message.body
       const committed = configurations.findLastIndex(({ index }) => index <= commitIndex)
       const may = configurations.slice(committed).some(({ members }) => members.includes(ctx.self))
-      ctx.reply(question, { type: 'mayLead_ok', may })
+      ctx.reply(message, { type: 'mayLead_ok', may })
     },
 
-    next(_state, question, ctx) {
-      const { configurations, commitIndex, term, committedTerm, matchIndex, wanted } = question.body
+    next(_state, message, ctx) {
+      const { configurations, commitIndex, term, committedTerm, matchIndex, wanted } = message.body
       const { index, members } = configurations.at(-1)!
-      const answer = (next: readonly string[] | null) =>
-        ctx.reply(question, { type: 'next_ok', members: next })
-      if (index > commitIndex) return answer(null)
-      if (committedTerm !== term) return answer(null)
+      const reply = (next: readonly string[] | null) => ctx.reply(message, { type: 'next_ok', members: next })
+      if (index > commitIndex) return reply(null)
+      if (committedTerm !== term) return reply(null)
       const added = wanted.filter((name) => !members.includes(name))
       if (added.length > 0) {
         const ready = added.find((name) => matchIndex[name]! >= commitIndex)
-        return answer(ready === undefined ? null : [...members, ready])
+        return reply(ready === undefined ? null : [...members, ready])
       }
       const removed = members.filter((name) => !wanted.includes(name))
-      if (removed.length === 0) return answer(null)
-      // The leader goes last, because nobody else knows what is wanted.
+      if (removed.length === 0) return reply(null)
+      // The leader goes last, because no other server knows the wanted members.
       const first = removed.find((name) => name !== ctx.self) ?? ctx.self
-      answer(members.filter((name) => name !== first))
+      reply(members.filter((name) => name !== first))
     },
   },
 })

@@ -67,7 +67,11 @@ export function protocol(): Protocol {
     requests: {
       write: { to: 'server', fields: { key: 'x', value: 1 }, says: 'sets the value of a key' },
       read: { to: 'server', fields: { key: 'x' }, says: 'reads the value of a key through the log' },
-      peek: { to: 'server', fields: { key: 'x' }, says: "reads this server's local value, bypassing the log" },
+      peek: {
+        to: 'server',
+        fields: { key: 'x' },
+        says: "reads this server's local value, bypassing the log",
+      },
       members: { to: 'server', fields: { members: ['n1', 'n2', 'n3'] }, says: 'sets the members' },
     },
     label(body) {

@@ -1,11 +1,11 @@
 /** Snapshots: your answer. The task is in task.md; `splitbrain check raft-snapshot` runs the checks. */
 import { type Body, defineNode, type Json } from 'splitbrain'
-import { type RaftMessage, type RaftState, raft } from './raft.ts'
+import { type Config, type RaftMessage, type RaftState, raft } from './raft.ts'
 
 /** A client's last applied request, and the reply to it. */
 type Session = {
   readonly n: number
-  readonly answer: Body
+  readonly reply: Body
 }
 
 interface State extends RaftState {
@@ -32,10 +32,10 @@ const log = raft<State>({
   apply(state, _ctx, command) {
     const { client, n, request } = command as unknown as Command
     const session = state.sessions.get(client)
-    if (session !== undefined && n <= session.n) return session.answer
-    const answer = carryOut(state, request)
-    state.sessions.set(client, { n, answer })
-    return answer
+    if (session !== undefined && n <= session.n) return session.reply
+    const reply = execute(state, request)
+    state.sessions.set(client, { n, reply })
+    return reply
   },
 
   applied(_state, _ctx) {
@@ -48,16 +48,16 @@ const log = raft<State>({
   },
 })
 
-function carryOut({ map }: State, request: Command['request']): Body {
+function execute({ map }: State, request: Command['request']): Body {
   if (request.type === 'read') return { type: 'read_ok', value: map.get(request.key) ?? null }
   map.set(request.key, request.value)
   return { type: 'write_ok' }
 }
 
-export const server = defineNode<State, Message>({
+export const server = defineNode<State, Message, Config>({
   start(ctx) {
     // If the disk has a snapshot, restore it. The log then starts after its last entry.
-    const members = ctx.config['members'] as readonly string[]
+    const { members } = ctx.config
     return { ...log.start(ctx, { index: 0, term: 0 }, members), map: new Map(), sessions: new Map() }
   },
 

@@ -15,7 +15,15 @@ interface CacheState {
   granted: number
 }
 
-export const cache = defineNode<CacheState, ToCache>({
+/** The type of `ctx.config`. */
+type Config = {
+  /** How long a lease lasts after its miss. */
+  leaseMs: number
+  /** How long a value stays cached after its fill. */
+  ttlMs: number
+}
+
+export const cache = defineNode<CacheState, ToCache, Config>({
   start(ctx) {
     const boot = (ctx.disk.read<number>('boots') ?? 0) + 1
     ctx.disk.write('boots', boot)
@@ -30,7 +38,7 @@ export const cache = defineNode<CacheState, ToCache>({
       if (entry !== undefined) return ctx.send(from, { type: 'wait', key, id })
       const token = `${state.boot}.${++state.granted}`
       state.entries.set(key, { token })
-      ctx.arm('expiry', Number(ctx.config['leaseMs']), key)
+      ctx.arm('expiry', ctx.config.leaseMs, key)
       ctx.send(from, { type: 'miss', key, id, token })
     },
 
@@ -39,7 +47,7 @@ export const cache = defineNode<CacheState, ToCache>({
       if (lease === undefined || !('token' in lease) || lease.token !== token) return
       state.entries.set(key, { value })
       // Each key has one timer, so this replaces the timer of the lease.
-      ctx.arm('expiry', Number(ctx.config['ttlMs']), key)
+      ctx.arm('expiry', ctx.config.ttlMs, key)
     },
 
     invalidate(state, { from, body: { key, id } }, ctx) {

@@ -16,12 +16,16 @@ type ToServer =
 
 type Heartbeat = { type: 'heartbeat'; synced: number }
 
-function serversOf(ctx: Context): string[] {
-  return ctx.config['servers'] as string[]
+/** The type of `ctx.config`, for the servers and the view service. */
+type Config = {
+  /** The names of all servers. The first two are the primary and the backup of view 1. */
+  servers: readonly string[]
+  /** How long the view service waits for a heartbeat. */
+  timeoutMs: number
 }
 
-function firstView(ctx: Context): View {
-  const [primary, backup] = serversOf(ctx)
+function firstView(ctx: Context<Config>): View {
+  const [primary, backup] = ctx.config.servers
   return { number: 1, primary: primary!, backup: backup! }
 }
 
@@ -90,7 +94,7 @@ function submit(state: ServerState, message: Message<Request>, ctx: Context): vo
   replicate(state, ctx)
 }
 
-export const server = defineNode<ServerState, ToServer>({
+export const server = defineNode<ServerState, ToServer, Config>({
   start(ctx) {
     ctx.arm('heartbeat', 100)
     const durable = ctx.disk.read<Durable>('replica') ?? { view: firstView(ctx), log: [], synced: 1 }
@@ -136,21 +140,21 @@ interface ViewsState extends Lineup {
   isSynced: boolean
 }
 
-function watch(name: string, ctx: Context): void {
-  ctx.arm('timeout', Number(ctx.config['timeoutMs']), name)
+function watch(name: string, ctx: Context<Config>): void {
+  ctx.arm('timeout', ctx.config.timeoutMs, name)
 }
 
-function announce(view: View, ctx: Context): void {
+function announce(view: View, ctx: Context<Config>): void {
   ctx.send(view.primary, { type: 'view', view })
   watch(view.primary, ctx)
   watch(view.backup, ctx)
 }
 
-export const views = defineNode<ViewsState, Heartbeat>({
+export const views = defineNode<ViewsState, Heartbeat, Config>({
   start(ctx) {
     const lineup = ctx.disk.read<Lineup>('lineup') ?? {
       view: firstView(ctx),
-      spares: serversOf(ctx).slice(2),
+      spares: ctx.config.servers.slice(2),
     }
     announce(lineup.view, ctx)
     return { ...lineup, isSynced: false }

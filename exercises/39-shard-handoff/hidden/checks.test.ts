@@ -15,7 +15,7 @@ test('serves only its own shards', {
     section: 'Stale routing',
     expected: 'the owner applies each add, and another server replies wrong_owner',
     why: 'a client with a stale routing table can send a request to any server',
-    hints: ['How does a server know which shards it starts with?', "Look in ctx.config['shards']."],
+    hints: ['How does a server know which shards it starts with?', 'Look in ctx.config.shards.'],
   },
 }, () => {
   const run = quiet()

@@ -1,7 +1,7 @@
 /** The rules of the task, each with the hint that a learner sees after breaking it. */
 export const rules = {
   first: {
-    says: "At first, a server serves exactly the shards in `ctx.config['shards']`, and every counter is 0.",
+    says: 'At first, a server serves exactly the shards in `ctx.config.shards`, and every counter is 0.',
     hint: 'Use the configuration only for a shard about which the disk says nothing.',
   },
   reject: {

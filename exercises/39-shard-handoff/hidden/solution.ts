@@ -11,7 +11,12 @@ type ToServer =
   | { type: 'install'; shard: string; epoch: number; rows: Row[]; sessions: Session[] }
   | { type: 'installed'; shard: string; epoch: number }
 
-type Config = { shards: string[] }
+/** The type of `ctx.config`. */
+type Config = {
+  /** The shards that this server owns at first. */
+  shards: string[]
+}
+
 type Shard = { status: 'serving' | 'frozen' | 'absent'; epoch: number; rows: Row[]; sessions: Session[] }
 
 function load(shard: string, ctx: Context<Config>): Shard {

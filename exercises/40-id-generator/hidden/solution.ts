@@ -9,7 +9,13 @@ interface State {
   sequence: number
 }
 
-export const generator = defineNode<State, { type: 'next' }>({
+/** The type of `ctx.config`. */
+type Config = {
+  /** This generator's worker ID, from 0 to 255. */
+  worker: number
+}
+
+export const generator = defineNode<State, { type: 'next' }, Config>({
   // Every ID so far has a timestamp below the stored limit.
   start: (ctx) => ({ timestamp: ctx.disk.read<number>('limit') ?? 0, sequence: 0 }),
 
@@ -23,7 +29,7 @@ export const generator = defineNode<State, { type: 'next' }>({
         ctx.disk.sync()
       }
       // JavaScript's shift operators truncate to 32 bits, so multiply instead.
-      const id = state.timestamp * 4096 + Number(ctx.config['worker']) * 16 + state.sequence
+      const id = state.timestamp * 4096 + ctx.config.worker * 16 + state.sequence
       state.sequence += 1
       ctx.reply(request, { type: 'next_ok', id })
     },

@@ -103,7 +103,7 @@ export const participant = defineNode<ParticipantState, ToParticipant>({
     const phases = new Map(ctx.disk.read<[string, Phase][]>('phases') ?? [])
     for (const [tx, phase] of phases) {
       if (phase === 'prepared') ctx.arm('doubt', 0, tx)
-      // Power may have gone between the record and its announcement.
+      // A crash may have come between the record and its output.
       else ctx.output({ type: 'decide', tx, decision: phase })
     }
     return { phases }
@@ -132,7 +132,7 @@ export const participant = defineNode<ParticipantState, ToParticipant>({
       if (phase === 'prepared' || phase === undefined) finish(state, ctx, tx, decision)
     },
     howDidItEnd(state, { from, body: { tx } }, ctx) {
-      // Not asked yet: no promise was given, so abort now, and nobody can commit any more.
+      // This participant hasn't voted, so it may still abort, which rules out a commit.
       if (!state.phases.has(tx)) finish(state, ctx, tx, 'abort')
       const phase = state.phases.get(tx)
       if (phase === 'commit' || phase === 'abort') ctx.send(from, { type: 'decision', tx, decision: phase })

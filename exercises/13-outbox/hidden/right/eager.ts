@@ -1,7 +1,7 @@
-/** Publishes as soon as the order is paid, and again until it is confirmed; gives a closed account three chances. */
+/** Publishes as soon as the order is paid, and again until it is confirmed; rejects a closed account after three deliveries. */
 import { type Context, defineNode } from 'splitbrain'
 
-/** All that orders has to remember, as one value: it changes in one write. */
+/** The producer's durable state, stored as one value so that it changes atomically. */
 interface Book {
   readonly open: readonly string[]
 }

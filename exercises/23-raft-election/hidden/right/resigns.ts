@@ -1,4 +1,4 @@
-/** A leader whom no majority answers resigns (check-quorum); term and vote are written once a message. */
+/** A leader steps down if no majority replies (check-quorum). The term and vote are stored once per message. */
 import { type Context, defineNode } from 'splitbrain'
 
 type Message =
@@ -12,7 +12,7 @@ interface State {
   votedFor: string | null
   isCandidate: boolean
   isLeader: boolean
-  /** Who voted for this candidate, or answered this leader since it last counted. */
+  /** The servers that voted for this candidate, or replied to this leader since its last quorum check. */
   heard: string[]
 }
 
@@ -29,7 +29,7 @@ function save(state: State, ctx: Context): void {
   ctx.disk.sync()
 }
 
-/** True where the term was a later one; what it changes is yet to be saved. */
+/** Returns whether the term was a later one. The caller has to save the change. */
 function follow(state: State, term: number, ctx: Context): boolean {
   if (term <= state.currentTerm) return false
   Object.assign(state, { currentTerm: term, votedFor: null })

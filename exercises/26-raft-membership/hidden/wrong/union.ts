@@ -1,5 +1,5 @@
 // fails: keeps the quorums of successive configurations overlapping
-/** Joint consensus with one majority of all names together. */
+/** Joint consensus with a single majority of the union of both configurations. */
 import { type Context, defineNode } from 'splitbrain'
 
 interface Configuration {

@@ -1,6 +1,7 @@
 /** Raft with snapshots: a replicated map whose log is compacted. */
 import { type Body, type Context, defineNode, type Json } from 'splitbrain'
 import {
+  type Config,
   type Entry,
   logName,
   membersAt,
@@ -13,7 +14,7 @@ import {
 /** A client's last applied request, and the reply to it. */
 type Session = {
   readonly n: number
-  readonly answer: Body
+  readonly reply: Body
 }
 
 interface State extends RaftState {
@@ -46,15 +47,15 @@ const log = raft<State>({
   apply(state, _ctx, command) {
     const { client, n, request } = command as unknown as Command
     const session = state.sessions.get(client)
-    if (session !== undefined && n <= session.n) return session.answer
-    const answer = carryOut(state, request)
-    state.sessions.set(client, { n, answer })
-    return answer
+    if (session !== undefined && n <= session.n) return session.reply
+    const reply = execute(state, request)
+    state.sessions.set(client, { n, reply })
+    return reply
   },
 
   applied(state, ctx) {
     const { lastApplied: index, included } = state
-    if (index - included.index <= Number(ctx.config['mostEntries'])) return
+    if (index - included.index <= ctx.config.mostEntries) return
     const { term } = state.log[index - included.index - 1]!
     const members = membersAt(state, index)
     save(state, ctx, { index, term, members, map: [...state.map], sessions: [...state.sessions] })
@@ -66,7 +67,7 @@ const log = raft<State>({
   },
 })
 
-function carryOut({ map }: State, request: Command['request']): Body {
+function execute({ map }: State, request: Command['request']): Body {
   if (request.type === 'read') return { type: 'read_ok', value: map.get(request.key) ?? null }
   map.set(request.key, request.value)
   return { type: 'write_ok' }
@@ -75,30 +76,30 @@ function carryOut({ map }: State, request: Command['request']): Body {
 /** Replaces the log up to the snapshot. At every point, the disk holds either the old or the new state. */
 function save(state: State, ctx: Context, snapshot: Snapshot): void {
   const { index, term, members } = snapshot
-  const behind = entriesBehind(state, snapshot)
+  const suffix = entriesAfter(state, snapshot)
   ctx.disk.truncate(logName(index), 0)
-  for (const entry of behind) ctx.disk.append(logName(index), entry)
+  for (const entry of suffix) ctx.disk.append(logName(index), entry)
   ctx.disk.sync()
   ctx.disk.write('snapshot', snapshot)
   ctx.disk.sync()
   ctx.disk.truncate(logName(state.included.index), 0)
   state.included = { index, term }
   state.members = members
-  state.log = behind
+  state.log = suffix
 }
 
 /** Returns the entries after the snapshot, or none if the log conflicts with its last entry. */
-function entriesBehind({ log, included }: State, { index, term }: Position): readonly Entry[] {
+function entriesAfter({ log, included }: State, { index, term }: Position): readonly Entry[] {
   const count = index - included.index
   return log[count - 1]?.term === term ? log.slice(count) : []
 }
 
-export const server = defineNode<State, Message>({
+export const server = defineNode<State, Message, Config>({
   start(ctx) {
     const snapshot = ctx.disk.read<Snapshot>('snapshot')
     const { index, term, members, map, sessions } = snapshot ?? {
       ...{ index: 0, term: 0, map: [], sessions: [] },
-      members: ctx.config['members'] as readonly string[],
+      members: ctx.config.members,
     }
     return { ...log.start(ctx, { index, term }, members), map: new Map(map), sessions: new Map(sessions) }
   },
