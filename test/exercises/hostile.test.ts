@@ -10,7 +10,7 @@ import { commandOf, descendants } from './processes.ts'
 
 const answers = new CheckedAnswers('09-two-phase-commit')
 const LAUNCHER = `${packageRoot()}/cli/splitbrain.cjs`
-const HUNG_IN = 'votes yes when it can'
+const HUNG_IN = 'votes yes if configured to'
 
 test('an infinite loop is reported with its check and handler, and later checks are skipped', async () => {
   const report = await answers.check(answerThat('while (true) state.n++'))
@@ -129,11 +129,11 @@ test.each([
     const source = answerThat('').replace('on: { begin', `on: { inquire() { ${hang} }, begin`)
     const { checks } = await answers.check(source.replace("{ type: 'begin'; tx: string }>", 'never>'))
     expect(checks.slice(0, 5).map(({ name, verdict }) => `${verdict} ${name}`)).toEqual([
-      'passed asks every participant to prepare',
-      'failed votes yes when it can',
-      'failed votes no when it must',
-      'failed votes either way when it is free to',
-      'failed answers for a transaction it has no record of: abort',
+      'passed sends prepare to every participant',
+      'failed votes yes if configured to',
+      'failed votes no if configured to',
+      'failed votes as ctx.pick chooses',
+      'failed presumes abort for an unknown transaction',
     ])
     expect(checks[4]).toMatchObject({ place, happened: expect.stringMatching(happened) })
     expect(checks[4]!.why).toMatch(/The checks after this one were not run$/)

@@ -43,7 +43,7 @@ const idOf = (state: State, ctx: Context) => `${sessionOf(state, ctx)}lock`
 /** Sends the request of a step. The timer retries it, which also keeps the session alive. */
 function request(state: State, ctx: Context<Config>, step: State['step']): void {
   state.step = step
-  const service = ctx.config.service
+  const { service } = ctx.config
   const session = sessionOf(state, ctx)
   ctx.arm('again', RETRY_MS)
   if (step === 'create') ctx.send(service, { type: 'create', session, id: idOf(state, ctx) })

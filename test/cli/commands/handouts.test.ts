@@ -21,7 +21,7 @@ function splitbrain(...words: readonly string[]): { code: number | null; out: st
 }
 
 test('class prints a table, writes an anonymous page, and reports a corrupt file', () => {
-  const result = { checks: 19, failing: 'votes yes when it can', hints: 1, gaveUp: true }
+  const result = { checks: 19, failing: 'votes yes if configured to', hints: 1, gaveUp: true }
   const progress = progressText(withExercise(NO_PROGRESS, 'two-phase-commit', result))
   mkdirSync(join(folder, 'hw'))
   writeFileSync(join(folder, 'hw', 'jane.json'), progress)
@@ -31,9 +31,11 @@ test('class prints a table, writes an anonymous page, and reports a corrupt file
   expect([code, err]).toEqual([0, 'bob, bob.json: it is damaged, or it is no progress\nwrote page.html\n'])
   expect(out).toMatch(/^The progress of 1 student\.$/m)
   expect(out).toMatch(/^09 Two-phase commit, tried by 1 +- +1 +1 +1$/m)
-  expect(out).toMatch(/^ {2}votes yes when it can +- +1 +1 +1$/m)
+  expect(out).toMatch(/^ {2}votes yes if configured to +- +1 +1 +1$/m)
   const page = readFileSync(join(folder, 'page.html'), 'utf8')
-  expect(page).toContain('<th scope="row">votes yes when it can</th><td>0</td><td>1</td><td>1</td><td>1</td>')
+  expect(page).toContain(
+    '<th scope="row">votes yes if configured to</th><td>0</td><td>1</td><td>1</td><td>1</td>',
+  )
   expect(page).not.toMatch(/jane|bob/)
 
   const { exercises, problems } = JSON.parse(splitbrain('class', 'hw', '--json', '-o', 'report.json').out)

@@ -78,7 +78,7 @@ test('the trace of a random run is matched to its model by node names and parame
   tags: 'full',
 }, async () => {
   const file = await answers.writeKnown(exercise, 'waits-for-ever')
-  const chaos = await resultOf(file, 'everyone decides once all is repaired')
+  const chaos = await resultOf(file, 'terminates once the faults end')
   const told = await checker.retell(file, chaos.trace!.token)
   expect(told).toMatchObject({ kind: 'walked', walked: { stopped: null } })
 })
