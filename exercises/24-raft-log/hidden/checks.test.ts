@@ -373,7 +373,7 @@ function expectAnswers(
     const [wanted, at] = expected[i]!
     if (success !== wanted || (success && index !== at))
       run.fail(
-        `reply ${i + 1} was ${success ? `a success with index ${index}` : 'a rejection'} instead of ${wanted ? `a success with index ${at}` : 'a rejection'}`,
+        `reply ${i + 1} was ${success ? `a success with ${Number.isNaN(index) ? 'no index' : `index ${index}`}` : 'a rejection'} instead of ${wanted ? `a success with index ${at}` : 'a rejection'}`,
       )
   })
 }
