@@ -1,5 +1,5 @@
-// fails: takes steps whose majorities meet
-/** Joint consensus with one majority of all names together. */
+// fails: keeps the quorums of successive configurations overlapping
+/** Joint consensus with a single majority of the union of both configurations. */
 import { type Context, defineNode } from 'splitbrain'
 
 interface Configuration {
