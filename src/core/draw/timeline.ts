@@ -39,14 +39,17 @@ export function timelineOf(
   return { kind: 'timeline', lanes: [...new Set([...clients, ...model.cluster.names])], rows }
 }
 
-/** Returns the label for a message's arrow. */
+/** Returns the label for a message's arrow, or the whole message if it lacks a field that the label shows. */
 export function labelOf(model: Model, body: StepRecord['outputs'][number]['body']): string {
   const { label } = model.protocol
   if (label === undefined) return body.type
-  return label(body, (by, value, signature) => {
+  const text = label(body, (by, value, signature) => {
     if (typeof signature !== 'string' || !model.cluster.names.includes(by)) return false
     return model.signatures.verify(by, canonicalText(value), signature)
   })
+  return /(?<![a-z])undefined\b/.test(text) && !canonicalText(body).includes('undefined')
+    ? bodyText(body)
+    : text
 }
 
 function rowsOfStep(model: Model, record: StepRecord, labels: TimelineOptions['labels']): What[] {
