@@ -99,13 +99,34 @@ export class Electorate {
 
   /** Waits for the server to start an election, and lets some peers vote. */
   elect(random: Random): void {
-    const { monitor, electionMs } = this.options
-    for (let tries = 0; tries < 2 && monitor.role !== 'leader'; tries++) {
-      const { term } = monitor
-      const isWaiting = (): boolean => monitor.term === term && monitor.role !== 'leader'
-      for (let i = 0; i < 9 && isWaiting(); i++) this.trial.wait(electionMs / 4)
+    for (let tries = 0; tries < 2 && this.options.monitor.role !== 'leader'; tries++) {
+      this.awaitCampaign()
       this.answerLatest(this.quorum(random), 'RequestVote', random)
     }
+  }
+
+  private awaitCampaign(): void {
+    const { monitor, electionMs } = this.options
+    const { term } = monitor
+    const isWaiting = (): boolean => monitor.term === term && monitor.role !== 'leader'
+    for (let i = 0; i < 9 && isWaiting(); i++) this.trial.wait(electionMs / 4)
+  }
+
+  /** The server loses a three-way election, hears from the winner, and then gets the third candidate's request. */
+  outvote(random: Random): void {
+    const { monitor, peers, lastOf } = this.options
+    this.awaitCampaign()
+    const { term, role } = monitor
+    const free = peers.filter((peer) => this.termOf(peer) < term)
+    const [winner, rival, ...others] = random.sample(free, free.length)
+    if (role !== 'candidate' || winner === undefined || rival === undefined) return
+    this.runFor(rival, term, true)
+    const request = this.letters.at(-1)!
+    this.runFor(winner, term, random.chance(0.5))
+    const votes = others.filter((voter) => this.vote(voter, winner, term, lastOf(winner))).length
+    if (1 + votes >= majorityOf(peers.length + 1)) this.options.won(winner, term, random)
+    if (random.chance(0.3)) this.trial.crash()
+    this.deliver(request)
   }
 
   /** Every peer that still can asks for a vote in a term that the server may be in, earliest term first. */
@@ -128,6 +149,7 @@ export class Electorate {
     return {
       campaign: move(2, candidates, (peer, random) => void this.campaign(peer, random)),
       takeOver: move(2, candidates, (peer, random) => this.takeOver(peer, random)),
+      outvote: move(1, (random) => this.outvote(random)),
       elect: move(4, (random) => this.elect(random)),
       answer: move(3, positions(this.requests), (i, random) =>
         this.answer(this.requests[i]!, random.chance(0.2)),
