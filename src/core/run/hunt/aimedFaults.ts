@@ -26,11 +26,14 @@ export class AimedFaults {
   readonly #load: AwkwardClients
   /** The chance of a reboot at a sensitive moment, and of ending an episode at each kind of progress. */
   readonly #rates: {
-    readonly [of in 'reboot' | 'forget' | 'endOnWin' | 'endOnResult' | 'endOnWrite']: number
+    readonly [of in 'reboot' | 'rebootOusted' | 'forget' | 'endOnWin' | 'endOnResult' | 'endOnWrite']: number
   }
   /** The node that last answered a client or seemed to win an election, and all that ever did. */
   #leader: string | null = null
   readonly #leaders = new Set<string>()
+  /** The number of times that the leader has changed, and that one node's timeouts weren't enough for that. */
+  #wins = 0
+  #failedRiggings = 0
 
   constructor(
     private readonly clients: RetryingClients,
@@ -42,6 +45,7 @@ export class AimedFaults {
     this.#load = new AwkwardClients(clients, workload, random)
     this.#rates = {
       reboot: random.choose([0, 0, 0.1, 0.3]),
+      rebootOusted: random.choose([0, 0.3, 0.7]),
       forget: random.choose([0.25, 0.7]),
       endOnWin: random.choose([0, 0.3, 0.6]),
       endOnResult: random.choose([0.2, 0.5, 0.9]),
@@ -76,21 +80,31 @@ export class AimedFaults {
     const episode = drawEpisode(fault, cluster.names, random.chance(0.85) ? leader : null, random)
     const isOusted = leader !== null && episode.outsiders.includes(leader) && fault !== 'mesh'
     if (isOusted && fault !== 'crash' && random.chance(0.3)) this.#holdReplies(leader)
+    if (fault === 'race') this.#settle()
     inject(cluster, episode, random)
     if (fault === 'relay') this.#rigElection(episode)
     // An isolated leader gets work of its own, so that its log diverges.
     if (isOusted && fault !== 'pause') this.#load.ask(leader, random.integer(0, 2))
     if (isOusted && fault !== 'pause' && random.chance(0.4)) this.#deceive(leader, false)
     if (isOusted) this.#network.endReign(leader)
-    if (fault === 'mesh') this.#load.ask(leader ?? episode.bridge, random.integer(1, 4))
-    else if (fault !== 'relay' || this.clients.open.size === 0) this.#load.ask(episode.bridge, 1)
+    // A write just before a race would leave both candidates with logs too short to win.
     if (fault === 'race') this.#awaitTimeouts(episode)
+    else if (fault === 'mesh') this.#load.ask(leader ?? episode.bridge, random.integer(1, 4))
+    else if (fault !== 'relay' || this.clients.open.size === 0) this.#load.ask(episode.bridge, 1)
     // A node that reboots after everything it says reveals whatever it should have stored.
     const forgets = (fault === 'bridge' || fault === 'race') && random.chance(0.6)
     const forgetful = random.chance(0.6) ? episode.bridge : random.choose(cluster.names)
     const ms = fault === 'mesh' && leader !== null ? random.integer(10, 80) : random.integer(300, 700)
-    this.#runUntil(cluster.timeUs + ms * MS, fault, forgets ? forgetful : null)
+    const wins = this.#wins
+    this.#runUntil(cluster.timeUs + (fault === 'relay' ? 350 : ms) * MS, fault, forgets ? forgetful : null)
+    // Some designs hold an election only when a majority has timed out.
+    if (fault === 'relay' && this.#wins === wins) {
+      if (cluster.late.length > episode.outsiders.length) this.#failedRiggings++
+      cluster.late = episode.outsiders
+      this.#runUntil(cluster.timeUs + 400 * MS, fault, null)
+    }
     if (fault === 'pause') for (const node of episode.outsiders) this.#deceive(node, true)
+    if (isOusted && random.chance(this.#rates.rebootOusted)) this.#reboot(leader)
     cluster.release(() => random.integer(0, 20 * MS))
     cluster.repair()
     this.#load.dropProbes()
@@ -118,7 +132,7 @@ export class AimedFaults {
     if (!isReplaced || random.chance(0.3)) this.#load.ask(node, 1, true)
     cluster.fireImminent(node)
     if (isReplaced && random.chance(0.8)) cluster.deliverHeld(node)
-    if (random.chance(0.7)) this.#network.replayReigns(node)
+    if (random.chance(0.7)) this.#network.replayReigns(node, 'to')
     else this.#network.replayTo(node, 8)
   }
 
@@ -127,7 +141,8 @@ export class AimedFaults {
     const { names } = this.#cluster
     const running = names.filter((node) => !outsiders.includes(node))
     const favorite = this.random.choose([...running, ...running.filter((node) => this.#leaders.has(node))])
-    this.#cluster.late = names.filter((node) => node !== favorite)
+    const isRigged = this.#failedRiggings <= this.#wins / 2
+    this.#cluster.late = isRigged ? names.filter((node) => node !== favorite) : outsiders
   }
 
   /** Holds all messages until a node on each side has timed out, so that both campaign in the same term. */
@@ -143,8 +158,16 @@ export class AimedFaults {
         outsiders.includes(node) === outsiders.includes(choice.node)
       cluster.late = cluster.names.filter((node) => cluster.late.includes(node) || isSameSide(node))
     }
-    cluster.release(() => this.random.integer(0, 20 * MS))
+    const spreadUs = this.random.choose([1, 1, 20]) * MS
+    cluster.release(() => this.random.integer(0, spreadUs))
     cluster.late = []
+  }
+
+  /** Lets the nodes catch up with each other, so that any of them could win an election. */
+  #settle(): void {
+    const untilUs = this.#cluster.timeUs + 70 * MS
+    while (this.#goesOn() && this.clients.next(untilUs) !== null)
+      for (const node of this.#cluster.names) this.#cluster.restart(node)
   }
 
   /** Lets the cluster work until `untilUs`, or until it has made enough progress to be disturbed again. */
@@ -159,17 +182,22 @@ export class AimedFaults {
       if (next === null) return
       const { step, done } = next
       for (const node of step.crashed) cluster.restart(node)
+      const named = namedLeader(step, this.#leader)
+      if (named !== null && cluster.isNode(named)) this.#leader = named
       const actor = this.#actorOf(step)
       const [wrote, won] = [changesDisk(step), seemsToWin(step)]
       if (actor !== null && (wrote || won) && random.chance(0.4)) this.#network.replayTo(actor, 3)
       if (done !== null && !load.isProbe(done)) {
         this.#afterResult()
+        // Counters that restart with each leader can be confused only if an earlier one has counted far.
+        if (this.#wins === 1 && requests > 3) for (let i = 0; i < 3; i++) load.probe(this.#leader!, true)
         if (awaitsWin) continue
         if (random.chance(fault === 'race' ? 0.2 : rates.endOnResult)) return
         if (requests-- > 0) load.ask(this.#leader!, 1)
         else endUs = Math.min(endUs, cluster.timeUs + 60 * MS)
       } else if (actor !== null && won) {
         awaitsWin &&= actor === this.#leader
+        if (actor !== this.#leader && random.chance(0.5)) this.#network.replayReigns(actor, 'from')
         this.#noteLeader(actor)
         if (random.chance(0.5)) load.probe(actor, random.chance(0.3))
         load.ask(actor, random.integer(fault === 'race' ? 1 : 0, 2))
@@ -202,6 +230,7 @@ export class AimedFaults {
 
   #noteLeader(node: string): void {
     this.#cluster.late = this.#cluster.late.filter((other) => other !== node)
+    if (node !== this.#leader) this.#wins++
     this.#leader = node
     this.#leaders.add(node)
   }
@@ -221,4 +250,11 @@ export class AimedFaults {
 function seemsToWin({ choice, sent }: StepRecord): boolean {
   if (choice.kind !== 'deliver' || choice.parcel.op !== null) return false
   return new Set(sent.flatMap(({ to, op }) => (op === null ? [to] : []))).size > 1
+}
+
+/** Returns the node that the supposed leader names instead of itself in a reply to a client, if any. */
+function namedLeader({ choice }: StepRecord, supposed: string | null): string | null {
+  if (choice.kind !== 'deliver' || choice.parcel.from !== supposed) return null
+  const { type, leader } = choice.parcel.body
+  return type === 'retry' && typeof leader === 'string' ? leader : null
 }

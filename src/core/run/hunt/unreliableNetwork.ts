@@ -10,7 +10,7 @@ const LOST: readonly number[] = []
 export class UnreliableNetwork {
   /** Earlier messages by receiver and type. Heartbeats teach nothing, so most come from eventful steps. */
   readonly #old = new Map<string, Map<string, SentMessage[]>>()
-  /** For each node, the last messages that it received in each of its periods as the leader. */
+  /** For each node, the last messages that it exchanged in each of its periods as the leader. */
   readonly #reigns = new Map<string, (readonly SentMessage[])[]>()
   readonly #rates: { readonly [fault in 'loss' | 'lostReply' | 'copy' | 'delay' | 'keep']: number }
 
@@ -41,14 +41,18 @@ export class UnreliableNetwork {
   }
 
   endReign(leader: string): void {
-    const last = this.cluster.receivedBy(leader).slice(-2 * (this.cluster.names.length - 1))
+    const last = this.cluster.names.flatMap((node) => {
+      const received = this.cluster.receivedBy(node)
+      if (node === leader) return received.slice(-2 * (this.cluster.names.length - 1))
+      return received.findLast(({ envelope }) => envelope.from === leader) ?? []
+    })
     this.#reigns.set(leader, [...(this.#reigns.get(leader) ?? []), last])
   }
 
-  /** Delivers the last messages of a node's latest reigns again. Their counters are the highest that it has seen. */
-  replayReigns(node: string): void {
-    if (this.duplicates)
-      for (const message of this.#reigns.get(node)?.slice(-3).flat() ?? []) this.#replay(message)
+  /** Delivers the last messages to or from a node in its latest reigns again. Their counters are the highest. */
+  replayReigns(leader: string, end: 'from' | 'to'): void {
+    const messages = this.duplicates ? (this.#reigns.get(leader)?.slice(-3).flat() ?? []) : []
+    for (const message of messages) if (message.envelope[end] === leader) this.#replay(message)
   }
 
   /** The message is already on its way, so no partition stops it. */
