@@ -33,21 +33,21 @@ export function randomRuns(stage: number): void {
       ],
     },
   }, () => {
-    const options = { workload, runs: 1000, steps: stage < 3 ? 40_000 : 15_000, deduplicates: stage > 1 }
+    const options = { workload, runs: 1000, steps: stage < 3 ? 40_000 : 25_000, deduplicates: stage > 1 }
     expect(hunted(randomClusters([1]), options)).toHold()
   })
   if (stage < 3) return
 
+  // Most bugs show on three servers, where a run is shorter.
   const series = [
-    ['three servers', 3, 70_000],
-    ['five servers', 5, 70_000],
-    ['three servers, in a longer search', 3, 90_000],
+    ['three servers', 3, 250_000],
+    ['five servers', 5, 110_000],
   ] as const
   for (const [i, [name, servers, steps]] of series.entries())
     test(`stays linearizable and available on ${name}`, {
       meta: {
         rung: 3,
-        points: 3,
+        points: 4,
         expected: `under partitions, pauses, crashes and old messages, every result fits one order of the requests, and ${stage < 4 ? 'a majority with n1' : 'any majority'} serves clients`,
         why: WHY,
         hintFor: HINT_FOR,
@@ -69,7 +69,7 @@ export function randomRuns(stage: number): void {
         needs,
         runs: 1000,
         firstRun: 100_000 * (i + 1),
-        steps: stage < 4 ? steps / 2 : steps,
+        steps: stage < 4 ? steps / 3 : steps,
       }
       expect(hunted(randomClusters([servers]), options)).toHold()
     })
