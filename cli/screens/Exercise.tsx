@@ -80,6 +80,9 @@ export function Exercise({ checks, course, problem, walk, watchLive }: ExerciseP
   const mistake = failed && `${failed.name}\n${failed.ruleHint ?? ''}`
   const hints = mistake === hinted.mistake ? hinted.count : 0
   const isTask = report === null || taskInRun === checks.reportedRun
+  // The previous failure stays on screen until the new run has a verdict, so say when it is out of date.
+  const isFixed =
+    !isTask && results?.some(({ name, verdict }) => name === failed?.name && verdict === 'passed')
   const hasPassed = results === null && report?.verdict === 'passed'
   const items = useMemo(() => mapItems({ ...course, progress }), [course, progress])
   const next = itemAfter(items, { kind: 'exercise', id: exercise.id })
@@ -264,6 +267,9 @@ export function Exercise({ checks, course, problem, walk, watchLive }: ExerciseP
       }
       notice={
         notice ??
+        (isFixed
+          ? toned('good', 'The check above passes now. The remaining ones are still running.')
+          : null) ??
         (checks.problem === null ? null : toned('bad', checks.problem)) ??
         (course.saveWarning === null ? null : toned('warn', course.saveWarning))
       }

@@ -205,6 +205,20 @@ describe('after the checks have changed', () => {
   })
 })
 
+test('says so when the failure on screen has passed in a run that is still going', async () => {
+  const course = fakeCourse()
+  const failing = reportOf(false)
+  const fixed = { ...failing.checks.find(({ verdict }) => verdict === 'failed')!, verdict: 'passed' } as const
+  const runs = [async () => failing, (onResult) => new Promise(() => onResult(fixed))]
+  const session = { ...course.openExercise(EXERCISE), check: (onResult) => runs.shift()!(onResult) }
+  const { screen } = await open(Object.assign(course, { openExercise: () => session }))
+  await screen.type('c')
+  await screen.sees('1 of 3 checks held')
+  expect(screen.text).not.toContain('passes now')
+  await screen.type('c')
+  await screen.sees('The check above passes now')
+})
+
 test('a reset asks for confirmation', async () => {
   const { screen } = await checked(false)
   await screen.type('r')
