@@ -200,7 +200,7 @@ function countedLessons(all: readonly MapItem[]): readonly Extract<MapItem, { ki
 /** Formats a status such as `9 of 34 lessons · 6 of 33 exercises · 14 h left`. */
 function courseStatus(all: readonly MapItem[], width: number): string {
   const lessons = countedLessons(all)
-  const exercises = all.filter((item) => item.kind === 'exercise')
+  const exercises = all.filter((item) => item.kind === 'exercise' && item.exercise.stage === undefined)
   const done = (items: readonly MapItem[]): string => `${items.filter(isDone).length} of ${items.length}`
   if (width < 60) return done(lessons)
   const minutes = minutesOf(lessons.filter((item) => !isDone(item)).map(({ lesson }) => lesson))

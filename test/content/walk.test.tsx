@@ -134,12 +134,12 @@ describe('from the first lesson to the last', () => {
     expect(later).toEqual([])
   })
 
-  test('at the end everything is done', async () => {
+  test('at the end everything is done, and the final project is next', async () => {
     const [ofLessons, ofExercises] = [lessons.length, exercises.length]
     expect(await mapStatus(course)).toMatch(
       `${ofLessons} of ${ofLessons} lessons · ${ofExercises} of ${ofExercises} exercises · all read`,
     )
-    expect(resumeCommand(course.progress)).toBeNull()
+    expect(resumeCommand(course.progress)).toMatch(/project --stage 1$/)
   })
 
   test('every word of the glossary was introduced once', () => {
