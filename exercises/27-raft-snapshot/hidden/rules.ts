@@ -14,7 +14,7 @@ export const rules = {
   },
   members: {
     says: 'A snapshot records the index and term of its last entry, and the members as of that entry.',
-    hint: "Take the term from the entry at the snapshot's index and the members from membersAt, and restore both in start and in InstallSnapshot.",
+    hint: "Take the term from the entry at the snapshot's index and the members from membersAt, and restore both in start and in InstallSnapshot. If the log's entry at that index has another term, the later entries must go too, and so must their members.",
   },
   durable: {
     says: 'A server keeps every entry that it has acknowledged, in its log or its snapshot, wherever it crashes, unless a later leader overwrites it.',

@@ -195,6 +195,18 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
               deliver(posted)
           },
         ),
+        // The server misses the view without its partner, and the next one looks like the one before.
+        samePair: move(
+          1,
+          () => peers.nextViews().filter(({ primary }) => primary === peers.view.primary),
+          (missed) => {
+            const pair = peers.view
+            if (view === pair && sentLogs.length > 0) deliver(peers.store(sentLogs.at(-1)!))
+            peers.change(missed)
+            for (const posted of peers.change({ ...pair, number: missed.number + 1 })) deliver(posted)
+            trial.wait(2 * HEARTBEAT_MS + 10)
+          },
+        ),
         replicate: move(
           4,
           () => (peers.view.backup === self ? [true, false] : []),

@@ -12,7 +12,7 @@ export const rules = {
   },
   increasing: {
     says: 'Each ID is higher than every ID that you sent before, even after a crash or a clock rollback.',
-    hint: 'Never lower the timestamp. Before each reply, the disk must already guarantee that a restart resumes above that ID.',
+    hint: 'Never lower the timestamp, and raise it when the sequence number wraps. Before each reply, the disk must already guarantee that a restart resumes above that ID.',
   },
   floor: {
     says: "An ID's timestamp is never lower than the clock, rounded down to a whole millisecond.",
