@@ -1,6 +1,7 @@
 /** Instruments every loop and function in JavaScript code with a counter that stops non-terminating code. */
 import { type Node, parse } from 'acorn'
 import MagicString from 'magic-string'
+import type { Probe } from './answerSource.ts'
 
 export interface FueledCode {
   /** A function expression that takes the globals visible to the code and returns an `Engine`. */
@@ -14,16 +15,6 @@ export interface FueledCode {
   readonly probes: readonly Probe[]
   /** Returns the sorted mapping from positions in the instrumented code to positions in the original. */
   segments(): readonly Segment[]
-}
-
-/** A function or a statement, as offsets in the original code. */
-export interface Probe {
-  readonly start: number
-  readonly end: number
-  /** The name of a function, which is empty for a callback. Null for a statement. */
-  readonly name: string | null
-  /** The index of the enclosing function's probe, or -1 at the top level. */
-  readonly owner: number
 }
 
 /**

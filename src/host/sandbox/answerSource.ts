@@ -1,5 +1,14 @@
 /** Describes an answer's source as plain data, so that the lines that a step ran can be shown. */
-import type { Probe } from './addFuel.ts'
+
+/** A function or a statement, as offsets in the original code. */
+export interface Probe {
+  readonly start: number
+  readonly end: number
+  /** The name of a function, which is empty for a callback. Null for a statement. */
+  readonly name: string | null
+  /** The index of the enclosing function's probe, or -1 at the top level. */
+  readonly owner: number
+}
 
 /** An inclusive range of 1-based lines in one of the answer's files. */
 export interface SourceRange {

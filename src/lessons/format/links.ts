@@ -32,7 +32,7 @@ export function linksOf(lesson: Lesson, lessons: readonly Lesson[]): readonly Li
 }
 
 /** Returns the links in a Markdown text, in document order. */
-export function linksIn(markdown: string): readonly Tokens.Link[] {
+export function linksIn(markdown: string): readonly { readonly href: string; readonly text: string }[] {
   const links: Tokens.Link[] = []
   marked.walkTokens(Lexer.lex(markdown), (token) => {
     if (token.type === 'link') links.push(token as Tokens.Link)

@@ -30,7 +30,7 @@ export class UnreliableNetwork {
     cluster.route = (message, step) => this.#route(message, step)
   }
 
-  /** Delivers up to `most` old messages to a node. A rare type, such as a snapshot, has the same chance as any. */
+  /** Delivers up to `most` old messages to a node. A rare type, such as a snapshot, is as likely as the others. */
   replayTo(node: string, most: number): void {
     const { random } = this
     const byType = [...(this.#old.get(node)?.values() ?? [])]
