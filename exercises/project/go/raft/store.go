@@ -1,0 +1,75 @@
+// A replicated key-value store on Raft. Section numbers refer to Ongaro and Ousterhout, "In Search of an
+// Understandable Consensus Algorithm (Extended Version)", 2014.
+//
+// Read the files in this order: messages, storage, election, leader, follower and machine.
+
+package main
+
+type Server struct {
+	ctx *Context
+	*Storage
+	// A restarted server begins at its snapshot, and learns the rest from the leader.
+	machine     Machine
+	commitIndex int
+	knownLeader *string
+	votes       map[string]bool // not nil while this server is a candidate
+	leader      *Leader         // not nil while it leads
+}
+
+func main() { Run(start) }
+
+func start(ctx *Context) *Server {
+	s := &Server{ctx: ctx, Storage: recoverStorage(ctx.Disk)}
+	s.restore(s.readSnapshot())
+	s.resetElectionTimer()
+	return s
+}
+
+func (s *Server) OnMessage(message Message) {
+	switch message.Type {
+	case "get", "set", "del", "incr", "cas":
+		s.onRequest(message.Caller, Body[Request](message))
+	case "RequestVote":
+		s.onRequestVote(message.From, Body[RequestVote](message))
+	case "Vote":
+		s.onVote(message.From, Body[Vote](message))
+	case "AppendEntries":
+		s.onAppendEntries(message.From, Body[AppendEntries](message))
+	case "InstallSnapshot":
+		s.onInstallSnapshot(message.From, Body[InstallSnapshot](message))
+	case "AppendResult":
+		s.onAppendResult(message.From, Body[AppendResult](message))
+	}
+}
+
+func (s *Server) OnTimer(timer, _ string) {
+	if timer == "election" {
+		s.onElectionTimeout()
+	} else if s.leader != nil {
+		s.broadcast()
+	}
+}
+
+func (s *Server) Report() any {
+	role := "follower"
+	if s.leader != nil {
+		role = "leader"
+	} else if s.votes != nil {
+		role = "candidate"
+	}
+	return map[string]any{
+		"role": role, "term": s.term, "votedFor": s.votedFor,
+		"lastIndex": s.last().Index, "commitIndex": s.commitIndex, "data": s.machine.Data,
+	}
+}
+
+// Go has these two built in only from version 1.21.
+
+func min(a, b int) int {
+	if a < b {
+		return a
+	}
+	return b
+}
+
+func max(a, b int) int { return -min(-a, -b) }

@@ -1,0 +1,272 @@
+// Connects your store to Splitbrain, which sends one event per line and reads its effects. GUIDE.md is the manual.
+
+package main
+
+import (
+	"bufio"
+	"encoding/json"
+	"fmt"
+	"hash/fnv"
+	"math/rand"
+	"os"
+	"runtime/debug"
+	"sort"
+)
+
+// Handlers are the methods of a server. It may also have `Report() any`, which chooses the state to display.
+type Handlers interface {
+	OnMessage(message Message)
+	OnTimer(timer, arg string)
+}
+
+// A Caller identifies a request. It is JSON, so you can send it to another server, which can then reply.
+type Caller struct {
+	From string          `json:"from"`
+	Op   json.RawMessage `json:"op"`
+}
+
+type Message struct {
+	Caller
+	Type string
+	body json.RawMessage
+}
+
+// Body decodes a message's fields.
+func Body[T any](message Message) (body T) {
+	decode(message.body, &body)
+	return body
+}
+
+// Context is a server's view of the world. Each effect is serialized at once, so later changes don't alter it.
+type Context struct {
+	Self    string
+	Peers   []string
+	Config  Config
+	Disk    *Disk
+	now     float64
+	random  *rand.Rand
+	effects []byte
+}
+
+func (ctx *Context) Send(to, kind string, body any) { ctx.add("send", to, typed(kind, body)) }
+
+func (ctx *Context) Broadcast(kind string, body any) {
+	for _, peer := range ctx.Peers {
+		ctx.Send(peer, kind, body)
+	}
+}
+
+func (ctx *Context) Reply(caller Caller, kind string, body any) {
+	ctx.add("reply", caller.From, caller.Op, typed(kind, body))
+}
+
+func (ctx *Context) Arm(timer, arg string, minMs, maxMs float64) {
+	ctx.add("arm", timer, minMs, maxMs, timerArg(arg))
+}
+
+func (ctx *Context) Disarm(timer, arg string)     { ctx.add("disarm", timer, timerArg(arg)) }
+func (ctx *Context) Now() float64                 { return ctx.now }
+func (ctx *Context) Output(kind string, body any) { ctx.add("output", typed(kind, body)) }
+func (ctx *Context) Logf(format string, a ...any) { ctx.add("log", fmt.Sprintf(format, a...)) }
+
+// Pick returns a number from 0 to n-1, which is the same whenever the run is replayed.
+func (ctx *Context) Pick(n int) int {
+	if ctx.random == nil {
+		seed := fnv.New64()
+		fmt.Fprint(seed, ctx.Self, ctx.now)
+		ctx.random = rand.New(rand.NewSource(int64(seed.Sum64())))
+	}
+	return ctx.random.Intn(n)
+}
+
+func (ctx *Context) add(effect ...any) {
+	if len(ctx.effects) > 0 {
+		ctx.effects = append(ctx.effects, ',')
+	}
+	ctx.effects = append(ctx.effects, encode(effect)...)
+}
+
+// Disk mirrors the disk as JSON text, so that a read needs no round trip and returns a private copy.
+type Disk struct {
+	ctx    *Context
+	values map[string]json.RawMessage
+	logs   map[string][]json.RawMessage
+}
+
+// Read decodes a key's value into a pointer. It returns false, and changes nothing, if the key doesn't exist.
+func (disk *Disk) Read(key string, into any) bool {
+	text, exists := disk.values[key]
+	if exists {
+		decode(text, into)
+	}
+	return exists
+}
+
+func (disk *Disk) Write(key string, value any) {
+	disk.values[key] = encode(value)
+	disk.ctx.add("write", key, disk.values[key])
+}
+
+func (disk *Disk) Delete(key string) {
+	delete(disk.values, key)
+	disk.ctx.add("delete", key)
+}
+
+func (disk *Disk) Append(log string, record any) {
+	text := encode(record)
+	disk.logs[log] = append(disk.logs[log], text)
+	disk.ctx.add("append", log, text)
+}
+
+// Records decodes a log into a pointer to a slice.
+func (disk *Disk) Records(log string, into any) { decode(encode(disk.logs[log]), into) }
+
+func (disk *Disk) Torn(log string) bool {
+	for _, record := range disk.logs[log] {
+		if string(record) == `{"torn":true}` {
+			return true
+		}
+	}
+	return false
+}
+
+func (disk *Disk) Truncate(log string, length int) {
+	if length < disk.Len(log) {
+		disk.setLog(log, disk.logs[log][:length])
+	}
+	disk.ctx.add("truncate", log, length)
+}
+
+func (disk *Disk) DropPrefix(log string, count int) {
+	if count < disk.Len(log) {
+		disk.setLog(log, disk.logs[log][count:])
+	} else {
+		disk.setLog(log, nil)
+	}
+	disk.ctx.add("dropPrefix", log, count)
+}
+
+func (disk *Disk) Len(log string) int { return len(disk.logs[log]) }
+func (disk *Disk) Keys() []string     { return SortedKeys(disk.values) }
+func (disk *Disk) Logs() []string     { return SortedKeys(disk.logs) }
+func (disk *Disk) Sync()              { disk.ctx.add("sync") }
+
+func (disk *Disk) setLog(log string, records []json.RawMessage) {
+	disk.logs[log] = records
+	if len(records) == 0 {
+		delete(disk.logs, log)
+	}
+}
+
+// SortedKeys lets you visit a map in a fixed order. The order of `range` is random, so it can't be replayed.
+func SortedKeys[K ~string | ~int | ~int64, V any](items map[K]V) []K {
+	keys := make([]K, 0, len(items))
+	for key := range items {
+		keys = append(keys, key)
+	}
+	sort.Slice(keys, func(i, j int) bool { return keys[i] < keys[j] })
+	return keys
+}
+
+// Run handles events until the input ends. Every boot calls start.
+func Run[H Handlers](start func(ctx *Context) H) {
+	answers := os.Stdout
+	os.Stdout = os.Stderr // Standard output belongs to the protocol.
+	debug.SetMaxStack(64 << 20)
+	current := process{start: func(ctx *Context) Handlers { return start(ctx) }}
+	for events := bufio.NewReader(os.Stdin); ; {
+		line, err := events.ReadBytes('\n')
+		if err != nil {
+			return
+		}
+		answers.Write(append(current.answer(line), '\n'))
+	}
+}
+
+type process struct {
+	start    func(ctx *Context) Handlers
+	ctx      *Context
+	handlers Handlers
+	reports  bool
+}
+
+type lockstepEvent struct {
+	Event, Self, From, Timer, Arg string
+	Now                           float64
+	Peers                         []string
+	Config                        Config
+	Report                        bool
+	Op, Body                      json.RawMessage
+	Disk                          struct {
+		Keys map[string]json.RawMessage
+		Logs map[string][]json.RawMessage
+	}
+}
+
+func (p *process) answer(line []byte) (answer []byte) {
+	defer func() {
+		if problem := recover(); problem != nil {
+			answer = encode(map[string]string{"error": fmt.Sprint(problem), "traceback": string(debug.Stack())})
+		}
+	}()
+	var event lockstepEvent
+	decode(line, &event)
+	p.handle(event)
+	answer = append(append([]byte(`{"effects":[`), p.ctx.effects...), ']')
+	if reporter, canReport := p.handlers.(interface{ Report() any }); canReport && p.reports {
+		answer = append(append(answer, `,"state":`...), encode(reporter.Report())...)
+	}
+	return append(answer, '}')
+}
+
+func (p *process) handle(event lockstepEvent) {
+	if event.Event == "start" {
+		p.ctx = &Context{Self: event.Self, Peers: event.Peers, Config: event.Config, now: event.Now}
+		p.ctx.Disk = &Disk{p.ctx, event.Disk.Keys, event.Disk.Logs}
+		p.reports = event.Report
+		p.handlers = p.start(p.ctx)
+		return
+	}
+	p.ctx.now, p.ctx.effects = event.Now, p.ctx.effects[:0]
+	if event.Event == "timer" {
+		p.handlers.OnTimer(event.Timer, event.Arg)
+		return
+	}
+	var header struct{ Type string }
+	decode(event.Body, &header)
+	p.handlers.OnMessage(Message{Caller{event.From, event.Op}, header.Type, event.Body})
+}
+
+// typed adds the field "type" to a struct or a map.
+func typed(kind string, body any) json.RawMessage {
+	fields := encode(body)
+	if fields[0] != '{' && string(fields) != "null" {
+		panic(fmt.Sprintf("the body of %q must be a struct, a map or nil, not %s", kind, fields))
+	}
+	opening := "{"
+	if fields[0] == '{' && len(fields) > 2 {
+		opening = string(fields[:len(fields)-1]) + ","
+	}
+	return json.RawMessage(opening + `"type":` + string(encode(kind)) + "}")
+}
+
+func timerArg(arg string) any {
+	if arg == "" {
+		return nil
+	}
+	return arg
+}
+
+func encode(value any) json.RawMessage {
+	text, err := json.Marshal(value)
+	if err != nil {
+		panic(err)
+	}
+	return text
+}
+
+func decode(text []byte, into any) {
+	if err := json.Unmarshal(text, into); err != nil {
+		panic(err)
+	}
+}

@@ -1,0 +1,178 @@
+"""A replicated key-value store on Raft.
+
+Section numbers refer to Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm (Extended
+Version)", 2014. This file has elections and the follower's side. Read storage.py first, and leader.py next.
+"""
+from contract import retry
+from leader import Leader
+from lockstep import run
+from state_machine import StateMachine
+from storage import Storage
+
+
+class Server:
+    def __init__(self, ctx):
+        self.ctx = ctx
+        self.storage = Storage(ctx.disk)
+        # A restarted server begins at its snapshot, and learns the rest from the leader.
+        self.restore(self.storage.read_snapshot())
+        self.known_leader = None
+        self.votes = None  # A set while this server is a candidate.
+        self.leader = None  # A Leader while it leads.
+        self.reset_election_timer()
+
+    def report(self):
+        role = "leader" if self.leader else "candidate" if self.votes else "follower"
+        return {
+            "role": role,
+            "term": self.storage.term,
+            "voted_for": self.storage.voted_for,
+            "last_index": self.storage.last_index,
+            "commit_index": self.commit_index,
+            "data": self.machine.data,
+        }
+
+    # Terms (§5.1): a newer one wins, and an older one is rejected.
+
+    def observe_term(self, term):
+        if term > self.storage.term:
+            self.storage.save_vote(term, None)
+            self.become_follower(None)
+
+    def become_follower(self, known_leader):
+        if self.leader:
+            self.leader.resign(known_leader)
+        self.leader, self.votes, self.known_leader = None, None, known_leader
+
+    def accept_leader(self, message):
+        """Follows the sender of a leader's message. Returns False if its term is over."""
+        self.observe_term(message.body["term"])
+        if message.body["term"] < self.storage.term:
+            return False
+        self.become_follower(message.sender)
+        self.reset_election_timer()
+        return True
+
+    # Elections (§5.2), restricted to candidates whose logs hold every committed entry (§5.4.1).
+
+    def reset_election_timer(self):
+        """Random timeouts make it unlikely that two servers campaign at once and split the vote."""
+        ms = self.ctx.config.election_ms
+        self.ctx.arm("election", (ms, 2 * ms))
+
+    def timer_election(self):
+        self.reset_election_timer()
+        if not self.leader:
+            self.campaign()
+        elif not self.leader.check_quorum():
+            # Stepping down makes the clients look for a leader that can reach a majority.
+            self.become_follower(None)
+
+    def campaign(self):
+        storage = self.storage
+        storage.save_vote(storage.term + 1, self.ctx.name)
+        self.votes, self.known_leader = set(), None
+        self.ctx.broadcast({"type": "RequestVote", "term": storage.term, "last": storage.last_position})
+        self.count_vote(self.ctx.name)
+
+    def on_RequestVote(self, message):
+        storage, term = self.storage, message.body["term"]
+        self.observe_term(term)
+        is_up_to_date = tuple(message.body["last"]) >= storage.last_position
+        granted = term == storage.term and storage.voted_for in (None, message.sender) and is_up_to_date
+        if granted:
+            storage.save_vote(term, message.sender)
+            self.reset_election_timer()
+        self.ctx.send(message.sender, {"type": "Vote", "term": storage.term, "granted": granted})
+
+    def on_Vote(self, message):
+        self.observe_term(message.body["term"])
+        if self.votes and message.body["granted"] and message.body["term"] == self.storage.term:
+            self.count_vote(message.sender)
+
+    def count_vote(self, voter):
+        self.votes.add(voter)
+        if 2 * len(self.votes) > len(self.ctx.peers) + 1:
+            self.votes, self.leader = None, Leader(self)
+            self.reset_election_timer()
+            self.leader.open_term()
+
+    # The events that only a leader acts on.
+
+    def on_request(self, message):
+        if self.leader:
+            self.leader.accept(message.caller, message.body)
+        else:
+            self.ctx.reply(message, retry(self.known_leader))
+
+    on_get = on_set = on_del = on_incr = on_cas = on_request
+
+    def timer_broadcast(self):
+        if self.leader:
+            self.leader.broadcast()
+
+    def on_AppendResult(self, message):
+        self.observe_term(message.body["term"])
+        if self.leader and message.body["term"] == self.storage.term:
+            self.leader.on_result(message.sender, message.body)
+
+    # The follower's side of replication (§5.3) and snapshots (§7).
+
+    def on_AppendEntries(self, message):
+        storage, body = self.storage, message.body
+        prev_term, prev_index = body["prev"]
+        if not self.accept_leader(message):
+            return self.respond(message, False, 0)
+        if prev_index < storage.base_index:
+            # Compacted entries are committed, so they match the leader's.
+            return self.respond(message, True, storage.base_index)
+        if prev_index > storage.last_index:
+            return self.respond(message, False, storage.last_index)
+        if storage.term_at(prev_index) != prev_term:
+            return self.respond(message, False, self.commit_index)
+
+        storage.merge(body["entries"])
+        match_index = prev_index + len(body["entries"])
+        self.respond(message, True, match_index)
+        self.commit(min(body["leader_commit"], match_index))
+
+    def on_InstallSnapshot(self, message):
+        snapshot = message.body["snapshot"]
+        if not self.accept_leader(message):
+            return self.respond(message, False, 0)
+        if snapshot["index"] > self.commit_index:
+            self.storage.save_snapshot(snapshot)
+            self.restore(snapshot)
+        self.respond(message, True, snapshot["index"])
+
+    def respond(self, message, success, index):
+        """On success, the logs match up to `index`. On failure, the leader should resume after `index`."""
+        term = self.storage.term
+        # Rounds restart in every term, so one from an earlier term must not be echoed in this one.
+        echoed = message.body["round"] if message.body["term"] == term else 0
+        result = {"type": "AppendResult", "term": term, "round": echoed, "success": success, "index": index}
+        self.ctx.send(message.sender, result)
+
+    # The state machine, to which an entry is applied as soon as it is committed.
+
+    def commit(self, index):
+        storage = self.storage
+        while self.commit_index < index:
+            self.commit_index += 1
+            command = storage.entry_at(self.commit_index)["command"]
+            command_id = command and f"{command['client']}.{command['seq']}"
+            self.ctx.output({"type": "apply", "index": self.commit_index, "id": command_id})
+            reply = command and self.machine.apply_once(command)
+            if self.leader:
+                self.leader.answer(self.commit_index, reply)
+        if self.commit_index - storage.base_index >= self.ctx.config.snapshot_every:
+            term = storage.term_at(self.commit_index)
+            storage.save_snapshot({"index": self.commit_index, "term": term, **self.machine.image()})
+
+    def restore(self, snapshot):
+        self.machine = StateMachine(snapshot["data"], snapshot["sessions"])
+        self.commit_index = snapshot["index"]
+
+
+if __name__ == "__main__":
+    run(Server)

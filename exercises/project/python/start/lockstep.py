@@ -1,0 +1,183 @@
+"""Connects your store to Splitbrain, which sends one event per line and reads its effects. GUIDE.md is the manual."""
+import faulthandler
+import json
+import random
+import signal
+import sys
+import traceback
+from types import SimpleNamespace
+
+_encode = json.JSONEncoder(separators=(",", ":"), allow_nan=False).encode
+
+
+class Message:
+    """`caller` is JSON, so you can store it or send it to another server, and reply to it later."""
+
+    def __init__(self, sender, op, body):
+        self.sender = sender
+        self.body = body
+        self.caller = {"from": sender, "op": op}
+
+
+class Context:
+    """A server's view of the world. Each effect is serialized at once, so later changes don't alter it."""
+
+    def __init__(self, start):
+        config = start["config"]
+        self.name = start["self"]
+        self.peers = tuple(start["peers"])
+        self.config = SimpleNamespace(
+            heartbeat_ms=config["heartbeatMs"],
+            election_ms=config["electionMs"],
+            batch=config["batch"],
+            snapshot_every=config["snapshotEvery"],
+        )
+        self.disk = Disk(self, start["disk"])
+        self._now = start["now"]
+        self._random = random.Random(f"{self.name} {self._now}")
+        self._effects = []
+
+    def send(self, to, body):
+        self._add("send", to, body)
+
+    def broadcast(self, body):
+        for peer in self.peers:
+            self.send(peer, body)
+
+    def reply(self, caller, body):
+        if isinstance(caller, Message):
+            caller = caller.caller
+        self._add("reply", caller["from"], caller["op"], body)
+
+    def arm(self, timer, ms, arg=None):
+        shortest, longest = ms if isinstance(ms, (tuple, list)) else (ms, ms)
+        self._add("arm", timer, shortest, longest, arg)
+
+    def disarm(self, timer, arg=None):
+        self._add("disarm", timer, arg)
+
+    def now(self):
+        return self._now
+
+    def pick(self, options):
+        return self._random.choice(options)
+
+    def output(self, body):
+        self._add("output", body)
+
+    def log(self, *parts):
+        self._add("log", " ".join(map(str, parts)))
+
+    def _add(self, *effect):
+        self._effects.append(_encode(effect))
+
+
+class Disk:
+    """Mirrors the disk as JSON text, so that a read needs no round trip and returns a private copy."""
+
+    def __init__(self, ctx, image):
+        self._ctx = ctx
+        self._values = {key: _encode(value) for key, value in image["keys"].items()}
+        self._logs = {log: [_encode(record) for record in records] for log, records in image["logs"].items()}
+
+    def read(self, key, default=None):
+        return json.loads(self._values[key]) if key in self._values else default
+
+    def write(self, key, value):
+        self._values[key] = self._store("write", key, value)
+
+    def delete(self, key):
+        self._ctx._add("delete", key)
+        self._values.pop(key, None)
+
+    def keys(self):
+        return sorted(self._values)
+
+    def append(self, log, record):
+        self._logs.setdefault(log, []).append(self._store("append", log, record))
+
+    def records(self, log):
+        return [json.loads(text) for text in self._logs.get(log, [])]
+
+    def logs(self):
+        return sorted(log for log, records in self._logs.items() if records)
+
+    def torn(self, log):
+        return '{"torn":true}' in self._logs.get(log, [])
+
+    def truncate(self, log, length):
+        self._ctx._add("truncate", log, length)
+        del self._logs.get(log, [])[length:]
+
+    def drop_prefix(self, log, count):
+        self._ctx._add("dropPrefix", log, count)
+        del self._logs.get(log, [])[:count]
+
+    def sync(self):
+        self._ctx._add("sync")
+
+    def _store(self, effect, name, value):
+        text = _encode(value)
+        self._ctx._effects.append(f'["{effect}",{_encode(name)},{text}]')
+        return text
+
+
+def run(store_class):
+    """Handles events until the input ends. Every boot makes a new `store_class(ctx)`."""
+    answers = sys.stdout.buffer
+    sys.stdout = sys.stderr  # Standard output belongs to the protocol.
+    faulthandler.register(signal.SIGQUIT, chain=True)  # Shows where a handler hangs.
+    for line in sys.stdin.buffer:
+        event = json.loads(line)
+        try:
+            if event["event"] == "start":
+                ctx, reports = Context(event), event["report"]
+                store = store_class(ctx)
+            else:
+                ctx._now, ctx._effects = event["now"], []
+                _dispatch(store, event)
+            state = f',"state":{_encode(_state_of(store))}' if reports else ""
+            answer = f'{{"effects":[{",".join(ctx._effects)}]{state}}}'
+        except (Exception, SystemExit) as error:
+            answer = _encode({"error": f"{type(error).__name__}: {error}", "traceback": traceback.format_exc()})
+        sys.stderr.flush()
+        answers.write(answer.encode() + b"\n")
+        answers.flush()
+
+
+def _dispatch(store, event):
+    if event["event"] == "message":
+        getattr(store, "on_" + event["body"]["type"])(Message(event["from"], event["op"], event["body"]))
+    elif event["arg"] is None:
+        getattr(store, "timer_" + event["timer"])()
+    else:
+        getattr(store, "timer_" + event["timer"])(event["arg"])
+
+
+def _state_of(store):
+    return _plain(store.report() if hasattr(store, "report") else store, ())
+
+
+def _plain(value, parents):
+    """Converts any value to JSON for display."""
+    if value is None or isinstance(value, (bool, int, str)):
+        return value
+    if isinstance(value, float):
+        return value if abs(value) < float("inf") else str(value)
+    if id(value) in parents or callable(value):
+        return type(value).__name__
+    parents += (id(value),)
+    if isinstance(value, dict):
+        return {_key(key, parents): _plain(item, parents) for key, item in value.items()}
+    if isinstance(value, (set, frozenset)):
+        return sorted((_plain(item, parents) for item in value), key=str)
+    if isinstance(value, (list, tuple)):
+        return [_plain(item, parents) for item in value]
+    if not hasattr(value, "__dict__"):
+        return type(value).__name__
+    shown = {name: item for name, item in vars(value).items() if not isinstance(item, (Context, Disk))}
+    return {name: _plain(item, parents) for name, item in shown.items() if not name.startswith("__")}
+
+
+def _key(key, parents):
+    return key if isinstance(key, str) else _encode(_plain(key, parents))
