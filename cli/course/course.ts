@@ -12,6 +12,8 @@ import type { KernelClient } from '../../src/lessons/notebook/kernel/kernel.ts'
 export interface Course {
   readonly lessons: readonly Lesson[]
   readonly exercises: readonly Exercise[]
+  /** The stages of the final project that aren't among `exercises`. */
+  readonly stages?: readonly Exercise[]
   /** One error message per lesson or exercise file that failed to load. */
   readonly problems: readonly string[]
   readonly progress: Progress
@@ -57,6 +59,8 @@ export type EditedText =
 /** An open exercise, with access to the learner's file, the checks and their traces. */
 export interface ExerciseSession {
   readonly exercise: Exercise
+  /** The path of the learner's file. */
+  readonly file: string
   /** The path of the learner's file, formatted for display. */
   readonly shown: string
   /** The modification time of the learner's file, or null if it does not exist. */

@@ -1,5 +1,5 @@
 /** The public `hunted` function, which tests a replicated service from outside, under aimed faults. */
-import { type RandomStream, randomStream } from '../core/base/random.ts'
+import { hashText, type RandomStream, randomStream } from '../core/base/random.ts'
 import type { Bound } from '../core/base/verdict.ts'
 import { AVAILABLE } from '../core/run/hunt/availability.ts'
 import { type Hunt, hunt } from '../core/run/hunt/hunt.ts'
@@ -37,6 +37,7 @@ const COPYING_RUNS = 100
 /** After a failure that is longer than `EASY_STEPS`, the hunt goes on for a while to find a shorter one. */
 const EASY_STEPS = 500
 const EXTRA_STEPS = 12_000
+const STALL_STEPS = 5000
 
 /**
  * Tests a service whose clients retry: `assertHolds(hunted(model, { workload }))`. Every invariant must hold,
@@ -51,7 +52,7 @@ export function hunted(
   const scale = checkRun.request.deep ? DEEP_RUNS : 1
   const { runs = 100, steps = Number.POSITIVE_INFINITY, firstRun = 0, deduplicates = true } = options ?? {}
   const modelOf = (n: number): Model => {
-    const seed = checkRun.request.seed * 1_000_003 + firstRun + n
+    const seed = hashText(`${checkRun.request.seed} ${firstRun + n}`)
     const given = typeof model === 'function' ? model(randomStream(seed, 'model')) : model
     return { ...given, options: { ...given.options, seed } }
   }
@@ -64,11 +65,14 @@ export function hunted(
   let best: Hunt | null = null
   for (; played < runs * scale && taken < maxSteps && checkRun.fuelStop === null; played++) {
     const run = hunt(modelOf(played), options, played % COPYING_RUNS !== 1)
-    taken += run.recorder.plan.length
-    if (run.stall === null && run.recorder.violation === null) continue
-    if (best === null) maxSteps = taken + EXTRA_STEPS
+    // A message storm must not use up the search for a clearer failure.
+    taken += run.stall === null ? run.recorder.plan.length : run.stall.from + STALL_STEPS
+    const { model: used, plan, violation } = run.recorder
+    checkRun.noteRandomRun({ model: used, trace: plan.map(({ choice }) => choice), moments: run.highlights })
+    if (run.stall === null && violation === null) continue
+    if (best === null) maxSteps = taken + (run.stall === null ? EXTRA_STEPS : 3 * EXTRA_STEPS)
     if (best === null || difficultyOf(run) < difficultyOf(best)) best = run
-    if (difficultyOf(best) < EASY_STEPS) maxSteps = 0
+    if (difficultyOf(best) < EASY_STEPS || checkRun.hasFailedCheck) maxSteps = 0
   }
   if (best !== null) {
     const failure = huntFailure(best.recorder, best.stall, deduplicates)

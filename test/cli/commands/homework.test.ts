@@ -123,6 +123,7 @@ describe('an assignment with a private check', { timeout: 300_000 }, () => {
       'hidden/cluster.ts',
       'hidden/renamed.json',
       'hidden/specification.ts',
+      'picture.ts',
       'start.ts',
       'task.md',
     ]
