@@ -25,6 +25,7 @@ const TITLES: { readonly [screen in ScreenName]: string } = {
   filter: 'While filtering the timeline',
   exercise: 'In an exercise',
   review: 'In a review or mock interview',
+  store: 'On your running store',
   confirm: 'When asked',
   help: 'On this page',
   everywhere: 'Everywhere',

@@ -6,6 +6,7 @@ import { DIALOG_KEYS } from './bindings/dialogKeys.ts'
 import { INPUT_KEYS } from './bindings/inputKeys.ts'
 import { LESSON_KEYS } from './bindings/lessonKeys.ts'
 import { PRACTICE_KEYS } from './bindings/practiceKeys.ts'
+import { STORE_KEYS } from './bindings/storeKeys.ts'
 import { keyName } from './keyName.ts'
 
 export type { Binding }
@@ -16,6 +17,7 @@ export const KEYS = {
   ...INPUT_KEYS,
   ...DEBUGGER_KEYS,
   ...PRACTICE_KEYS,
+  ...STORE_KEYS,
   ...DIALOG_KEYS,
 } as const
 

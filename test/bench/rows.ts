@@ -9,8 +9,10 @@ import { historyRows } from './history.ts'
 import { lessonRows } from './lessons.ts'
 import type { Figures } from './measure.ts'
 import { parallelSearchRows } from './parallelSearch.ts'
+import { projectRows } from './project.ts'
 import { scenarioRows } from './scenario.ts'
 import { simulateRows } from './simulate.ts'
+import { storeRows } from './store.ts'
 import { terminalRows } from './terminal.ts'
 import { watchRows } from './watch.ts'
 
@@ -23,6 +25,8 @@ const rows: { readonly [name: string]: () => Figures | Promise<Figures> } = {
   ...scenarioRows,
   ...lessonRows,
   ...checkRows,
+  ...projectRows,
+  ...storeRows,
   ...watchRows,
   ...terminalRows,
 }

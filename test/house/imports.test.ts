@@ -24,6 +24,8 @@ const BELOW: { readonly [folder: string]: readonly string[] } = {
   'src/host/parallel': ['src/core/scenario', 'src/host/protocolLoader', 'src/host/queue'],
   'src/systems/maelstrom': ['src/core/draw'],
   'src/systems/lab': ['src/core/scenario', 'src/host/sandbox', 'src/host/files'],
+  'src/systems/runtime/standalone': [],
+  'src/systems/runtime': ['src/systems/runtime/standalone', 'src/host/files', 'src/core/history'],
   'src/lessons/format': ['src/systems/lab'],
   'src/lessons/search': ['src/lessons/format'],
   'src/lessons/code': ['src/core/scenario', 'src/host/protocolLoader', 'src/host/source'],
@@ -43,7 +45,7 @@ const BELOW: { readonly [folder: string]: readonly string[] } = {
   'cli/build': ['src/lessons/search', 'src/exercises/format'],
   'cli/errors.ts': [],
   'cli/terminal': ['src/exercises/audit', 'src/teaching/export', 'cli/errors.ts'],
-  'cli/lines': ['cli/terminal', 'src/teaching/grade'],
+  'cli/lines': ['cli/terminal', 'src/teaching/grade', 'src/systems/runtime'],
   'cli/course': ['cli/lines', 'src/exercises/live'],
   'cli/limits': ['src/learner/workspace'],
   'cli/hooks': ['cli/course', 'cli/limits'],
@@ -90,7 +92,9 @@ describe('the order of the layers', () => {
     const wrong = each(exercises, (source, use) => {
       const folder = source.file.split('/').slice(0, 2).join('/')
       if (use.from === 'splitbrain' || use.file?.startsWith(`${folder}/`)) return null
-      const isCheck = /\/hidden\/|\/picture\.ts$/.test(source.file) || folder === 'exercises/shared'
+      const isCheck =
+        /\/hidden\/|\/picture\.ts$/.test(source.file) ||
+        /^exercises\/(?:project\/)?shared\//.test(source.file)
       const isForChecks =
         ['vitest', 'splitbrain/checks'].includes(use.from) || use.file?.startsWith('exercises/shared/')
       if (isCheck && isForChecks) return null
