@@ -48,10 +48,10 @@ function producer({ ran }: AnswerCode, effect: Effect | null): ShownHandler['cul
     !outer.owner.statements.some(({ first, last }) => outer.first < first && last <= outer.last)
   // A condition shares its line with the statement that it guards, which may not have run.
   const simple = ran.filter((one) => isSimple(one) && lineMark(one.owner, ran, one.first) === 'ran')
-  const call = effect.kind === 'output' ? /\boutput\(/ : /\b(?:send|reply|broadcast)\(/
+  const call = effect.kind === 'output' ? /\b[oO]utput\(/ : /\b(?:[sS]end|[rR]eply|[bB]roadcast)\(/
   const calling = simple.filter((one) => call.test(textOf(one)))
   const isTyped = (one: ListedStatement): boolean =>
-    [...textOf(one).matchAll(/\btype: *['"`]([^'"`]*)/g)].some(([, type]) => type === effect.type)
+    [...textOf(one).matchAll(/\btype"?: *['"`]([^'"`]*)/g)].some(([, type]) => type === effect.type)
   const isOnly = new Set(calling.map(({ first }) => first)).size === 1
   const statement = calling.findLast(isTyped) ?? simple.findLast(isTyped) ?? (isOnly ? calling[0] : undefined)
   return statement === undefined

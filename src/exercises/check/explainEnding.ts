@@ -13,7 +13,14 @@ const ENDS_SOON = 'a check ends in a few seconds'
 const SKIPPED = 'The checks after this one were not run'
 
 /** Explains why an answer ran out of fuel. The caller adds the location of the loop or function. */
-export function explainOutOfFuel({ label, limit, max }: FuelStop): Omit<Explanation, 'place'> {
+export function explainOutOfFuel({ label, limit, max, breakdown }: FuelStop): Omit<Explanation, 'place'> {
+  if (breakdown !== undefined)
+    return {
+      verdict: 'failed',
+      expected: 'the program answers every event quickly, with one line, and always in the same way',
+      happened: breakdown.happened,
+      why: `${breakdown.why}. ${SKIPPED}`,
+    }
   const isLoading = label === OUTSIDE
   const why = isLoading ? LOADING : ONE_STEP
   const expected = isLoading ? 'the file loads quickly' : 'every handler returns quickly'

@@ -22,6 +22,8 @@ export class Results {
     private readonly program: CompiledAnswer,
     private readonly file: string,
     private readonly onCheck: ((result: CheckResult) => void) | undefined,
+    /** Translates what the checks say about the TypeScript starter. */
+    private readonly reword: (text: string) => string = (text) => text,
   ) {}
 
   receive(message: CheckMessage): void {
@@ -101,7 +103,12 @@ export class Results {
   private addCheck(outcome: CheckOutcome): void {
     this.check = null
     const declared = this.declared.find((check) => check.name === outcome.name)
-    if (declared !== undefined) this.add(this.resultOf(declared, outcome))
+    if (declared !== undefined) this.add(this.resultOf(declared, this.reworded(outcome)))
+  }
+
+  private reworded({ expected, why, hint, ...rest }: CheckOutcome): CheckOutcome {
+    const { reword } = this
+    return { ...rest, expected: expected && reword(expected), why: why && reword(why), hint: hint && reword(hint) }
   }
 
   private add(result: CheckResult): void {
@@ -145,7 +152,8 @@ export class Results {
     }
   }
 
-  private placeOfFuelStop({ site, label }: FuelStop): string | null {
+  private placeOfFuelStop({ site, label, breakdown }: FuelStop): string | null {
+    if (breakdown !== undefined) return this.placeOf(breakdown.stack)
     const place = this.program.placeOfSite(site)
     return place === null ? this.placeOfNames([label]) : placeText(place)
   }

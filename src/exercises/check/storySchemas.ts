@@ -21,6 +21,7 @@ export const FUEL_STOP: v.GenericSchema<unknown, FuelStop> = v.object({
   site: number,
   limit: v.picklist(['turns', 'depth', 'values']),
   max: number,
+  breakdown: v.optional(v.object({ happened: text, why: text, stack: text })),
 })
 
 export const VIEW: v.GenericSchema<unknown, View> = v.custom<View>(isValidView)

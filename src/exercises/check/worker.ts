@@ -1,4 +1,5 @@
 /** The entry point of a fork, a Vitest worker that loads the hidden checks and awaits an answer. */
+import { LockstepStore } from '../../systems/lockstep/lockstepStore.ts'
 import { flushCompileCache } from 'node:module'
 import process from 'node:process'
 import { init, runBaseTests, setupEnvironment } from 'vitest/worker'
@@ -28,7 +29,10 @@ process.on('message', (message: unknown) => {
     return
   }
   stopWatchdog = startWatchdog(limits)
-  run.assign({ request: message.input, open, log })
+  const { program } = message.input
+  const print = (line: string): void => log.note(line)
+  const store = program && new LockstepStore(program, { runsTwice: true, namesPlaces: false, print })
+  run.assign({ request: message.input, open, log, store })
 })
 
 init({

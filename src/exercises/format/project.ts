@@ -26,7 +26,7 @@ export function stageOf({ folder }: Pick<Exercise, 'folder'>): number | null {
 /** The code that a store can begin with: the starter, or one of the two finished designs. */
 export type StoreCode = 'start' | 'raft' | 'paxos'
 
-/** Returns the paths of a store's files by name. The finished designs take the contract from the starter. */
+/** Returns the paths of a store's files by name. A template has a `root` of its own. The finished designs take the contract from the starter. */
 export function storeFiles(code: StoreCode, root = PROJECT_FOLDER): ReadonlyMap<string, string> {
   return new Map(
     ['start', code].flatMap((part) =>

@@ -1,10 +1,12 @@
 /** Compiles an answer, with its exercise's checks and picture, to plain data that any thread can load. */
+import { type BuiltProgram, compileProgramStore } from '../../systems/lockstep/compileProgramStore.ts'
+import { isProgramEntry } from '../format/programStore.ts'
 import { readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { decodeText } from '../../core/base/decodeText.ts'
 import type { Sources } from '../../host/protocolLoader/compiledModule.ts'
 import { placesOf } from '../../host/protocolLoader/courseProtocols.ts'
-import { type CompiledAnswer, compileAnswer, placeText } from '../../host/sandbox/compileAnswer.ts'
+import { type CompiledAnswer, type CompileResult, compileAnswer, placeText } from '../../host/sandbox/compileAnswer.ts'
 import { withInheritedFiles } from '../check/withInheritedFiles.ts'
 import { bundleChecks } from '../format/bundleChecks.ts'
 import type { Exercise } from '../format/exercise.ts'
@@ -24,6 +26,8 @@ export interface AnswerProgram {
   /** The bundled checks, which define the cluster. */
   readonly checks: string
   readonly picture: string | null
+  /** Set for a store in another language, which has no `code`. */
+  readonly built?: BuiltProgram | undefined
 }
 
 /** A mistake in the answer that keeps it from running. The message includes the place. */
@@ -34,7 +38,8 @@ export class AnswerMistake extends Error {
 /** Rejects with `AnswerMistake` if the answer doesn't compile, and with `ExerciseProblem` if the picture doesn't. */
 export function compileProgram(exercise: Exercise, entry: string): Promise<AnswerProgram> {
   return withInheritedFiles(entry, async (file) => {
-    const compiled = await compileAnswer(file)
+    const isProgram = exercise.stage !== undefined && isProgramEntry(file)
+    const compiled: CompileResult & { built?: BuiltProgram } = await (isProgram ? compileProgramStore(dirname(file)) : compileAnswer(file))
     if (compiled.kind === 'problem') {
       const { message, place, next } = compiled.problem
       throw new AnswerMistake(`${place === null ? '' : `${placeText(place)}: `}${message}; ${next}`)
@@ -48,6 +53,7 @@ export function compileProgram(exercise: Exercise, entry: string): Promise<Answe
       places,
       sites: sitesOf(compiled.program),
       sources: sourcesAt(dirname(file), places),
+      built: compiled.built,
       checks: bundleChecks(checksFile(exercise)).code,
       picture: bundlePicture(exercise)?.code ?? null,
     }

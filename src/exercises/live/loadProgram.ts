@@ -1,4 +1,5 @@
 /** Loads a compiled answer into the cluster that its exercise's scenarios run on. */
+import { LockstepStore } from '../../systems/lockstep/lockstepStore.ts'
 import { createRequire } from 'node:module'
 import { fileURLToPath } from 'node:url'
 import { compileFunction } from 'node:vm'
@@ -47,7 +48,7 @@ export function loadProgram(
   const picture = pictureOf(program)
   const originals = protocolsOf(program, log)
   const protocols = originals.map((original): Protocol => {
-    const roles: Protocol['roles'] = (rules) => mapValues(original.roles(rules), (node) => logging(node, log))
+    const roles: Protocol['roles'] = (rules) => mapValues(original.roles(rules), (node) => (program.built ? node : logging(node, log)))
     const properties = original.properties.map((one) =>
       picture?.byName?.includes(one.name) ? { ...one, byName: true } : one,
     )
@@ -76,7 +77,10 @@ export function loadProgram(
 
 function protocolsOf(program: AnswerProgram, log: AnswerLog): readonly Protocol[] {
   const [before, run] = [currentRun(), new CheckRun()]
-  run.assign({ request: DEFAULT_REQUEST, open: () => meteredModule(program, log), log })
+  before.store?.close()
+  const print = (line: string, ctx: Context): void => ctx.log(line)
+  const store = program.built && new LockstepStore(program.built, { runsTwice: false, namesPlaces: true, print })
+  run.assign({ request: DEFAULT_REQUEST, open: () => meteredModule(program, log), log, store })
   setCurrentRun(run)
   try {
     evaluate(program.checks)

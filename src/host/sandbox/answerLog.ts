@@ -33,6 +33,11 @@ export class AnswerLog {
     this.lines.push(kept)
   }
 
+  /** Logs a line that has already been printed, so there is no handler to stop if it is one too many. */
+  note(line: string): void {
+    if (this.dropped < MAX_DROPPED) this.write([line])
+  }
+
   /** Returns the lines written since the last call and clears the log. */
   take(): LoggedLines {
     const { lines, dropped } = this

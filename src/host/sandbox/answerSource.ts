@@ -14,6 +14,8 @@ export interface SourceProbe extends SourceRange {
   readonly name: string | null
   /** The index of the enclosing function's probe, or -1 at the top level. */
   readonly owner: number
+  /** Set if the answer may run the statement without reporting it, so it can't be shown as skipped. */
+  readonly isSampled?: boolean
 }
 
 export interface AnswerSource {

@@ -38,6 +38,11 @@ export const DEFAULT_LIMITS: Limits = {
   logChars: 20_000,
 }
 
+/** A store in another language gets three times as long, because each of its steps crosses a pipe. */
+export function programLimits(limits: Limits): Limits {
+  return { ...limits, checkMs: 3 * limits.checkMs, totalMs: 3 * limits.totalMs }
+}
+
 /** The limits on a course's protocols and on TypeScript cells, which run on the program's own threads. */
 export interface GuestLimits {
   /** The CPU time for loading a protocol file, or for one call of a handler, property, label or view. */

@@ -31,6 +31,8 @@ export interface FuelStop {
   readonly limit: 'turns' | 'depth' | 'values'
   /** The value of the limit. */
   readonly max: number
+  /** Set for a store in another language that can't go on. It replaces the other fields. */
+  readonly breakdown?: { readonly happened: string; readonly why: string; readonly stack: string } | undefined
 }
 
 const MESSAGES = {

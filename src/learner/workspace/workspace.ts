@@ -1,5 +1,7 @@
 /** Manages the learner's workspace folder without ever discarding a file that the learner wrote. */
 
+import { isProgramEntry, storeEntry, templateOf, wordedFor } from '../../exercises/format/programStore.ts'
+import { PROJECT_FOLDER, storeFiles } from '../../exercises/format/project.ts'
 import { constants, copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { basename, dirname, join, resolve } from 'node:path'
@@ -40,7 +42,7 @@ export function openWorkspace(folder: string): Workspace {
  * Returns the path of the learner's answer to an exercise. For a multi-file answer, this is the entry file.
  */
 export function answerFile({ folder }: Workspace, exercise: Exercise): string {
-  if (exercise.stage !== undefined) return join(projectFolder({ folder }), 'start.ts')
+  if (exercise.stage !== undefined) return storeEntry(projectFolder({ folder }))
   return join(folder, 'answers', exercise.id, 'start.ts')
 }
 
@@ -71,6 +73,10 @@ export function openAnswer(workspace: Workspace, exercise: Exercise): string {
   const file = answerFile(workspace, exercise)
   return explainFileErrors(file, () => {
     makeFolder(dirname(file))
+    if (isProgramEntry(file)) {
+      copyTask(wordedFor(file, exercise).task, dirname(file))
+      return file
+    }
     const other = existsSync(file) ? null : misnamedAnswer(exercise, file)
     if (other !== null)
       throw new WorkspaceProblem(
@@ -113,10 +119,19 @@ export function hasAnswer(workspace: Workspace, exercise: Exercise): boolean {
   const file = answerFile(workspace, exercise)
   if (misnamedAnswer(exercise, file) !== null) return true
   const folder = dirname(file)
-  return startFiles(exercise).some((start) => {
+  if (isProgramEntry(file) && templateOf(file) === null) return true
+  return starterOf(exercise, file).some((start) => {
     const own = textOf(join(folder, start.name))
     return own !== null && !isStarter(exercise, start, own)
   })
+}
+
+/** Lists the starter files of the language that the answer is in. A program of the learner's own has none. */
+function starterOf(exercise: Exercise, entry: string): readonly AnswerFile[] {
+  if (!isProgramEntry(entry)) return startFiles(exercise)
+  const template = templateOf(entry)
+  const files = template === null ? [] : [...storeFiles('start', join(PROJECT_FOLDER, template))]
+  return files.map(([name, path]) => ({ name, path }))
 }
 
 /**
@@ -150,10 +165,13 @@ function textOf(file: string): string | null {
  * `start.2026-11-22T21-15-00.ts`. Returns the path of the first backup, or null if no file was edited.
  */
 export function resetAnswer(workspace: Workspace, exercise: Exercise, now: Date): string | null {
-  const folder = dirname(answerFile(workspace, exercise))
+  const file = answerFile(workspace, exercise)
+  const [folder, starter] = [dirname(file), starterOf(exercise, file)]
+  if (starter.length === 0)
+    throw new WorkspaceProblem(file, 'a program of your own has no starter code', `to start over, move ${displayPath(folder)} somewhere else`)
   return explainFileErrors(folder, () => {
     makeFolder(folder)
-    const changed = startFiles(exercise).filter(({ name, path }) => {
+    const changed = starter.filter(({ name, path }) => {
       const own = join(folder, name)
       // Let read errors propagate, so that an unreadable answer isn't mistaken for a missing one.
       return existsSync(own) && readFileSync(own, 'utf8') !== textOf(path)
@@ -163,7 +181,7 @@ export function resetAnswer(workspace: Workspace, exercise: Exercise, now: Date)
       .filter((start) => !isStarter(exercise, start, readFileSync(join(folder, start.name), 'utf8')))
       .map(({ name }) => backUp(join(folder, name), now))
     for (const { name, path } of changed) writeAtomically(join(folder, name), readFileSync(path, 'utf8'))
-    for (const start of startFiles(exercise)) copyIfMissing(start, folder)
+    for (const start of starter) copyIfMissing(start, folder)
     return backups[0] ?? null
   })
 }

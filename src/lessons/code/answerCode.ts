@@ -16,7 +16,7 @@ export function answerCode({ files, probes }: AnswerSource, execution: Execution
   const rows = new Map(Object.entries(files).map(([file, text]) => [file, text.split(/\r?\n/).map(safeLine)]))
   const reached = new Set(execution?.probes)
   for (const [id, probe] of probes.entries()) {
-    if (probe === null) continue
+    if (probe === null || (probe.isSampled && !reached.has(id))) continue
     const { file, first, last, name } = probe
     const parent = functions.get(probe.owner) ?? null
     if (name !== null && reached.has(id)) {

@@ -10,8 +10,9 @@ import { type CheckRun, currentRun } from './checkRun.ts'
  */
 export function answer<Name extends string>(...names: readonly Name[]): { readonly [name in Name]: AnyNode } {
   const run = currentRun()
-  const module = moduleOf(run)
-  return Object.fromEntries(names.map((name) => [name, nodeOf(run, module, name)])) as {
+  const module = run.store === null ? moduleOf(run) : null
+  const nodeNamed = (name: string): AnyNode => (module === null ? run.store!.node : nodeOf(run, module, name))
+  return Object.fromEntries(names.map((name) => [name, nodeNamed(name)])) as {
     readonly [name in Name]: AnyNode
   }
 }

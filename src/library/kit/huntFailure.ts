@@ -10,6 +10,9 @@ import { currentRun } from './checkRun.ts'
 const IN_PLACE =
   "this happens when handlers change their state in place, as on a real server, but not when the state is copied between them, as in this trace. Look for an object that two parts of the state share, code that relies on a Map's order, or ctx.refuse()"
 
+const NOT_REPEATED =
+  "this didn't happen again when the same events were replayed. Look for the system's clock, random numbers, or a global variable that survives a restart"
+
 export function huntFailure(
   recorder: Recorder,
   stall: Stall | null,
@@ -27,7 +30,7 @@ export function huntFailure(
   }
   const { property, why: happened, trace, cause = 0 } = shrunk
   const found = { verdict: 'failed', happened, property, story: { model, trace } } as const
-  if (shrunk.isInPlaceOnly) return { ...found, why: IN_PLACE }
+  if (shrunk.isInPlaceOnly) return { ...found, why: checkRun.store === null ? IN_PLACE : NOT_REPEATED }
   if (property === AVAILABLE) {
     const why = `a client that retries must get a result within ${DEADLINE.ms / 1000} s`
     if (cause === 0 || cause > trace.length) return { ...found, why }

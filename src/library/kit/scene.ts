@@ -1,4 +1,5 @@
 /** Describes what the answer did in each step of a failed trace, for the screen that opens on the wrong step. */
+import { withoutHiddenField } from '../../core/node/hiddenField.ts'
 import type { Value } from '../../core/base/canonical.ts'
 import { stepsOf } from '../../core/draw/steps.ts'
 import type { Model } from '../../core/world/model.ts'
@@ -70,7 +71,7 @@ export function sceneOf(model: Model, replayed: ReplayedTrace, wrong: WrongStep)
 }
 
 function stateOf({ nodes }: World, node: string): Value | undefined {
-  return nodes[node]!.up ? nodes[node]!.state : undefined
+  return nodes[node]!.up ? withoutHiddenField(nodes[node]!.state) : undefined
 }
 
 function shortened(text: string): string {

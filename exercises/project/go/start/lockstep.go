@@ -9,6 +9,8 @@ import (
 	"hash/fnv"
 	"math/rand"
 	"os"
+	"path"
+	"runtime"
 	"runtime/debug"
 	"sort"
 )
@@ -46,6 +48,8 @@ type Context struct {
 	now     float64
 	random  *rand.Rand
 	effects []byte
+	reports bool
+	ran     []string
 }
 
 func (ctx *Context) Send(to, kind string, body any) { ctx.add("send", to, typed(kind, body)) }
@@ -84,6 +88,28 @@ func (ctx *Context) add(effect ...any) {
 		ctx.effects = append(ctx.effects, ',')
 	}
 	ctx.effects = append(ctx.effects, encode(effect)...)
+	ctx.recordCalls()
+}
+
+// recordCalls notes the lines of your files that are on the stack, outermost first, for a failure to display.
+func (ctx *Context) recordCalls() {
+	if !ctx.reports {
+		return
+	}
+	_, stub, _, _ := runtime.Caller(0)
+	var calls []string
+	for depth := 1; depth < 50; depth++ {
+		_, file, line, _ := runtime.Caller(depth)
+		if file != stub && path.Dir(file) == path.Dir(stub) {
+			calls = append([]string{fmt.Sprintf("%s:%d", path.Base(file), line)}, calls...)
+		}
+	}
+	// The outermost two are main and the switch on the type, which says little.
+	if len(calls) > 2 {
+		ctx.ran = append(ctx.ran, calls[2:]...)
+	} else if len(calls) == 2 {
+		ctx.ran = append(ctx.ran, calls[1])
+	}
 }
 
 // Disk mirrors the disk as JSON text, so that a read needs no round trip and returns a private copy.
@@ -173,7 +199,7 @@ func Run[H Handlers](start func(ctx *Context) H) {
 	answers := os.Stdout
 	os.Stdout = os.Stderr // Standard output belongs to the protocol.
 	debug.SetMaxStack(64 << 20)
-	current := process{start: func(ctx *Context) Handlers { return start(ctx) }}
+	current := process{ctx: &Context{}, start: func(ctx *Context) Handlers { return start(ctx) }}
 	for events := bufio.NewReader(os.Stdin); ; {
 		line, err := events.ReadBytes('\n')
 		if err != nil {
@@ -187,7 +213,6 @@ type process struct {
 	start    func(ctx *Context) Handlers
 	ctx      *Context
 	handlers Handlers
-	reports  bool
 }
 
 type lockstepEvent struct {
@@ -206,15 +231,19 @@ type lockstepEvent struct {
 func (p *process) answer(line []byte) (answer []byte) {
 	defer func() {
 		if problem := recover(); problem != nil {
-			answer = encode(map[string]string{"error": fmt.Sprint(problem), "traceback": string(debug.Stack())})
+			p.ctx.recordCalls()
+			answer = encode(map[string]any{"error": fmt.Sprint(problem), "traceback": string(debug.Stack()), "ran": p.ctx.ran})
 		}
 	}()
 	var event lockstepEvent
 	decode(line, &event)
 	p.handle(event)
 	answer = append(append([]byte(`{"effects":[`), p.ctx.effects...), ']')
-	if reporter, canReport := p.handlers.(interface{ Report() any }); canReport && p.reports {
+	if reporter, canReport := p.handlers.(interface{ Report() any }); canReport && p.ctx.reports {
 		answer = append(append(answer, `,"state":`...), encode(reporter.Report())...)
+	}
+	if p.ctx.reports {
+		answer = append(append(answer, `,"ran":`...), encode(p.ctx.ran)...)
 	}
 	return append(answer, '}')
 }
@@ -223,11 +252,11 @@ func (p *process) handle(event lockstepEvent) {
 	if event.Event == "start" {
 		p.ctx = &Context{Self: event.Self, Peers: event.Peers, Config: event.Config, now: event.Now}
 		p.ctx.Disk = &Disk{p.ctx, event.Disk.Keys, event.Disk.Logs}
-		p.reports = event.Report
+		p.ctx.reports = event.Report
 		p.handlers = p.start(p.ctx)
 		return
 	}
-	p.ctx.now, p.ctx.effects = event.Now, p.ctx.effects[:0]
+	p.ctx.now, p.ctx.effects, p.ctx.ran = event.Now, p.ctx.effects[:0], nil
 	if event.Event == "timer" {
 		p.handlers.OnTimer(event.Timer, event.Arg)
 		return

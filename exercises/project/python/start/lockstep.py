@@ -1,12 +1,14 @@
 """Connects your store to Splitbrain, which sends one event per line and reads its effects. GUIDE.md is the manual."""
 import faulthandler
 import json
+import os
 import random
 import signal
 import sys
 import traceback
 from types import SimpleNamespace
 
+_FOLDER = os.path.dirname(__file__) + os.sep
 _encode = json.JSONEncoder(separators=(",", ":"), allow_nan=False).encode
 
 
@@ -129,17 +131,23 @@ def run(store_class):
     faulthandler.register(signal.SIGQUIT, chain=True)  # Shows where a handler hangs.
     for line in sys.stdin.buffer:
         event = json.loads(line)
+        if event["event"] == "start":
+            reports = event["report"]
+        ran = _record_lines() if reports else {}
         try:
             if event["event"] == "start":
-                ctx, reports = Context(event), event["report"]
+                ctx = Context(event)
                 store = store_class(ctx)
             else:
                 ctx._now, ctx._effects = event["now"], []
                 _dispatch(store, event)
-            state = f',"state":{_encode(_state_of(store))}' if reports else ""
-            answer = f'{{"effects":[{",".join(ctx._effects)}]{state}}}'
+            sys.settrace(None)
+            report = f',"state":{_encode(_state_of(store))},"ran":{_encode(list(ran))}' if reports else ""
+            answer = f'{{"effects":[{",".join(ctx._effects)}]{report}}}'
         except (Exception, SystemExit) as error:
-            answer = _encode({"error": f"{type(error).__name__}: {error}", "traceback": traceback.format_exc()})
+            sys.settrace(None)
+            message = f"{type(error).__name__}: {error}"
+            answer = _encode({"error": message, "traceback": traceback.format_exc(), "ran": list(ran)})
         sys.stderr.flush()
         answers.write(answer.encode() + b"\n")
         answers.flush()
@@ -152,6 +160,22 @@ def _dispatch(store, event):
         getattr(store, "timer_" + event["timer"])()
     else:
         getattr(store, "timer_" + event["timer"])(event["arg"])
+
+
+def _record_lines():
+    """Returns a dict that collects, as its keys, the lines of your files that run from now on."""
+    ran = {}
+
+    def on_line(frame, _event, _arg):
+        ran[f"{frame.f_code.co_filename[len(_FOLDER):]}:{frame.f_lineno}"] = True
+        return on_line
+
+    def on_call(frame, _event, _arg):
+        file = frame.f_code.co_filename
+        return on_line if file.startswith(_FOLDER) and file != __file__ else None
+
+    sys.settrace(on_call)
+    return ran
 
 
 def _state_of(store):

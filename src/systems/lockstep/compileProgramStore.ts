@@ -1,0 +1,55 @@
+/** Builds a store that is a program of its own, and describes it as plain data that any thread can run. */
+import { readFileSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import type { AnswerSource } from '../../host/sandbox/answerSource.ts'
+import type { CompiledAnswer, CompileProblem } from '../../host/sandbox/compileAnswer.ts'
+import { MAX_SOURCE_BYTES } from '../../host/sandbox/limits.ts'
+import { BuildProblem, buildProgram } from '../runtime/standalone/lockstep/buildProgram.ts'
+import { programEnvironment, SETTINGS_FILE } from '../runtime/standalone/lockstep/settings.ts'
+import { Problem } from '../runtime/standalone/problem.ts'
+import type { Launch } from './blockingProcess.ts'
+import { probesOf } from './probesOf.ts'
+
+export interface BuiltProgram extends Launch {
+  readonly files: readonly string[]
+  readonly source: AnswerSource
+}
+
+export type ProgramResult =
+  | { readonly kind: 'compiled'; readonly program: CompiledAnswer; readonly built: BuiltProgram }
+  | { readonly kind: 'problem'; readonly problem: CompileProblem }
+
+/** Runs the store's build command, outside the sandbox. */
+export async function compileProgramStore(store: string, signal?: AbortSignal): Promise<ProgramResult> {
+  try {
+    const { folder, program, files } = await buildProgram(store, signal)
+    const texts = textsOf(folder, files)
+    const source = { files: texts, probes: probesOf(texts) }
+    const built = { folder, program, files, source, environment: programEnvironment() }
+    return { kind: 'compiled', program: asAnswer(built), built }
+  } catch (error) {
+    if (!(error instanceof Problem)) throw error
+    const isBuild = error instanceof BuildProblem
+    const place = isBuild ? error.place : { file: SETTINGS_FILE, line: 1 }
+    const message = isBuild ? error.reason : error.message
+    return { kind: 'problem', problem: { message, place: place && { ...place, column: 1 }, next: error.next ?? '' } }
+  }
+}
+
+function textsOf(folder: string, files: readonly string[]): AnswerSource['files'] {
+  const isShown = (file: string): boolean =>
+    !/\.(?:md|json)$|^lockstep\./.test(file) &&
+    (statSync(join(folder, file), { throwIfNoEntry: false })?.size ?? Infinity) <= MAX_SOURCE_BYTES
+  return Object.fromEntries(files.filter(isShown).map((file) => [file, readFileSync(join(folder, file), 'utf8')]))
+}
+
+/** A program has no bundle, so the column of a stack frame is the number of its file. See `LockstepStore`. */
+function asAnswer({ files, source }: BuiltProgram): CompiledAnswer {
+  return {
+    code: '',
+    placeOf: (line, column) => (column in files ? { file: files[column]!, line, column: 1 } : null),
+    placeOfSite: () => null,
+    placeOfName: () => null,
+    source: () => source,
+  }
+}

@@ -1,0 +1,169 @@
+/** Makes a program that runs in lock step look like an ordinary node to the engine. */
+import { HIDDEN_FIELD } from '../../core/node/hiddenField.ts'
+import { setInPlaceTwin } from '../../core/node/inPlace.ts'
+import type { AnyNode, Context, Message } from '../../core/node/node.ts'
+import type { Execution } from '../../host/sandbox/answerSource.ts'
+import { ANSWER_FILE } from '../../host/sandbox/globals.ts'
+import { GuestError } from '../../host/sandbox/guestError.ts'
+import type { FuelStop } from '../../host/sandbox/realm.ts'
+import { placeIn } from '../runtime/standalone/lockstep/diagnosis.ts'
+import {
+  type Answer,
+  Breakdown,
+  eventText,
+  type ProgramEvent,
+  parseAnswer,
+  perform,
+} from '../runtime/standalone/lockstep/protocol.ts'
+import { BlockingProcess } from './blockingProcess.ts'
+import type { BuiltProgram } from './compileProgramStore.ts'
+import { ProgramHistory, type Replica } from './programHistory.ts'
+
+export interface StoreOptions {
+  /** Whether a second process repeats every step of the ordinary node, which reveals nondeterminism. */
+  readonly runsTwice: boolean
+  /** Whether the messages of errors end with their place. Otherwise only their stack has it. */
+  readonly namesPlaces: boolean
+  /** Receives each line that a handler of the ordinary node printed to standard error. */
+  print(line: string, ctx: Context): void
+}
+
+type State = { [field: string]: unknown }
+
+const MAX_PRINTED_LINES = 50
+
+/** Each server gets its own processes, which start when they are first needed and serve all of its boots. */
+export class LockstepStore {
+  readonly node: AnyNode = nodeOf((event, ctx, state) => this.#step(event, ctx, state), true)
+  /** Set once the program has broken down. It doesn't run again after that. */
+  stop: FuelStop | null = null
+  readonly #replicas = new Map<string, Replica>()
+  #history = new ProgramHistory()
+  #ran: string[] | null = null
+
+  constructor(
+    private readonly built: BuiltProgram,
+    private readonly options: StoreOptions,
+  ) {
+    setInPlaceTwin(this.node, () => nodeOf((event, ctx) => this.#stepInPlace(event, ctx), false))
+  }
+
+  /** Frees the memory of all earlier runs, whose states can't be continued afterward. */
+  forget(): void {
+    this.#history = new ProgramHistory()
+    for (const replica of this.#replicas.values()) replica.at = null
+  }
+
+  /** Calls `step`, and returns the lines that the program says it ran, or null if it doesn't say. */
+  record(step: () => void): Execution | null {
+    const ran: string[] = []
+    this.#ran = ran
+    try {
+      step()
+    } finally {
+      this.#ran = null
+    }
+    const { probes: all } = this.built.source
+    const reached = [...new Set(ran)].flatMap((place) => {
+      const id = all.findIndex((probe) => `${probe!.file}:${probe!.first}` === place)
+      return id < 0 ? [] : all[id]!.owner < 0 ? [id] : [all[id]!.owner, id]
+    })
+    const probes = [...new Set(reached)]
+    return probes.length === 0 ? null : { probes, callers: probes.map(() => -1) }
+  }
+
+  close(): void {
+    for (const { process } of this.#replicas.values()) process.close()
+    this.#replicas.clear()
+  }
+
+  #step(event: ProgramEvent, ctx: Context, state: State): void {
+    const parent = (state[HIDDEN_FIELD] as string | undefined) ?? null
+    const copies = this.options.runsTwice ? [0, 1] : [0]
+    const replicas = (): readonly Replica[] => copies.map((copy) => this.#replica(ctx.self, copy))
+    const step = this.#guarded(event, ctx, () => this.#history.step(parent, JSON.stringify(event), replicas))
+    this.#ran?.push(...step.ran)
+    for (const line of step.output.split('\n', MAX_PRINTED_LINES)) if (line !== '') this.options.print(line, ctx)
+    this.#perform(step, ctx)
+    for (const field of Object.keys(state)) delete state[field]
+    Object.assign(state, step.state, { [HIDDEN_FIELD]: step.id })
+  }
+
+  /** The twin only ever goes forward from a start, so its state can stay in the program. */
+  #stepInPlace(event: ProgramEvent, ctx: Context): void {
+    const answer = this.#guarded(event, ctx, () => {
+      const replica = this.#replica(ctx.self, 0)
+      replica.at = null
+      const line = replica.process.exchange(JSON.stringify(event))
+      // Output is shown only for the ordinary node's steps, and must not pile up until then.
+      if (event.event === 'start') replica.process.takeOutput()
+      return parseAnswer(line)
+    })
+    this.#perform(answer, ctx)
+  }
+
+  #replica(server: string, copy: number): Replica {
+    const key = `${server} ${copy}`
+    if (!this.#replicas.has(key)) this.#replicas.set(key, { process: new BlockingProcess(this.built), at: null })
+    return this.#replicas.get(key)!
+  }
+
+  #perform({ effects, error }: Answer, ctx: Context): void {
+    if (error !== null) throw this.#errorAt(error.message, error.traceback)
+    perform(effects, ctx)
+  }
+
+  #guarded<T>(event: ProgramEvent, ctx: Context, exchange: () => T): T {
+    try {
+      if (this.stop === null) return exchange()
+    } catch (error) {
+      if (!(error instanceof Breakdown)) throw error
+      const { message, stack = '' } = this.#errorAt(
+        `while ${ctx.self} was handling ${eventText(event)}, ${error.message}`,
+        error.output,
+      )
+      const breakdown = { happened: message, why: error.advice, stack }
+      this.stop = { label: '', site: -1, limit: 'turns', max: 0, breakdown }
+      this.close()
+    }
+    const { happened, why, stack } = this.stop.breakdown!
+    throw new GuestError(`${happened}; ${why}`, stack)
+  }
+
+  /** The error's only stack frame has the number of the file where an answer's frame has a column. */
+  #errorAt(message: string, traceback: string): GuestError {
+    const place = placeIn(traceback, this.built)
+    if (place === null) return new GuestError(message, '')
+    const frame = `${ANSWER_FILE}:${place.line}:${this.built.files.indexOf(place.file)}`
+    return new GuestError(this.options.namesPlaces ? `${message} (${place.file}:${place.line})` : message, frame)
+  }
+}
+
+function nodeOf(handle: (event: ProgramEvent, ctx: Context, state: State) => void, report: boolean): AnyNode {
+  return {
+    start(ctx) {
+      const { self, peers, config, disk } = ctx
+      const keys = Object.fromEntries(disk.keys().map((key) => [key, disk.read(key)]))
+      const logs = Object.fromEntries(disk.logs().map((log) => [log, disk.records(log)]))
+      const state = {}
+      handle({ event: 'start', now: ctx.now(), self, peers, config, disk: { keys, logs }, report }, ctx, state)
+      return state
+    },
+    on: forEveryName(
+      () => (state: State, { from, op, body }: Message, ctx: Context) =>
+        handle({ event: 'message', now: ctx.now(), from, op, body }, ctx, state),
+    ),
+    timers: forEveryName(
+      (timer) => (state: State, ctx: Context, arg: unknown) =>
+        handle({ event: 'timer', now: ctx.now(), timer, arg }, ctx, state),
+    ),
+  }
+}
+
+/** Only the program knows its messages and timers, so the engine finds a handler under any name. */
+function forEveryName(handlerOf: (name: string) => unknown): AnyNode['on'] {
+  return new Proxy(
+    {},
+    { get: (_, name) => handlerOf(String(name)), getOwnPropertyDescriptor: () => ({ configurable: true }) },
+  )
+}

@@ -1,0 +1,54 @@
+/** Runs the build command of a store that is a program of its own. */
+import { GuardedProcess } from '../cluster/guardedProcess.ts'
+import { Problem } from '../problem.ts'
+import { placeIn, reasonIn, type SourceLine } from './diagnosis.ts'
+import { type ProgramSettings, programEnvironment, readSettings, SETTINGS_FILE } from './settings.ts'
+
+/** A first build may have to compile the language's standard library. */
+const MAX_BUILD_MINUTES = 5
+const MAX_OUTPUT_LENGTH = 65_536
+const NOT_FOUND = 'exit code 127'
+
+export class BuildProblem extends Problem {
+  constructor(
+    readonly reason: string,
+    readonly place: SourceLine | null,
+    next: string,
+  ) {
+    super(place === null ? reason : `${place.file}:${place.line}: ${reason}`, next)
+  }
+}
+
+/** Rejects with a `Problem` if the settings are invalid or the build fails. */
+export async function buildProgram(folder: string, signal?: AbortSignal): Promise<ProgramSettings> {
+  const settings = readSettings(folder)
+  if (process.platform === 'win32')
+    throw new Problem('a store in another language needs Linux, macOS or WSL', 'run this command in WSL')
+  const { build } = settings
+  if (build === null) return settings
+  const running = new GuardedProcess('/bin/sh', ['-c', build], {
+    cwd: settings.folder,
+    env: programEnvironment(),
+    stdio: ['ignore', 'pipe', 'pipe'],
+  })
+  let output = ''
+  for (const stream of [running.child.stdout, running.child.stderr])
+    stream?.setEncoding('utf8').on('data', (chunk) => {
+      output = (output + chunk).slice(0, MAX_OUTPUT_LENGTH)
+    })
+  const deadline = AbortSignal.timeout(MAX_BUILD_MINUTES * 60_000)
+  const stop = (): void => running.signal('SIGKILL')
+  for (const one of [deadline, signal]) one?.addEventListener('abort', stop)
+  const ending = await running.ended
+  for (const one of [deadline, signal]) one?.removeEventListener('abort', stop)
+  if (ending === 'exit code 0') return settings
+
+  const rerun = `to see all of its output, run this in the store's folder: ${build}`
+  if (deadline.aborted)
+    throw new BuildProblem(`the build was stopped after ${MAX_BUILD_MINUTES} minutes`, null, rerun)
+  const reason = reasonIn(output) ?? ending
+  const place = placeIn(output, settings)
+  if (place !== null) throw new BuildProblem(reason, place, 'correct this line and save')
+  const install = `install the missing program, or change "build" in ${SETTINGS_FILE}`
+  throw new BuildProblem(`the build failed: ${reason}`, null, ending === NOT_FOUND ? install : rerun)
+}
