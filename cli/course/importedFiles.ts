@@ -1,9 +1,12 @@
 /** Finds the files that an answer imports, without compiling it. */
+
 import { readFileSync, statSync } from 'node:fs'
 import { dirname, resolve, sep } from 'node:path'
 import { decodeText } from '../../src/core/base/decodeText.ts'
+import { isProgramEntry } from '../../src/exercises/format/programStore.ts'
 import { importCandidates } from '../../src/host/sandbox/importCandidates.ts'
 import { MAX_SOURCE_BYTES } from '../../src/host/sandbox/limits.ts'
+import { sourceFiles } from '../../src/systems/runtime/standalone/lockstep/settings.ts'
 
 /**
  * Matches a relative import. Unlike a parser, a regular expression also finds the imports in files with
@@ -17,6 +20,8 @@ const RELATIVE_IMPORT = /\b(?:from|import|require)\s*\(?\s*(['"])(\..*?)\1/g
  */
 export function importedFiles(answer: string): readonly string[] {
   const folder = dirname(resolve(answer)) + sep
+  // The imports of another language are unknown, so all of its source files count.
+  if (isProgramEntry(answer)) return sourceFiles(folder).map((file) => folder + file)
   const files = new Set([resolve(answer)])
   for (const file of files)
     for (const [, , specifier] of sourceOf(file).matchAll(RELATIVE_IMPORT))

@@ -4,6 +4,7 @@ import { useEffect, useMemo, useState } from 'react'
 import { plain, toned } from '../../src/core/base/view.ts'
 import { textWidth as widthOf } from '../../src/core/draw/wrap.ts'
 import type { CheckReport, CheckResult } from '../../src/exercises/format/exercise.ts'
+import { wordedFor } from '../../src/exercises/format/programStore.ts'
 import { unfinishedSearch } from '../../src/exercises/format/unfinishedSearch.ts'
 import {
   exerciseStatusOf,
@@ -98,7 +99,7 @@ export function Exercise({ checks, course, problem, walk, watchLive }: ExerciseP
   const lines = useMemo(
     () =>
       isTask
-        ? taskLines(exercise, session.shown, session.editor !== null, textWidth)
+        ? taskLines(wordedFor(session.file, exercise), session.shown, session.editor !== null, textWidth)
         : verdictPage(report, {
             width: textWidth,
             height,

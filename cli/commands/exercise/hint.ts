@@ -2,11 +2,13 @@
 
 import { plain, toned } from '../../../src/core/base/view.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
+import { wordedFor } from '../../../src/exercises/format/programStore.ts'
 import { displayPath } from '../../../src/host/files/displayPath.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import { lastFileCheck, saveFileCheck } from '../../../src/learner/workspace/fileChecks.ts'
 import { withExercise } from '../../../src/learner/workspace/progress.ts'
 import { ProgressFile } from '../../../src/learner/workspace/progressFile.ts'
+import { answerFile, workspaceFolder } from '../../../src/learner/workspace/workspace.ts'
 import { UsageProblem } from '../../errors.ts'
 import { type CliCommand, EXIT, print } from '../command.ts'
 import { findExercise } from '../findExercise.ts'
@@ -33,7 +35,8 @@ export const hint: CliCommand = {
       io.out(`No check failed in the last run of ${exercise.id}, so there is no hint to show.\n`)
       return EXIT.good
     }
-    const check = exercise.checks.find((one) => one.name === result.failing)
+    const file = other?.file ?? answerFile({ folder: workspaceFolder(io.workspace) }, exercise)
+    const check = wordedFor(file, exercise).checks.find((one) => one.name === result.failing)
     if (check === undefined)
       throw new UsageProblem(
         `${exercise.id} no longer has the check "${result.failing}"`,

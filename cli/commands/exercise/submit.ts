@@ -9,6 +9,7 @@ import { checkExercise } from '../../../src/exercises/check/checker.ts'
 import { misnamedAnswer } from '../../../src/exercises/format/answerFiles.ts'
 import type { CheckReport, Exercise } from '../../../src/exercises/format/exercise.ts'
 import { editedStarter, privatePartOf } from '../../../src/exercises/format/handoutRecord.ts'
+import { isProgramEntry, storeEntry } from '../../../src/exercises/format/programStore.ts'
 import type { SourceFile } from '../../../src/exercises/format/solution.ts'
 import { displayPath } from '../../../src/host/files/displayPath.ts'
 import { explainFileErrors } from '../../../src/host/files/fileErrors.ts'
@@ -22,6 +23,7 @@ import {
   workspaceFolder,
 } from '../../../src/learner/workspace/workspace.ts'
 import { type Assignment, isOverdue } from '../../../src/lessons/format/assignments.ts'
+import { sourceFiles } from '../../../src/systems/runtime/standalone/lockstep/settings.ts'
 import { scoreIn } from '../../../src/teaching/grade/reports/studentView.ts'
 import { assembleAnswer } from '../../../src/teaching/grade/submissions/assembleAnswer.ts'
 import { readZip, ZipProblem } from '../../../src/teaching/grade/submissions/readZip.ts'
@@ -116,6 +118,10 @@ function readAnswer(io: Io, exercise: Exercise): readonly SourceFile[] {
     )
   else if (!hasAnswer(workspace, exercise)) return []
   const folder = dirname(openAnswer(workspace, exercise))
+  if (isProgramEntry(file))
+    return explainFileErrors(folder, () =>
+      sourceFiles(folder).map((name) => ({ name, text: readFileSync(join(folder, name), 'utf8') })),
+    )
   const code = explainFileErrors(folder, () => readSubmittedFiles(folder)).files.filter(
     ({ text, problem }) => (text ?? problem) !== null,
   )
@@ -135,7 +141,11 @@ async function checkCopy(io: Io, exercise: Exercise, files: readonly SourceFile[
   const folder = temporaryFolder()
   try {
     for (const { name, text } of files) io.writeFile(join(folder, name), text)
-    const report = await checkExercise(exercise, join(folder, 'start.ts'), { types: false })
+    const report = await checkExercise(
+      exercise,
+      exercise.stage === undefined ? join(folder, 'start.ts') : storeEntry(folder),
+      { types: false },
+    )
     const warning = recordCheck(io.workspace, exercise, report)
     if (warning !== null) io.err(`${warning}\n`)
     return report

@@ -14,7 +14,7 @@ import type { Assignment } from '../../../src/lessons/format/assignments.ts'
 import { assignmentsWith } from '../../../src/lessons/format/assignments.ts'
 import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
 import { type GradedAnswer, pointsOf, reasonOf, studentsOf } from '../../../src/teaching/grade/classResult.ts'
-import { gradeClass } from '../../../src/teaching/grade/gradeClass.ts'
+import { gradeClass, whyUngradable } from '../../../src/teaching/grade/gradeClass.ts'
 import type { GradeOptions } from '../../../src/teaching/grade/judging/gradeJobs.ts'
 import { maxJudges } from '../../../src/teaching/grade/judging/maxJudges.ts'
 import { ResultCache } from '../../../src/teaching/grade/judging/resultCache.ts'
@@ -51,6 +51,10 @@ export const grade: CliCommand = {
     ['--secret-seed <n>', 'a second seed; a check must pass with both'],
     ['--timeout <seconds>', 'time limit per answer (default: 120)'],
     ['--memory <mb>', 'memory limit per answer (default: 640)'],
+    [
+      '--run-programs',
+      'also grade stores in Python, Go and other languages, OUTSIDE the sandbox; see SECURITY.md',
+    ],
     ['--separator <sign>', 'the column separator in grades.csv: comma, semicolon or tab'],
     ['--moodle <file>', "fill in Moodle's grading worksheet"],
     ['--canvas <file>', 'fill in a gradebook that Canvas has exported'],
@@ -161,7 +165,7 @@ async function gradeAll(
   exercises: readonly Exercise[],
   settings: Settings & Pick<GradeOptions, 'cache' | 'queue'>,
 ): Promise<readonly GradedAnswer[] | null> {
-  const all = answers.filter(({ problem, exercise }) => problem === null && exercise !== null).length
+  const all = answers.filter((answer) => whyUngradable(answer, settings.runsPrograms) === null).length
   const stop = new AbortController()
   io.onInterrupt(() => {
     stop.abort()
@@ -207,6 +211,7 @@ interface Settings {
   readonly seeds: readonly number[]
   readonly limits: Limits
   readonly separator: string
+  readonly runsPrograms: boolean
 }
 
 function settingsOf(options: Options): Settings {
@@ -223,7 +228,14 @@ function settingsOf(options: Options): Settings {
       `the columns cannot be separated by "${options['separator']}"`,
       `choose one of ${Object.keys(SEPARATORS).join(', ')}`,
     )
+  const runsPrograms = options['runPrograms'] === true
+  if (runsPrograms && options['queue'] !== undefined)
+    throw new UsageProblem(
+      '--run-programs and --queue cannot be combined, because workers run only sandboxed code',
+      'omit one of them',
+    )
   return {
+    runsPrograms,
     judges: numberOf(options, 'judges', maxJudges(), 1, 64),
     seeds: [seed, ...secret],
     limits: {

@@ -1,10 +1,19 @@
 /** The `project init` command, which creates the learner's store. */
+
+import { PROTOCOL_FILE, TEMPLATES, type Template } from '../../../src/exercises/format/programStore.ts'
+import type { StoreCode } from '../../../src/exercises/format/project.ts'
 import { displayPath } from '../../../src/host/files/displayPath.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import { withExercise } from '../../../src/learner/workspace/progress.ts'
 import { ProgressFile } from '../../../src/learner/workspace/progressFile.ts'
+import { type ProgramChoice, startProgram } from '../../../src/learner/workspace/startProgram.ts'
 import { startProject } from '../../../src/learner/workspace/startProject.ts'
-import { openWorkspace, projectFolder, workspaceFolder } from '../../../src/learner/workspace/workspace.ts'
+import {
+  openAnswer,
+  openWorkspace,
+  projectFolder,
+  workspaceFolder,
+} from '../../../src/learner/workspace/workspace.ts'
 import { readStages } from '../../course/readExercises.ts'
 import { whyNoSolution } from '../../course/whyNoSolution.ts'
 import { UsageProblem } from '../../errors.ts'
@@ -13,14 +22,22 @@ import { alignColumns, type CliCommand, EXIT, type Io, type Options } from '../c
 export const init: CliCommand = {
   usage: 'project init',
   says: 'create your store in the workspace',
-  options: [['--reference [design]', 'start from our finished store: raft (default) or paxos']],
+  options: [
+    ['--reference [design]', 'start from our finished store: raft (default) or paxos'],
+    ['--template <language>', 'write it in python or go instead of TypeScript'],
+    ['--program <command>', 'write it in any other language: the shell command that starts one server'],
+    ['--build <command>', 'with --program: a shell command that compiles it before each check or run'],
+  ],
   run(io, _words, options) {
     const code = codeOf(options)
+    const program = programOf(options, code)
     const stages = readStages()
     const closed = code === 'start' ? null : stages.map(whyNoSolution).find((why) => why !== null)
     if (closed) throw new UsageProblem(closed, `start from the starter code: ${programName()} project init`)
     const workspace = openWorkspace(workspaceFolder(io.workspace))
-    const isNew = startProject(workspace, stages[0]!, code)
+    const isNew =
+      program === null ? startProject(workspace, stages[0]!, code) : startProgram(workspace, program)
+    openAnswer(workspace, stages[0]!)
     if (code !== 'start') recordReference(io)
     const folder = displayPath(projectFolder(workspace))
     const next =
@@ -33,12 +50,49 @@ export const init: CliCommand = {
             [`${programName()} project run`, 'use it with redis-cli, and kill its leader'],
             [`${programName()} project --stage 7`, 'change it, and see what the checks find'],
           ]
-    io.out(`Your store is ${isNew ? '' : 'already '}in ${folder}\n\n${alignColumns(next).join('\n')}\n`)
+    io.out(
+      `Your store is ${isNew ? '' : 'already '}in ${folder}\n${program === null ? '' : advice(program)}\n${alignColumns(next).join('\n')}\n`,
+    )
     return EXIT.good
   },
 }
 
-function codeOf({ reference }: Options): 'start' | 'raft' | 'paxos' {
+function advice(choice: ProgramChoice): string {
+  return 'template' in choice
+    ? `Begin with ${TEMPLATES[choice.template].entry} and GUIDE.md. Your code will run outside the sandbox.\n`
+    : `Write your program there, as ${PROTOCOL_FILE} describes. It will run outside the sandbox.\n`
+}
+
+/** Returns null for TypeScript. */
+function programOf({ template, program, build }: Options, code: StoreCode): ProgramChoice | null {
+  const example = `such as: ${programName()} project init --program "java Store" --build "javac *.java"`
+  if (typeof program === 'string') {
+    if (template !== undefined || code !== 'start')
+      throw new UsageProblem(
+        `--program and ${code === 'start' ? '--template' : '--reference'} cannot be combined`,
+        'omit one of them',
+      )
+    if (program.trim() === '' || (typeof build === 'string' && build.trim() === ''))
+      throw new UsageProblem('--program and --build each need a shell command', example)
+    return { program, ...(typeof build === 'string' && { build }) }
+  }
+  if (build !== undefined) throw new UsageProblem('--build needs --program', example)
+  const name = String(template ?? 'typescript').toLowerCase()
+  if (name === 'typescript') return null
+  if (!Object.hasOwn(TEMPLATES, name))
+    throw new UsageProblem(
+      `there is no template called "${template}"`,
+      'choose python or go, or use --program COMMAND for another language',
+    )
+  if (code === 'paxos')
+    throw new UsageProblem(
+      'the Paxos store exists only in TypeScript',
+      'use --reference raft, or omit --template',
+    )
+  return { template: name as Template, code }
+}
+
+function codeOf({ reference }: Options): StoreCode {
   if (reference === undefined) return 'start'
   if (reference === true || reference === 'raft') return 'raft'
   if (reference === 'paxos') return reference

@@ -1,6 +1,8 @@
 /** Finds the learner's store, and decides on how many servers it runs. */
+
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { storeEntry } from '../../../src/exercises/format/programStore.ts'
 import { FIRST_REPLICATED_STAGE } from '../../../src/exercises/format/project.ts'
 import { displayPath } from '../../../src/host/files/displayPath.ts'
 import { programName } from '../../../src/host/files/programName.ts'
@@ -44,7 +46,7 @@ export function learnerStore(io: Io, options: Options): LearnerStore {
   const asked = numberOf(options, 'servers', 0, 1, MAX_SERVERS)
   const workspace = workspaceFolder(io.workspace)
   const folder = projectFolder({ folder: workspace })
-  if (!existsSync(join(folder, 'start.ts')))
+  if (!existsSync(storeEntry(folder)))
     throw new UsageProblem(
       `there is no store yet: ${displayPath(join(folder, 'start.ts'))} doesn't exist`,
       `begin with: ${programName()} project init, or add --reference for our finished store`,

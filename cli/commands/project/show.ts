@@ -1,9 +1,12 @@
 /** The bare `project` command, which opens a stage's screen, or prints the stages and a brief. */
+
 import { type Line, plain, toned } from '../../../src/core/base/view.ts'
 import { cutLine } from '../../../src/core/draw/wrap.ts'
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
+import { wordedFor } from '../../../src/exercises/format/programStore.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import { ProgressFile } from '../../../src/learner/workspace/progressFile.ts'
+import { answerFile, workspaceFolder } from '../../../src/learner/workspace/workspace.ts'
 import { readStages } from '../../course/readExercises.ts'
 import { alignColumns, type CliCommand, EXIT, type Io, print } from '../command.ts'
 import { chooseStage, STAGE_OPTION } from './chooseStage.ts'
@@ -25,7 +28,10 @@ export const show: CliCommand = {
     print(io, [
       ...stageLines(io, stage),
       [],
-      ...renderMarkdown(stage.task, io.columns),
+      ...renderMarkdown(
+        wordedFor(answerFile({ folder: workspaceFolder(io.workspace) }, stage), stage).task,
+        io.columns,
+      ),
       [],
       toned('dim', `check it  ${programName()} project check --stage ${stage.stage}`),
     ])

@@ -1,9 +1,9 @@
 /** Builds tables of node state and messages in flight, highlighting what the last step changed. */
 
-import { withoutHiddenField } from '../node/hiddenField.ts'
 import { canonicalText, type Value } from '../base/canonical.ts'
 import { EMPTY_TEXT } from '../base/emptyText.ts'
 import { summaryView, type TableCell, type Tone, toned, type View } from '../base/view.ts'
+import { withoutHiddenField } from '../node/hiddenField.ts'
 import { bodyText } from '../world/choice.ts'
 import { hasUnsynced } from '../world/disk.ts'
 import type { Model } from '../world/model.ts'
@@ -91,7 +91,9 @@ export function memoryFacts(model: Model, name: string, slot: NodeSlot): Fact[] 
   const role = model.cluster.roleOf[name]!
   if (!slot.up) return [{ name: 'power', text: 'down' }]
   const shown = model.protocol.view?.(slot.state, role) ?? (slot.state as { readonly [field: string]: Value })
-  const memory = Object.entries(withoutHiddenField(shown)).map(([field, value]): Fact => ({ name: field, text: brief(value) }))
+  const memory = Object.entries(withoutHiddenField(shown)).map(
+    ([field, value]): Fact => ({ name: field, text: brief(value) }),
+  )
   const timers = slot.timers.map((t) => `${t.timer} at ${t.dueUs / 1000} ms`).join(', ')
   const pause = slot.paused ? [{ name: 'process', text: 'paused' }] : []
   return [...pause, ...memory, ...(timers === '' ? [] : [{ name: 'timers', text: timers }])]

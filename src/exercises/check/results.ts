@@ -108,7 +108,12 @@ export class Results {
 
   private reworded({ expected, why, hint, ...rest }: CheckOutcome): CheckOutcome {
     const { reword } = this
-    return { ...rest, expected: expected && reword(expected), why: why && reword(why), hint: hint && reword(hint) }
+    return {
+      ...rest,
+      expected: expected && reword(expected),
+      why: why && reword(why),
+      hint: hint && reword(hint),
+    }
   }
 
   private add(result: CheckResult): void {

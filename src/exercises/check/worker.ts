@@ -1,5 +1,5 @@
 /** The entry point of a fork, a Vitest worker that loads the hidden checks and awaits an answer. */
-import { LockstepStore } from '../../systems/lockstep/lockstepStore.ts'
+
 import { flushCompileCache } from 'node:module'
 import process from 'node:process'
 import { init, runBaseTests, setupEnvironment } from 'vitest/worker'
@@ -8,6 +8,7 @@ import { GuestModule } from '../../host/sandbox/guestModule.ts'
 import { lockRealm } from '../../host/sandbox/lockRealm.ts'
 import { sendToHost } from '../../host/sandbox/sendToHost.ts'
 import { clearLabels, startWatchdog } from '../../host/sandbox/watchdog.ts'
+import { LockstepStore } from '../../systems/lockstep/lockstepStore.ts'
 import '../../checks.ts'
 import type { CheckRequest } from '../../library/kit/checkMessages.ts'
 import { CheckRun, setCurrentRun } from '../../library/kit/checkRun.ts'

@@ -80,7 +80,10 @@ const WORDING: { readonly [name in Template | 'other']: readonly Rule[] } = {
     [/\bor null\b/g, 'or nil'],
   ],
   other: [
-    [/Your code starts in `start\.ts`.*/g, `\`${PROTOCOL_FILE}\` describes the events, effects, requests and faults.`],
+    [
+      /Your code starts in `start\.ts`.*/g,
+      `\`${PROTOCOL_FILE}\` describes the events, effects, requests and faults.`,
+    ],
     [/(?:The function `execute`|execute) in (`?)contract\.ts/g, `$1${PROTOCOL_FILE}`],
     [APPLY, '["output", {"type": "apply", "index": …, "id": …}]'],
     [/\bcall (?=`\["output")/g, 'answer with '],

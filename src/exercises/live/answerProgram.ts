@@ -1,17 +1,23 @@
 /** Compiles an answer, with its exercise's checks and picture, to plain data that any thread can load. */
-import { type BuiltProgram, compileProgramStore } from '../../systems/lockstep/compileProgramStore.ts'
-import { isProgramEntry } from '../format/programStore.ts'
+
 import { readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { decodeText } from '../../core/base/decodeText.ts'
 import type { Sources } from '../../host/protocolLoader/compiledModule.ts'
 import { placesOf } from '../../host/protocolLoader/courseProtocols.ts'
-import { type CompiledAnswer, type CompileResult, compileAnswer, placeText } from '../../host/sandbox/compileAnswer.ts'
+import {
+  type CompiledAnswer,
+  type CompileResult,
+  compileAnswer,
+  placeText,
+} from '../../host/sandbox/compileAnswer.ts'
+import { type BuiltProgram, compileProgramStore } from '../../systems/lockstep/compileProgramStore.ts'
 import { withInheritedFiles } from '../check/withInheritedFiles.ts'
 import { bundleChecks } from '../format/bundleChecks.ts'
 import type { Exercise } from '../format/exercise.ts'
 import { checksFile } from '../format/exerciseFolders.ts'
 import { bundlePicture } from '../format/pictureFile.ts'
+import { isProgramEntry } from '../format/programStore.ts'
 
 export interface AnswerProgram {
   readonly exercise: Pick<Exercise, 'id' | 'folder' | 'noScenarios'>
@@ -39,7 +45,9 @@ export class AnswerMistake extends Error {
 export function compileProgram(exercise: Exercise, entry: string): Promise<AnswerProgram> {
   return withInheritedFiles(entry, async (file) => {
     const isProgram = exercise.stage !== undefined && isProgramEntry(file)
-    const compiled: CompileResult & { built?: BuiltProgram } = await (isProgram ? compileProgramStore(dirname(file)) : compileAnswer(file))
+    const compiled: CompileResult & { built?: BuiltProgram } = await (isProgram
+      ? compileProgramStore(dirname(file))
+      : compileAnswer(file))
     if (compiled.kind === 'problem') {
       const { message, place, next } = compiled.problem
       throw new AnswerMistake(`${place === null ? '' : `${placeText(place)}: `}${message}; ${next}`)

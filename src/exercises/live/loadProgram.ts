@@ -1,5 +1,5 @@
 /** Loads a compiled answer into the cluster that its exercise's scenarios run on. */
-import { LockstepStore } from '../../systems/lockstep/lockstepStore.ts'
+
 import { createRequire } from 'node:module'
 import { fileURLToPath } from 'node:url'
 import { compileFunction } from 'node:vm'
@@ -17,6 +17,7 @@ import { SourceViewer } from '../../lessons/code/codeViews.ts'
 import { CheckFailed } from '../../library/kit/checkFailure.ts'
 import { DEFAULT_REQUEST } from '../../library/kit/checkMessages.ts'
 import { CheckRun, currentRun, setCurrentRun } from '../../library/kit/checkRun.ts'
+import { LockstepStore } from '../../systems/lockstep/lockstepStore.ts'
 import { ExerciseProblem } from '../format/exerciseFolders.ts'
 import { PICTURE_FILE } from '../format/pictureFile.ts'
 import { stubModule, universalStub } from '../format/stubModule.ts'
@@ -48,7 +49,8 @@ export function loadProgram(
   const picture = pictureOf(program)
   const originals = protocolsOf(program, log)
   const protocols = originals.map((original): Protocol => {
-    const roles: Protocol['roles'] = (rules) => mapValues(original.roles(rules), (node) => (program.built ? node : logging(node, log)))
+    const roles: Protocol['roles'] = (rules) =>
+      mapValues(original.roles(rules), (node) => (program.built ? node : logging(node, log)))
     const properties = original.properties.map((one) =>
       picture?.byName?.includes(one.name) ? { ...one, byName: true } : one,
     )
@@ -79,7 +81,8 @@ function protocolsOf(program: AnswerProgram, log: AnswerLog): readonly Protocol[
   const [before, run] = [currentRun(), new CheckRun()]
   before.store?.close()
   const print = (line: string, ctx: Context): void => ctx.log(line)
-  const store = program.built && new LockstepStore(program.built, { runsTwice: false, namesPlaces: true, print })
+  const store =
+    program.built && new LockstepStore(program.built, { runsTwice: false, namesPlaces: true, print })
   run.assign({ request: DEFAULT_REQUEST, open: () => meteredModule(program, log), log, store })
   setCurrentRun(run)
   try {

@@ -1,11 +1,14 @@
 /** Creates the learner's store, without ever replacing work of theirs. */
+
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Exercise } from '../../exercises/format/exercise.ts'
+import { isProgramEntry, templateOf } from '../../exercises/format/programStore.ts'
 import { type StoreCode, storeFiles } from '../../exercises/format/project.ts'
 import { displayPath } from '../../host/files/displayPath.ts'
 import { explainFileErrors, WorkspaceProblem } from '../../host/files/fileErrors.ts'
 import { writeAtomically } from '../../host/files/writeAtomically.ts'
+import { startProgram } from './startProgram.ts'
 import { answerFile, openAnswer, projectFolder, type Workspace } from './workspace.ts'
 
 /**
@@ -17,6 +20,16 @@ export function startProject(workspace: Workspace, firstStage: Exercise, code: S
   const existed = existsSync(answerFile(workspace, firstStage))
   if (!existed) openAnswer(workspace, firstStage)
   if (code === 'start') return !existed
+  const entry = answerFile(workspace, firstStage)
+  if (isProgramEntry(entry)) {
+    const template = templateOf(entry)
+    if (template !== null && code === 'raft') return startProgram(workspace, { template, code })
+    throw new WorkspaceProblem(
+      folder,
+      `${displayPath(folder)} has a store in another language, which the reference store would replace`,
+      `move ${displayPath(folder)} somewhere else, or choose another workspace with --workspace FOLDER`,
+    )
+  }
   return explainFileErrors(folder, () => {
     const textOf = (file?: string): string | null =>
       file && existsSync(file) ? readFileSync(file, 'utf8') : null

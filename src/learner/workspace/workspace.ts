@@ -1,19 +1,26 @@
 /** Manages the learner's workspace folder without ever discarding a file that the learner wrote. */
 
-import { isProgramEntry, storeEntry, templateOf, wordedFor } from '../../exercises/format/programStore.ts'
-import { PROJECT_FOLDER, storeFiles } from '../../exercises/format/project.ts'
-import { constants, copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { constants, copyFileSync, cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { homedir } from 'node:os'
-import { basename, dirname, join, resolve } from 'node:path'
+import { basename, dirname, extname, join, resolve } from 'node:path'
 import process from 'node:process'
 import { type AnswerFile, isStarter, misnamedAnswer, startFiles } from '../../exercises/format/answerFiles.ts'
 import { answerCompilerOptions, GLOBALS, writeGlobals } from '../../exercises/format/answerTypes.ts'
 import type { Exercise } from '../../exercises/format/exercise.ts'
 import { PROJECT } from '../../exercises/format/exerciseFolders.ts'
+import { isProgramEntry, storeEntry, templateOf, wordedFor } from '../../exercises/format/programStore.ts'
+import { PROJECT_FOLDER, storeFiles } from '../../exercises/format/project.ts'
 import { scenariosIn } from '../../exercises/format/scenarioFiles.ts'
 import { displayPath } from '../../host/files/displayPath.ts'
 import { explainFileErrors, WorkspaceProblem } from '../../host/files/fileErrors.ts'
-import { backUp, makeFolder, writeAtomically, writeOwnFile } from '../../host/files/writeAtomically.ts'
+import {
+  backUp,
+  datedName,
+  makeFolder,
+  writeAtomically,
+  writeOwnFile,
+} from '../../host/files/writeAtomically.ts'
+import { sourceFiles } from '../../systems/runtime/standalone/lockstep/settings.ts'
 import { copyTask } from './taskCopy.ts'
 
 /**
@@ -166,12 +173,12 @@ function textOf(file: string): string | null {
  */
 export function resetAnswer(workspace: Workspace, exercise: Exercise, now: Date): string | null {
   const file = answerFile(workspace, exercise)
-  const [folder, starter] = [dirname(file), starterOf(exercise, file)]
-  if (starter.length === 0)
-    throw new WorkspaceProblem(file, 'a program of your own has no starter code', `to start over, move ${displayPath(folder)} somewhere else`)
+  const folder = dirname(file)
+  if (isProgramEntry(file))
+    return explainFileErrors(folder, () => resetProgram(file, starterOf(exercise, file), now))
   return explainFileErrors(folder, () => {
     makeFolder(folder)
-    const changed = starter.filter(({ name, path }) => {
+    const changed = startFiles(exercise).filter(({ name, path }) => {
       const own = join(folder, name)
       // Let read errors propagate, so that an unreadable answer isn't mistaken for a missing one.
       return existsSync(own) && readFileSync(own, 'utf8') !== textOf(path)
@@ -181,9 +188,30 @@ export function resetAnswer(workspace: Workspace, exercise: Exercise, now: Date)
       .filter((start) => !isStarter(exercise, start, readFileSync(join(folder, start.name), 'utf8')))
       .map(({ name }) => backUp(join(folder, name), now))
     for (const { name, path } of changed) writeAtomically(join(folder, name), readFileSync(path, 'utf8'))
-    for (const start of starter) copyIfMissing(start, folder)
+    for (const start of startFiles(exercise)) copyIfMissing(start, folder)
     return backups[0] ?? null
   })
+}
+
+/** The whole folder is backed up, because a build would also compile a backup or a leftover file inside it. */
+function resetProgram(entry: string, starter: readonly AnswerFile[], now: Date): string | null {
+  const folder = dirname(entry)
+  if (starter.length === 0)
+    throw new WorkspaceProblem(
+      entry,
+      'a program of your own has no starter code',
+      `to start over, move ${displayPath(folder)} somewhere else`,
+    )
+  const added = sourceFiles(folder).filter(
+    (file) => extname(file) === extname(entry) && !starter.some(({ name }) => name === file),
+  )
+  const changed = starter.filter(({ name, path }) => textOf(join(folder, name)) !== textOf(path))
+  if (added.length + changed.length === 0) return null
+  const backup = datedName(folder, now)
+  cpSync(folder, backup, { recursive: true })
+  for (const file of added) rmSync(join(folder, file))
+  for (const { name, path } of changed) writeAtomically(join(folder, name), readFileSync(path, 'utf8'))
+  return backup
 }
 
 /** A glob for the timestamped backups that `resetAnswer` creates. */

@@ -1,7 +1,8 @@
 /** Describes what the answer did in each step of a failed trace, for the screen that opens on the wrong step. */
-import { withoutHiddenField } from '../../core/node/hiddenField.ts'
+
 import type { Value } from '../../core/base/canonical.ts'
 import { stepsOf } from '../../core/draw/steps.ts'
+import { withoutHiddenField } from '../../core/node/hiddenField.ts'
 import type { Model } from '../../core/world/model.ts'
 import type { World } from '../../core/world/world.ts'
 import { partsOf, readable, type StateChange, stateChanges } from './readableState.ts'

@@ -48,7 +48,10 @@ export class BlockingProcess {
       // Node's own pipes never block, so these are named ones.
       execFileSync('mkfifo', ['events', 'answers'], { cwd: scratch })
       const [events, answers] = [openPipe(join(scratch, 'events')), openPipe(join(scratch, 'answers'))]
-      const [output, status] = [openSync(join(scratch, 'output'), 'a+'), openSync(join(scratch, 'status'), 'a+')]
+      const [output, status] = [
+        openSync(join(scratch, 'output'), 'a+'),
+        openSync(join(scratch, 'status'), 'a+'),
+      ]
       this.#child = spawn('/bin/sh', ['-c', SUPERVISOR, program], {
         cwd: folder,
         env: environment,

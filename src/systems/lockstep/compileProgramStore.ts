@@ -32,7 +32,10 @@ export async function compileProgramStore(store: string, signal?: AbortSignal): 
     const isBuild = error instanceof BuildProblem
     const place = isBuild ? error.place : { file: SETTINGS_FILE, line: 1 }
     const message = isBuild ? error.reason : error.message
-    return { kind: 'problem', problem: { message, place: place && { ...place, column: 1 }, next: error.next ?? '' } }
+    return {
+      kind: 'problem',
+      problem: { message, place: place && { ...place, column: 1 }, next: error.next ?? '' },
+    }
   }
 }
 
@@ -40,7 +43,9 @@ function textsOf(folder: string, files: readonly string[]): AnswerSource['files'
   const isShown = (file: string): boolean =>
     !/\.(?:md|json)$|^lockstep\./.test(file) &&
     (statSync(join(folder, file), { throwIfNoEntry: false })?.size ?? Infinity) <= MAX_SOURCE_BYTES
-  return Object.fromEntries(files.filter(isShown).map((file) => [file, readFileSync(join(folder, file), 'utf8')]))
+  return Object.fromEntries(
+    files.filter(isShown).map((file) => [file, readFileSync(join(folder, file), 'utf8')]),
+  )
 }
 
 /** A program has no bundle, so the column of a stack frame is the number of its file. See `LockstepStore`. */

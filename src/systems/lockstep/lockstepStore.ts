@@ -83,7 +83,8 @@ export class LockstepStore {
     const replicas = (): readonly Replica[] => copies.map((copy) => this.#replica(ctx.self, copy))
     const step = this.#guarded(event, ctx, () => this.#history.step(parent, JSON.stringify(event), replicas))
     this.#ran?.push(...step.ran)
-    for (const line of step.output.split('\n', MAX_PRINTED_LINES)) if (line !== '') this.options.print(line, ctx)
+    for (const line of step.output.split('\n', MAX_PRINTED_LINES))
+      if (line !== '') this.options.print(line, ctx)
     this.#perform(step, ctx)
     for (const field of Object.keys(state)) delete state[field]
     Object.assign(state, step.state, { [HIDDEN_FIELD]: step.id })
@@ -104,7 +105,8 @@ export class LockstepStore {
 
   #replica(server: string, copy: number): Replica {
     const key = `${server} ${copy}`
-    if (!this.#replicas.has(key)) this.#replicas.set(key, { process: new BlockingProcess(this.built), at: null })
+    if (!this.#replicas.has(key))
+      this.#replicas.set(key, { process: new BlockingProcess(this.built), at: null })
     return this.#replicas.get(key)!
   }
 
@@ -135,7 +137,10 @@ export class LockstepStore {
     const place = placeIn(traceback, this.built)
     if (place === null) return new GuestError(message, '')
     const frame = `${ANSWER_FILE}:${place.line}:${this.built.files.indexOf(place.file)}`
-    return new GuestError(this.options.namesPlaces ? `${message} (${place.file}:${place.line})` : message, frame)
+    return new GuestError(
+      this.options.namesPlaces ? `${message} (${place.file}:${place.line})` : message,
+      frame,
+    )
   }
 }
 
@@ -146,12 +151,17 @@ function nodeOf(handle: (event: ProgramEvent, ctx: Context, state: State) => voi
       const keys = Object.fromEntries(disk.keys().map((key) => [key, disk.read(key)]))
       const logs = Object.fromEntries(disk.logs().map((log) => [log, disk.records(log)]))
       const state = {}
-      handle({ event: 'start', now: ctx.now(), self, peers, config, disk: { keys, logs }, report }, ctx, state)
+      handle(
+        { event: 'start', now: ctx.now(), self, peers, config, disk: { keys, logs }, report },
+        ctx,
+        state,
+      )
       return state
     },
     on: forEveryName(
-      () => (state: State, { from, op, body }: Message, ctx: Context) =>
-        handle({ event: 'message', now: ctx.now(), from, op, body }, ctx, state),
+      () =>
+        (state: State, { from, op, body }: Message, ctx: Context) =>
+          handle({ event: 'message', now: ctx.now(), from, op, body }, ctx, state),
     ),
     timers: forEveryName(
       (timer) => (state: State, ctx: Context, arg: unknown) =>

@@ -13,7 +13,8 @@ export function probesOf(files: AnswerSource['files']): readonly SourceProbe[] {
       if (name === undefined) continue
       const [owner, last] = [probes.length, lastLineOf(lines, first)]
       probes.push({ file, first, last, name, owner: -1 })
-      while (first < last) probes.push({ file, first: ++first, last: first, name: null, owner, isSampled: true })
+      while (first < last)
+        probes.push({ file, first: ++first, last: first, name: null, owner, isSampled: true })
     }
   }
   return probes

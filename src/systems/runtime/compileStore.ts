@@ -1,4 +1,5 @@
 /** Compiles a learner's store for the runtime, with the same rules for imports as the checks. */
+
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -9,6 +10,8 @@ import { esbuild } from '../../host/sandbox/esbuild.ts'
 import { onlyOwnFiles } from '../../host/sandbox/onlyOwnFiles.ts'
 import { bundleStore } from './standalone/bundle.mjs'
 import type { ClusterOptions } from './standalone/cluster/cluster.ts'
+import { buildProgram } from './standalone/lockstep/buildProgram.ts'
+import { hasProgram, type ProgramSettings } from './standalone/lockstep/settings.ts'
 import { Problem } from './standalone/problem.ts'
 
 export type CompiledStore = Pick<ClusterOptions, 'store' | 'entry'>
@@ -16,12 +19,20 @@ export type CompiledStore = Pick<ClusterOptions, 'store' | 'entry'>
 /** Thrown for code that doesn't compile. The message begins with the place. */
 export class CompileProblem extends Problem {}
 
-/** Compiles `start.ts` in `folder`, and writes the result to the folder `scratch`. */
+/** Builds the store in `folder`. The result of compiling `start.ts` is written to the folder `scratch`. */
 export async function compileStore(folder: string, scratch: string): Promise<CompiledStore> {
+  const entry = fileURLToPath(kitFile('storeServer.js'))
+  if (hasProgram(folder)) return { store: { kind: 'program', settings: await storeProgram(folder) }, entry }
   const code = await storeModule(folder)
   const bundle = join(scratch, 'store.mjs')
   explainTemporaryErrors(() => writeFileSync(bundle, code))
-  return { store: { kind: 'module', bundle }, entry: fileURLToPath(kitFile('storeServer.js')) }
+  return { store: { kind: 'module', bundle }, entry }
+}
+
+export function storeProgram(folder: string): Promise<ProgramSettings> {
+  return buildProgram(folder).catch((error: unknown) => {
+    throw error instanceof Problem ? new CompileProblem(error.message, error.next) : error
+  })
 }
 
 export async function storeModule(folder: string): Promise<string> {

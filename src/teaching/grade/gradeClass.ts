@@ -6,15 +6,19 @@ import { type GradedAnswer, withholdZero } from './classResult.ts'
 import { folderField } from './judging/folderField.ts'
 import { type GradeOptions, gradeJobs } from './judging/gradeJobs.ts'
 import type { Grade } from './judging/gradeOf.ts'
+import type { JudgeJob } from './judging/judgeJob.ts'
 import { findCopies } from './similarity/findCopies.ts'
 import { closestReferences, nearCopy, type ReferenceMatch, readStarter } from './similarity/referenceCode.ts'
 import type { Answer } from './submissions/findAnswers.ts'
+import { unpackProgram } from './submissions/packedProgram.ts'
 import type { Student } from './submissions/student.ts'
 
 interface ClassOptions extends Omit<GradeOptions, 'onGrade'> {
   /** The seeds to run the checks with. The first seed is the public one that students use. */
   readonly seeds: readonly number[]
   readonly limits: Limits
+  /** Whether to grade the stores in other languages, which run outside the sandbox. */
+  readonly runsPrograms?: boolean
   /** Called once per graded answer. For cached results, the call happens before the first `await`. */
   onGrade?(answer: Answer, grade: Grade): void
 }
@@ -25,13 +29,13 @@ export async function gradeClass(
   exercises: readonly Exercise[],
   options: ClassOptions,
 ): Promise<readonly GradedAnswer[] | null> {
-  const { seeds, limits, onGrade } = options
+  const { seeds, limits, onGrade, runsPrograms = false } = options
   const known = new Map(exercises.map((exercise) => [exercise.id, exercise]))
-  const gradable = answers.filter((answer) => whyUngradable(answer) === null)
+  const gradable = answers.filter((answer) => whyUngradable(answer, runsPrograms) === null)
   const jobs = gradable.map(({ exercise, files }) => ({
     exercise: exercise!,
     ...folderField(known.get(exercise!)),
-    files,
+    ...codeOf(files),
     seeds,
     limits,
   }))
@@ -40,8 +44,10 @@ export async function gradeClass(
     onGrade: (job, grade) => onGrade?.(gradable[job]!, grade),
   })
   if (grades.includes(null)) return null
-  const similar = similarStudents(gradable, exercises)
-  const closest = referenceMatches(gradable, exercises)
+  // The comparison reads only TypeScript.
+  const comparable = gradable.filter(({ files }) => unpackProgram(files) === null)
+  const similar = similarStudents(comparable, exercises)
+  const closest = referenceMatches(comparable, exercises)
   return answers.map((answer) =>
     withholdZero(
       {
@@ -49,7 +55,10 @@ export async function gradeClass(
         problem: answer.problem,
         notes: answer.notes ?? [],
         exercise: known.get(answer.exercise ?? '') ?? null,
-        grade: grades[gradable.indexOf(answer)] ?? { kind: 'notGraded', why: whyUngradable(answer)! },
+        grade: grades[gradable.indexOf(answer)] ?? {
+          kind: 'notGraded',
+          why: whyUngradable(answer, runsPrograms)!,
+        },
         similar: similar.get(answer) ?? [],
         reference: nearCopy(closest.get(answer) ?? null),
         similarity: closest.get(answer)?.share ?? null,
@@ -59,9 +68,16 @@ export async function gradeClass(
   )
 }
 
+function codeOf(files: Answer['files']): Pick<JudgeJob, 'files' | 'isProgram'> {
+  const program = unpackProgram(files)
+  return program === null ? { files } : { files: program, isProgram: true }
+}
+
 /** Returns the reason why an answer cannot be graded, or null if it can. */
-function whyUngradable({ exercise, problem }: Answer): string | null {
+export function whyUngradable({ exercise, problem, files }: Answer, runsPrograms: boolean): string | null {
   if (problem !== null) return problem
+  if (!runsPrograms && unpackProgram(files) !== null)
+    return 'it is a store in another language, which would run outside the sandbox: read SECURITY.md, and use grade --run-programs'
   return exercise === null ? 'nothing says which exercise it is: use --exercise' : null
 }
 

@@ -1,12 +1,23 @@
 /** Writes a store and the runtime as a repository that runs without Splitbrain. */
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
 import { dirname, join, sep } from 'node:path'
 import { displayPath } from '../../../host/files/displayPath.ts'
 import { kitFile } from '../../../host/files/kitFile.ts'
 import { packageRoot } from '../../../host/files/packageRoot.ts'
 import { esbuild } from '../../../host/sandbox/esbuild.ts'
-import { storeModule } from '../compileStore.ts'
+import { storeModule, storeProgram } from '../compileStore.ts'
 import { bundleRepository } from '../standalone/bundle.mjs'
+import { hasProgram, type ProgramSettings } from '../standalone/lockstep/settings.ts'
 import { codeOf, Problem } from '../standalone/problem.ts'
 import { type Description, repositoryFiles } from './repositoryFiles.ts'
 
@@ -17,7 +28,8 @@ import { type Description, repositoryFiles } from './repositoryFiles.ts'
 export async function exportStore(store: string, target: string, description: Description): Promise<void> {
   if (`${target}${sep}`.startsWith(`${store}${sep}`))
     throw new Problem(`${displayPath(target)} is inside the store's own folder`, 'choose a folder outside it')
-  await storeModule(store)
+  const program = hasProgram(store) ? await storeProgram(store) : null
+  if (program === null) await storeModule(store)
   const existed = existsSync(target)
   let isOurs = false
   try {
@@ -28,10 +40,12 @@ export async function exportStore(store: string, target: string, description: De
       )
     mkdirSync(target, { recursive: true })
     isOurs = true
-    for (const [path, contents] of filesOf(store, description)) {
+    for (const [path, contents] of filesOf(store, description, program)) {
       mkdirSync(dirname(join(target, path)), { recursive: true })
       writeFileSync(join(target, path), contents)
     }
+    for (const path of program?.files ?? [])
+      chmodSync(join(target, 'store', path), statSync(join(store, path)).mode)
     await bundleRepository(esbuild(), target)
   } catch (error) {
     const written = !isOurs ? [] : existed ? entriesOf(target).map((name) => join(target, name)) : [target]
@@ -45,13 +59,19 @@ function entriesOf(folder: string): string[] {
   return readdirSync(folder).filter((name) => name !== '.git')
 }
 
-function filesOf(store: string, description: Description): Map<string, string | Buffer> {
+function filesOf(
+  store: string,
+  description: Description,
+  program: ProgramSettings | null,
+): Map<string, string | Buffer> {
   const runtime: { [path: string]: string } = JSON.parse(readFileSync(kitFile('runtimeSources.json'), 'utf8'))
   return new Map<string, string | Buffer>([
-    ...codeIn(store).map((path) => [join('store', path), readFileSync(join(store, path))] as const),
+    ...(program?.files ?? codeIn(store)).map(
+      (path) => [join('store', path), readFileSync(join(store, path))] as const,
+    ),
     ...Object.entries(runtime).map(([path, text]) => [join('runtime', path), text] as const),
     [join('runtime', 'LICENSE'), readFileSync(join(packageRoot(), 'LICENSE'))],
-    ...repositoryFiles(description, toolVersions()),
+    ...repositoryFiles(description, toolVersions(), program),
   ])
 }
 

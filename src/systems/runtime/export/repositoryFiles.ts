@@ -1,7 +1,9 @@
 /** The files that make an exported store a repository of its own. */
+
 import { count } from '../../../core/base/verdict.ts'
 import { DEFAULT_PORT } from '../standalone/cluster/cluster.ts'
 import { GIVE_UP_MS, MAX_ARGUMENT_BYTES } from '../standalone/limits.ts'
+import type { ProgramSettings } from '../standalone/lockstep/settings.ts'
 
 export interface StageResult {
   readonly title: string
@@ -21,6 +23,7 @@ export interface Description {
 export function repositoryFiles(
   description: Description,
   versions: { readonly [name: string]: string },
+  program: ProgramSettings | null = null,
 ): Map<string, string> {
   const manifest = {
     name: packageName(description.name),
@@ -31,10 +34,10 @@ export function repositoryFiles(
     devDependencies: versions,
   }
   return new Map([
-    ['README.md', readme(description)],
+    ['README.md', readme(description, program)],
     ['package.json', json(manifest)],
     ['tsconfig.json', json(TSCONFIG)],
-    ['.gitignore', 'data/\nnode_modules/\n'],
+    ['.gitignore', `data/\nnode_modules/\n${program === null ? '' : '.build/\n'}`],
     ['.gitattributes', '* -text\ndist/** linguist-generated\nruntime/** linguist-vendored\n'],
   ])
 }
@@ -66,7 +69,10 @@ function packageName(name: string): string {
   )
 }
 
-function readme({ name, servers, stages, isReference }: Description): string {
+function readme(
+  { name, servers, stages, isReference }: Description,
+  program: ProgramSettings | null,
+): string {
   const rows = stages.map(
     ({ title, promise, result }, i) => `| ${i + 1}. ${title} | ${promise} | ${result} |`,
   )
@@ -75,6 +81,16 @@ function readme({ name, servers, stages, isReference }: Description): string {
   const origin = isReference
     ? 'It started from the finished reference store of Splitbrain, a course on distributed consistency.'
     : 'It was written as the final project of Splitbrain, a course on distributed consistency.'
+  const commands = [program?.build, program?.program].flatMap((command) => (command ? `\`${command}\`` : []))
+  const [needs, entry, compiled, changes] =
+    program === null
+      ? ['There is nothing to install.', 'beginning at `start.ts`', 'both', 'After a change']
+      : [
+          `\`npm start\` also runs ${commands.join(' and ')} in \`store/\`, so you need the tools for that.`,
+          'a program that reads events and writes effects as lines of JSON',
+          'the runtime',
+          'After a change to the runtime',
+        ]
   return `# ${name}
 
 A ${servers === 1 ? '' : 'replicated '}key-value store that speaks the Redis protocol.
@@ -82,7 +98,7 @@ ${origin}
 
 ## Running it
 
-You need Node.js 20.15 or later, on Linux or macOS. There is nothing to install.
+You need Node.js 20.15 or later, on Linux or macOS. ${needs}
 
 \`\`\`sh
 npm start            # ${count(servers, 'server')} on ${ports}
@@ -108,11 +124,11 @@ ${rows.join('\n')}
 
 | folder | contents |
 |---|---|
-| \`store/\` | the store, beginning at \`start.ts\` |
+| \`store/\` | the store, ${entry} |
 | \`runtime/\` | Splitbrain's runtime, under the MIT license: TCP links, a write-ahead log with group commit, and the Redis front end |
-| \`dist/\` | both, compiled to JavaScript |
+| \`dist/\` | ${compiled}, compiled to JavaScript |
 
-After a change, run \`npm install\` once. \`npm start\` then rebuilds \`dist/\` when needed, and \`npm run typecheck\` checks the types.
+${changes}, run \`npm install\` once. \`npm start\` then rebuilds \`dist/\` when needed, and \`npm run typecheck\` checks the types.
 
 ## Limits
 

@@ -52,7 +52,7 @@ export async function bundleStore(esbuild, folder, plugins = []) {
  * @param {string} root
  */
 export async function bundleRepository(esbuild, root) {
-  const store = await bundleStore(esbuild, join(root, 'store'))
+  const store = isProgram(root) ? null : await bundleStore(esbuild, join(root, 'store'))
   await esbuild.build({
     ...OPTIONS,
     absWorkingDir: root,
@@ -60,9 +60,19 @@ export async function bundleRepository(esbuild, root) {
     outdir: 'dist',
     outExtension: { '.js': '.mjs' },
   })
-  mkdirSync(join(root, 'dist', 'store'), { recursive: true })
-  writeFileSync(join(root, 'dist', 'store', 'store.mjs'), store)
+  if (store !== null) {
+    mkdirSync(join(root, 'dist', 'store'), { recursive: true })
+    writeFileSync(join(root, 'dist', 'store', 'store.mjs'), store)
+  }
   writeFileSync(join(root, STAMP), sourceHash(root))
+}
+
+/**
+ * A store in another language is exported with its settings, and is built by its own command.
+ * @param {string} root
+ */
+function isProgram(root) {
+  return existsSync(join(root, 'store', 'project.json'))
 }
 
 const STAMP = join('dist', 'sources.sha256')
@@ -78,7 +88,7 @@ export function isStale(root) {
 /** @param {string} root */
 function sourceHash(root) {
   const hash = createHash('sha256')
-  for (const folder of ['store', 'runtime'])
+  for (const folder of isProgram(root) ? ['runtime'] : ['store', 'runtime'])
     for (const name of readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).sort()) {
       const file = join(root, folder, name)
       if (/\.[cm]?[jt]sx?$|\.json$/.test(name) && statSync(file, { throwIfNoEntry: false })?.isFile())

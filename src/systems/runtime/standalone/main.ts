@@ -1,9 +1,12 @@
 /** The command line of an exported store. It runs from `dist/`, beside the other bundles. */
+
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { Cluster, DEFAULT_PORT } from './cluster/cluster.ts'
 import { runInForeground } from './cluster/runInForeground.ts'
 import { MAX_SERVERS } from './limits.ts'
+import { buildProgram } from './lockstep/buildProgram.ts'
+import { hasProgram } from './lockstep/settings.ts'
 import { codeOf, Problem } from './problem.ts'
 
 const USAGE = 'usage: npm start -- [--port N] [--servers N] [--fresh]'
@@ -15,7 +18,9 @@ try {
     options: { port: { type: 'string' }, servers: { type: 'string' }, fresh: { type: 'boolean' } },
   })
   const cluster = await Cluster.open({
-    store: { kind: 'module', bundle: beside('store/store.mjs') },
+    store: hasProgram(beside('../store'))
+      ? { kind: 'program', settings: await buildProgram(beside('../store')) }
+      : { kind: 'module', bundle: beside('store/store.mjs') },
     entry: beside('serverProcess.mjs'),
     servers: wholeNumber('--servers', values.servers ?? '3', 1, MAX_SERVERS),
     port: wholeNumber('--port', values.port ?? `${DEFAULT_PORT}`, 0, 65_535),

@@ -1,8 +1,10 @@
 /** The entry point of a server's process. Standard output is its log, and standard error says why it stopped. */
+
 import { Console } from 'node:console'
 import { writeSync } from 'node:fs'
 import type { Order, Report } from './cluster/control.ts'
 import { MIB } from './limits.ts'
+import { pipedProgram } from './lockstep/pipedProgram.ts'
 import { loadProgram } from './node/handlerProgram.ts'
 import { Problem } from './problem.ts'
 import { Server } from './server.ts'
@@ -22,9 +24,13 @@ process.on('message', obey)
 
 async function obey(order: Order): Promise<void> {
   switch (order.kind) {
-    case 'start':
-      server = new Server(order.settings, await loadProgram(order.store.bundle), print)
+    case 'start': {
+      const { settings, store } = order
+      const program =
+        store.kind === 'module' ? await loadProgram(store.bundle) : pipedProgram(store.settings, print)
+      server = new Server(settings, program, print)
       return report({ kind: 'listening', peerPort: await server.start() })
+    }
     case 'peers':
       return server!.setPeerPorts(order.ports)
     case 'status':

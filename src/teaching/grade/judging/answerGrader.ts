@@ -36,7 +36,9 @@ export class AnswerGrader {
       throw new Error(
         `the checks of ${job.exercise} have changed on one of the machines: start the worker again`,
       )
-    const judge = (): Promise<GradedReport> => this.judge({ ...job, ...folderField(exercise) }, isLastAttempt)
+    // Whoever can write to the queue must not be able to leave the sandbox.
+    const judge = (): Promise<GradedReport> =>
+      this.judge({ ...job, isProgram: false, ...folderField(exercise) }, isLastAttempt)
     return isLastAttempt ? this.lock.exclusive(judge) : this.lock.shared(judge)
   }
 

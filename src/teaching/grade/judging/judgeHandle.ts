@@ -1,4 +1,5 @@
 /** A handle to a judge: a child process that grades answers and is restarted if it exits. */
+
 import { type ChildProcess, fork } from 'node:child_process'
 import { mkdirSync, rmSync } from 'node:fs'
 import process from 'node:process'
@@ -6,6 +7,7 @@ import { fileURLToPath } from 'node:url'
 import { kitFile } from '../../../host/files/kitFile.ts'
 import { forkEnvironment } from '../../../host/sandbox/fork.ts'
 import type { JudgeJob, Judgement } from './judgeJob.ts'
+import { limitsOf } from './judgeJob.ts'
 
 /** Extra time allowed for a busy machine, on top of the runs' own limits. After that the judge is killed. */
 const SLACK_MS = 180_000
@@ -43,7 +45,7 @@ export class Judge {
       const onError = (error: Error): void => end({ kind: 'lost', why: error.message })
       const timeout = setTimeout(
         () => child.kill('SIGKILL'),
-        job.seeds.length * job.limits.totalMs + SLACK_MS,
+        job.seeds.length * limitsOf(job).totalMs + SLACK_MS,
       )
       child.on('message', onMessage)
       child.on('exit', onExit)

@@ -9,7 +9,7 @@ import { readableFiles } from '../../../exercises/format/readableFiles.ts'
 import { RENAMES_FILE } from '../../../exercises/format/renames.ts'
 import type { SourceFile } from '../../../exercises/format/solution.ts'
 import { kitFile } from '../../../host/files/kitFile.ts'
-import type { Limits } from '../../../host/sandbox/limits.ts'
+import { type Limits, programLimits } from '../../../host/sandbox/limits.ts'
 
 export interface JudgeJob {
   /** The exercise id. */
@@ -18,9 +18,16 @@ export interface JudgeJob {
   readonly folder?: string
   /** `start.ts` and the files that it may import, with paths relative to its folder. */
   readonly files: readonly SourceFile[]
+  /** Set if `files` are a store in another language, which is to run outside the sandbox. */
+  readonly isProgram?: boolean
   /** The seeds, starting with the public one. A check passes only if it passes with every seed. */
   readonly seeds: readonly number[]
   readonly limits: Limits
+}
+
+/** Returns the limits that the checker will apply. */
+export function limitsOf({ limits, isProgram }: JudgeJob): Limits {
+  return isProgram ? programLimits(limits) : limits
 }
 
 /** The result of checking one answer with one seed. */

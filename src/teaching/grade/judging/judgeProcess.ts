@@ -13,11 +13,12 @@ import type { Exercise } from '../../../exercises/format/exercise.ts'
 import { exerciseFolders } from '../../../exercises/format/exerciseFolders.ts'
 import { loadExercise } from '../../../exercises/format/loadExercise.ts'
 import { withPrivateChecks } from '../../../exercises/format/privateChecks.ts'
+import { storeEntry } from '../../../exercises/format/programStore.ts'
 import { stageFolders } from '../../../exercises/format/project.ts'
 import type { SourceFile } from '../../../exercises/format/solution.ts'
 import type { Ending } from '../../../host/sandbox/ending.ts'
 import type { Limits } from '../../../host/sandbox/limits.ts'
-import type { JudgeJob, Judgement, JudgeRun } from './judgeJob.ts'
+import { type JudgeJob, type Judgement, type JudgeRun, limitsOf } from './judgeJob.ts'
 
 /** The time to wait for the checker's processes before exiting anyway. They then exit on their own. */
 const CLOSE_TIMEOUT_MS = 2000
@@ -45,9 +46,10 @@ async function judge(job: JudgeJob): Promise<readonly JudgeRun[]> {
   try {
     writeAnswer(folder, job.files)
     const checker = await checkerFor(findExercise(job), job.limits)
+    const entry = job.isProgram ? storeEntry(folder) : join(folder, 'start.ts')
     const runs: JudgeRun[] = []
     for (const seed of job.seeds) {
-      const run = await runChecks(checker, join(folder, 'start.ts'), seed, job.limits)
+      const run = await runChecks(checker, entry, seed, limitsOf(job))
       const { report } = run
       runs.push(run)
       // Further seeds can only lower the score, so stop at zero.

@@ -1,8 +1,10 @@
 /** Reads student submissions from a folder or zip archive, without extracting anything to disk. */
+
 import { decodeText } from '../../../core/base/decodeText.ts'
 import { CODE } from './fileNames.ts'
 import { METADATA } from './gradescopeNames.ts'
 import { type ListedFile, listFiles, whyUnreadable } from './listFiles.ts'
+import { packPrograms } from './packedProgram.ts'
 import { splitSubmissions } from './submissions.ts'
 import type { SubmittedFile, SubmittedFiles } from './submittedFile.ts'
 
@@ -24,7 +26,8 @@ export function readSubmittedFiles(
   wanted = CODE,
   exercises: readonly string[] = [],
 ): SubmittedFiles {
-  const { files: listed, checkouts, omitted } = listFiles(path)
+  const { files: all, checkouts, omitted } = listFiles(path)
+  const listed = wanted === CODE ? packPrograms(all) : all
   const [metadata] = listed
     .filter((file) => METADATA.test(file.path))
     .sort((a, b) => a.path.split('/').length - b.path.split('/').length)

@@ -1,9 +1,12 @@
 /** The messages between a cluster and the processes of its servers. */
+import type { ProgramSettings } from '../lockstep/settings.ts'
 import type { PeerPorts } from '../network/peers.ts'
 import type { ServerSettings, ServerStatus } from '../server.ts'
 
 /** How to run a store. `bundle` is the path of a module that exports `server`. */
-export type StoreCode = { readonly kind: 'module'; readonly bundle: string }
+export type StoreCode =
+  | { readonly kind: 'module'; readonly bundle: string }
+  | { readonly kind: 'program'; readonly settings: ProgramSettings }
 
 export type Order =
   | { readonly kind: 'start'; readonly settings: ServerSettings; readonly store: StoreCode }

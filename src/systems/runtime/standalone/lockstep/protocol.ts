@@ -17,7 +17,12 @@ export type ProgramEvent = { readonly now: number } & (
       /** Whether the answers' `state` and `ran` will be displayed. */
       readonly report: boolean
     }
-  | { readonly event: 'message'; readonly from: string; readonly op: unknown; readonly body: { type: string } }
+  | {
+      readonly event: 'message'
+      readonly from: string
+      readonly op: unknown
+      readonly body: { type: string }
+    }
   | { readonly event: 'timer'; readonly timer: string; readonly arg: unknown }
 )
 
@@ -86,7 +91,12 @@ export function parseAnswer(line: string): Answer {
   const { effects, state, ran, error, traceback } = isRecord(parsed) ? parsed : ({} as Fields)
   const lines = Array.isArray(ran) ? ran.map(String) : []
   if (typeof error === 'string')
-    return { effects: [], state: {}, ran: lines, error: { message: error, traceback: String(traceback ?? '') } }
+    return {
+      effects: [],
+      state: {},
+      ran: lines,
+      error: { message: error, traceback: String(traceback ?? '') },
+    }
   if (!Array.isArray(effects)) throw strayOutput(line)
   return { effects, state: isRecord(state) ? state : state == null ? {} : { state }, ran: lines, error: null }
 }
@@ -103,7 +113,8 @@ const TESTS = {
   ms: (value: unknown) => typeof value === 'number' && value >= 0,
   body: (value: unknown) => isRecord(value) && typeof value['type'] === 'string',
   op: (value: unknown) =>
-    value === null || (isRecord(value) && typeof value['client'] === 'string' && Number.isInteger(value['n'])),
+    value === null ||
+    (isRecord(value) && typeof value['client'] === 'string' && Number.isInteger(value['n'])),
   json: () => true,
 }
 
@@ -135,7 +146,9 @@ type Method = (...values: never[]) => void
 type DiskEffect = 'write' | 'delete' | 'append' | 'truncate' | 'dropPrefix' | 'sync'
 
 /** The part of a handler's `ctx` that the simulator and the runtime have in common. */
-export type EffectContext = { readonly [name in 'send' | 'reply' | 'arm' | 'disarm' | 'output' | 'log']: Method } & {
+export type EffectContext = {
+  readonly [name in 'send' | 'reply' | 'arm' | 'disarm' | 'output' | 'log']: Method
+} & {
   readonly disk: { readonly [name in DiskEffect]: Method }
 }
 
@@ -158,7 +171,9 @@ function validate(effect: ProgramEffect): void {
   if (fits && effect.length === parameters!.length + 1) return
   const shown = quoted(JSON.stringify(effect))
   if (parameters === undefined)
-    throw new TypeError(`${shown} is not an effect: a list that begins with one of ${[...PARAMETERS.keys()].join(', ')}`)
+    throw new TypeError(
+      `${shown} is not an effect: a list that begins with one of ${[...PARAMETERS.keys()].join(', ')}`,
+    )
   const wanted = parameters.map((type) => WANTED[type]).join(', then ') || 'nothing more'
   throw new TypeError(`the effect ${shown} is invalid: ${effect[0]} takes ${wanted}`)
 }

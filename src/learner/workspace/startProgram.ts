@@ -1,0 +1,86 @@
+/** Creates the learner's store in another language, without ever replacing work of theirs. */
+import { readFileSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { PROTOCOL_FILE, TEMPLATES, type Template } from '../../exercises/format/programStore.ts'
+import { PROJECT_FOLDER, storeFiles } from '../../exercises/format/project.ts'
+import { displayPath } from '../../host/files/displayPath.ts'
+import { explainFileErrors, WorkspaceProblem } from '../../host/files/fileErrors.ts'
+import { makeFolder, writeAtomically } from '../../host/files/writeAtomically.ts'
+import { SETTINGS_FILE, sourceFiles } from '../../systems/runtime/standalone/lockstep/settings.ts'
+import { projectFolder, type Workspace } from './workspace.ts'
+
+export type ProgramChoice =
+  | { readonly template: Template; readonly code: 'start' | 'raft' }
+  | { readonly program: string; readonly build?: string }
+
+type Texts = ReadonlyMap<string, string>
+
+/**
+ * Returns false if the store was there already. Unedited starter code of any language is replaced. Throws
+ * `WorkspaceProblem` if anything else is in the way.
+ */
+export function startProgram(workspace: Workspace, choice: ProgramChoice): boolean {
+  const folder = projectFolder(workspace)
+  return explainFileErrors(folder, () => {
+    const own = textsOf(sourceFiles(folder).map((name) => [name, join(folder, name)]))
+    const wanted = filesOf(choice)
+    const template = 'template' in choice ? choice.template : null
+    const isBegun = template !== null && own.has(TEMPLATES[template].entry) && own.has(SETTINGS_FILE)
+    if (isBegun && 'code' in choice && choice.code === 'start') return false
+
+    const starters = [
+      textsOf(storeFiles('start')),
+      ...LANGUAGES.map((one) => filesOf({ template: one, code: 'start' })),
+    ]
+    const isGiven = (name: string): boolean =>
+      [wanted, ...starters].some((texts) => texts.get(name) === own.get(name))
+    // New commands for the learner's own program only change its settings.
+    const isKept = template === null && own.has(SETTINGS_FILE) && !own.has('start.ts')
+    const replaced = [
+      'start.ts',
+      ...(isKept ? [] : wanted.keys()),
+      ...LANGUAGES.map((one) => TEMPLATES[one].entry),
+    ]
+    const work = replaced.find(
+      (name) => own.has(name) && !isGiven(name) && (template !== null || !name.startsWith('store.')),
+    )
+    if (work !== undefined)
+      throw new WorkspaceProblem(
+        join(folder, work),
+        `${displayPath(join(folder, work))} has work of yours, which the new store would replace`,
+        `move ${displayPath(folder)} somewhere else, or choose another workspace with --workspace FOLDER`,
+      )
+
+    makeFolder(folder)
+    const changed = [...wanted].filter(
+      ([name, text]) => own.get(name) !== text && !(isKept && name === PROTOCOL_FILE && own.has(name)),
+    )
+    for (const [name, text] of changed) writeAtomically(join(folder, name), text)
+    // A program of the learner's own may build on a template's files.
+    const obsolete = (template === null ? starters.slice(0, 1) : starters).flatMap((texts) =>
+      [...texts].filter(([name, text]) => !wanted.has(name) && own.get(name) === text),
+    )
+    for (const [name] of obsolete) rmSync(join(folder, name), { force: true })
+    return changed.length > 0
+  })
+}
+
+const LANGUAGES = Object.keys(TEMPLATES) as Template[]
+
+/** The settings come last, because the store counts as created once they exist. */
+function filesOf(choice: ProgramChoice): Texts {
+  const json = (settings: object): string => `${JSON.stringify(settings, null, 2)}\n`
+  if (!('template' in choice))
+    return new Map([
+      ...textsOf([[PROTOCOL_FILE, join(PROJECT_FOLDER, PROTOCOL_FILE)]]),
+      [SETTINGS_FILE, json(choice)],
+    ])
+  const { program, build } = TEMPLATES[choice.template]
+  const settings = { program, build, ...(choice.code === 'raft' && { reference: true }) }
+  const code = textsOf(storeFiles(choice.code, join(PROJECT_FOLDER, choice.template)))
+  return new Map([...code, [SETTINGS_FILE, json(settings)]])
+}
+
+function textsOf(paths: Iterable<readonly [name: string, path: string]>): Texts {
+  return new Map([...paths].map(([name, path]) => [name, readFileSync(path, 'utf8')]))
+}
