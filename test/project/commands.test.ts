@@ -81,6 +81,10 @@ test.each([
   [['check', '4'], 'takes no argument'],
   [['init', '--json'], "--json doesn't apply to project init"],
   [['init', '--reference', 'zab'], 'choose raft or paxos'],
+  [['init', '--template', 'rust'], 'use --program COMMAND'],
+  [['init', '--template', 'go', '--reference', 'paxos'], 'only in TypeScript'],
+  [['init', '--template', 'go', '--program', './store'], 'cannot be combined'],
+  [['init', '--build', 'make'], '--build needs --program'],
 ])('project %j is refused', (words, advice) => {
   expect(splitbrain('project', ...words)).toMatchObject({ code: 2, all: expect.stringContaining(advice) })
 })
@@ -104,4 +108,44 @@ test('stages are assigned, submitted and graded with a secret seed', LONG, () =>
     ['bob', 58],
   ])
   expect(answers).toHaveLength(4)
+})
+
+test('a store in Python is watched live, submitted, and graded only with --run-programs', LONG, () => {
+  write(
+    'course/course.yaml',
+    'id: ds\ntitle: Systems\nlessons: [first-faults]\nassignments:\n  store:\n    exercises:\n      - store-durable: 10\n',
+  )
+  const inCourse = (...words: string[]) => splitbrain('--course', 'course', ...words)
+  expect(inCourse('project', 'init', '--template', 'python').code).toBe(0)
+  expect(inCourse('project').all).toContain('Your code starts in store.py')
+  const trace = join(home, 'ran')
+  write(
+    'ws/courses/ds/project/store.py',
+    `open(${JSON.stringify(trace)}, "w")\n${readText('test/project/designs/oneServer.py')}`,
+  )
+  const live = spawnSync(
+    process.execPath,
+    [
+      join(packageRoot(), 'cli', 'splitbrain.cjs'),
+      '--workspace',
+      'ws',
+      '--course',
+      'course',
+      'repl',
+      '--answer',
+      'store-durable',
+    ],
+    { encoding: 'utf8', cwd: home, input: 'client ann n1 incr\nrun\nshow state\n' },
+  )
+  expect(live.stdout).toMatch(/ok 1.*sessions/s)
+  expect(live.stdout).not.toContain('$history')
+  expect(inCourse('submit', 'store', '-o', 'class/ann.zip').code).toBe(0)
+  rmSync(trace)
+
+  const grade = (...flags: string[]) => inCourse('grade', 'class', '--assignment', 'store', ...flags)
+  expect(grade()).toMatchObject({ code: 3, all: expect.stringContaining('grade --run-programs') })
+  expect(existsSync(trace)).toBe(false)
+  expect(JSON.parse(grade('--run-programs', '--json').out).submissions).toMatchObject([
+    { student: 'ann', points: 10 },
+  ])
 })

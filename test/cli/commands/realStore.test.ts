@@ -262,3 +262,40 @@ describe('project export', () => {
     ])
   })
 })
+
+describe('a store in another language', () => {
+  function workspaceIn(...words: string[]): string {
+    const workspace = scratch()
+    expect(project(workspace, 'init', '--template', ...words).status).toBe(0)
+    return workspace
+  }
+
+  test('in Go survives chaos', () => {
+    const { status, stdout, stderr } = project(workspaceIn('go', '--reference'), 'chaos', '--faults', '2')
+    expect(status, stdout + stderr).toBe(0)
+  })
+
+  test('in Python is exported without a path of this machine, and answers redis-cli', async () => {
+    const [workspace, target] = [workspaceIn('python', '--reference'), scratch()]
+    expect(project(workspace, 'export', target).status).toBe(0)
+    expect(spawnSync('grep', ['-rl', workspace, target], { encoding: 'utf8' }).stdout).toBe('')
+    const { port } = await watch(
+      spawn(process.execPath, ['runtime/start.mjs', '--port', '0'], { cwd: target }),
+    )
+    expect(await redis('cli', port, 'SET', 'é', 'ü')).toBe('OK')
+    expect(await redis('cli', port + 1, '--raw', 'GET', 'é')).toBe('ü')
+  })
+
+  test.each([
+    ['throws', 'self.data["missing"]', /on\.get threw at store\.py:\d+: KeyError/],
+    ['hangs', 'import time; time.sleep(900)', /didn't answer within 5 s at store\.py:\d+/],
+    ['exits', 'import os; os._exit(7)', /ended with exit code 7/],
+    ['prints to standard output', 'import os; os.write(1, b"hi\\n")', /printed "hi" to standard output/],
+  ])('stops its server with a reason if it %s', (_, code, reason) => {
+    const workspace = workspaceIn('python')
+    const file = join(workspace, 'project', 'store.py')
+    writeFileSync(file, readFileSync(file, 'utf8').replace(/# TODO.*/, code))
+    const { status, stdout, stderr } = project(workspace, 'run', '--port', '0')
+    expect([status, stdout + stderr]).toEqual([1, expect.stringMatching(reason)])
+  })
+})

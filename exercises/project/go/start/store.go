@@ -28,7 +28,7 @@ func (s *Store) onRequest(caller Caller, request Request) {
 
 func (s *Store) OnTimer(timer, arg string) {}
 
-// Report chooses the state that a failure and `watch` display.
+// Report chooses the state that a failure and the debugger display.
 func (s *Store) Report() any {
 	return map[string]any{"data": s.data}
 }
