@@ -135,9 +135,9 @@ test('a store in Python is watched live, submitted, and graded only with --run-p
       '--answer',
       'store-durable',
     ],
-    { encoding: 'utf8', cwd: home, input: 'client ann n1 incr\nrun\nshow state\n' },
+    { encoding: 'utf8', cwd: home, input: 'client ann n1 incr\nrun 100ms\nshow state\n' },
   )
-  expect(live.stdout).toMatch(/ok 1.*sessions/s)
+  expect(live.stdout).toMatch(/receives ok result=1.*sessions/s)
   expect(live.stdout).not.toContain('$history')
   expect(inCourse('submit', 'store', '-o', 'class/ann.zip').code).toBe(0)
   rmSync(trace)

@@ -45,6 +45,9 @@ export const init: CliCommand = {
         ? [
             [`${programName()} project`, "read the first stage's brief, and check on every save"],
             [`${programName()} project run`, 'once it passes, use it with redis-cli'],
+            ...(program === null && isNew
+              ? [[`${programName()} project init --template python`, 'write it in Python, or in Go']]
+              : []),
           ]
         : [
             [`${programName()} project run`, 'use it with redis-cli, and kill its leader'],

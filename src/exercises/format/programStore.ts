@@ -1,6 +1,6 @@
 /** Describes the final project's stores in other languages: their templates, entry files and wording. */
 import { existsSync } from 'node:fs'
-import { basename, dirname, join } from 'node:path'
+import { basename, dirname, extname, join } from 'node:path'
 import { hasProgram, SETTINGS_FILE } from '../../systems/runtime/standalone/lockstep/settings.ts'
 import type { Exercise } from './exercise.ts'
 
@@ -22,7 +22,7 @@ export const PROTOCOL_FILE = 'PROTOCOL.md'
 export function storeEntry(folder: string): string {
   if (!hasProgram(folder)) return join(folder, 'start.ts')
   const entries = Object.values(TEMPLATES).map(({ entry }) => join(folder, entry))
-  return entries.find((file) => existsSync(file)) ?? join(folder, SETTINGS_FILE)
+  return entries.find((file) => existsSync(file) && templateOf(file) !== null) ?? join(folder, SETTINGS_FILE)
 }
 
 /** A TypeScript file never stands for a program, whatever lies beside it, so it always stays in the sandbox. */
@@ -31,9 +31,11 @@ export function isProgramEntry(file: string): boolean {
   return (name === SETTINGS_FILE || templateOf(file) !== null) && hasProgram(dirname(file))
 }
 
+/** A file with the name of a template's entry belongs to that template only if the stub lies beside it. */
 export function templateOf(entry: string): Template | null {
   const names = Object.keys(TEMPLATES) as Template[]
-  return names.find((name) => TEMPLATES[name].entry === basename(entry)) ?? null
+  const name = names.find((one) => TEMPLATES[one].entry === basename(entry))
+  return name && existsSync(join(dirname(entry), `lockstep${extname(entry)}`)) ? name : null
 }
 
 /** Returns a stage with the names of the entry file's language in its brief and hints. */

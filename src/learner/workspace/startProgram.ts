@@ -1,5 +1,5 @@
 /** Creates the learner's store in another language, without ever replacing work of theirs. */
-import { readFileSync, rmSync } from 'node:fs'
+import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { PROTOCOL_FILE, TEMPLATES, type Template } from '../../exercises/format/programStore.ts'
 import { PROJECT_FOLDER, storeFiles } from '../../exercises/format/project.ts'
@@ -26,7 +26,11 @@ export function startProgram(workspace: Workspace, choice: ProgramChoice): boole
     const wanted = filesOf(choice)
     const template = 'template' in choice ? choice.template : null
     const isBegun = template !== null && own.has(TEMPLATES[template].entry) && own.has(SETTINGS_FILE)
-    if (isBegun && 'code' in choice && choice.code === 'start') return false
+    if (isBegun && 'code' in choice && choice.code === 'start') {
+      for (const [name, text] of wanted)
+        if (!existsSync(join(folder, name))) writeAtomically(join(folder, name), text)
+      return false
+    }
 
     const starters = [
       textsOf(storeFiles('start')),

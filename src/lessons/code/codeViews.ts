@@ -80,7 +80,8 @@ function contents(index: readonly NamedCode[]): View {
     { text: members.map(({ name }) => name.slice(group.length + 1)).join(', ') },
   ])
   const example = index.find(({ name }) => name.includes('.on.')) ?? index[0]
-  const advice = `Name one, as in "show code ${example?.name}", or any function that it calls.`
+  if (example === undefined) return linesView(toned('dim', 'There are no TypeScript handlers to list.'))
+  const advice = `Name one, as in "show code ${example.name}", or any function that it calls.`
   return {
     kind: 'stack',
     views: [{ kind: 'table', columns: ['', ''], rows }, linesView(toned('dim', advice))],

@@ -41,7 +41,7 @@ export async function compileProgramStore(store: string, signal?: AbortSignal): 
 
 function textsOf(folder: string, files: readonly string[]): AnswerSource['files'] {
   const isShown = (file: string): boolean =>
-    !/\.(?:md|json)$|^lockstep\./.test(file) &&
+    !/\.(?:md|json)$|^(?:lockstep|contract)\./.test(file) &&
     (statSync(join(folder, file), { throwIfNoEntry: false })?.size ?? Infinity) <= MAX_SOURCE_BYTES
   return Object.fromEntries(
     files.filter(isShown).map((file) => [file, readFileSync(join(folder, file), 'utf8')]),

@@ -152,7 +152,7 @@ function nodeOf(handle: (event: ProgramEvent, ctx: Context, state: State) => voi
       const logs = Object.fromEntries(disk.logs().map((log) => [log, disk.records(log)]))
       const state = {}
       handle(
-        { event: 'start', now: ctx.now(), self, peers, config, disk: { keys, logs }, report },
+        { event: 'start', now: nowOf(ctx), self, peers, config, disk: { keys, logs }, report },
         ctx,
         state,
       )
@@ -161,13 +161,18 @@ function nodeOf(handle: (event: ProgramEvent, ctx: Context, state: State) => voi
     on: forEveryName(
       () =>
         (state: State, { from, op, body }: Message, ctx: Context) =>
-          handle({ event: 'message', now: ctx.now(), from, op, body }, ctx, state),
+          handle({ event: 'message', now: nowOf(ctx), from, op, body }, ctx, state),
     ),
     timers: forEveryName(
       (timer) => (state: State, ctx: Context, arg: unknown) =>
-        handle({ event: 'timer', now: ctx.now(), timer, arg }, ctx, state),
+        handle({ event: 'timer', now: nowOf(ctx), timer, arg }, ctx, state),
     ),
   }
+}
+
+/** A search without ticks has no clock. It discards the step and asks for ticks, but the event must be valid. */
+function nowOf(ctx: Context): number {
+  return ctx.now() || 0
 }
 
 /** Only the program knows its messages and timers, so the engine finds a handler under any name. */

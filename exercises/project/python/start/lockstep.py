@@ -6,6 +6,8 @@ import random
 import signal
 import sys
 import traceback
+from collections import deque
+from enum import Enum
 from types import SimpleNamespace
 
 _FOLDER = os.path.dirname(__file__) + os.sep
@@ -184,6 +186,8 @@ def _state_of(store):
 
 def _plain(value, parents):
     """Converts any value to JSON for display."""
+    if isinstance(value, Enum):
+        return value.name
     if value is None or isinstance(value, (bool, int, str)):
         return value
     if isinstance(value, float):
@@ -195,7 +199,7 @@ def _plain(value, parents):
         return {_key(key, parents): _plain(item, parents) for key, item in value.items()}
     if isinstance(value, (set, frozenset)):
         return sorted((_plain(item, parents) for item in value), key=str)
-    if isinstance(value, (list, tuple)):
+    if isinstance(value, (list, tuple, deque)):
         return [_plain(item, parents) for item in value]
     if not hasattr(value, "__dict__"):
         return type(value).__name__
