@@ -143,7 +143,7 @@ test('a store in Python is watched live, submitted, and graded only with --run-p
   rmSync(trace)
 
   const grade = (...flags: string[]) => inCourse('grade', 'class', '--assignment', 'store', ...flags)
-  expect(grade()).toMatchObject({ code: 3, all: expect.stringContaining('grade --run-programs') })
+  expect(grade()).toMatchObject({ code: 4, all: expect.stringContaining('grade --run-programs') })
   expect(existsSync(trace)).toBe(false)
   expect(JSON.parse(grade('--run-programs', '--json').out).submissions).toMatchObject([
     { student: 'ann', points: 10 },

@@ -1,14 +1,18 @@
 /** Checks stores in other languages: the references, and programs that misbehave in every way. */
+
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { handlerAt } from '../../cli/lines/exercise/shownHandler.ts'
+import { step } from '../../src/core/node/step.ts'
 import { Checker, type CheckOptions, checkExercise } from '../../src/exercises/check/checker.ts'
 import { storeEntry, type Template, wordedFor } from '../../src/exercises/format/programStore.ts'
 import { type ProgramChoice, startProgram } from '../../src/learner/workspace/startProgram.ts'
 import { resetAnswer } from '../../src/learner/workspace/workspace.ts'
+import { compileProgramStore } from '../../src/systems/lockstep/compileProgramStore.ts'
+import { LockstepStore } from '../../src/systems/lockstep/lockstepStore.ts'
 import { sourceFiles } from '../../src/systems/runtime/standalone/lockstep/settings.ts'
 import { readText } from '../house/source.ts'
 import { failures, stage, storeSource } from './stores.ts'
@@ -148,6 +152,40 @@ test('a TypeScript answer never runs the program that the settings beside it nam
   await checkExercise(stage(1), inStore('start.ts'), { types: false, stopAtFirst: true })
   expect(sourceFiles(inStore())).not.toContain('ran')
 })
+
+test(
+  'a live cluster continues from any earlier state, even one that another thread reached',
+  LONG,
+  async () => {
+    withPython(ONE_SERVER)
+    const { built } = await compileProgramStore(inStore())
+    const [first, second] = [0, 1].map(() => new LockstepStore(built, { purpose: 'live', print() {} }))
+    const config = { heartbeatMs: 1, electionMs: 1, batch: 1, snapshotEvery: 1 }
+    const input = {
+      identity: { self: 'n1', peers: [], config },
+      disk: { keys: {}, logs: {} },
+      nowMs: 0,
+      picks: [],
+    }
+    const incr = ({ node }: LockstepStore, state: unknown, seq: number) => {
+      const body = { type: 'incr', key: 'x', client: 'ann', seq }
+      return step({ ...input, node, state, event: { kind: 'receive', from: 'ann', op: null, body } }).state
+    }
+    try {
+      const booted = step({
+        ...input,
+        node: first.node,
+        state: null,
+        event: { kind: 'start', boot: 'first' },
+      }).state
+      const twice = incr(first, incr(first, booted, 1), 2)
+      expect(incr(first, booted, 3).data).toEqual({ x: '1' })
+      expect(incr(second, twice, 3).data).toEqual({ x: '3' })
+    } finally {
+      for (const store of [first, second]) store.close()
+    }
+  },
+)
 
 describe('the workspace', () => {
   test('changes its language only while the starter is unedited', () => {

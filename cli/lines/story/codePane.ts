@@ -21,7 +21,13 @@ export function codePane(
   if (code === undefined)
     return {
       head: [],
-      body: wrapSpans(toned('dim', 'No handler runs in this step. ← and → go to another.'), width),
+      body: wrapSpans(
+        toned(
+          'dim',
+          `${ran === null ? "This handler's code can't be shown" : 'No handler runs in this step'}. ← and → go to another.`,
+        ),
+        width,
+      ),
     }
   const title = [...toned('strong', code.name), ...toned('dim', `  ${code.file}`)]
   const names = functions.flatMap(

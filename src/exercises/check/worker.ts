@@ -32,7 +32,7 @@ process.on('message', (message: unknown) => {
   stopWatchdog = startWatchdog(limits)
   const { program } = message.input
   const print = (line: string): void => log.note(line)
-  const store = program && new LockstepStore(program, { runsTwice: true, namesPlaces: false, print })
+  const store = program && new LockstepStore(program, { purpose: 'check', print })
   run.assign({ request: message.input, open, log, store })
 })
 

@@ -81,8 +81,7 @@ function protocolsOf(program: AnswerProgram, log: AnswerLog): readonly Protocol[
   const [before, run] = [currentRun(), new CheckRun()]
   before.store?.close()
   const print = (line: string, ctx: Context): void => ctx.log(line)
-  const store =
-    program.built && new LockstepStore(program.built, { runsTwice: false, namesPlaces: true, print })
+  const store = program.built && new LockstepStore(program.built, { purpose: 'live', print })
   run.assign({ request: DEFAULT_REQUEST, open: () => meteredModule(program, log), log, store })
   setCurrentRun(run)
   try {

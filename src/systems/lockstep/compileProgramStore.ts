@@ -1,4 +1,5 @@
 /** Builds a store that is a program of its own, and describes it as plain data that any thread can run. */
+import { randomUUID } from 'node:crypto'
 import { readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import type { AnswerSource } from '../../host/sandbox/answerSource.ts'
@@ -11,6 +12,8 @@ import type { Launch } from './blockingProcess.ts'
 import { probesOf } from './probesOf.ts'
 
 export interface BuiltProgram extends Launch {
+  /** Distinguishes this build from all others. */
+  readonly id: string
   readonly files: readonly string[]
   readonly source: AnswerSource
 }
@@ -25,7 +28,7 @@ export async function compileProgramStore(store: string, signal?: AbortSignal): 
     const { folder, program, files } = await buildProgram(store, signal)
     const texts = textsOf(folder, files)
     const source = { files: texts, probes: probesOf(texts) }
-    const built = { folder, program, files, source, environment: programEnvironment() }
+    const built = { id: randomUUID(), folder, program, files, source, environment: programEnvironment() }
     return { kind: 'compiled', program: asAnswer(built), built }
   } catch (error) {
     if (!(error instanceof Problem)) throw error

@@ -1,4 +1,5 @@
 /** Makes a program that runs in lock step look like an ordinary node to the engine. */
+import { BroadcastChannel } from 'node:worker_threads'
 import { HIDDEN_FIELD } from '../../core/node/hiddenField.ts'
 import { setInPlaceTwin } from '../../core/node/inPlace.ts'
 import type { AnyNode, Context, Message } from '../../core/node/node.ts'
@@ -20,10 +21,11 @@ import type { BuiltProgram } from './compileProgramStore.ts'
 import { ProgramHistory, type Replica } from './programHistory.ts'
 
 export interface StoreOptions {
-  /** Whether a second process repeats every step of the ordinary node, which reveals nondeterminism. */
-  readonly runsTwice: boolean
-  /** Whether the messages of errors end with their place. Otherwise only their stack has it. */
-  readonly namesPlaces: boolean
+  /**
+   * In a `check`, a second process repeats every step of the ordinary node, which reveals nondeterminism. In a
+   * `live` cluster, states pass between threads, and the messages of errors end with their place.
+   */
+  readonly purpose: 'check' | 'live'
   /** Receives each line that a handler of the ordinary node printed to standard error. */
   print(line: string, ctx: Context): void
 }
@@ -38,19 +40,24 @@ export class LockstepStore {
   /** Set once the program has broken down. It doesn't run again after that. */
   stop: FuelStop | null = null
   readonly #replicas = new Map<string, Replica>()
-  #history = new ProgramHistory()
+  readonly #channel: BroadcastChannel | null
+  #history: ProgramHistory
   #ran: string[] | null = null
+  #isClosed = false
 
   constructor(
     private readonly built: BuiltProgram,
     private readonly options: StoreOptions,
   ) {
+    this.#channel = options.purpose === 'live' ? new BroadcastChannel(built.id) : null
+    this.#channel?.unref()
+    this.#history = new ProgramHistory(this.#channel)
     setInPlaceTwin(this.node, () => nodeOf((event, ctx) => this.#stepInPlace(event, ctx), false))
   }
 
   /** Frees the memory of all earlier runs, whose states can't be continued afterward. */
   forget(): void {
-    this.#history = new ProgramHistory()
+    this.#history = new ProgramHistory(this.#channel)
     for (const replica of this.#replicas.values()) replica.at = null
   }
 
@@ -72,14 +79,17 @@ export class LockstepStore {
     return probes.length === 0 ? null : { probes, callers: probes.map(() => -1) }
   }
 
+  /** Ends the program's processes. Every later step throws. */
   close(): void {
+    this.#isClosed = true
+    this.#channel?.close()
     for (const { process } of this.#replicas.values()) process.close()
     this.#replicas.clear()
   }
 
   #step(event: ProgramEvent, ctx: Context, state: State): void {
     const parent = (state[HIDDEN_FIELD] as string | undefined) ?? null
-    const copies = this.options.runsTwice ? [0, 1] : [0]
+    const copies = this.options.purpose === 'check' ? [0, 1] : [0]
     const replicas = (): readonly Replica[] => copies.map((copy) => this.#replica(ctx.self, copy))
     const step = this.#guarded(event, ctx, () => this.#history.step(parent, JSON.stringify(event), replicas))
     this.#ran?.push(...step.ran)
@@ -104,6 +114,7 @@ export class LockstepStore {
   }
 
   #replica(server: string, copy: number): Replica {
+    if (this.#isClosed) throw new GuestError('this version of the store has been replaced', '')
     const key = `${server} ${copy}`
     if (!this.#replicas.has(key))
       this.#replicas.set(key, { process: new BlockingProcess(this.built), at: null })
@@ -138,7 +149,7 @@ export class LockstepStore {
     if (place === null) return new GuestError(message, '')
     const frame = `${ANSWER_FILE}:${place.line}:${this.built.files.indexOf(place.file)}`
     return new GuestError(
-      this.options.namesPlaces ? `${message} (${place.file}:${place.line})` : message,
+      this.options.purpose === 'live' ? `${message} (${place.file}:${place.line})` : message,
       frame,
     )
   }

@@ -3,6 +3,7 @@
  * boot, which is the same in every process, and the program gets back to it by handling those events again.
  */
 import { hash } from 'node:crypto'
+import { type BroadcastChannel, type MessagePort, receiveMessageOnPort } from 'node:worker_threads'
 import { canonicalText } from '../../core/base/canonical.ts'
 import { quoted } from '../runtime/standalone/lockstep/diagnosis.ts'
 import { type Answer, Breakdown, parseAnswer } from '../runtime/standalone/lockstep/protocol.ts'
@@ -35,9 +36,15 @@ export class ProgramHistory {
   readonly #links = new Map<string, Link>()
   readonly #steps = new Map<string, Step>()
 
+  /** The threads that share a channel can continue from each other's states. */
+  constructor(private readonly channel: BroadcastChannel | null) {
+    if (channel !== null) channel.onmessage = ({ data: [id, link] }) => this.#links.set(id, link)
+  }
+
   /** Every replica handles a new event. Throws a `Breakdown` if two answers to the same events differ. */
   step(parent: string | null, event: string, replicas: () => readonly Replica[]): Step {
     const id = digestOf(`${parent} ${event}`)
+    if (parent !== null && !this.#links.has(parent)) this.#catchUp()
     if (!this.#steps.has(id))
       for (const replica of replicas()) {
         for (const earlier of this.#path(replica.at, parent)) {
@@ -47,6 +54,12 @@ export class ProgramHistory {
         this.#remember(this.#ask(replica, id, parent, event))
       }
     return this.#steps.get(id)!
+  }
+
+  /** A state can arrive from another thread before the event loop has delivered the links that lead to it. */
+  #catchUp(): void {
+    const receive = () => this.channel && receiveMessageOnPort(this.channel as unknown as MessagePort)
+    for (let next = receive(); next; next = receive()) this.#links.set(next.message[0], next.message[1])
   }
 
   /** Returns the steps that lead to `to`: those after `from` if it is on the way, or else all since the boot. */
@@ -62,6 +75,7 @@ export class ProgramHistory {
     replica.at = answer.error === null ? id : null
     const digest = digestOf(canonicalText([answer.effects, answer.state, answer.error === null]))
     const link = this.#links.get(id) ?? { parent, event, digest }
+    if (!this.#links.has(id)) this.channel?.postMessage([id, link])
     this.#links.set(id, link)
     if (link.digest !== digest) throw nondeterminism(this.#steps.get(id), answer)
     return { ...answer, id, output: replica.process.takeOutput() }

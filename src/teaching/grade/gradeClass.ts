@@ -77,7 +77,7 @@ function codeOf(files: Answer['files']): Pick<JudgeJob, 'files' | 'isProgram'> {
 export function whyUngradable({ exercise, problem, files }: Answer, runsPrograms: boolean): string | null {
   if (problem !== null) return problem
   if (!runsPrograms && unpackProgram(files) !== null)
-    return 'it is a store in another language, which would run outside the sandbox: read SECURITY.md, and use grade --run-programs'
+    return 'it needs grade --run-programs, because a store in another language runs outside the sandbox (see SECURITY.md)'
   return exercise === null ? 'nothing says which exercise it is: use --exercise' : null
 }
 

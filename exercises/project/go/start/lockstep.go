@@ -194,6 +194,9 @@ func SortedKeys[K ~string | ~int | ~int64, V any](items map[K]V) []K {
 	return keys
 }
 
+// On the main thread, which receives signals, a handler that hangs can show where it is.
+func init() { runtime.LockOSThread() }
+
 // Run handles events until the input ends. Every boot calls start.
 func Run[H Handlers](start func(ctx *Context) H) {
 	answers := os.Stdout
