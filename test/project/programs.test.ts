@@ -33,12 +33,12 @@ const check = (n: number, options: CheckOptions = {}) =>
 const firstFailure = async (n = 1, options: CheckOptions = {}) =>
   (await check(n, options)).checks.find(({ verdict }) => verdict === 'failed')!
 
-/** Starts a template, and puts `code` in place of the starter's TODO. Returns the place of that line. */
-function withTodo(template: Template, code: string): string {
+/** Starts a template, and puts `code` in place of the comment in its handler. Returns the place of that line. */
+function withHandler(template: Template, code: string): string {
   start({ template, code: 'start' })
   const file = storeEntry(inStore())
   const lines = readFileSync(file, 'utf8').split('\n')
-  const at = lines.findIndex((line) => line.includes('TODO'))
+  const at = lines.findIndex((line) => line.includes('run the request'))
   writeFileSync(file, lines.with(at, lines[at]!.replace(/\S.*/, code)).join('\n'))
   return `${file.slice(inStore().length + 1)}:${at + 1}:1`
 }
@@ -77,7 +77,7 @@ describe('a failure', () => {
     ['python', 'self.data["missing"]', "KeyError: 'missing'"],
     ['go', '_ = *s.data["missing"] + ""', 'nil pointer dereference'],
   ] as const)('in %s names the line that threw', LONG, async (template, code, message) => {
-    const place = withTodo(template, code)
+    const place = withHandler(template, code)
     const failed = await firstFailure()
     expect(failed).toMatchObject({ happened: expect.stringContaining(message), place })
     expect(handlerAt(failed, failed.trace!.wrongStep!)!.culprit).toMatchObject({ did: 'failed' })
@@ -89,12 +89,12 @@ describe('a program gets a clear message', () => {
     ['python', 'if True print()', 'SyntaxError'],
     ['go', 'missing()', 'undefined: missing'],
   ] as const)('if it does not compile as %s', LONG, async (template, code, message) => {
-    const place = withTodo(template, code)
+    const place = withHandler(template, code)
     expect((await check(1)).problem).toMatchObject({ message: expect.stringContaining(message), place })
   })
 
   test('if it hangs, and none of its processes is left', LONG, async () => {
-    const place = withTodo(
+    const place = withHandler(
       'python',
       'import os, time; os.system("sleep 900 & echo $! > .pid"); time.sleep(900)',
     )
@@ -122,7 +122,7 @@ describe('a program gets a clear message', () => {
       'send takes a string, then an object',
     ],
   ])('if it %s', LONG, async (_, code, message) => {
-    withTodo('python', code)
+    withHandler('python', code)
     expect((await firstFailure()).happened).toContain(message)
   })
 

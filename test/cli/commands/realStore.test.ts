@@ -294,7 +294,7 @@ describe('a store in another language', () => {
   ])('stops its server with a reason if it %s', (_, code, reason) => {
     const workspace = workspaceIn('python')
     const file = join(workspace, 'project', 'store.py')
-    writeFileSync(file, readFileSync(file, 'utf8').replace(/# TODO.*/, code))
+    writeFileSync(file, readFileSync(file, 'utf8').replace(/# .*run the request.*/, code))
     const { status, stdout, stderr } = project(workspace, 'run', '--port', '0')
     expect([status, stdout + stderr]).toEqual([1, expect.stringMatching(reason)])
   })

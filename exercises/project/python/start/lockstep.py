@@ -13,6 +13,9 @@ from types import SimpleNamespace
 _FOLDER = os.path.dirname(__file__) + os.sep
 _encode = json.JSONEncoder(separators=(",", ":"), allow_nan=False).encode
 
+# Standard output belongs to the protocol, so `print` goes to standard error, which the trace shows.
+sys.stdout = sys.stderr
+
 
 class Message:
     """`caller` is JSON, so you can store it or send it to another server, and reply to it later."""
@@ -128,8 +131,8 @@ class Disk:
 
 def run(store_class):
     """Handles events until the input ends. Every boot makes a new `store_class(ctx)`."""
-    answers = sys.stdout.buffer
-    sys.stdout = sys.stderr  # Standard output belongs to the protocol.
+    sys.__stdout__.flush()
+    answers = sys.__stdout__.buffer
     faulthandler.register(signal.SIGQUIT, chain=True)  # Shows where a handler hangs.
     for line in sys.stdin.buffer:
         event = json.loads(line)

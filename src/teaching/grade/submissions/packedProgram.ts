@@ -1,6 +1,6 @@
 /**
  * Packs a store in another language into a single `start.ts` while submissions are sorted out, so that it gets its
- * student and its stages by the same rules as any other store.
+ * student and its stages by the same rules as a TypeScript store.
  */
 import { decodeText } from '../../../core/base/decodeText.ts'
 import type { SourceFile } from '../../../exercises/format/solution.ts'
