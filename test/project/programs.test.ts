@@ -108,6 +108,11 @@ describe('a program gets a clear message', () => {
     await expect.poll(state, { timeout: 60_000 }).toMatch(/^\s*(?:Z.*)?$/s)
   })
 
+  test('if it loops forever in Go', LONG, async () => {
+    const place = withHandler('go', 'for len(s.data) == 0 {}')
+    expect(await firstFailure()).toMatchObject({ happened: expect.stringContaining("didn't answer"), place })
+  })
+
   test.each([
     ['crashes', 'import os; os._exit(7)', 'the program ended with exit code 7'],
     [

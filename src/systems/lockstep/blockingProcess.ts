@@ -22,13 +22,14 @@ export interface Launch {
 
 /**
  * Descriptor 3 closes when our process or thread ends, however it ends, and the whole group is then killed. The
- * exit code goes to descriptor 4, because a blocked thread receives no events about its children.
+ * exit code goes to descriptor 4, because a blocked thread receives no events about its children. Both shells
+ * outlast SIGQUIT, so that the program has time to print its stack.
  */
 const SUPERVISOR = `
 ulimit -c 0; ulimit -d 2000000 2>/dev/null
 (trap '' QUIT; read line <&3; kill -s KILL 0) </dev/null >/dev/null 2>&1 &
 trap : QUIT
-/bin/sh -c "$0" 3<&- 4>&-
+/bin/sh -c "trap : QUIT; $0" 3<&- 4>&-
 echo $? >&4
 kill -s KILL 0`
 
