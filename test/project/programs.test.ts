@@ -109,7 +109,10 @@ describe('a program gets a clear message', () => {
   })
 
   test('if it loops forever in Go', LONG, async () => {
-    const place = withHandler('go', 'for len(s.data) == 0 {}')
+    const place = withHandler(
+      'go',
+      'for { request.Seq += int64(len(s.data)); if request.Seq < -1 { break } }',
+    )
     expect(await firstFailure()).toMatchObject({ happened: expect.stringContaining("didn't answer"), place })
   })
 

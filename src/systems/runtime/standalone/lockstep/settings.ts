@@ -34,7 +34,10 @@ export function readSettings(folder: string): ProgramSettings {
   try {
     settings = JSON.parse(readFileSync(join(folder, SETTINGS_FILE), 'utf8')) ?? {}
   } catch (error) {
-    throw new Problem(`${SETTINGS_FILE} can't be read: ${(error as Error).message}`, example)
+    throw new Problem(
+      `${SETTINGS_FILE} can't be read: ${(error as Error).message.replace(/\s+/g, ' ')}`,
+      example,
+    )
   }
   const { program, build = null } = settings
   if (!isCommand(program) || !(build === null || isCommand(build)))
