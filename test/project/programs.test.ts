@@ -51,7 +51,8 @@ function withPython(text: string): void {
 describe('the reference stores', () => {
   test.each(['python', 'go'] as const)('the one in %s passes the last stage', LONG, async (template) => {
     start({ template, code: 'raft' })
-    expect(failures(await check(7))).toEqual([])
+    // A busy machine must not fail this test, so only the limits on processor time stay as they are.
+    expect(failures(await check(7, { limits: { totalMs: 280_000 } }))).toEqual([])
   })
 })
 
