@@ -1,17 +1,26 @@
 /** Manages the learner's workspace folder without ever discarding a file that the learner wrote. */
 
-import { constants, copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { constants, copyFileSync, cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { homedir } from 'node:os'
-import { basename, dirname, join, resolve } from 'node:path'
+import { basename, dirname, extname, join, resolve } from 'node:path'
 import process from 'node:process'
 import { type AnswerFile, isStarter, misnamedAnswer, startFiles } from '../../exercises/format/answerFiles.ts'
 import { answerCompilerOptions, GLOBALS, writeGlobals } from '../../exercises/format/answerTypes.ts'
 import type { Exercise } from '../../exercises/format/exercise.ts'
 import { PROJECT } from '../../exercises/format/exerciseFolders.ts'
+import { isProgramEntry, storeEntry, templateOf, wordedFor } from '../../exercises/format/programStore.ts'
+import { PROJECT_FOLDER, storeFiles } from '../../exercises/format/project.ts'
 import { scenariosIn } from '../../exercises/format/scenarioFiles.ts'
 import { displayPath } from '../../host/files/displayPath.ts'
 import { explainFileErrors, WorkspaceProblem } from '../../host/files/fileErrors.ts'
-import { backUp, makeFolder, writeAtomically, writeOwnFile } from '../../host/files/writeAtomically.ts'
+import {
+  backUp,
+  datedName,
+  makeFolder,
+  writeAtomically,
+  writeOwnFile,
+} from '../../host/files/writeAtomically.ts'
+import { sourceFiles } from '../../systems/runtime/standalone/lockstep/settings.ts'
 import { copyTask } from './taskCopy.ts'
 
 /**
@@ -40,7 +49,7 @@ export function openWorkspace(folder: string): Workspace {
  * Returns the path of the learner's answer to an exercise. For a multi-file answer, this is the entry file.
  */
 export function answerFile({ folder }: Workspace, exercise: Exercise): string {
-  if (exercise.stage !== undefined) return join(projectFolder({ folder }), 'start.ts')
+  if (exercise.stage !== undefined) return storeEntry(projectFolder({ folder }))
   return join(folder, 'answers', exercise.id, 'start.ts')
 }
 
@@ -71,6 +80,10 @@ export function openAnswer(workspace: Workspace, exercise: Exercise): string {
   const file = answerFile(workspace, exercise)
   return explainFileErrors(file, () => {
     makeFolder(dirname(file))
+    if (isProgramEntry(file)) {
+      copyTask(wordedFor(file, exercise).task, dirname(file))
+      return file
+    }
     const other = existsSync(file) ? null : misnamedAnswer(exercise, file)
     if (other !== null)
       throw new WorkspaceProblem(
@@ -113,10 +126,19 @@ export function hasAnswer(workspace: Workspace, exercise: Exercise): boolean {
   const file = answerFile(workspace, exercise)
   if (misnamedAnswer(exercise, file) !== null) return true
   const folder = dirname(file)
-  return startFiles(exercise).some((start) => {
+  if (isProgramEntry(file) && templateOf(file) === null) return true
+  return starterOf(exercise, file).some((start) => {
     const own = textOf(join(folder, start.name))
     return own !== null && !isStarter(exercise, start, own)
   })
+}
+
+/** Lists the starter files of the language that the answer is in. A program of the learner's own has none. */
+function starterOf(exercise: Exercise, entry: string): readonly AnswerFile[] {
+  if (!isProgramEntry(entry)) return startFiles(exercise)
+  const template = templateOf(entry)
+  const files = template === null ? [] : [...storeFiles('start', join(PROJECT_FOLDER, template))]
+  return files.map(([name, path]) => ({ name, path }))
 }
 
 /**
@@ -150,7 +172,10 @@ function textOf(file: string): string | null {
  * `start.2026-11-22T21-15-00.ts`. Returns the path of the first backup, or null if no file was edited.
  */
 export function resetAnswer(workspace: Workspace, exercise: Exercise, now: Date): string | null {
-  const folder = dirname(answerFile(workspace, exercise))
+  const file = answerFile(workspace, exercise)
+  const folder = dirname(file)
+  if (isProgramEntry(file))
+    return explainFileErrors(folder, () => resetProgram(file, starterOf(exercise, file), now))
   return explainFileErrors(folder, () => {
     makeFolder(folder)
     const changed = startFiles(exercise).filter(({ name, path }) => {
@@ -166,6 +191,27 @@ export function resetAnswer(workspace: Workspace, exercise: Exercise, now: Date)
     for (const start of startFiles(exercise)) copyIfMissing(start, folder)
     return backups[0] ?? null
   })
+}
+
+/** The whole folder is backed up, because a build would also compile a backup or a leftover file inside it. */
+function resetProgram(entry: string, starter: readonly AnswerFile[], now: Date): string | null {
+  const folder = dirname(entry)
+  if (starter.length === 0)
+    throw new WorkspaceProblem(
+      entry,
+      'a program of your own has no starter code',
+      `to start over, move ${displayPath(folder)} somewhere else`,
+    )
+  const added = sourceFiles(folder).filter(
+    (file) => extname(file) === extname(entry) && !starter.some(({ name }) => name === file),
+  )
+  const changed = starter.filter(({ name, path }) => textOf(join(folder, name)) !== textOf(path))
+  if (added.length + changed.length === 0) return null
+  const backup = datedName(folder, now)
+  cpSync(folder, backup, { recursive: true })
+  for (const file of added) rmSync(join(folder, file))
+  for (const { name, path } of changed) writeAtomically(join(folder, name), readFileSync(path, 'utf8'))
+  return backup
 }
 
 /** A glob for the timestamped backups that `resetAnswer` creates. */
