@@ -24,7 +24,7 @@ export function randomRuns(stage: number): void {
       why: WHY,
       hintFor: HINT_FOR,
       hints: [
-        'Look at what the disk holds after each crash. Was anything acknowledged, or shown to a reader, before it was synced?',
+        'If the trace has a crash, look at what the disk holds afterward: was anything acknowledged, or shown to a reader, before it was synced? If it has none, follow a request that arrives twice or late.',
         'A crash can separate two writes, even if one sync follows both. Put what belongs together in one record or one key.',
         "The last record of a log may be torn. Check ctx.disk.torn in start, and truncate it so that it doesn't end up in the middle.",
         ...(stage > 1
@@ -52,7 +52,7 @@ export function randomRuns(stage: number): void {
         why: WHY,
         hintFor: HINT_FOR,
         hints: [
-          'The trace is shrunk, so nearly every step matters. For each crash, ask what the server forgot. For each late or repeated message, ask why it was believed.',
+          'Start from the marked step, and find where the write that it lacks or repeats was acknowledged. For each crash, ask what the server forgot. For each late or repeated message, ask why it was believed.',
           'Everything that a message promises must be synced before the message is sent.',
           'A reply counts only for the leader, the round and the entries that it answers, and only once for each server.',
           ...(stage < 4

@@ -81,7 +81,7 @@ export function retries(sizes: readonly number[]): void {
       expected: 'a repeated write changes nothing and gets its first result, also after a power cut',
       why: "a client can't know whether a request without a reply took effect",
       hints: [
-        "Keep a session for each client: its latest write's seq and result.",
+        "Keep a session for each client: its latest write's seq and result. If you do, and the trace has a crash, find out what the restart lost.",
         'A result of 0, false or null is still a result.',
         'The session has to reach the disk atomically with the write, or be rebuilt by replaying a log.',
       ],

@@ -9,6 +9,7 @@ import type { LiveCluster } from './liveCluster.ts'
  * - `relay` is a cut that ends a few steps after the election, so leaders follow each other with work half done.
  * - `pause` stops the minority's processes, and resumes them while they still can't reach the others.
  * - `mesh` cuts or slows random links for a moment, too short for an election, while clients write.
+ * - `shatter` divides the nodes into pairs, so that elections gather some votes but can't finish.
  * - `oneWay` cuts the minority's links in one direction.
  * - `bridge` leaves one node in touch with two sides, each of which has a majority with it.
  * - `race` is a bridge that holds all messages back until both sides have timed out.
@@ -21,6 +22,7 @@ export type Fault =
   | 'relay'
   | 'pause'
   | 'mesh'
+  | 'shatter'
   | 'oneWay'
   | 'bridge'
   | 'race'
@@ -42,6 +44,8 @@ export function drawFaults(nodes: number, random: RandomStream): readonly Fault[
     [['cut', one('slow', 'crash', 'none'), one('pause', 'oneWay')], 8],
     [['cut', one('slow', 'pause', 'mesh'), one('bridge', 'race')], 8],
     [['race', 'bridge'], 6],
+    // Among three nodes, a pair is a majority.
+    nodes > 3 ? [['shatter', 'shatter', 'cut'], 10] : [['relay'], 14],
   ])
   const episodes = nodes === 1 ? random.integer(2, 6) : random.integer(most >> 1, most)
   return Array.from({ length: episodes }, () => (nodes === 1 ? 'none' : random.choose(kinds)))
@@ -88,6 +92,13 @@ export function inject(
   }
   if (fault === 'bridge' || fault === 'race')
     cluster.cut(linksBetween([outsiders, others.filter((name) => name !== bridge)]))
+  if (fault === 'shatter') {
+    const order = cluster.names
+      .map((name) => ({ name, rank: random.integer(0, 1000) }))
+      .sort((a, b) => a.rank - b.rank)
+    const pairs = Map.groupBy(order, (_, i) => i >> 1)
+    cluster.cut(linksBetween([...pairs.values()].map((pair) => pair.map(({ name }) => name))))
+  }
   if (fault === 'mesh') {
     const links = linksBetween(cluster.names.map((name) => [name]))
     cluster.cut(links.filter(() => random.chance(0.2)))
