@@ -1,5 +1,6 @@
 /** The `project export` command, which writes the learner's store as a standalone repository. */
 import { basename, resolve } from 'node:path'
+import { programName } from '../../../src/host/files/programName.ts'
 import { shellWord } from '../../../src/host/files/shellWord.ts'
 import { type CliCommand, EXIT } from '../command.ts'
 import { learnerStore, SERVERS_OPTION } from './learnerStore.ts'
@@ -21,6 +22,8 @@ export const exportProject: CliCommand = {
       const passed = stages.filter(({ result }) => result === 'passed').length
       io.out(`Exported your store. It runs on ${choice}.\n`)
       io.out(`Its README lists ${passed} of ${stages.length} stages as passed.\n`)
+      if (passed < stages.length)
+        io.out(`To add one, run ${programName()} project check --stage N, and export again.\n`)
       io.out(`Next: cd ${shellWord(folder)} && npm start\n`)
       return EXIT.good
     })

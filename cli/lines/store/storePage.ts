@@ -61,8 +61,8 @@ function standing({ name, state, status, isStuck }: ServerRow): Pick<LiveNode, '
   if (status === null) return { mood: 'waits', status: 'starting' }
   if (status.answeredBy === null) return { mood: 'waits', status: 'no answer' }
   return status.answeredBy === name
-    ? { mood: 'leads', status: 'answers' }
-    : { mood: 'plain', status: `asks ${status.answeredBy}` }
+    ? { mood: 'leads', status: 'leader' }
+    : { mood: 'plain', status: `follows ${status.answeredBy}` }
 }
 
 /** Returns null if the cards don't fit. */
@@ -89,7 +89,7 @@ function figures({ status, operationsPerSecond, syncsPerSecond }: ServerRow): Li
   if (status === null) return []
   const figure = (value: string, unit: string): Line => [...plain(value), ...toned('dim', ` ${unit}`)]
   return [
-    figure(grouped(operationsPerSecond), 'ops/s'),
+    figure(grouped(operationsPerSecond), 'commands/s'),
     figure(grouped(syncsPerSecond), 'syncs/s'),
     figure(byteSize(status.diskBytes), 'disk'),
     figure(byteSize(status.memoryBytes), 'memory'),

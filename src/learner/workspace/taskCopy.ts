@@ -14,7 +14,9 @@ function footerOf(task: string): string {
 /** Creates or updates `task.md` in `folder`. A file that the learner has written or edited is left alone. */
 export function copyTask(task: string, folder: string): void {
   const file = join(folder, 'task.md')
-  const text = task + footerOf(task)
+  // A link to a lesson's file leads nowhere from the workspace.
+  const copy = task.replace(/\[([^\]]+)\]\((?:\.\.\/)+lessons\/[^)]+\)/g, '$1')
+  const text = copy + footerOf(copy)
   try {
     if (existsSync(file)) {
       const before = readFileSync(file, 'utf8')

@@ -176,7 +176,7 @@ describe('project run', () => {
       return terminal.sees(shown, 50_000)
     }
     const pids = () => [...terminal.text().matchAll(/pid (\d+)/g)].map(([, pid]) => ({ pid: Number(pid) }))
-    await terminal.sees(/asks n\d.*asks n\d/, 50_000)
+    await terminal.sees(/follows n\d.*follows n\d/, 50_000)
     const [first] = pids()
     await press('\r', 'n1 was killed')
     expect(hasEnded(first!)).toBe(true)
