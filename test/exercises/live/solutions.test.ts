@@ -36,6 +36,13 @@ test.each(exercises)('$id', { tags: 'full' }, async (exercise) => {
   else expect(cardsIn(model, session.world)).not.toEqual(first)
 })
 
+test('fuzz waits for a timeout that the task allows', { tags: 'full' }, async () => {
+  const session = await started(exercises.find(({ id }) => id === 'xa-recovery')!)
+  session.execute('request ann tm1 begin order=o1')
+  expect(JSON.stringify(session.execute('fuzz AC5 seeds=10'))).not.toContain('can never decide')
+  expect(JSON.stringify(session.execute('fuzz AC5 seeds=10 calm=5s'))).toContain('can never decide')
+})
+
 test('no picture affects the version of the checks', { tags: 'full' }, () => {
   for (const exercise of exercises) {
     const versioned = versionedFiles(exercise)

@@ -12,7 +12,7 @@ export interface AnswerPicture<Memory extends object = object> {
   readonly cluster?: string
   /** A sentence that suggests what to try. */
   readonly tip?: string
-  /** Default settings of `fuzz` that turn off the faults that the task excludes, such as `crashes=0 inside=0`. */
+  /** Default settings of `fuzz` that match the task's faults and deadlines, such as `crashes=0 inside=0 calm=50s`. */
   readonly faults?: string
   /** Properties that right answers violate too. They are checked only when the learner names them. */
   readonly byName?: readonly string[]

@@ -15,13 +15,22 @@ import { checkByzantineSettings } from './budgets.ts'
 import { propertyNames, requestedProperties, resultOfViews } from './checkAndExplore.ts'
 import { FAULT_SETTINGS, type Faults, findFaultSetting, readFault } from './faultSettings.ts'
 
-const SETTINGS = ['seeds', 'seed', ...FAULT_SETTINGS, 'delay', 'strategy', 'shrink', 'workers'] as const
+const SETTINGS = [
+  'seeds',
+  'seed',
+  ...FAULT_SETTINGS,
+  'delay',
+  'calm',
+  'strategy',
+  'shrink',
+  'workers',
+] as const
 
 export const fuzz: Command = {
   name: 'fuzz',
   usage:
-    'fuzz PROPERTY... [seeds=N] [seed=N] [loss=CHANCE] [dups=CHANCE] [inside=CHANCE] [crashes=N] [partitions=N] [pauses=N] [byzantine=N|NODE,...] [lies=CHANCE] [drift=CHANCE] [delay=TIME] [may-crash=NODE,...] [strategy=swarm|rounds] [shrink=true|false] [workers=N]',
-  says: 'Simulates many random runs from the current state, each with its own faults up to these limits (0 disables a fault; inside is the probability of a crash inside a handler). A counterexample is shrunk before it is shown, unless shrink=false. With strategy=rounds, each run isolates one leader after another, which finds bugs that need several leader changes. Workers run seeds in parallel and do not affect the result.',
+    'fuzz PROPERTY... [seeds=N] [seed=N] [loss=CHANCE] [dups=CHANCE] [inside=CHANCE] [crashes=N] [partitions=N] [pauses=N] [byzantine=N|NODE,...] [lies=CHANCE] [drift=CHANCE] [delay=TIME] [calm=TIME] [may-crash=NODE,...] [strategy=swarm|rounds] [shrink=true|false] [workers=N]',
+  says: 'Simulates many random runs from the current state, each with its own faults up to these limits (0 disables a fault; inside is the probability of a crash inside a handler). After the last fault, the nodes get 5 s to recover, or the time in calm. A counterexample is shrunk before it is shown, unless shrink=false. With strategy=rounds, each run isolates one leader after another, which finds bugs that need several leader changes. Workers run seeds in parallel and do not affect the result.',
   example: 'fuzz AC1 seeds=500 loss=0.1',
   run(session, words) {
     const properties = requestedProperties(session, words)
@@ -53,6 +62,7 @@ export const fuzz: Command = {
     'lies=0.5',
     'drift=0',
     'delay=50ms',
+    'calm=30s',
     'may-crash=',
     'strategy=rounds',
     'workers=2',
@@ -109,6 +119,7 @@ function nextStep({ seed }: LostRun): string {
 interface Runs {
   seeds?: number
   firstSeed?: number
+  calmMs?: number
   strategy?: FuzzStrategy
   shrink?: boolean
 }
@@ -174,6 +185,9 @@ function readSetting(
       return
     case 'delay':
       limits.delayMs = millisOf(value)
+      return
+    case 'calm':
+      runs.calmMs = millisOf(value)
       return
     default:
       readFault(session, name, value, limits)
