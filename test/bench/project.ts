@@ -17,6 +17,8 @@ async function timedCheck(exercise: Exercise, file: string, options: CheckOption
   const report = await checker.check(file, { types: false, onCheck, ...options })
   const { user, system } = process.cpuUsage(hostBefore)
   await checker.close()
+  // The Vitest that runs the checks sets this process's exit code.
+  process.exitCode = 0
   const seconds = (forkMs.at(-1)! + (user + system) / 1000) / 1000
   return { report, seconds, lastSeconds: (forkMs.at(-1)! - forkMs.at(-2)!) / 1000 }
 }
