@@ -31,7 +31,7 @@ describe('the tarball', () => {
     const wanted = [
       ...filesUnder('lessons'),
       ...filesUnder('exercises').filter(
-        (file) => !/\/hidden\/(?:wrong\/|right\/|(?:wrong|right|equivalent)\.md$)/.test(file),
+        (file) => !/\/(?:hidden|project)\/(?:wrong\/|right\/|(?:wrong|right|equivalent)\.md$)/.test(file),
       ),
     ]
     expect(wanted.filter((file) => !packed.includes(file))).toEqual([])
@@ -107,7 +107,7 @@ describe('the installed course', () => {
       exercises: { number: string; id: string; checks: unknown[]; wrong: unknown[]; right: unknown[] }[]
     }
     const tasks = exercises.map(({ number, id }) => `exercises/${number}-${id}/task.md`)
-    expect(tasks).toEqual(filesUnder('exercises').filter((file) => file.endsWith('/task.md')))
+    expect(tasks).toEqual(filesUnder('exercises').filter((file) => /^exercises\/[^/]+\/task\.md$/.test(file)))
     for (const { checks, wrong, right } of exercises)
       expect({ checks: checks.length > 0, wrong, right }).toEqual({ checks: true, wrong: [], right: [] })
   })
