@@ -17,7 +17,7 @@ import { watchForHang } from './hangWatch.ts'
 export interface Launch {
   readonly program: string
   readonly folder: string
-  readonly environment: NodeJS.ProcessEnv
+  readonly environment: { readonly [name: string]: string | undefined }
 }
 
 /**
