@@ -11,7 +11,8 @@ import {
   compileAnswer,
   placeText,
 } from '../../host/sandbox/compileAnswer.ts'
-import { type BuiltProgram, compileProgramStore } from '../../systems/lockstep/compileProgramStore.ts'
+import type { BuiltProgram } from '../../systems/lockstep/builtProgram.ts'
+import { compileProgramStore } from '../../systems/lockstep/compileProgramStore.ts'
 import { withInheritedFiles } from '../check/withInheritedFiles.ts'
 import { bundleChecks } from '../format/bundleChecks.ts'
 import type { Exercise } from '../format/exercise.ts'

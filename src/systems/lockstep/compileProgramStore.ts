@@ -8,15 +8,8 @@ import { MAX_SOURCE_BYTES } from '../../host/sandbox/limits.ts'
 import { BuildProblem, buildProgram } from '../runtime/standalone/lockstep/buildProgram.ts'
 import { programEnvironment, SETTINGS_FILE } from '../runtime/standalone/lockstep/settings.ts'
 import { Problem } from '../runtime/standalone/problem.ts'
-import type { Launch } from './blockingProcess.ts'
+import type { BuiltProgram } from './builtProgram.ts'
 import { probesOf } from './probesOf.ts'
-
-export interface BuiltProgram extends Launch {
-  /** Distinguishes this build from all others. */
-  readonly id: string
-  readonly files: readonly string[]
-  readonly source: AnswerSource
-}
 
 export type ProgramResult =
   | { readonly kind: 'compiled'; readonly program: CompiledAnswer; readonly built: BuiltProgram }

@@ -17,7 +17,7 @@ import {
   perform,
 } from '../runtime/standalone/lockstep/protocol.ts'
 import { BlockingProcess } from './blockingProcess.ts'
-import type { BuiltProgram } from './compileProgramStore.ts'
+import type { BuiltProgram } from './builtProgram.ts'
 import { ProgramHistory, type Replica } from './programHistory.ts'
 
 export interface StoreOptions {
