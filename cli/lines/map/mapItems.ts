@@ -163,7 +163,7 @@ export function signOf(item: MapItem): readonly [string, Tone] {
 
 function progressLabel(item: MapItem): string {
   if (item.kind === 'exercise')
-    return item.progress === null
+    return item.progress === null || item.progress.points === 0
       ? `${exerciseMinutes(item.exercise)} min`
       : `${item.progress.earned} of ${item.progress.points}`
   // Counting cells parses the whole lesson, so only do it for lessons in progress.
