@@ -80,7 +80,7 @@ export function hunted(
   }
   if (best !== null) {
     const failure = huntFailure(best.recorder, best.stall, deduplicates)
-    // What the answer logged belongs to all the runs, and the report shows only the shrunk one.
+    // The answer's log covers all the runs, but the report shows only the shrunk one.
     checkRun.takeLog()
     const { property, happened: why, story } = failure
     const verdict = { kind: 'broken', property, why, trace: story.trace, bound: boundOf(played) } as const

@@ -33,7 +33,7 @@ export interface ReportOptions {
   readonly cursor?: { readonly step: number; readonly codePage: number } | undefined
   /** Whether to leave out the learner's code and state, because other people will read the report. */
   readonly hidesCode?: boolean
-  /** What the learner can do after a pass, shown directly below the result. */
+  /** The suggested next steps after a pass, shown directly below the result. */
   readonly offers?: readonly Line[]
   /** The suggested next steps, worded by the caller. */
   readonly next: readonly Line[]

@@ -46,7 +46,7 @@ const MIN_GAP = 14
 const MAX_GAP = 36
 /** The minimum column width in which a node's state can be shown. */
 const MIN_COLUMN = 12
-/** The height from which the nodes' cards stand above their lanes. */
+/** The minimum height at which the nodes' cards are drawn above their lanes. */
 const TALL = 34
 const MARGIN = { first: plain(' '), rest: plain(' ') }
 /** The width of the pointer that marks the current step. */

@@ -47,7 +47,7 @@ export interface LiveRequest {
 export interface Card<Memory extends object = object> extends Omit<NodePicture, 'values'> {
   /** The node's row in the table. Lists are joined with spaces. */
   readonly values: { readonly [column: string]: Json | undefined }
-  /** What the picture remembers about the node without drawing it. */
+  /** State that the picture keeps for the node but does not draw. */
   readonly memory: Memory
 }
 

@@ -6,7 +6,7 @@ import { isSameKind, type Recorder, type SentMessage } from './recorder.ts'
 
 /**
  * Plays until the plan ends or an invariant is violated. If the step that sent a message is gone, the latest
- * message of the same kind stands in for it. Unless `duplicates` is set, no message is delivered twice.
+ * message of the same kind replaces it. Unless `duplicates` is set, no message is delivered twice.
  */
 export function playPlan(recorder: Recorder, plan: Plan, duplicates: boolean): void {
   const sentBy = new Map([[BOOT, recorder.sent]])
