@@ -1,0 +1,78 @@
+/** Defines the recording that a figure plays. It is plain data, and the same in every language. */
+import type { Scene } from './scene.ts'
+import type { SpansPicture } from './statePicture.ts'
+import type { Bound, Verdict } from './verdict.ts'
+import type { TimelineView, View } from './view.ts'
+
+export type FigurePicture = 'stage' | 'logs' | 'quorums' | 'lanes'
+
+/** What a cell did, for one setting of its controls. */
+export interface FigureRun {
+  readonly picture: FigurePicture
+  /** Scenes share their unchanged nodes and messages. */
+  readonly scenes: readonly Scene[]
+  /** `steps[0]` is the opening state, and the rest count from 1. Empty if the cell has no run to draw. */
+  readonly steps: readonly FigureStep[]
+  /** The index of the step to show first, and in print: the violation, or else the last step. */
+  readonly rest: number
+  /** The verdicts of the cell's searches, with violations first. */
+  readonly verdicts: readonly FigureVerdict[]
+  /** The properties that the cell checks on this run, or that this run is a counterexample for. */
+  readonly checks: readonly FigureCheck[]
+  /**
+   * Set if a search found no counterexample, so that the run is only an example: one without faults, or the
+   * schedule of the counterexample that the cell finds as written.
+   */
+  readonly example: 'faultFree' | 'sameSchedule' | null
+  /** The whole run, if the picture is `lanes`. A scene's `timeMs` places the playhead. */
+  readonly spans: SpansPicture | null
+  /** The steps as a sequence diagram. A row is visible once its `step` is below the figure step's `at`. */
+  readonly timeline: TimelineView | null
+  /** The cell's other output, such as a table of costs or quoted code, which the picture doesn't replace. */
+  readonly views: readonly View[]
+  /** Replays the run. */
+  readonly token: string | null
+  /** Why a command failed under this setting. The figure then shows the run up to that command. */
+  readonly problem: string | null
+}
+
+export interface FigureStep {
+  /** The scene in which the step ends. The scenes since the previous step's lead up to it. */
+  readonly scene: number
+  /** The number of the run's own steps that have been taken by then, which is where a reader takes over. */
+  readonly at: number
+  /** The English sentence that the author wrote for this step, or null to derive one from `facts`. */
+  readonly written: string | null
+  readonly facts: readonly Fact[]
+}
+
+/** Something that happened in a step. `node` is the subject of the clause, or empty for the network. */
+export interface Fact {
+  readonly node: string
+  readonly verb: string
+  readonly values: { readonly [name: string]: string | number | readonly string[] }
+}
+
+export interface FigureVerdict {
+  readonly kind: Verdict['kind']
+  /** Several properties share a verdict if they hold within the same bound. */
+  readonly properties: readonly FigureProperty[]
+  readonly bound: Bound
+  /** The length of the counterexample, or null if there is none. */
+  readonly steps: number | null
+  /** Why the property is violated, or which limit the search reached. */
+  readonly why: string | null
+}
+
+export interface FigureProperty {
+  readonly name: string
+  /** What the property means, in one sentence. */
+  readonly says: string
+}
+
+export interface FigureCheck extends FigureProperty {
+  readonly kind: Verdict['kind']
+  /** The index of the step from which the property is violated, or null. */
+  readonly violatedAt: number | null
+  readonly why: string | null
+}

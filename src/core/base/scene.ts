@@ -1,0 +1,59 @@
+/** Defines a scene: a cluster after one step, as the plain data that figures and the player draw. */
+import type { LiveMessage, LiveNode } from './liveView.ts'
+import type { VotesPicture } from './statePicture.ts'
+
+/** A color of the palette. Equal terms and equal writes have the same `cN`. */
+export type Hue = 'plain' | 'good' | 'warn' | 'bad' | `c${number}`
+
+const TERM_HUES = 6
+
+/** Maps a term, ballot or epoch to its color. */
+export function termHue(term: number): Hue {
+  return term < 1 ? 'plain' : `c${(Math.floor(term) - 1) % TERM_HUES}`
+}
+
+/** Every list and text in a scene has a maximum length, whatever the run. */
+export interface Scene {
+  readonly timeMs: number
+  /** The nodes, in the order of the cluster. */
+  readonly nodes: readonly SceneNode[]
+  /** The clients that have sent a request so far. */
+  readonly clients: readonly SceneClient[]
+  readonly messages: readonly SceneMessage[]
+  /** The links that a partition has cut. Both ends are nodes. */
+  readonly cuts: readonly SceneCut[]
+  /** The rounds so far, in a figure whose picture is `quorums`. */
+  readonly votes?: VotesPicture
+}
+
+/** `role` is empty if all nodes have the same one. */
+export interface SceneNode
+  extends Pick<LiveNode, 'name' | 'role' | 'status' | 'mood' | 'term' | 'side' | 'log' | 'logStart'> {
+  readonly hue: Hue
+  /** An empty text means that the node has no value for the column. */
+  readonly values: readonly { readonly column: string; readonly text: string; readonly hue: Hue }[]
+}
+
+/** A client with its latest request, such as `put A`. `reply` is null while the client waits. */
+export interface SceneClient {
+  readonly name: string
+  /** The node that the request went to. */
+  readonly to: string
+  readonly request: string
+  readonly reply: string | null
+  /** `bad` if the reply violated a property. */
+  readonly hue: Hue
+}
+
+export interface SceneMessage extends Pick<LiveMessage, 'id' | 'from' | 'to' | 'label'> {
+  readonly hue: Hue
+  /** Whether it will arrive, can't because its link is `cut` or its receiver `down`, or has just been `lost`. */
+  readonly fate: LiveMessage['fate'] | 'lost'
+}
+
+/** If the cut is one-way, only the messages from `from` to `to` are lost. */
+export interface SceneCut {
+  readonly from: string
+  readonly to: string
+  readonly isOneWay: boolean
+}
