@@ -49,9 +49,53 @@ export interface FigureStep {
 /** Something that happened in a step. `node` is the subject of the clause, or empty for the network. */
 export interface Fact {
   readonly node: string
-  readonly verb: string
+  readonly verb: Verb
   readonly values: { readonly [name: string]: string | number | readonly string[] }
 }
+
+/** `draw/figure/narrate.ts` has the phrase of each. */
+export type Verb =
+  | 'asks'
+  | 'hasAsked'
+  | 'receives'
+  | 'sends'
+  | 'responds'
+  | 'fires'
+  | 'crashes'
+  | 'crashesUnsynced'
+  | 'isDown'
+  | 'restarts'
+  | 'pauses'
+  | 'resumes'
+  | 'turnsByzantine'
+  | 'lies'
+  | 'withholds'
+  | 'becomes'
+  | 'isNow'
+  | 'becomesIn'
+  | 'entersTerm'
+  | 'discards'
+  | 'appends'
+  | 'commits'
+  | 'sets'
+  | 'decidesCommit'
+  | 'decidesAbort'
+  | 'reports'
+  | 'loses'
+  | 'unreachable'
+  | 'duplicates'
+  | 'delays'
+  | 'corrupts'
+  | 'partitions'
+  | 'partitionsOneWay'
+  | 'heals'
+  | 'repairs'
+  | 'jumps'
+  | 'drifts'
+  | 'waits'
+  | 'throws'
+  | 'starts'
+  | 'continues'
 
 export interface FigureVerdict {
   readonly kind: Verdict['kind']

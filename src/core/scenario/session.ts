@@ -1,6 +1,7 @@
 /** Implements the scenario session, which executes commands on one cluster and records the resulting run. */
 
 import type { Json } from '../base/canonical.ts'
+import type { Verdict } from '../base/verdict.ts'
 import type { TimelineView, View } from '../base/view.ts'
 import { stateView } from '../draw/state.ts'
 import { timelineOf } from '../draw/timeline.ts'
@@ -121,6 +122,8 @@ export interface Result {
     readonly kind: 'held' | 'broken' | 'gaveUp'
     readonly steps: number | null
   }[]
+  /** The same verdicts in full, with their bounds, if they come from a search or a random run. */
+  readonly found?: readonly Verdict<Choice>[]
 }
 
 /** What a command does with the run. Tools that rerun scenarios go by this, and not by its name. */
@@ -190,6 +193,8 @@ export class Session {
   /** Saved runs by name. */
   readonly saved = new Map<string, SavedRun>()
   onlooker: SearchObserver | null = null
+  /** Called after each command that has succeeded. */
+  onResult: ((line: string, result: Result) => void) | null = null
   private batchDepth = 0
   /**
    * The run that the current batch is extending. Its arrays aren't shared yet and can be appended to in
@@ -222,7 +227,9 @@ export class Session {
             first,
             this.commands.map(({ name }) => name),
           )
-        return withWarnings(command.run(this, rest), command, rest)
+        const result = withWarnings(command.run(this, rest), command, rest)
+        this.onResult?.(line, result)
+        return result
       } catch (error) {
         this.run = before
         if (before !== null && before.moments.length > steps) truncate(before as GrowingRun, steps)

@@ -41,6 +41,8 @@ interface CellBase {
 interface RunCellBase extends CellBase {
   /** The translation of the sentence that describes the cell's setup. */
   readonly setupSays?: string
+  /** The translations of the texts in the cell's figure comments. */
+  readonly figureSays?: { readonly [english: string]: string }
 }
 
 export interface ScenarioCell extends RunCellBase {

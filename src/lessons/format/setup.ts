@@ -1,4 +1,5 @@
 /** Separates the setup of a cell, which readers see as one sentence, from the commands that make its point. */
+import { withoutFigureComments } from './figure/figureComments.ts'
 import type { RunCell, ScenarioCell } from './lesson.ts'
 
 export interface Setup {
@@ -15,7 +16,7 @@ export interface Setup {
 const SETUP = /^(?:#|\/\/) Setup: +(\S.*)((?:\n *\S.*)+)(?: *\n)*([\s\S]*)$/
 
 export function setupOf({ kind, source: text, own, setupSays }: RunCell): Setup | null {
-  const [, says, folded = '', rest = ''] = SETUP.exec(text) ?? []
+  const [, says, folded = '', rest = ''] = SETUP.exec(withoutFigureComments(text)) ?? []
   if (says === undefined) return null
   const source = folded.slice(1)
   const { length } = source.split('\n').filter((line) => kind === 'ts' || !/^ *#/.test(line))
@@ -29,5 +30,5 @@ export function shownCommands(cell: ScenarioCell): ScenarioCell['commands'] {
 
 /** Returns the source that follows the setup, or all of it if the cell has none. */
 export function shownSource(cell: RunCell): string {
-  return setupOf(cell)?.rest ?? cell.source
+  return setupOf(cell)?.rest ?? withoutFigureComments(cell.source)
 }

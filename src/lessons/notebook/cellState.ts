@@ -1,4 +1,5 @@
 /** Describes the latest result of a notebook cell. */
+import type { FigureRun } from '../../core/base/figure.ts'
 import type { View } from '../../core/base/view.ts'
 import type { AbsentEvents } from '../../core/scenario/play.ts'
 import type { Result } from '../../core/scenario/session.ts'
@@ -11,6 +12,8 @@ export interface CellState {
   readonly cell: Cell
   readonly status: 'idle' | 'done' | 'failed'
   readonly output: View | null
+  /** The recording that a scenario's figure plays. It isn't saved, so a restored cell has none. */
+  readonly figure?: FigureRun
   /** Whether the output matches the expected output, or null if the lesson specifies none. */
   readonly matches: boolean | null
   /** Set if the output matches the expected output except for its wording. */

@@ -1,11 +1,11 @@
 /** Runs the cells of a lesson, stores their results, and evaluates claims and challenges. */
 
 import { catchError } from '../../core/base/errors.ts'
+import type { FigureRun } from '../../core/base/figure.ts'
 import type { View } from '../../core/base/view.ts'
 import type { HistoryEvent } from '../../core/history/read.ts'
 import { CHALLENGE_HELP } from '../../core/scenario/commands/challengeHelp.ts'
 import { LineProblem, type Played, play } from '../../core/scenario/play.ts'
-import { playRequiring } from '../../core/scenario/requiredEvents.ts'
 import {
   NOTHING,
   type Result,
@@ -14,6 +14,7 @@ import {
   Session,
   type SessionInput,
 } from '../../core/scenario/session.ts'
+import { withoutFigureComments } from '../format/figure/figureComments.ts'
 import {
   type Cell,
   type ChallengeCell,
@@ -28,6 +29,8 @@ import {
 } from '../format/lesson.ts'
 import { type CellState, type ChallengeState, IDLE } from './cellState.ts'
 import { challengeProgress } from './challengeProgress.ts'
+import { figureOf } from './figure/figureOf.ts'
+import { playCell } from './figure/playCell.ts'
 import { type CellMatch, matchCell } from './matchCell.ts'
 import { runSteps, runStepsWith, type Steps, type TypeScriptRunner } from './notebookSteps.ts'
 import type { SavedCell } from './savedNotebook.ts'
@@ -215,7 +218,7 @@ export class Notebook {
   }
 
   private restoreCell(cell: Cell, saved: SavedCell): CellState {
-    const same = saved.source === cell.source
+    const same = isSameSource(saved.source, cell.source)
     switch (cell.kind) {
       case 'claim':
       case 'question':
@@ -232,7 +235,7 @@ export class Notebook {
       case 'ts':
       case 'scenario': {
         const { status, output, verdicts, problem } = saved
-        if (!same || saved.above !== this.aboveOf(cell))
+        if (!same || !isSameSource(saved.above, this.aboveOf(cell)))
           return { cell, ...IDLE, output, older: { answer: null } }
         const match = isRun(cell) && status === 'done' ? this.matchOf(cell, viewsOf(output)) : {}
         return { cell, ...IDLE, status, output, ...match, verdicts, problem }
@@ -284,7 +287,8 @@ export class Notebook {
   }
 
   private *playSteps(session: Session, cell: RunCell): Steps<boolean> {
-    const played = cell.kind === 'ts' ? yield { kind: 'type', cell, session } : playScenario(session, cell)
+    const { played, figure } =
+      cell.kind === 'ts' ? { played: yield { kind: 'type', cell, session } } : playScenario(session, cell)
     if (played instanceof LineProblem) {
       this.set(cell.id, failedState(cell, played))
       return false
@@ -297,6 +301,7 @@ export class Notebook {
       ...this.matchOf(cell, views),
       verdicts,
       ...(played?.absent && { absent: played.absent }),
+      ...(figure && { figure }),
     }
     this.set(cell.id, { cell, ...IDLE, status: 'done', ...result })
     return true
@@ -358,6 +363,11 @@ export class Notebook {
   }
 }
 
+/** A new caption or narration doesn't outdate a result. */
+function isSameSource(a: string, b: string): boolean {
+  return withoutFigureComments(a) === withoutFigureComments(b)
+}
+
 /** Compares cells by id rather than identity, because the cells on a kernel thread are copies. */
 function isSameList(a: readonly RunCell[], b: readonly RunCell[]): boolean {
   return a.length === b.length && a.every(({ id }, i) => id === b[i]!.id)
@@ -370,8 +380,14 @@ function failedState(cell: Cell, { message, text, problem }: LineProblem): CellS
   return { cell, ...IDLE, status: 'failed', problem: message, shortProblem }
 }
 
-function playScenario(session: Session, cell: ScenarioCell): Played | LineProblem {
-  return catchError(LineProblem, () => playRequiring(session, cell.commands, cell.occurs ?? []))
+function playScenario(
+  session: Session,
+  cell: ScenarioCell,
+): { played: Played | LineProblem; figure?: FigureRun } {
+  const all = playCell(session, cell.commands, cell.occurs)
+  return all.played instanceof LineProblem
+    ? all
+    : { played: all.played, figure: figureOf(cell, session, all) }
 }
 
 export function viewsOf(output: View | null): readonly View[] {

@@ -1,6 +1,7 @@
 /** Walks the translatable text of a lesson. Extraction and translation share the walk, so they can't disagree. */
 import { Lexer, type Token, type Tokens } from 'marked'
 import { evidenceOf, withoutEvidence } from '../format/evidence.ts'
+import { figureTexts } from '../format/figure/figureSpec.ts'
 import { FORMER_HEADING } from '../format/headings.ts'
 import type { Cell, Lesson, QuestionCell } from '../format/lesson.ts'
 import { setupOf } from '../format/setup.ts'
@@ -117,7 +118,12 @@ function replaceCell(cell: Cell, replace: Replace): Cell {
     case 'ts': {
       const setup = setupOf(cell)
       const [setupSays] = setup === null ? [] : fields(setup.says)
-      return setupSays === undefined ? cell : { ...cell, setupSays }
+      const figure = figureTexts(cell).flatMap((text) => fields(text).map((says) => [text, says]))
+      return {
+        ...cell,
+        ...(setupSays !== undefined && { setupSays }),
+        ...(figure.length > 0 && { figureSays: Object.fromEntries(figure) }),
+      }
     }
     case 'lab':
       return cell

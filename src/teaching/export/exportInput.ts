@@ -6,6 +6,7 @@ import type { View } from '../../core/base/view.ts'
 import type { LabCell, Lesson } from '../../lessons/format/lesson.ts'
 import type { CellState } from '../../lessons/notebook/cellState.ts'
 import { cellsOfProof, claimWords } from '../../lessons/notebook/claimWords.ts'
+import type { FigureVariants } from '../../lessons/notebook/figure/recordFigure.ts'
 import { recordedWords } from '../../lessons/notebook/labOutput.ts'
 
 /**
@@ -14,6 +15,8 @@ import { recordedWords } from '../../lessons/notebook/labOutput.ts'
 export interface ExportInput {
   readonly lesson: Lesson
   readonly cells: readonly CellState[]
+  /** The figures for every setting of the cells that have controls, by the id of the cell. */
+  readonly variants?: ReadonlyMap<string, FigureVariants>
   /** Whether this is a worksheet, which reveals no answers, verdicts or solutions. See `withoutAnswers`. */
   readonly isTaskSheet?: boolean
   /** Whether this is a page of the website, where a script adds controls. */

@@ -151,7 +151,7 @@ export function resultOf(session: Session, verdicts: readonly Verdict<Choice>[])
     const stage = { model: session.current.model, from: session.world, ...(token !== undefined && { token }) }
     return verdictView(verdict, stage)
   })
-  return resultOfViews(views)
+  return { ...resultOfViews(views), found: verdicts }
 }
 
 /** Builds a command result that stacks the verdicts vertically. */

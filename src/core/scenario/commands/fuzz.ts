@@ -48,7 +48,7 @@ export const fuzz: Command = {
       ...findings.map((one) => noteOf(one, options.shrink !== false)),
       ...(lost === null ? [] : [nextStep(lost)]),
     ]
-    return { ...resultOfViews(views), note: notes.join('; ') || null }
+    return { ...resultOfViews(views), found: verdicts, note: notes.join('; ') || null }
   },
   complete: (session, before) => [
     ...propertyNames(session).filter((name) => !before.includes(name)),

@@ -1,5 +1,6 @@
 /** The messages between a kernel and its thread. They are plain data, so protocols are referenced by name. */
 
+import type { FigureRun } from '../../../core/base/figure.ts'
 import { followRun } from '../../../core/draw/observed/observedCards.ts'
 import { ScenarioProblem } from '../../../core/scenario/problem.ts'
 import { createCluster } from '../../../core/scenario/replayRun.ts'
@@ -13,6 +14,7 @@ import {
   type SessionInput,
 } from '../../../core/scenario/session.ts'
 import type { QueueAddress } from '../../../host/queue/queueAddress.ts'
+import type { Setting } from '../../format/figure/controls.ts'
 import type { Lesson } from '../../format/lesson.ts'
 import type { ChallengeState } from '../cellState.ts'
 import type { Notebook, NotebookRecord } from '../notebook.ts'
@@ -23,6 +25,8 @@ export type KernelRequest =
   /** With `continues`, the cells above are not run again, because the previous requests have just run them. */
   | { readonly kind: 'cell'; readonly id: string; readonly continues?: boolean }
   | { readonly kind: 'all' }
+  /** Records a cell's figure under a setting of its controls, without changing the notebook. */
+  | { readonly kind: 'figure'; readonly id: string; readonly setting: Setting }
   | { readonly kind: 'line'; readonly line: string }
 
 /** The input of the kernel thread, which restores the current run by replaying `kept`. */
@@ -48,6 +52,7 @@ export type KernelAnswer =
       readonly challenge: ChallengeState | null
       /** The first error that the learner's code threw. */
       readonly thrown?: string
+      readonly figure?: FigureRun
     }
   | {
       readonly kind: 'problem'

@@ -3,12 +3,16 @@ import { flushCompileCache } from 'node:module'
 import { totalmem } from 'node:os'
 import process from 'node:process'
 import { parentPort, workerData } from 'node:worker_threads'
+import type { FigureRun } from '../../../core/base/figure.ts'
 import { replayRun } from '../../../core/scenario/replayRun.ts'
 import type { Result, SearchObserver, SessionInput } from '../../../core/scenario/session.ts'
 import { Session } from '../../../core/scenario/session.ts'
 import { fuzzPool } from '../../../host/parallel/fuzzPool.ts'
 import { searchThreads } from '../../../host/parallel/searchThreads.ts'
 import { spareMemoryMb } from '../../../host/sandbox/memoryLimits.ts'
+import type { Setting } from '../../format/figure/controls.ts'
+import { cellsOf } from '../../format/lesson.ts'
+import { recordFigure } from '../figure/recordFigure.ts'
 import { Notebook } from '../notebook.ts'
 import type { TypeScriptRunner } from '../notebookSteps.ts'
 import type { TypeScriptPrompt } from '../typescriptPrompt.ts'
@@ -76,7 +80,7 @@ export function serveKernel<Edited>(
     helpers: (run, search) =>
       searchThreads({ searcher, supervisor, run, search, ...(isWholeLesson && WHOLE_LESSON) }),
   }
-  notebook.watch({
+  const observer: SearchObserver = {
     maxBytes: SEARCH_BYTES,
     // Other threads and queue workers have only the original protocols.
     ...(edited === null && threads),
@@ -88,7 +92,8 @@ export function serveKernel<Edited>(
       }
       return Atomics.load(flag, 0) === 0
     },
-  })
+  }
+  notebook.watch(observer)
 
   // Node writes its compile cache only on a normal exit, and this thread is always terminated.
   flushCompileCache()
@@ -108,7 +113,7 @@ export function serveKernel<Edited>(
     post({
       kind: 'answer',
       answered,
-      change: answered.kind === 'problem' ? null : { record: notebook.record, run },
+      change: answered.kind === 'problem' || ask.kind === 'figure' ? null : { record: notebook.record, run },
     })
   }
 
@@ -122,11 +127,18 @@ export function serveKernel<Edited>(
         kind: 'done',
         result,
         challenge: notebook.challengeState(),
+        ...(ask.kind === 'figure' && { figure: figureAt(ask.id, ask.setting) }),
         ...(thrown !== null && { thrown }),
       }
     } catch (error) {
       return problemData(error)
     }
+  }
+
+  function figureAt(id: string, setting: Setting): FigureRun {
+    const cell = cellsOf(notebook.lesson).find((one) => one.id === id)
+    if (cell?.kind !== 'scenario') throw new RangeError(`no scenario is called "${id}"`)
+    return recordFigure(notebook.lesson, cell, setting, input, observer)
   }
 
   /** Evaluates a line as TypeScript. Returns null if the line is empty, a command or a mistyped command. */

@@ -1,0 +1,107 @@
+/** Divides a run into the steps of a figure, and records the scenes that lead up to each. */
+import type { Fact, FigureStep } from '../../base/figure.ts'
+import type { Scene } from '../../base/scene.ts'
+import type { Trace } from '../live/chronicle.ts'
+import { votesPicture } from '../pictures/votesPicture.ts'
+import { sceneAt } from './sceneAt.ts'
+import { openingFacts, stepFacts } from './stepFacts.ts'
+
+/** Beyond `steps`, traffic that changes nothing is folded. A figure never has more than `folded` derived steps. */
+const MAX = { steps: 24, folded: 40, scenesPerStep: 8, runSteps: 400 }
+
+export interface StepPlan {
+  /** The numbers of the run's steps that have been taken in the opening scene and in the last one. */
+  readonly from: number
+  readonly to: number
+  readonly opening: string | null
+  /** The author's sentences in order, each with the step at which it ends. */
+  readonly written: readonly { readonly at: number; readonly text: string }[]
+  /** Steps that must not be folded, such as a violation. The first is the one that the figure rests on. */
+  readonly kept: readonly number[]
+  /** Whether the run is a shortest counterexample, in which every step matters. */
+  readonly isMinimal: boolean
+  readonly hasVotes: boolean
+}
+
+type Draft = Omit<FigureStep, 'scene'>
+
+export function figureSteps(trace: Trace, plan: StepPlan): { scenes: Scene[]; steps: FigureStep[] } {
+  const sceneOf = sceneRecorder(trace)
+  const rest = plan.kept[0] ?? plan.to
+  const narrated = plan.written.map(({ at, text }): Draft => ({ at, written: text, facts: [] }))
+  const from = narrated.at(-1)?.at ?? Math.max(plan.from, rest - MAX.runSteps)
+  const derived = derivedSteps(trace, { ...plan, from, to: Math.min(plan.to, rest + MAX.runSteps) }, sceneOf)
+  const last = Math.max(MAX.folded, derived.findIndex(({ at }) => at >= rest) + 1)
+  const shown = [...narrated, ...derived.slice(last - MAX.folded, last)]
+  const start = narrated.length > 0 ? plan.from : (derived[last - MAX.folded - 1]?.at ?? from)
+
+  const points = [start]
+  const opening = start === plan.from ? plan.opening : null
+  const steps: FigureStep[] = [
+    {
+      scene: 0,
+      at: start,
+      written: opening,
+      facts: opening ? [] : openingFacts(sceneOf(start), start === 0),
+    },
+  ]
+  for (const { at, written, facts } of shown) {
+    const previous = points.at(-1)!
+    if (at > previous) points.push(...(written === null ? [] : scenesBetween(previous, at)), at)
+    steps.push({ scene: points.length - 1, at, written, facts })
+  }
+  const votesAt = (at: number) => votesPicture({ ...trace, moments: trace.moments.slice(0, at) })
+  return {
+    steps,
+    scenes: points.map((at) => (plan.hasVotes ? { ...sceneOf(at), votes: votesAt(at) } : sceneOf(at))),
+  }
+}
+
+/** Spreads the scenes of a narrated step evenly over the run's steps that it covers. */
+function scenesBetween(from: number, to: number): number[] {
+  const count = Math.min(MAX.scenesPerStep, to - from)
+  return Array.from({ length: count - 1 }, (_, i) => from + Math.round(((i + 1) * (to - from)) / count))
+}
+
+function derivedSteps(trace: Trace, plan: StepPlan, sceneOf: (at: number) => Scene): Draft[] {
+  const seen = new Set<string>()
+  const all = Array.from({ length: Math.max(0, plan.to - plan.from) }, (_, i) => {
+    const at = plan.from + i + 1
+    const { facts, matters } = stepFacts(trace.model, trace.moments[at - 1]!, sceneOf(at - 1), sceneOf(at))
+    const isNew = seen.size < seen.add(JSON.stringify(facts)).size
+    return { at, written: null, facts, matters, isNotable: matters || (isNew && !isWait(facts)) }
+  })
+  if (plan.isMinimal && all.length <= MAX.folded) return all
+  const isLong = all.filter(({ isNotable }) => isNotable).length > MAX.steps
+  const shown: Draft[] = []
+  for (const step of all)
+    if (isLong ? step.matters : step.isNotable) shown.push(step)
+    // A folded step changes no node, so the previous sentence also describes the state after it.
+    else if (plan.kept.includes(step.at) || step.at === plan.to)
+      shown.push(
+        plan.kept.includes(shown.at(-1)?.at ?? -1) ? step : { ...(shown.pop() ?? step), at: step.at },
+      )
+  return shown
+}
+
+function isWait(facts: readonly Fact[]): boolean {
+  return facts.length === 1 && facts[0]!.verb === 'waits'
+}
+
+/** Returns a function that builds each scene once, and reuses the parts that an earlier scene already has. */
+function sceneRecorder(trace: Trace): (at: number) => Scene {
+  const scenes = new Map<number, Scene>()
+  const parts = new Map<string, unknown>()
+  const shared = <Part>(part: Part): Part => {
+    const key = JSON.stringify(part)
+    return (parts.get(key) ?? parts.set(key, part).get(key)) as Part
+  }
+  return (at) => {
+    if (!scenes.has(at)) {
+      const { nodes, clients, messages, cuts, ...rest } = sceneAt(trace, at)
+      const lists = { nodes: nodes.map(shared), clients: shared(clients), messages: messages.map(shared) }
+      scenes.set(at, { ...rest, ...lists, cuts: shared(cuts) })
+    }
+    return scenes.get(at)!
+  }
+}

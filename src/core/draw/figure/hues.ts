@@ -1,0 +1,30 @@
+/** Chooses the colors of nodes, values and messages, so that equal terms and equal writes look alike. */
+import type { LiveMessage, LiveRecord } from '../../base/liveView.ts'
+import { hashText } from '../../base/random.ts'
+import { type Hue, termHue } from '../../base/scene.ts'
+import type { Tone } from '../../base/view.ts'
+import { type NodeState, valueTone } from '../live/liveNodes.ts'
+
+const TONE_HUES: { readonly [tone in Tone]?: Hue } = { good: 'good', fault: 'bad', warn: 'warn' }
+
+export function toneHue(tone: Tone): Hue {
+  return TONE_HUES[tone] ?? 'plain'
+}
+
+export function recordHue({ key, version }: LiveRecord): Hue {
+  return termHue(1 + (hashText(`${key} ${version.at} ${version.by}`) % 60))
+}
+
+export function nodeHue({ term, mood, values, records }: Omit<NodeState, 'expiresUs'>): Hue {
+  if (mood === 'byzantine') return 'bad'
+  if (term !== null && term.number > 0) return termHue(term.number)
+  if (mood === 'waits' || mood === 'expired') return 'warn'
+  const newest = records.toSorted((a, b) => a.version.at - b.version.at).at(-1)
+  if (newest !== undefined) return recordHue(newest)
+  const toned = values.findLast(({ tone }) => tone in TONE_HUES)
+  return toned !== undefined ? toneHue(toned.tone) : mood === 'leads' ? 'c0' : 'plain'
+}
+
+export function messageHue({ term, label }: Pick<LiveMessage, 'term' | 'label'>): Hue {
+  return term === null ? toneHue(valueTone(label)) : termHue(term)
+}

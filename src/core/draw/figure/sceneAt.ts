@@ -1,0 +1,106 @@
+/** Reduces a run at one step to the scene that is drawn, with a bound on every list and text. */
+import type { LiveMessage, LiveNode } from '../../base/liveView.ts'
+import type { Scene, SceneClient, SceneCut, SceneMessage, SceneNode } from '../../base/scene.ts'
+import { ellipsize } from '../../base/text.ts'
+import type { Body } from '../../node/node.ts'
+import type { Model } from '../../world/model.ts'
+import { linkText, type World } from '../../world/world.ts'
+import { chronicleAt, fateOf, type Trace } from '../live/chronicle.ts'
+import { liveViewOf } from '../live/liveViewOf.ts'
+import { labelOf } from '../timeline.ts'
+import { messageHue, nodeHue, recordHue, toneHue } from './hues.ts'
+
+const MAX = { messages: 120, clients: 8, entries: 64, values: 12, name: 24, label: 32, value: 80 }
+
+export function sceneAt(trace: Trace, at: number): Scene {
+  const world = trace.worlds[at]!
+  const { nodes, inFlight } = liveViewOf(trace, at)
+  const hasRoles = new Set(nodes.map(({ role }) => role)).size > 1
+  return {
+    timeMs: world.timeUs / 1000,
+    nodes: nodes.map((node) => sceneNode(hasRoles ? node : { ...node, role: '' })),
+    clients: clientsOf(trace.model, world),
+    messages: [...inFlight.map((one) => sceneMessage(one, one.fate)), ...lostMessages(trace, at)].slice(
+      0,
+      MAX.messages,
+    ),
+    cuts: cutsOf(trace.model, world),
+  }
+}
+
+function sceneNode(node: LiveNode): SceneNode {
+  const { name, role, status, mood, term, side, log, logStart, records } = node
+  const hidden = Math.max(0, (log?.length ?? 0) - MAX.entries)
+  const values =
+    records.length > 0
+      ? records.map((one) => ({ column: one.key, text: one.value ?? '†', hue: recordHue(one) }))
+      : node.values.map(({ column, text, tone }) => ({ column, text, hue: toneHue(tone) }))
+  return {
+    ...{ name, role, mood, term, side },
+    status: ellipsize(status, MAX.label),
+    hue: nodeHue(node),
+    log: log?.slice(hidden).map((one) => one && { ...one, text: ellipsize(one.text, MAX.name) }) ?? null,
+    logStart: logStart + hidden,
+    values: values.slice(-MAX.values).map(({ column, text, hue }) => ({
+      column: ellipsize(column, MAX.name),
+      text: ellipsize(text, MAX.value),
+      hue,
+    })),
+  }
+}
+
+function clientsOf(model: Model, { clients }: World): SceneClient[] {
+  const label = (body: unknown): string => ellipsize(labelOf(model, body as Body), MAX.label)
+  return Object.values(clients)
+    .flatMap((operations) => operations.slice(-1))
+    .slice(0, MAX.clients)
+    .map(({ client, to, request, answer, outcome }) => {
+      const reply = answer === null ? null : label(answer)
+      const hue = reply === null ? 'plain' : messageHue({ term: null, label: reply })
+      return {
+        name: ellipsize(client, MAX.name),
+        to,
+        request: label(request),
+        reply,
+        hue: hue === 'plain' && outcome === 'ok' ? 'good' : hue,
+      }
+    })
+}
+
+function sceneMessage(
+  message: Omit<LiveMessage, 'fate' | 'dueUs'>,
+  fate: SceneMessage['fate'],
+): SceneMessage {
+  const { id, from, to, label } = message
+  return {
+    id,
+    from: ellipsize(from, MAX.name),
+    to: ellipsize(to, MAX.name),
+    label: ellipsize(label, MAX.label),
+    hue: messageHue(message),
+    fate,
+  }
+}
+
+/** Returns the message that this step has lost, and the last one that each link has lost to a lasting fault. */
+function lostMessages(trace: Trace, at: number): SceneMessage[] {
+  const { wire } = trace.worlds[at]!
+  const stuck = chronicleAt(trace, at)
+    .lost.filter(({ from, to }) => !wire.some((one) => one.from === from && one.to === to))
+    .map((one) => sceneMessage(one, one.fate))
+  const { choice, envelope } = trace.moments[at - 1] ?? {}
+  if (choice?.kind !== 'drop' || !envelope || fateOf(trace.worlds[at - 1]!, envelope) !== 'arrives')
+    return stuck
+  const lost = chronicleAt(trace, at - 1).messages.get(envelope.id)
+  return lost === undefined ? stuck : [...stuck, sceneMessage(lost, 'lost')]
+}
+
+function cutsOf({ cluster: { names } }: Model, { cut }: World): SceneCut[] {
+  const links = new Set(cut)
+  return names.flatMap((from, a) =>
+    names.flatMap((to, b) => {
+      const isOneWay = !links.has(linkText(to, from))
+      return links.has(linkText(from, to)) && (isOneWay || a < b) ? [{ from, to, isOneWay }] : []
+    }),
+  )
+}

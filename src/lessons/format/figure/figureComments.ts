@@ -1,0 +1,46 @@
+/** Reads the comments that turn a cell into a figure: `# Figure:`, `# Controls:` and the narration, `#:`. */
+
+const COMMENT = /^ *(?:#|\/\/)(?: (?<topic>Figure|Controls)|(?<step>\d*)): +(?<text>\S.*?) *$/
+
+export interface Narration {
+  readonly text: string
+  /** The index of the first command that the sentence describes. */
+  readonly command: number
+  /** For `#4:`, how many of that command's steps it covers. Otherwise it covers all up to the next sentence. */
+  readonly steps: number | null
+}
+
+export interface FigureComments {
+  readonly caption: string | null
+  /** `line` counts from 1 within the cell. */
+  readonly controls: readonly { readonly text: string; readonly line: number }[]
+  readonly narration: readonly Narration[]
+}
+
+/** A comment continues on the next line if that is of the same kind. */
+export function figureComments(source: string): FigureComments {
+  const captions: string[] = []
+  const controls: FigureComments['controls'][number][] = []
+  const narration: Narration[] = []
+  let command = 0
+  let isInSentence = false
+  for (const [i, line] of source.split('\n').entries()) {
+    const { topic, step, text = '' } = COMMENT.exec(line)?.groups ?? {}
+    if (topic === 'Figure') captions.push(text)
+    else if (topic === 'Controls') controls.push({ text, line: i + 1 })
+    else if (step === '' && isInSentence) {
+      const begun = narration.pop()!
+      narration.push({ ...begun, text: `${begun.text} ${text}` })
+    } else if (step !== undefined) narration.push({ text, command, steps: step === '' ? null : Number(step) })
+    else if (/^\s*[^\s#]/.test(line)) command++
+    isInSentence = step !== undefined
+  }
+  return { caption: captions.join(' ') || null, controls, narration }
+}
+
+export function withoutFigureComments(source: string): string {
+  return source
+    .split('\n')
+    .filter((line) => !COMMENT.test(line))
+    .join('\n')
+}

@@ -1,0 +1,52 @@
+/** Collects what the author says about a cell's figure, in the current language. */
+import type { RunCell } from '../lesson.ts'
+import { setupOf } from '../setup.ts'
+import type { Control } from './controls.ts'
+import { figureComments } from './figureComments.ts'
+import { type ControlProblem, parseControls } from './parseControls.ts'
+
+export interface FigureSpec {
+  /** Defaults to the sentence that describes the cell's setup. */
+  readonly caption: string | null
+  readonly controls: readonly Control[]
+  readonly problems: readonly ControlProblem[]
+}
+
+const specs = new WeakMap<RunCell, FigureSpec>()
+
+export function figureSpecOf(cell: RunCell): FigureSpec {
+  if (!specs.has(cell)) specs.set(cell, readSpec(cell))
+  return specs.get(cell)!
+}
+
+/** Translates a text from the cell's figure comments. */
+export function figureText({ figureSays = {} }: RunCell, english: string): string {
+  return Object.hasOwn(figureSays, english) ? figureSays[english]! : english
+}
+
+/** Returns the English texts of the cell's figure comments, for the catalogs. */
+export function figureTexts(cell: RunCell): string[] {
+  const { caption, narration, controls: lines } = figureComments(cell.source)
+  const { controls } = cell.kind === 'scenario' ? parseControls(cell, lines) : { controls: [] }
+  const labels = controls.flatMap(({ label, options }) => [
+    label,
+    ...options.filter((one) => one.label !== one.value).map((one) => one.label),
+  ])
+  return [
+    ...new Set([...(caption === null ? [] : [caption]), ...labels, ...narration.map(({ text }) => text)]),
+  ]
+}
+
+function readSpec(cell: RunCell): FigureSpec {
+  const { caption, controls: lines } = figureComments(cell.source)
+  const { controls = [], problems = [] } = cell.kind === 'scenario' ? parseControls(cell, lines) : {}
+  const translated = <Named extends { readonly label: string }>(named: Named): Named => ({
+    ...named,
+    label: figureText(cell, named.label),
+  })
+  return {
+    caption: caption === null ? (setupOf(cell)?.says ?? null) : figureText(cell, caption),
+    controls: controls.map((one) => ({ ...translated(one), options: one.options.map(translated) })),
+    problems,
+  }
+}

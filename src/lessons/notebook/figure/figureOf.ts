@@ -1,0 +1,168 @@
+/** Builds the recording of a figure from a cell that has just been played. */
+import type { FigureRun } from '../../../core/base/figure.ts'
+import type { Scene } from '../../../core/base/scene.ts'
+import type { TimelineView } from '../../../core/base/view.ts'
+import { figureSteps, type StepPlan } from '../../../core/draw/figure/figureSteps.ts'
+import { spansPicture } from '../../../core/draw/pictures/spansPicture.ts'
+import { actorOf, timelineOf } from '../../../core/draw/timeline.ts'
+import { LineProblem } from '../../../core/scenario/play.ts'
+import type { Run, Session } from '../../../core/scenario/session.ts'
+import { millisOf } from '../../../core/scenario/words.ts'
+import { figureComments, type Narration } from '../../format/figure/figureComments.ts'
+import type { ScenarioCell } from '../../format/lesson.ts'
+import { setupOf } from '../../format/setup.ts'
+import { type Outputs, requestedPicture, sortOutputs } from './figureOutputs.ts'
+import { type ExampleOptions, flatViews, type Subject, subjectOf } from './figureSubject.ts'
+import { figureVerdicts, type RunCheck, runChecks } from './figureVerdicts.ts'
+import type { PlayedCell } from './playCell.ts'
+
+/** The player refuses a longer run. */
+const MAX_TOKEN_STEPS = 10_000
+
+const NO_RUN = {
+  picture: 'stage',
+  scenes: [],
+  steps: [],
+  rest: 0,
+  checks: [],
+  example: null,
+  spans: null,
+  timeline: null,
+  token: null,
+} as const
+
+/** `varied` is given if a control has changed the commands, so that the author's narration no longer applies. */
+export function figureOf(
+  cell: ScenarioCell,
+  session: Session,
+  played: PlayedCell,
+  varied?: Pick<ExampleOptions, 'schedule'>,
+): FigureRun {
+  const { commands } = played
+  const { narration, caption } = figureComments(cell.source)
+  const problem = played.played instanceof LineProblem ? played.played.message : null
+  const requested = requestedPicture(commands)
+  const subject = subjectOf(session, commands, { ...varied, isSparse: requested === 'quorums' })
+  const outputs = subject && sortOutputs(commands, subject, narration.length > 0)
+  if (!subject || !outputs || (!outputs.showsRun && narration.length === 0)) {
+    const views = commands.flatMap(({ result }) => flatViews(result.view))
+    return { ...NO_RUN, verdicts: [], views, problem }
+  }
+  const run = subject.session.current
+  const checks = runChecks(subject, outputs.checks)
+  const picture = requested ?? outputs.picture
+  const marks = commandMarks(played, subject)
+  const setup = setupOf({ ...cell, own: 'changed' })
+  const setupEnd = marks[setup?.length ?? 0] ?? 0
+  const written = varied === undefined ? writtenSteps(narration, marks, run.moments.length) : []
+  const from =
+    narration.length > 0 && (written.length > 0 || subject.search === null)
+      ? (marks[narration[0]!.command] ?? 0)
+      : unnarratedStart(subject, outputs, marks[0]!, setupEnd)
+  const violations = checks.flatMap(({ at }) => at ?? []).sort((a, b) => a - b)
+  const isState = outputs.drawn !== null && outputs.drawn.view.kind !== 'timeline' && subject.search === null
+  const rest = isState ? outputs.drawn.command.steps : (violations[0] ?? run.moments.length)
+  const plan: StepPlan = {
+    from: Math.min(from, rest),
+    to: run.moments.length,
+    opening: caption !== null && varied === undefined && from === setupEnd ? (setup?.says ?? null) : null,
+    written,
+    kept: [rest, ...violations],
+    isMinimal: subject.counterexample !== null,
+    hasVotes: picture === 'quorums',
+  }
+  const { scenes, steps } = figureSteps(run, plan)
+  const stepOf = (at: number): number => {
+    const index = steps.findIndex((step) => step.at >= at)
+    return index < 0 ? steps.length - 1 : index
+  }
+  const { view: drawn } = outputs.drawn ?? {}
+  const spans = drawn?.kind === 'picture' && drawn.picture.shape === 'spans' ? drawn.picture : null
+  return {
+    picture,
+    scenes: checks.reduce(
+      (all, check) => markClient(all, run, check, steps[stepOf(check.at ?? 0)]!.scene),
+      scenes,
+    ),
+    steps,
+    rest: steps.findLastIndex(({ at }) => at === steps[stepOf(rest)]!.at),
+    verdicts: commands
+      .flatMap(figureVerdicts)
+      .sort((a, b) => Number(b.kind === 'broken') - Number(a.kind === 'broken')),
+    checks: checks.map(({ at, ...check }) => ({ ...check, violatedAt: at === null ? null : stepOf(at) })),
+    example: subject.example,
+    spans: picture === 'lanes' ? (spans ?? spansPicture(run)) : null,
+    timeline: timelineFrom(subject, outputs, steps[0]!.at, steps.at(-1)!.at),
+    views: outputs.views,
+    token:
+      subject.counterexample?.token ??
+      (run.moments.length > MAX_TOKEN_STEPS ? null : subject.session.token()),
+    problem,
+  }
+}
+
+/** Returns the number of the subject's steps before each command, and after the last one. */
+function commandMarks({ before, commands }: PlayedCell, subject: Subject): number[] {
+  const end = subject.session.current.moments.length
+  const searchAt = subject.search === null ? commands.length : commands.indexOf(subject.search)
+  const after = commands.map((command, i) =>
+    i >= searchAt ? end : subject.includes(command) ? command.steps : 0,
+  )
+  return [subject.includes(before) ? before.steps : 0, ...after]
+}
+
+function writtenSteps(
+  narration: readonly Narration[],
+  marks: readonly number[],
+  end: number,
+): StepPlan['written'] {
+  let reached = 0
+  return narration.map(({ text, command, steps }, i) => {
+    const next = marks[narration[i + 1]?.command ?? marks.length] ?? end
+    const at = steps === null ? next : Math.min(end, (marks[command] ?? end) + steps)
+    reached = Math.max(reached, at)
+    return { text, at: reached }
+  })
+}
+
+/** A counterexample starts where its search did, so that the steps have the numbers that a lesson cites. */
+function unnarratedStart(
+  { session, search }: Subject,
+  { drawn }: Outputs,
+  cellStart: number,
+  setupEnd: number,
+): number {
+  if (search !== null) return search.steps
+  const end = drawn?.command.steps ?? session.current.moments.length
+  const [, , word, time] = drawn?.command.words ?? []
+  if (word === 'from' && time !== undefined) {
+    const fromUs = millisOf({ text: time, column: 0 }) * 1000
+    return session.current.moments.findLastIndex(({ timeUs }) => timeUs < fromUs) + 1
+  }
+  return [setupEnd, cellStart].find((start) => start < end) ?? 0
+}
+
+/** Colors the client whose reply has violated a property, for as long as it shows that reply. */
+function markClient(scenes: Scene[], { moments }: Run, { at }: RunCheck, from: number): Scene[] {
+  const step = at === null ? undefined : moments[at - 1]
+  const client = step && scenes[from]!.clients.find(({ name }) => name === actorOf(step.choice))
+  if (client === undefined) return scenes
+  const marked = { ...client, hue: 'bad' } as const
+  const isSame = (one: typeof client): boolean => JSON.stringify(one) === JSON.stringify(client)
+  return scenes.map((scene, i) =>
+    i < from ? scene : { ...scene, clients: scene.clients.map((one) => (isSame(one) ? marked : one)) },
+  )
+}
+
+function timelineFrom(subject: Subject, { drawn }: Outputs, from: number, to: number): TimelineView | null {
+  const { search, counterexample, session } = subject
+  const { model, moments } = session.current
+  const shifted = (view: TimelineView, by: number): TimelineView => ({
+    ...view,
+    rows: view.rows.map((row) => ({ ...row, step: row.step + by })),
+  })
+  if (counterexample?.picture && from >= search!.steps) return shifted(counterexample.picture, search!.steps)
+  if (drawn?.view.kind === 'timeline' && search === null && drawn.command.steps >= to) return drawn.view
+  const labels = search === null ? 'time' : 'step'
+  return from === to ? null : shifted(timelineOf(model, moments.slice(from, to), { labels }), from)
+}

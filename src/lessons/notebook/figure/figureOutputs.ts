@@ -1,0 +1,77 @@
+/** Decides which picture a cell's figure has, and which of the cell's outputs that picture replaces. */
+import type { FigurePicture } from '../../../core/base/figure.ts'
+import type { View } from '../../../core/base/view.ts'
+import { flatViews, type Subject } from './figureSubject.ts'
+import { isCheck } from './figureVerdicts.ts'
+import type { PlayedCommand } from './playCell.ts'
+
+/** The cards of a larger cluster have no room for its values. */
+const MAX_NODES_WITH_VALUES = 8
+
+const PICTURES: { readonly [shape: string]: FigurePicture } = {
+  logs: 'logs',
+  votes: 'quorums',
+  spans: 'lanes',
+}
+
+export interface Outputs {
+  /** The command whose view is the figure's picture. */
+  readonly drawn: { readonly command: PlayedCommand; readonly view: View } | null
+  readonly picture: FigurePicture
+  readonly checks: readonly PlayedCommand[]
+  /** Whether the cell says anything about its run, rather than only about code, costs or charts. */
+  readonly showsRun: boolean
+  readonly views: readonly View[]
+}
+
+/** Without narration, a comparison of several points stays, because the lesson's text refers to it. */
+export function sortOutputs(
+  commands: readonly PlayedCommand[],
+  subject: Subject,
+  isNarrated: boolean,
+): Outputs {
+  const all = commands.flatMap((command) => flatViews(command.result.view).map((view) => ({ command, view })))
+  const own = all.filter(({ command }) => subject.includes(command))
+  const pictures = own.filter(({ command, view }) => pictureOf(command, view) !== null)
+  const drawn =
+    pictures.findLast(({ command, view }) => pictureOf(command, view) !== 'stage') ??
+    pictures.findLast(({ view }) => view.kind === 'board') ??
+    pictures.at(-1) ??
+    null
+  const picture = (drawn && pictureOf(drawn.command, drawn.view)) ?? 'stage'
+  const checks = commands.filter((command) => subject.includes(command) && isCheck(command, subject))
+  const isReplaced = (output: (typeof all)[number]): boolean => {
+    const { command, view } = output
+    if (view.kind === 'verdict')
+      return command.result.found !== undefined && (view.picture === null || view === subject.counterexample)
+    if (checks.includes(command)) return true
+    if (!pictures.includes(output)) return false
+    if (view.kind === 'timeline') return true
+    if (view.kind === 'board' && view.nodes.length > MAX_NODES_WITH_VALUES) return false
+    if (isNarrated) return pictureOf(command, view) === picture
+    const compares =
+      view.kind === 'picture' && view.picture.shape === 'logs' && view.picture.points.length > 1
+    return output === drawn && (!compares || command === subject.search)
+  }
+  return {
+    drawn,
+    picture,
+    checks,
+    showsRun: all.length === 0 || all.some(isReplaced) || pictures.length > 0,
+    views: all.filter((output) => !isReplaced(output)).map(({ view }) => view),
+  }
+}
+
+/** Returns the picture that a search asks for with `show=`. It draws none itself if the property holds. */
+export function requestedPicture(commands: readonly PlayedCommand[]): FigurePicture | undefined {
+  const [, kind = ''] = /\bshow=(\w+)/.exec(commands.flatMap(({ words }) => words).join(' ')) ?? []
+  return kind === 'log' ? 'logs' : PICTURES[kind]
+}
+
+function pictureOf({ words }: PlayedCommand, view: View): FigurePicture | null {
+  if (words[0] === 'compare') return null
+  if (view.kind === 'picture') return PICTURES[view.picture.shape] ?? null
+  if (view.kind === 'timeline') return 'stage'
+  if (view.kind !== 'board') return null
+  return words[1] === 'log' && view.nodes.some(({ log }) => log !== null) ? 'logs' : 'stage'
+}

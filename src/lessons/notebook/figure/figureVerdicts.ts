@@ -1,0 +1,69 @@
+/** Collects the verdicts of a cell's searches and checks, and finds the step at which each violation happens. */
+import type { FigureCheck, FigureProperty, FigureVerdict } from '../../../core/base/figure.ts'
+import { limitText } from '../../../core/base/verdict.ts'
+import { judgeSoFar } from '../../../core/scenario/judgeSoFar.ts'
+import { effectOf, type Run } from '../../../core/scenario/session.ts'
+import type { Model } from '../../../core/world/model.ts'
+import type { Subject } from './figureSubject.ts'
+import type { PlayedCommand } from './playCell.ts'
+
+/** `at` counts the run's own steps up to the violation. */
+export interface RunCheck extends Omit<FigureCheck, 'violatedAt'> {
+  readonly at: number | null
+}
+
+export function figureVerdicts({ model, result }: PlayedCommand): FigureVerdict[] {
+  const groups = Map.groupBy(result.found ?? [], (one) =>
+    one.kind === 'broken' ? one.property : JSON.stringify([one.kind, one.bound]),
+  )
+  return [...groups.values()].map((all) => {
+    const first = all[0]!
+    return {
+      kind: first.kind,
+      properties: all.map(({ property }) => propertyOf(model, property)),
+      bound: first.bound,
+      steps: (first.kind === 'broken' && first.trace.length) || null,
+      why: first.kind === 'broken' ? first.why : first.kind === 'gaveUp' ? limitText(first.budget) : null,
+    }
+  })
+}
+
+export function isCheck({ words, result }: PlayedCommand, { session }: Subject): boolean {
+  return effectOf(words[0]!, session.commands) === 'checks' && words[0] === 'check' && result.view !== null
+}
+
+/** `checks` are the cell's `check` commands on the subject. A property's first violation counts. */
+export function runChecks(subject: Subject, checks: readonly PlayedCommand[]): RunCheck[] {
+  const run = subject.session.current
+  const found = new Map<string, RunCheck>()
+  for (const { result, steps } of checks)
+    for (const [, name, why] of result.view?.kind === 'table' ? result.view.rows : []) {
+      const { property, kind } = result.verdicts.find((one) => one.property === name!.text)!
+      if (found.get(property)?.kind === 'broken') continue
+      const at = kind === 'broken' ? firstViolation(run, property, steps) : null
+      found.set(property, { ...propertyOf(run.model, property), kind, at, why: why!.text || null })
+    }
+  if (subject.counterexample !== null) {
+    const { property, why } = subject.counterexample
+    found.set(property, { ...propertyOf(run.model, property), kind: 'broken', at: run.moments.length, why })
+  }
+  return [...found.values()]
+}
+
+function propertyOf(model: Model | null, name: string): FigureProperty {
+  return { name, says: model?.properties.find((one) => one.name === name)?.says ?? '' }
+}
+
+/** A violation stands once it has happened, so a binary search finds it. Liveness fails only at the end. */
+function firstViolation(run: Run, name: string, end: number): number {
+  const property = run.model.properties.find((one) => one.name === name)!
+  if (property.judge.kind !== 'always' && property.judge.kind !== 'nonBlocking') return end
+  let [low, high] = [0, end]
+  while (low < high) {
+    const middle = (low + high) >> 1
+    const prefix = { ...run, worlds: run.worlds.slice(0, middle + 1), moments: run.moments.slice(0, middle) }
+    if (judgeSoFar(prefix, property).kind === 'broken') high = middle
+    else low = middle + 1
+  }
+  return low
+}
