@@ -1,4 +1,5 @@
 /** Defines the pictures that show how the state of a run has changed, as data without a layout. */
+import type { Hue } from './scene.ts'
 
 export interface StatePictureView {
   readonly kind: 'picture'
@@ -76,12 +77,20 @@ export interface SpansPicture {
   /** The number of spans and events that were left out. */
   readonly omitted: number
   readonly violation: { readonly at: number; readonly property: string } | null
+  /** Set on a declared drawing, whose axis has no unit. Its author's marks replace the milliseconds. */
+  readonly marks?: readonly LaneEvent[]
 }
 
 export interface SpanLane {
   readonly name: string
   readonly spans: readonly LaneSpan[]
-  readonly events: readonly { readonly at: number; readonly text: string }[]
+  readonly events: readonly LaneEvent[]
+}
+
+export interface LaneEvent {
+  readonly at: number
+  readonly text: string
+  readonly hue?: Hue
 }
 
 export interface LaneSpan {
@@ -90,6 +99,8 @@ export interface LaneSpan {
   readonly from: number
   /** Null if the span has neither ended nor a deadline. */
   readonly to: number | null
+  /** Replaces the color of its kind. */
+  readonly hue?: Hue
 }
 
 /** A tree, flattened in depth-first order. */

@@ -91,6 +91,9 @@ const VOTES = v.pipe(
   v.check(({ rounds, overlap }) => (overlap?.rounds ?? []).every((i) => i < rounds.length)),
 )
 
+/** A field that only a declared drawing has, and the picture of a run never. */
+const DECLARED_ONLY = v.exactOptional(v.never())
+
 const LANE = fieldsOf<SpanLane>({
   name: text,
   spans: v.array(
@@ -105,9 +108,10 @@ const LANE = fieldsOf<SpanLane>({
       text,
       from: count,
       to: v.nullable(count),
+      hue: DECLARED_ONLY,
     }),
   ),
-  events: v.array(fieldsOf<SpanLane['events'][number]>({ at: count, text })),
+  events: v.array(fieldsOf<SpanLane['events'][number]>({ at: count, text, hue: DECLARED_ONLY })),
 })
 
 const SPANS = v.pipe(
@@ -117,6 +121,7 @@ const SPANS = v.pipe(
     lanes: v.array(LANE),
     omitted: count,
     violation: v.nullable(fieldsOf<NonNullable<SpansPicture['violation']>>({ at: count, property: text })),
+    marks: DECLARED_ONLY,
   }),
   v.check(({ timesMs, lanes, violation }) => {
     const used = lanes.flatMap(({ spans, events }) => [

@@ -11,6 +11,8 @@ import {
 import { fittedSvg, isPicture, SVG_STYLE } from '../../core/draw/svg.ts'
 import { escapeXml } from '../../core/draw/svgParts.ts'
 import { renderView, timelineSentences, viewText } from '../../core/draw/text.ts'
+import { LANES_STYLE, lanesHtml } from './figure/lanesHtml.ts'
+import { PALETTE_STYLE } from './figure/palette.ts'
 import { fill } from './fillHtml.ts'
 import { isAligned, linesHtml } from './htmlWriter.ts'
 
@@ -27,6 +29,8 @@ const BREAKS = Array.from({ length: breakFor(Math.max(...WIDTHS)) / BREAK }, (_,
 
 /** The stylesheet that a page with views needs in addition to `PAGE_STYLE`. */
 export const VIEW_STYLE = `${SVG_STYLE}
+${PALETTE_STYLE}
+${LANES_STYLE}
 .picture{container-type:inline-size;margin:.6em 0}.picture svg{display:block;max-width:100%;height:auto}
 ${BREAKS.map((at) => `@container(width<${at}px){.from-${at}{display:none}}@container(width>=${at}px){.below-${at}{display:none}}`).join('\n')}
 .result{font:13px/1.45 ui-monospace,'DejaVu Sans Mono',Menlo,Consolas,monospace;background:var(--soft);padding:.8em 1em;border-radius:6px;margin:.6em 0}
@@ -77,6 +81,8 @@ function inSteps(view: TimelineView): { readonly view: TimelineView; readonly se
 
 /** Returns the layouts of a picture, of which the stylesheet shows the widest that fits. */
 function layoutsHtml(view: View, title: string): string {
+  if (view.kind === 'picture' && view.picture.shape === 'spans' && view.picture.lanes.length > 0)
+    return lanesHtml(view.picture, null)
   const layouts = WIDTHS.map((width) => fittedSvg(view, title, width))
     .map(({ width, svg }) => ({ from: breakFor(width), svg }))
     .filter(({ from }, i, all) => i === 0 || (from > all[i - 1]!.from && BREAKS.includes(from)))

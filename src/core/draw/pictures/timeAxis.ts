@@ -1,9 +1,17 @@
 /** Maps the points of a run to columns. The axis is to scale, except that crowded points are moved apart. */
+import type { SpansPicture } from '../../base/statePicture.ts'
 
 export interface TimeAxis {
   /** The column of each point. */
   readonly columns: readonly number[]
   readonly ticks: readonly { readonly column: number; readonly label: string }[]
+}
+
+/** Returns the axis of a picture. A declared drawing has only the marks that it names. */
+export function axisOf({ timesMs, marks }: SpansPicture, width: number): TimeAxis {
+  const axis = timeAxis(timesMs, width)
+  if (marks === undefined) return axis
+  return { ...axis, ticks: marks.map(({ at, text }) => ({ column: axis.columns[at]!, label: text })) }
 }
 
 const TICK_DISTANCE = 11

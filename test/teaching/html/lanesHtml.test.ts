@@ -1,0 +1,58 @@
+/** Tests the layout and the playhead of lanes in HTML. */
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import type { SpansPicture } from '../../../src/core/base/statePicture.ts'
+import { lanesHtml } from '../../../src/teaching/html/figure/lanesHtml.ts'
+import { layOutLane } from '../../../src/teaching/html/figure/layOutLanes.ts'
+
+const PICTURE: SpansPicture = {
+  shape: 'spans',
+  timesMs: [0, 10, 30, 40],
+  lanes: [
+    { name: 'ann', spans: [{ kind: 'holds', text: '<holds>', from: 0, to: 2 }], events: [] },
+    { name: 'bob', spans: [{ kind: 'holds', text: 'too', from: 2, to: null }], events: [] },
+  ],
+  omitted: 0,
+  violation: { at: 2, property: 'Exclusion' },
+}
+
+test('whatever follows the playhead is faint, and the violation appears once it is reached', () => {
+  const [early, late] = [lanesHtml(PICTURE, 15), lanesHtml(PICTURE, 30)]
+  expect(early).toMatch(/--done:5\d(\.\d+)?%"><span>&lt;holds&gt;/)
+  expect(early).toMatch(/lanes-later"[^>]*><span>too/)
+  expect(early).not.toContain('lanes-violation')
+  expect(late).not.toContain('lanes-later')
+  expect(late).toContain('lanes-violation')
+  expect(lanesHtml(PICTURE, null)).not.toMatch(/lanes-now|lanes-later/)
+})
+
+test('every label of a lane is placed within the axis, and nothing overlaps', () => {
+  const places = [0, 5, 10, 60, 130, 135, 220, 230]
+  const point = fc.nat(places.length - 1)
+  const text = fc.string({ minLength: 1, maxLength: 60, size: 'max' })
+  fc.assert(
+    fc.property(
+      fc.array(fc.tuple(point, point, text)),
+      fc.array(fc.record({ at: point, text })),
+      (bars, events) => {
+        const spans = bars.map(([a, b, text]) => ({
+          kind: 'holds' as const,
+          text,
+          from: Math.min(a, b),
+          to: Math.max(a, b),
+        }))
+        const rows = layOutLane({ name: 'a', spans, events }, 0, places, 240, undefined)
+        const labels = rows
+          .flat()
+          .map(({ text }) => text)
+          .filter(Boolean)
+        expect(labels.sort()).toEqual([...spans, ...events].map(({ text }) => text).sort())
+        for (const row of rows) {
+          const edges = row.toSorted((a, b) => a.from - b.from).flatMap(({ from, to }) => [from, to])
+          expect([0, ...edges, 240]).toEqual([0, ...edges, 240].sort((a, b) => a - b))
+        }
+      },
+    ),
+    { seed: 1 },
+  )
+})
