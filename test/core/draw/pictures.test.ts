@@ -125,6 +125,28 @@ describe('layout', () => {
   )
 })
 
+describe('the quorums of a register with R and W', () => {
+  test.each([
+    [1, 1],
+    [1, 3],
+    [2, 2],
+    [3, 1],
+  ])('have R = %i and W = %i members, although every replica stores the value', (r, w) => {
+    const cluster = `cluster abd r=${r} w=${w} rule.writeBack=never`
+    const session = after(cluster, 'client ann s1 put value=A then s3 get', 'deliver all')
+    const stored = { kind: 'stored', value: 'A' }
+    const ofSize = (size: number) => Array.from({ length: size }, () => expect.any(String))
+    expect(session.execute('show votes').view).toMatchObject({
+      picture: {
+        rounds: [
+          { label: 'put A', cells: [stored, stored, stored], quorum: ofSize(w), result: 'A stored' },
+          { label: 'get', quorum: ofSize(r), result: 'read A' },
+        ],
+      },
+    })
+  })
+})
+
 describe('the commands', () => {
   test.each([
     ['show log at', 'expected the points to compare: start, split, now'],

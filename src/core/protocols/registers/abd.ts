@@ -3,6 +3,7 @@
  * Bar-Noy & Dolev 1995; Lynch & Shvartsman 1997).
  */
 
+import type { Json } from '../../base/canonical.ts'
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { ownValue } from '../../base/ownValue.ts'
 import { type Context, defineNode, type OperationId } from '../../node/node.ts'
@@ -20,7 +21,7 @@ type Tag = { readonly count: number; readonly server: string }
 
 /** The rules of the protocol. See `abdVariants.ts` for faulty variants. */
 interface AbdRules {
-  /** Returns the quorum size for both phases. Any two quorums must intersect. */
+  /** Returns the quorum size for both phases, unless `r` or `w` is set. Any two quorums must intersect. */
   quorum(servers: number): number
   /**
    * Whether a read writes its result back to a quorum. Without this, a later read could return an older
@@ -87,7 +88,7 @@ type Phase =
       readonly acks: readonly string[]
     }
 
-type Config = { durable: boolean }
+type Config = { durable: boolean; r: number | null; w: number | null }
 
 interface State {
   copy: TaggedValue
@@ -111,7 +112,8 @@ interface State {
  * requests in the meantime.
  */
 function server(rule: AbdRules) {
-  const quorum = (ctx: Context<Config>) => rule.quorum(ctx.peers.length + 1)
+  const readQuorum = (ctx: Context<Config>) => ctx.config.r ?? rule.quorum(ctx.peers.length + 1)
+  const writeQuorum = (ctx: Context<Config>) => ctx.config.w ?? rule.quorum(ctx.peers.length + 1)
 
   function startQuery(
     state: State,
@@ -142,7 +144,7 @@ function server(rule: AbdRules) {
    * consists of this server and the one that supplied the value.
    */
   function isRepeatedRead(state: State, ctx: Context<Config>, { client, n }: OperationId): boolean {
-    if (quorum(ctx) <= 2) return false
+    if (writeQuorum(ctx) <= 2) return false
     if (n <= (ownValue(state.read ?? {}, client) ?? 0)) return true
     state.read = { ...state.read, [client]: n }
     return false
@@ -155,7 +157,7 @@ function server(rule: AbdRules) {
   function endQuery(state: State, ctx: Context<Config>): void {
     const { phase } = state
     // 1. Wait for responses from a quorum.
-    if (phase?.kind !== 'query' || Object.keys(phase.answers).length < quorum(ctx)) return
+    if (phase?.kind !== 'query' || Object.keys(phase.answers).length < readQuorum(ctx)) return
     // 2. Find the value with the highest tag.
     const newest = Object.values(phase.answers).reduce((a, b) => (isNewer(b.tag, a.tag) ? b : a))
     const { request } = phase
@@ -180,7 +182,7 @@ function server(rule: AbdRules) {
    */
   function endRecord(state: State, ctx: Context<Config>): void {
     const { phase } = state
-    if (phase?.kind === 'record' && phase.acks.length >= quorum(ctx))
+    if (phase?.kind === 'record' && phase.acks.length >= writeQuorum(ctx))
       reply(state, ctx, phase.request, phase.result)
   }
 
@@ -267,6 +269,14 @@ function isNewer(a: Tag, b: Tag): boolean {
   return a.count > b.count || (a.count === b.count && a.server > b.server)
 }
 
+function checkQuorumSize(name: string, size: Json, servers: number): void {
+  if (size === null || (typeof size === 'number' && Number.isInteger(size) && size >= 1 && size <= servers))
+    return
+  throw new RangeError(
+    `${name} is the size of a quorum, a whole number from 1 to ${servers} (the number of servers); found ${JSON.stringify(size)}`,
+  )
+}
+
 export const abd = defineProtocol({
   name: 'abd',
   source:
@@ -275,8 +285,15 @@ export const abd = defineProtocol({
   cluster: ['s1', 's2', 's3'],
   rules,
   roles: (rule) => ({ server: server(rule) }),
-  params: { durable: { default: true, says: 'whether each server syncs its replica to disk' } },
-  assign: (names, params) => assignAlike('server', names, params),
+  params: {
+    durable: { default: true, says: 'whether each server syncs its replica to disk' },
+    r: { default: null, says: 'the read quorum R: how many servers answer a query (null: a majority)' },
+    w: { default: null, says: 'the write quorum W: how many servers store a value (null: a majority)' },
+  },
+  assign(names, params) {
+    for (const name of ['r', 'w']) checkQuorumSize(name, params[name] ?? null, names.length)
+    return assignAlike('server', names, params)
+  },
   requests: {
     put: { to: 'server', fields: { value: 'A' }, says: 'writes the value' },
     get: { to: 'server', fields: {}, says: 'reads the value' },

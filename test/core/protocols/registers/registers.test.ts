@@ -197,3 +197,22 @@ describe('a cart with two replicas', () => {
     expect(searched(reading(cart, ['merge=last-writer-wins'], { clients }), 'Convergence')).toBe('held')
   })
 })
+
+describe('ABD with chosen quorum sizes', () => {
+  const SERVERS = ['s1', 's2', 's3', 's4', 's5']
+  const clients = { ann: [put('s1', 'A'), get('s3')] }
+
+  test.each([3, 4, 5])('a read among %i servers sees a write exactly if R + W > N', { tags: 'full' }, (n) => {
+    const names = SERVERS.slice(0, n)
+    for (let r = 1; r <= n; r++)
+      for (let w = 1; w <= n; w++) {
+        const model = reading(abd, ['writeBack=never'], { names, params: { r, w }, clients })
+        expect(searched(model, 'Linearizable'), `r=${r} w=${w}`).toMatch(r + w > n ? 'held' : 'broken')
+      }
+  })
+
+  test.each([0, 4, 1.5, 'all'])('rejects a quorum of %s among three servers', (size) => {
+    for (const name of ['r', 'w'])
+      expect(() => reading(abd, [], { params: { [name]: size } })).toThrow(/from 1 to 3/)
+  })
+})
