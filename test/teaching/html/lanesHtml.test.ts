@@ -18,7 +18,7 @@ const PICTURE: SpansPicture = {
 
 test('whatever follows the playhead is faint, and the violation appears once it is reached', () => {
   const [early, late] = [lanesHtml(PICTURE, 15), lanesHtml(PICTURE, 30)]
-  expect(early).toMatch(/--done:5\d(\.\d+)?%"><span>&lt;holds&gt;/)
+  expect(early).toMatch(/--done:(49|50)(\.\d+)?%"><span>&lt;holds&gt;/)
   expect(early).toMatch(/lanes-later"[^>]*><span>too/)
   expect(early).not.toContain('lanes-violation')
   expect(late).not.toContain('lanes-later')

@@ -32,7 +32,7 @@ export const LANES_STYLE = `.lanes{isolation:isolate;break-inside:avoid;containe
 /** Whatever begins after `nowMs` is faint and unlabelled. If it is null, the whole run is shown. */
 export function lanesHtml(spans: SpansPicture, nowMs: number | null): string {
   const layouts = Object.entries(WIDTHS).map(([name, width]) => layoutHtml(spans, nowMs, name, width))
-  return `<div class="lanes">${layouts.join('')}</div>`
+  return `<div class="lanes" aria-hidden="true">${layouts.join('')}</div>`
 }
 
 function layoutHtml(spans: SpansPicture, nowMs: number | null, name: string, fullWidth: number): string {
