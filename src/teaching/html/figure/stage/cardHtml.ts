@@ -1,0 +1,61 @@
+/** Renders the inside of a node's card and of a client's pill. */
+import { tn } from '../../../../core/base/language.ts'
+import { type SceneClient, type SceneNode, termHue } from '../../../../core/base/scene.ts'
+import { escapeXml } from '../../../../core/draw/svgParts.ts'
+import { type CardShape, rowHeight } from './cardShape.ts'
+import { badgeOf, entryWidth } from './survey.ts'
+
+/** The room for the ellipsis that stands for earlier entries. */
+const ELLIPSIS = 14
+
+export function nodeHtml(node: SceneNode, shape: CardShape): string {
+  const badge = badgeOf(node)
+  const role = shape.hasRole && node.role !== node.name ? node.role : ''
+  const term = node.term === null ? '' : `<u>${escapeXml(node.term.text)}</u>`
+  return [
+    `<span class="st-head"><b>${escapeXml(node.name)}</b> <span>${escapeXml(role)}</span> ${term}</span>`,
+    badge === '' ? '' : `<span class="st-badge">${escapeXml(badge)}</span>`,
+    shape.hasLog ? logHtml(node, shape.inner) : '',
+    valuesHtml(node, shape),
+  ].join('')
+}
+
+function valuesHtml({ values }: SceneNode, { lines, rows }: CardShape): string {
+  const filled = values.filter(({ text }) => text !== '').map(({ column }) => column)
+  const hidden = filled.length > rows ? filled.length - rows + 1 : 0
+  const columns = lines.size <= rows ? [...lines.keys()] : filled.slice(hidden)
+  const html = columns.map((column) => {
+    const { text = '', hue = 'plain' } = values.find((value) => value.column === column) ?? {}
+    const count = lines.get(column) ?? 0
+    const value = text === '' ? '<span>–</span>' : `<b class="h-${escapeXml(hue)}">${escapeXml(text)}</b>`
+    const style = count === 0 ? '' : ` style="height:${rowHeight(count)}px;--lines:${count}"`
+    const look = count === 0 || text === '' ? 'st-row' : 'st-row st-tall'
+    return `<span class="${look}"${style}><span>${escapeXml(column)}</span> ${value}</span>`
+  })
+  if (hidden > 0 && rows > 0) html.push(`<span class="st-row">${tn(hidden, '+{n} more', '+{n} more')}</span>`)
+  return html.join('')
+}
+
+/** Shows the latest entries that fit, and always the last one. */
+function logHtml({ log, logStart }: SceneNode, width: number): string {
+  const entries = log ?? []
+  const widths = entries.map((entry) => entryWidth(entry?.text ?? ''))
+  let [first, used] = [entries.length, 0]
+  while (first > 0 && (used === 0 || used + widths[first - 1]! + (first > 1 ? ELLIPSIS : 0) <= width + 2))
+    used += widths[--first]!
+  const cells = entries.slice(first).map((entry) => {
+    if (!entry) return '<i class="st-hole"></i>'
+    return `<i class="h-${termHue(entry.term ?? 1)}${entry.committed ? ' st-done' : ''}">${escapeXml(entry.text)}</i>`
+  })
+  const earlier = first > 0 || logStart > 1 ? '…' : ''
+  return `<span class="st-log">${earlier}${cells.join('') || '<i class="st-hole"></i>'}</span>`
+}
+
+/** `client` is undefined before the first request. A `tall` pill has a line for the reply. */
+export function clientHtml(name: string, client: SceneClient | undefined, isTall: boolean): string {
+  const heading = `<b>${escapeXml(name)}</b>`
+  if (client === undefined) return heading
+  const [request, reply] = [escapeXml(client.request), escapeXml(client.reply ?? '…')]
+  const lines = isTall ? [request, reply] : [client.reply === null ? `${request} …` : `${request}: ${reply}`]
+  return heading + lines.map((line) => ` <span>${line}</span>`).join('')
+}

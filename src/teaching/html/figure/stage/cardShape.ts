@@ -1,0 +1,59 @@
+/** Sizes the cards of nodes and clients. The stylesheet uses the same heights and paddings. */
+import { countLines, textPixels } from '../textPixels.ts'
+import { clamp, type Size, sum } from './geometry.ts'
+import type { ClientSurvey, RoleSurvey } from './survey.ts'
+
+/** The cards of one role have the same shape. Its height includes the badge, which overhangs the top. */
+export interface CardShape extends Size {
+  /** The width inside the padding. */
+  readonly inner: number
+  readonly hasRole: boolean
+  readonly hasLog: boolean
+  /** The lines that each column's value needs under its name, or 0 if it fits beside it. */
+  readonly lines: ReadonlyMap<string, number>
+  /** If there are more columns than this, a card shows the latest ones and counts the rest. */
+  readonly rows: number
+}
+
+export const MIN_CARD = 96
+const MAX_CARD = 200
+const PADDING = 20
+/** The gap before a value, and its padding. */
+const CHIP = 17
+const MAX_LINES = 3
+const [HEADING, ROW, LINE] = [48, 23, 16]
+
+/** Returns the width at which nothing in a card wraps, within reason. */
+export function naturalWidth(name: string, { columns, heading, badge, log }: RoleSurvey): number {
+  const rows = [...columns].map(([column, text]) => textPixels(column) + CHIP + textPixels(text))
+  const widest = Math.max(heading + textPixels(name) + 8, badge, Math.min(140, log ?? 0), ...rows)
+  return clamp(widest + PADDING, MIN_CARD + 16, MAX_CARD)
+}
+
+/** The more `nodes` a cluster has, the less each card shows. */
+export function cardShape(name: string, role: RoleSurvey, maxWidth: number, nodes: number): CardShape {
+  const w = Math.floor(Math.min(maxWidth, naturalWidth(name, role)))
+  const inner = w - PADDING
+  const rows = Math.min(role.columns.size, nodes > 16 ? 0 : nodes > 9 ? 2 : 5)
+  const lines = new Map(
+    [...role.columns].map(([column, text]) => {
+      const fits = textPixels(column) + CHIP + textPixels(text) <= inner
+      return [column, fits ? 0 : Math.min(MAX_LINES, countLines(text, inner - CHIP + 5))]
+    }),
+  )
+  const tallest = [...lines.values()].sort((a, b) => b - a).slice(0, rows)
+  const hasLog = role.log !== null && nodes <= 16
+  const h = HEADING + sum(tallest.map(rowHeight)) + (hasLog ? ROW + 2 : 0)
+  return { w, h, inner, hasRole: role.heading + textPixels(name) + 4 <= inner, hasLog, lines, rows }
+}
+
+export function rowHeight(lines: number): number {
+  return ROW + (lines === 0 ? 0 : lines * LINE + 2)
+}
+
+/** A long request and its reply take a line each. */
+export function clientSize(name: string, { request, reply }: ClientSurvey): Size {
+  const isLong = request + reply > 100
+  const text = Math.max(textPixels(name, 14), isLong ? Math.max(request, reply) : request + reply)
+  return { w: clamp(text + 26, 72, 180), h: isLong ? 62 : 46 }
+}

@@ -1,0 +1,124 @@
+/** Lays out the stage for a whole run: the nodes, then each client beside its node, then the links. */
+import { clientSize } from './cardShape.ts'
+import {
+  type Box,
+  between,
+  boundsOf,
+  type Curve,
+  cheapest,
+  clamp,
+  contains,
+  crosses,
+  distance,
+  overlaps,
+  pointOn,
+  sum,
+} from './geometry.ts'
+import { type NodePlaces, type Plan, placeNodes } from './placeNodes.ts'
+import { pairKey, type Survey } from './survey.ts'
+
+/** The origin is the top left corner. `cards` has the clients too. */
+export interface StageLayout extends Omit<NodePlaces, 'cost'> {
+  readonly survey: Survey
+  readonly frame: Box
+  /** Returns the path from one card's center to another's, or null if either has no card. */
+  curveOf(from: string, to: string): Curve | null
+}
+
+/** The margins leave room for the name of a wall, and for the count of messages that don't fit. */
+const [SIDE, TOP, BOTTOM] = [4, 12, 22]
+export const PILL_HEIGHT = 22
+/** Where along a link to look for room, from its start to its end. */
+export const SHARES = Array.from({ length: 39 }, (_, i) => (i + 1) / 40)
+const BENDS = [0, 12, 24, 36, 50, 64, 80, 100, 130].flatMap((bend) => (bend === 0 ? [0] : [bend, -bend]))
+const CLIENT_OFFSETS = Array.from({ length: 61 }, (_, i) => (i - 30) * 14)
+
+export function layOutStage(survey: Survey, width: number, kept?: Plan): StageLayout {
+  const nodes = placeNodes(survey, width - 2 * SIDE, kept)
+  const placed = new Map(nodes.cards)
+  for (const name of survey.clients.keys())
+    placed.set(name, placeClient(name, survey, placed, nodes, width - 2 * SIDE))
+  const bounds = boundsOf([...placed.values()])
+  const top = TOP + (survey.splits.size > 0 ? 10 : 0)
+  const shifted = (boxes: NodePlaces['cards']): Map<string, Box> =>
+    new Map(
+      [...boxes].map(([name, box]) => [
+        name,
+        { ...box, x: box.x - bounds.x + width / 2, y: box.y - bounds.y + bounds.h / 2 + top },
+      ]),
+    )
+  const cards = shifted(placed)
+  const height = Math.ceil(bounds.h + top + BOTTOM)
+  const frame = { x: width / 2, y: height / 2, w: width, h: height }
+  const curves = new Map<string, Curve>()
+  const curveOf = (from: string, to: string): Curve | null => {
+    if (!cards.has(from) || !cards.has(to)) return null
+    const key = pairKey(from, to)
+    const [a, b] = [from, to].sort().map((name) => cards.get(name)!)
+    if (!curves.has(key)) curves.set(key, route(a!, b!, survey.links.get(key)?.label ?? 0, cards, frame))
+    const [start, control, end] = curves.get(key)!
+    return from < to ? [start, control, end] : [end, control, start]
+  }
+  return { ...nodes, survey, frame, cards, zones: shifted(nodes.zones), curveOf }
+}
+
+/** Finds the nearest free place that adds little height, is off the links, and is on its node's side of walls. */
+function placeClient(
+  name: string,
+  survey: Survey,
+  placed: NodePlaces['cards'],
+  { zones }: NodePlaces,
+  width: number,
+): Box {
+  const client = survey.clients.get(name)!
+  const { w, h } = clientSize(name, client)
+  const boxes = [...placed.values()]
+  const bounds = boundsOf(boxes)
+  const [first] = client.nodes
+  const home = placed.get(first!) ?? boxes[0]!
+  const label = Math.min(130, survey.links.get(pairKey(name, first!))!.label)
+  const lines = [...survey.links.values()]
+    .map(({ ends }) => ends.flatMap((end) => placed.get(end) ?? []))
+    .filter((ends) => ends.length === 2)
+  const foreign = [...zones]
+    .filter(([node]) => [...survey.splits.values()].some((sides) => sides.get(node) !== sides.get(first!)))
+    .map(([, zone]) => zone)
+  const reach = width - bounds.w / 2 - w / 2
+  let best = { box: { x: bounds.x, y: bounds.y - bounds.h / 2 - h - 40, w, h }, cost: Number.POSITIVE_INFINITY }
+  for (const dy of CLIENT_OFFSETS)
+    for (const dx of CLIENT_OFFSETS) {
+      const box = { x: clamp(home.x + dx, bounds.x - reach, bounds.x + reach), y: home.y + dy, w, h }
+      const [apartX, apartY] = [Math.abs(box.x - home.x), Math.abs(dy)]
+      if (apartX < (home.w + w) / 2 + label + 12 && apartY < (home.h + h) / 2 + 44) continue
+      const growth = Math.max(0, Math.abs(box.y - bounds.y) + h / 2 - bounds.h / 2)
+      let cost = distance(box, home) + 1.5 * growth + Math.min(apartX, apartY) / 2 - distance(box, bounds) / 10
+      if (cost >= best.cost || boxes.some((other) => overlaps(box, other, 12))) continue
+      cost += 300 * boxes.filter((other) => other !== home && crosses(box, home, other)).length
+      cost += 300 * lines.filter(([a, b]) => crosses(a!, b!, { ...box, w: w + 40, h: h + 24 })).length
+      const strayed = foreign.filter((zone) => overlaps(box, zone, 10))
+      if (strayed.length > 0) cost += strayed.some((zone) => contains(zone, box)) ? 250 : 500
+      if (cost < best.cost) best = { box, cost }
+    }
+  return best.box
+}
+
+/** Bends a link as little as it takes to clear the other cards, and to have room for its widest label. */
+function route(a: Box, b: Box, label: number, cards: NodePlaces['cards'], frame: Box): Curve {
+  const boxes = [...cards.values()]
+  const middle = between(a, b, 0.5)
+  const length = distance(a, b) || 1
+  const curves = BENDS.map((bend): Curve => {
+    const [dx, dy] = [((a.y - b.y) * 2 * bend) / length, ((b.x - a.x) * 2 * bend) / length]
+    return [a, { x: middle.x + dx, y: middle.y + dy }, b]
+  })
+  const isClear = (box: Box, others: readonly Box[]): boolean =>
+    contains(frame, box) && !others.some((other) => overlaps(box, other, 3))
+  const others = boxes.filter((box) => box !== a && box !== b)
+  const flawsOf = (curve: Curve): number => {
+    const points = SHARES.map((share) => pointOn(curve, share))
+    const hasRoom = points.some(({ x, y }) => isClear({ x, y, w: label, h: PILL_HEIGHT }, boxes))
+    return sum(points.map(({ x, y }) => (isClear({ x, y, w: 6, h: 6 }, others) ? 0 : 150))) + (hasRoom ? 0 : 300)
+  }
+  if (flawsOf(curves[0]!) === 0) return curves[0]!
+  return cheapest(curves, (curve) => flawsOf(curve) + distance(curve[1], middle) + distance(curve[1], frame) / 20)
+}

@@ -1,0 +1,121 @@
+/** Describes the elements that draw one scene. A page can join them as HTML, or update its elements by key. */
+import { t } from '../../../../core/base/language.ts'
+import type { Scene, SceneMessage, SceneNode } from '../../../../core/base/scene.ts'
+import { escapeXml } from '../../../../core/draw/svgParts.ts'
+import { clientHtml, nodeHtml } from './cardHtml.ts'
+import { angleOn, type Box, between, type Curve, type Point, pointOn } from './geometry.ts'
+import type { Label, Labels, Pill } from './placeLabels.ts'
+import type { StageLayout } from './stageLayout.ts'
+import { pairKey } from './survey.ts'
+
+export interface Part {
+  readonly key: string
+  /** Default: `div`. */
+  readonly tag?: 'button'
+  /** The values aren't escaped. */
+  readonly attributes: { readonly [name: string]: string }
+  readonly html: string
+  /** Where a message comes from, and where it goes unless it is stuck. */
+  readonly flight?: { readonly from: Point; readonly to: Point | null }
+}
+
+/** With more links than this, only those that carry a message are drawn. */
+const MAX_LINKS = 30
+const [ARROW, CROSS, LOOP] = ['M1 5h8M5.5 1.5 9 5 5.5 8.5', 'M2 2l6 6M8 2 2 8', 'M8.5 6.5a3.7 3.7 0 1 1 0-3M9 1v3H6']
+
+/** The nodes that differ from the scene `before` are highlighted. */
+export function stageParts(layout: StageLayout, scene: Scene, labels: Labels, before: Scene = scene): Part[] {
+  const { walls, wallNames, pills, rest } = labels
+  const pieces = walls.flatMap((wall) => wall.pieces)
+  return [
+    { key: 'links', attributes: { class: 'st-links' }, html: linksHtml(layout, scene) },
+    ...pieces.map((piece, i) => {
+      const style = `${boxStyle(piece)};rotate:${(piece.angle ?? 0).toFixed(2)}rad`
+      return { key: `wall ${i} ${style}`, attributes: { class: 'st-wall h-bad', style }, html: '' }
+    }),
+    ...[...layout.survey.clients.keys()].map((name) => clientPart(layout, scene, name)),
+    ...scene.nodes.map((node, i) => nodePart(layout, node, before.nodes[i] ?? node)),
+    ...wallNames.map((label) => notePart(`name ${label.text}`, label, 'h-bad')),
+    ...pills.flatMap((pill) => [trailPart(pill), pillPart(pill)]),
+    ...(rest === null ? [] : [notePart('rest', rest, 'h-plain')]),
+  ]
+}
+
+export function boxStyle({ x, y, w, h }: Box): string {
+  const [left, top, width, height] = [x - w / 2, y - h / 2, w, h].map(Math.round)
+  return `left:${left}px;top:${top}px;width:${width}px;height:${height}px`
+}
+
+function pathOf(curve: Curve): string {
+  const [start, control, end] = curve.map(({ x, y }) => `${Math.round(x)} ${Math.round(y)}`)
+  return `M${start}Q${control} ${end}`
+}
+
+function linksHtml({ survey: { links }, curveOf }: StageLayout, { cuts }: Scene): string {
+  const cut = new Set(cuts.map(({ from, to }) => pairKey(from, to)))
+  const paths = (isCut: boolean): string[] =>
+    [...(links.size > MAX_LINKS ? [] : links)].flatMap(([key, { ends }]) => {
+      const curve = cut.has(key) === isCut ? curveOf(...ends) : null
+      return curve === null ? [] : [pathOf(curve)]
+    })
+  const [open, broken] = [paths(false).join(''), paths(true).join('')]
+  return `<svg aria-hidden="true"><path d="${open}"/><path class="st-cut" d="${broken}"/></svg>`
+}
+
+function nodePart({ cards, shapes }: StageLayout, node: SceneNode, before: SceneNode): Part {
+  const shape = shapes.get(node.role)!
+  const html = nodeHtml(node, shape)
+  const changed = node !== before && html !== nodeHtml(before, shape) ? ' st-changed' : ''
+  const values = node.values.filter(({ text }) => text !== '').map(({ column, text }) => `${column}: ${text}`)
+  const attributes = {
+    class: `st-node h-${node.mood === 'down' ? 'bad' : node.hue} st-${node.mood}${changed}`,
+    style: boxStyle(cards.get(node.name)!),
+    title: [`${node.name} ${node.role}`.trim(), ...values].join('\n'),
+  }
+  return { key: `node ${node.name}`, attributes, html }
+}
+
+function clientPart({ cards }: StageLayout, { clients }: Scene, name: string): Part {
+  const client = clients.find((one) => one.name === name)
+  const box = cards.get(name)!
+  const isAnswered = client !== undefined && client.reply !== null
+  const look = isAnswered ? `st-answered h-${client.hue === 'plain' ? 'good' : client.hue}` : 'h-plain'
+  const attributes = { class: `st-client ${look}`, style: boxStyle(box) }
+  return { key: `client ${name}`, attributes, html: clientHtml(name, client, box.h > 50) }
+}
+
+function notePart(key: string, { box, text }: Label, hue: string): Part {
+  return { key, attributes: { class: `st-note ${hue}`, style: boxStyle(box) }, html: escapeXml(text) }
+}
+
+function lookOf({ fate, hue }: SceneMessage): string {
+  return fate === 'arrives' ? `h-${hue}` : `h-bad st-stuck${fate === 'lost' ? ' st-lost' : ''}`
+}
+
+function trailPart({ messages: [first], curve, share }: Pill): Part {
+  const traveled = pathOf([curve[0], between(curve[0], curve[1], share), pointOn(curve, share)])
+  return {
+    key: `trail ${first!.id}`,
+    attributes: { class: `st-trail ${lookOf(first!)}` },
+    html: `<svg aria-hidden="true"><path d="${traveled}"/></svg>`,
+  }
+}
+
+export function pillPart({ messages, curve, share, box, text }: Pill): Part {
+  const first = messages[0]!
+  const icon = first.fate === 'lost' ? CROSS : first.from === first.to ? LOOP : ARROW
+  const turn = icon === ARROW ? `;--turn:${angleOn(curve, share).toFixed(2)}rad` : ''
+  const title = messages.map(messageText).join('\n')
+  return {
+    key: `message ${first.id}`,
+    attributes: { class: `st-message ${lookOf(first)}`, style: boxStyle(box) + turn, role: 'img', title },
+    html: `<svg viewBox="0 0 10 10"><path d="${icon}"/></svg>${text && `<span>${escapeXml(text)}</span>`}`,
+    flight: { from: curve[0], to: first.fate === 'arrives' ? curve[2] : null },
+  }
+}
+
+function messageText({ label, from, to, fate }: SceneMessage): string {
+  const text = `${from} → ${to}: ${label}`
+  if (fate === 'arrives') return text
+  return fate === 'lost' ? t('{message} (lost)', { message: text }) : t("{message} (can't arrive)", { message: text })
+}

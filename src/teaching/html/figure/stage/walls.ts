@@ -1,0 +1,66 @@
+/** Finds the walls that show a scene's partition, and the words that explain them. */
+import { t } from '../../../../core/base/language.ts'
+import type { Scene, SceneCut } from '../../../../core/base/scene.ts'
+import { angleOn, type Box, boxAround, clamp, overlaps, type Point, pointOn } from './geometry.ts'
+import { SHARES, type StageLayout } from './stageLayout.ts'
+
+export interface Wall {
+  readonly text: string
+  /** A piece is turned by its `angle`, in radians. */
+  readonly pieces: readonly (Box & { readonly angle?: number })[]
+  /** Where the text could go, best first. */
+  readonly spots: readonly Point[]
+}
+
+const THICKNESS = 10
+
+/** One wall runs between the sides of a partition. A cut inside a side is a short wall across its link. */
+export function wallsOf(layout: StageLayout, { nodes, cuts }: Scene): Wall[] {
+  const sideOf = new Map(nodes.map(({ name, side }) => [name, side]))
+  const isInside = ({ from, to }: SceneCut): boolean => sideOf.get(from) === sideOf.get(to)
+  const barriers = cuts.filter(isInside).flatMap((cut) => barrierOf(layout, cut) ?? [])
+  const across = cuts.filter((cut) => !isInside(cut))
+  if (across.length === 0) return barriers
+  const pieces = nodes.flatMap((a, i) =>
+    nodes.slice(0, i).flatMap((b) => (a.side === b.side ? [] : (borderOf(layout, a.name, b.name) ?? []))),
+  )
+  const spots = [0.5, -0.5, 0.4, -0.4, 0.25, -0.25, 0].flatMap((share) =>
+    pieces.map(({ x, y, w, h }) => ({ x: x - w * share * Number(w > h), y: y - h * share * Number(h > w) })),
+  )
+  const text = across.every(({ isOneWay }) => isOneWay) ? oneWayText(across) : t('partition')
+  return [{ text, pieces, spots }, ...barriers]
+}
+
+function oneWayText(cuts: readonly SceneCut[]): string {
+  const list = (end: 'from' | 'to'): string => {
+    const names = [...new Set(cuts.map((cut) => cut[end]))]
+    return names.length > 3 ? `${names[0]}, ${names[1]}, …` : names.join(', ')
+  }
+  return t("{from} can't reach {to}", { from: list('from'), to: list('to') })
+}
+
+/** Returns the stretch inside the picture along which two zones touch, if they do. */
+function borderOf({ zones, frame }: StageLayout, first: string, second: string): Box | null {
+  const [a, b] = [zones.get(first)!, zones.get(second)!]
+  const corner = (pick: typeof Math.min, sign: number): Point => ({
+    x: clamp(pick(a.x + (sign * a.w) / 2, b.x + (sign * b.w) / 2), THICKNESS / 2, frame.w - THICKNESS / 2),
+    y: clamp(pick(a.y + (sign * a.h) / 2, b.y + (sign * b.h) / 2), THICKNESS, frame.h - THICKNESS),
+  })
+  const shared = boxAround(corner(Math.max, -1), corner(Math.min, 1))
+  if (!overlaps(a, b, 1) || shared.w + shared.h < 1) return null
+  return { ...shared, w: shared.w + THICKNESS, h: shared.h + THICKNESS }
+}
+
+function barrierOf({ cards, curveOf }: StageLayout, cut: SceneCut): Wall | null {
+  const curve = curveOf(cut.from, cut.to)
+  if (curve === null) return null
+  const pieceAt = (share: number): Box => ({ ...pointOn(curve, share), w: THICKNESS, h: 36 })
+  const open = SHARES.filter((share) => ![...cards.values()].some((card) => overlaps(pieceAt(share), card)))
+  const share = open[Math.floor(open.length / 2)] ?? 0.5
+  const { x, y } = pieceAt(share)
+  return {
+    text: cut.isOneWay ? oneWayText([cut]) : t('{from}–{to} cut', { from: cut.from, to: cut.to }),
+    pieces: [{ ...pieceAt(share), angle: angleOn(curve, share) }],
+    spots: [-30, 30, -48, 48, 0].flatMap((dy) => [0, 70, -70].map((dx) => ({ x: x + dx, y: y + dy }))),
+  }
+}

@@ -1,0 +1,26 @@
+/** Renders the stage for a page without scripts: nodes as cards, and messages on the links between them. */
+import type { Scene } from '../../../core/base/scene.ts'
+import { escapeXml } from '../../../core/draw/svgParts.ts'
+import { placeLabels } from './stage/placeLabels.ts'
+import { layOutStage } from './stage/stageLayout.ts'
+import { type Part, stageParts } from './stage/stageParts.ts'
+import { surveyScenes } from './stage/survey.ts'
+
+/** The widths of the two layouts, in pixels. The stylesheet shows the wider one if it fits. */
+export const STAGE_WIDTHS = { narrow: 320, wide: 640 }
+
+export function stageHtml(scenes: readonly Scene[], at: number): string {
+  const survey = surveyScenes(scenes)
+  const scene = scenes[at]!
+  const stages = Object.entries(STAGE_WIDTHS).map(([name, width]) => {
+    const layout = layOutStage(survey, width)
+    const parts = stageParts(layout, scene, placeLabels(layout, scene)).map(partHtml)
+    return `<div class="st st-${name}" style="width:${width}px;height:${layout.frame.h}px">${parts.join('')}</div>`
+  })
+  return `<div class="st-frame">${stages.join('')}</div>`
+}
+
+function partHtml({ attributes, html }: Part): string {
+  const list = Object.entries(attributes).map(([name, value]) => ` ${name}="${escapeXml(value)}"`)
+  return `<div${list.join('')}>${html}</div>`
+}
