@@ -13,6 +13,7 @@ import { escapeXml } from '../../core/draw/svgParts.ts'
 import { renderView, timelineSentences, viewText } from '../../core/draw/text.ts'
 import { LANES_STYLE, lanesHtml } from './figure/lanesHtml.ts'
 import { PALETTE_STYLE } from './figure/palette.ts'
+import { STAGE_STYLE } from './figure/stage/stageStyle.ts'
 import { fill } from './fillHtml.ts'
 import { isAligned, linesHtml } from './htmlWriter.ts'
 
@@ -30,6 +31,7 @@ const BREAKS = Array.from({ length: breakFor(Math.max(...WIDTHS)) / BREAK }, (_,
 /** The stylesheet that a page with views needs in addition to `PAGE_STYLE`. */
 export const VIEW_STYLE = `${SVG_STYLE}
 ${PALETTE_STYLE}
+${STAGE_STYLE}
 ${LANES_STYLE}
 .picture{container-type:inline-size;margin:.6em 0}.picture svg{display:block;max-width:100%;height:auto}
 ${BREAKS.map((at) => `@container(width<${at}px){.from-${at}{display:none}}@container(width>=${at}px){.below-${at}{display:none}}`).join('\n')}

@@ -104,7 +104,12 @@ function placeAround(
 }
 
 /** Maps progress to the part of a curve between its cards. A message that a partition stops gets halfway. */
-export function shareAt({ cards }: StageLayout, message: SceneMessage, curve: Curve, progress: number): number {
+export function shareAt(
+  { cards }: StageLayout,
+  message: SceneMessage,
+  curve: Curve,
+  progress: number,
+): number {
   const ends = [cards.get(message.from)!, cards.get(message.to)!]
   const open = SHARES.filter((share) => {
     const point = { ...pointOn(curve, share), w: 0, h: 0 }
@@ -131,7 +136,10 @@ function textsOf(messages: readonly SceneMessage[]): string[] {
   const { label } = messages[0]!
   const count = messages.length > 1 ? `×${messages.length}` : ''
   const suffix = messages.every((one) => one.label === label) ? count : `+${messages.length - 1}`
-  return [...[label, ellipsize(label, 14), ellipsize(label, 8)].map((one) => `${one} ${suffix}`.trim()), count]
+  return [
+    ...[label, ellipsize(label, 14), ellipsize(label, 8)].map((one) => `${one} ${suffix}`.trim()),
+    count,
+  ]
 }
 
 /** The count goes in the bottom margin, which has no cards. */

@@ -38,7 +38,9 @@ const AISLE = 56
 
 /** The cards are centered on x = 0. A `kept` plan is used again if it fits, so that nodes don't swap places. */
 export function placeNodes(survey: Survey, width: number, kept?: Plan): NodePlaces {
-  const roleOf = new Map([...survey.roles].flatMap(([role, { names }]) => [...names].map((one) => [one, role])))
+  const roleOf = new Map(
+    [...survey.roles].flatMap(([role, { names }]) => [...names].map((one) => [one, role])),
+  )
   const links = [...survey.links.values()].filter(({ ends }) => ends.every((name) => roleOf.has(name)))
   const label = Math.max(60, ...links.map((link) => link.label))
   const needs = { survey, width, roleOf, label, isLinked: linkTest(survey) }
@@ -75,7 +77,10 @@ function place(needs: Needs, plan: Plan, penalty: number): NodePlaces {
   const rowGap = isCrowd ? 8 : survey.traffic === 0 ? 28 : clamp(36 + survey.traffic * 9, 64, 116)
   const tierGap = isRows
     ? rowGap * (tiers.length > 2 && isPassed.includes(true) ? 0.7 : 1)
-    : Math.min((width - sum(depths)) / Math.max(1, tiers.length - 1), label * (survey.traffic > 4 ? 2 : 1) + 84)
+    : Math.min(
+        (width - sum(depths)) / Math.max(1, tiers.length - 1),
+        label * (survey.traffic > 4 ? 2 : 1) + 84,
+      )
   const cards = new Map<string, Box>()
   const zones = new Map<string, Box>()
   const turned = (a: number, b: number) => (isRows ? { x: b, y: a } : { x: a, y: b })
@@ -83,8 +88,16 @@ function place(needs: Needs, plan: Plan, penalty: number): NodePlaces {
   for (const [i, tier] of tiers.entries()) {
     const sizes = tier.map((name) => shapeOf(name)[across])
     const wanted = isRows
-      ? isPassed[i] ? 340 : isOpen[i] ? label + 70 : Math.max(36, label + 12 - sizes[0]!)
-      : isPassed[i] ? sizes[0]! + 70 : isOpen[i] ? 64 : 14
+      ? isPassed[i]
+        ? 340
+        : isOpen[i]
+          ? label + 70
+          : Math.max(36, label + 12 - sizes[0]!)
+      : isPassed[i]
+        ? sizes[0]! + 70
+        : isOpen[i]
+          ? 64
+          : 14
     const room = isRows ? (width - sum(sizes)) / Math.max(1, tier.length - 1) : FAR
     const { center, from, to } = tierSpans[i]!
     for (const [k, span] of spread(sizes, Math.max(8, Math.min(wanted, room))).entries()) {
@@ -95,7 +108,9 @@ function place(needs: Needs, plan: Plan, penalty: number): NodePlaces {
   }
   const isCramped = !isRows && tiers.length > 1 && tierGap < Math.min(label + 23, 149)
   const bounds = boundsOf([...cards.values()])
-  const squeezed = sum([...survey.roles].map(([name, role]) => naturalWidth(name, role) - shapes.get(name)!.w))
+  const squeezed = sum(
+    [...survey.roles].map(([name, role]) => naturalWidth(name, role) - shapes.get(name)!.w),
+  )
   const isTurned = isRows === width >= WIDE && tiers.length > 1
   const misfit = bounds.w > width + 1 || isCramped ? UNFIT + bounds.w : 0
   const cost = penalty + misfit + bounds.h + squeezed + (isTurned ? 60 : 0)

@@ -84,14 +84,18 @@ function placeClient(
     .filter(([node]) => [...survey.splits.values()].some((sides) => sides.get(node) !== sides.get(first!)))
     .map(([, zone]) => zone)
   const reach = width - bounds.w / 2 - w / 2
-  let best = { box: { x: bounds.x, y: bounds.y - bounds.h / 2 - h - 40, w, h }, cost: Number.POSITIVE_INFINITY }
+  let best = {
+    box: { x: bounds.x, y: bounds.y - bounds.h / 2 - h - 40, w, h },
+    cost: Number.POSITIVE_INFINITY,
+  }
   for (const dy of CLIENT_OFFSETS)
     for (const dx of CLIENT_OFFSETS) {
       const box = { x: clamp(home.x + dx, bounds.x - reach, bounds.x + reach), y: home.y + dy, w, h }
       const [apartX, apartY] = [Math.abs(box.x - home.x), Math.abs(dy)]
       if (apartX < (home.w + w) / 2 + label + 12 && apartY < (home.h + h) / 2 + 44) continue
       const growth = Math.max(0, Math.abs(box.y - bounds.y) + h / 2 - bounds.h / 2)
-      let cost = distance(box, home) + 1.5 * growth + Math.min(apartX, apartY) / 2 - distance(box, bounds) / 10
+      let cost =
+        distance(box, home) + 1.5 * growth + Math.min(apartX, apartY) / 2 - distance(box, bounds) / 10
       if (cost >= best.cost || boxes.some((other) => overlaps(box, other, 12))) continue
       cost += 300 * boxes.filter((other) => other !== home && crosses(box, home, other)).length
       cost += 300 * lines.filter(([a, b]) => crosses(a!, b!, { ...box, w: w + 40, h: h + 24 })).length
@@ -117,8 +121,13 @@ function route(a: Box, b: Box, label: number, cards: NodePlaces['cards'], frame:
   const flawsOf = (curve: Curve): number => {
     const points = SHARES.map((share) => pointOn(curve, share))
     const hasRoom = points.some(({ x, y }) => isClear({ x, y, w: label, h: PILL_HEIGHT }, boxes))
-    return sum(points.map(({ x, y }) => (isClear({ x, y, w: 6, h: 6 }, others) ? 0 : 150))) + (hasRoom ? 0 : 300)
+    return (
+      sum(points.map(({ x, y }) => (isClear({ x, y, w: 6, h: 6 }, others) ? 0 : 150))) + (hasRoom ? 0 : 300)
+    )
   }
   if (flawsOf(curves[0]!) === 0) return curves[0]!
-  return cheapest(curves, (curve) => flawsOf(curve) + distance(curve[1], middle) + distance(curve[1], frame) / 20)
+  return cheapest(
+    curves,
+    (curve) => flawsOf(curve) + distance(curve[1], middle) + distance(curve[1], frame) / 20,
+  )
 }

@@ -21,7 +21,11 @@ export interface Part {
 
 /** With more links than this, only those that carry a message are drawn. */
 const MAX_LINKS = 30
-const [ARROW, CROSS, LOOP] = ['M1 5h8M5.5 1.5 9 5 5.5 8.5', 'M2 2l6 6M8 2 2 8', 'M8.5 6.5a3.7 3.7 0 1 1 0-3M9 1v3H6']
+const [ARROW, CROSS, LOOP] = [
+  'M1 5h8M5.5 1.5 9 5 5.5 8.5',
+  'M2 2l6 6M8 2 2 8',
+  'M8.5 6.5a3.7 3.7 0 1 1 0-3M9 1v3H6',
+]
 
 /** The nodes that differ from the scene `before` are highlighted. */
 export function stageParts(layout: StageLayout, scene: Scene, labels: Labels, before: Scene = scene): Part[] {
@@ -117,5 +121,7 @@ export function pillPart({ messages, curve, share, box, text }: Pill): Part {
 function messageText({ label, from, to, fate }: SceneMessage): string {
   const text = `${from} → ${to}: ${label}`
   if (fate === 'arrives') return text
-  return fate === 'lost' ? t('{message} (lost)', { message: text }) : t("{message} (can't arrive)", { message: text })
+  return fate === 'lost'
+    ? t('{message} (lost)', { message: text })
+    : t("{message} (can't arrive)", { message: text })
 }

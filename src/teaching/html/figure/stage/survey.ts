@@ -73,7 +73,13 @@ function addLink({ links }: Survey, from: string, to: string, label: string): vo
 }
 
 function addNode({ roles }: Survey, node: SceneNode): void {
-  const role = roles.get(node.role) ?? { names: new Set(), columns: new Map(), heading: 0, badge: 0, log: null }
+  const role = roles.get(node.role) ?? {
+    names: new Set(),
+    columns: new Map(),
+    heading: 0,
+    badge: 0,
+    log: null,
+  }
   roles.set(node.role, role)
   role.names.add(node.name)
   const term = node.term === null ? 0 : textPixels(node.term.text) + 8
