@@ -428,9 +428,8 @@ describe('one scenario', () => {
       asked(run, 's1', { type: 'put', value: 'B' }, 'bob')
       for (const client of readers) asked(run, 's1', { type: 'get' }, client)
       run.deliverAll()
-      expectAnswer(run, 'ann', { type: 'put_ok' })
-      expectAnswer(run, 'bob', { type: 'put_ok' })
-      for (const client of readers) expectAnswer(run, client, { type: 'get_ok' })
+      for (const client of ['ann', 'bob']) expectAnswer(run, client, { type: 'put_ok' }, rules.ownState)
+      for (const client of readers) expectAnswer(run, client, { type: 'get_ok' }, rules.ownState)
       const tags = new Map(
         run.sent
           .filter((m) => m.body.type === 'record')
@@ -453,7 +452,8 @@ describe('one scenario', () => {
     for (let n = 1; n <= 10; n++) alike.request('s1', { type: 'get' }, 'c').drop({ from: 'c' })
     for (const client of ['c', 'c1']) asked(alike, 's1', { type: 'get' }, client)
     alike.deliverAll()
-    for (const client of ['c', 'c1']) expectAnswer(alike, client, { type: 'get_ok' })
+    for (const client of ['c', 'c1'])
+      expectAnswer(alike, client, { type: 'get_ok' }, { ...rules.finish, hint: rules.sharedId.hint })
     const equal = asked(begun('s1', { type: 'put', value: 'A' }), 's1', { type: 'put', value: 'A' }, 'bob')
     if (!equal.deliverAll().sent.some(({ to }) => to === 'bob'))
       equal.fail('s1 did not reply to bob, whose put has the same value as that of ann', rules.query)
@@ -554,10 +554,13 @@ describe('one scenario', () => {
       asked(run, 's1', { type: 'put', value: 'B' }, client)
       run.deliver({ from: 's1', to: 's2', type: 'query' }).deliver({ from: 's2', to: 's1', type: 'queried' })
       run.deliver({ from: 's3', to: 's1', type: 'recorded' })
+      const idOf = (value: string) =>
+        run.sent.find(({ body }) => body.type === 'record' && body['value'] === value)?.body['id']
+      const reuse = crashes ? rules.idAfterCrash : rules.sharedId
       if (answers() > before)
         run.fail(
           `${client} received put_ok for B, which only s1 has: the recorded of s3 was for A`,
-          rules.record,
+          idOf('A') === idOf('B') ? { ...rules.record, hint: reuse.hint } : rules.record,
         )
       run.deliverAll()
       if (answers() === before)
@@ -588,7 +591,8 @@ describe('one scenario', () => {
       if (second === undefined)
         run.fail(`s1 has restarted, but sent no record for B; ${run.sentWords()}`, rules.finish)
       const tags = [first, second].map((message) => JSON.stringify(message?.body['tag']))
-      if (tags[0] === tags[1]) run.fail(`s1 recorded both A and B under the tag ${tags[0]}`, rules.unique)
+      if (tags[0] === tags[1])
+        run.fail(`s1 recorded both A and B under the tag ${tags[0]}`, rules.tagAfterCrash)
     }
   })
 })
@@ -600,7 +604,7 @@ function expectKept(run: HandRun, client: string, value = 'A'): void {
   if (2 * keepers.length <= names.length)
     run.fail(
       `${client} got a reply, but only ${keepers.join(' and ')} of ${names.length} servers have ${value}`,
-      rules.keep,
+      rules.ownCopy,
     )
 }
 

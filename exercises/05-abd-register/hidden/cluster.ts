@@ -120,6 +120,7 @@ export function expectAnswer(
   run: HandRun,
   client: string,
   body: { readonly type: string; readonly value?: Json },
+  ifSilent = rules.finish,
 ): void {
   const told = run.sent.filter((m) => m.to === client).map((m) => m.body)
   const fits = told.some(
@@ -130,7 +131,7 @@ export function expectAnswer(
     b.value === undefined ? b.type : `${b.type} with ${nameOf(b.value)}`
   const wanted = words(body)
   const got = told.length === 0 ? 'nothing' : told.map(words).join(', ')
-  run.fail(`${client} received ${got} instead of ${wanted}`, told.length === 0 ? rules.finish : undefined)
+  run.fail(`${client} received ${got} instead of ${wanted}`, told.length === 0 ? ifSilent : undefined)
 }
 
 /** Nobody has answered this client yet. */

@@ -1,5 +1,5 @@
 /** The rules of the task, each with the hint for an answer that breaks it. */
-export const rules = {
+const stated = {
   queried: {
     says: 'Reply to every `query` immediately with `queried`, the same `id` and your current copy.',
     hint: 'Send queried to message.from, with the id of the query and your own tag and value.',
@@ -10,7 +10,7 @@ export const rules = {
   },
   keep: {
     says: 'Store the copy in a `record`, including your own, if its tag is newer than yours, and never go back to an older tag.',
-    hint: 'Compare the count as a number and then the name, wherever you store a copy, even if the value is the same. A server that counts itself has to store the copy too, for a put and for a get.',
+    hint: 'Wherever you store a copy, compare the count as a number and then the name, and store a newer tag even if its value is the same.',
   },
   durable: {
     says: 'A copy that you have reported, acknowledged or counted toward a majority must survive a crash.',
@@ -22,7 +22,7 @@ export const rules = {
   },
   majority: {
     says: 'The query phase ends only when you have the copies of a majority of the servers, counting your own.',
-    hint: 'A majority is more than half. Count each server once, and only its reply to this request: an id must never be reused, even after a restart.',
+    hint: 'A majority is more than half. Count each server once, and only its reply to this request.',
   },
   newTag: {
     says: 'A `put` then records its value under a tag that has your name and is newer than all those copies.',
@@ -30,7 +30,7 @@ export const rules = {
   },
   unique: {
     says: 'Never use the same tag for two different values, even across a crash.',
-    hint: 'Reread your own copy when you create a tag, and sync the new tag before you send it. Always store a tag together with its value.',
+    hint: 'Another request may have created a tag since this one began, so reread your own copy when you create a tag.',
   },
   read: {
     says: 'A `get` records the newest of those copies and returns its value.',
@@ -42,10 +42,43 @@ export const rules = {
   },
   record: {
     says: 'Reply to the client only when a majority, counting yourself, has stored that tag or a newer one.',
-    hint: "Count each server once, and only its recorded for this request's own record. A get may skip the phase only if a majority has the same tag.",
+    hint: "Count each server once, and only its recorded for this request's own record.",
   },
   finish: {
     says: 'Finish each phase as soon as a majority has responded.',
-    hint: 'Keep each request under its own id, with a separator between client and n. Count yourself, move on at a majority without waiting for the rest, and send the record to every server that may lack it.',
+    hint: 'Count yourself, and move on as soon as a majority has responded, without waiting for the rest.',
+  },
+}
+
+/** A rule that can break in several ways has an entry for each cause that a run can tell apart. */
+export const rules = {
+  ...stated,
+  ownCopy: {
+    says: stated.keep.says,
+    hint: 'A server that counts itself toward the majority has to store the copy too, for a put and for a get.',
+  },
+  tagAfterCrash: {
+    says: stated.unique.says,
+    hint: 'The server used a tag from before its crash. Store the tag together with its value, and sync both before you send them.',
+  },
+  writeBack: {
+    says: stated.record.says,
+    hint: 'A get may skip the record phase only if a majority already has the same tag.',
+  },
+  recordEverywhere: {
+    says: stated.finish.says,
+    hint: 'Send the record to every server that may lack it, including those that have not answered the query, because any majority has to be enough.',
+  },
+  ownState: {
+    says: stated.finish.says,
+    hint: 'Requests can overlap, so keep the replies and the client of each one under its own id.',
+  },
+  sharedId: {
+    says: stated.majority.says,
+    hint: 'Two requests used the same id, so their replies are confused. Build it from client and n in message.op, with a separator between them.',
+  },
+  idAfterCrash: {
+    says: stated.majority.says,
+    hint: 'After the restart, a request used an id from before the crash, so an old reply counts for it. A counter in memory starts over, but client and n in message.op do not.',
   },
 }

@@ -1,5 +1,5 @@
 /** A monitor that holds one server to the rules, while models of the other servers reply, read and write. */
-import { move, type OperationId, type Random, type Specification } from 'splitbrain/checks'
+import { move, type OperationId, type Random, type Specification, type TaskRule } from 'splitbrain/checks'
 import { rules } from './rules.ts'
 
 type Tag = { count: number; server: string }
@@ -27,6 +27,8 @@ interface Operation {
   /** The oldest tag that each server has reported since the operation began. */
   readonly reported: Map<string, Tag>
   tag: Tag | null
+  /** The recipients of the records of each handler since the operation began, if it sent any. */
+  readonly records: ReadonlySet<string>[]
   /** Whether the client still has a right to a reply. */
   isOwed: boolean
 }
@@ -84,8 +86,20 @@ export const specification: Specification<In, Out, never> = {
     const loopback: (Request | Response)[] = []
     let awaited: { readonly from: string; readonly body: Request } | null = null
     let unasked = new Set<string>()
+    /** The recipients of the records that the running handler has sent. */
+    let recordedAt = new Set<string>()
     let hasRestarted = false
+    let crashes = 0
+    /** For the ID of each operation's query, the number of crashes before it. */
+    const queryIds = new Map<string, number>()
+    /** How the server has reused an ID, if it has. That explains any miscounted reply. */
+    let reuse: TaskRule | null = null
 
+    const orReuse = (rule: TaskRule): TaskRule => (reuse === null ? rule : { ...rule, hint: reuse.hint })
+    const noteQueryId = (id: string): void => {
+      if (queryIds.has(id)) reuse = queryIds.get(id) === crashes ? rules.sharedId : rules.idAfterCrash
+      queryIds.set(id, crashes)
+    }
     const raise = (name: string, tag: Tag): void => void shown.set(name, later(tag, shown.get(name)!))
     /** Returns whether a majority had nothing newer than `tag` at some time during the operation. */
     const isRecent = ({ reported }: Operation, tag: Tag): boolean =>
@@ -99,7 +113,7 @@ export const specification: Specification<In, Out, never> = {
       if (known !== undefined) {
         trial.must(
           known.value === value,
-          rules.unique,
+          crashes > 0 ? rules.tagAfterCrash : rules.unique,
           `${sent}, but that tag belongs to ${JSON.stringify(known.value)}`,
         )
         return
@@ -110,7 +124,7 @@ export const specification: Specification<In, Out, never> = {
       const heard = put!.reported.size
       trial.must(
         heard >= majority,
-        rules.majority,
+        orReuse(rules.majority),
         `${sent} after hearing from only ${heard} of ${names.length} servers`,
       )
       trial.must(isRecent(put!, tag), rules.newTag, `${sent}, which isn't newer than the tags of a majority`)
@@ -126,7 +140,7 @@ export const specification: Specification<In, Out, never> = {
       const heard = operation.reported.size
       trial.must(
         heard >= majority,
-        rules.majority,
+        orReuse(rules.majority),
         `${replied} after hearing from only ${heard} of ${names.length} servers`,
       )
       // A put of the value that is already current may act like a get.
@@ -141,7 +155,7 @@ export const specification: Specification<In, Out, never> = {
       const holders = holdersOf(tag).length
       trial.must(
         holders + 1 >= majority,
-        rules.record,
+        orReuse(type === 'get_ok' && operation.records.length === 0 ? rules.writeBack : rules.record),
         `${replied}, although only ${holders} of its ${peers.length} peers had confirmed the tag ${tagText(tag)}`,
       )
       if (holders < majority) raise(self, tag)
@@ -253,7 +267,15 @@ export const specification: Specification<In, Out, never> = {
         if (op === null) return
         const value = body.type === 'put' ? body.value : null
         const reported = new Map([[self, shown.get(self)!]])
-        operations.push({ index: operations.length, id: op, value, reported, tag: null, isOwed: true })
+        operations.push({
+          index: operations.length,
+          id: op,
+          value,
+          reported,
+          tag: null,
+          records: [],
+          isOwed: true,
+        })
         unasked = new Set(peers)
       },
       sent({ to, body, op }) {
@@ -271,7 +293,8 @@ export const specification: Specification<In, Out, never> = {
         if ('tag' in body) reveal(body)
         if (to === self) loopback.push(body)
         if (body.type === 'query' || body.type === 'record') {
-          if (body.type === 'query') unasked.delete(to)
+          if (body.type === 'record') recordedAt.add(to)
+          else if (unasked.delete(to) && unasked.size === 0) noteQueryId(body.id)
           if (to !== self) calls.push({ peer: to, body, begun: operations.length, response: null })
           return
         }
@@ -294,6 +317,8 @@ export const specification: Specification<In, Out, never> = {
         hasRestarted = false
       },
       handled() {
+        if (recordedAt.size > 0) for (const { records } of operations) records.push(recordedAt)
+        recordedAt = new Set()
         const rule = awaited?.body.type === 'query' ? rules.queried : rules.recorded
         trial.must(
           awaited === null,
@@ -302,13 +327,14 @@ export const specification: Specification<In, Out, never> = {
         )
         trial.must(unasked.size === 0, rules.query, `${self} sent no query to ${[...unasked].join(', ')}`)
         if (loopback.length > 0) return
-        for (const { index, id, reported } of operations.filter(({ isOwed }) => isOwed)) {
+        for (const { index, id, reported, records } of operations.filter(({ isOwed }) => isOwed)) {
           const done = peers.filter(
             (peer) => reported.has(peer) && !calls.some((call) => call.peer === peer && call.begun > index),
           )
+          const hasSkipped = records.some((recipients) => done.some((peer) => !recipients.has(peer)))
           trial.must(
             done.length + 1 < majority,
-            rules.finish,
+            hasSkipped ? rules.recordEverywhere : orReuse(rules.finish),
             `${self} did not reply to ${id.client}, although ${done.join(' and ')} answered all its messages`,
           )
         }
@@ -316,7 +342,9 @@ export const specification: Specification<In, Out, never> = {
       crashed() {
         awaited = null
         unasked.clear()
+        recordedAt.clear()
         hasRestarted = true
+        crashes++
         for (const operation of operations) operation.isOwed = false
       },
     }

@@ -1,11 +1,22 @@
 /** The hidden checks of two-phase commit, ordered by level. */
-import { byHand, conforming, explored, type HandRun, scenariosOn, simulated } from 'splitbrain/checks'
+import {
+  byHand,
+  conforming,
+  explored,
+  type HandRun,
+  scenariosOn,
+  simulated,
+  withHint,
+} from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { begun, called, cluster, hasDecided, hasVoted, protocol, SAFETY } from './cluster.ts'
-import { coordinatorRules } from './rules.ts'
+import { coordinatorRules, participantRules } from './rules.ts'
 import { coordinator, participant } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+
+/** IDs that don't survive being split or trimmed at a separator. */
+const SEPARATED_IDS = [...':/ ,|.-_#'].map((mark) => `${mark}t${mark}${mark}`)
 
 const PREPARE = { type: 'prepare', tx: 't1' }
 const YES = 0
@@ -36,6 +47,15 @@ function decidesMeanwhile(
     happens(now, n).wait(everyMs)
   }
   return hasDecided(now, node)
+}
+
+/** rm1 is in doubt when both it and tm restart, so each has to recover the ID from its disk. */
+function expectCommitRecovered(tx: string): void {
+  const decision = { to: 'rm1', type: 'decision' }
+  const run = begun({ tx }).deliverAll(decision).drop(decision)
+  for (const node of ['rm1', 'tm']) run.crash(node).restart(node)
+  for (let ms = 0; ms < 20_000 && !hasDecided(run, 'rm1', tx); ms += 500) run.wait(500)
+  expectAll(run, 'commit', tx, ['rm1'])
 }
 
 /** rm1 is in doubt about many transactions when either it or tm restarts, and has to decide them all. */
@@ -512,6 +532,7 @@ describe('chaos', () => {
   }, () => {
     expect(conforming(coordinator)).toHold()
     expect(conforming(participant)).toHold()
+    for (const tx of SEPARATED_IDS) withHint(participantRules.name.hint, () => expectCommitRecovered(tx))
   })
 
   test('agrees through loss, duplication and crashes', {

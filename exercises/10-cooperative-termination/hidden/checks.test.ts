@@ -1,10 +1,13 @@
 /** The hidden checks of cooperative termination, ordered by level. */
-import { conforming, explored, type HandRun, scenariosOn, simulated } from 'splitbrain/checks'
+import { conforming, explored, type HandRun, scenariosOn, simulated, withHint } from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { begun, cluster, committed, decisionOf, protocol } from './cluster.ts'
 import { rules, specification, termination } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+
+/** IDs that don't survive being split or trimmed at a separator. */
+const SEPARATED_IDS = [...':/ ,|.-_#'].map((mark) => `${mark}t${mark}${mark}`)
 
 /** How long an answer may take to find a decision that somebody else has. */
 const FIND_MS = 5000
@@ -383,6 +386,15 @@ describe('chaos', () => {
     },
   }, () => {
     expect(conforming(specification)).toHold()
+    for (const tx of SEPARATED_IDS) {
+      const run = committed({}, tx)
+        .deliver({ to: 'rm3', type: 'decision' })
+        .drop({ from: 'tm', type: 'decision' })
+      withHint(rules.name.hint, () => {
+        run.crash('rm1').restart('rm1').wait(FIND_MS)
+        expectDecided(run, 'rm1', 'commit', 'within 5 seconds of its restart', tx)
+      })
+    }
   })
 
   test('agrees and terminates in random runs', {

@@ -1,5 +1,5 @@
 /** The hidden checks of XA recovery, ordered by level. */
-import { conforming, explored, type HandRun, scenariosOn, simulated } from 'splitbrain/checks'
+import { conforming, explored, type HandRun, scenariosOn, simulated, withHint } from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { begun, cluster, commit, decisionAt, orphan, prepare, protocol, start } from './cluster.ts'
 import { rules } from './rules.ts'
@@ -102,7 +102,7 @@ describe('one scenario', () => {
       points: 3,
       section: 'Recovering orphaned branches',
       expected:
-        'while tm1/o2 waits 15 seconds for a vote, the job rolls back the orphan tm1/o1 but leaves tm1/o2 alone, which commits once every vote has arrived',
+        'while tm1/o2 waits 15 seconds for a vote, the job rolls back the orphan tm1/o1 but leaves tm1/o2 alone, which commits once every vote has arrived. The same holds for a transaction that begins while recover is in flight',
       why: 'a transaction that is still collecting votes has no commit in the log either',
       hints: [
         'Both transactions look the same in the list from rm1. What does tm1 know about them?',
@@ -123,6 +123,7 @@ describe('one scenario', () => {
     run.heal().wait(SETTLE_MS)
     for (const node of ['rm1', 'rm2'])
       expectSettled(run, node, 'commit', '10 seconds after rm2 could be reached again', 'tm1/o2')
+    withHint(rules.duringPass.hint, beginsDuringAPass)
   })
 
   test('leaves the branches of other managers alone', {
@@ -352,15 +353,15 @@ describe('one scenario', () => {
       points: 2,
       section: 'Recovering orphaned branches',
       expected:
-        'of five orders with awkward names, some are committed and the rest are orphaned. Each branch gets its own decision within 10 seconds',
+        'of several orders with awkward names, some are committed and the rest are orphaned. Each branch gets its own decision within 10 seconds',
       why: 'a job that confuses two orders corrupts one of them',
       hints: [
         'Which name fails, and how do you parse or look it up?',
-        'An order can be empty or contain a slash, and every object inherits "constructor". Compare with null, and use a Map.',
+        'An order can be empty or have a slash or another separator anywhere, and every object inherits "constructor". Compare with null, and use a Map.',
       ],
     },
   }, () => {
-    const names = ['o1', '', 'o10', 'constructor', 'a/b']
+    const names = ['o1', '', 'o10', 'constructor', 'a/b', '/a//', ':a::', ' a  ']
     for (const first of [0, 1]) {
       const isCommitted = (order: string) => names.indexOf(order) % 2 === first
       const run = start()
@@ -376,6 +377,20 @@ describe('one scenario', () => {
     }
   })
 })
+
+/** A transaction overtakes the job's recover, so the list has a branch that is newer than the pass. */
+function beginsDuringAPass(): void {
+  const delayed = start().cut(['tm1'], ['rm1', 'rm2']).wait(SETTLE_MS).heal()
+  const undecided = begun(delayed.branch()).deliver({ to: 'rm1', type: 'prepare' }).deliverAll({ to: 'rm2' })
+  if (decisionAt(undecided, 'rm1') !== null)
+    undecided.fail(
+      'tm1 is still waiting for the vote of rm2, but rm1 has already ended tm1/o1',
+      rules.duringPass,
+    )
+  const committed = commit(delayed).drop({ type: 'commit' }).deliverAll().wait(SETTLE_MS)
+  for (const node of ['rm1', 'rm2'])
+    expectSettled(committed, node, 'commit', '10 seconds after its commit was lost')
+}
 
 /** Both have prepared, and an operator settles rm2. Then the manager commits, or has lost power and will roll back. */
 function settledByHand(decision: 'commit' | 'abort', byHand: 'commit' | 'abort'): HandRun {

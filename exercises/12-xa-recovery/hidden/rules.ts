@@ -1,5 +1,5 @@
 /** The rules of the task, each with the first hint for an answer that breaks it. */
-export const rules = {
+const stated = {
   commit: {
     says: 'Commit a transaction only after every database has voted yes.',
     hint: 'Count each database once, and only commit a listed branch if the log has a commit for exactly that tx.',
@@ -10,7 +10,7 @@ export const rules = {
   },
   final: {
     says: 'A decision is final, even after a crash: never send `commit` after `rollback`, or `rollback` to a database that still has a branch of a committed transaction.',
-    hint: 'Sync the commit before you reveal it, and keep it in the log until every database has confirmed it, however long that takes. An old list or the reply to another call confirms nothing.',
+    hint: 'The commit was missing from the log after the restart. Sync it before you reveal it, and keep it until every database has confirmed it, however long that takes.',
   },
   unknown: {
     says: "The outcome `unknown` doesn't confirm a commit: keep the commit in your log until a `recover` sent after the decision no longer lists the branch.",
@@ -26,18 +26,47 @@ export const rules = {
   },
   forget: {
     says: 'Never send `forget` for a branch that is still prepared, or whose damage you have not output yet.',
-    hint: 'Output the damage first, and send forget only to the database that reported the outcome.',
+    hint: 'Send forget only to a database that has itself answered that the branch was settled by hand.',
   },
   settle: {
     says: 'Once a transaction is decided, or its votes are overdue or lost in a crash, settle its branch at each reachable database within 10 seconds, even if other databases are unreachable.',
-    hint: 'Keep the job running for as long as the manager is up, handle every branch in every list, and retry: any request or reply can be lost.',
+    hint: 'The job stopped asking this database. Send it recover every few seconds for as long as the manager is up, whatever else happens.',
   },
   byHand: {
     says: 'For a branch that was settled by hand, this includes sending `forget`.',
-    hint: 'Handle every branch in every list. Send forget whether or not there is damage, and again whenever the database repeats that outcome.',
+    hint: 'Send forget whether or not there is damage, and again whenever the database repeats that outcome.',
   },
   quiet: {
     says: 'When a transaction has been settled everywhere for 10 seconds without a fault, send no more `commit`, `rollback` or `forget` for it.',
     hint: 'A database that has already committed answers unknown forever. Check with recover, and then stop retrying.',
+  },
+}
+
+/** A rule that can break in several ways has an entry for each cause that a run can tell apart. */
+export const rules = {
+  ...stated,
+  duringPass: {
+    says: stated.inProgress.says,
+    hint: 'This transaction began after recover was sent. Look at state.inProgress and the log when the list arrives, not when the pass starts.',
+  },
+  lateVote: {
+    says: stated.final.says,
+    hint: 'Remove a transaction from state.inProgress when you roll it back, so that a late vote cannot commit it.',
+  },
+  unconfirmed: {
+    says: stated.final.says,
+    hint: 'Keep a commit in the log until this very database has confirmed it. An old list or the reply to another call confirms nothing.',
+  },
+  reportFirst: {
+    says: stated.forget.says,
+    hint: "Output the damage before you send forget, whenever the operator's decision differs from yours.",
+  },
+  eachDatabase: {
+    says: stated.forget.says,
+    hint: 'The same XID has a branch at every database, and you reported the damage at only one. Track reports by XID and database together.',
+  },
+  everyBranch: {
+    says: stated.settle.says,
+    hint: 'The database listed this branch. Handle every branch of every list, each time that it appears, because any call can be lost.',
   },
 }

@@ -1,5 +1,5 @@
 /** A monitor that holds one manager to the rules, among databases, operators and other managers' branches. */
-import { move, type Random, type Specification } from 'splitbrain/checks'
+import { move, type Random, type Specification, type TaskRule } from 'splitbrain/checks'
 import {
   backlogIds,
   DECISION,
@@ -37,6 +37,7 @@ class Transaction {
   isLive = true
   readonly yes = new Set<string>()
   readonly saidUnknown = new Set<string>()
+  readonly saidByHand = new Set<string>()
   readonly reported = new Set<string>()
   /** What operators have done, by database. */
   readonly byHand = new Map<string, Decision>()
@@ -45,6 +46,18 @@ class Transaction {
     readonly id: string,
     readonly beganMs: number,
   ) {}
+
+  /** Returns the rule to blame if the manager contradicts its decision. */
+  ruleForReversal(): TaskRule {
+    if (this.decision === 'abort') return rules.lateVote
+    return this.isLive ? rules.unconfirmed : rules.final
+  }
+
+  /** Returns the rule to blame if `database` is told to forget damage that hasn't been reported. */
+  ruleForLostDamage(database: string): TaskRule {
+    if (!this.saidByHand.has(database)) return rules.forget
+    return this.reported.size > 0 ? rules.eachDatabase : rules.reportFirst
+  }
 }
 
 export const specification: Specification<In, Request, Output> = {
@@ -100,7 +113,11 @@ export const specification: Specification<In, Request, Output> = {
 
     function reveal(tx: Transaction, decision: Decision, did: string): void {
       const earlier = tx.decision === 'commit' ? 'committed' : 'rolled back'
-      trial.must((tx.decision ?? decision) === decision, rules.final, `${did}, which it had ${earlier}`)
+      trial.must(
+        (tx.decision ?? decision) === decision,
+        tx.ruleForReversal(),
+        `${did}, which it had ${earlier}`,
+      )
       const missing = peers.find((peer) => !tx.yes.has(peer))
       if (decision === 'commit')
         trial.must(missing === undefined, rules.commit, `${did} without a yes from ${missing}`)
@@ -120,7 +137,7 @@ export const specification: Specification<In, Request, Output> = {
         `${did}, which is still prepared`,
       )
       const isHarmless = status === 'ended' || tx.byHand.get(name) === tx.decision || tx.reported.has(name)
-      trial.must(isHarmless, rules.forget, `${did} before it had output the damage`)
+      trial.must(isHarmless, tx.ruleForLostDamage(name), `${did} before it had output the damage at ${name}`)
     }
 
     const respond = ({ database, body }: Packet<Response>) => trial.deliver(database, body)
@@ -169,12 +186,18 @@ export const specification: Specification<In, Request, Output> = {
       const due = branches((status, tx) => status !== 'attached' && isDue(tx))
       const open = () =>
         due.find(({ database, tx }) => reachable.includes(database) && databaseOf(database)!.isOpen(tx))
+      const before = responses.length
       operate(SETTLE_MS, reachable, stale, () => open() === undefined)
       const left = open()
       const status = left && databaseOf(left.database)!.branches.get(left.tx)
       const happened = `${left?.database} was reachable for 10 seconds, but still lists ${left?.tx} as ${status}`
-      trial.must(status !== 'prepared', rules.settle, happened)
-      trial.must(left === undefined, rules.byHand, happened)
+      const wasListed = responses
+        .slice(before)
+        .some(({ database, body }) => database === left?.database && body.type === 'branches')
+      const neglect = wasListed ? rules.everyBranch : rules.settle
+      trial.must(status !== 'prepared', neglect, happened)
+      const knowsOutcome = left === undefined || own.get(left.tx)!.saidByHand.has(left.database)
+      trial.must(left === undefined, knowsOutcome ? rules.byHand : neglect, happened)
     }
 
     /** Lists the manager's own branches that are open and fit a condition. */
@@ -285,6 +308,7 @@ export const specification: Specification<In, Request, Output> = {
         else if (body.type === 'prepared') own.get(body.tx)!.hasNo = true
         else if (body.type === 'settled' && body.outcome === 'unknown')
           own.get(body.tx)!.saidUnknown.add(from)
+        else if (body.type === 'settled' && body.outcome !== 'ok') own.get(body.tx)!.saidByHand.add(from)
       },
       sent({ to, body }) {
         const database = databaseOf(to)

@@ -1,5 +1,13 @@
 /** The hidden checks of the outbox, ordered by level. */
-import { byHand, conforming, explored, type HandRun, scenariosOn, simulated } from 'splitbrain/checks'
+import {
+  byHand,
+  conforming,
+  explored,
+  type HandRun,
+  scenariosOn,
+  simulated,
+  withHint,
+} from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { cluster, nameOf, paid, pay, protocol, SAFETY, times } from './cluster.ts'
 import { consumer } from './consumer.ts'
@@ -7,6 +15,9 @@ import { producer } from './producer.ts'
 import { rules } from './rules.ts'
 
 scenariosOn(() => [protocol()])
+
+/** IDs that don't survive being split or trimmed at a separator. */
+const SEPARATED_IDS = [...':/ ,|.-_#'].map((mark) => `${mark}t${mark}${mark}`)
 
 const EVENT = { type: 'event', tx: 't1', attempt: 1 }
 
@@ -23,6 +34,16 @@ function expectShipped(run: HandRun, tx: string): void {
       `${nameOf(tx)} was paid and never shipped; ${run.outputWords()}`,
       'a customer has paid and is waiting for the goods',
     )
+}
+
+/** After a restart, orders has to recover each ID from its disk. */
+function publishesExactIds(): void {
+  for (const tx of SEPARATED_IDS) {
+    const run = pay(byHand(cluster()), tx).drop({ type: 'publish' })
+    const before = times(run, 'publish', tx)
+    if (times(run.crash('orders').restart('orders').wait(1000), 'publish', tx) === before)
+      run.fail(`orders restarted with "${tx}" paid, but did not publish that ID within a second`)
+  }
 }
 
 /** More unconfirmed orders than the usual page sizes of 100, 200 and 256. */
@@ -425,6 +446,10 @@ describe('chaos', () => {
   }, () => {
     expect(conforming(producer)).toHold()
     expect(conforming(consumer)).toHold()
+    withHint(
+      'An ID can contain any separator, even at its start or end. Cut a fixed prefix off the disk key instead of splitting it.',
+      publishesExactIds,
+    )
   })
 
   test('loses no paid order in random runs', {

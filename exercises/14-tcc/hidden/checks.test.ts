@@ -335,6 +335,8 @@ describe('one scenario', () => {
       ['constructor', '', '0'],
       ['', 'toString', 'null'],
       ['t1', 'T1', 't1 '],
+      ['t', ':t', 't:'],
+      ['t', '/t', 't/'],
     ] as const) {
       const run = bank({ names: ['app', 'web', 'bank'] })
       const what = `after ${[one, other, third].map((tx) => `"${tx}"`).join(', ')}`

@@ -1,5 +1,13 @@
 /** The hidden checks of the saga, ordered by level. */
-import { byHand, conforming, explored, type HandRun, scenariosOn, simulated } from 'splitbrain/checks'
+import {
+  byHand,
+  conforming,
+  explored,
+  type HandRun,
+  scenariosOn,
+  simulated,
+  withHint,
+} from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import {
   begin,
@@ -12,9 +20,21 @@ import {
   protocols,
   SAFETY,
 } from './cluster.ts'
+import { ruleForSilence, rules } from './rules.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(protocols)
+
+/** IDs that don't survive being split or trimmed at a separator. */
+const SEPARATED_IDS = [...':/ ,|.-_#'].map((mark) => `${mark}t${mark}${mark}`)
+
+/** Returns the times at which the orchestrator has sent its latest request to s2. */
+function attemptTimesMs(run: HandRun): number[] {
+  const type = run.sent.findLast(({ to }) => to === 's2')?.body.type
+  return run.moments
+    .filter(({ sent }) => sent.some(({ to, body }) => to === 's2' && body.type === type))
+    .map(({ timeUs }) => timeUs / 1000)
+}
 
 describe('one message', () => {
   test('calls the first service', {
@@ -187,7 +207,10 @@ describe('one scenario', () => {
     for (let second = 2; second <= 12 && !isOver(run); second += 2) {
       const before = calls(run)
       if (calls(run.wait(2000)) === before)
-        run.fail('s2 did not reply for 2 s, and the orchestrator neither retried nor compensated')
+        run.fail(
+          's2 did not reply for 2 s, and the orchestrator neither retried nor compensated',
+          ruleForSilence(attemptTimesMs(run)),
+        )
     }
     const busy = cut()
     const before = calls(busy)
@@ -228,9 +251,10 @@ describe('one scenario', () => {
         'wherever the orchestrator crashes, even inside a handler, either all steps end up in effect or none does, and the outcome is output',
       why: 'each service knows only its own step, so nobody else can finish the saga',
       hints: [
-        "Store each saga's step and direction on the disk. In start(ctx), resume the unfinished sagas and output the outcome of the finished ones again, because a crash can come between the last sync and the output.",
+        rules.resume.hint,
         'Sync before each call. Otherwise a crash leaves a step that nobody knows about.',
       ],
+      hintFor: { Truth: rules.calledBeforeCrash.hint },
     },
   }, () => {
     for (const refuse of [[], ['s3']])
@@ -248,8 +272,15 @@ describe('one scenario', () => {
     ] as const)
       for (let after = 0; after < 8; after++) {
         const run = begun({ refuse }).deliverAll(last).crashDuring(last, after)
-        expectEnds(run.restart('o'), 't')
+        withHint(rules.outputAgain.hint, () => expectEnds(run.restart('o'), 't'))
       }
+    for (const saga of SEPARATED_IDS) {
+      const run = begin(byHand(cluster()), saga, 'ann')
+        .deliverAll({ from: 's2' })
+        .crash('o')
+        .drop({ to: 'o' })
+      withHint(rules.exactId.hint, () => expectEnds(run.restart('o'), saga))
+    }
   })
 
   test('never compensates after the pivot', {

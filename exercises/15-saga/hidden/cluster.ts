@@ -216,7 +216,7 @@ export function begin(run: HandRun, saga: string, client = `client-${saga}`): Ha
 }
 
 /** A saga as sentences name it. */
-const nameOf = (saga: string) => (saga === '' ? 'the saga with an empty name' : saga)
+const nameOf = (saga: string) => (/^\w+$/.test(saga) ? saga : `the saga "${saga}"`)
 
 /** Which services have the step of a saga in effect now, by their disks. */
 export function inEffect(run: HandRun, saga = 't'): readonly string[] {

@@ -1,49 +1,7 @@
-/** The rules of the task, and a monitor that holds the orchestrator to them against idempotent services. */
-import { move, type OperationId, type Specification } from 'splitbrain/checks'
+/** A monitor that holds the orchestrator to the rules, against idempotent services. */
+import { move, type OperationId, type Specification, type TaskRule } from 'splitbrain/checks'
 import { DOWN_MS } from '../../shared/downtime.ts'
-
-export const rules = {
-  order: {
-    says: 'Call the services in order, each one only after the previous one has replied `done`.',
-    hint: 'Replies can be late or duplicated. Check that a reply is for this saga and comes from the service that you are waiting for.',
-  },
-  cause: {
-    says: 'Compensate only after a refusal, a timeout or a crash.',
-    hint: 'Does a reply about another saga, or a duplicate, change the direction of this one?',
-  },
-  reverse: {
-    says: 'Send `undo` to a service only after every later service that you called has replied `undone` or `refused`.',
-    hint: "A step whose reply is missing may be in effect, so undo it first. After a crash, that's only possible if you synced before the call. A late done is not the reply to undo.",
-  },
-  noReturn: {
-    says: 'Once you have begun to compensate, never call a new step, even after a crash.',
-    hint: 'Sync the change of direction before the first undo, and ignore a late done from then on.',
-  },
-  pivot: {
-    says: 'Once you have called the pivot, never compensate unless the pivot refuses.',
-    hint: 'From the pivot on, a timeout or a restart can only mean a retry. Sync before you call the pivot.',
-  },
-  completed: {
-    says: 'Report `completed` only after the last service has replied `done`, and never compensate a completed saga.',
-    hint: 'Sync the outcome before you report it, and ignore replies and timers for a saga that has ended.',
-  },
-  compensated: {
-    says: 'Report `compensated` only after every service that you called has replied `undone` or `refused`.',
-    hint: 'Which service was called and has not confirmed its undo? A timeout or a duplicate reply is no confirmation, and a late done is not the reply to undo.',
-  },
-  retry: {
-    says: "Until a saga's outcome is output, send a request for it at least every 2 seconds, including after a restart.",
-    hint: 'Each saga needs its own timer in both directions, with no limit on retries. In start, resume every open saga, however old, and output every finished one again, because the crash may have come between the sync and the output.',
-  },
-  reply: {
-    says: 'When a saga ends, reply to its client.',
-    hint: 'Store from and op of each begin under the ID of its saga, and use them for both outcomes.',
-  },
-  ends: {
-    says: 'Every saga that has called a service ends within 20 seconds of the last fault.',
-    hint: 'Which request does the orchestrator keep repeating, and why does it ignore the reply?',
-  },
-}
+import { ruleForSilence, rules } from './rules.ts'
 
 type ToOrchestrator = { type: 'begin' | 'done' | 'refused' | 'undone'; saga: string }
 type Outcome = { saga: string; outcome: string }
@@ -65,6 +23,8 @@ interface Saga {
   mayCompensate: boolean
   direction: 'forward' | 'backward' | 'completed'
   isOutput: boolean
+  /** The latest request, and the times at which it has been sent since the orchestrator started. */
+  attempts: { readonly request: string; readonly timesMs: readonly number[] } | null
 }
 
 const AWKWARD_IDS = ['t', 't1', 't10', '', 'T', 't 1', 'a:b', '0', '1', 'null', 'saga t']
@@ -102,6 +62,7 @@ export const specification: Specification<ToOrchestrator, FromOrchestrator, { ty
     const fresh = new Map<string, Request>()
     const delayed = new Map<string, readonly [string, ToOrchestrator]>()
     let lastFaultMs = 0
+    let hasCrashed = false
 
     const serve = (request: Request, isDelayed = false): void => {
       const [type, id, step] = request
@@ -118,12 +79,21 @@ export const specification: Specification<ToOrchestrator, FromOrchestrator, { ty
     }
     const open = (): string[] =>
       [...sagas].flatMap(([id, one]) => (one.called >= 0 && !one.isOutput ? [id] : []))
-    const expectRequest = (id: string): void => trial.owes(`retry or advance "${id}"`, rules.retry, RETRY_MS)
+    const expectRequest = (id: string, rule: TaskRule): void =>
+      trial.owes(`retry or advance "${id}"`, rule, RETRY_MS)
     /** Returns a called step after `step` that may still be in effect, as far as the orchestrator knows. */
     const unsettledAfter = ({ called, heard }: Saga, step: number): string | undefined =>
       peers.findLast(
         (_, i) => i > step && i <= called && !heard.has(`undone ${i}`) && !heard.has(`refused ${i}`),
       )
+    /** Adds the likely cause to `rule`, which the orchestrator breaks by passing over the step at `service`. */
+    const ruleForUnsettled = (rule: TaskRule, id: string, service: string | undefined): TaskRule => {
+      if (service === undefined || requests.has(JSON.stringify(['undo', id, peers.indexOf(service)])))
+        return rule
+      return { ...rule, hint: (hasCrashed ? rules.calledBeforeCrash : rules.unanswered).hint }
+    }
+    const hasEnded = (saga: Saga): boolean =>
+      saga.direction === 'backward' ? !unsettledAfter(saga, -1) : saga.heard.has(`done ${size - 1}`)
     const compensate = (id: string, saga: Saga, action: string): void => {
       trial.must(
         saga.direction !== 'completed',
@@ -148,7 +118,7 @@ export const specification: Specification<ToOrchestrator, FromOrchestrator, { ty
         const unsettled = unsettledAfter(saga!, -1)
         trial.must(
           !unsettled,
-          rules.compensated,
+          ruleForUnsettled(rules.compensated, id, unsettled),
           `o ${action}, but its step at ${unsettled} may be in effect`,
         )
         return saga!
@@ -235,8 +205,16 @@ export const specification: Specification<ToOrchestrator, FromOrchestrator, { ty
         if (type === 'begin') {
           const refuses = refusals[ids.indexOf(id)]!
           const blank = { called: -1, mayCompensate: false, direction: 'forward', isOutput: false } as const
-          sagas.set(id, { op, waiting: op, refuses, undone: new Set(), heard: new Set(), ...blank })
-          return expectRequest(id)
+          sagas.set(id, {
+            op,
+            waiting: op,
+            refuses,
+            undone: new Set(),
+            heard: new Set(),
+            attempts: null,
+            ...blank,
+          })
+          return expectRequest(id, rules.retry)
         }
         const saga = sagas.get(id)!
         saga.heard.add(`${type} ${peers.indexOf(from)}`)
@@ -272,7 +250,7 @@ export const specification: Specification<ToOrchestrator, FromOrchestrator, { ty
           const unsettled = unsettledAfter(saga!, step)
           trial.must(
             !unsettled,
-            rules.reverse,
+            ruleForUnsettled(rules.reverse, id, unsettled),
             `o ${action}, but the step at ${unsettled} may still be in effect`,
           )
         }
@@ -282,7 +260,9 @@ export const specification: Specification<ToOrchestrator, FromOrchestrator, { ty
         requests.set(key, request)
         fresh.set(key, request)
         trial.done(`retry or advance "${id}"`)
-        if (!saga!.isOutput) expectRequest(id)
+        const timesMs = [...(saga!.attempts?.request === key ? saga!.attempts.timesMs : []), trial.now]
+        saga!.attempts = { request: key, timesMs }
+        if (!saga!.isOutput) expectRequest(id, ruleForSilence(timesMs))
       },
       emitted(output) {
         const saga = report(output)
@@ -292,11 +272,14 @@ export const specification: Specification<ToOrchestrator, FromOrchestrator, { ty
           trial.owes(`reply to the client of "${output.saga}"`, rules.reply, RETRY_MS)
       },
       crashed() {
-        for (const saga of sagas.values()) Object.assign(saga, { waiting: null, mayCompensate: true })
+        hasCrashed = true
+        for (const saga of sagas.values())
+          Object.assign(saga, { waiting: null, mayCompensate: true, attempts: null })
       },
       started() {
         lastFaultMs = trial.now
-        open().forEach(expectRequest)
+        for (const id of open())
+          expectRequest(id, hasEnded(sagas.get(id)!) ? rules.outputAgain : rules.resume)
       },
     }
   },

@@ -1,5 +1,5 @@
 /** The hidden checks of gossip, from the lowest level to the highest. */
-import { explored, type HandRun, scenariosOn, simulate, simulated } from 'splitbrain/checks'
+import { explored, type HandRun, scenariosOn, simulate, simulated, withHint } from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { conformingCluster } from '../../shared/conformingCluster.ts'
 import { skipWeeks } from '../../shared/downtime.ts'
@@ -20,6 +20,9 @@ scenariosOn(() => [protocol()])
 
 /** Keys that programs confuse with nothing, or with what every object has. */
 const ODD_KEYS = ['', 'constructor']
+
+/** A key that doesn't survive being split or trimmed at `mark`. */
+const separatedKey = (mark: string) => `${mark}x${mark}${mark}`
 
 const told = (run: HandRun, type: string) => run.sent.filter(({ body }) => body.type === type).length
 
@@ -57,6 +60,7 @@ function expectAsks(run: HandRun, why: string, names = ['a', 'b']): void {
   story.fail(silenceText(silence), why)
 }
 
+const EXACT_KEY = 'A key can contain any separator, even at its start or end, so never split or trim it.'
 const MET = rules.converge
 
 /** Clients of `a` and `b` put these values, or delete where one is null, while the two cannot hear each other. Then both must say the same. */
@@ -465,6 +469,15 @@ describe('chaos', () => {
     },
   }, () => {
     expect(conformingCluster(specification, protocol().label)).toHold()
+    for (const key of [...':/ ,|.-_#'].map(separatedKey)) {
+      const run = write(start({ properties: [] }), 'a', 'A', key)
+        .crash('a')
+        .restart('a')
+      withHint(EXACT_KEY, () => {
+        for (const at of ['a', 'b'])
+          expectNews(run, at, 'A', 'a stored that value before it restarted', { key })
+      })
+    }
   })
 
   test('gossips with every peer', {

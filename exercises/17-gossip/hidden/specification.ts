@@ -3,7 +3,7 @@ import { type Json, move, type Random, type TaskRule } from 'splitbrain/checks'
 import { type ClusterSpecification, faultMoves } from '../../shared/conformingCluster.ts'
 import type { Step } from '../../shared/drivenCluster.ts'
 
-export const rules = {
+const stated = {
   reply: {
     says: "Reply to every request from its handler, without waiting for other nodes. Deleting a key that isn't there gets `delete_ok` too.",
     hint: 'Every path through the handler has to call ctx.reply, even if the key is not there.',
@@ -14,11 +14,11 @@ export const rules = {
   },
   newest: {
     says: 'A change is newer than every change of the same key that its node had heard of, and must win over them in whatever order the messages arrive.',
-    hint: "Derive a new version from the version that the node has, even if that is a tombstone or came from another node. Store and sync every newer version that you hear of, even if the value is the same, and don't rely on the clock.",
+    hint: 'Derive a new version from the version that the node has, even if that is a tombstone or came from another node.',
   },
   resurrection: {
     says: 'A value that a node has deleted or replaced never comes back there, unless a client puts it again.',
-    hint: 'Keep a tombstone for each deleted key, and accept a row only if its version is higher. Versions need a total order that all nodes share, and must be synced even if the value is the same.',
+    hint: 'Accept a row only if its version is higher than yours, in a total order that all nodes share.',
   },
   durable: {
     says: 'Changes that a node has acknowledged or heard of must survive a crash.',
@@ -31,6 +31,31 @@ export const rules = {
   converge: {
     says: 'Nodes that can reach each other must eventually have the same data, including the changes that they have only heard of.',
     hint: 'Can two different changes have the same version, on two nodes or because one was not synced before a crash? Does every row that the other node lacks get sent, including tombstones and the winners of ties?',
+  },
+}
+
+/** A rule that can break in several ways has an entry for each cause that a run can tell apart. */
+export const rules = {
+  ...stated,
+  unknownKey: {
+    says: stated.newest.says,
+    hint: "This node heard of the delete of a key that it never had. Store and sync that tombstone anyway, so that the node's next change gets a higher version.",
+  },
+  sameValue: {
+    says: stated.newest.says,
+    hint: 'This node heard of a change that left its value as it was. Store and sync the newer version anyway, so that its next change gets a higher one.',
+  },
+  clock: {
+    says: stated.newest.says,
+    hint: "The clocks differ in this run. Whatever the clock says, a new version has to exceed the one that the node has, even if that is a tombstone's.",
+  },
+  lostVersion: {
+    says: stated.newest.says,
+    hint: 'A version seems to have been lost in the crash. Sync every new version, even if the value stays the same.',
+  },
+  tombstone: {
+    says: stated.resurrection.says,
+    hint: 'Keep a tombstone with a version for each deleted key, and let only a higher version replace it.',
   },
 }
 
@@ -62,6 +87,9 @@ const NEWS_MS = 2100
 const POLL_MS = 200
 
 const textOf = (value: Json): string => (value === null ? 'no value' : JSON.stringify(value))
+/** Lists the stored values without their containers, so that writing an empty table adds nothing. */
+const scalarsIn = (value: unknown): unknown[] =>
+  typeof value === 'object' && value !== null ? Object.values(value).flatMap(scalarsIn) : [value]
 
 export const specification: ClusterSpecification = {
   node: 'site',
@@ -87,15 +115,28 @@ export const specification: ClusterSpecification = {
     /** Whether a crash has cut the last handler short, so that its changes may or may not have survived. */
     let wasInterrupted = false
     let progressAt = 0
+    /** For each node that has heard of a change without showing it: that kind's rule, and whether it wrote anything. */
+    const unseenNews = new Map<string, { readonly rule: TaskRule; readonly hasWritten: boolean }>()
     let isLong = names.length === 2 && random.chance(0.2)
 
     const rowOf = (node: string, key: string): Row => stores.get(node)!.get(key) ?? EMPTY
+    const diskOf = (node: string): string => scalarsIn(cluster.run.world.nodes[node]!.disk.current).join()
     const update = (node: string, key: string, value: Json, covers: bigint): void => {
       const row = rowOf(node, key)
       stores
         .get(node)!
         .set(key, { value, covered: row.covered | covers, earlier: [...row.earlier, row.value] })
       progressAt = cluster.now
+    }
+    /** Adds the likely reason why `row` gave way to an older change. A shrunk run has only the faults it needs. */
+    const withCause = (rule: TaskRule, node: string, row: Row): TaskRule => {
+      const has = (fault: string): boolean => cluster.run.trace.some(({ kind }) => kind === fault)
+      const because = ({ hint }: TaskRule): TaskRule => ({ ...rule, hint })
+      const news = unseenNews.get(node)
+      if (news?.hasWritten === false) return because(news.rule)
+      if (has('clock')) return because(rules.clock)
+      if (has('restart')) return because(news?.rule ?? rules.lostVersion)
+      return because(news?.rule ?? (row.value === null ? rules.tombstone : rule))
     }
     /** Reads some keys. Each must have its last value or, if `mayChange` is set, a newer one. */
     const checkKeys = (
@@ -121,9 +162,11 @@ export const specification: ClusterSpecification = {
         const causes = changes.filter(
           (one) => one.key === key && one.value === value && !(one.bit & row.covered),
         )
+        const isOlder = causes.length === 0
+        const tested = value !== null && row.earlier.includes(value!) ? rules.resurrection : rules.newest
         must(
-          causes.length > 0,
-          rule ?? (value !== null && row.earlier.includes(value!) ? rules.resurrection : rules.newest),
+          !isOlder,
+          rule ?? (isOlder ? withCause(tested, node, row) : tested),
           () => `${shows()}, although it had ${textOf(row.value)} and no newer change explains that`,
         )
         update(
@@ -226,10 +269,14 @@ export const specification: ClusterSpecification = {
           (node, random) => {
             const other = names.find((name) => name !== node)!
             const value = rowOf(other, keys[0]!).value
+            const isUnknown = rowOf(other, keys[0]!).earlier.length === 0
+            const diskBefore = diskOf(other)
             putFirst(node, random)
             writeFirst(node, value)
             settle(names)
             if (!cluster.wait(NEWS_MS)) return
+            const rule = isUnknown ? rules.unknownKey : rules.sameValue
+            unseenNews.set(other, { rule, hasWritten: diskOf(other) !== diskBefore })
             update(other, keys[0]!, rowOf(other, keys[0]!).value, rowOf(node, keys[0]!).covered)
             if (random.chance(0.5)) cluster.crash(other)
             putFirst(other, random)

@@ -1,8 +1,8 @@
 /** The hidden checks of hash-ring, ordered by level. */
-import { conforming, explored, scenariosOn } from 'splitbrain/checks'
+import { conforming, explored, scenariosOn, withHint } from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { add, begun, expectNodes, expectPlainRing, oneAfterTheOther, protocol, remove } from './cluster.ts'
-import { specification } from './specification.ts'
+import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
 
@@ -192,9 +192,7 @@ describe('one scenario', () => {
       expected:
         'when a is added again, it has only its new points, which may be none. A removed node can be added again',
       why: 'a node can return with different points, and then its old ones are wrong',
-      hints: [
-        'Delete the old points before you add the new ones, even if the new list is empty. A node can be added any number of times, also after a remove.',
-      ],
+      hints: ['Delete the old points before you add the new ones, even if the new list is empty.'],
     },
   }, () => {
     const run = add(begun({ a: [10, 30], b: [20] }), 'a', [50])
@@ -203,7 +201,8 @@ describe('one scenario', () => {
     expectNodes(run, 45, ['a'])
     expectNodes(run, 55, ['b'])
     expectNodes(add(run.branch(), 'a', []), 45, ['b'], 2)
-    expectNodes(add(remove(run.branch(), 'a'), 'a', [10]), 5, ['a', 'b'])
+    withHint(rules.addedAgain.hint, () => expectNodes(add(run.branch(), 'a', [10]), 5, ['a']))
+    withHint(rules.returned.hint, () => expectNodes(add(remove(run.branch(), 'a'), 'a', [10]), 5, ['a', 'b']))
   })
 
   test('recovers the ring after a crash', {
@@ -237,6 +236,11 @@ describe('chaos', () => {
     },
   }, () => {
     expect(conforming(specification)).toHold()
+    const names = [...':/ ,|.-_#'].map((mark) => `${mark}a${mark}${mark}`)
+    const run = begun(Object.fromEntries(names.map((name, place) => [name, [place]])))
+    withHint('A name can contain any separator, even at its start or end, so never split or trim it.', () =>
+      expectNodes(run.crash('ring').restart('ring'), 0, names),
+    )
   })
 
   test('matches a reference model in long random runs', {

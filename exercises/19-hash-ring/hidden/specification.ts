@@ -1,7 +1,7 @@
 /** The rules of the task, and a monitor that compares the ring's replies with a simple model. */
-import { move, type Specification } from 'splitbrain/checks'
+import { move, type Specification, type TaskRule } from 'splitbrain/checks'
 
-export const rules = {
+const stated = {
   reply: {
     says: "Reply to every request from its handler, even if it removes a node that isn't on the ring.",
     hint: 'Follow every path through the handler, including early returns. Each one has to call ctx.reply once.',
@@ -25,6 +25,19 @@ export const rules = {
   durable: {
     says: 'An acknowledged change survives a crash, and an interrupted one takes effect either completely or not at all.',
     hint: 'Write the whole change, sync once, and then reply. Does start rebuild exactly the same ring?',
+  },
+}
+
+/** A rule that can break in several ways has an entry for each cause that a run can tell apart. */
+export const rules = {
+  ...stated,
+  addedAgain: {
+    says: stated.update.says,
+    hint: 'A node was added a second time. Always replace all its points, even if it has as many as before.',
+  },
+  returned: {
+    says: stated.update.says,
+    hint: 'A node was removed and added again. Let remove delete everything about it, so that the next add starts afresh.',
   },
 }
 
@@ -89,6 +102,9 @@ export const specification: Specification<Request, Reply, never> = {
     let rings: readonly Ring[] = [[]]
     let pending: { request: Request; from: string; replies: number } | null = null
     let hasCrashed = false
+    const lastChanges = new Map<string, 'add' | 'remove'>()
+    /** For each node that has been added more than once, the rule for the way in which that happened. */
+    const readded = new Map<string, TaskRule>()
     const changed = (request: Request): readonly Ring[] =>
       request.type === 'locate'
         ? rings
@@ -101,6 +117,9 @@ export const specification: Specification<Request, Reply, never> = {
       const at = nodes.findIndex((node, i) => node !== correct[i])
       const placeOf = (node: string | undefined) => points.find(([, owner]) => owner === node)?.[0]
       if (hasCrashed) return rules.durable
+      const suspects = [...nodes, ...correct].map((node) => readded.get(node))
+      const readding = [rules.addedAgain, rules.returned].find((rule) => suspects.includes(rule))
+      if (readding !== undefined) return readding
       if (nodes.some((node) => placeOf(node) === undefined)) return rules.update
       if (at < 0 || at >= correct.length || new Set(nodes).size < nodes.length) return rules.distinct
       return placeOf(nodes[at]) === placeOf(correct[at]) ? rules.tie : rules.walk
@@ -128,6 +147,12 @@ export const specification: Specification<Request, Reply, never> = {
       },
       received({ from, body: request }) {
         pending = { request, from, replies: 0 }
+        if (request.type === 'locate') return
+        const before = lastChanges.get(request.node)
+        if (request.type === 'remove') readded.delete(request.node)
+        else if (before !== undefined)
+          readded.set(request.node, before === 'add' ? rules.addedAgain : rules.returned)
+        if (request.type === 'add' || before !== undefined) lastChanges.set(request.node, request.type)
       },
       sent({ to, body }) {
         const isAwaited =

@@ -68,6 +68,23 @@ function copyLater(run: HandRun, type: string): HandRun {
   return run.duplicate({ type }).take({ kind: 'delay', parcel: { from, to, body, op }, byUs: 50_000 })
 }
 
+/** Many puts arrive at one worker at once. */
+function servesACrowd(): void {
+  const values = Array.from({ length: 70 }, (_, i) => `v${i}`)
+  const run = start({ workers: 1, properties: [] })
+  for (const value of values) put(run, 'a1', value).deliver({ type: 'put' })
+  for (let [served, idleMs] = [0, 0]; served < values.length && idleMs <= RECOVERY_MS; ) {
+    // In one long wait, the chain of messages from put to put would be taken for a loop.
+    const ms = run.world.wire.length > 0 ? 1 : 50
+    const replies = count(run.wait(ms), 'a1', 'put_ok')
+    idleMs = replies > served ? 0 : idleMs + ms
+    served = replies
+  }
+  withHint(rules.queue.hint, () =>
+    expectServed(run, values, `after ${values.length} puts had been waiting at once`, rules.queue),
+  )
+}
+
 describe('one message', () => {
   test('creates a znode for a put', {
     meta: {
@@ -359,6 +376,7 @@ describe('chaos', () => {
     },
   }, () => {
     expect(conforming(specification)).toHold()
+    servesACrowd()
   })
 
   test('writes in turn and serves every client in random runs', {

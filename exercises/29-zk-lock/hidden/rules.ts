@@ -17,6 +17,10 @@ export const rules = {
     says: 'Reply `put_ok` to each `put` exactly once, and only after the store has answered its write with `written`.',
     hint: 'Compare the token in `written` with that of your current write. `refused` means that the value was not written.',
   },
+  queue: {
+    says: 'Reply `put_ok` to each `put` exactly once, and only after the store has answered its write with `written`.',
+    hint: 'Keep every waiting put, however many there are.',
+  },
   hold: {
     says: "Don't remove a znode while its write is unanswered.",
     hint: 'Release the lock only when the store has replied to this very token.',

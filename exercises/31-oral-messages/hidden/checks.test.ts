@@ -9,6 +9,7 @@ import {
   explored,
   generalsNamed,
   type HandRun,
+  makeModel,
   scenariosOn,
   simulated,
 } from 'splitbrain/checks'
@@ -614,6 +615,17 @@ describe('one scenario', () => {
 
 const judged = (options: CouncilOptions) => council(options, true)
 
+/** The rounds are far longer than in any other check. */
+function waitsForLongRounds(): void {
+  const run = byHand(makeModel(protocol(), { params: { m: 1, roundMs: 60_000 }, properties: [] })).wait(
+    119_000,
+  )
+  const early = run.outputs.find(({ body }) => body.type === 'decide')
+  if (early !== undefined)
+    run.fail(`${early.node} decided before two rounds of 60 seconds had ended`, rules.timer)
+  expect(run.wait(2000)).toAnnounce({ node: 'l1', type: 'decide' })
+}
+
 describe('chaos', () => {
   test('follows every rule of the task', {
     meta: {
@@ -626,6 +638,7 @@ describe('chaos', () => {
     },
   }, () => {
     expect(conforming(specification)).toHold()
+    waitsForLongRounds()
   })
 
   test('agrees in random runs with traitors', {

@@ -1,5 +1,14 @@
 /** The hidden checks of the server and the view service, ordered by level. */
-import { byHand, conforming, everyCrash, explored, scenariosOn, simulated, withHint } from 'splitbrain/checks'
+import {
+  byHand,
+  conforming,
+  everyCrash,
+  explored,
+  scenariosOn,
+  simulated,
+  type TaskRule,
+  withHint,
+} from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { cluster, type Entry, logText, protocol, type View } from './cluster.ts'
 import { rules } from './serverRules.ts'
@@ -49,6 +58,28 @@ function outlastsALongOutage(): void {
   withHint('Keep resending the log at the same rate, however long the backup is silent.', () =>
     expect(run.heal().wait(250)).toSend({ to: 'ann', type: 'put_ok' }),
   )
+}
+
+/** A retry finds its entry in the log of a backup, of a restarted primary and of a promoted backup. */
+function handlesRetriesInEveryRole(): void {
+  const logged = byHand(cluster()).pause('views').cutOneWay(['s2'], ['s1'])
+  logged.request('s1', put('A'), 'ann').wait(250)
+  const retry = (run: Run, to: string): Run => {
+    const parcel = { from: 'ann', to, body: put('A'), op: { client: 'ann', n: 1 } }
+    return run.take({ kind: 'deliver', parcel, injected: true })
+  }
+  const announce = (run: Run, to: string, view: View): Run => run.receive(to, 'views', { type: 'view', view })
+  const expectError = (run: Run, server: string, when: string, rule: TaskRule): void => {
+    if (!run.sent.some(({ from, to, body }) => from === server && to === 'ann' && body.type === 'error'))
+      run.fail(`${server} did not reply error to ann's retry ${when}`, rule)
+  }
+  const second = { number: 2, primary: 's2', backup: 's3' }
+  expectError(retry(logged.branch(), 's2'), 's2', 'although it is the backup', rules.reject)
+  const restarted = retry(logged.branch().crash('s1').restart('s1'), 's1')
+  expectError(announce(restarted, 's1', second), 's1', 'when view 2 replaced it', rules.deposedRetry)
+  const promoted = retry(announce(logged.cutOneWay(['s3'], ['s2']), 's2', second), 's2')
+  announce(promoted.wait(250), 's2', { number: 3, primary: 's3', backup: 's1' })
+  expectError(promoted, 's2', 'when view 3 replaced it', rules.deposedRetry)
 }
 
 /** Many requests wait at once. The oldest one arrives again after all have been answered. */
@@ -150,7 +181,7 @@ describe('one scenario', () => {
       })
     run.heal().wait(150)
     for (const to of ['carl', 'dora'])
-      withHint(rules.reject.hint, () => expect(run).toSend({ to, type: 'error' }))
+      withHint(rules.deposed.hint, () => expect(run).toSend({ to, type: 'error' }))
   })
 
   test('finds a running spare', {
@@ -243,13 +274,14 @@ describe('every schedule', () => {
         'That includes the requests that are waiting when you lose the role.',
         'A new view needs an acknowledgment even if the log is empty.',
         'A duplicate request waits like any other, but you may answer it immediately if its entry was covered before.',
-        'The first log of a view replaces yours, and after that only a longer one does.',
+        rules.replace.says,
       ],
       hints: ['Read the trace from the end. Which view was the server in, and what had it synced?'],
     },
   }, () => {
     servesAnOvertakenRequest()
     expect(conforming(server.specification)).toHold()
+    handlesRetriesInEveryRole()
     outlastsALongOutage()
     servesACrowd()
   })

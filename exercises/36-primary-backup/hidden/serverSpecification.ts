@@ -1,5 +1,5 @@
 /** Drives one server through all its roles, and tracks the view and log that it must have. */
-import { move, type Specification } from 'splitbrain/checks'
+import { move, type Specification, type TaskRule } from 'splitbrain/checks'
 import { type Entry, label, logText, VIEW_SHAPE, type View, viewText } from './cluster.ts'
 import { idOf, type PeerMessage, Peers, type Posted } from './serverPeers.ts'
 import { rules } from './serverRules.ts'
@@ -59,6 +59,8 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
     let doubt: { readonly view: View; readonly synced: number; reported: number } | null = null
     /** The number of entries at the end of `log` that a crash may have kept the server from storing. */
     let unstored = 0
+    /** The rule that applied when a primary last sent a log that is shorter than the server's, if one has. */
+    let shorterLogRule: TaskRule | null = null
 
     const isPrimary = (): boolean => view.primary === self
 
@@ -117,7 +119,7 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
       sentLogs = []
       trial.done('send its log to the backup')
       if (isPrimary()) return
-      for (const id of waiting) trial.owes(`reply to ${id}`, rules.reject, 0)
+      for (const id of waiting) trial.owes(`reply to ${id}`, rules.deposed, 0)
       accepted.clear()
     }
 
@@ -141,7 +143,7 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
       const added = sent.slice(differs < 0 ? log.length : differs)
       trial.must(
         isKept && added.every((entry) => isSame(entry, accepted.get(idOf(entry)))),
-        isInherited ? rules.inherit : rules.append,
+        isInherited ? (shorterLogRule ?? rules.inherit) : rules.keepLog,
         () =>
           `${what()}, which is not ${logText(log.slice(0, log.length - unstored))} followed by new requests`,
       )
@@ -248,6 +250,7 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
         adopt(body.view)
         if (body.type === 'view') return
         isNewlySynced = view.number > synced
+        if (body.log.length < log.length) shorterLogRule = isNewlySynced ? rules.replace : rules.longer
         if (isNewlySynced || body.log.length > log.length) {
           log = body.log
           synced = view.number
@@ -270,8 +273,8 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
         trial.must(body.number === view.number && to === view.primary, rules.fence, what)
         trial.must(
           synced === view.number && body.length <= log.length,
-          rules.ack,
-          `${what}, with ${logText(log)}`,
+          shorterLogRule === rules.replace ? rules.replace : rules.ackLength,
+          `${self} acknowledged a log of length ${body.length} in ${viewText(view)}, but the primary's log has length ${log.length}`,
         )
         for (let length = 0; length <= body.length; length++)
           trial.done(`acknowledge ${length} entries to ${to}`)
@@ -283,7 +286,11 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
         trial.owes('send a heartbeat', rules.heartbeat, HEARTBEAT_MS)
         if (doubt !== null) return
         if (isPrimary() && !isUnsettled && (acked < log.length || waiting.size > 0))
-          trial.owes('send its log to the backup', rules.resend, 200)
+          trial.owes(
+            'send its log to the backup',
+            acked < 0 && sentLogs.length === 0 ? rules.newView : rules.resend,
+            200,
+          )
         else trial.done('send its log to the backup')
       },
       crashed() {

@@ -1,7 +1,7 @@
 /** The hidden checks of the shard server, ordered by level. */
 import { byHand, conforming, explored, scenariosOn, simulated } from 'splitbrain/checks'
 import { expect, test } from 'vitest'
-import { add, cluster, passOnLargeShard, protocol, quiet, startMove } from './cluster.ts'
+import { add, cluster, passOnLargeShard, passOnLookalikes, protocol, quiet, startMove } from './cluster.ts'
 import { rules } from './rules.ts'
 import type { Data } from './shardModel.ts'
 import { specification } from './specification.ts'
@@ -136,6 +136,7 @@ test('follows every rule of the task', {
   },
 }, () => {
   expect(conforming(specification)).toHold()
+  for (const separator of ':/ ,|.-_#') passOnLookalikes(quiet(), separator)
 })
 
 test('counts every write once in random runs', {

@@ -13,7 +13,7 @@ import {
   property,
 } from 'splitbrain/checks'
 import { type Rule, rules } from './rules.ts'
-import type { Data } from './shardModel.ts'
+import { type Data, describe } from './shardModel.ts'
 
 const RETRY_MS = 40
 const SHARD = 'x'
@@ -194,4 +194,23 @@ export function passOnLargeShard(run: HandRun): void {
       `s2 sent ${sent.rows?.length ?? 0} counters and ${sent.sessions?.length ?? 0} sessions instead of ${size} of each`,
       rules.contents,
     )
+}
+
+/** Moves two shards through s2, whose names and keys read the same when they are joined by `separator`. */
+export function passOnLookalikes(run: HandRun, separator: string): void {
+  const shards = [
+    { shard: 'y', rows: [{ key: `${separator}k${separator}`, value: 1 }] },
+    { shard: `y${separator}`, rows: [{ key: `k${separator}`, value: 2 }] },
+  ]
+  for (const one of shards) run.receive('s2', 's1', { type: 'install', ...one, epoch: 1, sessions: [] })
+  run.crash('s2').restart('s2')
+  for (const { shard, rows } of shards) {
+    run.receive('s2', 'ctl', { type: 'move', shard, epoch: 2, to: 's1' })
+    const sent = run.sent.findLast(
+      ({ from, body }) => from === 's2' && body.type === 'install' && body['shard'] === shard,
+    )
+    const got = sent === undefined ? 'no install' : describe(sent.body as Body & Data)
+    const correct = describe({ rows, sessions: [] })
+    if (got !== correct) run.fail(`for shard "${shard}", s2 sent ${got} instead of ${correct}`, rules.names)
+  }
 }

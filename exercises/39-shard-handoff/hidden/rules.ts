@@ -1,5 +1,5 @@
 /** The rules of the task, each with the hint that a learner sees after breaking it. */
-export const rules = {
+const stated = {
   first: {
     says: 'At first, a server serves exactly the shards in `ctx.config.shards`, and every counter is 0.',
     hint: 'Use the configuration only for a shard about which the disk says nothing.',
@@ -10,7 +10,7 @@ export const rules = {
   },
   apply: {
     says: "Otherwise, if the client has no session in the shard or `seq` is higher than its session's, add `amount` to the counter and reply `ok` with the new value.",
-    hint: 'Keep counters and sessions per shard, and sync them together before you reply. Can an old message have changed the shard?',
+    hint: 'Keep the counters and sessions of each shard apart, and change them only for a new add or a newer install.',
   },
   retry: {
     says: "If `seq` equals the session's, reply `ok` with the session's value and change nothing.",
@@ -42,7 +42,7 @@ export const rules = {
   },
   early: {
     says: "Never send `moved` for an epoch whose `installed` hasn't arrived.",
-    hint: 'Wait for an installed with the same epoch, because the install may have been lost. If you take the shard for gone, check that you accepted the install that brought it back: its epoch can skip numbers.',
+    hint: 'Wait for an installed with the same epoch, because the install may have been lost.',
   },
   late: {
     says: "A `move` or `installed` from an earlier epoch than the shard's latest changes nothing.",
@@ -50,7 +50,7 @@ export const rules = {
   },
   install: {
     says: "On an `install` with a higher epoch than any that this server has seen for the shard, replace the shard's counters and sessions and start serving it.",
-    hint: 'Replace the rows and sessions instead of merging them with what an earlier visit left, and sync them with the epoch before you reply. The epoch can skip numbers.',
+    hint: "Store the install's rows, sessions and epoch before you reply, and serve the shard from then on.",
   },
   durable: {
     says: 'Everything above holds across crashes.',
@@ -63,6 +63,23 @@ export const rules = {
   acknowledge: {
     says: 'Reply to every `install` from its handler, with one `installed` that has the same `shard` and `epoch`.',
     hint: 'Acknowledge a duplicate or old install too. If the first installed was lost, the old owner is still waiting.',
+  },
+}
+
+/** A rule that can break in several ways has an entry for each cause that a run can tell apart. */
+export const rules = {
+  ...stated,
+  replace: {
+    says: stated.install.says,
+    hint: "A counter from the shard's earlier visit came back. An install omits counters that are 0, so it has to replace all your rows instead of being merged with them.",
+  },
+  names: {
+    says: stated.contents.says,
+    hint: 'Shard names and keys can contain any separator. Encode a disk key that has both with JSON.stringify, or store one record for each shard.',
+  },
+  accept: {
+    says: stated.install.says,
+    hint: 'The server acts as if the shard had never arrived. Accept every install with a higher epoch than yours, which can skip numbers.',
   },
 }
 

@@ -3,6 +3,7 @@ import { move, type Specification } from 'splitbrain/checks'
 import { type Rule, rules } from './rules.ts'
 import {
   type Add,
+  type Data,
   describe,
   type In,
   isCorrectReply,
@@ -38,6 +39,8 @@ interface Track {
   /** The states that s1 may be in. A crash inside a handler leaves more than one. */
   possible: Shard[]
   readonly departures: Map<number, Departure>
+  /** The keys of the counters that have left s1 with a value, and that an `install` has since omitted. */
+  readonly omitted: Set<string>
   /** Every `move`, `install` and `installed` that s1 was sent. */
   readonly control: Input[]
   readonly adds: Input[]
@@ -81,6 +84,7 @@ export const specification: Specification<In, Out, never> = {
         elsewhere: empty,
         possible: [{ ...empty, isServing: owned.includes(name) }],
         departures: new Map(),
+        omitted: new Set(),
         control: [],
         adds: [],
       }),
@@ -125,6 +129,8 @@ export const specification: Specification<In, Out, never> = {
         const from = (step === 1 && departure?.to) || random.choose(SERVERS)
         const omitsZeros = random.choose([true, false])
         const rows = track.elsewhere.rows.filter(({ value }) => value !== 0 || !omitsZeros)
+        for (const { key, value } of track.possible[0]!.rows)
+          if (value !== 0 && !rows.some((row) => row.key === key)) track.omitted.add(key)
         track.phase = 'arriving'
         track.epoch += step
         control(track, from, {
@@ -149,16 +155,26 @@ export const specification: Specification<In, Out, never> = {
       return distinct(states.flatMap((state) => shardsAfter(state, from, body)))
     }
     /** Wrong data in an `install` usually has an earlier cause: a crash, or the `install` that brought the shard back. */
-    function causeOfContents(track: Track): Rule {
+    function causeOfContents(track: Track, { rows }: Data): Rule {
+      if (rows.some(({ key, value }) => value !== 0 && track.omitted.has(key))) return rules.replace
       if (hasCrashed) return rules.durable
       return track.departures.size > 1 ? rules.install : rules.contents
+    }
+    /** Returns the likeliest reason for a wrong reply to an `add`, which `rule` governs. */
+    function causeOfReply(track: Track, add: Add, got: string, rule: Rule): Rule {
+      if (got === 'no reply') return rules.reply
+      if (rule !== rules.apply) return rule
+      if (got !== 'wrong_owner' && track.omitted.has(add.key)) return rules.replace
+      if (hasCrashed) return rules.durable
+      const hasJustArrived = got === 'wrong_owner' && track.control.at(-1)?.body.type === 'install'
+      return hasJustArrived ? rules.accept : rule
     }
     function checkReply(track: Track, from: string, add: Add, got: string): void {
       const [rule, correct] = replyTo(track.possible[0]!, from, add)
       narrow(
         track,
         (state) => isCorrectReply(state, from, add, got),
-        got === 'no reply' ? rules.reply : rule,
+        causeOfReply(track, add, got, rule),
         () => `${from}'s add #${add.seq} to shard "${add.shard}" got ${got} instead of ${correct}`,
       )
     }
@@ -228,7 +244,7 @@ export const specification: Specification<In, Out, never> = {
           trial.must(to === 'ctl', rules.finish, `s1 sent ${what} to ${to}`)
           trial.must(
             departure?.isInstalled === true,
-            rules.early,
+            departure?.copy === null && body.epoch > 1 ? rules.accept : rules.early,
             `s1 sent ${what} and epoch ${body.epoch} too early`,
           )
           departure!.progress = 'none'
@@ -247,7 +263,7 @@ export const specification: Specification<In, Out, never> = {
             narrow(
               track!,
               (state) => describe(state) === got,
-              causeOfContents(track!),
+              causeOfContents(track!, body),
               () => `the ${what} has ${got} instead of ${correct}`,
             )
             const isUnique = new Set(body.rows.map(({ key }) => key)).size === body.rows.length
