@@ -30,16 +30,17 @@ export function arrangementsOf(survey: Survey, isLinked: ReturnType<typeof linkT
   const hasPeers = (layer: readonly string[]): boolean => layer.some((name) => isLinked(layer[0]!, name))
   for (const layers of [groups, ...groups.map((root) => layersFrom(root, groups, isLinked))]) {
     add(layers, 0)
-    for (const fold of [ring, (names: readonly string[]) => ring(names.toReversed()).toReversed(), halves])
-      for (const longest of [3, 2])
-        add(
-          layers.flatMap((layer) => (hasPeers(layer) || layer.length > longest ? fold(layer) : [layer])),
-          groups.length > 1 ? 30 : 0,
-        )
+    const isLong = (layer: readonly string[], longest: number): boolean =>
+      hasPeers(layer) || layer.length > longest
+    for (const fold of [pointedRing, flatRing, halves])
+      for (const longest of [Number.POSITIVE_INFINITY, 3, 2]) {
+        const tiers = layers.flatMap((layer) => (isLong(layer, longest) ? fold(layer) : [layer]))
+        add(tiers, longest > 3 || groups.length === 1 ? 0 : 120)
+      }
     const [hub, rest] = layers
-    if (layers.length === 2 && rest!.length > 2) add(halves(rest!).toSpliced(1, 0, hub!), 50)
+    if (layers.length === 2 && rest!.length > 2) add(halves(rest!).toSpliced(1, 0, hub!), 120)
   }
-  return [...found.values(), { tiers: ring(groups.flat()), penalty: 200 }]
+  return [...found.values(), { tiers: flatRing(groups.flat()), penalty: 300 }]
 }
 
 /** Orders the roles by their distance from `root`. Roles at the same distance share a layer. */
@@ -55,13 +56,19 @@ function layersFrom(root: string[], groups: Tiers, isLinked: ReturnType<typeof l
 }
 
 /** Puts peers around an open middle, in order, so that a partition of neighbors needs only one wall. */
-function ring(names: readonly string[]): Tiers {
-  if (names.length <= 2) return names.map((name) => [name])
-  if (names.length === 3) return [names.slice(0, 1), names.slice(1)]
-  const [first, ...rest] = names
-  const around = names.length % 2 === 1 ? rest : [...rest, first!]
-  const pairs = around.slice(0, around.length / 2).map((name, i) => [around.at(-1 - i)!, name])
-  return names.length % 2 === 1 ? [[first!], ...pairs] : pairs
+function flatRing([first, ...rest]: readonly string[]): Tiers {
+  return facing([...rest, first!]).map((tier) => tier.toReversed())
+}
+
+/** Like `flatRing`, with the first node alone at the top. */
+function pointedRing([first, ...rest]: readonly string[]): Tiers {
+  return [[first!], ...facing(rest)]
+}
+
+/** Pairs the first with the last, the second with the second to last, and so on. */
+function facing(names: readonly string[]): Tiers {
+  const half = names.slice(0, Math.ceil(names.length / 2))
+  return half.map((name, i) => [...new Set([name, names.at(-1 - i)!])])
 }
 
 function halves(names: readonly string[]): Tiers {

@@ -3,7 +3,7 @@ import { tn } from '../../../../core/base/language.ts'
 import { type SceneClient, type SceneNode, termHue } from '../../../../core/base/scene.ts'
 import { escapeXml } from '../../../../core/draw/svgParts.ts'
 import { type CardShape, rowHeight } from './cardShape.ts'
-import { badgeOf, entryWidth } from './survey.ts'
+import { badgeOf, entryWidth, replyText } from './survey.ts'
 
 /** The room for the ellipsis that stands for earlier entries. */
 const ELLIPSIS = 14
@@ -55,7 +55,7 @@ function logHtml({ log, logStart }: SceneNode, width: number): string {
 export function clientHtml(name: string, client: SceneClient | undefined, isTall: boolean): string {
   const heading = `<b>${escapeXml(name)}</b>`
   if (client === undefined) return heading
-  const [request, reply] = [escapeXml(client.request), escapeXml(client.reply ?? '…')]
+  const [request, reply] = [escapeXml(client.request), escapeXml(replyText(client.reply))]
   const lines = isTall ? [request, reply] : [client.reply === null ? `${request} …` : `${request}: ${reply}`]
   return heading + lines.map((line) => ` <span>${line}</span>`).join('')
 }

@@ -1,7 +1,7 @@
 /** Sizes the cards of nodes and clients. The stylesheet uses the same heights and paddings. */
 import { countLines, textPixels } from '../textPixels.ts'
 import { clamp, type Size, sum } from './geometry.ts'
-import type { ClientSurvey, RoleSurvey } from './survey.ts'
+import { pairKey, type RoleSurvey, type Survey } from './survey.ts'
 
 /** The cards of one role have the same shape. Its height includes the badge, which overhangs the top. */
 export interface CardShape extends Size {
@@ -16,29 +16,31 @@ export interface CardShape extends Size {
 }
 
 export const MIN_CARD = 96
+/** A cluster with more nodes than this has compact cards. */
+export const CROWD = 9
 const MAX_CARD = 200
-const PADDING = 20
+const PADDING = 18
 /** The gap before a value, and its padding. */
-const CHIP = 17
+const CHIP = 16
 const MAX_LINES = 3
 const [HEADING, ROW, LINE] = [48, 23, 16]
 
 /** Returns the width at which nothing in a card wraps, within reason. */
 export function naturalWidth(name: string, { columns, heading, badge, log }: RoleSurvey): number {
-  const rows = [...columns].map(([column, text]) => textPixels(column) + CHIP + textPixels(text))
-  const widest = Math.max(heading + textPixels(name) + 8, badge, Math.min(140, log ?? 0), ...rows)
-  return clamp(widest + PADDING, MIN_CARD + 16, MAX_CARD)
+  const rows = [...columns].map(([column, text]) => rowWidth(column, text))
+  const widest = Math.max(heading + textPixels(name) + 10, badge, Math.min(140, log ?? 0), ...rows)
+  return clamp(widest + PADDING, MIN_CARD + 20, MAX_CARD)
 }
 
 /** The more `nodes` a cluster has, the less each card shows. */
 export function cardShape(name: string, role: RoleSurvey, maxWidth: number, nodes: number): CardShape {
   const w = Math.floor(Math.min(maxWidth, naturalWidth(name, role)))
   const inner = w - PADDING
-  const rows = Math.min(role.columns.size, nodes > 16 ? 0 : nodes > 9 ? 2 : 5)
+  const rows = Math.min(role.columns.size, nodes > 16 ? 0 : nodes > CROWD ? 2 : 5)
   const lines = new Map(
     [...role.columns].map(([column, text]) => {
-      const fits = textPixels(column) + CHIP + textPixels(text) <= inner
-      return [column, fits ? 0 : Math.min(MAX_LINES, countLines(text, inner - CHIP + 5))]
+      const fits = rowWidth(column, text) <= inner
+      return [column, fits ? 0 : Math.min(MAX_LINES, countLines(text, inner - CHIP + 4))]
     }),
   )
   const tallest = [...lines.values()].sort((a, b) => b - a).slice(0, rows)
@@ -47,13 +49,25 @@ export function cardShape(name: string, role: RoleSurvey, maxWidth: number, node
   return { w, h, inner, hasRole: role.heading + textPixels(name) + 4 <= inner, hasLog, lines, rows }
 }
 
+/** A column's name is in a lighter weight, which is narrower. */
+function rowWidth(column: string, text: string): number {
+  return textPixels(column, 11.5) + CHIP + textPixels(text)
+}
+
 export function rowHeight(lines: number): number {
   return ROW + (lines === 0 ? 0 : lines * LINE + 2)
 }
 
 /** A long request and its reply take a line each. */
-export function clientSize(name: string, { request, reply }: ClientSurvey): Size {
-  const isLong = request + reply > 100
+export function clientSize(name: string, { clients }: Survey): Size {
+  const { request, reply } = clients.get(name)!
+  const isLong = request + reply > 110
   const text = Math.max(textPixels(name, 14), isLong ? Math.max(request, reply) : request + reply)
-  return { w: clamp(text + 26, 72, 180), h: isLong ? 62 : 46 }
+  return { w: clamp(text + 24, 72, 180), h: isLong ? 62 : 46 }
+}
+
+/** Returns the room for messages between a client and a node that are side by side. */
+export function clientGap(name: string, { clients, links }: Survey): number {
+  const [node] = clients.get(name)!.nodes
+  return Math.min(130, links.get(pairKey(name, node!))!.label) + 16
 }

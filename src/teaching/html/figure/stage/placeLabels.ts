@@ -3,9 +3,9 @@ import { tn } from '../../../../core/base/language.ts'
 import type { Scene, SceneMessage } from '../../../../core/base/scene.ts'
 import { ellipsize } from '../../../../core/base/text.ts'
 import { textPixels } from '../textPixels.ts'
-import { type Box, type Curve, clamp, contains, overlaps, type Point, pointOn } from './geometry.ts'
+import { type Box, boxAround, type Curve, clamp, crosses, overlaps, type Point, pointOn } from './geometry.ts'
 import { PILL_HEIGHT, SHARES, type StageLayout } from './stageLayout.ts'
-import { pillWidth } from './survey.ts'
+import { pairKey, pillWidth } from './survey.ts'
 import { type Wall, wallsOf } from './walls.ts'
 
 export interface Label {
@@ -32,15 +32,16 @@ export interface Labels {
 /** With more pills than this, a link gets only one, and a text that is already shown isn't repeated. */
 const MAX_LABELED = 8
 const NAME_HEIGHT = 18
-/** How far a pill may leave its link. A message from a node to itself goes around the card. */
-const NUDGES = [0, 1, -1, 2, -2]
-const ORBIT = [0, 1, -1, 2, -2, 3, -3, 4, -4, 5, -5, 6, -6, 7, -7, 8, -8, 9, -9, 10, -10]
+/** How far a pill may leave its link, in steps. A message from a node to itself goes around the card. */
+const NUDGES = [0, 1, -1, 2, -2, 3, -3]
+const ORBIT = Array.from({ length: 25 }, (_, i) => i - 12)
+const NUDGE_STEP = 13
 
 /** `progressOf` says how far a message has traveled, from 0 to 1. It is followed as far as there is room. */
 export function placeLabels(
   layout: StageLayout,
   scene: Scene,
-  progressOf: (message: SceneMessage) => number = () => 0.5,
+  progressOf?: (message: SceneMessage) => number,
 ): Labels {
   const labels = placeAround([], layout, scene, progressOf)
   if (labels.rest === null) return labels
@@ -51,48 +52,62 @@ function placeAround(
   reserved: readonly Box[],
   layout: StageLayout,
   scene: Scene,
-  progressOf: (message: SceneMessage) => number,
+  progressOf?: (message: SceneMessage) => number,
 ): Labels {
   const { frame, cards } = layout
   const taken = [...cards.values(), ...reserved]
   const walls = wallsOf(layout, scene)
   const pieces = walls.flatMap((wall) => wall.pieces)
-  const isFree = (box: Box): boolean => contains(frame, box) && !taken.some((one) => overlaps(box, one, 2))
+  const isFree = (box: Box): boolean => !taken.some((one) => overlaps(box, one, 2))
   const boxAt = ({ x, y }: Point, w: number, h: number): Box => {
-    return { x: clamp(x, w / 2 + 1, frame.w - w / 2 - 1), y, w, h }
+    return { x: clamp(x, w / 2 + 1, frame.w - w / 2 - 1), y: clamp(y, h / 2, frame.h - h / 2), w, h }
   }
   const wallNames = walls.flatMap(({ text, spots }) => {
-    const box = spots.map((spot) => boxAt(spot, textPixels(text) + 12, NAME_HEIGHT)).find(isFree)
+    const box = spots.map((spot) => boxAt(spot, Math.min(frame.w - 2, textPixels(text) + 12), NAME_HEIGHT)).find(isFree)
     if (box === undefined) return []
     taken.push(box)
     return [{ box, text }]
   })
 
-  const findRoom = (first: SceneMessage, curve: Curve, width: number): Pick<Pill, 'box' | 'share'> | null => {
-    const wanted = shareAt(layout, first, curve, progressOf(first))
-    const isLoop = first.from === first.to
-    const shares = isLoop ? [wanted] : SHARES.toSorted((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted))
-    const isUpright = !isLoop && Math.abs(curve[0].y - curve[2].y) > Math.abs(curve[0].x - curve[2].x)
-    for (const obstacles of pieces.length > 0 ? [pieces, []] : [[]])
-      for (const nudge of isLoop ? ORBIT : NUDGES)
-        for (const share of shares) {
-          const { x, y } = pointOn(curve, share)
-          const spot = isUpright ? { x: x + (nudge * width) / 4, y } : { x, y: y + nudge * 12 }
-          const box = boxAt(spot, width, PILL_HEIGHT)
-          if (isFree(box) && !obstacles.some((piece) => overlaps(box, piece))) return { box, share }
-        }
-    return null
+  const bundles = bundlesOf(scene.messages).flatMap((messages) => {
+    const curve = layout.curveOf(messages[0]!.from, messages[0]!.to)
+    return curve === null ? [] : [{ messages, curve, link: pairKey(messages[0]!.from, messages[0]!.to) }]
+  })
+  const isBusy = bundles.length > MAX_LABELED
+
+  /** Finds the free place nearest to `wanted` that is on the link, before any wall, and off other traffic. */
+  const findRoom = ({ messages, curve, link }: (typeof bundles)[number], wanted: number, width: number) => {
+    const { from, to, fate } = messages[0]!
+    const { w, h } = boxAround(curve[0], curve[2])
+    const blocked = SHARES.find((share) => pieces.some((one) => overlaps(boxAt(pointOn(curve, share), 8, 8), one)))
+    const last = fate === 'cut' ? (blocked ?? 1) : 1
+    const others = isBusy ? [] : bundles.filter((other) => other.link !== link)
+    let best = { cost: Number.POSITIVE_INFINITY, room: null as Pick<Pill, 'box' | 'share'> | null }
+    for (const nudge of from === to ? ORBIT : NUDGES)
+      for (const share of from === to ? [wanted] : SHARES) {
+        let cost = Math.abs(share - wanted) * (w + h) + 70 * Math.abs(nudge) + (share > last ? 400 : 0)
+        if (cost >= best.cost) continue
+        const { x, y } = pointOn(curve, share)
+        const spot = h > w ? { x: x + nudge * Math.max(NUDGE_STEP, width / 6), y } : { x, y: y + nudge * NUDGE_STEP }
+        const box = boxAt(spot, width, PILL_HEIGHT)
+        if (!isFree(box)) continue
+        if (pieces.some((piece) => overlaps(box, piece))) cost += 150
+        cost += 40 * others.filter((other) => crosses(other.curve[0], other.curve[2], box)).length
+        if (cost < best.cost) best = { cost, room: { box, share } }
+      }
+    return best.room
   }
 
-  const bundles = bundlesOf(scene.messages)
   const pills: Pill[] = []
-  for (const messages of bundles) {
+  for (const bundle of bundles) {
+    const { messages, curve, link } = bundle
     const first = messages[0]!
-    const curve = layout.curveOf(first.from, first.to)
-    if (curve === null) continue
+    // The pills of one link start apart, so that the first doesn't take the room of two.
+    const sharing = bundles.filter((other) => other.link === link).length
+    const wanted = shareAt(layout, first, curve, progressOf?.(first) ?? (sharing > 1 ? 0.15 : 0.5))
     const isShown = pills.some(({ text }) => text.startsWith(first.label))
-    for (const text of textsOf(messages).slice(isShown && bundles.length > MAX_LABELED ? -1 : 0)) {
-      const room = findRoom(first, curve, pillWidth(text))
+    for (const text of textsOf(messages).slice(isShown && isBusy ? -1 : 0)) {
+      const room = pillWidth(text) < frame.w - 2 ? findRoom(bundle, wanted, pillWidth(text)) : null
       if (room === null) continue
       taken.push(room.box)
       pills.push({ ...room, text, messages, curve })

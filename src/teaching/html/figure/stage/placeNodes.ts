@@ -1,7 +1,7 @@
 /** Places the cards of the nodes, by trying each arrangement as rows and as columns and keeping the clearest. */
 import { arrangementsOf, linkTest, type Tiers } from './arrangements.ts'
-import { type CardShape, cardShape, MIN_CARD, naturalWidth } from './cardShape.ts'
-import { type Box, boundsOf, boxAround, cheapest, clamp, crosses, distance, sum } from './geometry.ts'
+import { type CardShape, CROWD, cardShape, clientGap, clientSize, MIN_CARD, naturalWidth } from './cardShape.ts'
+import { type Box, boundsOf, boxAround, cheapest, clamp, crosses, distance, type Point, sum } from './geometry.ts'
 import type { Survey } from './survey.ts'
 
 export interface Plan {
@@ -29,6 +29,9 @@ interface Needs {
   readonly label: number
 }
 
+/** Whether links pass a tier on their way between two others, or else join its own nodes. */
+type Traffic = 'passing' | 'within' | 'none'
+
 /** From this width on, roles are columns rather than rows. */
 const WIDE = 480
 const FAR = 10_000
@@ -53,68 +56,83 @@ export function placeNodes(survey: Survey, width: number, kept?: Plan): NodePlac
 }
 
 function place(needs: Needs, plan: Plan, penalty: number): NodePlaces {
-  const { survey, width, roleOf, isLinked, label } = needs
+  const { survey, width, roleOf, label } = needs
   const { tiers, isRows } = plan
-  const isCrowd = roleOf.size > 9
-  const linksAny = (some: Tiers, others: Tiers): boolean =>
-    some.flat().some((a) => others.some((tier) => tier.some((b) => isLinked(a, b))))
-  const isPassed = tiers.map((_, i) => linksAny(tiers.slice(0, i), tiers.slice(i + 1)))
-  const isOpen = tiers.map((tier, i) => isPassed[i] || linksAny([tier], [tier]))
-  const roomIn = (tier: readonly string[], i: number): number => {
-    const count = isRows ? tier.length : tiers.length
-    const gap = isRows ? (isOpen[i] ? AISLE : 8) : Math.min(label + 24, 150)
-    return (width - gap * (count - 1)) / count
-  }
-  const shapes = new Map(
-    [...survey.roles].map(([name, role]) => {
-      const rooms = tiers.map((tier, i) => (tier.some((one) => role.names.has(one)) ? roomIn(tier, i) : FAR))
-      return [name, cardShape(name, role, Math.max(MIN_CARD, Math.min(...rooms)), roleOf.size)]
-    }),
-  )
+  const traffic = tiers.map((_, i) => trafficIn(tiers, i, needs.isLinked))
+  const shapes = shapesFor(needs, plan, traffic)
   const shapeOf = (name: string): CardShape => shapes.get(roleOf.get(name)!)!
-  const [along, across] = isRows ? (['h', 'w'] as const) : (['w', 'h'] as const)
-  const depths = tiers.map((tier) => Math.max(...tier.map((name) => shapeOf(name)[along])))
-  const rowGap = isCrowd ? 8 : survey.traffic === 0 ? 28 : clamp(36 + survey.traffic * 9, 64, 116)
-  const tierGap = isRows
-    ? rowGap * (tiers.length > 2 && isPassed.includes(true) ? 0.7 : 1)
-    : Math.min(
-        (width - sum(depths)) / Math.max(1, tiers.length - 1),
-        label * (survey.traffic > 4 ? 2 : 1) + 84,
-      )
+  const depths = tiers.map((tier) => Math.max(...tier.map((name) => shapeOf(name)[isRows ? 'h' : 'w'])))
+  const tierGap = isRows ? rowGap(needs, traffic) : columnGap(needs, tiers, width - sum(depths))
   const cards = new Map<string, Box>()
   const zones = new Map<string, Box>()
-  const turned = (a: number, b: number) => (isRows ? { x: b, y: a } : { x: a, y: b })
-  const tierSpans = spread(depths, tierGap)
-  for (const [i, tier] of tiers.entries()) {
-    const sizes = tier.map((name) => shapeOf(name)[across])
-    const wanted = isRows
-      ? isPassed[i]
-        ? 340
-        : isOpen[i]
-          ? label + 70
-          : Math.max(36, label + 12 - sizes[0]!)
-      : isPassed[i]
-        ? sizes[0]! + 70
-        : isOpen[i]
-          ? 64
-          : 14
+  const pointAt = (along: number, across: number): Point =>
+    isRows ? { x: across, y: along } : { x: along, y: across }
+  for (const [i, { center, from, to }] of spread(depths, tierGap).entries()) {
+    const tier = tiers[i]!
+    const sizes = tier.map((name) => shapeOf(name)[isRows ? 'w' : 'h'])
+    const gaps = isRows
+      ? { passing: 340, within: label + 90, none: Math.max(36, label + 24 - sizes[0]!) }
+      : { passing: sizes[0]! + 80, within: 68, none: 16 }
     const room = isRows ? (width - sum(sizes)) / Math.max(1, tier.length - 1) : FAR
-    const { center, from, to } = tierSpans[i]!
-    for (const [k, span] of spread(sizes, Math.max(8, Math.min(wanted, room))).entries()) {
+    for (const [k, span] of spread(sizes, clamp(room, 8, gaps[traffic[i]!])).entries()) {
       const { w, h } = shapeOf(tier[k]!)
-      cards.set(tier[k]!, { ...turned(center, span.center), w, h })
-      zones.set(tier[k]!, boxAround(turned(from, span.from), turned(to, span.to)))
+      cards.set(tier[k]!, { ...pointAt(center, span.center), w, h })
+      zones.set(tier[k]!, boxAround(pointAt(from, span.from), pointAt(to, span.to)))
     }
   }
-  const isCramped = !isRows && tiers.length > 1 && tierGap < Math.min(label + 23, 149)
   const bounds = boundsOf([...cards.values()])
-  const squeezed = sum(
-    [...survey.roles].map(([name, role]) => naturalWidth(name, role) - shapes.get(name)!.w),
+  const isCramped = !isRows && tiers.length > 1 && tierGap < minColumnGap(label) - 1
+  if (bounds.w > width + 1 || isCramped) return { ...plan, cards, shapes, zones, cost: UNFIT + bounds.w }
+  const squeezed = [...survey.roles].map(([name, role]) => naturalWidth(name, role) - shapes.get(name)!.w)
+  const isUnusual = tiers.length > 1 && (width < WIDE ? !isRows : isRows)
+  const cost = penalty + bounds.h + sum(squeezed) + (isUnusual ? 60 : 0) + linkCost(needs, cards, plan)
+  return { ...plan, cards, shapes, zones, cost }
+}
+
+function trafficIn(tiers: Tiers, index: number, isLinked: Needs['isLinked']): Traffic {
+  const linksAny = (some: readonly string[], others: readonly string[]): boolean =>
+    some.some((a) => others.some((b) => isLinked(a, b)))
+  if (linksAny(tiers.slice(0, index).flat(), tiers.slice(index + 1).flat())) return 'passing'
+  return linksAny(tiers[index]!, tiers[index]!) ? 'within' : 'none'
+}
+
+/** Narrows each role's cards until they fit side by side. */
+function shapesFor(needs: Needs, { tiers, isRows }: Plan, traffic: readonly Traffic[]): NodePlaces['shapes'] {
+  const { survey, width, label, roleOf } = needs
+  const rooms = tiers.map((tier, i) => {
+    const count = isRows ? tier.length : tiers.length
+    const gapInRow = traffic[i] === 'none' ? 6 : AISLE
+    return (width - (isRows ? gapInRow : minColumnGap(label)) * (count - 1)) / count
+  })
+  return new Map(
+    [...survey.roles].map(([name, role]) => {
+      const room = Math.min(...rooms.filter((_, i) => tiers[i]!.some((node) => role.names.has(node))))
+      return [name, cardShape(name, role, Math.max(MIN_CARD, room), roleOf.size)]
+    }),
   )
-  const isTurned = isRows === width >= WIDE && tiers.length > 1
-  const misfit = bounds.w > width + 1 || isCramped ? UNFIT + bounds.w : 0
-  const cost = penalty + misfit + bounds.h + squeezed + (isTurned ? 60 : 0)
-  return { ...plan, cards, shapes, zones, cost: cost + (misfit > 0 ? 0 : linkCost(needs, cards, plan)) }
+}
+
+/** Rows around an open middle can be closer, because messages have room there. */
+function rowGap({ survey, roleOf }: Needs, traffic: readonly Traffic[]): number {
+  if (roleOf.size > CROWD) return survey.splits.size > 0 ? 16 : 6
+  const gap = survey.traffic === 0 ? 28 : clamp(50 + survey.traffic * 12, 70, 130)
+  return traffic.includes('passing') ? Math.min(gap, 72) : gap
+}
+
+function minColumnGap(label: number): number {
+  return Math.min(label + 24, 150)
+}
+
+/** Spreads the columns over the `spare` width, but leaves room for clients at the ends if they all fit. */
+function columnGap({ survey, label }: Needs, tiers: Tiers, spare: number): number {
+  const beside = [tiers[0]!, tiers.at(-1)!].map((tier) => {
+    const clients = [...survey.clients].filter(([, { nodes }]) => tier.includes([...nodes][0]!))
+    return Math.max(0, ...clients.map(([name]) => clientSize(name, survey).w + clientGap(name, survey) + 16))
+  })
+  const gaps = Math.max(1, tiers.length - 1)
+  const withClients = (spare - sum(beside)) / gaps
+  const wanted = label * (survey.traffic > 2 ? 2 : 1) + 150
+  return Math.min(wanted, withClients >= label + 40 + 10 * survey.traffic ? withClients : spare / gaps)
 }
 
 /** Lines up items around zero, and gives each the span that reaches halfway to its neighbors. */
@@ -135,8 +153,9 @@ function linkCost({ survey, isLinked, label }: Needs, cards: NodePlaces['cards']
       if (!isLinked(from, to)) return []
       const [a, b] = [boxes[i]!, boxes[k]!]
       const blocking = boxes.filter((box) => box !== a && box !== b && crosses(a, b, box))
+      const isHidden = blocking.some((box) => crosses(a, b, { ...box, w: box.w / 3, h: box.h / 3 }))
       const isTight = Math.abs(a.y - b.y) < 20 && Math.abs(a.x - b.x) < (a.w + b.w) / 2 + label
-      return [blocking.length * 600 + (isTight ? 120 : 0) + distance(a, b) / 10]
+      return [(isHidden ? 2000 : blocking.length * 300) + (isTight ? 160 : 0) + distance(a, b) / 10]
     }),
   )
   const entries = [...survey.clients.values()].map(({ nodes: [node] }) =>

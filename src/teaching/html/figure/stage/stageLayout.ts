@@ -1,5 +1,5 @@
 /** Lays out the stage for a whole run: the nodes, then each client beside its node, then the links. */
-import { clientSize } from './cardShape.ts'
+import { clientGap, clientSize } from './cardShape.ts'
 import {
   type Box,
   between,
@@ -70,13 +70,12 @@ function placeClient(
   { zones }: NodePlaces,
   width: number,
 ): Box {
-  const client = survey.clients.get(name)!
-  const { w, h } = clientSize(name, client)
+  const { w, h } = clientSize(name, survey)
   const boxes = [...placed.values()]
   const bounds = boundsOf(boxes)
-  const [first] = client.nodes
+  const [first] = survey.clients.get(name)!.nodes
   const home = placed.get(first!) ?? boxes[0]!
-  const label = Math.min(130, survey.links.get(pairKey(name, first!))!.label)
+  const gap = clientGap(name, survey)
   const lines = [...survey.links.values()]
     .map(({ ends }) => ends.flatMap((end) => placed.get(end) ?? []))
     .filter((ends) => ends.length === 2)
@@ -92,7 +91,7 @@ function placeClient(
     for (const dx of CLIENT_OFFSETS) {
       const box = { x: clamp(home.x + dx, bounds.x - reach, bounds.x + reach), y: home.y + dy, w, h }
       const [apartX, apartY] = [Math.abs(box.x - home.x), Math.abs(dy)]
-      if (apartX < (home.w + w) / 2 + label + 12 && apartY < (home.h + h) / 2 + 44) continue
+      if (apartX < (home.w + w) / 2 + gap && apartY < (home.h + h) / 2 + 44) continue
       const growth = Math.max(0, Math.abs(box.y - bounds.y) + h / 2 - bounds.h / 2)
       let cost =
         distance(box, home) + 1.5 * growth + Math.min(apartX, apartY) / 2 - distance(box, bounds) / 10

@@ -33,10 +33,7 @@ export function stageParts(layout: StageLayout, scene: Scene, labels: Labels, be
   const pieces = walls.flatMap((wall) => wall.pieces)
   return [
     { key: 'links', attributes: { class: 'st-links' }, html: linksHtml(layout, scene) },
-    ...pieces.map((piece, i) => {
-      const style = `${boxStyle(piece)};rotate:${(piece.angle ?? 0).toFixed(2)}rad`
-      return { key: `wall ${i} ${style}`, attributes: { class: 'st-wall h-bad', style }, html: '' }
-    }),
+    ...pieces.map(boxStyle).map((style) => ({ key: style, attributes: { class: 'st-wall h-bad', style }, html: '' })),
     ...[...layout.survey.clients.keys()].map((name) => clientPart(layout, scene, name)),
     ...scene.nodes.map((node, i) => nodePart(layout, node, before.nodes[i] ?? node)),
     ...wallNames.map((label) => notePart(`name ${label.text}`, label, 'h-bad')),
@@ -83,7 +80,7 @@ function clientPart({ cards }: StageLayout, { clients }: Scene, name: string): P
   const client = clients.find((one) => one.name === name)
   const box = cards.get(name)!
   const isAnswered = client !== undefined && client.reply !== null
-  const look = isAnswered ? `st-answered h-${client.hue === 'plain' ? 'good' : client.hue}` : 'h-plain'
+  const look = isAnswered ? `st-answered h-${client.hue}` : 'h-plain'
   const attributes = { class: `st-client ${look}`, style: boxStyle(box) }
   return { key: `client ${name}`, attributes, html: clientHtml(name, client, box.h > 50) }
 }

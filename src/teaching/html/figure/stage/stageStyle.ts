@@ -10,7 +10,7 @@ export const STAGE_STYLE = `.st-frame{container-type:inline-size;overflow-x:auto
 .st-trail{stroke:var(--hue);stroke-width:2}.st-trail.st-stuck{stroke-dasharray:3 5}:is(.st-trail,.st-message).h-plain{--hue:var(--h-c0)}
 .st-wall{background:repeating-linear-gradient(135deg,color-mix(in srgb,var(--hue) 65%,var(--surface)) 0 2px,var(--surface) 2px 6px)}
 .st-note{z-index:3;border-radius:9px;background:var(--surface);color:var(--hue);font-weight:600;line-height:18px;text-align:center}
-.st>.st-node{z-index:2;display:flex;flex-direction:column;padding:20px 10px 0;border:0;background:none;font:inherit;color:inherit;text-align:left;white-space:inherit}
+.st>.st-node{z-index:2;display:flex;flex-direction:column;padding:20px 9px 0;border:0;background:none;font:inherit;color:inherit;text-align:left;white-space:inherit}
 .st-node::before{content:'';position:absolute;z-index:-1;inset:10px 0 0;border:1.5px solid var(--edge);border-radius:12px;background:var(--surface)}
 .st-node>span{flex:none;box-sizing:border-box;display:flex;justify-content:space-between;gap:4px;width:100%}
 .st-node>span>*,.st-client>*,.st-message>span{max-width:100%;overflow:hidden;text-overflow:ellipsis}

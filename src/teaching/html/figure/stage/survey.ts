@@ -49,7 +49,7 @@ export function surveyScenes(scenes: readonly Scene[], survey: Survey = emptySur
       survey.clients.set(name, client)
       client.nodes.add(to)
       client.request = Math.max(client.request, textPixels(`${request}: `))
-      client.reply = Math.max(client.reply, textPixels(reply ?? '…'))
+      client.reply = Math.max(client.reply, textPixels(replyText(reply)))
       addLink(survey, name, to, '')
     }
     for (const { from, to, label } of messages) addLink(survey, from, to, label)
@@ -98,6 +98,11 @@ export function badgeOf({ mood, status, role }: SceneNode): string {
   if (mood === 'paused') return t('paused')
   if (mood === 'byzantine') return t('Byzantine')
   return status === role ? '' : status
+}
+
+/** Beside its request, a reply such as `put_ok` needn't repeat the operation. */
+export function replyText(reply: string | null): string {
+  return reply?.replace(/^\w+_ok$/, 'ok') ?? '…'
 }
 
 /** Returns the width of a log entry, with the gap after it. */

@@ -1,18 +1,18 @@
 /** Finds the walls that show a scene's partition, and the words that explain them. */
 import { t } from '../../../../core/base/language.ts'
 import type { Scene, SceneCut } from '../../../../core/base/scene.ts'
-import { angleOn, type Box, boxAround, clamp, overlaps, type Point, pointOn } from './geometry.ts'
+import { type Box, boxAround, clamp, overlaps, type Point, pointOn } from './geometry.ts'
 import { SHARES, type StageLayout } from './stageLayout.ts'
 
 export interface Wall {
   readonly text: string
-  /** A piece is turned by its `angle`, in radians. */
-  readonly pieces: readonly (Box & { readonly angle?: number })[]
+  readonly pieces: readonly Box[]
   /** Where the text could go, best first. */
   readonly spots: readonly Point[]
 }
 
 const THICKNESS = 10
+const BARRIER = 44
 
 /** One wall runs between the sides of a partition. A cut inside a side is a short wall across its link. */
 export function wallsOf(layout: StageLayout, { nodes, cuts }: Scene): Wall[] {
@@ -54,13 +54,17 @@ function borderOf({ zones, frame }: StageLayout, first: string, second: string):
 function barrierOf({ cards, curveOf }: StageLayout, cut: SceneCut): Wall | null {
   const curve = curveOf(cut.from, cut.to)
   if (curve === null) return null
-  const pieceAt = (share: number): Box => ({ ...pointOn(curve, share), w: THICKNESS, h: 36 })
+  const { w, h } = boxAround(curve[0], curve[2])
+  const size = w > h ? { w: THICKNESS, h: BARRIER } : { w: BARRIER, h: THICKNESS }
+  const pieceAt = (share: number): Box => ({ ...pointOn(curve, share), ...size })
   const open = SHARES.filter((share) => ![...cards.values()].some((card) => overlaps(pieceAt(share), card)))
   const share = open[Math.floor(open.length / 2)] ?? 0.5
   const { x, y } = pieceAt(share)
   return {
     text: cut.isOneWay ? oneWayText([cut]) : t('{from}–{to} cut', { from: cut.from, to: cut.to }),
-    pieces: [{ ...pieceAt(share), angle: angleOn(curve, share) }],
-    spots: [-30, 30, -48, 48, 0].flatMap((dy) => [0, 70, -70].map((dx) => ({ x: x + dx, y: y + dy }))),
+    pieces: [pieceAt(share)],
+    spots: (w > h ? [-32, 32, -50, 50] : [0, -20, 20]).flatMap((dy) =>
+      (w > h ? [0, 50, -50] : [-60, 60, 0]).map((dx) => ({ x: x + dx, y: y + dy })),
+    ),
   }
 }
