@@ -110,6 +110,19 @@ describe('two-phase commit', () => {
   })
 })
 
+test('a run opens at a given step, or at its end if it is shorter', () => {
+  const lines = ['cluster two-phase-commit', 'request client tm begin', 'deliver begin', 'crash tm']
+  expect([0, 2, 99].map((at) => new Viewer({ lines, at }).scene.at)).toEqual([0, 2, 3])
+})
+
+test('a new run comes with a preview of its future, which leaves the run alone', () => {
+  const viewer = new Viewer(startOf('two-phase-commit'))
+  const labels = viewer.opened.preview!.flatMap(({ messages }) => messages.map(({ label }) => label))
+  expect(labels).toEqual(expect.arrayContaining(['prepare', 'commit']))
+  expect(viewer.scene.steps).toBe(0)
+  expect(viewer.ask({ kind: 'act', action: { kind: 'request' } }).preview).toBeUndefined()
+})
+
 test('nodes that are cut off share one side, and reconnect one by one', () => {
   const viewer = new Viewer(startOf('raft-log'))
   const away = (node: string): string[] => {
@@ -123,9 +136,7 @@ test('a one-way cut stops a node from receiving, then from sending, and then hea
   const viewer = new Viewer(startOf('raft-log'))
   const click = (): string[] => {
     viewer.act({ kind: 'oneWay', node: 'n2' })
-    const { links, nodes } = viewer.scene
-    const cut = links.filter(({ state }) => state !== 'open')
-    return cut.map(({ a, b, state }) => `${state} ${nodes[a]!.name}>${nodes[b]!.name}`)
+    return viewer.scene.cuts.map(({ from, to, isOneWay }) => `${isOneWay ? 'oneWay' : 'cut'} ${from}>${to}`)
   }
   const others = ['n1', 'n3', 'n4', 'n5']
   expect(click()).toEqual(others.map((name) => `oneWay ${name}>n2`))

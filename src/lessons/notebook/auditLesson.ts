@@ -15,6 +15,7 @@ interface LessonAudit {
   readonly issues: readonly LessonIssue[]
   /** The lesson's source, updated with the current output of its cells. */
   readonly text: string
+  readonly cells: readonly CellState[]
 }
 
 interface LessonAuditOptions {
@@ -64,7 +65,7 @@ export async function auditLesson(
     ...claims.flat(),
     ...challengeIssues(lesson, notebook),
   ]
-  return { issues: issues.sort((a, b) => a.line - b.line), text }
+  return { issues: issues.sort((a, b) => a.line - b.line), text, cells: notebook.cells }
 }
 
 const CLAIMS = 'see "Claims" in lessons/README.md'

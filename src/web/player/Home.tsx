@@ -2,8 +2,9 @@
 import { type ReactNode, useEffect } from 'react'
 import { PLAYGROUND_PAGE } from '../../lessons/format/pages/siteNames.ts'
 import { type Controller, usePlayerState } from './controller.ts'
-import { Events, Logs } from './NodeTables.tsx'
-import { Stage } from './Stage.tsx'
+import { Events } from './Events.tsx'
+import { Logs } from './Logs.tsx'
+import { LiveStage } from './LiveStage.tsx'
 import { FIRST_PROTOCOL, HOME_START } from './starts.ts'
 import { PlayKey } from './Transport.tsx'
 import { leaderOf } from './tips.ts'
@@ -22,7 +23,7 @@ export function Home({ controller }: { readonly controller: Controller }): React
   return (
     <div className="sbp-home">
       <div className="sbp-figure">
-        <Stage {...{ controller, scene }} tool="crash" />
+        <LiveStage controller={controller} tool="crash" />
       </div>
       <div className="sbp-intro">
         <p className="lead" role="status">
@@ -46,7 +47,7 @@ export function Home({ controller }: { readonly controller: Controller }): React
         </div>
       </div>
       <div className="sbp-side">
-        <Logs nodes={scene.nodes} />
+        <Logs scene={scene} />
         <Events scene={scene} />
       </div>
       <a className="sbp-dare" href={`${PLAYGROUND_PAGE}#${FIRST_PROTOCOL}`}>

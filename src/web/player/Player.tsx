@@ -2,10 +2,9 @@
 import { type ReactNode, useId, useState } from 'react'
 import { type Controller, usePlayerState } from './controller.ts'
 import type { Tool, Violation } from './messages.ts'
-import { Events } from './NodeTables.tsx'
 import { Panels } from './Panels.tsx'
 import { Sharing } from './Sharing.tsx'
-import { Stage } from './Stage.tsx'
+import { LiveStage } from './LiveStage.tsx'
 import { Transport } from './Transport.tsx'
 import { WORDS } from './words.ts'
 
@@ -56,7 +55,7 @@ export function Player({ controller, hasLinks, intro, tip, sequel }: PlayerProps
         {alert}
       </div>
       <div className="sbp-figure">
-        <Stage {...{ controller, scene, tool }} />
+        <LiveStage {...{ controller, tool }} />
         <Tools tool={tool} onChange={setTool} />
       </div>
       <div className="sbp-side">
@@ -76,7 +75,6 @@ export function Player({ controller, hasLinks, intro, tip, sequel }: PlayerProps
           </button>
         </div>
         <Panels {...{ controller, scene }} />
-        <Events scene={scene} />
       </div>
       <Transport {...{ controller, scene }} />
       <div className="sbp-foot">

@@ -6,6 +6,7 @@ import { WORDS } from './words.ts'
 
 export interface PlayerState {
   readonly scene: Scene | null
+  readonly preview: NonNullable<PlayerReply['preview']>
   readonly isPlaying: boolean
   readonly speed: number
   readonly problem: string | null
@@ -19,7 +20,7 @@ const MAX_FRAME_MS = 100
 const JUMP_MS = 1_200
 
 export class Controller {
-  state: PlayerState = { scene: null, isPlaying: false, speed: 1, problem: null, busyWith: null }
+  state: PlayerState = { scene: null, preview: [], isPlaying: false, speed: 1, problem: null, busyWith: null }
   motion: Motion = { timeUs: 0, position: 0, progress: [] }
   /** Playback rests while the player is scrolled out of view. */
   isVisible = true
@@ -149,7 +150,7 @@ export class Controller {
     const reply = await this.engine.ask(request)
     const { motion, scene, stop, problem = stop === 'limit' ? WORDS.atLimit : undefined } = reply
     this.motion = motion ?? this.motion
-    if (scene !== undefined) this.state = { ...this.state, scene }
+    if (scene !== undefined) this.state = { ...this.state, scene, preview: reply.preview ?? this.state.preview }
     if (problem !== undefined) this.state = { ...this.state, problem }
     if (stop === undefined) this.notify()
     else this.pause()

@@ -1,5 +1,6 @@
 /** The plain data that the player's page and its engine exchange. Each request gets one reply. */
-import type { LiveMessage, LiveNode, LiveTimer } from '../../core/base/liveView.ts'
+import type { LiveMessage, LiveTimer } from '../../core/base/liveView.ts'
+import type * as Drawn from '../../core/base/scene.ts'
 import type { Line, Tone } from '../../core/base/view.ts'
 import type { PictureKind } from '../../core/draw/pictures/runPicture.ts'
 
@@ -8,8 +9,8 @@ export interface Start {
   readonly token?: string
   /** Scenario commands. They must never come from a link. */
   readonly lines?: readonly string[]
-  /** Default: `end`. */
-  readonly at?: 'start' | 'end'
+  /** A number counts the steps already taken. Default: `end`. */
+  readonly at?: 'start' | 'end' | number
   /** How many client requests the engine sends by itself, each when the cluster has gone quiet. */
   readonly requests?: number
   /** The properties that the run is a counterexample for. Blocking is then reported only if it is one of them. */
@@ -48,6 +49,8 @@ export interface PlayerReply {
   readonly motion?: Motion
   /** Left out if it is the same as in the previous reply. */
   readonly scene?: Scene
+  /** Samples of a run that has just been opened or changed by a command, for the stage's layout. */
+  readonly preview?: readonly Drawn.Scene[]
   /** Why playback should stop here. */
   readonly stop?: 'violation' | 'end' | 'limit'
   /** Why the request failed, or a warning about the run. */
@@ -76,10 +79,8 @@ export interface Motion {
   readonly progress: readonly number[]
 }
 
-export type Hue = 'plain' | 'good' | 'warn' | 'bad' | `c${number}`
-
 /** What changes with a step. Its size is bounded, whatever the run. */
-export interface Scene {
+export interface Scene extends Drawn.Scene {
   readonly program: string
   /** The faulty variants in effect, each as `rule=name`. */
   readonly rules: readonly string[]
@@ -91,10 +92,8 @@ export interface Scene {
   readonly isIdle: boolean
   readonly takesRequests: boolean
   readonly nodes: readonly SceneNode[]
-  readonly clients: readonly string[]
+  /** The messages in flight. */
   readonly messages: readonly SceneMessage[]
-  /** The pairs of nodes that have exchanged a message or are cut off from each other. */
-  readonly links: readonly SceneLink[]
   readonly isPartitioned: boolean
   /** Newest first. */
   readonly events: readonly { readonly when: number; readonly text: string; readonly tone: Tone }[]
@@ -105,26 +104,13 @@ export interface Scene {
   readonly panels: readonly PanelName[]
 }
 
-/** `a` and `b` are indexes of nodes. In a `oneWay` link, only the messages from `a` to `b` are lost. */
-export interface SceneLink {
-  readonly a: number
-  readonly b: number
-  readonly state: 'open' | 'cut' | 'oneWay'
-}
-
-/** `role` is empty if all nodes have the same one. */
-export interface SceneNode extends Pick<LiveNode, 'name' | 'role' | 'status' | 'mood' | 'log' | 'logStart'> {
-  readonly term: LiveNode['term']
+export interface SceneNode extends Drawn.SceneNode {
   readonly timer: LiveTimer | null
-  readonly hue: Hue
   /** Whether a partition separates the node from the largest group. */
   readonly isCutOff: boolean
-  readonly values: readonly { readonly column: string; readonly text: string; readonly hue: Hue }[]
 }
 
-export interface SceneMessage extends Omit<LiveMessage, 'term'> {
-  readonly hue: Hue
-}
+export interface SceneMessage extends Drawn.SceneMessage, Pick<LiveMessage, 'sentUs' | 'dueUs' | 'isRepeat'> {}
 
 export interface Violation {
   /** Null if a handler threw. */
@@ -145,7 +131,7 @@ export interface History {
 
 export interface Stretch {
   readonly from: number
-  readonly hue: Hue
+  readonly hue: Drawn.Hue
   readonly look: 'leads' | 'plain' | 'paused' | 'down'
 }
 

@@ -10,7 +10,7 @@ import type { Connection, Start } from './messages.ts'
 import { Player } from './Player.tsx'
 import { Playground } from './Playground.tsx'
 import './player.css'
-import './stage.css'
+import './transport.css'
 import './panels.css'
 import './pages.css'
 

@@ -1,6 +1,6 @@
 /** The text that the player, the playground and the home page's cluster show. */
 import { t } from '../../core/base/language.ts'
-import type { PanelName, SceneNode, Tool } from './messages.ts'
+import type { PanelName, Tool } from './messages.ts'
 
 export const WORDS = {
   starting: t('Starting the cluster…'),
@@ -23,7 +23,6 @@ export const WORDS = {
   alreadyArrived: t('That message has already arrived.'),
   pictureTooLarge: t('This picture is too large to show here.'),
   suggestion: (text: string): string => t(' (did you mean {text}?)', { text }),
-  deleted: t('deleted'),
 
   cluster: t('The cluster'),
   clickTo: t('Click a node to'),
@@ -36,11 +35,7 @@ export const WORDS = {
   undo: { down: t('Restart'), paused: t('Resume'), cutOff: t('Reconnect') },
   nodeAction: (verb: string, node: string, caption: string): string =>
     `${verb} ${node}${caption === '' ? '' : ` (${caption})`}`,
-  moods: { down: t('down'), paused: t('paused'), byzantine: t('Byzantine') } as {
-    [mood in SceneNode['mood']]?: string
-  },
-  legend: t('A ring is a timer, and a hollow dot is a reply. Click a message to lose it.'),
-  loseMessage: (label: string): string => t('{label}: click to lose it', { label }),
+  legend: t('The bar in a node is its timer. Click a message to lose it.'),
 
   request: t('Send a request'),
   partition: t('Partition'),
@@ -58,7 +53,7 @@ export const WORDS = {
   partitionBand: t('partition'),
 
   views: t('Views of the run'),
-  now: t('State'),
+  now: t('Now'),
   panels: {
     ring: t('Ring'),
     votes: t('Votes'),
@@ -69,17 +64,6 @@ export const WORDS = {
     timeline: t('Timeline'),
     properties: t('Properties'),
   } satisfies Record<PanelName, string>,
-  node: t('Node'),
-  logs: t('Logs'),
-  values: t('What each node knows'),
-  noState: t('nothing yet'),
-  committed: t('committed'),
-  uncommitted: t('not committed'),
-  hueIsTerm: t('color is the term'),
-  entry: (term: number | undefined, isCommitted: boolean): string => {
-    const state = isCommitted ? t('committed') : t('not committed')
-    return term === undefined ? state : t('term {term}, {state}', { term, state })
-  },
   events: t('Latest events'),
   verdicts: { holds: t('holds so far'), broken: t('violated'), open: t('undecided') },
 

@@ -1,4 +1,4 @@
-/** Runs built-in lessons in full, and compares them with the output in their text. */
+/** Runs built-in lessons in full, compares them with the output in their text, and checks their stages' layout. */
 
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -12,6 +12,7 @@ import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { auditLesson } from '../../../src/lessons/notebook/auditLesson.ts'
 import { CellRunner } from '../../../src/lessons/notebook/claims/cellRunner.ts'
 import { Kernel } from '../../../src/lessons/notebook/kernel/kernel.ts'
+import { stageFlaws } from '../../teaching/html/stageFlaws.ts'
 import { partOf } from '../parts.ts'
 
 export function auditLessons(part: string): void {
@@ -27,7 +28,7 @@ export function auditLessons(part: string): void {
     async (file) => {
       const source = readLessonSource(folder, file)
       const updates = inject('update')
-      const { issues, text } = await auditLesson(parseLesson(file, source), source, {
+      const { issues, text, cells } = await auditLesson(parseLesson(file, source), source, {
         input,
         entry,
         run: (lesson, cell) => runner.run(lesson, cell),
@@ -36,6 +37,12 @@ export function auditLessons(part: string): void {
       for (const changed of updates ? changedFiles(file, source, text) : [])
         writeFileSync(join(folder, changed.file), changed.text)
       expect(issues).toEqual([])
+      const stages = cells.filter(({ figure }) => figure?.picture === 'stage')
+      const flaws = stages.flatMap(({ cell, figure }) => {
+        const shown = figure!.steps.map(({ scene }) => scene)
+        return stageFlaws(figure!.scenes, shown).map((flaw) => `${cell.id}: ${flaw}`)
+      })
+      expect(flaws).toEqual([])
       if (!updates) expect(text).toBe(source)
     },
   )

@@ -1,5 +1,5 @@
 /** Reduces a run at one step to the scene that is drawn, with a bound on every list and text. */
-import type { LiveMessage, LiveNode } from '../../base/liveView.ts'
+import type { LiveMessage, LiveNode, LiveView } from '../../base/liveView.ts'
 import type { Scene, SceneClient, SceneCut, SceneMessage, SceneNode } from '../../base/scene.ts'
 import { ellipsize } from '../../base/text.ts'
 import type { Body } from '../../node/node.ts'
@@ -12,9 +12,10 @@ import { messageHue, nodeHue, recordHue, toneHue } from './hues.ts'
 
 const MAX = { messages: 120, clients: 8, entries: 64, values: 12, name: 24, label: 32, value: 80 }
 
-export function sceneAt(trace: Trace, at: number): Scene {
+/** Pass a `view` to show a time between this step and the next. */
+export function sceneAt(trace: Trace, at: number, view: LiveView = liveViewOf(trace, at)): Scene {
   const world = trace.worlds[at]!
-  const { nodes, inFlight } = liveViewOf(trace, at)
+  const { nodes, inFlight } = view
   const hasRoles = new Set(nodes.map(({ role }) => role)).size > 1
   return {
     timeMs: world.timeUs / 1000,

@@ -4,7 +4,7 @@ import { WORDS } from '../words.ts'
 
 export const MAX_STEPS = 10_000
 const MAX_NODES = 32
-export const MAX_NAME = 40
+const MAX_NAME = 40
 
 /** Throws `RangeError` if a run is too large to play. */
 export function checkSize(names: Story['names'], steps: number): void {

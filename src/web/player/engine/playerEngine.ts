@@ -13,6 +13,7 @@ import { findBug } from './findBug.ts'
 import { checkSize, MAX_STEPS } from './limits.ts'
 import { outputOf, panelOf } from './panels.ts'
 import { Playhead } from './playhead.ts'
+import { previewOf } from './previewOf.ts'
 import { Recording } from './recording.ts'
 import { sceneOf } from './sceneOf.ts'
 
@@ -101,7 +102,8 @@ export class PlayerEngine {
     this.adoptRun()
     this.requestsLeft = start.requests ?? 0
     this.quietMs = QUIET_MS
-    if (start.at === 'start') this.playhead.seek(0)
+    const { at = 'end' } = start
+    if (at !== 'end') this.playhead.seek(at === 'start' ? 0 : at)
     return { ...this.frame(), ...(problem !== null && { problem: ellipsize(problem, 600) }) }
   }
 
@@ -184,8 +186,9 @@ export class PlayerEngine {
     if (this.sent?.key.every((part, i) => part === key[i]))
       return { motion: playhead.motion(this.sent.scene.messages) }
     const scene = sceneOf(playhead, view)
+    const isNewRun = this.sent?.key[0] !== playhead
     this.sent = { scene, key }
-    return { scene, motion: playhead.motion(scene.messages) }
+    return { scene, motion: playhead.motion(scene.messages), ...(isNewRun && { preview: previewOf(recording) }) }
   }
 
   private catalog(): CatalogEntry[] {

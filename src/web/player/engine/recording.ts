@@ -1,4 +1,5 @@
 /** Holds the steps of the run in the player, with what the scrubber and the verdict need to know about them. */
+import { nodeHue } from '../../../core/draw/figure/hues.ts'
 import { chronicleAt } from '../../../core/draw/live/chronicle.ts'
 import { sendRequest } from '../../../core/draw/live/liveActions.ts'
 import { followStep, observerOf } from '../../../core/draw/observed/observedCards.ts'
@@ -8,9 +9,8 @@ import type { StepRecord } from '../../../core/world/draft.ts'
 import type { Model } from '../../../core/world/model.ts'
 import type { AnyProperty } from '../../../core/world/property.ts'
 import { defaultProperties } from '../../../core/world/protocol.ts'
-import { linkText, type World } from '../../../core/world/world.ts'
+import type { World } from '../../../core/world/world.ts'
 import type { History, Stretch, Violation } from '../messages.ts'
-import { nodeHue } from './hues.ts'
 import { newViolations } from './violations.ts'
 
 /** Older stretches are left off the scrubber. */
@@ -25,8 +25,6 @@ export class Recording {
   violations: readonly Violation[] = []
   /** The step that sent each message, by id. */
   readonly sentAt = new Map<number, number>()
-  /** The step at which each link first carried a message. */
-  readonly firstUse = new Map<string, number>()
   private lanes: Stretch[][]
   private partitions: History['partitions'] = []
 
@@ -91,13 +89,12 @@ export class Recording {
     this.violations = this.violations.filter(({ step }) => step <= at)
     this.lanes = this.lanes.map((lane) => lane.filter(({ from }) => from <= at))
     this.partitions = this.partitions.filter(({ from }) => from <= at)
-    for (const [link, step] of this.firstUse) if (step > at) this.firstUse.delete(link)
   }
 
   /** Adds the latest state to the history. */
   private note(): void {
     const from = this.steps
-    const { cut, wire } = this.worlds[from]!
+    const { cut } = this.worlds[from]!
     for (const [i, node] of chronicleAt(this, from).nodes.entries()) {
       const { mood } = node
       const look = mood === 'down' || mood === 'paused' || mood === 'leads' ? mood : 'plain'
@@ -107,7 +104,5 @@ export class Recording {
     const isOn = cut.length > 0
     if (isOn !== (this.partitions.at(-1)?.isOn ?? false))
       this.partitions = [...this.partitions, { from, isOn }]
-    for (const link of wire.map((one) => linkText(one.from, one.to)))
-      if (!this.firstUse.has(link)) this.firstUse.set(link, from)
   }
 }

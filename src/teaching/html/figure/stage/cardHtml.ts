@@ -2,7 +2,7 @@
 import { tn } from '../../../../core/base/language.ts'
 import { type SceneClient, type SceneNode, termHue } from '../../../../core/base/scene.ts'
 import { escapeXml } from '../../../../core/draw/svgParts.ts'
-import { type CardShape, rowHeight } from './cardShape.ts'
+import { type CardShape, rowWidth } from './cardShape.ts'
 import { badgeOf, entryWidth, replyText } from './survey.ts'
 
 /** The room for the ellipsis that stands for earlier entries. */
@@ -20,17 +20,16 @@ export function nodeHtml(node: SceneNode, shape: CardShape): string {
   ].join('')
 }
 
-function valuesHtml({ values }: SceneNode, { lines, rows }: CardShape): string {
+function valuesHtml({ values }: SceneNode, { lines, rows, inner }: CardShape): string {
   const filled = values.filter(({ text }) => text !== '').map(({ column }) => column)
   const hidden = filled.length > rows ? filled.length - rows + 1 : 0
   const columns = lines.size <= rows ? [...lines.keys()] : filled.slice(hidden)
   const html = columns.map((column) => {
     const { text = '', hue = 'plain' } = values.find((value) => value.column === column) ?? {}
-    const count = lines.get(column) ?? 0
     const value = text === '' ? '<span>–</span>' : `<b class="h-${escapeXml(hue)}">${escapeXml(text)}</b>`
-    const style = count === 0 ? '' : ` style="height:${rowHeight(count)}px;--lines:${count}"`
-    const look = count === 0 || text === '' ? 'st-row' : 'st-row st-tall'
-    return `<span class="${look}"${style}><span>${escapeXml(column)}</span> ${value}</span>`
+    const isTall = text !== '' && rowWidth(column, text) > inner
+    const look = isTall ? `class="st-row st-tall" style="--lines:${lines.get(column)}"` : 'class="st-row"'
+    return `<span ${look}><span>${escapeXml(column)}</span> ${value}</span>`
   })
   if (hidden > 0 && rows > 0) html.push(`<span class="st-row">${tn(hidden, '+{n} more', '+{n} more')}</span>`)
   return html.join('')

@@ -50,11 +50,11 @@ export function cardShape(name: string, role: RoleSurvey, maxWidth: number, node
 }
 
 /** A column's name is in a lighter weight, which is narrower. */
-function rowWidth(column: string, text: string): number {
+export function rowWidth(column: string, text: string): number {
   return textPixels(column, 11.5) + CHIP + textPixels(text)
 }
 
-export function rowHeight(lines: number): number {
+function rowHeight(lines: number): number {
   return ROW + (lines === 0 ? 0 : lines * LINE + 2)
 }
 

@@ -17,8 +17,9 @@ export interface Label {
 export interface Pill extends Label {
   readonly messages: readonly SceneMessage[]
   readonly curve: Curve
-  /** How far along the curve the pill is. */
+  /** How far along the curve the pill is, and how far its trail goes. */
   readonly share: number
+  readonly reached: number
 }
 
 export interface Labels {
@@ -60,10 +61,10 @@ function placeAround(
   const pieces = walls.flatMap((wall) => wall.pieces)
   const isFree = (box: Box): boolean => !taken.some((one) => overlaps(box, one, 2))
   const boxAt = ({ x, y }: Point, w: number, h: number): Box => {
-    return { x: clamp(x, w / 2 + 1, frame.w - w / 2 - 1), y: clamp(y, h / 2, frame.h - h / 2), w, h }
+    return { x: clamp(x, w / 2, frame.w - w / 2), y: clamp(y, h / 2, frame.h - h / 2), w, h }
   }
   const wallNames = walls.flatMap(({ text, spots }) => {
-    const box = spots.map((spot) => boxAt(spot, Math.min(frame.w - 2, textPixels(text) + 12), NAME_HEIGHT)).find(isFree)
+    const box = spots.map((spot) => boxAt(spot, Math.min(frame.w, textPixels(text) + 12), NAME_HEIGHT)).find(isFree)
     if (box === undefined) return []
     taken.push(box)
     return [{ box, text }]
@@ -84,7 +85,7 @@ function placeAround(
     const others = isBusy ? [] : bundles.filter((other) => other.link !== link)
     let best = { cost: Number.POSITIVE_INFINITY, room: null as Pick<Pill, 'box' | 'share'> | null }
     for (const nudge of from === to ? ORBIT : NUDGES)
-      for (const share of from === to ? [wanted] : SHARES) {
+      for (const share of from === to ? [wanted] : [wanted, ...SHARES]) {
         let cost = Math.abs(share - wanted) * (w + h) + 70 * Math.abs(nudge) + (share > last ? 400 : 0)
         if (cost >= best.cost) continue
         const { x, y } = pointOn(curve, share)
@@ -104,13 +105,13 @@ function placeAround(
     const first = messages[0]!
     // The pills of one link start apart, so that the first doesn't take the room of two.
     const sharing = bundles.filter((other) => other.link === link).length
-    const wanted = shareAt(layout, first, curve, progressOf?.(first) ?? (sharing > 1 ? 0.15 : 0.5))
+    const wanted = shareAt(layout, first, curve, progressOf?.(first) ?? (sharing > 1 ? 0.22 : 0.5))
     const isShown = pills.some(({ text }) => text.startsWith(first.label))
     for (const text of textsOf(messages).slice(isShown && isBusy ? -1 : 0)) {
-      const room = pillWidth(text) < frame.w - 2 ? findRoom(bundle, wanted, pillWidth(text)) : null
+      const room = pillWidth(text) < frame.w ? findRoom(bundle, wanted, pillWidth(text)) : null
       if (room === null) continue
       taken.push(room.box)
-      pills.push({ ...room, text, messages, curve })
+      pills.push({ ...room, text, messages, curve, reached: progressOf ? wanted : room.share })
       break
     }
   }
@@ -119,7 +120,7 @@ function placeAround(
 }
 
 /** Maps progress to the part of a curve between its cards. A message that a partition stops gets halfway. */
-export function shareAt(
+function shareAt(
   { cards }: StageLayout,
   message: SceneMessage,
   curve: Curve,
@@ -150,7 +151,7 @@ function bundlesOf(messages: readonly SceneMessage[]): SceneMessage[][] {
 function textsOf(messages: readonly SceneMessage[]): string[] {
   const { label } = messages[0]!
   const count = messages.length > 1 ? `×${messages.length}` : ''
-  const suffix = messages.every((one) => one.label === label) ? count : `+${messages.length - 1}`
+  const suffix = messages.every((one) => one.label === label) ? count : `(+${messages.length - 1})`
   return [
     ...[label, ellipsize(label, 14), ellipsize(label, 8)].map((one) => `${one} ${suffix}`.trim()),
     count,

@@ -38,6 +38,7 @@ const FAR = 10_000
 const UNFIT = 100_000
 /** The narrowest gap in a row that links pass through. */
 const AISLE = 56
+const [MIN_GAP, MAX_GAP] = [6, 340]
 
 /** The cards are centered on x = 0. A `kept` plan is used again if it fits, so that nodes don't swap places. */
 export function placeNodes(survey: Survey, width: number, kept?: Plan): NodePlaces {
@@ -71,10 +72,10 @@ function place(needs: Needs, plan: Plan, penalty: number): NodePlaces {
     const tier = tiers[i]!
     const sizes = tier.map((name) => shapeOf(name)[isRows ? 'w' : 'h'])
     const gaps = isRows
-      ? { passing: 340, within: label + 90, none: Math.max(36, label + 24 - sizes[0]!) }
+      ? { passing: MAX_GAP, within: label + 90, none: Math.max(36, label + 24 - sizes[0]!) }
       : { passing: sizes[0]! + 80, within: 68, none: 16 }
     const room = isRows ? (width - sum(sizes)) / Math.max(1, tier.length - 1) : FAR
-    for (const [k, span] of spread(sizes, clamp(room, 8, gaps[traffic[i]!])).entries()) {
+    for (const [k, span] of spread(sizes, clamp(room, MIN_GAP, gaps[traffic[i]!])).entries()) {
       const { w, h } = shapeOf(tier[k]!)
       cards.set(tier[k]!, { ...pointAt(center, span.center), w, h })
       zones.set(tier[k]!, boxAround(pointAt(from, span.from), pointAt(to, span.to)))
@@ -101,7 +102,7 @@ function shapesFor(needs: Needs, { tiers, isRows }: Plan, traffic: readonly Traf
   const { survey, width, label, roleOf } = needs
   const rooms = tiers.map((tier, i) => {
     const count = isRows ? tier.length : tiers.length
-    const gapInRow = traffic[i] === 'none' ? 6 : AISLE
+    const gapInRow = traffic[i] === 'none' ? MIN_GAP : AISLE
     return (width - (isRows ? gapInRow : minColumnGap(label)) * (count - 1)) / count
   })
   return new Map(
@@ -114,7 +115,7 @@ function shapesFor(needs: Needs, { tiers, isRows }: Plan, traffic: readonly Traf
 
 /** Rows around an open middle can be closer, because messages have room there. */
 function rowGap({ survey, roleOf }: Needs, traffic: readonly Traffic[]): number {
-  if (roleOf.size > CROWD) return survey.splits.size > 0 ? 16 : 6
+  if (roleOf.size > CROWD) return survey.splits.size > 0 ? 16 : MIN_GAP
   const gap = survey.traffic === 0 ? 28 : clamp(50 + survey.traffic * 12, 70, 130)
   return traffic.includes('passing') ? Math.min(gap, 72) : gap
 }
@@ -131,8 +132,8 @@ function columnGap({ survey, label }: Needs, tiers: Tiers, spare: number): numbe
   })
   const gaps = Math.max(1, tiers.length - 1)
   const withClients = (spare - sum(beside)) / gaps
-  const wanted = label * (survey.traffic > 2 ? 2 : 1) + 150
-  return Math.min(wanted, withClients >= label + 40 + 10 * survey.traffic ? withClients : spare / gaps)
+  if (withClients < label + 40 + 10 * survey.traffic) return Math.min(MAX_GAP, spare / gaps)
+  return Math.min(MAX_GAP, withClients, label * (survey.traffic > 2 ? 2 : 1) + 150)
 }
 
 /** Lines up items around zero, and gives each the span that reaches halfway to its neighbors. */

@@ -25,7 +25,7 @@ export interface StageLayout extends Omit<NodePlaces, 'cost'> {
   curveOf(from: string, to: string): Curve | null
 }
 
-/** The margins leave room for the name of a wall, and for the count of messages that don't fit. */
+/** The bottom margin has room for the count of messages that don't fit. */
 const [SIDE, TOP, BOTTOM] = [4, 12, 22]
 export const PILL_HEIGHT = 22
 /** Where along a link to look for room, from its start to its end. */
@@ -39,16 +39,15 @@ export function layOutStage(survey: Survey, width: number, kept?: Plan): StageLa
   for (const name of survey.clients.keys())
     placed.set(name, placeClient(name, survey, placed, nodes, width - 2 * SIDE))
   const bounds = boundsOf([...placed.values()])
-  const top = TOP + (survey.splits.size > 0 ? 10 : 0)
   const shifted = (boxes: NodePlaces['cards']): Map<string, Box> =>
     new Map(
       [...boxes].map(([name, box]) => [
         name,
-        { ...box, x: box.x - bounds.x + width / 2, y: box.y - bounds.y + bounds.h / 2 + top },
+        { ...box, x: box.x - bounds.x + width / 2, y: box.y - bounds.y + bounds.h / 2 + TOP },
       ]),
     )
   const cards = shifted(placed)
-  const height = Math.ceil(bounds.h + top + BOTTOM)
+  const height = Math.ceil(bounds.h + TOP + BOTTOM)
   const frame = { x: width / 2, y: height / 2, w: width, h: height }
   const curves = new Map<string, Curve>()
   const curveOf = (from: string, to: string): Curve | null => {
@@ -94,7 +93,7 @@ function placeClient(
       if (apartX < (home.w + w) / 2 + gap && apartY < (home.h + h) / 2 + 44) continue
       const growth = Math.max(0, Math.abs(box.y - bounds.y) + h / 2 - bounds.h / 2)
       let cost =
-        distance(box, home) + 1.5 * growth + Math.min(apartX, apartY) / 2 - distance(box, bounds) / 10
+        distance(box, home) + 2.5 * growth + Math.min(apartX, apartY) / 2 - distance(box, bounds) / 10
       if (cost >= best.cost || boxes.some((other) => overlaps(box, other, 12))) continue
       cost += 300 * boxes.filter((other) => other !== home && crosses(box, home, other)).length
       cost += 300 * lines.filter(([a, b]) => crosses(a!, b!, { ...box, w: w + 40, h: h + 24 })).length

@@ -71,6 +71,7 @@ function nodePart({ cards, shapes }: StageLayout, node: SceneNode, before: Scene
   const attributes = {
     class: `st-node h-${node.mood === 'down' ? 'bad' : node.hue} st-${node.mood}${changed}`,
     style: boxStyle(cards.get(node.name)!),
+    'data-node': node.name,
     title: [`${node.name} ${node.role}`.trim(), ...values].join('\n'),
   }
   return { key: `node ${node.name}`, attributes, html }
@@ -93,8 +94,8 @@ function lookOf({ fate, hue }: SceneMessage): string {
   return fate === 'arrives' ? `h-${hue}` : `h-bad st-stuck${fate === 'lost' ? ' st-lost' : ''}`
 }
 
-function trailPart({ messages: [first], curve, share }: Pill): Part {
-  const traveled = pathOf([curve[0], between(curve[0], curve[1], share), pointOn(curve, share)])
+function trailPart({ messages: [first], curve, reached }: Pill): Part {
+  const traveled = pathOf([curve[0], between(curve[0], curve[1], reached), pointOn(curve, reached)])
   return {
     key: `trail ${first!.id}`,
     attributes: { class: `st-trail ${lookOf(first!)}` },
@@ -109,7 +110,7 @@ export function pillPart({ messages, curve, share, box, text }: Pill): Part {
   const title = messages.map(messageText).join('\n')
   return {
     key: `message ${first.id}`,
-    attributes: { class: `st-message ${lookOf(first)}`, style: boxStyle(box) + turn, role: 'img', title },
+    attributes: { class: `st-message ${lookOf(first)}`, style: boxStyle(box) + turn, role: 'img', title, 'data-message': `${first.id}` },
     html: `<svg viewBox="0 0 10 10"><path d="${icon}"/></svg>${text && `<span>${escapeXml(text)}</span>`}`,
     flight: { from: curve[0], to: first.fate === 'arrives' ? curve[2] : null },
   }

@@ -9,7 +9,7 @@ export const STAGE_STYLE = `.st-frame{container-type:inline-size;overflow-x:auto
 :is(.st-links,.st-trail)>svg{width:100%;height:100%}.st-links{stroke:var(--wire);stroke-width:1.3}.st-cut{stroke-dasharray:1 6}
 .st-trail{stroke:var(--hue);stroke-width:2}.st-trail.st-stuck{stroke-dasharray:3 5}:is(.st-trail,.st-message).h-plain{--hue:var(--h-c0)}
 .st-wall{background:repeating-linear-gradient(135deg,color-mix(in srgb,var(--hue) 65%,var(--surface)) 0 2px,var(--surface) 2px 6px)}
-.st-note{z-index:3;border-radius:9px;background:var(--surface);color:var(--hue);font-weight:600;line-height:18px;text-align:center}
+.st-note{z-index:3;overflow:hidden;text-overflow:ellipsis;border-radius:4px;background:var(--surface);color:var(--hue);font-weight:600;line-height:18px;text-align:center}
 .st>.st-node{z-index:2;display:flex;flex-direction:column;padding:20px 9px 0;border:0;background:none;font:inherit;color:inherit;text-align:left;white-space:inherit}
 .st-node::before{content:'';position:absolute;z-index:-1;inset:10px 0 0;border:1.5px solid var(--edge);border-radius:12px;background:var(--surface)}
 .st-node>span{flex:none;box-sizing:border-box;display:flex;justify-content:space-between;gap:4px;width:100%}
@@ -18,7 +18,7 @@ export const STAGE_STYLE = `.st-frame{container-type:inline-size;overflow-x:auto
 .st-node>.st-badge{position:absolute;display:block;left:50%;top:1px;translate:-50%;width:auto;max-width:100%;padding:0 8px;overflow:hidden;text-overflow:ellipsis;border:1px solid var(--hue);border-radius:10px;background:var(--hue);color:var(--surface);font-weight:600;line-height:17px}
 .st-plain>.st-badge{border-color:var(--edge);background:var(--surface);color:var(--hue);font-weight:500}
 .st-row{height:23px;padding-top:3px}.st-row b{box-sizing:border-box;flex:none;padding:0 6px;border-radius:5px;background:var(--tint);color:var(--hue)}
-.st-node>.st-tall{flex-direction:column;justify-content:start;gap:0}.st-tall span{flex:none;line-height:18px}
+.st-node>.st-tall{flex-direction:column;justify-content:start;gap:0;height:auto}.st-tall span{flex:none;line-height:18px}
 .st-tall b{align-self:start;display:-webkit-box;-webkit-box-orient:vertical;-webkit-line-clamp:var(--lines);border-block:2px solid var(--tint);line-height:16px;white-space:normal;overflow-wrap:anywhere}
 .st-node>.st-log{justify-content:start;gap:2px;height:25px;padding-top:5px}.st-log i{box-sizing:border-box;min-width:20px;padding:0 3px;border:1px dashed var(--hue);border-radius:4px;color:var(--hue);line-height:18px;text-align:center}
 .st-log .st-done{border:1px solid var(--edge);background:color-mix(in srgb,var(--hue) 14%,var(--surface))}.st-log .st-hole{border:0;background:var(--soft)}

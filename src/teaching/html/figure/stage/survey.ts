@@ -53,8 +53,10 @@ export function surveyScenes(scenes: readonly Scene[], survey: Survey = emptySur
       addLink(survey, name, to, '')
     }
     for (const { from, to, label } of messages) addLink(survey, from, to, label)
-    for (const { from, to } of cuts) addLink(survey, from, to, '')
     const sides = new Map(nodes.map(({ name, side }) => [name, side]))
+    // A partition also cuts pairs that would never talk, such as two participants.
+    for (const { from, to } of cuts)
+      if (survey.roles.size === 1 || sides.get(from) === sides.get(to)) addLink(survey, from, to, '')
     if (cuts.length > 0) survey.splits.set([...sides.values()].join(), sides)
     const kinds = new Set(messages.map(({ from, to, label }) => [from, to, label].join()))
     survey.traffic = Math.max(survey.traffic, kinds.size)

@@ -1,0 +1,22 @@
+/** Lists the latest events of the run. */
+import type { ReactNode } from 'react'
+import type { Scene } from './messages.ts'
+import { WORDS } from './words.ts'
+
+export function Events({ scene: { events, isStepwise, notes } }: { readonly scene: Scene }): ReactNode {
+  return (
+    <ol className={`sbp-events${isStepwise ? ' stepwise' : ''}`} aria-label={WORDS.events}>
+      {notes.map((note) => (
+        <li key={note} className="note">
+          {note}
+        </li>
+      ))}
+      {events.slice(0, 4).map(({ when, text }, i) => (
+        <li key={i}>
+          <time>{isStepwise ? WORDS.step(when) : WORDS.time(when)}</time>
+          <span title={text}>{text}</span>
+        </li>
+      ))}
+    </ol>
+  )
+}

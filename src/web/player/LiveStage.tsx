@@ -1,0 +1,136 @@
+/** The figures' stage for a run that is still going: nodes are buttons, and messages and timers move. */
+import { type ReactNode, useEffect, useRef } from 'react'
+import { placeLabels } from '../../teaching/html/figure/stage/placeLabels.ts'
+import { layOutStage, type StageLayout } from '../../teaching/html/figure/stage/stageLayout.ts'
+import { boxStyle, type Part, stageParts } from '../../teaching/html/figure/stage/stageParts.ts'
+import { badgeOf, type Survey, surveyScenes } from '../../teaching/html/figure/stage/survey.ts'
+import { StageView, stageWidthIn } from '../figure/stageView.ts'
+import type { Controller, PlayerState } from './controller.ts'
+import type { Scene, SceneNode, Tool } from './messages.ts'
+import { WORDS } from './words.ts'
+
+interface LiveStageProps {
+  readonly controller: Controller
+  readonly tool: Tool
+}
+
+export function LiveStage({ controller, tool }: LiveStageProps): ReactNode {
+  const frame = useRef<HTMLDivElement>(null)
+  const painter = useRef<Painter>(null)
+  useEffect(() => {
+    const { paint, stop } = (painter.current = new Painter(frame.current!, controller))
+    const unsubscribe = controller.subscribe(paint)
+    return () => {
+      unsubscribe()
+      stop()
+    }
+  }, [controller])
+  useEffect(() => painter.current!.select(tool), [tool])
+  // biome-ignore lint/a11y/useSemanticElements: this is a picture with buttons in it, not a form
+  return <div ref={frame} className="st-frame sbp-stage" role="group" aria-label={WORDS.cluster} />
+}
+
+/** Draws every frame without React. */
+class Painter {
+  private readonly view = new StageView()
+  private readonly observers: readonly (ResizeObserver | IntersectionObserver)[]
+  private tool: Tool = 'crash'
+  private width: number
+  private laidOut: (Pick<PlayerState, 'preview' | 'scene'> & { layout: StageLayout; needs: string }) | null = null
+
+  constructor(
+    frame: HTMLElement,
+    private readonly controller: Controller,
+  ) {
+    frame.replaceChildren(this.view.element)
+    this.width = stageWidthIn(frame)
+    const resizes = new ResizeObserver(() => {
+      this.width = stageWidthIn(frame)
+      requestAnimationFrame(this.paint)
+    })
+    const scrolls = new IntersectionObserver((entries) => {
+      controller.isVisible = entries.at(-1)!.isIntersecting
+    })
+    resizes.observe(frame)
+    scrolls.observe(frame.closest('.sbp')!)
+    this.observers = [resizes, scrolls]
+    const dataOf = ({ target }: Event): DOMStringMap => (target as Element).closest<HTMLElement>('.st > *')?.dataset ?? {}
+    this.view.element.onclick = (event) => {
+      const node = controller.state.scene?.nodes.find(({ name }) => name === dataOf(event)['node'])
+      if (node !== undefined) void controller.act({ kind: effectOf(node, this.tool)[0], node: node.name })
+    }
+    // A message has moved on by the time that a click ends.
+    this.view.element.onpointerdown = (event) => {
+      const id = dataOf(event)['message']
+      if (id !== undefined) void controller.act({ kind: 'drop', id: Number(id) })
+    }
+  }
+
+  select(tool: Tool): void {
+    this.tool = tool
+    this.paint()
+  }
+
+  readonly stop = (): void => {
+    for (const observer of this.observers) observer.disconnect()
+  }
+
+  readonly paint = (): void => {
+    const { state, motion } = this.controller
+    const { scene } = state
+    if (scene === null) return
+    const layout = this.layoutFor(scene)
+    const progress = new Map(scene.messages.map(({ id }, i) => [id, motion.progress[i] ?? 0]))
+    // Routine traffic, such as heartbeats, is labeled only while the run is paused.
+    const messages = scene.messages.map((one) => (one.isRepeat && state.isPlaying ? { ...one, label: '' } : one))
+    const labels = placeLabels(layout, { ...scene, messages }, ({ id }) => progress.get(id)!)
+    const parts = stageParts(layout, scene, labels).map((part) => {
+      const node = scene.nodes.find(({ name }) => name === part.attributes['data-node'])
+      if (node === undefined) return part
+      const label = WORDS.nodeAction(effectOf(node, this.tool)[1], node.name, captionOf(node))
+      return { ...part, tag: 'button', attributes: { ...part.attributes, 'aria-label': label } } as const
+    })
+    const timers = scene.nodes.flatMap((node) => timerPart(layout, node, motion.timeUs) ?? [])
+    this.view.show(layout, [...parts, ...timers], false)
+  }
+
+  /** The layout grows with what the run shows, but keeps its nodes in their places while they fit. */
+  private layoutFor(scene: Scene): StageLayout {
+    const { preview } = this.controller.state
+    const { laidOut, width } = this
+    const old = laidOut?.preview === preview && laidOut.layout.frame.w === width ? laidOut : null
+    if (old?.scene === scene) return old.layout
+    const survey = old?.layout.survey ?? surveyScenes(preview)
+    const { traffic } = survey
+    // A burst of messages shouldn't push the nodes apart.
+    surveyScenes([scene], survey).traffic = traffic
+    const needs = needsOf(survey)
+    const layout = old?.needs === needs ? old.layout : layOutStage(survey, width, old?.layout)
+    this.laidOut = { preview, scene, layout, needs }
+    return layout
+  }
+}
+
+/** Returns a text that changes whenever the survey does. */
+function needsOf(survey: Survey): string {
+  return JSON.stringify(survey, (_, value) => (value instanceof Map || value instanceof Set ? [...value] : value))
+}
+
+/** Whatever the tool, a click first undoes the fault that a node already has. */
+function effectOf({ mood, isCutOff }: SceneNode, tool: Tool): readonly [Tool, string] {
+  if (mood === 'down' || mood === 'paused') return ['crash', WORDS.undo[mood]]
+  return [tool, tool === 'isolate' && isCutOff ? WORDS.undo.cutOff : WORDS.tools[tool]]
+}
+
+function captionOf(node: SceneNode): string {
+  return `${badgeOf(node) || node.role} ${node.term?.text ?? ''}`.trim()
+}
+
+/** A timer is a bar along the bottom of its card, which shrinks until the timer fires. */
+function timerPart({ cards }: StageLayout, { name, timer, hue }: SceneNode, timeUs: number): Part | null {
+  if (timer === null || timer.dueUs <= timer.startUs) return null
+  const left = Math.max(0, (timer.dueUs - timeUs) / (timer.dueUs - timer.startUs))
+  const { x, y, w, h } = cards.get(name)!
+  const style = `${boxStyle({ x, y: y + h / 2 - 4, w: w - 20, h: 3 })};scale:${left.toFixed(3)} 1`
+  return { key: `timer ${name}`, attributes: { class: `timer h-${hue}`, style }, html: '' }
+}

@@ -1,0 +1,10 @@
+/** Shows the nodes' logs beside the stage, which already has the messages and the partition. */
+import type { ReactNode } from 'react'
+import { logsHtml } from '../../teaching/html/figure/logsHtml.ts'
+import type { Scene } from './messages.ts'
+
+export function Logs({ scene }: { readonly scene: Scene }): ReactNode {
+  const html = logsHtml([{ ...scene, messages: [], cuts: [] }], 0)
+  // biome-ignore lint/security/noDangerouslySetInnerHtml: the renderer escapes every text
+  return <div dangerouslySetInnerHTML={{ __html: html }} />
+}

@@ -1,0 +1,41 @@
+/** Checks the layout of a stage without a browser, from the boxes that its elements are given. */
+import type { Scene } from '../../../src/core/base/scene.ts'
+import { placeLabels } from '../../../src/teaching/html/figure/stage/placeLabels.ts'
+import { layOutStage } from '../../../src/teaching/html/figure/stage/stageLayout.ts'
+import { stageParts } from '../../../src/teaching/html/figure/stage/stageParts.ts'
+import { surveyScenes } from '../../../src/teaching/html/figure/stage/survey.ts'
+import { STAGE_WIDTHS } from '../../../src/teaching/html/figure/stageHtml.ts'
+
+/** Lists the cards and labels that overlap or leave the picture, and any messages that it doesn't account for. */
+export function stageFlaws(
+  scenes: readonly Scene[],
+  shown: readonly number[] = [...scenes.keys()],
+  widths: readonly number[] = Object.values(STAGE_WIDTHS),
+): string[] {
+  if (shown.length === 0) return []
+  const survey = surveyScenes(scenes)
+  return widths.flatMap((width) => {
+    const layout = layOutStage(survey, width)
+    return shown.flatMap((at) => {
+      const scene = scenes[at]!
+      const labels = placeLabels(layout, scene)
+      const boxes = stageParts(layout, scene, labels)
+        .filter(({ attributes }) => /st-(?:node|client|message|note)/.test(attributes.class))
+        .map(({ key, attributes }) => {
+          const [left, top, w, h] = attributes.style.match(/-?\d+(?=px)/g).map(Number)
+          return { key, left, top, right: left + w, bottom: top + h }
+        })
+      const flaws = boxes.flatMap((a, i) => [
+        ...(a.left < 0 || a.top < 0 || a.right > width || a.bottom > layout.frame.h ? [`${a.key} is outside`] : []),
+        ...boxes
+          .slice(0, i)
+          .filter((b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom)
+          .map((b) => `${a.key} overlaps ${b.key}`),
+      ])
+      const counted = Number(/\d+/.exec(labels.rest?.text ?? '0'))
+      const missing = scene.messages.length - labels.pills.flatMap(({ messages }) => messages).length - counted
+      if (missing !== 0) flaws.push(`${missing} messages are missing`)
+      return flaws.map((flaw) => `scene ${at} at ${width} px: ${flaw}`)
+    })
+  })
+}
