@@ -30,6 +30,11 @@ export function cheapest<Item>(items: readonly Item[], costOf: (item: Item) => n
   return items[costs.indexOf(Math.min(...costs))]!
 }
 
+/** Lists offsets from zero outward, in both directions. */
+export function outward(sizes: readonly number[]): number[] {
+  return [0, ...sizes.flatMap((size) => [-size, size])]
+}
+
 export function distance(a: Point, b: Point): number {
   return Math.hypot(a.x - b.x, a.y - b.y)
 }

@@ -3,7 +3,7 @@ import { tn } from '../../../../core/base/language.ts'
 import type { Scene, SceneMessage } from '../../../../core/base/scene.ts'
 import { ellipsize } from '../../../../core/base/text.ts'
 import { textPixels } from '../textPixels.ts'
-import { type Box, boxAround, type Curve, clamp, crosses, overlaps, type Point, pointOn } from './geometry.ts'
+import { type Box, boxAround, type Curve, clamp, crosses, outward, overlaps, type Point, pointOn } from './geometry.ts'
 import { PILL_HEIGHT, SHARES, type StageLayout } from './stageLayout.ts'
 import { pairKey, pillWidth } from './survey.ts'
 import { type Wall, wallsOf } from './walls.ts'
@@ -30,12 +30,17 @@ export interface Labels {
   readonly rest: Label | null
 }
 
+/** The messages of one pill. `link` is the same for both directions. */
+interface Bundle extends Pick<Pill, 'messages' | 'curve'> {
+  readonly link: string
+}
+
 /** With more pills than this, a link gets only one, and a text that is already shown isn't repeated. */
 const MAX_LABELED = 8
 const NAME_HEIGHT = 18
 /** How far a pill may leave its link, in steps. A message from a node to itself goes around the card. */
-const NUDGES = [0, 1, -1, 2, -2, 3, -3]
-const ORBIT = Array.from({ length: 25 }, (_, i) => i - 12)
+const NUDGES = outward([1, 2, 3])
+const ORBIT = outward([3, 4, 5, 6, 7, 8, 10, 12])
 const NUDGE_STEP = 13
 
 /** `progressOf` says how far a message has traveled, from 0 to 1. It is followed as far as there is room. */
@@ -44,19 +49,24 @@ export function placeLabels(
   scene: Scene,
   progressOf?: (message: SceneMessage) => number,
 ): Labels {
-  const labels = placeAround([], layout, scene, progressOf)
-  if (labels.rest === null) return labels
-  return placeAround([restOf(layout, scene.messages.length).box], layout, scene, progressOf)
+  const attempt = (bundles: readonly Bundle[], reserved: readonly Box[]): Labels =>
+    placeAround([...layout.cards.values(), ...reserved], layout, scene, bundles, progressOf)
+  const equal = bundlesOf(layout, scene, true)
+  const separate = equal.length <= MAX_LABELED ? attempt(equal, []) : null
+  if (separate?.rest === null) return separate
+  const byLink = bundlesOf(layout, scene, false)
+  const merged = attempt(byLink, [])
+  return merged.rest === null ? merged : attempt(byLink, [restOf(layout, scene.messages.length).box])
 }
 
 function placeAround(
-  reserved: readonly Box[],
+  taken: Box[],
   layout: StageLayout,
   scene: Scene,
+  bundles: readonly Bundle[],
   progressOf?: (message: SceneMessage) => number,
 ): Labels {
-  const { frame, cards } = layout
-  const taken = [...cards.values(), ...reserved]
+  const { frame } = layout
   const walls = wallsOf(layout, scene)
   const pieces = walls.flatMap((wall) => wall.pieces)
   const isFree = (box: Box): boolean => !taken.some((one) => overlaps(box, one, 2))
@@ -70,14 +80,10 @@ function placeAround(
     return [{ box, text }]
   })
 
-  const bundles = bundlesOf(scene.messages).flatMap((messages) => {
-    const curve = layout.curveOf(messages[0]!.from, messages[0]!.to)
-    return curve === null ? [] : [{ messages, curve, link: pairKey(messages[0]!.from, messages[0]!.to) }]
-  })
   const isBusy = bundles.length > MAX_LABELED
 
   /** Finds the free place nearest to `wanted` that is on the link, before any wall, and off other traffic. */
-  const findRoom = ({ messages, curve, link }: (typeof bundles)[number], wanted: number, width: number) => {
+  const findRoom = ({ messages, curve, link }: Bundle, wanted: number, width: number) => {
     const { from, to, fate } = messages[0]!
     const { w, h } = boxAround(curve[0], curve[2])
     const blocked = SHARES.find((share) => pieces.some((one) => overlaps(boxAt(pointOn(curve, share), 8, 8), one)))
@@ -135,14 +141,17 @@ function shareAt(
   return start + (end - start) * (message.fate === 'cut' ? progress / 2 : progress)
 }
 
-/** Groups equal messages, or in heavy traffic all those of a link. The first of each label comes first. */
-function bundlesOf(messages: readonly SceneMessage[]): SceneMessage[][] {
-  const groupBy = (keyOf: (message: SceneMessage) => string): SceneMessage[][] => [
-    ...Map.groupBy(messages, (one) => [one.from, one.to, one.fate, keyOf(one)].join('\n')).values(),
-  ]
-  const equal = groupBy(({ label }) => label)
-  const bundles = equal.length > MAX_LABELED ? groupBy(() => '') : equal
-  const labels = bundles.map(([first]) => first!.label)
+/** Groups the messages of each link, or only the equal ones. The first bundle of each label comes first. */
+function bundlesOf({ curveOf }: StageLayout, scene: Scene, isByLabel: boolean): Bundle[] {
+  const groups = Map.groupBy(scene.messages, ({ from, to, fate, label }) =>
+    [from, to, fate, isByLabel && label].join('\n'),
+  )
+  const bundles = [...groups.values()].flatMap((messages) => {
+    const { from, to } = messages[0]!
+    const curve = curveOf(from, to)
+    return curve === null ? [] : [{ messages, curve, link: pairKey(from, to) }]
+  })
+  const labels = bundles.map(({ messages }) => messages[0]!.label)
   const leading = bundles.filter((_, i) => labels.indexOf(labels[i]!) === i)
   return [...new Set([...leading, ...bundles])]
 }

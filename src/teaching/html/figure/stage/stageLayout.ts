@@ -10,6 +10,7 @@ import {
   contains,
   crosses,
   distance,
+  outward,
   overlaps,
   pointOn,
   sum,
@@ -30,8 +31,8 @@ const [SIDE, TOP, BOTTOM] = [4, 12, 22]
 export const PILL_HEIGHT = 22
 /** Where along a link to look for room, from its start to its end. */
 export const SHARES = Array.from({ length: 39 }, (_, i) => (i + 1) / 40)
-const BENDS = [0, 12, 24, 36, 50, 64, 80, 100, 130].flatMap((bend) => (bend === 0 ? [0] : [bend, -bend]))
-const CLIENT_OFFSETS = Array.from({ length: 61 }, (_, i) => (i - 30) * 14)
+const BENDS = outward([12, 24, 36, 50, 64, 80, 100, 130])
+const CLIENT_OFFSETS = outward(Array.from({ length: 26 }, (_, i) => (i + 1) * 16))
 
 export function layOutStage(survey: Survey, width: number, kept?: Plan): StageLayout {
   const nodes = placeNodes(survey, width - 2 * SIDE, kept)
@@ -88,6 +89,8 @@ function placeClient(
   }
   for (const dy of CLIENT_OFFSETS)
     for (const dx of CLIENT_OFFSETS) {
+      // The cost is at least about the distance, and the offsets only grow.
+      if (Math.abs(dx) + Math.abs(dy) > 1.5 * best.cost + 60) break
       const box = { x: clamp(home.x + dx, bounds.x - reach, bounds.x + reach), y: home.y + dy, w, h }
       const [apartX, apartY] = [Math.abs(box.x - home.x), Math.abs(dy)]
       if (apartX < (home.w + w) / 2 + gap && apartY < (home.h + h) / 2 + 44) continue
