@@ -49,6 +49,16 @@ export interface SceneMessage extends Pick<LiveMessage, 'id' | 'from' | 'to' | '
   readonly hue: Hue
   /** Whether it will arrive, can't because its link is `cut` or its receiver `down`, or has just been `lost`. */
   readonly fate: LiveMessage['fate'] | 'lost'
+  readonly carries?: CarriedEntries
+}
+
+/** The log entries in a message. */
+export interface CarriedEntries {
+  /** The index of the first entry. */
+  readonly start: number
+  readonly entries: readonly { readonly text: string; readonly term?: number }[]
+  /** The term that the receiver's entry before `start` must have, like Raft's `prevLogTerm`. */
+  readonly afterTerm?: number
 }
 
 /** If the cut is one-way, only the messages from `from` to `to` are lost. */

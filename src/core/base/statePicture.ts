@@ -18,6 +18,8 @@ export interface NodeLog {
   readonly node: string
   readonly up: boolean
   readonly leads: boolean
+  /** The node's own description, such as `leader T2`. */
+  readonly status?: string | undefined
   /** The index of the first entry. A snapshot has replaced the earlier ones. */
   readonly start: number
   readonly entries: readonly (LogCell | null)[]

@@ -26,6 +26,7 @@ const LOG = fieldsOf<NodeLog>({
   node: text,
   up: flag,
   leads: flag,
+  status: v.optional(text),
   start: count,
   entries: v.array(
     v.nullable(

@@ -1,6 +1,7 @@
 /** Defines what a protocol declares for the pictures of state, such as `show votes`. */
 
 import type { Json } from '../base/canonical.ts'
+import type { CarriedEntries } from '../base/scene.ts'
 import type { VoteKind } from '../base/statePicture.ts'
 import type { Body, OperationId } from '../node/node.ts'
 import type { PictureEntry } from '../node/picture.ts'
@@ -15,6 +16,8 @@ export interface Pictures {
   tree?(node: NodeSnapshot, steps: readonly NodeStep[]): Tree | null
   /** Returns a node's log for `show log at`, or null. Needed only if its `picture` has no `log`. */
   log?(node: NodeSnapshot): readonly (PictureEntry | null)[] | null
+  /** Returns the log entries in a message, or null. If it throws, figures show only the message's label. */
+  carries?(body: Body): CarriedEntries | null
 }
 
 /** A node at one point of a run. */

@@ -1,6 +1,7 @@
 /** Validates what the `pictures` of an instructor's protocol return. */
 
 import * as v from 'valibot'
+import type { CarriedEntries } from '../../core/base/scene.ts'
 import { memberOf, onlyFieldsOf } from '../../core/base/schema.ts'
 import type { VoteKind } from '../../core/base/statePicture.ts'
 import type { Hold, Pictures, Tree, Vote } from '../../core/world/pictures.ts'
@@ -36,6 +37,14 @@ const TREE: v.GenericSchema<unknown, Tree> = onlyFieldsOf<Tree>({
   children: v.exactOptional(v.array(v.lazy(() => TREE))),
 })
 
+const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0))
+
+const CARRIED = onlyFieldsOf<CarriedEntries>({
+  start: count,
+  entries: v.array(v.object({ text: v.string(), term: v.exactOptional(count) })),
+  afterTerm: v.exactOptional(count),
+})
+
 /** Each function throws `RangeError`, naming the first invalid field, if the result has the wrong shape. */
 export const CHECKED_PICTURES: {
   readonly [Name in keyof Pictures]-?: (result: unknown) => ReturnType<NonNullable<Pictures[Name]>>
@@ -44,6 +53,7 @@ export const CHECKED_PICTURES: {
   holds: (result) => validate(v.array(HOLD), result, 'a list of { text, untilMs }'),
   tree: (result) => validate(v.nullable(TREE), result, 'a tree or null'),
   log: (result) => (result === null ? null : (checkedPicture({ log: result }).log ?? null)),
+  carries: (result) => validate(v.nullable(CARRIED), result, '{ start, entries } or null'),
 }
 
 function validate<T>(schema: v.GenericSchema<unknown, T>, value: unknown, wanted: string): T {

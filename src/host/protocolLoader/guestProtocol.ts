@@ -241,12 +241,13 @@ class ProtocolReader {
       Object.hasOwn(CHECKED_PICTURES, name) && typeof draw === 'function'
     if (typeof own !== 'object' || own === null || !entries.every(isValid))
       throw new ProtocolProblem(
-        `"pictures" of ${this.protocolName} must be an object with any of the functions votes, holds, tree and log`,
+        `"pictures" of ${this.protocolName} must be an object with any of the functions votes, holds, tree, log and carries`,
       )
     const wrap =
       (name: keyof Pictures, draw: unknown) => (node: NodeSnapshot, steps?: readonly NodeSnapshot[]) => {
         const result = this.enter(`pictures.${name}`, () => {
-          const args = [guestSnapshot(node), steps?.map(guestSnapshot)]
+          const args =
+            name === 'carries' ? [argumentOf(node)] : [guestSnapshot(node), steps?.map(guestSnapshot)]
           const made: unknown = Reflect.apply(draw as () => unknown, undefined, args)
           return made === undefined ? undefined : copyData(made, 'the result')
         })

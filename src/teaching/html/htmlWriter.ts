@@ -11,6 +11,7 @@ import { stripControls } from '../../core/draw/controlCharacters.ts'
 import { highlight } from '../../core/draw/highlight.ts'
 import { escapeXml } from '../../core/draw/svgParts.ts'
 import { FORMER_HEADING, headingIds, plainHeading } from '../../lessons/format/headings.ts'
+import { type HtmlCell, tableHtml } from './figure/tableHtml.ts'
 
 export interface Heading {
   /** The URL fragment, without the `#`. */
@@ -36,6 +37,9 @@ const ALLOWED = new RegExp(`^</?(${ALLOWED_TAGS})>$`, 'i')
 
 /** Matches a web, email or telephone address, or a relative one, which has no scheme. */
 export const ALLOWED_URL = /^(?:(?:https?|mailto|tel):|[^:/?#]*(?:[/?#]|$))/i
+
+/** A table cell that is short and entirely bold. */
+const MARKED_CELL = /^\*\*[^*]{1,12}\*\*$/
 
 /** Maps the target of a link or image to its address on the page, or to null to render only its text. */
 export type Resolve = (href: string, kind: 'link' | 'image') => string | null
@@ -87,6 +91,18 @@ export function htmlWriter(resolve: Resolve = webLink): HtmlWriter {
         if (depth === 2) headings.push({ id, html })
         return `<h${depth} id="${id}">${html}</h${depth}>\n`
       },
+      table({ header, rows }: Tokens.Table) {
+        const cell = ({ tokens, align }: Tokens.TableCell): HtmlCell => ({
+          html: this.parser.parseInline(tokens),
+          align,
+        })
+        const marked = (one: Tokens.TableCell, column: number): HtmlCell =>
+          column > 0 && MARKED_CELL.test(one.text) ? { ...cell(one), look: 'marked' } : cell(one)
+        return `${tableHtml(
+          header.map(cell),
+          rows.map((row) => row.map(marked)),
+        )}\n`
+      },
       // Chinese has no italics.
       em({ text, tokens }: Tokens.Em) {
         return hasCjk(text) && `<strong>${this.parser.parseInline(tokens)}</strong>`
@@ -106,14 +122,7 @@ export function htmlWriter(resolve: Resolve = webLink): HtmlWriter {
     headings,
     anchors,
     prose: (text) =>
-      withAnchorsInHeadings(joinCjkHtml(stripControls(marked.parse(text, { async: false }))))
-        .trim()
-        // Make wide tables scrollable. Only generated tags can match, because any `<table>` tag written in
-        // the lesson has been escaped.
-        .replaceAll('<table>', '<div class="wide" tabindex="0"><table>')
-        .replaceAll('</table>', '</table></div>')
-        // An empty corner cell is not a header.
-        .replace(/<th[^>]*><\/th>/g, '<td></td>'),
+      withAnchorsInHeadings(joinCjkHtml(stripControls(marked.parse(text, { async: false })))).trim(),
     inline: (text) =>
       stripControls(marked.parseInline(joinCjkLines(text).replace(/\s+/g, ' ').trim(), { async: false })),
   }

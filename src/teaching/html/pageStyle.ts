@@ -1,4 +1,6 @@
 /** The stylesheet for exported pages, with light and dark themes. */
+import { TABLE_STYLE } from './figure/tableHtml.ts'
+
 export const PAGE_STYLE = `:root{color-scheme:light dark;--ink:#1f2430;--dim:#5d6572;--back:#fff;--soft:#f3f4f7;--line:#d5d9e0;--good:#1a7f37;--bad:#b3261e;--warn:#8a5a00;--accent:#1558b0;--term0:#1558b0;--term1:#0b6e75;--term2:#7b3fc4}
 @media(prefers-color-scheme:dark){:root{--ink:#d5d8de;--dim:#9aa2b1;--back:#14161b;--soft:#1b1e25;--line:#3b404b;--good:#8fc17c;--bad:#e2777a;--warn:#d9b268;--accent:#7aa6da;--term0:#82aaff;--term1:#6cc9d2;--term2:#c39bf5}}
 body{margin:0;background:var(--back);color:var(--ink);font:17px/1.6 system-ui,sans-serif;overflow-wrap:break-word}
@@ -20,8 +22,7 @@ details.setup{margin:0 0 .5em}details.setup summary{color:var(--ink)}
 .predict details p,.text .aloud{margin:.3em 0 .8em;color:var(--dim)}
 .text .aloud{font-size:.88em}
 .wide:has(>.drawing){margin:.6em 0;border-radius:6px}pre.drawing{box-sizing:border-box;width:fit-content;min-width:100%;margin:0}
-.wide{overflow-x:auto}table{border-collapse:collapse}
-th,td{border-bottom:1px solid var(--line);padding:.3em .8em .3em 0;text-align:left;vertical-align:top}
+${TABLE_STYLE}
 pre .dim,.dim{color:var(--dim)}pre .good,b.good,b.true{color:var(--good)}pre .bad,pre.bad,b.bad,b.false{color:var(--bad)}
 pre .warn,b.imprecise,b.cond{color:var(--warn)}pre .accent{color:var(--accent)}pre .strong{font-weight:600}
 pre .lead,pre .term0,pre .fill0{color:var(--term0)}pre .term1,pre .fill1{color:var(--term1)}pre .term2,pre .fill2{color:var(--term2)}

@@ -11,8 +11,12 @@ import {
 import { fittedSvg, isPicture, SVG_STYLE } from '../../core/draw/svg.ts'
 import { escapeXml } from '../../core/draw/svgParts.ts'
 import { renderView, timelineSentences, viewText } from '../../core/draw/text.ts'
-import { LANES_STYLE, lanesHtml } from './figure/lanesHtml.ts'
+import { LANES_STYLE } from './figure/lanesHtml.ts'
+import { LOGS_STYLE } from './figure/logsStyle.ts'
 import { PALETTE_STYLE } from './figure/palette.ts'
+import { FIELDS_STYLE, pictureHtml } from './figure/pictureHtml.ts'
+import { QUORUMS_STYLE } from './figure/quorumsStyle.ts'
+import { type HtmlCell, tableHtml } from './figure/tableHtml.ts'
 import { fill } from './fillHtml.ts'
 import { isAligned, linesHtml } from './htmlWriter.ts'
 
@@ -31,21 +35,23 @@ const BREAKS = Array.from({ length: breakFor(Math.max(...WIDTHS)) / BREAK }, (_,
 export const VIEW_STYLE = `${SVG_STYLE}
 ${PALETTE_STYLE}
 ${LANES_STYLE}
+${LOGS_STYLE}
+${QUORUMS_STYLE}
+${FIELDS_STYLE}
 .picture{container-type:inline-size;margin:.6em 0}.picture svg{display:block;max-width:100%;height:auto}
 ${BREAKS.map((at) => `@container(width<${at}px){.from-${at}{display:none}}@container(width>=${at}px){.below-${at}{display:none}}`).join('\n')}
-.result{font:13px/1.45 ui-monospace,'DejaVu Sans Mono',Menlo,Consolas,monospace;background:var(--soft);padding:.8em 1em;border-radius:6px;margin:.6em 0}
+.result{margin:.6em 0}.picture>.shared{padding:.5rem .75rem}
 .result .good{color:var(--good)}.result .bad{color:var(--bad)}.result .warn{color:var(--warn)}.result .accent{color:var(--accent)}.result .strong{font-weight:600}
-.result th,.result td{border:0;padding:0 2ch 0 0;white-space:pre-wrap}.result th{color:var(--dim);font-weight:400}
-.result tr>:last-child{padding:0}.result td.drawn,.verdicts td:not(:last-child){white-space:pre}
+.result td{white-space:pre-wrap}.verdicts td:not(:last-child){width:0;white-space:pre}
 pre.wraps{white-space:pre-wrap}
-@media(max-width:40rem){.result{padding:.6em}.verdicts table,.verdicts tbody,.verdicts tr{display:block}.verdicts tr+tr{margin-top:.5em}.verdicts td{display:inline-block}}`
+@media(max-width:40rem){.verdicts table,.verdicts tbody,.verdicts tr{display:block}.verdicts tr+tr{margin-top:.5em}.verdicts.wide tr td{display:inline-block;width:auto;padding:0 1ch 0 0;border:0}}`
 
 /**
  * Renders a view that isn't a stack. A picture comes with a text version for screen readers and for copying. If the
  * page `isLive`, a timeline also carries what its script needs to step through it and to play it.
  */
 export function viewHtml(view: View, title: string, isLive = false, verdict?: VerdictView): string {
-  if (view.kind === 'table') return tableHtml(view)
+  if (view.kind === 'table') return resultHtml(view)
   if (view.kind === 'verdict')
     return (
       verdictHtml(view) + (view.picture === null ? '' : `\n${viewHtml(view.picture, title, isLive, view)}`)
@@ -81,8 +87,8 @@ function inSteps(view: TimelineView): { readonly view: TimelineView; readonly se
 
 /** Returns the layouts of a picture, of which the stylesheet shows the widest that fits. */
 function layoutsHtml(view: View, title: string): string {
-  if (view.kind === 'picture' && view.picture.shape === 'spans' && view.picture.lanes.length > 0)
-    return lanesHtml(view.picture, null)
+  const shared = view.kind === 'picture' ? pictureHtml(view.picture) : null
+  if (shared !== null) return `<div class="shared" aria-hidden="true">${shared}</div>`
   const layouts = WIDTHS.map((width) => fittedSvg(view, title, width))
     .map(({ width, svg }) => ({ from: breakFor(width), svg }))
     .filter(({ from }, i, all) => i === 0 || (from > all[i - 1]!.from && BREAKS.includes(from)))
@@ -100,16 +106,17 @@ function verdictHtml(view: VerdictView): string {
   return `<pre class="output wraps">${linesHtml(lines)}</pre>`
 }
 
-function tableHtml({ columns, rows, prose }: View & { readonly kind: 'table' }): string {
-  const cell = ({ text, tone = 'plain' }: TableCell): string =>
-    `<td${isAligned(text) ? ' class="drawn"' : ''}>${linesHtml([[{ text, tone }]])}</td>`
-  const heading = (text: string): string => (text === '' ? '<td></td>' : `<th>${escapeXml(text)}</th>`)
-  return [
-    `<div class="result wide${prose === 'verdicts' ? ' verdicts' : ''}" tabindex="0"><table>`,
-    ...(columns.some((text) => text !== '') ? [`<tr>${columns.map(heading).join('')}</tr>`] : []),
-    ...rows.map((row) => `<tr>${row.map(cell).join('')}</tr>`),
-    '</table></div>',
-  ].join('\n')
+function resultHtml({ columns, rows, prose }: View & { readonly kind: 'table' }): string {
+  const cell = ({ text, tone = 'plain' }: TableCell): HtmlCell => ({
+    html: linesHtml([[{ text, tone }]]),
+    look: isAligned(text) ? 'drawn' : undefined,
+  })
+  const headings = columns.map((text) => ({ html: escapeXml(text) }))
+  return tableHtml(
+    headings,
+    rows.map((row) => row.map(cell)),
+    prose === 'verdicts' ? 'result verdicts' : 'result',
+  )
 }
 
 /** Sentences wrap. Text that is drawn or aligned in columns keeps its lines, and scrolls if it must. */

@@ -20,10 +20,9 @@ export function sceneAt(trace: Trace, at: number): Scene {
     timeMs: world.timeUs / 1000,
     nodes: nodes.map((node) => sceneNode(hasRoles ? node : { ...node, role: '' })),
     clients: clientsOf(trace.model, world),
-    messages: [...inFlight.map((one) => sceneMessage(one, one.fate)), ...lostMessages(trace, at)].slice(
-      0,
-      MAX.messages,
-    ),
+    messages: [...inFlight.map((one) => sceneMessage(one, one.fate)), ...lostMessages(trace, at)]
+      .slice(0, MAX.messages)
+      .map((one) => withEntries(one, trace, at)),
     cuts: cutsOf(trace.model, world),
   }
 }
@@ -79,6 +78,23 @@ function sceneMessage(
     label: ellipsize(label, MAX.label),
     hue: messageHue(message),
     fate,
+  }
+}
+
+/** Adds the log entries of a message that is in flight, or that this step has lost. */
+function withEntries(message: SceneMessage, { model, worlds, moments }: Trace, at: number): SceneMessage {
+  const { pictures } = model.protocol
+  if (pictures?.carries === undefined) return message
+  const envelope = [...worlds[at]!.wire, moments[at - 1]?.envelope].find((one) => one?.id === message.id)
+  try {
+    const carried = envelope && pictures.carries(envelope.body)
+    if (!carried) return message
+    const entries = carried.entries.slice(0, MAX.entries)
+    const shortened = entries.map((entry) => ({ ...entry, text: ellipsize(entry.text, MAX.name) }))
+    return { ...message, carries: { ...carried, entries: shortened } }
+  } catch {
+    // A corrupted message can have any shape.
+    return message
   }
 }
 

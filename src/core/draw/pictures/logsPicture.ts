@@ -17,20 +17,22 @@ export function logsPicture(states: readonly NamedState[]): LogsPicture {
 }
 
 export function logsIn({ model, world }: Omit<NamedState, 'name'>): NodeLog[] {
-  return boardOf(model, world).nodes.flatMap(({ name, up, leads, log: drawn, logStart }): NodeLog[] => {
-    const log = drawn ?? declaredLog(model, world, name)
-    if (log === null) return []
-    const entries = log.map(
-      (entry): LogCell | null =>
-        entry && {
-          text: entry.text,
-          term: entry.term ?? null,
-          committed: entry.committed ?? false,
-          fate: 'kept',
-        },
-    )
-    return [{ node: name, up, leads, start: logStart, entries }]
-  })
+  return boardOf(model, world).nodes.flatMap(
+    ({ name, up, leads, status, log: drawn, logStart }): NodeLog[] => {
+      const log = drawn ?? declaredLog(model, world, name)
+      if (log === null) return []
+      const entries = log.map(
+        (entry): LogCell | null =>
+          entry && {
+            text: entry.text,
+            term: entry.term ?? null,
+            committed: entry.committed ?? false,
+            fate: 'kept',
+          },
+      )
+      return [{ node: name, up, leads, status, start: logStart, entries }]
+    },
+  )
 }
 
 /** A crashed node's log is the one that a restart would find. */

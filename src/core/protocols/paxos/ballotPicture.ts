@@ -99,4 +99,11 @@ const multiPaxosVotes = ({ self, peers, rules, state, sent }: Step<MultiPaxosSer
     ]
   })
 
-export const multiPaxosPictures: Pictures = { votes: multiPaxosVotes }
+export const multiPaxosPictures: Pictures = {
+  votes: multiPaxosVotes,
+  carries({ type, slot, value, ballot }) {
+    if (type !== 'accept' && type !== 'chosen') return null
+    const entry = { text: String(value), ...(type === 'accept' && { term: Number(ballot) }) }
+    return { start: Number(slot), entries: [entry] }
+  },
+}

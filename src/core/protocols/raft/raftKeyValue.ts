@@ -15,7 +15,7 @@ import { raftParams } from './raftElection.ts'
 import type { ElectionConfig, ElectionMessage } from './raftElectionState.ts'
 import { logLabel, logPicture, logView } from './raftLog.ts'
 import { type RaftLogRules, raftLogRules } from './raftLogRules.ts'
-import { raftPictures } from './raftPicture.ts'
+import { raftPictures, withEntries } from './raftPicture.ts'
 import { raftProgress } from './raftProgress.ts'
 import { raftSafety } from './raftProperties.ts'
 import {
@@ -210,7 +210,7 @@ export const raftKeyValue = defineProtocol({
   situations: logSituations,
   load: loadOf(16, randomRequest),
   label: (body) => keyValueLabel(body, commandText),
-  pictures: raftPictures,
+  pictures: withEntries(raftPictures, commandText),
 })
 
 /** Labels a message or an output in a diagram. `textOf` formats a command. */

@@ -10,7 +10,7 @@ import type { ElectionConfig, ElectionMessage } from './raftElectionState.ts'
 import { type Entry, logLine } from './raftEntries.ts'
 import { appliedAsSubmitted } from './raftLogProperties.ts'
 import { type RaftLogRules, raftLogRules } from './raftLogRules.ts'
-import { raftPictures } from './raftPicture.ts'
+import { raftPictures, withEntries } from './raftPicture.ts'
 import { raftProgress } from './raftProgress.ts'
 import { raftSafety } from './raftProperties.ts'
 import { type LogState, type ReplicationMessage, replication } from './raftReplication.ts'
@@ -52,7 +52,7 @@ export const raftLog = defineProtocol({
   situations: logSituations,
   load: loadOf(12, (_rng, i) => ({ type: 'submit', command: `x${i}` })),
   label: (body) => logLabel(body, commandText),
-  pictures: raftPictures,
+  pictures: withEntries(raftPictures, commandText),
 })
 
 function commandText(command: Json): string {

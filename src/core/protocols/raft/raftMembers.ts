@@ -22,7 +22,7 @@ import {
 } from './raftKeyValue.ts'
 import { logPicture } from './raftLog.ts'
 import { changeCommitted, changeDone, transferSucceeds } from './raftMembersProperties.ts'
-import { raftMembersPictures } from './raftPicture.ts'
+import { raftMembersPictures, withEntries } from './raftPicture.ts'
 import {
   type Client,
   lastOf,
@@ -392,7 +392,7 @@ export const raftMembers = defineProtocol({
     return [...raftKeyValue.load!(rng, cluster, forMs), ...changes.flat()]
   },
   label: (body) => keyValueLabel(body, entryText),
-  pictures: raftMembersPictures,
+  pictures: withEntries(raftMembersPictures, entryText),
 })
 
 /** Returns a server's log and its latest configuration, which is often too long for a log cell. */

@@ -1,4 +1,4 @@
-/** Raft's elections for `show votes`, and its leader lease for `show spans`. */
+/** Raft's elections for `show votes`, its leader lease for `show spans`, and the entries in its messages. */
 import type { Json } from '../../base/canonical.ts'
 import type { NodeSnapshot, NodeStep, Pictures, Vote } from '../../world/pictures.ts'
 
@@ -40,6 +40,25 @@ function smallestMajority(rules: MajorityRule, servers: number): number {
 
 export const raftPictures: Pictures = {
   votes: (step: NodeStep<Server, MajorityRule>) => electionVotes(step, [[step.self, ...step.peers]]),
+}
+
+/** Returns the pictures of a protocol that has a log. `textOf` formats a command. */
+export function withEntries(pictures: Pictures, textOf: (command: Json) => string): Pictures {
+  return {
+    ...pictures,
+    carries({ type, prevLogIndex, prevLogTerm, entries }) {
+      if (type !== 'AppendEntries') return null
+      const sent = entries as readonly { readonly term: number; readonly command: Json }[]
+      return {
+        start: Number(prevLogIndex) + 1,
+        entries: sent.map(({ term, command }) => ({
+          term,
+          text: command === null ? 'no-op' : textOf(command),
+        })),
+        ...(prevLogIndex !== 0 && { afterTerm: Number(prevLogTerm) }),
+      }
+    },
+  }
 }
 
 interface Configuration {

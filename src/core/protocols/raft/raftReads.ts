@@ -25,7 +25,7 @@ import {
   type RequestMessage,
   raftKeyValue,
 } from './raftKeyValue.ts'
-import { raftReadsPictures } from './raftPicture.ts'
+import { raftReadsPictures, withEntries } from './raftPicture.ts'
 import {
   type Machine,
   type Replication,
@@ -364,5 +364,5 @@ export const raftReads = defineProtocol({
     if (type === 'ReadIndexResult') return `index ${String(index)}`
     return forwardLabel(body)
   },
-  pictures: raftReadsPictures,
+  pictures: withEntries(raftReadsPictures, commandText),
 })

@@ -141,6 +141,17 @@ export const zab = defineProtocol({
   ],
   load: loadOf(12, (_rng, i) => ({ type: 'submit', command: `x${i}` })),
   label: labelOf,
+  pictures: {
+    // A proposal has a zxid but no index, so only synchronization can be drawn under the log.
+    carries({ type, history }) {
+      if (type !== 'newLeader') return null
+      const entries = history as readonly Transaction[]
+      return {
+        start: 1,
+        entries: entries.map(({ epoch, command }) => ({ term: epoch, text: String(command) })),
+      }
+    },
+  },
 })
 
 const textOf = (history: readonly Transaction[]) => `[${history.map(zxidOf).join(' ')}]`

@@ -1,0 +1,175 @@
+/** Draws logs as a grid with one row per node and one column per index, for figures and for `show log at`. */
+import { t } from '../../../core/base/language.ts'
+import { type CarriedEntries, type Hue, termHue } from '../../../core/base/scene.ts'
+import { escapeXml } from '../../../core/draw/svgParts.ts'
+
+export interface GridEntry {
+  readonly text: string
+  readonly term?: number | null
+  readonly committed?: boolean
+  /** `replaced` and `lost` say what happens later. `fresh` and `discarded` say what has just happened. */
+  readonly mark?: 'replaced' | 'lost' | 'fresh' | 'discarded' | undefined
+  /** The text of the entry that a fresh one has overwritten. */
+  readonly was?: string | undefined
+}
+
+export interface GridLog {
+  readonly name: string
+  readonly status: string
+  readonly mood: string
+  readonly hue: Hue
+  /** The index of the first entry. A snapshot has replaced the earlier ones. */
+  readonly start: number
+  readonly entries: readonly (GridEntry | null)[]
+  /** The message under the row. Null leaves room for one. */
+  readonly packet?: Packet | null
+  /** The label of the partition under the row. Null leaves room for one. */
+  readonly wall?: string | null
+}
+
+export interface Packet extends CarriedEntries {
+  readonly type: string
+  readonly from: string
+  readonly arrives: boolean
+  /** Whether the receiver's entry before `start` has `afterTerm`, or null if nothing is compared. */
+  readonly matches: boolean | null
+}
+
+/** The part of the layout that is the same at every step. */
+export interface LogColumns {
+  readonly first: number
+  /** The least width of each column, in pixels. */
+  readonly widths: readonly number[]
+  /** The length of the longest entry. */
+  readonly longest: number
+  /** The letter before a term's number, such as the `T` in `T2`. */
+  readonly letter: string
+}
+
+/** The room for entries on a phone and in a column of text, in pixels. */
+const ROOMS = { narrow: 228, wide: 470 }
+const GAP = 5
+/** An entry that has more characters is set in small type, and wraps after `WRAP_AT`. */
+const SHORT = 3
+const WRAP_AT = 13
+
+/** `parts` are all the logs and messages that the figure ever shows. */
+export function logColumns(
+  parts: readonly Pick<GridLog, 'start' | 'entries'>[],
+  logs: readonly Pick<GridLog, 'start' | 'status'>[],
+): LogColumns {
+  const first = logs.reduce((least, { start }) => Math.min(least, start > 1 ? start - 1 : start), Infinity)
+  const lengths = new Map(logs.flatMap(({ start }) => (start > 1 ? [[start - 1, 'snapshot'.length]] : [])))
+  let [last, longest] = [first, 0]
+  for (const { start, entries } of parts) {
+    last = Math.max(last, start + entries.length - 1)
+    for (const [i, entry] of entries.entries()) {
+      longest = Math.max(longest, entry?.text.length ?? 0)
+      lengths.set(start + i, Math.max(lengths.get(start + i) ?? 0, entry?.text.length ?? 0))
+    }
+  }
+  const widthAt = (index: number): number => Math.max(50, Math.min(WRAP_AT, lengths.get(index) ?? 0) * 8 + 10)
+  const letter = logs.map(({ status }) => /\b([A-Z])\d+$/.exec(status)?.[1]).find(Boolean) ?? 'T'
+  return { first, longest, letter, widths: indexesFrom(first, last).map(widthAt) }
+}
+
+const indexesFrom = (from: number, to: number): number[] =>
+  Array.from({ length: to - from + 1 }, (_, i) => from + i)
+
+/** Logs that don't fit are cut to the indexes around `focus`, and the stylesheet picks the cut that fits. */
+export function logGridHtml(logs: readonly GridLog[], columns: LogColumns, focus: number): string {
+  const [narrow, wide] = [windowOf(columns, focus, ROOMS.narrow), windowOf(columns, focus, ROOMS.wide)]
+  return narrow.length === wide.length
+    ? gridHtml(logs, columns, wide, '')
+    : gridHtml(logs, columns, narrow, ' log-narrow') + gridHtml(logs, columns, wide, ' log-wide')
+}
+
+/** Returns the indexes that fit: `focus`, the one before it, those after it, and then earlier ones. */
+function windowOf({ first, widths }: LogColumns, focus: number, room: number): number[] {
+  const fits = (from: number, to: number): boolean =>
+    from >= 0 && to < widths.length && widths.slice(from, to + 1).reduce((a, b) => a + GAP + b) <= room
+  let to = Math.max(0, Math.min(focus - first, widths.length - 1))
+  let from = fits(to - 1, to) ? to - 1 : to
+  while (fits(from, to + 1)) to++
+  while (fits(from - 1, to)) from--
+  return indexesFrom(first + from, first + to)
+}
+
+function gridHtml(logs: readonly GridLog[], columns: LogColumns, shown: number[], look: string): string {
+  const { first, widths, longest } = columns
+  const [from, to, last] = [shown[0]!, shown.at(-1)!, first + widths.length - 1]
+  const tracks = shown.map((index) => widths[index - first]!).map((w) => `minmax(${w}px,${w + 36}px)`)
+  const headings = shown.map((index) => {
+    const more = [index === from && from > first ? '… ' : '', index === to && to < last ? ' …' : '']
+    return `<small>${more[0]}${index}${more[1]}</small>`
+  })
+  const title = shown.length < widths.length ? t('{from}–{to} of {last}', { from, to, last }) : t('index')
+  const height = longest > WRAP_AT ? 24 + 15 * Math.ceil(longest / (WRAP_AT - 3)) : 42
+  const style = `--tracks:${tracks.join(' ')};--entry:${height}px`
+  const rows = logs.map((log) => rowHtml(log, shown, columns.letter))
+  return `<div class="log-grid${look}${longest > SHORT ? ' log-long' : ''}" style="${style}"><small>${escapeXml(title)}</small>${headings.join('')}${rows.join('')}</div>`
+}
+
+function rowHtml(log: GridLog, shown: readonly number[], letter: string): string {
+  const { name, status, mood, hue, start, entries, packet, wall } = log
+  const covered = shown.filter((index) => start > 1 && index < start).length
+  const cells = shown.slice(covered).map((index) => {
+    const entry = entries[index - start]
+    const isProbed = packet?.start === index + 1 && packet.matches !== null
+    const probe = isProbed ? ` log-probed log-${packet.matches ? 'same' : 'differs'}` : ''
+    if (entry) return entryHtml(entry, letter, `${entry.committed ? '' : ' log-open'}${probe}`)
+    return `<div class="log-none${probe}">${entry === null ? '·' : ''}</div>`
+  })
+  const note = mood === 'down' ? `✕ ${t('down')}` : `${mood === 'leads' ? '★ ' : ''}${status}`
+  return [
+    `<div class="log-who log-${escapeXml(mood)} h-${escapeXml(hue)}"><b>${escapeXml(name)}</b>${escapeXml(note)}</div>`,
+    covered > 0
+      ? `<div class="log-snapshot" style="grid-column:span ${covered}">${escapeXml(t('snapshot'))}</div>`
+      : '',
+    ...cells,
+    packet === undefined
+      ? ''
+      : `<div class="log-lane">${packet ? packetHtml(packet, shown, letter) : ''}</div>`,
+    wall === undefined ? '' : `<div class="log-wall h-bad">${wall ? `<b>${escapeXml(wall)}</b>` : ''}</div>`,
+  ].join('')
+}
+
+function entryHtml({ text, term = null, mark, was }: GridEntry, letter: string, look: string): string {
+  const sign = mark === 'replaced' ? ' ~' : mark === 'lost' ? ' ✗' : ''
+  const note = escapeXml(`${term === null ? '' : letter + term}${sign}`)
+  const old = was !== undefined && was.length + text.length <= SHORT ? `<s>${escapeXml(was)}</s> ` : ''
+  return `<div class="log-entry h-${termHue(term ?? 1)}${look}${mark ? ` log-${mark}` : ''}"><b>${old}${escapeXml(text)}</b>${note && `<small>${note}</small>`}</div>`
+}
+
+function packetHtml(packet: Packet, shown: readonly number[], letter: string): string {
+  const { type, from, arrives, start, entries, afterTerm, matches } = packet
+  const sign =
+    matches === null ? '' : `<i class="log-${matches ? 'same' : 'differs'}">${matches ? '=' : '≠'}</i>`
+  const cells = shown.map((index) => {
+    const entry = entries[index - start]
+    if (entry) return entryHtml(entry, letter, '')
+    if (index !== start - 1 || afterTerm === undefined) return ''
+    return `<div class="log-after h-${termHue(afterTerm)}">${sign}${escapeXml(t('after'))}<b>${escapeXml(letter + afterTerm)}</b></div>`
+  })
+  const place = `grid-column:${cells.findIndex(Boolean) + 2}/span ${cells.filter(Boolean).length}`
+  const origin = arrives ? t('from {node}', { node: from }) : t('lost, from {node}', { node: from })
+  const who = `<div class="log-who"><b>${arrives ? '↑' : '✕'} ${escapeXml(type)}</b>${escapeXml(origin)}</div>`
+  if (!cells.some(Boolean)) return who
+  return `${who}<div class="log-packet${arrives ? '' : ' log-stuck'}" style="${place}">${cells.join('')}</div>`
+}
+
+/** Explains the kinds of entries among `entries`, and the marks that are named. */
+export function logKeyHtml(entries: readonly GridEntry[], letter: string, marks: readonly unknown[]): string {
+  const term = entries.findLast((entry) => typeof entry.term === 'number')?.term
+  const names: { readonly [letter: string]: string } = { E: t('epoch'), B: t('ballot'), V: t('view') }
+  const items: readonly (readonly [isUsed: boolean, sign: string, meaning: string])[] = [
+    [entries.some((one) => one.committed), '<i></i>', t('committed')],
+    [entries.some((one) => !one.committed), '<i class="log-open"></i>', t('not committed')],
+    [marks.includes('discarded'), '<s>x</s>', t('discarded')],
+    [marks.includes('replaced'), '<b class="h-warn">~</b>', t('later replaced')],
+    [marks.includes('lost'), '<b class="h-bad">✗</b>', t('committed, then lost')],
+    [term !== undefined, '', `${letter}${term}: ${names[letter] ?? t('term')} ${term}`],
+  ]
+  const used = items.filter(([isUsed]) => isUsed)
+  return `<p class="legend h-plain">${used.map(([, sign, text]) => `<span>${sign}${escapeXml(text)}</span>`).join('')}</p>`
+}

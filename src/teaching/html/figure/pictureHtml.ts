@@ -1,0 +1,77 @@
+/** Draws tables and the pictures of state that have a shared renderer, for lessons and for the player. */
+import { t } from '../../../core/base/language.ts'
+import { termHue } from '../../../core/base/scene.ts'
+import type { FieldsPicture, LogsPicture, NodeLog, StatePicture } from '../../../core/base/statePicture.ts'
+import { escapeXml } from '../../../core/draw/svgParts.ts'
+import { lanesHtml } from './lanesHtml.ts'
+import { type GridLog, logColumns, logGridHtml, logKeyHtml } from './logGrid.ts'
+import { votesHtml } from './quorumsHtml.ts'
+import { tableHtml } from './tableHtml.ts'
+
+/** Returns null for a picture that only has an SVG renderer. */
+export function pictureHtml(picture: StatePicture): string | null {
+  switch (picture.shape) {
+    case 'logs':
+      return pointsHtml(picture)
+    case 'votes':
+      return votesHtml(picture)
+    case 'fields':
+      return fieldsHtml(picture)
+    case 'spans':
+      return picture.lanes.length === 0 ? null : lanesHtml(picture, null)
+    default:
+      return null
+  }
+}
+
+/** The points stand side by side if they fit. */
+function pointsHtml({ points }: LogsPicture): string {
+  const grids = points.map(({ logs }) => logs.map(gridLog))
+  const logs = grids.flat()
+  if (logs.length === 0) return ''
+  const columns = logColumns(logs, logs)
+  const marked = logs.flatMap(({ start, entries }) =>
+    entries.flatMap((one, i) => (one?.mark ? [start + i] : [])),
+  )
+  const focus = Math.min(columns.first + columns.widths.length, ...marked)
+  const least = columns.widths.reduce((sum, width) => sum + width + 5, 90)
+  const entries = logs.flatMap((log) => log.entries).filter((entry) => entry !== null)
+  const marks = entries.map(({ mark }) => mark)
+  const parts = points.map(
+    ({ name }, p) => `<div><b>${escapeXml(name)}</b>${logGridHtml(grids[p]!, columns, focus)}</div>`,
+  )
+  return `<div class="logs"><div class="log-points" style="--least:${least}px">${parts.join('')}</div>${logKeyHtml(entries, columns.letter, marks)}</div>`
+}
+
+function gridLog({ node, up, leads, status = '', start, entries }: NodeLog): GridLog {
+  return {
+    ...{ name: node, status, start },
+    mood: up ? (leads ? 'leads' : 'plain') : 'down',
+    hue: termHue(Number(/\d+$/.exec(status)?.[0] ?? 0)),
+    entries: entries.map((one) => one && { ...one, mark: one.fate === 'kept' ? undefined : one.fate }),
+  }
+}
+
+/** Only the values that have changed stand out. */
+function fieldsHtml({ points, rows }: FieldsPicture): string {
+  if (rows.length === 0) return `<p class="dim">${escapeXml(t('No node has any state.'))}</p>`
+  const cells = rows.map(({ node, field, values }, r) => [
+    rows[r - 1]?.node === node ? '' : `<b>${escapeXml(node)}</b>`,
+    `<span class="dim">${escapeXml(field)}</span>`,
+    ...values.map((value, p) => {
+      const text = escapeXml(value ?? '·')
+      if (p === 0) return text
+      return value === values[p - 1]
+        ? `<span class="dim">${text}</span>`
+        : `<mark class="h-warn">${text}</mark>`
+    }),
+  ])
+  const headings = ['', '', ...points].map((name) => ({ html: escapeXml(name) }))
+  return tableHtml(
+    headings,
+    cells.map((row) => row.map((html) => ({ html }))),
+    'fields',
+  )
+}
+
+export const FIELDS_STYLE = `.fields mark{margin:0 -3px;padding:1px 3px;border-radius:4px;background:var(--tint);color:var(--hue);font-weight:600;-webkit-box-decoration-break:clone;box-decoration-break:clone}`
