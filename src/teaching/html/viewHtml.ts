@@ -16,6 +16,7 @@ import { LOGS_STYLE } from './figure/logsStyle.ts'
 import { PALETTE_STYLE } from './figure/palette.ts'
 import { FIELDS_STYLE, pictureHtml } from './figure/pictureHtml.ts'
 import { QUORUMS_STYLE } from './figure/quorumsStyle.ts'
+import { STAGE_STYLE } from './figure/stage/stageStyle.ts'
 import { type HtmlCell, tableHtml } from './figure/tableHtml.ts'
 import { fill } from './fillHtml.ts'
 import { isAligned, linesHtml } from './htmlWriter.ts'
@@ -34,6 +35,7 @@ const BREAKS = Array.from({ length: breakFor(Math.max(...WIDTHS)) / BREAK }, (_,
 /** The stylesheet that a page with views needs in addition to `PAGE_STYLE`. */
 export const VIEW_STYLE = `${SVG_STYLE}
 ${PALETTE_STYLE}
+${STAGE_STYLE}
 ${LANES_STYLE}
 ${LOGS_STYLE}
 ${QUORUMS_STYLE}
