@@ -76,6 +76,22 @@ test('with reduced motion nothing plays by itself, and keys and taps control the
   await button(page, /^Cut off n1/).waitFor()
 })
 
+test('a click on a message loses it, and a one-way cut is named on the stage', async () => {
+  const trace = [{ kind: 'request', client: 'ann', to: 'tm', body: { type: 'begin' } }] as const
+  const names = ['tm', 'rm1', 'rm2']
+  const token = tokenOf({ rules: [], params: {}, options: {}, program: 'two-phase-commit', names, trace })
+  const page = await site.open(`playground.html#${token}`, STILL)
+  const message = page.getByRole('img', { name: 'ann → tm: begin' })
+  await message.click()
+  await message.waitFor({ state: 'detached' })
+  expect(await page.locator('.st-node').allInnerTexts()).not.toContainEqual(
+    expect.stringContaining('collecting'),
+  )
+  await page.getByRole('radio', { name: 'Cut one way' }).click()
+  await button(page, /^Cut one way rm2/).click()
+  await page.getByRole('group', { name: 'The cluster' }).getByText("tm, rm1 can't reach rm2").waitFor()
+})
+
 test('the prompt searches a variant, plays its counterexample, and can stop a search', async () => {
   const page = await site.open('playground.html', STILL)
   await button(page, /^Crash tm/).waitFor()

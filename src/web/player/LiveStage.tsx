@@ -18,7 +18,8 @@ export function LiveStage({ controller, tool }: LiveStageProps): ReactNode {
   const frame = useRef<HTMLDivElement>(null)
   const painter = useRef<Painter>(null)
   useEffect(() => {
-    const { paint, stop } = (painter.current = new Painter(frame.current!, controller))
+    painter.current = new Painter(frame.current!, controller)
+    const { paint, stop } = painter.current
     const unsubscribe = controller.subscribe(paint)
     return () => {
       unsubscribe()
@@ -36,7 +37,8 @@ class Painter {
   private readonly observers: readonly (ResizeObserver | IntersectionObserver)[]
   private tool: Tool = 'crash'
   private width: number
-  private laidOut: (Pick<PlayerState, 'preview' | 'scene'> & { layout: StageLayout; needs: string }) | null = null
+  private laidOut: (Pick<PlayerState, 'preview' | 'scene'> & { layout: StageLayout; needs: string }) | null =
+    null
 
   constructor(
     frame: HTMLElement,
@@ -54,7 +56,8 @@ class Painter {
     resizes.observe(frame)
     scrolls.observe(frame.closest('.sbp')!)
     this.observers = [resizes, scrolls]
-    const dataOf = ({ target }: Event): DOMStringMap => (target as Element).closest<HTMLElement>('.st > *')?.dataset ?? {}
+    const dataOf = ({ target }: Event): DOMStringMap =>
+      (target as Element).closest<HTMLElement>('.st > *')?.dataset ?? {}
     this.view.element.onclick = (event) => {
       const node = controller.state.scene?.nodes.find(({ name }) => name === dataOf(event)['node'])
       if (node !== undefined) void controller.act({ kind: effectOf(node, this.tool)[0], node: node.name })
@@ -82,7 +85,9 @@ class Painter {
     const layout = this.layoutFor(scene)
     const progress = new Map(scene.messages.map(({ id }, i) => [id, motion.progress[i] ?? 0]))
     // Routine traffic, such as heartbeats, is labeled only while the run is paused.
-    const messages = scene.messages.map((one) => (one.isRepeat && state.isPlaying ? { ...one, label: '' } : one))
+    const messages = scene.messages.map((one) =>
+      one.isRepeat && state.isPlaying ? { ...one, label: '' } : one,
+    )
     const labels = placeLabels(layout, { ...scene, messages }, ({ id }) => progress.get(id)!)
     const parts = stageParts(layout, scene, labels).map((part) => {
       const node = scene.nodes.find(({ name }) => name === part.attributes['data-node'])
@@ -113,7 +118,9 @@ class Painter {
 
 /** Returns a text that changes whenever the survey does. */
 function needsOf(survey: Survey): string {
-  return JSON.stringify(survey, (_, value) => (value instanceof Map || value instanceof Set ? [...value] : value))
+  return JSON.stringify(survey, (_, value) =>
+    value instanceof Map || value instanceof Set ? [...value] : value,
+  )
 }
 
 /** Whatever the tool, a click first undoes the fault that a node already has. */

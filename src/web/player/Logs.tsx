@@ -5,6 +5,5 @@ import type { Scene } from './messages.ts'
 
 export function Logs({ scene }: { readonly scene: Scene }): ReactNode {
   const html = logsHtml([{ ...scene, messages: [], cuts: [] }], 0)
-  // biome-ignore lint/security/noDangerouslySetInnerHtml: the renderer escapes every text
   return <div dangerouslySetInnerHTML={{ __html: html }} />
 }

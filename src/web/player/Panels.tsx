@@ -1,9 +1,9 @@
 /** The tabs beside the stage: the latest logs and events, the pictures of the run, and the verdicts of its properties. */
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react'
 import type { Controller } from './controller.ts'
-import type { PanelName, PlayerReply, Scene } from './messages.ts'
 import { Events } from './Events.tsx'
 import { Logs } from './Logs.tsx'
+import type { PanelName, PlayerReply, Scene } from './messages.ts'
 import { Outputs } from './Outputs.tsx'
 import { WORDS } from './words.ts'
 
@@ -46,7 +46,10 @@ export function Panels({ controller, scene }: PanelsProps): ReactNode {
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the panel scrolls */}
       <div className="sbp-panel" role="tabpanel" aria-labelledby={`${id}${current}`} tabIndex={0}>
         {current === null ? (
-          <><Logs scene={scene} /><Events scene={scene} /></>
+          <>
+            <Logs scene={scene} />
+            <Events scene={scene} />
+          </>
         ) : (
           <Drawn key={current} {...{ controller, scene }} name={current} />
         )}

@@ -1,10 +1,10 @@
 /** The cluster player: the stage, the state beside it, the controls and the verdict. */
 import { type ReactNode, useId, useState } from 'react'
 import { type Controller, usePlayerState } from './controller.ts'
+import { LiveStage } from './LiveStage.tsx'
 import type { Tool, Violation } from './messages.ts'
 import { Panels } from './Panels.tsx'
 import { Sharing } from './Sharing.tsx'
-import { LiveStage } from './LiveStage.tsx'
 import { Transport } from './Transport.tsx'
 import { WORDS } from './words.ts'
 

@@ -150,7 +150,8 @@ export class Controller {
     const reply = await this.engine.ask(request)
     const { motion, scene, stop, problem = stop === 'limit' ? WORDS.atLimit : undefined } = reply
     this.motion = motion ?? this.motion
-    if (scene !== undefined) this.state = { ...this.state, scene, preview: reply.preview ?? this.state.preview }
+    if (scene !== undefined)
+      this.state = { ...this.state, scene, preview: reply.preview ?? this.state.preview }
     if (problem !== undefined) this.state = { ...this.state, problem }
     if (stop === undefined) this.notify()
     else this.pause()

@@ -110,7 +110,9 @@ export interface SceneNode extends Drawn.SceneNode {
   readonly isCutOff: boolean
 }
 
-export interface SceneMessage extends Drawn.SceneMessage, Pick<LiveMessage, 'sentUs' | 'dueUs' | 'isRepeat'> {}
+export interface SceneMessage
+  extends Drawn.SceneMessage,
+    Pick<LiveMessage, 'sentUs' | 'dueUs' | 'isRepeat'> {}
 
 export interface Violation {
   /** Null if a handler threw. */

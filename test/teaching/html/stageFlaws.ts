@@ -26,14 +26,17 @@ export function stageFlaws(
           return { key, left, top, right: left + w, bottom: top + h }
         })
       const flaws = boxes.flatMap((a, i) => [
-        ...(a.left < 0 || a.top < 0 || a.right > width || a.bottom > layout.frame.h ? [`${a.key} is outside`] : []),
+        ...(a.left < 0 || a.top < 0 || a.right > width || a.bottom > layout.frame.h
+          ? [`${a.key} is outside`]
+          : []),
         ...boxes
           .slice(0, i)
           .filter((b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom)
           .map((b) => `${a.key} overlaps ${b.key}`),
       ])
       const counted = Number(/\d+/.exec(labels.rest?.text ?? '0'))
-      const missing = scene.messages.length - labels.pills.flatMap(({ messages }) => messages).length - counted
+      const missing =
+        scene.messages.length - labels.pills.flatMap(({ messages }) => messages).length - counted
       if (missing !== 0) flaws.push(`${missing} messages are missing`)
       return flaws.map((flaw) => `scene ${at} at ${width} px: ${flaw}`)
     })

@@ -19,25 +19,41 @@ const sceneOf = (nodes: SceneNode[], sent: string[] = [], more: Partial<Scene> =
 }
 const textOf = (scene: Scene): string => stageHtml([scene], 0).replace(/<[^>]*>/g, '|')
 
-test.each([[1, 1], [2, 2], [5, 1], [8, 7], [12, 2], [32, 1]])('%i nodes in %i roles fit a phone and a desktop', { tags: 'full' }, (count, roles) => {
-    const values = ['value', '值'.repeat(20), 'a column with a long name'].map((column) => {
-      return { column, text: column.repeat(4), hue: 'plain' as const }
-    })
-    const nodes = Array.from({ length: count }, (_, i) =>
-      node(`node-${i}`, { role: `role ${i % roles}`, status: '正在等待协调者的决定', side: i % 2, values }),
-    )
-    const sent = nodes.flatMap(({ name }, i) =>
-      [0, 1, 3].map((hop) => `${name}|${nodes[(i + hop) % count].name}|AppendEntries T${i} with entries`),
-    )
-    const clients = ['ann', 'bob', 'carl', 'dora'].map((name, i) => {
-      return { name, to: nodes[i % count].name, request: 'put a long value', reply: null, hue: 'plain' as const }
-    })
-    const cuts = count > 1 ? [{ from: 'node-0', to: 'node-1', isOneWay: false }] : []
-    expect(stageFlaws([sceneOf(nodes, sent, { clients, cuts })], [0], [260, 320, 640])).toEqual([])
+test.each([
+  [1, 1],
+  [2, 2],
+  [5, 1],
+  [8, 7],
+  [12, 2],
+  [32, 1],
+])('%i nodes in %i roles fit a phone and a desktop', { tags: 'full' }, (count, roles) => {
+  const values = ['value', '值'.repeat(20), 'a column with a long name'].map((column) => {
+    return { column, text: column.repeat(4), hue: 'plain' as const }
+  })
+  const nodes = Array.from({ length: count }, (_, i) =>
+    node(`node-${i}`, { role: `role ${i % roles}`, status: '正在等待协调者的决定', side: i % 2, values }),
+  )
+  const sent = nodes.flatMap(({ name }, i) =>
+    [0, 1, 3].map((hop) => `${name}|${nodes[(i + hop) % count].name}|AppendEntries T${i} with entries`),
+  )
+  const clients = ['ann', 'bob', 'carl', 'dora'].map((name, i) => {
+    return {
+      name,
+      to: nodes[i % count].name,
+      request: 'put a long value',
+      reply: null,
+      hue: 'plain' as const,
+    }
+  })
+  const cuts = count > 1 ? [{ from: 'node-0', to: 'node-1', isOneWay: false }] : []
+  expect(stageFlaws([sceneOf(nodes, sent, { clients, cuts })], [0], [260, 320, 640])).toEqual([])
 })
 
 test('roles are columns on a desktop and rows on a phone', () => {
-  const nodes = [node('tm', { role: 'coordinator' }), ...['rm1', 'rm2'].map((one) => node(one, { role: 'rm' }))]
+  const nodes = [
+    node('tm', { role: 'coordinator' }),
+    ...['rm1', 'rm2'].map((one) => node(one, { role: 'rm' })),
+  ]
   const survey = surveyScenes([sceneOf(nodes, ['tm|rm1|prepare', 'tm|rm2|prepare'])])
   const tiers = [['tm'], ['rm1', 'rm2']]
   expect(layOutStage(survey, 640)).toMatchObject({ tiers, isRows: false })
@@ -59,7 +75,11 @@ test('a partition, a one-way partition and a single cut link each get a wall and
       ['a|b|beat|cut'],
       { cuts: [{ from: 'a', to: 'b', isOneWay }] },
     )
-  const scenes = { partition: cut([0, 1], false), "a can't reach b": cut([0, 1], true), 'a–b cut': cut([0, 0, 0], false) }
+  const scenes = {
+    partition: cut([0, 1], false),
+    "a can't reach b": cut([0, 1], true),
+    'a–b cut': cut([0, 0, 0], false),
+  }
   for (const [name, scene] of Object.entries(scenes)) {
     expect(textOf(scene)).toContain(`|${name}|`)
     expect(stageHtml([scene], 0)).toMatch(/st-wall.*st-stuck/s)

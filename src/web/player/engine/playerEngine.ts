@@ -188,7 +188,11 @@ export class PlayerEngine {
     const scene = sceneOf(playhead, view)
     const isNewRun = this.sent?.key[0] !== playhead
     this.sent = { scene, key }
-    return { scene, motion: playhead.motion(scene.messages), ...(isNewRun && { preview: previewOf(recording) }) }
+    return {
+      scene,
+      motion: playhead.motion(scene.messages),
+      ...(isNewRun && { preview: previewOf(recording) }),
+    }
   }
 
   private catalog(): CatalogEntry[] {

@@ -16,7 +16,9 @@ export function sceneOf(playhead: Playhead, view: LiveView): Scene {
   const { model, origin } = recording
   const drawn = sceneAt(recording, at, view)
   const away = cutOffNodes(view)
-  const inFlight = new Map(view.inFlight.map(({ id, sentUs, dueUs, isRepeat }) => [id, { sentUs, dueUs, isRepeat }]))
+  const inFlight = new Map(
+    view.inFlight.map(({ id, sentUs, dueUs, isRepeat }) => [id, { sentUs, dueUs, isRepeat }]),
+  )
   return {
     ...drawn,
     program: origin.program,
@@ -26,8 +28,14 @@ export function sceneOf(playhead: Playhead, view: LiveView): Scene {
     isStepwise,
     isIdle: playhead.isAtEnd && playNext(model, world, Number.POSITIVE_INFINITY) === null,
     takesRequests: recording.takesRequests,
-    nodes: drawn.nodes.map((node, i) => ({ ...node, timer: view.nodes[i]!.timer, isCutOff: away.includes(node.name) })),
-    messages: drawn.messages.flatMap((one) => (inFlight.has(one.id) ? [{ ...one, ...inFlight.get(one.id)! }] : [])),
+    nodes: drawn.nodes.map((node, i) => ({
+      ...node,
+      timer: view.nodes[i]!.timer,
+      isCutOff: away.includes(node.name),
+    })),
+    messages: drawn.messages.flatMap((one) =>
+      inFlight.has(one.id) ? [{ ...one, ...inFlight.get(one.id)! }] : [],
+    ),
     isPartitioned: world.cut.length > 0,
     events: (isStepwise ? stepEvents(playhead, view.events) : timedEvents(view.events))
       .slice(-MAX.events)

@@ -35,12 +35,12 @@ export function arrangementsOf(survey: Survey, isLinked: ReturnType<typeof linkT
     for (const fold of [pointedRing, flatRing, halves])
       for (const longest of [Number.POSITIVE_INFINITY, 3, 2]) {
         const tiers = layers.flatMap((layer) => (isLong(layer, longest) ? fold(layer) : [layer]))
-        add(tiers, longest > 3 || groups.length === 1 ? 0 : 120)
+        add(tiers, longest > 3 || groups.length === 1 ? 0 : 240)
       }
     const [hub, rest] = layers
-    if (layers.length === 2 && rest!.length > 2) add(halves(rest!).toSpliced(1, 0, hub!), 120)
+    if (layers.length === 2 && rest!.length > 2) add(halves(rest!).toSpliced(1, 0, hub!), 190)
   }
-  return [...found.values(), { tiers: flatRing(groups.flat()), penalty: 300 }]
+  return [...found.values(), { tiers: flatRing(groups.flat()), penalty: 400 }]
 }
 
 /** Orders the roles by their distance from `root`. Roles at the same distance share a layer. */
@@ -56,7 +56,9 @@ function layersFrom(root: string[], groups: Tiers, isLinked: ReturnType<typeof l
 }
 
 /** Puts peers around an open middle, in order, so that a partition of neighbors needs only one wall. */
-function flatRing([first, ...rest]: readonly string[]): Tiers {
+function flatRing(names: readonly string[]): Tiers {
+  if (names.length > 3 && names.length % 2 === 1) return pointedRing(names)
+  const [first, ...rest] = names
   return facing([...rest, first!]).map((tier) => tier.toReversed())
 }
 

@@ -3,7 +3,17 @@ import { tn } from '../../../../core/base/language.ts'
 import type { Scene, SceneMessage } from '../../../../core/base/scene.ts'
 import { ellipsize } from '../../../../core/base/text.ts'
 import { textPixels } from '../textPixels.ts'
-import { type Box, boxAround, type Curve, clamp, crosses, outward, overlaps, type Point, pointOn } from './geometry.ts'
+import {
+  type Box,
+  boxAround,
+  type Curve,
+  clamp,
+  crosses,
+  outward,
+  overlaps,
+  type Point,
+  pointOn,
+} from './geometry.ts'
 import { PILL_HEIGHT, SHARES, type StageLayout } from './stageLayout.ts'
 import { pairKey, pillWidth } from './survey.ts'
 import { type Wall, wallsOf } from './walls.ts'
@@ -74,7 +84,9 @@ function placeAround(
     return { x: clamp(x, w / 2, frame.w - w / 2), y: clamp(y, h / 2, frame.h - h / 2), w, h }
   }
   const wallNames = walls.flatMap(({ text, spots }) => {
-    const box = spots.map((spot) => boxAt(spot, Math.min(frame.w, textPixels(text) + 12), NAME_HEIGHT)).find(isFree)
+    const box = spots
+      .map((spot) => boxAt(spot, Math.min(frame.w, textPixels(text) + 12), NAME_HEIGHT))
+      .find(isFree)
     if (box === undefined) return []
     taken.push(box)
     return [{ box, text }]
@@ -86,7 +98,9 @@ function placeAround(
   const findRoom = ({ messages, curve, link }: Bundle, wanted: number, width: number) => {
     const { from, to, fate } = messages[0]!
     const { w, h } = boxAround(curve[0], curve[2])
-    const blocked = SHARES.find((share) => pieces.some((one) => overlaps(boxAt(pointOn(curve, share), 8, 8), one)))
+    const blocked = SHARES.find((share) =>
+      pieces.some((one) => overlaps(boxAt(pointOn(curve, share), 8, 8), one)),
+    )
     const last = fate === 'cut' ? (blocked ?? 1) : 1
     const others = isBusy ? [] : bundles.filter((other) => other.link !== link)
     let best = { cost: Number.POSITIVE_INFINITY, room: null as Pick<Pill, 'box' | 'share'> | null }
@@ -95,7 +109,8 @@ function placeAround(
         let cost = Math.abs(share - wanted) * (w + h) + 70 * Math.abs(nudge) + (share > last ? 400 : 0)
         if (cost >= best.cost) continue
         const { x, y } = pointOn(curve, share)
-        const spot = h > w ? { x: x + nudge * Math.max(NUDGE_STEP, width / 6), y } : { x, y: y + nudge * NUDGE_STEP }
+        const spot =
+          h > w ? { x: x + nudge * Math.max(NUDGE_STEP, width / 6), y } : { x, y: y + nudge * NUDGE_STEP }
         const box = boxAt(spot, width, PILL_HEIGHT)
         if (!isFree(box)) continue
         if (pieces.some((piece) => overlaps(box, piece))) cost += 150
@@ -126,12 +141,7 @@ function placeAround(
 }
 
 /** Maps progress to the part of a curve between its cards. A message that a partition stops gets halfway. */
-function shareAt(
-  { cards }: StageLayout,
-  message: SceneMessage,
-  curve: Curve,
-  progress: number,
-): number {
+function shareAt({ cards }: StageLayout, message: SceneMessage, curve: Curve, progress: number): number {
   const ends = [cards.get(message.from)!, cards.get(message.to)!]
   const open = SHARES.filter((share) => {
     const point = { ...pointOn(curve, share), w: 0, h: 0 }

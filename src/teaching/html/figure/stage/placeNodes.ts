@@ -1,7 +1,25 @@
 /** Places the cards of the nodes, by trying each arrangement as rows and as columns and keeping the clearest. */
 import { arrangementsOf, linkTest, type Tiers } from './arrangements.ts'
-import { type CardShape, CROWD, cardShape, clientGap, clientSize, MIN_CARD, naturalWidth } from './cardShape.ts'
-import { type Box, boundsOf, boxAround, cheapest, clamp, crosses, distance, type Point, sum } from './geometry.ts'
+import {
+  type CardShape,
+  CROWD,
+  cardShape,
+  clientGap,
+  clientSize,
+  MIN_CARD,
+  naturalWidth,
+} from './cardShape.ts'
+import {
+  type Box,
+  boundsOf,
+  boxAround,
+  cheapest,
+  clamp,
+  crosses,
+  distance,
+  type Point,
+  sum,
+} from './geometry.ts'
 import type { Survey } from './survey.ts'
 
 export interface Plan {
@@ -72,8 +90,12 @@ function place(needs: Needs, plan: Plan, penalty: number): NodePlaces {
     const tier = tiers[i]!
     const sizes = tier.map((name) => shapeOf(name)[isRows ? 'w' : 'h'])
     const gaps = isRows
-      ? { passing: MAX_GAP, within: label + 90, none: Math.max(36, label + 24 - sizes[0]!) }
-      : { passing: sizes[0]! + 80, within: 68, none: 16 }
+      ? {
+          passing: MAX_GAP,
+          within: tiers.length === 1 ? MAX_GAP : label + 90,
+          none: Math.max(36, label + 24 - sizes[0]!),
+        }
+      : { passing: sizes[0]! + 80, within: 68, none: survey.splits.size > 0 ? 32 : 16 }
     const room = isRows ? (width - sum(sizes)) / Math.max(1, tier.length - 1) : FAR
     for (const [k, span] of spread(sizes, clamp(room, MIN_GAP, gaps[traffic[i]!])).entries()) {
       const { w, h } = shapeOf(tier[k]!)
@@ -86,7 +108,7 @@ function place(needs: Needs, plan: Plan, penalty: number): NodePlaces {
   if (bounds.w > width + 1 || isCramped) return { ...plan, cards, shapes, zones, cost: UNFIT + bounds.w }
   const squeezed = [...survey.roles].map(([name, role]) => naturalWidth(name, role) - shapes.get(name)!.w)
   const isUnusual = tiers.length > 1 && (width < WIDE ? !isRows : isRows)
-  const cost = penalty + bounds.h + sum(squeezed) + (isUnusual ? 60 : 0) + linkCost(needs, cards, plan)
+  const cost = penalty + bounds.h + 2 * sum(squeezed) + (isUnusual ? 60 : 0) + linkCost(needs, cards, plan)
   return { ...plan, cards, shapes, zones, cost }
 }
 
@@ -102,7 +124,7 @@ function shapesFor(needs: Needs, { tiers, isRows }: Plan, traffic: readonly Traf
   const { survey, width, label, roleOf } = needs
   const rooms = tiers.map((tier, i) => {
     const count = isRows ? tier.length : tiers.length
-    const gapInRow = traffic[i] === 'none' ? MIN_GAP : AISLE
+    const gapInRow = traffic[i] === 'none' ? leastGap(survey) : AISLE
     return (width - (isRows ? gapInRow : minColumnGap(label)) * (count - 1)) / count
   })
   return new Map(
@@ -115,9 +137,15 @@ function shapesFor(needs: Needs, { tiers, isRows }: Plan, traffic: readonly Traf
 
 /** Rows around an open middle can be closer, because messages have room there. */
 function rowGap({ survey, roleOf }: Needs, traffic: readonly Traffic[]): number {
-  if (roleOf.size > CROWD) return survey.splits.size > 0 ? 16 : MIN_GAP
-  const gap = survey.traffic === 0 ? 28 : clamp(50 + survey.traffic * 12, 70, 130)
-  return traffic.includes('passing') ? Math.min(gap, 72) : gap
+  if (roleOf.size > CROWD) return leastGap(survey)
+  const gap = survey.traffic === 0 ? 28 : clamp(56 + survey.traffic * 14, 76, 140)
+  const aroundMiddle = traffic.length > 3 ? 44 : 72
+  return (traffic.includes('passing') ? Math.min(gap, aroundMiddle) : gap) + (survey.splits.size > 0 ? 30 : 0)
+}
+
+/** A wall has to fit between any two cards. */
+function leastGap({ splits }: Survey): number {
+  return MIN_GAP + (splits.size > 0 ? 6 : 0)
 }
 
 function minColumnGap(label: number): number {
@@ -156,7 +184,7 @@ function linkCost({ survey, isLinked, label }: Needs, cards: NodePlaces['cards']
       const blocking = boxes.filter((box) => box !== a && box !== b && crosses(a, b, box))
       const isHidden = blocking.some((box) => crosses(a, b, { ...box, w: box.w / 3, h: box.h / 3 }))
       const isTight = Math.abs(a.y - b.y) < 20 && Math.abs(a.x - b.x) < (a.w + b.w) / 2 + label
-      return [(isHidden ? 2000 : blocking.length * 300) + (isTight ? 160 : 0) + distance(a, b) / 10]
+      return [(isHidden ? 2000 : blocking.length * 300) + (isTight ? 240 : 0) + distance(a, b) / 10]
     }),
   )
   const entries = [...survey.clients.values()].map(({ nodes: [node] }) =>

@@ -1,20 +1,18 @@
 /** Lays out the stage for a whole run: the nodes, then each client beside its node, then the links. */
-import { clientGap, clientSize } from './cardShape.ts'
 import {
   type Box,
   between,
   boundsOf,
   type Curve,
   cheapest,
-  clamp,
   contains,
-  crosses,
   distance,
   outward,
   overlaps,
   pointOn,
   sum,
 } from './geometry.ts'
+import { placeClient } from './placeClient.ts'
 import { type NodePlaces, type Plan, placeNodes } from './placeNodes.ts'
 import { pairKey, type Survey } from './survey.ts'
 
@@ -32,7 +30,6 @@ export const PILL_HEIGHT = 22
 /** Where along a link to look for room, from its start to its end. */
 export const SHARES = Array.from({ length: 39 }, (_, i) => (i + 1) / 40)
 const BENDS = outward([12, 24, 36, 50, 64, 80, 100, 130])
-const CLIENT_OFFSETS = outward(Array.from({ length: 26 }, (_, i) => (i + 1) * 16))
 
 export function layOutStage(survey: Survey, width: number, kept?: Plan): StageLayout {
   const nodes = placeNodes(survey, width - 2 * SIDE, kept)
@@ -60,51 +57,6 @@ export function layOutStage(survey: Survey, width: number, kept?: Plan): StageLa
     return from < to ? [start, control, end] : [end, control, start]
   }
   return { ...nodes, survey, frame, cards, zones: shifted(nodes.zones), curveOf }
-}
-
-/** Finds the nearest free place that adds little height, is off the links, and is on its node's side of walls. */
-function placeClient(
-  name: string,
-  survey: Survey,
-  placed: NodePlaces['cards'],
-  { zones }: NodePlaces,
-  width: number,
-): Box {
-  const { w, h } = clientSize(name, survey)
-  const boxes = [...placed.values()]
-  const bounds = boundsOf(boxes)
-  const [first] = survey.clients.get(name)!.nodes
-  const home = placed.get(first!) ?? boxes[0]!
-  const gap = clientGap(name, survey)
-  const lines = [...survey.links.values()]
-    .map(({ ends }) => ends.flatMap((end) => placed.get(end) ?? []))
-    .filter((ends) => ends.length === 2)
-  const foreign = [...zones]
-    .filter(([node]) => [...survey.splits.values()].some((sides) => sides.get(node) !== sides.get(first!)))
-    .map(([, zone]) => zone)
-  const reach = width - bounds.w / 2 - w / 2
-  let best = {
-    box: { x: bounds.x, y: bounds.y - bounds.h / 2 - h - 40, w, h },
-    cost: Number.POSITIVE_INFINITY,
-  }
-  for (const dy of CLIENT_OFFSETS)
-    for (const dx of CLIENT_OFFSETS) {
-      // The cost is at least about the distance, and the offsets only grow.
-      if (Math.abs(dx) + Math.abs(dy) > 1.5 * best.cost + 60) break
-      const box = { x: clamp(home.x + dx, bounds.x - reach, bounds.x + reach), y: home.y + dy, w, h }
-      const [apartX, apartY] = [Math.abs(box.x - home.x), Math.abs(dy)]
-      if (apartX < (home.w + w) / 2 + gap && apartY < (home.h + h) / 2 + 44) continue
-      const growth = Math.max(0, Math.abs(box.y - bounds.y) + h / 2 - bounds.h / 2)
-      let cost =
-        distance(box, home) + 2.5 * growth + Math.min(apartX, apartY) / 2 - distance(box, bounds) / 10
-      if (cost >= best.cost || boxes.some((other) => overlaps(box, other, 12))) continue
-      cost += 300 * boxes.filter((other) => other !== home && crosses(box, home, other)).length
-      cost += 300 * lines.filter(([a, b]) => crosses(a!, b!, { ...box, w: w + 40, h: h + 24 })).length
-      const strayed = foreign.filter((zone) => overlaps(box, zone, 10))
-      if (strayed.length > 0) cost += strayed.some((zone) => contains(zone, box)) ? 250 : 500
-      if (cost < best.cost) best = { box, cost }
-    }
-  return best.box
 }
 
 /** Bends a link as little as it takes to clear the other cards, and to have room for its widest label. */

@@ -20,7 +20,7 @@ export interface Part {
 }
 
 /** With more links than this, only those that carry a message are drawn. */
-const MAX_LINKS = 30
+const MAX_LINKS = 20
 const [ARROW, CROSS, LOOP] = [
   'M1 5h8M5.5 1.5 9 5 5.5 8.5',
   'M2 2l6 6M8 2 2 8',
@@ -33,7 +33,9 @@ export function stageParts(layout: StageLayout, scene: Scene, labels: Labels, be
   const pieces = walls.flatMap((wall) => wall.pieces)
   return [
     { key: 'links', attributes: { class: 'st-links' }, html: linksHtml(layout, scene) },
-    ...pieces.map(boxStyle).map((style) => ({ key: style, attributes: { class: 'st-wall h-bad', style }, html: '' })),
+    ...pieces
+      .map(boxStyle)
+      .map((style) => ({ key: style, attributes: { class: 'st-wall h-bad', style }, html: '' })),
     ...[...layout.survey.clients.keys()].map((name) => clientPart(layout, scene, name)),
     ...scene.nodes.map((node, i) => nodePart(layout, node, before.nodes[i] ?? node)),
     ...wallNames.map((label) => notePart(`name ${label.text}`, label, 'h-bad')),
@@ -110,7 +112,13 @@ export function pillPart({ messages, curve, share, box, text }: Pill): Part {
   const title = messages.map(messageText).join('\n')
   return {
     key: `message ${first.id}`,
-    attributes: { class: `st-message ${lookOf(first)}`, style: boxStyle(box) + turn, role: 'img', title, 'data-message': `${first.id}` },
+    attributes: {
+      class: `st-message ${lookOf(first)}`,
+      style: boxStyle(box) + turn,
+      role: 'img',
+      title,
+      'data-message': `${first.id}`,
+    },
     html: `<svg viewBox="0 0 10 10"><path d="${icon}"/></svg>${text && `<span>${escapeXml(text)}</span>`}`,
     flight: { from: curve[0], to: first.fate === 'arrives' ? curve[2] : null },
   }

@@ -87,8 +87,13 @@ function addNode({ roles }: Survey, node: SceneNode): void {
   const term = node.term === null ? 0 : textPixels(node.term.text) + 8
   role.heading = Math.max(role.heading, textPixels(node.name, 16) + term)
   role.badge = Math.max(role.badge, textPixels(badgeOf(node)))
-  for (const { column, text } of node.values)
-    if (textPixels(text) > textPixels(role.columns.get(column) ?? '')) role.columns.set(column, text)
+  const hasNew = node.values.some(({ column, text }) => text !== '' && !role.columns.has(column))
+  for (const { column, text } of node.values) {
+    const old = role.columns.get(column) ?? ''
+    // A new column takes its place in the node's order, rather than the last.
+    if (hasNew) role.columns.delete(column)
+    if (old !== '' || text !== '') role.columns.set(column, textPixels(text) > textPixels(old) ? text : old)
+  }
   if (node.log === null) return
   const log = node.log.reduce((width, entry) => width + entryWidth(entry?.text ?? ''), 0)
   role.log = Math.max(role.log ?? 0, log)
