@@ -60,12 +60,20 @@ export interface NamedWalk {
   readonly walk: Walk
   /** For a counterexample, the number of steps before the search began, which its verdict doesn't count. */
   readonly setupSteps?: number
+  /** The position at which the debugger opens, instead of the wrong step or the end. */
+  readonly at?: number
 }
 
 /** Returns the session's current run as a `Walk`, or null if the session has no cluster. */
 export function sessionWalk(session: Session): Walk | null {
   const { library } = session.code instanceof SourceViewer ? session.code : SESSION_INPUT.code
   return session.run === null ? null : new RunWalk(session.run, library)
+}
+
+/** Replays a token. Returns null if the replay stops early. */
+export function tokenWalk(token: string, input: SessionInput = SESSION_INPUT): Walk | null {
+  const session = new Session(input)
+  return replayRun(session, storyOf(token)) === null ? sessionWalk(session) : null
 }
 
 /** Returns the scenario command that replays the whole trace. */
@@ -221,9 +229,8 @@ export function counterexamplesIn(view: View | null, input: SessionInput = SESSI
     case 'stack':
       return view.views.flatMap((part) => counterexamplesIn(part, input))
     case 'verdict': {
-      const session = new Session(input)
-      if (view.token === null || replayRun(session, storyOf(view.token)) !== null) return []
-      const walk = sessionWalk(session)!
+      const walk = view.token === null ? null : tokenWalk(view.token, input)
+      if (walk === null) return []
       const setupSteps = walk.steps.length - (view.steps ?? walk.steps.length)
       return [{ name: `the counterexample for ${view.property}`, walk, setupSteps }]
     }

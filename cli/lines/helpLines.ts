@@ -14,6 +14,7 @@ const TITLES: { readonly [screen in ScreenName]: string } = {
   courseSearch: phrase('While searching the course'),
   find: phrase('While finding'),
   lesson: phrase('In a lesson'),
+  figure: phrase('In a figure'),
   present: phrase('In a presentation; increase the font size of your terminal too'),
   search: phrase('While searching'),
   found: phrase('In search results'),

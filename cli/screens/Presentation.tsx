@@ -13,15 +13,21 @@ import { slideLayout } from '../lines/lesson/slideLayout.ts'
 import { nextOf } from '../lines/lesson/slides.ts'
 import { progressLine } from '../lines/progressLine.ts'
 import { relabelBindings } from '../terminal/keys.ts'
+import type { DebuggerProps } from './Debugger.tsx'
+import { showFigure } from './figure/FigureScreen.tsx'
 import { Help } from './Help.tsx'
 import type { PresentationModel } from './presentationModel.ts'
 
-export function Presentation({ model }: { readonly model: PresentationModel }) {
+interface PresentationProps extends Pick<DebuggerProps, 'saveStory'> {
+  readonly model: PresentationModel
+}
+
+export function Presentation({ model, saveStory }: PresentationProps) {
   useStore(model)
   const { show, back } = useNavigation()
   const [notice, say] = useNotice()
   const { width, height } = useRoom()
-  const { slides, slide, at, isOpen, activity } = model
+  const { slides, slide, at, isOpen, activity, figure } = model
   const { lesson } = model.kernel.notebook
 
   const { length, page, linesAt } = slideLayout(slide, model.result, { width, height })
@@ -30,6 +36,11 @@ export function Presentation({ model }: { readonly model: PresentationModel }) {
   const unseen = nextOf(slide, isOpen)
   const isLast = at === slides.length - 1
   const label = below > 0 ? t('read on') : (unseen ?? (isLast ? t('leave') : t('next')))
+  const where = [`${lessonNumber(lesson)} ${lesson.title}`, ...(slide.section === '' ? [] : [slide.section])]
+  const openFigure = (plays: boolean) => (): void =>
+    figure === null
+      ? say(t('There is no figure to play here.'))
+      : showFigure({ show }, { model: figure, plays, where, saveStory })
 
   useKeys('present', {
     next() {
@@ -40,6 +51,8 @@ export function Presentation({ model }: { readonly model: PresentationModel }) {
       else model.go(at + 1)
     },
     back: () => model.isRunning || model.back() || say(t('This is the beginning.')),
+    figure: openFigure(false),
+    play: openFigure(true),
     run: () => model.rerun() || say(t('Nothing runs here.')),
     up: () => model.scroll(top - 1),
     down: () => model.scroll(Math.min(top + 1, length - page)),
@@ -52,7 +65,7 @@ export function Presentation({ model }: { readonly model: PresentationModel }) {
 
   return (
     <Frame
-      where={[`${lessonNumber(lesson)} ${lesson.title}`, ...(slide.section === '' ? [] : [slide.section])]}
+      where={where}
       status={t('{part} of {all}', { part: at + 1, all: slides.length })}
       progress={progressLine(
         slides.map((_, i) => (i <= at ? 'done' : 'open')),
@@ -60,7 +73,7 @@ export function Presentation({ model }: { readonly model: PresentationModel }) {
         width,
       )}
       below={activity ?? (below > 0 ? moreLines(below) : '')}
-      keys={relabelBindings('present', { next: label, run: isOpen && model.hasRun ? t('run again') : '' })}
+      keys={relabelBindings('present', { next: label, figure: figure === null ? '' : figure.figure.controls.length > 0 ? t('steps and controls') : t('steps'), play: figure === null ? '' : t('play'), run: isOpen && model.hasRun ? t('run again') : '' })}
       notice={notice}
     >
       <Page lines={linesAt(top)} top={0} height={height} margin={0} />

@@ -8,6 +8,8 @@ import type { KernelClient } from '../../src/lessons/notebook/kernel/kernel.ts'
 import type { KernelRequest } from '../../src/lessons/notebook/kernel/kernelMessages.ts'
 import { Store } from '../hooks/store.ts'
 import { type Slide, slidesOf } from '../lines/lesson/slides.ts'
+import type { FigureModel } from './figure/figureModel.ts'
+import { FigureModels } from './figure/figureModels.ts'
 import { KernelQueue } from './kernelQueue.ts'
 
 export class PresentationModel extends Store {
@@ -19,11 +21,13 @@ export class PresentationModel extends Store {
   readonly #open = new Set<number>()
   /** Why a cell's last run ended without a result, by cell id. */
   readonly #ended = new Map<string, string>()
+  readonly #figures: FigureModels
   readonly #queue: KernelQueue<{ readonly id: string; readonly request: KernelRequest }>
 
   constructor(readonly kernel: KernelClient) {
     super()
     this.slides = slidesOf(kernel.notebook.lesson)
+    this.#figures = new FigureModels(kernel)
     this.#queue = new KernelQueue(kernel, ({ id }, outcome) => {
       if (outcome.kind === 'ended') this.#ended.set(id, outcome.says)
       else this.#ended.delete(id)
@@ -61,6 +65,11 @@ export class PresentationModel extends Store {
     if (state === null || !this.isOpen || this.isRunning) return null
     const problem = this.#ended.get(state.cell.id)
     return problem === undefined ? state : { ...state, status: 'idle', problem }
+  }
+
+  /** The figure on the current slide, once its result is shown. */
+  get figure(): FigureModel | null {
+    return this.result && this.#figures.of(this.result)
   }
 
   /** Whether the current slide has a runnable cell. */

@@ -138,7 +138,8 @@ export async function showPresentation(kernel: KernelClient, setting: Setting): 
     import('./presentationModel.ts'),
   ])
   const stack = new ScreenStack(() => null)
-  stack.show(<Presentation model={new PresentationModel(kernel)} />, () => kernel.close())
+  const model = new PresentationModel(kernel)
+  stack.show(<Presentation model={model} saveStory={traceSaver(setting)} />, () => kernel.close())
   return show(stack, setting)
 }
 

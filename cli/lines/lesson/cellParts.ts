@@ -1,17 +1,25 @@
 /** Types and rendering helpers shared by all kinds of lesson cell. */
 
+import type { FigureRun } from '../../../src/core/base/figure.ts'
 import { type Line, plain, type Tone, type View } from '../../../src/core/base/view.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown.ts'
 import { justify, lineWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { type Cell, type ClaimVerdict, isNamed, isRun } from '../../../src/lessons/format/lesson.ts'
 import type { CellState, ChallengeState } from '../../../src/lessons/notebook/cellState.ts'
 import type { Exchange } from '../../../src/lessons/notebook/savedNotebook.ts'
+import type { Figure } from '../figure/figureLines.ts'
 import type { Passage } from '../passage.ts'
 import type { TextBox } from './textBox.ts'
 
 /** All inputs to a cell's rendering except the width. */
 export interface CellProps {
   readonly state: CellState
+  /** The cell as a figure, if it is a scenario. */
+  readonly figure?: Figure | null
+  /** The figure's run. A cell that was restored from a saved notebook has only its output. */
+  readonly recording?: FigureRun | undefined
+  /** Whether a figure shows its commands too, as it does during a search. */
+  readonly showsCommands?: boolean
   readonly isRunning: boolean
   /** Whether the cell was run or proven during an earlier visit. */
   readonly ranBefore: boolean

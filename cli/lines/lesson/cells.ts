@@ -6,15 +6,18 @@ import { type Line, plain, type Span, type Tone, toned } from '../../../src/core
 import { highlight } from '../../../src/core/draw/highlight.ts'
 import { wrapCode } from '../../../src/core/draw/markdown.ts'
 import { cutLine, lineWidth, textWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
-import type { RunCell } from '../../../src/lessons/format/lesson.ts'
+import { isNamed, type RunCell } from '../../../src/lessons/format/lesson.ts'
 import { setupOf, shownCommands, shownSource } from '../../../src/lessons/format/setup.ts'
 import type { CellState } from '../../../src/lessons/notebook/cellState.ts'
 import type { Exchange } from '../../../src/lessons/notebook/savedNotebook.ts'
+import { controlLines } from '../figure/controlLines.ts'
+import { type Figure, panelAsWritten, strongCaption } from '../figure/figureLines.ts'
 import { type Passage, passageOf } from '../passage.ts'
 import { commandLines, exchangeLines, outcomeLines } from './cellOutput.ts'
 import { type CellLines, type CellProps, nameOf, titleLine } from './cellParts.ts'
 import { challengeLines } from './challengeCell.ts'
 import { claimLines } from './claimCell.ts'
+import { figureHints, narrationLines, restingLines } from './figureCell.ts'
 import { labLines } from './labCell.ts'
 import { predictLines } from './predictCell.ts'
 import { questionLines } from './questionCell.ts'
@@ -39,7 +42,9 @@ function contentOf(props: CellProps, width: number): CellLines {
   switch (cell.kind) {
     case 'scenario':
     case 'ts':
-      return runLines(cell, props, width)
+      return props.figure && props.box === null
+        ? figureLines(props.figure, props, width)
+        : runLines(cell, props, width)
     case 'predict':
       return { lines: predictLines(cell, props, width), resultAt: 0 }
     case 'claim':
@@ -53,13 +58,44 @@ function contentOf(props: CellProps, width: number): CellLines {
   }
 }
 
-function runLines(cell: RunCell, props: CellProps, width: number): CellLines {
+/** A cell that the learner wrote is shown as a script, with its commands and exactly what they print. */
+function figureLines(figure: Figure, props: CellProps, width: number): CellLines {
+  const { cell, caption } = figure
+  const { state, recording, isPlain } = props
+  const isScript = isPlain || cell.own !== null || state.status === 'failed'
+  const run = isScript ? undefined : recording
+  const hasPicture = run !== undefined && run.steps.length > 0
+  const showsCommands = isScript || props.showsCommands === true || (caption === null && !hasPicture)
+  const isSaid = caption === null || (showsCommands && caption === setupOf(cell)?.says)
+  const text = [
+    runTitle(cell, props, width),
+    ...(isSaid ? [] : wrapSpans(strongCaption(figure), width)),
+    ...(isPlain ? [] : controlLines(panelAsWritten(figure), width)),
+    ...(showsCommands ? sourceLines(cell, isPlain, width) : []),
+  ]
+  const canPlay = !isPlain && state.status === 'done' && recording?.steps.length !== 0
+  const whole = passageOf(
+    text,
+    run === undefined ? outcomeLines(state, width) : restingLines(figure, run, width),
+    isPlain && recording !== undefined ? narrationLines(figure, recording, width) : [],
+    canPlay ? figureHints(figure, width) : [],
+  )
+  return withExchanges(whole, showsCommands ? text.length : 1, props.exchanges, width)
+}
+
+function runTitle(cell: RunCell, props: CellProps, width: number): Line {
   const [mark, tone] = runMark(props)
-  const name = nameOf(cell, cell.kind === 'ts' ? 'TypeScript' : t('run'))
+  const own = nameOf(cell, cell.kind === 'ts' ? 'TypeScript' : t('run'))
+  const number = props.figure?.name ?? null
+  const name = number === null ? own : isNamed(cell.id) ? `${number} · ${own}` : number
   const whole = status(props)
   const hasRoom = textWidth(`${mark} ${name} `) + lineWidth(whole) <= width
+  return titleLine(mark, tone, name, hasRoom ? whole : status(props, true), width)
+}
+
+function runLines(cell: RunCell, props: CellProps, width: number): CellLines {
   const text = [
-    titleLine(mark, tone, name, hasRoom ? whole : status(props, true), width),
+    runTitle(cell, props, width),
     ...(props.box === null
       ? sourceLines(cell, props.isPlain, width)
       : boxLines(props.box, boxWidth(width)).lines.map((line) => [BOX_MARGIN, ...line])),

@@ -1,8 +1,9 @@
 /** Renders a whole lesson for screen readers, with diagrams as sentences and no symbols. */
 
+import type { FigureRun } from '../../../src/core/base/figure.ts'
 import { t, tn } from '../../../src/core/base/language.ts'
 import { commaList, sentences } from '../../../src/core/base/phrasing.ts'
-import { type Line, plain } from '../../../src/core/base/view.ts'
+import { type Line, plain, type View } from '../../../src/core/base/view.ts'
 import { markdownForScreenReader } from '../../../src/core/draw/screenReader.ts'
 import { spokenText } from '../../../src/core/draw/spokenText.ts'
 import { renderView } from '../../../src/core/draw/text.ts'
@@ -24,8 +25,10 @@ import { prerequisitesText } from '../../../src/lessons/format/prerequisites.ts'
 import { setupOf, shownCommands, shownSource } from '../../../src/lessons/format/setup.ts'
 import type { CellState } from '../../../src/lessons/notebook/cellState.ts'
 import { claimWords, VERDICT_WORDS } from '../../../src/lessons/notebook/claimWords.ts'
+import { checkWords, exampleWords, stepSentence, verdictWords } from '../../../src/lessons/notebook/figure/figureWords.ts'
 import { recordedOutput, recordedWords } from '../../../src/lessons/notebook/labOutput.ts'
-import type { Notebook } from '../../../src/lessons/notebook/notebook.ts'
+import { type Notebook, viewsOf } from '../../../src/lessons/notebook/notebook.ts'
+import { type Figure, figureOf } from '../figure/figureLines.ts'
 import { type Piece, piecesOf, withAnswers } from './pieces.ts'
 import { ANSWER_FOLLOWS } from './predictCell.ts'
 
@@ -90,6 +93,7 @@ function cellAloud(cell: Cell, notebook: Notebook, width: number): Line[] {
   const state = notebook.cells.find((one) => one.cell.id === cell.id)!
   switch (cell.kind) {
     case 'scenario':
+      return figureAloud(figureOf(notebook.lesson, cell)!, state, width)
     case 'ts':
       return [...runAloud(cell, width), ...outcome(state, width)]
     case 'predict':
@@ -127,6 +131,34 @@ function cellAloud(cell: Cell, notebook: Notebook, width: number): Line[] {
       ]
     }
   }
+}
+
+/** The steps replace the verdicts and timelines of the output. Its other views describe the picture. */
+function figureAloud(figure: Figure, state: CellState, width: number): Line[] {
+  const { cell, name, caption } = figure
+  const own = caption === setupOf(cell)?.says ? null : caption
+  const title = [name === null ? [] : `${name}.`, own ?? []].flat().join(' ')
+  const head = [...paragraph(title, width), ...runAloud(cell, width)]
+  const { figure: run } = state
+  if (run === undefined || run.steps.length === 0) return [...head, ...outcome(state, width)]
+  const views = viewsOf(state.output).filter(({ kind }) => kind !== 'verdict' && kind !== 'timeline')
+  const output: View | null = views.length === 0 ? null : { kind: 'stack', views }
+  return [
+    ...head,
+    ...runSentences(figure, run).flatMap((text) => wrapForSpeech(text, width)),
+    ...outcome({ ...state, output }, width),
+  ]
+}
+
+function runSentences({ cell }: Figure, run: FigureRun): string[] {
+  return [
+    ...run.verdicts.map(verdictWords).flatMap(({ headline, detail }) => [headline, detail || []].flat()),
+    ...[exampleWords(run) ?? []].flat(),
+    ...run.steps.flatMap((_, n) => [
+      t('Step {n}: {sentence}', { n, sentence: stepSentence(cell, run, n) }),
+      ...run.checks.filter(({ violatedAt }) => violatedAt === n).map((check) => checkWords(check, n).text),
+    ]),
+  ]
 }
 
 function runAloud(cell: RunCell, width: number): Line[] {

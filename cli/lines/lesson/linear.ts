@@ -11,6 +11,7 @@ import { programName } from '../../../src/host/files/programName.ts'
 import { withoutEvidence } from '../../../src/lessons/format/evidence.ts'
 import type { Cell, Lesson } from '../../../src/lessons/format/lesson.ts'
 import type { Notebook } from '../../../src/lessons/notebook/notebook.ts'
+import { figureOf } from '../figure/figureLines.ts'
 import { cellLines } from './cells.ts'
 import { introLines, sourceLines } from './pageBlocks.ts'
 import { type Piece, piecesOf, withAnswers } from './pieces.ts'
@@ -49,8 +50,11 @@ function pieceLines(piece: Piece, notebook: Notebook, width: number): Line[] {
 }
 
 function propsOf(cell: Cell, notebook: Notebook) {
+  const state = notebook.cells.find((one) => one.cell.id === cell.id)!
   return {
-    state: notebook.cells.find((one) => one.cell.id === cell.id)!,
+    state,
+    figure: figureOf(notebook.lesson, cell),
+    recording: state.figure,
     isRunning: false,
     ranBefore: false,
     exchanges: [],

@@ -18,6 +18,8 @@ export interface PageProps {
   readonly lesson: Lesson
   /** A number that changes whenever any cell needs to be re-rendered. */
   readonly version: number
+  /** Whether figures show their commands too. */
+  readonly showsCommands?: boolean
   readonly isOpen: (fold: string) => boolean
   look(cell: Cell): CellProps
   end(width: number): readonly Line[]
@@ -44,7 +46,7 @@ function depsOf(piece: Piece, page: PageProps, isOpen: boolean): readonly unknow
     case 'prose':
       return [piece.markdown]
     case 'cell':
-      return [page.version]
+      return [page.version, page.showsCommands]
     case 'fold':
       return [piece.title, isOpen]
     case 'older':
@@ -62,7 +64,7 @@ function drawPiece(piece: Piece, page: PageProps, isOpen: boolean, width: number
     case 'prose':
       return { lines: indentBy(1, renderMarkdown(piece.markdown, room, 'follow')) }
     case 'cell':
-      return cellLines(page.look(piece.cell), width - 1)
+      return cellLines({ ...page.look(piece.cell), showsCommands: page.showsCommands === true }, width - 1)
     case 'fold':
       return { lines: indentBy(1, [foldLine(piece.title, isOpen)]) }
     case 'older':

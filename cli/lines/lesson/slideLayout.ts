@@ -5,6 +5,7 @@ import { widest } from '../../../src/core/draw/pictures/cells.ts'
 import { cutLine, lineWidth, padLine, textWidth } from '../../../src/core/draw/wrap.ts'
 import type { Cell } from '../../../src/lessons/format/lesson.ts'
 import type { CellState } from '../../../src/lessons/notebook/cellState.ts'
+import { figureScreenLines, panelAsWritten } from '../figure/figureLines.ts'
 import { ruleLine } from '../frame.ts'
 import {
   type Block,
@@ -51,11 +52,15 @@ export function slideLayout(slide: Slide, result: CellState | null, room: Room):
   const widths = isCode ? [full] : [Math.min(full, TEXT_WIDTH), Math.min(full, RESULT_WIDTH)]
   if (result === null || slide.kind === 'text') {
     const blocksAt = (one: number): readonly Block[] =>
-      slide.kind === 'text' ? proseBlocks(slide.markdown, one) : closedBlocks(slide.cell, one)
+      slide.kind === 'text' ? proseBlocks(slide.markdown, one) : closedBlocks(slide.cell, slide.figure, one)
     const layouts = widths.map((one) => alone(spread(blocksAt(one), height), room))
     return layouts.find(fits) ?? layouts.at(-1)!
   }
 
+  if (slide.figure !== null && result.figure !== undefined && result.status === 'done') {
+    const playing = { run: result.figure, index: result.figure.rest, panel: panelAsWritten(slide.figure) }
+    return alone(figureScreenLines(slide.figure, playing, Math.min(full, WIDE), height), room)
+  }
   const beside = sideBySide(result, isCode, room)
   if (isCode && width >= WIDE && beside !== null) return beside
   const layouts = widths.map((one) => stackVertically(result, one, room))

@@ -13,6 +13,8 @@ import { setupOf, shownCommands, shownSource } from '../../../src/lessons/format
 import type { CellState } from '../../../src/lessons/notebook/cellState.ts'
 import { claimWords, VERDICT_WORDS } from '../../../src/lessons/notebook/claimWords.ts'
 import { recordedOutput, recordedWords } from '../../../src/lessons/notebook/labOutput.ts'
+import { controlLines } from '../figure/controlLines.ts'
+import { captionLines, type Figure, panelAsWritten } from '../figure/figureLines.ts'
 import { blockLetters } from './blockLetters.ts'
 import { inlineMarkdown } from './cellParts.ts'
 import { VERDICT_STYLES } from './claimCell.ts'
@@ -33,9 +35,15 @@ export function proseBlocks(markdown: string, width: number): readonly Block[] {
   return items(parts.map((part) => renderMarkdown(part, width)))
 }
 
-/** Renders a cell before its result is revealed. */
-export function closedBlocks(cell: Cell, width: number): readonly Block[] {
+/** Renders a cell before its result is revealed. A figure shows its commands only if it has no caption. */
+export function closedBlocks(cell: Cell, figure: Figure | null, width: number): readonly Block[] {
   const source = sourceBlocks(cell, width)
+  if (figure !== null)
+    return [
+      { lines: captionLines(figure, width) },
+      { lines: controlLines(panelAsWritten(figure), width) },
+      ...(figure.caption === null ? source : []),
+    ]
   switch (cell.kind) {
     case 'scenario':
     case 'lab':

@@ -3,12 +3,13 @@
 import { t } from '../../../src/core/base/language.ts'
 import type { Cell, Lesson } from '../../../src/lessons/format/lesson.ts'
 import { isTakeawaysHeading } from '../../../src/lessons/format/mainLine.ts'
+import { type Figure, figureOf } from '../figure/figureLines.ts'
 import { piecesOf } from './pieces.ts'
 
 export type Slide =
   | { readonly kind: 'heading'; readonly section: string; readonly text: string }
   | { readonly kind: 'text'; readonly section: string; readonly markdown: string }
-  | { readonly kind: 'cell'; readonly section: string; readonly cell: Cell }
+  | { readonly kind: 'cell'; readonly section: string; readonly cell: Cell; readonly figure: Figure | null }
 
 /** Returns a slide for the title and for each heading, cell and list of takeaways, omitting collapsible sections. */
 export function slidesOf(lesson: Lesson): readonly Slide[] {
@@ -16,7 +17,7 @@ export function slidesOf(lesson: Lesson): readonly Slide[] {
   let isTakeaways = false
   const slides = piecesOf(lesson).flatMap((piece): readonly Slide[] => {
     if (piece.fold !== null) return []
-    if (piece.kind === 'cell') return [{ kind: 'cell', section, cell: piece.cell }]
+    if (piece.kind === 'cell') return [{ kind: 'cell', section, cell: piece.cell, figure: figureOf(lesson, piece.cell) }]
     if (piece.kind !== 'prose') return []
     section = piece.heading ?? section
     if (piece.heading !== null) isTakeaways = isTakeawaysHeading(piece.markdown)

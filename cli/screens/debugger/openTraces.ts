@@ -19,7 +19,7 @@ export function useOpenTraces(first: readonly NamedWalk[]) {
     traces: first.map(
       (one): OpenTrace => ({
         ...one,
-        at: Math.min(one.walk.wrongStep ?? Infinity, one.walk.steps.length),
+        at: Math.min(one.at ?? one.walk.wrongStep ?? Infinity, one.walk.steps.length),
         isBranch: false,
       }),
     ),

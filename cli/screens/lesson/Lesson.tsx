@@ -179,6 +179,8 @@ export function Lesson({ lesson, course }: LessonProps) {
       previous: () => page.step(-1),
       answer: ({ name }) => answer(Number(name) - 1),
       prompt: whenIdle(openPrompt),
+      play: whenIdle(onCluster((id) => code.openFigure(id, true))),
+      figure: whenIdle(onCluster((id) => code.openFigure(id, false))),
       world: whenIdle(onCluster((id) => code.walk(id, false))),
       watch: whenIdle(onCluster((id) => code.walk(id, true))),
       flaw: whenIdle(onCluster(code.showFlaw)),

@@ -1,4 +1,4 @@
-/** A hook with the actions that look inside a cell's cluster: the debugger, its bug and its protocol's code. */
+/** A hook with the actions that look inside a cell: its figure, the debugger, its bug and its protocol's code. */
 
 import { phrase, t } from '../../../src/core/base/language.ts'
 import { renderView } from '../../../src/core/draw/text.ts'
@@ -11,16 +11,20 @@ import { useNavigation } from '../../hooks/navigation.ts'
 import type { Say } from '../../hooks/notice.ts'
 import { nameOf } from '../../lines/lesson/cellParts.ts'
 import { Debugger } from '../Debugger.tsx'
+import { showFigure } from '../figure/FigureScreen.tsx'
 import type { LessonModel } from './lessonModel.ts'
 
 /** Each action takes the id of a cell, and first runs that cell if necessary. */
 interface CellCode {
   /** Opens the debugger. With `watches`, it plays the cell's own run instead of showing a counterexample. */
   walk(id: string, watches: boolean): void
+  /** Opens the cell's figure. With `plays`, it plays from the start instead of resting. */
+  openFigure(id: string, plays: boolean): void
   showFlaw(id: string): void
   edit(id: string, argument?: string): void
 }
 
+const NO_FIGURE = phrase('There is no figure to play here.')
 const NO_CLUSTER = phrase('This history was written by hand. It has no steps to debug.')
 
 export function useCellCode(model: LessonModel, course: Course, say: Say): CellCode {
@@ -38,7 +42,17 @@ export function useCellCode(model: LessonModel, course: Course, say: Say): CellC
     unsolved === undefined
       ? null
       : t('This code gives away much of the exercise {exercise}.', { exercise: unsolved })
+  const showRecorded = (id: string, plays: boolean): boolean => {
+    const figure = model.figures.of(model.state(id))
+    if (figure !== null)
+      showFigure({ show }, { model: figure, plays, where: title(id), spoiler, saveStory: course.saveStory })
+    return figure !== null
+  }
   return {
+    openFigure(id, plays) {
+      if (model.state(id).cell.kind !== 'scenario') return say(t(NO_FIGURE))
+      if (!showRecorded(id, plays)) whenRun(id, () => showRecorded(id, plays) || say(t(NO_FIGURE)))
+    },
     walk: (id, watches) =>
       whenRun(id, () => {
         const [first, ...others] = model.walks(id).slice(watches ? -1 : 0)

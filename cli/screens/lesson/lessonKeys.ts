@@ -24,7 +24,8 @@ export function lessonKeys(
   const isQuestion = cell?.kind === 'predict' && enter === 'answer'
   const keys = relabelBindings('lesson', {
     run: enter,
-    world: hasCluster ? t('step through it') : '',
+    play: hasRun && cell.kind === 'scenario' ? t('play') : '',
+    world: hasCluster ? t('timeline') : '',
     flaw: isFaulty ? t('bug') : '',
     editProtocol: hasCluster ? t('edit code') : '',
     watch: hasCluster ? t('watch') : '',

@@ -16,6 +16,7 @@ import { cellsOfProof } from '../../../src/lessons/notebook/claimWords.ts'
 import type { SavedCell } from '../../../src/lessons/notebook/savedNotebook.ts'
 import type { Course } from '../../course/course.ts'
 import { newKernel } from '../../course/newSession.ts'
+import { figureOf } from '../../lines/figure/figureLines.ts'
 import type { CellProps, ChallengeHelp } from '../../lines/lesson/cellParts.ts'
 import { ownCluster } from '../../lines/lesson/challengeCell.ts'
 import { JUDGMENTS } from '../../lines/lesson/claimCell.ts'
@@ -23,6 +24,7 @@ import { countedCells } from '../../lines/lesson/pieces.ts'
 import { findSection, type SectionStart } from '../../lines/lesson/sectionStart.ts'
 import { type TextBox, textBox } from '../../lines/lesson/textBox.ts'
 import type { ChallengePhase } from '../../lines/promptHints.ts'
+import { FigureModels } from '../figure/figureModels.ts'
 import { LessonBook } from './lessonBook.ts'
 import { LessonFile } from './lessonFile.ts'
 import { LessonRuns } from './lessonRuns.ts'
@@ -45,6 +47,7 @@ export class LessonModel extends LessonRuns {
   /** The learner's copy of the lesson. */
   readonly book: LessonBook
   readonly labs = new LiveLabs(() => this.changed())
+  readonly figures = new FigureModels(this.kernel)
   readonly #file: LessonFile
   readonly #help = new Map<string, ChallengeHelp>()
   /** The claims whose verdict the learner asked to see during this visit, without judging them. */
@@ -145,6 +148,8 @@ export class LessonModel extends LessonRuns {
     const { id } = cell
     return {
       state: this.state(id),
+      figure: figureOf(this.text, cell),
+      recording: this.figures.of(this.state(id))?.asWritten,
       isRunning: this.running === id,
       ranBefore: this.progress.done.includes(id),
       exchanges: this.typed(id),
@@ -307,6 +312,7 @@ export class LessonModel extends LessonRuns {
 
   /** Saves the cell results and the learner's progress through the lesson. */
   protected override save(): void {
+    this.figures.keep()
     this.book.save(this.results)
     const states = this.kernel.notebook.cells
     // Cells added by the learner don't count toward completion.

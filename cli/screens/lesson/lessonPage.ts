@@ -77,7 +77,7 @@ export interface LessonPage {
 interface PageOptions {
   readonly width: number
   readonly height: number
-  /** Whether to show the whole lesson, even past unanswered questions. */
+  /** Whether to show the whole lesson, even past unanswered questions, and the commands of its figures. */
   readonly isWhole: boolean
   /** Renders the closing summary. */
   readonly end: (width: number, pieces: readonly Piece[]) => readonly Line[]
@@ -92,6 +92,7 @@ export function useLessonPage(lesson: LessonModel, { width, height, isWhole, end
   const look: PageProps = {
     lesson: text,
     version: lesson.revision,
+    showsCommands: isWhole,
     isOpen: (fold) => open.has(fold),
     look: (cell) => lesson.look(cell),
     end: (room) => end(room, pieces),

@@ -1,4 +1,4 @@
-/** The key bindings of a lesson, its search and links, and its presentation. */
+/** The key bindings of a lesson, its figures, search and links, and its presentation. */
 import { HELP, type KeyTables } from './binding.ts'
 
 export const LESSON_KEYS = {
@@ -15,12 +15,9 @@ export const LESSON_KEYS = {
       shown: '1-9',
       says: 'answer the question, or judge the claim, on the screen',
     },
-    {
-      action: 'world',
-      keys: ['t'],
-      label: 'step through it',
-      says: 'step through this run in the debugger',
-    },
+    { action: 'play', keys: ['right', 'P'], says: 'play this figure from its start' },
+    { action: 'figure', keys: ['left', 'F'], says: 'open this figure paused, to step or change its controls' },
+    { action: 'world', keys: ['t'], says: 'step through this run in the debugger' },
     { action: 'flaw', keys: ['B'], says: "show the bug that this cell's faulty rule introduces" },
     { action: 'editProtocol', keys: ['E'], says: 'edit the protocol, and rerun this lesson on your version' },
     { action: 'watch', keys: ['w'], says: "watch this cell's cluster run, and inject faults" },
@@ -52,7 +49,7 @@ export const LESSON_KEYS = {
       keys: ['s'],
       says: 'go to a prediction you got wrong, or from a claim or question to its run',
     },
-    { action: 'change', keys: ['c'], says: 'edit this cell here' },
+    { action: 'change', keys: ['c'], says: "show this cell's commands, and edit them" },
     { action: 'editor', keys: ['v'], says: 'edit this cell in $EDITOR' },
     { action: 'add', keys: ['o'], says: 'add a cell of your own below this one' },
     {
@@ -78,6 +75,23 @@ export const LESSON_KEYS = {
     { action: 'back', keys: ['q', 'esc'], label: 'back', says: 'back to where you came from', isRight: true },
     HELP,
   ],
+  figure: [
+    { action: 'play', keys: ['enter', 'P'], label: 'play', says: 'play or pause' },
+    { action: 'next', keys: ['right', 'l'], shown: '← →', label: 'step', says: 'one step forward' },
+    { action: 'previous', keys: ['left', 'h'], says: 'one step back' },
+    { action: 'nextControl', keys: ['tab'], says: 'select the next control' },
+    { action: 'previousControl', keys: ['shift-tab'], says: 'select the previous control' },
+    { action: 'change', keys: ['space'], says: 'change the selected control, and run the cell again' },
+    { action: 'takeOver', keys: ['w'], label: 'take over', says: 'continue from this step in the live cluster' },
+    { action: 'commands', keys: ['c'], label: 'commands', says: 'show the commands, or the figure again' },
+    { action: 'timeline', keys: ['t'], label: 'timeline', says: 'step through this run in the debugger' },
+    { action: 'first', keys: ['home', 'g'], says: 'the beginning' },
+    { action: 'last', keys: ['end', 'G'], says: 'the end' },
+    { action: 'up', keys: ['up', 'k'], shown: '↑ ↓', says: 'one line up' },
+    { action: 'down', keys: ['down', 'j'], says: 'one line down' },
+    { action: 'back', keys: ['esc', 'q'], label: 'back', says: 'stop what is running, or leave', isRight: true },
+    HELP,
+  ],
   present: [
     {
       action: 'next',
@@ -93,6 +107,8 @@ export const LESSON_KEYS = {
       label: 'back',
       says: 'one step back',
     },
+    { action: 'figure', keys: ['tab', 'F'], says: 'open this figure paused, to step or change its controls' },
+    { action: 'play', keys: ['P'], says: 'play this figure from its start' },
     { action: 'run', keys: ['r'], label: 'run', says: 'run the cell again' },
     { action: 'up', keys: ['up', 'k'], shown: '↑ ↓', says: 'one line up' },
     { action: 'down', keys: ['down', 'j'], says: 'one line down' },

@@ -15,7 +15,18 @@ interface Column {
   readonly cells: readonly Line[]
 }
 
-export function paintState(view: LiveView, width: number): Line[] {
+type StateRow = Pick<LiveNode, 'name' | 'mood' | 'side' | 'log' | 'logStart' | 'values'>
+
+export interface LogRow extends Pick<LiveNode, 'mood' | 'log' | 'logStart'> {
+  /** Whether the row is the part of a log that a message carries, which no snapshot precedes. */
+  readonly isExcerpt?: boolean
+}
+
+interface StateView extends Pick<LiveView, 'ring' | 'blockedSide' | 'notes'> {
+  readonly nodes: readonly StateRow[]
+}
+
+export function paintState(view: StateView, width: number): Line[] {
   const nodes = view.nodes.toSorted((a, b) => a.side - b.side)
   const names = nodes.map(({ name, mood }) =>
     cutLine(toned(LOOKS[mood].tone, `${LOOKS[mood].sign.padEnd(2)}${safeLine(name)}`), 14),
@@ -71,7 +82,7 @@ function ringLines(ring: RingView, width: number): Line[] {
 }
 
 /** Returns one column per log index, as many of the last ones as fit. */
-function logColumns(nodes: readonly LiveNode[], room: number): Column[] {
+export function logColumns(nodes: readonly LogRow[], room: number): Column[] {
   const last = Math.max(
     0,
     ...nodes.map(({ log, logStart }) => (log === null ? 0 : logStart + log.length - 1)),
@@ -89,8 +100,8 @@ function logColumns(nodes: readonly LiveNode[], room: number): Column[] {
   return columns
 }
 
-function entryCell({ mood, log, logStart }: LiveNode, index: number): Line {
-  if (log !== null && index < logStart) return toned('dim', '[snapshot]')
+function entryCell({ mood, log, logStart, isExcerpt = false }: LogRow, index: number): Line {
+  if (log !== null && index < logStart && !isExcerpt) return toned('dim', '[snapshot]')
   const entry = log?.[index - logStart]
   if (entry === undefined) return []
   if (entry === null) return toned('dim', ' ·')
@@ -102,7 +113,7 @@ function entryCell({ mood, log, logStart }: LiveNode, index: number): Line {
   )
 }
 
-function valueColumns(nodes: readonly LiveNode[]): Column[] {
+function valueColumns(nodes: readonly StateRow[]): Column[] {
   const heads = new Set(nodes.flatMap(({ values }) => values.map(({ column }) => column)))
   return [...heads].map((head) => ({
     head: toned('dim', safeLine(head)),
@@ -114,7 +125,7 @@ function valueColumns(nodes: readonly LiveNode[]): Column[] {
 }
 
 /** Lists each node's own values, for nodes that have too many, or too few in common, for a table. */
-function valueList(nodes: readonly LiveNode[], names: readonly Line[], left: number, width: number): Line[] {
+function valueList(nodes: readonly StateRow[], names: readonly Line[], left: number, width: number): Line[] {
   const rows = nodes.flatMap(({ values }, i) => {
     const lines: Line[] = []
     for (const { column, text, tone } of values.filter((value) => value.text !== '')) {

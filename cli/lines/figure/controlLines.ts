@@ -1,0 +1,71 @@
+/** Renders a figure's controls: switches and pickers in a row, and two ranges as a grid of verdicts. */
+import type { FigureRun } from '../../../src/core/base/figure.ts'
+import { type Line, plain, type Tone, toned } from '../../../src/core/base/view.ts'
+import { beside, cell, groupToFit } from '../../../src/core/draw/pictures/cells.ts'
+import { lineWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
+import { type Control, gridOf, optionsAt, type Setting } from '../../../src/lessons/format/figure/controls.ts'
+
+export interface ControlPanel {
+  readonly controls: readonly Control[]
+  readonly setting: Setting
+  /** The index of the control that Space changes, or null. */
+  readonly selected: number | null
+  /** Returns the recording for a setting, if there is one yet. */
+  runAt(setting: Setting): FigureRun | undefined
+}
+
+export const VERDICT_SIGNS = {
+  held: ['✓', 'good'],
+  broken: ['✗', 'bad'],
+  gaveUp: ['…', 'warn'],
+} as const satisfies { readonly [kind: string]: readonly [string, Tone] }
+
+const GAP = 3
+
+export function controlLines(panel: ControlPanel, width: number): Line[] {
+  const items = panel.controls.map((_, i) => controlLine(panel, i))
+  return groupToFit(items, lineWidth, GAP, width).flatMap((group) =>
+    group.length === 1
+      ? wrapSpans(group[0]!, width)
+      : beside(
+          group.map((item) => [item]),
+          GAP,
+        ),
+  )
+}
+
+function controlLine({ controls, setting, selected }: ControlPanel, index: number): Line {
+  const { kind, label, options } = controls[index]!
+  const tone = index === selected ? 'go' : 'plain'
+  if (kind === 'switch') return cell(tone, `[${setting[index] === options[1]!.value ? 'x' : ' '}] ${label}`)
+  const values = optionsAt(controls, setting, index).flatMap((option) => [
+    ...plain(' '),
+    ...(option.value === setting[index] ? cell('strong', `[${option.label}]`) : cell('dim', option.label)),
+  ])
+  return [...cell(tone, label), ...values]
+}
+
+/** Returns no lines if the controls form no grid. A dot stands for a verdict that is still being computed. */
+export function gridLines({ controls, setting, runAt }: ControlPanel): Line[] {
+  const grid = gridOf(controls)
+  if (grid === null) return []
+  const [down, across] = grid
+  const heading = (index: number, value: string): Line =>
+    cell(value === setting[index] ? 'strong' : 'dim', `${controls[index]!.label}=${value}`)
+  const rows = optionsAt(controls, setting, down)
+  const columns = optionsAt(controls, setting, across).map((column) => [
+    heading(across, column.value),
+    ...rows.map((row) => {
+      const [sign, tone] = signOf(runAt(setting.with(down, row.value).with(across, column.value)))
+      const isChosen = row.value === setting[down] && column.value === setting[across]
+      return isChosen ? toned('go', `[${sign}]`) : toned(tone, ` ${sign} `)
+    }),
+  ])
+  return beside([[[], ...rows.map(({ value }) => heading(down, value))], ...columns], 1)
+}
+
+function signOf(run: FigureRun | undefined): readonly [string, Tone] {
+  if (run === undefined) return ['·', 'dim']
+  const verdict = run.verdicts[0] ?? run.checks.find(({ kind }) => kind !== 'held') ?? run.checks[0]
+  return verdict === undefined || run.problem !== null ? ['–', 'dim'] : VERDICT_SIGNS[verdict.kind]
+}

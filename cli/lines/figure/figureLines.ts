@@ -1,0 +1,133 @@
+/** Renders a figure: its caption, controls and verdict, and the picture and sentence of one step. */
+import type { FigureRun } from '../../../src/core/base/figure.ts'
+import { t } from '../../../src/core/base/language.ts'
+import { type Line, plain, type Tone, toned } from '../../../src/core/base/view.ts'
+import { beside, widest } from '../../../src/core/draw/pictures/cells.ts'
+import { renderView } from '../../../src/core/draw/text.ts'
+import { wrapSpans } from '../../../src/core/draw/wrap.ts'
+import { type Control, initialSetting } from '../../../src/lessons/format/figure/controls.ts'
+import { figureNumbers } from '../../../src/lessons/format/figure/figureNumbers.ts'
+import { figureSpecOf } from '../../../src/lessons/format/figure/figureSpec.ts'
+import type { Cell, Lesson, ScenarioCell } from '../../../src/lessons/format/lesson.ts'
+import {
+  checkWords,
+  exampleWords,
+  stepSentence,
+  verdictWords,
+} from '../../../src/lessons/notebook/figure/figureWords.ts'
+import { inlineMarkdown, nameOf } from '../lesson/cellParts.ts'
+import { wrapAfter } from '../wrapAfter.ts'
+import { type ControlPanel, controlLines, gridLines, VERDICT_SIGNS } from './controlLines.ts'
+import { padRows, pictureLines } from './pictureLines.ts'
+
+/** A scenario cell as a figure of its lesson. */
+export interface Figure {
+  readonly cell: ScenarioCell
+  /** Such as `Figure 9.4`. Null for evidence and for the learner's own cells, which have no number. */
+  readonly name: string | null
+  readonly caption: string | null
+  readonly controls: readonly Control[]
+}
+
+export function figureOf(lesson: Lesson, cell: Cell): Figure | null {
+  if (cell.kind !== 'scenario') return null
+  const { caption, controls } = figureSpecOf(cell)
+  const number = figureNumbers(lesson).get(cell.id)
+  return { cell, name: number === undefined ? null : t('Figure {number}', { number }), caption, controls }
+}
+
+/** Returns the controls as the cell is written, with none selected. */
+export function panelAsWritten({ controls }: Figure): ControlPanel {
+  return { controls, setting: initialSetting(controls), selected: null, runAt: () => undefined }
+}
+
+export function strongCaption({ caption }: Figure): Line {
+  return inlineMarkdown(caption ?? '').map((span) => ({ ...span, tone: 'strong' }))
+}
+
+export function captionLines(figure: Figure, width: number): Line[] {
+  const name = figure.name ?? nameOf(figure.cell, t('run'))
+  return wrapSpans([...toned('accent', `${name}  `), ...strongCaption(figure)], width)
+}
+
+export function verdictLines(run: FigureRun, width: number): Line[] {
+  const example = exampleWords(run)
+  return [
+    ...run.verdicts.flatMap((verdict) => {
+      const [sign, tone] = VERDICT_SIGNS[verdict.kind]
+      const { headline, detail } = verdictWords(verdict)
+      return [...signed(sign, tone, headline, width), ...(detail ? signed(' ', 'plain', detail, width) : [])]
+    }),
+    ...(example === null ? [] : signed(' ', 'dim', example, width)),
+    ...(run.problem === null ? [] : signed('!', 'warn', run.problem.replace(/\s+/g, ' '), width)),
+  ]
+}
+
+function signed(sign: string, tone: Tone, text: string, width: number): Line[] {
+  return wrapAfter(toned(tone, `${sign} `), toned(tone, text), width)
+}
+
+/** Renders the sentence of a step, and the checks that no verdict already states. */
+export function stepLines({ cell }: Figure, run: FigureRun, index: number, width: number): Line[] {
+  if (run.steps.length === 0) return []
+  const position = toned('strong', `${index}/${run.steps.length - 1}  `)
+  const stated = run.verdicts.flatMap(({ properties }) => properties.map(({ name }) => name))
+  const checks = run.checks.filter(({ name }) => !stated.includes(name))
+  return [
+    ...wrapAfter(position, inlineMarkdown(stepSentence(cell, run, index)), width),
+    ...checks.flatMap((check) => {
+      const { text, isViolated } = checkWords(check, index)
+      const [sign, tone] = isViolated || check.kind !== 'broken' ? VERDICT_SIGNS[check.kind] : UNDECIDED
+      return signed(sign, tone, text, width)
+    }),
+  ]
+}
+
+const UNDECIDED = ['·', 'dim'] as const
+
+export interface Playing {
+  readonly run: FigureRun
+  readonly index: number
+  readonly panel: ControlPanel
+  /** Replaces the verdict while the run belongs to an earlier setting. */
+  readonly waiting?: string | null
+}
+
+/**
+ * Renders a figure for a screen. It fits `height` if it can, except for the cell's other views, which follow.
+ * Nothing moves from one step to the next.
+ */
+export function figureScreenLines(figure: Figure, playing: Playing, width: number, height: number): Line[] {
+  const { run, index, panel, waiting = null } = playing
+  const verdict = verdictLines(run, width)
+  const head = [...captionLines(figure, width), ...controlLines(panel, width)]
+  const said = waiting === null ? verdict : padRows(signed('◐', 'warn', waiting, width), verdict.length)
+  const stepHeight = Math.max(0, ...run.steps.map((_, i) => stepLines(figure, run, i, width).length))
+  const spare = height - head.length - said.length - stepHeight - 2
+  const gap = said.length > 0 && spare > MIN_AIRY ? [[]] : []
+
+  const grid = panel.selected === null ? [] : gridLines(panel)
+  const left = grid.length === 0 ? 0 : widest(grid) + GRID_GAP
+  const isBeside = width - left >= MIN_PICTURE
+  const drawn = pictureLines(run, index, isBeside ? width - left : width, spare - gap.length)
+  const picture = waiting === null ? drawn : drawn.map(dimLine)
+  const step = padRows(stepLines(figure, run, index, width), stepHeight)
+  return [
+    ...head,
+    ...gap,
+    ...said,
+    [],
+    ...(left > 0 && isBeside ? beside([grid, picture], GRID_GAP) : [...grid, ...picture]),
+    ...(step.length === 0 ? [] : [[], ...(waiting === null ? step : step.map(dimLine))]),
+    ...run.views.flatMap((view) => [plain(''), ...renderView(view, { width })]),
+  ]
+}
+
+/** The height that a picture must have before a blank line separates the controls from the verdict. */
+const MIN_AIRY = 10
+const MIN_PICTURE = 40
+const GRID_GAP = 4
+
+function dimLine(line: Line): Line {
+  return line.map(({ text }) => ({ text, tone: 'dim' }))
+}

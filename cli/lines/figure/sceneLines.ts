@@ -1,0 +1,118 @@
+/** Renders the state of a scene's nodes, either below the lanes of a timeline or as a table. */
+import { t } from '../../../src/core/base/language.ts'
+import type { Hue, Scene, SceneMessage, SceneNode } from '../../../src/core/base/scene.ts'
+import { type Line, lineText, plain, type Tone, termTone, toned } from '../../../src/core/base/view.ts'
+import { LOOKS } from '../../../src/core/draw/live/paintCards.ts'
+import { type LogRow, logColumns, paintState } from '../../../src/core/draw/live/paintState.ts'
+import { beside, cell, legend, widest } from '../../../src/core/draw/pictures/cells.ts'
+import { cutLine, lineWidth, padLine } from '../../../src/core/draw/wrap.ts'
+
+const MAX_CARRIED = 3
+
+function toneOf(hue: Hue): Tone {
+  return hue === 'plain' || hue === 'good' || hue === 'warn' || hue === 'bad'
+    ? hue
+    : termTone(Number(hue.slice(1)) + 1)
+}
+
+/** Returns a node's status and term, such as `leader T2`. */
+function statusOf({ mood, status, term, hue }: SceneNode): Line {
+  const { word = status, tone } = LOOKS[mood]
+  const own = cell(mood === 'plain' ? toneOf(hue) : tone, word)
+  return term === null
+    ? own
+    : [...own, ...cell(termTone(term.number), `${word === '' ? '' : ' '}${term.text}`)]
+}
+
+/** Returns a heading and one cell per node for each column in which a node has a value. */
+function valueCells({ nodes }: Scene): (readonly [head: Line, cells: readonly Line[]])[] {
+  const heads = nodes.flatMap(({ values }) => values.flatMap(({ column, text }) => (text ? [column] : [])))
+  return [...new Set(heads)].map((head) => [
+    cell('dim', head),
+    nodes.map(({ values }) => {
+      const value = values.find(({ column }) => column === head)
+      return value?.text ? cell(toneOf(value.hue), value.text) : toned('dim', '·')
+    }),
+  ])
+}
+
+/** Puts each node's state at the column of its lane. Returns null if a text would run into the next lane. */
+export function laneStates(scene: Scene, lanes: ReadonlyMap<string, number>, width: number): Line[] | null {
+  const starts = scene.nodes.map(({ name }) => lanes.get(name) ?? 0)
+  const statuses = scene.nodes.map((node) => [
+    ...toned(LOOKS[node.mood].tone, LOOKS[node.mood].sign),
+    ...statusOf(node),
+  ])
+  const lines: Line[] = []
+  for (const [head, cells] of [[[], statuses] as const, ...valueCells(scene)]) {
+    let line: Line = head
+    for (const [i, one] of cells.entries()) {
+      if (lineWidth(line) >= starts[i]!) return null
+      line = [...padLine(line, starts[i]!), ...one]
+    }
+    if (lineWidth(line) > width) return null
+    if (lineText(line).trim() !== '') lines.push(line)
+  }
+  return lines
+}
+
+/** Renders one row per node, with its status and values. */
+export function stateTable({ nodes }: Scene, width: number): Line[] {
+  const rows = nodes.map((node) => {
+    const status = { column: t('status'), text: lineText(statusOf(node)), tone: LOOKS[node.mood].tone }
+    const values = node.values.map(({ column, text, hue }) => ({ column, text, tone: toneOf(hue) }))
+    return { ...node, side: 0, log: null, values: [status, ...values] }
+  })
+  return paintState({ nodes: rows, ring: null, blockedSide: null, notes: [] }, width)
+}
+
+/** Renders one row per log, and below them each message that carries entries, under their indexes. */
+export function logTable(scene: Scene, width: number): Line[] {
+  const { nodes } = scene
+  const carried = scene.messages.filter(({ entries }) => entries !== undefined).slice(0, MAX_CARRIED)
+  const names = nodes.map(({ name, mood }) => cell(LOOKS[mood].tone, LOOKS[mood].sign.padEnd(2) + name, 14))
+  const heads = beside([[[], ...names], [[], ...nodes.map(statusOf)]], 2).concat(carried.map(messageLine))
+  const columns = logColumns([...nodes, ...carried.map(carriedLog)], width - widest(heads) - 2)
+  const logs = beside(
+    columns.map(({ head, cells }) => [head, ...cells]),
+    1,
+  )
+  let table = beside([heads, logs], 2)
+  for (const [head, cells] of valueCells(scene)) {
+    const wider = beside([table, [head, ...cells]], 2)
+    if (widest(wider) <= width) table = wider
+  }
+  const hasTerms = nodes.some(({ log }) => log?.some((entry) => entry?.term !== undefined))
+  const shape = hasTerms ? t('term entry') : t('entry')
+  const signs = [
+    [toned('fill1', `[${shape}]`), t('committed')],
+    [toned('term1', `(${shape})`), t('not committed')],
+  ] as const
+  return [...table, ...legend(signs, width).slice(1)]
+}
+
+function carriedLog({ entries }: SceneMessage): LogRow {
+  return { mood: 'plain', log: entries!.log, logStart: entries!.start, isExcerpt: true }
+}
+
+function messageLine({ from, to, label, fate }: SceneMessage): Line {
+  return fate === 'arrives'
+    ? cell('accent', `${from}→${to} ${label}`, 28)
+    : cell('fault', `${from}→${to} ${label} ✗`, 28)
+}
+
+/** Renders the partition and the messages in flight, in at most one line each. */
+export function networkLines({ nodes, cuts, messages }: Scene, width: number): Line[] {
+  const sides = [...Map.groupBy(nodes, ({ side }) => side).values()]
+  const links =
+    sides.length > 1 && !cuts.some(({ isOneWay }) => isOneWay)
+      ? sides.map((side) => side.map(({ name }) => name).join(' ')).join(' ╎ ')
+      : cuts.map(({ from, to, isOneWay }) => `${from}${isOneWay ? '→' : '╎'}${to}`).join('  ')
+  const flying = messages.filter(({ fate }) => fate !== 'lost')
+  return [
+    ...(cuts.length === 0 ? [] : [cell('fault', `${t('partition')}  ${links}`)]),
+    ...(flying.length === 0
+      ? []
+      : [[...toned('dim', t('in flight')), ...flying.flatMap((one) => [...plain('  '), ...messageLine(one)])]]),
+  ].map((line) => cutLine(line, width))
+}

@@ -1,0 +1,152 @@
+/** The figure screen, which plays a cell's run step by step and reruns the cell when a control changes. */
+import process from 'node:process'
+import { useEffect, useState } from 'react'
+import type { FigureRun } from '../../../src/core/base/figure.ts'
+import { t } from '../../../src/core/base/language.ts'
+import { type Line, toned } from '../../../src/core/base/view.ts'
+import { textWidth } from '../../../src/core/draw/wrap.ts'
+import { commandsAt } from '../../../src/lessons/format/figure/applySetting.ts'
+import { stepSentence } from '../../../src/lessons/notebook/figure/figureWords.ts'
+import { Frame } from '../../components/Frame.tsx'
+import { Page } from '../../components/Page.tsx'
+import { moreLines } from '../../components/Reading.tsx'
+import { tokenWalk } from '../../course/walk.ts'
+import { useInterrupt, useKeys } from '../../hooks/keys.tsx'
+import { type Navigation, useNavigation } from '../../hooks/navigation.ts'
+import { useNotice } from '../../hooks/notice.ts'
+import { useRoom } from '../../hooks/room.ts'
+import { useScroll } from '../../hooks/scroll.ts'
+import { useStore } from '../../hooks/store.ts'
+import { controlLines } from '../../lines/figure/controlLines.ts'
+import { captionLines, figureScreenLines } from '../../lines/figure/figureLines.ts'
+import { commandLines } from '../../lines/lesson/cellOutput.ts'
+import { progressLine } from '../../lines/progressLine.ts'
+import { relabelBindings } from '../../terminal/keys.ts'
+import { Debugger, type DebuggerProps } from '../Debugger.tsx'
+import { Help } from '../Help.tsx'
+import type { FigureModel } from './figureModel.ts'
+
+interface FigureProps extends Pick<DebuggerProps, 'where' | 'saveStory' | 'spoiler'> {
+  readonly model: FigureModel
+  /** Whether to play from the start, instead of resting on the step that matters. */
+  readonly plays: boolean
+}
+
+const MAX_WIDTH = 130
+/** A step stays on the screen long enough to read its sentence. */
+const PACE = { stepMs: 900, columnMs: 35 }
+
+export function showFigure({ show }: Pick<Navigation, 'show'>, props: FigureProps): void {
+  props.model.open()
+  show(<FigureScreen {...props} />, () => props.model.close())
+}
+
+function FigureScreen({ model, plays, ...props }: FigureProps) {
+  const { figure, run, setting, isWaiting, runAt } = useStore(model)
+  const { cell, controls } = figure
+  const { show, back } = useNavigation()
+  const [notice, say] = useNotice()
+  const room = useRoom()
+  const { index, isPlaying, go, toggle } = useTransport(model, plays)
+  const [selected, select] = useState(0)
+  const [showsCommands, setShowsCommands] = useState(false)
+
+  const width = Math.min(MAX_WIDTH, room.width - 2)
+  const last = Math.max(0, run.steps.length - 1)
+  const panel = { controls, setting, selected, runAt }
+  const waiting = isWaiting ? (model.progress ?? t('running ...')) : null
+  const lines: readonly Line[] = showsCommands
+    ? [
+        ...captionLines(figure, width),
+        ...controlLines(panel, width),
+        [],
+        ...commandsAt(cell, setting).flatMap(({ text }) => commandLines(text, width)),
+      ]
+    : figureScreenLines(figure, { run, index, panel, waiting }, width, room.height)
+  const [top, scroll] = useScroll(lines.length, room.height, String(showsCommands))
+
+  const openDebugger = (watches: boolean) => (): void => {
+    const walk = run.token === null ? null : tokenWalk(run.token)
+    if (walk === null) return say(t('This figure has no run to continue.'))
+    go(index)
+    const at = run.steps[index]?.at ?? 0
+    // The live cluster drops the recorded future, so that it continues on its own.
+    const trace = { name: t('the run of this cell'), walk: watches ? walk.extend!(at, []) : walk, at }
+    show(<Debugger {...props} stories={[trace]} watches={watches} lesson={model.kernel.notebook.lesson} />)
+  }
+  const onControls = (act: () => void) => (): void =>
+    controls.length === 0 ? say(t('This figure has no controls.')) : act()
+  useKeys('figure', {
+    play: toggle,
+    next: () => go(index + 1),
+    previous: () => go(index - 1),
+    change: controls.length === 0 ? toggle : () => model.change(selected),
+    nextControl: onControls(() => select((selected + 1) % controls.length)),
+    previousControl: onControls(() => select((selected + controls.length - 1) % controls.length)),
+    takeOver: openDebugger(true),
+    timeline: openDebugger(false),
+    commands: () => setShowsCommands(!showsCommands),
+    first: () => go(0),
+    last: () => go(last),
+    up: () => scroll(-1),
+    down: () => scroll(1),
+    back: () => model.cancel() || back(),
+    help: () => show(<Help about={['figure']} />),
+  })
+  useInterrupt(() => model.cancel())
+
+  const violations = run.checks.map(({ violatedAt }) => violatedAt)
+  const more = lines.length - top - room.height
+  const below = [
+    ...(controls.length > 0 ? [t('Tab selects a control, Space changes it')] : []),
+    ...(more > 0 ? [`${moreLines(more)}: ↓`] : []),
+  ]
+  return (
+    <Frame
+      where={props.where}
+      status={t('step {at} of {all}', { at: index, all: last })}
+      progress={progressLine(
+        run.steps.map((_, i) => (violations.includes(i) ? 'broken' : i <= index ? 'done' : 'open')),
+        index,
+        room.width,
+      )}
+      below={below.join(' · ')}
+      keys={relabelBindings('figure', {
+        ...(isPlaying && { play: t('pause') }),
+        ...(showsCommands && { commands: t('figure') }),
+        ...(isWaiting && { back: t('stop') }),
+      })}
+      notice={notice ?? (model.problem === null ? null : toned('warn', model.problem))}
+    >
+      <Page lines={lines} top={top} height={room.height} />
+    </Frame>
+  )
+}
+
+/** Tracks the step on the screen. A new run starts paused, at its resting step. */
+function useTransport({ run, figure }: FigureModel, plays: boolean) {
+  const hasMotion = process.env['SPLITBRAIN_MOTION'] !== 'off'
+  const [place, setPlace] = useState<{ run: FigureRun; index: number; isPlaying: boolean }>({
+    run,
+    index: plays ? 0 : run.rest,
+    isPlaying: plays && hasMotion,
+  })
+  if (place.run !== run) setPlace({ run, index: run.rest, isPlaying: false })
+  const last = Math.max(0, run.steps.length - 1)
+  const index = Math.min(place.index, last)
+  const isPlaying = place.isPlaying && index < last
+
+  useEffect(() => {
+    if (!isPlaying) return
+    const ms = PACE.stepMs + PACE.columnMs * textWidth(stepSentence(figure.cell, run, index))
+    const timer = setTimeout(() => setPlace({ run, index: index + 1, isPlaying }), ms)
+    return () => clearTimeout(timer)
+  }, [figure, run, index, isPlaying])
+
+  const go = (to: number): void => setPlace({ run, index: Math.max(0, Math.min(last, to)), isPlaying: false })
+  const toggle = (): void => {
+    if (hasMotion) setPlace({ run, index: index === last ? 0 : index, isPlaying: !isPlaying })
+    else go(index === last ? 0 : index + 1)
+  }
+  return { index, isPlaying, go, toggle }
+}
