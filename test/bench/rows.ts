@@ -5,6 +5,7 @@
 import { browserCheckRows } from './browserCheck.ts'
 import { checkRows } from './check.ts'
 import { exploreRows } from './explore.ts'
+import { figureControlRows } from './figureControls.ts'
 import { fuzzRows } from './fuzz.ts'
 import { historyRows } from './history.ts'
 import { lessonRows } from './lessons.ts'
@@ -34,6 +35,7 @@ const rows: { readonly [name: string]: () => Figures | Promise<Figures> } = {
   ...storeRows,
   ...watchRows,
   ...terminalRows,
+  ...figureControlRows,
   ...playerRows,
 }
 
