@@ -73,7 +73,13 @@ export function Presentation({ model, saveStory }: PresentationProps) {
         width,
       )}
       below={activity ?? (below > 0 ? moreLines(below) : '')}
-      keys={relabelBindings('present', { next: label, figure: figure === null ? '' : figure.figure.controls.length > 0 ? t('steps and controls') : t('steps'), play: figure === null ? '' : t('play'), run: isOpen && model.hasRun ? t('run again') : '' })}
+      keys={relabelBindings('present', {
+        next: label,
+        figure:
+          figure === null ? '' : figure.figure.controls.length > 0 ? t('steps and controls') : t('steps'),
+        play: figure === null ? '' : t('play'),
+        run: isOpen && model.hasRun ? t('run again') : '',
+      })}
       notice={notice}
     >
       <Page lines={linesAt(top)} top={0} height={height} margin={0} />

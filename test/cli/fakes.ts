@@ -1,7 +1,7 @@
 /** A small in-memory course for screen tests, which needs no files or processes. */
 
 import type { Course, EditedText, ExerciseSession, LessonText } from '../../cli/course/course.ts'
-import { newNotebook, newSession } from '../../cli/course/newSession.ts'
+import { newNotebook, newSession, SESSION_INPUT } from '../../cli/course/newSession.ts'
 import { sessionWalk } from '../../cli/course/walk.ts'
 import { toned, type View } from '../../src/core/base/view.ts'
 import { storyOf, tokenOf } from '../../src/core/run/trace/token.ts'
@@ -12,8 +12,9 @@ import type { NotebookStore } from '../../src/learner/workspace/notebookFile.ts'
 import { NO_PROGRESS, type Progress } from '../../src/learner/workspace/progress.ts'
 import type { ReviewStore } from '../../src/learner/workspace/reviewFile.ts'
 import { mergeReviews, NO_REVIEWS } from '../../src/learner/workspace/reviews.ts'
-import type { Lesson } from '../../src/lessons/format/lesson.ts'
+import { cellsOf, type Lesson, type ScenarioCell } from '../../src/lessons/format/lesson.ts'
 import { parseLesson } from '../../src/lessons/format/parseLesson.ts'
+import { recordFigure } from '../../src/lessons/notebook/figure/recordFigure.ts'
 import type { KernelClient } from '../../src/lessons/notebook/kernel/kernel.ts'
 import {
   EMPTY_NOTEBOOK,
@@ -220,7 +221,11 @@ function directKernel(lesson: Lesson): KernelClient {
       try {
         const result = ask.kind === 'line' ? notebook.prompt(ask.line) : null
         if (ask.kind === 'cell') notebook.run(ask.id)
-        done({ kind: 'done', result, challenge: notebook.challengeState() })
+        const challenge = notebook.challengeState()
+        if (ask.kind !== 'figure') return done({ kind: 'done', result, challenge })
+        const cell = cellsOf(notebook.lesson).find(({ id }) => id === ask.id) as ScenarioCell
+        const figure = recordFigure(notebook.lesson, cell, ask.setting, SESSION_INPUT)
+        done({ kind: 'done', result, challenge, figure })
       } catch (problem) {
         if (!(problem instanceof ScenarioProblem)) throw problem
         done({ kind: 'problem', problem })

@@ -8,29 +8,29 @@ import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { type Control, initialSetting } from '../../../src/lessons/format/figure/controls.ts'
 import { figureNumbers } from '../../../src/lessons/format/figure/figureNumbers.ts'
 import { figureSpecOf } from '../../../src/lessons/format/figure/figureSpec.ts'
-import type { Cell, Lesson, ScenarioCell } from '../../../src/lessons/format/lesson.ts'
+import { type Cell, isRun, type Lesson, type RunCell } from '../../../src/lessons/format/lesson.ts'
 import {
   checkWords,
   exampleWords,
   stepSentence,
   verdictWords,
 } from '../../../src/lessons/notebook/figure/figureWords.ts'
-import { inlineMarkdown, nameOf } from '../lesson/cellParts.ts'
+import { inlineMarkdown, nameOf, packItems } from '../lesson/cellParts.ts'
 import { wrapAfter } from '../wrapAfter.ts'
 import { type ControlPanel, controlLines, gridLines, VERDICT_SIGNS } from './controlLines.ts'
 import { padRows, pictureLines } from './pictureLines.ts'
 
-/** A scenario cell as a figure of its lesson. */
+/** A cell as a figure of its lesson. Only a scenario has controls and a run to play. */
 export interface Figure {
-  readonly cell: ScenarioCell
+  readonly cell: RunCell
   /** Such as `Figure 9.4`. Null for evidence and for the learner's own cells, which have no number. */
   readonly name: string | null
   readonly caption: string | null
   readonly controls: readonly Control[]
 }
 
-export function figureOf(lesson: Lesson, cell: Cell): Figure | null {
-  if (cell.kind !== 'scenario') return null
+export function describeFigure(lesson: Lesson, cell: Cell): Figure | null {
+  if (!isRun(cell)) return null
   const { caption, controls } = figureSpecOf(cell)
   const number = figureNumbers(lesson).get(cell.id)
   return { cell, name: number === undefined ? null : t('Figure {number}', { number }), caption, controls }
@@ -73,17 +73,18 @@ export function stepLines({ cell }: Figure, run: FigureRun, index: number, width
   const position = toned('strong', `${index}/${run.steps.length - 1}  `)
   const stated = run.verdicts.flatMap(({ properties }) => properties.map(({ name }) => name))
   const checks = run.checks.filter(({ name }) => !stated.includes(name))
+  const items = checks.map((check): Line => {
+    const { text, isViolated } = checkWords(check, index)
+    if (isViolated)
+      return [...toned('bad', `✗ ${text}`), ...plain(check.why === null ? '' : `: ${check.why}`)]
+    const [sign, tone] = check.kind === 'broken' ? (['·', 'dim'] as const) : VERDICT_SIGNS[check.kind]
+    return toned(tone, `${sign} ${text}`)
+  })
   return [
     ...wrapAfter(position, inlineMarkdown(stepSentence(cell, run, index)), width),
-    ...checks.flatMap((check) => {
-      const { text, isViolated } = checkWords(check, index)
-      const [sign, tone] = isViolated || check.kind !== 'broken' ? VERDICT_SIGNS[check.kind] : UNDECIDED
-      return signed(sign, tone, text, width)
-    }),
+    ...packItems(items, width),
   ]
 }
-
-const UNDECIDED = ['·', 'dim'] as const
 
 export interface Playing {
   readonly run: FigureRun

@@ -53,7 +53,8 @@ function stateLines(run: FigureRun, index: number, width: number): Line[] {
   const network = networkLines(scene, width)
   if (run.scenes.some(({ nodes }) => nodes.some(({ log }) => log !== null && log.length > 0)))
     return [...(run.picture === 'stage' ? [[]] : []), ...logTable(scene, width), ...network]
-  if (run.timeline === null || run.timeline.rows.length === 0) return [...stateTable(scene, width), ...network]
+  if (run.timeline === null || run.timeline.rows.length === 0)
+    return [...stateTable(scene, width), ...network]
   const view = numbered(run, run.timeline)
   const columns = laneColumns(view, width - POINTER, gapFor(view, width))
   const lanes = new Map([...columns].map(([lane, x]) => [lane, x + POINTER]))
@@ -100,11 +101,17 @@ function timelineLines(
   const hidden = past.length <= room ? 0 : past.length - room + (isPlayed ? 0 : 1)
   const shown = body.slice(hidden, past.length)
   const first = shown.findIndex(({ step }) => step >= from)
-  const lines = shown.map(({ line, step }, i): Line => [
-    ...(i === first ? toned('accent', '▶ ') : plain('  ')),
-    ...(isPlayed && step < from ? line.map(dimTraffic) : line),
-  ])
-  if (isPlayed) return [...indentBy(POINTER, names), ...padRows(lines, room, indentBy(POINTER, [body[past.length]!.line])[0])]
+  const lines = shown.map(
+    ({ line, step }, i): Line => [
+      ...(i === first ? toned('accent', '▶ ') : plain('  ')),
+      ...(isPlayed && step < from ? line.map(dimTraffic) : line),
+    ],
+  )
+  if (isPlayed)
+    return [
+      ...indentBy(POINTER, names),
+      ...padRows(lines, room, indentBy(POINTER, [body[past.length]!.line])[0]),
+    ]
   const more = hidden === 0 ? [] : [toned('dim', t('… {n} earlier rows', { n: hidden }))]
   return [...indentBy(POINTER, [...names, ...more]), ...lines]
 }

@@ -69,9 +69,15 @@ export function stateTable({ nodes }: Scene, width: number): Line[] {
 /** Renders one row per log, and below them each message that carries entries, under their indexes. */
 export function logTable(scene: Scene, width: number): Line[] {
   const { nodes } = scene
-  const carried = scene.messages.filter(({ entries }) => entries !== undefined).slice(0, MAX_CARRIED)
+  const carried = scene.messages.filter(({ carries }) => carries?.entries.length).slice(0, MAX_CARRIED)
   const names = nodes.map(({ name, mood }) => cell(LOOKS[mood].tone, LOOKS[mood].sign.padEnd(2) + name, 14))
-  const heads = beside([[[], ...names], [[], ...nodes.map(statusOf)]], 2).concat(carried.map(messageLine))
+  const heads = beside(
+    [
+      [[], ...names],
+      [[], ...nodes.map(statusOf)],
+    ],
+    2,
+  ).concat(carried.map(messageLine))
   const columns = logColumns([...nodes, ...carried.map(carriedLog)], width - widest(heads) - 2)
   const logs = beside(
     columns.map(({ head, cells }) => [head, ...cells]),
@@ -91,8 +97,8 @@ export function logTable(scene: Scene, width: number): Line[] {
   return [...table, ...legend(signs, width).slice(1)]
 }
 
-function carriedLog({ entries }: SceneMessage): LogRow {
-  return { mood: 'plain', log: entries!.log, logStart: entries!.start, isExcerpt: true }
+function carriedLog({ carries }: SceneMessage): LogRow {
+  return { mood: 'plain', log: carries!.entries, logStart: carries!.start, isExcerpt: true }
 }
 
 function messageLine({ from, to, label, fate }: SceneMessage): Line {
@@ -113,6 +119,11 @@ export function networkLines({ nodes, cuts, messages }: Scene, width: number): L
     ...(cuts.length === 0 ? [] : [cell('fault', `${t('partition')}  ${links}`)]),
     ...(flying.length === 0
       ? []
-      : [[...toned('dim', t('in flight')), ...flying.flatMap((one) => [...plain('  '), ...messageLine(one)])]]),
+      : [
+          [
+            ...toned('dim', t('in flight')),
+            ...flying.flatMap((one) => [...plain('  '), ...messageLine(one)]),
+          ],
+        ]),
   ].map((line) => cutLine(line, width))
 }

@@ -14,7 +14,7 @@ import type { TextBox } from './textBox.ts'
 /** All inputs to a cell's rendering except the width. */
 export interface CellProps {
   readonly state: CellState
-  /** The cell as a figure, if it is a scenario. */
+  /** The cell as a figure, if it is runnable. */
   readonly figure?: Figure | null
   /** The figure's run. A cell that was restored from a saved notebook has only its output. */
   readonly recording?: FigureRun | undefined

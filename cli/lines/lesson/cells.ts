@@ -62,7 +62,7 @@ function contentOf(props: CellProps, width: number): CellLines {
 function figureLines(figure: Figure, props: CellProps, width: number): CellLines {
   const { cell, caption } = figure
   const { state, recording, isPlain } = props
-  const isScript = isPlain || cell.own !== null || state.status === 'failed'
+  const isScript = isPlain || cell.kind === 'ts' || cell.own !== null || state.status === 'failed'
   const run = isScript ? undefined : recording
   const hasPicture = run !== undefined && run.steps.length > 0
   const showsCommands = isScript || props.showsCommands === true || (caption === null && !hasPicture)
@@ -73,7 +73,8 @@ function figureLines(figure: Figure, props: CellProps, width: number): CellLines
     ...(isPlain ? [] : controlLines(panelAsWritten(figure), width)),
     ...(showsCommands ? sourceLines(cell, isPlain, width) : []),
   ]
-  const canPlay = !isPlain && state.status === 'done' && recording?.steps.length !== 0
+  const canPlay =
+    !isPlain && cell.kind === 'scenario' && state.status === 'done' && recording?.steps.length !== 0
   const whole = passageOf(
     text,
     run === undefined ? outcomeLines(state, width) : restingLines(figure, run, width),

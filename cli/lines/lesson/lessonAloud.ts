@@ -25,10 +25,15 @@ import { prerequisitesText } from '../../../src/lessons/format/prerequisites.ts'
 import { setupOf, shownCommands, shownSource } from '../../../src/lessons/format/setup.ts'
 import type { CellState } from '../../../src/lessons/notebook/cellState.ts'
 import { claimWords, VERDICT_WORDS } from '../../../src/lessons/notebook/claimWords.ts'
-import { checkWords, exampleWords, stepSentence, verdictWords } from '../../../src/lessons/notebook/figure/figureWords.ts'
+import {
+  checkWords,
+  exampleWords,
+  stepSentence,
+  verdictWords,
+} from '../../../src/lessons/notebook/figure/figureWords.ts'
 import { recordedOutput, recordedWords } from '../../../src/lessons/notebook/labOutput.ts'
 import { type Notebook, viewsOf } from '../../../src/lessons/notebook/notebook.ts'
-import { type Figure, figureOf } from '../figure/figureLines.ts'
+import { describeFigure, type Figure } from '../figure/figureLines.ts'
 import { type Piece, piecesOf, withAnswers } from './pieces.ts'
 import { ANSWER_FOLLOWS } from './predictCell.ts'
 
@@ -93,9 +98,8 @@ function cellAloud(cell: Cell, notebook: Notebook, width: number): Line[] {
   const state = notebook.cells.find((one) => one.cell.id === cell.id)!
   switch (cell.kind) {
     case 'scenario':
-      return figureAloud(figureOf(notebook.lesson, cell)!, state, width)
     case 'ts':
-      return [...runAloud(cell, width), ...outcome(state, width)]
+      return figureAloud(describeFigure(notebook.lesson, cell)!, state, width)
     case 'predict':
       return questionAloud(cell, width)
     case 'claim':

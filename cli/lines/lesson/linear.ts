@@ -11,7 +11,7 @@ import { programName } from '../../../src/host/files/programName.ts'
 import { withoutEvidence } from '../../../src/lessons/format/evidence.ts'
 import type { Cell, Lesson } from '../../../src/lessons/format/lesson.ts'
 import type { Notebook } from '../../../src/lessons/notebook/notebook.ts'
-import { figureOf } from '../figure/figureLines.ts'
+import { describeFigure } from '../figure/figureLines.ts'
 import { cellLines } from './cells.ts'
 import { introLines, sourceLines } from './pageBlocks.ts'
 import { type Piece, piecesOf, withAnswers } from './pieces.ts'
@@ -53,7 +53,7 @@ function propsOf(cell: Cell, notebook: Notebook) {
   const state = notebook.cells.find((one) => one.cell.id === cell.id)!
   return {
     state,
-    figure: figureOf(notebook.lesson, cell),
+    figure: describeFigure(notebook.lesson, cell),
     recording: state.figure,
     isRunning: false,
     ranBefore: false,

@@ -42,10 +42,9 @@ export function closedBlocks(cell: Cell, figure: Figure | null, width: number): 
     return [
       { lines: captionLines(figure, width) },
       { lines: controlLines(panelAsWritten(figure), width) },
-      ...(figure.caption === null ? source : []),
+      ...(figure.caption === null || cell.kind === 'ts' ? source : []),
     ]
   switch (cell.kind) {
-    case 'scenario':
     case 'lab':
       return isNamed(cell.id) ? [words(toned('dim', cell.id), width), ...source] : source
     case 'predict':
@@ -59,8 +58,7 @@ export function closedBlocks(cell: Cell, figure: Figure | null, width: number): 
       return [words(toned('dim', t('Interview question')), width), ...source]
     case 'claim':
       return [words(toned('dim', t('Is this true?')), width), ...source]
-    case 'ts':
-    case 'challenge':
+    default:
       return source
   }
 }

@@ -3,7 +3,7 @@
 import { t } from '../../../src/core/base/language.ts'
 import type { Cell, Lesson } from '../../../src/lessons/format/lesson.ts'
 import { isTakeawaysHeading } from '../../../src/lessons/format/mainLine.ts'
-import { type Figure, figureOf } from '../figure/figureLines.ts'
+import { describeFigure, type Figure } from '../figure/figureLines.ts'
 import { piecesOf } from './pieces.ts'
 
 export type Slide =
@@ -17,7 +17,8 @@ export function slidesOf(lesson: Lesson): readonly Slide[] {
   let isTakeaways = false
   const slides = piecesOf(lesson).flatMap((piece): readonly Slide[] => {
     if (piece.fold !== null) return []
-    if (piece.kind === 'cell') return [{ kind: 'cell', section, cell: piece.cell, figure: figureOf(lesson, piece.cell) }]
+    if (piece.kind === 'cell')
+      return [{ kind: 'cell', section, cell: piece.cell, figure: describeFigure(lesson, piece.cell) }]
     if (piece.kind !== 'prose') return []
     section = piece.heading ?? section
     if (piece.heading !== null) isTakeaways = isTakeawaysHeading(piece.markdown)

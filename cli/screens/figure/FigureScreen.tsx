@@ -55,12 +55,13 @@ function FigureScreen({ model, plays, ...props }: FigureProps) {
   const last = Math.max(0, run.steps.length - 1)
   const panel = { controls, setting, selected, runAt }
   const waiting = isWaiting ? (model.progress ?? t('running ...')) : null
+  const commands = cell.kind === 'scenario' ? commandsAt(cell, setting) : []
   const lines: readonly Line[] = showsCommands
     ? [
         ...captionLines(figure, width),
         ...controlLines(panel, width),
         [],
-        ...commandsAt(cell, setting).flatMap(({ text }) => commandLines(text, width)),
+        ...commands.flatMap(({ text }) => commandLines(text, width)),
       ]
     : figureScreenLines(figure, { run, index, panel, waiting }, width, room.height)
   const [top, scroll] = useScroll(lines.length, room.height, String(showsCommands))

@@ -141,6 +141,8 @@ function gridSettings(controls: readonly Control[], setting: Setting): Setting[]
   if (grid === null) return []
   const [down, across] = grid
   return optionsAt(controls, setting, down).flatMap((row) =>
-    optionsAt(controls, setting, across).map(({ value }) => setting.with(down, row.value).with(across, value)),
+    optionsAt(controls, setting, across).map(({ value }) =>
+      setting.with(down, row.value).with(across, value),
+    ),
   )
 }

@@ -1,7 +1,7 @@
 /** Keeps the recordings of a lesson's figures for as long as their cells stay the same. */
 import type { CellState } from '../../../src/lessons/notebook/cellState.ts'
 import type { KernelClient } from '../../../src/lessons/notebook/kernel/kernel.ts'
-import { figureOf } from '../../lines/figure/figureLines.ts'
+import { describeFigure } from '../../lines/figure/figureLines.ts'
 import { FigureModel } from './figureModel.ts'
 
 export class FigureModels {
@@ -21,7 +21,7 @@ export class FigureModels {
     const { notebook } = this.kernel
     const key = [cell.id, notebook.aboveOf(cell), cell.source].join('\n')
     if (run !== undefined && !this.#models.has(key))
-      this.#models.set(key, new FigureModel(this.kernel, figureOf(notebook.lesson, cell)!, run))
+      this.#models.set(key, new FigureModel(this.kernel, describeFigure(notebook.lesson, cell)!, run))
     return this.#models.get(key) ?? null
   }
 }

@@ -16,7 +16,7 @@ import { cellsOfProof } from '../../../src/lessons/notebook/claimWords.ts'
 import type { SavedCell } from '../../../src/lessons/notebook/savedNotebook.ts'
 import type { Course } from '../../course/course.ts'
 import { newKernel } from '../../course/newSession.ts'
-import { figureOf } from '../../lines/figure/figureLines.ts'
+import { describeFigure } from '../../lines/figure/figureLines.ts'
 import type { CellProps, ChallengeHelp } from '../../lines/lesson/cellParts.ts'
 import { ownCluster } from '../../lines/lesson/challengeCell.ts'
 import { JUDGMENTS } from '../../lines/lesson/claimCell.ts'
@@ -148,7 +148,7 @@ export class LessonModel extends LessonRuns {
     const { id } = cell
     return {
       state: this.state(id),
-      figure: figureOf(this.text, cell),
+      figure: describeFigure(this.text, cell),
       recording: this.figures.of(this.state(id))?.asWritten,
       isRunning: this.running === id,
       ranBefore: this.progress.done.includes(id),

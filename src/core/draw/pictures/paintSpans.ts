@@ -25,7 +25,9 @@ const TONES: Record<LaneSpan['kind'], Tone> = {
 /** Lanes are separated by a blank row as long as the picture still fits on a small screen. */
 const MAX_AIRY_ROWS = 15
 
-export function paintSpans({ timesMs, lanes, omitted, violation }: SpansPicture, width: number): Line[] {
+/** With `nowMs`, a playhead marks that time on the axis, and whatever begins later is dimmed. */
+export function paintSpans(picture: SpansPicture, width: number, nowMs: number | null = null): Line[] {
+  const { timesMs, lanes, omitted, violation } = picture
   if (lanes.length === 0)
     return wrapSpans(toned('dim', 'there are no spans yet: no operation, leader, lock or fault'), width)
   const names = lanes.map(({ name }) => cell('strong', name, Math.max(3, width >> 2)))
@@ -33,6 +35,9 @@ export function paintSpans({ timesMs, lanes, omitted, violation }: SpansPicture,
   const room = Math.max(8, Math.min(width, 120) - left)
   const { columns, ticks } = timeAxis(timesMs, room - 1)
   const guide = violation === null ? null : columns[violation.at]!
+  const now = nowMs === null ? room : (columns[timesMs.findLastIndex((ms) => ms <= nowMs)] ?? 0)
+  const dimIfLater = (item: Item): Item =>
+    item[0]![0]!.at > now ? item.map((row) => row.map((piece) => ({ ...piece, tone: 'dim' }))) : item
   const blocks = lanes.map(({ spans, events }, l) => {
     const items = [
       ...spans.map((span) => barOf(span, columns, room, guide)),
@@ -41,7 +46,7 @@ export function paintSpans({ timesMs, lanes, omitted, violation }: SpansPicture,
         return placeLabel({ at: columns[at]!, text: sign, tone }, text, room, guide)
       }),
     ]
-    return packIntoRows(items).map((row, r) => [
+    return packIntoRows(items.map(dimIfLater)).map((row, r) => [
       ...padLine(r === 0 ? names[l]! : [], left),
       ...lineOf(row, guide),
     ])
@@ -51,7 +56,7 @@ export function paintSpans({ timesMs, lanes, omitted, violation }: SpansPicture,
   const gap = [...padLine([], left), ...lineOf([], guide)]
   const rows = blocks.flatMap((block, l) => (isAiry && l > 0 ? [gap, ...block] : block))
   const rule = Array.from({ length: room }, (_, at) =>
-    ticks.some(({ column }) => column === at) ? '┬' : '─',
+    at === now ? '▲' : ticks.some(({ column }) => column === at) ? '┬' : '─',
   ).join('')
   const axis =
     guide === null
