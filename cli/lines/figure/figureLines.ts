@@ -19,6 +19,7 @@ import { inlineMarkdown, nameOf, packItems } from '../lesson/cellParts.ts'
 import { wrapAfter } from '../wrapAfter.ts'
 import { type ControlPanel, controlLines, gridLines, VERDICT_SIGNS } from './controlLines.ts'
 import { padRows, pictureLines } from './pictureLines.ts'
+import { tallestStep } from './tallestStep.ts'
 
 /** A cell as a figure of its lesson. Only a scenario has controls and a run to play. */
 export interface Figure {
@@ -70,7 +71,7 @@ function signed(sign: string, tone: Tone, text: string, width: number): Line[] {
 /** Renders the sentence of a step, and the checks that no verdict already states. */
 export function stepLines({ cell }: Figure, run: FigureRun, index: number, width: number): Line[] {
   if (run.steps.length === 0) return []
-  const position = toned('strong', `${index}/${run.steps.length - 1}  `)
+  const position = run.steps.length === 1 ? [] : toned('strong', `${index}/${run.steps.length - 1}  `)
   const stated = run.verdicts.flatMap(({ properties }) => properties.map(({ name }) => name))
   const checks = run.checks.filter(({ name }) => !stated.includes(name))
   const items = checks.map((check): Line => {
@@ -103,7 +104,7 @@ export function figureScreenLines(figure: Figure, playing: Playing, width: numbe
   const verdict = verdictLines(run, width)
   const head = [...captionLines(figure, width), ...controlLines(panel, width)]
   const said = waiting === null ? verdict : padRows(signed('◐', 'warn', waiting, width), verdict.length)
-  const stepHeight = Math.max(0, ...run.steps.map((_, i) => stepLines(figure, run, i, width).length))
+  const stepHeight = tallestStep(run, `sentence ${width}`, (i) => stepLines(figure, run, i, width))
   const spare = height - head.length - said.length - stepHeight - 2
   const gap = said.length > 0 && spare > MIN_AIRY ? [[]] : []
 

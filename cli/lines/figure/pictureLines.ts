@@ -10,6 +10,7 @@ import { paintSpans } from '../../../src/core/draw/pictures/paintSpans.ts'
 import { indentBy } from '../../../src/core/draw/wrap.ts'
 import { withRoundedTimes } from '../trace/timeline.ts'
 import { laneStates, logTable, networkLines, stateTable } from './sceneLines.ts'
+import { tallestStep } from './tallestStep.ts'
 
 /** The height of a picture on a page that scrolls, unless the nodes' state needs more. */
 const PAGE_HEIGHT = 20
@@ -17,50 +18,58 @@ const PAGE_HEIGHT = 20
 const MIN_ROWS = { stage: 4, below: 8 }
 /** The columns left of a timeline, for the pointer. */
 const POINTER = 2
-/** The rows that are kept free for the messages of other steps. */
-const SLACK = 3
 
-/**
- * With a `height`, the result has the same length at every step, as long as the nodes' state fits. Without
- * one, it is as short as possible.
- */
+/** With a `height`, the result has the same length at every step. Without one, it is as short as possible. */
 export function pictureLines(run: FigureRun, index: number, width: number, height: number | null): Line[] {
   if (run.steps.length === 0) return []
-  const [state, atRest] = [index, run.rest].map((step) => stateLines(run, step, width)) as [Line[], Line[]]
-  const rows = run.timeline === null ? 0 : foldRepeats(run.timeline).rows.length + 1
-  if (run.picture === 'stage' && rows > 1) {
-    const total = Math.min(height ?? PAGE_HEIGHT, rows + atRest.length + (height === null ? 0 : 1))
-    const room = Math.max(Math.min(rows, MIN_ROWS.stage), total - state.length)
-    return [...timelineLines(run, index, width, room, height !== null), ...state]
+  const stateAt = statePainter(run, width)
+  const state = stateAt(index)
+  const rows = run.timeline?.rows.length ? foldRepeats(run.timeline).rows.length + 1 : 0
+  const isStage = run.picture === 'stage' && rows > 0
+  const network = hasNetwork(run) ? networkLines(run.scenes[run.steps[index]!.scene]!, run.picture, width) : []
+  if (height === null) {
+    const room = Math.max(MIN_ROWS.stage, PAGE_HEIGHT - state.length - network.length)
+    return [...(isStage ? timelineLines(run, index, width, room, false) : []), ...state, ...network]
   }
-  if (height === null) return state
-  const own = Math.min(height, atRest.length + SLACK)
-  const room = Math.min(rows, height - Math.max(own, state.length))
-  const hasTimeline = height - own >= MIN_ROWS.below && rows > 1
-  return [...padRows(state, own), ...(hasTimeline ? timelineLines(run, index, width, room, true) : [])]
+  const stateHeight = tallestStep(run, `state ${width}`, stateAt)
+  const free = height - stateHeight
+  // The timeline names partitions too, and shows each message once it arrives, so it takes precedence.
+  const networkHeight =
+    !hasNetwork(run) || (isStage && free < Math.min(rows, MIN_ROWS.below) + 2)
+      ? 0
+      : 1 + Number(run.scenes.some(({ cuts }) => cuts.length > 0))
+  const picture = padRows([...state, ...network.slice(0, networkHeight)], stateHeight + networkHeight)
+  const room = Math.min(rows, free - networkHeight - (isStage ? 0 : 1))
+  if (isStage)
+    return [...timelineLines(run, index, width, Math.max(room, Math.min(rows, MIN_ROWS.stage)), true), ...picture]
+  return room < MIN_ROWS.below ? picture : [...picture, [], ...timelineLines(run, index, width, room, true)]
 }
 
 export function padRows(lines: readonly Line[], count: number, filler: Line = []): Line[] {
   return [...lines, ...Array.from({ length: count - lines.length }, () => filler)]
 }
 
-function stateLines(run: FigureRun, index: number, width: number): Line[] {
-  const sceneAt = (step: { readonly scene: number }): Scene => run.scenes[step.scene]!
-  const scene = sceneAt(run.steps[index]!)
-  if (run.picture === 'lanes' && run.spans !== null)
-    return paintSpans(run.spans, width, index === run.steps.length - 1 ? null : scene.timeMs)
-  if (run.picture === 'quorums' && scene.votes !== undefined) return paintPicture(scene.votes, width)
-  const network = networkLines(scene, width)
-  if (run.scenes.some(({ nodes }) => nodes.some(({ log }) => log !== null && log.length > 0)))
-    return [...(run.picture === 'stage' ? [[]] : []), ...logTable(scene, width), ...network]
-  if (run.timeline === null || run.timeline.rows.length === 0)
-    return [...stateTable(scene, width), ...network]
-  const view = numbered(run, run.timeline)
-  const columns = laneColumns(view, width - POINTER, gapFor(view, width))
+function hasNetwork({ picture }: FigureRun): boolean {
+  return picture === 'stage' || picture === 'logs'
+}
+
+/** Chooses one layout for all steps, and returns a function that renders the nodes' state at a step. */
+function statePainter(run: FigureRun, width: number): (index: number) => Line[] {
+  const { picture, spans, timeline } = run
+  const scenes = run.steps.map(({ scene }) => run.scenes[scene]!)
+  if (picture === 'lanes' && spans !== null)
+    return (i) => paintSpans(spans, width, i === scenes.length - 1 ? null : scenes[i]!.timeMs)
+  if (picture === 'quorums') return (i) => (scenes[i]!.votes ? paintPicture(scenes[i]!.votes, width) : [])
+  if (picture === 'logs') return (i) => logTable(scenes[i]!, true, width)
+  const tableOf = scenes.some(({ nodes }) => nodes.some(({ log }) => log?.length))
+    ? (scene: Scene) => logTable(scene, false, width)
+    : null
+  if (!timeline?.rows.length) return (i) => tableOf?.(scenes[i]!) ?? stateTable(scenes[i]!, width)
+  if (tableOf !== null) return (i) => [[], ...tableOf(scenes[i]!)]
+  const columns = laneColumns(numbered(run, timeline), width - POINTER, gapFor(timeline, width))
   const lanes = new Map([...columns].map(([lane, x]) => [lane, x + POINTER]))
-  // Every step has the same layout, so one long value makes it a table throughout.
-  const fits = run.steps.every((step) => laneStates(sceneAt(step), lanes, width) !== null)
-  return [...(fits ? laneStates(scene, lanes, width)! : [[], ...stateTable(scene, width)]), ...network]
+  const states = scenes.map((scene) => laneStates(scene, lanes, width))
+  return (i) => (states.includes(null) ? [[], ...stateTable(scenes[i]!, width)] : states[i]!)
 }
 
 /** Returns the preferred distance between lanes, which spreads them over the width. */

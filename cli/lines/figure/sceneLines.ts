@@ -1,4 +1,5 @@
 /** Renders the state of a scene's nodes, either below the lanes of a timeline or as a table. */
+import type { FigurePicture } from '../../../src/core/base/figure.ts'
 import { t } from '../../../src/core/base/language.ts'
 import type { Hue, Scene, SceneMessage, SceneNode } from '../../../src/core/base/scene.ts'
 import { type Line, lineText, plain, type Tone, termTone, toned } from '../../../src/core/base/view.ts'
@@ -58,18 +59,19 @@ export function laneStates(scene: Scene, lanes: ReadonlyMap<string, number>, wid
 
 /** Renders one row per node, with its status and values. */
 export function stateTable({ nodes }: Scene, width: number): Line[] {
+  const hasStatus = nodes.some((node) => lineWidth(statusOf(node)) > 0)
   const rows = nodes.map((node) => {
     const status = { column: t('status'), text: lineText(statusOf(node)), tone: LOOKS[node.mood].tone }
     const values = node.values.map(({ column, text, hue }) => ({ column, text, tone: toneOf(hue) }))
-    return { ...node, side: 0, log: null, values: [status, ...values] }
+    return { ...node, side: 0, log: null, values: hasStatus ? [status, ...values] : values }
   })
   return paintState({ nodes: rows, ring: null, blockedSide: null, notes: [] }, width)
 }
 
-/** Renders one row per log, and below them each message that carries entries, under their indexes. */
-export function logTable(scene: Scene, width: number): Line[] {
+/** Renders one row per log, and with `showsMessages` the entries in flight, under their indexes. */
+export function logTable(scene: Scene, showsMessages: boolean, width: number): Line[] {
   const { nodes } = scene
-  const carried = scene.messages.filter(({ carries }) => carries?.entries.length).slice(0, MAX_CARRIED)
+  const carried = showsMessages ? carriersOf(scene) : []
   const names = nodes.map(({ name, mood }) => cell(LOOKS[mood].tone, LOOKS[mood].sign.padEnd(2) + name, 14))
   const heads = beside(
     [
@@ -97,6 +99,14 @@ export function logTable(scene: Scene, width: number): Line[] {
   return [...table, ...legend(signs, width).slice(1)]
 }
 
+/** Prefers the messages that will arrive. */
+function carriersOf({ messages }: Scene): SceneMessage[] {
+  return messages
+    .filter(({ carries }) => carries?.entries.length)
+    .sort((a, b) => Number(b.fate === 'arrives') - Number(a.fate === 'arrives'))
+    .slice(0, MAX_CARRIED)
+}
+
 function carriedLog({ carries }: SceneMessage): LogRow {
   return { mood: 'plain', log: carries!.entries, logStart: carries!.start, isExcerpt: true }
 }
@@ -108,13 +118,15 @@ function messageLine({ from, to, label, fate }: SceneMessage): Line {
 }
 
 /** Renders the partition and the messages in flight, in at most one line each. */
-export function networkLines({ nodes, cuts, messages }: Scene, width: number): Line[] {
+export function networkLines(scene: Scene, picture: FigurePicture, width: number): Line[] {
+  const { nodes, cuts, messages } = scene
+  const drawn = picture === 'logs' ? carriersOf(scene) : []
   const sides = [...Map.groupBy(nodes, ({ side }) => side).values()]
   const links =
     sides.length > 1 && !cuts.some(({ isOneWay }) => isOneWay)
       ? sides.map((side) => side.map(({ name }) => name).join(' ')).join(' ╎ ')
       : cuts.map(({ from, to, isOneWay }) => `${from}${isOneWay ? '→' : '╎'}${to}`).join('  ')
-  const flying = messages.filter(({ fate }) => fate !== 'lost')
+  const flying = messages.filter((message) => message.fate !== 'lost' && !drawn.includes(message))
   return [
     ...(cuts.length === 0 ? [] : [cell('fault', `${t('partition')}  ${links}`)]),
     ...(flying.length === 0

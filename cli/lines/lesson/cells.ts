@@ -73,8 +73,9 @@ function figureLines(figure: Figure, props: CellProps, width: number): CellLines
     ...(isPlain ? [] : controlLines(panelAsWritten(figure), width)),
     ...(showsCommands ? sourceLines(cell, isPlain, width) : []),
   ]
+  const hasSteps = recording === undefined || recording.steps.length > 1 || figure.controls.length > 0
   const canPlay =
-    !isPlain && cell.kind === 'scenario' && state.status === 'done' && recording?.steps.length !== 0
+    !isPlain && cell.kind === 'scenario' && state.status === 'done' && hasSteps
   const whole = passageOf(
     text,
     run === undefined ? outcomeLines(state, width) : restingLines(figure, run, width),

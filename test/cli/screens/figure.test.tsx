@@ -1,0 +1,228 @@
+/** Tests figures in the terminal: on the page, played, with their controls changed, and taken over. */
+import { afterEach, describe, expect, test, vi } from 'vitest'
+import { newNotebook } from '../../../cli/course/newSession.ts'
+import { lessonAloud } from '../../../cli/lines/lesson/lessonAloud.ts'
+import { linearLesson } from '../../../cli/lines/lesson/linear.ts'
+import { Presentation } from '../../../cli/screens/Presentation.tsx'
+import { PresentationModel } from '../../../cli/screens/presentationModel.ts'
+import { lineText } from '../../../src/core/base/view.ts'
+import type { Lesson } from '../../../src/lessons/format/lesson.ts'
+import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
+import { type FakeCourse, fakeCourse } from '../fakes.ts'
+import { inLesson } from './inLesson.tsx'
+import { Mounted } from './mounted.tsx'
+
+const SMALL = { columns: 80, rows: 24 }
+
+function lessonWith(cell: string): Lesson {
+  const fence = '```'
+  return parseLesson('09-votes.md', `---\ntitle: Votes\nunit: A\n---\n\n${fence}scenario id=it\n${cell}\n${fence}\n`)
+}
+
+const VOTE = lessonWith(`# Figure: Which writes have to reach the disk first?
+# Controls: rule.forceVote "fsync before voting", crashes=0|1 "Crashes"
+cluster two-phase-commit tm rm1 rm2 open=t1 rule.forceVote=never
+request client tm begin tx=t1
+explore AC1 crashes=1`)
+
+const NARRATED = lessonWith(`# Figure: The coordinator crashes.
+cluster two-phase-commit tm rm1 rm2 open=t1
+#: The client asks to commit.
+request client tm begin tx=t1
+deliver begin
+#: Both participants prepare.
+deliver prepare to rm1
+deliver prepare to rm2
+#: Nobody hears from the coordinator again.
+crash tm
+show timeline`)
+
+const QUORUMS = lessonWith(`# Figure: When does a read see a completed write?
+# Controls: r=1..nodes "R", w=1..nodes "W"
+cluster abd s1 s2 s3 r=1 w=1
+request ann s1 put value=A
+deliver all
+explore Linearizable timeouts=0`)
+
+async function afterRun(course: FakeCourse, size = SMALL): Promise<Mounted> {
+  const screen = await inLesson(course, size)
+  await screen.type('<enter>')
+  return screen
+}
+
+/** Holds back the kernel's answers to changes of a control, until the test releases them one by one. */
+function holdFigures(course: FakeCourse) {
+  const kernel = course.kernel(course.lessons[0]!)
+  const { ask } = kernel
+  const held: (() => void)[] = []
+  kernel.ask = (request, callbacks) => {
+    if (request.kind !== 'figure') return ask(request, callbacks)
+    held.push(() => ask(request, callbacks))
+    callbacks.seen?.({ kind: 'explore', worlds: 1234, depth: 5 }, 100)
+  }
+  return { held, stop: vi.spyOn(kernel, 'stop') }
+}
+
+afterEach(() => {
+  vi.useRealTimers()
+  vi.unstubAllEnvs()
+})
+
+describe('on the page', () => {
+  test('a figure has a caption and controls, and after its run a verdict, a picture and a sentence', async () => {
+    const screen = await inLesson(fakeCourse([VOTE], []))
+    expect(screen.text).toMatch(/Figure 9\.1.*\n. Which writes.*\n. \[ \] fsync before voting {3}Crashes 0 \[1\]/)
+    await screen.type('<enter>')
+    expect(screen.text).toMatch(/AC1 is violated in 7 steps.*allowed 1 crash.*●──prepare.*7\/7 .*→ play/s)
+    expect(screen.text).not.toMatch(/cluster two|Figure:|Controls:/)
+  })
+
+  test('c and a search show the commands', async () => {
+    const screen = await afterRun(fakeCourse([VOTE], []))
+    await screen.type('/crashes=1')
+    expect(screen.text).toMatch(/match 1 of 1.*> explore AC1 crashes=1/s)
+    await screen.type('<esc>c')
+    expect(screen.text).toContain('request client tm begin tx=t1')
+  })
+
+  test('a cell from an earlier visit is recorded when it is played', async () => {
+    const course = fakeCourse([NARRATED], [])
+    ;(await afterRun(course)).close()
+    const screen = await inLesson(course)
+    expect(screen.text).toMatch(/The coordinator crashes\..*●──prepare.*→ play/s)
+    expect(screen.text).not.toContain('Nobody hears')
+    await screen.type('<left>')
+    await screen.sees(/step 3 of 3.*Nobody hears/s)
+    await screen.type('<esc>')
+    expect(screen.text).toMatch(/Nobody hears.*→ play/s)
+  })
+})
+
+describe('playing', () => {
+  test('the arrows step, and the picture shows the run and the state up to that step', async () => {
+    const screen = await afterRun(fakeCourse([NARRATED], []))
+    await screen.type('<left>')
+    expect(screen.text).toMatch(/✗ crash.*✗ down.*3\/3 {2}Nobody hears/s)
+    const row = screen.lines.findIndex((line) => line.includes('3/3'))
+    await screen.type('<left><left>')
+    expect(screen.lines[row]).toContain('1/3  The client asks to commit.')
+    expect(screen.text).not.toMatch(/✗|prepared/)
+    await screen.type('<right>')
+    expect(screen.text).toMatch(/t1 .* prepared +prepared/)
+  })
+
+  test('→ plays from the start to the end, and Enter pauses', async () => {
+    const screen = await afterRun(fakeCourse([NARRATED], []))
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+    await screen.type('<right>')
+    expect(screen.text).toMatch(/step 0 of 3.*\[Enter\] pause/s)
+    await screen.type('<enter>')
+    await vi.advanceTimersByTimeAsync(10_000)
+    await screen.type('<enter>')
+    expect(screen.text).toContain('step 0 of 3')
+    for (const step of [1, 2, 3]) {
+      await vi.advanceTimersToNextTimerAsync()
+      await screen.sees(`step ${step} of 3`)
+    }
+    expect(screen.text).toContain('[Enter] play')
+  })
+
+  test('without motion, the play key takes one step', async () => {
+    vi.stubEnv('SPLITBRAIN_MOTION', 'off')
+    const screen = await afterRun(fakeCourse([NARRATED], []))
+    await screen.type('<right><enter>')
+    expect(screen.text).toMatch(/step 1 of 3.*\[Enter\] play/s)
+  })
+})
+
+describe('controls', { tags: 'full' }, () => {
+  test('Space changes the verdict, its bound and the commands, but not the page', async () => {
+    const screen = await afterRun(fakeCourse([VOTE], []))
+    await screen.type('<left> ')
+    expect(screen.text).toMatch(/\[x\] fsync.*✓ AC1 holds in all [\d,]+ states.*allowed 1 crash/s)
+    await screen.type(' <tab> ')
+    expect(screen.text).toMatch(/\[ \] fsync.*Crashes \[0\] 1.*✓ AC1 holds/s)
+    expect(screen.text).not.toContain('allowed 1 crash')
+    await screen.type('c')
+    expect(screen.text).toContain('> explore AC1 crashes=0')
+    await screen.type('<esc><home>')
+    expect(screen.text).toMatch(/Crashes 0 \[1\].*AC1 is violated/s)
+  })
+
+  test('a search shows its progress, leaves the keys working, and is stopped by Esc', async () => {
+    const course = fakeCourse([VOTE], [])
+    const { held, stop } = holdFigures(course)
+    const screen = await afterRun(course)
+    await screen.type('<left> <left>')
+    expect(screen.text).toMatch(/step 6 of 7.*\[x\] fsync.*exploring +1,234 states/s)
+    expect(screen.text).not.toContain('violated')
+    await screen.type('<esc>')
+    expect(stop).toHaveBeenCalledOnce()
+    held.shift()!()
+    await screen.sees(/\[ \] fsync.*AC1 is violated/s)
+
+    // The stopped search's result is discarded, and a complete one is kept.
+    await screen.type(' ')
+    held.shift()!()
+    await screen.sees('AC1 holds')
+    await screen.type('  ')
+    expect(screen.text).toContain('AC1 holds')
+    expect(held).toEqual([])
+  })
+
+  test('two ranges are a grid that fills in as the verdicts arrive', async () => {
+    const course = fakeCourse([QUORUMS], [])
+    const { held } = holdFigures(course)
+    const screen = await afterRun(course)
+    await screen.type('<left>')
+    expect(screen.text).toMatch(/R=1 \[✗\] +· +·/)
+    while (held.length > 0) held.shift()!()
+    await screen.sees(/R=1 \[✗\] +✗ +✓.*\n R=2 +✗ +✓ +✓.*\n R=3 +✓ +✓ +✓/)
+  })
+
+  test('taking over continues from the step and the setting, and Esc comes back', async () => {
+    vi.stubEnv('SPLITBRAIN_MOTION', 'off')
+    const screen = await afterRun(fakeCourse([VOTE], []))
+    await screen.type('<left> <home><right><right><right>w')
+    expect(screen.text).toMatch(/step 4 of 4/)
+    // A prepared participant survives a restart only with the changed rule.
+    await screen.type('22')
+    expect(screen.text).toMatch(/rm1.*prepared|in doubt/)
+    await screen.type('<esc>')
+    expect(screen.text).toMatch(/step 3 of .*\[x\] fsync/s)
+  })
+
+  test('a presentation shows the figure, and Tab opens its steps and controls', async () => {
+    const course = fakeCourse([VOTE], [])
+    const model = new PresentationModel(course.kernel(VOTE))
+    const screen = await Mounted.open(<Presentation model={model} saveStory={course.saveStory} />)
+    await screen.type('<enter>')
+    expect(screen.text).toContain('Figure 9.1  Which writes')
+    await screen.type('<enter>')
+    expect(screen.text).toMatch(/AC1 is violated.*7\/7.*Tab steps and controls/s)
+    await screen.type('<tab><left>')
+    expect(screen.text).toContain('6/7')
+    await screen.type(' ')
+    expect(screen.text).toContain('AC1 holds')
+  })
+})
+
+describe('as text', () => {
+  function textOf(render: typeof linearLesson, lesson: Lesson): string {
+    const notebook = newNotebook(lesson)
+    notebook.runAll()
+    return render(notebook, 80).map(lineText).join('\n')
+  }
+
+  test('plain text keeps the commands and their output, and adds the caption and the narration', () => {
+    const text = textOf(linearLesson, NARRATED)
+    expect(text).toMatch(/Figure 9\.1.*The coordinator crashes\..*> crash tm.*●──prepare.*3\. Nobody hears/s)
+    expect(text).not.toContain('#')
+  })
+
+  test('a screen reader gets the caption, the verdict and each step as sentences', () => {
+    const text = textOf(lessonAloud, VOTE)
+    expect(text).toMatch(/Figure 9\.1\. Which writes.*AC1 is violated in 7 steps.*Step 7: rm\d restarts/s)
+    expect(text).not.toMatch(/[#●│]/)
+  })
+})
