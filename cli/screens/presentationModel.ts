@@ -69,7 +69,7 @@ export class PresentationModel extends Store {
 
   /** The figure on the current slide, once its result is shown. */
   get figure(): FigureModel | null {
-    return this.result && this.#figures.of(this.result)
+    return this.result?.figure?.steps.length ? this.#figures.of(this.result) : null
   }
 
   /** Whether the current slide has a runnable cell. */

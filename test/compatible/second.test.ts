@@ -83,7 +83,7 @@ test('these commands have changed nothing in the workspace', () => {
 })
 
 test.each([
-  ['tickets', /What happens +◀ you[\s\S]*✓ run[\s\S]*ticket 2/],
+  ['tickets', /What happens +◀ you[\s\S]*✓ Figure[\s\S]*ticket 2/],
   // The answer is marked as chosen, or quoted if the question has been reworded since.
   [
     'leases',

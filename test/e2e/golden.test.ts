@@ -70,7 +70,7 @@ test('a lesson with a run', async () => {
   await terminal.sees('? keys')
   await terminal.toFirstRun()
   terminal.type(KEYS.enter)
-  await terminal.sees('t step through it')
+  await terminal.sees('t timeline')
   await golden('lesson', terminal)
 })
 

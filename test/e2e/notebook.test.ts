@@ -148,7 +148,7 @@ test('a change to the lesson file is shown immediately, and a parse error is sho
   begin()
   const t = await visit()
   t.type(KEYS.enter)
-  await t.sees('✓ blocked')
+  await t.sees(/✓ Figure .* blocked/)
   writeFileSync(file(), LESSON.replace('deliver all', 'deliver all\nshow state').replace('The end.', 'Fin.'))
   await t.sees('Fin.')
   await t.sees('out of date')
@@ -157,7 +157,7 @@ test('a change to the lesson file is shown immediately, and a parse error is sho
   expect(t.text()).toContain('Fin.')
   writeFileSync(file(), LESSON)
   await t.sees('The end.')
-  await t.sees(/✓ blocked +ran/)
+  await t.sees(/✓ Figure .* blocked +ran/)
   expect(t.text()).not.toContain('expected name=value')
 })
 

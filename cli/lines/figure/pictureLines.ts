@@ -13,7 +13,7 @@ import { laneStates, logTable, networkLines, stateTable } from './sceneLines.ts'
 import { tallestStep } from './tallestStep.ts'
 
 /** The height of a picture on a page that scrolls, unless the nodes' state needs more. */
-const PAGE_HEIGHT = 20
+const PAGE_HEIGHT = 30
 /** The fewest rows of a timeline that are worth showing, on the stage and below another picture. */
 const MIN_ROWS = { stage: 4, below: 8 }
 /** The columns left of a timeline, for the pointer. */

@@ -17,7 +17,7 @@ import { commandLines, exchangeLines, outcomeLines } from './cellOutput.ts'
 import { type CellLines, type CellProps, nameOf, titleLine } from './cellParts.ts'
 import { challengeLines } from './challengeCell.ts'
 import { claimLines } from './claimCell.ts'
-import { figureHints, narrationLines, restingLines } from './figureCell.ts'
+import { canPlay, figureHints, narrationLines, restingLines } from './figureCell.ts'
 import { labLines } from './labCell.ts'
 import { predictLines } from './predictCell.ts'
 import { questionLines } from './questionCell.ts'
@@ -73,14 +73,11 @@ function figureLines(figure: Figure, props: CellProps, width: number): CellLines
     ...(isPlain ? [] : controlLines(panelAsWritten(figure), width)),
     ...(showsCommands ? sourceLines(cell, isPlain, width) : []),
   ]
-  const hasSteps = recording === undefined || recording.steps.length > 1 || figure.controls.length > 0
-  const canPlay =
-    !isPlain && cell.kind === 'scenario' && state.status === 'done' && hasSteps
   const whole = passageOf(
     text,
     run === undefined ? outcomeLines(state, width) : restingLines(figure, run, width),
     isPlain && recording !== undefined ? narrationLines(figure, recording, width) : [],
-    canPlay ? figureHints(figure, width) : [],
+    !isPlain && canPlay(props) ? figureHints(figure, width) : [],
   )
   return withExchanges(whole, showsCommands ? text.length : 1, props.exchanges, width)
 }

@@ -2,24 +2,30 @@
 import type { FigureRun } from '../../../src/core/base/figure.ts'
 import { t } from '../../../src/core/base/language.ts'
 import { type Line, plain, toned } from '../../../src/core/base/view.ts'
-import { stackBlocks } from '../../../src/core/draw/pictures/cells.ts'
 import { stepSentence } from '../../../src/lessons/notebook/figure/figureWords.ts'
 import { type Figure, stepLines, verdictLines } from '../figure/figureLines.ts'
 import { pictureLines } from '../figure/pictureLines.ts'
 import { type Passage, passageOf, viewPassage } from '../passage.ts'
 import { wrapAfter } from '../wrapAfter.ts'
-import { indent, inlineMarkdown, packItems } from './cellParts.ts'
+import { type CellProps, indent, inlineMarkdown, packItems } from './cellParts.ts'
 
 /** Renders the verdict, the picture and sentence of the resting step, and the cell's other views. */
 export function restingLines(figure: Figure, run: FigureRun, width: number): Passage {
-  const blocks = [
-    verdictLines(run, width),
-    pictureLines(run, run.rest, width, null),
-    stepLines(figure, run, run.rest, width),
-  ].filter((block) => block.length > 0)
-  const views = run.views.map((view) => viewPassage(view, width))
-  const parts = blocks.length === 0 ? views : [stackBlocks(blocks), ...views]
-  return passageOf(...parts.flatMap((part) => [[plain('')], part]))
+  const picture = pictureLines(run, run.rest, width, null)
+  const hasLanes = run.picture === 'stage' && Boolean(run.timeline?.rows.length)
+  const parts: Passage[] = [
+    { lines: verdictLines(run, width) },
+    { lines: picture, headings: hasLanes ? [{ at: 0, count: 1, end: picture.length }] : [] },
+    { lines: stepLines(figure, run, run.rest, width) },
+    ...run.views.map((view) => viewPassage(view, width)),
+  ]
+  return passageOf(...parts.filter(({ lines }) => lines.length > 0).flatMap((part) => [[plain('')], part]))
+}
+
+/** A cell from an earlier visit can be played too, because it is recorded on demand. */
+export function canPlay({ state, figure, recording }: CellProps): boolean {
+  if (state.cell.kind !== 'scenario' || state.status !== 'done') return false
+  return recording === undefined || recording.steps.length > 1 || Boolean(figure?.controls.length)
 }
 
 /** Names the keys that play a figure and show what it folds away. */
@@ -29,7 +35,7 @@ export function figureHints({ controls }: Figure, width: number): Line[] {
     ['c', t('commands')],
     ['t', t('timeline')],
   ] as const
-  const items = hints.map(([key, says]) => [...toned('code', key), ...toned('dim', ` ${says} `)])
+  const items = hints.map(([key, says]) => [...toned('code', key), ...toned('dim', ` ${says}`)])
   return [[], ...packItems(items, width)]
 }
 

@@ -57,7 +57,7 @@ export function slideLayout(slide: Slide, result: CellState | null, room: Room):
     return layouts.find(fits) ?? layouts.at(-1)!
   }
 
-  if (slide.figure !== null && result.figure !== undefined && result.status === 'done') {
+  if (slide.figure !== null && result.figure?.steps.length && result.status === 'done') {
     const playing = { run: result.figure, index: result.figure.rest, panel: panelAsWritten(slide.figure) }
     return alone(figureScreenLines(slide.figure, playing, Math.min(full, WIDE), height), room)
   }

@@ -2,6 +2,7 @@
 import { t } from '../../../src/core/base/language.ts'
 import { chainTo, isRun } from '../../../src/lessons/format/lesson.ts'
 import { JUDGMENTS } from '../../lines/lesson/claimCell.ts'
+import { canPlay } from '../../lines/lesson/figureCell.ts'
 import { type Binding, relabelBindings } from '../../terminal/keys.ts'
 import { SKIP_CLAIM } from './lessonEnter.ts'
 import type { LessonModel } from './lessonModel.ts'
@@ -24,7 +25,7 @@ export function lessonKeys(
   const isQuestion = cell?.kind === 'predict' && enter === 'answer'
   const keys = relabelBindings('lesson', {
     run: enter,
-    play: hasRun && cell.kind === 'scenario' ? t('play') : '',
+    play: hasRun && canPlay(lesson.look(cell)) ? t('play') : '',
     world: hasCluster ? t('timeline') : '',
     flaw: isFaulty ? t('bug') : '',
     editProtocol: hasCluster ? t('edit code') : '',

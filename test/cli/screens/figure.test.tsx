@@ -39,10 +39,9 @@ show timeline`)
 
 const QUORUMS = lessonWith(`# Figure: When does a read see a completed write?
 # Controls: r=1..nodes "R", w=1..nodes "W"
-cluster abd s1 s2 s3 r=1 w=1
-request ann s1 put value=A
-deliver all
-explore Linearizable timeouts=0`)
+cluster abd s1 s2 s3 r=1 w=1 rule.writeBack=never
+client ann s1 put value=A then s3 get
+explore Linearizable show=votes`)
 
 async function afterRun(course: FakeCourse, size = SMALL): Promise<Mounted> {
   const screen = await inLesson(course, size)
@@ -73,7 +72,7 @@ describe('on the page', () => {
     const screen = await inLesson(fakeCourse([VOTE], []))
     expect(screen.text).toMatch(/Figure 9\.1.*\n. Which writes.*\n. \[ \] fsync before voting {3}Crashes 0 \[1\]/)
     await screen.type('<enter>')
-    expect(screen.text).toMatch(/AC1 is violated in 7 steps.*allowed 1 crash.*●──prepare.*7\/7 .*→ play/s)
+    expect(screen.text).toMatch(/AC1 is violated in 7 steps.*1 crash, 3 timeouts.*●──prepare.*7\/7 .*→ play/s)
     expect(screen.text).not.toMatch(/cluster two|Figure:|Controls:/)
   })
 

@@ -72,7 +72,7 @@ describe('Enter', () => {
     }
     expect(seen.size).toBe(50)
     expect(enter(screen)).toBe('Enter] run')
-    expect(screen.text).toMatch(/┃ ▷ lost +not run yet\n[\s\S]*┃ {3}> check AC1\n/)
+    expect(screen.text).toMatch(/┃ ▷ Figure 1.1 · lost +not run yet\n[\s\S]*┃ {3}> check AC1\n/)
     await screen.type('<enter>')
     expect(enter(screen)).toBe('Enter] read on')
     await screen.type('<enter>')
@@ -100,15 +100,15 @@ describe('Enter', () => {
     await screen.type('<enter>')
     answer()
     await screen.sees(/held +AC1/)
-    expect(screen.text).toMatch(/^┃ ✓ lost/m)
+    expect(screen.text).toMatch(/^┃ ✓ Figure 1.1 · lost/m)
     expect(enter(screen)).toBe('Enter] read on')
   })
 
   test('on a narrow terminal, a run shows its verdict without the property name', async () => {
-    const cell = RUN.replace('id=lost', 'id=the-inventory-has-no-order-yet')
+    const cell = RUN.replace('id=lost', 'id=no-order-has-come')
     const screen = await inLesson(lessonOf(cell), { columns: 40, rows: 40 })
     await screen.type('<enter>')
-    expect(screen.text).toMatch(/^┃ [✓✗] the-inventory-has-no-order-yet +held$/m)
+    expect(screen.text).toMatch(/^┃ [✓✗] Figure 1.1 · no-order-has-come +held$/m)
   })
 
   test('the latest step of a challenge stays visible in a long diagram', async () => {
@@ -129,13 +129,13 @@ describe('Enter', () => {
     const screen = await inLesson(lessonOf(numbered(18), RUN, 'The end.'), SMALL)
     await screen.type('n<enter>')
     const first = screen.lines[2]!
-    expect(first).toMatch(/^┃ [✓✗] lost +(?:held|broken) AC1$/)
+    expect(first).toMatch(/^┃ [✓✗] Figure 1.1 · lost +(?:held|broken) AC1$/)
     const pages = [screen.text]
     for (let i = 0; i < 5 && !screen.text.includes('The end.'); i++) {
       await screen.type('<enter>')
       pages.push(screen.text)
     }
-    for (const part of ['client', 'nothing is in flight', 'node', 'held so far'])
+    for (const part of ['client', 'nothing is in flight', 'node', '✓ AC1'])
       expect(pages.join('\n')).toContain(part)
     expect(pages.at(-1)).toContain('The end.')
   })
@@ -246,7 +246,7 @@ describe('an unanswered question', () => {
 test('n goes to the first cell of a new lesson, and does nothing at the end', async () => {
   const screen = await inLesson(lessonOf(numbered(30), RUN, numbered(40)), SMALL)
   await screen.type('n')
-  expect(screen.text).toContain('┃ ▷ lost')
+  expect(screen.text).toContain('┃ ▷ Figure 1.1 · lost')
   await screen.type('<end>')
   const end = screen.text
   await screen.type('n')
@@ -256,8 +256,8 @@ test('n goes to the first cell of a new lesson, and does nothing at the end', as
 test('Enter runs a cell and its dependencies', async () => {
   const screen = await inLesson()
   await screen.type('nn<enter>')
-  expect(screen.text).toMatch(/✓ next-run +ran/)
-  expect(screen.text).toMatch(/✓ blocked +ran/)
+  expect(screen.text).toMatch(/✓ Figure 9.2 · next-run +ran/)
+  expect(screen.text).toMatch(/✓ Figure 9.1 · blocked +ran/)
 })
 
 describe('the prompt', () => {
@@ -352,7 +352,7 @@ test('t opens the run in the debugger, and Esc returns to the lesson', async () 
   await screen.type('<right>')
   expect(screen.text).toContain('after step 1')
   await screen.type('<esc>')
-  expect(screen.text).toMatch(/✓ blocked +ran/)
+  expect(screen.text).toMatch(/✓ Figure 9.1 · blocked +ran/)
 })
 
 test('t opens a counterexample found by the cell, and also lists the run itself', {

@@ -19,7 +19,7 @@ test('searches incrementally, n and N cycle through matches, and Esc restores th
   await screen.type('N')
   expect(screen.text).toContain('match 2 of 2')
   await screen.type('<esc>n')
-  expect(screen.text).toMatch(/┃ ▷ blocked +not run yet/)
+  expect(screen.text).toMatch(/┃ ▷ Figure 9.1 · blocked +not run yet/)
 })
 
 test('a match in a collapsed section expands it and scrolls into view', async () => {

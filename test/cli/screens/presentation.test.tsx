@@ -10,9 +10,11 @@ import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { fakeCourse, LESSON } from '../fakes.ts'
 import { Mounted } from './mounted.tsx'
 
+const { saveStory } = fakeCourse()
+
 async function open(): Promise<{ readonly screen: Mounted; readonly model: PresentationModel }> {
   const model = new PresentationModel(fakeCourse().kernel(LESSON))
-  return { model, screen: await Mounted.open(<Presentation model={model} />) }
+  return { model, screen: await Mounted.open(<Presentation model={model} saveStory={saveStory} />) }
 }
 
 test('Enter shows the title, a heading, a question, its answer, and then a run', async () => {
@@ -30,8 +32,7 @@ test('Enter shows the title, a heading, a question, its answer, and then a run',
   expect(screen.text).toContain('cluster two-phase-commit tm rm1 rm2')
   expect(screen.text).toContain('[Enter] run ')
   await screen.type('<enter>')
-  await screen.sees('●──')
-  expect(screen.text).toContain('cluster two-phase-commit tm rm1 rm2')
+  await screen.sees(/Figure 9\.1.*●──/s)
   expect(screen.text).toContain('[Enter] next')
   expect(screen.text).toContain('r run again')
 })
@@ -58,7 +59,7 @@ test('the takeaways follow their heading, and other prose stays off the slides',
   const text = '## Setup\n\nNarrated.\n\n## Takeaways\n\n- **Problem:** a lost reply.\n- **Fix:** retry.\n'
   const lesson = parseLesson('01-small.md', `---\ntitle: Small\nunit: Tools\nsources: []\n---\n\n${text}`)
   const screen = await Mounted.open(
-    <Presentation model={new PresentationModel(fakeCourse().kernel(lesson))} />,
+    <Presentation model={new PresentationModel(fakeCourse().kernel(lesson))} saveStory={saveStory} />,
   )
   await screen.type('<enter><enter><enter>')
   expect(screen.text).toMatch(/4 of 4.*Problem: a lost reply\..*Fix: retry\./s)
@@ -75,9 +76,9 @@ test('Enter scrolls through a tall slide before advancing', async () => {
   expect(screen.text).toContain('[Enter] next')
 })
 
-describe('a run with 43 commands and a long timeline', () => {
-  const steps = Array.from({ length: 20 }, (_, i) => `request client tm begin tx=t${i}\ndeliver begin\n`)
-  const commands = `cluster two-phase-commit tm rm1 rm2\n${steps.join('')}show timeline\ncheck AC1`
+describe('a history with 43 commands and a long timeline', () => {
+  const steps = Array.from({ length: 20 }, (_, i) => `history ann write v${i}\nhistory ann ok\n`)
+  const commands = `history\n${steps.join('')}history bob read ok v19\njudge Linearizable`
   const lesson = parseLesson(
     '01-long.md',
     `---\ntitle: Long\nunit: A\n---\n\n~~~scenario\n${commands}\n~~~\n`.replaceAll('~', '`'),
@@ -87,18 +88,18 @@ describe('a run with 43 commands and a long timeline', () => {
     const model = new PresentationModel(fakeCourse([lesson], []).kernel(lesson))
     model.go(1)
     model.open()
-    return Mounted.open(<Presentation model={model} />, { columns, rows })
+    return Mounted.open(<Presentation model={model} saveStory={saveStory} />, { columns, rows })
   }
 
   test('counts the commands that it leaves out, and going back shows them', async () => {
     const screen = await run(80, 24)
     const hidden = Number(/… (\d+) more commands/.exec(screen.text)?.[1])
-    const shown = screen.text.match(/cluster two|request client|deliver begin|show timeline|check AC1/g)
+    const shown = screen.text.match(/history|judge/g)
     expect(hidden + shown!.length).toBe(43)
     await screen.type('<left>')
     expect(screen.text).toContain('[Enter] read on')
     await screen.type('<enter><enter>')
-    expect(screen.text).toMatch(/check AC1[\s\S]*\[Enter\] run /)
+    expect(screen.text).toMatch(/judge Linearizable[\s\S]*\[Enter\] run /)
   })
 
   test.each([
@@ -108,19 +109,19 @@ describe('a run with 43 commands and a long timeline', () => {
     const screen = await run(columns, rows)
     const seen = new Set<string>()
     for (let page = 0; page < 10; page++) {
-      expect(screen.text).toMatch(/cluster two-phase-commit[\s\S]*check AC1/)
-      expect(screen.text).toMatch(/client {2,}tm {2,}rm1/)
-      for (const [step] of screen.text.matchAll(/\d+ ms +●──begin/g)) seen.add(step)
+      expect(screen.text).toMatch(/history[\s\S]*judge Linearizable/)
+      expect(screen.text).toMatch(/ann {2,}bob/)
+      for (const [step] of screen.text.matchAll(/┌ write v\d+/g)) seen.add(step)
       if (!screen.text.includes('read on')) break
       await screen.type('<enter>')
     }
     expect(seen.size).toBe(20)
-    expect(screen.text).toContain('held so far')
+    expect(screen.text).toContain('held')
   })
 
   test('puts the commands to the left of the output on a wide terminal', async () => {
     const screen = await run(140, 50)
-    expect(screen.text).toMatch(/cluster two-phase-commit tm rm1 rm2 +│ +client +tm/)
+    expect(screen.text).toMatch(/history +│ +ann +bob/)
     expect(screen.text).not.toContain('more commands')
   })
 })
@@ -133,7 +134,7 @@ test('the commands stay while a cell runs, and a stopped run says so', async () 
       return true
     }
   }
-  const screen = await Mounted.open(<Presentation model={new PresentationModel(kernel)} />)
+  const screen = await Mounted.open(<Presentation model={new PresentationModel(kernel)} saveStory={saveStory} />)
   await screen.type('<enter><enter><enter><enter><enter><enter>')
   expect(screen.text).toMatch(/deliver all[\s\S]*running/)
   await screen.type('q')
