@@ -26,7 +26,9 @@ export function pictureLines(run: FigureRun, index: number, width: number, heigh
   const state = stateAt(index)
   const rows = run.timeline?.rows.length ? foldRepeats(run.timeline).rows.length + 1 : 0
   const isStage = run.picture === 'stage' && rows > 0
-  const network = hasNetwork(run) ? networkLines(run.scenes[run.steps[index]!.scene]!, run.picture, width) : []
+  const network = hasNetwork(run)
+    ? networkLines(run.scenes[run.steps[index]!.scene]!, run.picture, width)
+    : []
   if (height === null) {
     const room = Math.max(MIN_ROWS.stage, PAGE_HEIGHT - state.length - network.length)
     return [...(isStage ? timelineLines(run, index, width, room, false) : []), ...state, ...network]
@@ -41,7 +43,10 @@ export function pictureLines(run: FigureRun, index: number, width: number, heigh
   const picture = padRows([...state, ...network.slice(0, networkHeight)], stateHeight + networkHeight)
   const room = Math.min(rows, free - networkHeight - (isStage ? 0 : 1))
   if (isStage)
-    return [...timelineLines(run, index, width, Math.max(room, Math.min(rows, MIN_ROWS.stage)), true), ...picture]
+    return [
+      ...timelineLines(run, index, width, Math.max(room, Math.min(rows, MIN_ROWS.stage)), true),
+      ...picture,
+    ]
   return room < MIN_ROWS.below ? picture : [...picture, [], ...timelineLines(run, index, width, room, true)]
 }
 

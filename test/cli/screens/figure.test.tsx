@@ -16,7 +16,10 @@ const SMALL = { columns: 80, rows: 24 }
 
 function lessonWith(cell: string): Lesson {
   const fence = '```'
-  return parseLesson('09-votes.md', `---\ntitle: Votes\nunit: A\n---\n\n${fence}scenario id=it\n${cell}\n${fence}\n`)
+  return parseLesson(
+    '09-votes.md',
+    `---\ntitle: Votes\nunit: A\n---\n\n${fence}scenario id=it\n${cell}\n${fence}\n`,
+  )
 }
 
 const VOTE = lessonWith(`# Figure: Which writes have to reach the disk first?
@@ -70,7 +73,9 @@ afterEach(() => {
 describe('on the page', () => {
   test('a figure has a caption and controls, and after its run a verdict, a picture and a sentence', async () => {
     const screen = await inLesson(fakeCourse([VOTE], []))
-    expect(screen.text).toMatch(/Figure 9\.1.*\n. Which writes.*\n. \[ \] fsync before voting {3}Crashes 0 \[1\]/)
+    expect(screen.text).toMatch(
+      /Figure 9\.1.*\n. Which writes.*\n. \[ \] fsync before voting {3}Crashes 0 \[1\]/,
+    )
     await screen.type('<enter>')
     expect(screen.text).toMatch(/AC1 is violated in 7 steps.*1 crash, 3 timeouts.*●──prepare.*7\/7 .*→ play/s)
     expect(screen.text).not.toMatch(/cluster two|Figure:|Controls:/)

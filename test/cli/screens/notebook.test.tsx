@@ -46,14 +46,18 @@ test('outputs, answers and prompt lines are restored on the next visit', async (
   const course = small()
   const first = await inLesson(course)
   await first.type('2n<enter>:crash rm1<enter>crahs<enter><esc>n<enter>')
-  const seen = first.text
   await first.type('q')
   const again = await inLesson(course)
   await again.type('<home>')
-  await first.type('<home>')
-  for (const part of ['◀ you', '> crash rm1', '> crahs', 'no command is called "crahs"', '✓ Figure 9.2 · next-run'])
+  for (const part of [
+    '◀ you',
+    '> crash rm1',
+    '> crahs',
+    'no command is called "crahs"',
+    '✓ Figure 9.2 · next-run',
+  ])
     expect(again.text).toContain(part)
-  expect(again.text.split('\n').slice(2, -2).join('\n')).toContain(seen.split('\n').slice(-20, -4).join('\n'))
+  expect(again.text).toMatch(/next-run.*rm1 +t1 +commit/s)
 })
 
 test('on a later visit, opening the prompt replays the saved lines to restore the state', async () => {

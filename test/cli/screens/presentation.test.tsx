@@ -134,7 +134,9 @@ test('the commands stay while a cell runs, and a stopped run says so', async () 
       return true
     }
   }
-  const screen = await Mounted.open(<Presentation model={new PresentationModel(kernel)} saveStory={saveStory} />)
+  const screen = await Mounted.open(
+    <Presentation model={new PresentationModel(kernel)} saveStory={saveStory} />,
+  )
   await screen.type('<enter><enter><enter><enter><enter><enter>')
   expect(screen.text).toMatch(/deliver all[\s\S]*running/)
   await screen.type('q')
