@@ -64,7 +64,8 @@ function figureLines(figure: Figure, props: CellProps, width: number): CellLines
   const { state, recording, isPlain } = props
   const isScript = isPlain || cell.kind === 'ts' || cell.own !== null || state.status === 'failed'
   const run = isScript ? undefined : recording
-  const hasPicture = run === undefined ? state.status === 'done' && state.output !== null : run.steps.length > 0
+  const hasPicture =
+    run === undefined ? state.status === 'done' && state.output !== null : run.steps.length > 0
   const showsCommands = isScript || props.showsCommands === true || (caption === null && !hasPicture)
   const isSaid = caption === null || (showsCommands && caption === setupOf(cell)?.says)
   const text = [
