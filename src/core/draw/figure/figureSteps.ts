@@ -74,13 +74,13 @@ function derivedSteps(trace: Trace, plan: StepPlan, sceneOf: (at: number) => Sce
   if (plan.isMinimal && all.length <= MAX.folded) return all
   const isLong = all.filter(({ isNotable }) => isNotable).length > MAX.steps
   const shown: Draft[] = []
-  for (const step of all)
-    if (isLong ? step.matters : step.isNotable) shown.push(step)
+  for (const step of all) {
+    const isKept = plan.kept.includes(step.at) || step.at === plan.to
+    const previous = shown.at(-1)
+    if ((isLong ? step.matters : step.isNotable) || (isKept && previous === undefined)) shown.push(step)
     // A folded step changes no node, so the previous sentence also describes the state after it.
-    else if (plan.kept.includes(step.at) || step.at === plan.to)
-      shown.push(
-        plan.kept.includes(shown.at(-1)?.at ?? -1) ? step : { ...(shown.pop() ?? step), at: step.at },
-      )
+    else if (isKept && !plan.kept.includes(previous!.at)) shown.splice(-1, 1, { ...previous!, at: step.at })
+  }
   return shown
 }
 

@@ -154,7 +154,7 @@ function nodeChanges(old: SceneNode, node: SceneNode, announced: readonly string
   const texts = [...announced, ...changed.map(({ text }) => text)]
   const decision = texts.map((text) => DECISIONS.get(text)).find((verb) => verb !== undefined)
   if (decision !== undefined) return [fact(node.name, decision)]
-  const [output] = announced
+  const output = announced.find((text) => status.length === 0 || !text.includes(node.status))
   if (output !== undefined)
     return [...status, fact(node.name, 'reports', { text: ellipsize(output, MAX.text) })]
   // A new status explains most values, except for the node's main one.
