@@ -5,6 +5,7 @@
 import { browserCheckRows } from './browserCheck.ts'
 import { checkRows } from './check.ts'
 import { exploreRows } from './explore.ts'
+import { exportRows } from './exportSite.ts'
 import { fuzzRows } from './fuzz.ts'
 import { historyRows } from './history.ts'
 import { lessonRows } from './lessons.ts'
@@ -28,6 +29,7 @@ const rows: { readonly [name: string]: () => Figures | Promise<Figures> } = {
   ...scenarioRows,
   ...lessonRows,
   ...liveLessonRows,
+  ...exportRows,
   ...checkRows,
   ...browserCheckRows,
   ...projectRows,

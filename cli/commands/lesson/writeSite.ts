@@ -4,12 +4,16 @@ import { join } from 'node:path'
 import { currentLanguage } from '../../../src/core/base/language.ts'
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
 import { readCourseFile } from '../../../src/host/files/courseFiles.ts'
+import { kitFile } from '../../../src/host/files/kitFile.ts'
 import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
 import { languagesIn } from '../../../src/lessons/format/languages.ts'
 import { cellsOf, type Lesson } from '../../../src/lessons/format/lesson.ts'
 import { HOME_PAGE } from '../../../src/lessons/format/pages/siteNames.ts'
+import type { LessonResults } from '../../../src/lessons/notebook/kernel/kernelMessages.ts'
+import { runInParallel } from '../../../src/lessons/notebook/kernel/lessonPool.ts'
 import type { ExportInput, SiteFile } from '../../../src/teaching/export/index.ts'
 import {
+  beforeQuestions,
   builtFiles,
   exportLessonPage,
   exportSiteFrame,
@@ -22,6 +26,7 @@ import {
   wordingScript,
 } from '../../../src/teaching/export/index.ts'
 import { setLanguage } from '../../course/chooseLanguage.ts'
+import { SESSION_INPUT } from '../../course/newSession.ts'
 import { otherStages, readExercises } from '../../course/readExercises.ts'
 import { readLessons } from '../../course/readLessons.ts'
 import { readSite } from '../../course/readSite.ts'
@@ -30,13 +35,8 @@ import { InvalidFiles } from '../../errors.ts'
 import { EXIT, type Io } from '../command.ts'
 import { publicProtocols } from './publicProtocols.ts'
 
-/** Writes the site and returns the exit code. `run` executes a lesson and returns the results to show. */
-export async function writeSite(
-  io: Io,
-  folder: string,
-  run: (lesson: Lesson) => Promise<ExportInput>,
-  hidesAnswers: boolean,
-): Promise<number> {
+/** Writes the site and returns the exit code. */
+export async function writeSite(io: Io, folder: string, hidesAnswers: boolean): Promise<number> {
   const languages = siteLanguages()
   const { course, exercises, files, problems } = readEdition(languages, hidesAnswers)
   const { lessons } = course
@@ -49,14 +49,11 @@ export async function writeSite(
   const write = (to: string, all: readonly SiteFile[]): void => {
     for (const { name, text } of all) io.writeFile(join(to, name), text)
   }
-  const writeEdition = async (
-    to: string,
-    edition: SiteCourse,
-    inputOf: (lesson: Lesson) => ExportInput | Promise<ExportInput>,
-  ): Promise<void> => {
+  const writeEdition = (to: string, edition: SiteCourse): void => {
     const pages: IndexedPage[] = []
     for (const lesson of edition.lessons) {
-      const page = exportLessonPage(await inputOf(lesson), edition, protocols.withheld)
+      const input = withResults(lesson, results.get(lesson.file)!)
+      const page = exportLessonPage(hidesAnswers ? withoutAnswers(input) : input, edition, protocols.withheld)
       write(to, [page, page.script])
       pages.push(page)
     }
@@ -64,22 +61,15 @@ export async function writeSite(
   }
   write(folder, [...web.scripts, ...protocolScripts(protocols.published)])
   for (const note of [...web.notes, ...protocols.notes]) io.err(`${note}\n`)
-  const results = new Map<string, ExportInput>()
-  await writeEdition(folder, web.course, async (lesson) => {
-    const input = await run(lesson)
-    results.set(lesson.file, input)
-    io.err(`${results.size} of ${lessons.length}  ${numberedTitle(lesson)}\n`)
-    return input
-  })
+  const results = await runLessons(io, hidesAnswers ? lessons.map(beforeQuestions) : lessons)
+  writeEdition(folder, web.course)
   try {
     for (const language of languages.slice(1)) {
       await setLanguage(language)
       const edition = readEdition(languages, hidesAnswers)
       const { course, scripts } = webExercises(edition.course, edition.exercises)
       write(join(folder, language), scripts.filter(isTranslated))
-      await writeEdition(join(folder, language), course, (lesson) =>
-        withResults(lesson, results.get(lesson.file)!),
-      )
+      writeEdition(join(folder, language), course)
     }
   } finally {
     await setLanguage(languages[0]!)
@@ -119,11 +109,20 @@ function readEdition(languages: readonly string[], hidesAnswers: boolean): Editi
   return { course: { ...course, languages }, exercises, files, problems }
 }
 
-/** Gives a lesson the results that its cells had in another language. */
-function withResults(lesson: Lesson, { cells: states, isTaskSheet }: ExportInput): ExportInput {
+/** Returns the results by the file of each lesson. */
+async function runLessons(io: Io, lessons: readonly Lesson[]): Promise<Map<string, LessonResults>> {
+  let done = 0
+  const results = await runInParallel(lessons, SESSION_INPUT, kitFile('kernel.js'), (lesson) =>
+    io.err(`${++done} of ${lessons.length}  ${numberedTitle(lesson)}\n`),
+  )
+  return new Map(lessons.map(({ file }, i) => [file, results[i]!]))
+}
+
+/** Gives a lesson the results that its cells had on another thread, and possibly in another language. */
+function withResults(lesson: Lesson, { cells: states, variants }: LessonResults): ExportInput {
   const cells = cellsOf(lesson).flatMap((cell) => {
     const state = states.find((one) => one.cell.id === cell.id)
     return state === undefined ? [] : { ...state, cell }
   })
-  return isTaskSheet === true ? withoutAnswers({ lesson, cells }) : { lesson, cells }
+  return { lesson, cells, variants }
 }

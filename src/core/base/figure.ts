@@ -21,7 +21,7 @@ export interface FigureRun {
   readonly checks: readonly FigureCheck[]
   /**
    * Set if a search found no counterexample, so that the run is only an example: one without faults, or the
-   * schedule of the counterexample that the cell finds as written.
+   * schedule of the counterexample that it has with one of its rules switched off.
    */
   readonly example: 'faultFree' | 'sameSchedule' | null
   /** The whole run, if the picture is `lanes`. A scene's `timeMs` places the playhead. */

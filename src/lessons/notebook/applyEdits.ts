@@ -1,5 +1,6 @@
 /** Applies a learner's edited and added cells to a lesson. */
 
+import { isSameSource } from '../format/figure/figureComments.ts'
 import { type Cell, isRun, type Lesson, type Part } from '../format/lesson.ts'
 import { runCell } from '../format/readCell.ts'
 import type { SavedNotebook } from './savedNotebook.ts'
@@ -30,6 +31,6 @@ function editCell(cell: Cell, changed: SavedNotebook['changed']): Cell {
   return {
     ...runCell(cell.kind, cell.id, own.text, cell.line),
     expected: null,
-    own: own.source === cell.source ? 'changed' : 'outdated',
+    own: isSameSource(own.source, cell.source) ? 'changed' : 'outdated',
   }
 }

@@ -6,6 +6,7 @@ import { cellsOf, isRun, type Lesson } from '../format/lesson.ts'
 import { IssueReporter, type LessonIssue } from '../format/rules/lessonIssue.ts'
 import type { CellState } from './cellState.ts'
 import { type RunOneCell, tryFlaws } from './claims/proveClaim.ts'
+import { figureIssues } from './figure/auditFigures.ts'
 import { runLesson } from './kernel/runLesson.ts'
 import type { Notebook } from './notebook.ts'
 import { rewrite } from './rewrite.ts'
@@ -61,6 +62,7 @@ export async function auditLesson(
   const text = rewrite(source, notebook)
   const issues = [
     ...notebook.cells.flatMap((state) => cellIssues(lesson, state, updates, allowsRewording)),
+    ...notebook.cells.flatMap((state) => figureIssues(lesson, state, input)),
     ...claims.flat(),
     ...challengeIssues(lesson, notebook),
   ]

@@ -14,7 +14,9 @@ import {
   Session,
   type SessionInput,
 } from '../../core/scenario/session.ts'
-import { withoutFigureComments } from '../format/figure/figureComments.ts'
+import { initialSetting } from '../format/figure/controls.ts'
+import { isSameSource } from '../format/figure/figureComments.ts'
+import { figureSpecOf } from '../format/figure/figureSpec.ts'
 import {
   type Cell,
   type ChallengeCell,
@@ -29,6 +31,7 @@ import {
 } from '../format/lesson.ts'
 import { type CellState, type ChallengeState, IDLE } from './cellState.ts'
 import { challengeProgress } from './challengeProgress.ts'
+import { failingSchedule } from './figure/failingSchedule.ts'
 import { figureOf } from './figure/figureOf.ts'
 import { playCell } from './figure/playCell.ts'
 import { type CellMatch, matchCell } from './matchCell.ts'
@@ -288,7 +291,9 @@ export class Notebook {
 
   private *playSteps(session: Session, cell: RunCell): Steps<boolean> {
     const { played, figure } =
-      cell.kind === 'ts' ? { played: yield { kind: 'type', cell, session } } : playScenario(session, cell)
+      cell.kind === 'ts'
+        ? { played: yield { kind: 'type', cell, session } }
+        : this.playScenario(session, cell)
     if (played instanceof LineProblem) {
       this.set(cell.id, failedState(cell, played))
       return false
@@ -305,6 +310,17 @@ export class Notebook {
     }
     this.set(cell.id, { cell, ...IDLE, status: 'done', ...result })
     return true
+  }
+
+  private playScenario(
+    session: Session,
+    cell: ScenarioCell,
+  ): { played: Played | LineProblem; figure?: FigureRun } {
+    const all = playCell(session, cell.commands, cell.occurs)
+    if (all.played instanceof LineProblem) return all
+    const setting = initialSetting(figureSpecOf(cell).controls)
+    const schedule = () => failingSchedule(cell, setting, this.input, this.onlooker)
+    return { played: all.played, figure: figureOf(cell, session, all, { isVaried: false, schedule }) }
   }
 
   private matchOf(cell: RunCell, views: readonly View[]): CellMatch {
@@ -363,11 +379,6 @@ export class Notebook {
   }
 }
 
-/** A new caption or narration doesn't outdate a result. */
-function isSameSource(a: string, b: string): boolean {
-  return withoutFigureComments(a) === withoutFigureComments(b)
-}
-
 /** Compares cells by id rather than identity, because the cells on a kernel thread are copies. */
 function isSameList(a: readonly RunCell[], b: readonly RunCell[]): boolean {
   return a.length === b.length && a.every(({ id }, i) => id === b[i]!.id)
@@ -378,16 +389,6 @@ function failedState(cell: Cell, { message, text, problem }: LineProblem): CellS
   const isShort = headline !== null && suggestion !== null
   const shortProblem = isShort ? `${text}: ${headline}; did you mean ${suggestion}?` : undefined
   return { cell, ...IDLE, status: 'failed', problem: message, shortProblem }
-}
-
-function playScenario(
-  session: Session,
-  cell: ScenarioCell,
-): { played: Played | LineProblem; figure?: FigureRun } {
-  const all = playCell(session, cell.commands, cell.occurs)
-  return all.played instanceof LineProblem
-    ? all
-    : { played: all.played, figure: figureOf(cell, session, all) }
 }
 
 export function viewsOf(output: View | null): readonly View[] {

@@ -12,6 +12,8 @@ export interface Narration {
 
 export interface FigureComments {
   readonly caption: string | null
+  /** The sentence of `#0:`, which describes the state in which the figure opens. */
+  readonly opening: string | null
   /** `line` counts from 1 within the cell. */
   readonly controls: readonly { readonly text: string; readonly line: number }[]
   readonly narration: readonly Narration[]
@@ -35,7 +37,12 @@ export function figureComments(source: string): FigureComments {
     else if (/^\s*[^\s#]/.test(line)) command++
     isInSentence = step !== undefined
   }
-  return { caption: captions.join(' ') || null, controls, narration }
+  return {
+    caption: captions.join(' ') || null,
+    opening: narration.find(({ steps }) => steps === 0)?.text ?? null,
+    controls,
+    narration: narration.filter(({ steps }) => steps !== 0),
+  }
 }
 
 export function withoutFigureComments(source: string): string {
@@ -43,4 +50,9 @@ export function withoutFigureComments(source: string): string {
     .split('\n')
     .filter((line) => !COMMENT.test(line))
     .join('\n')
+}
+
+/** A new caption or narration outdates neither a saved result nor a learner's edit. */
+export function isSameSource(a: string, b: string): boolean {
+  return withoutFigureComments(a) === withoutFigureComments(b)
 }

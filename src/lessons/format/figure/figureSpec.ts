@@ -26,15 +26,14 @@ export function figureText({ figureSays = {} }: RunCell, english: string): strin
 
 /** Returns the English texts of the cell's figure comments, for the catalogs. */
 export function figureTexts(cell: RunCell): string[] {
-  const { caption, narration, controls: lines } = figureComments(cell.source)
+  const { caption, opening, narration, controls: lines } = figureComments(cell.source)
   const { controls } = cell.kind === 'scenario' ? parseControls(cell, lines) : { controls: [] }
   const labels = controls.flatMap(({ label, options }) => [
     label,
     ...options.filter((one) => one.label !== one.value).map((one) => one.label),
   ])
-  return [
-    ...new Set([...(caption === null ? [] : [caption]), ...labels, ...narration.map(({ text }) => text)]),
-  ]
+  const texts = [caption, ...labels, opening, ...narration.map(({ text }) => text)]
+  return [...new Set(texts.filter((text) => text !== null))]
 }
 
 function readSpec(cell: RunCell): FigureSpec {

@@ -18,6 +18,7 @@ export type LessonRule =
   | 'output'
   | 'claim'
   | 'challenge'
+  | 'figure'
   | 'lab'
   | 'page'
 

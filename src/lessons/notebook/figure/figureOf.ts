@@ -31,19 +31,23 @@ const NO_RUN = {
   token: null,
 } as const
 
-/** `varied` is given if a control has changed the commands, so that the author's narration no longer applies. */
+interface FigureOptions extends Pick<ExampleOptions, 'schedule'> {
+  /** Whether a control has changed the commands, so that the author's narration no longer applies. */
+  readonly isVaried: boolean
+}
+
 export function figureOf(
   cell: ScenarioCell,
   session: Session,
   played: PlayedCell,
-  varied?: Pick<ExampleOptions, 'schedule'>,
+  { isVaried, schedule }: FigureOptions,
 ): FigureRun {
   const { commands } = played
-  const { narration, caption } = figureComments(cell.source)
+  const { narration, caption, opening } = figureComments(cell.source)
   const problem = played.played instanceof LineProblem ? played.played.message : null
   const requested = requestedPicture(commands)
-  const subject = subjectOf(session, commands, { ...varied, isSparse: requested === 'quorums' })
-  const outputs = subject && sortOutputs(commands, subject, narration.length > 0)
+  const subject = subjectOf(session, commands, { schedule, isSparse: requested === 'quorums' })
+  const outputs = subject && sortOutputs(commands, subject, narration.length > 0 || caption !== null)
   if (!subject || !outputs || (!outputs.showsRun && narration.length === 0)) {
     const views = commands.flatMap(({ result }) => flatViews(result.view))
     return { ...NO_RUN, verdicts: [], views, problem }
@@ -54,7 +58,7 @@ export function figureOf(
   const marks = commandMarks(played, subject)
   const setup = setupOf({ ...cell, own: 'changed' })
   const setupEnd = marks[setup?.length ?? 0] ?? 0
-  const written = varied === undefined ? writtenSteps(narration, marks, run.moments.length) : []
+  const written = isVaried ? [] : writtenSteps(narration, marks, run.moments.length)
   const from =
     narration.length > 0 && (written.length > 0 || subject.search === null)
       ? (marks[narration[0]!.command] ?? 0)
@@ -65,7 +69,9 @@ export function figureOf(
   const plan: StepPlan = {
     from: Math.min(from, rest),
     to: run.moments.length,
-    opening: caption !== null && varied === undefined && from === setupEnd ? (setup?.says ?? null) : null,
+    opening: isVaried
+      ? null
+      : (opening ?? (caption !== null && from === setupEnd ? setup?.says : null) ?? null),
     written,
     kept: [rest, ...violations],
     isMinimal: subject.counterexample !== null,

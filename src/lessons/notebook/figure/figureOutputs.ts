@@ -24,11 +24,14 @@ export interface Outputs {
   readonly views: readonly View[]
 }
 
-/** Without narration, a comparison of several points stays, because the lesson's text refers to it. */
+/**
+ * In a cell that wasn't written as a figure, further counterexamples and comparisons of several points stay,
+ * because the lesson's text refers to them.
+ */
 export function sortOutputs(
   commands: readonly PlayedCommand[],
   subject: Subject,
-  isNarrated: boolean,
+  isWrittenAsFigure: boolean,
 ): Outputs {
   const all = commands.flatMap((command) => flatViews(command.result.view).map((view) => ({ command, view })))
   const own = all.filter(({ command }) => subject.includes(command))
@@ -43,12 +46,15 @@ export function sortOutputs(
   const isReplaced = (output: (typeof all)[number]): boolean => {
     const { command, view } = output
     if (view.kind === 'verdict')
-      return command.result.found !== undefined && (view.picture === null || view === subject.counterexample)
+      return (
+        command.result.found !== undefined &&
+        (isWrittenAsFigure || view.picture === null || view === subject.counterexample)
+      )
     if (checks.includes(command)) return true
     if (!pictures.includes(output)) return false
     if (view.kind === 'timeline') return true
     if (view.kind === 'board' && view.nodes.length > MAX_NODES_WITH_VALUES) return false
-    if (isNarrated) return pictureOf(command, view) === picture
+    if (isWrittenAsFigure) return pictureOf(command, view) === picture
     const compares =
       view.kind === 'picture' && view.picture.shape === 'logs' && view.picture.points.length > 1
     return output === drawn && (!compares || command === subject.search)

@@ -24,7 +24,7 @@ export interface Subject extends Pick<FigureRun, 'example'> {
 
 export interface ExampleOptions {
   /** Returns a failing schedule for the example to follow, or null. */
-  readonly schedule?: () => readonly Choice[] | null
+  readonly schedule: () => readonly Choice[] | null
   /** Whether to leave out the messages that no client waits for, so that quorums stay small. */
   readonly isSparse: boolean
 }
@@ -51,9 +51,9 @@ export function subjectOf(
   const own = { session, search: null, counterexample: null, example: null, includes }
   if (search === undefined || !search.result.verdicts.every(({ kind }) => kind === 'held')) return own
   copy.run = session.run
-  const schedule = options.isSparse ? null : (options.schedule?.() ?? null)
+  const schedule = options.isSparse ? null : options.schedule()
   copy.batch(() => {
-    follow(copy, schedule ?? [])
+    follow(copy, schedule ?? firstTimer(session, search))
     finish(copy, options.isSparse)
   })
   if (copy.current.moments.length === moments.length) return own
@@ -68,6 +68,16 @@ function verdictViews(view: View | null): VerdictView[] {
   return flatViews(view).filter((one) => one.kind === 'verdict')
 }
 
+/** A cluster with no message in flight does nothing until a timer fires, if the search has allowed that. */
+function firstTimer({ world, current }: Session, { words }: PlayedCommand): Choice[] {
+  const isAllowed = !words.includes('timeouts=0') && current.budgets.timeouts !== 0
+  return isAllowed && world.wire.length === 0
+    ? dueInOrder(world)
+        .slice(0, 1)
+        .map(({ choice }) => choice)
+    : []
+}
+
 /** Takes those steps of a schedule that are still possible. */
 function follow(session: Session, schedule: readonly Choice[]): void {
   for (const choice of schedule) {
@@ -76,7 +86,7 @@ function follow(session: Session, schedule: readonly Choice[]): void {
   }
 }
 
-/** Delivers the messages in flight and those that they cause. No timer fires. */
+/** Delivers the messages in flight and those that they cause. */
 function finish(session: Session, isSparse: boolean): void {
   for (let step = 0; step < MAX_EXAMPLE_STEPS * (isSparse ? 2 : 1); step++) {
     const { world } = session

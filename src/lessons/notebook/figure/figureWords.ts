@@ -11,8 +11,8 @@ import { setupOf } from '../../format/setup.ts'
 export function stepSentence(cell: RunCell, run: FigureRun, index: number): string {
   const { written, facts } = run.steps[index]!
   if (written === null) return narrate(facts)
-  // The only sentence that an author writes for the opening state is that of the setup.
-  return index === 0 ? (setupOf(cell)?.says ?? written) : figureText(cell, written)
+  const isSetup = written === setupOf({ ...cell, own: 'changed' })?.says
+  return isSetup ? setupOf(cell)!.says : figureText(cell, written)
 }
 
 /** `detail` gives the reason for a violation, and always the bound. */
@@ -39,7 +39,9 @@ export function exampleWords({ example }: FigureRun): string | null {
   if (example === null) return null
   return example === 'faultFree'
     ? t('There is no counterexample, so this is one of the runs in which the property holds.')
-    : t('There is no counterexample. This run follows the schedule that failed before, as far as it can.')
+    : t(
+        'There is no counterexample. This run follows, as far as it can, the schedule that breaks the faulty variant.',
+      )
 }
 
 export function checkWords(

@@ -1,12 +1,11 @@
-/** Reruns a cell under the settings of its controls. Neither changes a notebook. */
+/** Reruns a cell under the settings of its controls, in a session of its own. */
 import type { FigureRun } from '../../../core/base/figure.ts'
-import { storyOf } from '../../../core/run/trace/token.ts'
 import { type SearchObserver, Session, type SessionInput } from '../../../core/scenario/session.ts'
-import type { Choice } from '../../../core/world/choice.ts'
 import { commandsAt } from '../../format/figure/applySetting.ts'
-import { initialSetting, type Setting, settingKey, settingsOf } from '../../format/figure/controls.ts'
+import { type Setting, settingKey, settingsOf } from '../../format/figure/controls.ts'
 import { figureSpecOf } from '../../format/figure/figureSpec.ts'
 import { cellsOf, chainTo, type Lesson, type ScenarioCell } from '../../format/lesson.ts'
+import { failingSchedule } from './failingSchedule.ts'
 import { figureOf } from './figureOf.ts'
 import { playCell } from './playCell.ts'
 
@@ -14,9 +13,6 @@ import { playCell } from './playCell.ts'
 export interface FigureVariants {
   readonly [setting: string]: FigureRun
 }
-
-/** The counterexample that each cell finds as written, which the examples of its other settings follow. */
-const schedules = new WeakMap<ScenarioCell, readonly Choice[] | null>()
 
 export function recordFigure(
   lesson: Lesson,
@@ -31,16 +27,10 @@ export function recordFigure(
   const commands = commandsAt(cell, setting)
   const played = playCell(session, commands)
   const { controls } = figureSpecOf(cell)
-  const changed = controls.filter(({ initial }, i) => (setting[i] ?? initial) !== initial)
-  if (changed.length === 0) return figureOf(cell, session, played)
-  const schedule = (): readonly Choice[] | null => {
-    // Under other budgets, the schedule could contain faults that the verdict doesn't cover.
-    if (changed.some(({ name }) => !name.startsWith('rule.'))) return null
-    if (!schedules.has(cell))
-      schedules.set(cell, scheduleOf(recordFigure(lesson, cell, initialSetting(controls), input, observer)))
-    return schedules.get(cell)!
-  }
-  return figureOf(cell, session, played, { schedule })
+  return figureOf(cell, session, played, {
+    isVaried: controls.some(({ initial }, i) => (setting[i] ?? initial) !== initial),
+    schedule: () => failingSchedule(cell, setting, input, observer),
+  })
 }
 
 /** Records every setting of a cell's controls. */
@@ -55,6 +45,17 @@ export function recordVariants(
       settingKey(setting),
       recordFigure(lesson, cell, setting, input, observer),
     ]),
+  )
+}
+
+/** Records every setting of every cell that has controls, by the id of the cell. */
+export function lessonVariants(
+  lesson: Lesson,
+  input: SessionInput,
+  observer: SearchObserver | null = null,
+): Map<string, FigureVariants> {
+  return new Map(
+    cellsWithControls(lesson).map((cell) => [cell.id, recordVariants(lesson, cell, input, observer)]),
   )
 }
 
@@ -73,8 +74,4 @@ function cellsBefore(lesson: Lesson, cell: ScenarioCell): ScenarioCell[] {
     : []
   const needed = [...savers.flatMap((saver) => chainTo(lesson, saver)), ...chain]
   return scenarios.filter((one) => one.id !== cell.id && needed.includes(one))
-}
-
-function scheduleOf({ token, verdicts: [verdict] }: FigureRun): readonly Choice[] | null {
-  return token !== null && verdict?.steps ? storyOf(token).trace.slice(-verdict.steps) : null
 }

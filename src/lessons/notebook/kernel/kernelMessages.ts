@@ -16,7 +16,8 @@ import {
 import type { QueueAddress } from '../../../host/queue/queueAddress.ts'
 import type { Setting } from '../../format/figure/controls.ts'
 import type { Lesson } from '../../format/lesson.ts'
-import type { ChallengeState } from '../cellState.ts'
+import type { CellState, ChallengeState } from '../cellState.ts'
+import type { FigureVariants } from '../figure/recordFigure.ts'
 import type { Notebook, NotebookRecord } from '../notebook.ts'
 import type { SavedCell } from '../savedNotebook.ts'
 
@@ -27,7 +28,15 @@ export type KernelRequest =
   | { readonly kind: 'all' }
   /** Records a cell's figure under a setting of its controls, without changing the notebook. */
   | { readonly kind: 'figure'; readonly id: string; readonly setting: Setting }
+  /** Runs any lesson in full, with every setting of its controls, and likewise leaves the notebook alone. */
+  | { readonly kind: 'export'; readonly lesson: Lesson }
   | { readonly kind: 'line'; readonly line: string }
+
+export interface LessonResults {
+  readonly cells: readonly CellState[]
+  /** By the id of each cell that has controls. */
+  readonly variants: ReadonlyMap<string, FigureVariants>
+}
 
 /** The input of the kernel thread, which restores the current run by replaying `kept`. */
 export interface KernelStart<Edited = unknown> {
@@ -53,6 +62,7 @@ export type KernelAnswer =
       /** The first error that the learner's code threw. */
       readonly thrown?: string
       readonly figure?: FigureRun
+      readonly results?: LessonResults
     }
   | {
       readonly kind: 'problem'

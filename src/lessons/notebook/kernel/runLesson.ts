@@ -7,6 +7,7 @@ import { shortage } from '../../../host/sandbox/machineProblem.ts'
 import type { Lesson } from '../../format/lesson.ts'
 import { Notebook } from '../notebook.ts'
 import { Kernel, type Outcome } from './kernel.ts'
+import type { KernelRequest } from './kernelMessages.ts'
 
 /**
  * Runs a lesson on the current thread, unless it contains TypeScript. The TypeScript sandbox locks down its
@@ -20,13 +21,23 @@ export async function runLesson(lesson: Lesson, input: SessionInput, entry: Plat
   }
   const kernel = new Kernel(lesson, input, entry)
   try {
-    const outcome = await new Promise<Outcome>((done) => kernel.ask({ kind: 'all' }, { done }))
-    if (outcome.kind === 'ended') throw errorOf(lesson, outcome)
-    if (outcome.kind === 'problem') throw outcome.problem
+    await askKernel(kernel, lesson, { kind: 'all' })
     return kernel.notebook
   } finally {
     kernel.close()
   }
+}
+
+/** Sends a request about `lesson`, and throws if it isn't completed. */
+export async function askKernel(
+  kernel: Kernel,
+  lesson: Lesson,
+  request: KernelRequest,
+): Promise<Extract<Outcome, { kind: 'done' }>> {
+  const outcome = await new Promise<Outcome>((done) => kernel.ask(request, { done }))
+  if (outcome.kind === 'ended') throw errorOf(lesson, outcome)
+  if (outcome.kind === 'problem') throw outcome.problem
+  return outcome
 }
 
 function errorOf({ file }: Lesson, { cause, says }: Extract<Outcome, { kind: 'ended' }>): Error {

@@ -11,8 +11,8 @@ import { fuzzPool } from '../../../host/parallel/fuzzPool.ts'
 import { searchThreads } from '../../../host/parallel/searchThreads.ts'
 import { spareMemoryMb } from '../../../host/sandbox/memoryLimits.ts'
 import type { Setting } from '../../format/figure/controls.ts'
-import { cellsOf } from '../../format/lesson.ts'
-import { recordFigure } from '../figure/recordFigure.ts'
+import { cellsOf, type Lesson } from '../../format/lesson.ts'
+import { lessonVariants, recordFigure } from '../figure/recordFigure.ts'
 import { Notebook } from '../notebook.ts'
 import type { TypeScriptRunner } from '../notebookSteps.ts'
 import type { TypeScriptPrompt } from '../typescriptPrompt.ts'
@@ -21,6 +21,7 @@ import {
   type KernelAnswer,
   type KernelRequest,
   type KernelStart,
+  type LessonResults,
   problemData,
   runChange,
   type ToKernelThread,
@@ -113,7 +114,10 @@ export function serveKernel<Edited>(
     post({
       kind: 'answer',
       answered,
-      change: answered.kind === 'problem' || ask.kind === 'figure' ? null : { record: notebook.record, run },
+      change:
+        answered.kind === 'problem' || ask.kind === 'figure' || ask.kind === 'export'
+          ? null
+          : { record: notebook.record, run },
     })
   }
 
@@ -128,11 +132,21 @@ export function serveKernel<Edited>(
         result,
         challenge: notebook.challengeState(),
         ...(ask.kind === 'figure' && { figure: figureAt(ask.id, ask.setting) }),
+        ...(ask.kind === 'export' && { results: await resultsOf(ask.lesson) }),
         ...(thrown !== null && { thrown }),
       }
     } catch (error) {
       return problemData(error)
     }
+  }
+
+  async function resultsOf(exported: Lesson): Promise<LessonResults> {
+    // The other cores are busy with other lessons, so a search gets no helper threads.
+    const alone: SearchObserver = { maxBytes: SEARCH_BYTES, seen: observer.seen }
+    const whole = new Notebook(exported, input)
+    whole.watch(alone)
+    await whole.runAllWith(runner)
+    return { cells: whole.cells, variants: lessonVariants(exported, input, alone) }
   }
 
   function figureAt(id: string, setting: Setting): FigureRun {

@@ -1,0 +1,70 @@
+/** Reports controls and narration that don't do what their author meant. All of it is advice, as they are comments. */
+import type { FigureRun } from '../../../core/base/figure.ts'
+import type { SessionInput } from '../../../core/scenario/session.ts'
+import { settingKey, settingsOf } from '../../format/figure/controls.ts'
+import { figureComments } from '../../format/figure/figureComments.ts'
+import { figureSpecOf } from '../../format/figure/figureSpec.ts'
+import type { Lesson, ScenarioCell } from '../../format/lesson.ts'
+import { IssueReporter, type LessonIssue } from '../../format/rules/lessonIssue.ts'
+import type { CellState } from '../cellState.ts'
+import { type FigureVariants, recordVariants } from './recordFigure.ts'
+
+type Advice = readonly [message: string, remedy: string]
+
+export function figureIssues(
+  lesson: Lesson,
+  { cell, figure }: CellState,
+  input: SessionInput,
+): LessonIssue[] {
+  if (cell.kind !== 'scenario' || figure === undefined) return []
+  const report = new IssueReporter(lesson.file)
+  const { controls, problems } = figureSpecOf(cell)
+  const variants = controls.length === 0 ? {} : recordVariants(lesson, cell, input)
+  return [
+    ...problems.map(({ line, message, remedy }) => report.advice(line, 'figure', message, remedy)),
+    ...[...controlAdvice(cell, variants), ...narrationAdvice(cell, figure)].map(([message, remedy]) =>
+      report.advice(cell.line, 'figure', message, remedy),
+    ),
+  ]
+}
+
+function* controlAdvice(cell: ScenarioCell, variants: FigureVariants): Generator<Advice> {
+  const { controls } = figureSpecOf(cell)
+  const settings = settingsOf(controls)
+  const failed = settings.find((setting) => variants[settingKey(setting)]?.problem)
+  if (failed !== undefined) {
+    const words = controls.map(({ name }, i) => `${name}=${failed[i]}`).join(' ')
+    const problem = variants[settingKey(failed)]!.problem!.replace(/\n *\^ */, ': ')
+    yield [`the cell ${cell.id} cannot run with ${words}: ${problem}`, 'correct its commands or its controls']
+    return
+  }
+  for (const [i, { name }] of controls.entries()) {
+    const alike = Map.groupBy(settings, (setting) => settingKey(setting.toSpliced(i, 1)))
+    const changes = [...alike.values()].some(
+      (group) => new Set(group.map((setting) => outcomeOf(variants[settingKey(setting)]!))).size > 1,
+    )
+    if (!changes)
+      yield [
+        `the control ${name} of the cell ${cell.id} changes nothing`,
+        'remove it, or allow the faults under which it matters',
+      ]
+  }
+}
+
+/** A different number of states is no change. A cell that judges nothing is compared by what it shows. */
+function outcomeOf({ verdicts, checks, scenes, views }: FigureRun): string {
+  const judged = [
+    ...verdicts.flatMap(({ kind, properties, steps }) => properties.map(({ name }) => [name, kind, steps])),
+    ...checks.map(({ name, kind }) => [name, kind]),
+  ]
+  return JSON.stringify(judged.length > 0 ? judged : [scenes, views])
+}
+
+function* narrationAdvice(cell: ScenarioCell, { steps }: FigureRun): Generator<Advice> {
+  for (const [i, { steps: last, text }] of figureComments(cell.source).narration.entries())
+    if (last !== null && steps[i + 1]?.at === steps[i]?.at)
+      yield [
+        `in the cell ${cell.id}, "#${last}: ${text}" covers no step`,
+        'number the sentences of one command in rising order, up to its last step',
+      ]
+}

@@ -1,0 +1,34 @@
+/** The time that it takes to export the whole website. It uses every core, so this is wall-clock time. */
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import process from 'node:process'
+import { packageRoot } from '../../src/host/files/packageRoot.ts'
+import { BASELINE, releaseRoot } from './besideRelease.ts'
+import type { Figures } from './measure.ts'
+
+function exportSeconds(root: string): number {
+  const folder = mkdtempSync(join(tmpdir(), 'splitbrain-bench-'))
+  const run = (...words: string[]) =>
+    execFileSync(process.execPath, [join(root, 'cli', 'splitbrain.cjs'), ...words], {
+      env: { ...process.env, SPLITBRAIN_WORKSPACE: join(folder, 'workspace') },
+      stdio: 'ignore',
+    })
+  try {
+    // Both versions bring their bundles up to date before the clock starts.
+    execFileSync(process.execPath, [join(root, 'cli', 'build', 'build.mjs')], { cwd: root, stdio: 'ignore' })
+    const start = performance.now()
+    run('export', '--all', '-o', join(folder, 'site'))
+    return (performance.now() - start) / 1000
+  } finally {
+    rmSync(folder, { recursive: true, force: true })
+  }
+}
+
+export const exportRows = {
+  'export --all beside the release': (): Figures => {
+    const [before, now] = [exportSeconds(releaseRoot()), exportSeconds(packageRoot())]
+    return { 'wall s': now, [`${BASELINE}: wall s`]: before, "times the release's [<= 1]": now / before }
+  },
+}
