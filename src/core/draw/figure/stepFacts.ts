@@ -145,7 +145,7 @@ const DECISIONS = new Map<string, Verb>([
 /** Lists the most telling changes first. A log or an announcement stands in for the values that follow from it. */
 function nodeChanges(old: SceneNode, node: SceneNode, announced: readonly string[]): Fact[] {
   if (node.mood === 'down') return []
-  const status = statusChanges(old, node)
+  const status = statusChanges(old.mood === 'down' ? { ...old, status: '' } : old, node)
   const log = logChanges(old, node)
   if (log.length > 0) return [...status, ...log]
   const changed = node.values.filter(
@@ -154,6 +154,7 @@ function nodeChanges(old: SceneNode, node: SceneNode, announced: readonly string
   const texts = [...announced, ...changed.map(({ text }) => text)]
   const decision = texts.map((text) => DECISIONS.get(text)).find((verb) => verb !== undefined)
   if (decision !== undefined) return [fact(node.name, decision)]
+  if (old.mood === 'down' && status.length > 0) return status
   const output = announced.find((text) => status.length === 0 || !text.includes(node.status))
   if (output !== undefined)
     return [...status, fact(node.name, 'reports', { text: ellipsize(output, MAX.text) })]

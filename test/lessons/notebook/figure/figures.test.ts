@@ -1,0 +1,247 @@
+/** Tests what a cell records for its figure: the steps and their sentences, the controls, and the audit of both. */
+import { afterEach, describe, expect, test } from 'vitest'
+import { setPhrases } from '../../../../src/core/base/language.ts'
+import { alternatives, protocols } from '../../../../src/core/protocols/index.ts'
+import { storyOf } from '../../../../src/core/run/trace/token.ts'
+import { commands } from '../../../../src/core/scenario/commands/index.ts'
+import { kitFile } from '../../../../src/host/files/kitFile.ts'
+import { commandsAt } from '../../../../src/lessons/format/figure/applySetting.ts'
+import { changeSetting, settingsOf } from '../../../../src/lessons/format/figure/controls.ts'
+import { figureSpecOf } from '../../../../src/lessons/format/figure/figureSpec.ts'
+import { cellsOf } from '../../../../src/lessons/format/lesson.ts'
+import { parseLesson } from '../../../../src/lessons/format/parseLesson.ts'
+import { setupOf } from '../../../../src/lessons/format/setup.ts'
+import { applyEdits } from '../../../../src/lessons/notebook/applyEdits.ts'
+import { figureIssues } from '../../../../src/lessons/notebook/figure/auditFigures.ts'
+import { stepSentence, verdictWords } from '../../../../src/lessons/notebook/figure/figureWords.ts'
+import { recordFigure } from '../../../../src/lessons/notebook/figure/recordFigure.ts'
+import { runInParallel } from '../../../../src/lessons/notebook/kernel/lessonPool.ts'
+import { Notebook } from '../../../../src/lessons/notebook/notebook.ts'
+import { replaceLesson } from '../../../../src/lessons/translate/passages.ts'
+
+const INPUT = { protocols, alternatives, commands }
+const COMMIT = ['cluster two-phase-commit tm rm1 rm2', 'request client tm begin tx=t1']
+const UNFORCED = [`${COMMIT[0]} open=t1 rule.forceVote=never`, COMMIT[1], 'explore AC1 crashes=1']
+const DOUBT = [...COMMIT, 'deliver begin', 'deliver prepare rm1', 'crash tm', 'run 250ms']
+
+function lessonOf(...cells: string[][]) {
+  const blocks = cells.map((lines, i) => `\`\`\`scenario id=c${i}\n${lines.join('\n')}\n\`\`\``)
+  return parseLesson('07-t.md', `---\ntitle: T\nunit: U\n---\n\n${blocks.join('\n\n')}\n`)
+}
+
+/** Runs the last of the cells. */
+function played(...cells: string[][]) {
+  const lesson = lessonOf(...cells)
+  const state = new Notebook(lesson, INPUT).run(`c${cells.length - 1}`)
+  const { cell, figure } = state
+  return {
+    lesson,
+    cell,
+    figure,
+    said: figure.steps.map((_, i) => stepSentence(cell, figure, i)),
+    at: (...setting: string[]) => recordFigure(lesson, cell, setting, INPUT),
+    advice: () => figureIssues(lesson, state, INPUT),
+  }
+}
+
+afterEach(() => setPhrases('en', {}))
+
+describe('a cell without comments', () => {
+  test('has one step for each step of its counterexample, and rests on the last', () => {
+    const { figure, said } = played(UNFORCED)
+    expect(said).toEqual([
+      'client has sent the request “begin” to tm.',
+      'tm receives “begin” from client, sets t1 to “collecting”, and sends “prepare” to rm1 and rm2.',
+      'rm1 receives “prepare” from tm, is now in doubt, and sends “yes” to tm.',
+      'rm2 receives “prepare” from tm, is now in doubt, and sends “yes” to tm.',
+      'tm receives “yes” from rm1 and sets t1 to “Yes: rm1”.',
+      'tm receives “yes” from rm2, commits, and sends “commit” to rm1, rm2 and client.',
+      'rm1 receives “commit” from tm and crashes.',
+      'rm1 restarts and aborts.',
+    ])
+    expect(figure).toMatchObject({ rest: 7, checks: [{ name: 'AC1', violatedAt: 7 }], views: [] })
+    expect(storyOf(figure.token).trace).toHaveLength(figure.steps[7].at)
+    expect(verdictWords(figure.verdicts[0])).toEqual({
+      headline: 'AC1 is violated in 7 steps',
+      detail:
+        't1 was committed by one process and aborted by another. The search allowed 1 crash, 3 timeouts.',
+    })
+  })
+
+  test('rests on the step that violates a checked property, or where it draws the cluster', () => {
+    const { figure, said } = played([...DOUBT, 'check AC1 NonBlocking'])
+    expect(said[figure.rest]).toBe('tm crashes.')
+    expect(figure.checks.map(({ violatedAt }) => violatedAt)).toEqual([null, figure.rest])
+    const drawn = played([...DOUBT.toSpliced(3, 0, 'show cluster'), 'check NonBlocking'])
+    expect(drawn.said[drawn.figure.rest]).toMatch(/^tm receives “begin”/)
+  })
+
+  test('keeps the output that its picture does not replace', () => {
+    const { figure } = played([...COMMIT, 'deliver all', 'show timeline', 'show costs'])
+    expect(figure.views.map(({ kind }) => kind)).toEqual(['table'])
+    expect(played([...COMMIT, 'deliver all', 'show costs']).figure.steps).toEqual([])
+  })
+
+  test('opens where the previous cell ended', () => {
+    const { said } = played(DOUBT, ['restart tm', 'show cluster'])
+    expect(said).toEqual([expect.stringMatching(/^tm is down\./), 'tm restarts.'])
+  })
+
+  test('folds the heartbeats of a long run, and ends in its last state', () => {
+    const { figure, said } = played(['cluster raft-log n1 n2 n3', 'fire n1 election', 'run 2s', 'show log'])
+    expect(figure.picture).toBe('logs')
+    expect(said.filter((sentence) => sentence.includes('heartbeat')).length).toBeLessThan(2)
+    expect(figure.scenes.at(-1).timeMs).toBe(2000)
+  })
+
+  test('shows a lost message at its step, and marks the client that got a wrong reply', () => {
+    const { figure } = played([
+      'cluster replicated-register n1 n2',
+      ...['request ann n1 put value=A', 'deliver put', 'deliver put_ok', 'drop copy'],
+      ...['request bob n2 get at=here', 'deliver all', 'check Linearizable'],
+    ])
+    expect(
+      figure.scenes.map(({ messages }) => messages.some(({ fate }) => fate === 'lost')).indexOf(true),
+    ).toBe(4)
+    expect(figure.scenes.at(-1).clients).toMatchObject([{ hue: 'good' }, { reply: '(empty)', hue: 'bad' }])
+  })
+
+  test('derives its sentences from translatable phrases', () => {
+    const { cell, figure } = played(UNFORCED)
+    setPhrases('zh-CN', {
+      restarts: '重启',
+      aborts: '中止',
+      '{first} and {action}': '{first}，并{action}',
+      '{node} {actions}.': '{node} {actions}。',
+    })
+    expect(stepSentence(cell, figure, 7)).toBe('rm1 重启，并中止。')
+  })
+})
+
+describe('written narration', () => {
+  const NARRATED = [
+    '# Figure: Caption',
+    '# Controls: rule.forceVote "fsync"',
+    '# Setup: Ready.',
+    ...UNFORCED.slice(0, 2),
+    '',
+    '#3: Both vote,',
+    '#: at once.',
+    '#5: tm commits.',
+    UNFORCED[2],
+  ]
+
+  test('groups steps, and leaves the rest to be derived', () => {
+    const { cell, figure, said } = played(NARRATED)
+    expect(said.slice(0, 3)).toEqual(['Ready.', 'Both vote, at once.', 'tm commits.'])
+    expect(figure.steps.map(({ at }) => at)).toEqual([1, 4, 6, 7, 8])
+    expect(figureSpecOf(cell).caption).toBe('Caption')
+    expect(setupOf(cell)).toMatchObject({ says: 'Ready.', length: 2 })
+  })
+
+  test('covers the commands up to the next sentence', () => {
+    const { figure, said } = played([
+      '#0: Start.',
+      COMMIT[0],
+      '#: One.',
+      ...DOUBT.slice(1, 4),
+      '#: Two.',
+      'crash tm',
+    ])
+    expect(said).toEqual(['Start.', 'One.', 'Two.'])
+    expect(figure.steps.map(({ at, scene }) => [at, scene])).toEqual([
+      [0, 0],
+      [3, 3],
+      [4, 4],
+    ])
+  })
+
+  test('is not shown under another setting, where it may be false', () => {
+    expect(
+      played(NARRATED)
+        .at('correct')
+        .steps.filter(({ written }) => written !== null),
+    ).toEqual([])
+  })
+
+  test('is translated, like the caption and the labels', () => {
+    const { lesson, figure } = played(NARRATED)
+    const [cell] = cellsOf(replaceLesson(lesson, ({ texts }) => texts.map((text) => `<${text}>`)))
+    expect(figureSpecOf(cell)).toMatchObject({ caption: '<Caption>', controls: [{ label: '<fsync>' }] })
+    expect([0, 2].map((step) => stepSentence(cell, figure, step))).toEqual(['<Ready.>', '<tm commits.>'])
+  })
+
+  test("outdates neither a saved result nor a learner's edit when it is added", () => {
+    const old = new Notebook(lessonOf(DOUBT), INPUT).run('c0')
+    const lesson = lessonOf(['# Figure: New', ...DOUBT.toSpliced(2, 0, '#: New.')])
+    const { source } = old.cell
+    const notebook = new Notebook(lesson, INPUT)
+    notebook.revise(lesson, [{ ...old, id: 'c0', source, above: '', answer: null, goal: null, typed: [] }])
+    expect(notebook.cells[0]).toMatchObject({ status: 'done', older: null })
+    const changed = [{ id: 'c0', language: 'scenario', source, text: COMMIT[0] }]
+    expect(cellsOf(applyEdits(lesson, { changed, scratch: [] }))[0].own).toBe('changed')
+  })
+})
+
+describe('controls', () => {
+  test('change the verdict, and a held one follows the schedule that failed', { tags: 'full' }, () => {
+    const { at, advice } = played(['# Controls: rule.forceVote, crashes=0|1', ...UNFORCED])
+    expect(at('never', '0')).toMatchObject({ verdicts: [{ kind: 'held' }], example: 'faultFree' })
+    const forced = at('correct', '1')
+    expect(forced).toMatchObject({ verdicts: [{ kind: 'held' }], example: 'sameSchedule' })
+    expect(storyOf(forced.token).trace.map(({ kind }) => kind)).toContain('restart')
+    expect(forced.scenes.at(-1).nodes[1]).toMatchObject({ name: 'rm1', status: 'in doubt' })
+    expect(advice()).toEqual([])
+  })
+
+  test('resize the cluster, and keep the ranges within it', () => {
+    const [cell] = cellsOf(
+      lessonOf(['# Controls: nodes=3|5, r=1..nodes, w=1..nodes', 'cluster abd s1 s2 s3 r=1 w=2']),
+    )
+    const { controls } = figureSpecOf(cell)
+    expect(settingsOf(controls)).toHaveLength(3 * 3 + 5 * 5)
+    expect(commandsAt(cell, ['5', '4', '2'])[0].text).toBe('cluster abd s1 s2 s3 s4 s5 r=4 w=2')
+    expect(changeSetting(controls, ['5', '4', '2'], 0, '3')).toEqual(['3', '3', '2'])
+  })
+
+  test.each([
+    ['see below', /is not a control/],
+    ['drops=0|1', /no word drops=/],
+    ['crashes=0|2', /crashes=1, which its control doesn't offer/],
+    ['crashes', /at least two different values/],
+    ['crashes=0|1, crashes=1|2', /two controls for crashes/],
+    ['crashes=0|1 "Crashes: a|b|c"', /2 values but 3 labels/],
+    ['crashes=0..999', /more than 64 settings/],
+    ['nodes=3|many', /sizes of the cluster/],
+  ])('"%s" is advice at its line, and the cell still runs', (text, message) => {
+    const { cell, figure, advice } = played([`# Controls: ${text}`, ...UNFORCED])
+    expect(figureSpecOf(cell).controls).toEqual([])
+    expect(figure.verdicts).toHaveLength(1)
+    expect(advice()).toMatchObject([
+      { line: cell.line + 1, message: expect.stringMatching(message), isAdvice: true },
+    ])
+  })
+
+  test.each([
+    ['# Controls: rule.isNew=always', /the control rule.isNew of the cell c0 changes nothing/],
+    ['# Controls: rule.forceVot', /cannot run with rule.forceVot=never/],
+    ['#0: Start.\n\n#2: A.\n#1: B.', /"#1: B." covers no step/],
+  ])('the audit reports "%s"', (comment, message) => {
+    const { advice } = played([...UNFORCED.slice(0, 2), comment, UNFORCED[2]])
+    expect(advice()).toMatchObject([{ message: expect.stringMatching(message), isAdvice: true }])
+  })
+})
+
+test('lessons that run in parallel come back in order, with every setting', { tags: 'full' }, async () => {
+  const lessons = [['# Controls: crashes=0|1', ...UNFORCED], DOUBT, COMMIT].map((lines) => lessonOf(lines))
+  const done = []
+  const results = await runInParallel(lessons, INPUT, kitFile('kernel.js'), (lesson) => done.push(lesson))
+  expect(done).toHaveLength(3)
+  expect(results.map(({ cells }) => cells[0].figure)).toEqual(
+    lessons.map((lesson) => new Notebook(lesson, INPUT).run('c0').figure),
+  )
+  expect(Object.values(results[0].variants.get('c0')).map(({ verdicts }) => verdicts[0].kind)).toEqual([
+    'held',
+    'broken',
+  ])
+})
