@@ -1,9 +1,10 @@
 /** The figures' stage for a run that is still going: nodes are buttons, and messages and timers move. */
 import { type ReactNode, useEffect, useRef } from 'react'
+import { escapeXml } from '../../core/draw/svgParts.ts'
 import { placeLabels } from '../../teaching/html/figure/stage/placeLabels.ts'
 import { layOutStage, type StageLayout } from '../../teaching/html/figure/stage/stageLayout.ts'
 import { boxStyle, type Part, stageParts } from '../../teaching/html/figure/stage/stageParts.ts'
-import { badgeOf, type Survey, surveyScenes } from '../../teaching/html/figure/stage/survey.ts'
+import { type Survey, surveyScenes } from '../../teaching/html/figure/stage/survey.ts'
 import { StageView, stageWidthIn } from '../figure/stageView.ts'
 import type { Controller, PlayerState } from './controller.ts'
 import type { Scene, SceneNode, Tool } from './messages.ts'
@@ -92,8 +93,8 @@ class Painter {
     const parts = stageParts(layout, scene, labels).map((part) => {
       const node = scene.nodes.find(({ name }) => name === part.attributes['data-node'])
       if (node === undefined) return part
-      const label = WORDS.nodeAction(effectOf(node, this.tool)[1], node.name, captionOf(node))
-      return { ...part, tag: 'button', attributes: { ...part.attributes, 'aria-label': label } } as const
+      const verb = `<i class="unseen">${escapeXml(effectOf(node, this.tool)[1])} </i>`
+      return { ...part, tag: 'button', html: verb + part.html } as const
     })
     const timers = scene.nodes.flatMap((node) => timerPart(layout, node, motion.timeUs) ?? [])
     this.view.show(layout, [...parts, ...timers], false)
@@ -127,10 +128,6 @@ function needsOf(survey: Survey): string {
 function effectOf({ mood, isCutOff }: SceneNode, tool: Tool): readonly [Tool, string] {
   if (mood === 'down' || mood === 'paused') return ['crash', WORDS.undo[mood]]
   return [tool, tool === 'isolate' && isCutOff ? WORDS.undo.cutOff : WORDS.tools[tool]]
-}
-
-function captionOf(node: SceneNode): string {
-  return `${badgeOf(node) || node.role} ${node.term?.text ?? ''}`.trim()
 }
 
 /** A timer is a bar along the bottom of its card, which shrinks until the timer fires. */

@@ -33,8 +33,6 @@ export const WORDS = {
     oneWay: t('Cut one way'),
   } satisfies Record<Tool, string>,
   undo: { down: t('Restart'), paused: t('Resume'), cutOff: t('Reconnect') },
-  nodeAction: (verb: string, node: string, caption: string): string =>
-    `${verb} ${node}${caption === '' ? '' : ` (${caption})`}`,
   legend: t('The bar in a node is its timer. Click a message to lose it.'),
 
   request: t('Send a request'),
