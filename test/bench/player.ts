@@ -30,7 +30,7 @@ async function frameRow(): Promise<Figures> {
     for (const protocol of ['raft-log', 'gossip']) {
       await page.goto('about:blank')
       await page.goto(`${playground}#${protocol}`)
-      await page.locator('.sbp-stage .message').first().waitFor()
+      await page.locator('.sbp-stage .st-message').first().waitFor()
       figures[`${protocol}: ms [< 8]`] = await frameMs(page)
     }
     return figures
