@@ -14,7 +14,7 @@ import { renderView, timelineSentences, viewText } from '../../core/draw/text.ts
 import { LANES_STYLE } from './figure/lanesHtml.ts'
 import { LOGS_STYLE } from './figure/logsStyle.ts'
 import { PALETTE_STYLE } from './figure/palette.ts'
-import { FIELDS_STYLE, pictureHtml } from './figure/pictureHtml.ts'
+import { FIELDS_STYLE, hasHtml, pictureHtml } from './figure/pictureHtml.ts'
 import { QUORUMS_STYLE } from './figure/quorumsStyle.ts'
 import { STAGE_STYLE } from './figure/stage/stageStyle.ts'
 import { type HtmlCell, tableHtml } from './figure/tableHtml.ts'
@@ -89,8 +89,11 @@ function inSteps(view: TimelineView): { readonly view: TimelineView; readonly se
 
 /** Returns the layouts of a picture, of which the stylesheet shows the widest that fits. */
 function layoutsHtml(view: View, title: string): string {
-  const shared = view.kind === 'picture' ? pictureHtml(view.picture) : null
-  if (shared !== null) return `<div class="shared" aria-hidden="true">${shared}</div>`
+  if (view.kind === 'picture' && hasHtml(view.picture)) {
+    // A table is readable as it is. For the rest, a screen reader gets the sentences below the picture.
+    const hidden = view.picture.shape === 'fields' ? '' : ' aria-hidden="true"'
+    return `<div class="shared"${hidden}>${pictureHtml(view.picture)}</div>`
+  }
   const layouts = WIDTHS.map((width) => fittedSvg(view, title, width))
     .map(({ width, svg }) => ({ from: breakFor(width), svg }))
     .filter(({ from }, i, all) => i === 0 || (from > all[i - 1]!.from && BREAKS.includes(from)))

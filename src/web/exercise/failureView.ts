@@ -11,6 +11,7 @@ import type { WebExercise } from '../../teaching/export/index.ts'
 import { button, el, fill, list } from '../page/element.ts'
 import type { AnswerEditor } from './answerEditor.ts'
 import { facts, placeLink } from './reportView.ts'
+import { serverLogs } from './serverLogs.ts'
 import { WORDS } from './words.ts'
 
 interface Options {
@@ -74,11 +75,11 @@ function traceView(check: CheckResult, editor: AnswerEditor): HTMLElement | null
     title.textContent = WORDS.stepOf(step, steps, step === wrongStep)
     title.className = step === wrongStep ? 'bad' : ''
     slider.ariaValueText = title.textContent
-    const logs = check.scene?.steps[step - check.scene.first]?.logs
+    const [before, logs] = [step - 1, step].map((at) => check.scene?.steps[at - check.scene.first]?.logs)
     fill(
       shown,
       drawing(foldedUpTo(picture, step, ROWS)),
-      logs && drawing(logs),
+      logs && (logs.nodes.some(({ log }) => log !== null) ? serverLogs(logs, before) : drawing(logs)),
       stepView(check, step, editor),
     )
   }

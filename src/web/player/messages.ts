@@ -1,5 +1,6 @@
 /** The plain data that the player's page and its engine exchange. Each request gets one reply. */
 import type { LiveMessage, LiveNode, LiveTimer } from '../../core/base/liveView.ts'
+import type { StatePicture } from '../../core/base/statePicture.ts'
 import type { Line, Tone } from '../../core/base/view.ts'
 import type { PictureKind } from '../../core/draw/pictures/runPicture.ts'
 
@@ -149,8 +150,11 @@ export interface Stretch {
   readonly look: 'leads' | 'plain' | 'paused' | 'down'
 }
 
-/** A picture is a standalone SVG file, which the page shows as an image so that it can't run a script. */
-export type Output = { readonly lines: readonly Line[] } | { readonly svg: string; readonly alt: string }
+/** The page draws a `picture` itself, and shows an `svg` as an image, so that neither can run a script. */
+export type Output =
+  | { readonly lines: readonly Line[] }
+  | { readonly picture: StatePicture; readonly alt: string }
+  | { readonly svg: string; readonly alt: string }
 
 export interface PropertyVerdict {
   readonly name: string

@@ -38,16 +38,17 @@ export interface Packet extends CarriedEntries {
 /** The part of the layout that is the same at every step. */
 export interface LogColumns {
   readonly first: number
-  /** The least width of each column, in pixels. */
-  readonly widths: readonly number[]
+  readonly last: number
+  /** Returns the least width of a column, in pixels. */
+  widthAt(index: number): number
   /** The length of the longest entry. */
   readonly longest: number
   /** The letter before a term's number, such as the `T` in `T2`. */
   readonly letter: string
 }
 
-/** The room for entries on a phone and in a column of text, in pixels. */
-const ROOMS = { narrow: 228, wide: 470 }
+/** The room for entries in a side panel, on a phone and in a column of text, in pixels. */
+const ROOMS = [170, 228, 470]
 const GAP = 5
 /** An entry that has more characters is set in small type, and wraps after `WRAP_AT`. */
 const SHORT = 3
@@ -69,8 +70,13 @@ export function logColumns(
     }
   }
   const widthAt = (index: number): number => Math.max(50, Math.min(WRAP_AT, lengths.get(index) ?? 0) * 8 + 10)
-  const letter = logs.map(({ status }) => /\b([A-Z])\d+$/.exec(status)?.[1]).find(Boolean) ?? 'T'
-  return { first, longest, letter, widths: indexesFrom(first, last).map(widthAt) }
+  const letter = logs.map(({ status }) => /\b([A-Za-z])\d+$/.exec(status)?.[1]).find(Boolean) ?? 'T'
+  return { first, last, longest, letter, widthAt }
+}
+
+/** Returns the color of the term in a status such as `leader T2`. */
+export function statusHue(status: string): Hue {
+  return termHue(Number(/\d+$/.exec(status)?.[0] ?? 0))
 }
 
 const indexesFrom = (from: number, to: number): number[] =>
@@ -78,32 +84,36 @@ const indexesFrom = (from: number, to: number): number[] =>
 
 /** Logs that don't fit are cut to the indexes around `focus`, and the stylesheet picks the cut that fits. */
 export function logGridHtml(logs: readonly GridLog[], columns: LogColumns, focus: number): string {
-  const [narrow, wide] = [windowOf(columns, focus, ROOMS.narrow), windowOf(columns, focus, ROOMS.wide)]
-  return narrow.length === wide.length
-    ? gridHtml(logs, columns, wide, '')
-    : gridHtml(logs, columns, narrow, ' log-narrow') + gridHtml(logs, columns, wide, ' log-wide')
+  const windows = ROOMS.map((room) => windowOf(columns, focus, room))
+  const grids = windows.map((shown, i) => {
+    const rooms = windows.flatMap((other, j) => (other.join() === shown.join() ? [j] : []))
+    return rooms[0] === i ? gridHtml(logs, columns, shown, rooms.map((j) => ` log-room${j}`).join('')) : ''
+  })
+  return grids.join('')
 }
 
 /** Returns the indexes that fit: `focus`, the one before it, those after it, and then earlier ones. */
-function windowOf({ first, widths }: LogColumns, focus: number, room: number): number[] {
+function windowOf({ first, last, widthAt }: LogColumns, focus: number, room: number): number[] {
   const fits = (from: number, to: number): boolean =>
-    from >= 0 && to < widths.length && widths.slice(from, to + 1).reduce((a, b) => a + GAP + b) <= room
-  let to = Math.max(0, Math.min(focus - first, widths.length - 1))
+    from >= first &&
+    to <= last &&
+    indexesFrom(from, to).reduce((sum, i) => sum + GAP + widthAt(i), -GAP) <= room
+  let to = Math.max(first, Math.min(focus, last))
   let from = fits(to - 1, to) ? to - 1 : to
   while (fits(from, to + 1)) to++
   while (fits(from - 1, to)) from--
-  return indexesFrom(first + from, first + to)
+  return indexesFrom(from, to)
 }
 
 function gridHtml(logs: readonly GridLog[], columns: LogColumns, shown: number[], look: string): string {
-  const { first, widths, longest } = columns
-  const [from, to, last] = [shown[0]!, shown.at(-1)!, first + widths.length - 1]
-  const tracks = shown.map((index) => widths[index - first]!).map((w) => `minmax(${w}px,${w + 36}px)`)
+  const { first, last, widthAt, longest } = columns
+  const [from, to] = [shown[0]!, shown.at(-1)!]
+  const tracks = shown.map(widthAt).map((width) => `minmax(${width}px,${width + 36}px)`)
   const headings = shown.map((index) => {
     const more = [index === from && from > first ? '… ' : '', index === to && to < last ? ' …' : '']
     return `<small>${more[0]}${index}${more[1]}</small>`
   })
-  const title = shown.length < widths.length ? t('{from}–{to} of {last}', { from, to, last }) : t('index')
+  const title = from > first || to < last ? t('{from}–{to} of {last}', { from, to, last }) : t('index')
   const height = longest > WRAP_AT ? 24 + 15 * Math.ceil(longest / (WRAP_AT - 3)) : 42
   const style = `--tracks:${tracks.join(' ')};--entry:${height}px`
   const rows = logs.map((log) => rowHtml(log, shown, columns.letter))
@@ -138,7 +148,7 @@ function entryHtml({ text, term = null, mark, was }: GridEntry, letter: string, 
   const sign = mark === 'replaced' ? ' ~' : mark === 'lost' ? ' ✗' : ''
   const note = escapeXml(`${term === null ? '' : letter + term}${sign}`)
   const old = was !== undefined && was.length + text.length <= SHORT ? `<s>${escapeXml(was)}</s> ` : ''
-  return `<div class="log-entry h-${termHue(term ?? 1)}${look}${mark ? ` log-${mark}` : ''}"><b>${old}${escapeXml(text)}</b>${note && `<small>${note}</small>`}</div>`
+  return `<div class="log-entry h-${termHue(term ?? 1)}${look}${mark ? ` log-${escapeXml(mark)}` : ''}"><b>${old}${escapeXml(text)}</b>${note && `<small>${note}</small>`}</div>`
 }
 
 function packetHtml(packet: Packet, shown: readonly number[], letter: string): string {
@@ -168,7 +178,7 @@ export function logKeyHtml(entries: readonly GridEntry[], letter: string, marks:
     [marks.includes('discarded'), '<s>x</s>', t('discarded')],
     [marks.includes('replaced'), '<b class="h-warn">~</b>', t('later replaced')],
     [marks.includes('lost'), '<b class="h-bad">✗</b>', t('committed, then lost')],
-    [term !== undefined, '', `${letter}${term}: ${names[letter] ?? t('term')} ${term}`],
+    [term !== undefined, '', `${letter}${term}: ${names[letter.toUpperCase()] ?? t('term')} ${term}`],
   ]
   const used = items.filter(([isUsed]) => isUsed)
   return `<p class="legend h-plain">${used.map(([, sign, text]) => `<span>${sign}${escapeXml(text)}</span>`).join('')}</p>`

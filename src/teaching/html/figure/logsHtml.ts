@@ -16,6 +16,8 @@ export function logsHtml(scenes: readonly Scene[], at: number, since = at - 1): 
   const everyPacket = scenes.flatMap((one) => one.messages.filter((message) => isPacket(message, one)))
   const everyLog = everyNode.map((node) => gridLog(node, undefined))
   const columns = logColumns([...everyLog, ...everyPacket.map(({ carries }) => carries!)], everyLog)
+  // A single scene may be one of a live run, whose log shouldn't move as it starts to grow.
+  const last = Math.max(columns.last, scenes.length === 1 ? columns.first + 3 : 0)
   const featured = nodes.map(({ name }) => nextPacket(scenes, at, name))
   const logs = nodes.map((node, i): GridLog => {
     const wallIn = (one: Scene): string | null => wallBetween(one, node.name, nodes[i + 1]?.name)
@@ -40,7 +42,7 @@ export function logsHtml(scenes: readonly Scene[], at: number, since = at - 1): 
   ]
   return [
     '<div class="logs">',
-    logGridHtml(logs, columns, focusOf(logs)),
+    logGridHtml(logs, { ...columns, last }, focusOf(logs)),
     scenes.some(({ messages, cuts }) => messages.length + cuts.length > 0) ? trafficHtml(notes) : '',
     logKeyHtml(entries, columns.letter, discards ? ['discarded'] : []),
     '</div>',

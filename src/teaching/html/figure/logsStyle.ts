@@ -1,8 +1,8 @@
 /** The look of logs, and of the legend that they share with quorums. */
 export const LOGS_STYLE = `.logs{container-type:inline-size;font:12px/1.2 var(--sans,system-ui,sans-serif);color:var(--dim)}.logs *{box-sizing:border-box}
-.log-grid{display:grid;grid-template-columns:minmax(78px,124px) var(--tracks);gap:6px 5px;justify-content:center;text-align:center;overflow-wrap:anywhere}
+.log-grid{display:none;grid-template-columns:minmax(78px,112px) var(--tracks);gap:6px 5px;justify-content:center;text-align:center;overflow-wrap:anywhere}
 .log-grid small{font-size:12px}.log-grid>small:first-child{text-align:left}
-@container(width<600px){.log-wide{display:none}}@container(width>=600px){.log-narrow{display:none}}
+@container(width<314px){.log-room0{display:grid}}@container(314px<=width<600px){.log-room1{display:grid}}@container(width>=600px){.log-room2{display:grid}}
 .log-who{grid-column:1;display:flex;flex-direction:column;justify-content:center;min-height:var(--entry);text-align:left}
 .log-who b{font-size:15px;font-weight:700;color:var(--ink)}.log-leads{color:var(--hue);font-weight:600}.log-down{color:var(--h-bad);font-weight:600}.log-down b{color:var(--dim)}
 .log-grid>.log-who{min-height:max(44px,var(--entry))}
@@ -28,6 +28,6 @@ export const LOGS_STYLE = `.logs{container-type:inline-size;font:12px/1.2 var(--
 .logs .log-traffic p{display:flex;gap:4px;height:18px;margin:0;font-size:12px;white-space:nowrap}.log-traffic span{padding:0 7px;border-radius:9px;background:var(--soft);line-height:18px}
 @container(width>=600px){.log-traffic{flex-direction:row}}
 .log-points{display:flex;flex-wrap:wrap;justify-content:center;gap:16px 28px}.log-points>div{flex:1 1 var(--least);max-width:100%}.log-points>div>b{display:block;margin-bottom:6px;padding-bottom:4px;border-bottom:1px solid var(--line);font-size:13px;color:var(--ink)}.log-points .log-grid{justify-content:start}
-:is(.logs,.quorums) p.legend{display:flex;flex-wrap:wrap;justify-content:center;gap:3px 14px;margin:10px 0 0;font-size:12px}.legend span{display:flex;align-items:center;gap:5px}.legend b{color:var(--hue)}.legend s{color:var(--h-bad)}
+:is(.logs,.quorums) p.legend{display:flex;flex-wrap:wrap;justify-content:center;gap:3px 12px;min-height:15px;margin:10px 0 0;font-size:12px}.legend span{display:flex;align-items:center;gap:5px}.legend b{color:var(--hue)}.legend s{color:var(--h-bad)}
 .logs .legend i{width:16px;height:12px;border:1.5px solid color-mix(in srgb,var(--hue) 55%,var(--surface));border-radius:3px;background:var(--tint)}.logs .legend .log-open{border:1.5px dashed var(--hue);background:none}
 .logs,.quorums{print-color-adjust:exact}`

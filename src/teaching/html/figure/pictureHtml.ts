@@ -1,15 +1,18 @@
 /** Draws tables and the pictures of state that have a shared renderer, for lessons and for the player. */
 import { t } from '../../../core/base/language.ts'
-import { termHue } from '../../../core/base/scene.ts'
 import type { FieldsPicture, LogsPicture, NodeLog, StatePicture } from '../../../core/base/statePicture.ts'
 import { escapeXml } from '../../../core/draw/svgParts.ts'
 import { lanesHtml } from './lanesHtml.ts'
-import { type GridLog, logColumns, logGridHtml, logKeyHtml } from './logGrid.ts'
+import { type GridLog, logColumns, logGridHtml, logKeyHtml, statusHue } from './logGrid.ts'
 import { votesHtml } from './quorumsHtml.ts'
 import { tableHtml } from './tableHtml.ts'
 
-/** Returns null for a picture that only has an SVG renderer. */
-export function pictureHtml(picture: StatePicture): string | null {
+/** Returns whether `pictureHtml` draws a picture. The others only have an SVG renderer. */
+export function hasHtml(picture: StatePicture): boolean {
+  return picture.shape === 'spans' ? picture.lanes.length > 0 : picture.shape !== 'tree'
+}
+
+export function pictureHtml(picture: StatePicture): string {
   switch (picture.shape) {
     case 'logs':
       return pointsHtml(picture)
@@ -18,11 +21,14 @@ export function pictureHtml(picture: StatePicture): string | null {
     case 'fields':
       return fieldsHtml(picture)
     case 'spans':
-      return picture.lanes.length === 0 ? null : lanesHtml(picture, null)
-    default:
-      return null
+      return lanesHtml(picture, null)
+    case 'tree':
+      return ''
   }
 }
+
+/** No more columns than this are ever shown. */
+const MAX_COLUMNS = 9
 
 /** The points stand side by side if they fit. */
 function pointsHtml({ points }: LogsPicture): string {
@@ -33,8 +39,10 @@ function pointsHtml({ points }: LogsPicture): string {
   const marked = logs.flatMap(({ start, entries }) =>
     entries.flatMap((one, i) => (one?.mark ? [start + i] : [])),
   )
-  const focus = Math.min(columns.first + columns.widths.length, ...marked)
-  const least = columns.widths.reduce((sum, width) => sum + width + 5, 90)
+  const focus = Math.min(columns.last, ...marked)
+  const { first, last, widthAt } = columns
+  const widths = Array.from({ length: Math.min(last - first + 1, MAX_COLUMNS) }, (_, i) => widthAt(first + i))
+  const least = widths.reduce((sum, width) => sum + width + 5, 90)
   const entries = logs.flatMap((log) => log.entries).filter((entry) => entry !== null)
   const marks = entries.map(({ mark }) => mark)
   const parts = points.map(
@@ -47,7 +55,7 @@ function gridLog({ node, up, leads, status = '', start, entries }: NodeLog): Gri
   return {
     ...{ name: node, status, start },
     mood: up ? (leads ? 'leads' : 'plain') : 'down',
-    hue: termHue(Number(/\d+$/.exec(status)?.[0] ?? 0)),
+    hue: statusHue(status),
     entries: entries.map((one) => one && { ...one, mark: one.fate === 'kept' ? undefined : one.fate }),
   }
 }

@@ -8,6 +8,7 @@ import { columnsIn } from '../../../core/draw/svgParts.ts'
 import { renderView, viewText } from '../../../core/draw/text.ts'
 import { timelineOf } from '../../../core/draw/timeline.ts'
 import { evaluateProperties } from '../../../core/run/explore/evaluateProperties.ts'
+import { hasHtml } from '../../../teaching/html/figure/pictureHtml.ts'
 import type { Output, PanelName, PlayerReply, PropertyVerdict } from '../messages.ts'
 import { WORDS } from '../words.ts'
 import type { Playhead } from './playhead.ts'
@@ -15,7 +16,7 @@ import { MAX_LOOKAHEAD } from './violations.ts'
 
 const TIMELINE_STEPS = 14
 const MAX_LINES = 400
-const MAX_SVG = 400_000
+const MAX_PICTURE = 400_000
 
 export function panelOf(name: PanelName, playhead: Playhead, width: number): PlayerReply {
   if (name === 'properties') return { verdicts: verdictsAt(playhead) }
@@ -34,9 +35,15 @@ export function outputOf(view: View | null, width: number): Output[] {
   if (view.kind === 'verdict' && view.picture !== null)
     return [...outputOf({ ...view, picture: null }, width), ...outputOf(view.picture, width)]
   if (!isPicture(view)) return [{ lines: renderView(view, { width: columnsIn(width) }).slice(0, MAX_LINES) }]
-  const svg = fittedSvg(view, '', width).svg.replace('</title>', `</title><style>${SVG_STYLE}</style>`)
-  if (svg.length > MAX_SVG) return [{ lines: [[{ text: WORDS.pictureTooLarge, tone: 'dim' }]] }]
-  return [{ svg, alt: ellipsize(viewText(view, { width: 10_000, sentences: true }), 4_000) }]
+  const drawn =
+    view.kind === 'picture' && hasHtml(view.picture) ? { picture: view.picture } : { svg: svgOf(view, width) }
+  if (JSON.stringify(drawn).length > MAX_PICTURE)
+    return [{ lines: [[{ text: WORDS.pictureTooLarge, tone: 'dim' }]] }]
+  return [{ ...drawn, alt: ellipsize(viewText(view, { width: 10_000, sentences: true }), 4_000) }]
+}
+
+function svgOf(view: View, width: number): string {
+  return fittedSvg(view, '', width).svg.replace('</title>', `</title><style>${SVG_STYLE}</style>`)
 }
 
 function verdictsAt({ recording, world, at }: Playhead): PropertyVerdict[] {

@@ -1,0 +1,120 @@
+/** Tests the HTML of logs, quorums and tables on real runs. */
+import { describe, expect, test } from 'vitest'
+import { newSession } from '../../../cli/course/newSession.ts'
+import type { Scene } from '../../../src/core/base/scene.ts'
+import { sceneAt } from '../../../src/core/draw/figure/sceneAt.ts'
+import { votesPicture } from '../../../src/core/draw/pictures/votesPicture.ts'
+import { logsHtml } from '../../../src/teaching/html/figure/logsHtml.ts'
+import { quorumsHtml } from '../../../src/teaching/html/figure/quorumsHtml.ts'
+import { htmlWriter } from '../../../src/teaching/html/htmlWriter.ts'
+import { viewHtml } from '../../../src/teaching/html/viewHtml.ts'
+
+function after(...lines: string[]) {
+  const session = newSession()
+  for (const line of lines) session.execute(line)
+  return session
+}
+
+function scenesOf(...lines: string[]): Scene[] {
+  const run = after(...lines).current
+  return run.worlds.map((_, at) => sceneAt(run, at))
+}
+
+const textOf = (html: string): string => html.replace(/(<[^>]*>|\s)+/g, ' ').trim()
+const ELECTED = ['cluster raft-log n1 n2 n3', 'fire n1 election', 'run 10ms']
+
+describe('logs', () => {
+  const DIVERGED = [
+    ...ELECTED,
+    'partition n1 | n2 n3',
+    'request ann n1 submit command=a',
+    'fire n2 election',
+    'run 10ms',
+    'request bob n2 submit command=x',
+    'run 10ms',
+    'fire n3 election',
+    'run 10ms',
+    'request bob n3 submit command=y',
+    'run 10ms',
+  ]
+  const scenes = scenesOf(...DIVERGED, 'heal', 'run 120ms')
+  const steps = scenes.map((_, at) => logsHtml(scenes, at))
+
+  test('a repair shows the failed probe, the entries that follow, and the entry that they replace', () => {
+    const first = (text: string): number => steps.findIndex((html) => textOf(html).includes(text))
+    const order = ['a T1 partition', 'from n3 ≠ after T2 y T3', 'from n3 x T2 y T3', 'a x T2 y T3'].map(first)
+    expect(order[0]).toBeGreaterThan(0)
+    expect(order).toEqual(order.toSorted((a, b) => a - b))
+    expect(first('from n3 = after T2 y T3')).toBeGreaterThan(0)
+  })
+
+  test('every step has the same rows', () => {
+    const rows = steps.map((html) => html.match(/log-(lane|wall|traffic)/g)!.join())
+    expect(new Set(rows).size).toBe(1)
+  })
+
+  test('a long log is cut to the indexes around its change, and says so', () => {
+    const requests = Array.from({ length: 12 }, (_, i) => `request c${i} n1 submit command=${i}`)
+    const long = scenesOf(...ELECTED, ...requests, 'deliver all')
+    expect(textOf(logsHtml(long, long.length - 1))).toContain('9–12 of 12')
+    expect(textOf(logsHtml(long, 0))).toContain('1–4 of 12')
+  })
+
+  test.each([
+    ['multi-paxos', /↑ accept from n\d pay B\d/],
+    ['zab', /↑ sync from n\d pay E\d/],
+  ])('%s declares the entries in its messages', (protocol, packet) => {
+    const submits = ['n1', 'n2', 'n3'].map((to) => `request ${to}c ${to} submit command=pay`)
+    const run = scenesOf(
+      `cluster ${protocol}`,
+      'run 400ms',
+      ...submits,
+      'run 10ms',
+      'crash n1',
+      'restart n1',
+      'run 400ms',
+    )
+    expect(run.map((_, at) => textOf(logsHtml(run, at))).join('\n')).toMatch(packet)
+  })
+
+  test('text from a run is escaped', () => {
+    const session = after(...ELECTED, 'request ann n1 submit command="<img>"', 'deliver submit')
+    const html = logsHtml([sceneAt(session.current, session.current.moments.length)], 0)
+    for (const one of [html, viewHtml(session.execute('show log at now').view!, '')]) {
+      expect(one).toContain('&lt;img&gt;')
+      expect(one).not.toContain('<img')
+    }
+  })
+})
+
+describe('quorums', () => {
+  function steps(cluster: string, ...lines: string[]): string[] {
+    const session = after(cluster, 'client ann s1 put value=A then s3 get', ...lines)
+    const { worlds, moments, ...run } = session.current
+    const scenes = worlds.map((_, at) => ({
+      ...sceneAt(session.current, at),
+      votes: votesPicture({ ...run, worlds: worlds.slice(0, at + 1), moments: moments.slice(0, at) }),
+    }))
+    return scenes.map((_, at) => quorumsHtml(scenes, at))
+  }
+
+  test('the grid has all its rows from the start, and fills in', () => {
+    const all = steps('cluster abd r=1 w=3 rule.writeBack=never', 'deliver all')
+    expect(new Set(all.map((html) => html.match(/quorum-round/g)!.length))).toEqual(new Set([2]))
+    expect(all[0]).not.toMatch(/in both|quorum-band" style/)
+    expect(textOf(all.at(-1)!)).toMatch(/A stored .*read A .*s3 in both quorums/)
+  })
+
+  test('a stale read is marked, and its quorum shares no replica with the write', () => {
+    const stale = ['deliver put', 'deliver put_ok', 'deliver get', 'deliver get_ok']
+    expect(textOf(steps('cluster abd r=1 w=1 rule.writeBack=never', ...stale).at(-1)!)).toMatch(
+      /✗ read \(empty\) .*no replica is in both quorums .*violates Linearizable/,
+    )
+  })
+})
+
+test('a Markdown table keeps its alignment, and marks a short bold cell', () => {
+  expect(htmlWriter().prose('| | a1 |\n|---|:-:|\n| **or** | **W** |')).toContain(
+    '<tr><td><strong>or</strong></td><td align="center" class="marked"><strong>W</strong></td></tr>',
+  )
+})
