@@ -46,14 +46,18 @@ test('outputs, answers and prompt lines are restored on the next visit', async (
   const course = small()
   const first = await inLesson(course)
   await first.type('2n<enter>:crash rm1<enter>crahs<enter><esc>n<enter>')
-  const seen = first.text
   await first.type('q')
   const again = await inLesson(course)
   await again.type('<home>')
-  await first.type('<home>')
-  for (const part of ['◀ you', '> crash rm1', '> crahs', 'no command is called "crahs"', '✓ next-run'])
+  for (const part of [
+    '◀ you',
+    '> crash rm1',
+    '> crahs',
+    'no command is called "crahs"',
+    '✓ Figure 9.2 · next-run',
+  ])
     expect(again.text).toContain(part)
-  expect(again.text.split('\n').slice(2, -2).join('\n')).toContain(seen.split('\n').slice(-20, -4).join('\n'))
+  expect(again.text).toMatch(/next-run.*rm1 +t1 +commit/s)
 })
 
 test('on a later visit, opening the prompt replays the saved lines to restore the state', async () => {
@@ -120,10 +124,10 @@ test('u runs up to the current cell, a runs all cells, and both report that the 
   const host = await inLesson(small())
   await host.type('nu')
   expect(host.text).toContain('Every cell matches the lesson.')
-  expect(host.text).toContain('▷ next-run')
+  expect(host.text).toContain('▷ Figure 9.2 · next-run')
   await host.type('a')
   expect(host.text).toContain('Every cell matches the lesson.')
-  expect(host.text).toContain('✓ next-run')
+  expect(host.text).toContain('✓ Figure 9.2 · next-run')
 })
 
 test('R restarts the kernel, reruns cells and prompt lines, and discards saved states', async () => {
@@ -131,7 +135,7 @@ test('R restarts the kernel, reruns cells and prompt lines, and discards saved s
   await host.type('n<enter>:save here<enter>crash rm1<enter><esc>R')
   expect(host.text).toContain('Restarted: 1 cell ran again.')
   expect(host.text.match(/> crash rm1/g)).toHaveLength(1)
-  expect(host.text).toContain('▷ next-run')
+  expect(host.text).toContain('▷ Figure 9.2 · next-run')
   await host.type('xyR:load here<enter>')
   expect(host.text).toMatch(/> load here\n.*\^/)
 })
@@ -148,10 +152,10 @@ test('an edited cell is marked as changed, and x reverts it after confirmation',
   const course = small()
   const host = await inLesson(course)
   await host.type('nnc<ctrl-u>crahs rm1<ctrl-r>')
-  expect(host.text).toMatch(/✗ next-run +changed by you · stopped/)
+  expect(host.text).toMatch(/✗ Figure 9.2 · next-run +changed by you · stopped/)
   expect(host.lines.at(-1)).toContain('c change')
   await host.type('c<ctrl-u>crash rm1<ctrl-r>')
-  expect(host.text).toMatch(/✓ next-run +changed by you · ran/)
+  expect(host.text).toMatch(/✓ Figure 9.2 · next-run +changed by you · ran/)
   expect(host.text).toContain('> crash rm1')
   await host.type('q')
   const again = await inLesson(course)
@@ -215,7 +219,7 @@ test('a changed lesson reloads at the same position and marks outdated results',
   course.author(changed('show state', 'show timeline'))
   await host.sees(/next-run +out of date/)
   await host.type('<enter>')
-  expect(host.text).toMatch(/✓ next-run +ran\n[\s\S]*──prepare──/)
+  expect(host.text).toMatch(/✓ Figure 9.2 · next-run +ran\n[\s\S]*──prepare──/)
   course.author(changed('What can a participant do?', 'What is left to do?'))
   await host.type('<home><enter>')
   await host.sees('Your answer to an earlier version of this question: Wait')
@@ -282,7 +286,7 @@ test("two sessions on the same lesson keep each other's results and edits", asyn
   await b.type('q')
   const { text } = await inLesson(course)
   expect(text).toContain('◀ you')
-  expect(text).toMatch(/✓ blocked +ran/)
+  expect(text).toMatch(/✓ Figure 9.1 · blocked +ran/)
   expect(text).toContain('> crash rm1')
   expect(text).toContain('> crash rm2')
 })

@@ -1,0 +1,136 @@
+/** Renders the picture of a figure at one of its steps. */
+import type { FigureRun } from '../../../src/core/base/figure.ts'
+import { t } from '../../../src/core/base/language.ts'
+import type { Scene } from '../../../src/core/base/scene.ts'
+import { type Line, plain, type TimelineRow, type TimelineView, toned } from '../../../src/core/base/view.ts'
+import { foldRepeats } from '../../../src/core/draw/foldRepeats.ts'
+import { laneColumns, paintTimeline } from '../../../src/core/draw/paint.ts'
+import { paintPicture } from '../../../src/core/draw/pictures/paintPicture.ts'
+import { paintSpans } from '../../../src/core/draw/pictures/paintSpans.ts'
+import { indentBy } from '../../../src/core/draw/wrap.ts'
+import { withRoundedTimes } from '../trace/timeline.ts'
+import { laneStates, logTable, networkLines, stateTable } from './sceneLines.ts'
+import { tallestStep } from './tallestStep.ts'
+
+/** The height of a picture on a page that scrolls, unless the nodes' state needs more. */
+const PAGE_HEIGHT = 30
+/** The fewest rows of a timeline that are worth showing, on the stage and below another picture. */
+const MIN_ROWS = { stage: 4, below: 8 }
+/** The columns left of a timeline, for the pointer. */
+const POINTER = 2
+
+/** With a `height`, the result has the same length at every step. Without one, it is as short as possible. */
+export function pictureLines(run: FigureRun, index: number, width: number, height: number | null): Line[] {
+  if (run.steps.length === 0) return []
+  const stateAt = statePainter(run, width)
+  const state = stateAt(index)
+  const rows = run.timeline?.rows.length ? foldRepeats(run.timeline).rows.length + 1 : 0
+  const isStage = run.picture === 'stage' && rows > 0
+  const network = hasNetwork(run)
+    ? networkLines(run.scenes[run.steps[index]!.scene]!, run.picture, width)
+    : []
+  if (height === null) {
+    const room = Math.max(MIN_ROWS.stage, PAGE_HEIGHT - state.length - network.length)
+    return [...(isStage ? timelineLines(run, index, width, room, false) : []), ...state, ...network]
+  }
+  const stateHeight = tallestStep(run, `state ${width}`, stateAt)
+  const free = height - stateHeight
+  // The timeline names partitions too, and shows each message once it arrives, so it takes precedence.
+  const networkHeight =
+    !hasNetwork(run) || (isStage && free < Math.min(rows, MIN_ROWS.below) + 2)
+      ? 0
+      : 1 + Number(run.scenes.some(({ cuts }) => cuts.length > 0))
+  const picture = padRows([...state, ...network.slice(0, networkHeight)], stateHeight + networkHeight)
+  const room = Math.min(rows, free - networkHeight - (isStage ? 0 : 1))
+  if (isStage)
+    return [
+      ...timelineLines(run, index, width, Math.max(room, Math.min(rows, MIN_ROWS.stage)), true),
+      ...picture,
+    ]
+  return room < MIN_ROWS.below ? picture : [...picture, [], ...timelineLines(run, index, width, room, true)]
+}
+
+export function padRows(lines: readonly Line[], count: number, filler: Line = []): Line[] {
+  return [...lines, ...Array.from({ length: count - lines.length }, () => filler)]
+}
+
+function hasNetwork({ picture }: FigureRun): boolean {
+  return picture === 'stage' || picture === 'logs'
+}
+
+/** Chooses one layout for all steps, and returns a function that renders the nodes' state at a step. */
+function statePainter(run: FigureRun, width: number): (index: number) => Line[] {
+  const { picture, spans, timeline } = run
+  const scenes = run.steps.map(({ scene }) => run.scenes[scene]!)
+  if (picture === 'lanes' && spans !== null)
+    return (i) => paintSpans(spans, width, i === scenes.length - 1 ? null : scenes[i]!.timeMs)
+  if (picture === 'quorums') return (i) => (scenes[i]!.votes ? paintPicture(scenes[i]!.votes, width) : [])
+  if (picture === 'logs') return (i) => logTable(scenes[i]!, true, width)
+  const tableOf = scenes.some(({ nodes }) => nodes.some(({ log }) => log?.length))
+    ? (scene: Scene) => logTable(scene, false, width)
+    : null
+  if (!timeline?.rows.length) return (i) => tableOf?.(scenes[i]!) ?? stateTable(scenes[i]!, width)
+  if (tableOf !== null) return (i) => [[], ...tableOf(scenes[i]!)]
+  const columns = laneColumns(numbered(run, timeline), width - POINTER, gapFor(timeline, width))
+  const lanes = new Map([...columns].map(([lane, x]) => [lane, x + POINTER]))
+  const states = scenes.map((scene) => laneStates(scene, lanes, width))
+  return (i) => (states.includes(null) ? [[], ...stateTable(scenes[i]!, width)] : states[i]!)
+}
+
+/** Returns the preferred distance between lanes, which spreads them over the width. */
+function gapFor({ lanes }: TimelineView, width: number): number {
+  return Math.min(30, Math.floor((width - 12) / Math.max(1, lanes.length)))
+}
+
+/** Labels the rows with the figure's own step numbers, unless they are labeled with times. */
+function numbered({ steps }: FigureRun, view: TimelineView): TimelineView {
+  if (view.rows.some(({ label }) => !/^\d*$/.test(label))) return withRoundedTimes(view)
+  const numbers = view.rows.map(({ step }) => steps.findIndex(({ at }) => step < at))
+  const rows = view.rows.map((row, i) => ({
+    ...row,
+    label: numbers[i]! > 0 && numbers[i] !== numbers[i - 1] ? String(numbers[i]) : '',
+  }))
+  return { ...view, rows }
+}
+
+const EMPTY_ROW: TimelineRow = { label: '', step: -1, what: { kind: 'note', text: '' } }
+
+/** Renders the lane names and the latest rows. If `isPlayed`, it fills `height` and dims the earlier steps. */
+function timelineLines(
+  run: FigureRun,
+  index: number,
+  width: number,
+  height: number,
+  isPlayed: boolean,
+): Line[] {
+  const view = numbered(run, run.timeline!)
+  const [from, at] = [run.steps[index - 1]?.at ?? 0, run.steps[index]!.at]
+  const past = foldRepeats({ ...view, rows: view.rows.filter(({ step }) => step < at) }).rows
+  // The later rows are painted too, because the distance between the lanes depends on them.
+  const rows = [...past, EMPTY_ROW, ...view.rows.filter(({ step }) => step >= at)]
+  const painted = paintTimeline({ ...view, rows }, width - POINTER, false, gapFor(view, width))
+  const names = painted.slice(0, -rows.length).map(({ line }) => line)
+  const body = painted.slice(-rows.length)
+  const room = height - names.length
+  const hidden = past.length <= room ? 0 : past.length - room + (isPlayed ? 0 : 1)
+  const shown = body.slice(hidden, past.length)
+  const first = shown.findIndex(({ step }) => step >= from)
+  const lines = shown.map(
+    ({ line, step }, i): Line => [
+      ...(i === first ? toned('accent', '▶ ') : plain('  ')),
+      ...(isPlayed && step < from ? line.map(dimTraffic) : line),
+    ],
+  )
+  if (isPlayed)
+    return [
+      ...indentBy(POINTER, names),
+      ...padRows(lines, room, indentBy(POINTER, [body[past.length]!.line])[0]),
+    ]
+  const more = hidden === 0 ? [] : [toned('dim', t('… {n} earlier rows', { n: hidden }))]
+  return [...indentBy(POINTER, [...names, ...more]), ...lines]
+}
+
+/** Faults keep their color, because they explain the later steps. */
+function dimTraffic(span: Line[number]): Line[number] {
+  return span.tone === 'accent' || span.tone === 'plain' ? { ...span, tone: 'dim' } : span
+}
