@@ -47,8 +47,8 @@ export interface LogColumns {
   readonly letter: string
 }
 
-/** The room for entries in a side panel, on a phone and in a column of text, in pixels. */
-const ROOMS = [170, 228, 470]
+/** The room for entries on a small phone, on a phone, in a side panel and in a column of text, in pixels. */
+const ROOMS = [170, 228, 330, 470]
 const GAP = 5
 /** An entry that has more characters is set in small type, and wraps after `WRAP_AT`. */
 const SHORT = 3

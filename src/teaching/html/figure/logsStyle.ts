@@ -2,7 +2,8 @@
 export const LOGS_STYLE = `.logs{container-type:inline-size;font:12px/1.2 var(--sans,system-ui,sans-serif);color:var(--dim)}.logs *{box-sizing:border-box}
 .log-grid{display:none;grid-template-columns:minmax(78px,112px) var(--tracks);gap:6px 5px;justify-content:center;text-align:center;overflow-wrap:anywhere}
 .log-grid small{font-size:12px}.log-grid>small:first-child{text-align:left}
-@container(width<314px){.log-room0{display:grid}}@container(314px<=width<600px){.log-room1{display:grid}}@container(width>=600px){.log-room2{display:grid}}
+@container(width<314px){.log-room0{display:grid}}@container(314px<=width<416px){.log-room1{display:grid}}
+@container(416px<=width<600px){.log-room2{display:grid}}@container(width>=600px){.log-room3{display:grid}}
 .log-who{grid-column:1;display:flex;flex-direction:column;justify-content:center;min-height:var(--entry);text-align:left}
 .log-who b{font-size:15px;font-weight:700;color:var(--ink)}.log-leads{color:var(--hue);font-weight:600}.log-down{color:var(--h-bad);font-weight:600}.log-down b{color:var(--dim)}
 .log-grid>.log-who{min-height:max(44px,var(--entry))}
@@ -10,6 +11,7 @@ export const LOGS_STYLE = `.logs{container-type:inline-size;font:12px/1.2 var(--
 .log-entry{border:1.5px solid color-mix(in srgb,var(--hue) 55%,var(--surface));background:color-mix(in srgb,var(--hue) 14%,var(--surface));color:var(--hue)}
 .log-entry b{font-weight:600;font-size:16px;line-height:1.1}.log-long .log-entry b{flex-basis:100%;font-size:13px}.log-entry s{font-weight:400;font-size:13px;color:var(--h-bad)}
 .log-entry.log-open{border:1.5px dashed var(--hue);background:var(--surface)}
+.log-none{background:color-mix(in srgb,var(--line) 22%,#0000)}
 .log-snapshot{background:repeating-linear-gradient(135deg,var(--soft) 0 5px,#0000 5px 8px);box-shadow:inset 0 0 0 1px var(--line)}
 .log-fresh{box-shadow:0 0 0 2px color-mix(in srgb,var(--hue) 35%,#0000)}
 .log-entry.log-discarded{border:1.5px dotted var(--h-bad);background:none;color:var(--h-bad)}.log-discarded>*{text-decoration:line-through}
