@@ -8,7 +8,7 @@ export const LOGS_STYLE = `.logs{container-type:inline-size;font:12px/1.2 var(--
 .log-who b{font-size:15px;font-weight:700;color:var(--ink)}.log-leads{color:var(--hue);font-weight:600}.log-down{color:var(--h-bad);font-weight:600}.log-down b{color:var(--dim)}
 .log-grid>.log-who{min-height:max(44px,var(--entry))}
 .log-entry,.log-none,.log-snapshot,.log-after{display:flex;flex-wrap:wrap;align-items:center;align-content:center;justify-content:center;gap:0 .3em;border-radius:8px}
-.log-entry{border:1.5px solid color-mix(in srgb,var(--hue) 55%,var(--surface));background:color-mix(in srgb,var(--hue) 14%,var(--surface));color:var(--hue)}
+.log-entry{padding:0 2px;border:1.5px solid color-mix(in srgb,var(--hue) 55%,var(--surface));background:color-mix(in srgb,var(--hue) 14%,var(--surface));color:var(--hue)}
 .log-entry b{font-weight:600;font-size:16px;line-height:1.1}.log-long .log-entry b{flex-basis:100%;font-size:13px}.log-entry s{font-weight:400;font-size:13px;color:var(--h-bad)}
 .log-entry.log-open{border:1.5px dashed var(--hue);background:var(--surface)}
 .log-none{background:color-mix(in srgb,var(--line) 22%,#0000)}
