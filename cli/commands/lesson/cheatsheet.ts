@@ -6,12 +6,12 @@ import { programName } from '../../../src/host/files/programName.ts'
 import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
 import {
   type CheatSheet,
+  cheatSheetDocument,
   cheatSheetMarkdown,
   cheatSheetOf,
   cheatSheetPage,
   shortSheet,
 } from '../../../src/teaching/export/cheatSheet.ts'
-import { safeMarkdown } from '../../../src/teaching/html/safeMarkdown.ts'
 import { UsageProblem } from '../../errors.ts'
 import { type CliCommand, EXIT, type Io, print, writeOutput } from '../command.ts'
 import { formatOfFile, refuseOtherFormat, withFormat } from '../formatOfFile.ts'
@@ -43,10 +43,7 @@ export const cheatsheet: CliCommand = {
       )
     if (format === null) print(io, sheetLines(sheet, io))
     else {
-      const text =
-        format === 'html'
-          ? cheatSheetPage(sheet)
-          : `${safeMarkdown(cheatSheetMarkdown(sheet).join('\n\n'))}\n`
+      const text = format === 'html' ? cheatSheetPage(sheet) : cheatSheetDocument(sheet)
       writeOutput(io, file, text, (name) => withFormat(name, format))
     }
     const without = lessons.filter((lesson) => !sheet.sections.some((one) => one.lesson === lesson))

@@ -21,6 +21,8 @@ export interface PageProps {
   /** Whether figures show their commands too. */
   readonly showsCommands?: boolean
   readonly isOpen: (fold: string) => boolean
+  /** How far the drawings that are wider than the page have been scrolled. */
+  readonly pan?: number
   look(cell: Cell): CellProps
   end(width: number): readonly Line[]
 }
@@ -44,7 +46,7 @@ function depsOf(piece: Piece, page: PageProps, isOpen: boolean): readonly unknow
     case 'sources':
       return [page.lesson]
     case 'prose':
-      return [piece.markdown]
+      return [piece.markdown, page.pan]
     case 'cell':
       return [page.version, page.showsCommands]
     case 'fold':
@@ -62,7 +64,7 @@ function drawPiece(piece: Piece, page: PageProps, isOpen: boolean, width: number
     case 'intro':
       return { lines: indentBy(1, introLines(page.lesson, room)) }
     case 'prose':
-      return { lines: indentBy(1, renderMarkdown(piece.markdown, room, 'follow')) }
+      return { lines: indentBy(1, renderMarkdown(piece.markdown, room, 'follow', page.pan ?? 0)) }
     case 'cell':
       return cellLines({ ...page.look(piece.cell), showsCommands: page.showsCommands === true }, width - 1)
     case 'fold':

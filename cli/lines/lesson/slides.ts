@@ -1,6 +1,7 @@
 /** Divides a lesson into presentation slides, with one heading or cell per slide and no prose but the takeaways. */
 
 import { t } from '../../../src/core/base/language.ts'
+import { drawingsOf } from '../../../src/lessons/format/figure/drawings.ts'
 import type { Cell, Lesson } from '../../../src/lessons/format/lesson.ts'
 import { isTakeawaysHeading } from '../../../src/lessons/format/mainLine.ts'
 import { describeFigure, type Figure } from '../figure/figureLines.ts'
@@ -26,7 +27,10 @@ export function slidesOf(lesson: Lesson): readonly Slide[] {
     const markdown =
       piece.heading === null ? piece.markdown : piece.markdown.replace(/^\s*## .*(?:\n<!--.*-->)*/, '')
     const isShown = isTakeaways && markdown.trim() !== ''
-    return isShown ? [...heading, { kind: 'text', section, markdown }] : heading
+    const texts = isShown
+      ? [markdown]
+      : drawingsOf({ kind: 'prose', markdown, line: 1 }).map(({ block }) => block)
+    return [...heading, ...texts.map((text): Slide => ({ kind: 'text', section, markdown: text }))]
   })
   return [{ kind: 'heading', section: '', text: lesson.title }, ...slides]
 }

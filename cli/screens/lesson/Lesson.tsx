@@ -228,6 +228,7 @@ export function Lesson({ lesson, course }: LessonProps) {
       },
       up: () => page.scroll(-1),
       down: () => page.scroll(1),
+      pan: ({ name }) => page.pan(name === '<' ? -1 : 1),
       pageUp: () => page.turn(-1),
       pageDown: () => page.turn(1),
       first: page.toStart,

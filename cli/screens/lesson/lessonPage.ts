@@ -53,6 +53,8 @@ export interface LessonPage {
   scroll(by: number): void
   /** Scrolls one page down or up. */
   turn(by: 1 | -1): void
+  /** Scrolls wide drawings to the right or left. */
+  pan(by: 1 | -1): void
   toStart(): void
   toEnd(): void
   focus(id: string): void
@@ -89,6 +91,7 @@ export function useLessonPage(lesson: LessonModel, { width, height, isWhole, end
   const sections = useMemo(() => sectionsOf(pieces), [pieces])
   const [cache] = useState<LineCache>(() => new Map())
   const [open, setOpen] = useState(() => foldsAround(lesson.start))
+  const [pan, setPan] = useState(0)
   const look: PageProps = {
     lesson: text,
     version: lesson.revision,
@@ -96,6 +99,7 @@ export function useLessonPage(lesson: LessonModel, { width, height, isWhole, end
     isOpen: (fold) => open.has(fold),
     look: (cell) => lesson.look(cell),
     end: (room) => end(room, pieces),
+    pan,
   }
   const [target, setTarget] = useState<Target>(() => ({
     kind: 'top',
@@ -166,6 +170,7 @@ export function useLessonPage(lesson: LessonModel, { width, height, isWhole, end
     isWhole: (id) => isRead(id) && !isAboveTop(id),
     isRead,
     linesOf: (piece) => pages.linesOf(pieceBlock(piece, look)),
+    pan: (by) => setPan((now) => now + by),
     readOn() {
       if (next === null) return
       const page = turned(1)

@@ -73,6 +73,7 @@ export const LESSON_KEYS = {
     { action: 'down', keys: ['down', 'j'], says: 'one line down' },
     { action: 'pageUp', keys: ['pgup', 'b'], says: 'one page up' },
     { action: 'pageDown', keys: ['pgdn', 'space', 'f'], says: 'one page down; so does Space' },
+    { action: 'pan', keys: ['<', '>'], says: 'scroll a wide drawing sideways' },
     { action: 'first', keys: ['home'], says: 'the beginning' },
     { action: 'last', keys: ['end', 'G'], says: 'the end' },
     { action: 'glossary', keys: ['g'], says: 'the glossary' },

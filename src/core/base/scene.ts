@@ -1,9 +1,8 @@
 /** Defines a scene: a cluster after one step, as the plain data that figures and the player draw. */
 import type { LiveMessage, LiveNode } from './liveView.ts'
-import type { VotesPicture } from './statePicture.ts'
+import type { Hue, VotesPicture } from './statePicture.ts'
 
-/** A color of the palette. Equal terms and equal writes have the same `cN`. */
-export type Hue = 'plain' | 'good' | 'warn' | 'bad' | `c${number}`
+export type { Hue }
 
 const TERM_HUES = 6
 

@@ -1,5 +1,7 @@
 /** Defines the pictures that show how the state of a run has changed, as data without a layout. */
-import type { Hue } from './scene.ts'
+
+/** A color of the palette. Equal terms and equal writes have the same `cN`. */
+export type Hue = 'plain' | 'good' | 'warn' | 'bad' | `c${number}`
 
 export interface StatePictureView {
   readonly kind: 'picture'

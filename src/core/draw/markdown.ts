@@ -5,21 +5,31 @@ import { sum } from '../base/collections.ts'
 import { attempt } from '../base/errors.ts'
 import { type Line, lineText, type Span, type Tone } from '../base/view.ts'
 import { joinCjkLines, unbreakablePieces } from './cjk.ts'
+import { paintDrawing } from './declared/paintDrawing.ts'
+import { drawingIn } from './declared/parseDrawing.ts'
 import { highlight } from './highlight.ts'
 import { lessonLabel } from './lessonLinks.ts'
+import { widest } from './pictures/cells.ts'
+import { isAligned, paintWindows } from './typedDrawing.ts'
 import { cutLine, lineWidth, type Margin, padLine, safeText, textWidth, wrapSpans } from './wrap.ts'
 
 /**
  * Renders Markdown with a blank line between blocks. If `width` is at least 20, no line exceeds it. By
  * default, a link's target is printed after the link text. On screens where the user can open links, set
- * `links` to `'follow'` to omit the targets.
+ * `links` to `'follow'` to omit the targets. On screens where wide drawings scroll, `pan` is their position.
  */
-export function renderMarkdown(markdown: string, width: number, links: 'told' | 'follow' = 'told'): Line[] {
+export function renderMarkdown(
+  markdown: string,
+  width: number,
+  links: 'told' | 'follow' = 'told',
+  pan?: number,
+): Line[] {
   const tokens = marked.lexer(markdown, { ...marked.defaults, tokenizer: new QuickTokenizer() })
   if (links === 'follow')
     marked.walkTokens(tokens, (token) => {
       if (token.type === 'link') token.type = FOLLOWED
     })
+  marked.walkTokens(tokens, (token) => void (token.type === 'code' && Object.assign(token, { pan })))
   return blocks(tokens, Math.max(1, width))
 }
 
@@ -82,11 +92,16 @@ function heading(token: Tokens.Heading, width: number): Line[] {
   return [...text, [{ text: '═'.repeat(rule), tone: 'strong' }]]
 }
 
-/** Renders a code block indented by two columns. Long lines wrap with additional indentation. */
-function code(token: Tokens.Code, width: number): Line[] {
+/** Renders a code block indented by two columns. Long lines wrap with more indentation, except in a drawing. */
+function code(token: Tokens.Code & { readonly pan?: number }, width: number): Line[] {
+  const drawing = drawingIn(token)
+  if (drawing !== null) return paintDrawing(drawing, width)
   const language = (token.lang ?? '').split(/[\s{]/)[0] ?? ''
   const margin = width >= 12 ? '  ' : ''
-  return highlight(token.text, language).flatMap((line) => wrapCode(line, width, margin))
+  const lines = highlight(token.text, language)
+  const isTyped = ['', 'text', 'txt'].includes(language) && isAligned(token.text)
+  if (isTyped && width >= 20 && widest(lines) > width - 2) return paintWindows(lines, width, token.pan)
+  return lines.flatMap((line) => wrapCode(line, width, margin))
 }
 
 /** Wraps a line of code, preserving its indentation. */

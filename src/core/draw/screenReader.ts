@@ -1,6 +1,9 @@
 /** Renders Markdown for screen readers. */
+
 import { marked, type Token, type Tokens } from 'marked'
 import { type Line, lineText, plain } from '../base/view.ts'
+import { drawingSentences, figureName, sentence } from './declared/drawingSentences.ts'
+import { drawingIn } from './declared/parseDrawing.ts'
 import { renderMarkdown } from './markdown.ts'
 import { spokenLine } from './spokenText.ts'
 import { wrapSpans } from './wrap.ts'
@@ -19,8 +22,12 @@ function spokenBlock(token: Token, width: number): Line[] {
       return wrapSpans(plain(`Section: ${words(token as Tokens.Heading)}`), width)
     case 'hr':
       return []
-    case 'code':
-      return [plain('Code:'), ...renderMarkdown(token.raw, width)]
+    case 'code': {
+      const drawing = drawingIn(token as Tokens.Code)
+      if (drawing === null) return [plain('Code:'), ...renderMarkdown(token.raw, width)]
+      const sentences = [sentence(figureName(drawing), drawing.caption), ...drawingSentences(drawing)]
+      return sentences.flatMap((text) => wrapSpans(plain(text), width))
+    }
     case 'table':
       return rows(token as Tokens.Table).flatMap((row) => wrapSpans(plain(row), width))
     case 'list':

@@ -1,12 +1,15 @@
 /** Parses a lesson from Markdown. */
 
-import { Lexer } from 'marked'
+import { Lexer, type Tokens } from 'marked'
 import { attempt } from '../../core/base/errors.ts'
 import { type FrontMatter, FrontMatterProblem, readFrontMatter } from '../../core/base/frontMatter.ts'
 import { lookalikeIn, lookalikeText } from '../../core/base/lookalike.ts'
 import { findExcess } from '../../core/base/markdownLimits.ts'
+import { DrawingProblem, parseDrawing } from '../../core/draw/declared/parseDrawing.ts'
 import { nearest } from '../../core/scenario/words.ts'
 import { evidenceFile, evidenceLineAfter, placeOf, splitSource } from './evidence.ts'
+import { drawingsOf } from './figure/drawings.ts'
+import { numberDrawings } from './figure/figureNumbers.ts'
 import { type Cell, isNamed, isRun, type Lesson, mustHold, type Part } from './lesson.ts'
 import { lessonMinutes } from './lessonMinutes.ts'
 import { markInjectedBugs } from './markInjectedBugs.ts'
@@ -40,13 +43,8 @@ export function parseLesson(file: string, source: string): Lesson {
   try {
     const parts = evidence === null ? main : [...main, ...evidenceParts(file, evidence, place.evidenceLine!)]
     checkNames(file, parts)
-    return markInjectedBugs({
-      id: name[2]!,
-      number: name[1]!,
-      ...place,
-      parts,
-      ...frontOf(file, front, main),
-    })
+    const lesson = { id: name[2]!, number: name[1]!, ...place, parts, ...frontOf(file, front, main) }
+    return numberDrawings(markInjectedBugs(lesson))
   } catch (error) {
     if (!(error instanceof LessonProblem) || error.file !== file) throw error
     const at = placeOf(place, error.line)
@@ -166,7 +164,10 @@ function partsOf(file: string, body: string, bodyLine: number): Part[] {
       parts.push({ kind: 'cell', cell, line })
     } else if (token.type === 'html' && /^<!--\s*solution/.test(token.raw))
       addSolution(file, line, token.raw, parts)
-    else addProse(parts, token.raw, line)
+    else {
+      if (token.type === 'code') checkDrawing(file, line, token as Tokens.Code)
+      addProse(parts, token.raw, line)
+    }
     line += token.raw.split('\n').length - 1
   }
   return parts.filter((part) => part.kind === 'cell' || part.markdown.trim() !== '')
@@ -177,6 +178,15 @@ function cellAt(file: string, line: number, lang: string, text: string, position
     return readCell(lang, text, line, position)
   } catch (error) {
     if (error instanceof CellProblem) throw new LessonProblem(file, line, error.message)
+    throw error
+  }
+}
+
+function checkDrawing(file: string, line: number, fence: Tokens.Code): void {
+  try {
+    parseDrawing(fence)
+  } catch (error) {
+    if (error instanceof DrawingProblem) throw new LessonProblem(file, line + error.line, error.message)
     throw error
   }
 }
@@ -221,6 +231,16 @@ function checkNames(file: string, parts: readonly Part[]): void {
         `the question ${cell.id} has see=${cell.see}, but no cell has this name; ${suggestCell(cell.see, cells)}`,
       )
   }
+  for (const part of parts)
+    for (const { drawing, line } of drawingsOf(part)) {
+      if (seen.has(drawing.id))
+        throw new LessonProblem(
+          file,
+          line,
+          `a cell or another drawing is called "${drawing.id}"; choose another id`,
+        )
+      seen.add(drawing.id)
+    }
   for (const cell of cells)
     if (cell.kind === 'claim') {
       for (const { cell: name } of [...cell.proof, ...(cell.flaws ?? [])])

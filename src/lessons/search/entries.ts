@@ -1,6 +1,7 @@
 /** Splits lessons, tasks and the glossary into the entries that a search can find. */
 
 import { Lexer, type Token, type Tokens } from 'marked'
+import { drawingIn } from '../../core/draw/declared/parseDrawing.ts'
 import { lessonNumber } from '../format/currentCourse.ts'
 import { withoutEvidence } from '../format/evidence.ts'
 import type { Term } from '../format/glossary.ts'
@@ -155,7 +156,7 @@ function textOf(markdown: string): string {
   return Lexer.lex(markdown).flatMap(paragraphsOf).join(' ')
 }
 
-/** Returns the plain text of each paragraph, list item and table row in a block. Code blocks are left out. */
+/** Returns the plain text of each paragraph, list item, table row and drawing in a block, but no code. */
 function paragraphsOf(token: Token): string[] {
   switch (token.type) {
     case 'paragraph':
@@ -169,6 +170,12 @@ function paragraphsOf(token: Token): string[] {
       const { header, rows } = token as Tokens.Table
       const cells = [header, ...rows].map((row) => row.map(({ tokens }) => inlineText(tokens)))
       return cells.map((row) => row.filter((text) => text !== '').join('; '))
+    }
+    case 'code': {
+      const texts = drawingIn(token as Tokens.Code)?.texts.map(({ shown }) =>
+        shown.replace(/\*\*| \/(?= )/g, ''),
+      )
+      return texts === undefined ? [] : [texts.join('; ')]
     }
     default:
       return []

@@ -1,5 +1,7 @@
 /** Walks the translatable text of a lesson. Extraction and translation share the walk, so they can't disagree. */
+
 import { Lexer, type Token, type Tokens } from 'marked'
+import { drawingIn, TRANSLATION } from '../../core/draw/declared/parseDrawing.ts'
 import { evidenceOf, withoutEvidence } from '../format/evidence.ts'
 import { figureTexts } from '../format/figure/figureSpec.ts'
 import { FORMER_HEADING } from '../format/headings.ts'
@@ -8,7 +10,7 @@ import { setupOf } from '../format/setup.ts'
 
 /** Texts that are translated together or not at all: a block of prose, or the fields of one cell. */
 export interface Passage {
-  /** The cell's id, or an empty string for prose, which therefore keeps its translation when it moves. */
+  /** The id of the cell or drawing, or an empty string for prose, which therefore keeps its translation when it moves. */
   readonly context: string
   readonly kind: Cell['kind'] | 'name' | 'prose'
   readonly texts: readonly string[]
@@ -67,9 +69,21 @@ function replaceBlock(token: Token, replace: Replace): string | undefined {
     case 'blockquote':
     case 'table':
       return replaceOne(replace, 'prose', raw)
+    case 'code':
+      return replaceDrawing(token as Tokens.Code, replace)
     default:
       return undefined
   }
+}
+
+/** Adds the translation as a line of its own, because arrows refer to boxes by their original names. */
+function replaceDrawing(fence: Tokens.Code, replace: Replace): string | undefined {
+  const drawing = drawingIn(fence)
+  const originals = drawing?.texts.map(({ original }) => original) ?? []
+  const texts = drawing && replace({ context: drawing.id, kind: 'name', texts: originals })
+  if (texts === null) return undefined
+  const pairs = JSON.stringify(originals.map((original, i) => [original, texts[i]]))
+  return fence.raw.trim().replace('\n', () => `\n${TRANSLATION}${pairs}\n`)
 }
 
 function replaceItems({ raw, items }: Tokens.List, replace: Replace): string {

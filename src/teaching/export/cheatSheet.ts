@@ -10,6 +10,9 @@ import { takeawaysOf } from '../../lessons/format/mainLine.ts'
 import { type HtmlWriter, htmlWriter } from '../html/htmlWriter.ts'
 import { pageHtml } from '../html/pageHtml.ts'
 import { PAGE_STYLE } from '../html/pageStyle.ts'
+import { safeMarkdown } from '../html/safeMarkdown.ts'
+import { VIEW_STYLE } from '../html/viewHtml.ts'
+import { withDrawingsAsText } from './exportMarkdown.ts'
 
 export interface CheatSheet {
   readonly title: string
@@ -88,6 +91,11 @@ export function cheatSheetMarkdown({ title, sections }: CheatSheet): readonly st
   return [`# ${title}`, ...blocks.map((texts) => texts.filter((text) => text !== '').join('\n\n'))]
 }
 
+/** Returns a sanitized Markdown file, for other programs to render. */
+export function cheatSheetDocument(sheet: CheatSheet): string {
+  return `${safeMarkdown(cheatSheetMarkdown(sheet).map(withDrawingsAsText).join('\n\n'))}\n`
+}
+
 /** Prefixes a label, in a paragraph of its own if the text starts with a list, table, quote or code block. */
 function withLabel(label: string, markdown: string): string {
   const head = t('**{label}:**', { label })
@@ -128,9 +136,11 @@ h1{column-span:all;font-size:14pt;margin:0 0 2mm}h2{font-size:9.5pt;margin:1.8mm
 
 /** Renders a self-contained, printable page. */
 export function cheatSheetPage(sheet: CheatSheet): string {
+  const body = cheatSheetHtml(sheet, htmlWriter())
+  const drawings = body.some((html) => html.includes('<figure')) ? `\n${VIEW_STYLE}` : ''
   return pageHtml({
     title: sheet.title,
-    head: [`<style>\n${PAGE_STYLE}\n${PRINT_STYLE}\n${sheet.isShort ? SHORT_STYLE : ''}</style>`],
-    body: ['<main>', ...cheatSheetHtml(sheet, htmlWriter()), '</main>'],
+    head: [`<style>\n${PAGE_STYLE}${drawings}\n${PRINT_STYLE}\n${sheet.isShort ? SHORT_STYLE : ''}</style>`],
+    body: ['<main>', ...body, '</main>'],
   })
 }

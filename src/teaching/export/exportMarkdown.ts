@@ -1,8 +1,12 @@
 /** Exports a lesson and the output of its cells as a single Markdown document. */
 
 import { t } from '../../core/base/language.ts'
+import { lineText } from '../../core/base/view.ts'
+import { figureName } from '../../core/draw/declared/drawingSentences.ts'
+import { paintBody } from '../../core/draw/declared/paintDrawing.ts'
 import { lessonLabel } from '../../core/draw/lessonLinks.ts'
 import { viewText } from '../../core/draw/text.ts'
+import { replaceDrawings } from '../../lessons/format/figure/drawings.ts'
 import { FORMER_HEADING } from '../../lessons/format/headings.ts'
 import {
   type Cell,
@@ -55,13 +59,21 @@ export function endMarkdown({ exercises, sources }: Lesson): string {
 
 /** Renders prose. Links to other lessons become plain text, because their files may not be available. */
 export function proseMarkdown(markdown: string): string {
-  return markdown
+  return withDrawingsAsText(markdown)
     .replace(FORMER_HEADING, '')
     .trim()
     .replace(/\[([^\]]+)\]\(([^)\s]+)\)/g, (link, words: string, href: string) => {
       const lesson = lessonLabel(href)
       return lesson === null ? link : `${words} (${lesson})`
     })
+}
+
+/** Replaces each declared drawing with its caption and picture, because other programs don't know its syntax. */
+export function withDrawingsAsText(markdown: string): string {
+  return replaceDrawings(markdown, ({ drawing }) => {
+    const name = drawing.number === null ? '' : `**${figureName(drawing)}** `
+    return `\n${name}${drawing.caption}\n\n${fenceCode(paintBody(drawing, 76).map(lineText).join('\n'))}`
+  })
 }
 
 export function cellMarkdown(cell: Cell, input: ExportInput): string {

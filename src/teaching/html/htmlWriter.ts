@@ -8,9 +8,12 @@ import { currentLanguage } from '../../core/base/language.ts'
 import type { Line } from '../../core/base/view.ts'
 import { hasCjk, joinCjkHtml, joinCjkLines } from '../../core/draw/cjk.ts'
 import { stripControls } from '../../core/draw/controlCharacters.ts'
+import { drawingIn } from '../../core/draw/declared/parseDrawing.ts'
 import { highlight } from '../../core/draw/highlight.ts'
 import { escapeXml } from '../../core/draw/svgParts.ts'
+import { isAligned } from '../../core/draw/typedDrawing.ts'
 import { FORMER_HEADING, headingIds, plainHeading } from '../../lessons/format/headings.ts'
+import { drawingHtml } from './figure/drawingHtml.ts'
 import { type HtmlCell, tableHtml } from './figure/tableHtml.ts'
 
 export interface Heading {
@@ -83,7 +86,10 @@ export function htmlWriter(resolve: Resolve = webLink): HtmlWriter {
           if (piece === '</summary>') return piece + foldAnchor(raw.slice(0, at).split('<summary>').at(-1)!)
           return ALLOWED.test(piece) ? piece : escapeXml(piece)
         }),
-      code: ({ text, lang }: Tokens.Code) => codeHtml(text, (lang ?? '').split(/[\s{]/)[0] ?? ''),
+      code({ text, lang }: Tokens.Code) {
+        const drawing = drawingIn({ text, lang })
+        return drawing === null ? codeHtml(text, (lang ?? '').split(/[\s{]/)[0] ?? '') : drawingHtml(drawing)
+      },
       heading({ depth, text, tokens }: Tokens.Heading) {
         const html = stripControls(this.parser.parseInline(tokens))
         const id = newId(text)
@@ -143,11 +149,6 @@ function codeHtml(text: string, language: string): string {
   return ['', 'text', 'txt'].includes(language) || isAligned(text)
     ? `<div class="wide" tabindex="0"><pre class="drawing">${html}</pre></div>\n`
     : `<pre class="code">${html}</pre>\n`
-}
-
-/** Returns whether the text has columns, lines or bars, which wrapping would scramble. */
-export function isAligned(text: string): boolean {
-  return /\S {3,}\S|[─-▟]/.test(text)
 }
 
 export function linesHtml(lines: readonly Line[]): string {

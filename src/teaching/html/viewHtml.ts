@@ -11,6 +11,8 @@ import {
 import { fittedSvg, isPicture, SVG_STYLE } from '../../core/draw/svg.ts'
 import { escapeXml } from '../../core/draw/svgParts.ts'
 import { renderView, timelineSentences, viewText } from '../../core/draw/text.ts'
+import { isAligned } from '../../core/draw/typedDrawing.ts'
+import { FLOW_STYLE } from './figure/drawingHtml.ts'
 import { LANES_STYLE } from './figure/lanesHtml.ts'
 import { LOGS_STYLE } from './figure/logsStyle.ts'
 import { PALETTE_STYLE } from './figure/palette.ts'
@@ -19,7 +21,7 @@ import { QUORUMS_STYLE } from './figure/quorumsStyle.ts'
 import { STAGE_STYLE } from './figure/stage/stageStyle.ts'
 import { type HtmlCell, tableHtml } from './figure/tableHtml.ts'
 import { fill } from './fillHtml.ts'
-import { isAligned, linesHtml } from './htmlWriter.ts'
+import { linesHtml } from './htmlWriter.ts'
 
 /** A picture is laid out for each of these widths, in pixels: a phone, a column of text, and a large window. */
 const WIDTHS = [370, 760, 1250]
@@ -37,6 +39,7 @@ export const VIEW_STYLE = `${SVG_STYLE}
 ${PALETTE_STYLE}
 ${STAGE_STYLE}
 ${LANES_STYLE}
+${FLOW_STYLE}
 ${LOGS_STYLE}
 ${QUORUMS_STYLE}
 ${FIELDS_STYLE}

@@ -88,6 +88,8 @@ test.each<[rule: string, line: number, old: string, by: string, message: string,
     'has 74 characters',
     'break it',
   ],
+  ['cell kind', 24, '```text', '```flow id=f', 'is not a figure', '# Figure: CAPTION'],
+  ['width', 24, '```text', `\`\`\`flow id=f\n# Figure: F\n${'x'.repeat(75)}`, 'find no room', 'shorten'],
   ['cell kind', 20, '```scenario id', '- a list\n\n  ```scenario id', 'inside a list', 'left margin'],
 ])('reports a %s issue on line %i when %j becomes %j', (rule, line, old, by, message, remedy) => {
   const text = GOOD.replace(old, by).replace(/^( {2}```scenario.*\n)(.*)\n```/m, '$1  $2\n  ```')

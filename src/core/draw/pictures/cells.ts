@@ -1,10 +1,26 @@
 /** Helpers that the painters share to lay text out in columns. */
+import type { Hue } from '../../base/scene.ts'
 import { type Line, lineText, plain, type Tone, toned } from '../../base/view.ts'
 import { cutLine, lineWidth, safeLine, wrapSpans } from '../wrap.ts'
 
 /** Returns text from a protocol as one styled line of at most `width` columns. */
 export function cell(tone: Tone, text: string, width = Number.POSITIVE_INFINITY): Line {
   return cutLine(toned(tone, safeLine(text)), width)
+}
+
+const HUE_TONES: { readonly [hue in Hue]?: Tone } = {
+  good: 'good',
+  warn: 'warn',
+  bad: 'bad',
+  c0: 'accent',
+  c1: 'good',
+  c2: 'warn',
+  c3: 'lead',
+}
+
+/** Returns the tone that is closest to a color of a declared drawing. */
+export function hueTone(hue: Hue, otherwise: Tone = 'plain'): Tone {
+  return HUE_TONES[hue] ?? otherwise
 }
 
 export function padLine(line: Line, width: number): Line {

@@ -2,13 +2,15 @@
 import type { LaneSpan, SpansPicture } from '../../base/statePicture.ts'
 import { count } from '../../base/verdict.ts'
 import { type Line, lineText, plain, type Span, type Tone, toned } from '../../base/view.ts'
-import { safeLine, textWidth, wrapSpans } from '../wrap.ts'
-import { cell, legend, padLine, widest } from './cells.ts'
-import { timeAxis } from './timeAxis.ts'
+import { indentBy, safeLine, textWidth, wrapSpans } from '../wrap.ts'
+import { cell, hueTone, legend, padLine, widest } from './cells.ts'
+import { axisOf, type TimeAxis } from './timeAxis.ts'
 
 /** A run of text at a column. */
 interface Piece extends Span {
   readonly at: number
+  /** Whether it may touch a bar. */
+  readonly isFlush?: boolean
 }
 
 /** A bar or an event with its label. It takes several rows if the label fits neither in nor beside it. */
@@ -27,28 +29,33 @@ const MAX_AIRY_ROWS = 15
 
 /** With `nowMs`, a playhead marks that time on the axis, and whatever begins later is dimmed. */
 export function paintSpans(picture: SpansPicture, width: number, nowMs: number | null = null): Line[] {
-  const { timesMs, lanes, omitted, violation } = picture
+  const { timesMs, lanes, omitted, violation, marks } = picture
+  const isDeclared = marks !== undefined
   if (lanes.length === 0)
     return wrapSpans(toned('dim', 'there are no spans yet: no operation, leader, lock or fault'), width)
-  const names = lanes.map(({ name }) => cell('strong', name, Math.max(3, width >> 2)))
-  const left = widest(names) + 2
+  const nameWidth = Math.max(3, width >> 2)
+  const names = lanes.map(({ name }) =>
+    isDeclared ? wrapSpans(toned('strong', name), nameWidth) : [cell('strong', name, nameWidth)],
+  )
+  const left = widest(names.flat()) + 2
   const room = Math.max(8, Math.min(width, 120) - left)
-  const { columns, ticks } = timeAxis(timesMs, room - 1)
+  const { columns, ticks } = axisOf(picture, room - 1)
   const guide = violation === null ? null : columns[violation.at]!
   const now = nowMs === null ? room : (columns[timesMs.findLastIndex((ms) => ms <= nowMs)] ?? 0)
   const dimIfLater = (item: Item): Item =>
     item[0]![0]!.at > now ? item.map((row) => row.map((piece) => ({ ...piece, tone: 'dim' }))) : item
   const blocks = lanes.map(({ spans, events }, l) => {
     const items = [
-      ...spans.map((span) => barOf(span, columns, room, guide)),
-      ...events.map(({ at, text }) => {
-        const [tone, sign] = at === violation?.at ? (['bad', '✗'] as const) : (['plain', '•'] as const)
-        return placeLabel({ at: columns[at]!, text: sign, tone }, text, room, guide)
+      ...spans.map((span) => barOf(span, columns, room, guide, isDeclared)),
+      ...events.map(({ at, text, hue = 'plain' }) => {
+        const [tone, sign] = at === violation?.at ? (['bad', '✗'] as const) : [hueTone(hue), '•']
+        return placeLabel({ at: columns[at]!, text: sign, tone, isFlush: isDeclared }, text, room, guide)
       }),
     ]
-    return packIntoRows(items.map(dimIfLater)).map((row, r) => [
-      ...padLine(r === 0 ? names[l]! : [], left),
-      ...lineOf(row, guide),
+    const packed = packIntoRows(items.map(dimIfLater))
+    return Array.from({ length: Math.max(packed.length, names[l]!.length) }, (_, r) => [
+      ...padLine(names[l]![r] ?? [], left),
+      ...lineOf(packed[r] ?? [], guide),
     ])
   })
   const isAiry =
@@ -62,6 +69,11 @@ export function paintSpans(picture: SpansPicture, width: number, nowMs: number |
     guide === null
       ? toned('dim', rule)
       : [...toned('dim', rule.slice(0, guide)), ...toned('bad', '✗'), ...toned('dim', rule.slice(guide + 1))]
+  if (isDeclared) {
+    const labels = packIntoRows(ticks.map(({ column, label }) => markOf(column, label, room)))
+    const below = ticks.length === 0 ? [] : [axis, ...labels.map((row) => lineOf(row, null))]
+    return [...rows, ...indentBy(left, below)]
+  }
   return [
     ...rows,
     [...padLine([], left), ...axis],
@@ -80,21 +92,24 @@ export function paintSpans(picture: SpansPicture, width: number, nowMs: number |
 }
 
 function barOf(
-  { kind, text, from, to }: LaneSpan,
+  { kind, text, from, to, hue }: LaneSpan,
   columns: readonly number[],
   room: number,
   guide: number | null,
+  isDeclared: boolean,
 ): Item {
   const at = columns[from]!
-  const inner = Math.max(0, (to === null ? room - 1 : columns[to]!) - at - 1)
+  // A declared bar stops one column early, so that the next one can begin at the same time, in the same row.
+  const inner = Math.max(0, (to === null ? room - 1 : columns[to]! - Number(isDeclared)) - at - 1)
   const fill = kind === 'fault' || kind === 'down' ? '╌' : '━'
   const bar = (inside: string): Piece => ({
     at,
     text: `┣${inside}${to === null ? '▶' : '┫'}`,
-    tone: TONES[kind],
+    tone: hue === undefined ? TONES[kind] : hueTone(hue),
   })
   const label = safeLine(`${kind === 'leads' ? '★ ' : ''}${text}`)
   const spare = inner - textWidth(label) - 2
+  if (isDeclared && label === '') return [[bar(fill.repeat(inner))]]
   if (spare < 0) return placeLabel(bar(fill.repeat(inner)), label, room, guide)
   // The label moves past the violation if it would otherwise interrupt the vertical line.
   const past = guide === null ? 0 : guide - at
@@ -118,6 +133,12 @@ function placeLabel(shape: Piece, raw: string, room: number, guide: number | nul
   ]
 }
 
+function markOf(column: number, label: string, room: number): Item {
+  return wrapSpans(plain(label), room)
+    .map(lineText)
+    .map((text) => [{ at: Math.min(column, room - textWidth(text)), text, tone: 'dim' }])
+}
+
 function endOf({ at, text }: Piece): number {
   return at + textWidth(text)
 }
@@ -126,7 +147,7 @@ function endOf({ at, text }: Piece): number {
 function packIntoRows(items: readonly Item[]): Piece[][] {
   const rows: Piece[][] = []
   // A label needs more distance from other items than from its own shape, or it could belong to either.
-  const distance = (piece: Piece): number => (piece.text.startsWith('┣') ? 0 : 2)
+  const distance = (piece: Piece): number => (piece.text.startsWith('┣') || piece.isFlush ? 0 : 2)
   const isApart = (a: Piece, b: Piece): boolean =>
     Math.max(a.at - endOf(b), b.at - endOf(a)) >= Math.max(distance(a), distance(b))
   for (const item of items) {
@@ -159,7 +180,7 @@ function lineOf(pieces: readonly Piece[], guide: number | null): Line {
     })
 }
 
-function tickLabels(ticks: ReturnType<typeof timeAxis>['ticks'], room: number): string {
+function tickLabels(ticks: TimeAxis['ticks'], room: number): string {
   const text = ticks.reduce((line, { column, label }) => {
     const at = Math.min(column, room - label.length - ' ms'.length)
     return (line !== '' && at <= line.length) || at < column - label.length - 1

@@ -1,10 +1,27 @@
 /** Numbers the figures of a lesson, as in `9.4`. The evidence and a learner's own cells have no number. */
 import { withoutEvidence } from '../evidence.ts'
-import { cellsOf, isRun, type Lesson } from '../lesson.ts'
+import { isRun, type Lesson } from '../lesson.ts'
+import { drawingsOf, replaceDrawings } from './drawings.ts'
 
-/** Returns the numbers by the id of the cell. */
+/** Returns the numbers by the id of the cell or declared drawing. */
 export function figureNumbers(lesson: Lesson): Map<string, string> {
   const chapter = lesson.number.replace(/^0+(?=\d)/, '')
-  const figures = cellsOf(withoutEvidence(lesson)).filter((cell) => isRun(cell) && cell.own !== 'scratch')
-  return new Map(figures.map(({ id }, i) => [id, `${chapter}.${i + 1}`]))
+  const ids = withoutEvidence(lesson).parts.flatMap((part) => {
+    if (part.kind === 'prose') return drawingsOf(part).map(({ drawing }) => drawing.id)
+    return isRun(part.cell) && part.cell.own !== 'scratch' ? [part.cell.id] : []
+  })
+  return new Map(ids.map((id, i) => [id, `${chapter}.${i + 1}`]))
+}
+
+/** Adds `figure=9.4` to the opening fence of each drawing, so that any renderer of Markdown can show the number. */
+export function numberDrawings(lesson: Lesson): Lesson {
+  const numbers = figureNumbers(lesson)
+  const numbered = (markdown: string): string =>
+    replaceDrawings(markdown, ({ drawing: { id }, block }) =>
+      numbers.has(id) ? block.replace('\n', ` figure=${numbers.get(id)}\n`) : block,
+    )
+  const parts = lesson.parts.map((part) =>
+    part.kind === 'prose' ? { ...part, markdown: numbered(part.markdown) } : part,
+  )
+  return { ...lesson, parts }
 }

@@ -29,6 +29,7 @@ export function lessonIssues(lesson: Lesson, text: string, context: LessonContex
     ...texts.links(),
     ...texts.width(text),
     ...texts.codeWidth(),
+    ...texts.flowWidth(),
   ]
   return found.sort((a, b) => a.line - b.line)
 }

@@ -3,9 +3,12 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { Lexer, marked, type Token } from 'marked'
+import { layOutFlow } from '../../../core/draw/declared/layOutFlow.ts'
+import { drawingIn } from '../../../core/draw/declared/parseDrawing.ts'
 import { lessonLink } from '../../../core/draw/lessonLinks.ts'
 import { suggest } from '../../../core/scenario/words.ts'
 import { lessonNumber } from '../currentCourse.ts'
+import { drawingsOf } from '../figure/drawings.ts'
 import { anchorOf, linkableHeadings, percentDecode } from '../headings.ts'
 import { cellsOf, type Lesson } from '../lesson.ts'
 import type { LessonContext } from '../lessonContext.ts'
@@ -19,6 +22,7 @@ const LANGUAGES =
 /** The maximum line width in a lesson's source. Indented list items and fence lines are exempt. */
 const MAX_WIDTH = 110
 const MAX_CODE_WIDTH = 73
+const MAX_FLOW_WIDTH = 76
 
 export class TextRules extends IssueReporter {
   constructor(
@@ -45,6 +49,21 @@ export class TextRules extends IssueReporter {
           'cell kind',
           'this lab is displayed as plain text',
           'to make it a cell, start it at the left margin with "lab id=NAME" and a "servers" line',
+        )
+      else if (/^(?:flow|lanes)$/.test(kind) && /\sid=/.test(token.lang ?? '')) {
+        if (isNested || drawingIn(token) === null)
+          yield this.advice(
+            line,
+            'cell kind',
+            `this ${kind} block is not a figure of the lesson`,
+            isNested ? 'begin its lines at the left margin' : 'add the line "# Figure: CAPTION"',
+          )
+      } else if (/^(?:flow|lanes)$/.test(kind) && /^# Figure:/m.test(token.text))
+        yield this.advice(
+          line,
+          'cell id',
+          `this ${kind} block has no id, so it is displayed as plain text`,
+          `add id=NAME after "${kind}"`,
         )
       else if (isNested && CELL_KINDS.includes(kind) && kind !== 'ts')
         yield this.issue(
@@ -150,6 +169,18 @@ export class TextRules extends IssueReporter {
             'break it, or give a part of it a name',
           )
     }
+  }
+
+  /** Reports flows that an 80-column terminal would describe in sentences. */
+  *flowWidth(): Generator<LessonIssue> {
+    for (const { drawing, line } of this.lesson.parts.flatMap(drawingsOf))
+      if (drawing.picture.shape === 'flow' && layOutFlow(drawing.picture, MAX_FLOW_WIDTH) === null)
+        yield this.advice(
+          line,
+          'width',
+          `the arrows and labels of ${drawing.id} find no room in a terminal of 80 columns`,
+          'put linked boxes in one row or column, leave an empty place for each corner, or shorten the labels',
+        )
   }
 
   *width(text: string): Generator<LessonIssue> {

@@ -3,7 +3,8 @@ import { t, tn } from '../../../core/base/language.ts'
 import type { SpansPicture } from '../../../core/base/statePicture.ts'
 import { axisOf } from '../../../core/draw/pictures/timeAxis.ts'
 import { escapeXml } from '../../../core/draw/svgParts.ts'
-import { type LaneItem, labelPixels, layOutLane, packRows } from './layOutLanes.ts'
+import { type LaneItem, layOutLane, packRows } from './layOutLanes.ts'
+import { textPixels } from './textPixels.ts'
 
 /** The width in pixels that each layout is made for. Positions are relative, so it also fits any larger one. */
 const WIDTHS = { narrow: 300, wide: 600 } as const
@@ -37,7 +38,7 @@ export function lanesHtml(spans: SpansPicture, nowMs: number | null): string {
 
 function layoutHtml(spans: SpansPicture, nowMs: number | null, name: string, fullWidth: number): string {
   const { timesMs, lanes, violation, omitted, marks } = spans
-  const longest = Math.max(0, ...lanes.map((lane) => labelPixels(lane.name)))
+  const longest = Math.max(0, ...lanes.map((lane) => textPixels(lane.name)))
   const names = Math.ceil(Math.min(fullWidth / 4, longest * 1.15)) + NAME_GAP
   const width = fullWidth - names
   const { columns, ticks } = axisOf(spans, Math.floor(width / COLUMN) - 1)
@@ -58,7 +59,7 @@ function layoutHtml(spans: SpansPicture, nowMs: number | null, name: string, ful
   const rowsHtml = (rows: readonly (readonly LaneItem[])[], at: number): string =>
     `<div class="lanes-rows" style="grid-row:${at + 1}">${rows.flatMap((row, i) => row.map((item) => itemHtml(item, i))).join('')}</div>`
   const centered = (text: string, at: number) => {
-    const size = Math.min(width, labelPixels(text) + 4)
+    const size = Math.min(width, textPixels(text) + 4)
     const from = Math.max(0, Math.min(at - size / 2, width - size))
     return {
       text,
@@ -70,10 +71,7 @@ function layoutHtml(spans: SpansPicture, nowMs: number | null, name: string, ful
   const tickLabels = ticks.map(({ column, label }, i) =>
     centered(marks === undefined && i === ticks.length - 1 ? `${label} ms` : label, column * COLUMN),
   )
-  const axis = packRows(
-    tickLabels.map((one) => [[one]]),
-    () => 2,
-  ).flatMap((row, i) =>
+  const axis = packRows(tickLabels.map((one) => [[one]])).flatMap((row, i) =>
     row.map((one) => `<div style="${box(one, i)};--align:${one.align}">${escapeXml(one.text)}</div>`),
   )
   const line = (at: number, look = ''): string =>

@@ -1,6 +1,7 @@
 /** Places the bars, events and labels of a picture of spans in rows, so that none of them overlap. */
 import { type Hue, termHue } from '../../../core/base/scene.ts'
 import type { LaneSpan, SpanLane } from '../../../core/base/statePicture.ts'
+import { textPixels } from './textPixels.ts'
 
 /** A stretch of a row, in pixels from the start of the axis. */
 interface Extent {
@@ -20,16 +21,9 @@ export interface LaneItem extends Extent {
 
 const PADDING = 6
 /** The distance between a label and a bar that isn't its own. */
-const CLEARANCE = 10
+const CLEARANCE = 8
 /** A label wraps inside a bar that is at least this wide, if two lines are enough. */
 const MIN_WRAPPING = 66
-
-/** Estimates the width of a label. If the reader's font is wider, the label wraps and its row grows. */
-export function labelPixels(text: string): number {
-  const widthOf = (sign: string): number =>
-    sign > '\u2e80' ? 12 : /[ ,.:'()fijlrt]/.test(sign) ? 4.2 : /[a-z\d]/.test(sign) ? 7.6 : 9
-  return [...text].reduce((sum, sign) => sum + widthOf(sign), 0)
-}
 
 /** Returns the rows of the lane at `index`. `places` has the position of each point on an axis of `width`. */
 export function layOutLane(
@@ -49,7 +43,7 @@ export function layOutLane(
     return { look: 'event', from: places[at]!, to: places[at]! + 2, text, hue, point: at }
   })
   const things = [...bars, ...ticks].map((shape) => labellings(shape, width))
-  return packRows(things, ({ look }) => (look === 'before' || look === 'after' ? CLEARANCE : 0))
+  return packRows(things)
 }
 
 function hueOf({ kind, hue }: LaneSpan, lane: number): Hue {
@@ -65,27 +59,23 @@ function hueOf({ kind, hue }: LaneSpan, lane: number): Hue {
 
 /** Returns the ways to label a bar or an event, best first. A label that fits nowhere wraps where it has most room. */
 function labellings(shape: LaneItem, width: number): LaneItem[][] {
-  const size = labelPixels(shape.text) + PADDING
+  const size = textPixels(shape.text) + PADDING
   const inside = shape.to - shape.from - PADDING
   if (shape.text === '' || size <= (inside < MIN_WRAPPING ? inside : 1.7 * inside)) return [[shape]]
   const label = { ...shape, isOpen: false }
   const sides: LaneItem[] = [
-    { ...label, look: 'after', from: shape.to, to: Math.min(width, shape.to + size) },
-    { ...label, look: 'before', from: Math.max(0, shape.from - size), to: shape.from },
+    { ...label, look: 'after', from: shape.to, to: Math.min(width, shape.to + size + CLEARANCE) },
+    { ...label, look: 'before', from: Math.max(0, shape.from - size - CLEARANCE), to: shape.from },
   ]
-  const most = Math.max(...sides.map(({ from, to }) => to - from))
+  const most = Math.min(size, Math.max(...sides.map(({ from, to }) => to - from)))
   if (inside >= most) return [[shape]]
   return sides.filter(({ from, to }) => to - from > most - 1).map((side) => [{ ...shape, text: '' }, side])
 }
 
 /** Puts one of the alternatives of each thing into the first row in which all its parts are clear of the others. */
-export function packRows<T extends Extent>(
-  things: readonly (readonly (readonly T[])[])[],
-  gapOf: (part: T) => number,
-): T[][] {
+export function packRows<T extends Extent>(things: readonly (readonly (readonly T[])[])[]): T[][] {
   const rows: T[][] = []
-  const isApart = (a: T, b: T): boolean =>
-    Math.max(a.from - b.to, b.from - a.to) >= Math.max(gapOf(a), gapOf(b))
+  const isApart = (a: T, b: T): boolean => Math.max(a.from - b.to, b.from - a.to) >= 0
   for (const alternatives of things) {
     const fitIn = (row: readonly T[]) =>
       alternatives.find((parts) => parts.every((part) => row.every((other) => isApart(part, other))))

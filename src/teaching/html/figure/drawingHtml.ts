@@ -1,0 +1,96 @@
+/** Renders a declared drawing as a figure of a page, or as an SVG file. */
+import { lineText } from '../../../core/base/view.ts'
+import type { DeclaredDrawing, Flow } from '../../../core/draw/declared/declaredDrawing.ts'
+import { drawingSentences, figureName } from '../../../core/draw/declared/drawingSentences.ts'
+import { isCorner, type Point } from '../../../core/draw/declared/flowSheet.ts'
+import { type FlowLayout, type FlowPart, layOutFlow } from '../../../core/draw/declared/layOutFlow.ts'
+import { escapeXml } from '../../../core/draw/svgParts.ts'
+import { lanesHtml } from './lanesHtml.ts'
+import { PALETTE_STYLE } from './palette.ts'
+
+/** The size of a layout's cell in pixels. */
+const [CELL, ROW] = [7, 16]
+/** The columns that a phone and the text column have room for. */
+const [NARROW, WIDE] = [46, 92]
+
+export const FLOW_STYLE = `.drawing-words{position:absolute;width:1px;height:1px;margin:0;overflow:hidden;clip-path:inset(50%)}
+.flow{container-type:inline-size;margin:0 .9rem .6rem;overflow-x:auto}.flow svg{display:block;margin:auto}
+@container(width<${WIDE * CELL}px){.flow .flow-wide{display:none}}@container(width>=${WIDE * CELL}px){.flow .flow-narrow{display:none}}
+.flow text{font:12.5px var(--sans,system-ui,sans-serif);fill:var(--dim);text-anchor:middle}.flow .flow-title{font-weight:600;fill:var(--hue)}
+.flow .flow-label.h-plain .flow-title{fill:var(--ink)}.flow :is(.flow-label,.flow-note):not(.h-plain) text{fill:var(--hue)}
+.flow path{fill:none;stroke:var(--hue);stroke-width:1.5;stroke-linejoin:round;stroke-linecap:round}.flow path.h-plain{stroke:var(--dim)}
+.flow rect{fill:var(--hue);fill-opacity:.1;stroke:var(--hue);stroke-opacity:.45;stroke-width:1.5}.flow .flow-box .flow-title{font-size:13px}
+.flow .flow-group rect{fill:none;stroke-dasharray:5 4}.flow .flow-label rect{fill:var(--surface);fill-opacity:1;stroke:none;rx:0}`
+
+/** The picture is followed by its sentences, which only a screen reader presents. */
+export function drawingHtml(drawing: DeclaredDrawing): string {
+  const { id, number, caption, picture } = drawing
+  const label = number === null ? '' : `<span>${escapeXml(figureName(drawing))}</span> `
+  const body = picture.shape === 'flow' ? flowHtml(picture) : lanesHtml(picture, null)
+  const words = drawingSentences(drawing).map(escapeXml).join('<br>')
+  return [
+    `<figure class="fig" id="drawing-${escapeXml(id)}"><figcaption>${label}${escapeXml(caption)}</figcaption>`,
+    `${body}<p class="${body === '' ? 'flow' : 'drawing-words'}">${words}</p></figure>\n`,
+  ].join('')
+}
+
+/** Returns nothing if the arrows can't be routed. A flow that is too wide in both orientations scrolls. */
+function flowHtml(flow: Flow): string {
+  const wide = layOutFlow(flow, WIDE) ?? layOutFlow(flow, 3 * WIDE)
+  if (wide === null) return ''
+  const narrow = layOutFlow(flow, NARROW) ?? layOutFlow(flow, (NARROW + WIDE) / 2) ?? wide
+  const svgs =
+    svgOf(wide, 'class="flow-wide" aria-hidden="true"') +
+    svgOf(narrow, 'class="flow-narrow" aria-hidden="true"')
+  return `<div class="flow"${narrow.width > NARROW ? ' tabindex="0"' : ''}>${svgs}</div>`
+}
+
+/** Returns a file with its own colors, or null if the arrows can't be routed. */
+export function flowSvgFile(flow: Flow, title: string): string | null {
+  const layout = layOutFlow(flow, WIDE) ?? layOutFlow(flow, 3 * WIDE)
+  const style = `:root{--ink:#1f2430;--dim:#5d6572;--back:#fff;background:var(--back)}
+@media(prefers-color-scheme:dark){:root{--ink:#d5d8de;--dim:#9aa2b1;--back:#14161b}}
+${PALETTE_STYLE}\n${FLOW_STYLE.slice(FLOW_STYLE.indexOf('.flow text'))}`
+  const head = `<title>${escapeXml(title)}</title><style>${style}</style>`
+  return layout && `${svgOf(layout, 'xmlns="http://www.w3.org/2000/svg" class="flow" role="img"', head)}\n`
+}
+
+function svgOf({ width, height, parts, arrows }: FlowLayout, attributes: string, head = ''): string {
+  const size = `width="${width * CELL}" height="${height * ROW}" viewBox="0 0 ${width * CELL} ${height * ROW}"`
+  return `<svg ${attributes} ${size}>${head}${arrows.map((one) => arrowSvg(one, parts)).join('')}${parts.map(partSvg).join('')}</svg>`
+}
+
+const pixelsOf = ({ x, y }: Point): string => `${(x + 0.5) * CELL} ${(y + 0.5) * ROW}`
+
+function arrowSvg(
+  { arrow, side, path: cells }: FlowLayout['arrows'][number],
+  parts: readonly FlowPart[],
+): string {
+  const { sign, hue } = arrow
+  // The middle of a box with an even number of rows lies between two cells.
+  const isAboveMiddle = ({ kind, y, height }: FlowPart): boolean =>
+    (kind === 'box' || kind === 'note') && cells.every((cell) => cell.y === y + height / 2 - 1)
+  const path = side === 0 && parts.some(isAboveMiddle) ? cells.map(({ x, y }) => ({ x, y: y + 0.5 })) : cells
+  const head = (tip: Point, before: Point): string => {
+    const [dx, dy] = [tip.x - before.x, tip.y - before.y]
+    if (sign === '-x') return `M${pixelsOf(before)}m-4 -4l8 8m0 -8l-8 8`
+    return `M${pixelsOf(tip)}m${-7 * dx - 4 * dy} ${-7 * dy - 4 * dx}l${6 * dx + 4 * dy} ${6 * dy + 4 * dx}l${4 * dy - 6 * dx} ${4 * dx - 6 * dy}`
+  }
+  const corners = [path[0]!, ...path.filter((_, i) => isCorner(path, i)), path.at(sign === '-x' ? -2 : -1)!]
+  const heads =
+    (sign === '--' ? '' : head(path.at(-1)!, path.at(-2)!)) + (sign === '<->' ? head(path[0]!, path[1]!) : '')
+  return `<path class="h-${hue}" d="M${corners.map(pixelsOf).join('L')}${heads}"/>`
+}
+
+function partSvg({ kind, hue, lines, x, y, width, height }: FlowPart): string {
+  // A border runs through the middle of its cells, but a label hides all of the line behind it.
+  const inset = kind === 'label' ? 1 / 16 : 0.5
+  const size = `width="${(width - 2 * inset) * CELL}" height="${(height - 2 * inset) * ROW}"`
+  const rect = `<rect x="${(x + inset) * CELL}" y="${(y + inset) * ROW}" ${size} rx="9"/>`
+  const texts = lines.map((line, i) => {
+    const look = line[0]?.tone === 'strong' && kind !== 'note' ? ' class="flow-title"' : ''
+    const baseline = (y + (height - lines.length) / 2 + i) * ROW + 12.5
+    return `<text x="${(x + width / 2) * CELL}" y="${baseline}"${look}>${escapeXml(lineText(line))}</text>`
+  })
+  return `<g class="flow-${kind} h-${hue}">${kind === 'note' ? '' : rect}${texts.join('')}</g>`
+}
