@@ -49,7 +49,8 @@ export function slideLayout(slide: Slide, result: CellState | null, room: Room):
   const isCode = slide.kind === 'cell' && ['scenario', 'lab', 'ts'].includes(slide.cell.kind)
   const full = width - 2
   // Text uses longer lines only if that avoids scrolling.
-  const widths = isCode ? [full] : [Math.min(full, TEXT_WIDTH), Math.min(full, RESULT_WIDTH)]
+  const hasDrawing = slide.kind === 'text' && /^```(?:flow|lanes|text)\b/m.test(slide.markdown)
+  const widths = isCode || hasDrawing ? [full] : [Math.min(full, TEXT_WIDTH), Math.min(full, RESULT_WIDTH)]
   if (result === null || slide.kind === 'text') {
     const blocksAt = (one: number): readonly Block[] =>
       slide.kind === 'text' ? proseBlocks(slide.markdown, one) : closedBlocks(slide.cell, slide.figure, one)

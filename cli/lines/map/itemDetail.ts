@@ -7,6 +7,7 @@ import { textWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { exerciseMinutes } from '../../../src/exercises/format/exerciseMinutes.ts'
 import { assignmentsWith } from '../../../src/lessons/format/assignments.ts'
 import { currentCourse, dateOf } from '../../../src/lessons/format/currentCourse.ts'
+import { replaceDrawings } from '../../../src/lessons/format/figure/drawings.ts'
 import { assignmentHeading } from '../exercise/assignmentLines.ts'
 import { lessonOutline } from './lessonOutline.ts'
 import { lessonPicture } from './lessonPicture.ts'
@@ -96,7 +97,7 @@ export function openingOf(item: MapItem): string[] {
     item.kind === 'exercise'
       ? item.exercise.task
       : (item.lesson.parts.find((part) => part.kind === 'prose')?.markdown ?? '')
-  const [paragraph = ''] = markdown
+  const [paragraph = ''] = replaceDrawings(markdown, () => '')
     .replace(/^#.*$/gm, '')
     .trim()
     .split(/\n\s*\n/)

@@ -97,10 +97,10 @@ function code(token: Tokens.Code & { readonly pan?: number }, width: number): Li
   const drawing = drawingIn(token)
   if (drawing !== null) return paintDrawing(drawing, width)
   const language = (token.lang ?? '').split(/[\s{]/)[0] ?? ''
-  const margin = width >= 12 ? '  ' : ''
   const lines = highlight(token.text, language)
   const isTyped = ['', 'text', 'txt'].includes(language) && isAligned(token.text)
-  if (isTyped && width >= 20 && widest(lines) > width - 2) return paintWindows(lines, width, token.pan)
+  if (isTyped && width >= 20 && widest(lines) > width) return paintWindows(lines, width, token.pan)
+  const margin = width < 12 || (isTyped && widest(lines) > width - 2) ? '' : '  '
   return lines.flatMap((line) => wrapCode(line, width, margin))
 }
 
