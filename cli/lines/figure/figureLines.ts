@@ -9,6 +9,7 @@ import { type Control, initialSetting } from '../../../src/lessons/format/figure
 import { figureNumbers } from '../../../src/lessons/format/figure/figureNumbers.ts'
 import { figureSpecOf } from '../../../src/lessons/format/figure/figureSpec.ts'
 import { type Cell, isRun, type Lesson, type RunCell } from '../../../src/lessons/format/lesson.ts'
+import { setupOf } from '../../../src/lessons/format/setup.ts'
 import {
   checkWords,
   exampleWords,
@@ -44,6 +45,12 @@ export function panelAsWritten({ controls }: Figure): ControlPanel {
 
 export function strongCaption({ caption }: Figure): Line {
   return inlineMarkdown(caption ?? '').map((span) => ({ ...span, tone: 'strong' }))
+}
+
+/** Renders the sentence that describes the cell's setup, unless it serves as the caption. */
+export function situationLines({ cell, caption }: Figure, width: number): Line[] {
+  const says = setupOf(cell)?.says ?? caption
+  return says === null || says === caption ? [] : wrapSpans(plain(says), width)
 }
 
 export function captionLines(figure: Figure, width: number): Line[] {
@@ -128,7 +135,7 @@ export function figureScreenLines(figure: Figure, playing: Playing, width: numbe
 /** The height that a picture must have before a blank line separates the controls from the verdict. */
 const MIN_AIRY = 10
 const MIN_PICTURE = 40
-const GRID_GAP = 4
+const GRID_GAP = 3
 
 function dimLine(line: Line): Line {
   return line.map(({ text }) => ({ text, tone: 'dim' }))

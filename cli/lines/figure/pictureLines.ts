@@ -15,7 +15,7 @@ import { tallestStep } from './tallestStep.ts'
 /** The height of a picture on a page that scrolls, unless the nodes' state needs more. */
 const PAGE_HEIGHT = 30
 /** The fewest rows of a timeline that are worth showing, on the stage and below another picture. */
-const MIN_ROWS = { stage: 4, below: 8 }
+const MIN_ROWS = { stage: 4, below: 6 }
 /** The columns left of a timeline, for the pointer. */
 const POINTER = 2
 

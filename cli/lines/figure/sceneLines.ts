@@ -96,7 +96,9 @@ export function logTable(scene: Scene, showsMessages: boolean, width: number): L
     [toned('fill1', `[${shape}]`), t('committed')],
     [toned('term1', `(${shape})`), t('not committed')],
   ] as const
-  return [...table, ...legend(signs, width).slice(1)]
+  const expects = carried.some((message) => carriedLog(message).logStart < message.carries!.start)
+  const question = expects ? [[toned('term1', '?'), t('must match')] as const] : []
+  return [...table, ...legend([...signs, ...question], width).slice(1)]
 }
 
 /** Prefers the messages that will arrive. */
@@ -107,8 +109,11 @@ function carriersOf({ messages }: Scene): SceneMessage[] {
     .slice(0, MAX_CARRIED)
 }
 
+/** The entry that the receiver must already have precedes the new ones, as a term with a question mark. */
 function carriedLog({ carries }: SceneMessage): LogRow {
-  return { mood: 'plain', log: carries!.entries, logStart: carries!.start, isExcerpt: true }
+  const { start, entries, afterTerm } = carries!
+  const expected = afterTerm === undefined || start <= 1 ? [] : [{ term: afterTerm, text: '?' }]
+  return { mood: 'plain', log: [...expected, ...entries], logStart: start - expected.length, isExcerpt: true }
 }
 
 function messageLine({ from, to, label, fate }: SceneMessage): Line {

@@ -11,7 +11,7 @@ import { setupOf, shownCommands, shownSource } from '../../../src/lessons/format
 import type { CellState } from '../../../src/lessons/notebook/cellState.ts'
 import type { Exchange } from '../../../src/lessons/notebook/savedNotebook.ts'
 import { controlLines } from '../figure/controlLines.ts'
-import { type Figure, panelAsWritten, strongCaption } from '../figure/figureLines.ts'
+import { type Figure, panelAsWritten, situationLines, strongCaption } from '../figure/figureLines.ts'
 import { type Passage, passageOf } from '../passage.ts'
 import { commandLines, exchangeLines, outcomeLines } from './cellOutput.ts'
 import { type CellLines, type CellProps, nameOf, titleLine } from './cellParts.ts'
@@ -71,6 +71,7 @@ function figureLines(figure: Figure, props: CellProps, width: number): CellLines
   const text = [
     runTitle(cell, props, width),
     ...(isSaid ? [] : wrapSpans(strongCaption(figure), width)),
+    ...(showsCommands ? [] : situationLines(figure, width)),
     ...(isPlain ? [] : controlLines(panelAsWritten(figure), width)),
     ...(showsCommands ? sourceLines(cell, isPlain, width) : []),
   ]

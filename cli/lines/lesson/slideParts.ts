@@ -14,7 +14,7 @@ import type { CellState } from '../../../src/lessons/notebook/cellState.ts'
 import { claimWords, VERDICT_WORDS } from '../../../src/lessons/notebook/claimWords.ts'
 import { recordedOutput, recordedWords } from '../../../src/lessons/notebook/labOutput.ts'
 import { controlLines } from '../figure/controlLines.ts'
-import { captionLines, type Figure, panelAsWritten } from '../figure/figureLines.ts'
+import { captionLines, type Figure, panelAsWritten, situationLines } from '../figure/figureLines.ts'
 import { blockLetters } from './blockLetters.ts'
 import { inlineMarkdown } from './cellParts.ts'
 import { VERDICT_STYLES } from './claimCell.ts'
@@ -41,6 +41,7 @@ export function closedBlocks(cell: Cell, figure: Figure | null, width: number): 
   if (figure !== null)
     return [
       { lines: captionLines(figure, width) },
+      { lines: cell.kind === 'ts' ? [] : situationLines(figure, width) },
       { lines: controlLines(panelAsWritten(figure), width) },
       ...(figure.caption === null || cell.kind === 'ts' ? source : []),
     ]

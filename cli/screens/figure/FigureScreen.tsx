@@ -73,7 +73,15 @@ function FigureScreen({ model, plays, ...props }: FigureProps) {
     const at = run.steps[index]?.at ?? 0
     // The live cluster drops the recorded future, so that it continues on its own.
     const trace = { name: t('the run of this cell'), walk: watches ? walk.extend!(at, []) : walk, at }
-    show(<Debugger {...props} stories={[trace]} watches={watches} lesson={model.kernel.notebook.lesson} />)
+    show(
+      <Debugger
+        {...props}
+        stories={[trace]}
+        watches={watches}
+        startsPaused
+        lesson={model.kernel.notebook.lesson}
+      />,
+    )
   }
   const onControls = (act: () => void) => (): void =>
     controls.length === 0 ? say(t('This figure has no controls.')) : act()
@@ -99,8 +107,8 @@ function FigureScreen({ model, plays, ...props }: FigureProps) {
   const violations = run.checks.map(({ violatedAt }) => violatedAt)
   const more = lines.length - top - room.height
   const below = [
-    ...(controls.length > 0 ? [t('Tab selects a control, Space changes it')] : []),
     ...(more > 0 ? [`${moreLines(more)}: ↓`] : []),
+    ...(controls.length > 0 ? [t('Tab selects a control, Space changes it')] : []),
   ]
   return (
     <Frame

@@ -185,7 +185,6 @@ describe('controls', { tags: 'full' }, () => {
   })
 
   test('taking over continues from the step and the setting, and Esc comes back', async () => {
-    vi.stubEnv('SPLITBRAIN_MOTION', 'off')
     const screen = await afterRun(fakeCourse([VOTE], []))
     await screen.type('<left> <home><right><right><right>w')
     expect(screen.text).toMatch(/step 4 of 4/)
