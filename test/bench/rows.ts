@@ -5,6 +5,7 @@
 import { browserCheckRows } from './browserCheck.ts'
 import { checkRows } from './check.ts'
 import { exploreRows } from './explore.ts'
+import { figureControlRows } from './figureControls.ts'
 import { exportRows } from './exportSite.ts'
 import { fuzzRows } from './fuzz.ts'
 import { historyRows } from './history.ts'
@@ -36,6 +37,7 @@ const rows: { readonly [name: string]: () => Figures | Promise<Figures> } = {
   ...storeRows,
   ...watchRows,
   ...terminalRows,
+  ...figureControlRows,
   ...playerRows,
 }
 
