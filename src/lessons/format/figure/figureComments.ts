@@ -1,6 +1,6 @@
 /** Reads the comments that turn a cell into a figure: `# Figure:`, `# Controls:` and the narration, `#:`. */
 
-const COMMENT = /^ *(?:#|\/\/)(?: (?<topic>Figure|Controls)|(?<step>\d*)): +(?<text>\S.*?) *$/
+const COMMENT = /^ *(?:#|\/\/)(?: (?<topic>Figure|Controls)|(?<step>\d*)(?<rests>!?)): +(?<text>\S.*?) *$/
 
 export interface Narration {
   readonly text: string
@@ -8,6 +8,8 @@ export interface Narration {
   readonly command: number
   /** For `#4:`, how many of that command's steps it covers. Otherwise it covers all up to the next sentence. */
   readonly steps: number | null
+  /** Whether the figure rests on this step, as `#!:` and `#4!:` ask. */
+  readonly rests: boolean
 }
 
 export interface FigureComments {
@@ -27,13 +29,14 @@ export function figureComments(source: string): FigureComments {
   let command = 0
   let isInSentence = false
   for (const [i, line] of source.split('\n').entries()) {
-    const { topic, step, text = '' } = COMMENT.exec(line)?.groups ?? {}
+    const { topic, step, rests, text = '' } = COMMENT.exec(line)?.groups ?? {}
     if (topic === 'Figure') captions.push(text)
     else if (topic === 'Controls') controls.push({ text, line: i + 1 })
-    else if (step === '' && isInSentence) {
+    else if (step === '' && rests === '' && isInSentence) {
       const begun = narration.pop()!
       narration.push({ ...begun, text: `${begun.text} ${text}` })
-    } else if (step !== undefined) narration.push({ text, command, steps: step === '' ? null : Number(step) })
+    } else if (step !== undefined)
+      narration.push({ text, command, steps: step === '' ? null : Number(step), rests: rests === '!' })
     else if (/^\s*[^\s#]/.test(line)) command++
     isInSentence = step !== undefined
   }

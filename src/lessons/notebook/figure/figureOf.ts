@@ -65,7 +65,8 @@ export function figureOf(
       : unnarratedStart(subject, outputs, marks[0]!, setupEnd)
   const violations = checks.flatMap(({ at }) => at ?? []).sort((a, b) => a - b)
   const isState = outputs.drawn !== null && outputs.drawn.view.kind !== 'timeline' && subject.search === null
-  const rest = isState ? outputs.drawn.command.steps : (violations[0] ?? run.moments.length)
+  const chosen = written[narration.findIndex(({ rests }) => rests)]?.at
+  const rest = chosen ?? (isState ? outputs.drawn.command.steps : (violations[0] ?? run.moments.length))
   const plan: StepPlan = {
     from: Math.min(from, rest),
     to: run.moments.length,

@@ -156,6 +156,11 @@ describe('written narration', () => {
     ])
   })
 
+  test('can choose the step on which the figure rests', () => {
+    const { figure, said } = played(NARRATED.map((line) => line.replace('#5:', '#5!:')))
+    expect(said[figure.rest]).toBe('tm commits.')
+  })
+
   test('is not shown under another setting, where it may be false', () => {
     expect(
       played(NARRATED)
