@@ -99,7 +99,6 @@ const TIMELINE = fieldsOf<Of<'timeline'>>({
   lanes: v.array(text),
   gap: v.optional(number),
   wraps: v.optional(flag),
-  tagsSteps: v.optional(flag),
   rows: v.array(
     fieldsOf<TimelineRow>({
       label: text,

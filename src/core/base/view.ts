@@ -81,8 +81,6 @@ export interface TimelineView {
   readonly gap?: number | undefined
   /** Whether long texts continue on further rows instead of being truncated. See `wrapTimeline`. */
   readonly wraps?: boolean
-  /** Whether each row of the SVG has its `step` in `data-step`, so that a page can reveal one step at a time. */
-  readonly tagsSteps?: boolean
 }
 
 export interface TimelineRow {

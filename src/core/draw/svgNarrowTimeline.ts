@@ -2,7 +2,7 @@
 import type { TimelineRow, TimelineView, Tone } from '../base/view.ts'
 import { MARKS } from './marks.ts'
 import { type Drawing, ROW, round, svgText, textPixels, wrapPixels } from './svgParts.ts'
-import { arrowBody, laneBody, messageTone, STEP, tagWithStep } from './svgTimeline.ts'
+import { arrowBody, laneBody, messageTone, STEP } from './svgTimeline.ts'
 
 /** The distance between the lines of a wrapped text. */
 const LINE = 16
@@ -47,7 +47,7 @@ export function svgNarrowTimeline(view: TimelineView, width: number): Drawing {
     ys.push(y)
     next = last + STEP
     const label = labels[i] === '' ? '' : svgText(labelEdge, y + 4, labels[i]!, 'dim', 'end')
-    return tagWithStep(view, view.rows[i]!, label + body)
+    return label + body
   })
   const height = next - 8
   const lanes = view.lanes.map((lane, i) =>

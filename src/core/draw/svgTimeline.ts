@@ -29,7 +29,7 @@ export function svgTimeline(timeline: TimelineView): Drawing {
   const y = (row: number) => ROW + 22 + row * STEP
   const height = y(view.rows.length)
   const names = view.lanes.map((lane) => svgText(x(lane), 14, lane, 'strong', 'middle'))
-  const rows = view.rows.map((row, i) => tagWithStep(view, row, rowBody(row, y(i), x, labels)))
+  const rows = view.rows.map((row, i) => rowBody(row, y(i), x, labels))
   return {
     width: Math.max(
       x(view.lanes.at(-1) ?? '') + 60,
@@ -42,10 +42,6 @@ export function svgTimeline(timeline: TimelineView): Drawing {
       ...rows,
     ].join(''),
   }
-}
-
-export function tagWithStep({ tagsSteps }: TimelineView, { step }: TimelineRow, body: string): string {
-  return tagsSteps === true ? `<g data-step="${step}">${body}</g>` : body
 }
 
 /** Returns how far apart the lanes must be to fit a message's label, up to 200 pixels. */

@@ -1,5 +1,6 @@
 /** Exports a lesson as a single self-contained HTML file without scripts. */
 
+import { FIGURE_STYLE } from '../figure/figureStyle.ts'
 import { htmlWriter } from '../html/htmlWriter.ts'
 import { pageHtml } from '../html/pageHtml.ts'
 import { PAGE_STYLE } from '../html/pageStyle.ts'
@@ -10,7 +11,7 @@ import { lessonHtml } from './lessonHtml.ts'
 export function exportHtml(input: ExportInput): string {
   return pageHtml({
     title: input.lesson.title,
-    head: [`<style>\n${PAGE_STYLE}\n${VIEW_STYLE}\n</style>`],
+    head: [`<style>\n${PAGE_STYLE}\n${VIEW_STYLE}\n${FIGURE_STYLE}\n</style>`],
     body: ['<main>', ...lessonHtml(input, htmlWriter()), '</main>'],
   })
 }

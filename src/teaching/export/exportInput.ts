@@ -26,6 +26,11 @@ export function stateOf({ cells }: ExportInput, id: string): CellState {
   return state
 }
 
+/** Returns whether the cell is on a worksheet without its output, because it answers a question. */
+export function isTask(input: ExportInput, id: string): boolean {
+  return input.isTaskSheet === true && stateOf(input, id).status === 'idle'
+}
+
 /** Returns the summary of the evidence that follows a claim's verdict. */
 export function proofWords({ cell, status, unproven }: CellState): string {
   if (cell.kind !== 'claim') return ''

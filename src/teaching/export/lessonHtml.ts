@@ -1,8 +1,6 @@
 /** Renders the prose and cells of a lesson as HTML. */
 
 import { t } from '../../core/base/language.ts'
-import type { View } from '../../core/base/view.ts'
-import { highlight } from '../../core/draw/highlight.ts'
 import { escapeXml } from '../../core/draw/svgParts.ts'
 import { currentCourse, lessonNumber } from '../../lessons/format/currentCourse.ts'
 import { citedEvidence } from '../../lessons/format/evidence.ts'
@@ -11,29 +9,27 @@ import {
   type ChallengeCell,
   type ClaimCell,
   cellsOf,
-  isNamed,
   isRun,
   type LabCell,
   type PredictCell,
   type QuestionCell,
-  type RunCell,
 } from '../../lessons/format/lesson.ts'
 import { modelAnswer } from '../../lessons/format/modelAnswer.ts'
 import { shownOptions } from '../../lessons/format/optionOrder.ts'
 import { prerequisitesText } from '../../lessons/format/prerequisites.ts'
-import { setupOf, shownCommands, shownSource } from '../../lessons/format/setup.ts'
+import { figureNumbers } from '../../lessons/format/figure/figureNumbers.ts'
 import { VERDICT_WORDS } from '../../lessons/notebook/claimWords.ts'
 import { recordedOutput } from '../../lessons/notebook/labOutput.ts'
 import { fill } from '../html/fillHtml.ts'
-import { type HtmlWriter, linesHtml } from '../html/htmlWriter.ts'
-import { viewHtml } from '../html/viewHtml.ts'
+import type { HtmlWriter } from '../html/htmlWriter.ts'
+import { commandsHtml, outputHtml } from '../figure/describeRun.ts'
+import { figureHtml } from './figureHtml.ts'
 import {
   type ExportInput,
   labCaption,
   partsOf,
   proofWords,
   stateOf,
-  TRY_IT,
   VERDICT_CHOICES,
 } from './exportInput.ts'
 import { foldAnswers } from './foldAnswers.ts'
@@ -86,7 +82,7 @@ function cellHtml(cell: Cell, input: ExportInput, writer: HtmlWriter, isFolded: 
   switch (cell.kind) {
     case 'scenario':
     case 'ts':
-      return runHtml(cell, input)
+      return figureHtml(cell, figureNumbers(input.lesson).get(cell.id), input)
     case 'predict':
       return predictHtml(cell, input, writer)
     case 'claim':
@@ -100,36 +96,10 @@ function cellHtml(cell: Cell, input: ExportInput, writer: HtmlWriter, isFolded: 
   }
 }
 
-function runHtml(cell: RunCell, input: ExportInput): string {
-  const { output, problem, status } = stateOf(input, cell.id)
-  const parts = outputHtml(output, cell.id, input)
-  const isTask = input.isTaskSheet === true && status === 'idle'
-  const caption = isTask ? fill(t(TRY_IT)) : isNamed(cell.id) ? escapeXml(cell.id) : ''
-  const name = caption === '' ? '' : `<figcaption>${caption}</figcaption>`
-  const text = sourceHtml(cell)
-  const wrong = problem === null ? '' : `<pre class="bad">${escapeXml(problem)}</pre>`
-  return `<figure class="run" id="run-${escapeXml(cell.id)}">${name}\n${text}\n${parts.join('\n')}${wrong}</figure>`
-}
-
-function outputHtml(output: View | null, id: string, { lesson, isLive }: ExportInput): readonly string[] {
-  return partsOf(output).map((view) => viewHtml(view, `${lesson.title}: ${id}`, isLive))
-}
-
-/** Renders the commands or code of a cell, with its setup folded. */
-function sourceHtml(cell: RunCell): string {
-  const setup = setupOf(cell)
-  const code = (source: string): string =>
-    source === '' ? '' : `<pre class="code">${linesHtml(highlight(source, 'ts'))}</pre>`
-  const shown = cell.kind === 'ts' ? code(shownSource(cell)) : commands(shownCommands(cell))
-  if (setup === null) return shown
-  const folded = cell.kind === 'ts' ? code(setup.source) : commands(cell.commands.slice(0, setup.length))
-  return `<details class="setup"><summary>${escapeXml(setup.says)}</summary>${folded}</details>${shown}`
-}
-
 function labHtml(cell: LabCell, input: ExportInput): string {
-  const parts = outputHtml(recordedOutput(cell), cell.id, input)
+  const output = outputHtml(partsOf(recordedOutput(cell)), null, `${input.lesson.title}: ${cell.id}`)
   const caption = `<figcaption>${escapeXml(labCaption(cell, input))}</figcaption>`
-  return `<figure class="run" id="run-${escapeXml(cell.id)}">${[caption, commands(cell.commands), ...parts].join('\n')}</figure>`
+  return `<figure class="run" id="run-${escapeXml(cell.id)}">${[caption, commandsHtml(cell.commands), output].join('\n')}</figure>`
 }
 
 function predictHtml(cell: PredictCell, { isTaskSheet }: ExportInput, { prose, inline }: HtmlWriter): string {
@@ -188,19 +158,14 @@ function verdictHtml(cell: ClaimCell, input: ExportInput, prose: HtmlWriter['pro
 }
 
 function challengeHtml(cell: ChallengeCell, { isTaskSheet }: ExportInput, { prose }: HtmlWriter): string {
-  const solution = commands(cell.solution.map((text) => ({ text })))
+  const solution = commandsHtml(cell.solution.map((text) => ({ text })))
   return [
     `<section class="challenge"><p class="kind">${escapeXml(t('Challenge: break {property} in at most {n} steps', { property: cell.property, n: cell.steps }))}</p>`,
     prose(cell.says),
-    commands(cell.commands),
+    commandsHtml(cell.commands),
     ...(isTaskSheet === true
       ? []
       : [`<details><summary>${fill(t('one solution'))}</summary>${solution}</details>`]),
     '</section>',
   ].join('\n')
-}
-
-function commands(lines: readonly { readonly text: string }[]): string {
-  if (lines.length === 0) return ''
-  return `<pre class="commands">${lines.map(({ text }) => `<span class="dim">&gt; </span>${escapeXml(text)}`).join('\n')}</pre>`
 }

@@ -25,7 +25,6 @@ export interface LiveLesson {
 
 export interface LiveRun {
   readonly id: string
-  readonly hasCluster: boolean
   /** The built-in protocol that the cell runs, which a reader can edit, or null. */
   readonly protocol: string | null
 }
@@ -56,7 +55,7 @@ export function liveLesson(input: ExportInput, writer: HtmlWriter, withheld: rea
     .map((cell): LiveRun => {
       const name = cell.kind === 'scenario' ? protocolsOf(lesson, cell).at(-1) : undefined
       const protocol = name !== undefined && folderOf(name) !== null ? name : null
-      return { id: cell.id, hasCluster: name !== undefined, protocol }
+      return { id: cell.id, protocol }
     })
   const challenges = cells
     .filter((cell) => cell.kind === 'challenge')

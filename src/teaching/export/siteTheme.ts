@@ -13,13 +13,11 @@ body:lang(zh){line-height:1.8}:is(h1,h2):lang(zh){font-weight:600;line-height:1.
 .button{padding:.5rem .9rem;border:1px solid var(--line);border-radius:8px;background:var(--card);color:var(--ink);font:500 14px/1.3 var(--sans);text-decoration:none;cursor:pointer}
 .button:hover{border-color:var(--dim)}.button[aria-disabled=true]{cursor:default}.button.primary{border-color:var(--ink);background:var(--ink);color:var(--back)}`
 
-/** A run is a card as wide as the text, unless one of its pictures has a wider layout. */
+/** The recording of a lab, and the cells that ask a question. */
 export const CELL_STYLE = `main figure.run{max-width:46rem;padding:0;border:1px solid var(--line);border-radius:12px;background:var(--card);overflow:clip}
-main figure.run:has(.from-700,.from-750,.from-800,.from-850){max-width:63rem}main figure.run:has(.from-900,.from-950,.from-1000,.from-1050,.from-1100){max-width:none}
 main figure.run>*,main figure.run details>*{max-width:none}
 .run figcaption{padding:.6rem 1rem 0;background:var(--soft);font:12px var(--mono)}
 .run :is(pre,.result){margin:0;padding:.7rem 1rem;border-radius:0;background:none}.run :is(.commands,pre.code){background:var(--soft)}
-main .run details.setup{margin:0;background:var(--soft)}.run .setup>summary{padding:.6rem 1rem 0;font-size:13px}.run .setup:not(:has(~pre.commands,~pre.code))>summary{padding-bottom:.6rem}
 .run .picture{margin:.3rem 0 0}main .run details.text{margin:0;padding:0 1rem .5rem}details.text>summary{font-size:13px}.run .text pre{padding-inline:0}
 main :is(section.predict,section.claim,section.challenge){margin:1.8em 0;padding-left:1.1em}
 section>.kind{font-size:12px;letter-spacing:.06em;text-transform:uppercase}section.challenge>.kind{font-size:14px;letter-spacing:0;text-transform:none}section>.kind+p{margin-top:0}

@@ -85,11 +85,12 @@ function tasksOf(lesson: Lesson, first: number): readonly Part[] {
 
 /**
  * Makes a cell self-contained by prepending the commands that it depends on. The cell is also renamed,
- * because its id could give the answer away.
+ * and loses its comments, because its id, caption or narration could give the answer away.
  */
 function standaloneRun(lesson: Lesson, cell: ScenarioCell, id: string): RunCell {
   const commands = chainTo(lesson, cell).flatMap((one) => (one.kind === 'scenario' ? one.commands : []))
-  return { ...cell, id, commands, source: commands.map(({ text }) => text).join('\n'), expected: null }
+  const source = commands.map(({ text }) => text).join('\n')
+  return { kind: 'scenario', id, line: cell.line, commands, source, expected: null, own: null }
 }
 
 /** Removes a trailing heading, which introduced a question that has moved to the task list. */

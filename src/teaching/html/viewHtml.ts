@@ -4,13 +4,12 @@ import { t } from '../../core/base/language.ts'
 import {
   lineText,
   type TableCell,
-  type TimelineView,
   type VerdictView,
   type View,
 } from '../../core/base/view.ts'
 import { fittedSvg, isPicture, SVG_STYLE } from '../../core/draw/svg.ts'
 import { escapeXml } from '../../core/draw/svgParts.ts'
-import { renderView, timelineSentences, viewText } from '../../core/draw/text.ts'
+import { renderView, viewText } from '../../core/draw/text.ts'
 import { fill } from './fillHtml.ts'
 import { isAligned, linesHtml } from './htmlWriter.ts'
 
@@ -36,43 +35,21 @@ ${BREAKS.map((at) => `@container(width<${at}px){.from-${at}{display:none}}@conta
 pre.wraps{white-space:pre-wrap}
 @media(max-width:40rem){.result{padding:.6em}.verdicts table,.verdicts tbody,.verdicts tr{display:block}.verdicts tr+tr{margin-top:.5em}.verdicts td{display:inline-block}}`
 
-/**
- * Renders a view that isn't a stack. A picture comes with a text version for screen readers and for copying. If the
- * page `isLive`, a timeline also carries what its script needs to step through it and to play it.
- */
-export function viewHtml(view: View, title: string, isLive = false, verdict?: VerdictView): string {
+/** Renders a view that isn't a stack. A picture comes with a text version for screen readers and for copying. */
+export function viewHtml(view: View, title: string): string {
   if (view.kind === 'table') return tableHtml(view)
   if (view.kind === 'verdict')
     return (
-      verdictHtml(view) + (view.picture === null ? '' : `\n${viewHtml(view.picture, title, isLive, view)}`)
+      verdictHtml(view) + (view.picture === null ? '' : `\n${viewHtml(view.picture, title)}`)
     )
   if (!isPicture(view)) return textHtml(view)
-  const steps = isLive && view.kind === 'timeline' ? inSteps(view) : null
-  const data = [
-    steps && steps.sentences.length > 1 ? ` data-steps="${escapeXml(JSON.stringify(steps.sentences))}"` : '',
-    isLive && verdict?.token
-      ? ` data-token="${escapeXml(verdict.token)}" data-property="${escapeXml(verdict.property)}"`
-      : '',
-  ].join('')
   const text = escapeXml(viewText(view, { width: 100 }))
   const sentences = escapeXml(viewText(view, { width: 10_000, sentences: true }))
   return [
-    `<div class="picture"${data}>${layoutsHtml(steps?.view ?? view, title)}</div>`,
+    `<div class="picture">${layoutsHtml(view, title)}</div>`,
     `<details class="text"><summary>${fill(t('as text'))}</summary>\n<pre class="output" aria-hidden="true">${text}</pre>`,
     `<p class="aloud">${sentences.replace(/\n/g, '<br>')}</p></details>`,
   ].join('\n')
-}
-
-/** Numbers the visible steps of a timeline from 1, and describes each of them. */
-function inSteps(view: TimelineView): { readonly view: TimelineView; readonly sentences: readonly string[] } {
-  const groups: string[][] = []
-  const byRow = timelineSentences(view)
-  const rows = view.rows.map((row, i) => {
-    if (row.step !== view.rows[i - 1]?.step) groups.push([])
-    groups.at(-1)!.push(byRow[i]!)
-    return { ...row, step: groups.length }
-  })
-  return { view: { ...view, rows, tagsSteps: true }, sentences: groups.map((group) => group.join(' ')) }
 }
 
 /** Returns the layouts of a picture, of which the stylesheet shows the widest that fits. */

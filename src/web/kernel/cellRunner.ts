@@ -2,12 +2,12 @@
 import type { SearchObserver, SessionInput } from '../../core/scenario/session.ts'
 import { cellsOf, chainTo, isRun, type Lesson } from '../../lessons/format/lesson.ts'
 import { applyEdits } from '../../lessons/notebook/applyEdits.ts'
-import type { CellState } from '../../lessons/notebook/cellState.ts'
 import { Notebook } from '../../lessons/notebook/notebook.ts'
 import type { TypeScriptRunner } from '../../lessons/notebook/notebookSteps.ts'
 import type { TypeScriptPrompt } from '../../lessons/notebook/typescriptPrompt.ts'
-import type { Start } from '../player/messages.ts'
-import type { CellRequest } from './messages.ts'
+import { recordFigure } from '../../lessons/notebook/figure/recordFigure.ts'
+import { recordingOf } from '../../teaching/figure/describeRun.ts'
+import type { CellRequest, CellResult } from './messages.ts'
 
 export class CellRunner {
   private notebook: Notebook
@@ -32,7 +32,7 @@ export class CellRunner {
     this.notebook = new Notebook(lesson, input)
   }
 
-  async run({ id, changed }: CellRequest): Promise<CellState> {
+  async run({ id, changed, setting }: CellRequest): Promise<Omit<CellResult, 'thrown' | 'run' | 'ms'>> {
     if (JSON.stringify(changed) !== this.changed) {
       this.changed = JSON.stringify(changed)
       this.notebook = new Notebook(applyEdits(this.lesson, { changed, scratch: [] }), this.input)
@@ -42,7 +42,12 @@ export class CellRunner {
     notebook.watch(this.observer)
     const cells = cellsOf(notebook.lesson).filter(isRun)
     const at = cells.findIndex((cell) => cell.id === id)
-    const chain = chainTo(notebook.lesson, cells[at]!)
+    const cell = cells[at]!
+    if (setting !== undefined && cell.kind === 'scenario') {
+      const figure = recordFigure(notebook.lesson, cell, setting, this.input, this.observer)
+      return { output: null, verdicts: [], problem: figure.problem, figure }
+    }
+    const chain = chainTo(notebook.lesson, cell)
     this.finished = null
     // A cell can refer to a run that any cell above it has saved.
     const savers = chain.some(({ source }) => /^\s*(?:load|compare)\b/m.test(source))
@@ -56,16 +61,7 @@ export class CellRunner {
       isScenario && savers.length === 0 && chain.at(-2)?.id === finished,
     )
     if (state.status === 'done') this.finished = id
-    return state
-  }
-
-  /** Returns the run up to the end of a cell, or up to where it failed, with the properties that it violated. */
-  async runOf(request: CellRequest): Promise<Start | null> {
-    if (this.finished !== request.id || JSON.stringify(request.changed) !== this.changed)
-      await this.run(request)
-    const { session, cells } = this.notebook
-    const { verdicts } = cells.find(({ cell }) => cell.id === request.id)!
-    const properties = verdicts.flatMap(({ kind, property }) => (kind === 'broken' ? [property] : []))
-    return session.run === null ? null : { token: session.token(), properties }
+    const { output, verdicts, problem } = state
+    return { output, verdicts, problem, figure: recordingOf(state) }
   }
 }

@@ -64,10 +64,9 @@ const jobs: Jobs = {
     thrown = null
     const began = performance.now()
     reportedAt = began
-    const { output, verdicts, problem } = await runner.run(request)
-    return { output, verdicts, problem, thrown, run: null, ms: performance.now() - began }
+    const result = await runner.run(request)
+    return { ...result, thrown, run: null, ms: performance.now() - began }
   },
-  run: (request) => runner.runOf(request),
   challenge: ({ id, moves, line }) => {
     const notebook = new Notebook(lesson!, input)
     notebook.watch(observer)

@@ -1,4 +1,6 @@
 /** The plain data that a lesson's page and its kernel exchange. Each request gets one answer, in order. */
+import type { FigureRun } from '../../core/base/figure.ts'
+import type { Setting } from '../../lessons/format/figure/controls.ts'
 import type { View } from '../../core/base/view.ts'
 import type { Progress } from '../../core/scenario/session.ts'
 import type { EditedProtocol, Sources } from '../../host/protocolLoader/compiledModule.ts'
@@ -24,6 +26,8 @@ export interface Setup {
 export interface CellRequest {
   readonly id: string
   readonly changed: ChangedCells
+  /** The values of the cell's controls. Default: the cell as written. */
+  readonly setting?: Setting | undefined
 }
 
 /** The jobs of a kernel. Each takes one argument. */
@@ -32,8 +36,6 @@ export interface Jobs {
   sources(sources: SiteSources): void
   /** Runs a cell, after the cells that it continues. */
   cell(request: CellRequest): Promise<CellResult>
-  /** Returns the run that a cell ends with, or null if it has no cluster. */
-  run(request: CellRequest): Promise<Start | null>
   /** Plays `moves` from the start of a challenge, and then `line`. */
   challenge(request: {
     readonly id: string
@@ -49,6 +51,7 @@ export interface Jobs {
 
 export interface CellResult extends CellRun {
   readonly run: null
+  readonly figure: FigureRun
   readonly ms: number
 }
 

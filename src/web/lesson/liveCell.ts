@@ -1,26 +1,24 @@
-/** Runs and edits one cell of a lesson's page. */
+/** Runs and edits one cell of a lesson's page, and hands its figure over to the live player. */
+import { commandsAt } from '../../lessons/format/figure/applySetting.ts'
 import { cellsOf, isRun, type Lesson, type RunCell } from '../../lessons/format/lesson.ts'
+import { applyEdits } from '../../lessons/notebook/applyEdits.ts'
+import { describeRun } from '../../teaching/figure/describeRun.ts'
 import type { Editor } from '../editor/createEditor.ts'
-import { type JobOptions, type Kernel, Stopped } from '../kernel/kernel.ts'
-import type { CellRequest } from '../kernel/messages.ts'
+import { connectKernel } from '../kernel/connectKernel.ts'
+import { type Kernel, Stopped } from '../kernel/kernel.ts'
+import type { CellRequest, CellResult } from '../kernel/messages.ts'
 import { needsOf } from '../kernel/needsOf.ts'
 import { el } from '../page/element.ts'
 import { loadBundle } from '../page/loadBundle.ts'
-import type { Start } from '../player/messages.ts'
+import type { MountedPlayer } from '../player/mountPlayer.tsx'
 import type { CellControls } from './cellControls.ts'
 import type { LessonRecord } from './lessonRecord.ts'
-import { openPlayer } from './openPlayer.ts'
-import { counterexampleIn, outputOf } from './outputOf.ts'
-import { addSteppers } from './stepper.ts'
 import { WORDS } from './words.ts'
-
-/** The time in which a new timeline is drawn, row by row. */
-const DRAW_MS = 900
 
 export class LiveCell {
   private readonly cell: RunCell
-  private readonly recorded: readonly Element[]
   private editor: { readonly view: Editor; readonly box: HTMLElement } | null = null
+  private player: { readonly view: MountedPlayer; readonly box: HTMLElement } | null = null
   private isRunning = false
 
   constructor(
@@ -29,42 +27,59 @@ export class LiveCell {
     private readonly kernel: Kernel,
     private readonly record: LessonRecord,
   ) {
-    this.cell = cellsOf(lesson)
-      .filter(isRun)
-      .find(({ id }) => id === controls.run.id)!
-    this.recorded = [...controls.output.children]
+    this.cell = runCellOf(lesson, controls.run.id)
   }
 
   async runOrStop(): Promise<void> {
     if (this.isRunning) return this.kernel.stop()
-    const { output, status } = this.controls
+    const { figure, status } = this.controls
     const { id } = this.cell
-    const { followsEdit } = needsOf(this.lesson, this.request)
-    const result = await this.work((request, options) => this.kernel.ask('cell', request, options))
+    const { changed } = this.record.work
+    const chosen = figure.setting
+    const request = { id, changed, setting: this.editor === null ? chosen : undefined }
+    const result = await this.run(request)
     if (result === undefined) return
-    const shown = outputOf(result.output, result.problem, `${this.lesson.title}: ${id}`)
-    output.replaceChildren(...(shown.length > 0 ? shown : [el('p', { className: 'facts' }, WORDS.noOutput)]))
-    output.classList.remove('is-stale')
-    addSteppers(output, (start) => this.play(start))
-    for (const picture of output.querySelectorAll<HTMLElement>('[data-steps]')) drawGradually(picture)
+    // The reader has changed a control meanwhile, and already sees the run for it.
+    if (figure.setting !== chosen) return status.replaceChildren()
+    const cell = runCellOf(applyEdits(this.lesson, { changed, scratch: [] }), id)
+    const title = `${this.lesson.title}: ${id}`
+    const shown = describeRun(cell, result.figure, { title, setting: request.setting })
+    const isEmpty = shown.steps.length + shown.verdicts.length === 0 && shown.panels.views === ''
+    this.closePlayer()
+    figure.show(shown)
+    figure.body.classList.remove('is-stale')
     if (result.problem === null) await this.record.finish(id)
-    const outcome = result.problem === null ? WORDS.ran(result.ms) : WORDS.failed
-    status.textContent = followsEdit ? `${outcome}, ${WORDS.afterEdit}` : outcome
+    const outcome = result.problem !== null ? WORDS.failed : isEmpty ? WORDS.noOutput : WORDS.ran(result.ms)
+    status.textContent = needsOf(this.lesson, request).followsEdit ? `${outcome}, ${WORDS.afterEdit}` : outcome
   }
 
-  /** Opens `given` or else the cell's counterexample in the player, or the cell's own run if it has none. */
-  async play(given?: Start): Promise<void> {
-    if (this.isRunning) return
-    const { output, status } = this.controls
-    const start =
-      given ??
-      (output.classList.contains('is-stale') ? undefined : counterexampleIn(output)) ??
-      (await this.work((request, options) => this.kernel.ask('run', request, options)))
-    if (start === undefined) return
-    status.textContent = start === null ? WORDS.noCluster : WORDS.loading
-    if (start === null) return
-    await openPlayer(this.cell.id, start)
+  /** Replaces the picture with the live player, paused at the figure's step, or brings the picture back. */
+  async takeOverOrReturn(): Promise<void> {
+    if (this.player !== null) return this.closePlayer()
+    const { figure, status, takeOverButton } = this.controls
+    figure.pause()
+    status.textContent = WORDS.loading
+    const { mountPlayer } = await loadBundle<typeof import('../player/mountPlayer.tsx')>('player')
+    const { start } = figure
     status.textContent = ''
+    if (this.player !== null || start === null) return
+    const box = el('div', 'fig-player')
+    figure.body.after(box)
+    const view = mountPlayer(box, { connect: connectKernel, start, autoplay: false, hasLinks: true })
+    this.player = { view, box }
+    figure.element.classList.add('is-taken-over')
+    takeOverButton.textContent = WORDS.backToFigure
+  }
+
+  private closePlayer(): void {
+    if (this.player === null) return
+    const { figure, takeOverButton } = this.controls
+    this.player.view.unmount()
+    this.player.box.remove()
+    this.player = null
+    figure.element.classList.remove('is-taken-over')
+    takeOverButton.textContent = WORDS.takeOver
+    takeOverButton.scrollIntoView({ block: 'nearest' })
   }
 
   editOrReset(): Promise<void> {
@@ -74,13 +89,15 @@ export class LiveCell {
   async edit(takesFocus: boolean): Promise<void> {
     const { createEditor } = await loadBundle<typeof import('../editor/createEditor.ts')>('editor')
     if (this.editor !== null) return
-    const { id, kind, source } = this.cell
-    const { editButton, source: shown } = this.controls
+    const { id, kind } = this.cell
+    const { editButton, figure } = this.controls
     const own = this.record.work.changed.find((one) => one.id === id)
     const box = el('div', { className: 'cell-editor' })
     editButton.parentElement!.before(box)
+    figure.commands.open = true
+    const text = own?.text ?? this.shownText
     const view = createEditor(box, {
-      text: own?.text ?? source,
+      text,
       label: WORDS.cellLabel(id),
       language: kind === 'ts' ? 'typescript' : 'plain',
       onChange: (text) => {
@@ -90,28 +107,39 @@ export class LiveCell {
       onRun: () => this.controls.runButton.click(),
     })
     this.editor = { view, box }
-    for (const one of shown) one.hidden = true
+    figure.element.classList.add('is-edited')
     editButton.textContent = WORDS.reset
     if (own !== undefined) this.markStale()
     if (takesFocus) view.focus()
+    if (own === undefined && text !== this.cell.source) await this.store(text)
+  }
+
+  /** The cell's text under the current setting of its controls. */
+  private get shownText(): string {
+    const { cell } = this
+    const { setting } = this.controls.figure
+    if (setting === undefined || cell.kind !== 'scenario') return cell.source
+    return commandsAt(cell, setting)
+      .map(({ text }) => text)
+      .join('\n')
   }
 
   private async reset(): Promise<void> {
-    const { editButton, source, output, status } = this.controls
+    const { editButton, figure } = this.controls
     if (this.isRunning) this.kernel.stop()
     this.editor!.view.destroy()
     this.editor!.box.remove()
     this.editor = null
     await this.store(this.cell.source)
-    for (const one of source) one.hidden = false
-    output.replaceChildren(...this.recorded)
-    output.classList.remove('is-stale')
+    this.closePlayer()
+    figure.element.classList.remove('is-edited')
+    figure.body.classList.remove('is-stale')
+    figure.showRecorded()
     editButton.textContent = WORDS.edit
-    status.textContent = ''
   }
 
   private markStale(): void {
-    this.controls.output.classList.add('is-stale')
+    this.controls.figure.body.classList.add('is-stale')
     if (!this.isRunning) this.controls.status.textContent = WORDS.stale
   }
 
@@ -125,16 +153,9 @@ export class LiveCell {
     }))
   }
 
-  private get request(): CellRequest {
-    return { id: this.cell.id, changed: this.record.work.changed }
-  }
-
-  /** Shows a job's progress and offers to stop it. Returns undefined if it was stopped. */
-  private async work<T>(
-    job: (request: CellRequest, options: JobOptions) => Promise<T>,
-  ): Promise<T | undefined> {
+  /** Shows the run's progress and offers to stop it. Returns undefined if it was stopped. */
+  private async run(request: CellRequest): Promise<CellResult | undefined> {
     const { runButton, status } = this.controls
-    const { request } = this
     const setRunning = (isRunning: boolean): void => {
       this.isRunning = isRunning
       runButton.textContent = isRunning ? WORDS.stop : WORDS.run
@@ -145,7 +166,7 @@ export class LiveCell {
     setRunning(true)
     status.textContent = WORDS.running
     try {
-      return await job(request, {
+      return await this.kernel.ask('cell', request, {
         ...needsOf(this.lesson, request),
         onProgress: (progress) => status.replaceChildren(WORDS.searching(progress)),
       })
@@ -159,11 +180,8 @@ export class LiveCell {
   }
 }
 
-function drawGradually(picture: HTMLElement): void {
-  if (matchMedia('(prefers-reduced-motion: reduce)').matches) return
-  const { length } = JSON.parse(picture.dataset['steps']!) as readonly string[]
-  for (const row of picture.querySelectorAll<SVGElement>('[data-step]')) {
-    const delay = (Number(row.dataset['step']) - 1) * Math.min(90, DRAW_MS / length)
-    row.animate({ opacity: [0, 1] }, { delay, duration: 200, fill: 'backwards' })
-  }
+function runCellOf(lesson: Lesson, id: string): RunCell {
+  return cellsOf(lesson)
+    .filter(isRun)
+    .find((cell) => cell.id === id)!
 }

@@ -12,7 +12,7 @@ import type { CellControls } from './cellControls.ts'
 import type { LessonCells } from './lessonCells.ts'
 import { LessonRecord } from './lessonRecord.ts'
 import { askClaim, askPrediction } from './questions.ts'
-import { addSteppers } from './stepper.ts'
+import { LiveFigure } from '../figure/liveFigure.ts'
 import { WORDS } from './words.ts'
 import './lesson.css'
 
@@ -20,6 +20,7 @@ import './lesson.css'
 type WithCells = (status: HTMLElement, action: (cells: LessonCells) => unknown) => Promise<void>
 
 export async function mount(header: HTMLElement): Promise<void> {
+  const figures = [...document.querySelectorAll<HTMLElement>('figure.fig')].map((one) => new LiveFigure(one))
   const live = await loadBundle<LiveLesson>(`lessons/${header.dataset['lesson']}`)
   const warning = el('p', { className: 'storage-warning', role: 'alert' })
   const storage = new CourseStorage(live.course, (problem) => warning.replaceChildren(problem ?? ''))
@@ -63,42 +64,40 @@ export async function mount(header: HTMLElement): Promise<void> {
     section.insertBefore(start, section.querySelector(':scope > details:last-child'))
     places.set(challenge.id, section)
   }
-  for (const figure of document.querySelectorAll<HTMLElement>('figure.run')) {
-    const run = live.runs.find(({ id }) => figure.id === `run-${id}`)
-    if (run === undefined) addSteppers(figure, null)
-    else {
-      const controls = addControls(figure, run, withCells)
-      if (record.work.changed.some(({ id }) => id === run.id))
-        void withCells(controls.status, (all) => all.cell(controls).edit(false))
-      places.set(run.id, figure)
-    }
+  for (const figure of figures) {
+    const run = live.runs.find(({ id }) => figure.element.id === `run-${id}`)
+    if (run === undefined) continue
+    const controls = addControls(figure, run, withCells)
+    if (record.work.changed.some(({ id }) => id === run.id))
+      void withCells(controls.status, (all) => all.cell(controls).edit(false))
+    places.set(run.id, figure.element)
   }
   if (live.required.length > 0) header.append(progressBar(live, record, places))
   header.append(warning)
 }
 
-function addControls(figure: HTMLElement, run: LiveRun, withCells: WithCells): CellControls {
+function addControls(figure: LiveFigure, run: LiveRun, withCells: WithCells): CellControls {
   const status = el('span', { className: 'status', role: 'status' })
   const tool = (text: string, action: (cells: LessonCells) => unknown, className = 'tool') =>
     button(text, () => withCells(status, action), className)
-  const shown = [...figure.children]
-  const outputAt = shown.findIndex((one) => one.matches('.picture, .result, .output, pre.bad'))
-  const output = el('div', { className: 'out' }, ...(outputAt < 0 ? [] : shown.slice(outputAt)))
   const controls: CellControls = {
     run,
-    source: [...figure.children].filter((one) => !one.matches('figcaption')) as HTMLElement[],
-    output,
+    figure,
     status,
     runButton: tool(WORDS.run, (all) => all.cell(controls).runOrStop(), 'tool run'),
     editButton: tool(WORDS.edit, (all) => all.cell(controls).editOrReset()),
+    takeOverButton: tool(WORDS.takeOver, (all) => all.cell(controls).takeOverOrReturn(), 'take-over'),
   }
   const tools = el('div', { className: 'tools' }, controls.runButton, controls.editButton)
-  if (run.hasCluster) tools.append(tool(WORDS.openPlayer, (all) => all.cell(controls).play()))
   const { protocol } = run
   if (protocol !== null) tools.append(tool(WORDS.editProtocol, (all) => all.version(protocol, run.id)))
-  tools.append(status)
-  figure.append(tools, output)
-  addSteppers(output, (start) => withCells(status, (all) => all.cell(controls).play(start)))
+  figure.commands.append(tools)
+  figure.footer.append(status, controls.takeOverButton)
+  figure.onRun = () => {
+    controls.takeOverButton.hidden = figure.start === null
+    status.textContent = ''
+  }
+  figure.onRun()
   return controls
 }
 

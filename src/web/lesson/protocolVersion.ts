@@ -10,12 +10,10 @@ import type { CellResult } from '../kernel/messages.ts'
 import { needsOf } from '../kernel/needsOf.ts'
 import { button, el } from '../page/element.ts'
 import { loadBundle } from '../page/loadBundle.ts'
-import type { Start } from '../player/messages.ts'
 import type { LessonRecord } from './lessonRecord.ts'
 import { openDialog } from './openDialog.ts'
 import { openPlayer } from './openPlayer.ts'
-import { counterexampleIn, outputOf } from './outputOf.ts'
-import { addSteppers } from './stepper.ts'
+import { outputOf } from './outputOf.ts'
 import { WORDS } from './words.ts'
 
 export class ProtocolVersion {
@@ -165,20 +163,13 @@ export class ProtocolVersion {
     const differences = el('span', {}, change.differences.join('; ') || WORDS.same)
     const row = el('details', { className: `change is-${change.kind}` })
     row.append(el('summary', {}, el('code', {}, id), ' ', differences))
-    const play = (given: Start | undefined): Promise<void> =>
-      this.reporting(async () => {
-        const kernel = new Kernel(this.lesson, edited)
-        const request = { id, changed: [] }
-        const start =
-          given ??
-          (await kernel.ask('run', request, needsOf(this.lesson, request)).finally(() => kernel.stop()))
-        if (start !== null) await openPlayer(id, start, edited)
-      })
+    const { token, checks } = result.figure
+    const properties = checks.flatMap(({ kind, name }) => (kind === 'broken' ? [name] : []))
+    const play = (): Promise<void> => this.reporting(() => openPlayer(id, { token: token!, properties }, edited))
     row.ontoggle = () => {
       row.ontoggle = null
       row.append(...outputOf(result.output, result.problem, id))
-      addSteppers(row, play)
-      row.append(button(WORDS.openPlayer, () => play(counterexampleIn(row)), 'tool'))
+      if (token !== null) row.append(button(WORDS.openPlayer, play, 'tool'))
     }
     return row
   }

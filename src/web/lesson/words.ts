@@ -20,12 +20,8 @@ export const WORDS = {
   agrees: t('Your verdict is correct.'),
   disagrees: (verdict: string): string => t('You chose “{verdict}”.', { verdict }),
 
-  stepThrough: t('Step through'),
-  previous: t('Previous step'),
-  next: t('Next step'),
-  step: t('Step'),
-  showAll: t('Show all'),
-
+  takeOver: t('Take over'),
+  backToFigure: t('Back to the figure'),
   run: t('Run'),
   stop: t('Stop'),
   edit: t('Edit'),
@@ -50,7 +46,6 @@ export const WORDS = {
   failed: t('The cell failed'),
   stopped: t('Stopped'),
   stale: t('Edited. Run it to update the output.'),
-  noCluster: t('This cell has no cluster to play.'),
   playerTitle: (name: string): string => t('The run of {name}', { name }),
 
   play: t('Play the challenge'),

@@ -1,0 +1,109 @@
+/** Renders a cell as a figure that rests on one step. On the website, it also carries the data to play it. */
+import { t } from '../../core/base/language.ts'
+import { escapeXml } from '../../core/draw/svgParts.ts'
+import {
+  type Control,
+  changeSetting,
+  initialSetting,
+  optionsAt,
+  settingKey,
+  settingsOf,
+} from '../../lessons/format/figure/controls.ts'
+import { figureSpecOf } from '../../lessons/format/figure/figureSpec.ts'
+import { isNamed, type RunCell } from '../../lessons/format/lesson.ts'
+import { shownSource } from '../../lessons/format/setup.ts'
+import { verdictWords } from '../../lessons/notebook/figure/figureWords.ts'
+import { describeRun, recordingOf } from '../figure/describeRun.ts'
+import { toPool } from '../figure/pool.ts'
+import {
+  pictureHtml,
+  sceneBefore,
+  stepListHtml,
+  storyHtml,
+  VERDICT_CLASS,
+  verdictsHtml,
+} from '../figure/runHtml.ts'
+import type { FigureData, ShownRun } from '../figure/shownRun.ts'
+import { type ExportInput, isTask, stateOf, TRY_IT } from './exportInput.ts'
+
+/** The page's script finds each part by its class, so an empty part is present too. */
+export function figureHtml(cell: RunCell, number: string | undefined, input: ExportInput): string {
+  const title = `${input.lesson.title}: ${cell.id}`
+  const run = describeRun(cell, recordingOf(stateOf(input, cell.id)), { title })
+  const { views, timeline, commands } = run.panels
+  const rest = run.steps[run.rest]
+  const picture = rest === undefined ? '' : pictureHtml(run, rest.scene, sceneBefore(run, run.rest))
+  const isBare = picture === '' && views === '' && run.verdicts.length === 0
+  // The code that an author has left outside the setup is there to be read.
+  const showsSource = isBare || (cell.kind === 'ts' && shownSource(cell) !== '')
+  return [
+    `<figure class="fig" id="run-${escapeXml(cell.id)}">${captionHtml(cell, number, input)}`,
+    '<div class="fig-run">',
+    `<div class="fig-verdicts"><div>${verdictsHtml(run)}</div></div>`,
+    `<div class="fig-paper"><div class="fig-picture">${picture}</div></div>`,
+    `<div class="fig-story"><div>${storyHtml(run, run.rest)}</div></div>`,
+    `<div class="fig-views">${views}</div>`,
+    '</div><div class="fig-folds">',
+    fold('settings', t('Other settings'), settingsHtml(cell, input)),
+    fold('steps', t('All steps'), stepListHtml(run)),
+    fold('timeline', t('Timeline'), timeline),
+    fold('commands', cell.kind === 'ts' ? t('Code') : t('Commands'), commands, showsSource),
+    `</div>${input.isLive === true ? dataHtml(dataOf(cell, run, title, input)) : ''}</figure>`,
+  ].join('\n')
+}
+
+function captionHtml(cell: RunCell, number: string | undefined, input: ExportInput): string {
+  if (isTask(input, cell.id)) return `<figcaption>${escapeXml(t(TRY_IT))}</figcaption>`
+  const { caption } = figureSpecOf(cell)
+  const parts = [
+    number === undefined ? '' : `<span>${escapeXml(t('Figure {number}', { number }))}</span>`,
+    caption === null ? '' : escapeXml(caption),
+    // Claims and questions cite a cell by its id.
+    caption === null && isNamed(cell.id) ? `<small>${escapeXml(cell.id)}</small>` : '',
+  ].filter((part) => part !== '')
+  return parts.length === 0 ? '' : `<figcaption>${parts.join(' ')}</figcaption>`
+}
+
+function fold(name: string, summary: string, html: string, isOpen = false): string {
+  const state = html === '' ? ' hidden' : isOpen ? ' open' : ''
+  return `<details class="fig-${name}"${state}><summary>${escapeXml(summary)}</summary><div>${html}</div></details>`
+}
+
+/** A worksheet has no recordings of other settings, so its figures have no controls. */
+function controlsOf(cell: RunCell, { variants }: ExportInput): readonly Control[] {
+  return variants?.has(cell.id) === true ? figureSpecOf(cell).controls : []
+}
+
+/** Stands in for the controls where no script runs: the verdict after each change of a single control. */
+function settingsHtml(cell: RunCell, input: ExportInput): string {
+  const controls = controlsOf(cell, input)
+  const initial = initialSetting(controls)
+  const rows = controls.flatMap((control, index) =>
+    optionsAt(controls, initial, index).flatMap(({ value, label }, position) => {
+      const setting = changeSetting(controls, initial, index, value)
+      const verdict = input.variants!.get(cell.id)![settingKey(setting)]?.verdicts[0]
+      if (value === control.initial || verdict === undefined) return []
+      const option = control.kind !== 'switch' ? label : position === 0 ? t('off') : t('on')
+      const { headline, detail } = verdictWords(verdict)
+      const name = escapeXml(t('{control}: {option}', { control: control.label, option }))
+      const mark = `<b class="fig-mark ${VERDICT_CLASS[verdict.kind]}">${escapeXml(headline)}</b>`
+      return `<tr><th>${name}</th><td>${mark} ${escapeXml(detail)}</td></tr>`
+    }),
+  )
+  return rows.length === 0 ? '' : `<table>${rows.join('\n')}</table>`
+}
+
+function dataOf(cell: RunCell, written: ShownRun, title: string, input: ExportInput): FigureData {
+  const controls = controlsOf(cell, input)
+  const runs = settingsOf(controls).map((setting) => {
+    const key = settingKey(setting)
+    if (key === settingKey(initialSetting(controls))) return [key, { ...written, panels: null }] as const
+    const recording = input.variants!.get(cell.id)![key]!
+    return [key, describeRun(cell, recording, { title, setting, isCompact: true })] as const
+  })
+  return { controls, runs: Object.fromEntries(runs) }
+}
+
+function dataHtml(data: FigureData): string {
+  return `<script type="application/json">${JSON.stringify(toPool(data)).replaceAll('<', '\\u003c')}</script>`
+}

@@ -1,0 +1,121 @@
+/** Puts a cell's result into words and HTML, for the export and for a cell that a reader has run again. */
+import type { FigureRun } from '../../core/base/figure.ts'
+import type { View } from '../../core/base/view.ts'
+import { highlight } from '../../core/draw/highlight.ts'
+import { escapeXml } from '../../core/draw/svgParts.ts'
+import { viewText } from '../../core/draw/text.ts'
+import { commandsAt } from '../../lessons/format/figure/applySetting.ts'
+import type { Setting } from '../../lessons/format/figure/controls.ts'
+import type { RunCell } from '../../lessons/format/lesson.ts'
+import { setupOf, shownSource } from '../../lessons/format/setup.ts'
+import type { CellState } from '../../lessons/notebook/cellState.ts'
+import {
+  checkWords,
+  exampleWords,
+  stepSentence,
+  verdictWords,
+} from '../../lessons/notebook/figure/figureWords.ts'
+import { linesHtml } from '../html/htmlWriter.ts'
+import { viewHtml } from '../html/viewHtml.ts'
+import type { ShownRun, ShownStep } from './shownRun.ts'
+
+interface RunOptions {
+  /** Names the pictures for a screen reader. */
+  readonly title: string
+  /** Default: the cell as written. */
+  readonly setting?: Setting | undefined
+  /** Whether the timeline is text, which takes a fraction of the bytes of its SVG. */
+  readonly isCompact?: boolean
+}
+
+/** Returns the cell's recording, or one without steps if the cell has only output. */
+export function recordingOf({
+  figure,
+  output,
+  problem,
+}: Pick<CellState, 'figure' | 'output' | 'problem'>): FigureRun {
+  if (figure !== undefined) return { ...figure, problem: problem ?? figure.problem }
+  return {
+    ...{ picture: 'stage', scenes: [], steps: [], rest: 0, verdicts: [], checks: [], example: null },
+    ...{ spans: null, timeline: null, views: output === null ? [] : [output], token: null, problem },
+  }
+}
+
+export function describeRun(cell: RunCell, run: FigureRun, options: RunOptions): ShownRun {
+  const { picture, scenes, rest, spans, token, checks, timeline } = run
+  const { title, setting, isCompact = false } = options
+  const violations = checks.flatMap(({ violatedAt }) => violatedAt ?? [])
+  const timelineHtml = (view: View): string =>
+    isCompact ? `<pre class="output" tabindex="0">${escapeXml(viewText(view))}</pre>` : viewHtml(view, title)
+  return {
+    ...{ picture, scenes, rest, spans, token },
+    steps: describeSteps(cell, run),
+    verdicts: run.verdicts.map((verdict) => ({ kind: verdict.kind, ...verdictWords(verdict) })),
+    example: exampleWords(run),
+    violated: checks.flatMap(({ kind, name }) => (kind === 'broken' ? [name] : [])),
+    violatedAt: violations.length === 0 ? null : Math.min(...violations),
+    panels: {
+      views: outputHtml(run.views, run.problem, title),
+      timeline: timeline === null ? '' : timelineHtml(timeline),
+      commands: sourceHtml(cell, setting),
+    },
+  }
+}
+
+function describeSteps(cell: RunCell, run: FigureRun): ShownStep[] {
+  const names = new Set(
+    run.scenes.flatMap(({ nodes, clients }) => [...nodes, ...clients].map(({ name }) => name)),
+  )
+  const stated = run.verdicts.map(({ why }) => why)
+  return run.steps.map(({ scene, at }, index) => {
+    const checks = run.checks.map((check) => ({ ...check, ...checkWords(check, index) }))
+    const reasons = checks.flatMap(({ isViolated, why }) => (isViolated && why !== null ? [why] : []))
+    return {
+      scene,
+      at,
+      sentence: withBoldNames(stepSentence(cell, run, index), names),
+      checks: checks.map(({ text, says, kind, isViolated }) => ({
+        text,
+        says,
+        kind: isViolated ? 'broken' : kind === 'gaveUp' ? kind : 'held',
+      })),
+      reasons: [...new Set(reasons)].filter((why) => !stated.includes(why)),
+    }
+  })
+}
+
+/** A name such as `client` or `a` is also a word, so it stays plain where English grammar says that it is one. */
+function withBoldNames(sentence: string, names: ReadonlySet<string>): string {
+  const pieces = sentence.split(/(`[^`]+`|\w+(?:-\w+)*)/)
+  return pieces
+    .map((piece, i) => {
+      if (/^`.+`$/.test(piece)) return `<code>${escapeXml(piece.slice(1, -1))}</code>`
+      const followsArticle = /^(?:the|an?|each|its)$/i.test(pieces[i - 2] ?? '') && pieces[i - 1] === ' '
+      const isWord = piece === 'a' || (followsArticle && /^\D{3,}$/.test(piece))
+      return names.has(piece) && !isWord ? `<b>${escapeXml(piece)}</b>` : escapeXml(piece)
+    })
+    .join('')
+}
+
+/** Renders views, followed by the reason why their command failed. */
+export function outputHtml(views: readonly View[], problem: string | null, title: string): string {
+  const html = (view: View): string[] =>
+    view.kind === 'stack' ? view.views.flatMap(html) : [viewHtml(view, title)]
+  const failure = problem === null ? [] : [`<pre class="bad" tabindex="0">${escapeXml(problem)}</pre>`]
+  return [...views.flatMap(html), ...failure].join('\n')
+}
+
+function sourceHtml(cell: RunCell, setting: Setting | undefined): string {
+  if (cell.kind === 'scenario') return commandsHtml(setting ? commandsAt(cell, setting) : cell.commands)
+  const setup = setupOf(cell)
+  const code = (source: string): string =>
+    source === '' ? '' : `<pre class="code">${linesHtml(highlight(source, 'ts'))}</pre>`
+  const shown = code(shownSource(cell))
+  if (setup === null || shown === '') return code(setup?.source ?? '') + shown
+  return `<details class="setup"><summary>${escapeXml(setup.says)}</summary>${code(setup.source)}</details>${shown}`
+}
+
+export function commandsHtml(lines: readonly { readonly text: string }[]): string {
+  if (lines.length === 0) return ''
+  return `<pre class="commands">${lines.map(({ text }) => `<span class="dim">&gt; </span>${escapeXml(text)}`).join('\n')}</pre>`
+}

@@ -1,0 +1,64 @@
+/** Renders the parts of a figure that change with its step or its setting. A lesson's first script includes this. */
+import { t } from '../../core/base/language.ts'
+import { escapeXml } from '../../core/draw/svgParts.ts'
+import { lanesHtml } from '../html/figure/lanesHtml.ts'
+import { logsHtml } from '../html/figure/logsHtml.ts'
+import { quorumsHtml } from '../html/figure/quorumsHtml.ts'
+import { stageHtml } from '../html/figure/stageHtml.ts'
+import type { ShownRun } from './shownRun.ts'
+
+/** The class that gives each kind of verdict its color and its mark. */
+export const VERDICT_CLASS = {
+  held: 'h-good is-held',
+  broken: 'h-bad is-broken',
+  gaveUp: 'h-warn is-undecided',
+} as const
+
+export function verdictsHtml({ verdicts }: Pick<ShownRun, 'verdicts'>): string {
+  return verdicts
+    .map(
+      ({ kind, headline, detail }) =>
+        `<p class="${VERDICT_CLASS[kind]}"><b class="fig-mark">${escapeXml(headline)}</b> ${escapeXml(detail)}</p>`,
+    )
+    .join('')
+}
+
+/** Draws the scene `at`, and marks what has changed since the scene `since`. */
+export function pictureHtml({ picture, scenes, spans }: ShownRun, at: number, since: number): string {
+  if (picture === 'logs') return logsHtml(scenes, at, since)
+  if (picture === 'quorums') return quorumsHtml(scenes, at)
+  if (picture === 'lanes' && spans !== null)
+    return lanesHtml(spans, at === scenes.length - 1 ? null : scenes[at]!.timeMs)
+  return stageHtml(scenes, at)
+}
+
+/** Returns the scene in which the previous step ended. */
+export function sceneBefore({ steps }: ShownRun, index: number): number {
+  return steps[Math.max(0, index - 1)]!.scene
+}
+
+export function stepLabel({ steps }: ShownRun, index: number): string {
+  return index === 0 ? t('Before the first step') : t('Step {i} of {n}', { i: index, n: steps.length - 1 })
+}
+
+/** Renders a step's number, checks and sentence. A run that only shows a state has no number or sentence. */
+export function storyHtml(run: ShownRun, index: number): string {
+  const step = run.steps[index]
+  const hasSteps = run.steps.length > 1
+  if (step === undefined || (!hasSteps && step.checks.length === 0)) return ''
+  const checks = step.checks.map(
+    ({ kind, text, says }) =>
+      ` <span class="fig-mark ${VERDICT_CLASS[kind]}" title="${escapeXml(says)}">${escapeXml(text)}</span>`,
+  )
+  return [
+    `<p class="fig-checks"><span>${hasSteps ? escapeXml(stepLabel(run, index)) : ''}</span>${checks.join('')}</p>`,
+    hasSteps ? `<p class="fig-say">${step.sentence}</p>` : '',
+    ...step.reasons.map((reason) => `<p class="fig-reason">${escapeXml(reason)}</p>`),
+    run.example === null ? '' : `<p class="fig-example">${escapeXml(run.example)}</p>`,
+  ].join('')
+}
+
+export function stepListHtml({ steps }: ShownRun): string {
+  const items = steps.slice(1).map(({ sentence }) => `<li>${sentence}</li>`)
+  return items.length < 2 ? '' : `<ol>${items.join('')}</ol>`
+}

@@ -1,0 +1,49 @@
+/** Defines what a page needs to play a figure. Its text is already in the page's language. */
+import type { FigureRun, FigureStep, FigureVerdict } from '../../core/base/figure.ts'
+import type { Control } from '../../lessons/format/figure/controls.ts'
+
+/** The data inside a figure of the website. */
+export interface FigureData {
+  readonly controls: readonly Control[]
+  /** By `settingKey`. The run that the page opens with has null `panels`, because they are in its HTML. */
+  readonly runs: { readonly [setting: string]: Omit<ShownRun, 'panels'> & { readonly panels: Panels | null } }
+}
+
+export interface ShownRun extends Pick<FigureRun, 'picture' | 'scenes' | 'rest' | 'spans' | 'token'> {
+  readonly steps: readonly ShownStep[]
+  readonly verdicts: readonly ShownVerdict[]
+  /** Says that the run is only an example, and of what. */
+  readonly example: string | null
+  /** The properties that the run violates, which the player has to watch. */
+  readonly violated: readonly string[]
+  /** The index of the first step that violates a property, or null. */
+  readonly violatedAt: number | null
+  readonly panels: Panels
+}
+
+/** The HTML of the parts that are the same at every step. An empty part is left out. */
+export interface Panels {
+  readonly views: string
+  readonly timeline: string
+  readonly commands: string
+}
+
+export interface ShownStep extends Pick<FigureStep, 'scene' | 'at'> {
+  /** HTML, in which the names of nodes are bold. */
+  readonly sentence: string
+  readonly checks: readonly ShownCheck[]
+  /** The reasons for the violations so far, except those that a verdict gives. */
+  readonly reasons: readonly string[]
+}
+
+export interface ShownCheck {
+  readonly text: string
+  readonly says: string
+  readonly kind: FigureVerdict['kind']
+}
+
+export interface ShownVerdict {
+  readonly kind: FigureVerdict['kind']
+  readonly headline: string
+  readonly detail: string
+}

@@ -1,0 +1,169 @@
+/** Brings an exported figure to life, from the data inside it. Nothing here loads anything. */
+import { type Setting, settingKey } from '../../lessons/format/figure/controls.ts'
+import { fromPool } from '../../teaching/figure/pool.ts'
+import {
+  pictureHtml,
+  sceneBefore,
+  stepListHtml,
+  storyHtml,
+  verdictsHtml,
+} from '../../teaching/figure/runHtml.ts'
+import type { FigureData, Panels, ShownRun } from '../../teaching/figure/shownRun.ts'
+import { button, el } from '../page/element.ts'
+import type { Start } from '../player/messages.ts'
+import { ControlPanel } from './controlPanel.ts'
+import { mountStage } from './mountStage.ts'
+import { Transport } from './transport.ts'
+import './figure.css'
+
+export class LiveFigure {
+  /** Everything between the controls and the footer. */
+  readonly body: HTMLElement
+  readonly footer = el('div', 'fig-footer')
+  /** The fold that holds the cell's commands or code. */
+  readonly commands: HTMLDetailsElement
+  /** Called whenever the figure shows another run. */
+  onRun = (): void => {}
+  private readonly data: FigureData
+  private readonly written: Panels
+  private readonly panel: ControlPanel
+  private run: ShownRun
+  private transport: Transport
+  private draw: ((at: number, since: number) => void) | null = null
+
+  constructor(readonly element: HTMLElement) {
+    this.data = fromPool(JSON.parse(this.part(':scope > script').textContent!)) as FigureData
+    this.body = this.part('.fig-run')
+    this.commands = this.part('.fig-commands') as HTMLDetailsElement
+    this.written = {
+      views: this.part('.fig-views').innerHTML,
+      timeline: this.part('.fig-timeline > div').innerHTML,
+      commands: this.part('.fig-commands > div').innerHTML,
+    }
+    this.panel = new ControlPanel(this.data, () => this.showRecorded())
+    this.body.before(this.panel.row)
+    if (this.panel.grid !== null) this.part('.fig-paper').prepend(this.panel.grid)
+    for (const live of ['.fig-verdicts > div', '.fig-story > div']) this.part(live).ariaLive = 'polite'
+    if (this.data.controls.length > 0)
+      reserveHeight(this.part('.fig-verdicts'), Object.values(this.data.runs).map(verdictsHtml))
+    this.footer.append(this.foldButton('.fig-timeline'), this.foldButton('.fig-commands'))
+    this.body.after(this.footer)
+    this.run = this.recorded
+    this.transport = this.addTransport()
+    this.body.tabIndex = -1
+    this.body.onkeydown = (event) => this.press(event)
+    addEventListener('beforeprint', () => this.transport.go(this.run.rest))
+    element.classList.add('is-live')
+  }
+
+  /** The values of the controls, or undefined while they are as the author wrote them. */
+  get setting(): Setting | undefined {
+    return this.data.runs[settingKey(this.panel.setting)]!.panels === null ? undefined : this.panel.setting
+  }
+
+  /** The current step as the player opens it, or null if there is no cluster. */
+  get start(): Start | null {
+    const { token, violated, steps } = this.run
+    if (token === null) return null
+    return { token, properties: violated, at: steps[this.transport.index]?.at ?? 'end' }
+  }
+
+  pause(): void {
+    this.transport.pause()
+  }
+
+  /** Shows the run that the export recorded for the current setting. */
+  showRecorded(): void {
+    this.show(this.recorded)
+  }
+
+  show(run: ShownRun): void {
+    const { views, timeline, commands } = run.panels
+    const hadFocus = this.transport.element.contains(document.activeElement)
+    this.transport.dispose()
+    this.transport.element.remove()
+    this.run = run
+    this.draw = null
+    this.transport = this.addTransport()
+    this.part('.fig-verdicts > div').innerHTML = verdictsHtml(run)
+    this.part('.fig-views').innerHTML = views
+    this.part('.fig-commands > div').innerHTML = commands
+    this.fillFold('.fig-steps', stepListHtml(run))
+    this.fillFold('.fig-timeline', timeline)
+    this.showStep(run.rest)
+    if (run.steps.length === 0) this.part('.fig-picture').replaceChildren()
+    else this.showScene(run.steps[run.rest]!.scene)
+    if (hadFocus) this.body.focus({ preventScroll: true })
+    this.onRun()
+  }
+
+  private get recorded(): ShownRun {
+    const run = this.data.runs[settingKey(this.panel.setting)]!
+    return { ...run, panels: run.panels ?? this.written }
+  }
+
+  private part(selector: string): HTMLElement {
+    return this.element.querySelector(selector)!
+  }
+
+  private addTransport(): Transport {
+    const { run } = this
+    const story = this.part('.fig-story')
+    const transport = new Transport(run, {
+      showStep: (index) => this.showStep(index),
+      showScene: (scene) => this.showScene(scene),
+    })
+    reserveHeight(story, run.steps.length < 2 ? [] : run.steps.map((_, index) => storyHtml(run, index)))
+    story.after(transport.element)
+    return transport
+  }
+
+  private showStep(index: number): void {
+    this.part('.fig-story > div').innerHTML = storyHtml(this.run, index)
+  }
+
+  private showScene(scene: number): void {
+    this.draw ??= this.mountPicture()
+    this.draw(scene, sceneBefore(this.run, this.transport.index))
+  }
+
+  private mountPicture(): (at: number, since: number) => void {
+    const { run } = this
+    const root = el('div')
+    this.part('.fig-picture').replaceChildren(root)
+    if (run.picture === 'stage') return mountStage(root, run.scenes)
+    return (at, since) => {
+      root.innerHTML = pictureHtml(run, at, since)
+    }
+  }
+
+  /** A table or a text that has the focus scrolls with the arrow keys instead. */
+  private press(event: KeyboardEvent): void {
+    const isModified = event.altKey || event.ctrlKey || event.metaKey || event.shiftKey
+    if (isModified || (event.target as Element).closest('.fig-views')) return
+    if (this.transport.press(event.key)) event.preventDefault()
+  }
+
+  /** Replaces a fold's summary, so that the footer stays one row while the fold opens below it. */
+  private foldButton(selector: string): HTMLElement {
+    const fold = this.part(selector) as HTMLDetailsElement
+    const toggle = button(fold.firstElementChild!.textContent!, () => fold.toggleAttribute('open'), '')
+    toggle.classList.add(`${selector.slice(1)}-button`)
+    toggle.ariaExpanded = String(fold.open)
+    fold.ontoggle = () => {
+      toggle.ariaExpanded = String(fold.open)
+    }
+    return toggle
+  }
+
+  private fillFold(selector: string, html: string): void {
+    this.part(selector).hidden = html === ''
+    this.part(`${selector} > div`).innerHTML = html
+  }
+}
+
+/** Stacks invisible copies of everything that the first child of `box` can show, so that its height is fixed. */
+function reserveHeight(box: HTMLElement, contents: readonly string[]): void {
+  const copies = [...new Set(contents)].map((innerHTML) => el('div', { className: 'fig-spacer', innerHTML }))
+  box.replaceChildren(box.firstElementChild!, ...copies)
+}

@@ -1,0 +1,11 @@
+/** The text that a figure's script adds to it. */
+import { t } from '../../core/base/language.ts'
+
+export const WORDS = {
+  play: t('Play'),
+  pause: t('Pause'),
+  previous: t('Previous step'),
+  next: t('Next step'),
+  step: t('Step'),
+  option: (control: string, option: string): string => t('{control}: {option}', { control, option }),
+}
