@@ -3,6 +3,9 @@
 import { t } from '../../core/base/language.ts'
 import { lessonLabel } from '../../core/draw/lessonLinks.ts'
 import { viewText } from '../../core/draw/text.ts'
+import { figureComments, withoutFigureComments } from '../../lessons/format/figure/figureComments.ts'
+import { figureNumbers } from '../../lessons/format/figure/figureNumbers.ts'
+import { figureText } from '../../lessons/format/figure/figureSpec.ts'
 import { FORMER_HEADING } from '../../lessons/format/headings.ts'
 import {
   type Cell,
@@ -12,6 +15,7 @@ import {
   type Lesson,
   type PredictCell,
   type QuestionCell,
+  type RunCell,
   type ScenarioCell,
 } from '../../lessons/format/lesson.ts'
 import { modelAnswer } from '../../lessons/format/modelAnswer.ts'
@@ -22,6 +26,7 @@ import { VERDICT_WORDS } from '../../lessons/notebook/claimWords.ts'
 import { safeMarkdown } from '../html/safeMarkdown.ts'
 import {
   type ExportInput,
+  isTask,
   labCaption,
   partsOf,
   proofWords,
@@ -68,12 +73,13 @@ export function cellMarkdown(cell: Cell, input: ExportInput): string {
   switch (cell.kind) {
     case 'scenario': {
       const transcript = [commandsText(shownCommands(cell)), ...outputOf(cell.id, input)].join('\n\n')
-      return `${nameOf(cell.id, input)}${setupText(cell)}${fenceCode(transcript.replace(/^\n+/, ''))}`
+      return `${figureMarkdown(cell, input)}${nameOf(cell.id, input)}${setupText(cell)}${fenceCode(transcript.replace(/^\n+/, ''))}`
     }
     case 'ts': {
       const output = outputOf(cell.id, input)
-      const code = fenceCode(cell.source, 'ts')
-      return `${nameOf(cell.id, input)}${[code, ...(output.length > 0 ? [fenceCode(output.join('\n\n'))] : [])].join('\n\n')}`
+      const code = fenceCode(withoutFigureComments(cell.source), 'ts')
+      const blocks = [code, ...(output.length > 0 ? [fenceCode(output.join('\n\n'))] : [])]
+      return `${figureMarkdown(cell, input)}${nameOf(cell.id, input)}${blocks.join('\n\n')}`
     }
     case 'predict':
       return predictText(cell, input)
@@ -88,6 +94,15 @@ export function cellMarkdown(cell: Cell, input: ExportInput): string {
       return `${labCaption(cell, input)}\n\n${fenceCode(cell.expected ? `${commands}\n\n${cell.expected}` : commands)}`
     }
   }
+}
+
+/** Renders the caption and the narration that the author has written, each followed by a blank line. */
+export function figureMarkdown(cell: RunCell, { lesson }: ExportInput): string {
+  const { caption, narration } = figureComments(cell.source)
+  const number = figureNumbers(lesson).get(cell.id)
+  const label = number === undefined ? '' : `**${t('Figure {number}', { number })}** `
+  const steps = narration.map(({ text }, i) => `${i + 1}. ${figureText(cell, text)}\n`).join('')
+  return `${caption === null ? '' : `${label}${figureText(cell, caption)}\n\n`}${steps && `${steps}\n`}`
 }
 
 function commandsText(commands: readonly { readonly text: string }[]): string {
@@ -116,7 +131,7 @@ function questionText(cell: QuestionCell, { isTaskSheet }: ExportInput): string 
 }
 
 function nameOf(id: string, input: ExportInput): string {
-  if (input.isTaskSheet === true && stateOf(input, id).status === 'idle') return `${t(TRY_IT)}\n\n`
+  if (isTask(input, id)) return `${t(TRY_IT)}\n\n`
   return isNamed(id) ? `${t('Run `{id}`:', { id })}\n\n` : ''
 }
 

@@ -10,10 +10,11 @@ import { stripControls } from '../../core/draw/controlCharacters.ts'
 import { isPicture, svgFile } from '../../core/draw/svg.ts'
 import { escapeXml } from '../../core/draw/svgParts.ts'
 import { viewText } from '../../core/draw/text.ts'
+import { withoutFigureComments } from '../../lessons/format/figure/figureComments.ts'
 import { isRun, type Part, type RunCell } from '../../lessons/format/lesson.ts'
 import { safeMarkdown } from '../html/safeMarkdown.ts'
 import { type ExportInput, partsOf, stateOf } from './exportInput.ts'
-import { cellMarkdown, endMarkdown, proseMarkdown, titleMarkdown } from './exportMarkdown.ts'
+import { cellMarkdown, endMarkdown, figureMarkdown, proseMarkdown, titleMarkdown } from './exportMarkdown.ts'
 
 interface MarkdownCell {
   readonly cell_type: 'markdown'
@@ -48,7 +49,9 @@ export function exportNotebook(input: ExportInput): string {
     if (part.kind === 'prose') return markdownCell(id, proseMarkdown(part.markdown))
     if (!isRun(part.cell)) return markdownCell(id, cellMarkdown(part.cell, input))
     const hasRun = stateOf(input, part.cell.id).status !== 'idle'
-    return [codeCell(id, part.cell, input, hasRun ? ++runs : null)]
+    return [
+...markdownCell(`${i + 1}_figure`, figureMarkdown(part.cell, input)),
+ codeCell(id, part.cell, input, hasRun ? ++runs : null)]
   }
   const notebook = {
     cells: [
@@ -74,7 +77,7 @@ function markdownCell(id: string, text: string): readonly MarkdownCell[] {
 
 function codeCell(id: string, cell: RunCell, input: ExportInput, count: number | null): CodeCell {
   const { output, problem } = stateOf(input, cell.id)
-  const source = cell.kind === 'ts' ? cell.source : cell.commands.map(({ text }) => text).join('\n')
+  const source = cell.kind === 'ts' ? withoutFigureComments(cell.source) : cell.commands.map(({ text }) => text).join('\n')
   return {
     cell_type: 'code',
     id,

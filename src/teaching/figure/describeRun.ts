@@ -6,6 +6,7 @@ import { escapeXml } from '../../core/draw/svgParts.ts'
 import { viewText } from '../../core/draw/text.ts'
 import { commandsAt } from '../../lessons/format/figure/applySetting.ts'
 import type { Setting } from '../../lessons/format/figure/controls.ts'
+import { figureSpecOf } from '../../lessons/format/figure/figureSpec.ts'
 import type { RunCell } from '../../lessons/format/lesson.ts'
 import { setupOf, shownSource } from '../../lessons/format/setup.ts'
 import type { CellState } from '../../lessons/notebook/cellState.ts'
@@ -67,13 +68,16 @@ function describeSteps(cell: RunCell, run: FigureRun): ShownStep[] {
     run.scenes.flatMap(({ nodes, clients }) => [...nodes, ...clients].map(({ name }) => name)),
   )
   const stated = run.verdicts.map(({ why }) => why)
-  return run.steps.map(({ scene, at }, index) => {
+  return run.steps.map(({ scene, at, written }, index) => {
+    const sentence = stepSentence(cell, run, index)
+    // A figure of a single state has nothing to narrate, unless its author has.
+    const isSilent = run.steps.length === 1 && (written === null || sentence === figureSpecOf(cell).caption)
     const checks = run.checks.map((check) => ({ ...check, ...checkWords(check, index) }))
     const reasons = checks.flatMap(({ isViolated, why }) => (isViolated && why !== null ? [why] : []))
     return {
       scene,
       at,
-      sentence: withBoldNames(stepSentence(cell, run, index), names),
+      sentence: isSilent ? '' : withBoldNames(sentence, names),
       checks: checks.map(({ text, says, kind, isViolated }) => ({
         text,
         says,

@@ -41,18 +41,18 @@ export function stepLabel({ steps }: ShownRun, index: number): string {
   return index === 0 ? t('Before the first step') : t('Step {i} of {n}', { i: index, n: steps.length - 1 })
 }
 
-/** Renders a step's number, checks and sentence. A run that only shows a state has no number or sentence. */
+/** Renders a step's number, checks and sentence. */
 export function storyHtml(run: ShownRun, index: number): string {
   const step = run.steps[index]
-  const hasSteps = run.steps.length > 1
-  if (step === undefined || (!hasSteps && step.checks.length === 0)) return ''
+  if (step === undefined) return ''
+  const label = run.steps.length > 1 ? escapeXml(stepLabel(run, index)) : ''
   const checks = step.checks.map(
     ({ kind, text, says }) =>
       ` <span class="fig-mark ${VERDICT_CLASS[kind]}" title="${escapeXml(says)}">${escapeXml(text)}</span>`,
   )
   return [
-    `<p class="fig-checks"><span>${hasSteps ? escapeXml(stepLabel(run, index)) : ''}</span>${checks.join('')}</p>`,
-    hasSteps ? `<p class="fig-say">${step.sentence}</p>` : '',
+    label === '' && checks.length === 0 ? '' : `<p class="fig-checks"><span>${label}</span>${checks.join('')}</p>`,
+    step.sentence === '' ? '' : `<p class="fig-say">${step.sentence}</p>`,
     ...step.reasons.map((reason) => `<p class="fig-reason">${escapeXml(reason)}</p>`),
     run.example === null ? '' : `<p class="fig-example">${escapeXml(run.example)}</p>`,
   ].join('')

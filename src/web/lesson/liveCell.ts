@@ -119,9 +119,9 @@ export class LiveCell {
     const { cell } = this
     const { setting } = this.controls.figure
     if (setting === undefined || cell.kind !== 'scenario') return cell.source
-    return commandsAt(cell, setting)
-      .map(({ text }) => text)
-      .join('\n')
+    const lines = cell.source.split('\n')
+    for (const { text, line } of commandsAt(cell, setting)) lines[line - cell.line - 1] = text
+    return lines.join('\n')
   }
 
   private async reset(): Promise<void> {
