@@ -1,6 +1,6 @@
-/** The website's lessons in Chromium: the script that a page loads by itself, and the speed of its cells. */
+/** The website's lessons in Chromium: the script that a page loads by itself, and the speed of its figures and cells. */
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
@@ -15,7 +15,7 @@ import { dataScript } from '../../src/teaching/export/siteScripts.ts'
 import { htmlWriter } from '../../src/teaching/html/htmlWriter.ts'
 import { launchChromium } from '../e2e/launchChromium.ts'
 import { writeKernelPage } from '../web/kernelPage.ts'
-import { type Figures, timed } from './measure.ts'
+import { type Figures, quantile, timed } from './measure.ts'
 
 const kilobytes = (text: string | Buffer): number => gzipSync(text).length / 1000
 
@@ -30,9 +30,21 @@ async function inChromium(work: (browser: Browser, folder: string) => Promise<Fi
   }
 }
 
-/** Records the scripts that one lesson's page requests. Other lessons differ only in the script with their cells. */
+/** The lessons with the most elaborate figures, including a grid of verdicts. */
+const LESSONS = ['replication', 'two-phase-commit', 'raft-log']
+
+/** Runs in the page: the milliseconds from each click on an element until the page has been laid out again. */
+const TIME_CLICKS = `(selector) => [...document.querySelectorAll(selector)].flatMap((element) => {
+  if (!element.checkVisibility()) return []
+  const began = performance.now()
+  element.click()
+  document.body.getBoundingClientRect()
+  return [performance.now() - began]
+})`
+
+/** Records the scripts that a lesson's page requests, and then clicks through every figure and control. */
 async function firstScripts(browser: Browser, folder: string): Promise<Figures> {
-  writeFileSync(join(folder, 'course.yaml'), 'title: Bench\nlessons: [first-faults]\n')
+  writeFileSync(join(folder, 'course.yaml'), `title: Bench\nlessons: [${LESSONS.join(', ')}]\n`)
   const program = join(packageRoot(), 'cli', 'splitbrain.cjs')
   execFileSync(
     process.execPath,
@@ -44,9 +56,19 @@ async function firstScripts(browser: Browser, folder: string): Promise<Figures> 
   const page = await browser.newPage()
   const scripts: string[] = []
   page.on('request', (request) => request.resourceType() === 'script' && scripts.push(request.url()))
-  await page.goto(pathToFileURL(join(folder, 'site', '01-first-faults.html')).href)
-  await page.locator('.lesson-progress').waitFor()
-  const shared = scripts
+  const [steps, controls, data]: [number[], number[], number[]] = [[], [], []]
+  let requestsWhilePlaying = 0
+  for (const name of readdirSync(join(folder, 'site')).filter((one) => /^\d+-.*\.html$/.test(one))) {
+    await page.goto(pathToFileURL(join(folder, 'site', name)).href, { waitUntil: 'networkidle' })
+    await page.evaluate(`for (const fold of document.querySelectorAll('.answer')) fold.open = true`)
+    data.push(kilobytes((await page.locator('.fig > script').allTextContents()).join('')))
+    const loaded = scripts.length
+    const time = (selector: string): Promise<number[]> => page.evaluate(`(${TIME_CLICKS})('${selector}')`)
+    for (const selector of ['.fig-back', '.fig-back', '.fig-next']) steps.push(...(await time(selector)))
+    controls.push(...(await time('.fig-grid button, .fig-controls :is(input, button)')))
+    requestsWhilePlaying += scripts.length - loaded
+  }
+  const shared = [...new Set(scripts)]
     .filter((url) => !url.includes('/web/lessons/'))
     .reduce((sum, url) => sum + kilobytes(readFileSync(fileURLToPath(url))), 0)
   const cells = readLessons().lessons.map((lesson) =>
@@ -55,6 +77,12 @@ async function firstScripts(browser: Browser, folder: string): Promise<Figures> 
   return {
     'gzipped KB, in the largest lesson [<= 60]': shared + Math.max(...cells),
     'of which shared by all lessons': shared,
+    'the data of the figures, in the largest of three pages: gzipped KB': Math.max(...data),
+    'a step: ms at the 95th percentile [<= 50]': quantile(steps, 0.95),
+    'a step: median ms': quantile(steps, 0.5),
+    'a control: ms at the 95th percentile [<= 50]': quantile(controls, 0.95),
+    'a control: median ms': quantile(controls, 0.5),
+    'scripts loaded by steps and controls [<= 0]': requestsWhilePlaying,
     'the kernel, on the first Run: gzipped KB': kilobytes(readFileSync(join(folder, 'site/web/kernel.js'))),
   }
 }
@@ -84,7 +112,7 @@ async function cellSpeed(name: string, browser: Browser, folder: string): Promis
 }
 
 export const liveLessonRows: { readonly [name: string]: () => Promise<Figures> } = {
-  "website: a lesson's script before the first interaction": () => inChromium(firstScripts),
+  "website: a lesson's script before the first interaction, and its figures": () => inChromium(firstScripts),
   ...Object.fromEntries(
     ['exploring', 'paxos'].map((name) => [
       `website: the cells of ${name}`,

@@ -14,15 +14,27 @@ const LESSON = '01-commit.html'
 const click = (scope: Page | Locator, name: string | RegExp): Promise<void> =>
   scope.getByRole('button', { name, exact: true }).click()
 
+async function openCommands(cell: Locator): Promise<void> {
+  const toggle = cell.getByRole('button', { name: /^(?:Commands|Code)$/ })
+  if ((await toggle.getAttribute('aria-expanded')) === 'false') await toggle.click()
+}
+
+/** Returns the text of a figure's run and of its timeline. */
+async function outputOf(cell: Locator): Promise<string> {
+  return (await cell.locator('.fig-run, .fig-timeline').allTextContents()).join('')
+}
+
 /** Runs a cell, and returns the text of its output. */
 async function run(cell: Locator): Promise<string> {
+  await openCommands(cell)
   await click(cell, 'Run')
   await cell.locator('.status', { hasText: /^(?!$|Loading|Running|Searching|Edited|Stopped)/ }).waitFor()
   expect(await cell.locator('.status').textContent()).toMatch(/^Ran in|^The cell failed/)
-  return (await cell.locator('.out').textContent())!
+  return outputOf(cell)
 }
 
 async function edit(cell: Locator, text: string): Promise<void> {
+  await openCommands(cell)
   if ((await cell.getByRole('textbox').count()) === 0) await click(cell, 'Edit')
   await cell.getByRole('textbox').fill(text)
   await cell.getByText('Edited.').waitFor()
@@ -94,32 +106,16 @@ test('a drawing scrolls on a phone', async () => {
   expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390)
 })
 
-test('a timeline is stepped, and nothing moves if the reader prefers that', async () => {
-  const page = await site.open(LESSON, { reducedMotion: 'reduce', colorScheme: 'dark' })
-  const cell = page.locator('#run-happy')
-  const rows = (): Promise<string[]> =>
-    cell.locator('svg:visible [data-step]:not(.is-later)').allTextContents()
-  await run(cell)
-  const all = await rows()
-  await click(cell, 'Step through')
-  await click(cell, 'Next step')
-  expect(await page.evaluate('document.getAnimations().length')).toBe(0)
-  expect(await rows()).toEqual(['1 msbegin', '2 msprepare'])
-  expect(await cell.locator('.stepper p').textContent()).toBe('At 2 ms: rm1 receives prepare from tm.')
-  expect(await seriousViolations(page)).toEqual([])
-  await click(cell, 'Show all')
-  expect(await rows()).toEqual(all)
-})
-
 test('cells run in any order, and print what the export recorded', async () => {
   const page = await site.open(LESSON)
   await page.getByText('0 of 3 done').waitFor()
   for (const id of ['again', 'quoted', 'verdict', 'durable', 'sum']) {
     const cell = page.locator(`#run-${id}`)
-    const recorded = await cell.locator('.out').textContent()
-    expect(recorded).not.toBe('')
-    await cell.locator('.out').evaluate((output) => output.replaceChildren())
-    expect((await run(cell)).replace(/\s/g, ''), id).toBe(recorded!.replace(/\s/g, ''))
+    const recorded = await outputOf(cell)
+    expect(recorded.trim()).not.toBe('Timeline')
+    await cell
+.locator('.fig-views, .fig-picture, [aria-live]').evaluateAll((parts) => { for (const part of parts) part.replaceChildren() })
+    expect((await run(cell)).replace(/\s/g, ''), id).toBe(recorded.replace(/\s/g, ''))
   }
   const lab = page.locator('#run-real')
   expect(await lab.innerText()).toMatch(/Redis 7.0.15.*recorded zeppelin/s)
@@ -145,7 +141,7 @@ test('a cell is edited, stopped in a search, remembered and reset', async () => 
     cell,
     'cluster dual-write orders inventory\nrequest client orders place tx=t1\ndeliver place\ndeliver deduct\ndrop deducted\nrun 200ms',
   )
-  expect(await run(next)).toMatch(/violated\s*AC1/)
+  expect(await run(next)).toMatch(/AC1 violated/)
   await page.reload()
   expect(await cell.getByRole('textbox').innerText()).toContain('drop deducted')
   await click(cell, 'Reset')
@@ -154,6 +150,7 @@ test('a cell is edited, stopped in a search, remembered and reset', async () => 
 
 test('an edited protocol changes a verdict, and its mistakes are reported at their line', async () => {
   const page = await site.open(LESSON)
+  await openCommands(page.locator('#run-durable'))
   await click(page.locator('#run-durable'), 'Edit the protocol')
   const dialog = page.getByRole('dialog')
   const file = 'commit/twoPhaseCommitParticipant.ts'
@@ -173,20 +170,7 @@ test('an edited protocol changes a verdict, and its mistakes are reported at the
   await dialog.locator('svg:visible').waitFor()
   expect(await seriousViolations(page)).toEqual([])
   await click(dialog, 'Close')
-  expect(await run(page.locator('#run-durable'))).toContain('held')
-})
-
-test('a counterexample opens in the player', async () => {
-  const page = await site.open(LESSON)
-  await click(page, 'Never')
-  await click(page.locator('#run-dual'), 'Open in player')
-  await page
-    .getByRole('dialog')
-    .getByText('committed by one process and aborted by another')
-    .first()
-    .waitFor()
-  await click(page, 'Close')
-  await page.locator('iframe').waitFor({ state: 'detached' })
+  expect(await run(page.locator('#run-durable'))).toContain('AC1 holds')
 })
 
 test("a course's own protocol runs and plays, from a subfolder of a file host", async () => {
@@ -203,10 +187,10 @@ test("a course's own protocol runs and plays, from a subfolder of a file host", 
   const host = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
   const page = await site.open('02-tickets.html', {}, `${host}/class/`)
   const cell = page.locator('#run-ticket')
-  expect(await run(cell)).toMatch(/ticket 1.*state\.given \+= 1/s)
+  expect(await run(cell)).toMatch(/state\.given \+= 1.*ticket 1/s)
   expect(await cell.getByRole('button', { name: 'Edit the protocol' }).count()).toBe(0)
-  await click(cell, 'Open in player')
-  await page.getByRole('dialog').getByText('n1').first().waitFor()
+  await click(cell, 'Take over')
+  await cell.locator('.fig-player').getByText('n1').first().waitFor()
 
   const tryFetch = `fetch('${host}/probe', { mode: 'no-cors' }).then(() => 'sent', () => 'refused')`
   const worker = page.workers()[0]!

@@ -3,6 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { fromPool } from '../../src/teaching/figure/pool.ts'
 import { exportCourse } from './site.ts'
 import { SMALL_COURSE } from './smallLesson.ts'
 
@@ -43,8 +44,21 @@ test('the scripts have the cells of the worksheet', () => {
 })
 
 test('no file has an answer, a reason, a hint, a later cell or a solution', () => {
-  expect(filesWith('zeppelin')).toEqual([])
+  expect(['zeppelin', 'Zeppelin'].flatMap(filesWith)).toEqual([])
   expect(files.get('web/lessons/commit.js')).not.toMatch(/crash tm|forceVote|literal/)
+})
+
+test('the figure that answers a question has its commands, but no scene, verdict or setting', () => {
+  const figureOf = (id: string): string =>
+    new RegExp(`<figure class="fig" id="run-${id}">.*?</figure>`, 's').exec(files.get('01-commit.html')!)![0]
+  const dataOf = (id: string): unknown => fromPool(JSON.parse(/json">(.*)<\/script>/.exec(figureOf(id))![1]!))
+  expect(dataOf('happy')).toMatchObject({ runs: { '': { token: expect.any(String) } } })
+  expect(dataOf('task-1')).toEqual({
+    controls: [],
+    runs: { '': expect.objectContaining({ scenes: [], steps: [], verdicts: [], token: null }) },
+  })
+  expect(figureOf('task-1')).toContain('explore AC1 crashes=1 timeouts=0')
+  expect(figureOf('task-1')).not.toMatch(/violated|holds/)
 })
 
 test("no file has a protocol that solves an exercise, or that no lesson runs, or the instructor's path", () => {

@@ -1,4 +1,4 @@
-/** A course with one cell of each kind. Every answer, reason and hint contains the word `zeppelin`. */
+/** A course with one cell of each kind. Every answer, reason, hint and figure after the prediction contains the word `zeppelin`. */
 import type { CourseFiles } from './site.ts'
 
 const lesson = (title: string, body: string): string =>
@@ -30,7 +30,10 @@ Can one crash make two databases disagree?
 ~~~
 
 ~~~scenario id=dual
+# Figure: The zeppelin's run
+# Controls: crashes=0|1 "Zeppelin crashes"
 cluster dual-write orders inventory
+#: A zeppelin places an order.
 request client orders place tx=t1
 explore AC1 crashes=1 timeouts=0
 ~~~

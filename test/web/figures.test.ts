@@ -1,0 +1,198 @@
+/** Plays the figures of a lesson in Chromium: steps, controls, Take over, and the page without scripts. */
+import type { Locator, Page } from 'playwright-core'
+import { expect, test } from 'vitest'
+import { seriousViolations, useSite } from './site.ts'
+
+const FIGURES = `---
+title: Figures
+unit: Tools
+sources: [A paper]
+---
+
+~~~scenario id=doubt
+# Figure: One crash blocks </script> a participant
+cluster two-phase-commit tm rm1 rm2
+#: The client asks tm to commit.
+request client tm begin tx=t1
+deliver begin
+#: rm1 votes <i>yes</i>.
+deliver prepare rm1
+#: tm crashes.
+crash tm
+check NonBlocking
+#: tm comes back.
+restart tm
+~~~
+
+~~~scenario id=fsync
+# Figure: Which writes must be durable?
+# Controls: rule.forceVote "fsync before voting", crashes=0|1 "Crashes"
+cluster two-phase-commit tm rm1 open=t1 rule.forceVote=never
+request client tm begin tx=t1
+explore AC1 crashes=1
+~~~
+
+~~~scenario id=quorums
+# Controls: nodes=2|3 "Replicas", r=1..nodes "R", w=1..nodes "W"
+cluster abd s1 s2 s3 r=1 w=1
+request ann s1 put value=A
+request ann s2 get
+explore Linearizable
+~~~
+`
+
+const site = useSite({ files: { 'lessons/01-figures.md': FIGURES.replaceAll('~~~', '```') } })
+const LESSON = '01-figures.html'
+
+const click = (scope: Locator, name: string | RegExp): Promise<void> =>
+  scope.getByRole('button', { name }).click()
+const story = (figure: Locator): Promise<string> => figure.locator('.fig-story > [aria-live]').innerText()
+const verdict = (figure: Locator): Promise<string> => figure.locator('.fig-verdicts > [aria-live]').innerText()
+
+/** Opens the lesson, and collects the scripts and data that it requests once it is ready. */
+async function openLesson(options = {}): Promise<{ page: Page; requests: string[] }> {
+  const page = await site.open(LESSON, options)
+  await page.locator('.lesson-progress').waitFor()
+  await page.waitForFunction('self.splitbrain.marks')
+  const requests: string[] = []
+  page.on('request', (request) => request.resourceType() !== 'font' && requests.push(request.url()))
+  return { page, requests }
+}
+
+test('a figure rests on its violation, and steps by button, key and segment at one height', async () => {
+  const { page, requests } = await openLesson({
+    viewport: { width: 390, height: 800 },
+    reducedMotion: 'reduce',
+    colorScheme: 'dark',
+  })
+  const figure = page.locator('#run-doubt')
+  const heights = new Set<number>()
+  const expectStory = async (pattern: RegExp): Promise<void> => {
+    expect(await story(figure)).toMatch(pattern)
+    heights.add((await figure.boundingBox())!.height)
+  }
+  expect(await figure.locator('figcaption').innerText()).toBe(
+    'Figure 1.1 One crash blocks </script> a participant',
+  )
+  await expectStory(/Step 3 of 4\s+NonBlocking violated\s+tm crashes\.\s+.*rm1/)
+  expect(await figure.locator('.fig-picture').innerText()).toContain('down')
+  await click(figure, 'Previous step')
+  await expectStory(/Step 2 of 4\s+NonBlocking\s+rm1 votes <i>yes<\/i>\.$/)
+  expect(await figure.locator('.fig-picture').innerText()).not.toContain('down')
+  await page.keyboard.press('ArrowLeft')
+  await expectStory(/The client asks tm to commit/)
+  expect(await figure.locator('[aria-live] .fig-say b').allInnerTexts()).toEqual(['tm'])
+  await page.keyboard.press('ArrowRight')
+  expect(await page.evaluate('document.getAnimations().length')).toBe(0)
+  await figure.locator('.fig-segments i').last().click()
+  await expectStory(/Step 4 of 4/)
+  expect(heights.size).toBe(1)
+
+  await click(figure, 'Timeline')
+  await figure.locator('.fig-timeline svg:visible').waitFor()
+  await click(figure, 'Commands')
+  expect(await figure.locator('.commands').innerText()).toMatch(/^> cluster [^#]*restart tm$/)
+  expect(requests).toEqual([])
+  expect(await seriousViolations(page)).toEqual([])
+  expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390)
+})
+
+test('Play starts over, and stops at the last step', async () => {
+  const { page } = await openLesson()
+  await page.clock.install()
+  const figure = page.locator('#run-doubt')
+  await click(figure, 'Play')
+  expect(await story(figure)).toMatch(/Before the first step|Step 1 /)
+  await figure.getByRole('button', { name: 'Pause' }).waitFor()
+  await page.clock.runFor(60_000)
+  expect(await story(figure)).toContain('Step 4 of 4')
+  await figure.getByRole('button', { name: 'Play' }).waitFor()
+})
+
+test('a control changes the verdict, the run and the commands, and loads nothing', async () => {
+  const { page, requests } = await openLesson()
+  const figure = page.locator('#run-fsync')
+  const violated = await verdict(figure)
+  expect(violated).toMatch(/AC1 is violated in \d+ steps.*aborted.*1 crash/s)
+  await click(figure, 'Commands')
+  await figure.getByRole('switch', { name: 'fsync before voting' }).check()
+  expect(await verdict(figure)).toMatch(/AC1 holds in all [\d,]+ states.*1 crash/s)
+  expect(await story(figure)).toContain('There is no counterexample')
+  expect(await figure.locator('.commands').innerText()).not.toContain('forceVote')
+  await figure.getByRole('switch').uncheck()
+  expect(await verdict(figure)).toBe(violated)
+  await click(figure.getByRole('group', { name: 'Crashes' }), '0')
+  expect(await verdict(figure)).toContain('AC1 holds')
+  expect(await figure.locator('.commands').innerText()).toMatch(/forceVote=never.*crashes=0/s)
+
+  const quorums = page.locator('#run-quorums')
+  const marks = (): Promise<string> =>
+    quorums
+      .locator('.fig-grid button:visible')
+      .evaluateAll((cells) => cells.map((cell) => (cell.matches('.is-held') ? '+' : '-')).join(''))
+  expect(await marks()).toBe('--+' + '-++' + '+++')
+  await click(quorums, /^R: 3, W: 1/)
+  expect(await verdict(quorums)).toContain('Linearizable holds')
+  await click(quorums.getByRole('group', { name: 'Replicas' }), '2')
+  expect(await marks()).toBe('-+' + '++')
+  await quorums.getByRole('button', { name: /^R: 2, W: 1/, pressed: true }).waitFor()
+  expect(requests).toEqual([])
+  expect(await seriousViolations(page)).toEqual([])
+})
+
+test('Run and Edit start from the current setting, and Reset returns to it', async () => {
+  const { page } = await openLesson()
+  const figure = page.locator('#run-fsync')
+  await figure.getByRole('switch').check()
+  const held = await verdict(figure)
+  await click(figure, 'Commands')
+  await click(figure, 'Run')
+  await figure.getByText('Ran in').waitFor()
+  expect(await verdict(figure)).toBe(held)
+
+  await click(figure, /^Edit$/)
+  const text = await figure.getByRole('textbox').innerText()
+  expect(text).toMatch(/# Figure:.*open=t1\n/s)
+  await figure.getByRole('textbox').fill('cluster two-phase-commit tm rm1\n#: My own step.\ncrash rm1')
+  await figure.getByText('Edited.').waitFor()
+  await click(figure, 'Run')
+  await figure.getByText('Ran in').waitFor()
+  expect([await verdict(figure), await story(figure)]).toEqual(['', expect.stringContaining('My own step.')])
+  expect(await figure.getByRole('switch').count()).toBe(0)
+  await click(figure, 'Reset')
+  await figure.getByRole('switch', { checked: true }).waitFor()
+  expect(await verdict(figure)).toBe(held)
+})
+
+test('Take over opens the player in place at the current step, and there is a way back', async () => {
+  const { page } = await openLesson()
+  const figure = page.locator('#run-doubt')
+  const player = figure.locator('.fig-player')
+  await click(figure, 'Take over')
+  await player.getByText('down', { exact: true }).first().waitFor()
+  expect(await figure.locator('.fig-picture').isVisible()).toBe(false)
+  expect(await seriousViolations(page)).toEqual([])
+  await click(figure, 'Back to the figure')
+  await page.locator('iframe').waitFor({ state: 'detached' })
+  await click(figure, 'Previous step')
+  await click(figure, 'Take over')
+  await player.getByText('in doubt').first().waitFor()
+  expect(await player.getByText('down', { exact: true }).count()).toBe(0)
+})
+
+test('without scripts and in print, a figure has its picture, its steps and its other verdicts', async () => {
+  const page = await site.open(LESSON, { javaScriptEnabled: false })
+  const figure = page.locator('#run-doubt')
+  expect(await figure.innerText()).toMatch(/down.*Step 3 of 4.*tm crashes.*All steps\s+Timeline\s+Commands$/s)
+  await figure.getByText('All steps').click()
+  expect(await figure.locator('.fig-steps li:visible').count()).toBe(4)
+  await page.locator('#run-fsync').getByText('Other settings').click()
+  expect(await page.locator('#run-fsync table').innerText()).toMatch(
+    /fsync before voting: on\s+AC1 holds.*Crashes: 0\s+AC1 holds/s,
+  )
+
+  const { page: live } = await openLesson()
+  await live.emulateMedia({ media: 'print' })
+  expect(await live.locator('#run-doubt button:visible').count()).toBe(0)
+  expect(await live.locator('#run-doubt').innerText()).toContain('tm comes back.')
+})
