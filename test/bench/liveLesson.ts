@@ -31,7 +31,7 @@ async function inChromium(work: (browser: Browser, folder: string) => Promise<Fi
 }
 
 /** The lessons with the most elaborate figures, including a grid of verdicts. */
-const LESSONS = ['replication', 'two-phase-commit', 'raft-log']
+const LESSONS = ['cap', 'two-phase-commit', 'raft-log']
 
 /** Runs in the page: the milliseconds from each click on an element until the page has been laid out again. */
 const TIME_CLICKS = `(selector) => [...document.querySelectorAll(selector)].flatMap((element) => {
