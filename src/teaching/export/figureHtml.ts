@@ -17,7 +17,7 @@ import { describeRun, recordingOf } from '../figure/describeRun.ts'
 import { toPool } from '../figure/pool.ts'
 import {
   pictureHtml,
-  sceneBefore,
+  pictureWords,
   stepListHtml,
   storyHtml,
   VERDICT_CLASS,
@@ -31,8 +31,8 @@ export function figureHtml(cell: RunCell, number: string | undefined, input: Exp
   const title = `${input.lesson.title}: ${cell.id}`
   const run = describeRun(cell, recordingOf(stateOf(input, cell.id)), { title })
   const { views, timeline, commands } = run.panels
-  const rest = run.steps[run.rest]
-  const picture = rest === undefined ? '' : pictureHtml(run, rest.scene, sceneBefore(run, run.rest))
+  const picture = pictureHtml(run, run.rest)
+  const words = escapeXml(pictureWords(run, run.rest))
   const isBare = picture === '' && views === '' && run.verdicts.length === 0
   // The code that an author has left outside the setup is there to be read.
   const showsSource = isBare || (cell.kind === 'ts' && shownSource(cell) !== '')
@@ -40,7 +40,7 @@ export function figureHtml(cell: RunCell, number: string | undefined, input: Exp
     `<figure class="fig" id="run-${escapeXml(cell.id)}">${captionHtml(cell, number, input)}`,
     '<div class="fig-run">',
     `<div class="fig-verdicts"><div>${verdictsHtml(run)}</div></div>`,
-    `<div class="fig-paper"><div class="fig-picture">${picture}</div></div>`,
+    `<div class="fig-paper"><div class="fig-picture" role="img" aria-label="${words}">${picture}</div></div>`,
     `<div class="fig-story"><div>${storyHtml(run, run.rest)}</div></div>`,
     `<div class="fig-views">${views}</div>`,
     '</div><div class="fig-folds">',

@@ -52,6 +52,7 @@ export function describeRun(cell: RunCell, run: FigureRun, options: RunOptions):
     ...{ picture, scenes, rest, spans, token },
     steps: describeSteps(cell, run),
     verdicts: run.verdicts.map((verdict) => ({ kind: verdict.kind, ...verdictWords(verdict) })),
+    spanWords: spans && viewText({ kind: 'picture', picture: spans }, { width: 10_000, sentences: true }),
     example: exampleWords(run),
     violated: checks.flatMap(({ kind, name }) => (kind === 'broken' ? [name] : [])),
     violatedAt: violations.length === 0 ? null : Math.min(...violations),

@@ -5,6 +5,7 @@ import { lanesHtml } from '../html/figure/lanesHtml.ts'
 import { logsHtml } from '../html/figure/logsHtml.ts'
 import { quorumsHtml } from '../html/figure/quorumsHtml.ts'
 import { stageHtml } from '../html/figure/stageHtml.ts'
+import { sceneWords } from './sceneWords.ts'
 import type { ShownRun } from './shownRun.ts'
 
 /** The class that gives each kind of verdict its color and its mark. */
@@ -23,13 +24,21 @@ export function verdictsHtml({ verdicts }: Pick<ShownRun, 'verdicts'>): string {
     .join('')
 }
 
-/** Draws the scene `at`, and marks what has changed since the scene `since`. */
-export function pictureHtml({ picture, scenes, spans }: ShownRun, at: number, since: number): string {
-  if (picture === 'logs') return logsHtml(scenes, at, since)
+/** Draws the scene in which a step ends, and marks what the step has changed. */
+export function pictureHtml(run: ShownRun, index: number): string {
+  const { picture, scenes, spans, steps } = run
+  const at = steps[index]?.scene
+  if (at === undefined) return ''
+  if (picture === 'logs') return logsHtml(scenes, at, sceneBefore(run, index))
   if (picture === 'quorums') return quorumsHtml(scenes, at)
   if (picture === 'lanes' && spans !== null)
-    return lanesHtml(spans, at === scenes.length - 1 ? null : scenes[at]!.timeMs)
+    return lanesHtml(spans, index === steps.length - 1 ? null : scenes[at]!.timeMs)
   return stageHtml(scenes, at)
+}
+
+export function pictureWords({ scenes, steps, spanWords }: ShownRun, index: number): string {
+  const step = steps[index]
+  return spanWords ?? (step === undefined ? '' : sceneWords(scenes[step.scene]!))
 }
 
 /** Returns the scene in which the previous step ended. */

@@ -12,6 +12,8 @@ export interface FigureData {
 export interface ShownRun extends Pick<FigureRun, 'picture' | 'scenes' | 'rest' | 'spans' | 'token'> {
   readonly steps: readonly ShownStep[]
   readonly verdicts: readonly ShownVerdict[]
+  /** Describes `spans` for a screen reader. */
+  readonly spanWords: string | null
   /** Says that the run is only an example, and of what. */
   readonly example: string | null
   /** The properties that the run violates, which the player has to watch. */

@@ -3,6 +3,7 @@ import { type Setting, settingKey } from '../../lessons/format/figure/controls.t
 import { fromPool } from '../../teaching/figure/pool.ts'
 import {
   pictureHtml,
+  pictureWords,
   sceneBefore,
   stepListHtml,
   storyHtml,
@@ -29,7 +30,8 @@ export class LiveFigure {
   private readonly panel: ControlPanel
   private run: ShownRun
   private transport: Transport
-  private draw: ((at: number, since: number) => void) | null = null
+  /** Draws a step of the run. Null while the picture is the exported one. */
+  private draw: ((index: number) => void) | null = null
 
   constructor(readonly element: HTMLElement) {
     this.data = fromPool(JSON.parse(this.part(':scope > script').textContent!)) as FigureData
@@ -79,8 +81,7 @@ export class LiveFigure {
 
   show(run: ShownRun): void {
     const { views, timeline, commands } = run.panels
-    const hadFocus = this.transport.element.contains(document.activeElement)
-    this.transport.dispose()
+    this.transport.pause()
     this.transport.element.remove()
     this.run = run
     this.draw = null
@@ -91,9 +92,6 @@ export class LiveFigure {
     this.fillFold('.fig-steps', stepListHtml(run))
     this.fillFold('.fig-timeline', timeline)
     this.showStep(run.rest)
-    if (run.steps.length === 0) this.part('.fig-picture').replaceChildren()
-    else this.showScene(run.steps[run.rest]!.scene)
-    if (hadFocus) this.body.focus({ preventScroll: true })
     this.onRun()
   }
 
@@ -109,32 +107,32 @@ export class LiveFigure {
   private addTransport(): Transport {
     const { run } = this
     const story = this.part('.fig-story')
-    const transport = new Transport(run, {
-      showStep: (index) => this.showStep(index),
-      showScene: (scene) => this.showScene(scene),
-    })
+    const transport = new Transport(run, (index, previous) => this.showStep(index, previous))
     reserveHeight(story, run.steps.length < 2 ? [] : run.steps.map((_, index) => storyHtml(run, index)))
     story.after(transport.element)
     return transport
   }
 
-  private showStep(index: number): void {
+  private showStep(index: number, previous = index): void {
     this.part('.fig-story > div').innerHTML = storyHtml(this.run, index)
-  }
-
-  private showScene(scene: number): void {
-    this.draw ??= this.mountPicture()
-    this.draw(scene, sceneBefore(this.run, this.transport.index))
-  }
-
-  private mountPicture(): (at: number, since: number) => void {
-    const { run } = this
-    const root = el('div')
-    this.part('.fig-picture').replaceChildren(root)
-    if (run.picture === 'stage') return mountStage(root, run.scenes)
-    return (at, since) => {
-      root.innerHTML = pictureHtml(run, at, since)
+    this.part('.fig-picture').ariaLabel = pictureWords(this.run, index)
+    if (this.draw === null) {
+      this.draw = this.mountPicture()
+      // The stage animates a step only if it has shown the one before.
+      if (index === previous + 1) this.draw(previous)
     }
+    this.draw(index)
+  }
+
+  private mountPicture(): (index: number) => void {
+    const { run } = this
+    const root = this.part('.fig-picture')
+    if (run.picture !== 'stage' || run.steps.length === 0)
+      return (index) => {
+        root.innerHTML = pictureHtml(run, index)
+      }
+    const show = mountStage(root, run.scenes)
+    return (index) => show(run.steps[index]!.scene, sceneBefore(run, index))
   }
 
   /** A table or a text that has the focus scrolls with the arrow keys instead. */

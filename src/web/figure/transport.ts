@@ -4,17 +4,9 @@ import type { ShownRun } from '../../teaching/figure/shownRun.ts'
 import { button, el } from '../page/element.ts'
 import { WORDS } from './words.ts'
 
-/** The time that a scene lasts within a step, unless the step has so many that it would exceed `STEP_MS`. */
-const SCENE_MS = 450
-const STEP_MS = 2700
 /** Playback stays on a step for long enough to read its sentence. */
 const PAUSE_MS = 900
 const CHARACTER_MS = 35
-
-export interface StepDisplay {
-  showStep(index: number): void
-  showScene(scene: number): void
-}
 
 export class Transport {
   /** The index of the current step. */
@@ -31,7 +23,7 @@ export class Transport {
 
   constructor(
     private readonly run: ShownRun,
-    private readonly display: StepDisplay,
+    private readonly showStep: (index: number, previous: number) => void,
   ) {
     const { slider, play, back, next } = this
     this.index = run.rest
@@ -59,47 +51,28 @@ export class Transport {
   }
 
   pause(): void {
-    this.go(this.index)
-  }
-
-  /** Ends the playback without drawing anything more. */
-  dispose(): void {
     clearTimeout(this.timer)
+    this.isPlaying = false
+    this.update()
   }
 
-  /** Going one step forward passes through the step's scenes. Any other move shows where the step ends. */
   go(wanted: number, keepsPlaying = false): void {
-    if (this.last < 1) return
+    const [index, previous] = [Math.max(0, Math.min(wanted, this.last)), this.index]
     clearTimeout(this.timer)
-    const { steps } = this.run
-    const index = Math.max(0, Math.min(wanted, this.last))
-    const { scene: end, sentence } = steps[index]!
-    const isAnimated = index === this.index + 1 && !matchMedia('(prefers-reduced-motion: reduce)').matches
-    const start = isAnimated ? Math.min(steps[this.index]!.scene + 1, end) : end
-    const sceneMs = Math.min(SCENE_MS, STEP_MS / (end - start + 1))
     this.index = index
     this.hasMoved = true
     this.isPlaying = keepsPlaying && index < this.last
     this.update()
-    this.display.showStep(index)
-    const show = (scene: number): void => {
-      this.display.showScene(scene)
-      if (scene < end) this.timer = setTimeout(() => show(scene + 1), sceneMs)
-      else if (this.isPlaying)
-        this.timer = setTimeout(() => this.go(index + 1, true), PAUSE_MS + CHARACTER_MS * sentence.length)
-    }
-    show(start)
+    if (index !== previous) this.showStep(index, previous)
+    if (!this.isPlaying) return
+    const readingMs = index === 0 ? 0 : CHARACTER_MS * this.run.steps[index]!.sentence.length
+    this.timer = setTimeout(() => this.go(index + 1, true), PAUSE_MS + readingMs)
   }
 
+  /** Starts over, unless the reader has moved to a step from which the run continues. */
   private playOrPause(): void {
     if (this.isPlaying) this.pause()
-    else if (this.hasMoved && this.index < this.last) this.go(this.index + 1, true)
-    else {
-      this.go(0)
-      this.isPlaying = true
-      this.update()
-      this.timer = setTimeout(() => this.go(1, true), PAUSE_MS)
-    }
+    else this.go(this.hasMoved && this.index < this.last ? this.index + 1 : 0, true)
   }
 
   private seek({ clientX }: PointerEvent): void {

@@ -1,0 +1,36 @@
+/** Describes a scene for a screen reader, which can't use the picture. */
+import { t } from '../../core/base/language.ts'
+import { commaList, sentences } from '../../core/base/phrasing.ts'
+import type { Scene, SceneMessage, SceneNode } from '../../core/base/scene.ts'
+import { badgeOf } from '../html/figure/stage/survey.ts'
+
+export function sceneWords({ nodes, clients, messages, cuts }: Scene): string {
+  const links = cuts.map(({ from, to, isOneWay }) =>
+    isOneWay ? t("{from} can't reach {to}", { from, to }) : t('{from}–{to} cut', { from, to }),
+  )
+  return sentences([
+    ...nodes.map((node) => describe(node.name, stateOf(node))),
+    ...clients.map(({ name, request, reply }) => describe(name, [request, reply ?? t('no reply yet')])),
+    describe(t('Messages in flight'), messages.map(messageWords)),
+    describe(t('Network'), links),
+  ])
+}
+
+function describe(subject: string, parts: readonly string[]): string {
+  const facts = commaList(parts.filter((part) => part !== ''))
+  return facts === '' ? '' : t('{subject}: {facts}.', { subject, facts })
+}
+
+function stateOf(node: SceneNode): string[] {
+  const entries = (node.log ?? []).flatMap((entry) => {
+    if (entry === null) return []
+    return entry.committed === true ? t('entry {text} (committed)', { text: entry.text }) : t('entry {text}', { text: entry.text })
+  })
+  const values = node.values.map(({ column, text }) => text && `${column} ${text}`)
+  return [node.role, badgeOf(node), node.term?.text ?? '', ...values, ...entries]
+}
+
+function messageWords({ label, from, to, fate }: SceneMessage): string {
+  const message = t('{label} from {from} to {to}', { label, from, to })
+  return fate === 'lost' ? t('{message} (lost)', { message }) : message
+}
