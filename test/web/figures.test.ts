@@ -47,7 +47,8 @@ const LESSON = '01-figures.html'
 const click = (scope: Locator, name: string | RegExp): Promise<void> =>
   scope.getByRole('button', { name }).click()
 const story = (figure: Locator): Promise<string> => figure.locator('.fig-story > [aria-live]').innerText()
-const verdict = (figure: Locator): Promise<string> => figure.locator('.fig-verdicts > [aria-live]').innerText()
+const verdict = (figure: Locator): Promise<string> =>
+  figure.locator('.fig-verdicts > [aria-live]').innerText()
 
 /** Opens the lesson, and collects the scripts and data that it requests once it is ready. */
 async function openLesson(options = {}): Promise<{ page: Page; requests: string[] }> {

@@ -113,8 +113,9 @@ test('cells run in any order, and print what the export recorded', async () => {
     const cell = page.locator(`#run-${id}`)
     const recorded = await outputOf(cell)
     expect(recorded.trim()).not.toBe('Timeline')
-    await cell
-.locator('.fig-views, .fig-picture, [aria-live]').evaluateAll((parts) => { for (const part of parts) part.replaceChildren() })
+    await cell.locator('.fig-views, .fig-picture, [aria-live]').evaluateAll((parts) => {
+      for (const part of parts) part.replaceChildren()
+    })
     expect((await run(cell)).replace(/\s/g, ''), id).toBe(recorded.replace(/\s/g, ''))
   }
   const lab = page.locator('#run-real')

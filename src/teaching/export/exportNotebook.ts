@@ -50,8 +50,9 @@ export function exportNotebook(input: ExportInput): string {
     if (!isRun(part.cell)) return markdownCell(id, cellMarkdown(part.cell, input))
     const hasRun = stateOf(input, part.cell.id).status !== 'idle'
     return [
-...markdownCell(`${i + 1}_figure`, figureMarkdown(part.cell, input)),
- codeCell(id, part.cell, input, hasRun ? ++runs : null)]
+      ...markdownCell(`${i + 1}_figure`, figureMarkdown(part.cell, input)),
+      codeCell(id, part.cell, input, hasRun ? ++runs : null),
+    ]
   }
   const notebook = {
     cells: [
@@ -77,7 +78,8 @@ function markdownCell(id: string, text: string): readonly MarkdownCell[] {
 
 function codeCell(id: string, cell: RunCell, input: ExportInput, count: number | null): CodeCell {
   const { output, problem } = stateOf(input, cell.id)
-  const source = cell.kind === 'ts' ? withoutFigureComments(cell.source) : cell.commands.map(({ text }) => text).join('\n')
+  const source =
+    cell.kind === 'ts' ? withoutFigureComments(cell.source) : cell.commands.map(({ text }) => text).join('\n')
   return {
     cell_type: 'code',
     id,

@@ -4,6 +4,7 @@ import { t } from '../../core/base/language.ts'
 import { escapeXml } from '../../core/draw/svgParts.ts'
 import { currentCourse, lessonNumber } from '../../lessons/format/currentCourse.ts'
 import { citedEvidence } from '../../lessons/format/evidence.ts'
+import { figureNumbers } from '../../lessons/format/figure/figureNumbers.ts'
 import {
   type Cell,
   type ChallengeCell,
@@ -17,21 +18,13 @@ import {
 import { modelAnswer } from '../../lessons/format/modelAnswer.ts'
 import { shownOptions } from '../../lessons/format/optionOrder.ts'
 import { prerequisitesText } from '../../lessons/format/prerequisites.ts'
-import { figureNumbers } from '../../lessons/format/figure/figureNumbers.ts'
 import { VERDICT_WORDS } from '../../lessons/notebook/claimWords.ts'
 import { recordedOutput } from '../../lessons/notebook/labOutput.ts'
+import { commandsHtml, outputHtml } from '../figure/describeRun.ts'
 import { fill } from '../html/fillHtml.ts'
 import type { HtmlWriter } from '../html/htmlWriter.ts'
-import { commandsHtml, outputHtml } from '../figure/describeRun.ts'
+import { type ExportInput, labCaption, partsOf, proofWords, stateOf, VERDICT_CHOICES } from './exportInput.ts'
 import { figureHtml } from './figureHtml.ts'
-import {
-  type ExportInput,
-  labCaption,
-  partsOf,
-  proofWords,
-  stateOf,
-  VERDICT_CHOICES,
-} from './exportInput.ts'
 import { foldAnswers } from './foldAnswers.ts'
 
 interface LessonOptions {

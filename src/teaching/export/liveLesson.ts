@@ -1,7 +1,15 @@
 /** Selects what the scripts of a lesson's page need. Anyone can read it, so it has only what the page shows. */
 import { folderOf } from '../../core/protocols/index.ts'
 import { currentCourse } from '../../lessons/format/currentCourse.ts'
-import { type Cell, cellsOf, chainTo, isRun, type Lesson, type Part, type RunCell } from '../../lessons/format/lesson.ts'
+import {
+  type Cell,
+  cellsOf,
+  chainTo,
+  isRun,
+  type Lesson,
+  type Part,
+  type RunCell,
+} from '../../lessons/format/lesson.ts'
 import { mainLineOf } from '../../lessons/format/mainLine.ts'
 import { clustersIn, protocolsOf } from '../../lessons/notebook/cellChanges.ts'
 import { hintsOf } from '../../lessons/notebook/challengeHints.ts'
@@ -86,7 +94,16 @@ function bareCell(cell: Cell): Cell | null {
     case 'ts':
       return { kind: 'ts', id, line, source, expected: null, own: null, ...translationsOf(cell) }
     case 'scenario':
-      return { kind: 'scenario', id, line, source, commands: cell.commands, expected: null, own: null, ...translationsOf(cell) }
+      return {
+        kind: 'scenario',
+        id,
+        line,
+        source,
+        commands: cell.commands,
+        expected: null,
+        own: null,
+        ...translationsOf(cell),
+      }
     case 'challenge': {
       const { commands, property, steps } = cell
       const setup = commands.map(({ text }) => text).join('\n')

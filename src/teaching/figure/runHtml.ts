@@ -60,7 +60,9 @@ export function storyHtml(run: ShownRun, index: number): string {
       ` <span class="fig-mark ${VERDICT_CLASS[kind]}" title="${escapeXml(says)}">${escapeXml(text)}</span>`,
   )
   return [
-    label === '' && checks.length === 0 ? '' : `<p class="fig-checks"><span>${label}</span>${checks.join('')}</p>`,
+    label === '' && checks.length === 0
+      ? ''
+      : `<p class="fig-checks"><span>${label}</span>${checks.join('')}</p>`,
     step.sentence === '' ? '' : `<p class="fig-say">${step.sentence}</p>`,
     ...step.reasons.map((reason) => `<p class="fig-reason">${escapeXml(reason)}</p>`),
     run.example === null ? '' : `<p class="fig-example">${escapeXml(run.example)}</p>`,

@@ -24,7 +24,9 @@ function describe(subject: string, parts: readonly string[]): string {
 function stateOf(node: SceneNode): string[] {
   const entries = (node.log ?? []).flatMap((entry) => {
     if (entry === null) return []
-    return entry.committed === true ? t('entry {text} (committed)', { text: entry.text }) : t('entry {text}', { text: entry.text })
+    return entry.committed === true
+      ? t('entry {text} (committed)', { text: entry.text })
+      : t('entry {text}', { text: entry.text })
   })
   const values = node.values.map(({ column, text }) => text && `${column} ${text}`)
   return [node.role, badgeOf(node), node.term?.text ?? '', ...values, ...entries]

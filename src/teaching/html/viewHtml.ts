@@ -1,12 +1,7 @@
 /** Renders the output of a cell as HTML that adapts to the width of the window without a script. */
 
 import { t } from '../../core/base/language.ts'
-import {
-  lineText,
-  type TableCell,
-  type VerdictView,
-  type View,
-} from '../../core/base/view.ts'
+import { lineText, type TableCell, type VerdictView, type View } from '../../core/base/view.ts'
 import { fittedSvg, isPicture, SVG_STYLE } from '../../core/draw/svg.ts'
 import { escapeXml } from '../../core/draw/svgParts.ts'
 import { renderView, viewText } from '../../core/draw/text.ts'
@@ -45,9 +40,7 @@ pre.wraps{white-space:pre-wrap}
 export function viewHtml(view: View, title: string): string {
   if (view.kind === 'table') return tableHtml(view)
   if (view.kind === 'verdict')
-    return (
-      verdictHtml(view) + (view.picture === null ? '' : `\n${viewHtml(view.picture, title)}`)
-    )
+    return verdictHtml(view) + (view.picture === null ? '' : `\n${viewHtml(view.picture, title)}`)
   if (!isPicture(view)) return textHtml(view)
   const text = escapeXml(viewText(view, { width: 100 }))
   const sentences = escapeXml(viewText(view, { width: 10_000, sentences: true }))

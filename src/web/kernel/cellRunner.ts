@@ -2,10 +2,10 @@
 import type { SearchObserver, SessionInput } from '../../core/scenario/session.ts'
 import { cellsOf, chainTo, isRun, type Lesson } from '../../lessons/format/lesson.ts'
 import { applyEdits } from '../../lessons/notebook/applyEdits.ts'
+import { recordFigure } from '../../lessons/notebook/figure/recordFigure.ts'
 import { Notebook } from '../../lessons/notebook/notebook.ts'
 import type { TypeScriptRunner } from '../../lessons/notebook/notebookSteps.ts'
 import type { TypeScriptPrompt } from '../../lessons/notebook/typescriptPrompt.ts'
-import { recordFigure } from '../../lessons/notebook/figure/recordFigure.ts'
 import { recordingOf } from '../../teaching/figure/describeRun.ts'
 import type { CellRequest, CellResult } from './messages.ts'
 

@@ -1,10 +1,10 @@
 /** The plain data that a lesson's page and its kernel exchange. Each request gets one answer, in order. */
 import type { FigureRun } from '../../core/base/figure.ts'
-import type { Setting } from '../../lessons/format/figure/controls.ts'
 import type { View } from '../../core/base/view.ts'
 import type { Progress } from '../../core/scenario/session.ts'
 import type { EditedProtocol, Sources } from '../../host/protocolLoader/compiledModule.ts'
 import type { ProtocolCode } from '../../host/protocolLoader/sourcePlatform.ts'
+import type { Setting } from '../../lessons/format/figure/controls.ts'
 import type { Lesson } from '../../lessons/format/lesson.ts'
 import type { CellRun } from '../../lessons/notebook/cellChanges.ts'
 import type { ChallengeState } from '../../lessons/notebook/cellState.ts'

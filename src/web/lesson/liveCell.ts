@@ -50,7 +50,9 @@ export class LiveCell {
     figure.body.classList.remove('is-stale')
     if (result.problem === null) await this.record.finish(id)
     const outcome = result.problem !== null ? WORDS.failed : isEmpty ? WORDS.noOutput : WORDS.ran(result.ms)
-    status.textContent = needsOf(this.lesson, request).followsEdit ? `${outcome}, ${WORDS.afterEdit}` : outcome
+    status.textContent = needsOf(this.lesson, request).followsEdit
+      ? `${outcome}, ${WORDS.afterEdit}`
+      : outcome
   }
 
   /** Replaces the picture with the live player, paused at the figure's step, or brings the picture back. */

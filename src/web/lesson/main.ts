@@ -5,6 +5,7 @@
 
 import { messageOf } from '../../core/base/errors.ts'
 import type { LiveLesson, LiveRun } from '../../teaching/export/index.ts'
+import { LiveFigure } from '../figure/liveFigure.ts'
 import { button, el } from '../page/element.ts'
 import { loadBundle } from '../page/loadBundle.ts'
 import { CourseStorage } from '../storage/courseStorage.ts'
@@ -12,7 +13,6 @@ import type { CellControls } from './cellControls.ts'
 import type { LessonCells } from './lessonCells.ts'
 import { LessonRecord } from './lessonRecord.ts'
 import { askClaim, askPrediction } from './questions.ts'
-import { LiveFigure } from '../figure/liveFigure.ts'
 import { WORDS } from './words.ts'
 import './lesson.css'
 

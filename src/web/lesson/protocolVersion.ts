@@ -165,7 +165,8 @@ export class ProtocolVersion {
     row.append(el('summary', {}, el('code', {}, id), ' ', differences))
     const { token, checks } = result.figure
     const properties = checks.flatMap(({ kind, name }) => (kind === 'broken' ? [name] : []))
-    const play = (): Promise<void> => this.reporting(() => openPlayer(id, { token: token!, properties }, edited))
+    const play = (): Promise<void> =>
+      this.reporting(() => openPlayer(id, { token: token!, properties }, edited))
     row.ontoggle = () => {
       row.ontoggle = null
       row.append(...outputOf(result.output, result.problem, id))
