@@ -120,10 +120,11 @@ function readEdition(languages: readonly string[], hidesAnswers: boolean): Editi
 }
 
 /** Gives a lesson the results that its cells had in another language. */
-function withResults(lesson: Lesson, { cells: states, isTaskSheet }: ExportInput): ExportInput {
+function withResults(lesson: Lesson, results: ExportInput): ExportInput {
+  const { cells: states, isTaskSheet } = results
   const cells = cellsOf(lesson).flatMap((cell) => {
     const state = states.find((one) => one.cell.id === cell.id)
     return state === undefined ? [] : { ...state, cell }
   })
-  return isTaskSheet === true ? withoutAnswers({ lesson, cells }) : { lesson, cells }
+  return isTaskSheet === true ? withoutAnswers({ lesson, cells }) : { ...results, lesson, cells }
 }
