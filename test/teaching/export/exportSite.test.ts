@@ -93,7 +93,7 @@ test('every page has a title, a main element, one h1 and a skip link', () => {
 
 test('a wide table is keyboard-scrollable, and its empty corner is not a header', () => {
   expect(files.get('01-faults.html')).toMatch(
-    /<div class="wide" tabindex="0"><table>\n<thead>\n<tr>\n<td><\/td>\n<th>b<\/th>[\s\S]*<\/table><\/div>/,
+    /<div class="wide" tabindex="0"><table>\n<thead><tr><td><\/td><th>b<\/th>[\s\S]*<\/table><\/div>/,
   )
 })
 
