@@ -8,8 +8,8 @@ export interface Start {
   readonly token?: string
   /** Scenario commands. They must never come from a link. */
   readonly lines?: readonly string[]
-  /** Default: `end`. */
-  readonly at?: 'start' | 'end'
+  /** A number counts the steps already taken. Default: `end`. */
+  readonly at?: 'start' | 'end' | number
   /** How many client requests the engine sends by itself, each when the cluster has gone quiet. */
   readonly requests?: number
   /** The properties that the run is a counterexample for. Blocking is then reported only if it is one of them. */

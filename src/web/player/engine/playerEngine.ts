@@ -101,7 +101,8 @@ export class PlayerEngine {
     this.adoptRun()
     this.requestsLeft = start.requests ?? 0
     this.quietMs = QUIET_MS
-    if (start.at === 'start') this.playhead.seek(0)
+    const { at = 'end' } = start
+    if (at !== 'end') this.playhead.seek(at === 'start' ? 0 : at)
     return { ...this.frame(), ...(problem !== null && { problem: ellipsize(problem, 600) }) }
   }
 
