@@ -29,7 +29,9 @@ import { type ExportInput, isTask, stateOf, TRY_IT } from './exportInput.ts'
 /** The page's script finds each part by its class, so an empty part is present too. */
 export function figureHtml(cell: RunCell, number: string | undefined, input: ExportInput): string {
   const title = `${input.lesson.title}: ${cell.id}`
-  const run = describeRun(cell, recordingOf(stateOf(input, cell.id)), { title })
+  // The evidence, which has no numbers, has most of a page's timelines and few readers.
+  const isCompact = number === undefined
+  const run = describeRun(cell, recordingOf(stateOf(input, cell.id)), { title, isCompact })
   const { views, timeline, commands } = run.panels
   const picture = pictureHtml(run, run.rest)
   const words = escapeXml(pictureWords(run, run.rest))
