@@ -95,7 +95,8 @@ function withBoldNames(sentence: string, names: ReadonlySet<string>): string {
   return pieces
     .map((piece, i) => {
       if (/^`.+`$/.test(piece)) return `<code>${escapeXml(piece.slice(1, -1))}</code>`
-      const followsArticle = /^(?:the|an?|another|each|every|its|one|no)$/i.test(pieces[i - 2] ?? '') && pieces[i - 1] === ' '
+      const followsArticle =
+        /^(?:the|an?|another|each|every|its|one|no)$/i.test(pieces[i - 2] ?? '') && pieces[i - 1] === ' '
       const isWord = piece === 'a' || (followsArticle && /^\D{3,}$/.test(piece))
       return names.has(piece) && !isWord ? `<b>${escapeXml(piece)}</b>` : escapeXml(piece)
     })

@@ -47,7 +47,9 @@ export function sceneBefore({ steps }: ShownRun, index: number): number {
 }
 
 export function stepLabel({ steps }: ShownRun, index: number): string {
-  return index === 0 ? t('Before the first step') : t('Step {step} of {steps}', { step: index, steps: steps.length - 1 })
+  return index === 0
+    ? t('Before the first step')
+    : t('Step {step} of {steps}', { step: index, steps: steps.length - 1 })
 }
 
 /** Renders a step's number, checks and sentence. */

@@ -10,6 +10,7 @@ import { runLesson } from '../../../src/lessons/notebook/kernel/runLesson.ts'
 import { Notebook } from '../../../src/lessons/notebook/notebook.ts'
 import { exportHtml } from '../../../src/teaching/export/exportHtml.ts'
 import { exportMarkdown } from '../../../src/teaching/export/exportMarkdown.ts'
+import { exportNotebook } from '../../../src/teaching/export/exportNotebook.ts'
 import { exportPictures } from '../../../src/teaching/export/exportPictures.ts'
 
 const FILE = '09-two-phase-commit.md'
@@ -45,7 +46,7 @@ describe('HTML export', () => {
     expect(html.match(/class="predict"/g)).toHaveLength(
       real.cells.filter((c) => c.cell.kind === 'predict' || c.cell.kind === 'question').length,
     )
-    expect(html).toContain('held in all 75,220 states')
+    expect(html).toContain('hold in all 75,220 states')
     expect(html).toContain('For the corrected statement,')
     expect(html).not.toContain('the cells do not show it')
   })
@@ -82,6 +83,16 @@ describe('HTML export', () => {
 })
 
 describe('Markdown export', () => {
+  test('has the caption and the written narration of a figure, as Jupyter does', () => {
+    const input = small(
+      '```scenario\n# Figure: A crash\ncluster two-phase-commit\n#: tm fails.\ncrash tm\n```',
+    )
+    expect(exportMarkdown(input)).toContain('**Figure 1.1** A crash\n\n1. tm fails.\n\n```text\n> cluster')
+    expect(JSON.parse(exportNotebook(input)).cells[1].source.join('')).toBe(
+      '**Figure 1.1** A crash\n\n1. tm fails.',
+    )
+  })
+
   test('includes the commands and output of every run', () => {
     const text = exportMarkdown(real)
     for (const { cell } of real.cells)
