@@ -20,7 +20,9 @@ import './lesson.css'
 type WithCells = (status: HTMLElement, action: (cells: LessonCells) => unknown) => Promise<void>
 
 export async function mount(header: HTMLElement): Promise<void> {
-  const figures = [...document.querySelectorAll<HTMLElement>('figure.fig')].map((one) => new LiveFigure(one))
+  const figures = [...document.querySelectorAll<HTMLElement>('.fig:has(> .fig-run)')].map(
+    (one) => new LiveFigure(one),
+  )
   const live = await loadBundle<LiveLesson>(`lessons/${header.dataset['lesson']}`)
   const warning = el('p', { className: 'storage-warning', role: 'alert' })
   const storage = new CourseStorage(live.course, (problem) => warning.replaceChildren(problem ?? ''))

@@ -13,6 +13,7 @@ import { findBug } from './findBug.ts'
 import { checkSize, MAX_STEPS } from './limits.ts'
 import { outputOf, panelOf } from './panels.ts'
 import { Playhead } from './playhead.ts'
+import { previewOf } from './previewOf.ts'
 import { Recording } from './recording.ts'
 import { sceneOf } from './sceneOf.ts'
 
@@ -185,8 +186,13 @@ export class PlayerEngine {
     if (this.sent?.key.every((part, i) => part === key[i]))
       return { motion: playhead.motion(this.sent.scene.messages) }
     const scene = sceneOf(playhead, view)
+    const isNewRun = this.sent?.key[0] !== playhead
     this.sent = { scene, key }
-    return { scene, motion: playhead.motion(scene.messages) }
+    return {
+      scene,
+      motion: playhead.motion(scene.messages),
+      ...(isNewRun && { preview: previewOf(recording) }),
+    }
   }
 
   private catalog(): CatalogEntry[] {
