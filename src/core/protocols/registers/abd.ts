@@ -273,7 +273,7 @@ function checkQuorumSize(name: string, size: Json, servers: number): void {
   if (size === null || (typeof size === 'number' && Number.isInteger(size) && size >= 1 && size <= servers))
     return
   throw new RangeError(
-    `${name} is the size of a quorum, a whole number from 1 to ${servers} (the number of servers); found ${JSON.stringify(size)}`,
+    `${name} must be a whole number from 1 to ${servers}, the number of servers; found ${JSON.stringify(size)}`,
   )
 }
 

@@ -34,7 +34,7 @@ export const abdPictures: Pictures = {
       const text = shownValue(type === 'record' ? value : received?.body['value'])
       const round = `store ${String(id)} at ${type === 'record' ? self : to}`
       const vote: Vote = { round, node: self, kind: 'stored', value: text, result: `${text} stored`, quorum }
-      // If W is given, the quorum is the W servers that the coordinator waited for, whoever else stores the value.
+      // If W is given, only the servers that the coordinator waited for belong to the quorum.
       if (type === 'recorded' && typeof config['w'] === 'number')
         return [{ round, node: self, kind: 'stored', value: text }]
       if (type === 'recorded' || request === undefined) return [vote]
@@ -53,7 +53,7 @@ function acknowledgment({ self, received, before: { phase } }: NodeStep<Server>)
   return [{ round: `store ${id} at ${self}`, node: received.from, kind: 'stored', result }]
 }
 
-/** Returns the phase that a step belongs to. With R = 1, a request's query phase ends within its first step. */
+/** Returns the phase that a step belongs to. With R = 1, a query phase ends within its first step. */
 function phaseOf({ self, received, sent, before, state }: NodeStep<Server>): Server['phase'] {
   const query = sent.find(({ body }) => body.type === 'query')
   if (query === undefined || received === null || state.phase?.kind === 'query')

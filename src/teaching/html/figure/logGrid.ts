@@ -117,7 +117,8 @@ function gridHtml(logs: readonly GridLog[], columns: LogColumns, shown: number[]
   const height = longest > WRAP_AT ? 24 + 15 * Math.ceil(longest / (WRAP_AT - 3)) : 42
   const style = `--tracks:${tracks.join(' ')};--entry:${height}px`
   const rows = logs.map((log) => rowHtml(log, shown, columns.letter))
-  return `<div class="log-grid${look}${longest > SHORT ? ' log-long' : ''}" style="${style}"><small>${escapeXml(title)}</small>${headings.join('')}${rows.join('')}</div>`
+  const cells = [`<small>${escapeXml(title)}</small>`, ...headings, ...rows].join('')
+  return `<div class="log-grid${look}${longest > SHORT ? ' log-long' : ''}" style="${style}">${cells}</div>`
 }
 
 function rowHtml(log: GridLog, shown: readonly number[], letter: string): string {
@@ -131,8 +132,9 @@ function rowHtml(log: GridLog, shown: readonly number[], letter: string): string
     return `<div class="log-none${probe}">${entry === null ? '·' : ''}</div>`
   })
   const note = mood === 'down' ? `✕ ${t('down')}` : `${mood === 'leads' ? '★ ' : ''}${status}`
+  const look = escapeXml(`log-${mood} h-${hue}`)
   return [
-    `<div class="log-who log-${escapeXml(mood)} h-${escapeXml(hue)}"><b>${escapeXml(name)}</b>${escapeXml(note)}</div>`,
+    `<div class="log-who ${look}"><b>${escapeXml(name)}</b>${escapeXml(note)}</div>`,
     covered > 0
       ? `<div class="log-snapshot" style="grid-column:span ${covered}">${escapeXml(t('snapshot'))}</div>`
       : '',
@@ -148,7 +150,8 @@ function entryHtml({ text, term = null, mark, was }: GridEntry, letter: string, 
   const sign = mark === 'replaced' ? ' ~' : mark === 'lost' ? ' ✗' : ''
   const note = escapeXml(`${term === null ? '' : letter + term}${sign}`)
   const old = was !== undefined && was.length + text.length <= SHORT ? `<s>${escapeXml(was)}</s> ` : ''
-  return `<div class="log-entry h-${termHue(term ?? 1)}${look}${mark ? ` log-${escapeXml(mark)}` : ''}"><b>${old}${escapeXml(text)}</b>${note && `<small>${note}</small>`}</div>`
+  const looks = `log-entry h-${termHue(term ?? 1)}${look}${mark ? ` log-${escapeXml(mark)}` : ''}`
+  return `<div class="${looks}"><b>${old}${escapeXml(text)}</b>${note && `<small>${note}</small>`}</div>`
 }
 
 function packetHtml(packet: Packet, shown: readonly number[], letter: string): string {
@@ -159,13 +162,15 @@ function packetHtml(packet: Packet, shown: readonly number[], letter: string): s
     const entry = entries[index - start]
     if (entry) return entryHtml(entry, letter, '')
     if (index !== start - 1 || afterTerm === undefined) return ''
-    return `<div class="log-after h-${termHue(afterTerm)}">${sign}${escapeXml(t('after'))}<b>${escapeXml(letter + afterTerm)}</b></div>`
+    const text = `${escapeXml(t('after'))}<b>${escapeXml(letter + afterTerm)}</b>`
+    return `<div class="log-after h-${termHue(afterTerm)}">${sign}${text}</div>`
   })
   const place = `grid-column:${cells.findIndex(Boolean) + 2}/span ${cells.filter(Boolean).length}`
   const origin = arrives ? t('from {node}', { node: from }) : t('lost, from {node}', { node: from })
-  const who = `<div class="log-who"><b>${arrives ? '↑' : '✕'} ${escapeXml(type)}</b>${escapeXml(origin)}</div>`
+  const [arrow, look] = arrives ? ['↑', 'log-packet'] : ['✕', 'log-packet log-stuck']
+  const who = `<div class="log-who"><b>${arrow} ${escapeXml(type)}</b>${escapeXml(origin)}</div>`
   if (!cells.some(Boolean)) return who
-  return `${who}<div class="log-packet${arrives ? '' : ' log-stuck'}" style="${place}">${cells.join('')}</div>`
+  return `${who}<div class="${look}" style="${place}">${cells.join('')}</div>`
 }
 
 /** Explains the kinds of entries among `entries`, and the marks that are named. */
@@ -180,6 +185,6 @@ export function logKeyHtml(entries: readonly GridEntry[], letter: string, marks:
     [marks.includes('lost'), '<b class="h-bad">✗</b>', t('committed, then lost')],
     [term !== undefined, '', `${letter}${term}: ${names[letter.toUpperCase()] ?? t('term')} ${term}`],
   ]
-  const used = items.filter(([isUsed]) => isUsed)
-  return `<p class="legend h-plain">${used.map(([, sign, text]) => `<span>${sign}${escapeXml(text)}</span>`).join('')}</p>`
+  const used = items.flatMap(([is, sign, text]) => (is ? [`<span>${sign}${escapeXml(text)}</span>`] : []))
+  return `<p class="legend h-plain">${used.join('')}</p>`
 }

@@ -48,7 +48,8 @@ function pointsHtml({ points }: LogsPicture): string {
   const parts = points.map(
     ({ name }, p) => `<div><b>${escapeXml(name)}</b>${logGridHtml(grids[p]!, columns, focus)}</div>`,
   )
-  return `<div class="logs"><div class="log-points" style="--least:${least}px">${parts.join('')}</div>${logKeyHtml(entries, columns.letter, marks)}</div>`
+  const all = `<div class="log-points" style="--least:${least}px">${parts.join('')}</div>`
+  return `<div class="logs">${all}${logKeyHtml(entries, columns.letter, marks)}</div>`
 }
 
 function gridLog({ node, up, leads, status = '', start, entries }: NodeLog): GridLog {

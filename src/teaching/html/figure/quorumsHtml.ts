@@ -61,10 +61,11 @@ export function votesHtml(now: VotesPicture, whole = now, voters = whole.voters)
     (run) => `<div class="quorum-both" style="${height};grid-column:${run.join('/')}"></div>`,
   )
   const names = voters.map((voter, i) => `<b style="grid-area:1/${i + 2}">${escapeXml(voter)}</b>`)
+  const grid = [...names, ...rows, ...frames].join('')
   const omitted = t('Earlier rounds not shown: {n}', { n: whole.omitted })
   return [
     `<div class="quorums">${whole.omitted > 0 ? `<p class="legend">${escapeXml(omitted)}</p>` : ''}`,
-    `<div class="quorum-grid" style="--voters:${Math.max(1, voters.length)}">${[...names, ...rows, ...frames].join('')}</div>`,
+    `<div class="quorum-grid" style="--voters:${Math.max(1, voters.length)}">${grid}</div>`,
     `${overlapHtml(now, pointer)}${keyHtml(now, whole)}</div>`,
   ].join('')
 }
@@ -99,8 +100,10 @@ function runsOf(voters: readonly string[], members: readonly string[]): [from: n
 function headingHtml(round: VoteRound | undefined, final: VoteRound, pointer: string): string {
   const resultOf = ({ result, isWrong }: VoteRound): string =>
     result === null ? t('no quorum') : `${isWrong ? '✗ ' : ''}${result}`
-  const name = `<span><b data-pointer="${pointer}">${escapeXml(final.label)}</b> ${escapeXml(final.by)}</span>`
-  const result = `<em${round?.result ? '' : ' class="quorum-none"'} data-room="${escapeXml(resultOf(final))}"><span>${round ? escapeXml(resultOf(round)) : ''}</span></em>`
+  const label = `<b data-pointer="${pointer}">${escapeXml(final.label)}</b>`
+  const name = `<span>${label} ${escapeXml(final.by)}</span>`
+  const [look, text] = [round?.result ? '' : ' class="quorum-none"', round ? escapeXml(resultOf(round)) : '']
+  const result = `<em${look} data-room="${escapeXml(resultOf(final))}"><span>${text}</span></em>`
   return `<div class="quorum-heading${round ? '' : ' quorum-later'}">${name}${result}</div>`
 }
 
@@ -117,7 +120,8 @@ function overlapHtml({ overlap }: VotesPicture, pointer: string): string {
   const text = isEmpty
     ? t('no replica is in both quorums')
     : t('{nodes} in both quorums', { nodes: overlap?.voters.join(', ') ?? '' })
-  return `<p class="quorum-overlap h-${isEmpty ? 'bad' : 'warn'}">${overlap ? escapeXml(`${pointer} ${text}`.trim()) : ''}</p>`
+  const html = overlap ? escapeXml(`${pointer} ${text}`.trim()) : ''
+  return `<p class="quorum-overlap h-${isEmpty ? 'bad' : 'warn'}">${html}</p>`
 }
 
 function keyHtml({ violates }: VotesPicture, whole: VotesPicture): string {

@@ -7,7 +7,7 @@ export interface HtmlCell {
   readonly look?: 'drawn' | 'marked' | undefined
 }
 
-/** Leaves out the headings if all are empty. A wide table scrolls inside its frame, which gets the class `look`. */
+/** Leaves out the headings if all are empty. A wide table scrolls in its frame, whose class is `look`. */
 export function tableHtml(
   headings: readonly HtmlCell[],
   rows: readonly (readonly HtmlCell[])[],
