@@ -20,7 +20,7 @@ export interface Part {
 }
 
 /** With more links than this, only those that carry a message are drawn. */
-const MAX_LINKS = 30
+const MAX_LINKS = 20
 const [ARROW, CROSS, LOOP] = [
   'M1 5h8M5.5 1.5 9 5 5.5 8.5',
   'M2 2l6 6M8 2 2 8',
@@ -33,10 +33,9 @@ export function stageParts(layout: StageLayout, scene: Scene, labels: Labels, be
   const pieces = walls.flatMap((wall) => wall.pieces)
   return [
     { key: 'links', attributes: { class: 'st-links' }, html: linksHtml(layout, scene) },
-    ...pieces.map((piece, i) => {
-      const style = `${boxStyle(piece)};rotate:${(piece.angle ?? 0).toFixed(2)}rad`
-      return { key: `wall ${i} ${style}`, attributes: { class: 'st-wall h-bad', style }, html: '' }
-    }),
+    ...pieces
+      .map(boxStyle)
+      .map((style) => ({ key: style, attributes: { class: 'st-wall h-bad', style }, html: '' })),
     ...[...layout.survey.clients.keys()].map((name) => clientPart(layout, scene, name)),
     ...scene.nodes.map((node, i) => nodePart(layout, node, before.nodes[i] ?? node)),
     ...wallNames.map((label) => notePart(`name ${label.text}`, label, 'h-bad')),
@@ -74,6 +73,7 @@ function nodePart({ cards, shapes }: StageLayout, node: SceneNode, before: Scene
   const attributes = {
     class: `st-node h-${node.mood === 'down' ? 'bad' : node.hue} st-${node.mood}${changed}`,
     style: boxStyle(cards.get(node.name)!),
+    'data-node': node.name,
     title: [`${node.name} ${node.role}`.trim(), ...values].join('\n'),
   }
   return { key: `node ${node.name}`, attributes, html }
@@ -83,7 +83,7 @@ function clientPart({ cards }: StageLayout, { clients }: Scene, name: string): P
   const client = clients.find((one) => one.name === name)
   const box = cards.get(name)!
   const isAnswered = client !== undefined && client.reply !== null
-  const look = isAnswered ? `st-answered h-${client.hue === 'plain' ? 'good' : client.hue}` : 'h-plain'
+  const look = isAnswered ? `st-answered h-${client.hue}` : 'h-plain'
   const attributes = { class: `st-client ${look}`, style: boxStyle(box) }
   return { key: `client ${name}`, attributes, html: clientHtml(name, client, box.h > 50) }
 }
@@ -96,8 +96,8 @@ function lookOf({ fate, hue }: SceneMessage): string {
   return fate === 'arrives' ? `h-${hue}` : `h-bad st-stuck${fate === 'lost' ? ' st-lost' : ''}`
 }
 
-function trailPart({ messages: [first], curve, share }: Pill): Part {
-  const traveled = pathOf([curve[0], between(curve[0], curve[1], share), pointOn(curve, share)])
+function trailPart({ messages: [first], curve, reached }: Pill): Part {
+  const traveled = pathOf([curve[0], between(curve[0], curve[1], reached), pointOn(curve, reached)])
   return {
     key: `trail ${first!.id}`,
     attributes: { class: `st-trail ${lookOf(first!)}` },
@@ -112,7 +112,13 @@ export function pillPart({ messages, curve, share, box, text }: Pill): Part {
   const title = messages.map(messageText).join('\n')
   return {
     key: `message ${first.id}`,
-    attributes: { class: `st-message ${lookOf(first)}`, style: boxStyle(box) + turn, role: 'img', title },
+    attributes: {
+      class: `st-message ${lookOf(first)}`,
+      style: boxStyle(box) + turn,
+      role: 'img',
+      title,
+      'data-message': `${first.id}`,
+    },
     html: `<svg viewBox="0 0 10 10"><path d="${icon}"/></svg>${text && `<span>${escapeXml(text)}</span>`}`,
     flight: { from: curve[0], to: first.fate === 'arrives' ? curve[2] : null },
   }
