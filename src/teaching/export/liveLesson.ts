@@ -1,7 +1,15 @@
 /** Selects what the scripts of a lesson's page need. Anyone can read it, so it has only what the page shows. */
 import { folderOf } from '../../core/protocols/index.ts'
 import { currentCourse } from '../../lessons/format/currentCourse.ts'
-import { type Cell, cellsOf, chainTo, isRun, type Lesson, type Part } from '../../lessons/format/lesson.ts'
+import {
+  type Cell,
+  cellsOf,
+  chainTo,
+  isRun,
+  type Lesson,
+  type Part,
+  type RunCell,
+} from '../../lessons/format/lesson.ts'
 import { mainLineOf } from '../../lessons/format/mainLine.ts'
 import { clustersIn, protocolsOf } from '../../lessons/notebook/cellChanges.ts'
 import { hintsOf } from '../../lessons/notebook/challengeHints.ts'
@@ -25,7 +33,6 @@ export interface LiveLesson {
 
 export interface LiveRun {
   readonly id: string
-  readonly hasCluster: boolean
   /** The built-in protocol that the cell runs, which a reader can edit, or null. */
   readonly protocol: string | null
 }
@@ -56,7 +63,7 @@ export function liveLesson(input: ExportInput, writer: HtmlWriter, withheld: rea
     .map((cell): LiveRun => {
       const name = cell.kind === 'scenario' ? protocolsOf(lesson, cell).at(-1) : undefined
       const protocol = name !== undefined && folderOf(name) !== null ? name : null
-      return { id: cell.id, hasCluster: name !== undefined, protocol }
+      return { id: cell.id, protocol }
     })
   const challenges = cells
     .filter((cell) => cell.kind === 'challenge')
@@ -85,9 +92,18 @@ function bareCell(cell: Cell): Cell | null {
   const { id, line, source } = cell
   switch (cell.kind) {
     case 'ts':
-      return { kind: 'ts', id, line, source, expected: null, own: null }
+      return { kind: 'ts', id, line, source, expected: null, own: null, ...translationsOf(cell) }
     case 'scenario':
-      return { kind: 'scenario', id, line, source, commands: cell.commands, expected: null, own: null }
+      return {
+        kind: 'scenario',
+        id,
+        line,
+        source,
+        commands: cell.commands,
+        expected: null,
+        own: null,
+        ...translationsOf(cell),
+      }
     case 'challenge': {
       const { commands, property, steps } = cell
       const setup = commands.map(({ text }) => text).join('\n')
@@ -96,4 +112,9 @@ function bareCell(cell: Cell): Cell | null {
     default:
       return null
   }
+}
+
+/** A cell that a reader runs again is narrated in the page's language. */
+function translationsOf({ setupSays, figureSays }: RunCell): Pick<RunCell, 'setupSays' | 'figureSays'> {
+  return { ...(setupSays !== undefined && { setupSays }), ...(figureSays !== undefined && { figureSays }) }
 }
