@@ -7,6 +7,7 @@ import { lessonNumber } from '../../lessons/format/currentCourse.ts'
 import type { Lesson, QuestionCell } from '../../lessons/format/lesson.ts'
 import { wordCount } from '../../lessons/format/lessonMinutes.ts'
 import { takeawaysOf } from '../../lessons/format/mainLine.ts'
+import { FIGURE_STYLE } from '../figure/figureStyle.ts'
 import { type HtmlWriter, htmlWriter } from '../html/htmlWriter.ts'
 import { pageHtml } from '../html/pageHtml.ts'
 import { PAGE_STYLE } from '../html/pageStyle.ts'
@@ -137,7 +138,7 @@ h1{column-span:all;font-size:14pt;margin:0 0 2mm}h2{font-size:9.5pt;margin:1.8mm
 /** Renders a self-contained, printable page. */
 export function cheatSheetPage(sheet: CheatSheet): string {
   const body = cheatSheetHtml(sheet, htmlWriter())
-  const drawings = body.some((html) => html.includes('<figure')) ? `\n${VIEW_STYLE}` : ''
+  const drawings = body.some((html) => html.includes('<figure')) ? `\n${VIEW_STYLE}\n${FIGURE_STYLE}` : ''
   return pageHtml({
     title: sheet.title,
     head: [`<style>\n${PAGE_STYLE}${drawings}\n${PRINT_STYLE}\n${sheet.isShort ? SHORT_STYLE : ''}</style>`],
