@@ -5,6 +5,8 @@
 import { browserCheckRows } from './browserCheck.ts'
 import { checkRows } from './check.ts'
 import { exploreRows } from './explore.ts'
+import { figureControlRows } from './figureControls.ts'
+import { exportRows } from './exportSite.ts'
 import { fuzzRows } from './fuzz.ts'
 import { historyRows } from './history.ts'
 import { lessonRows } from './lessons.ts'
@@ -28,12 +30,14 @@ const rows: { readonly [name: string]: () => Figures | Promise<Figures> } = {
   ...scenarioRows,
   ...lessonRows,
   ...liveLessonRows,
+  ...exportRows,
   ...checkRows,
   ...browserCheckRows,
   ...projectRows,
   ...storeRows,
   ...watchRows,
   ...terminalRows,
+  ...figureControlRows,
   ...playerRows,
 }
 

@@ -18,7 +18,11 @@ export interface PageProps {
   readonly lesson: Lesson
   /** A number that changes whenever any cell needs to be re-rendered. */
   readonly version: number
+  /** Whether figures show their commands too. */
+  readonly showsCommands?: boolean
   readonly isOpen: (fold: string) => boolean
+  /** How far the drawings that are wider than the page have been scrolled. */
+  readonly pan?: number
   look(cell: Cell): CellProps
   end(width: number): readonly Line[]
 }
@@ -42,9 +46,9 @@ function depsOf(piece: Piece, page: PageProps, isOpen: boolean): readonly unknow
     case 'sources':
       return [page.lesson]
     case 'prose':
-      return [piece.markdown]
+      return [piece.markdown, page.pan]
     case 'cell':
-      return [page.version]
+      return [page.version, page.showsCommands]
     case 'fold':
       return [piece.title, isOpen]
     case 'older':
@@ -60,9 +64,9 @@ function drawPiece(piece: Piece, page: PageProps, isOpen: boolean, width: number
     case 'intro':
       return { lines: indentBy(1, introLines(page.lesson, room)) }
     case 'prose':
-      return { lines: indentBy(1, renderMarkdown(piece.markdown, room, 'follow')) }
+      return { lines: indentBy(1, renderMarkdown(piece.markdown, room, 'follow', page.pan ?? 0)) }
     case 'cell':
-      return cellLines(page.look(piece.cell), width - 1)
+      return cellLines({ ...page.look(piece.cell), showsCommands: page.showsCommands === true }, width - 1)
     case 'fold':
       return { lines: indentBy(1, [foldLine(piece.title, isOpen)]) }
     case 'older':

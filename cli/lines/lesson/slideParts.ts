@@ -13,6 +13,8 @@ import { setupOf, shownCommands, shownSource } from '../../../src/lessons/format
 import type { CellState } from '../../../src/lessons/notebook/cellState.ts'
 import { claimWords, VERDICT_WORDS } from '../../../src/lessons/notebook/claimWords.ts'
 import { recordedOutput, recordedWords } from '../../../src/lessons/notebook/labOutput.ts'
+import { controlLines } from '../figure/controlLines.ts'
+import { captionLines, type Figure, panelAsWritten, situationLines } from '../figure/figureLines.ts'
 import { blockLetters } from './blockLetters.ts'
 import { inlineMarkdown } from './cellParts.ts'
 import { VERDICT_STYLES } from './claimCell.ts'
@@ -33,11 +35,17 @@ export function proseBlocks(markdown: string, width: number): readonly Block[] {
   return items(parts.map((part) => renderMarkdown(part, width)))
 }
 
-/** Renders a cell before its result is revealed. */
-export function closedBlocks(cell: Cell, width: number): readonly Block[] {
+/** Renders a cell before its result is revealed. A figure shows its commands only if it has no caption. */
+export function closedBlocks(cell: Cell, figure: Figure | null, width: number): readonly Block[] {
   const source = sourceBlocks(cell, width)
+  if (figure !== null)
+    return [
+      { lines: captionLines(figure, width) },
+      { lines: cell.kind === 'ts' ? [] : situationLines(figure, width) },
+      { lines: controlLines(panelAsWritten(figure), width) },
+      ...(figure.caption === null || cell.kind === 'ts' ? source : []),
+    ]
   switch (cell.kind) {
-    case 'scenario':
     case 'lab':
       return isNamed(cell.id) ? [words(toned('dim', cell.id), width), ...source] : source
     case 'predict':
@@ -51,8 +59,7 @@ export function closedBlocks(cell: Cell, width: number): readonly Block[] {
       return [words(toned('dim', t('Interview question')), width), ...source]
     case 'claim':
       return [words(toned('dim', t('Is this true?')), width), ...source]
-    case 'ts':
-    case 'challenge':
+    default:
       return source
   }
 }

@@ -1,5 +1,7 @@
 /** Defines the pictures that show how the state of a run has changed, as data without a layout. */
-import type { Hue } from './scene.ts'
+
+/** A color of the palette. Equal terms and equal writes have the same `cN`. */
+export type Hue = 'plain' | 'good' | 'warn' | 'bad' | `c${number}`
 
 export interface StatePictureView {
   readonly kind: 'picture'
@@ -18,6 +20,8 @@ export interface NodeLog {
   readonly node: string
   readonly up: boolean
   readonly leads: boolean
+  /** The node's own description, such as `leader T2`. */
+  readonly status?: string | undefined
   /** The index of the first entry. A snapshot has replaced the earlier ones. */
   readonly start: number
   readonly entries: readonly (LogCell | null)[]

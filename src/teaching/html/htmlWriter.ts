@@ -8,9 +8,13 @@ import { currentLanguage } from '../../core/base/language.ts'
 import type { Line } from '../../core/base/view.ts'
 import { hasCjk, joinCjkHtml, joinCjkLines } from '../../core/draw/cjk.ts'
 import { stripControls } from '../../core/draw/controlCharacters.ts'
+import { drawingIn } from '../../core/draw/declared/parseDrawing.ts'
 import { highlight } from '../../core/draw/highlight.ts'
 import { escapeXml } from '../../core/draw/svgParts.ts'
+import { isAligned } from '../../core/draw/typedDrawing.ts'
 import { FORMER_HEADING, headingIds, plainHeading } from '../../lessons/format/headings.ts'
+import { drawingHtml } from './figure/drawingHtml.ts'
+import { type HtmlCell, tableHtml } from './figure/tableHtml.ts'
 
 export interface Heading {
   /** The URL fragment, without the `#`. */
@@ -36,6 +40,9 @@ const ALLOWED = new RegExp(`^</?(${ALLOWED_TAGS})>$`, 'i')
 
 /** Matches a web, email or telephone address, or a relative one, which has no scheme. */
 export const ALLOWED_URL = /^(?:(?:https?|mailto|tel):|[^:/?#]*(?:[/?#]|$))/i
+
+/** A table cell that is short and entirely bold. */
+const MARKED_CELL = /^\*\*[^*]{1,12}\*\*$/
 
 /** Maps the target of a link or image to its address on the page, or to null to render only its text. */
 export type Resolve = (href: string, kind: 'link' | 'image') => string | null
@@ -79,13 +86,28 @@ export function htmlWriter(resolve: Resolve = webLink): HtmlWriter {
           if (piece === '</summary>') return piece + foldAnchor(raw.slice(0, at).split('<summary>').at(-1)!)
           return ALLOWED.test(piece) ? piece : escapeXml(piece)
         }),
-      code: ({ text, lang }: Tokens.Code) => codeHtml(text, (lang ?? '').split(/[\s{]/)[0] ?? ''),
+      code({ text, lang }: Tokens.Code) {
+        const drawing = drawingIn({ text, lang })
+        return drawing === null ? codeHtml(text, (lang ?? '').split(/[\s{]/)[0] ?? '') : drawingHtml(drawing)
+      },
       heading({ depth, text, tokens }: Tokens.Heading) {
         const html = stripControls(this.parser.parseInline(tokens))
         const id = newId(text)
         anchors.push({ id, title: plainHeading(text) })
         if (depth === 2) headings.push({ id, html })
         return `<h${depth} id="${id}">${html}</h${depth}>\n`
+      },
+      table({ header, rows }: Tokens.Table) {
+        const cell = ({ tokens, align }: Tokens.TableCell): HtmlCell => ({
+          html: this.parser.parseInline(tokens),
+          align,
+        })
+        const marked = (one: Tokens.TableCell, column: number): HtmlCell =>
+          column > 0 && MARKED_CELL.test(one.text) ? { ...cell(one), look: 'marked' } : cell(one)
+        return `${tableHtml(
+          header.map(cell),
+          rows.map((row) => row.map(marked)),
+        )}\n`
       },
       // Chinese has no italics.
       em({ text, tokens }: Tokens.Em) {
@@ -106,14 +128,7 @@ export function htmlWriter(resolve: Resolve = webLink): HtmlWriter {
     headings,
     anchors,
     prose: (text) =>
-      withAnchorsInHeadings(joinCjkHtml(stripControls(marked.parse(text, { async: false }))))
-        .trim()
-        // Make wide tables scrollable. Only generated tags can match, because any `<table>` tag written in
-        // the lesson has been escaped.
-        .replaceAll('<table>', '<div class="wide" tabindex="0"><table>')
-        .replaceAll('</table>', '</table></div>')
-        // An empty corner cell is not a header.
-        .replace(/<th[^>]*><\/th>/g, '<td></td>'),
+      withAnchorsInHeadings(joinCjkHtml(stripControls(marked.parse(text, { async: false })))).trim(),
     inline: (text) =>
       stripControls(marked.parseInline(joinCjkLines(text).replace(/\s+/g, ' ').trim(), { async: false })),
   }
@@ -134,11 +149,6 @@ function codeHtml(text: string, language: string): string {
   return ['', 'text', 'txt'].includes(language) || isAligned(text)
     ? `<div class="wide" tabindex="0"><pre class="drawing">${html}</pre></div>\n`
     : `<pre class="code">${html}</pre>\n`
-}
-
-/** Returns whether the text has columns, lines or bars, which wrapping would scramble. */
-export function isAligned(text: string): boolean {
-  return /\S {3,}\S|[─-▟]/.test(text)
 }
 
 export function linesHtml(lines: readonly Line[]): string {

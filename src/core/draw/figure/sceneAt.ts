@@ -1,5 +1,5 @@
 /** Reduces a run at one step to the scene that is drawn, with a bound on every list and text. */
-import type { LiveMessage, LiveNode } from '../../base/liveView.ts'
+import type { LiveMessage, LiveNode, LiveView } from '../../base/liveView.ts'
 import type { Scene, SceneClient, SceneCut, SceneMessage, SceneNode } from '../../base/scene.ts'
 import { ellipsize } from '../../base/text.ts'
 import type { Body } from '../../node/node.ts'
@@ -12,18 +12,18 @@ import { messageHue, nodeHue, recordHue, toneHue } from './hues.ts'
 
 const MAX = { messages: 120, clients: 8, entries: 64, values: 12, name: 24, label: 32, value: 80 }
 
-export function sceneAt(trace: Trace, at: number): Scene {
+/** Pass a `view` to show a time between this step and the next. */
+export function sceneAt(trace: Trace, at: number, view: LiveView = liveViewOf(trace, at)): Scene {
   const world = trace.worlds[at]!
-  const { nodes, inFlight } = liveViewOf(trace, at)
+  const { nodes, inFlight } = view
   const hasRoles = new Set(nodes.map(({ role }) => role)).size > 1
   return {
     timeMs: world.timeUs / 1000,
     nodes: nodes.map((node) => sceneNode(hasRoles ? node : { ...node, role: '' })),
     clients: clientsOf(trace.model, world),
-    messages: [...inFlight.map((one) => sceneMessage(one, one.fate)), ...lostMessages(trace, at)].slice(
-      0,
-      MAX.messages,
-    ),
+    messages: [...inFlight.map((one) => sceneMessage(one, one.fate)), ...lostMessages(trace, at)]
+      .slice(0, MAX.messages)
+      .map((one) => withEntries(one, trace, at)),
     cuts: cutsOf(trace.model, world),
   }
 }
@@ -79,6 +79,23 @@ function sceneMessage(
     label: ellipsize(label, MAX.label),
     hue: messageHue(message),
     fate,
+  }
+}
+
+/** Adds the log entries of a message that is in flight, or that this step has lost. */
+function withEntries(message: SceneMessage, { model, worlds, moments }: Trace, at: number): SceneMessage {
+  const { pictures } = model.protocol
+  if (pictures?.carries === undefined) return message
+  const envelope = [...worlds[at]!.wire, moments[at - 1]?.envelope].find((one) => one?.id === message.id)
+  try {
+    const carried = envelope && pictures.carries(envelope.body)
+    if (!carried) return message
+    const entries = carried.entries.slice(0, MAX.entries)
+    const shortened = entries.map((entry) => ({ ...entry, text: ellipsize(entry.text, MAX.name) }))
+    return { ...message, carries: { ...carried, entries: shortened } }
+  } catch {
+    // A corrupted message can have any shape.
+    return message
   }
 }
 

@@ -49,12 +49,14 @@ export function surveyScenes(scenes: readonly Scene[], survey: Survey = emptySur
       survey.clients.set(name, client)
       client.nodes.add(to)
       client.request = Math.max(client.request, textPixels(`${request}: `))
-      client.reply = Math.max(client.reply, textPixels(reply ?? '…'))
+      client.reply = Math.max(client.reply, textPixels(replyText(reply)))
       addLink(survey, name, to, '')
     }
     for (const { from, to, label } of messages) addLink(survey, from, to, label)
-    for (const { from, to } of cuts) addLink(survey, from, to, '')
     const sides = new Map(nodes.map(({ name, side }) => [name, side]))
+    // A partition also cuts pairs that would never talk, such as two participants.
+    for (const { from, to } of cuts)
+      if (survey.roles.size === 1 || sides.get(from) === sides.get(to)) addLink(survey, from, to, '')
     if (cuts.length > 0) survey.splits.set([...sides.values()].join(), sides)
     const kinds = new Set(messages.map(({ from, to, label }) => [from, to, label].join()))
     survey.traffic = Math.max(survey.traffic, kinds.size)
@@ -85,8 +87,13 @@ function addNode({ roles }: Survey, node: SceneNode): void {
   const term = node.term === null ? 0 : textPixels(node.term.text) + 8
   role.heading = Math.max(role.heading, textPixels(node.name, 16) + term)
   role.badge = Math.max(role.badge, textPixels(badgeOf(node)))
-  for (const { column, text } of node.values)
-    if (textPixels(text) > textPixels(role.columns.get(column) ?? '')) role.columns.set(column, text)
+  const hasNew = node.values.some(({ column, text }) => text !== '' && !role.columns.has(column))
+  for (const { column, text } of node.values) {
+    const old = role.columns.get(column) ?? ''
+    // A new column takes its place in the node's order, rather than the last.
+    if (hasNew) role.columns.delete(column)
+    if (old !== '' || text !== '') role.columns.set(column, textPixels(text) > textPixels(old) ? text : old)
+  }
   if (node.log === null) return
   const log = node.log.reduce((width, entry) => width + entryWidth(entry?.text ?? ''), 0)
   role.log = Math.max(role.log ?? 0, log)
@@ -98,6 +105,11 @@ export function badgeOf({ mood, status, role }: SceneNode): string {
   if (mood === 'paused') return t('paused')
   if (mood === 'byzantine') return t('Byzantine')
   return status === role ? '' : status
+}
+
+/** Beside its request, a reply such as `put_ok` needn't repeat the operation. */
+export function replyText(reply: string | null): string {
+  return reply?.replace(/^\w+_ok$/, 'ok') ?? '…'
 }
 
 /** Returns the width of a log entry, with the gap after it. */
