@@ -86,7 +86,7 @@ export const specification: Specification<ToOrchestrator, FromOrchestrator, { ty
       peers.findLast(
         (_, i) => i > step && i <= called && !heard.has(`undone ${i}`) && !heard.has(`refused ${i}`),
       )
-    /** Adds the likely cause to `rule`, which the orchestrator breaks by passing over the step at `service`. */
+    /** Adds the likely cause to `rule`, which is broken by passing over the step at `service`. */
     const ruleForUnsettled = (rule: TaskRule, id: string, service: string | undefined): TaskRule => {
       if (service === undefined || requests.has(JSON.stringify(['undo', id, peers.indexOf(service)])))
         return rule

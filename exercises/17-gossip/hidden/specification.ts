@@ -115,7 +115,7 @@ export const specification: ClusterSpecification = {
     /** Whether a crash has cut the last handler short, so that its changes may or may not have survived. */
     let wasInterrupted = false
     let progressAt = 0
-    /** For each node that has heard of a change without showing it: that kind's rule, and whether it wrote anything. */
+    /** By node, the rule for a change that left its value as it was, and whether the node stored anything. */
     const unseenNews = new Map<string, { readonly rule: TaskRule; readonly hasWritten: boolean }>()
     let isLong = names.length === 2 && random.chance(0.2)
 
@@ -128,7 +128,7 @@ export const specification: ClusterSpecification = {
         .set(key, { value, covered: row.covered | covers, earlier: [...row.earlier, row.value] })
       progressAt = cluster.now
     }
-    /** Adds the likely reason why `row` gave way to an older change. A shrunk run has only the faults it needs. */
+    /** Adds the likely reason why `row` gave way to an older change. */
     const withCause = (rule: TaskRule, node: string, row: Row): TaskRule => {
       const has = (fault: string): boolean => cluster.run.trace.some(({ kind }) => kind === fault)
       const because = ({ hint }: TaskRule): TaskRule => ({ ...rule, hint })

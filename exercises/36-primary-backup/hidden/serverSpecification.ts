@@ -274,7 +274,7 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
         trial.must(
           synced === view.number && body.length <= log.length,
           shorterLogRule === rules.replace ? rules.replace : rules.ackLength,
-          `${self} acknowledged a log of length ${body.length} in ${viewText(view)}, but the primary's log has length ${log.length}`,
+          `${self} acknowledged length ${body.length} in ${viewText(view)}, but the primary's log has length ${log.length}`,
         )
         for (let length = 0; length <= body.length; length++)
           trial.done(`acknowledge ${length} entries to ${to}`)
