@@ -50,12 +50,19 @@ function decidesMeanwhile(
 }
 
 /** rm1 is in doubt when both it and tm restart, so each has to recover the ID from its disk. */
-function expectCommitRecovered(tx: string): void {
+function restartedInDoubt(tx: string): HandRun {
   const decision = { to: 'rm1', type: 'decision' }
   const run = begun({ tx }).deliverAll(decision).drop(decision)
   for (const node of ['rm1', 'tm']) run.crash(node).restart(node)
   for (let ms = 0; ms < 20_000 && !hasDecided(run, 'rm1', tx); ms += 500) run.wait(500)
-  expectAll(run, 'commit', tx, ['rm1'])
+  return run
+}
+
+function expectExactIds(): void {
+  // If even a plain ID isn't recovered, the mistake is not about IDs, and other checks explain it.
+  if (!hasDecided(restartedInDoubt('t1'), 'rm1')) return
+  for (const tx of SEPARATED_IDS)
+    withHint(participantRules.name.hint, () => expectAll(restartedInDoubt(tx), 'commit', tx, ['rm1']))
 }
 
 /** rm1 is in doubt about many transactions when either it or tm restarts, and has to decide them all. */
@@ -532,7 +539,7 @@ describe('chaos', () => {
   }, () => {
     expect(conforming(coordinator)).toHold()
     expect(conforming(participant)).toHold()
-    for (const tx of SEPARATED_IDS) withHint(participantRules.name.hint, () => expectCommitRecovered(tx))
+    expectExactIds()
   })
 
   test('agrees through loss, duplication and crashes', {

@@ -236,11 +236,18 @@ describe('chaos', () => {
     },
   }, () => {
     expect(conforming(specification)).toHold()
-    const names = [...':/ ,|.-_#'].map((mark) => `${mark}a${mark}${mark}`)
-    const run = begun(Object.fromEntries(names.map((name, place) => [name, [place]])))
-    withHint('A name can contain any separator, even at its start or end, so never split or trim it.', () =>
-      expectNodes(run.crash('ring').restart('ring'), 0, names),
-    )
+    for (const mark of ':/ ,|.-_#') {
+      const name = `${mark}a${mark}${mark}`
+      withHint('A name can contain any separator, even at its start or end, so never split or trim it.', () =>
+        expectNodes(
+          begun({ [name]: [100] })
+            .crash('ring')
+            .restart('ring'),
+          50,
+          [name],
+        ),
+      )
+    }
   })
 
   test('matches a reference model in long random runs', {
