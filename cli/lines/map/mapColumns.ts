@@ -15,7 +15,7 @@ export interface MapColumns {
 
 const MIN_COLUMN = 50
 
-/** What the units without the marked item show. The first that fits is used. */
+/** The levels of detail for units without the marked item. The first that fits is used. */
 const DETAILS = ['everything', 'lessons', 'nothing'] as const
 type Detail = (typeof DETAILS)[number]
 

@@ -55,7 +55,7 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
     /** True until the server has finished with its last input or acted on it, which proves it durable. */
     let isUnsettled = false
     let [isRestarting, isNewlySynced] = [false, false]
-    /** What the server had before its last input, while a crash leaves it open whether that input took effect. */
+    /** The server's state before its last input, if a crash may have undone that input. */
     let doubt: { readonly view: View; readonly synced: number; reported: number } | null = null
     /** The number of entries at the end of `log` that a crash may have kept the server from storing. */
     let unstored = 0

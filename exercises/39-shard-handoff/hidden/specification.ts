@@ -24,11 +24,11 @@ interface Departure {
   /** The shard as s1 sent it, or null until it has. */
   copy: Shard | null
   isInstalled: boolean
-  /** What has happened since s1 last restarted or sent `moved`: it sent `install`, and then got `installed`. */
+  /** The progress since s1 last restarted or sent `moved`: it sends `install`, and then gets `installed`. */
   progress: 'none' | 'sent' | 'installed'
 }
 
-/** What the rest of the cluster knows about a shard. */
+/** A shard, as the rest of the cluster sees it. */
 interface Track {
   readonly name: string
   phase: 'here' | 'leaving' | 'away' | 'arriving'

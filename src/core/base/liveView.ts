@@ -17,7 +17,7 @@ export interface LiveView {
   readonly inFlight: readonly LiveMessage[]
   /** The latest message that each link has recently lost to a fault that still lasts, while the run goes on. */
   readonly lost: readonly LiveMessage[]
-  /** What has happened lately, oldest first. */
+  /** The latest events, oldest first. */
   readonly events: readonly LiveEvent[]
   /** The latest outputs of each node, oldest first. They outlast a crash and any later change of state. */
   readonly outputs: readonly LiveOutput[]

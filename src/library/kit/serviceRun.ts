@@ -12,7 +12,7 @@ import type { Model } from '../../core/world/model.ts'
 import { currentRun } from './checkRun.ts'
 import { huntFailure } from './huntFailure.ts'
 
-/** What the nodes did during a period. */
+/** The nodes' use of the network and the disks during a period. */
 export interface Traffic {
   readonly ms: number
   /** The messages between nodes, and their size as JSON. */
