@@ -1,7 +1,8 @@
 /** Implements `ExerciseSession` for an answer stored in the learner's workspace. */
 import { statSync } from 'node:fs'
 import { dirname } from 'node:path'
-import type { Checker, ScenarioWalk, StoryReplay } from '../../src/exercises/check/checker.ts'
+import type { Checker } from '../../src/exercises/check/checker.ts'
+import type { ScenarioWalk, StoryReplay } from '../../src/exercises/check/walkAnswer.ts'
 import { checksVersion } from '../../src/exercises/format/checksVersion.ts'
 import type { CheckReport, CheckResult, Exercise } from '../../src/exercises/format/exercise.ts'
 import { scenariosIn } from '../../src/exercises/format/scenarioFiles.ts'

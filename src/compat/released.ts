@@ -260,9 +260,11 @@ export {
   Checker,
   type CheckOptions,
   checkExercise,
-  type ScenarioWalk as WalkedScenario,
-  type StoryReplay as RetoldAnswer,
 } from '../exercises/check/checker.ts'
+export type {
+  ScenarioWalk as WalkedScenario,
+  StoryReplay as RetoldAnswer,
+} from '../exercises/check/walkAnswer.ts'
 export { MAX_SOURCE_BYTES } from '../host/sandbox/limits.ts'
 export { checkOf, type StoryWalk as Walked } from '../library/kit/trace.ts'
 export { kitFile } from './releasedAdapters.ts'
