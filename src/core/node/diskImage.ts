@@ -12,15 +12,20 @@ class GrowingImage implements DiskImage {
   declare readonly keys: DiskImage['keys']
   declare readonly logs: DiskImage['logs']
   readonly #keys: GrowingRecord<Json>
+  #record: DiskImage['keys'] | null = null
+
+  /** All instances share one getter, because V8 turns an object with a getter of its own into a hash table. */
+  static readonly #KEYS: PropertyDescriptor = {
+    enumerable: true,
+    get(this: GrowingImage) {
+      this.#record ??= Object.fromEntries(entriesOf(this.#keys))
+      return this.#record
+    },
+  }
 
   constructor(keys: GrowingRecord<Json>, logs: DiskImage['logs']) {
     this.#keys = keys
-    let record: DiskImage['keys'] | null = null
-    const get = (): DiskImage['keys'] => {
-      record ??= Object.fromEntries(entriesOf(keys))
-      return record
-    }
-    Object.defineProperty(this, 'keys', { enumerable: true, get })
+    Object.defineProperty(this, 'keys', GrowingImage.#KEYS)
     this.logs = logs
   }
 

@@ -43,12 +43,20 @@ class UnsyncedDisk implements Disk {
   #base: readonly DiskImage[]
   #added: readonly DiskImage[]
 
+  /** All instances share one getter, because V8 turns an object with a getter of its own into a hash table. */
+  static readonly #SURVIVORS: PropertyDescriptor = {
+    enumerable: true,
+    get(this: UnsyncedDisk) {
+      return this.#list()
+    },
+  }
+
   constructor(before: Disk, effect: DiskEffect, current: DiskImage) {
     const [base, added] = #base in before ? [before.#base, before.#added] : [before.survivors, []]
     this.#base = base
     this.#added = [...added, ...tornImagesOf([before.current], effect), current]
     this.current = current
-    Object.defineProperty(this, 'survivors', { enumerable: true, get: () => this.#list() })
+    Object.defineProperty(this, 'survivors', UnsyncedDisk.#SURVIVORS)
   }
 
   #list(): readonly DiskImage[] {

@@ -50,7 +50,8 @@ export function changesDisk({ wrote }: StepRecord): boolean {
 /** A broadcast in response to another node suggests that the sender has just won an election. */
 export function seemsToWin({ choice, sent }: StepRecord): boolean {
   if (choice.kind !== 'deliver' || choice.parcel.op !== null) return false
-  return new Set(sent.flatMap(({ to, op }) => (op === null ? [to] : []))).size > 1
+  const first = sent.find(({ op }) => op === null)
+  return sent.some(({ to, op }) => op === null && to !== first!.to)
 }
 
 export function isEventful(step: StepRecord): boolean {
