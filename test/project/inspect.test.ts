@@ -54,13 +54,24 @@ test.each([
     expect(failures(await checkStore(source, 1, { only: ON_ONE, inspects: false }))).toEqual([])
 })
 
-test('a store in another language is inspected and drawn', LONG, async () => {
+/** Checks the Python store on one server, after one edit to `store.py`. */
+async function failureInPython(before: string, after: string) {
   const folder = mkdtempSync(join(tmpdir(), 'splitbrain-inspect-'))
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
   startProgram({ folder }, { template: 'python', code: 'raft' })
   const file = storeEntry(join(folder, 'project'))
-  writeFileSync(file, readFileSync(file, 'utf8').replace('"committed": self.commit_index', '$& + 1'))
-  const failed = failedIn(await checkExercise(stage(1), file, { only: ON_ONE }))
+  writeFileSync(file, readFileSync(file, 'utf8').replace(before, after))
+  return failedIn(await checkExercise(stage(1), file, { only: ON_ONE }))
+}
+
+test('a store in another language is inspected and drawn', LONG, async () => {
+  const failed = await failureInPython('"committed": self.commit_index', '$& + 1')
   expect(failed.happened).toMatch(/^WellFormed is violated at step \d+: /)
   expect(failed.scene.steps.at(-1).logs.nodes[0].status).toMatch(/term 1$/)
+})
+
+test('an exception in the inspect of a program is not blamed on the handler before it', LONG, async () => {
+  const { happened, place } = await failureInPython('"value": e["command"]', '"value": e["missing"]')
+  expect(happened).toMatch(/^inspect failed on n1: KeyError: 'missing'/)
+  expect(place).toMatch(/^store\.py:\d+/)
 })

@@ -121,7 +121,10 @@ export class LockstepStore {
     const answer = this.#runGuarded(event, ctx.self, () => {
       const replica = this.#replica(server, 0)
       replica.at = null
-      const answer = parseAnswer(replica.process.exchange(JSON.stringify(event)))
+      if (event.event === 'start') replica.isInspected = server === SPARE
+      const line = JSON.stringify(replica.isInspected ? { ...event, inspect: true } : event)
+      const answer = parseAnswer(replica.process.exchange(line))
+      replica.description = answer.description
       if (event.event !== 'start') return answer
       replica.inspects = answer.inspects === true
       // Output is shown only for the ordinary node's steps, and must not pile up until then.
@@ -140,6 +143,8 @@ export class LockstepStore {
       if (replica.inspects === false) return null
       if (id !== null) this.#history.restore(replica, id)
       if (!replica.inspects) return null
+      replica.isInspected = true
+      if (id === null && replica.description != null) return { description: replica.description, error: null }
       const line = replica.process.exchange(JSON.stringify(INSPECT))
       // The next step must not be credited with what `inspect` printed.
       if (id !== null) replica.process.takeOutput()

@@ -15,6 +15,10 @@ export interface Replica {
   at: string | null
   /** Whether its latest start offered to answer `inspect`. */
   inspects?: boolean
+  /** Whether it has been inspected since that start, so that it will probably be inspected again. */
+  isInspected?: boolean
+  /** The description that came with its latest answer to an in-place twin, if any. */
+  description?: unknown
 }
 
 export interface Step extends Answer {

@@ -71,6 +71,7 @@ type Context struct {
 	now     float64
 	random  *rand.Rand
 	effects []byte
+	hasSent bool
 	reports bool
 	ran     []string
 }
@@ -111,6 +112,7 @@ func (ctx *Context) add(effect ...any) {
 		ctx.effects = append(ctx.effects, ',')
 	}
 	ctx.effects = append(ctx.effects, encode(effect)...)
+	ctx.hasSent = ctx.hasSent || effect[0] == "send" || effect[0] == "reply"
 	ctx.recordCalls()
 }
 
@@ -246,7 +248,7 @@ type lockstepEvent struct {
 	Now                           float64
 	Peers                         []string
 	Config                        Config
-	Report                        bool
+	Report, Inspect               bool
 	Op, Body                      json.RawMessage
 	Disk                          struct {
 		Keys map[string]json.RawMessage
@@ -271,6 +273,9 @@ func (p *process) answer(line []byte) (answer []byte) {
 	if _, inspects := p.handlers.(inspectable); inspects && event.Event == "start" {
 		answer = append(answer, `,"inspects":true`...)
 	}
+	if event.Inspect && (event.Event == "start" || p.ctx.hasSent) {
+		answer = append(answer, earlyDescription(p.handlers)...)
+	}
 	if reporter, canReport := p.handlers.(interface{ Report() any }); canReport && p.ctx.reports {
 		answer = append(append(answer, `,"state":`...), encode(reporter.Report())...)
 	}
@@ -290,6 +295,12 @@ func describe(handlers Handlers) *Description {
 	return description
 }
 
+// earlyDescription saves the round trip of an inspect event. If Inspect panics, that event still comes.
+func earlyDescription(handlers Handlers) []byte {
+	defer func() { _ = recover() }()
+	return append([]byte(`,"description":`), encode(describe(handlers))...)
+}
+
 func (p *process) handle(event lockstepEvent) {
 	if event.Event == "start" {
 		p.ctx = &Context{Self: event.Self, Peers: event.Peers, Config: event.Config, now: event.Now}
@@ -298,7 +309,7 @@ func (p *process) handle(event lockstepEvent) {
 		p.handlers = p.start(p.ctx)
 		return
 	}
-	p.ctx.now, p.ctx.effects, p.ctx.ran = event.Now, p.ctx.effects[:0], nil
+	p.ctx.now, p.ctx.effects, p.ctx.ran, p.ctx.hasSent = event.Now, p.ctx.effects[:0], nil, false
 	if event.Event == "timer" {
 		p.handlers.OnTimer(event.Timer, event.Arg)
 		return

@@ -42,10 +42,13 @@ class Context:
         )
         self.disk = Disk(self, start["disk"])
         self._now = start["now"]
-        self._random = random.Random(f"{self.name} {self._now}")
+        self._seed = f"{self.name} {self._now}"
+        self._random = None  # Seeding takes longer than the rest of a start, so it waits for the first pick.
         self._effects = []
+        self._has_sent = False
 
     def send(self, to, body):
+        self._has_sent = True
         self._add("send", to, body)
 
     def broadcast(self, body):
@@ -55,6 +58,7 @@ class Context:
     def reply(self, caller, body):
         if isinstance(caller, Message):
             caller = caller.caller
+        self._has_sent = True
         self._add("reply", caller["from"], caller["op"], body)
 
     def arm(self, timer, ms, arg=None):
@@ -68,6 +72,7 @@ class Context:
         return self._now
 
     def pick(self, options):
+        self._random = self._random or random.Random(self._seed)
         return self._random.choice(options)
 
     def output(self, body):
@@ -105,7 +110,7 @@ class Disk:
         self._logs.setdefault(log, []).append(self._store("append", log, record))
 
     def records(self, log):
-        return [json.loads(text) for text in self._logs.get(log, [])]
+        return json.loads(f"[{','.join(self._logs.get(log, []))}]")
 
     def logs(self):
         return sorted(log for log, records in self._logs.items() if records)
@@ -150,11 +155,14 @@ def run(store_class):
                 ctx._effects = []
                 more = f',"description":{_describe(store.inspect())}'
             else:
-                ctx._now, ctx._effects = event["now"], []
+                ctx._now, ctx._effects, ctx._has_sent = event["now"], [], False
                 _dispatch(store, event)
             sys.settrace(None)
+            effects = ",".join(ctx._effects)
+            if "inspect" in event and (event["event"] == "start" or ctx._has_sent):
+                more += _early_description(store)
             report = f',"state":{_encode(_state_of(store))},"ran":{_encode(list(ran))}' if reports else ""
-            answer = f'{{"effects":[{",".join(ctx._effects)}]{report}{more}}}'
+            answer = f'{{"effects":[{effects}]{report}{more}}}'
         except (Exception, SystemExit) as error:
             sys.settrace(None)
             message = f"{type(error).__name__}: {error}"
@@ -162,6 +170,14 @@ def run(store_class):
         sys.stderr.flush()
         answers.write(answer.encode() + b"\n")
         answers.flush()
+
+
+def _early_description(store):
+    """Saves the round trip of an `inspect` event. If `inspect` fails, that event still comes, and reports it."""
+    try:
+        return f',"description":{_describe(store.inspect())}'
+    except (Exception, SystemExit):
+        return ""
 
 
 def _dispatch(store, event):

@@ -7,7 +7,11 @@ export const FIRST_ANSWER_MS = 30_000
 export const MAX_ANSWER_BYTES: number = 256 * 1024 * 1024
 
 /** Each field is JSON. */
-export type ProgramEvent = { readonly now: number } & (
+export type ProgramEvent = {
+  readonly now: number
+  /** Invites a `description` in the answer, which saves the round trip of an `inspect` event. */
+  readonly inspect?: true
+} & (
   | {
       readonly event: 'start'
       readonly self: string
@@ -34,7 +38,7 @@ export interface Answer {
   readonly effects: readonly ProgramEffect[]
   readonly state: object
   readonly ran: readonly string[]
-  /** Whether the program answers the event `inspect`, and that answer's description. */
+  /** Whether the program answers the event `inspect`, and its description of the state after this event. */
   readonly inspects?: boolean
   readonly description?: unknown
   /** Set if the handler threw, in which case there are no effects. */
