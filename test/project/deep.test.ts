@@ -44,7 +44,12 @@ describe('a deep check', { timeout: 300_000 }, () => {
 })
 
 describe('a pass', () => {
-  function passText(n: number, last: Partial<CheckResult> = {}, rest: Partial<CheckReport> = {}): string {
+  function passText(
+    n: number,
+    last: Partial<CheckResult> = {},
+    rest: Partial<CheckReport> = {},
+    keys = false,
+  ): string {
     const exercise = stage(n)
     const passed = exercise.checks.map((one): CheckResult => ({ ...skippedResult(one), verdict: 'passed' }))
     const report: CheckReport = {
@@ -60,7 +65,7 @@ describe('a pass', () => {
       checks: passed.with(-1, { ...passed.at(-1)!, ...last }),
       ...rest,
     }
-    const plainly = { width: 200, ascii: false, aloud: false, brief: false, keys: false }
+    const plainly = { width: 200, ascii: false, aloud: false, brief: false, keys }
     return reportLines(report, { ...plainly, hints: 0, next: [], exercise })
       .map(lineText)
       .join('\n')
@@ -78,6 +83,10 @@ describe('a pass', () => {
     expect(passText(2)).toContain('project check --stage 2 --deep')
     expect(passText(2, {}, { deep: 'finished' })).not.toContain('deep')
     expect(passText(2, {}, { deep: 'stopped' })).toContain('the deep check, which was stopped')
+  })
+
+  test('puts its offers first on the screen, and starts a line with the command', () => {
+    expect(passText(4, {}, {}, true)).toMatch(/Go further[\s\S]*runs:\n +\S.* --deep\n +Not shown/)
   })
 
   test('shows a warning with its trace', () => {

@@ -103,7 +103,7 @@ function steppedLines(
     ...title,
     ...above,
     ...failurePanes(check, cursor, paneWidth, Math.max(4, panes)),
-    ...(logsFit ? [...logs, ...below] : [...below, ...logs]),
+    ...(logsFit ? [...logs, ...below] : [...below, ...(logs.length > 0 ? [plain(''), ...logs] : [])]),
     ...(isCut ? renderLabelled('Happened', sentence(check.happened, check), options) : []),
   ]
 }

@@ -5,7 +5,7 @@ import { count } from '../../../src/core/base/verdict.ts'
 import { type Line, plain, toned } from '../../../src/core/base/view.ts'
 import { indentBy, justify } from '../../../src/core/draw/wrap.ts'
 import { notShownIn, strongerChecksFor, warningText } from '../../../src/exercises/check/passWords.ts'
-import { costsOf, shownIn, undecidedIn } from '../../../src/exercises/check/reportWords.ts'
+import { costsOf, sentenceOf, shownIn, undecidedIn } from '../../../src/exercises/check/reportWords.ts'
 import type { CheckReport } from '../../../src/exercises/format/exercise.ts'
 import { privatePartOf } from '../../../src/exercises/format/handoutRecord.ts'
 import { programName } from '../../../src/host/files/programName.ts'
@@ -62,22 +62,25 @@ function limitLines(report: CheckReport, options: ReportOptions): Line[] {
   if (exercise === null) return []
   const words =
     file === undefined ? `project check --stage ${exercise.stage}` : `check ${exercise.id} ${shellWord(file)}`
-  const stronger = strongerChecksFor(report, exercise, `${programName()} ${words} --deep`)
-  return [
-    ...renderList('Not shown', notShownIn(report, exercise), options),
-    ...renderList(t('Go further'), stronger, options),
-  ]
+  // The command starts a line, so that it is less likely to be split.
+  const command = `\n${programName()} ${words} --deep`
+  const stronger = strongerChecksFor(report, exercise, command)
+  const limits = renderList('Not shown', notShownIn(report, exercise), options)
+  const offers = renderList(t('Go further'), stronger, options)
+  // A screen of 24 rows has room for only the first of the two, and a log is read from its end.
+  return options.keys ? [...offers, ...limits] : [...limits, ...offers]
 }
 
 /** A replay command stays on one line, so that it can be copied. The screen would cut it off. */
 function warningLines({ checks }: CheckReport, options: ReportOptions): Line[] {
   const file = options.file === undefined ? '' : ` ${shellWord(options.file)}`
-  return checks.flatMap(({ warning }) => {
+  return checks.flatMap((check) => {
+    const { warning } = check
     if (warning === undefined) return []
     const replay = options.keys || warning.token === null ? [] : [`debug ${warning.token}${file}`]
     return [
       ...renderLabelled(t('Warning'), toned('warn', warningText(warning)), options),
-      ...renderLabelled('', plain(warning.happened), options),
+      ...renderLabelled('', plain(sentenceOf(warning.happened, check) ?? ''), options),
       ...replay.map((words) => toned('dim', `${programName()} ${words}`)),
     ]
   })

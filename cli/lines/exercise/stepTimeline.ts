@@ -248,7 +248,7 @@ class Sheet {
     const [first = [], ...rest] = isWhole
       ? wrapSpans(plain(text), room.width)
       : [cutLine(plain(text), room.width)]
-    const shown = lineText(first)
+    const shown = rest.length === 0 ? lineText(first) : withoutPartialWord(lineText(first), text.trim())
     const x = room.isRightAligned ? room.x + room.width - textWidth(shown) : room.x
     canvas.put(x, 0, toned(tone, shown))
     if (x > this.left) canvas.set(x - 1, 0, ' ', tone)
@@ -298,6 +298,12 @@ interface Room {
 function bestRoom(rooms: readonly Room[], text: string): Room {
   const widest = rooms.reduce((a, b) => (b.width > a.width ? b : a))
   return rooms.find(({ width }) => width >= textWidth(text)) ?? widest
+}
+
+/** If `head` ends inside a name such as `AppendResult`, shortens it to the end of a word in that name. */
+function withoutPartialWord(head: string, text: string): string {
+  const endsInWord = /^[a-z]/.test(text.slice(head.length))
+  return endsInWord ? head.replace(/(?<=[a-z])[A-Z][a-z]*$/, '') : head
 }
 
 function toneOf(what: What): Tone {
