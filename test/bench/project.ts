@@ -1,16 +1,20 @@
 /** Measures the final project's checks: their cost beside a release's, and how soon and how briefly bugs fail. */
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { copyFileSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { sum } from '../../src/core/base/collections.ts'
 import { Checker, type CheckOptions } from '../../src/exercises/check/checker.ts'
 import type { Exercise } from '../../src/exercises/format/exercise.ts'
+import { storeFiles } from '../../src/exercises/format/project.ts'
 import { plantedBugs, stage, withStore } from '../project/stores.ts'
 import { besideRelease, releaseRoot } from './besideRelease.ts'
 import { childrenCpuMs } from './check.ts'
 import { type Figures, quantile } from './measure.ts'
+
+/** Only CPU time is measured, so a busy machine must not end a check early. The release has no such flag. */
+const TIMEOUT_S = 3600
 
 /** Returns the report, the CPU seconds up to its last result, and those of the last check alone. */
 async function timedCheck(exercise: Exercise, file: string, options: CheckOptions = {}) {
@@ -18,7 +22,12 @@ async function timedCheck(exercise: Exercise, file: string, options: CheckOption
   const checker = new Checker(exercise, undefined, false)
   const forkMs = [0]
   const onCheck = () => void forkMs.push(Math.max(forkMs.at(-1)!, childrenCpuMs() - childrenBefore))
-  const report = await checker.check(file, { types: false, onCheck, ...options })
+  const report = await checker.check(file, {
+    types: false,
+    onCheck,
+    limits: { totalMs: TIMEOUT_S * 1000 },
+    ...options,
+  })
   const { user, system } = process.cpuUsage(hostBefore)
   await checker.close()
   // The Vitest that runs the checks sets this process's exit code.
@@ -31,8 +40,11 @@ async function timedCheck(exercise: Exercise, file: string, options: CheckOption
 function fullCheckSeconds(root: string, code: 'raft' | 'paxos'): number {
   const workspace = mkdtempSync(join(tmpdir(), 'splitbrain-bench-'))
   const program = [process.execPath, join(root, 'cli', 'splitbrain.cjs')]
-  const words = ['check', 'store-speed', join(root, 'exercises', 'project', code, 'start.ts')]
+  const timeout = root === releaseRoot() ? [] : ['--timeout', `${TIMEOUT_S}`]
+  const words = ['check', 'store-speed', join(workspace, 'start.ts'), ...timeout]
   try {
+    for (const [name, path] of storeFiles(code, join(root, 'exercises', 'project')))
+      copyFileSync(path, join(workspace, name))
     const env = { ...process.env, SPLITBRAIN_WORKSPACE: workspace, LC_ALL: 'C' }
     const script = '"$@" >/dev/null && times'
     const times = execFileSync('bash', ['-c', script, 'bash', ...program, ...words], {
