@@ -57,7 +57,7 @@ export function placeClient(
       const growth = Math.max(0, Math.abs(box.y - bounds.y) + (h - bounds.h) / 2)
       const slant = Math.min(Math.abs(x - home.x), Math.abs(dy))
       const detour = sum(used.slice(1).map((node) => distance(box, node))) / (4 * used.length)
-      let cost = Math.max(apartX, apartY) + 1.5 * growth + slant + detour
+      let cost = Math.max(apartX, apartY) + 1.5 * growth + 2.5 * slant + detour
       if (cost >= best.cost || boxes.some((other) => overlaps(box, other, 12))) continue
       cost += OBSTRUCTION * countObstructions(box)
       if (cost < best.cost) best = { box, cost }

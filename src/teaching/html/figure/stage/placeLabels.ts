@@ -126,7 +126,8 @@ function placeAround(
     const first = messages[0]!
     // The pills of one link start apart, so that the first doesn't take the room of two.
     const sharing = bundles.filter((other) => other.link === link).length
-    const wanted = shareAt(layout, first, curve, progressOf?.(first) ?? (sharing > 1 ? 0.22 : 0.5))
+    const resting = first.fate === 'cut' ? 0.8 : sharing > 1 ? 0.22 : 0.5
+    const wanted = shareAt(layout, first, curve, progressOf?.(first) ?? resting)
     const isShown = pills.some(({ text }) => text.startsWith(first.label))
     for (const text of textsOf(messages).slice(isShown && isBusy ? -1 : 0)) {
       const room = pillWidth(text) < frame.w ? findRoom(bundle, wanted, pillWidth(text)) : null

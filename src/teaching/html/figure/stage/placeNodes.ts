@@ -177,13 +177,15 @@ function spread(sizes: readonly number[], gap: number): { center: number; from: 
 /** Penalizes links that are long, pass through a card or have no room for a label, and clients far inside. */
 function linkCost({ survey, isLinked, label }: Needs, cards: NodePlaces['cards'], { tiers }: Plan): number {
   const [names, boxes] = [[...cards.keys()], [...cards.values()]]
+  // A wall leaves only half of a link for a message.
+  const room = survey.splits.size > 0 ? 2 * label : label
   const costs = names.flatMap((from, i) =>
     names.slice(0, i).flatMap((to, k) => {
       if (!isLinked(from, to)) return []
       const [a, b] = [boxes[i]!, boxes[k]!]
       const blocking = boxes.filter((box) => box !== a && box !== b && crosses(a, b, box))
       const isHidden = blocking.some((box) => crosses(a, b, { ...box, w: box.w / 3, h: box.h / 3 }))
-      const isTight = Math.abs(a.y - b.y) < 20 && Math.abs(a.x - b.x) < (a.w + b.w) / 2 + label
+      const isTight = Math.abs(a.y - b.y) < 20 && Math.abs(a.x - b.x) < (a.w + b.w) / 2 + room
       return [(isHidden ? 2000 : blocking.length * 300) + (isTight ? 240 : 0) + distance(a, b) / 10]
     }),
   )
