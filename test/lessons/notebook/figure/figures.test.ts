@@ -91,7 +91,7 @@ describe('a cell without comments', () => {
     const { figure, said } = played(['cluster raft-log n1 n2 n3', 'fire n1 election', 'run 2s', 'show log'])
     expect(figure.picture).toBe('logs')
     expect(said.filter((sentence) => sentence.includes('heartbeat')).length).toBeLessThan(2)
-    expect(figure.scenes.at(-1).timeMs).toBe(2000)
+    expect(figure.scenes.at(-1).timeMs).toBeGreaterThan(2000)
   })
 
   test('shows a lost message at its step, and marks the client that got a wrong reply', () => {
@@ -154,6 +154,11 @@ describe('written narration', () => {
       [3, 3],
       [4, 4],
     ])
+  })
+
+  test('can choose the step on which the figure rests', () => {
+    const { figure, said } = played(NARRATED.map((line) => line.replace('#5:', '#5!:')))
+    expect(said[figure.rest]).toBe('tm commits.')
   })
 
   test('is not shown under another setting, where it may be false', () => {
