@@ -53,6 +53,8 @@ export interface LessonPage {
   scroll(by: number): void
   /** Scrolls one page down or up. */
   turn(by: 1 | -1): void
+  /** Scrolls wide drawings to the right or left. */
+  pan(by: 1 | -1): void
   toStart(): void
   toEnd(): void
   focus(id: string): void
@@ -77,7 +79,7 @@ export interface LessonPage {
 interface PageOptions {
   readonly width: number
   readonly height: number
-  /** Whether to show the whole lesson, even past unanswered questions. */
+  /** Whether to show the whole lesson, even past unanswered questions, and the commands of its figures. */
   readonly isWhole: boolean
   /** Renders the closing summary. */
   readonly end: (width: number, pieces: readonly Piece[]) => readonly Line[]
@@ -89,12 +91,15 @@ export function useLessonPage(lesson: LessonModel, { width, height, isWhole, end
   const sections = useMemo(() => sectionsOf(pieces), [pieces])
   const [cache] = useState<LineCache>(() => new Map())
   const [open, setOpen] = useState(() => foldsAround(lesson.start))
+  const [pan, setPan] = useState(0)
   const look: PageProps = {
     lesson: text,
     version: lesson.revision,
+    showsCommands: isWhole,
     isOpen: (fold) => open.has(fold),
     look: (cell) => lesson.look(cell),
     end: (room) => end(room, pieces),
+    pan,
   }
   const [target, setTarget] = useState<Target>(() => ({
     kind: 'top',
@@ -165,6 +170,7 @@ export function useLessonPage(lesson: LessonModel, { width, height, isWhole, end
     isWhole: (id) => isRead(id) && !isAboveTop(id),
     isRead,
     linesOf: (piece) => pages.linesOf(pieceBlock(piece, look)),
+    pan: (by) => setPan((now) => now + by),
     readOn() {
       if (next === null) return
       const page = turned(1)

@@ -1,6 +1,6 @@
 /** Reads the comments that turn a cell into a figure: `# Figure:`, `# Controls:` and the narration, `#:`. */
 
-const COMMENT = /^ *(?:#|\/\/)(?: (?<topic>Figure|Controls)|(?<step>\d*)): +(?<text>\S.*?) *$/
+const COMMENT = /^ *(?:#|\/\/)(?: (?<topic>Figure|Controls)|(?<step>\d*)(?<rests>!?)): +(?<text>\S.*?) *$/
 
 export interface Narration {
   readonly text: string
@@ -8,10 +8,14 @@ export interface Narration {
   readonly command: number
   /** For `#4:`, how many of that command's steps it covers. Otherwise it covers all up to the next sentence. */
   readonly steps: number | null
+  /** Whether the figure rests on this step, as `#!:` and `#4!:` ask. */
+  readonly rests: boolean
 }
 
 export interface FigureComments {
   readonly caption: string | null
+  /** The sentence of `#0:`, which describes the state in which the figure opens. */
+  readonly opening: string | null
   /** `line` counts from 1 within the cell. */
   readonly controls: readonly { readonly text: string; readonly line: number }[]
   readonly narration: readonly Narration[]
@@ -25,17 +29,23 @@ export function figureComments(source: string): FigureComments {
   let command = 0
   let isInSentence = false
   for (const [i, line] of source.split('\n').entries()) {
-    const { topic, step, text = '' } = COMMENT.exec(line)?.groups ?? {}
+    const { topic, step, rests, text = '' } = COMMENT.exec(line)?.groups ?? {}
     if (topic === 'Figure') captions.push(text)
     else if (topic === 'Controls') controls.push({ text, line: i + 1 })
-    else if (step === '' && isInSentence) {
+    else if (step === '' && rests === '' && isInSentence) {
       const begun = narration.pop()!
       narration.push({ ...begun, text: `${begun.text} ${text}` })
-    } else if (step !== undefined) narration.push({ text, command, steps: step === '' ? null : Number(step) })
+    } else if (step !== undefined)
+      narration.push({ text, command, steps: step === '' ? null : Number(step), rests: rests === '!' })
     else if (/^\s*[^\s#]/.test(line)) command++
     isInSentence = step !== undefined
   }
-  return { caption: captions.join(' ') || null, controls, narration }
+  return {
+    caption: captions.join(' ') || null,
+    opening: narration.find(({ steps }) => steps === 0)?.text ?? null,
+    controls,
+    narration: narration.filter(({ steps }) => steps !== 0),
+  }
 }
 
 export function withoutFigureComments(source: string): string {
@@ -43,4 +53,9 @@ export function withoutFigureComments(source: string): string {
     .split('\n')
     .filter((line) => !COMMENT.test(line))
     .join('\n')
+}
+
+/** A new caption or narration outdates neither a saved result nor a learner's edit. */
+export function isSameSource(a: string, b: string): boolean {
+  return withoutFigureComments(a) === withoutFigureComments(b)
 }

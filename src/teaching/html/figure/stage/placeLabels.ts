@@ -3,9 +3,19 @@ import { tn } from '../../../../core/base/language.ts'
 import type { Scene, SceneMessage } from '../../../../core/base/scene.ts'
 import { ellipsize } from '../../../../core/base/text.ts'
 import { textPixels } from '../textPixels.ts'
-import { type Box, type Curve, clamp, contains, overlaps, type Point, pointOn } from './geometry.ts'
+import {
+  type Box,
+  boxAround,
+  type Curve,
+  clamp,
+  crosses,
+  outward,
+  overlaps,
+  type Point,
+  pointOn,
+} from './geometry.ts'
 import { PILL_HEIGHT, SHARES, type StageLayout } from './stageLayout.ts'
-import { pillWidth } from './survey.ts'
+import { pairKey, pillWidth } from './survey.ts'
 import { type Wall, wallsOf } from './walls.ts'
 
 export interface Label {
@@ -17,8 +27,9 @@ export interface Label {
 export interface Pill extends Label {
   readonly messages: readonly SceneMessage[]
   readonly curve: Curve
-  /** How far along the curve the pill is. */
+  /** How far along the curve the pill is, and how far its trail goes. */
   readonly share: number
+  readonly reached: number
 }
 
 export interface Labels {
@@ -29,73 +40,100 @@ export interface Labels {
   readonly rest: Label | null
 }
 
+/** The messages of one pill. `link` is the same for both directions. */
+interface Bundle extends Pick<Pill, 'messages' | 'curve'> {
+  readonly link: string
+}
+
 /** With more pills than this, a link gets only one, and a text that is already shown isn't repeated. */
 const MAX_LABELED = 8
 const NAME_HEIGHT = 18
-/** How far a pill may leave its link. A message from a node to itself goes around the card. */
-const NUDGES = [0, 1, -1, 2, -2]
-const ORBIT = [0, 1, -1, 2, -2, 3, -3, 4, -4, 5, -5, 6, -6, 7, -7, 8, -8, 9, -9, 10, -10]
+/** How far a pill may leave its link, in steps. A message from a node to itself goes around the card. */
+const NUDGES = outward([1, 2, 3])
+const ORBIT = outward([3, 4, 5, 6, 7, 8, 10, 12])
+const NUDGE_STEP = 13
 
 /** `progressOf` says how far a message has traveled, from 0 to 1. It is followed as far as there is room. */
 export function placeLabels(
   layout: StageLayout,
   scene: Scene,
-  progressOf: (message: SceneMessage) => number = () => 0.5,
+  progressOf?: (message: SceneMessage) => number,
 ): Labels {
-  const labels = placeAround([], layout, scene, progressOf)
-  if (labels.rest === null) return labels
-  return placeAround([restOf(layout, scene.messages.length).box], layout, scene, progressOf)
+  const attempt = (bundles: readonly Bundle[], reserved: readonly Box[]): Labels =>
+    placeAround([...layout.cards.values(), ...reserved], layout, scene, bundles, progressOf)
+  const equal = bundlesOf(layout, scene, true)
+  const separate = equal.length <= MAX_LABELED ? attempt(equal, []) : null
+  if (separate?.rest === null) return separate
+  const byLink = bundlesOf(layout, scene, false)
+  const merged = attempt(byLink, [])
+  return merged.rest === null ? merged : attempt(byLink, [restOf(layout, scene.messages.length).box])
 }
 
 function placeAround(
-  reserved: readonly Box[],
+  taken: Box[],
   layout: StageLayout,
   scene: Scene,
-  progressOf: (message: SceneMessage) => number,
+  bundles: readonly Bundle[],
+  progressOf?: (message: SceneMessage) => number,
 ): Labels {
-  const { frame, cards } = layout
-  const taken = [...cards.values(), ...reserved]
+  const { frame } = layout
   const walls = wallsOf(layout, scene)
   const pieces = walls.flatMap((wall) => wall.pieces)
-  const isFree = (box: Box): boolean => contains(frame, box) && !taken.some((one) => overlaps(box, one, 2))
+  const isFree = (box: Box): boolean => !taken.some((one) => overlaps(box, one, 2))
   const boxAt = ({ x, y }: Point, w: number, h: number): Box => {
-    return { x: clamp(x, w / 2 + 1, frame.w - w / 2 - 1), y, w, h }
+    return { x: clamp(x, w / 2, frame.w - w / 2), y: clamp(y, h / 2, frame.h - h / 2), w, h }
   }
   const wallNames = walls.flatMap(({ text, spots }) => {
-    const box = spots.map((spot) => boxAt(spot, textPixels(text) + 12, NAME_HEIGHT)).find(isFree)
+    const box = spots
+      .map((spot) => boxAt(spot, Math.min(frame.w, textPixels(text) + 12), NAME_HEIGHT))
+      .find(isFree)
     if (box === undefined) return []
     taken.push(box)
     return [{ box, text }]
   })
 
-  const findRoom = (first: SceneMessage, curve: Curve, width: number): Pick<Pill, 'box' | 'share'> | null => {
-    const wanted = shareAt(layout, first, curve, progressOf(first))
-    const isLoop = first.from === first.to
-    const shares = isLoop ? [wanted] : SHARES.toSorted((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted))
-    const isUpright = !isLoop && Math.abs(curve[0].y - curve[2].y) > Math.abs(curve[0].x - curve[2].x)
-    for (const obstacles of pieces.length > 0 ? [pieces, []] : [[]])
-      for (const nudge of isLoop ? ORBIT : NUDGES)
-        for (const share of shares) {
-          const { x, y } = pointOn(curve, share)
-          const spot = isUpright ? { x: x + (nudge * width) / 4, y } : { x, y: y + nudge * 12 }
-          const box = boxAt(spot, width, PILL_HEIGHT)
-          if (isFree(box) && !obstacles.some((piece) => overlaps(box, piece))) return { box, share }
-        }
-    return null
+  const isBusy = bundles.length > MAX_LABELED
+
+  /** Finds the free place nearest to `wanted` that is on the link, before any wall, and off other traffic. */
+  const findRoom = ({ messages, curve, link }: Bundle, wanted: number, width: number) => {
+    const { from, to, fate } = messages[0]!
+    const { w, h } = boxAround(curve[0], curve[2])
+    const blocked = SHARES.find((share) =>
+      pieces.some((one) => overlaps(boxAt(pointOn(curve, share), 8, 8), one)),
+    )
+    const last = fate === 'cut' ? (blocked ?? 1) : 1
+    const others = isBusy ? [] : bundles.filter((other) => other.link !== link)
+    let best = { cost: Number.POSITIVE_INFINITY, room: null as Pick<Pill, 'box' | 'share'> | null }
+    for (const nudge of from === to ? ORBIT : NUDGES)
+      for (const share of from === to ? [wanted] : [wanted, ...SHARES]) {
+        let cost = Math.abs(share - wanted) * (w + h) + 70 * Math.abs(nudge) + (share > last ? 400 : 0)
+        if (cost >= best.cost) continue
+        const { x, y } = pointOn(curve, share)
+        const spot =
+          h > w ? { x: x + nudge * Math.max(NUDGE_STEP, width / 6), y } : { x, y: y + nudge * NUDGE_STEP }
+        const box = boxAt(spot, width, PILL_HEIGHT)
+        if (!isFree(box)) continue
+        if (pieces.some((piece) => overlaps(box, piece))) cost += 150
+        cost += 40 * others.filter((other) => crosses(other.curve[0], other.curve[2], box)).length
+        if (cost < best.cost) best = { cost, room: { box, share } }
+      }
+    return best.room
   }
 
-  const bundles = bundlesOf(scene.messages)
   const pills: Pill[] = []
-  for (const messages of bundles) {
+  for (const bundle of bundles) {
+    const { messages, curve, link } = bundle
     const first = messages[0]!
-    const curve = layout.curveOf(first.from, first.to)
-    if (curve === null) continue
+    // The pills of one link start apart, so that the first doesn't take the room of two.
+    const sharing = bundles.filter((other) => other.link === link).length
+    const resting = first.fate === 'cut' ? 0.8 : sharing > 1 ? 0.22 : 0.5
+    const wanted = shareAt(layout, first, curve, progressOf?.(first) ?? resting)
     const isShown = pills.some(({ text }) => text.startsWith(first.label))
-    for (const text of textsOf(messages).slice(isShown && bundles.length > MAX_LABELED ? -1 : 0)) {
-      const room = findRoom(first, curve, pillWidth(text))
+    for (const text of textsOf(messages).slice(isShown && isBusy ? -1 : 0)) {
+      const room = pillWidth(text) < frame.w ? findRoom(bundle, wanted, pillWidth(text)) : null
       if (room === null) continue
       taken.push(room.box)
-      pills.push({ ...room, text, messages, curve })
+      pills.push({ ...room, text, messages, curve, reached: progressOf ? wanted : room.share })
       break
     }
   }
@@ -104,12 +142,7 @@ function placeAround(
 }
 
 /** Maps progress to the part of a curve between its cards. A message that a partition stops gets halfway. */
-export function shareAt(
-  { cards }: StageLayout,
-  message: SceneMessage,
-  curve: Curve,
-  progress: number,
-): number {
+function shareAt({ cards }: StageLayout, message: SceneMessage, curve: Curve, progress: number): number {
   const ends = [cards.get(message.from)!, cards.get(message.to)!]
   const open = SHARES.filter((share) => {
     const point = { ...pointOn(curve, share), w: 0, h: 0 }
@@ -119,14 +152,17 @@ export function shareAt(
   return start + (end - start) * (message.fate === 'cut' ? progress / 2 : progress)
 }
 
-/** Groups equal messages, or in heavy traffic all those of a link. The first of each label comes first. */
-function bundlesOf(messages: readonly SceneMessage[]): SceneMessage[][] {
-  const groupBy = (keyOf: (message: SceneMessage) => string): SceneMessage[][] => [
-    ...Map.groupBy(messages, (one) => [one.from, one.to, one.fate, keyOf(one)].join('\n')).values(),
-  ]
-  const equal = groupBy(({ label }) => label)
-  const bundles = equal.length > MAX_LABELED ? groupBy(() => '') : equal
-  const labels = bundles.map(([first]) => first!.label)
+/** Groups the messages of each link, or only the equal ones. The first bundle of each label comes first. */
+function bundlesOf({ curveOf }: StageLayout, scene: Scene, isByLabel: boolean): Bundle[] {
+  const groups = Map.groupBy(scene.messages, ({ from, to, fate, label }) =>
+    [from, to, fate, isByLabel && label].join('\n'),
+  )
+  const bundles = [...groups.values()].flatMap((messages) => {
+    const { from, to } = messages[0]!
+    const curve = curveOf(from, to)
+    return curve === null ? [] : [{ messages, curve, link: pairKey(from, to) }]
+  })
+  const labels = bundles.map(({ messages }) => messages[0]!.label)
   const leading = bundles.filter((_, i) => labels.indexOf(labels[i]!) === i)
   return [...new Set([...leading, ...bundles])]
 }
@@ -135,7 +171,7 @@ function bundlesOf(messages: readonly SceneMessage[]): SceneMessage[][] {
 function textsOf(messages: readonly SceneMessage[]): string[] {
   const { label } = messages[0]!
   const count = messages.length > 1 ? `×${messages.length}` : ''
-  const suffix = messages.every((one) => one.label === label) ? count : `+${messages.length - 1}`
+  const suffix = messages.every((one) => one.label === label) ? count : `(+${messages.length - 1})`
   return [
     ...[label, ellipsize(label, 14), ellipsize(label, 8)].map((one) => `${one} ${suffix}`.trim()),
     count,
