@@ -29,7 +29,9 @@ export function pictureHtml(run: ShownRun, index: number): string {
   const { picture, scenes, spans, steps } = run
   const at = steps[index]?.scene
   if (at === undefined) return ''
-  if (picture === 'logs') return logsHtml(scenes, at, sceneBefore(run, index))
+  // Logs leave room for the messages of every scene they get, so they get only those that are shown.
+  const shown = steps.map(({ scene }) => scenes[scene]!)
+  if (picture === 'logs') return logsHtml(shown, index)
   if (picture === 'quorums') return quorumsHtml(scenes, at)
   if (picture === 'lanes' && spans !== null)
     return lanesHtml(spans, index === steps.length - 1 ? null : scenes[at]!.timeMs)
