@@ -156,8 +156,9 @@ test('a change to the lesson file is shown immediately, and a parse error is sho
   await t.sees('09-two-phase-commit.md:10: expected name=value')
   expect(t.text()).toContain('Fin.')
   writeFileSync(file(), LESSON)
-  await t.sees('The end.')
   await t.sees(/✓ Figure .* blocked +ran/)
+  t.type(KEYS.enter)
+  await t.sees('The end.')
   expect(t.text()).not.toContain('expected name=value')
 })
 
