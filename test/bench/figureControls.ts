@@ -1,7 +1,8 @@
 /** Measures how long a figure's control takes to show its verdict in the terminal. The times are wall times. */
 import { newKernel } from '../../cli/course/newSession.ts'
 import { readLessons } from '../../cli/course/readLessons.ts'
-import { describeFigure, figureScreenLines, panelAsWritten } from '../../cli/lines/figure/figureLines.ts'
+import { describeFigure } from '../../cli/lines/figure/describeFigure.ts'
+import { figureScreenLines, panelAsWritten } from '../../cli/lines/figure/figureLines.ts'
 import { settingsOf } from '../../src/lessons/format/figure/controls.ts'
 import { cellsOf } from '../../src/lessons/format/lesson.ts'
 import type { Outcome } from '../../src/lessons/notebook/kernel/kernel.ts'

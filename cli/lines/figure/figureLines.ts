@@ -5,10 +5,7 @@ import { type Line, plain, type Tone, toned } from '../../../src/core/base/view.
 import { beside, widest } from '../../../src/core/draw/pictures/cells.ts'
 import { renderView } from '../../../src/core/draw/text.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
-import { type Control, initialSetting } from '../../../src/lessons/format/figure/controls.ts'
-import { figureNumbers } from '../../../src/lessons/format/figure/figureNumbers.ts'
-import { figureSpecOf } from '../../../src/lessons/format/figure/figureSpec.ts'
-import { type Cell, isRun, type Lesson, type RunCell } from '../../../src/lessons/format/lesson.ts'
+import { initialSetting } from '../../../src/lessons/format/figure/controls.ts'
 import { setupOf } from '../../../src/lessons/format/setup.ts'
 import {
   checkWords,
@@ -19,24 +16,9 @@ import {
 import { inlineMarkdown, nameOf, packItems } from '../lesson/cellParts.ts'
 import { wrapAfter } from '../wrapAfter.ts'
 import { type ControlPanel, controlLines, gridLines, VERDICT_SIGNS } from './controlLines.ts'
+import type { Figure } from './describeFigure.ts'
 import { padRows, pictureLines } from './pictureLines.ts'
 import { tallestStep } from './tallestStep.ts'
-
-/** A cell as a figure of its lesson. Only a scenario has controls and a run to play. */
-export interface Figure {
-  readonly cell: RunCell
-  /** Such as `Figure 9.4`. Null for evidence and for the learner's own cells, which have no number. */
-  readonly name: string | null
-  readonly caption: string | null
-  readonly controls: readonly Control[]
-}
-
-export function describeFigure(lesson: Lesson, cell: Cell): Figure | null {
-  if (!isRun(cell)) return null
-  const { caption, controls } = figureSpecOf(cell)
-  const number = figureNumbers(lesson).get(cell.id)
-  return { cell, name: number === undefined ? null : t('Figure {number}', { number }), caption, controls }
-}
 
 /** Returns the controls as the cell is written, with none selected. */
 export function panelAsWritten({ controls }: Figure): ControlPanel {

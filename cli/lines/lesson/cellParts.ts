@@ -7,7 +7,7 @@ import { justify, lineWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { type Cell, type ClaimVerdict, isNamed, isRun } from '../../../src/lessons/format/lesson.ts'
 import type { CellState, ChallengeState } from '../../../src/lessons/notebook/cellState.ts'
 import type { Exchange } from '../../../src/lessons/notebook/savedNotebook.ts'
-import type { Figure } from '../figure/figureLines.ts'
+import type { Figure } from '../figure/describeFigure.ts'
 import type { Passage } from '../passage.ts'
 import type { TextBox } from './textBox.ts'
 

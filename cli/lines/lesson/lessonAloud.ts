@@ -33,7 +33,7 @@ import {
 } from '../../../src/lessons/notebook/figure/figureWords.ts'
 import { recordedOutput, recordedWords } from '../../../src/lessons/notebook/labOutput.ts'
 import { type Notebook, viewsOf } from '../../../src/lessons/notebook/notebook.ts'
-import { describeFigure, type Figure } from '../figure/figureLines.ts'
+import { describeFigure, type Figure } from '../figure/describeFigure.ts'
 import { type Piece, piecesOf, withAnswers } from './pieces.ts'
 import { ANSWER_FOLLOWS } from './predictCell.ts'
 

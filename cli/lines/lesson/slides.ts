@@ -4,7 +4,7 @@ import { t } from '../../../src/core/base/language.ts'
 import { drawingsOf } from '../../../src/lessons/format/figure/drawings.ts'
 import type { Cell, Lesson } from '../../../src/lessons/format/lesson.ts'
 import { isTakeawaysHeading } from '../../../src/lessons/format/mainLine.ts'
-import { describeFigure, type Figure } from '../figure/figureLines.ts'
+import { describeFigure, type Figure } from '../figure/describeFigure.ts'
 import { piecesOf } from './pieces.ts'
 
 export type Slide =

@@ -11,7 +11,7 @@ import {
 } from '../../../src/lessons/format/figure/controls.ts'
 import type { KernelClient, Outcome } from '../../../src/lessons/notebook/kernel/kernel.ts'
 import { Store } from '../../hooks/store.ts'
-import type { Figure } from '../../lines/figure/figureLines.ts'
+import type { Figure } from '../../lines/figure/describeFigure.ts'
 import { progressText } from '../../lines/searchProgress.ts'
 
 /** How long an unwanted search may take to stop. Replacing the kernel's thread would take about as long. */

@@ -1,7 +1,7 @@
 /** Keeps the recordings of a lesson's figures for as long as their cells stay the same. */
 import type { CellState } from '../../../src/lessons/notebook/cellState.ts'
 import type { KernelClient } from '../../../src/lessons/notebook/kernel/kernel.ts'
-import { describeFigure } from '../../lines/figure/figureLines.ts'
+import { describeFigure } from '../../lines/figure/describeFigure.ts'
 import { FigureModel } from './figureModel.ts'
 
 export class FigureModels {

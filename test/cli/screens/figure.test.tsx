@@ -190,7 +190,7 @@ describe('controls', { tags: 'full' }, () => {
     expect(screen.text).toMatch(/step 4 of 4/)
     // A prepared participant survives a restart only with the changed rule.
     await screen.type('22')
-    expect(screen.text).toMatch(/rm1.*prepared|in doubt/)
+    expect(screen.text).toMatch(/rm1 +prepared.*rm1 restarts/s)
     await screen.type('<esc>')
     expect(screen.text).toMatch(/step 3 of .*\[x\] fsync/s)
   })
