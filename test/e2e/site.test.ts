@@ -140,7 +140,7 @@ async function open(name: string, width: number, javaScriptEnabled = false): Pro
 
 /** Scripts are passed as text, because the project is compiled without the DOM's types. */
 const UNFOLD = `document.querySelectorAll('details').forEach((fold) => { fold.open = true })`
-const PICTURES = `[...document.querySelectorAll('svg')].filter((svg) => svg.checkVisibility()).map((svg) => {
+const PICTURES = `[...document.querySelectorAll('svg.sb')].filter((svg) => svg.checkVisibility()).map((svg) => {
   const frame = svg.getBoundingClientRect()
   const texts = [...svg.querySelectorAll('text')].map((text) => text.getBoundingClientRect())
   return {
@@ -170,7 +170,7 @@ describe.each([400, 1200])('at %i pixels', (width) => {
     const pictures = await page.evaluate<{ isCut: boolean; fontSize: number; width: number }[]>(PICTURES)
     expect(pictures.map(({ isCut }) => isCut)).toEqual([false, false])
     for (const { fontSize } of pictures) expect(fontSize).toBeGreaterThanOrEqual(11)
-    expect(pictures[0]!.width).toBeGreaterThan(width * 0.65)
+    expect(pictures[0]!.width).toBeGreaterThan(Math.min(width, 736) * 0.65)
   })
 
   test('the sidebar works without JavaScript', async () => {

@@ -34,9 +34,8 @@ explore AC1 crashes=1
 
 ~~~scenario id=quorums
 # Controls: nodes=2|3 "Replicas", r=1..nodes "R", w=1..nodes "W"
-cluster abd s1 s2 s3 r=1 w=1
-request ann s1 put value=A
-request ann s2 get
+cluster abd s1 s2 s3 r=1 w=1 rule.writeBack=never
+client ann s1 put value=A then s2 get
 explore Linearizable
 ~~~
 `

@@ -1,5 +1,6 @@
 /** Renders a cell as a figure that rests on one step. On the website, it also carries the data to play it. */
 import { t } from '../../core/base/language.ts'
+import { stripControls } from '../../core/draw/controlCharacters.ts'
 import { escapeXml } from '../../core/draw/svgParts.ts'
 import {
   type Control,
@@ -106,6 +107,8 @@ function dataOf(cell: RunCell, written: ShownRun, title: string, input: ExportIn
   return { controls, runs: Object.fromEntries(runs) }
 }
 
+/** The data is inert: it has no `<` that could end the element, and no control characters. */
 function dataHtml(data: FigureData): string {
-  return `<script type="application/json">${JSON.stringify(toPool(data)).replaceAll('<', '\\u003c')}</script>`
+  const json = JSON.stringify(toPool(data).map((one) => (typeof one === 'string' ? stripControls(one) : one)))
+  return `<script type="application/json">${json.replaceAll('<', '\\u003c')}</script>`
 }
