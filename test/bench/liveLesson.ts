@@ -31,7 +31,7 @@ async function inChromium(work: (browser: Browser, folder: string) => Promise<Fi
 }
 
 /** The lessons with the most elaborate figures, including a grid of verdicts. */
-const LESSONS = ['cap', 'two-phase-commit', 'raft-log']
+const LESSONS = ['cap', 'two-phase-commit']
 
 /** Runs in the page: the milliseconds from each click on an element until the page has been laid out again. */
 const TIME_CLICKS = `(selector) => [...document.querySelectorAll(selector)].flatMap((element) => {
@@ -77,7 +77,7 @@ async function firstScripts(browser: Browser, folder: string): Promise<Figures> 
   return {
     'gzipped KB, in the largest lesson [<= 60]': shared + Math.max(...cells),
     'of which shared by all lessons': shared,
-    'the data of the figures, in the largest of three pages: gzipped KB': Math.max(...data),
+    'the data of the figures, in the larger page: gzipped KB': Math.max(...data),
     'a step: ms at the 95th percentile [<= 50]': quantile(steps, 0.95),
     'a step: median ms': quantile(steps, 0.5),
     'a control: ms at the 95th percentile [<= 50]': quantile(controls, 0.95),

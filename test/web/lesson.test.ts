@@ -19,9 +19,10 @@ async function openCommands(cell: Locator): Promise<void> {
   if ((await toggle.getAttribute('aria-expanded')) === 'false') await toggle.click()
 }
 
-/** Returns the text of a figure's run and of its timeline. */
+/** Returns all that a figure says about its run. */
 async function outputOf(cell: Locator): Promise<string> {
-  return (await cell.locator('.fig-run, .fig-timeline').allTextContents()).join('')
+  const texts = await cell.locator('.fig-verdicts, .fig-story, .fig-views, .fig-timeline').allTextContents()
+  return [await cell.locator('.fig-picture').getAttribute('aria-label'), ...texts].join('')
 }
 
 /** Runs a cell, and returns the text of its output. */
@@ -113,7 +114,7 @@ test('cells run in any order, and print what the export recorded', async () => {
     const cell = page.locator(`#run-${id}`)
     const recorded = await outputOf(cell)
     expect(recorded.trim()).not.toBe('Timeline')
-    await cell.locator('.fig-views, .fig-picture, [aria-live]').evaluateAll((parts) => {
+    await cell.locator('.fig-views, [aria-live], .fig-timeline > div').evaluateAll((parts) => {
       for (const part of parts) part.replaceChildren()
     })
     expect((await run(cell)).replace(/\s/g, ''), id).toBe(recorded.replace(/\s/g, ''))
@@ -204,5 +205,5 @@ test('without JavaScript, a lesson has its output and folds, and no dead buttons
   const page = await site.open(LESSON, { javaScriptEnabled: false })
   expect(await page.locator('main button').count()).toBe(0)
   await page.getByText('Never', { exact: true }).click()
-  expect(await page.locator('main').innerText()).toMatch(/prepare.*A zeppelin would say so/s)
+  expect(await page.locator('main').innerText()).toMatch(/Step \d+ of \d+.*A zeppelin would say so/s)
 })

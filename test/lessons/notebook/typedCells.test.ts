@@ -105,7 +105,7 @@ describe('a whole lesson', () => {
   test('is exported with its code and output', { tags: 'full' }, async () => {
     const notebook = await runAll()
     const whole = { lesson: lesson(), cells: notebook.cells }
-    expect(exportHtml(whole)).toMatch(/id="run-down"[\s\S]*bars[\s\S]*<svg/)
+    expect(exportHtml(whole)).toMatch(/id="run-down"[\s\S]*<svg[\s\S]*bars/)
     expect(exportMarkdown(whole)).toMatch(/Run `flight`:\n\n```ts\nconst texts[\s\S]*```text\n1 in flight\n/)
   })
 
