@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { gzipSync } from 'node:zlib'
-import type { Browser } from 'playwright-core'
+import type { Browser, Page } from 'playwright-core'
 import { newNotebook } from '../../cli/course/newSession.ts'
 import { findLesson, readLessons } from '../../cli/course/readLessons.ts'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
@@ -33,14 +33,24 @@ async function inChromium(work: (browser: Browser, folder: string) => Promise<Fi
 /** The lessons with the most elaborate figures, including a grid of verdicts. */
 const LESSONS = ['cap', 'two-phase-commit']
 
-/** Runs in the page: the milliseconds from each click on an element until the page has been laid out again. */
-const TIME_CLICKS = `(selector) => [...document.querySelectorAll(selector)].flatMap((element) => {
-  if (!element.checkVisibility()) return []
-  const began = performance.now()
-  element.click()
-  document.body.getBoundingClientRect()
-  return [performance.now() - began]
-})`
+/** Clicks each visible element. Returns the main thread's CPU ms per click, until the page is laid out again. */
+async function timeClicks(page: Page, selector: string): Promise<number[]> {
+  const session = await page.context().newCDPSession(page)
+  await session.send('Performance.enable')
+  const threadMs = async (): Promise<number> =>
+    (await session.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'ThreadTime')!.value *
+    1000
+  const count = await page.evaluate<number>(
+    `(self.targets = [...document.querySelectorAll('${selector}')].filter((one) => one.checkVisibility())).length`,
+  )
+  const times: number[] = []
+  for (let i = 0; i < count; i++) {
+    const before = await threadMs()
+    await page.evaluate(`targets[${i}].click(), document.body.offsetHeight`)
+    times.push((await threadMs()) - before)
+  }
+  return times
+}
 
 /** Records the scripts that a lesson's page requests, and then clicks through every figure and control. */
 async function firstScripts(browser: Browser, folder: string): Promise<Figures> {
@@ -60,12 +70,12 @@ async function firstScripts(browser: Browser, folder: string): Promise<Figures> 
   let requestsWhilePlaying = 0
   for (const name of readdirSync(join(folder, 'site')).filter((one) => /^\d+-.*\.html$/.test(one))) {
     await page.goto(pathToFileURL(join(folder, 'site', name)).href, { waitUntil: 'networkidle' })
+    await page.locator('.lesson-progress').waitFor()
     await page.evaluate(`for (const fold of document.querySelectorAll('.answer')) fold.open = true`)
     data.push(kilobytes((await page.locator('.fig > script').allTextContents()).join('')))
     const loaded = scripts.length
-    const time = (selector: string): Promise<number[]> => page.evaluate(`(${TIME_CLICKS})('${selector}')`)
-    for (const selector of ['.fig-back', '.fig-back', '.fig-next']) steps.push(...(await time(selector)))
-    controls.push(...(await time('.fig-grid button, .fig-controls :is(input, button)')))
+    for (const selector of ['.fig-back', '.fig-next']) steps.push(...(await timeClicks(page, selector)))
+    controls.push(...(await timeClicks(page, '.fig-grid button, .fig-controls :is(input, button)')))
     requestsWhilePlaying += scripts.length - loaded
   }
   const shared = [...new Set(scripts)]
@@ -78,10 +88,10 @@ async function firstScripts(browser: Browser, folder: string): Promise<Figures> 
     'gzipped KB, in the largest lesson [<= 60]': shared + Math.max(...cells),
     'of which shared by all lessons': shared,
     'the data of the figures, in the larger page: gzipped KB': Math.max(...data),
-    'a step: ms at the 95th percentile [<= 50]': quantile(steps, 0.95),
-    'a step: median ms': quantile(steps, 0.5),
-    'a control: ms at the 95th percentile [<= 50]': quantile(controls, 0.95),
-    'a control: median ms': quantile(controls, 0.5),
+    'a step: CPU ms at the 95th percentile [<= 50]': quantile(steps, 0.95),
+    'a step: median CPU ms': quantile(steps, 0.5),
+    'a control: CPU ms at the 95th percentile [<= 50]': quantile(controls, 0.95),
+    'a control: median CPU ms': quantile(controls, 0.5),
     'scripts loaded by steps and controls [<= 0]': requestsWhilePlaying,
     'the kernel, on the first Run: gzipped KB': kilobytes(readFileSync(join(folder, 'site/web/kernel.js'))),
   }

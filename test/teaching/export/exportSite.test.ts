@@ -87,7 +87,9 @@ test('every page has a title, a main element, one h1 and a skip link', () => {
     const ids = [...text.matchAll(/\bid="([^"]*)"/g)].map(([, id]) => id)
     expect(new Set(ids).size, name).toBe(ids.length)
     if (name !== 'search.html')
-      expect(text.match(/<script(?! type="application\/json">).*/g), name).toEqual(['<script defer src="web/page.js"></script>'])
+      expect(text.match(/<script(?! type="application\/json">).*/g), name).toEqual([
+        '<script defer src="web/page.js"></script>',
+      ])
   }
 })
 
