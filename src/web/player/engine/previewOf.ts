@@ -14,12 +14,11 @@ const MAX_SCENES = 40
 
 export function previewOf({ model, ...recording }: Recording): Scene[] {
   const trace = { model, worlds: [...recording.worlds], moments: [...recording.moments] }
-  for (let steps = 0, requests = 0; steps < STEPS_AHEAD; steps++) {
+  for (let steps = 0; steps < STEPS_AHEAD; steps++) {
     const world = trace.worlds.at(-1)!
     const next = playNext(model, world, Number.POSITIVE_INFINITY)
-    // A cluster with timers never goes quiet, so it gets its request halfway.
-    const isAsking = requests === 0 && (next === null || steps === STEPS_AHEAD / 2)
-    if (isAsking) requests++
+    // A run without clients gets one request: halfway, if its timers never let it go quiet.
+    const isAsking = Object.keys(world.clients).length === 0 && (next === null || steps === STEPS_AHEAD / 2)
     const taken = (isAsking ? request(model, world) : null) ?? next
     if (taken === null) break
     followStep(model, world, taken.moment, taken.world)
