@@ -82,7 +82,7 @@ export const projectRows: { readonly [name: string]: () => Promise<Figures> } = 
       found: `${found.length} of ${bugs.length}`,
       'from a cold start to the failure, p50 s of CPU': quantile(whole, 0.5),
       "times the release's full check [<= 0.25]": quantile(whole, 0.5) / releaseSeconds,
-      'of which the failing check with its shrinking, p50 s': quantile(last, 0.5),
+      'the failing check with its shrinking, p50 s': quantile(last, 0.5),
       'the share of traces with at most 50 steps [>= 0.8]': share(lengths, 50),
       'steps in a trace, p50': quantile(lengths, 0.5),
     }
