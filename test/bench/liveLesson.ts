@@ -87,7 +87,7 @@ async function firstScripts(browser: Browser, folder: string): Promise<Figures> 
   return {
     'gzipped KB, in the largest lesson [<= 60]': shared + Math.max(...cells),
     'of which shared by all lessons': shared,
-    'the data of the figures, in the larger page: gzipped KB': Math.max(...data),
+    'figure data, in the larger page: gzipped KB': Math.max(...data),
     'a step: CPU ms at the 95th percentile [<= 50]': quantile(steps, 0.95),
     'a step: median CPU ms': quantile(steps, 0.5),
     'a control: CPU ms at the 95th percentile [<= 50]': quantile(controls, 0.95),
