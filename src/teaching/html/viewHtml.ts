@@ -1,7 +1,7 @@
 /** Renders the output of a cell as HTML that adapts to the width of the window without a script. */
 
 import { t } from '../../core/base/language.ts'
-import { lineText, type TableCell, type VerdictView, type View } from '../../core/base/view.ts'
+import { type Line, lineText, type TableCell, type VerdictView, type View } from '../../core/base/view.ts'
 import { fittedSvg, isPicture, SVG_STYLE } from '../../core/draw/svg.ts'
 import { escapeXml } from '../../core/draw/svgParts.ts'
 import { renderView, viewText } from '../../core/draw/text.ts'
@@ -42,7 +42,7 @@ ${BREAKS.map((at) => `@container(width<${at}px){.from-${at}{display:none}}@conta
 .result{margin:.6em 0}.picture>.shared{padding:.5rem .75rem}
 .result .good{color:var(--good)}.result .bad{color:var(--bad)}.result .warn{color:var(--warn)}.result .accent{color:var(--accent)}.result .strong{font-weight:600}
 .result td{white-space:pre-wrap}.verdicts td:not(:last-child){width:0;white-space:pre}
-pre.wraps{white-space:pre-wrap}
+pre.wraps{white-space:pre-wrap}pre.wraps .item{display:inline-block;padding-left:var(--hang);text-indent:calc(-1*var(--hang))}
 @media(max-width:40rem){.verdicts table,.verdicts tbody,.verdicts tr{display:block}.verdicts tr+tr{margin-top:.5em}.verdicts.wide tr td{display:inline-block;width:auto;padding:0 1ch 0 0;border:0}}`
 
 /** Renders a view that isn't a stack. A picture comes with a text version for screen readers and for copying. */
@@ -101,5 +101,30 @@ function resultHtml({ columns, rows, prose }: View & { readonly kind: 'table' })
 function textHtml(view: View): string {
   const lines = renderView(view, { width: 80 })
   const scrolls = lines.some((line) => isAligned(lineText(line)))
-  return `<pre class="output${scrolls ? '" tabindex="0' : ' wraps'}">${linesHtml(lines)}</pre>`
+  if (scrolls) return `<pre class="output" tabindex="0">${linesHtml(lines)}</pre>`
+  return `<pre class="output wraps">${joinItems(lines).map(itemHtml).join('\n')}</pre>`
+}
+
+/** Returns the column at which the text of a list item starts, or 0 for any other line. */
+function hangOf(line: Line): number {
+  return /^ +(?:-|\d+\.) /.exec(lineText(line))?.[0].length ?? 0
+}
+
+/** Joins the lines of each list item, so that a narrow window doesn't wrap them a second time. */
+function joinItems(lines: readonly Line[]): Line[] {
+  const items: Line[] = []
+  for (const line of lines) {
+    const hang = hangOf(items.at(-1) ?? [])
+    const [first, ...rest] = line.filter(({ text }, i) => i > 0 || text.trim() !== '')
+    if (hang === 0 || hangOf(line) > 0 || lineText(line).search(/\S/) !== hang) items.push(line)
+    else items.push([...items.pop()!, { ...first!, text: ` ${first!.text.trimStart()}` }, ...rest])
+  }
+  return items
+}
+
+function itemHtml(line: Line): string {
+  const hang = hangOf(line)
+  return hang === 0
+    ? linesHtml([line])
+    : `<span class="item" style="--hang:${hang}ch">${linesHtml([line])}</span>`
 }

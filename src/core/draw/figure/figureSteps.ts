@@ -1,6 +1,7 @@
 /** Divides a run into the steps of a figure, and records the scenes that lead up to each. */
 import type { Fact, FigureStep } from '../../base/figure.ts'
 import type { Scene } from '../../base/scene.ts'
+import type { World } from '../../world/world.ts'
 import type { Trace } from '../live/chronicle.ts'
 import { votesPicture } from '../pictures/votesPicture.ts'
 import { sceneAt } from './sceneAt.ts'
@@ -88,6 +89,16 @@ function isWait(facts: readonly Fact[]): boolean {
   return facts.length === 1 && facts[0]!.verb === 'waits'
 }
 
+/** Returns the messages in flight. With `network=set` one stays after its delivery, but no longer counts here. */
+export function undelivered({ model, worlds, moments }: Trace, at: number): World['wire'] {
+  const { wire } = worlds[at]!
+  if (model.options.wire !== 'set') return wire
+  const delivered = new Set(
+    moments.slice(0, at).map(({ choice, envelope }) => choice.kind === 'deliver' && envelope?.id),
+  )
+  return wire.filter(({ id }) => !delivered.has(id))
+}
+
 /** Returns a function that builds each scene once, and reuses the parts that an earlier scene already has. */
 function sceneRecorder(trace: Trace): (at: number) => Scene {
   const scenes = new Map<number, Scene>()
@@ -98,7 +109,9 @@ function sceneRecorder(trace: Trace): (at: number) => Scene {
   }
   return (at) => {
     if (!scenes.has(at)) {
-      const { nodes, clients, messages, cuts, ...rest } = sceneAt(trace, at)
+      const { nodes, clients, messages: all, cuts, ...rest } = sceneAt(trace, at)
+      const waiting = new Set(undelivered(trace, at).map(({ id }) => id))
+      const messages = all.filter(({ id, fate }) => fate !== 'arrives' || waiting.has(id))
       const lists = { nodes: nodes.map(shared), clients: shared(clients), messages: messages.map(shared) }
       scenes.set(at, { ...rest, ...lists, cuts: shared(cuts) })
     }

@@ -1,6 +1,7 @@
 /** Selects the run that a figure shows: the cell's counterexample, an example where there is none, or its own run. */
 import type { FigureRun } from '../../../core/base/figure.ts'
 import type { VerdictView, View } from '../../../core/base/view.ts'
+import { undelivered } from '../../../core/draw/figure/figureSteps.ts'
 import { applyNextDue, dueInOrder } from '../../../core/run/due.ts'
 import { currentChoice } from '../../../core/run/trace/currentChoice.ts'
 import { storyOf } from '../../../core/run/trace/token.ts'
@@ -92,7 +93,8 @@ function finish(session: Session, isSparse: boolean): void {
     const { world } = session
     const operations = Object.values(world.clients).flat()
     if (isSparse && operations.every(({ outcome }) => outcome !== 'open')) return
-    const due = dueInOrder(world).filter(({ choice }) => choice.kind !== 'fire')
+    const wire = undelivered(session.current, session.current.moments.length)
+    const due = dueInOrder({ ...world, wire }).filter(({ choice }) => choice.kind !== 'fire')
     const sentAt = (choice: Choice): number =>
       'parcel' in choice ? (world.wire.findLast(({ body }) => body === choice.parcel.body)?.sentUs ?? 0) : 0
     // The newest messages go first, and successive operations prefer opposite ends of the cluster.

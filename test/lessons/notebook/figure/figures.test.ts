@@ -106,6 +106,13 @@ describe('a cell without comments', () => {
     expect(figure.scenes.at(-1).clients).toMatchObject([{ hue: 'good' }, { reply: '(empty)', hue: 'bad' }])
   })
 
+  test('delivers each message of an example once, even if the network keeps them all', () => {
+    const { figure, said } = played([`${COMMIT[0]} network=set`, COMMIT[1], 'explore AC1 timeouts=0'])
+    expect(figure.example).toBe('faultFree')
+    expect(said).toContain('rm2 receives “commit” from tm and commits.')
+    expect(figure.scenes.at(-1).messages).toEqual([])
+  })
+
   test('derives its sentences from translatable phrases', () => {
     const { cell, figure } = played(UNFORCED)
     setPhrases('zh-CN', {
