@@ -8,6 +8,7 @@ import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { initialSetting } from '../../../src/lessons/format/figure/controls.ts'
 import { setupOf } from '../../../src/lessons/format/setup.ts'
 import {
+  checksAt,
   checkWords,
   exampleWords,
   stepSentence,
@@ -62,7 +63,7 @@ export function stepLines({ cell }: Figure, run: FigureRun, index: number, width
   if (run.steps.length === 0) return []
   const position = run.steps.length === 1 ? [] : toned('strong', `${index}/${run.steps.length - 1}  `)
   const stated = run.verdicts.flatMap(({ properties }) => properties.map(({ name }) => name))
-  const checks = run.checks.filter(({ name }) => !stated.includes(name))
+  const checks = checksAt(run, index).filter(({ name }) => !stated.includes(name))
   const items = checks.map((check): Line => {
     const { text, isViolated } = checkWords(check, index)
     if (isViolated)

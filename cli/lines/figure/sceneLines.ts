@@ -94,7 +94,7 @@ export function logTable(scene: Scene, showsMessages: boolean, width: number): L
   const shape = hasTerms ? t('term entry') : t('entry')
   const signs = [
     [toned('fill1', `[${shape}]`), t('committed')],
-    [toned('term1', `(${shape})`), t('not committed')],
+    [toned('term1', `(${shape})`), t('not known to be committed')],
   ] as const
   const expects = carried.some((message) => carriedLog(message).logStart < message.carries!.start)
   const question = expects ? [[toned('term1', '?'), t('must match')] as const] : []

@@ -102,7 +102,7 @@ export interface FigureVerdict {
   /** Several properties share a verdict if they hold within the same bound. */
   readonly properties: readonly FigureProperty[]
   readonly bound: Bound
-  /** The length of the counterexample, or null if there is none. */
+  /** The length of the counterexample, or null if there is none or the author has grouped its steps. */
   readonly steps: number | null
   /** Why the property is violated, or which limit the search reached. */
   readonly why: string | null
@@ -116,6 +116,8 @@ export interface FigureProperty {
 
 export interface FigureCheck extends FigureProperty {
   readonly kind: Verdict['kind']
+  /** Whether the property is about how the run ends, so that it says nothing about the steps before. */
+  readonly isAboutEnd: boolean
   /** The index of the step from which the property is violated, or null. */
   readonly violatedAt: number | null
   readonly why: string | null

@@ -9,7 +9,6 @@ import type { CheckReport, Exercise } from '../format/exercise.ts'
 import { withCurrentCheck } from '../format/withCurrentCheck.ts'
 import { explainEnding } from './explainEnding.ts'
 import { Results } from './results.ts'
-import type { CheckFork } from './warmVitest.ts'
 
 export interface WalkedAnswer {
   readonly exercise: Exercise
@@ -18,7 +17,7 @@ export interface WalkedAnswer {
   /** Runs one request in a fork. `problem` is set if the checks couldn't be loaded. */
   run(
     request: Partial<RunRequest>,
-    onMessage: (message: CheckMessage, fork: CheckFork) => void,
+    onMessage: (message: CheckMessage, fork: { kill(): void }) => void,
   ): Promise<{ readonly ending: Ending; readonly problem: CheckReport['problem'] }>
 }
 

@@ -11,6 +11,7 @@ import type { RunCell } from '../../lessons/format/lesson.ts'
 import { setupOf, shownSource } from '../../lessons/format/setup.ts'
 import type { CellState } from '../../lessons/notebook/cellState.ts'
 import {
+  checksAt,
   checkWords,
   exampleWords,
   stepSentence,
@@ -73,7 +74,7 @@ function describeSteps(cell: RunCell, run: FigureRun): ShownStep[] {
     const sentence = stepSentence(cell, run, index)
     // A figure of a single state has nothing to narrate, unless its author has.
     const isSilent = run.steps.length === 1 && (written === null || sentence === figureSpecOf(cell).caption)
-    const checks = run.checks.map((check) => ({ ...check, ...checkWords(check, index) }))
+    const checks = checksAt(run, index).map((check) => ({ ...check, ...checkWords(check, index) }))
     const reasons = checks.flatMap(({ isViolated, why }) => (isViolated && why !== null ? [why] : []))
     return {
       scene,

@@ -66,7 +66,8 @@ describe('an unchanged lesson', () => {
     before.runAll()
     before.predict('guess', 1)
     const { notebook, now } = opened(text, savedAfterRun(text))
-    expect(notebook.cells).toEqual(before.cells)
+    // A figure is recorded again when it is played.
+    expect(notebook.cells).toEqual(before.cells.map(({ figure: _, ...saved }) => saved))
     expect(now.older).toEqual([])
   })
 

@@ -122,6 +122,6 @@ test('exports each diagram under the name of its cell', () => {
 test('a cell that has not run is exported without output, and its claim as unproven', () => {
   const lesson = parseLesson(FILE, readLessonSource('lessons', FILE))
   const idle = { lesson, cells: new Notebook(lesson, SESSION_INPUT).cells }
-  expect(exportPictures(idle)).toEqual([])
+  expect(exportPictures(idle).map(({ name }) => name)).toEqual(['participant-states.svg', 'commit-point.svg'])
   expect(exportHtml(idle)).toContain('to see it.')
 })

@@ -8,6 +8,7 @@ import { actorOf, timelineOf } from '../../../core/draw/timeline.ts'
 import { LineProblem } from '../../../core/scenario/play.ts'
 import type { Run, Session } from '../../../core/scenario/session.ts'
 import { millisOf } from '../../../core/scenario/words.ts'
+import type { StepRecord } from '../../../core/world/draft.ts'
 import { figureComments, type Narration } from '../../format/figure/figureComments.ts'
 import type { ScenarioCell } from '../../format/lesson.ts'
 import { setupOf } from '../../format/setup.ts'
@@ -66,7 +67,7 @@ export function figureOf(
   const violations = checks.flatMap(({ at }) => at ?? []).sort((a, b) => a - b)
   const isState = outputs.drawn !== null && outputs.drawn.view.kind !== 'timeline' && subject.search === null
   const chosen = written[narration.findIndex(({ rests }) => rests)]?.at
-  const rest = chosen ?? (isState ? outputs.drawn.command.steps : (violations[0] ?? run.moments.length))
+  const rest = chosen ?? (isState ? outputs.drawn.command.steps : (violations[0] ?? endOf(subject)))
   const plan: StepPlan = {
     from: Math.min(from, rest),
     to: run.moments.length,
@@ -95,6 +96,8 @@ export function figureOf(
     rest: steps.findLastIndex(({ at }) => at === steps[stepOf(rest)]!.at),
     verdicts: commands
       .flatMap(figureVerdicts)
+      // Narration groups the steps, so the length of the counterexample would contradict the figure's own count.
+      .map((verdict) => (written.length > 0 ? { ...verdict, steps: null } : verdict))
       .sort((a, b) => Number(b.kind === 'broken') - Number(a.kind === 'broken')),
     checks: checks.map(({ at, ...check }) => ({ ...check, violatedAt: at === null ? null : stepOf(at) })),
     example: subject.example,
@@ -106,6 +109,15 @@ export function figureOf(
       (run.moments.length > MAX_TOKEN_STEPS ? null : subject.session.token()),
     problem,
   }
+}
+
+/** An example ends with its last reply to a client, because the messages after it only tidy up. */
+function endOf({ session, search, example }: Subject): number {
+  const { model, moments } = session.current
+  const isReply = ({ choice }: StepRecord): boolean =>
+    choice.kind === 'deliver' && !model.cluster.names.includes(choice.parcel.to)
+  const replied = moments.findLastIndex(isReply) + 1
+  return example !== null && replied > search!.steps ? replied : moments.length
 }
 
 /** Returns the number of the subject's steps before each command, and after the last one. */

@@ -52,7 +52,7 @@ export function subjectOf(
   const own = { session, search: null, counterexample: null, example: null, includes }
   if (search === undefined || !search.result.verdicts.every(({ kind }) => kind === 'held')) return own
   copy.run = session.run
-  const schedule = options.isSparse ? null : options.schedule()
+  const schedule = options.schedule()
   copy.batch(() => {
     follow(copy, schedule ?? firstTimer(session, search))
     finish(copy, options.isSparse)

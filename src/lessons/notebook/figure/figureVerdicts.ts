@@ -41,11 +41,23 @@ export function runChecks(subject: Subject, checks: readonly PlayedCommand[]): R
       const { property, kind } = result.verdicts.find((one) => one.property === name!.text)!
       if (found.get(property)?.kind === 'broken') continue
       const at = kind === 'broken' ? firstViolation(run, property, steps) : null
-      found.set(property, { ...propertyOf(run.model, property), kind, at, why: why!.text || null })
+      found.set(property, {
+        ...propertyOf(run.model, property),
+        kind,
+        at,
+        isAboutEnd: isAboutEnd(run, property),
+        why: why!.text || null,
+      })
     }
   if (subject.counterexample !== null) {
     const { property, why } = subject.counterexample
-    found.set(property, { ...propertyOf(run.model, property), kind: 'broken', at: run.moments.length, why })
+    found.set(property, {
+      ...propertyOf(run.model, property),
+      isAboutEnd: isAboutEnd(run, property),
+      kind: 'broken',
+      at: run.moments.length,
+      why,
+    })
   }
   return [...found.values()]
 }
@@ -54,10 +66,15 @@ function propertyOf(model: Model | null, name: string): FigureProperty {
   return { name, says: model?.properties.find((one) => one.name === name)?.says ?? '' }
 }
 
+function isAboutEnd({ model }: Run, name: string): boolean {
+  const kind = model.properties.find((one) => one.name === name)?.judge.kind
+  return kind !== 'always' && kind !== 'nonBlocking'
+}
+
 /** A violation stands once it has happened, so a binary search finds it. Liveness fails only at the end. */
 function firstViolation(run: Run, name: string, end: number): number {
   const property = run.model.properties.find((one) => one.name === name)!
-  if (property.judge.kind !== 'always' && property.judge.kind !== 'nonBlocking') return end
+  if (isAboutEnd(run, name)) return end
   let [low, high] = [0, end]
   while (low < high) {
     const middle = (low + high) >> 1

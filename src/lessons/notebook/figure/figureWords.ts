@@ -44,6 +44,13 @@ export function exampleWords({ example }: FigureRun): string | null {
       )
 }
 
+/** Returns the checks that say something about a step. */
+export function checksAt({ checks, steps }: FigureRun, step: number): FigureCheck[] {
+  return checks.filter(
+    ({ isAboutEnd, violatedAt }) => !isAboutEnd || step >= (violatedAt ?? steps.length - 1),
+  )
+}
+
 export function checkWords(
   { name, kind, violatedAt }: FigureCheck,
   step: number,

@@ -179,7 +179,7 @@ export function logKeyHtml(entries: readonly GridEntry[], letter: string, marks:
   const names: { readonly [letter: string]: string } = { E: t('epoch'), B: t('ballot'), V: t('view') }
   const items: readonly (readonly [isUsed: boolean, sign: string, meaning: string])[] = [
     [entries.some((one) => one.committed), '<i></i>', t('committed')],
-    [entries.some((one) => !one.committed), '<i class="log-open"></i>', t('not committed')],
+    [entries.some((one) => !one.committed), '<i class="log-open"></i>', t('not known to be committed')],
     [marks.includes('discarded'), '<s>x</s>', t('discarded')],
     [marks.includes('replaced'), '<b class="h-warn">~</b>', t('later replaced')],
     [marks.includes('lost'), '<b class="h-bad">✗</b>', t('committed, then lost')],

@@ -13,7 +13,7 @@ import { parseLesson } from '../../../../src/lessons/format/parseLesson.ts'
 import { setupOf } from '../../../../src/lessons/format/setup.ts'
 import { applyEdits } from '../../../../src/lessons/notebook/applyEdits.ts'
 import { figureIssues } from '../../../../src/lessons/notebook/figure/auditFigures.ts'
-import { stepSentence, verdictWords } from '../../../../src/lessons/notebook/figure/figureWords.ts'
+import { checksAt, stepSentence, verdictWords } from '../../../../src/lessons/notebook/figure/figureWords.ts'
 import { recordFigure } from '../../../../src/lessons/notebook/figure/recordFigure.ts'
 import { runInParallel } from '../../../../src/lessons/notebook/kernel/lessonPool.ts'
 import { Notebook } from '../../../../src/lessons/notebook/notebook.ts'
@@ -74,6 +74,12 @@ describe('a cell without comments', () => {
     expect(figure.checks.map(({ violatedAt }) => violatedAt)).toEqual([null, figure.rest])
     const drawn = played([...DOUBT.toSpliced(3, 0, 'show cluster'), 'check NonBlocking'])
     expect(drawn.said[drawn.figure.rest]).toMatch(/^tm receives “begin”/)
+  })
+
+  test('states a property about the end of the run only at the end', () => {
+    const { figure } = played([...COMMIT, 'deliver all', 'check AC1 AC5'])
+    const shown = [1, figure.rest].map((step) => checksAt(figure, step).map(({ name }) => name))
+    expect(shown).toEqual([['AC1'], ['AC1', 'AC5']])
   })
 
   test('keeps the output that its picture does not replace', () => {
