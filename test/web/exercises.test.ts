@@ -151,7 +151,8 @@ test('a stage of the final project is checked with all of its files', LONG, asyn
     viewport: { width: 400, height: 800 },
     colorScheme: 'dark',
   })
-  page.on('dialog', (dialog) => dialog.accept('server.ts'))
+  // A busy Chromium can dismiss a real dialog before the test has answered it.
+  await page.evaluate("void (window.prompt = () => 'server.ts')")
   await replaceText(page, "export * from './server.ts'")
   await press(page, 'Add a file')
   await replaceText(

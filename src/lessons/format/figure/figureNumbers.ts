@@ -1,12 +1,11 @@
 /** Numbers the figures of a lesson, as in `9.4`. The evidence and a learner's own cells have no number. */
-import { lessonNumber } from '../currentCourse.ts'
 import { withoutEvidence } from '../evidence.ts'
 import { isRun, type Lesson } from '../lesson.ts'
 import { drawingsOf, replaceDrawings } from './drawings.ts'
 
 /** Returns the numbers by the id of the cell or declared drawing. */
 export function figureNumbers(lesson: Lesson): Map<string, string> {
-  const chapter = lessonNumber(lesson).replace(/^0+(?=\d)/, '')
+  const chapter = lesson.number.replace(/^0+(?=\d)/, '')
   const ids = withoutEvidence(lesson).parts.flatMap((part) => {
     if (part.kind === 'prose') return drawingsOf(part).map(({ drawing }) => drawing.id)
     return isRun(part.cell) && part.cell.own !== 'scratch' ? [part.cell.id] : []

@@ -106,8 +106,8 @@ function placeAround(
     let best = { cost: Number.POSITIVE_INFINITY, room: null as Pick<Pill, 'box' | 'share'> | null }
     for (const nudge of from === to ? ORBIT : NUDGES)
       for (const share of from === to ? [wanted] : [wanted, ...SHARES]) {
-        let cost = Math.abs(share - wanted) * (w + h) + 70 * Math.abs(nudge) + (share > last ? 400 : 0)
-        if (cost >= best.cost) continue
+        let cost = Math.abs(share - wanted) * (w + h) + 70 * Math.abs(nudge)
+        if (cost >= best.cost || share > last) continue
         const { x, y } = pointOn(curve, share)
         const spot =
           h > w ? { x: x + nudge * Math.max(NUDGE_STEP, width / 6), y } : { x, y: y + nudge * NUDGE_STEP }
@@ -121,7 +121,9 @@ function placeAround(
   }
 
   const pills: Pill[] = []
-  for (const bundle of bundles) {
+  // A message that a partition stops has only the room before the wall, so it chooses first.
+  const isStopped = ({ messages }: Bundle): number => Number(messages[0]!.fate === 'cut')
+  for (const bundle of bundles.toSorted((a, b) => isStopped(b) - isStopped(a))) {
     const { messages, curve, link } = bundle
     const first = messages[0]!
     // The pills of one link start apart, so that the first doesn't take the room of two.
