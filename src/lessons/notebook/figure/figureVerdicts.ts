@@ -1,11 +1,15 @@
 /** Collects the verdicts of a cell's searches and checks, and finds the step at which each violation happens. */
 import type { FigureCheck, FigureProperty, FigureVerdict } from '../../../core/base/figure.ts'
 import { limitText } from '../../../core/base/verdict.ts'
+import { evaluateProperties } from '../../../core/run/explore/evaluateProperties.ts'
 import { judgeSoFar } from '../../../core/scenario/judgeSoFar.ts'
 import { effectOf, type Run } from '../../../core/scenario/session.ts'
 import type { Model } from '../../../core/world/model.ts'
+import type { AnyProperty } from '../../../core/world/property.ts'
 import type { Subject } from './figureSubject.ts'
 import type { PlayedCommand } from './playCell.ts'
+
+const MAX_LOOKAHEAD = 1_500
 
 /** `at` counts the run's own steps up to the violation. */
 export interface RunCheck extends Omit<FigureCheck, 'violatedAt'> {
@@ -78,9 +82,18 @@ function firstViolation(run: Run, name: string, end: number): number {
   let [low, high] = [0, end]
   while (low < high) {
     const middle = (low + high) >> 1
-    const prefix = { ...run, worlds: run.worlds.slice(0, middle + 1), moments: run.moments.slice(0, middle) }
-    if (judgeSoFar(prefix, property).kind === 'broken') high = middle
+    if (isViolatedBy(run, property, middle)) high = middle
     else low = middle + 1
   }
   return low
+}
+
+/** The future of an earlier state may be infinite, so blocking counts only if a short search shows it. */
+function isViolatedBy(run: Run, property: AnyProperty, at: number): boolean {
+  if (property.judge.kind === 'nonBlocking')
+    return evaluateProperties(run.model, run.worlds[at]!, MAX_LOOKAHEAD).some(
+      (one) => one.property === property.name && one.kind === 'broken',
+    )
+  const prefix = { ...run, worlds: run.worlds.slice(0, at + 1), moments: run.moments.slice(0, at) }
+  return judgeSoFar(prefix, property).kind === 'broken'
 }

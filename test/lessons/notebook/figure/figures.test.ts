@@ -82,6 +82,16 @@ describe('a cell without comments', () => {
     expect(shown).toEqual([['AC1'], ['AC1', 'AC5']])
   })
 
+  test('finds where a run blocks, although its earlier states have an infinite future', {
+    tags: 'full',
+  }, () => {
+    const { figure } = played([
+      'cluster rolling-upgrade old new rule.sends=new-field',
+      ...['request ann old show', 'request bob new show', 'run 10ms', 'check Yield'],
+    ])
+    expect(figure.checks).toMatchObject([{ name: 'Yield', kind: 'broken', violatedAt: figure.rest }])
+  })
+
   test('keeps the output that its picture does not replace', () => {
     const { figure } = played([...COMMIT, 'deliver all', 'show timeline', 'show costs'])
     expect(figure.views.map(({ kind }) => kind)).toEqual(['table'])
