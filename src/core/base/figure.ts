@@ -6,7 +6,7 @@ import type { TimelineView, View } from './view.ts'
 
 export type FigurePicture = 'stage' | 'logs' | 'quorums' | 'lanes'
 
-/** What a cell did, for one setting of its controls. */
+/** The recorded run of a cell, for one setting of its controls. */
 export interface FigureRun {
   readonly picture: FigurePicture
   /** Scenes share their unchanged nodes and messages. */
@@ -110,7 +110,7 @@ export interface FigureVerdict {
 
 export interface FigureProperty {
   readonly name: string
-  /** What the property means, in one sentence. */
+  /** A one-sentence description of the property. */
   readonly says: string
 }
 

@@ -77,7 +77,7 @@ function controlsOf(cell: RunCell, { variants }: ExportInput): readonly Control[
   return variants?.has(cell.id) === true ? figureSpecOf(cell).controls : []
 }
 
-/** Stands in for the controls where no script runs: the verdict after each change of a single control. */
+/** Renders the verdict after each change of a single control, for pages without scripts. */
 function settingsHtml(cell: RunCell, input: ExportInput): string {
   const controls = controlsOf(cell, input)
   const initial = initialSetting(controls)

@@ -15,7 +15,7 @@ export type Rect = Point & Size
 /** Of two arrows between the same boxes, one keeps to the top or left (-1), and one to the other side (1). */
 export type Side = -1 | 0 | 1
 
-/** What a cell contains. A line may cross another, but not run along it, or along the border of a box. */
+/** The contents of a cell. A line may cross another, but not run along it, or along the border of a box. */
 const [ACROSS, DOWN, SOLID, ABOVE_BOX, BESIDE_BOX] = [1, 2, 4, 8, 16]
 const INK = ACROSS | DOWN | SOLID
 

@@ -142,7 +142,7 @@ const DECISIONS = new Map<string, Verb>([
   ['abort', 'decidesAbort'],
 ])
 
-/** Lists the most telling changes first. A log or an announcement stands in for the values that follow from it. */
+/** Lists the most important changes first, and omits values that follow from a log change or an output. */
 function nodeChanges(old: SceneNode, node: SceneNode, announced: readonly string[]): Fact[] {
   if (node.mood === 'down') return []
   const status = statusChanges(old.mood === 'down' ? { ...old, status: '' } : old, node)

@@ -27,6 +27,9 @@ export type StateVerdict =
   | { readonly kind: 'held'; readonly why: null }
   | { readonly kind: 'broken' | 'gaveUp'; readonly why: string }
 
+/** The state limit for a search that runs while a trace is drawn. Beyond it, a property stays undecided. */
+export const MAX_LOOKAHEAD = 1_500
+
 const HELD: StateVerdict = { kind: 'held', why: null }
 const READS_CLOCK =
   'a handler reads the clock, but no time passes in the search of what can still happen; use fuzz instead'

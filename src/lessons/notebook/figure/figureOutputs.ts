@@ -42,7 +42,7 @@ export function sortOutputs(
     pictures.at(-1) ??
     null
   const picture = (drawn && pictureOf(drawn.command, drawn.view)) ?? 'stage'
-  const checks = commands.filter((command) => subject.includes(command) && isCheck(command, subject))
+  const checks = commands.filter((command) => subject.includes(command) && isCheck(command))
   const isReplaced = (output: (typeof all)[number]): boolean => {
     const { command, view } = output
     if (view.kind === 'verdict')

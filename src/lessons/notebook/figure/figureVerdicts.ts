@@ -1,15 +1,13 @@
 /** Collects the verdicts of a cell's searches and checks, and finds the step at which each violation happens. */
 import type { FigureCheck, FigureProperty, FigureVerdict } from '../../../core/base/figure.ts'
 import { limitText } from '../../../core/base/verdict.ts'
-import { evaluateProperties } from '../../../core/run/explore/evaluateProperties.ts'
+import { evaluateProperties, MAX_LOOKAHEAD } from '../../../core/run/explore/evaluateProperties.ts'
 import { judgeSoFar } from '../../../core/scenario/judgeSoFar.ts'
-import { effectOf, type Run } from '../../../core/scenario/session.ts'
+import type { Run } from '../../../core/scenario/session.ts'
 import type { Model } from '../../../core/world/model.ts'
 import type { AnyProperty } from '../../../core/world/property.ts'
 import type { Subject } from './figureSubject.ts'
 import type { PlayedCommand } from './playCell.ts'
-
-const MAX_LOOKAHEAD = 1_500
 
 /** `at` counts the run's own steps up to the violation. */
 export interface RunCheck extends Omit<FigureCheck, 'violatedAt'> {
@@ -32,8 +30,8 @@ export function figureVerdicts({ model, result }: PlayedCommand): FigureVerdict[
   })
 }
 
-export function isCheck({ words, result }: PlayedCommand, { session }: Subject): boolean {
-  return effectOf(words[0]!, session.commands) === 'checks' && words[0] === 'check' && result.view !== null
+export function isCheck({ words, result }: PlayedCommand): boolean {
+  return words[0] === 'check' && result.view !== null
 }
 
 /** `checks` are the cell's `check` commands on the subject. A property's first violation counts. */

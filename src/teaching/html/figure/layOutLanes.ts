@@ -57,7 +57,7 @@ function hueOf({ kind, hue }: LaneSpan, lane: number): Hue {
         : termHue(lane + 1)
 }
 
-/** Returns the ways to label a bar or an event, best first. A label that fits nowhere wraps where it has most room. */
+/** Returns the places for the label of a bar or an event, best first. If none is wide enough, the label wraps. */
 function labellings(shape: LaneItem, width: number): LaneItem[][] {
   const size = textPixels(shape.text) + PADDING
   const inside = shape.to - shape.from - PADDING

@@ -7,12 +7,11 @@ import { fittedSvg, isPicture, SVG_STYLE } from '../../../core/draw/svg.ts'
 import { columnsIn } from '../../../core/draw/svgParts.ts'
 import { renderView, viewText } from '../../../core/draw/text.ts'
 import { timelineOf } from '../../../core/draw/timeline.ts'
-import { evaluateProperties } from '../../../core/run/explore/evaluateProperties.ts'
+import { evaluateProperties, MAX_LOOKAHEAD } from '../../../core/run/explore/evaluateProperties.ts'
 import { hasHtml } from '../../../teaching/html/figure/pictureHtml.ts'
 import type { Output, PanelName, PlayerReply, PropertyVerdict } from '../messages.ts'
 import { WORDS } from '../words.ts'
 import type { Playhead } from './playhead.ts'
-import { MAX_LOOKAHEAD } from './violations.ts'
 
 const TIMELINE_STEPS = 14
 const MAX_LINES = 400

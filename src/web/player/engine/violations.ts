@@ -1,15 +1,16 @@
 /** Finds the violations that one step causes, cheaply enough to do so while a run plays. */
 import { fateOf } from '../../../core/draw/live/chronicle.ts'
 import { dueInOrder } from '../../../core/run/due.ts'
-import { currentViolation, evaluateProperties } from '../../../core/run/explore/evaluateProperties.ts'
+import {
+  currentViolation,
+  evaluateProperties,
+  MAX_LOOKAHEAD,
+} from '../../../core/run/explore/evaluateProperties.ts'
 import type { Taken } from '../../../core/run/playback.ts'
 import type { Model } from '../../../core/world/model.ts'
 import type { AnyProperty } from '../../../core/world/property.ts'
 import type { World } from '../../../core/world/world.ts'
 import type { Violation } from '../messages.ts'
-
-/** The size of a search of what can still happen. Beyond it, a property stays undecided. */
-export const MAX_LOOKAHEAD = 1_500
 
 export function newViolations(
   model: Model,
