@@ -26,6 +26,7 @@ const COMBINATIONS = [
   '{1} lists {2}, but should list nothing',
   'has nothing',
   'holds nothing',
+  'now primary, with nothing',
   '{n} crash of {1}',
   '{n} crashes of {1}',
   '{n} random runs with {1}',
@@ -72,7 +73,7 @@ const COMBINATIONS = [
   'wrote {1} of "{2}" to {3} in Anki\'s text format',
   'deadlock: abort {1}',
   'everyone decides the same value',
-  ...['get', 'set', 'del', 'incr', 'cas'].map((operation) => `{1}'s ${operation} {2}`),
+  ...['get', 'set', 'del', 'incr', 'cas', 'move'].map((operation) => `{1}'s ${operation} {2}`),
   'Stale read: {1} read {2}, but {3} had already written {4}',
   'Stale read: {1} read {2}, but an earlier read by {3} had already returned {4}',
   ...['node', 'property', 'protocol', 'request', 'message', 'setting', 'field', 'lesson', 'exercise'].map(

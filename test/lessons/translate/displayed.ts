@@ -122,6 +122,7 @@ function isQuoted(text: string, { kind, source }): boolean {
 export function textOf(html: string): readonly string[] {
   return html
     .replace(/<(style|script|code|head)\b.*?<\/\1>|<pre class="(?:code|commands)".*?<\/pre>/gs, '')
+    .replace(/<wbr>|<s>abc<\/s>/g, '')
     .replace(/<[^>]* aria-label="([^"]*)"[^>]*>/g, '\n$1\n')
     .replace(/<\/?(?:span|b|strong|em|a)\b[^>]*>/g, (tag) => (tag.startsWith('</span') ? ' · ' : ''))
     .replace(/<[^>]*>/g, '\n')

@@ -136,7 +136,10 @@ export function identifiersIn(code: string): readonly string[] {
   return [...found].map((match) => match.slice(1).find(Boolean))
 }
 
-const PROTOCOL_NAMES = new Set(identifiersIn(PROTOCOL_SOURCE))
+/** Values of fields that `identifiersIn` can't find: a coordinator's `phase`, and the `reason` of a rollback. */
+const VALUES = ['recovering', 'deadlock', 'same']
+
+const PROTOCOL_NAMES = new Set([...identifiersIn(PROTOCOL_SOURCE), ...VALUES])
 
 /**
  * Returns the lines that contain English, each after the words in question. `names` is a text whose words are

@@ -154,6 +154,40 @@ test.each([
   expect(sayLabel(english)).toMatch(expected)
 })
 
+test.each([
+  [
+    "ann's incr x returned 2, but it can only be 1: nothing else has written that key.",
+    'ann 的 incr x 返回了 2，但结果只可能是 1：没有其他请求写过该键。',
+  ],
+  [
+    `bob's get x returned null, but it can only be "1": earlier, ann's incr x returned 1.`,
+    'bob 的 get x 返回了 null，但结果只可能是 "1"：此前，ann 的 incr x 返回了 1。',
+  ],
+  [
+    "MoveHolds is violated at step 19: b1 applied op1's move #1 up to index 4, and so group 1 stopped serving shard 0, although every move of that shard had its result.",
+    /^MoveHolds 在第 19 步被违反：b1 应用了 op1 的 move #1.*都已返回结果。$/,
+  ],
+])("a store's failure is translated as a whole: %s", (english, expected) => {
+  const ofStore = generatedWording(() => ({
+    ...runPhrases('zh-CN', process.cwd(), ['commands', 'checks', 'runs']),
+    ...phrasesIn('lessons/zh-CN/exercises/project.po', 'zh-CN', 'exercises'),
+  }))
+  expect(ofStore.say({ text: english })).toMatch(expected)
+})
+
+test('a line of a log is not taken for a list of statuses', () => {
+  expect(sayLabel('now primary, with A')).toBe('成为主节点，持有 A')
+})
+
+test("a tree's labels are translated, unless they are the names under a path", () => {
+  const labelsUnder = (root: string) => {
+    const rows = [root, 'directly'].map((label, depth) => ({ depth, label, value: '', note: '' }))
+    return JSON.stringify(wording.view({ kind: 'picture', picture: { shape: 'tree', rows } } as View))
+  }
+  expect(labelsUnder('l4 said')).toContain('直接')
+  expect(labelsUnder('/lock')).toContain('directly')
+})
+
 test('a command is not taken for untranslated prose', () => {
   expect(say('a hint        npx splitbrain hint tcc')).toMatch(/^查看提示 +npx splitbrain hint tcc$/)
 })

@@ -41,11 +41,15 @@ export function peel(text: string): readonly [before: string, core: string, afte
   return [text.slice(0, start), text.slice(start, end), text.slice(end)]
 }
 
-/** A clause doesn't begin with a conjunction, nor end inside quotes or brackets, unless it was cut off there. */
-export function isWholeClause(text: string): boolean {
+/** A clause doesn't end in a comma, nor inside quotes or brackets, unless it was cut off there. */
+export function endsClause(text: string): boolean {
   const count = (marks: RegExp): number => text.match(marks)?.length ?? 0
   const isBalanced = count(/(?<!\\)"/g) % 2 === 0 && count(/[([{]/g) === count(/[)\]}]/g)
-  return (isBalanced || text.includes('…')) && !/^(?:and|or|but) |,$/.test(text)
+  return (isBalanced || text.includes('…')) && !text.endsWith(',')
+}
+
+export function isWholeClause(text: string): boolean {
+  return endsClause(text) && !/^(?:and|or|but) /.test(text)
 }
 
 export function lowerFirst(text: string): string {

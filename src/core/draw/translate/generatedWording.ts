@@ -2,7 +2,7 @@
 import type { GeneratedWording, Phrases } from '../../base/language.ts'
 import { ellipsize } from '../../base/text.ts'
 import { fill, type Template, type Worded } from '../../base/worded.ts'
-import { wordsIn } from './english.ts'
+import { isData, wordsIn } from './english.ts'
 import { Templates } from './templates.ts'
 import { translateLive, translateScene } from './translateScene.ts'
 import { translateView } from './translateView.ts'
@@ -79,6 +79,7 @@ function translateLabel(text: string, templates: Templates): string {
   const parts = text.split(', ')
   const isList =
     parts.every((part) => part.split(' ').length <= 2) &&
+    parts.every((part) => isData(part) || (lookUp(part) ?? templates.say(part)) !== part) &&
     parts.some((part) => (lookUp(part) ?? part) !== part)
   if (parts.length === 1 || !isList) return lookUp(text) ?? templates.say(text)
   const said = parts.map((part) => lookUp(part) ?? templates.say(part))

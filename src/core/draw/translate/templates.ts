@@ -4,7 +4,16 @@
  */
 import type { Phrases } from '../../base/language.ts'
 import { SLOT } from '../../base/worded.ts'
-import { isData, isFragment, isGrammar, isWholeClause, lowerFirst, peel, wordsIn } from './english.ts'
+import {
+  endsClause,
+  isData,
+  isFragment,
+  isGrammar,
+  isWholeClause,
+  lowerFirst,
+  peel,
+  wordsIn,
+} from './english.ts'
 import { punctuate } from './typography.ts'
 
 interface Entry {
@@ -190,7 +199,9 @@ export class Templates {
     // A template of one word, such as `lock {1}`, fits too much: the word may be a name or a message's type.
     const isWeak = words === 1 && !/[,;:]/.test(literals.join(''))
     const mayBeName = isWeak && /^\w+ $/.test(before) && !isGrammar(before.trim())
-    if (!isWholeClause(value) || (mayBeName && /^\w+=/.test(value))) return null
+    // A conjunction may open the slot after a comma, as in `{1}, {2}: earlier, {3}`.
+    const isClause = before.endsWith(', ') ? endsClause(value) : isWholeClause(value)
+    if (!isClause || (mayBeName && /^\w+=/.test(value))) return null
     const reading = this.read(
       value,
       isWeak && !wordsIn(literals.join(' ')).some(isGrammar) ? 'sentence' : 'slot',
@@ -199,7 +210,8 @@ export class Templates {
     if (!reading?.score) return /[a-z]$/i.test(before) && /^ ?[a-z]/i.test(value) ? null : reading
     const hasClauses = /[,;:.] /.test(value)
     const isQuantity = (mayBeName ? /^[\d(]/ : /\b\d|^\(| (?:and|or) /).test(value)
-    const mayNest = !isWeak || (!hasClauses && (isQuantity || (!mayBeName && reading.score > 2)))
+    const isNoun = isQuantity || /^\w+'s /.test(value)
+    const mayNest = !isWeak || (!hasClauses && (isNoun || (!mayBeName && reading.score > 2)))
     return mayNest ? { ...reading, hasClauses } : null
   }
 }

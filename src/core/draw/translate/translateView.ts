@@ -132,15 +132,18 @@ export function translatePicture(picture: StatePicture, say: Say): StatePicture 
           events: lane.events.map((event) => translated(event, say)),
         })),
       }
-    case 'tree':
+    case 'tree': {
+      // Under a path, such as `/lock`, the labels are names.
+      const mark = picture.rows[0]?.label.startsWith('/') ? data : label
       return {
         ...picture,
         rows: picture.rows.map((row) => ({
           ...row,
-          label: say(prose(row.label)),
+          label: say(mark(row.label)),
           note: say(prose(row.note)),
         })),
       }
+    }
     case 'grid':
       return translateGrid(picture, say)
     case 'crowds':

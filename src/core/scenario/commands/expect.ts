@@ -166,7 +166,7 @@ function namesIn({ model, worlds }: Run): string[] {
 }
 
 function eventText(verb: Verb, { by, to, body }: MessageOrOutput): string {
-  return `${by} ${verb} ${bodyText(body)}${to === null ? '' : ` to ${to}`}`
+  return to === null ? `${by} ${verb} ${bodyText(body)}` : `${by} sent ${bodyText(body)} to ${to}`
 }
 
 function reportHeld(line: string): Result {
