@@ -85,6 +85,13 @@ const COMBINATIONS = [
   'awaits votes',
   'awaits acks',
   'awaits states',
+  '{1}, but {2} left without it. Then it is durable on {3}',
+  'only {1} and {2}',
+  '{1} decided attack and {2} decided retreat',
+  '{1} was granted, although "{2}" holds {3}',
+  '{1} reported no vote {2}, instead of {3}',
+  'after {1}, then {2}, {3}',
+  "{1} did not show the rows within 5 seconds. He can reach {2}, and ann finished long ago, so he doesn't need {3}",
 ]
 
 export const EXTRA_TEMPLATES = [...LABELS, ...COUNTS, ...COMBINATIONS]

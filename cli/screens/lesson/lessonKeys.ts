@@ -19,7 +19,7 @@ import type { LessonModel } from './lessonModel.ts'
 import type { LessonPage } from './lessonPage.ts'
 import { runBehind, surprisesIn } from './lessonSummary.ts'
 
-/** What the digits act on: a question or claim to answer, a lab to start, or a figure's controls. */
+/** The target of the digit keys: a question or claim to answer, a lab to start, or a figure's controls. */
 export interface Numbered {
   readonly cell: Cell
   readonly count: number

@@ -1,10 +1,11 @@
 /** The little that translation knows about English: where its words are, and which of them are only grammar. */
 
 const GRAMMAR =
-  /^(?:the|an|is|are|was|were|be|has|have|had|of|to|with|on|at|in|by|from|for|after|and|or|but|that|which|not|no|it|its|this|so|if|within|until|before|did|than|as)$/i
+  /^(?:the|an|is|are|was|were|be|has|have|had|of|to|with|on|at|in|by|from|for|after|and|or|but|that|which|not|no|it|its|this|so|if|within|until|while|before|did|than|as)$/i
 const OPENING = /^(?:[^\w"'`([{<$@#/-]|-\s|\d+\.\s)*/
 /** Quotations, structures and settings, whose words are not part of the sentence around them. */
 const LITERAL = /"(?:[^"\\]|\\.)*"|`[^`]*`|\{.*\}|\[.*\]|\S*=\S*/g
+const QUOTED = /(?<![\w\\])'(?:[^'\\]|\\.)*'(?!\w)/g
 
 export function wordsIn(text: string): readonly string[] {
   return text.match(/(?<!\w)[A-Za-z]{2,}(?!\w)/g) ?? []
@@ -43,7 +44,8 @@ export function peel(text: string): readonly [before: string, core: string, afte
 
 /** A clause doesn't end in a comma, nor inside quotes or brackets, unless it was cut off there. */
 export function endsClause(text: string): boolean {
-  const count = (marks: RegExp): number => text.match(marks)?.length ?? 0
+  const unquoted = text.replace(QUOTED, '')
+  const count = (marks: RegExp): number => unquoted.match(marks)?.length ?? 0
   const isBalanced = count(/(?<!\\)"/g) % 2 === 0 && count(/[([{]/g) === count(/[)\]}]/g)
   return (isBalanced || text.includes('…')) && !text.endsWith(',')
 }

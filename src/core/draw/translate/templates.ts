@@ -134,10 +134,19 @@ export class Templates {
     // Only a template with punctuation of its own can span two clauses that each have a translation.
     const needed =
       place === 'sentences' ? BOUNDARY : divisions.some(({ hasClauses }) => hasClauses) ? /[,;:(—]/ : /^/
+    yield* this.matches(text, place, ({ literals }) => literals.some((one) => needed.test(one)))
+    if (place === 'sentences') return
+    const [, inner] = /^\(([^()]*)\)$/.exec(text) ?? []
+    const enclosed = inner === undefined ? null : this.read(inner, 'slot')
+    if (enclosed !== null) yield { ...enclosed, text: `(${enclosed.text})` }
+    yield* this.afterSubject(text, place)
+    yield* divisions
+  }
+
+  private *matches(text: string, place: Place, isAllowed: (entry: Entry) => boolean): Iterable<Reading> {
     const candidates = [...new Set(wordsIn(text.toLowerCase()))]
       .flatMap((word) => this.byWord.get(word) ?? [])
-      .filter(({ literals }) => literals.every((one) => text.includes(one.slice(1))))
-      .filter(({ literals }) => literals.some((one) => needed.test(one)))
+      .filter((entry) => entry.literals.every((one) => text.includes(one.slice(1))) && isAllowed(entry))
       .sort((a, b) => b.literals[0]!.length - a.literals[0]!.length || b.words - a.words)
     for (const entry of candidates) {
       const [opening = ''] = entry.literals
@@ -149,15 +158,20 @@ export class Templates {
           if (place === 'slot' || !isFragment(entry.literals) || parts.every(isKnown))
             yield fillEntry(entry, parts)
     }
-    if (place === 'sentences') return
-    const [, inner] = /^\(([^()]*)\)$/.exec(text) ?? []
-    const enclosed = inner === undefined ? null : this.read(inner, 'slot')
-    if (enclosed !== null) yield { ...enclosed, text: `(${enclosed.text})` }
+  }
+
+  /** Programs often put a node's name before a finished predicate, which is then an entry of its own. */
+  private *afterSubject(text: string, place: Place): Iterable<Reading> {
     const [, subject, predicate = ''] = /^(\w+ )(.*)/.exec(text) ?? []
-    const said = wordsIn(predicate).length > 1 ? this.lookUp(predicate) : undefined
-    if (said !== undefined && isData(`${subject}_`))
-      yield { text: subject + said, score: wordsIn(predicate).length ** 2 }
-    yield* divisions
+    if (subject === undefined || !isData(`${subject}_`)) return
+    const words = wordsIn(predicate).length
+    const said = words > 1 ? this.lookUp(predicate) : undefined
+    if (said !== undefined) return yield { text: subject + said, score: words ** 2 }
+    // Only a template of two clauses says enough to take the word before it for a name.
+    const isPredicate = ({ literals }: Entry): boolean =>
+      literals[0] !== '' && /, \w/.test(literals.join('_'))
+    for (const reading of this.matches(predicate, place, isPredicate))
+      yield { ...reading, text: subject + reading.text }
   }
 
   private *divisions(text: string, place: Place): Iterable<Reading> {
@@ -208,6 +222,9 @@ export class Templates {
     )
     // A slot that touches a word holds a number or an optional clause.
     if (!reading?.score) return /[a-z]$/i.test(before) && /^ ?[a-z]/i.test(value) ? null : reading
+    // A quoted value such as "from n1" only looks like a template.
+    if (before.endsWith('"') && /^\w+ \w+$/.test(value) && reading.score <= 1)
+      return { text: value, score: 0 }
     const hasClauses = /[,;:.] /.test(value)
     const isQuantity = (mayBeName ? /^[\d(]/ : /\b\d|^\(| (?:and|or) /).test(value)
     const isNoun = isQuantity || /^\w+'s /.test(value)
