@@ -17,10 +17,12 @@ export function launchChromium(): Promise<Browser> {
   })
 }
 
+/** The headless shell comes first, because the full browser builds a window for every test. */
+const PROGRAMS = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome']
+
 function findChromium(): string {
-  const candidates = (process.env['PATH'] ?? '')
-    .split(delimiter)
-    .flatMap((path) => ['chromium', 'chromium-browser', 'google-chrome'].map((name) => join(path, name)))
+  const folders = (process.env['PATH'] ?? '').split(delimiter)
+  const candidates = PROGRAMS.flatMap((name) => folders.map((folder) => join(folder, name)))
   const found = process.env['CHROMIUM'] || candidates.find(existsSync)
   if (found === undefined) throw new Error('install chromium, or set CHROMIUM to the path of its executable')
   return found
