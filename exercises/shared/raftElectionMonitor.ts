@@ -77,7 +77,7 @@ interface Ballot {
   readonly vote: string | null | typeof UNKNOWN
 }
 
-/** A crash in the middle of a term change may use up the new term's vote. */
+/** A crash between two syncs, while a term or a vote is stored, may use up that term's vote. */
 const UNKNOWN = 0
 /** The tolerance of an election timeout, for servers that poll their deadline. */
 const SLACK = 0.1
@@ -147,7 +147,7 @@ export class ElectionMonitor {
       this.restartTimeout(isAccepted)
     } else if (body.type === 'RequestVote') {
       if (this.ballots.some((one) => one.term === term && one.vote === null))
-        this.halfWritten = [...this.halfWritten, { term, vote: from }]
+        this.halfWritten = [...this.halfWritten, { term, vote: from }, { term, vote: UNKNOWN }]
     } else if (body.type === 'RequestVoteResult') {
       if (body.voteGranted) this.countVote(from, term)
     } else if (!('success' in body) || body.success === true) this.heardAt.set(from, this.trial.now)

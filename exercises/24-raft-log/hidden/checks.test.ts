@@ -658,6 +658,7 @@ describe('one scenario', () => {
         'Which entries does a heartbeat carry?',
         'Send the entries from nextIndex on with every heartbeat, and advance nextIndex when they are acknowledged.',
       ],
+      hintFor: { messageLoop: REJECTION_LOOP_HINT },
     },
   }, () => {
     const run = leading(fresh())
