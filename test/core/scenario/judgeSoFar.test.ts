@@ -139,3 +139,8 @@ test('a request that can be answered is not blocked, even if its duplicates woul
   expect(kindAfter('cluster rolling-upgrade old new', ...run)).toBe('held')
   expect(kindAfter('cluster rolling-upgrade old new rule.sends=new-field', ...run)).toBe('broken')
 })
+
+test('a request that is still in flight is found to be blocked, although its duplicates would queue up forever', () => {
+  const run = ['request ann old show', 'request bob new show', 'check Yield']
+  expect(kindAfter('cluster rolling-upgrade rule.reads=new-field', ...run)).toBe('broken')
+})

@@ -133,7 +133,14 @@ function lookAhead(
     return () => HELD
   const limit = maxStates === undefined ? {} : { maxWorlds: maxStates }
   const options = { from: deduplicated, properties: properties.map(({ name }) => name), budgets, ...limit }
-  const { verdicts } = explore(model, options)
+  // For the same reason, a block is first sought without duplicates, where there may be only a few futures.
+  const mayBlock =
+    maxStates === undefined &&
+    model.options.wire !== given.options.wire &&
+    properties.every(({ judge }) => judge.kind === 'nonBlocking')
+  const exact = mayBlock ? explore(given, { ...options, from: state, maxWorlds: MAX_LOOKAHEAD }) : null
+  const isBlocked = exact?.verdicts.every((one) => one.kind === 'broken' && one.trace.length === 0)
+  const { verdicts } = exact !== null && isBlocked ? exact : explore(model, options)
   const readsClock = verdicts.some((one) => one.kind === 'broken' && isUntimedClockRead(one.why))
   return ({ name, judge }) => {
     const verdict = verdicts.find((one) => one.property === name)!
