@@ -65,7 +65,8 @@ function contrastWords(violating: readonly Proof[]): string[] {
 
 /**
  * Describes the first two results among runs that all hold or are all violated: `AC1 and AC2 hold in the runs
- * calm and careful; AC5 holds in the run repaired`. Properties share a clause only if they share their runs.
+ * “calm” and “careful”; AC5 holds in the run “repaired”`. Properties share a clause only if they
+ * share their runs.
  */
 function describe(proof: readonly Proof[]): string {
   const byProperty = [...Map.groupBy(proof, ({ property }) => property).values()]
@@ -90,7 +91,8 @@ function clause(proof: readonly Proof[]): string {
 const MAX_NAMED = 3
 
 function cellNames(proof: readonly Proof[]): string {
-  const names = cellsOfProof({ proof })
+  // An id such as `right` would read as a word of the sentence.
+  const names = cellsOfProof({ proof }).map((id) => `“${id}”`)
   const others = names.length - MAX_NAMED
   const shown = others > 1 ? [...names.slice(0, MAX_NAMED), t('{n} others', { n: others })] : names
   return tn(names.length, 'the run {names}', 'the runs {names}', { names: andList(shown) })

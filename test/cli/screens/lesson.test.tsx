@@ -514,7 +514,7 @@ describe('the end of a lesson', () => {
     expect(screen.text).not.toMatch(/False\.|As you saw/)
     await screen.type('4')
     expect(screen.text).toMatch(/✓ Correct\. Your verdict: false\.[\s\S]*As you saw/)
-    expect(screen.text).toMatch(/false\.\n. {3}Evidence: AC1 is violated in the run lost\./)
+    expect(screen.text).toMatch(/false\.\n. {3}Evidence: AC1 is violated in the run “lost”\./)
     expect(screen.text).not.toContain('MS-2')
     await screen.type('<end>')
     for (const part of [

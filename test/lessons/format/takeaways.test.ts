@@ -51,7 +51,7 @@ describe.each([
 
   test('a conclusion comes between the verdict and the evidence', () => {
     expect(render()).toMatch(
-      /False\..*Only with deduplication\..*EffectOnce is violated in the run careless/s,
+      /False\..*Only with deduplication\..*EffectOnce is violated in the run “careless”/s,
     )
   })
 
@@ -65,7 +65,7 @@ test.each([linearLesson, lessonAloud])(
   (render) => {
     const text = textOf(render(notebook, 80))
     expect(text).toContain('Only with deduplication.')
-    expect(text).not.toContain('in the run careless')
+    expect(text).not.toContain('in the run “careless”')
   },
 )
 

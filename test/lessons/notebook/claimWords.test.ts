@@ -31,7 +31,7 @@ describe('a true claim', () => {
     ['is a written history', 'cluster deposit', 'history', 'By contrast'],
   ])('whose violating run %s', (_, right, wrong, opening) => {
     expect(summaryOf(claim, { right, wrong })).toBe(
-      `Evidence: P holds in the run right. ${opening}, P is violated in the run wrong.`,
+      `Evidence: P holds in the run “right”. ${opening}, P is violated in the run “wrong”.`,
     )
   })
 
@@ -43,8 +43,8 @@ describe('a true claim', () => {
   test('separates the runs with a bug from those without', () => {
     const runs = { right: 'cluster abd', wrong: 'cluster abd rule.a=b', slow: 'cluster abd delay=9' }
     expect(summaryOf(`${claim},slow:P`, runs)).toBe(
-      'Evidence: P holds in the run right. With a bug injected, P is violated in the run wrong. ' +
-        'In addition, P is violated in the run slow.',
+      'Evidence: P holds in the run “right”. With a bug injected, P is violated in the run “wrong”. ' +
+        'In addition, P is violated in the run “slow”.',
     )
   })
 })
@@ -59,8 +59,8 @@ describe('the built-in claims', () => {
 
   test('a claim that is true when a property fails is not said to need the runs in which it holds', () => {
     expect(summary('3PC-5')).toBe(
-      'Evidence: AC1 holds in the runs all-stop and two-stop. ' +
-        'By contrast, AC1 is violated in the runs suspicion and partition.',
+      'Evidence: AC1 holds in the runs “all-stop” and “two-stop”. ' +
+        'By contrast, AC1 is violated in the runs “suspicion” and “partition”.',
     )
   })
 
@@ -74,7 +74,7 @@ describe('the built-in claims', () => {
           .flatMap((property) =>
             runs!
               .split(/, | and /)
-              .map((cell) => ({ claim, property, cell, holds: verb!.startsWith('hold') })),
+              .map((cell) => ({ claim, property, cell: cell.slice(1, -1), holds: verb!.startsWith('hold') })),
           ),
       ),
     )
