@@ -12,6 +12,7 @@ import { suggest } from '../../../src/core/scenario/words.ts'
 import { type Audit, audit as auditExercise } from '../../../src/exercises/audit/audit.ts'
 import { knownAnswerText } from '../../../src/exercises/audit/knownAnswers.ts'
 import { type Mutation, mutate } from '../../../src/exercises/audit/mutate.ts'
+import { placeChecks } from '../../../src/exercises/audit/placeChecks.ts'
 import { mapConcurrently } from '../../../src/exercises/check/mapConcurrently.ts'
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
 import { readHandoutRecord } from '../../../src/exercises/format/handoutRecord.ts'
@@ -192,7 +193,8 @@ async function auditAll(exercises: readonly Exercise[], io: Io): Promise<readonl
     const found = await auditExercise(exercise, { lessons: linked, workers })
     done++
     io.err(`${done} of ${exercises.length}  ${exercise.id}  ${isGood(found) ? 'ok' : 'not ok'}\n`)
-    return found
+    const { problems, advice } = found
+    return { ...found, problems: placeChecks(exercise, problems), advice: placeChecks(exercise, advice) }
   })
 }
 
