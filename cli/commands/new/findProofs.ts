@@ -10,7 +10,9 @@ import { newSession } from '../../course/newSession.ts'
 import { UsageProblem } from '../../errors.ts'
 import { awaitedRequests } from './awaitedRequests.ts'
 import { defaultRequests, rivalOf } from './defaultRequests.ts'
-import { clientsOf, isPromised } from './probeProperties.ts'
+import { clientsOf } from './probeProperties.ts'
+import { isPromised } from './promisedFaults.ts'
+import type { SearchRequest } from './searchRequest.ts'
 
 /** The fault budgets to try, in order of preference. */
 const FAULTS = [
@@ -21,13 +23,6 @@ const FAULTS = [
 const MAX_STATES = 100_000
 /** No search starts after this time. */
 const SEARCH_MS = 30_000
-
-/** A protocol, with the author's `--after`, and budgets as `explore` takes them. Either may be empty. */
-export interface SearchRequest {
-  readonly protocol: Protocol
-  readonly after: readonly string[]
-  readonly budgets: readonly string[]
-}
 
 /** A search in which a property holds, and faulty variants that violate it. */
 export interface Proof {

@@ -15,6 +15,7 @@ import { newIncident } from './newIncident.ts'
 import { newLesson } from './newLesson.ts'
 import { newVariant } from './newVariant.ts'
 import { nextFreeNumber, numberFor } from './numberFor.ts'
+import type { SearchRequest } from './searchRequest.ts'
 import { exerciseFiles, type Subject } from './templates/exercise.ts'
 import { linkExercise, printSteps, requireNew, writeNew } from './writeNew.ts'
 
@@ -35,15 +36,14 @@ export const newFiles: CliCommand = {
   ],
   choosesCourse: ([kind]) => kind === 'course',
   run(io, [kind, word], options) {
-    if (options['protocol'] !== undefined && ['course', 'protocol', 'variant'].includes(kind!))
+    const takesNoProtocol = ['course', 'protocol', 'variant'].includes(kind!)
+    if (options['protocol'] !== undefined && takesNoProtocol)
       io.err(`--protocol applies only to a lesson, an exercise or an incident, so new ${kind} ignores it.\n`)
     const words = settings(SEARCH_OPTIONS, options)
-    if (words.length > 0 && (options['protocol'] === undefined || !['lesson', 'incident'].includes(kind!)))
+    if (words.length > 0 && (options['protocol'] === undefined || takesNoProtocol))
       throw new UsageProblem(
-        `--${words[0]!.split('=')[0]} guides the search for a lesson or an incident`,
-        kind === 'exercise'
-          ? 'leave it out, and then script that situation in hidden/checks.test.ts'
-          : `use it as in: ${programName()} new lesson NAME --protocol PROTOCOL`,
+        `--${words[0]!.split('=')[0]} guides the search of a protocol`,
+        `use it as in: ${programName()} new ${takesNoProtocol ? 'lesson' : kind} NAME --protocol PROTOCOL`,
       )
     if (kind === 'course') return newCourse(io, word!)
     if (kind === 'variant') return newVariant(io, word!)
@@ -61,7 +61,7 @@ export const newFiles: CliCommand = {
     const subject = parseName(withNumber(word!))
     switch (kind) {
       case 'exercise':
-        return protocol === null ? newExercise(io, subject) : newFromProtocol(io, subject, protocol)
+        return request === null ? newExercise(io, subject) : newFromProtocol(io, subject, request)
       case 'lesson':
         return newLesson(io, subject, request)
       default:
@@ -97,15 +97,15 @@ function protocolByName(word: string): Protocol {
   throw new UsageProblem(`there is no protocol named "${word}"`, next)
 }
 
-async function newFromProtocol(io: Io, subject: Subject, protocol: Protocol): Promise<number> {
+async function newFromProtocol(io: Io, subject: Subject, request: SearchRequest): Promise<number> {
   const folder = join('exercises', subject.name)
   // Generating takes minutes, so find out first whether the result can be written.
   requireNew(io, [join(folder, 'task.md')])
-  const { files, steps } = await exerciseFromProtocol(io, subject, protocol)
+  const { files, steps } = await exerciseFromProtocol(io, subject, request)
   return printSteps(
     io,
     writeFiles(io, folder, files),
-    `Generated from ${protocol.name}. The checks expect the behavior that it showed in a few runs. `,
+    `Generated from ${request.protocol.name}. The checks expect the behavior that it showed in a few runs. `,
     [...steps, ...lastSteps(io, subject)],
   )
 }

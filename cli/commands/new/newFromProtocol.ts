@@ -4,7 +4,6 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { englishList } from '../../../src/core/base/text.ts'
 import { alternatives } from '../../../src/core/protocols/index.ts'
-import type { Protocol } from '../../../src/core/world/model.ts'
 import { findWrongAnswers } from '../../../src/exercises/audit/findWrongAnswers.ts'
 import { IDLE_FILE, idleAnswer, passingIdleAnswer } from '../../../src/exercises/audit/idleAnswer.ts'
 import { findTypeErrorsOfAll } from '../../../src/exercises/check/findTypeErrors.ts'
@@ -18,6 +17,8 @@ import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
 import { UsageProblem } from '../../errors.ts'
 import type { Io } from '../command.ts'
 import { probeProtocol } from './probeProtocol.ts'
+import { readGuidance } from './readGuidance.ts'
+import type { SearchRequest } from './searchRequest.ts'
 import type { Subject } from './templates/exercise.ts'
 import { checkedProperties, type FromProtocol, filesFromProtocol } from './templates/fromProtocol.ts'
 import { checkName, plannedChecks, SPECIFICATION_CHECK } from './templates/plannedChecks.ts'
@@ -39,9 +40,10 @@ interface GeneratedExercise {
 export async function exerciseFromProtocol(
   io: Io,
   subject: Subject,
-  protocol: Protocol,
+  request: SearchRequest,
 ): Promise<GeneratedExercise> {
-  const behavior = probeProtocol(protocol)
+  const { protocol } = request
+  const behavior = probeProtocol(protocol, readGuidance(request))
   if ('failure' in behavior) {
     const byHand = `write the checks yourself: ${programName()} new exercise ${subject.name}`
     const [why, next] =
@@ -56,6 +58,11 @@ export async function exerciseFromProtocol(
       next,
     )
   }
+  if (behavior.unguided.length > 0 && !behavior.searches.some(({ guidance }) => guidance))
+    throw new UsageProblem(
+      `can't generate a check from --after or the budgets: ${behavior.unguided.join('; ')}`,
+      'allow fewer faults or requests, or raise --states if a search reached its limit',
+    )
   // Imported lazily, because the parser pulls in all of Vite.
   const { builtInFiles, copyNodes, courseFiles } = await import('./source/copyNodes.ts')
   const { copyDefinition } = await import('./source/copyDefinition.ts')
@@ -220,6 +227,9 @@ function stepsFor({ behavior, detail, wrong, failed }: FromProtocol): readonly s
       : [
           `hidden/checks.test.ts: nothing checks ${englishList(properties)}. A check is generated only for a property that holds in random runs or in a small search of the protocol`,
         ]),
+    ...behavior.unguided.map(
+      (why) => `hidden/checks.test.ts: with your --after or budgets, ${why}, so that check was left out`,
+    ),
     ...(requests.length === 0
       ? []
       : [

@@ -4,12 +4,15 @@ import { readCourseText } from '../../../src/host/files/courseFiles.ts'
 import { packageRoot } from '../../../src/host/files/packageRoot.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import { INCIDENTS } from '../../../src/lessons/format/incident/incident.ts'
+import { parseIncident } from '../../../src/lessons/format/incident/parseIncident.ts'
+import { auditIncident } from '../../../src/lessons/incident/auditIncident.ts'
 import { cellsUsing } from '../../../src/lessons/notebook/cellChanges.ts'
+import { SESSION_INPUT } from '../../course/newSession.ts'
 import { readLessons } from '../../course/readLessons.ts'
 import { UsageProblem } from '../../errors.ts'
 import type { Io } from '../command.ts'
-import type { SearchRequest } from './findProofs.ts'
-import { incidentFromProtocol } from './templates/incidentFromProtocol.ts'
+import type { SearchRequest } from './searchRequest.ts'
+import { incidentDrafts } from './templates/incidentFromProtocol.ts'
 import { printSteps, requireNew, writeNew } from './writeNew.ts'
 
 export function newIncident(io: Io, name: string, request: SearchRequest | null): number {
@@ -26,11 +29,18 @@ export function newIncident(io: Io, name: string, request: SearchRequest | null)
     requireNew(io, [path])
     const { lessons } = readLessons()
     const lesson = lessons.find((one) => cellsUsing(one, protocol.name).length > 0) ?? lessons.at(-1)
-    const files = writeNew(io, { [path]: incidentFromProtocol(title, request, lesson?.id ?? name) })
+    const drafts = incidentDrafts(title, request, lesson?.id ?? name)
+    const fair = drafts.find((text) => isFair(`${INCIDENTS}/${name}.md`, text))
+    const files = writeNew(io, { [path]: fair ?? drafts[0]! })
     return printSteps(io, files, `Generated from ${protocol.name}, with general faults. `, [
-      `${audit}. If no night is fair with a cause, add an episode that triggers it`,
+      ...(fair === undefined
+        ? [
+            `${path}: add episodes or logs, because these don't give a fair night for every cause. To see what is missing, ${audit}`,
+          ]
+        : []),
       tryIt,
       `${path}: rewrite the ticket, the logs, the hints, the fixes and the debrief`,
+      audit,
     ])
   }
   const example = readCourseText(join(packageRoot(), 'lessons', INCIDENTS, 'charged-twice.md'))
@@ -41,4 +51,8 @@ export function newIncident(io: Io, name: string, request: SearchRequest | null)
     'rewrite the logs, the fixes, the ticket, the debrief, and "lesson" and "source" at the top',
     audit,
   ])
+}
+
+function isFair(file: string, text: string): boolean {
+  return auditIncident(parseIncident(file, text), SESSION_INPUT).every(({ isAdvice }) => isAdvice)
 }

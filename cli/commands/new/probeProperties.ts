@@ -1,14 +1,15 @@
 /** Finds, for each property of a protocol, the random runs and the search in which the protocol satisfies it. */
 
-import { explore } from '../../../src/core/run/explore/explore.ts'
 import type { FaultPlan } from '../../../src/core/run/simulate/faultPlan.ts'
 import { simulate } from '../../../src/core/run/simulate/simulate.ts'
-import type { Budgets } from '../../../src/core/world/budgets.ts'
 import type { ClientRequest, Model, Protocol, TimedRequest } from '../../../src/core/world/model.ts'
-import { isSearchedByDefault, isSimulatedByDefault } from '../../../src/core/world/property.ts'
+import { isSimulatedByDefault } from '../../../src/core/world/property.ts'
 import { makeModel } from '../../../src/core/world/protocol.ts'
 import type { AwaitedRequest } from './awaitedRequests.ts'
 import { rivalOf } from './defaultRequests.ts'
+import { type Search, searchesOf } from './probeSearches.ts'
+import { isPromised, promiseOf } from './promisedFaults.ts'
+import type { Guidance } from './readGuidance.ts'
 
 export interface RandomRuns {
   readonly plan: FaultPlan
@@ -17,27 +18,19 @@ export interface RandomRuns {
   readonly properties: readonly string[]
 }
 
-export interface Search {
-  readonly property: string
-  readonly clients: Model['clients']
-  readonly budgets: Partial<Budgets>
-  /** The budgets in words. */
-  readonly says: string
-}
-
 export interface PropertyProbes {
   /** The requests of every random run. */
   readonly workload: readonly TimedRequest[]
   /** Each property appears at most once, with the harshest faults that it survived. */
   readonly randomRuns: readonly RandomRuns[]
   readonly searches: readonly Search[]
+  /** For each property that has no search with the author's `--after` and budgets, the reason. */
+  readonly unguided: readonly string[]
 }
 
 export const RUNS = 30
 export const RUN_LIMITS = { untilMs: 5000, maxSteps: 5000 } as const
 export const DELAY_MS = [1, 20] as const
-/** A learner's answer may have more states than the reference, so a check allows twice as many as the probe. */
-export const MAX_STATES = 40_000
 /** The number of requests that one client sends in a search. */
 const SEARCHED_REQUESTS = 3
 
@@ -50,21 +43,6 @@ const PLANS = [
   { needs: [], faults: ['random delays'], plan: {} },
 ] as const
 
-const BUDGETS: readonly Pick<Search, 'budgets' | 'says'>[] = [
-  { budgets: { crashes: 1, timeouts: 2 }, says: 'a crash at any point and two timeouts' },
-  { budgets: { duplicates: 1, timeouts: 1 }, says: 'a duplicate message and a timeout' },
-  { budgets: { timeouts: 1 }, says: 'a timeout' },
-  { budgets: { timeouts: 0 }, says: 'no faults' },
-]
-
-/** Accurate timers fire in one order only, so a search can follow far more of them, and often all. */
-const SYNCHRONOUS_BUDGETS: typeof BUDGETS = [1, 0].flatMap((crashes) =>
-  [Number.POSITIVE_INFINITY, 12, 6].map((timeouts) => ({
-    budgets: { crashes, timeouts },
-    says: `${crashes > 0 ? 'a crash at any point and ' : ''}${Number.isFinite(timeouts) ? timeouts : 'any number of'} accurate timeouts`,
-  })),
-)
-
 /** Returns names for two clients. They must differ from the names of the nodes. */
 export function clientsOf({ cluster }: Protocol): readonly [string, string] {
   const unused = (name: string): string => (cluster.includes(name) ? unused(`client-${name}`) : name)
@@ -74,6 +52,7 @@ export function clientsOf({ cluster }: Protocol): readonly [string, string] {
 export function probeProperties(
   protocol: Protocol,
   given: readonly (ClientRequest & { readonly awaited: readonly AwaitedRequest[] })[],
+  guidance: Guidance | null,
 ): PropertyProbes {
   const requests = given.map(({ to, body }) => ({ to, body }))
   const { cluster } = makeModel(protocol)
@@ -93,20 +72,14 @@ export function probeProperties(
   const others: { [client: string]: readonly ClientRequest[] } = {}
   for (const { client, ...request } of given.slice(0, SEARCHED_REQUESTS).flatMap(({ awaited }) => awaited))
     others[client] = [...(others[client] ?? []), request]
+  const workloads = workloadsOf(protocol, requests, rivals, others)
+  const guided = guidance && searchesOf(protocol, workloads, guidance)
   return {
     workload,
     randomRuns: randomRunsOf(protocol, workload),
-    searches: searchesOf(protocol, requests, rivals, others),
+    searches: [...searchesOf(protocol, workloads, null).found, ...(guided?.found ?? [])],
+    unguided: guided?.misses ?? [],
   }
-}
-
-/** A few lucky runs prove little, so a protocol that declares its faults is only held to those. */
-function promiseOf({ tolerates }: Protocol): NonNullable<Protocol['tolerates']>[number] | undefined {
-  return tolerates?.find(({ names, params }) => names === undefined && params === undefined)
-}
-
-export function isPromised(protocol: Protocol, fault: 'crash' | 'duplicate' | 'loss'): boolean {
-  return promiseOf(protocol)?.faults.includes(fault) ?? true
 }
 
 function randomRunsOf(protocol: Protocol, requests: readonly TimedRequest[]): readonly RandomRuns[] {
@@ -129,37 +102,19 @@ function randomRunsOf(protocol: Protocol, requests: readonly TimedRequest[]): re
   })
 }
 
-/** Tries ever smaller searches, until each property has held in a complete one. */
-function searchesOf(
+/** Returns the clients of the searches to try, the larger workload first. */
+function workloadsOf(
   protocol: Protocol,
   requests: readonly ClientRequest[],
   rivals: readonly ClientRequest[],
   others: Model['clients'],
-): readonly Search[] {
+): readonly Model['clients'][] {
   const [first, second] = clientsOf(protocol)
   const sent = requests.slice(0, SEARCHED_REQUESTS)
-  const workloads =
-    sent.length === 0
-      ? [{}]
-      : [
-          { [first]: sent, [second]: rivals.slice(0, 1), ...others },
-          { [first]: sent, ...others },
-        ]
-  const found = new Map<string, Search>()
-  const allowed = (protocol.timing === 'synchronous' ? SYNCHRONOUS_BUDGETS : BUDGETS).filter(
-    ({ budgets }) =>
-      (!budgets.crashes || isPromised(protocol, 'crash')) &&
-      (!budgets.duplicates || isPromised(protocol, 'duplicate')),
-  )
-  for (const { budgets, says } of allowed)
-    for (const clients of workloads) {
-      const properties = protocol.properties.filter((one) => isSearchedByDefault(one) && !found.has(one.name))
-      if (properties.length === 0) break
-      const model = makeModel(protocol, { clients, properties })
-      const { verdicts } = explore(model, { budgets, maxWorlds: MAX_STATES / 2, maxRepaired: MAX_STATES })
-      if (verdicts.some(({ property, kind }) => property === 'NoThrow' && kind === 'broken')) continue
-      for (const { kind, property } of verdicts)
-        if (kind === 'held') found.set(property, { property, clients, budgets, says })
-    }
-  return protocol.properties.flatMap(({ name }) => found.get(name) ?? [])
+  return sent.length === 0
+    ? [{}]
+    : [
+        { [first]: sent, [second]: rivals.slice(0, 1), ...others },
+        { [first]: sent, ...others },
+      ]
 }

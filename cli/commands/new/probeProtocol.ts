@@ -7,6 +7,7 @@ import { byHand, type ScriptedRun } from '../../../src/library/kit/scriptedRun.t
 import { type AwaitedRequest, awaitedRequests } from './awaitedRequests.ts'
 import { type DefaultRequest, defaultRequests } from './defaultRequests.ts'
 import { clientsOf, type PropertyProbes, probeProperties } from './probeProperties.ts'
+import type { Guidance } from './readGuidance.ts'
 import { type RoleTraffic, recordTraffic } from './recordTraffic.ts'
 
 /** A message that a node sent or an output that it emitted, identified by its type. */
@@ -47,7 +48,10 @@ export interface NoBehavior {
 }
 
 /** Runs the protocol and summarizes its behavior. */
-export function probeProtocol(protocol: Protocol): ProtocolBehavior | NoBehavior {
+export function probeProtocol(
+  protocol: Protocol,
+  guidance: Guidance | null = null,
+): ProtocolBehavior | NoBehavior {
   let failure: string | null = null
   const observe = (play: () => ScriptedRun, by: string | null): readonly ObservedMessage[] => {
     try {
@@ -79,6 +83,7 @@ export function probeProtocol(protocol: Protocol): ProtocolBehavior | NoBehavior
   const probes = probeProperties(
     protocol,
     all.filter(({ eventually }) => eventually.length > 0),
+    guidance,
   )
   return {
     protocol: protocol.name,
@@ -91,7 +96,7 @@ export function probeProtocol(protocol: Protocol): ProtocolBehavior | NoBehavior
     spontaneous,
     crashed,
     timing: protocol,
-    traffic: recordTraffic(protocol, probes.workload),
+    traffic: recordTraffic(protocol, probes.workload, guidance?.calls),
     ...probes,
   }
 }

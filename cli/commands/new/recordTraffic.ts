@@ -1,12 +1,14 @@
 /** Records what each role of a protocol receives, sends and emits, for the task and the specification. */
 
 import { canonicalText, type Json } from '../../../src/core/base/canonical.ts'
+import { attempt } from '../../../src/core/base/errors.ts'
 import type { Body } from '../../../src/core/node/node.ts'
 import { simulate } from '../../../src/core/run/simulate/simulate.ts'
 import type { StepRecord } from '../../../src/core/world/draft.ts'
 import type { Assignment, Protocol, TimedRequest } from '../../../src/core/world/model.ts'
 import { makeModel } from '../../../src/core/world/protocol.ts'
 import { DELAY_MS, RUN_LIMITS } from './probeProperties.ts'
+import { type Call, playCalls } from './readGuidance.ts'
 
 /** For each type of message, the `Shape` of each field, such as `number` or `string?`. */
 export type FieldTypes = { readonly [type: string]: { readonly [field: string]: string } }
@@ -35,7 +37,11 @@ const SAMPLES = 4
 const RUNS = 10
 
 /** Returns an entry for each role that a node of the default cluster has. */
-export function recordTraffic(protocol: Protocol, requests: readonly TimedRequest[]): readonly RoleTraffic[] {
+export function recordTraffic(
+  protocol: Protocol,
+  requests: readonly TimedRequest[],
+  opening: readonly Call[] = [],
+): readonly RoleTraffic[] {
   const model = makeModel(protocol, { properties: [], options: { delayMs: DELAY_MS } })
   const { names, roleOf } = model.cluster
   const stepsWith = (faults: { readonly crashes?: number; readonly loss?: number }): readonly StepRecord[] =>
@@ -43,7 +49,8 @@ export function recordTraffic(protocol: Protocol, requests: readonly TimedReques
       simulate(model, { ...RUN_LIMITS, requests, faults: { untilMs: 900, ...faults }, seed }),
     ).flatMap(({ moments }) => moments)
   const calm = [...stepsWith({}), ...stepsWith({ loss: 0.2 })]
-  const all = [...calm, ...stepsWith({ crashes: 2 })]
+  const scripted = attempt(() => playCalls(model, opening).wait(RUN_LIMITS.untilMs).moments, [])
+  const all = [...calm, ...stepsWith({ crashes: 2 }), ...(opening.length === 0 ? [] : scripted)]
   const firsts = names.filter((name) => names.find((one) => roleOf[one] === roleOf[name]) === name)
   return firsts.map((self) => {
     const assignment = model.assignment[self]!

@@ -6,7 +6,7 @@ import { requestLines } from '../../../cli/commands/new/findProofs.ts'
 import { probeProtocol } from '../../../cli/commands/new/probeProtocol.ts'
 import { untypedStarter } from '../../../cli/commands/new/source/starter.ts'
 import { filesFromProtocol } from '../../../cli/commands/new/templates/fromProtocol.ts'
-import { incidentFromProtocol } from '../../../cli/commands/new/templates/incidentFromProtocol.ts'
+import { incidentDrafts } from '../../../cli/commands/new/templates/incidentFromProtocol.ts'
 import { plannedChecks } from '../../../cli/commands/new/templates/plannedChecks.ts'
 import { newNotebook, SESSION_INPUT } from '../../../cli/course/newSession.ts'
 import { once } from '../../../src/core/base/once.ts'
@@ -32,7 +32,7 @@ const DRAFT = {
   failed: [],
 }
 
-const incident = () => incidentFromProtocol('Early', { protocol: barrier, after: [], budgets: [] }, 'barrier')
+const incident = () => incidentDrafts('Early', { protocol: barrier, after: [], budgets: [] }, 'barrier')[0]!
 
 test('a lesson and an incident send a request to every worker', () => {
   expect(requestLines(barrier)).toEqual([

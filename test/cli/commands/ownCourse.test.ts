@@ -135,8 +135,8 @@ test('a generator says why it gave up, and takes the situation and budgets of a 
     /no switch.*found nothing: no faulty variant violates Unique/,
   )
   expect(generate('lesson b --after crash\tn9')).toContain('no node is called "n9"')
-  expect(generate('exercise b --crashes 1')).toContain(
-    '--crashes guides the search for a lesson or an incident',
+  expect(generate('exercise b --crashes 1 --states 5')).toMatch(
+    /the search of Unique reached its limit of 5 states.*--states/,
   )
   generate('lesson c --after request\tcy\tn1\ttake;request\tdi\tn2\ttake --crashes 1 --timeouts 0')
   expect(readFileSync(join(home, 'guided/lessons/43-c.md'), 'utf8')).toMatch(

@@ -1,6 +1,8 @@
 /** The file templates for an exercise generated from a protocol's roles and properties. */
 
 import { englishList } from '../../../../src/core/base/text.ts'
+import type { Budgets } from '../../../../src/core/world/budgets.ts'
+import type { Choice } from '../../../../src/core/world/choice.ts'
 import { DELAY_MS } from '../probeProperties.ts'
 import type { ProbedRequest, ProtocolBehavior } from '../probeProtocol.ts'
 import type { FieldTypes, RoleTraffic } from '../recordTraffic.ts'
@@ -113,8 +115,9 @@ function assumptionsOf({
   searches,
   randomRuns,
 }: ProtocolBehavior): readonly string[] {
-  const has = (fault: 'crashes' | 'duplicates'): boolean =>
-    searches.some(({ budgets }) => budgets[fault]) || randomRuns.some(({ faults }) => faults.includes(fault))
+  const has = (fault: keyof Budgets, step: Choice['kind']): boolean =>
+    searches.some(({ budgets, guidance }) => budgets[fault] || guidance?.steps.includes(step)) ||
+    randomRuns.some(({ faults }) => faults.includes(fault))
   const delay = `A message takes at most ${DELAY_MS[1]} ms`
   return [
     timing === 'synchronous'
@@ -122,10 +125,14 @@ function assumptionsOf({
       : rounds === undefined
         ? 'A message may take longer than any timeout.'
         : `${delay}. Name the timer that waits for messages \`${rounds}\`, because any other may fire early.`,
-    ...(has('crashes')
+    ...(has('crashes', 'crash')
       ? ['A node may crash and restart, even partway through a handler, so the order of its effects matters.']
       : []),
-    ...(has('duplicates') ? ['A message may arrive twice.'] : []),
+    ...(has('duplicates', 'duplicate') ? ['A message may arrive twice.'] : []),
+    ...(has('drops', 'drop') ? ['A message may be lost.'] : []),
+    ...(has('partitions', 'cut') ? ['The network may partition.'] : []),
+    ...(has('pauses', 'pause') ? ['A node may pause.'] : []),
+    ...(has('traitors', 'traitor') ? ['A node may be Byzantine.'] : []),
   ]
 }
 

@@ -1,8 +1,9 @@
 /** Plans the checks of an exercise that is generated from a protocol, and writes the body of each. */
 
 import { englishList } from '../../../../src/core/base/text.ts'
-import { DELAY_MS, MAX_STATES, RUN_LIMITS, RUNS, type Search } from '../probeProperties.ts'
+import { DELAY_MS, RUN_LIMITS, RUNS } from '../probeProperties.ts'
 import type { ObservedMessage, ProbedRequest, ProtocolBehavior } from '../probeProtocol.ts'
+import { MAX_STATES, type Search } from '../probeSearches.ts'
 import { key, literal } from './literal.ts'
 
 export interface Check {
@@ -169,24 +170,28 @@ function randomRuns(behavior: ProtocolBehavior): Check {
   }
 }
 
-function everySchedule({ property, clients, budgets, says }: Search): Check {
-  const model = `for${variablePart(property)}`
+function everySchedule({ property, clients, budgets, says, guidance }: Search): Check {
+  const start = `${guidance === null ? 'for' : 'chosenFor'}${variablePart(property)}`
+  const { after = [], calls = [], maxStates = MAX_STATES } = guidance ?? {}
   const lines = Object.entries(clients).map(
     ([client, requests]) => `        ${key(client)}: ${literal(requests)},\n`,
   )
   const input = lines.length === 0 ? '' : `, {\n      clients: {\n${lines.join('')}      },\n    }`
+  const model = `cluster([${literal(property)}]${input})`
+  const script = calls.map(([method, ...args]) => `\n      .${method}(${args.map(literal).join(', ')})`)
+  const where = guidance === null ? '' : after.length > 0 ? ' of one scenario' : ` with ${says}`
   return {
     kind: 'property',
     subjects: [property],
-    nameOf: (subjects, isPlural) => `${subjects} ${isPlural ? 'hold' : 'holds'} in every schedule`,
+    nameOf: (subjects, isPlural) => `${subjects} ${isPlural ? 'hold' : 'holds'} in every schedule${where}`,
     rung: 4,
     points: 3,
-    expected: `every schedule with ${says} satisfies ${property}`,
+    expected: `${after.length > 0 ? `after "${after.join('; ')}", ` : ''}every schedule with ${says} satisfies ${property}`,
     why: 'even a rare schedule will occur if the system runs long enough',
     hint: 'Step through the trace. After which step is the violation unavoidable?',
     body: `    expectProgress()
-    const ${model} = cluster([${literal(property)}]${input})
-    expect(explored(${model}, { budgets: ${literal(budgets)}, maxWorlds: ${MAX_STATES} })).toHold()
+    const ${start} = ${script.length === 0 ? model : `byHand(${model})${script.join('')}`}
+    expect(explored(${start}, { budgets: ${literal(budgets)}, maxWorlds: ${2 * maxStates} })).toHold()
 `,
   }
 }

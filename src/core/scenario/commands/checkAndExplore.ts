@@ -158,7 +158,11 @@ function levelsTable(levels: readonly number[]): View {
   }
 }
 
-function readOptions(session: Session, words: readonly Word[], inherited: Partial<Budgets>): ExploreOptions {
+export function readOptions(
+  session: Session,
+  words: readonly Word[],
+  inherited: Partial<Budgets>,
+): ExploreOptions {
   const budgets = { ...inherited }
   const limits: { maxDepth?: number; maxWorlds?: number; symmetry?: boolean } = {}
   for (const word of words) {

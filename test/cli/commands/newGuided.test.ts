@@ -1,0 +1,105 @@
+/** Tests how the generators follow `--after` and budgets. */
+// isolated: it adds a protocol to the built-in ones
+import { describe, expect, test } from 'vitest'
+import { probeProtocol } from '../../../cli/commands/new/probeProtocol.ts'
+import { playCalls, readGuidance } from '../../../cli/commands/new/readGuidance.ts'
+import { incidentDrafts } from '../../../cli/commands/new/templates/incidentFromProtocol.ts'
+import { checkName, plannedChecks } from '../../../cli/commands/new/templates/plannedChecks.ts'
+import { newSession, SESSION_INPUT } from '../../../cli/course/newSession.ts'
+import { addProtocols, protocols } from '../../../src/core/protocols/index.ts'
+import { makeModel } from '../../../src/core/world/protocol.ts'
+import { parseIncident } from '../../../src/lessons/format/incident/parseIncident.ts'
+import { auditIncident } from '../../../src/lessons/incident/auditIncident.ts'
+import { election, flaws } from './election.ts'
+
+addProtocols([election], flaws.map((flaw) => ({ ...flaw, protocol: 'election' })) as never)
+
+const FAILOVER = 'crash n3; request ann n1 stand'
+
+const requestOf = (after, budgets = '', protocol = election) => ({
+  protocol,
+  after: after.split('; ').filter(Boolean),
+  budgets: budgets.split(' ').filter(Boolean),
+})
+
+function probed(after, budgets = '') {
+  const behavior = probeProtocol(election, readGuidance(requestOf(after, budgets)))
+  return 'failure' in behavior ? expect.unreachable() : behavior
+}
+
+describe('an exercise', () => {
+  test('gets one more check, which searches from the scripted situation within the budgets', () => {
+    const checks = plannedChecks(probed(FAILOVER, 'dups=1 states=5000'), false)
+    expect(checks.slice(0, -1).map(checkName)).toEqual(plannedChecks(probed(''), false).map(checkName))
+    expect(checks.at(-1)!.body.replace(/\n */g, '')).toContain(
+      "byHand(cluster(['Latest'])).crash('n3').request('n1', { type: 'stand' }, 'ann')" +
+        'expect(explored(chosenForLatest, { budgets: { duplicates: 1 }, maxWorlds: 10000 }))',
+    )
+  })
+
+  test('with budgets alone gets a check that names them', () => {
+    expect(checkName(plannedChecks(probed('', 'dups=1 timeouts=2'), false).at(-1)!)).toBe(
+      'Latest holds in every schedule with 1 duplicate and 2 timeouts',
+    )
+  })
+
+  test.each([
+    ['drops=1', 'Latest fails even with the correct rules'],
+    ['states=2', 'the search of Latest reached its limit of 2 states'],
+  ])('says why it gets no such check with %s', (budgets, why) => {
+    const { unguided, searches } = probed(FAILOVER, budgets)
+    expect(unguided).toEqual([why])
+    expect(searches.filter(({ guidance }) => guidance !== null)).toEqual([])
+  })
+
+  test.each([
+    `${FAILOVER}; run 50ms; restart n3; run 500ms`,
+    `${FAILOVER}; deliver all; restart n3`,
+    'request ann n1 stand; deliver stand; dup candidate n2; drop candidate n3; pause n3',
+    'partition n1 | n2 n3; request ann n1 stand; run 50ms; heal',
+  ])('scripts the same state as the scenario "%s"', (after) => {
+    const stateOf = ({ nodes, wire, cut }) => ({
+      nodes: Object.values(nodes).map(({ up, paused, timers }) => [up, paused, timers.length]),
+      wire: wire.map(({ from, to, body }) => [from, to, body.type]),
+      cut,
+    })
+    const session = newSession()
+    for (const line of ['cluster election', ...after.split('; ')]) session.execute(line)
+    const run = playCalls(makeModel(election, { properties: [] }), readGuidance(requestOf(after))!.calls)
+    expect(stateOf(run.world)).toEqual(stateOf(session.world))
+  })
+
+  test.each([
+    ['request ann n1 stand; deliver stand; fire n1 silence', '', /can't repeat "fire n1 silence"/],
+    ['request ann n1 stand; deliver stand crash=1', '', /can't repeat "deliver stand crash=1"/],
+    ['cluster election a b', '', /can't repeat "cluster election a b"/],
+    ['crash n9', '', /"crash n9": no node is called "n9"/],
+    ['', 'may-crash=n9', /"may-crash=n9": there is no node "n9"/],
+  ])('refuses "%s" with "%s"', (after, budgets, message) => {
+    expect(() => readGuidance(requestOf(after, budgets))).toThrow(message)
+  })
+})
+
+describe('an incident', () => {
+  const builtIn = (name) =>
+    requestOf(
+      '',
+      '',
+      protocols.find((one) => one.name === name),
+    )
+
+  test('awaits no message that a suspect withholds, and logs every node if one is not enough', () => {
+    const drafts = incidentDrafts('Two', requestOf(FAILOVER, 'timeouts=2'), 'election')
+    expect(new Set(drafts[0]!.match(/^await .*/gm))).toEqual(new Set(['await candidate']))
+    const isFair = (text) =>
+      auditIncident(parseIncident('incidents/two.md', text), SESSION_INPUT, 6).every((one) => one.isAdvice)
+    expect(drafts.map(isFair)).toEqual([false, true])
+  })
+
+  test('of a protocol without requests awaits nothing that is over by then, and parses', () => {
+    const [draft] = incidentDrafts('Lost', builtIn('commit-recovery'), 'two-phase-commit')
+    expect(draft).not.toContain('await')
+    expect(draft).toContain(`# "in doubt" can't be logged`)
+    expect(parseIncident('incidents/lost.md', draft!).causes.length).toBeGreaterThan(1)
+  })
+})
