@@ -1,7 +1,7 @@
 /** Searches for the faulty variants that violate a protocol's properties, for a new lesson or incident. */
 
 import { catchError } from '../../../src/core/base/errors.ts'
-import { count } from '../../../src/core/base/verdict.ts'
+import type { Verdict } from '../../../src/core/base/verdict.ts'
 import { alternatives } from '../../../src/core/protocols/index.ts'
 import { ScenarioProblem } from '../../../src/core/scenario/problem.ts'
 import type { Protocol, RuleOverride } from '../../../src/core/world/model.ts'
@@ -13,6 +13,7 @@ import { defaultRequests, rivalOf } from './defaultRequests.ts'
 import { clientsOf } from './probeProperties.ts'
 import { isPromised } from './promisedFaults.ts'
 import type { SearchRequest } from './searchRequest.ts'
+import { whyGaveUp } from './whyGaveUp.ts'
 
 /** The fault budgets to try, in order of preference. */
 const FAULTS = [
@@ -66,11 +67,10 @@ export function findProof(request: SearchRequest, least: number, most: number): 
         ...opening,
         hasLimit ? search : `${search} states=${MAX_STATES}`,
       ]
-      const kind = isLate ? undefined : verdictOf(lines, rule === '' && after.length + budgets.length > 0)
-      if (kind === 'gaveUp')
-        limit ??= `"${search}" reached its limit${hasLimit ? '' : ` of ${count(MAX_STATES, 'state')}`}`
+      const found = isLate ? undefined : verdictOf(lines, rule === '' && after.length + budgets.length > 0)
+      if (found?.kind === 'gaveUp') limit ??= `"${search}" ${whyGaveUp(found)}`
       if (isLate) limit ??= `the searches reached their limit of ${SEARCH_MS / 1000} seconds`
-      return kind
+      return found?.kind
     }
     const verdict = verdictWith('')
     if (verdict === 'gaveUp' && !isSmall && !hasFaults) isSmall = true
@@ -95,7 +95,8 @@ export function findProof(request: SearchRequest, least: number, most: number): 
       }
     : {
         why: limit,
-        remedy: 'narrow the search with --after and budgets such as --timeouts 1, or raise --states',
+        remedy:
+          'narrow the search with --after and budgets such as --timeouts 1, or raise the limit that it reached, such as --states',
       }
 }
 
@@ -104,16 +105,16 @@ function isLimit(budget: string): boolean {
 }
 
 /** Returns the verdict of the last line, if all are valid. If not, and the author wrote them, throws `UsageProblem`. */
-function verdictOf(lines: readonly string[], isAuthors: boolean): string | undefined {
+function verdictOf(lines: readonly string[], isAuthors: boolean): Verdict | undefined {
   const session = newSession()
-  let kind: string | undefined
+  let verdict: Verdict | undefined
   for (const line of lines) {
     const result = catchError(ScenarioProblem, () => session.execute(line))
-    if (!(result instanceof ScenarioProblem)) kind = result.verdicts[0]?.kind
+    if (!(result instanceof ScenarioProblem)) verdict = result.found?.[0]
     else if (!isAuthors) return undefined
     else throw new UsageProblem(`"${line}": ${result.message}`, 'correct --after or the budgets')
   }
-  return kind
+  return verdict
 }
 
 /**

@@ -61,7 +61,7 @@ export async function exerciseFromProtocol(
   if (behavior.unguided.length > 0 && !behavior.searches.some(({ guidance }) => guidance))
     throw new UsageProblem(
       `can't generate a check from --after or the budgets: ${behavior.unguided.join('; ')}`,
-      'allow fewer faults or requests, or raise --states if a search reached its limit',
+      'allow fewer faults or requests, or raise a limit that a search reached, such as --states',
     )
   // Imported lazily, because the parser pulls in all of Vite.
   const { builtInFiles, copyNodes, courseFiles } = await import('./source/copyNodes.ts')

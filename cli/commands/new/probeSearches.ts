@@ -1,8 +1,7 @@
 /** Finds, for each property of a protocol, the largest search in which the protocol satisfies it. */
 
-import { ignoreError } from '../../../src/core/base/errors.ts'
+import { catchError } from '../../../src/core/base/errors.ts'
 import { englishList } from '../../../src/core/base/text.ts'
-import { count } from '../../../src/core/base/verdict.ts'
 import { explore } from '../../../src/core/run/explore/explore.ts'
 import { type Budgets, budgetsOf, budgetWords } from '../../../src/core/world/budgets.ts'
 import type { Model, Protocol } from '../../../src/core/world/model.ts'
@@ -11,6 +10,7 @@ import { makeModel } from '../../../src/core/world/protocol.ts'
 import { CheckFailed } from '../../../src/library/kit/checkFailure.ts'
 import { isPromised } from './promisedFaults.ts'
 import { type Guidance, playCalls } from './readGuidance.ts'
+import { whyGaveUp } from './whyGaveUp.ts'
 
 export interface Search {
   readonly property: string
@@ -62,32 +62,44 @@ export function searchesOf(
 ): { readonly found: readonly Search[]; readonly misses: readonly string[] } {
   const found = new Map<string, Search>()
   const misses = new Map<string, string>()
-  const maxWorlds = guidance?.maxStates ?? MAX_STATES
   for (const { budgets, says } of budgetsFor(protocol, guidance))
     for (const clients of guidance?.after.length ? [guidance.clients] : workloads) {
       const open = protocol.properties.filter((one) => isSearchedByDefault(one) && !found.has(one.name))
       if (open.length === 0) break
       // A script stops at its first violation, which must not cost the other properties their checks.
-      for (const properties of guidance === null ? [open] : open.map((one) => [one])) {
-        const model = makeModel(protocol, { clients, properties })
-        const run = ignoreError(CheckFailed, () => playCalls(model, guidance?.calls ?? []))
-        const options = { budgets, maxWorlds, maxRepaired: 2 * maxWorlds }
-        const verdicts = run === null ? [] : explore(model, { ...options, from: run.world }).verdicts
-        const hasThrown = verdicts.some(({ property, kind }) => property === 'NoThrow' && kind === 'broken')
+      const groups = guidance === null ? [open] : open.map((one) => [one])
+      for (const properties of groups) {
+        const whyNot = probe(makeModel(protocol, { clients, properties }), budgets, guidance)
         for (const { name } of properties) {
-          const kind = hasThrown ? 'broken' : verdicts.find(({ property }) => property === name)?.kind
-          if (kind === 'held') found.set(name, { property: name, clients, budgets, says, guidance })
-          misses.set(
-            name,
-            kind === 'gaveUp'
-              ? `the search of ${name} reached its limit of ${count(maxWorlds, 'state')}`
-              : `${name} fails even with the correct rules`,
-          )
+          const why = whyNot(name)
+          if (why === null) found.set(name, { property: name, clients, budgets, says, guidance })
+          else misses.set(name, why)
         }
       }
     }
   return {
     found: protocol.properties.flatMap(({ name }) => found.get(name) ?? []),
-    misses: [...misses].flatMap(([name, why]) => (found.has(name) ? [] : why)),
+    misses: [...new Set([...misses].flatMap(([name, why]) => (found.has(name) ? [] : why)))],
+  }
+}
+
+/** Runs one search. The result says why a property didn't hold in it, or returns null if it did. */
+function probe(
+  model: Model,
+  budgets: Partial<Budgets>,
+  guidance: Guidance | null,
+): (property: string) => string | null {
+  const run = catchError(CheckFailed, () => playCalls(model, guidance?.calls ?? []))
+  if (run instanceof CheckFailed) return (name) => `the script for ${name} fails (${run.failure.happened})`
+  const maxWorlds = guidance?.maxStates ?? MAX_STATES
+  const { verdicts } = explore(model, { budgets, maxWorlds, maxRepaired: 2 * maxWorlds, from: run.world })
+  if (verdicts.some(({ property, kind }) => property === 'NoThrow' && kind === 'broken'))
+    return () => 'a handler throws'
+  return (name) => {
+    const verdict = verdicts.find(({ property }) => property === name)
+    if (verdict?.kind === 'held') return null
+    return verdict?.kind === 'gaveUp'
+      ? `the search of ${name} ${whyGaveUp(verdict)}`
+      : `${name} fails even with the correct rules`
   }
 }

@@ -96,6 +96,14 @@ describe('an incident', () => {
     expect(drafts.map(isFair)).toEqual([false, true])
   })
 
+  test("blames the budget, and not the number of states, if that is why a search can't decide", () => {
+    const request = { ...builtIn('two-phase-commit'), budgets: ['drops=1', 'timeouts=0'] }
+    const only = request.protocol.properties.filter(({ name }) => name === 'NonBlocking')
+    expect(() =>
+      incidentDrafts('Stuck', { ...request, protocol: { ...request.protocol, properties: only } }, ''),
+    ).toThrow(/can't decide within the limit "timeouts 0"/)
+  })
+
   test('of a protocol without requests awaits nothing that is over by then, and parses', () => {
     const [draft] = incidentDrafts('Lost', builtIn('commit-recovery'), 'two-phase-commit')
     expect(draft).not.toContain('await')
