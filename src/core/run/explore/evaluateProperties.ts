@@ -133,7 +133,7 @@ function lookAhead(
     return () => HELD
   const limit = maxStates === undefined ? {} : { maxWorlds: maxStates }
   const options = { from: deduplicated, properties: properties.map(({ name }) => name), budgets, ...limit }
-  // For the same reason, a block is first sought without duplicates, where there may be only a few futures.
+  // For the same reason, search without duplicates first, because that state space is often small.
   const mayBlock =
     maxStates === undefined &&
     model.options.wire !== given.options.wire &&
