@@ -17,6 +17,10 @@ import {
 } from '../../src/checks.ts'
 import { sameReason } from '../../src/compat/recordings/sameFacts.ts'
 import { Session } from '../../src/core/scenario/session.ts'
+import { parseLesson } from '../../src/lessons/format/parseLesson.ts'
+import { figureIssues } from '../../src/lessons/notebook/figure/auditFigures.ts'
+import { verdictLine } from '../../src/lessons/notebook/figure/figureWords.ts'
+import { Notebook } from '../../src/lessons/notebook/notebook.ts'
 import { explore, fuzz, simulate } from '../../src/library/drivers.ts'
 
 /** A node whose timer fires `ticks` times, and which never replies. */
@@ -68,6 +72,19 @@ test('a scenario has the note outside its recorded output and its JSON', () => {
   expect(note).toContain('no state was at rest')
   expect(releasedNote).toBeNull()
   expect(JSON.stringify(view)).not.toContain('at rest')
+})
+
+test.each([
+  [1, /^Holds in all/, []],
+  [1000, /not judged/, [{ line: 5, isAdvice: true, message: expect.stringContaining('did not judge Done') }]],
+])('a figure and its audit say whether a node with %i ticks was judged', (ticks, words, issues) => {
+  const source = '---\ntitle: T\nunit: U\n---\n```scenario id=c\ncluster ticking\nexplore Done\n```'
+  const lesson = parseLesson('07-t.md', source)
+  const input = { ...SESSION_INPUT, protocols: [ticking(ticks)] }
+  const state = new Notebook(lesson, input).run('c')
+  expect(state.verdicts).toEqual([{ property: 'Done', kind: 'held', steps: null }])
+  expect(verdictLine(state.figure.verdicts[0])).toMatch(words)
+  expect(figureIssues(lesson, state, input)).toMatchObject(issues)
 })
 
 test('a deadline exposes nodes that stay busy without finishing', () => {

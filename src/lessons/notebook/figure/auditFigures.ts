@@ -1,4 +1,4 @@
-/** Reports controls and narration that don't do what their author meant. Earlier releases accepted any comment. */
+/** Reports controls, narration and searches that don't do what their author meant. Earlier releases accepted any comment. */
 
 import { type FigureRun, worstVerdict } from '../../../core/base/figure.ts'
 import type { SessionInput } from '../../../core/scenario/session.ts'
@@ -44,7 +44,20 @@ export function figureIssues(
     ].map(([comment, message, remedy, isMinor]) =>
       report[isMinor ? 'advice' : 'broken'](lineOf(comment), 'figure', message, remedy),
     ),
+    ...unjudgedProperties([figure, ...Object.values(variants)]).map((name) =>
+      report.advice(
+        cell.line,
+        'figure',
+        `the cell ${cell.id} did not judge ${name}, because the nodes never came to rest`,
+        'allow more timeouts or more time, or show progress with a scripted run',
+      ),
+    ),
   ]
+}
+
+function unjudgedProperties(runs: readonly FigureRun[]): string[] {
+  const unjudged = runs.flatMap(({ verdicts }) => verdicts.filter(({ neverAtRest }) => neverAtRest))
+  return [...new Set(unjudged.flatMap(({ properties }) => properties.map(({ name }) => name)))]
 }
 
 function* controlAdvice(cell: ScenarioCell, variants: FigureVariants): Generator<Advice> {

@@ -11,6 +11,7 @@ import {
 } from '../../../core/base/figure.ts'
 import { limitText, type Verdict } from '../../../core/base/verdict.ts'
 import { evaluateProperties, MAX_LOOKAHEAD } from '../../../core/run/explore/evaluateProperties.ts'
+import { isUnjudged } from '../../../core/run/neverAtRest.ts'
 import { judgeSoFar } from '../../../core/scenario/judgeSoFar.ts'
 import type { Run } from '../../../core/scenario/session.ts'
 import { actorOf } from '../../../core/world/actors.ts'
@@ -50,7 +51,9 @@ export function earliestViolation(
 
 export function figureVerdicts({ model, result }: PlayedCommand): FigureVerdict[] {
   const groups = Map.groupBy(result.found ?? [], (one) =>
-    one.kind === 'broken' ? one.property : JSON.stringify([one.kind, one.bound, isReached(model, one)]),
+    one.kind === 'broken'
+      ? one.property
+      : JSON.stringify([one.kind, one.bound, isReached(model, one), isUnjudged(one)]),
   )
   return [...groups.values()].map((all) => {
     const first = all[0]!
@@ -61,6 +64,7 @@ export function figureVerdicts({ model, result }: PlayedCommand): FigureVerdict[
       steps: (first.kind === 'broken' && first.trace.length) || null,
       why: first.kind === 'broken' ? first.why : first.kind === 'gaveUp' ? limitText(first.budget) : null,
       isReached: isReached(model, first),
+      ...(isUnjudged(first) && { neverAtRest: true }),
     }
   })
 }

@@ -115,7 +115,8 @@ function asSentence(text: string, owners: FigureRun['owners'] = {}): string {
   return /^\p{Ll}/u.test(text) ? t('Reason: {reason}', { reason }) : reason
 }
 
-function outcomeWords({ kind, steps, bound, isReached }: FigureVerdict): string {
+function outcomeWords({ kind, steps, bound, isReached, neverAtRest }: FigureVerdict): string {
+  if (neverAtRest) return t('Not violated, but not judged either, because the nodes never came to rest')
   if (isReached) return t('Reached in at least one run')
   if (kind === 'gaveUp') return bound.driver === 'by hand' ? t('Undecided') : t('The search gave up')
   if (kind === 'broken')
