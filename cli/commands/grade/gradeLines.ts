@@ -2,7 +2,7 @@
 
 import { count } from '../../../src/core/base/verdict.ts'
 import { type Line, lineText, plain, toned } from '../../../src/core/base/view.ts'
-import { cutLine, safeLine, wrapSpans } from '../../../src/core/draw/wrap.ts'
+import { cutLine, safeLine, textWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { undecidedIn } from '../../../src/exercises/check/reportWords.ts'
 import type { Assignment } from '../../../src/lessons/format/assignments.ts'
 import {
@@ -40,6 +40,9 @@ export function gradeLines(
   return [
     cutLine(toned('dim', head!), width),
     ...table.map((row, i) => cutLine(toned(pointsOf(answers[i]!) === null ? 'warn' : 'plain', row), width)),
+    ...(table.some((row) => textWidth(row) > width)
+      ? wrapSpans(toned('dim', 'grades.csv has each reason in full.'), width)
+      : []),
     ...(answers.every(({ student }) => student.name === answers[0]!.student.name)
       ? privateLines(answers, width)
       : []),
@@ -129,7 +132,12 @@ function similarityLines(answers: readonly GradedAnswer[], width: number): reado
     const text = `${exercise?.id}: ${[...closest, ...more].join(', ')}`
     return own.length === 0 ? [] : wrapSpans(plain(safeLine(text)), width, INDENT)
   })
-  return section('Similarity to the reference solution', lines)
+  if (lines.length === 0) return []
+  const note = toned(
+    'dim',
+    'Similarity ignores names, strings and order, so even 100 % does not mean that two files are identical.',
+  )
+  return section('Similarity to the reference solution', [...lines, ...wrapSpans(note, width, INDENT)])
 }
 
 function referenceLines(answers: readonly GradedAnswer[], width: number): readonly Line[] {

@@ -7,6 +7,7 @@ import { sum } from '../../../src/core/base/collections.ts'
 import { say, t, tn } from '../../../src/core/base/language.ts'
 import { type Line, plain, type Tone, toned } from '../../../src/core/base/view.ts'
 import { indentBy, justify, textWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
+import { partialPassNotes, unjudgedIn } from '../../../src/exercises/check/passWords.ts'
 import { problemSource } from '../../../src/exercises/excerpt/problemSource.ts'
 import type { CheckReport, CheckResult } from '../../../src/exercises/format/exercise.ts'
 import { milestoneText } from '../../../src/exercises/format/milestones.ts'
@@ -26,13 +27,7 @@ export function reportLines(report: CheckReport, options: ReportOptions): Line[]
   const hasListed = report.checks.some(({ verdict }) => verdict === 'passed')
   const opening = options.isContinued
     ? [...(hasListed ? [plain('')] : []), ...milestone]
-    : [
-        headline(report, options),
-        ...withheldPoints(report, options),
-        ...milestone,
-        plain(''),
-        ...before(report, options),
-      ]
+    : [headline(report, options), ...milestone, plain(''), ...before(report, options)]
   return [
     ...opening,
     ...verdictLines(report, options),
@@ -57,6 +52,7 @@ export function verdictLines(report: CheckReport, options: ReportOptions): Line[
   const failed = firstFailure(report)
   return [
     ...(failed === null ? passedLines(report, options) : failureLines(report, failed, options)),
+    ...(failed === null ? [] : partialPassLines(report, options)),
     ...(failed !== null && options.passedEarlier === true ? changedChecks(report, options) : []),
     ...scenarioLines(report.scenarios, options),
     ...types(report, options),
@@ -91,11 +87,9 @@ function headline(report: CheckReport, options: ReportOptions): Line {
   return justify(toned('strong', report.exercise), toned(tone, score), options.width)
 }
 
-/** Explains a score of zero although some checks held. */
-function withheldPoints({ checks }: CheckReport, { hidesPoints, width }: ReportOptions): Line[] {
-  const isWithheld = checks.some(({ verdict, earned, points }) => verdict === 'passed' && earned < points)
-  if (hidesPoints || !isWithheld) return []
-  return wrapSpans(toned('dim', t('No check earns points until the first one passes.')), width)
+function partialPassLines(report: CheckReport, { hidesPoints, width }: ReportOptions): Line[] {
+  const notes = hidesPoints ? unjudgedIn(report) : partialPassNotes(report)
+  return notes.flatMap((note) => [plain(''), ...wrapSpans(toned('dim', note), width)])
 }
 
 function problem(found: NonNullable<CheckReport['problem']>, options: ReportOptions): Line[] {

@@ -2,7 +2,7 @@
 import { say, t } from '../../../src/core/base/language.ts'
 import { type Line, plain, toned } from '../../../src/core/base/view.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
-import { warningText } from '../../../src/exercises/check/passWords.ts'
+import { unjudgedIn, warningText } from '../../../src/exercises/check/passWords.ts'
 import { undecidedIn } from '../../../src/exercises/check/reportWords.ts'
 import type { CheckReport } from '../../../src/exercises/format/exercise.ts'
 import { checkLines, type ReportOptions, renderLabelled } from './reportOptions.ts'
@@ -14,6 +14,7 @@ export function selectionPassedLines(report: CheckReport, options: ReportOptions
     ...(options.isContinued ? [] : report.checks.flatMap((check) => checkLines(check, options))),
     ...warnings.flatMap((text) => renderLabelled(t('Warning'), toned('warn', text), options)),
     ...undecidedIn(report).flatMap((text) => renderLabelled(t('Undecided'), plain(say(text)), options)),
+    ...unjudgedIn(report).flatMap((text) => renderLabelled(t('Untested'), plain(text), options)),
     plain(''),
     ...wrapSpans(plain(summary), options.width),
     ...options.next,

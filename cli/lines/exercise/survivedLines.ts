@@ -20,9 +20,11 @@ const STYLES: { readonly [kind in RunSpan['kind']]: readonly [sign: string, fill
   owned: ['▸', '═', 'code'],
 }
 
-/** Returns no lines if the report has no run, as in grading. */
+/** Returns no lines if the report has no run, as in grading, or only runs whose lanes would be empty. */
 export function survivedLines({ checks }: CheckReport, width: number, aloud: boolean): Line[] {
-  const runs = checks.flatMap(({ survived }) => survived ?? [])
+  const runs = checks
+    .flatMap(({ survived }) => survived ?? [])
+    .filter(({ spans, outputs }) => spans.length + outputs.length > 0)
   const run = runs.toSorted((a, b) => rankOf(b) - rankOf(a))[0]
   if (run === undefined) return []
   const total = (field: 'runs' | 'states' | 'moved'): number =>

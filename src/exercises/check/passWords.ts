@@ -20,7 +20,7 @@ function lacksShards({ checks }: CheckReport): boolean {
   return checks.some(({ effort }) => effort?.inspected && effort.moved && !effort.reportsShards)
 }
 
-function unjudgedIn({ checks }: CheckReport): readonly string[] {
+export function unjudgedIn({ checks }: CheckReport): readonly string[] {
   return checks.flatMap(({ name, unjudged = [] }) =>
     unjudged.map((property) =>
       t(
@@ -29,6 +29,19 @@ function unjudgedIn({ checks }: CheckReport): readonly string[] {
       ),
     ),
   )
+}
+
+/** Qualifies the checks that held although another one failed. */
+export function partialPassNotes(report: CheckReport): readonly string[] {
+  if (report.verdict === 'passed') return []
+  // An assignment that requires a full pass also withholds points, but for another reason.
+  const isWithheld =
+    report.checks[0]?.verdict !== 'passed' &&
+    report.checks.some(({ verdict, earned, points }) => verdict === 'passed' && earned < points)
+  return [
+    ...(isWithheld ? [t('No check earns points until the first one passes.')] : []),
+    ...unjudgedIn(report),
+  ]
 }
 
 /** Lists what a pass leaves open: the limits of the checks, and then those of the task. */

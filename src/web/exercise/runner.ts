@@ -1,5 +1,6 @@
 /** Runs the answer of an exercise's page: in the checks, and in its cluster. */
 
+import { partialPassNotes } from '../../exercises/check/passWords.ts'
 import type { CheckResult } from '../../exercises/format/exercise.ts'
 import { milestoneText } from '../../exercises/format/milestones.ts'
 import { hintsSoFar, NOT_TRIED, resultOf, withExercise, withHints } from '../../learner/workspace/progress.ts'
@@ -95,9 +96,9 @@ export class Runner {
     const first = report.checks.find(isFailure)
     // The report rewords a failure that ended the worker.
     if (first !== undefined && !done.includes(first)) showFailure(first)
+    const notes = [...partialPassNotes(report), ...(this.page.work ? [WORDS.notAGrade] : [])]
     if (report.problem !== null) fill(detail, problemView(report.problem, editor))
-    else
-      fill(all, checksView(report.checks, showFailure), this.page.work && el('p', 'facts', WORDS.notAGrade))
+    else fill(all, checksView(report.checks, showFailure), ...notes.map((note) => el('p', 'facts', note)))
     if (report.verdict === 'passed') fill(detail, this.offers(), passedView(report, exercise))
     if (report.problem === null && !own.signal.aborted)
       await storage.record((progress) =>
