@@ -57,6 +57,7 @@ test.each([
   ],
   ['  5. Send the vote.', '  5. 发送投票。'],
   ['ann read "x at y" at s1', 'ann 在 s1 读到 "x at y"'],
+  ['ann read id=x! at s1', 'ann 在 s1 读到 id=x!'],
   ['leader', 'leader'],
   ['several states', 'several states'],
   ['the key is not in the log', 'the key is not in the log'],

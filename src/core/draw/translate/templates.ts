@@ -20,8 +20,11 @@ import { asData, type Entry, fillEntry, type Place, type Reading, scoreOfWords }
 import { acceptInSlot, mayFillSlot, placeInside, readNumber } from './slotRules.ts'
 import { punctuate } from './typography.ts'
 
-/** The separators that divide a text, so that one side is translated even if the other isn't. */
-const BOUNDARY = /(?<=[.?!]["”]?) |\s{2,}|\n| · /
+/**
+ * The separators that divide a text, so that one side is translated even if the other isn't. A value's own
+ * punctuation, as in `id=x! to s1`, ends no sentence.
+ */
+const BOUNDARY = /(?<=[.?!]["”]?)(?!(?<==\S*[?!]) [a-z]) |\s{2,}|\n| · /
 /** The separators within a sentence: punctuation, a dash or `=` between spaces, and the space before a parenthesis. */
 const JOINT = /[;:,]\s+| [—=-] | (?=\()/g
 const SLOT_JOINT = new RegExp(`${JOINT.source}|${BOUNDARY.source}`, 'g')
