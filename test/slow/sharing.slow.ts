@@ -8,6 +8,7 @@ import { startFiles } from '../../src/exercises/format/answerFiles.ts'
 import type { CheckReport } from '../../src/exercises/format/exercise.ts'
 import { loadExercises } from '../../src/exercises/format/loadExercise.ts'
 import { solutionFiles } from '../../src/exercises/format/solution.ts'
+import { shardOf } from '../content/parts.ts'
 import { AnswerFolder, answerThat } from '../exercises/answers.ts'
 
 /**
@@ -27,7 +28,7 @@ const RUNAWAY_ANSWERS: { readonly [file: string]: string } = {
   'fuel.ts': answerThat('while (true);'),
 }
 
-describe.each(loadExercises())('$number-$id', (exercise) => {
+describe.each(shardOf(loadExercises()))('$number-$id', (exercise) => {
   test('shared and dedicated checkers produce the same reports', { timeout: 3_600_000 }, async () => {
     const answers = new AnswerFolder()
     const files = [
