@@ -188,7 +188,7 @@
   source: https://github.com/aQuaYi/MIT-6.824-Distributed-Systems/blob/HEAD/Lectures/LEC06/raft2-faq.txt
   answers:
   - 'raft-log: Replicating an entry'
-  - 'raft-log: How logs diverge'
+  - 'raft-log: Logs after a change of leader'
 - question: how do you roll back nextIndex quickly when a follower rejects?
   source: https://github.com/aQuaYi/MIT-6.824-Distributed-Systems/blob/HEAD/Lectures/LEC06/raft2-faq.txt
   answers:
@@ -507,7 +507,7 @@
 - question: for a linearizable read must even the leader wait for apply index to reach commit index?
   source: https://github.com/tikv/rfcs/pull/14
   answers:
-  - 'raft-reads: Stale reads at the leader'
+  - 'raft-reads: Local reads at the leader'
   - 'raft-reads: ReadIndex'
   - 'raft-reads: The rules of ReadIndex'
   - 'raft-reads: How does Raft serve a linearizable read without writing to the log?'
@@ -695,7 +695,7 @@
   source: https://github.com/fenixsoft/awesome-fenix/issues/102
   answers:
   - 'outbox: Eventual consistency'
-  - 'saga: Sagas have no isolation'
+  - 'saga: Sagas and isolation'
   - 'saga: Common claims'
   - 'two-phase-commit: What are the drawbacks of 2PC, and what would you use instead?'
 - question: saga 某一步网络失败，不知道数据库操作成没成功，要不要补偿？
@@ -886,7 +886,7 @@
 - question: 直接用普通哈希算法分配请求有啥问题？
   source: https://github.com/xiaolincoder/CS-Base/blob/HEAD/os/8_network_system/hash.md
   answers:
-  - 'consistent-hashing: Why modulo hashing fails'
+  - 'consistent-hashing: Adding a server under modulo hashing'
   - 'consistent-hashing:'
   - 'consistent-hashing: Takeaways'
   - 'consistent-hashing: What is consistent hashing, and why use virtual nodes?'
@@ -1171,7 +1171,7 @@
 - question: what happens to client requests sent to the minority partition, are they lost?
   source: https://github.com/rihib/mit6.5840/blob/HEAD/lectures/05/raft-faq.txt
   answers:
-  - 'raft-log: How logs diverge'
+  - 'raft-log: Logs after a change of leader'
   - 'raft-election: Isolated leaders and CheckQuorum'
   - 'raft-election: Can a Raft cluster have two leaders at the same time?'
   - 'claims-court: Can a Raft cluster have two leaders, and how does it avoid split brain?'
@@ -1558,7 +1558,7 @@
   source: https://github.com/etcd-io/etcd/issues/5004
   answers:
   - 'raft-membership: Single-server changes'
-  - 'raft-membership: The single-server change bug'
+  - 'raft-membership: Single-server changes across terms'
   - 'raft-membership: How does Raft change its membership safely?'
 - question: which Raft mechanism prevents a server with an outdated log from being elected?
   source: https://pdos.csail.mit.edu/6.824/questions.html?q=q-parameter&lec=15
@@ -1837,7 +1837,7 @@
 - question: 为啥可以删掉 Follower 日志结尾的那部分？
   source: https://github.com/huihongxiao/MIT6.824/blob/HEAD/lecture-07-raft2/7.1.md
   answers:
-  - 'raft-log: How logs diverge'
+  - 'raft-log: Logs after a change of leader'
   - 'raft-log: Backtracking with hints'
   - 'raft-log: How does Raft keep the followers'' logs consistent with the leader''s?'
 - question: 持久化 Log 和 currentTerm 时，怎么确保真的存到磁盘上了？

@@ -143,7 +143,7 @@ export const CRASH_COURSE: readonly Topic[] = [
       'Steps and compensations',
       'Timeouts and empty compensation',
       'The pivot and forward recovery',
-      'Sagas have no isolation',
+      'Sagas and isolation',
       'Choreography',
     ],
   },
@@ -209,7 +209,7 @@ export const CRASH_COURSE: readonly Topic[] = [
       'applied index',
       'client session',
     ],
-    sections: ['Replicating an entry', 'How logs diverge'],
+    sections: ['Replicating an entry', 'Logs after a change of leader'],
   },
   {
     lesson: 'serializability',
@@ -240,7 +240,7 @@ export const CRASH_COURSE: readonly Topic[] = [
       'bounded loads',
       'hash tag',
     ],
-    sections: ['', 'Why modulo hashing fails', 'The hash ring', 'Virtual nodes and balance'],
+    sections: ['', 'Adding a server under modulo hashing', 'The hash ring', 'Virtual nodes and balance'],
   },
   {
     lesson: 'staying-available',
