@@ -78,7 +78,7 @@ test('renders a lesson as sentences without symbols', { tags: 'full' }, async ()
     'sign: check mark; means: n at least 2.',
     '1. first\n2. second',
     'Question: Who is not who?\nAnswer 1: nobody\nAnswer 2: all',
-    'What happens? Who is not who?\nAnswer 1 is wrong: nobody\nIt is not.\nAnswer 2 is right: all\nIt is.\n\nExercise',
+    '\n\nAnswer 1 is wrong: nobody\nIt is not.\nAnswer 2 is right: all\nIt is.\n\nFigure 9.2',
     'Run one.\nCommand: cluster two-phase-commit tm rm1 rm2\nCommand: request client tm begin tx=t1',
     'Step 1: client sends the request',
     'TypeScript two:\nbars("votes", { a: 1, b: 2 })\nIt prints:\nvotes.\na: 1.\nb: 2.',

@@ -45,7 +45,6 @@ import { algorithmAloud, litAloud } from '../algorithm/algorithmAloud.ts'
 import { cardOf } from '../algorithm/figureCard.ts'
 import { describeFigure, type Figure } from '../figure/describeFigure.ts'
 import { type Piece, piecesOf } from './pieces.ts'
-import { ANSWER_FOLLOWS } from './predictCell.ts'
 import { type PrintedBlock, printedBlocks } from './printedBlocks.ts'
 
 /** Returns the lesson's blocks, which fit in `width` columns. */
@@ -58,7 +57,7 @@ export function blocksAloud(
   return printedBlocks(
     pieces,
     (piece) => pieceAloud(piece, notebook, width, showsCommands),
-    (cell) => answersAloud(cell, width),
+    (cell, repeatsQuestion) => answersAloud(cell, repeatsQuestion, width),
   )
 }
 
@@ -233,20 +232,18 @@ function questionAloud(cell: PredictCell, width: number): Line[] {
     ...shownOptions(cell).flatMap(({ text }, i) =>
       paragraph(t('Answer {n}: {text}', { n: i + 1, text }), width),
     ),
-    ...wrapForSpeech(t(ANSWER_FOLLOWS), width),
   ]
 }
 
-/**
- * Renders a question's answers. They are placed at the end of the section to give the listener time to think.
- */
-function answersAloud(cell: PredictCell, width: number): Line[] {
+/** A listener can't glance back at the options, so each reason follows the text of its option. */
+function answersAloud(cell: PredictCell, repeatsQuestion: boolean, width: number): Line[] {
   const reasons = shownOptions(cell).flatMap(({ text, right, reason }, i) =>
     paragraph(
       `${right ? t('Answer {n} is right: {text}', { n: i + 1, text }) : t('Answer {n} is wrong: {text}', { n: i + 1, text })}\n\n${reason}`,
       width,
     ),
   )
+  if (!repeatsQuestion) return reasons
   return [...paragraph(t('What happens? {question}', { question: cell.question }), width), ...reasons]
 }
 

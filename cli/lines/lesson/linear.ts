@@ -1,7 +1,4 @@
-/**
- * Renders a whole lesson as plain text. The answers to each section's questions appear at the end of that
- * section.
- */
+/** Renders a whole lesson as plain text. */
 
 import { t } from '../../../src/core/base/language.ts'
 import { type Line, plain, toned } from '../../../src/core/base/view.ts'
@@ -17,7 +14,7 @@ import { describeFigure } from '../figure/describeFigure.ts'
 import { cellLines } from './cells.ts'
 import { introLines, sourceLines } from './pageBlocks.ts'
 import { type Piece, piecesOf } from './pieces.ts'
-import { answerLines } from './predictCell.ts'
+import { printedAnswerLines } from './predictCell.ts'
 import { type PrintedBlock, printedBlocks } from './printedBlocks.ts'
 
 /** Returns the lesson's blocks, which fit in `width` columns. */
@@ -30,7 +27,7 @@ export function linearBlocks(
   return printedBlocks(
     pieces,
     (piece) => pieceLines(piece, notebook, width, showsCommands),
-    (cell) => answerLines(cell, null, width),
+    (cell, repeatsQuestion) => printedAnswerLines(cell, repeatsQuestion, width),
   )
 }
 

@@ -5,13 +5,7 @@ import { foldedParts } from '../../../src/core/draw/algorithm/algorithmParts.ts'
 import { answerEnd } from '../../../src/lessons/format/answerEnd.ts'
 import { evidenceOf } from '../../../src/lessons/format/evidence.ts'
 import { plainHeading } from '../../../src/lessons/format/headings.ts'
-import {
-  type Cell,
-  isRun,
-  type Lesson,
-  type PredictCell,
-  type RunCell,
-} from '../../../src/lessons/format/lesson.ts'
+import { type Cell, isRun, type Lesson, type RunCell } from '../../../src/lessons/format/lesson.ts'
 import {
   formerNames,
   isBlank,
@@ -171,39 +165,6 @@ export function sectionsOf(pieces: readonly Piece[]): Section[] {
     sections.at(-1)!.pieces.push(piece)
   }
   return sections
-}
-
-/**
- * Renders each piece with `part`. The answers to a question are rendered with `answers` and placed at the end of
- * the section that shows its outcome, which gives readers of a printed lesson time to think.
- */
-export function withAnswers<T>(
-  pieces: readonly Piece[],
-  part: (piece: Piece) => T,
-  answers: (question: PredictCell) => T,
-): T[] {
-  const rendered: T[] = []
-  let asked: PredictCell[] = []
-  /** The index of the last piece that shows the outcome of an asked question. */
-  let lastOutcome = -1
-  for (const [i, piece] of pieces.entries()) {
-    const beginsSection = piece.kind === 'prose' && piece.heading !== null
-    if (piece.kind === 'end' || (beginsSection && i > lastOutcome)) {
-      rendered.push(...asked.map(answers))
-      asked = []
-    }
-    rendered.push(part(piece))
-    if (piece.kind !== 'cell' || piece.cell.kind !== 'predict') continue
-    asked.push(piece.cell)
-    const outcome = pieces.findIndex((one) => holds(one, piece.answerEnd))
-    lastOutcome = Math.max(lastOutcome, outcome)
-  }
-  return [...rendered, ...asked.map(answers)]
-}
-
-function holds(piece: Piece, segment: Segment | null): boolean {
-  if (segment?.kind === 'cell') return piece.id === segment.cell.id
-  return segment !== null && piece.kind === 'prose' && piece.segments.includes(segment)
 }
 
 /** Returns the title of the section that contains a piece, or null. */

@@ -1,6 +1,6 @@
 /** Renders a prediction cell, showing its options and, once one is chosen, the right answer. */
 
-import { phrase, sayScene, t } from '../../../src/core/base/language.ts'
+import { sayScene, t } from '../../../src/core/base/language.ts'
 import type { Scene, SceneNode } from '../../../src/core/base/scene.ts'
 import { type Line, plain, toned } from '../../../src/core/base/view.ts'
 import { plainInline } from '../../../src/core/draw/markdown/inlineSpans.ts'
@@ -33,7 +33,6 @@ function questionLines(cell: PredictCell, props: CellProps, width: number): Line
       }),
     ),
     ...olderAnswer(props, width),
-    ...(props.isPlain ? [plain(''), ...wrapSpans(plain(t(ANSWER_FOLLOWS)), width, INDENTED)] : []),
   ]
 }
 
@@ -59,9 +58,6 @@ function withTellingNodes(scene: Scene): Scene {
   return { ...scene, nodes }
 }
 
-/** The note that follows a question in non-interactive output. */
-export const ANSWER_FOLLOWS = phrase('The answer is at the end of this section.')
-
 /** Renders the answer that the learner gave to an earlier version of the question. */
 function olderAnswer({ state }: CellProps, width: number): Line[] {
   const answer = state.older?.answer ?? null
@@ -72,15 +68,10 @@ function olderAnswer({ state }: CellProps, width: number): Line[] {
   return [plain(''), ...wrapSpans(toned('warn', words), width, INDENTED)]
 }
 
-/**
- * Renders every option, with an explanation for the correct option and for the one that the learner chose. If
- * `chosen`, a written position, is null, every option gets its explanation, and the question is repeated,
- * because such an answer is printed apart from it.
- */
-export function answerLines(cell: PredictCell, chosen: number | null, width: number): Line[] {
+/** Renders every option, and explains the right one and the one at the written position `chosen`. */
+function answerLines(cell: PredictCell, chosen: number, width: number): Line[] {
   return [
-    chosen === null ? toned('strong', t('What happens')) : gradeLine(cell.answers[chosen]!.right),
-    ...(chosen === null ? wrapSpans(inlineMarkdown(cell.question.replace(/\s+/g, ' ').trim()), width) : []),
+    gradeLine(cell.answers[chosen]!.right),
     ...shownOptions(cell).flatMap(({ text, right, reason, index }, i) => {
       const mark = right ? toned('good', '  ✓ ') : plain('    ')
       const you = index === chosen ? toned('you', t('◀ you')) : []
@@ -89,7 +80,7 @@ export function answerLines(cell: PredictCell, chosen: number | null, width: num
         first: [...mark, ...plain(`${i + 1} `)],
         rest: plain('      '),
       })
-      const hasReason = reason !== '' && (right || index === chosen || chosen === null)
+      const hasReason = reason !== '' && (right || index === chosen)
       const margin = plain('        ')
       return [
         you.length > 0 ? justify(first, you, width) : first,
@@ -98,4 +89,25 @@ export function answerLines(cell: PredictCell, chosen: number | null, width: num
       ]
     }),
   ]
+}
+
+/** Renders the answer for plain text: the right option with its reason, and then why the others are wrong. */
+export function printedAnswerLines(cell: PredictCell, repeatsQuestion: boolean, width: number): Line[] {
+  const options = shownOptions(cell).map((option, i) => ({ ...option, n: i + 1 }))
+  const rightLines = options
+    .filter(({ right }) => right)
+    .flatMap(({ n, text, reason }) => [
+      ...wrapSpans(
+        inlineMarkdown(t('Answer {n}: {text}', { n, text })).map((span) => ({ ...span, tone: 'strong' })),
+        width,
+      ),
+      ...(reason === '' ? [] : wrapSpans(inlineMarkdown(reason), width, INDENTED)),
+    ])
+  const wrongLines = options
+    .filter(({ right, reason }) => !right && reason !== '')
+    .flatMap(({ n, reason }) =>
+      wrapSpans(inlineMarkdown(t('Not {n}: {reason}', { n, reason })), width, INDENTED),
+    )
+  const question = t('Question: {question}', { question: cell.question })
+  return [...(repeatsQuestion ? renderMarkdown(question, width) : []), ...rightLines, ...wrongLines]
 }

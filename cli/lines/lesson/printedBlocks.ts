@@ -2,7 +2,7 @@
 
 import type { Line } from '../../../src/core/base/view.ts'
 import type { Cell, PredictCell } from '../../../src/lessons/format/lesson.ts'
-import { type Piece, withAnswers } from './pieces.ts'
+import type { Piece } from './pieces.ts'
 
 export interface PrintedBlock {
   /** The cell that the block shows, or null for text. */
@@ -14,14 +14,38 @@ export interface PrintedBlock {
 export function printedBlocks(
   pieces: readonly Piece[],
   pieceLines: (piece: Piece) => Line[],
-  answerLines: (question: PredictCell) => Line[],
+  answerLines: (question: PredictCell, repeatsQuestion: boolean) => Line[],
 ): PrintedBlock[] {
-  return withAnswers<PrintedBlock>(
-    pieces,
-    (piece) => ({
-      cell: piece.kind === 'cell' ? piece.cell : null,
-      render: () => [...pieceLines(piece), []],
-    }),
-    (question) => ({ cell: null, render: () => [...answerLines(question), []] }),
-  )
+  const answers = placedAnswers(pieces)
+  return pieces.flatMap((piece, i) => [
+    block(() => pieceLines(piece), piece.kind === 'cell' ? piece.cell : null),
+    ...answers
+      .filter(({ after }) => after === i)
+      .map(({ cell, isApart }) => block(() => answerLines(cell, isApart))),
+  ])
+}
+
+function block(lines: () => Line[], cell: Cell | null = null): PrintedBlock {
+  return { cell, render: () => [...lines(), []] }
+}
+
+/**
+ * Places each answer after the figure that shows it or, without one, after its question. It is apart from
+ * the question if a heading or another question comes between them.
+ */
+function placedAnswers(pieces: readonly Piece[]): { cell: PredictCell; after: number; isApart: boolean }[] {
+  return pieces.flatMap((piece, at) => {
+    if (piece.kind !== 'cell' || piece.cell.kind !== 'predict') return []
+    const figure = piece.answerEnd?.kind === 'cell' ? piece.answerEnd.cell.id : null
+    const after = Math.max(
+      at,
+      pieces.findIndex(({ id }) => id === figure),
+    )
+    return { cell: piece.cell, after, isApart: pieces.slice(at + 1, after).some(changesSubject) }
+  })
+}
+
+function changesSubject(piece: Piece): boolean {
+  if (piece.kind === 'prose') return piece.segments.some(({ role }) => role === 'heading')
+  return piece.kind === 'cell' && piece.cell.kind === 'predict'
 }
