@@ -45,6 +45,7 @@ const BELOW: { readonly [folder: string]: readonly string[] } = {
     'src/host/parallel',
   ],
   'src/lessons/incident': ['src/lessons/notebook'],
+  'src/lessons/problem': ['src/lessons/incident'],
   'src/lessons/gallery': ['src/lessons/notebook'],
   'src/library/kit': ['src/core/scenario', 'src/core/protocols', 'src/systems/lockstep'],
   'src/library': ['src/library/kit'],
@@ -92,7 +93,7 @@ const BELOW: { readonly [folder: string]: readonly string[] } = {
   'cli/hooks': ['cli/course', 'cli/limits'],
   'cli/components': ['cli/hooks'],
   'cli/screens': ['cli/components'],
-  'cli/commands': ['cli/screens'],
+  'cli/commands': ['cli/screens', 'src/lessons/problem'],
   cli: ['cli/commands', 'cli/build'],
 }
 

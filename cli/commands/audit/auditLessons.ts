@@ -1,5 +1,7 @@
 /** Validates and runs lessons for the `audit` command, and formats the issues found. */
 
+import { versionsFile } from '../../../src/lessons/format/problem/versionsFile.ts'
+import { auditProblems } from '../../../src/lessons/problem/auditProblems.ts'
 import { join } from 'node:path'
 import { count } from '../../../src/core/base/verdict.ts'
 import { type Line, plain, toned } from '../../../src/core/base/view.ts'
@@ -7,7 +9,7 @@ import { kitFile } from '../../../src/host/files/kitFile.ts'
 import { COURSE_FILE, LATEST_RULES } from '../../../src/lessons/format/courseFolder.ts'
 import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
-import { changedFiles } from '../../../src/lessons/format/lessonSource.ts'
+import { changedFiles, readVersions } from '../../../src/lessons/format/lessonSource.ts'
 import { ownLessons } from '../../../src/lessons/format/rules/courseRules.ts'
 import { isProblem, type LessonIssue } from '../../../src/lessons/format/rules/lessonIssue.ts'
 import { auditLesson } from '../../../src/lessons/notebook/auditLesson.ts'
@@ -84,7 +86,7 @@ export async function runLessons(
         // Authors also add lessons to a clone, and a rewording must not fail their audit.
         allowsRewording: true,
       })
-      found.set(lesson.file, [...exceptionsIn(lesson, results), ...issues])
+      found.set(lesson.file, [...exceptionsIn(lesson, results), ...issues, ...runProblems(io, lesson, updates)])
       cache.save()
       for (const changed of updates ? changedFiles(lesson.file, source, text) : []) {
         rewriteFile(io, join(lessonFolder(lesson.file), changed.file), changed.text)
@@ -96,6 +98,17 @@ export async function runLessons(
     runner.close()
   }
   return found
+}
+
+function runProblems(io: Io, lesson: Lesson, updates: boolean): readonly LessonIssue[] {
+  const folder = lessonFolder(lesson.file)
+  const before = readVersions(folder, lesson.file)
+  const { issues, text } = auditProblems(lesson, before, SESSION_INPUT, updates)
+  if (updates && text !== null && text !== before) {
+    io.writeFile(join(folder, versionsFile(lesson.file)), text)
+    io.err(`wrote the versions of its problems into ${versionsFile(lesson.file)}\n`)
+  }
+  return issues
 }
 
 export function fails(issue: LessonIssue, isStrict: boolean): boolean {

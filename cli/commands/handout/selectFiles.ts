@@ -29,7 +29,7 @@ import {
   slugOf,
 } from '../../../src/lessons/format/courseFolder.ts'
 import { courseYamlText } from '../../../src/lessons/format/courseYaml.ts'
-import { evidenceFile } from '../../../src/lessons/format/evidence.ts'
+import { filesOfLesson } from '../../../src/lessons/format/lessonSource.ts'
 import { GLOSSARY_FILE } from '../../../src/lessons/format/glossary.ts'
 import { practiceIncidents } from '../../../src/lessons/format/incident/loadIncidents.ts'
 import { courseCatalog, languagesIn, lessonCatalog } from '../../../src/lessons/format/languages.ts'
@@ -97,7 +97,7 @@ export function selectFiles(
   for (const [path, bytes] of generated) files.set(path, bytes)
   const quoting = lessons.filter((lesson) => quotingCell(lesson) !== undefined)
   for (const { file } of quoting)
-    for (const name of [file, evidenceFile(file)]) files.delete(`lessons/${name}`)
+    for (const name of filesOfLesson(file)) files.delete(`lessons/${name}`)
   const leftOut = quoting.map(({ id }) => id)
   files.set(COURSE_FILE, Buffer.from(publicCourseFile(course, leftOut)))
   const omitted = omittedBelow(root, '', [...files.keys()]).filter((path) => resolve(root, path) !== target)
@@ -114,7 +114,7 @@ function publicLessonFiles(course: CourseFolder): readonly string[] {
   const folder = join(course.folder, 'lessons')
   const listed = lessonFiles(course).files.flatMap((one) =>
     one.folder === folder
-      ? [join(folder, one.file), ...[join(folder, evidenceFile(one.file))].filter(existsSync)]
+      ? filesOfLesson(one.file).map((name) => join(folder, name)).filter(existsSync)
       : [],
   )
   const texts = listed.map((path) => decodeText(readCourseFile(path)))

@@ -1,7 +1,7 @@
 /** Writes the predictions and claims of a lesson or a course as a Moodle question bank. */
 
 import { count } from '../../../src/core/base/verdict.ts'
-import { flashcardsOf } from '../../../src/learner/review/flashcards.ts'
+import { everyVersion, flashcardsOf } from '../../../src/learner/review/flashcards.ts'
 import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
 import { cellsOf } from '../../../src/lessons/format/lesson.ts'
 import { exportMoodle } from '../../../src/teaching/export/index.ts'
@@ -29,9 +29,12 @@ export function writeQuiz(io: Io, id: string | undefined, file: string | null): 
     io,
     file,
     text,
-    (name) => `${count(flashcards.length, 'question')} to ${withFormat(name, 'moodle')}`,
+    (name) =>
+      `${count(flashcards.flatMap(everyVersion).length, 'question')} to ${withFormat(name, 'moodle')}`,
   )
-  const unmarked = lessons.flatMap(cellsOf).filter((cell) => cell.kind === 'predict' && cell.review !== true)
+  const unmarked = lessons
+    .flatMap(cellsOf)
+    .filter((cell) => cell.kind === 'predict' && cell.review !== true && !cell.generated)
   if (unmarked.length > 0) io.err(`left out ${count(unmarked.length, 'prediction')}; ${MARK}\n`)
   return EXIT.good
 }

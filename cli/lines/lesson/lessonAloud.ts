@@ -46,6 +46,7 @@ import { cardOf } from '../algorithm/figureCard.ts'
 import { describeFigure, type Figure } from '../figure/describeFigure.ts'
 import { type Piece, piecesOf } from './pieces.ts'
 import { type PrintedBlock, printedBlocks } from './printedBlocks.ts'
+import { problemLines } from './problemLines.ts'
 
 /** Returns the lesson's blocks, which fit in `width` columns. */
 export function blocksAloud(
@@ -229,6 +230,7 @@ function outcome({ output, problem }: CellState, width: number): Line[] {
 function questionAloud(cell: PredictCell, width: number): Line[] {
   return [
     ...markdownForScreenReader(t('Question: {question}', { question: cell.question }), width).slice(0, -1),
+    ...problemLines(cell.generated?.version.picture, width, true),
     ...shownOptions(cell).flatMap(({ text }, i) =>
       paragraph(t('Answer {n}: {text}', { n: i + 1, text }), width),
     ),
@@ -243,7 +245,7 @@ function answersAloud(cell: PredictCell, repeatsQuestion: boolean, width: number
       width,
     ),
   )
-  if (!repeatsQuestion) return reasons
+  if (!repeatsQuestion) return [...reasons, ...problemLines(cell.generated?.version.witness, width, true)]
   return [...paragraph(t('What happens? {question}', { question: cell.question }), width), ...reasons]
 }
 

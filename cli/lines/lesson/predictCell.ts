@@ -6,34 +6,54 @@ import { type Line, plain, toned } from '../../../src/core/base/view.ts'
 import { plainInline } from '../../../src/core/draw/markdown/inlineSpans.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import { justify, lineWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
+import { predictionTitle } from '../../../src/learner/review/flashcards.ts'
 import type { PredictCell } from '../../../src/lessons/format/lesson.ts'
 import { shownOptions } from '../../../src/lessons/format/optionOrder.ts'
 import { pictureLines } from '../figure/pictureLines.ts'
 import { networkLines, nodeLines } from '../figure/sceneLines.ts'
 import { type CellProps, gradeLine, INDENTED, indent, inlineMarkdown } from './cellParts.ts'
+import { problemLines } from './problemLines.ts'
 
 export function predictLines(cell: PredictCell, props: CellProps, width: number): Line[] {
   const { chosen } = props.state
-  if (chosen !== null) return [...renderMarkdown(cell.question, width), ...answerLines(cell, chosen, width)]
+  if (chosen !== null) return answeredLines(cell, chosen, width)
   // The question and its options have to share one screen.
   const whole = questionLines(cell, props, width)
   return whole.length <= (props.height ?? 0) ? whole : questionLines(cell, { ...props, preview: null }, width)
 }
 
+function answeredLines(cell: PredictCell, chosen: number, width: number): Line[] {
+  const version = cell.generated?.version
+  return [
+    ...renderMarkdown(cell.question, width),
+    ...(version ? [...problemLines(version.picture, width), []] : []),
+    ...answerLines(cell, chosen, width),
+    ...(cell.answers[chosen]!.right ? [] : problemLines(version?.witness, width)),
+  ]
+}
+
 function questionLines(cell: PredictCell, props: CellProps, width: number): Line[] {
   return [
-    toned('strong', t('What do you expect?')),
+    toned('strong', predictionTitle(cell)),
     ...indent(renderMarkdown(cell.question, width - 2)),
     ...previewLines(props, width),
+    ...problemLines(cell.generated?.version.picture, width),
     plain(''),
-    ...shownOptions(cell).flatMap(({ text }, i) =>
-      wrapSpans(inlineMarkdown(text), width, {
-        first: props.isPlain ? plain(`  ${i + 1}. `) : [...plain('  '), ...toned('code', `[${i + 1}] `)],
-        rest: plain(props.isPlain ? '     ' : '      '),
-      }),
-    ),
+    ...optionLines(cell, props, width),
     ...olderAnswer(props, width),
   ]
+}
+
+/** Short options share a line below a picture, so that both fit on one screen. */
+function optionLines(cell: PredictCell, props: CellProps, width: number): Line[] {
+  const lines = shownOptions(cell).flatMap(({ text }, i) =>
+    wrapSpans(inlineMarkdown(text), width, {
+      first: props.isPlain ? plain(`  ${i + 1}. `) : [...plain('  '), ...toned('code', `[${i + 1}] `)],
+      rest: plain(props.isPlain ? '     ' : '      '),
+    }),
+  )
+  const row = lines.flatMap((line, i) => (i === 0 ? line : [...plain(' '), ...line]))
+  return cell.generated && lineWidth(row) <= width ? [row] : lines
 }
 
 function previewLines({ preview }: CellProps, width: number): Line[] {
@@ -73,6 +93,8 @@ function answerLines(cell: PredictCell, chosen: number, width: number): Line[] {
   return [
     gradeLine(cell.answers[chosen]!.right),
     ...shownOptions(cell).flatMap(({ text, right, reason, index }, i) => {
+      // Below a picture, there is no room for the options that don't matter.
+      if (cell.generated && !right && index !== chosen) return []
       const mark = right ? toned('good', '  ✓ ') : plain('    ')
       const you = index === chosen ? toned('you', t('◀ you')) : []
       const room = width - (you.length > 0 ? lineWidth(you) + 1 : 0)
@@ -109,5 +131,10 @@ export function printedAnswerLines(cell: PredictCell, repeatsQuestion: boolean, 
       wrapSpans(inlineMarkdown(t('Not {n}: {reason}', { n, reason })), width, INDENTED),
     )
   const question = t('Question: {question}', { question: cell.question })
-  return [...(repeatsQuestion ? renderMarkdown(question, width) : []), ...rightLines, ...wrongLines]
+  return [
+    ...(repeatsQuestion ? renderMarkdown(question, width) : []),
+    ...rightLines,
+    ...wrongLines,
+    ...problemLines(cell.generated?.version.witness, width),
+  ]
 }

@@ -87,6 +87,10 @@ export function sourceBlocks(cell: Cell, width: number): readonly Block[] {
         { lines: highlight(shownSource(cell), 'ts').flatMap((line) => hanging(line, width)) },
       ]
     case 'predict':
+      return [
+        { lines: strong(renderMarkdown(cell.question, width)) },
+        ...(cell.generated ? [{ lines: renderView(cell.generated.version.picture, { width }) }] : []),
+      ]
     case 'question':
       return [{ lines: strong(renderMarkdown(cell.question, width)) }]
     case 'claim':

@@ -5,10 +5,11 @@ import { type Line, lineText, plain, toned } from '../../../src/core/base/view.t
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import { markdownForScreenReader } from '../../../src/core/draw/markdown/screenReader.ts'
 import { cutLine, indentBy, wrapSpans } from '../../../src/core/draw/wrap.ts'
-import { FLASHCARD_TITLES, type Flashcard } from '../../../src/learner/review/flashcards.ts'
+import type { Flashcard } from '../../../src/learner/review/flashcards.ts'
 import type { ReviewSession } from '../../../src/learner/review/reviewSession.ts'
 import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
 import { indent, inlineMarkdown } from '../lesson/cellParts.ts'
+import { problemLines } from '../lesson/problemLines.ts'
 import { packLines } from '../panes.ts'
 
 export interface Layout {
@@ -19,8 +20,9 @@ export interface Layout {
 /** The learner's words for `RATINGS`, in the same order. */
 const RATING_WORDS = [phrase('I missed it'), phrase('partly'), phrase('I knew it'), phrase('it was easy')]
 
-export function promptLines({ kind, question }: Flashcard, layout: Layout): Line[] {
-  return [toned('strong', t(FLASHCARD_TITLES[kind])), ...prose(question, layout)]
+export function promptLines({ title, question, generated }: Flashcard, layout: Layout): Line[] {
+  const picture = problemLines(generated?.version.picture, layout.width, layout.aloud)
+  return [toned('strong', title), ...prose(question, layout), ...picture]
 }
 
 export function optionLines({ options }: Flashcard, { width }: Layout): Line[] {
@@ -46,6 +48,7 @@ export function answerLines(flashcard: Flashcard, chosen: number | null, layout:
         ...flashcard.options
           .filter(({ right }) => right)
           .flatMap((right) => [[], ...option(toned('good', `${yes}${t('The answer: ')}`), right)]),
+        ...problemLines(flashcard.generated?.version.witness, layout.width, layout.aloud),
       ]
   return flashcard.answer === '' ? verdict : [...verdict, [], ...prose(flashcard.answer, layout)]
 }

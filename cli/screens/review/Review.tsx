@@ -3,7 +3,6 @@
 import { useReducer, useState } from 'react'
 import { phrase, t } from '../../../src/core/base/language.ts'
 import { type Line, toned } from '../../../src/core/base/view.ts'
-import { FLASHCARD_TITLES } from '../../../src/learner/review/flashcards.ts'
 import { ReviewSession } from '../../../src/learner/review/reviewSession.ts'
 import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
@@ -73,7 +72,7 @@ export function Review({ first, kernelFor = newKernel }: ReviewProps) {
   const title = t(TITLES[session.mode])
   const ratingNote = phase === 'rating' ? t('How well did you know it?') : ''
   const flashcardPane = pane(lines.slice(top, top + height), {
-    title: flashcard === null ? t('Summary') : t(FLASHCARD_TITLES[flashcard.kind]),
+    title: flashcard === null ? t('Summary') : flashcard.title,
     note: below > 0 ? moreLines(below) : ratingNote,
     width: paneWidth,
     height: paneHeight,

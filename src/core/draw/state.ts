@@ -30,12 +30,12 @@ export function stateView(model: Model, state: World, before: World | null): Vie
 }
 
 /** Returns a table of the messages in flight, oldest first. */
-export function wireView(state: World): View {
+export function wireView(state: World, textOf: typeof bodyText = bodyText): View {
   if (state.wire.length === 0) return summaryView(toned('dim', 'nothing is in flight'))
   const rows = state.wire.map(({ from, to, body }): TableCell[] => [
     { text: from },
     data(`→ ${to}`),
-    data(bodyText(body)),
+    data(textOf(body)),
   ])
   return { kind: 'table', prose: 'headings', columns: ['from', 'to', 'message'], rows }
 }

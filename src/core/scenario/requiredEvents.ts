@@ -25,6 +25,12 @@ export function isEventPattern(text: string): boolean {
   return PATTERN.test(text)
 }
 
+/** Returns a test of whether an event at a node fits the pattern. */
+export function eventMatcher(text: string): (at: string, body: Body) => boolean {
+  const pattern = parsePattern(text)
+  return (at, body) => matches(pattern, at, body)
+}
+
 function parsePattern(text: string): EventPattern {
   const [, type = text, node = null, settings = ''] = PATTERN.exec(text) ?? []
   const fields = [...settings.matchAll(/:([^=]+)=([^:]*)/g)].map(

@@ -1,5 +1,7 @@
 /** Decides which flashcards are due, and in which order to ask them. */
+
 import { outlineOf } from '../../lessons/format/outline.ts'
+import { versionsOf } from '../../lessons/format/problem/versionCells.ts'
 import { hasOpened, type Progress } from '../workspace/progress.ts'
 import { historyOf, type Reviews } from '../workspace/reviews.ts'
 import { claimOption, type Flashcard } from './flashcards.ts'
@@ -25,7 +27,7 @@ export function dueFlashcards(
     const chosen = lessonAnswer(flashcard, progress)
     if (chosen === undefined && !isStudied(flashcard, progress)) return []
     const isWrong = flashcard.options.some(({ index, right }) => index === chosen && !right)
-    return [{ flashcard, rank: isWrong ? 0 : 3, due: 0 }]
+    return [{ flashcard, rank: isWrong || missedVersion(flashcard, progress) ? 0 : 3, due: 0 }]
   })
   return ranked.sort((a, b) => a.rank - b.rank || a.due - b.due).map(({ flashcard }) => flashcard)
 }
@@ -46,6 +48,12 @@ export function daysToNextFlashcard(
 function daysUntil(time: Date, now: Date): number {
   const day = (date: Date): number => Date.UTC(date.getFullYear(), date.getMonth(), date.getDate())
   return (day(time) - day(now)) / 86_400_000
+}
+
+/** A lesson asks several versions of a problem, and a miss on any of them counts. */
+function missedVersion(flashcard: Flashcard, { lessons }: Progress): boolean {
+  const chosen = lessons[flashcard.lesson.id]?.chosen ?? {}
+  return versionsOf(flashcard).some(({ id, answers }) => answers[chosen[id] ?? -1]?.right === false)
 }
 
 function isStudied({ lesson, cell }: Flashcard, { lessons }: Progress): boolean {

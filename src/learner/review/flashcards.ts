@@ -13,6 +13,8 @@ import {
 import { modelAnswer } from '../../lessons/format/modelAnswer.ts'
 import { type ShownOption, shownOptions, shuffleOptions } from '../../lessons/format/optionOrder.ts'
 import { isHeading, outlineOf } from '../../lessons/format/outline.ts'
+import type { Generated } from '../../lessons/format/problem/family.ts'
+import { versionsOf } from '../../lessons/format/problem/versionCells.ts'
 import { VERDICT_WORDS } from '../../lessons/notebook/claimWords.ts'
 import { JUDGMENTS, judgmentFor } from '../../lessons/notebook/judgments.ts'
 
@@ -21,6 +23,8 @@ export interface Flashcard {
   /** `LESSON/CELL`. It survives rewording and renumbering, so stored reviews and exports refer to it. */
   readonly id: string
   readonly kind: 'predict' | 'claim' | 'question'
+  /** Names the kind of question, in the learner's language. */
+  readonly title: string
   readonly lesson: Lesson
   readonly cell: string
   readonly question: string
@@ -32,12 +36,18 @@ export interface Flashcard {
   readonly answer: string
   /** The run that demonstrates the answer, if there is one. */
   readonly run: RunCell | null
+  /** Set if this is a version of a generated problem. All versions share one id. */
+  readonly generated?: Generated | undefined
 }
 
 export const FLASHCARD_TITLES: { readonly [kind in Flashcard['kind']]: string } = {
   predict: phrase('What do you expect?'),
   claim: phrase('Is this true?'),
   question: phrase('Interview question'),
+}
+
+export function predictionTitle({ isProblem }: PredictCell): string {
+  return isProblem ? t('Problem') : t(FLASHCARD_TITLES.predict)
 }
 
 /** Returns the flashcards of the lessons, in course order. */
@@ -63,6 +73,22 @@ export function reshuffleOptions(
   }))
 }
 
+/** Returns the versions of a generated problem. Any other flashcard is its own only version. */
+export function everyVersion(flashcard: Flashcard): readonly Flashcard[] {
+  if (flashcard.generated === undefined) return [flashcard]
+  return versionsOf(flashcard).map((cell) => ({
+    ...flashcard,
+    options: shownOptions(cell),
+    generated: cell.generated,
+  }))
+}
+
+/** Returns the version after those that the lesson and earlier reviews have asked. The first follows the last. */
+export function unseenVersion(flashcard: Flashcard, timesReviewed: number): Flashcard {
+  const versions = everyVersion(flashcard)
+  return versions[((flashcard.generated?.family.shown ?? 0) + timesReviewed) % versions.length]!
+}
+
 /** Returns the index of the option that a verdict corresponds to on a claim's flashcard, or -1. */
 export function claimOption(verdict: string): number {
   const judgment = judgmentFor(verdict)
@@ -81,6 +107,7 @@ function flashcardOf(lesson: Lesson, cell: Cell): Flashcard | null {
     return {
       id,
       kind,
+      title: cell.kind === 'predict' ? predictionTitle(cell) : t(FLASHCARD_TITLES[kind]),
       lesson,
       cell: cell.id,
       question,
@@ -92,7 +119,7 @@ function flashcardOf(lesson: Lesson, cell: Cell): Flashcard | null {
   }
   if (cell.kind === 'question') return flashcard('question', cell.question, [], modelAnswer(cell))
   if (cell.kind === 'predict' && cell.review === true)
-    return flashcard('predict', cell.question, shownOptions(cell), '')
+    return { ...flashcard('predict', cell.question, shownOptions(cell), ''), generated: cell.generated }
   if (cell.kind !== 'claim') return null
   const options = JUDGMENTS.map(({ text }, i) => ({
     text: t(text),
@@ -107,8 +134,8 @@ function flashcardOf(lesson: Lesson, cell: Cell): Flashcard | null {
 function runFor(lesson: Lesson, cell: Cell | undefined): RunCell | null {
   if (cell === undefined) return null
   if (isRun(cell)) return cell
-  if (cell.kind === 'predict') return runAfter(lesson, cell)
-  const id = cell.kind === 'claim' ? decisiveCell(cell) : cell.kind === 'question' ? cell.see : null
+  if (cell.kind === 'predict' && !cell.isProblem) return runAfter(lesson, cell)
+  const id = cell.kind === 'claim' ? decisiveCell(cell) : 'see' in cell ? cell.see : null
   const target = cellsOf(lesson).find((one) => one.id === id)
   // Questions may refer to each other, or to themselves.
   return target?.kind === 'question' ? null : runFor(lesson, target?.kind === cell.kind ? undefined : target)

@@ -4,7 +4,7 @@ import type { Progress } from '../workspace/progress.ts'
 import type { ReviewStore } from '../workspace/reviewFile.ts'
 import { historyOf, RATINGS, type Rating } from '../workspace/reviews.ts'
 import { daysToNextFlashcard, dueFlashcards } from './dueFlashcards.ts'
-import { type Flashcard, flashcardsOf, reshuffleOptions } from './flashcards.ts'
+import { type Flashcard, flashcardsOf, reshuffleOptions, unseenVersion } from './flashcards.ts'
 import { interviewFlashcards } from './interviewFlashcards.ts'
 import type { Scheduler } from './scheduler.ts'
 
@@ -46,10 +46,9 @@ export class ReviewSession {
     const { store } = input
     store.refresh()
     this.#all = flashcardsOf(input.lessons)
-    this.flashcards = reshuffleOptions(
-      this.#pickFlashcards(),
-      ({ id }) => historyOf(store.reviews, id, input.now()).length,
-    )
+    const timesReviewed = ({ id }: Flashcard): number => historyOf(store.reviews, id, input.now()).length
+    const picked = this.#pickFlashcards().map((one) => unseenVersion(one, timesReviewed(one)))
+    this.flashcards = reshuffleOptions(picked, timesReviewed)
   }
 
   /** The current flashcard, or null at the end. */

@@ -1,12 +1,15 @@
 /** Finds how far the answer to a prediction reaches, so that a heading before it doesn't reveal it. */
-import { isRun, type Part } from './lesson.ts'
+import { isProblemCell, isRun, type Part } from './lesson.ts'
 import { isBlank, outlineOf, type Segment } from './outline.ts'
 
 /**
  * Returns the figure or lab that follows the prediction at `index`. If another question or the end of the
- * prediction's fold comes first, returns the first prose after it instead, or null if there is none either.
+ * prediction's fold comes first, returns the first prose after it instead, or null if there is none either. A problem
+ * contains its answer, so nothing after it belongs to that.
  */
 export function answerEnd(parts: readonly Part[], index: number): Segment | null {
+  const asked = parts[index]
+  if (asked?.kind === 'cell' && isProblemCell(asked.cell)) return null
   const outline = outlineOf(parts)
   const at = outline.findIndex((segment) => segment.index === index)
   const folds = outline[at]?.folds ?? 0

@@ -6,11 +6,10 @@ import { CourseFileProblem } from '../../host/files/courseFiles.ts'
 import { packageRoot } from '../../host/files/packageRoot.ts'
 import { type CourseFolder, filesIn, type LessonFile, lessonFiles } from './courseFolder.ts'
 import { currentCourse } from './currentCourse.ts'
-import { evidenceFile } from './evidence.ts'
 import { numberDrawings } from './figure/figureNumbers.ts'
 import type { Lesson } from './lesson.ts'
 import { cachedLesson } from './lessonCache.ts'
-import { decodeLesson, readLessonBytes, readLessonSource } from './lessonSource.ts'
+import { decodeLesson, decodeVersions, filesOfLesson, readLessonBytes, readLessonSource } from './lessonSource.ts'
 import { withOptionOrder } from './optionOrder.ts'
 import { LessonProblem, parseLesson } from './parseLesson.ts'
 import { withRecordings } from './recordings.ts'
@@ -63,11 +62,11 @@ function loadLessons(files: readonly Pick<LessonFile, 'file' | 'folder'>[]): Cou
       const content = readLessonBytes(folder, file)
       // Decode lazily. Most texts are never used, and skipping them makes the course map appear sooner.
       Object.defineProperty(texts, file, { enumerable: true, get: () => decodeLesson(content) })
-      const lesson = cachedLesson(file, content) ?? parseLesson(file, decodeLesson(content))
+      const lesson = cachedLesson(file, content) ?? parseLesson(file, decodeLesson(content), decodeVersions(content))
       lessons.push(translator().lesson(lesson, folder, content))
     } catch (error) {
       if (error instanceof CourseFileProblem) {
-        const unread = error.place === join(folder, file) ? file : evidenceFile(file)
+        const unread = filesOfLesson(file).find((name) => error.place === join(folder, name)) ?? file
         problems.push(new LessonProblem(unread, 1, `${error.reason}; ${error.next}`))
       } else if (error instanceof LessonProblem) problems.push(error)
       else throw error
@@ -79,7 +78,7 @@ function loadLessons(files: readonly Pick<LessonFile, 'file' | 'folder'>[]): Cou
 /** Returns a built-in lesson without its translation. */
 export function originalLesson({ file }: Lesson): Lesson {
   const content = readLessonBytes(join(packageRoot(), 'lessons'), file)
-  return cachedLesson(file, content) ?? parseLesson(file, decodeLesson(content))
+  return cachedLesson(file, content) ?? parseLesson(file, decodeLesson(content), decodeVersions(content))
 }
 
 /** Returns the text of a lesson file, or null if the file does not exist. */

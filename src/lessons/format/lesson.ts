@@ -1,6 +1,7 @@
 /** Defines a lesson as a sequence of prose and cells. */
 import type { Algorithm } from '../../core/base/algorithm.ts'
 import type { FigureRun } from '../../core/base/figure.ts'
+import type { Family, Generated } from './problem/family.ts'
 
 export interface Lesson {
   /** The slug, such as `two-phase-commit`. */
@@ -28,7 +29,13 @@ export interface Lesson {
 
 /** A block of prose or a cell. `line` is the 1-based line on which it starts. */
 export type Part =
-  | { readonly kind: 'prose'; readonly markdown: string; readonly line: number }
+  | {
+      readonly kind: 'prose'
+      readonly markdown: string
+      readonly line: number
+      /** Set if the text stands in for a problem that has no recorded versions. */
+      readonly family?: Family
+    }
   | { readonly kind: 'cell'; readonly cell: Cell; readonly line: number }
 
 export type Cell = RunCell | PredictCell | ClaimCell | ChallengeCell | QuestionCell | LabCell | AlgorithmCell
@@ -107,6 +114,12 @@ export interface PredictCell extends CellBase {
   readonly preview?: boolean
   /** The indexes of `answers` in the order in which they are shown, if they are shuffled. */
   readonly order?: readonly number[]
+  /** A problem is about a situation that the lesson hasn't shown. It doesn't count toward completing the lesson. */
+  readonly isProblem?: true
+  /** The id of the run that demonstrates the answer to a problem. */
+  readonly see?: string
+  /** Set on a version of a `problem` cell, which has a picture. */
+  readonly generated?: Generated
 }
 
 /** An open question, as an interviewer would ask it. It doesn't count toward completing the lesson. */
@@ -234,6 +247,10 @@ export function isNamed(id: string): boolean {
 
 export function cellsOf(lesson: Lesson): readonly Cell[] {
   return lesson.parts.flatMap((part) => (part.kind === 'cell' ? [part.cell] : []))
+}
+
+export function isProblemCell(cell: Cell): boolean {
+  return cell.kind === 'predict' && cell.isProblem === true
 }
 
 export function isRecorded(cell: Cell | null): boolean {

@@ -1,21 +1,40 @@
 /** Reads a lesson's file together with its evidence, and divides a changed source between the two. */
+import { versionsFile } from './problem/versionsFile.ts'
 import { join } from 'node:path'
 import { decodeText } from '../../core/base/decodeText.ts'
 import { hasCourseFile, readCourseFile } from '../../host/files/courseFiles.ts'
 import { evidenceFile, joinSource, splitSource } from './evidence.ts'
 
-/** The bytes of a lesson's file, followed by those of its evidence if it has any. */
-export type LessonBytes = readonly [lesson: Uint8Array] | readonly [lesson: Uint8Array, evidence: Uint8Array]
+/** The bytes of a lesson's files. A missing file has the value `MISSING`, or is left out if it is the last. */
+export type LessonBytes = readonly [lesson: Uint8Array, ...evidenceAndVersions: Uint8Array[]]
+
+const MISSING = new Uint8Array()
+
+/** Returns the paths of a lesson's files, in the order of `LessonBytes`. Only the first must exist. */
+export function filesOfLesson(file: string): readonly string[] {
+  return [file, evidenceFile(file), versionsFile(file)]
+}
 
 /** Throws `CourseFileProblem` if a file can't be read. */
 export function readLessonBytes(folder: string, file: string): LessonBytes {
-  const lesson = readCourseFile(join(folder, file))
-  const evidence = join(folder, evidenceFile(file))
-  return hasCourseFile(evidence) ? [lesson, readCourseFile(evidence)] : [lesson]
+  const [lesson, ...others] = filesOfLesson(file).map((name) => join(folder, name))
+  const own = readCourseFile(lesson!)
+  const rest = others.map((path) => (hasCourseFile(path) ? readCourseFile(path) : MISSING))
+  return [own, ...rest.slice(0, rest.findLastIndex((bytes) => bytes !== MISSING) + 1)]
 }
 
-export function decodeLesson([lesson, evidence]: LessonBytes): string {
-  return joinSource(decodeText(lesson), evidence === undefined ? null : decodeText(evidence))
+export function decodeLesson([lesson, evidence = MISSING]: LessonBytes): string {
+  return joinSource(decodeText(lesson), evidence === MISSING ? null : decodeText(evidence))
+}
+
+export function decodeVersions([, , versions]: LessonBytes): string | null {
+  return versions === undefined ? null : decodeText(versions)
+}
+
+/** Returns the recorded versions of a lesson's problems, or null if it has none. */
+export function readVersions(folder: string, file: string): string | null {
+  const path = join(folder, versionsFile(file))
+  return hasCourseFile(path) ? decodeText(readCourseFile(path)) : null
 }
 
 export function readLessonSource(folder: string, file: string): string {

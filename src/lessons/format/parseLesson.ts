@@ -17,6 +17,9 @@ import { type Cell, isNamed, isRun, type Lesson, mustHold, type Part } from './l
 import { lessonMinutes } from './lessonMinutes.ts'
 import { markInjectedBugs } from './markInjectedBugs.ts'
 import { balanceParts, outlineOf } from './outline.ts'
+import { isFamily, parseFamily } from './problem/parseFamily.ts'
+import { familiesOf, withVersions } from './problem/versionCells.ts'
+import { parseVersions } from './problem/versionsFile.ts'
 import { isCell, readCell } from './readCell.ts'
 
 /** A syntax error in a lesson file. The message gives the location and a suggested fix. */
@@ -33,16 +36,16 @@ export class LessonProblem extends Error {
 
 /**
  * Parses `source`, the contents of a file named `NN-slug.md`, optionally joined with its evidence. Throws
- * `LessonProblem` at the first error.
+ * `LessonProblem` at the first error. `versions` is the text of its `versionsFile`.
  */
-export function parseLesson(file: string, source: string): Lesson {
+export function parseLesson(file: string, source: string, versions: string | null = null): Lesson {
   const name = /^(\d{2,})-([a-z0-9-]+)\.md$/.exec(file)
   if (name === null)
     throw new LessonProblem(file, 1, 'a lesson is called NN-slug.md, such as 09-two-phase-commit.md')
   const [own, evidence] = splitSource(source)
   const text = checkedText(file, own)
   const { front, body, bodyLine } = splitFront(file, text)
-  const main = partsOf(file, body, bodyLine)
+  const main = withVersions(partsOf(file, body, bodyLine), parseVersions(versions) ?? [])
   const place = { file, ...(evidence !== null && { evidenceLine: evidenceLineAfter(text) }) }
   try {
     const parts = evidence === null ? main : [...main, ...evidenceParts(file, evidence, place.evidenceLine!)]
@@ -75,6 +78,9 @@ function evidenceParts(file: string, source: string, line: number): Part[] {
   const fold = outlineOf(parts).find(({ role }) => role === 'fold')
   if (fold !== undefined)
     throw new LessonProblem(file, fold.line, 'evidence has no collapsible sections; use a "###" heading')
+  const [family] = familiesOf({ parts })
+  if (family !== undefined)
+    throw new LessonProblem(file, family.line, 'evidence has no problems; move this one into the lesson')
   const unnamed = parts.find((part) => part.kind === 'cell' && !isNamed(part.cell.id))
   if (unnamed !== undefined)
     throw new LessonProblem(file, unnamed.line, 'a cell of evidence needs an id; add id=NAME to this line')
@@ -177,8 +183,11 @@ export function partsOf(file: string, body: string, bodyLine: number): Part[] {
   for (const token of lexBlocks(body)) {
     isBelowTag = isFoldTag(token) || (isBelowTag && token.type !== 'space')
     if (isBelowTag) addProse(parts, token.raw, line)
-    else if (token.type === 'code' && isCell(token.lang ?? '', token.text)) {
-      const cell = cellAt(file, line, token.lang, token.text, cells + 1)
+    else if (token.type === 'code' && isFamily(token.lang ?? '', token.text)) {
+      const family = parseAt(file, line, () => parseFamily(token.lang, token.text, line))
+      parts.push({ kind: 'prose', markdown: token.raw, line, family })
+    } else if (token.type === 'code' && isCell(token.lang ?? '', token.text)) {
+      const cell = parseAt(file, line, () => readCell(token.lang, token.text, line, cells + 1))
       // Earlier releases displayed these as text, so they must not shift the generated ids below them.
       if (!['question', 'lab', 'algorithm'].includes(cell.kind)) cells++
       parts.push({ kind: 'cell', cell, line })
@@ -193,9 +202,9 @@ export function partsOf(file: string, body: string, bodyLine: number): Part[] {
   return parts.filter((part) => part.kind === 'cell' || part.markdown.trim() !== '')
 }
 
-function cellAt(file: string, line: number, lang: string, text: string, position: number): Cell {
+function parseAt<T>(file: string, line: number, parse: () => T): T {
   try {
-    return readCell(lang, text, line, position)
+    return parse()
   } catch (error) {
     if (error instanceof CellProblem) throw new LessonProblem(file, line + error.row, error.message)
     throw error
@@ -213,7 +222,7 @@ function checkDrawing(file: string, line: number, fence: Tokens.Code): void {
 
 function addProse(parts: Part[], raw: string, line: number): void {
   const last = parts.at(-1)
-  if (last?.kind === 'prose') parts[parts.length - 1] = { ...last, markdown: last.markdown + raw }
+  if (last?.kind === 'prose' && last.family === undefined) parts[parts.length - 1] = { ...last, markdown: last.markdown + raw }
   else parts.push({ kind: 'prose', markdown: raw, line })
 }
 
@@ -245,7 +254,7 @@ export function checkNames(file: string, parts: readonly Part[]): void {
         cell.line,
         'a challenge needs a solution after it: <!-- solution: ... -->',
       )
-    if (cell.kind === 'question' && cell.see !== null && !targets.some(({ id }) => id === cell.see))
+    if ('see' in cell && typeof cell.see === 'string' && !targets.some(({ id }) => id === cell.see))
       throw new LessonProblem(
         file,
         cell.line,

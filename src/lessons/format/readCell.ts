@@ -135,7 +135,7 @@ function eventsOf(value: string | undefined): Pick<ScenarioCell, 'occurs'> {
   )
 }
 
-function infoOf(words: readonly string[]): Map<string, string> {
+export function infoOf(words: readonly string[]): Map<string, string> {
   return new Map(
     words.map((word) => {
       const at = word.indexOf('=')
@@ -162,9 +162,11 @@ function predictOf(id: string, text: string): Omit<PredictCell, 'source' | 'line
 
 function predictSettings(
   info: ReadonlyMap<string, string>,
-): Pick<PredictCell, 'review' | 'shuffle' | 'preview'> {
+): Pick<PredictCell, 'review' | 'shuffle' | 'preview' | 'isProblem' | 'see'> {
+  const see = info.get('see')
   const shuffle = info.get('shuffle')
   return {
+    ...(info.get('problem') === 'yes' && { isProblem: true, preview: false, ...(see && { see }) }),
     ...(info.get('review') === 'yes' && { review: true }),
     ...(info.get('preview') === 'no' && { preview: false }),
     ...((shuffle === 'yes' || shuffle === 'no') && { shuffle: shuffle === 'yes' }),

@@ -82,11 +82,7 @@ export function drawNight(
   for (const { says, commands: lines } of [{ says: '', commands: incident.system.slice(1) }, ...episodes]) {
     id += random.integer(1, 9)
     const values = new Map([['id', String(id)]])
-    const fill = (text: string): string =>
-      text.replace(/\{([^{}\s"]+)\}/g, (_, name: string) => {
-        if (!values.has(name)) values.set(name, drawValue(name, session, [...values.values()], random))
-        return values.get(name)!
-      })
+    const fill = braceFiller(values, session, random)
     const commands: string[] = []
     for (const line of lines) {
       const command = AWAIT.test(line.text) ? awaitMessage(session, line.text, values) : fill(line.text)
@@ -109,11 +105,20 @@ export function tryCommand(session: Session, command: string): string | null {
   return result instanceof ScenarioProblem ? result.message : null
 }
 
+/** Returns a function that replaces each brace with its entry in `values`, which it draws if there is none yet. */
+export function braceFiller(values: Map<string, string>, session: Session, random: RandomStream): (text: string) => string {
+  return (text) =>
+    text.replace(/\{([^{}\s"]+)\}/g, (_, name: string) => {
+      if (!values.has(name)) values.set(name, drawValue(name, session, [...values.values()], random))
+      return values.get(name)!
+    })
+}
+
 /** Draws a number for `5..9`, an option for `a|b`, and for any other name a node that has no name yet. */
 function drawValue(name: string, session: Session, taken: readonly string[], random: RandomStream): string {
   const [, min, max] = /^(\d+)\.\.(\d+)$/.exec(name) ?? []
   if (min !== undefined) return String(random.integer(Number(min), Number(max)))
-  const free = session.current.model.cluster.names.filter((node) => !taken.includes(node))
+  const free = session.run?.model.cluster.names.filter((node) => !taken.includes(node)) ?? []
   return random.choose(name.includes('|') || free.length === 0 ? name.split('|') : free)
 }
 

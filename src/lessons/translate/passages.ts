@@ -1,5 +1,7 @@
 /** Walks the translatable text of a lesson. Extraction and translation share the walk, so they can't disagree. */
 
+import type { Generated } from '../format/problem/family.ts'
+import { versionCell } from '../format/problem/versionCells.ts'
 import type { Token, Tokens } from 'marked'
 import type { Algorithm, AlgorithmLine } from '../../core/base/algorithm.ts'
 import { currentLanguage, t } from '../../core/base/language.ts'
@@ -10,7 +12,7 @@ import { breaksAnyLine } from '../format/algorithm/breakingFigures.ts'
 import { evidenceOf, withoutEvidence } from '../format/evidence.ts'
 import { figureTexts } from '../format/figure/figureSpec.ts'
 import type { Change, Incident } from '../format/incident/incident.ts'
-import type { Cell, Lesson, QuestionCell } from '../format/lesson.ts'
+import type { Cell, Lesson, PredictCell, QuestionCell } from '../format/lesson.ts'
 import { FORMER_HEADING } from '../format/outline.ts'
 import { setupOf } from '../format/setup.ts'
 
@@ -154,6 +156,7 @@ function replaceItems({ raw, items }: Tokens.List, replace: Replace): string {
 }
 
 function replaceCell(cell: Cell, replace: Replace): Cell {
+  if (cell.kind === 'predict' && cell.generated) return replaceProblem(cell, cell.generated, replace)
   const fields = (...texts: readonly string[]): readonly string[] =>
     replace({ context: cell.id, kind: cell.kind, texts: texts.map(unwrapParagraphs) }) ?? []
   switch (cell.kind) {
@@ -205,6 +208,18 @@ function replaceCell(cell: Cell, replace: Replace): Cell {
     case 'lab':
       return cell
   }
+}
+
+/** All versions of a problem share one passage. Their pictures are translated when they are drawn. */
+function replaceProblem(cell: PredictCell, generated: Generated, replace: Replace): PredictCell {
+  const { family } = generated
+  const texts = [family.question, family.rule, ...family.options, ...family.mistakes.map(({ says }) => says)]
+  const [question, rule = '', ...rest] = replace({ context: family.id, kind: cell.kind, texts }) ?? []
+  if (question === undefined) return cell
+  const options = rest.slice(0, family.options.length)
+  const mistakes = family.mistakes.map((one, i) => ({ ...one, says: rest[options.length + i]! }))
+  const replaced = versionCell(cell.id, { ...generated, family: { ...family, question, rule, options, mistakes } })
+  return { ...replaced, answers: replaced.answers.map((one, i) => ({ ...one, original: cell.answers[i]!.text })) }
 }
 
 /** Each line is a passage of its own, so that editing one keeps the translations of the others. */

@@ -1,11 +1,11 @@
 /** Exports flashcards in Anki's text format, as described in the chapter "Text Files" of the Anki manual. */
 
-import { t } from '../../core/base/language.ts'
 import { escapeJsonControls, stripControls } from '../../core/draw/controlCharacters.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
-import { FLASHCARD_TITLES, type Flashcard } from '../../learner/review/flashcards.ts'
+import type { Flashcard } from '../../learner/review/flashcards.ts'
 import type { CourseFolder } from '../../lessons/format/courseFolder.ts'
 import { documentWriter } from './documentWriter.ts'
+import { portableView } from './portableView.ts'
 
 /**
  * Anki has read these headers since 2.1.54. A deck column, unlike `#deck`, creates a missing deck. There is no
@@ -65,11 +65,11 @@ function literal(html: string): string {
   )
 }
 
-function frontOf({ kind, lesson, question, options }: Flashcard): string {
+function frontOf({ title: kind, lesson, question, options, generated }: Flashcard): string {
   const { prose, inline } = documentWriter()
   const items = options.map(({ text }) => `<li>${inline(text)}</li>`).join('')
-  const title = `<p><small>${escapeXml(lesson.title)} · ${escapeXml(t(FLASHCARD_TITLES[kind]))}</small></p>`
-  return `${title}${prose(question)}${items === '' ? '' : `<ol>${items}</ol>`}`
+  const title = `<p><small>${escapeXml(lesson.title)} · ${escapeXml(kind)}</small></p>`
+  return `${title}${prose(question)}${portableView(generated?.version.picture, lesson.title)}${items === '' ? '' : `<ol>${items}</ol>`}`
 }
 
 function backOf({ kind, options, answer }: Flashcard): string {

@@ -2,27 +2,33 @@
 
 import { t } from '../../core/base/language.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
-import { FLASHCARD_TITLES, type Flashcard } from '../../learner/review/flashcards.ts'
+import { everyVersion, FLASHCARD_TITLES, type Flashcard } from '../../learner/review/flashcards.ts'
 import { lessonNumber } from '../../lessons/format/currentCourse.ts'
 import { documentWriter } from './documentWriter.ts'
+import { portableView } from './portableView.ts'
 
-/** Writes a question bank with one category per lesson. Every flashcard must have options. */
+/**
+ * Writes a question bank with one category per lesson. The versions of a problem get a category below it, from which
+ * a quiz can draw one at random. Every flashcard must have options.
+ */
 export function exportMoodle(flashcards: readonly Flashcard[], courseTitle: string): string {
-  const questions = flashcards.flatMap((flashcard, i) => [
-    ...(flashcard.lesson === flashcards[i - 1]?.lesson ? [] : categoryXml(courseTitle, flashcard)),
-    ...questionXml(flashcard),
+  const categories = Map.groupBy(flashcards, (flashcard) => categoryOf(courseTitle, flashcard))
+  const questions = [...categories].flatMap(([path, members]) => [
+    '<question type="category">',
+    `  <category>${nameXml(path)}</category>`,
+    '</question>',
+    ...members.flatMap(everyVersion).flatMap(questionXml),
   ])
   const body = questions.map((line) => `  ${line}`)
   return `${['<?xml version="1.0" encoding="UTF-8"?>', '<quiz>', ...body, '</quiz>'].join('\n')}\n`
 }
 
-function categoryXml(courseTitle: string, { lesson }: Flashcard): readonly string[] {
+function categoryOf(courseTitle: string, { lesson, cell, generated }: Flashcard): string {
   // A slash separates categories unless it is doubled. A space keeps it apart from an adjacent separator.
-  const names = [courseTitle, `${lessonNumber(lesson)} ${lesson.title}`].map((name) =>
-    name.replaceAll('/', '//').replace(/^\//, ' /').replace(/\/$/, '/ '),
+  const names = [courseTitle, `${lessonNumber(lesson)} ${lesson.title}`, ...(generated ? [cell] : [])].map(
+    (name) => name.replaceAll('/', '//').replace(/^\//, ' /').replace(/\/$/, '/ '),
   )
-  const path = ['$course$', 'top', ...names].join('/')
-  return ['<question type="category">', `  <category>${nameXml(path)}</category>`, '</question>']
+  return ['$course$', 'top', ...names].join('/')
 }
 
 function questionXml({
@@ -33,26 +39,31 @@ function questionXml({
   options,
   isShuffled,
   answer,
+  generated,
 }: Flashcard): readonly string[] {
+  const suffix = generated ? ` #${generated.version.seed}` : ''
+  // Moodle shows only the chosen option's feedback, so a problem's rule goes into the general one.
+  const rule = generated?.family.rule
   const { prose, inline } = documentWriter()
   const asked =
     kind === 'claim'
       ? `<p>${escapeXml(t(FLASHCARD_TITLES.claim))}</p><blockquote>${prose(question)}</blockquote>`
-      : prose(question)
+      : prose(question) + portableView(generated?.version.picture, lesson.title)
+  const feedback = prose(rule ?? answer) + portableView(generated?.version.witness, lesson.title)
   return [
     '<question type="multichoice">',
-    `  <name>${nameXml(`${lessonNumber(lesson)} ${summaryOf(question)}`)}</name>`,
+    `  <name>${nameXml(`${lessonNumber(lesson)} ${summaryOf(question)}${suffix}`)}</name>`,
     `  <questiontext format="html">${textXml(asked)}</questiontext>`,
-    `  <generalfeedback format="html">${textXml(prose(answer))}</generalfeedback>`,
+    `  <generalfeedback format="html">${textXml(feedback)}</generalfeedback>`,
     '  <defaultgrade>1</defaultgrade>',
-    `  <idnumber>${escapeXml(cell.slice(0, 100))}</idnumber>`,
+    `  <idnumber>${escapeXml(cell.slice(0, 100 - suffix.length) + suffix)}</idnumber>`,
     '  <single>true</single>',
     `  <shuffleanswers>${isShuffled}</shuffleanswers>`,
     '  <answernumbering>123</answernumbering>',
     ...options.flatMap(({ text, right, reason }) => [
       `  <answer fraction="${right ? 100 : 0}" format="html">`,
       `    ${textXml(inline(text))}`,
-      `    <feedback format="html">${textXml(inline(reason))}</feedback>`,
+      `    <feedback format="html">${textXml(reason === rule ? '' : inline(reason))}</feedback>`,
       '  </answer>',
     ]),
     '</question>',

@@ -4,10 +4,9 @@
  * Diagrams are embedded as HTML images, because GitHub and untrusted notebooks display SVG in no other form.
  */
 
-import { Buffer } from 'node:buffer'
 import type { View } from '../../core/base/view.ts'
 import { stripControls } from '../../core/draw/controlCharacters.ts'
-import { isPicture, svgFile } from '../../core/draw/svg/svg.ts'
+import { isPicture } from '../../core/draw/svg/svg.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
 import { viewText } from '../../core/draw/text.ts'
 import { withoutFigureComments } from '../../lessons/format/figure/figureComments.ts'
@@ -16,6 +15,7 @@ import { shownParts } from '../../lessons/format/outline.ts'
 import { portableMarkdown } from '../html/portableMarkdown.ts'
 import { type ExportInput, partsWithPicture, stateOf } from './exportInput.ts'
 import { cellMarkdown, endMarkdown, figureMarkdown, partMarkdown, titleMarkdown } from './exportMarkdown.ts'
+import { portableView } from './portableView.ts'
 import { dropComments } from './standaloneProse.ts'
 
 interface MarkdownCell {
@@ -106,10 +106,8 @@ function streamOutput(name: 'stdout' | 'stderr', text: string): Output {
 function viewOutput(view: View, title: string): Output {
   const text = viewText(view, { width: 100 })
   if (!isPicture(view)) return streamOutput('stdout', text)
-  const sentences = viewText(view, { width: 10_000, sentences: true }).replace(/\n+/g, ' ')
-  const dataUrl = `data:image/svg+xml;base64,${Buffer.from(svgFile(view, title)).toString('base64')}`
   const html = [
-    `<img alt="${escapeXml(sentences)}" src="${dataUrl}">`,
+    portableView(view, title),
     `<details><summary>as text</summary><pre>${escapeXml(text)}</pre></details>`,
   ].join('\n')
   return {

@@ -16,3 +16,4 @@ export { protocolScripts, type SiteSources, type SourceFiles } from './siteProto
 export { builtFiles, dataScript, isTranslated, wordingScript } from './siteScripts.ts'
 export type { Coursework, Declarations, Link, WebChecks, WebExercise } from './webExercise.ts'
 export { beforeQuestions, withoutAnswers } from './withoutAnswers.ts'
+export { answerKey, sheetCount, sheetOf } from './worksheets.ts'

@@ -73,7 +73,7 @@ function tasksOf(lesson: Lesson, first: number): readonly Part[] {
       if (part.kind === 'prose' || part.cell.kind === 'algorithm') return []
       const { cell, line } = part
       if (!isRun(cell) && cell.kind !== 'lab') {
-        followsQuestion = cell.kind === 'predict'
+        followsQuestion = cell.kind === 'predict' && !cell.isProblem
         return [{ kind: 'prose', markdown: `### ${t('Task {n}', { n: ++task })}`, line }, part]
       }
       if (!followsQuestion || cell.kind === 'ts') return []

@@ -63,7 +63,7 @@ export function judgedResult(verdicts: readonly HistoryVerdict[]): Result & { re
   }
 }
 
-function historyOf(session: Session): History {
+export function historyOf(session: Session): History {
   const { written } = session
   if (written !== null) {
     if (written.length === 0)
@@ -75,7 +75,7 @@ function historyOf(session: Session): History {
   return history
 }
 
-function checkersFor(history: History): typeof registerJudges {
+export function checkersFor(history: History): typeof registerJudges {
   return history.every(({ f }) => f === 'txn') ? transactionJudges : registerJudges
 }
 

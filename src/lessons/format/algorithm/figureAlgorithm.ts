@@ -11,7 +11,7 @@ export function figureAlgorithm(lesson: Lesson, cell: RunCell): FigureAlgorithm 
   if (card === null) return null
   const cells = cellsOf(lesson)
   const [from, to] = [cell, card].map(({ id }) => cells.findIndex((one) => one.id === id))
-  return cells.slice(from, to).some(({ kind }) => kind === 'predict')
+  return cells.slice(from, to).some((one) => one.kind === 'predict' && !one.isProblem)
     ? null
     : withSwitches(card.algorithm, cell)
 }

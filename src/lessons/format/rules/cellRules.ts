@@ -11,7 +11,7 @@ const SETTINGS: { readonly [kind in Cell['kind']]?: readonly string[] } = {
   algorithm: ['protocol'],
   challenge: ['property', 'steps'],
   lab: ['recorded'],
-  predict: ['review', 'shuffle', 'preview'],
+  predict: ['review', 'shuffle', 'preview', 'problem', 'see'],
   question: ['see'],
   scenario: ['occurs'],
 }
@@ -29,6 +29,8 @@ export function cellAdvice(lesson: Lesson, text: string): readonly LessonIssue[]
   const claims = cellsOf(lesson).filter((cell) => cell.kind === 'claim')
   const withoutEvent: readonly Cell[] = cellsWithoutEvent(lesson, claims)
   return cellsOf(lesson).flatMap((cell) => {
+    // The parser rejects a problem's unknown settings.
+    if (cell.kind === 'predict' && cell.generated !== undefined) return []
     const settings = [...(lines[cell.line - 1] ?? '').matchAll(/\s([^\s=]+)=/g)].map(([, name]) => name!)
     const events = withoutEvent.includes(cell) ? [NO_EVENT] : []
     const ignored = [
@@ -88,6 +90,9 @@ function* reviewAdvice(cell: Cell, firstLine: string): Generator<Advice> {
   const preview = /\spreview=(\S*)/.exec(firstLine)?.[1] ?? 'yes'
   if (preview !== 'yes' && preview !== 'no')
     yield ['format', `"preview=${preview}" is ignored`, 'write preview=no or preview=yes']
+  const [problem] = /(?<=\s)(?:problem=(?!no\b)|see=)\S*/.exec(firstLine) ?? []
+  if (problem !== undefined && cell.isProblem === undefined)
+    yield ['format', `"${problem}" is ignored`, 'write problem=yes']
   const shuffle = /\sshuffle=(\S*)/.exec(firstLine)?.[1]
   if (shuffle !== undefined && cell.shuffle === undefined)
     yield ['format', `"shuffle=${shuffle}" is ignored`, 'write shuffle=no or shuffle=yes']

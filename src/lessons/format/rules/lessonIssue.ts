@@ -22,6 +22,7 @@ export type LessonRule =
   | 'output'
   | 'claim'
   | 'challenge'
+  | 'problem'
   | 'figure'
   | 'lab'
   | 'algorithm'

@@ -57,6 +57,13 @@ export class TextRules extends IssueReporter {
           'this question has no id, so it is displayed as plain text, with its answer',
           'add id=NAME after "question"',
         )
+      else if (kind === 'problem' && /^\w+=/.test(words[0] ?? ''))
+        yield this.issue(
+          line,
+          'cell kind',
+          'this problem is displayed as plain text',
+          'start it at the left margin with "problem id=NAME", and its script, below "----", with "cluster" or "history"',
+        )
       else if (kind === 'lab')
         yield this.broken(
           line,

@@ -1,0 +1,60 @@
+/** Tells in a few lines how the event that a problem asks about comes to happen. */
+import { type Line, plain, toned, type View } from '../../core/base/view.ts'
+import { data, joined, sentence, type Worded } from '../../core/base/worded.ts'
+import { labelOf, messageLabel, outputLabel } from '../../core/draw/labels.ts'
+import { actorOf } from '../../core/world/actors.ts'
+import { bodyData } from '../../core/world/choiceFact.ts'
+import type { StepRecord } from '../../core/world/draft.ts'
+import type { Model } from '../../core/world/model.ts'
+import { choiceSentence } from '../../core/world/stepWording.ts'
+import type { Witness } from './reachGoal.ts'
+
+export function witnessView(candidate: string, { model, steps, event }: Witness): View & { kind: 'lines' } {
+  const label = outputLabel(model, event.body)
+  // A reply is the last delivery, whereas an output needs a line of its own.
+  const isOutput = model.nodes[event.node] !== undefined
+  const ending = isOutput ? [joined([event.node, label.text === '' ? bodyData(event.body) : label], ': ')] : []
+  const told = [...rounds(model, causesOfLast(steps)).map((round) => roundText(model, round)), ...ending]
+  const items = told.map((text, i): Line => plain(joined([`  ${i + 1}.`, text], ' ')))
+  return { kind: 'lines', lines: [toned('strong', sentence`A run that gives a yes for ${candidate}:`), ...items] }
+}
+
+/** Keeps the last step, the steps that happened before it in Lamport's sense, and every crash. */
+function causesOfLast(steps: readonly StepRecord[]): StepRecord[] {
+  const causes: StepRecord[] = []
+  for (const step of steps.toReversed()) {
+    const actor = actorOf(step.choice)
+    if (actor === null) continue
+    const isCauseOf = ({ choice, envelope }: StepRecord): boolean =>
+      actorOf(choice) === actor || step.sent.some(({ id }) => id === envelope?.id)
+    if (causes.length === 0 || step.crashed.length > 0 || causes.some(isCauseOf)) causes.unshift(step)
+  }
+  return causes
+}
+
+/** Groups the deliveries of one broadcast, or of equal responses to it. No step moves above one of its causes. */
+function rounds(model: Model, steps: readonly StepRecord[]): StepRecord[][] {
+  const found: StepRecord[][] = []
+  for (const step of steps) {
+    const isCause = ({ choice, sent }: StepRecord): boolean =>
+      actorOf(choice) === actorOf(step.choice) || sent.some(({ id }) => id === step.envelope?.id)
+    const earliest = found.findLastIndex((round) => round.some(isCause))
+    const round = found.find((one, i) => i >= earliest && one.every((other) => isAlike(model, step, other)))
+    if (round === undefined) found.push([step])
+    else round.push(step)
+  }
+  return found
+}
+
+function isAlike(model: Model, { envelope: a, crashed }: StepRecord, other: StepRecord): boolean {
+  const b = other.envelope
+  if (a === null || b === null || crashed.length + other.crashed.length > 0) return false
+  return (a.from === b.from || a.to === b.to) && labelOf(model, a.body) === labelOf(model, b.body)
+}
+
+function roundText(model: Model, round: readonly StepRecord[]): Worded {
+  const { choice, envelope, crashed } = round[0]!
+  if (envelope === null || crashed.length > 0) return choiceSentence(choice, (body) => messageLabel(model, body))
+  const names = (end: 'from' | 'to'): string => [...new Set(round.map((one) => one.envelope![end]))].sort().join(', ')
+  return data(`${names('from')} → ${names('to')}: ${labelOf(model, envelope.body) || envelope.body.type}`)
+}
