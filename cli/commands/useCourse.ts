@@ -1,6 +1,9 @@
 /** Opens the course for an interactive screen and, on exit, prints any work that could not be saved. */
+
+import { workspaceFolder } from '../../src/learner/workspace/workspace.ts'
 import type { Course } from '../course/course.ts'
-import { EXIT, type Io } from './command.ts'
+import type { Place } from '../hooks/navigation.ts'
+import { EXIT, type Io, print } from './command.ts'
 
 /**
  * Runs `show` and returns its exit code. If `show` succeeded but some work could not be saved, returns
@@ -13,4 +16,15 @@ export async function useCourse(io: Io, show: (course: Course) => Promise<number
   if (course.unsaved.length === 0) return code
   io.err(`${course.unsaved.join('\n')}\n`)
   return code === EXIT.good ? EXIT.usage : code
+}
+
+/** Shows the course, and says how to go on once the learner has quit. */
+export async function takeCourse(io: Io, course: Course, at?: Place): Promise<number> {
+  const { showCourse } = await import('../screens/ui.tsx')
+  const folder = workspaceFolder(io.workspace)
+  const code = await showCourse(course, io, at && { at })
+  if (code !== EXIT.good) return code
+  const lines = (await import('./lesson/partingLines.ts')).partingLines(course, folder)
+  if (lines.length > 0) print(io, lines)
+  return code
 }

@@ -7,7 +7,6 @@ import { justify, wrapSpans } from '../../src/core/draw/wrap.ts'
 import type { Progress } from '../../src/learner/workspace/progress.ts'
 import { currentCourse } from '../../src/lessons/format/currentCourse.ts'
 import { runsOfUnits } from '../../src/lessons/format/lesson.ts'
-import { mappedPath } from '../../src/lessons/format/paths.ts'
 import { Frame } from '../components/Frame.tsx'
 import { Panes } from '../components/Panes.tsx'
 import type { Course } from '../course/course.ts'
@@ -113,7 +112,6 @@ export function CourseMap({ course, start, language }: CourseMapProps) {
           all={items}
           marked={marked}
           isOnNotebooks={at === NOTEBOOKS_ROW}
-          lessons={course.lessons}
           progress={progress}
           note={review.hint}
           keys={language === undefined ? '' : `L: ${language.label}`}
@@ -183,7 +181,6 @@ interface MapPanesProps {
   readonly isOnNotebooks: boolean
   readonly all: readonly MapItem[]
   readonly marked: MapItem | undefined
-  readonly lessons: Course['lessons']
   readonly progress: Progress
   /** The label in the list's bottom border. */
   readonly note: string
@@ -191,7 +188,7 @@ interface MapPanesProps {
   readonly keys: string
 }
 
-function MapPanes({ all, marked, isOnNotebooks, lessons, progress, note, keys }: MapPanesProps) {
+function MapPanes({ all, marked, isOnNotebooks, progress, note, keys }: MapPanesProps) {
   const { width, paneHeight: height } = useRoom()
   const previewWidth =
     width < TWO_PANES ? 0 : Math.max(PREVIEW.min, Math.min(PREVIEW.max, Math.floor(width * 0.3)))
@@ -204,9 +201,8 @@ function MapPanes({ all, marked, isOnNotebooks, lessons, progress, note, keys }:
       beside(left, i * layout.columnWidth, column.slice(i === layout.marked.column ? top : 0)),
     [],
   )
-  const title = mappedPath(progress.path, lessons).title
   const list = pane([notebooksRow(isOnNotebooks, listWidth - 2), ...rows], {
-    title,
+    title: t('Everything'),
     note,
     width: listWidth,
     height,

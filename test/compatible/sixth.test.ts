@@ -6,6 +6,7 @@ import { spawnSync } from 'node:child_process'
 import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
+import { ADDED_EXERCISES } from '../../src/compat/exercises/addedExercises.ts'
 import { checksVersion } from '../../src/exercises/format/checksVersion.ts'
 import { loadExercises } from '../../src/exercises/format/loadExercise.ts'
 import { NotebookFile } from '../../src/learner/workspace/notebookFile.ts'
@@ -55,7 +56,8 @@ test('the lesson shows the edited figure and the line typed at its prompt', FULL
 test('a pass is marked as an earlier one only where the checks have become stricter', FULL, () => {
   const versions = stored('versions.json')
   const pass = stored('workspace/progress.json').exercises['token-bucket']
-  const statuses = loadExercises().map((exercise) => {
+  const released = loadExercises().filter(({ id }) => !ADDED_EXERCISES.includes(id))
+  const statuses = released.map((exercise) => {
     const edition = versions[exercise.id]
     const progress = { ...pass, edition, passedEditions: [edition] }
     return [exercise.id, exerciseStatusOf(progress, checksVersion(exercise), true)]

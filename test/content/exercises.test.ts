@@ -38,7 +38,10 @@ describe.each(exercises)('$number-$id', (exercise) => {
     expect(text.match(/^(?:First|\/\/ first) hint: /gm)).toHaveLength(exercise.wrong.length)
   })
 
-  test('has a specification', () => {
+  // The first exercise takes five minutes, so it has only a check for each rule, and one search.
+  const isFirst = exercise.id === 'book-once'
+
+  test.skipIf(isFirst)('has a specification', () => {
     expect(exercise.checks.map(({ name }) => name)).toContainEqual(
       expect.stringMatching(/follows every rule of the task$/),
     )
@@ -46,7 +49,7 @@ describe.each(exercises)('$number-$id', (exercise) => {
 
   test('has checks at all four levels, each with a hint', () => {
     const levels = [...new Set(exercise.checks.map((check) => check.rung))]
-    expect(levels).toEqual([1, 2, 3, 4])
+    expect(levels).toEqual(isFirst ? [1, 2, 4] : [1, 2, 3, 4])
     for (const check of exercise.checks) expect(check.hints.length, check.name).toBeGreaterThan(0)
   })
 })

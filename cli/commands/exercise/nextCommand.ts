@@ -42,7 +42,7 @@ function allItems(progress: Progress): readonly MapItem[] {
   })
 }
 
-function commandFor(item: MapItem): string {
+export function commandFor(item: MapItem): string {
   if (item.kind === 'lesson') return `${programName()} learn ${item.id}`
   if (item.kind === 'incident') return `${programName()} incident ${item.id}`
   const { id, stage } = item.exercise

@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs'
 import { basename, resolve } from 'node:path'
+import { ADDED_EXERCISES } from '../../../src/compat/exercises/addedExercises.ts'
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
 import type { SourceFile } from '../../../src/exercises/format/solution.ts'
 import { programName } from '../../../src/host/files/programName.ts'
@@ -57,7 +58,11 @@ export function findClass(
       `${folder} has no answers`,
       'give a folder or a zip archive with a file or a folder for each student',
     )
-  const inferred = assignedExercises(found.answers)
+  // In an instructor's course, an added exercise has already been named.
+  const added = options.course === null ? ADDED_EXERCISES : []
+  const usual = assignedExercises(found.answers.filter(({ exercise }) => !added.includes(exercise ?? '')))
+  const all = assignedExercises(found.answers)
+  const inferred = usual.exercises.length > 0 ? usual : all
   const command = `${programName()} grade ${shellWord(folder)} --exercise`
   if (only === null && inferred.exercises.length === 0)
     throw new UsageProblem(
@@ -70,6 +75,8 @@ export function findClass(
       `the gradebook cannot be filled in, because it is unclear which exercises were assigned: ${inferred.doubt}`,
       `list the assigned ones with --exercise. The submissions contain: ${assigned.map(({ id }) => id).join(',')}`,
     )
+  if (only === null && inferred.exercises.length < all.exercises.length)
+    return findClass(io, folder, exercises, inferred.exercises, platform)
   return { ...found, answers: withLateness(io, found.answers, platform), assigned }
 }
 

@@ -4,6 +4,7 @@ import { t, tn } from '../../../src/core/base/language.ts'
 import { type Line, plain, toned } from '../../../src/core/base/view.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
+import { exerciseMinutes } from '../../../src/exercises/format/exerciseMinutes.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import { isUntested, type PlannedSection, studyPlan } from '../../../src/learner/review/studyPlan.ts'
 import type { Progress } from '../../../src/learner/workspace/progress.ts'
@@ -13,6 +14,7 @@ import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
 import { proseOf } from '../../../src/lessons/format/digest/topicSections.ts'
 import { chosenPath, type Path, pathsOf } from '../../../src/lessons/format/paths.ts'
 import { findPath } from '../../course/findPath.ts'
+import { readExercises } from '../../course/readExercises.ts'
 import { readLessons } from '../../course/readLessons.ts'
 import { InvalidFiles, UsageProblem } from '../../errors.ts'
 import { duration, lessonsLeft, minutesOf, pathSize, pathTime } from '../../lines/map/pathLines.ts'
@@ -146,18 +148,29 @@ function pathLines(chosen: Path, progress: Progress, io: Io): Line[] {
   const size = tn(rows.length, '{n} lesson, {time}', '{n} lessons, {time}', {
     time: pathTime(chosen, progress, io.aloud),
   })
-  const next =
-    left[0] === undefined
-      ? t('You have finished this path. To choose another: {program} path', { program: programName() })
-      : t('Next: {program} learn {lesson}', { program: programName(), lesson: left[0].id })
+  const exercises = (chosen.hasExercises ? readExercises() : []).filter(({ id }) =>
+    chosen.lessons.some((lesson) => lesson.exercises.includes(id)),
+  )
+  const unsolved = exercises.filter(({ id }) => progress.exercises[id]?.passed !== true)
+  const exerciseRows = exercises.map((one) => [
+    '',
+    t('Exercise: {title}', { title: one.title }),
+    unsolved.includes(one) ? duration(exerciseMinutes(one), io.aloud) : t('done'),
+  ])
+  const program = programName()
+  const [next = t('You have finished this path. To choose another: {program} path', { program })] = [
+    ...left.map(({ id }) => t('Next: {program} learn {lesson}', { program, lesson: id })),
+    ...unsolved.map(({ id }) => t('Next: {program} {command}', { program, command: `check ${id} --watch` })),
+  ]
   return [
     ...wrapSpans(
       toned('strong', t('Your path is now {path}: {size}.', { path: chosen.title, size })),
       io.columns,
     ),
     ...(chosen.goal === '' ? [] : wrapSpans(plain(chosen.goal), io.columns)),
+    ...(chosen.omits === undefined ? [] : wrapSpans(plain(t(chosen.omits)), io.columns)),
     plain(''),
-    ...tableOf(rows, io).map(plain),
+    ...tableOf([...rows, ...exerciseRows], io).map(plain),
     plain(''),
     plain(next),
   ]

@@ -7,7 +7,7 @@ import { readLessons } from '../../course/readLessons.ts'
 import { InvalidFiles } from '../../errors.ts'
 import { type CliCommand, EXIT, tell } from '../command.ts'
 import { applyTimeout, TIMEOUT_OPTION } from '../options/timeoutOption.ts'
-import { useCourse } from '../useCourse.ts'
+import { takeCourse, useCourse } from '../useCourse.ts'
 
 export const start: CliCommand = {
   usage: 'start',
@@ -29,7 +29,6 @@ export const start: CliCommand = {
       io.err('There is no lesson yet.\n')
       return EXIT.good
     }
-    const { showCourse } = await import('../../screens/ui.tsx')
-    return useCourse(io, (course) => showCourse(course, io))
+    return useCourse(io, (course) => takeCourse(io, course))
   },
 }

@@ -5,6 +5,11 @@ import moved from './movedAnchors.json' with { type: 'json' }
 /** For each page, maps a former anchor to its replacement, or to one for each language, separated by spaces. */
 const MOVED: { readonly [page: string]: { readonly [former: string]: string } } = moved
 
+/** Returns the anchor that replaced `id` on a page, or `id` itself. */
+export function movedAnchor(page: string, id: string): string {
+  return ownValue(ownValue(MOVED, page) ?? {}, id) ?? id
+}
+
 /** Puts each former anchor that the page lacks inside the element that replaced it. */
 export function withReleasedAnchors(page: string, html: string): string {
   const lost = Object.entries(ownValue(MOVED, page) ?? {}).filter(([id]) => !html.includes(` id="${id}"`))

@@ -8,40 +8,50 @@ function path(id: string, title: string, goal: string, lessons: readonly string[
 }
 
 export const BUILT_IN_PATHS: readonly PlannedPath[] = [
-  path('first-hour', 'First steps', 'Try the course: cause your first failures by hand.', ['first-faults']),
-  // The most common interview topics come as early as `needs` allows.
-  path(
-    'interview',
-    'Interview preparation',
-    'The most-asked topics: 2PC, CAP, locks, caching, Raft, ZooKeeper.',
-    [
+  {
+    ...path('first-hour', 'First steps', 'Try the course: cause a failure by hand, then fix it in code.', [
       'first-faults',
-      'exploring',
-      'two-phase-commit',
-      'order',
-      'histories',
-      'cap',
-      'locks',
-      'caching',
-      'failover',
-      'kafka',
-      'base',
-      'outbox',
-      'raft-election',
-      'raft-log',
-      'saga',
-      'tcc',
-      'serializability',
-      'consistent-hashing',
-      'staying-available',
-      'ids-and-clocks',
-      'three-phase-commit',
-      'paxos',
-      'multi-and-fast-paxos',
-      'zab',
-      'zookeeper',
-    ],
-  ),
+    ]),
+    hasExercises: true,
+  },
+  // The most common interview topics come as early as `needs` allows.
+  {
+    ...path(
+      'interview',
+      'Interview preparation',
+      'The most-asked topics: 2PC, CAP, locks, caching, Raft, ZooKeeper.',
+      [
+        'first-faults',
+        'exploring',
+        'two-phase-commit',
+        'order',
+        'histories',
+        'cap',
+        'locks',
+        'caching',
+        'failover',
+        'kafka',
+        'base',
+        'outbox',
+        'raft-election',
+        'raft-log',
+        'saga',
+        'tcc',
+        'serializability',
+        'consistent-hashing',
+        'staying-available',
+        'ids-and-clocks',
+        'three-phase-commit',
+        'paxos',
+        'multi-and-fast-paxos',
+        'zab',
+        'zookeeper',
+      ],
+    ),
+    omits: phrase(
+      "Leaves out the lessons on 2PC recovery, XA, leases, gossip, failure detection, Paxos Commit, Percolator, sharding and Byzantine faults, and on Raft's reads, membership changes and snapshots.",
+    ),
+  },
   {
     ...path(
       'crash-course',

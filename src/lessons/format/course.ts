@@ -1,6 +1,7 @@
 /** Loads the lessons of a course from their files. */
 
 import { join } from 'node:path'
+import { ADDED_EXERCISES, withoutIntroduction } from '../../compat/exercises/addedExercises.ts'
 import { catchError } from '../../core/base/errors.ts'
 import { CourseFileProblem } from '../../host/files/courseFiles.ts'
 import { packageRoot } from '../../host/files/packageRoot.ts'
@@ -9,7 +10,13 @@ import { currentCourse } from './currentCourse.ts'
 import { numberDrawings } from './figure/figureNumbers.ts'
 import type { Lesson } from './lesson.ts'
 import { cachedLesson } from './lessonCache.ts'
-import { decodeLesson, decodeVersions, filesOfLesson, readLessonBytes, readLessonSource } from './lessonSource.ts'
+import {
+  decodeLesson,
+  decodeVersions,
+  filesOfLesson,
+  readLessonBytes,
+  readLessonSource,
+} from './lessonSource.ts'
 import { withOptionOrder } from './optionOrder.ts'
 import { LessonProblem, parseLesson } from './parseLesson.ts'
 import { withRecordings } from './recordings.ts'
@@ -33,8 +40,9 @@ export function loadCourse(folder: string): Course {
  * not exist.
  */
 export function loadLessonsOf(course: CourseFolder): Course {
-  const loaded = loadLessons(lessonFiles(course).files)
-  const read = loaded.lessons
+  const { files } = lessonFiles(course)
+  const loaded = loadLessons(files)
+  const read = withoutUnnamedExercises(loaded.lessons, course, files)
     // A cached lesson has the numbers of the built-in course.
     .map((lesson) => (course.plan === null ? lesson : numberDrawings(lesson)))
     .map((lesson) => withOptionOrder(lesson, course.shuffle === true))
@@ -43,6 +51,29 @@ export function loadLessonsOf(course: CourseFolder): Course {
   const problems = [...loaded.problems, ...read.filter((one) => one instanceof LessonProblem)]
   lastLoaded.set(course, { lessons, translator: translator() })
   return { ...loaded, lessons, problems }
+}
+
+/** Takes the `ADDED_EXERCISES` out of the built-in lessons, unless an assignment or an own lesson names them. */
+function withoutUnnamedExercises(
+  lessons: readonly Lesson[],
+  course: CourseFolder,
+  files: readonly LessonFile[],
+): readonly Lesson[] {
+  if (course.id === null) return lessons
+  const own = files.filter(({ folder }) => folder !== join(packageRoot(), 'lessons')).map(({ file }) => file)
+  const named = [
+    ...lessons.flatMap(({ file, exercises }) => (own.includes(file) ? exercises : [])),
+    ...(course.assignments ?? []).flatMap(({ exercises }) => exercises.map(({ id }) => id)),
+  ]
+  const unnamed = ADDED_EXERCISES.filter((id) => !named.includes(id))
+  return lessons.map((lesson) => {
+    const exercises = lesson.exercises.filter((id) => !unnamed.includes(id))
+    if (exercises.length === lesson.exercises.length) return lesson
+    const parts = lesson.parts.map((part) =>
+      part.kind === 'prose' ? { ...part, markdown: withoutIntroduction(part.markdown, unnamed) } : part,
+    )
+    return { ...lesson, exercises, parts }
+  })
 }
 
 const lastLoaded = new WeakMap<CourseFolder, { lessons: readonly Lesson[]; translator: Translator }>()
@@ -62,7 +93,8 @@ function loadLessons(files: readonly Pick<LessonFile, 'file' | 'folder'>[]): Cou
       const content = readLessonBytes(folder, file)
       // Decode lazily. Most texts are never used, and skipping them makes the course map appear sooner.
       Object.defineProperty(texts, file, { enumerable: true, get: () => decodeLesson(content) })
-      const lesson = cachedLesson(file, content) ?? parseLesson(file, decodeLesson(content), decodeVersions(content))
+      const lesson =
+        cachedLesson(file, content) ?? parseLesson(file, decodeLesson(content), decodeVersions(content))
       lessons.push(translator().lesson(lesson, folder, content))
     } catch (error) {
       if (error instanceof CourseFileProblem) {

@@ -16,6 +16,10 @@ export interface PlannedPath {
   readonly hasProject?: boolean
   /** Whether the incidents of its lessons are steps of the path. Only a built-in path can set it. */
   readonly hasIncidents?: boolean
+  /** Whether the path lists its lessons' exercises among its steps. Only a built-in path can set it. */
+  readonly hasExercises?: boolean
+  /** Names the topics that a learner might expect of a path of whole lessons. Only a built-in path can set it. */
+  readonly omits?: string
   /** Present if the path covers only some sections of its lessons. Only a built-in path can set it. */
   readonly digest?: Digest
 }

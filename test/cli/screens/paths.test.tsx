@@ -1,10 +1,13 @@
 /** Tests that the map and the suggestions for what to do next follow the learner's path. */
 import { expect, test } from 'vitest'
+import { partingLines } from '../../../cli/commands/lesson/partingLines.ts'
+import { readExercises } from '../../../cli/course/readExercises.ts'
 import { mapItems } from '../../../cli/lines/map/mapItems.ts'
 import { itemAfter } from '../../../cli/lines/map/mapProgress.ts'
 import { CourseMap } from '../../../cli/screens/CourseMap.tsx'
 import { LessonModel } from '../../../cli/screens/lesson/lessonModel.ts'
 import { followingLesson, nextPlaces } from '../../../cli/screens/lesson/lessonSummary.ts'
+import { lineText } from '../../../src/core/base/view.ts'
 import { type Progress, withLesson } from '../../../src/learner/workspace/progress.ts'
 import { currentLessons } from '../../../src/lessons/format/course.ts'
 import { type FakeCourse, fakeCourse } from '../fakes.ts'
@@ -29,6 +32,7 @@ test('p offers the route to the marked lesson, which the map then shows first', 
   expect(screen.text).toMatch(/Builds on.*\n.*○ 13 /)
   await screen.type('?/path<enter><down><enter>')
   expect(course.progress.path).toBe('tcc')
+  expect(screen.text).toContain('╭─ Everything ')
   expect(screen.text).toMatch(/your path: 1 of 5 lessons · \d+ h left/)
   expect(screen.text).toMatch(
     /Route to .*✓ 01 .*▸ ○ 04 .*○ 09 .*Exercise: .* \d+ min.*○ 13 .*○ 14 .*› Tools/s,
@@ -56,4 +60,17 @@ test("a path's exercises come after its lessons and before the rest of the cours
 test('a path that no longer exists leaves the whole course in its usual order', () => {
   const ids = (path: string): string[] => mapItems(courseOn(path)).map(({ id }) => id)
   expect(ids('gone')).toEqual(ids('everything'))
+})
+
+test('quitting says what was saved and what comes next', { tags: 'full' }, () => {
+  const course = Object.assign(fakeCourse(currentLessons(), readExercises()), { unsaved: [] })
+  const after = (path: string, finished: boolean): string => {
+    course.record((before) => ({ ...withLesson(before, 'first-faults', { finished }), path }))
+    return partingLines(course, '/work').map(lineText).join('\n')
+  }
+  expect(partingLines(course, '/work')).toEqual([])
+  expect(after('first-hour', false)).toMatch(/saved in \/work\nNext: 01 Faults.*\n.*learn first-faults$/)
+  expect(after('first-hour', true)).toMatch(/Book each payment once\n.*check book-once --watch$/)
+  expect(after('crash-course', true)).toMatch(/Next: Faults and retries · Timeouts/)
+  expect(partingLines({ ...course, unsaved: ['the disk is full'] }, '/work')).toEqual([])
 })

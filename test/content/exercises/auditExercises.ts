@@ -6,7 +6,7 @@ import { loadExercises } from '../../../src/exercises/format/loadExercise.ts'
 import { packageRoot } from '../../../src/host/files/packageRoot.ts'
 import { cardQuotations } from '../../../src/lessons/format/algorithm/lessonAlgorithms.ts'
 import { loadCourse } from '../../../src/lessons/format/course.ts'
-import { headingsOf } from '../../../src/lessons/format/headings.ts'
+import { linkableHeadings } from '../../../src/lessons/format/headings.ts'
 import { partOf } from '../parts.ts'
 import { hintProblems } from './hintProblems.ts'
 import { screenProblems } from './screenProblems.ts'
@@ -15,7 +15,7 @@ export const exercises = loadExercises()
 export const lessons = loadCourse(join(packageRoot(), 'lessons')).lessons.map((lesson) => ({
   id: lesson.id,
   exercises: lesson.exercises,
-  headings: headingsOf(lesson),
+  headings: linkableHeadings(lesson),
   cardLines: cardQuotations(lesson).map(([original]) => original),
 }))
 
