@@ -1,4 +1,4 @@
-/** Tests that a store's failure marks the step with the mistake, and says so if it only noticed one. */
+/** Tests that a store's failure marks the step with the mistake, and explains it if a finder recognizes it. */
 // @module-tag full
 import { expect, test } from 'vitest'
 import { handlerAt } from '../../src/exercises/check/shownHandler.ts'
@@ -37,7 +37,6 @@ test.each([
     only: FAILOVER,
     edit: ['election.ts', ' && isUpToDate', ''],
     handler: 'onRequestVote',
-    cause: /breaks the rule/,
   },
   {
     bug: 'a vote that is not read back',
@@ -72,7 +71,6 @@ test.each([
     only: ON_THREE,
     edit: ['learner.ts', 'new Map(snapshot.sessions)', 'new Map()'],
     handler: 'onPromise',
-    cause: /breaks the rule/,
   },
   {
     bug: 'a compaction that drops live entries',
@@ -153,13 +151,12 @@ test.each([
     only: ON_THREE,
     edit: ['clients.ts', 'role.round + 1', 'role.round'],
     handler: 'broadcast',
-    cause: /noticed at the marked step/,
   },
 ])('$bug opens at $handler', LONG, async (row) => {
-  const { store = 'raft', stage = 5, steps = 40, only, edit, more = [], handler, cause } = row
+  const { store = 'raft', stage = 5, steps = 40, only, edit, more = [], handler, cause = /^$/ } = row
   const { checks } = await checkStore(editedStore(store, edit, ...more), stage, { only })
   const failed = checks.find(({ name }) => name === only)!
-  expect(failed.cause).toMatch(cause)
+  expect(failed.cause ?? '').toMatch(cause)
   expect(handlerAt(failed, failed.trace.wrongStep).code.functions[0].name).toBe(handler)
   expect(failed.trace.steps).toBeLessThan(steps)
 })

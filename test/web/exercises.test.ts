@@ -5,7 +5,9 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { expect, test } from 'vitest'
+import { knownAnswerText } from '../../src/exercises/audit/knownAnswers.ts'
 import { CONTEXT_REFERENCE } from '../../src/exercises/format/contextReference.ts'
+import { loadExercises } from '../../src/exercises/format/loadExercise.ts'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
 import { readWork } from '../../src/learner/archive/workArchive.ts'
 import { withCanary } from '../exercises/check/orderedAnswers.ts'
@@ -66,6 +68,22 @@ async function download(page: Page, name: string, file: string): Promise<string>
   await saved.saveAs(scratch(file))
   return scratch(file)
 }
+
+test('a click opens a listed step, and any function that it ran', LONG, async () => {
+  const page = await site.open('exercise-chat.html')
+  const exercise = loadExercises().find(({ id }) => id === 'vector-clock')!
+  await replaceText(page, (await knownAnswerText(exercise, 'a-sum-for-all'))!)
+  expect(await check(page)).toContain('Your code in this run')
+  const second = page.locator('.listed-steps button').nth(1)
+  const [step] = /\d+/.exec(await second.innerText())!
+  await second.click()
+  await page.getByText(`Step ${step} of `).waitFor()
+  await page.getByText(`Your code at step ${step}:`).waitFor()
+  const last = page.locator('.ran-functions button').last()
+  await last.click()
+  expect((await page.locator('.trace .code').innerText()).trim().split(' ')[0]).toBe(await last.innerText())
+  expect(await seriousViolations(page)).toEqual([])
+})
 
 test('a student solves an exercise, and hands in the file that submit writes', LONG, async () => {
   const page = await site.open('exercise-chat.html')

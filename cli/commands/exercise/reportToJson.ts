@@ -31,7 +31,12 @@ function checkJson(check: CheckResult): { readonly [name: string]: unknown } {
     trace:
       check.trace === null
         ? null
-        : { steps: check.trace.steps, token: check.trace.token, wrongStep: check.trace.wrongStep ?? null },
+        : {
+            steps: check.trace.steps,
+            token: check.trace.token,
+            wrongStep: check.trace.wrongStep ?? null,
+            listedSteps: check.trace.listed?.steps ?? [],
+          },
     // Programs read the number of states from this text, so it keeps the released word.
     bound: check.bounds?.map((bound) => boundSentence(bound, 'world').text).join('; ') || null,
     hint: check.hints[0] ?? null,

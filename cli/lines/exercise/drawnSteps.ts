@@ -22,6 +22,8 @@ export interface TimelineFocus {
   readonly wrong: number
   /** A step that the failure's text refers to. */
   readonly named?: number | undefined
+  /** The steps in the failure's list. */
+  readonly listed?: readonly number[]
   /** The step whose handler is shown, which is earlier than `at` if `at` delivers its reply. */
   readonly handler: number
   /** The node that ran that handler. */
@@ -30,8 +32,8 @@ export interface TimelineFocus {
   readonly height: number
 }
 
-/** Groups the rows by step. The steps `wrong` and `named` are never left out. */
-export function drawnSteps(view: TimelineView, wrong: number, named?: number): DrawnStep[] {
+/** Groups the rows by step. The steps `wrong` and `pinned` are never left out. */
+export function drawnSteps(view: TimelineView, wrong: number, pinned: readonly number[] = []): DrawnStep[] {
   const { rows, lanes } = withEarlierSends(view)
   const steps: DrawnStep[] = []
   for (const [step, own] of Map.groupBy(rows, (row) => row.step + 1)) {
@@ -45,7 +47,7 @@ export function drawnSteps(view: TimelineView, wrong: number, named?: number): D
     })
   }
   return steps.filter(
-    (one, i) => one.step === wrong || one.step === named || !isDeliveredAtOnce(one, steps[i + 1]),
+    (one, i) => one.step === wrong || pinned.includes(one.step) || !isDeliveredAtOnce(one, steps[i + 1]),
   )
 }
 

@@ -5,6 +5,8 @@ import { count } from '../../../src/core/base/verdict.ts'
 import { type Line, plain, toned } from '../../../src/core/base/view.ts'
 import { cutLine, justify, lineWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { happenedText, quotedLine, sentenceOf } from '../../../src/exercises/check/reportWords.ts'
+import { functionsOf, handlerAt, type ShownHandler } from '../../../src/exercises/check/shownHandler.ts'
+import { pinnedSteps } from '../../../src/exercises/excerpt/listedSteps.ts'
 import type { CheckReport, CheckResult } from '../../../src/exercises/format/exercise.ts'
 import { cardQuotations } from '../../../src/lessons/format/algorithm/lessonAlgorithms.ts'
 import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
@@ -12,8 +14,9 @@ import { currentHeading } from '../../../src/lessons/format/headings.ts'
 import { learnCommand } from '../learnCommand.ts'
 import { REPORT_ROWS, tracePicture } from '../trace/tracePicture.ts'
 import { wrapAfter } from '../wrapAfter.ts'
-import { failurePanes, fullHeight, isStepped, type SteppedCheck } from './failurePanes.ts'
+import { failurePanes, fullHeight, isStepped, openedFunctions, type SteppedCheck } from './failurePanes.ts'
 import { checkLines, mark, NARROW, type ReportOptions, renderLabelled, SIGNS } from './reportOptions.ts'
+import { functionLines, listedOnPage, listLines } from './stepList.ts'
 import { stepLogs } from './stepLogs.ts'
 import { wrongStepLines } from './wrongStepLines.ts'
 
@@ -31,6 +34,8 @@ const SMALLEST_PANES = 4
 const REASON_ROWS = 3
 /** The least height of the panes if they make room for logs that show the failure. */
 const PANES_ABOVE_LOGS = 8
+/** The page gives one row in this many to the names of a step's functions. */
+const ROWS_PER_NAME_ROW = 13
 
 export function failureLines(report: CheckReport, check: CheckResult, options: ReportOptions): Line[] {
   if (options.height !== undefined && isStepped(check))
@@ -71,17 +76,17 @@ function stackedLines(report: CheckReport, check: CheckResult, options: ReportOp
   return [...above, plain(''), ...traceLines(check, check.trace, rows, options), ...end]
 }
 
-/** Draws the trace in about `rows` rows, followed by the log, the state and the code of its wrong step. */
+/** Draws the trace in about `rows` rows, followed by the log, the state and the code of its listed steps. */
 function traceLines(
   check: CheckResult,
-  { picture, wrongStep, namedStep }: NonNullable<CheckResult['trace']>,
+  { picture, wrongStep }: NonNullable<CheckResult['trace']>,
   rows: number,
   options: ReportOptions,
 ): Line[] {
   // The mark on the wrong step takes the place of the indentation.
   const indent = wrongStep === undefined || options.aloud ? '  ' : ''
   const width = options.width - indent.length
-  const drawn = tracePicture(picture, { ...options, rows, width, wrongStep, namedStep })
+  const drawn = tracePicture(picture, { ...options, rows, width, wrongStep, pinned: pinnedSteps(check) })
   return [
     ...drawn.map((line) => [...plain(indent), ...line]),
     ...afterBlankLine(stepLogs(check, wrongStep, options)),
@@ -93,7 +98,7 @@ function afterBlankLine(lines: readonly Line[]): Line[] {
   return lines.length === 0 ? [] : [plain(''), ...lines]
 }
 
-/** Lays out the screen so that the sentence, the panes and the reason or the latest hint need no scrolling. */
+/** Lays out the screen so that the sentence, the list, the panes and the reason or the latest hint need no scrolling. */
 function steppedLines(
   report: CheckReport,
   check: SteppedCheck,
@@ -109,9 +114,18 @@ function steppedLines(
   const latestHint = opened.slice(earlierHints.length)
   // A short reason often makes sense only together with what was expected.
   const reason = why.length > 1 ? why.slice(0, REASON_ROWS) : [...why, ...expected.slice(0, REASON_ROWS)]
-  /** The rows below the panes that must be visible. */
+  /** The rows below the panes that should be visible. */
   const reserved = opened.length > 0 ? latestHint.length : reason.length
-  const room = Math.max(1, height - title.length - MIN_PANES - reserved)
+  /** Those of them that even the list doesn't displace. */
+  const essential = opened.length > 0 ? reserved : 1
+  const listed = listedOnPage(check, options.pageHeight ?? height)
+  const leastList = Math.min(1, listed.length)
+  const maxNames = Math.floor(height / ROWS_PER_NAME_ROW)
+  const nameRows = Math.max(
+    0,
+    ...listed.map(({ handler }) => functionNames(handler, paneWidth, maxNames).length),
+  )
+  const room = Math.max(1, height - title.length - leastList - nameRows - MIN_PANES - essential)
   const isCut = says.length > room
   const above = isCut
     ? [...says.slice(0, room - 1), cutLine([...says[room - 1]!, ...plain(' …')], width)]
@@ -127,19 +141,33 @@ function steppedLines(
   const logs = stepLogs(check, cursor.step, options)
   // The panes keep their height from step to step.
   const logRows = stepLogs(check, check.trace.wrongStep, options).length
-  const spare = height - title.length - above.length - logRows
+  const spare = height - title.length - above.length
   // Logs that show the index of the failure say more than the reason, but don't displace a hint.
   const isAboutLogs = opened.length === 0 && check.scene.steps.some((step) => step.logs?.focus !== undefined)
-  const logsFit = spare >= (isAboutLogs ? PANES_ABOVE_LOGS : MIN_PANES + reserved)
-  const free = height - title.length - above.length - (logsFit ? logRows : 0)
-  const panes = panesHeight({ free, wanted: fullHeight(check, paneWidth), reserved, below: below.length })
+  const logsFit =
+    spare - logRows - leastList - nameRows >= (isAboutLogs ? PANES_ABOVE_LOGS : MIN_PANES + reserved)
+  const shared = spare - (logsFit ? logRows : 0) - nameRows
+  const list = listLines(check, listed, cursor.step, width, shared - MIN_PANES - essential)
+  const free = shared - list.length
+  const wanted = fullHeight(check, listed, paneWidth)
+  const focus = { ...cursor, listed }
+  const panes = openedFunctions(check, focus, paneWidth, Math.max(SMALLEST_PANES, spare - list.length)) ?? [
+    ...failurePanes(check, focus, paneWidth, panesHeight({ free, wanted, reserved, below: below.length })),
+    ...functionNames(handlerAt(check, cursor.step), paneWidth, nameRows),
+  ]
   return [
     ...title,
     ...above,
-    ...failurePanes(check, cursor, paneWidth, panes),
+    ...(spare > SMALLEST_PANES ? [...list, ...panes] : [...panes, ...list]),
     ...(logsFit ? [...logs, ...below] : [...below, ...afterBlankLine(logs)]),
     ...(isCut ? renderLabelled(t('Happened'), plain(happenedText(check) ?? ''), options) : []),
   ]
+}
+
+/** A single function needs no row, because the pane's title names it. */
+function functionNames(handler: ShownHandler | null, width: number, rows: number): Line[] {
+  const all = handler === null ? [] : functionsOf(handler)
+  return all.length > 1 && rows > 0 ? functionLines(all, [], width, rows) : []
 }
 
 interface PaneRows {

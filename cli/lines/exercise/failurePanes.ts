@@ -2,16 +2,27 @@
 import { say, t } from '../../../src/core/base/language.ts'
 import { type Line, type TimelineView, toned } from '../../../src/core/base/view.ts'
 import { lineWidth, padLine, safeLine, wrapSpans } from '../../../src/core/draw/wrap.ts'
-import { callPath, handlerAt } from '../../../src/exercises/check/shownHandler.ts'
+import {
+  callPath,
+  functionsOf,
+  handlerAt,
+  type ShownHandler,
+} from '../../../src/exercises/check/shownHandler.ts'
 import { codeLegend, handlerPages, handlerSummary } from '../../../src/exercises/excerpt/handlerLines.ts'
+import { type ListedStep, pinnedSteps } from '../../../src/exercises/excerpt/listedSteps.ts'
 import type { CheckResult } from '../../../src/exercises/format/exercise.ts'
 import { beside, pane } from '../panes.ts'
 import { drawnSteps } from './drawnSteps.ts'
 import type { ReportOptions } from './reportOptions.ts'
+import { functionLines } from './stepList.ts'
 import { stepState } from './stepState.ts'
 import { stepTimeline } from './stepTimeline.ts'
 
 export type FailureCursor = NonNullable<ReportOptions['cursor']>
+
+interface PaneFocus extends FailureCursor {
+  readonly listed: readonly ListedStep[]
+}
 
 /** A failed check whose trace can be shown step by step. */
 export type SteppedCheck = CheckResult & {
@@ -21,6 +32,8 @@ export type SteppedCheck = CheckResult & {
 
 /** The width from which the panes stand side by side. */
 const SIDE_BY_SIDE = 70
+/** Below this width, an opened function also takes the timeline's place, so that few of its lines wrap. */
+const TIMELINE_BESIDE_PAGE = 130
 /** The rows inside a pane that the timeline keeps for itself. */
 const MIN_TIMELINE = 5
 /** The timeline's share of the width, up to a maximum in columns. */
@@ -43,54 +56,82 @@ export function isStepped(check: CheckResult | null): check is SteppedCheck {
 }
 
 /** Returns the steps at which the cursor can stop. */
-export function stopsIn({ trace, scene }: SteppedCheck): number[] {
-  return drawnSteps(trace.picture, trace.wrongStep, trace.namedStep)
+export function stopsIn(check: SteppedCheck): number[] {
+  const { trace, scene } = check
+  return drawnSteps(trace.picture, trace.wrongStep, pinnedSteps(check))
     .map(({ step }) => step)
     .filter((step) => scene.steps[step - scene.first] !== undefined)
 }
 
-/** Returns `height` lines. On a narrow screen, the code follows in further lines. */
-export function failurePanes(
-  check: SteppedCheck,
-  cursor: FailureCursor,
-  width: number,
-  height: number,
-): Line[] {
+/** Returns `height` lines, with a summary of the code. On a narrow screen, that follows in further lines. */
+export function failurePanes(check: SteppedCheck, focus: PaneFocus, width: number, height: number): Line[] {
+  const handler = handlerAt(check, focus.step)
   if (width < SIDE_BY_SIDE)
-    return [...timelinePane(check, cursor, width, height), ...codePane(check, cursor, width, height)]
+    return [...timelinePane(check, focus, width, height), ...summaryPane(handler, width, height)]
   const left = timelineWidth(width)
-  return beside(
-    timelinePane(check, cursor, left, height),
-    left,
-    codePane(check, cursor, width - left, height),
-  )
+  return beside(timelinePane(check, focus, left, height), left, summaryPane(handler, width - left, height))
 }
 
-/** Returns the height at which the panes show the whole trace, and all the code of the wrong step. */
-export function fullHeight(check: SteppedCheck, width: number): number {
+/**
+ * Returns `height` lines with a page of the step's functions in full, above their names. Returns null if paging has
+ * come around to the summary.
+ */
+export function openedFunctions(
+  check: SteppedCheck,
+  focus: PaneFocus,
+  width: number,
+  height: number,
+): Line[] | null {
+  const handler = focus.codePage === 0 ? null : handlerAt(check, focus.step)
+  if (handler === null) return null
+  const all = functionsOf(handler)
+  const namesOf = (open: typeof all): Line[] =>
+    all.length > 1 ? functionLines(all, open, width, Math.max(1, height / 4)) : []
+  const rows = height - namesOf([]).length
+  const left = width < TIMELINE_BESIDE_PAGE ? 0 : timelineWidth(width)
+  const pages = handlerPages(handler, width - left - PANE_FRAME, Math.max(1, rows - 2))
+  const number = focus.codePage % (pages.length + 1)
+  const page = pages[number - 1]
+  if (page === undefined) return null
+  const code = codePane(handler, page.lines, ` Tab: ${number}/${pages.length}`, width - left, rows)
+  return [
+    ...(left === 0 ? code : beside(timelinePane(check, focus, left, rows), left, code)),
+    ...namesOf(page.functions),
+  ]
+}
+
+/** Returns the height at which the panes show the whole trace, and all the code of each listed step. */
+export function fullHeight(check: SteppedCheck, listed: readonly ListedStep[], width: number): number {
   if (width < SIDE_BY_SIDE) return Number.POSITIVE_INFINITY
   const { picture, wrongStep } = check.trace
   const left = timelineWidth(width)
-  const handler = handlerAt(check, wrongStep)
-  const code = handler === null ? [] : handlerPages(handler, width - left - PANE_FRAME, Infinity).flat()
+  const code = listed.map(
+    ({ handler }) => handlerSummary(handler, width - left - PANE_FRAME, Infinity).length,
+  )
   const state = stepState(check, wrongStep, left - PANE_FRAME, Number.POSITIVE_INFINITY)
   const timeline = Math.ceil(LINES_PER_TIMELINE_ROW * picture.rows.length) + 2
-  return Math.max(code.length + 2, timeline + state.length + 2)
+  return Math.max(...code, timeline + state.length) + 2
 }
 
 function timelineWidth(width: number): number {
   return Math.min(TIMELINE_WIDTH.max, Math.round(width * TIMELINE_WIDTH.share))
 }
 
-function timelinePane(check: SteppedCheck, { step }: FailureCursor, width: number, height: number): Line[] {
+function timelinePane(
+  check: SteppedCheck,
+  { step, listed }: PaneFocus,
+  width: number,
+  height: number,
+): Line[] {
   const { trace, scene } = check
   const [columns, rows] = [width - PANE_FRAME, height - 2]
   const shown = scene.steps[step - scene.first]
   const draw = (room: number): Line[] =>
-    stepTimeline(trace.picture, drawnSteps(trace.picture, trace.wrongStep, trace.namedStep), {
+    stepTimeline(trace.picture, drawnSteps(trace.picture, trace.wrongStep, pinnedSteps(check)), {
       at: step,
       wrong: trace.wrongStep,
       named: trace.namedStep,
+      listed: listed.map((one) => one.step),
       handler: shown?.handler?.step ?? step,
       node: shown?.node ?? null,
       width: columns,
@@ -107,14 +148,8 @@ function timelinePane(check: SteppedCheck, { step }: FailureCursor, width: numbe
   return pane([...timeline, ...gap, ...state], { title: t('What happened'), note, width, height })
 }
 
-function codePane(
-  check: SteppedCheck,
-  { step, codePage }: FailureCursor,
-  width: number,
-  height: number,
-): Line[] {
-  const handler = handlerAt(check, step)
-  const columns = width - PANE_FRAME
+function summaryPane(handler: ShownHandler | null, width: number, height: number): Line[] {
+  const [columns, rows] = [width - PANE_FRAME, Math.max(1, height - 2)]
   if (handler === null) {
     const says = wrapSpans(
       toned('dim', t('None of your handlers runs in this step. ← and → go to another.')),
@@ -122,17 +157,25 @@ function codePane(
     )
     return pane(says, { title: t('Your code'), width, height, tone: 'you' })
   }
-  const rows = Math.max(1, height - 2)
-  // The first page is a summary. The others list everything, unless the summary already does.
-  const listing = handlerPages(handler, columns, rows)
-  const pages = listing.length === 1 ? 1 : 1 + listing.length
-  const page = codePage % pages
-  const [heading = [], ...lines] = listing[page - 1] ?? handlerSummary(handler, columns, rows)
-  const more = toned(
-    'code',
-    pages === 1 ? '' : page === 0 ? ` ${t('Tab: more')}` : ` Tab: ${page}/${pages - 1}`,
+  const isWhole = handlerSummary(handler, columns, Infinity).length <= rows
+  return codePane(
+    handler,
+    handlerSummary(handler, columns, rows),
+    isWhole ? '' : ` ${t('Tab: more')}`,
+    width,
+    height,
   )
-  return pane([[...padLine(heading, columns - lineWidth(more)), ...more], ...lines], {
+}
+
+function codePane(
+  handler: ShownHandler,
+  [heading = [], ...lines]: readonly Line[],
+  key: string,
+  width: number,
+  height: number,
+): Line[] {
+  const more = toned('code', key)
+  return pane([[...padLine(heading, width - PANE_FRAME - lineWidth(more)), ...more], ...lines], {
     title: `${t('Your code at step {n}', { n: handler.step })} · ${callPath(handler)}`,
     note: safeLine(codeLegend(handler, width - 6)),
     width,

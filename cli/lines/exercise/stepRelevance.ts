@@ -24,7 +24,7 @@ const OTHER_NODE_WEIGHT = { landmark: 2, ordinary: 8 }
 const OTHER_NODE_PENALTY = 1
 
 /** A lower tier always comes first. Distance only orders the steps within a tier. */
-const TIER = { referredTo: 0, lateMessage: 1, ordinary: 2 }
+const TIER = { referredTo: 0, listed: 1, lateMessage: 2, ordinary: 3 }
 
 interface RankedStep {
   readonly step: DrawnStep
@@ -59,6 +59,7 @@ export function byRelevance(
 
 function rank(step: DrawnStep, length: number, isOwn: boolean, focus: TimelineFocus): RankedStep {
   if (isReferredTo(step, focus)) return { step, tier: TIER.referredTo, distance: 0 }
+  if (focus.listed?.includes(step.step)) return { step, tier: TIER.listed, distance: length }
   const isLandmark = step.rows.some(isLandmarkEvent)
   let distance = length
   if (isLandmark) distance *= LANDMARK_WEIGHT

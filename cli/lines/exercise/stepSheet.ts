@@ -72,6 +72,8 @@ export class StepSheet {
     view: TimelineView,
     private readonly chosen: readonly DrawnStep[],
     private readonly focus: TimelineFocus,
+    /** Whether a gap gets no row of its own, so that only the labels show it. */
+    private readonly isDense = false,
   ) {
     const lanes = lanesIn(view, chosen)
     const isSpecification = view.gap !== undefined
@@ -99,7 +101,7 @@ export class StepSheet {
   private gapSummary(all: readonly DrawnStep[], start: number, end: number): Line[] {
     const hidden = all.slice(start, end)
     const last = hidden.at(-1)
-    if (last === undefined) return []
+    if (last === undefined || this.isDense) return []
     // Subtracting the numbers also counts the steps that have no rows.
     const steps = last.step - (all[start - 1]?.step ?? 0)
     if (steps <= 0) return []

@@ -19,6 +19,8 @@ interface Timeline {
   readonly focus: TimelineFocus
   /** Repeats, such as heartbeats, are drawn only once, unless the whole trace might fit. */
   readonly foldsRepeats: boolean
+  /** See `StepSheet`. */
+  readonly isDense: boolean
   /** The steps before the current one by their `contentKey`. Empty unless repeats are folded. */
   readonly repeats: ReadonlyMap<string, readonly DrawnStep[]>
 }
@@ -28,9 +30,12 @@ export function stepTimeline(view: TimelineView, all: readonly DrawnStep[], focu
   if (current === undefined) return []
   const foldsRepeats = all.length > focus.height
   const repeats = Map.groupBy(foldsRepeats ? all.filter(({ step }) => step < current.step) : [], contentKey)
-  const timeline: Timeline = { view, all, current, focus, foldsRepeats, repeats }
+  const spaced: Timeline = { view, all, current, focus, foldsRepeats, repeats, isDense: false }
+  const chosen = chooseSteps(spaced)
+  const isDense = (focus.listed ?? []).some((listed) => chosen.every(({ step }) => step !== listed))
+  const timeline = { ...spaced, isDense }
 
-  const sheet = sheetOf(timeline, chooseSteps(timeline))
+  const sheet = sheetOf(timeline, isDense ? chooseSteps(timeline) : chosen)
   for (const longTexts of ['wrap', 'cut'] as const) {
     const lines = sheet.lines(all, longTexts)
     if (lines.length <= focus.height) return lines
@@ -43,16 +48,25 @@ function chooseSteps(timeline: Timeline): DrawnStep[] {
   const { all, current, focus } = timeline
   const lastCrash = all.findLast(({ step, rows }) => step <= focus.wrong && rows.some(isCrash))
   const isEssential = (one: DrawnStep): boolean => one === lastCrash || isReferredTo(one, focus)
+  const isListed = ({ step }: DrawnStep): boolean => focus.listed?.includes(step) === true
   const candidates = byRelevance(all, current, focus).slice(0, MAX_CANDIDATES)
-  const essentialFirst = [...candidates.filter(isEssential), ...candidates.filter((one) => !isEssential(one))]
 
   let chosen = [current]
+  const add = (one: DrawnStep): boolean => {
+    const trial = [...chosen.filter(({ step }) => step !== one.step), one].sort((a, b) => a.step - b.step)
+    const fits = sheetOf(timeline, trial).lines(all, 'cut').length <= focus.height
+    if (fits) chosen = trial
+    return fits
+  }
+  for (const one of candidates.filter(isEssential)) add(one)
+  // Each listed step gets its first row before any of them gets more. The list says what they did.
+  for (const one of candidates.filter(isListed))
+    if (!chosen.includes(one)) add({ ...one, rows: one.rows.slice(0, 1) })
   let misfits = 0
-  for (const candidate of essentialFirst) {
-    if (!isEssential(candidate) && isClutter(timeline, chosen, candidate)) continue
-    const trial = [...chosen, candidate].sort((a, b) => a.step - b.step)
-    if (sheetOf(timeline, trial).lines(all, 'cut').length <= focus.height) chosen = trial
-    else misfits++
+  for (const one of candidates) {
+    if (isEssential(one)) continue
+    if (isListed(one)) add(one)
+    else if (!isClutter(timeline, chosen, one) && !add(one)) misfits++
     if (misfits === MAX_MISFITS) break
   }
   return chosen
@@ -71,7 +85,7 @@ function isClutter(
 
 function sheetOf(timeline: Timeline, chosen: readonly DrawnStep[]): StepSheet {
   const counted = chosen.map((one) => withRepeatCount(timeline, one))
-  return new StepSheet(timeline.view, counted, timeline.focus)
+  return new StepSheet(timeline.view, counted, timeline.focus, timeline.isDense)
 }
 
 function withRepeatCount({ current, repeats }: Timeline, one: DrawnStep): DrawnStep {

@@ -30,8 +30,8 @@ interface DiagramOptions {
   readonly rows?: number
   /** The step to mark and keep in view, counted from 1. */
   readonly wrongStep?: number | undefined
-  /** Another step to keep in view. */
-  readonly namedStep?: number | undefined
+  /** Other steps to keep in view. */
+  readonly pinned?: readonly number[]
 }
 
 /** The height of a diagram in a printed report, which then fits on two screens. `debug` shows all steps. */
@@ -50,9 +50,9 @@ const MIN_WINDOW = 6
 const MAX_LATER_ROWS = 4
 
 export function tracePicture(whole: View, options: DiagramOptions): Line[] {
-  const { wrongStep, namedStep = 0, aloud, ascii, rows } = options
+  const { wrongStep, pinned = [], aloud, ascii, rows } = options
   if (whole.kind !== 'timeline') return renderView(whole, { width: options.width, ascii, sentences: aloud })
-  const kept = new Set([...lateSteps(whole.rows), namedStep - 1])
+  const kept = new Set([...lateSteps(whole.rows), ...pinned.map((step) => step - 1)])
   const view = withoutRepeats(withEarlierSends(whole), new Set([...kept, (wrongStep ?? 0) - 1]))
   const wrong = aloud ? -1 : view.rows.findIndex(({ step }) => step + 1 === wrongStep)
   const width = options.width - (wrong < 0 ? 0 : 2)

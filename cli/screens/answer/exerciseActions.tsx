@@ -59,8 +59,9 @@ export function useExerciseActions(state: ExerciseState, page: ExercisePage, opt
         else notify(t('Some checks still fail. Press Esc to leave anyway.'))
       },
       back(key: KeyPress) {
-        // Esc first puts the hints away, because it could otherwise end `check --watch` by accident.
-        if (key.name === 'esc' && hinting.hints > 0 && !state.isTask) hinting.hideHints()
+        // Esc first puts the code and the hints away, because it could otherwise end `check --watch` by accident.
+        if (key.name === 'esc' && state.stepping.cursor?.codePage) state.stepping.closeCode()
+        else if (key.name === 'esc' && hinting.hints > 0 && !state.isTask) hinting.hideHints()
         else navigation.back()
       },
     },
@@ -89,7 +90,11 @@ function useAnswerEditor({ checks: { session }, notify }: ExerciseState): () => 
 }
 
 /** The keys that step through a failure and reveal its hints. */
-function failureActions({ stepping, hinting, setTask }: ExerciseState, page: ExercisePage, { width }: Room) {
+function failureActions(
+  { stepping, hinting, setTask }: ExerciseState,
+  page: ExercisePage,
+  { width, height }: Room,
+) {
   const inPanes = (act: () => void): void => {
     if (width >= PANES_ON_TOP) page.scroll(-page.lines.length)
     act()
@@ -98,8 +103,12 @@ function failureActions({ stepping, hinting, setTask }: ExerciseState, page: Exe
     left: () => inPanes(() => stepping.stepBy(-1)),
     right: () => inPanes(() => stepping.stepBy(1)),
     moreCode: () => inPanes(stepping.pageCode),
-    wrongStep: () => inPanes(stepping.reset),
-    hint: () => hinting.showHint(() => setTask(false)),
+    wrongStep: () => inPanes(() => stepping.nextListed(height)),
+    hint() {
+      // An opened function would push the hint off the screen.
+      stepping.closeCode()
+      hinting.showHint(() => setTask(false))
+    },
   }
 }
 
@@ -131,7 +140,6 @@ function menuWording(state: ExerciseState): Wording<'exercise'> {
   const { report } = state.checks
   const { cursor } = state.stepping
   const trace = state.failed?.trace ?? null
-  const hasLeftWrongStep = cursor !== undefined && cursor.step !== trace?.wrongStep
   return {
     ...(state.isTask && { task: report === null ? '' : t('Show the verdict') }),
     ...(!state.hinting.hasMore && { hint: '' }),
@@ -139,7 +147,7 @@ function menuWording(state: ExerciseState): Wording<'exercise'> {
     ...(!state.progress.exercises[state.exercise.id]?.passed && { next: '' }),
     ...(!state.isWatchable && { play: '' }),
     ...(trace === null && { story: '' }),
-    ...(!hasLeftWrongStep && { wrongStep: '' }),
+    ...(cursor === undefined && { wrongStep: '' }),
     ...(!report?.scenarios.length && { scenario: '' }),
   }
 }

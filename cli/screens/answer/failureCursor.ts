@@ -4,6 +4,7 @@ import { t } from '../../../src/core/base/language.ts'
 import type { CheckResult } from '../../../src/exercises/format/exercise.ts'
 import type { Notify } from '../../hooks/notice.ts'
 import { type FailureCursor, isStepped, stopsIn } from '../../lines/exercise/failurePanes.ts'
+import { listedOnPage } from '../../lines/exercise/stepList.ts'
 
 /** Every new failure opens on its wrong step. */
 export function useFailureCursor(failed: CheckResult | null, notify: Notify) {
@@ -21,12 +22,21 @@ export function useFailureCursor(failed: CheckResult | null, notify: Notify) {
       if (step !== undefined) return setMoved({ of: check, to: { step, codePage: 0 } })
       notify(
         by > 0
-          ? t('This is the last step here. The menu (?) returns to the wrong one.')
-          : t('This is the first step here. The menu (?) returns to the wrong one.'),
+          ? t('This is the last step here. Press v for the listed steps.')
+          : t('This is the first step here. Press v for the listed steps.'),
       )
     },
     pageCode: () =>
       setMoved(check && cursor && { of: check, to: { ...cursor, codePage: cursor.codePage + 1 } }),
-    reset: () => setMoved(null),
+    /** Cycles through the list of a page of this height. From any other step, returns to the marked one. */
+    nextListed(height: number): void {
+      if (check === null || cursor === null) return
+      const stops = [...new Set([check.trace.wrongStep, ...listedOnPage(check, height).map(({ at }) => at)])]
+      setMoved({
+        of: check,
+        to: { step: stops[(stops.indexOf(cursor.step) + 1) % stops.length]!, codePage: 0 },
+      })
+    },
+    closeCode: () => setMoved(check && cursor && { of: check, to: { ...cursor, codePage: 0 } }),
   }
 }

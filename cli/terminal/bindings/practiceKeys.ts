@@ -19,7 +19,7 @@ export const PRACTICE_KEYS = {
     { ...ANSWER, action: 'check', aliases: ['c'], says: 'Check it now' },
     { ...ANSWER, action: 'play', keys: ['p'], aliases: ['w'], says: 'Watch it live, and break it' },
     { ...ANSWER, action: 'story', aliases: ['d'], says: 'Debug the failed check' },
-    { ...ANSWER, action: 'wrongStep', aliases: ['v'], says: 'Return to the wrong step' },
+    { ...ANSWER, action: 'wrongStep', aliases: ['v'], says: 'Go to the next listed step' },
     { ...ANSWER, action: 'scenario', aliases: ['s'], says: 'Debug your next scenario' },
     { ...ANSWER, action: 'reset', aliases: ['r'], says: 'Start over, keeping a backup' },
     ...SCROLL,

@@ -101,6 +101,11 @@ export function leadingFunctions({ code, calls }: ShownHandler): readonly Listed
     : code.functions.slice(0, 1)
 }
 
+/** Returns every function that ran, in the order in which an excerpt shows them. */
+export function functionsOf(handler: ShownHandler): readonly ListedFunction[] {
+  return [...new Set([...leadingFunctions(handler), ...handler.code.functions])]
+}
+
 export function outermost(one: ListedFunction): ListedFunction {
   return one.parent === null ? one : outermost(one.parent)
 }

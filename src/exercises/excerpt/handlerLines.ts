@@ -8,7 +8,7 @@ import { highlight } from '../../core/draw/markdown/highlight.ts'
 import { cutLine, textWidth } from '../../core/draw/wrap.ts'
 import { asCode, headingOf, wrapCode } from '../../lessons/code/listing.ts'
 import { isLineSkipped, type ListedFunction } from '../../lessons/code/stepCode.ts'
-import { leadingFunctions, outermost, type ShownHandler } from '../check/shownHandler.ts'
+import { functionsOf, leadingFunctions, outermost, type ShownHandler } from '../check/shownHandler.ts'
 import { branchMark } from './branchMark.ts'
 import { type Clause, clausesOf, isSignature } from './clauses.ts'
 import { exitsBefore, type OwnedClause, rankClauses, withContext } from './rankClauses.ts'
@@ -30,28 +30,44 @@ const GAP = '┆'
 /** A pane with fewer columns than this wraps most lines, so it has no rows to spare. */
 const NARROW = 60
 
-/** Lists every function that ran, in full. Each page starts with a heading, and repeats the conditions it is under. */
-export function handlerPages(handler: ShownHandler, width: number, height: number): Line[][] {
-  const excerpt = new Excerpt(handler, width, height)
-  if (excerpt.add(excerpt.rows)) return [excerpt.draw()]
-  const pages: Line[][] = []
-  for (const row of excerpt.rows) {
-    if (excerpt.add([row])) continue
-    pages.push(excerpt.draw())
-    excerpt.shown = excerpt.withGuards([row])
-  }
-  // A line may be taller than a page, together with its conditions.
-  const room = Math.max(1, height - 1)
-  return [...pages, excerpt.draw()].flatMap(([heading = [], ...rest]) => {
-    const parts: Line[][] = []
-    while (rest.length > 0) parts.push([heading, ...rest.splice(0, room)])
-    return parts
-  })
+export interface CodePage {
+  readonly lines: readonly Line[]
+  /** The functions that have lines on the page. */
+  readonly functions: readonly ListedFunction[]
 }
 
-/** Fits the culprit and the most telling lines into `height` rows, the first of which is a heading. */
-export function handlerSummary(handler: ShownHandler, width: number, height: number): Line[] {
-  const excerpt = new Excerpt(handler, width, height)
+/**
+ * Lists every function that ran, in full, and splits only those that are longer than a page. Each page starts with a
+ * heading, and repeats the conditions it is under.
+ */
+export function handlerPages(handler: ShownHandler, width: number, height: number): CodePage[] {
+  const excerpt = new Excerpt(handler, functionsOf(handler), width, height)
+  const pages: CodePage[] = []
+  const turnPage = (carried: readonly Row[]): void => {
+    const [heading = [], ...rest] = excerpt.draw()
+    const functions = [...new Set([...excerpt.shown].map(({ owner }) => owner))]
+    // A line may be taller than a page, together with its conditions.
+    while (rest.length > 0)
+      pages.push({ lines: [heading, ...rest.splice(0, Math.max(1, height - 1))], functions })
+    excerpt.shown = excerpt.withGuards(carried)
+  }
+  for (const rows of Map.groupBy(excerpt.rows, ({ owner }) => owner).values()) {
+    if (excerpt.add(rows)) continue
+    turnPage([])
+    for (const row of rows) if (!excerpt.add([row])) turnPage([row])
+  }
+  turnPage([])
+  return pages
+}
+
+/** Fits the culprit and the most telling lines of `functions` into `height` rows, the first of which is a heading. */
+export function handlerSummary(
+  handler: ShownHandler,
+  width: number,
+  height: number,
+  functions = functionsOf(handler),
+): Line[] {
+  const excerpt = new Excerpt(handler, functions, width, height)
   const { rows } = excerpt
   if (excerpt.add(rows)) return excerpt.draw()
   const clauses = rankClauses(handler, [...new Set(rows.flatMap(({ clause }) => clause ?? []))])
@@ -87,10 +103,10 @@ class Excerpt {
 
   constructor(
     handler: ShownHandler,
+    functions: readonly ListedFunction[],
     private readonly width: number,
     private readonly height: number,
   ) {
-    const functions = [...new Set([...leadingFunctions(handler), ...handler.code.functions])]
     this.digits = String(Math.max(...functions.map(({ last }) => last))).length
     this.rows = functions.flatMap((owner) => rowsOf(handler, owner, width - this.digits))
   }

@@ -4,6 +4,7 @@ import type { Bound } from '../../core/base/verdict.ts'
 import type { View } from '../../core/base/view.ts'
 import type { AnswerSource } from '../../host/sandbox/answerSource.ts'
 import type { Cost, Coverage, Effort, ScenarioResult, Warning } from '../../library/kit/checkFacts.ts'
+import type { StepList } from '../../library/kit/listSteps.ts'
 import type { FailureScene } from '../../library/kit/scene.ts'
 import type { SurvivedRun } from '../../library/kit/survivedRun.ts'
 
@@ -88,6 +89,8 @@ export interface CheckResult extends CheckInfo {
     readonly wrongStep?: number | undefined
     /** A step that the text refers to, which is never folded. */
     readonly namedStep?: number | undefined
+    /** The last few different steps that ran the answer, which are never folded either. */
+    readonly listed?: StepList | undefined
   } | null
   /** The state changes and executed code of the trace's steps. Only the first failure has them, except in grading. */
   readonly scene?: FailureScene & { readonly source: AnswerSource }

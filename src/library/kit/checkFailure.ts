@@ -51,8 +51,6 @@ export interface CheckFailure {
   readonly cause?: string
   /** The step that a replay points to. It replaces `step`, unless the exercise's own diagnosis names one. */
   readonly blame?: Omit<Blame, 'trace'>
-  /** Whether `step` is only where the failure was noticed. An inferred step always is. */
-  readonly isSymptom?: boolean
   /** A step that the failure's text refers to. It is never folded. */
   readonly namedStep?: number
   /** The log index that the failure's text refers to. The picture of the logs always includes it. */

@@ -38,9 +38,7 @@ export const TIMER_HINT =
 /** A longer trace hasn't been shrunk, so its timers say little. */
 const MAX_REPLAYED = 100
 const TIMER_CAUSE = 'this run would be correct if the marked timer had not fired'
-const BROKEN = 'the marked step breaks the rule'
 const SUSPECTED = 'the marked step is the likely cause'
-const NOTICED = 'this was noticed at the marked step, but the mistake may be elsewhere'
 
 /**
  * A message that was sent ahead of a lost write comes first, because the code that runs after the crash is
@@ -58,7 +56,7 @@ export function findCause(
   const { blame } = failure
   const symptom = blame
     ? { step: blame.step, effect: null, cause: blame.cause }
-    : { ...marked, cause: certaintyOf(failure) }
+    : { ...marked, cause: undefined }
   const { moments: steps, worlds: states, ownNodes } = replayed
   const isOpen = (failure.step === undefined || failure.cause !== undefined) && failure.threw === undefined
   const unsynced = isOpen ? findUnsyncedSend(model, states, steps, failure.property === undefined) : null
@@ -95,14 +93,6 @@ export function findCause(
   const diagnosis = attempt(() => diagnose(failed), null)
   if (diagnosis?.step === undefined) return { ...symptom, ...diagnosis }
   return { hint: diagnosis.hint, step: diagnosis.step, effect: null, cause: SUSPECTED }
-}
-
-/** Says whether the marked step broke the rule or only revealed the failure. An exception speaks for itself. */
-function certaintyOf({ threw, property, step, isSymptom, story }: CheckFailure): string | undefined {
-  if (threw !== undefined) return undefined
-  // A restart may only reveal an earlier loss. Scripts and specifications can't see a wrong state.
-  const isJudged = property !== undefined && step !== undefined && story?.trace[step - 1]?.kind !== 'restart'
-  return isJudged && !isSymptom ? BROKEN : NOTICED
 }
 
 /** Returns the step of a timer that had no visible effect, but without which the invariant would have held. */

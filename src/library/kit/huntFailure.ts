@@ -97,7 +97,7 @@ function describe(model: Model, shrunk: Counterexample): HuntFailure {
     const why = `a client that retries must get a result within ${DEADLINE.ms / 1000} s`
     const stalled = { ...found, ...(shrunk.stuckMove && { hint: STUCK_MOVE_HINTS[shrunk.stuckMove] }) }
     if (cause === 0 || cause > trace.length) return { ...stalled, why }
-    return { ...stalled, why, step: cause, isSymptom: true }
+    return { ...stalled, why, step: cause }
   }
   const first = begin(model)
   const last = trace.length === 0 ? first.moments : replay(model, first.world, trace).moments.slice(-1)

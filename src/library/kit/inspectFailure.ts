@@ -9,34 +9,16 @@ const MALFORMED =
 const DOUBT =
   "This relies on your inspect. If the trace doesn't bear it out, a wrong inspect could be the cause"
 
-/** A correct handler violates these if an earlier one has left it a wrong state. */
-const CONSEQUENCES: readonly Invariant[] = [
-  'OneLeader',
-  'LeaderElected',
-  'LeaderComplete',
-  'CommitIsFinal',
-  'FreshRead',
-  'ReadConfirmed',
-  'LeaseKept',
-  'OneOwner',
-  'ShardKept',
-  'MoveHolds',
-]
-
 export function inspectFailure(
   property: Invariant | typeof INSPECT,
   { why: found, index, trace, threw, happenedAt = trace.length }: Counterexample,
-): Pick<
-  CheckFailure,
-  'happened' | 'why' | 'hint' | 'step' | 'namedStep' | 'namedIndex' | 'threw' | 'names' | 'isSymptom'
-> {
+): Pick<CheckFailure, 'happened' | 'why' | 'hint' | 'step' | 'namedStep' | 'namedIndex' | 'threw' | 'names'> {
   const place = { step: trace.length, ...(threw && { threw }) }
   if (property === INSPECT) return { ...place, happened: found, why: MALFORMED, names: ['server: inspect'] }
   return {
     ...place,
     namedStep: happenedAt,
     namedIndex: index,
-    isSymptom: CONSEQUENCES.includes(property),
     happened: `${property} is violated ${trace.length === 0 ? 'at the first boot' : `at step ${happenedAt}`}: ${found}`,
     why: `${INVARIANTS[property]}. ${DOUBT}`,
     hint: INSPECT_HINTS[property],

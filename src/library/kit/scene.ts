@@ -9,6 +9,7 @@ import { withoutHiddenFields } from '../../core/node/hiddenField.ts'
 import { handlerOwnerOf } from '../../core/world/actors.ts'
 import type { Model } from '../../core/world/model.ts'
 import type { World } from '../../core/world/world.ts'
+import { REACH } from './listSteps.ts'
 import { partsOf, readable, type StateChange, stateChanges } from './readableState.ts'
 import { type HandlerCall, type ReplayedTrace, withSafeLabels } from './trace.ts'
 import type { Effect, WrongStep } from './wrongStep.ts'
@@ -35,26 +36,34 @@ export interface SceneStep {
   readonly logs?: ClusterView | undefined
 }
 
-/** The number of steps that are described on either side of the wrong one. The debugger has all of them. */
-const REACH = 300
 const MAX_ITEMS = 12
 const MAX_CHARACTERS = 120
 
-export function sceneOf(model: Model, replayed: ReplayedTrace, wrong: WrongStep): FailureScene {
+export function sceneOf(
+  model: Model,
+  replayed: ReplayedTrace,
+  wrong: WrongStep,
+  listed: readonly number[],
+): FailureScene {
   const { worlds, moments, handlers, ownNodes } = replayed
   const first = Math.max(1, wrong.step - REACH)
   const steps = handlers.slice(first - 1, wrong.step + REACH).map((own, i): SceneStep => {
     const isWrong = first + i === wrong.step
     // If the mistake shows outside the answer, such as at a deadline, its last handler is the one to read.
     const isIdle = isWrong && !ownNodes.includes(handlerOwnerOf(moments[wrong.step - 1]!.choice) ?? '')
-    const handler = own ?? (isIdle ? (handlers.slice(0, wrong.step).findLast(Boolean) ?? null) : null)
+    const handler =
+      own ??
+      (isIdle ? (handlers.slice(0, wrong.step).findLast((call, at) => call?.step === at + 1) ?? null) : null)
     const step = handler?.step ?? first + i
     const record = moments[step - 1]!
     const node = handlerOwnerOf(record.choice)
     if (node === null || !model.cluster.names.includes(node))
       return { handler, node: null, changes: [], unchanged: [], did: [] }
-    // A restart builds the whole state, so only a wrong one is compared with the state before the crash.
-    const lastUp = isWrong ? worlds.slice(0, step).findLast(({ nodes }) => nodes[node]!.up) : undefined
+    // A restart builds the whole state, so only a marked or listed one is compared with the state before the crash.
+    const lastUp =
+      isWrong || listed.includes(step)
+        ? worlds.slice(0, step).findLast(({ nodes }) => nodes[node]!.up)
+        : undefined
     const [before, after] = [stateOf(lastUp ?? worlds[step - 1]!, node), stateOf(worlds[step]!, node)]
     const changes = before === undefined || after === undefined ? [] : stateChanges(before, after)
     const isChanged = (field: string): boolean => changes.some(({ name }) => name.split(/[.[]/)[0] === field)

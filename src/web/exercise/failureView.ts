@@ -6,8 +6,9 @@ import { fittedSvg } from '../../core/draw/svg/svg.ts'
 import { viewText } from '../../core/draw/text.ts'
 import { foldedUpTo } from '../../core/draw/timeline/lateSteps.ts'
 import { happenedText, quotedLine, sentenceOf } from '../../exercises/check/reportWords.ts'
-import { callPath, handlerAt } from '../../exercises/check/shownHandler.ts'
+import { callPath, functionsOf, handlerAt, type ShownHandler } from '../../exercises/check/shownHandler.ts'
 import { codeLegend, handlerSummary } from '../../exercises/excerpt/handlerLines.ts'
+import { listedSteps, listHeading, pinnedSteps } from '../../exercises/excerpt/listedSteps.ts'
 import type { CheckResult } from '../../exercises/format/exercise.ts'
 import type { WebExercise } from '../../teaching/export/index.ts'
 import { isDiagram, timelineHtml } from '../../teaching/html/figure/spaceTimeHtml.ts'
@@ -73,20 +74,35 @@ function hintsView(hints: readonly HTMLElement[], { hints: opened, onHint }: Opt
 
 function traceView(check: CheckResult, editor: AnswerEditor): HTMLElement | null {
   if (check.trace === null) return null
-  const { picture, wrongStep, namedStep, steps } = check.trace
+  const { picture, wrongStep, steps } = check.trace
   const text = el('pre', { tabIndex: 0 }, viewText(picture, { width: 100 }))
   const whole = el('details', '', el('summary', '', WORDS.wholeTrace), text)
   if (picture.kind !== 'timeline' || wrongStep === undefined) return el('div', '', drawing(picture), whole)
   const stops = [...new Set(picture.rows.map(({ step }) => step + 1))].filter((step) => step <= steps)
   const [title, shown] = [el('h3', ''), el('div', '')]
+  const listed = listedSteps(check)
+  const choices = listed.map(({ step, at, node, name, did }) =>
+    el(
+      'button',
+      { type: 'button', onclick: () => show(at) },
+      el('b', '', WORDS.listedStep(step)),
+      ' ',
+      el('code', '', `${node} ${name}`),
+      ' ',
+      el('span', '', did),
+    ),
+  )
   const show = (step: number): void => {
+    const current = check.scene?.steps[step - check.scene.first]?.handler?.step
+    for (const [i, choice] of choices.entries()) choice.ariaPressed = String(listed[i]!.step === current)
+    slider.value = String(stops.indexOf(step))
     title.textContent = WORDS.stepOf(step, steps, step === wrongStep)
     title.className = step === wrongStep ? 'bad' : ''
     slider.ariaValueText = title.textContent
     const [before, logs] = [step - 1, step].map((at) => check.scene?.steps[at - check.scene.first]?.logs)
     fill(
       shown,
-      drawing(foldedUpTo(picture, step, ROWS, namedStep)),
+      drawing(foldedUpTo(picture, step, ROWS, pinnedSteps(check))),
       logs && (logs.nodes.some(({ log }) => log !== null) ? serverLogs(logs, before) : drawing(logs)),
       stepView(check, step, editor),
     )
@@ -98,10 +114,11 @@ function traceView(check: CheckResult, editor: AnswerEditor): HTMLElement | null
     ariaLabel: WORDS.step,
     hidden: stops.length < 2,
   })
-  slider.value = String(stops.indexOf(wrongStep))
   slider.oninput = () => show(stops[slider.valueAsNumber]!)
   show(wrongStep)
-  return el('div', 'trace', el('div', 'summary', title, slider), shown, whole)
+  const overview =
+    listed.length === 0 ? [] : [el('p', '', listHeading(check, listed)), list(choices, 'listed-steps')]
+  return el('div', 'trace', ...overview, el('div', 'summary', title, slider), shown, whole)
 }
 
 function drawing(view: View): HTMLElement {
@@ -145,11 +162,7 @@ function stepView(check: CheckResult, at: number, editor: AnswerEditor): HTMLEle
         ]
       : []),
     handler && el('h3', '', WORDS.codeAt(handler.step, callPath(handler))),
-    handler &&
-      codeView((columns) => [
-        ...handlerSummary(handler, columns, CODE_ROWS),
-        toned('dim', codeLegend(handler, columns)),
-      ]),
+    handler && functionsView(handler),
     handler &&
       el(
         'p',
@@ -159,4 +172,24 @@ function stepView(check: CheckResult, at: number, editor: AnswerEditor): HTMLEle
         WORDS.marked,
       ),
   )
+}
+
+/** Shows a summary of the step's code, with a button that opens each function in full. */
+function functionsView(handler: ShownHandler): HTMLElement {
+  const [all, shown] = [functionsOf(handler), el('div', '')]
+  const open = (index: number): void => {
+    const one = all[index - 1]
+    for (const [i, choice] of choices.entries()) choice.ariaPressed = String(i === index)
+    const code = codeView((columns) => [
+      ...handlerSummary(handler, columns, one ? Infinity : CODE_ROWS, one ? [one] : all),
+      toned('dim', codeLegend(handler, columns)),
+    ])
+    fill(shown, code)
+  }
+  const choices = [WORDS.keyLines, ...all.map(({ name }) => el('code', '', name))].map((name, i) =>
+    el('button', { type: 'button', onclick: () => open(i) }, name),
+  )
+  // A single function has nothing to compete with.
+  open(all.length === 1 ? 1 : 0)
+  return el('div', '', all.length > 1 && list(choices, 'ran-functions'), shown)
 }

@@ -107,6 +107,8 @@ export const WORDS = {
     isWrong
       ? t('Step {step} of {steps} is marked', { step, steps })
       : t('Step {step} of {steps}', { step, steps }),
+  listedStep: (step: number) => t('step {step}', { step }),
+  keyLines: t('Key lines'),
   stateAfter: (node: string, step: number) => t('{node} after step {step}', { node, step }),
   added: t('added'),
   removed: t('removed'),

@@ -84,10 +84,10 @@ test('a step that the text names is never folded', () => {
     aloud: false,
     rows: 12,
     wrongStep: 55,
-    namedStep: 21,
+    pinned: [21],
   })
   const focus = { at: 55, wrong: 55, named: 21, handler: 55, node: 'b', width: 40, height: 8 }
-  for (const lines of [printed, stepTimeline(view, drawnSteps(view, 55, 21), focus)])
+  for (const lines of [printed, stepTimeline(view, drawnSteps(view, 55, [21]), focus)])
     expect(lines.map(lineText).join('\n')).toMatch(/^ *21 .*ask21/m)
-  expect(foldedUpTo(view, 55, 12, 21).rows).toContain(rows[20])
+  expect(foldedUpTo(view, 55, 12, [21]).rows).toContain(rows[20])
 })

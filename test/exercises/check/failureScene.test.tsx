@@ -71,8 +71,8 @@ describe('an answer of several files', () => {
 
   test('a wrong reply is marked, beside the handler that sent it', async () => {
     const { steps } = traceOf('reply')
-    const { screen } = await screenOf(failed)
-    expect(screen.text).toMatch(new RegExp(`▶ +${steps} ◀.*get_ok`))
+    const { screen } = await screenOf(failed, { columns: 80, rows: 32 })
+    expect(screen.text).toMatch(new RegExp(`▶ +${steps} .*◀.*get_ok`))
     expect(screen.text).toContain(`Your code at step ${steps - 3} · get`)
     expect(screen.text).toMatch(/15 ┃ +latest\(state\.log/)
     expect(screen.text).toMatch(/5 ▶ +respond\(log/)
@@ -92,6 +92,42 @@ describe('an answer of several files', () => {
     expect(screen.text).toContain('is marked')
   })
 
+  test('v moves both panes along the list, and comes back to the marked step', async () => {
+    const { screen } = await screenOf(failed)
+    const listed = [...screen.text.matchAll(/^ [▸ ] step (\d+) +n\d +(\w+)/gm)]
+    expect(listed.map(([, , name]) => name)).toEqual(['get', 'beat', 'beat'])
+    expect(screen.text).toMatch(/Your code in this run: 3 of its \d different steps/)
+    for (const [, step, name] of listed.slice(1)) {
+      await screen.type('v')
+      expect(screen.text).toContain(`▸ step ${step} `)
+      expect(screen.text).toContain(`Your code at step ${step} · ${name}`)
+      expect(screen.text).toMatch(new RegExp(`│ ▶ +${step} `))
+    }
+    await screen.type('v')
+    expect(screen.text).toContain('is marked')
+  })
+
+  test('every function that ran is named, Tab opens them in full, and Esc closes them', async () => {
+    const { screen } = await screenOf(failed)
+    expect(screen.text).toMatch(/Tab opens +get +latest/)
+    await screen.type('<tab>')
+    expect(screen.text).toMatch(/15 ┃ +latest\(state\.log.*▸get/s)
+    if (!screen.text.includes('▸latest')) await screen.type('<tab>')
+    expect(screen.text).toMatch(/2 ○ +if \(log\.length === 0\).*4 ┃ +const secretIndex = 0.*▸latest/s)
+    await screen.type('<esc>')
+    await screen.sees('What happened')
+  })
+
+  test('the printed report, a screen reader and JSON get the same steps', () => {
+    const { steps } = traceOf('reply').listed!
+    expect(steps).toHaveLength(4)
+    expect(JSON.stringify(reportToJson(failed))).toContain(`"listedSteps":[${steps}]`)
+    for (const step of steps) {
+      expect(printed(failed)).toMatch(new RegExp(`^ +${step} {4}.*Your code at step ${step} `, 'ms'))
+      expect(printed(failed, { aloud: true })).toMatch(new RegExp(`Step ${step}: n\\d runs`))
+    }
+  })
+
   test.each([
     [40, 10],
     [60, 20],
@@ -100,7 +136,7 @@ describe('an answer of several files', () => {
   ])('the panes fit in %i columns and %i rows', async (columns, rows) => {
     const { screen } = await screenOf(failed, { columns, rows })
     expect(screen.text).toContain('▶')
-    for (const keys of ['<left>', '<tab>', 'h', '<pgdn>']) {
+    for (const keys of ['<left>', 'v', '<tab>', 'h', '<pgdn>']) {
       await screen.type(keys)
       expect(screen.lines).toHaveLength(rows)
       for (const line of screen.lines) expect(line.length, line).toBeLessThanOrEqual(columns)

@@ -135,7 +135,7 @@ test.each(ANSWERS)('excerpts of %s keep conditions, mark gaps and name functions
     ])
     const width = pick([40, 78])
     const summary = handlerSummary(handler, width, height)
-    const pages = height === 24 ? handlerPages(handler, 110, height) : []
+    const pages = height === 24 ? handlerPages(handler, 110, height).map(({ lines }) => lines) : []
     for (const lines of [summary, ...pages]) {
       expect(flawsIn(lines, handler, files), lines.map(lineText).join('\n')).toEqual([])
       expect(lines.length).toBeLessThanOrEqual(height)
@@ -163,7 +163,7 @@ test('decisions and writes come before aliases and braces, and the pages leave n
   expect(summary).not.toMatch(/const \{ role|export function/)
   for (const height of [2, 5, 12]) {
     const numbers = handlerPages(handler, 40, height)
-      .flat()
+      .flatMap(({ lines }) => lines)
       .map(lineText)
       .join('\n')
       .match(/^ ?\d+/gm)

@@ -15,11 +15,18 @@ export function lateSteps(rows: readonly TimelineRow[]): ReadonlySet<number> {
   return new Set(rows.flatMap(({ step, what }) => (isLateNote(what) ? [step] : [])).slice(-MAX_LATE_STEPS))
 }
 
-/** Returns the last `maxRows` rows of the first `steps` steps, preceded by late messages and the `named` step. */
-export function foldedUpTo(view: TimelineView, steps: number, maxRows: number, named = 0): TimelineView {
+/** Returns the last `maxRows` rows of the first `steps` steps, preceded by late messages and the `pinned` steps. */
+export function foldedUpTo(
+  view: TimelineView,
+  steps: number,
+  maxRows: number,
+  pinned: readonly number[] = [],
+): TimelineView {
   const all = view.rows.filter(({ step }) => step < steps)
   const late = lateSteps(all)
-  const shown = all.filter(({ step }, i) => late.has(step) || step === named - 1 || i >= all.length - maxRows)
+  const shown = all.filter(
+    ({ step }, i) => late.has(step) || pinned.includes(step + 1) || i >= all.length - maxRows,
+  )
   const rows = shown.flatMap((row, i): TimelineRow[] => {
     const folded = row.step - (shown[i - 1]?.step ?? -1) - 1
     const isAfterFold = folded > 0 && all[all.indexOf(row) - 1] !== shown[i - 1]

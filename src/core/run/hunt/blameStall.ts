@@ -55,7 +55,7 @@ export function blameSilence({ steps }: Hindsight, from: number, until: number):
     return sent.every(({ to }) => to !== received?.from)
   })
   if (marked?.received == null) return null
-  const cause = `at step ${marked.step}, ${marked.node} receives the request, but doesn't answer it. The mistake may be elsewhere`
+  const cause = `at step ${marked.step}, ${marked.node} receives the request, but doesn't answer it`
   return { step: marked.step, cause }
 }
 
