@@ -35,6 +35,8 @@ test('"Break it" opens the figure on top of the card, and its switch strikes the
   const page = figure.page()
   await page.getByRole('link', { name: 'Break it' }).click()
   await page.getByRole('dialog', { name: 'Breaking line 6' }).locator('#run-promise').waitFor()
+  expect(await figure.getByRole('slider').getAttribute('aria-valuenow')).toBe('1')
+  await figure.locator('.fig-step:has(.fig-fork)').click()
   expect(await lit(figure)).toBe('3 5 6 7')
   expect(await figure.locator('.fig-algo .is-off').innerText()).toMatch(/fsync before voting\s+skip the disk/)
   await figure.getByRole('switch', { name: 'fsync before voting' }).press('Space')

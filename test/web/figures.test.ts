@@ -45,7 +45,8 @@ const LESSON = '01-figures.html'
 
 const click = (scope: Locator, name: string | RegExp): Promise<void> =>
   scope.getByRole('button', { name }).click()
-const story = (figure: Locator): Promise<string> => figure.locator('.fig-story > [aria-live]').innerText()
+const story = async (figure: Locator): Promise<string> =>
+  `${await figure.getByRole('slider').getAttribute('aria-valuetext')} ${await figure.locator('.fig-step[aria-current]').innerText()}`
 const verdict = (figure: Locator): Promise<string> =>
   figure.locator('.fig-verdicts > [aria-live]').innerText()
 
@@ -87,6 +88,8 @@ test('a figure rests on its violation, and steps by button, key and segment at o
   expect(await page.evaluate('document.getAnimations().length')).toBe(0)
   await figure.locator('.fig-segments i').last().click()
   await expectStory(/Step 4 of 4/)
+  await figure.locator('.fig-steps li').nth(1).click()
+  await expectStory(/Step 2 of 4/)
   expect(heights.size).toBe(1)
 
   await click(figure, 'Timeline')
@@ -124,7 +127,7 @@ test('a control changes the verdict, the run and the commands, and loads nothing
   expect(violated).toMatch(/^Violated in \d+ steps: “[^”]*”$/)
   expect(await story(figure)).toMatch(/Step (\d) of \1/)
   await figure.locator('.fig-segments i').nth(1).click()
-  expect(await story(figure)).toMatch(/Step 2 of \d\s+“fsync before voting” makes the difference/)
+  expect(await story(figure)).toMatch(/Step 2 of \d: .*\s+“fsync before voting” makes the difference/)
   expect(await figure.locator('.fig-segments i').nth(1).getAttribute('class')).toContain('is-fork')
   await click(figure, 'Commands')
   await click(figure, 'Next step')
@@ -201,9 +204,8 @@ test('without scripts and in print, a figure has its picture, its steps and its 
   const page = await site.open(LESSON, { javaScriptEnabled: false })
   const figure = page.locator('#run-doubt')
   expect(await figure.innerText()).toMatch(
-    /crash.*Step 3 of 4.*tm crashes.*All steps\s+Timeline\s+Commands$/s,
+    /crash.*The client asks.*tm crashes.*tm comes back.*Timeline\s+Commands$/s,
   )
-  await figure.getByText('All steps').click()
   expect(await figure.locator('.fig-steps li:visible').count()).toBe(4)
   await page.locator('#run-fsync').getByText('Other settings').click()
   expect(await page.locator('#run-fsync table').innerText()).toMatch(

@@ -72,6 +72,7 @@ test('a figure fills the screen, follows a remote, and Escape returns to the les
   const box = (await page.locator('#run-doubt').boundingBox())!
   expect([box.x, box.y, box.width, box.height].map(Math.round)).toEqual([0, 0, 1280, 720])
   expect((await page.locator('.sd-name:visible').first().boundingBox())!.height).toBeGreaterThan(24)
+  expect(await page.locator('#run-doubt .fig-steps').isVisible()).toBe(false)
   expect(await page.getByText('Some prose').isVisible()).toBe(false)
 
   const toggle = page.getByRole('switch')

@@ -160,9 +160,10 @@ function stepHeight(html) {
   column.innerHTML = html
   const figure = column.firstElementChild
   if (figure.querySelector('.fig-run')) new LiveFigure(figure)
-  const parts = shown(figure, CONTROLS + ',.fig-story')
+  const parts = shown(figure, CONTROLS)
   const bottoms = (parts.length > 0 ? parts : shown(figure, '.fig-views')).map((part) => part.getBoundingClientRect().bottom)
-  return Math.max(0, ...bottoms) - figure.getBoundingClientRect().top
+  const sentences = shown(figure, '.fig-step,.fig-steps>p').map((step) => step.offsetHeight)
+  return Math.max(0, ...bottoms) + Math.max(0, ...sentences) - figure.getBoundingClientRect().top
 }
 function measure(html, limit) {
   column.innerHTML = html

@@ -27,14 +27,7 @@ import { firstFrame, previewedCell } from '../../lessons/notebook/figure/firstFr
 import { withIndentedValues } from '../../lessons/notebook/own/indentedValues.ts'
 import { figureAlgorithmHtml } from '../figure/algorithmHtml.ts'
 import { describeRun, recordingOf } from '../figure/describeRun.ts'
-import {
-  pictureHtml,
-  pictureWords,
-  stepListHtml,
-  storyHtml,
-  VERDICT_CLASS,
-  verdictsHtml,
-} from '../figure/runHtml.ts'
+import { pictureHtml, pictureWords, stepListHtml, VERDICT_CLASS, verdictsHtml } from '../figure/runHtml.ts'
 import { sentenceHtml } from '../figure/sentenceHtml.ts'
 import type { FigureData, ShownRun } from '../figure/shownRun.ts'
 import { logKeyHtml } from '../html/figure/logGrid.ts'
@@ -70,13 +63,12 @@ export function figureHtml(cell: RunCell, number: string | undefined, input: Exp
     // A card makes the figure tall, so the verdict stays next to the switch that changes it.
     card === null ? '' : verdicts,
     `<div class="fig-paper"><div class="fig-picture" role="img" aria-label="${words}">${picture}</div>${legend}</div>`,
-    `<div class="fig-story"><div>${storyHtml(run, run.rest)}</div></div>`,
+    `<div class="fig-steps">${stepListHtml(run, run.rest)}</div>`,
     ...(card === null ? [] : [figureAlgorithmHtml(card.algorithm, blocksAt(card, run, run.rest))]),
     card === null ? verdicts : '',
     `<div class="fig-views">${views}</div>`,
     '</div><div class="fig-folds">',
     fold('settings', t('Other settings'), settingsHtml(cell, input)),
-    fold('steps', t('All steps'), stepListHtml(run)),
     fold('timeline', t('Timeline'), timeline),
     fold('commands', cell.kind === 'ts' ? t('Code') : t('Commands'), commands, showsSource),
     `</div>${input.isLive === true ? dataHtml(dataOf(cell, run, title, input, card)) : ''}</figure>`,

@@ -24,6 +24,9 @@ import { gridHtml } from '../html/idea/gridHtml.ts'
 import { sceneWords } from './sceneWords.ts'
 import type { ShownRun } from './shownRun.ts'
 
+/** A longer list of steps scrolls, so that the current one stays near the picture. */
+const MAX_UNSCROLLED = 10
+
 /** The class that gives each kind of verdict its color and its mark. */
 export const VERDICT_CLASS = {
   held: 'h-good is-held',
@@ -120,22 +123,31 @@ export function stepLabel({ steps }: ShownRun, index: number): string {
     : t('Step {step} of {steps}', { step: index, steps: steps.length - 1 })
 }
 
-/** Renders a step's number and sentence. */
+/** Renders one step, for an audience and for a screen reader. */
 export function storyHtml(run: ShownRun, index: number): string {
-  const step = run.steps[index]
-  if (step === undefined) return ''
-  const label = run.steps.length > 1 ? escapeXml(stepLabel(run, index)) : ''
-  const fork = index === run.fork ? run.forkWords : null
-  const diamond = fork === null ? '' : `<span class="fig-fork">${escapeXml(fork.mark)}</span> `
-  return [
-    label === '' ? '' : `<p class="fig-checks"><span>${label}</span> ${diamond}</p>`,
-    step.sentence === '' ? '' : `<p class="fig-say">${step.sentence}</p>`,
-    fork?.quote ? `<p class="fig-quote">${fork.quote}</p>` : '',
-    step.reason ? `<p class="fig-quote">${withNameFonts(escapeXml(step.reason))}</p>` : '',
-  ].join('')
+  if (run.steps[index] === undefined) return ''
+  const label = run.steps.length > 1 ? `<p class="fig-checks">${escapeXml(stepLabel(run, index))}</p>` : ''
+  return label + narrationHtml(run, index)
 }
 
-export function stepListHtml({ steps }: ShownRun): string {
-  const items = steps.slice(1).map(({ sentence }) => `<li>${sentence}</li>`)
-  return items.length < 2 ? '' : `<ol>${items.join('')}</ol>`
+/** Renders the opening sentence and the numbered steps, of which the picture shows `current`. */
+export function stepListHtml(run: ShownRun, current: number): string {
+  if (run.steps.length < 2) return storyHtml(run, 0)
+  const [opening, ...items] = run.steps.map((_, index) => {
+    const tag = index === 0 ? 'div' : 'li'
+    const look = index === run.violatedAt ? 'fig-step is-violation' : 'fig-step'
+    return `<${tag} class="${look}"${index === current ? ' aria-current="step"' : ''}>${narrationHtml(run, index)}</${tag}>`
+  })
+  return `${opening}<ol${items.length > MAX_UNSCROLLED ? ' class="is-long" tabindex="0"' : ''}>${items.join('')}</ol>`
+}
+
+function narrationHtml(run: ShownRun, index: number): string {
+  const { sentence, reason } = run.steps[index]!
+  const fork = index === run.fork ? run.forkWords : null
+  return [
+    sentence === '' ? '' : `<p class="fig-say">${sentence}</p>`,
+    fork === null ? '' : `<p class="fig-fork">${escapeXml(fork.mark)}</p>`,
+    fork?.quote ? `<p class="fig-quote">${fork.quote}</p>` : '',
+    reason ? `<p class="fig-quote">${withNameFonts(escapeXml(reason))}</p>` : '',
+  ].join('')
 }

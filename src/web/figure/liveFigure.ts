@@ -65,13 +65,21 @@ export class LiveFigure {
     this.showCaption = liveCaption(element.querySelector('figcaption'), Object.values(this.data.runs))
     this.body.before(this.panel.row)
     if (this.panel.grid !== null) this.part('.fig-paper').prepend(this.panel.grid)
+    this.part('.fig-steps').after(el('div', 'fig-story', el('div')))
+    this.part('.fig-steps').onclick = ({ target }) => {
+      const index = this.listedSteps.findIndex((step) => step.contains(target as Node))
+      if (index >= 0) this.transport.go(index)
+    }
     for (const live of ['.fig-verdicts > div', '.fig-story > div']) this.part(live).ariaLive = 'polite'
     if (this.data.controls.length > 0)
       reserveHeight(this.part('.fig-verdicts'), Object.values(this.data.runs).map(verdictsHtml))
     this.lecture = new Lecture(
       { element, address: () => address, startsOver: true },
       {
-        rewind: () => this.transport.go(0),
+        rewind: () => {
+          this.transport.go(0)
+          this.narrate(0)
+        },
         step: (by) => (this.player ? this.player.step(by) : this.transport.go(this.transport.index + by)),
       },
     )
@@ -100,11 +108,11 @@ export class LiveFigure {
     return { token, properties: violated, at: steps[this.transport.index]?.at ?? 'end' }
   }
 
-  /** Shows the step that matters in a setting, by default the author's. A reader's edited run stays as it is. */
-  restAt(setting = initialSetting(this.data.controls)): void {
+  /** Shows a setting, by default the author's, at `step` or else where it rests. A reader's edited run stays as it is. */
+  restAt(setting = initialSetting(this.data.controls), step?: number): void {
     if (!Object.hasOwn(this.data.runs, settingKey(setting)) || this.element.matches('.is-edited')) return
     this.panel.choose(setting)
-    this.transport.go(this.run.rest)
+    this.transport.go(step ?? this.run.rest)
   }
 
   pause(): void {
@@ -128,8 +136,9 @@ export class LiveFigure {
     this.part('.fig-verdicts > div').innerHTML = verdictsHtml(run)
     this.part('.fig-views').innerHTML = views
     this.part('.fig-commands > div').innerHTML = commands
-    this.fillFold('.fig-steps', stepListHtml(run))
-    this.fillFold('.fig-timeline', timeline)
+    this.part('.fig-steps').innerHTML = stepListHtml(run, index)
+    this.part('.fig-timeline').hidden = timeline === ''
+    this.part('.fig-timeline > div').innerHTML = timeline
     this.showStep(index)
     this.onRun()
   }
@@ -137,6 +146,10 @@ export class LiveFigure {
   private get recorded(): ShownRun {
     const run = this.data.runs[settingKey(this.panel.setting)]!
     return { ...run, panels: run.panels ?? this.written }
+  }
+
+  private get listedSteps(): HTMLElement[] {
+    return [...this.body.querySelectorAll<HTMLElement>('.fig-step')]
   }
 
   private part(selector: string): HTMLElement {
@@ -158,12 +171,20 @@ export class LiveFigure {
     const story = this.part('.fig-story')
     const transport = new Transport(run, (index, previous) => this.showStep(index, previous), start)
     reserveHeight(story, run.steps.length < 2 ? [] : run.steps.map((_, index) => storyHtml(run, index)))
-    story.before(transport.element)
+    this.part('.fig-steps').before(transport.element)
     return transport
   }
 
-  private showStep(index: number, previous = index): void {
+  private narrate(index: number): void {
     this.part('.fig-story > div').innerHTML = storyHtml(this.run, index)
+    const steps = this.listedSteps
+    for (const [i, step] of steps.entries()) step.ariaCurrent = i === index ? 'step' : null
+    const list = steps[index]?.closest('.is-long')
+    list?.scrollTo({ top: steps[index]!.offsetTop - list.clientHeight / 3 })
+  }
+
+  private showStep(index: number, previous = index): void {
+    this.narrate(index)
     this.part('.fig-picture').ariaLabel = pictureWords(this.run, index)
     this.algorithm?.show(this.run, index)
     if (this.draw === null) {
@@ -207,11 +228,6 @@ export class LiveFigure {
       toggle.ariaExpanded = String(fold.open)
     }
     return toggle
-  }
-
-  private fillFold(selector: string, html: string): void {
-    this.part(selector).hidden = html === ''
-    this.part(`${selector} > div`).innerHTML = html
   }
 }
 

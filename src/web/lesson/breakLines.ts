@@ -35,7 +35,7 @@ function showQuestion(question: HTMLElement): void {
   target.querySelector<HTMLElement>('summary, button')?.focus({ preventScroll: true })
 }
 
-/** Borrows the figure from its place on the page, and gives it back as it was. */
+/** Borrows the figure from its place on the page, shows its first step, and gives it back as it was. */
 function openAtCard(figure: LiveFigure, link: HTMLElement): void {
   const { element, setting } = figure
   const gap = el('div', 'fig-gap')
@@ -47,6 +47,6 @@ function openAtCard(figure: LiveFigure, link: HTMLElement): void {
   })
   element.replaceWith(gap)
   body.append(element)
-  figure.restAt(link.dataset['setting']!.split(' ').filter(Boolean))
+  figure.restAt(link.dataset['setting']!.split(' ').filter(Boolean), 1)
   figure.body.focus({ preventScroll: true })
 }
