@@ -62,6 +62,7 @@ export function PuzzleScreen(props: PuzzleProps) {
   const room = useRoom(isTyping ? promptBarHeight(size) : 0, isFull)
   const game = usePuzzleGame(props.opening, props.play, () => setTyping(false))
   const { position } = game
+  const hasPar = position.done && position.par !== null
 
   const mark = useState<Piece | null>(null)
   const board = useBoard({
@@ -100,7 +101,9 @@ export function PuzzleScreen(props: PuzzleProps) {
       isFull={isFull}
       status={toned(position.done ? 'good' : 'plain', position.score)}
       progress={stepProgress(position, room.width)}
-      below={isTyping ? '' : (board.caption ?? '')}
+      below={
+        isTyping ? '' : hasPar ? t('Par is the length of the shortest solution.') : (board.caption ?? '')
+      }
       keys={isTyping ? KEYS.prompt : footerKeys(state)}
       notice={notice}
       bar={promptBar}
@@ -253,9 +256,9 @@ function footerKeys({ game, board, hasHint }: PuzzleState): readonly Binding[] {
   })
 }
 
-/** Draws the steps taken, out of the limit or else the par. */
-function stepProgress({ steps, limit, par }: PuzzlePosition, width: number): Line {
-  const length = Math.max(steps, limit ?? par ?? 0)
+/** Draws the steps taken, out of the limit. Without one, an unsolved puzzle has one more step to take. */
+function stepProgress({ steps, limit, done }: PuzzlePosition, width: number): Line {
+  const length = Math.max(steps, limit ?? steps + Number(!done))
   const marks = Array.from({ length }, (_, i) => (i < steps ? 'done' : 'open'))
   return progressLine(marks, null, width)
 }

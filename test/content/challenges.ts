@@ -5,13 +5,16 @@ import { type ChallengeCell, cellsOf } from '../../src/lessons/format/lesson.ts'
 import { challengeJudge, challengePuzzle } from '../../src/lessons/notebook/puzzle/challengePuzzle.ts'
 import { openPuzzle } from '../../src/lessons/notebook/puzzle/openPuzzle.ts'
 
-export const CHALLENGES = readLessons().lessons.flatMap((lesson) =>
+const { lessons } = readLessons()
+
+export const CHALLENGES = lessons.flatMap((lesson) =>
   cellsOf(lesson).flatMap((cell) =>
     cell.kind === 'challenge' ? [[`${lesson.number} ${cell.id}`, cell] as const] : [],
   ),
 )
 
 export function opened(cell: ChallengeCell) {
-  const [session, puzzle] = [newSession(), challengePuzzle(cell)]
+  const lesson = lessons.find((one) => cellsOf(one).includes(cell))!
+  const [session, puzzle] = [newSession(), challengePuzzle(cell, lesson)]
   return { session, puzzle, positionAfter: openPuzzle(session, puzzle, challengeJudge(cell)) }
 }

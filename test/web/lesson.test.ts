@@ -21,7 +21,7 @@ async function openCommands(cell: Locator): Promise<void> {
 
 /** Returns all that a figure says about its run. */
 async function outputOf(cell: Locator): Promise<string> {
-  const texts = await cell.locator('.fig-verdicts, .fig-story, .fig-views, .fig-timeline').allTextContents()
+  const texts = await cell.locator('.fig-verdicts, .fig-steps, .fig-views, .fig-timeline').allTextContents()
   return [await cell.locator('.fig-picture').getAttribute('aria-label'), ...texts].join('')
 }
 
@@ -115,8 +115,8 @@ test('a puzzle is solved by tapping on a phone, and its link shows the solution 
     await page.locator('.puzzle[aria-busy=false]').waitFor()
   }
   await tap('Play the challenge')
-  expect(await challenge.innerText()).toMatch(/Leave a participant blocked[\s\S]*0 of 4 steps · par 3/)
-  expect(await challenge.innerText()).not.toMatch(/NonBlocking|two-phase-commit|request client/)
+  expect(await challenge.innerText()).toMatch(/Leave a participant blocked[\s\S]*0 of 4 steps/)
+  expect(await challenge.innerText()).not.toMatch(/\bpar\b|NonBlocking|two-phase-commit|request client/)
   await tap('Deliver “begin” from client to tm')
   expect(await page.getByRole('group', { name: 'rm1' }).innerText()).toMatch(/prepare\s+from tm/)
   expect(await seriousViolations(page)).toEqual([])
@@ -166,11 +166,12 @@ test('cells run in any order, and print what the export recorded', async () => {
     const cell = page.locator(`#run-${id}`)
     const recorded = await outputOf(cell)
     expect(recorded.trim()).not.toBe('Timeline')
-    await cell.locator('.fig-views, [aria-live], .fig-timeline > div').evaluateAll((parts) => {
+    await cell.locator('.fig-views, .fig-steps, [aria-live], .fig-timeline > div').evaluateAll((parts) => {
       for (const part of parts) part.replaceChildren()
     })
     expect((await run(cell)).replace(/\s/g, ''), id).toBe(recorded.replace(/\s/g, ''))
   }
+  await page.getByText('Show the answer').last().click()
   const lab = page.locator('#run-real')
   expect(await lab.innerText()).toMatch(/Redis 7.0.15.*recorded zeppelin/s)
   expect(await lab.getByRole('button').count()).toBe(0)
@@ -261,5 +262,5 @@ test('without JavaScript, a lesson has its output and folds, and no dead buttons
   const page = await site.open(LESSON, { javaScriptEnabled: false })
   expect(await page.locator('main button').count()).toBe(0)
   await page.getByText('Never', { exact: true }).click()
-  expect(await page.locator('main').innerText()).toMatch(/Step \d+ of \d+.*A zeppelin would say so/s)
+  expect(await page.locator('main').innerText()).toMatch(/tm receives.*A zeppelin would say so/s)
 })

@@ -122,7 +122,7 @@ test('keeps the same folds open after a save, although the page removes those of
   await expect.poll(() => textOf('02-tickets.html'), { timeout: 30_000 }).toContain('First draft.')
   const page = await site.open('02-tickets.html', {}, preview.address)
   await page.locator('.lesson-progress').waitFor()
-  await page.getByText('Show the answer and continue').last().click()
+  await page.getByText('Show the answer').last().click()
   await page.locator('summary', { hasText: /^C$/ }).click()
   const opened = () => page.locator('main details[open] > summary').allTextContents()
   const before = await opened()

@@ -6,19 +6,21 @@ import type { ChallengeCell } from '../../../src/lessons/format/lesson.ts'
 import { commandLines } from './cellOutput.ts'
 import { type CellLines, type CellProps, indent, titleLine } from './cellParts.ts'
 
-/** Plain text has no board, so it lists the setup instead. */
 export function challengeLines(cell: ChallengeCell, props: CellProps, width: number): CellLines {
-  const { goal, ranBefore, isPlain, showsCommands } = props
-  const status =
-    goal === null
-      ? plain(tn(cell.steps, 'in at most {n} step', 'in at most {n} steps'))
-      : goal.done
-        ? toned('good', tn(goal.steps, 'Solved in {n} step.', 'Solved in {n} steps.'))
-        : plain(t('{steps} of {max} steps', { steps: goal.steps, max: cell.steps }))
+  const { goal, ranBefore, showsCommands } = props
+  const status = goal?.done
+    ? toned('good', tn(goal.steps, 'Solved in {n} step.', 'Solved in {n} steps.'))
+    : plain(stepWords(cell, goal?.steps))
   const lines = [
     titleLine(goal?.done === true || ranBefore ? '✓' : '', 'good', t('Challenge'), status, width),
     ...indent(renderMarkdown(cell.says, width - 2)),
-    ...(isPlain || showsCommands ? cell.commands.flatMap(({ text }) => commandLines(text, width)) : []),
+    ...(showsCommands ? cell.commands.flatMap(({ text }) => commandLines(text, width)) : []),
   ]
   return { lines, resultAt: 0 }
+}
+
+/** `steps` is undefined until the learner has begun. */
+function stepWords({ steps: max, isUnlimited }: ChallengeCell, steps: number | undefined): string {
+  if (steps === undefined) return isUnlimited ? '' : tn(max, 'in at most {n} step', 'in at most {n} steps')
+  return isUnlimited ? tn(steps, '{n} step', '{n} steps') : t('{steps} of {max} steps', { steps, max })
 }

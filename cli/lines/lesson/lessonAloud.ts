@@ -134,12 +134,14 @@ function cellAloud(cell: Cell, notebook: Notebook, width: number, showsCommands:
     case 'challenge': {
       return [
         ...wrapForSpeech(
-          tn(
-            cell.steps,
-            'Challenge: break {property} in at most {n} step.',
-            'Challenge: break {property} in at most {n} steps.',
-            { property: cell.property },
-          ),
+          cell.isUnlimited
+            ? t('Challenge: break {property}.', { property: cell.property })
+            : tn(
+                cell.steps,
+                'Challenge: break {property} in at most {n} step.',
+                'Challenge: break {property} in at most {n} steps.',
+                { property: cell.property },
+              ),
           width,
         ),
         ...markdownForScreenReader(cell.says, width).slice(0, -1),

@@ -100,7 +100,9 @@ export function sourceBlocks(cell: Cell, width: number): readonly Block[] {
         words(
           toned(
             'strong',
-            t('Break {property} in at most {n} steps', { property: cell.property, n: cell.steps }),
+            cell.isUnlimited
+              ? t('Challenge')
+              : t('Break {property} in at most {n} steps', { property: cell.property, n: cell.steps }),
           ),
           width,
         ),

@@ -17,7 +17,7 @@ type Notes = Pick<LessonModel, 'lesson' | 'typed' | 'reveal' | 'setMoves'>
 /** Throws `LineProblem` if the setup fails. With `types`, the prompt is open. */
 export function challengeScreen(model: Notes, cell: ChallengeCell, types: boolean): ReactElement {
   const session = newSession()
-  const puzzle = challengePuzzle(cell)
+  const puzzle = challengePuzzle(cell, model.lesson)
   const positionAfter = openPuzzle(session, puzzle, challengeJudge(cell))
   const play = (lines: readonly string[]): PuzzlePosition => {
     const position = positionAfter(lines)

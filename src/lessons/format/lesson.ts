@@ -226,6 +226,8 @@ export interface ChallengeCell extends CellBase {
   readonly commands: readonly { readonly text: string; readonly line: number }[]
   readonly property: string
   readonly steps: number
+  /** Set by `limit=no`: a solution of any length counts, and `steps` bounds only the author's. */
+  readonly isUnlimited?: boolean
   /** A reference solution, which the tests run and the learner can ask for. */
   readonly solution: readonly string[]
   /** The author's hints, in order. Without any, `hintsOf` derives hints from the solution. */

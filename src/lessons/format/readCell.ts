@@ -81,8 +81,10 @@ export function readCell(lang: string, text: string, line: number, position: num
   const [kind, ...words] = lang.trim().split(/^lab\s/.test(lang) ? OUTSIDE_QUOTES : /\s+/)
   const info = infoOf(words)
   const id = info.get('id') ?? `cell-${position}`
-  // A prediction's settings must not outdate the learner's saved answer.
-  const source = [...words.filter((word) => !/^(?:id|review|shuffle|preview)=/.test(word)), text].join('\n')
+  // These settings must not outdate the learner's saved answer.
+  const source = [...words.filter((word) => !/^(?:id|review|shuffle|limit|preview)=/.test(word)), text].join(
+    '\n',
+  )
   switch (kind) {
     case 'scenario':
       return { ...runCell(kind, id, text, line), ...eventsOf(info.get('occurs')) }
@@ -304,6 +306,7 @@ function challengeOf(
     commands,
     property,
     steps,
+    ...(info.get('limit') === 'no' && { isUnlimited: true }),
     solution: [],
     ...(hints.length > 0 && { hints }),
     ...(moves.length > 0 && { moves }),

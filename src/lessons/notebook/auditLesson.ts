@@ -151,6 +151,8 @@ export function challengeIssues(lesson: Lesson, notebook: Notebook): readonly Le
       )
     }
     const state = notebook.challengeState()
+    if (state?.done === true && state.steps > cell.steps)
+      return issue(`its solution takes ${state.steps} steps`, 'correct the solution, or property= and steps=')
     return state?.done === true
       ? []
       : issue(

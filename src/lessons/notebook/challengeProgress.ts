@@ -15,7 +15,7 @@ const STANDINGS = { held: 'holds', gaveUp: 'is undecided', broken: 'was violated
 
 /** Counts the steps from position `start` to the first violation, or to the end if there is none. */
 export function challengeProgress(cell: ChallengeCell, session: Session, start: number): ChallengeState {
-  const { property, steps: limit } = cell
+  const { property, steps: limit, isUnlimited } = cell
   const { model, worlds, moments } = session.current
   const end = moments.length
   const stepsTo = (at: number): number =>
@@ -31,12 +31,17 @@ export function challengeProgress(cell: ChallengeCell, session: Session, start: 
     return verdicts.get(state)!.isBroken
   }
 
+  const solvedIn = (steps: number): ChallengeState => ({
+    steps,
+    done: true,
+    says: `done: ${property} is violated after ${steps} steps`,
+  })
+
+  // An invariant is cheap to check, and may hold again by the end of the run.
+  const checksEveryStep = isUnlimited && judged.judge.kind === 'always'
   let at = Math.min(start, end)
-  for (; at <= end && stepsTo(at) <= limit; at++)
-    if (isBrokenAt(at)) {
-      const steps = stepsTo(at)
-      return { steps, done: true, says: `done: ${property} is violated after ${steps} steps` }
-    }
+  for (; at <= end && (checksEveryStep || stepsTo(at) <= limit); at++)
+    if (isBrokenAt(at)) return solvedIn(stepsTo(at))
   if (!isBrokenAt(end)) {
     const steps = stepsTo(end)
     const now = STANDINGS[judgeSoFar(session.current, judged).kind]
@@ -44,6 +49,7 @@ export function challengeProgress(cell: ChallengeCell, session: Session, start: 
   }
   // Beyond the limit the run may be long, so bisect it.
   const steps = stepsTo(lowerBound([...moments.keys()], (position) => !isBrokenAt(position), at))
+  if (isUnlimited) return solvedIn(steps)
   return {
     steps,
     done: false,

@@ -189,7 +189,10 @@ function predictText(cell: PredictCell, { isTaskSheet }: ExportInput): string {
 }
 
 function challengeText(cell: ChallengeCell, { isTaskSheet }: ExportInput): string {
-  const goal = `**${t('Challenge: break {property} in at most {n} steps.', { property: cell.property, n: cell.steps })}** ${proseMarkdown(cell.says)}`
+  const title = cell.isUnlimited
+    ? t('Challenge: break {property}.', { property: cell.property })
+    : t('Challenge: break {property} in at most {n} steps.', { property: cell.property, n: cell.steps })
+  const goal = `**${title}** ${proseMarkdown(cell.says)}`
   const setup = cell.commands.length === 0 ? [] : [fenceCode(commandsText(cell.commands))]
   const solution = `<details><summary>${t('One solution')}</summary>\n\n${fenceCode(cell.solution.map((line) => `> ${line}`).join('\n'))}\n\n</details>`
   return [goal, ...setup, ...(isTaskSheet === true ? [] : [solution])].join('\n\n')

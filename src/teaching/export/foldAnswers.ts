@@ -1,4 +1,4 @@
-/** Folds everything that could answer a prediction: up to the end of the section that shows its outcome. */
+/** Folds everything that could answer a prediction or a challenge: up to the end of the section that shows its outcome. */
 
 import { t } from '../../core/base/language.ts'
 import type { Cell } from '../../lessons/format/lesson.ts'
@@ -29,7 +29,8 @@ const BOUNDARY = /(?=<h[1-6] |<\/?(?:details|blockquote|ul|ol)\b)|(?<=<\/h[1-6]>
  * Returns the HTML of the parts. A fold ends with its section, or with the author's own fold around it, but a
  * heading doesn't end it before the prediction's figure, or after only a card. A later prediction in the same
  * section is inside the fold, because it usually builds on the answer. If a heading directly follows the
- * prediction, the answer is in that section, so the fold begins below the heading.
+ * prediction, the answer is in that section, so the fold begins below the heading. A challenge folds only the
+ * rest of its own section.
  */
 export function foldAnswers(parts: readonly RenderedPart[]): readonly string[] {
   const folds: Fold[] = []
@@ -52,12 +53,13 @@ export function foldAnswers(parts: readonly RenderedPart[]): readonly string[] {
       })
     if (!isCard) for (const fold of folds) fold.isEmpty = false
     if (prediction === null) return ''
-    return `<details class="answer"><summary>${fill(t('Show the answer and continue'))}</summary>\n`
+    return `<details class="answer"><summary>${fill(t('Show the answer'))}</summary>\n`
   }
   const prose = (piece: string, index: number): string => {
     if (piece.trim() === '') return piece
     const level = Number(/^<h([1-6]) /.exec(piece)?.[1] ?? 0)
     if (level > 0) {
+      if (asked?.kind === 'challenge') asked = null
       levels[levels.length - 1] = level
       const end = close((fold) => fold.level >= level && index > fold.through && !fold.isEmpty)
       for (const fold of folds) if (fold.depth === levels.length) fold.level = Math.min(fold.level, level)
@@ -79,9 +81,10 @@ export function foldAnswers(parts: readonly RenderedPart[]): readonly string[] {
         .split(BOUNDARY)
         .map((piece) => prose(piece, index))
         .join('')
-    if (part.kind !== 'predict') return open(part.kind === 'algorithm') + part.html
-    asked = part
-    return part.html
+    const isNextPrediction = part.kind === 'predict' && asked?.kind !== 'challenge'
+    const start = isNextPrediction ? '' : open(part.kind === 'algorithm')
+    if (part.kind === 'predict' || part.kind === 'challenge') asked = part
+    return start + part.html
   })
   return [...html, '</details>'.repeat(folds.length)]
 }

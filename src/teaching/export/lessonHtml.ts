@@ -7,7 +7,7 @@ import { escapeXml } from '../../core/draw/svg/svgParts.ts'
 import { breakingFigures } from '../../lessons/format/algorithm/breakingFigures.ts'
 import { answerEnd } from '../../lessons/format/answerEnd.ts'
 import { currentCourse, lessonNumber } from '../../lessons/format/currentCourse.ts'
-import { citedEvidence } from '../../lessons/format/evidence.ts'
+import { citedEvidence, withoutEvidence } from '../../lessons/format/evidence.ts'
 import { settingKey } from '../../lessons/format/figure/controls.ts'
 import { figureNumbers } from '../../lessons/format/figure/figureNumbers.ts'
 import {
@@ -18,10 +18,12 @@ import {
   cellsOf,
   isRun,
   type LabCell,
+  type Lesson,
   type PredictCell,
   type QuestionCell,
 } from '../../lessons/format/lesson.ts'
 import { lessonFacts, shownSources } from '../../lessons/format/lessonFacts.ts'
+import { takeawaysOf } from '../../lessons/format/mainLine.ts'
 import { answerPointer, modelAnswer } from '../../lessons/format/modelAnswer.ts'
 import { shownOptions } from '../../lessons/format/optionOrder.ts'
 import { shownParts } from '../../lessons/format/outline.ts'
@@ -37,8 +39,8 @@ import { figureHtml, previewHtml } from './figureHtml.ts'
 import { foldAnswers, type RenderedPart } from './foldAnswers.ts'
 
 interface LessonOptions {
-  /** Renders a reference to an exercise. */
-  readonly exercise?: (id: string) => string
+  /** The links to what comes next. The takeaways' interview questions, the evidence and the sources follow them. */
+  readonly ending?: string
   /** Whether the verdicts of claims, and the runs and prose that follow a prediction, are folded. */
   readonly answers?: 'open' | 'folded'
   /** Links terms to the glossary, which only the website has. */
@@ -49,7 +51,7 @@ interface LessonOptions {
 export function lessonHtml(
   input: ExportInput,
   writer: HtmlWriter,
-  { exercise = (id) => `<code>${escapeXml(id)}</code>`, answers = 'open', markTerms }: LessonOptions = {},
+  { ending, answers = 'open', markTerms }: LessonOptions = {},
 ): readonly string[] {
   const { lesson } = input
   const isFolded = answers === 'folded' && input.isTaskSheet !== true
@@ -60,6 +62,7 @@ export function lessonHtml(
     const html = cellHtml(part.cell, input, writer, isFolded)
     return { kind: part.cell.kind, html, figure: end?.kind === 'cell' ? end.index : undefined }
   })
+  const render: typeof foldAnswers = isFolded ? foldAnswers : (all) => all.map(({ html }) => html)
   const { labels, notes } = lessonFacts(lesson)
   const place = lesson.isNotebook ? [] : [`${currentCourse().title} ${lessonNumber(lesson)}`]
   const byline = [...place, ...labels].join(' · ')
@@ -71,12 +74,9 @@ export function lessonHtml(
     `<h1>${escapeXml(lesson.title)}</h1>`,
     `<p class="facts">${[byline, ...notes].map(escapeXml).join('<br>')}</p>`,
     '</header>',
-    ...(isFolded ? foldAnswers(parts) : parts.map(({ html }) => html)),
-    ...(lesson.exercises.length === 0
-      ? []
-      : [
-          `<p class="facts">${fill(t('Exercise: {title}'), { title: lesson.exercises.map(exercise).join(', ') })}</p>`,
-        ]),
+    ...(ending === undefined
+      ? [...render(parts), ...exerciseLine(lesson)]
+      : aroundEnding(lesson, parts, ending, render)),
     ...(sources === ''
       ? []
       : [
@@ -85,6 +85,36 @@ export function lessonHtml(
           `<ol class="sources">\n${sources}\n</ol>`,
           '</section>',
         ]),
+  ]
+}
+
+function exerciseLine({ exercises }: Lesson): string[] {
+  const title = exercises.map((id) => `<code>${escapeXml(id)}</code>`).join(', ')
+  return title === '' ? [] : [`<p class="facts">${fill(t('Exercise: {title}'), { title })}</p>`]
+}
+
+/** The text and the evidence are rendered apart, so that no answer's fold reaches over the ending. */
+function aroundEnding(
+  lesson: Lesson,
+  parts: readonly RenderedPart[],
+  ending: string,
+  render: typeof foldAnswers,
+): string[] {
+  const questions = takeawaysOf(lesson).flatMap(({ index, folds }) =>
+    folds === 0 && parts[index]!.kind === 'question' ? parts[index]! : [],
+  )
+  const evidenceAt = withoutEvidence(lesson).parts.length
+  // A prediction refers to its figure by index, so the other parts leave a blank.
+  const only = (isKept: (part: RenderedPart, index: number) => boolean): readonly string[] =>
+    render(parts.map((part, i) => (isKept(part, i) ? part : { kind: 'prose', html: '' }))).filter(Boolean)
+  const summary = `<summary>${fill(t('Interview questions ({n})', { n: questions.length }))}</summary>`
+  return [
+    ...only((part, i) => i < evidenceAt && !questions.includes(part)),
+    ending,
+    ...(questions.length === 0
+      ? []
+      : [`<details class="interview">${summary}`, ...questions.map(({ html }) => html), '</details>']),
+    ...only((_, i) => i >= evidenceAt),
   ]
 }
 
@@ -185,9 +215,12 @@ function verdictHtml(cell: ClaimCell, input: ExportInput, prose: HtmlWriter['pro
 }
 
 function challengeHtml(cell: ChallengeCell, { isTaskSheet }: ExportInput, { prose }: HtmlWriter): string {
+  const title = cell.isUnlimited
+    ? t('Challenge')
+    : tn(cell.steps, 'Challenge: at most {n} step', 'Challenge: at most {n} steps')
   const solution = commandsHtml(cell.solution.map((text) => ({ text })))
   return [
-    `<section class="challenge"><p class="kind">${escapeXml(tn(cell.steps, 'Challenge: at most {n} step', 'Challenge: at most {n} steps'))}</p>`,
+    `<section class="challenge"><p class="kind">${escapeXml(title)}</p>`,
     prose(cell.says),
     `<details${isTaskSheet === true ? ' open' : ''}><summary>${fill(t('setup'))}</summary>`,
     commandsHtml(cell.commands),

@@ -72,7 +72,7 @@ export function liveLesson(input: ExportInput, writer: HtmlWriter, withheld: rea
     .filter((cell) => cell.kind === 'challenge')
     .map((cell): LiveChallenge | null => {
       if (!isPublished(clustersIn(bareCell(cell)!))) return null
-      const [{ property }, puzzle] = [cell, challengePuzzle(cell)]
+      const [{ property }, puzzle] = [cell, challengePuzzle(cell, input.lesson)]
       if (isSheet) return { id: idOf(cell), hints: [], property, puzzle: { ...puzzle, solution: [] } }
       return { id: cell.id, hints: hintsOf(cell).map(writer.inline), property, puzzle }
     })
@@ -111,9 +111,20 @@ function bareCell(cell: Cell): Cell | null {
     case 'algorithm':
       return { kind: 'algorithm', id, line, source: '', algorithm: cell.algorithm, expected: null }
     case 'challenge': {
-      const { commands, property, steps } = cell
+      const { commands, property, steps, isUnlimited = false } = cell
       const setup = commands.map(({ text }) => text).join('\n')
-      return { kind: 'challenge', id, line, source: setup, says: '', commands, property, steps, solution: [] }
+      return {
+        kind: 'challenge',
+        id,
+        line,
+        source: setup,
+        says: '',
+        commands,
+        property,
+        steps,
+        isUnlimited,
+        solution: [],
+      }
     }
     default:
       return null

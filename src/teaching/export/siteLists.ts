@@ -121,7 +121,7 @@ export function pathsHtml({ paths, incidents = [] }: SiteCourse): readonly strin
       `<p>${escapeXml(goal)}</p>`,
       `<p class="facts">${fill(t('{size}. To follow it in the terminal: {command}', { size: digest === undefined ? sizeOf(lessons) : t('Selected sections of these lessons, in {n} hours', { n: digest.minutes / 60 }) }), { command: command(`path ${id}`) })}</p>`,
       ...(digest === undefined ? [] : [`<p>${escapeXml(t(digest.omits))}</p>`]),
-      `<ul class="map">\n${lessons.map((lesson) => `<li>${linkToLesson(lesson)}${hasIncidents ? incidentsOf(lesson) : ''}${topicHtml(lesson, digest?.topics)}</li>`).join('\n')}\n</ul>`,
+      `<ul class="map" data-path="${escapeXml(id)}">\n${lessons.map((lesson) => `<li>${linkToLesson(lesson)}${hasIncidents ? incidentsOf(lesson) : ''}${topicHtml(lesson, digest?.topics)}</li>`).join('\n')}\n</ul>`,
     ]),
   ]
 }

@@ -7,6 +7,7 @@ import { EMBEDDED } from '../lecture/embedding.ts'
 import { PuzzleView } from '../puzzle/puzzleView.ts'
 import type { LessonRecord } from './lessonRecord.ts'
 import { openPlayer } from './openPlayer.ts'
+import { liftVeil } from './veils.ts'
 import { WORDS } from './words.ts'
 
 /** Replaces the element `start`. A `shared` token plays in front of the board, and earns the reader nothing. */
@@ -20,6 +21,7 @@ export async function openChallenge(
   // A kernel of its own, so that a move never waits for a cell's search.
   const kernel = new Kernel(lesson)
   const { solution } = puzzle
+  const section = start.closest('.challenge')!
   const play = async (lines: readonly string[]): Promise<PuzzlePosition> => {
     const position = await kernel.ask(
       'challenge',
@@ -28,8 +30,9 @@ export async function openChallenge(
     )
     await record.save((work) => ({ moves: { ...work.moves, [id]: position.moves } }))
     const isRevealed = lines === solution && !record.progress.done.includes(id)
-    if (position.done)
-      await record.finish(id, ({ revealed = [] }) => (isRevealed ? { revealed: [...revealed, id] } : {}))
+    if (!position.done) return position
+    liftVeil(section)
+    await record.finish(id, ({ revealed = [] }) => (isRevealed ? { revealed: [...revealed, id] } : {}))
     return position
   }
   const watch = (token: string): Promise<void> =>
@@ -39,7 +42,7 @@ export async function openChallenge(
     hints,
     solution,
     address: `?embed=challenge-${encodeURIComponent(id)}`,
-    goal: start.closest('.challenge')?.querySelector('strong')?.textContent,
+    goal: section.querySelector('strong')?.textContent,
     linkTo: ({ token }) => new URL(`${location.pathname}#solution:${id}:${token}`, location.href).href,
     watch: ({ token }) => watch(token),
   })

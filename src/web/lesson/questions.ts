@@ -3,15 +3,10 @@ import { t } from '../../core/base/language.ts'
 import { JUDGMENTS, type Judgment, judgmentFor } from '../../lessons/notebook/judgments.ts'
 import { button, el } from '../page/element.ts'
 import type { LessonRecord } from './lessonRecord.ts'
+import { liftVeil } from './veils.ts'
 import { WORDS } from './words.ts'
 
-/** `continuation` is the fold that hides what follows the prediction. */
-export function askPrediction(
-  section: HTMLElement,
-  id: string,
-  continuation: HTMLDetailsElement | null,
-  record: LessonRecord,
-): void {
+export function askPrediction(section: HTMLElement, id: string, record: LessonRecord): void {
   // Answers are stored by their written position, which a shuffled option carries.
   const items = [...section.querySelectorAll<HTMLElement>(':scope > ol:last-of-type > li')].sort(
     (a, b) => Number(a.dataset['option'] ?? 0) - Number(b.dataset['option'] ?? 0),
@@ -45,9 +40,7 @@ export function askPrediction(
       reason.hidden = i !== index && !isRight
       item.className = isRight ? 'is-right' : i === index ? 'is-wrong' : ''
     }
-    if (continuation === null) return
-    continuation.open = true
-    continuation.classList.add('is-answered')
+    liftVeil(section)
   }
   const earlier = record.progress.chosen[id]
   if (earlier !== undefined && earlier < options.length) reveal(earlier)
@@ -86,7 +79,7 @@ export function askClaim(section: HTMLElement, id: string, record: LessonRecord)
 
 /** If a question is in an optional part, lets review ask it once the reader has opened that part. */
 export function recordWhenOpened(section: HTMLElement, id: string, record: LessonRecord): void {
-  const part = section.closest<HTMLDetailsElement>('details:not(.answer)')
+  const part = section.closest<HTMLDetailsElement>('details:not(.answer, .interview)')
   const recordIfOpen = (): void => {
     if (part?.open) void record.open(id)
   }

@@ -2,6 +2,7 @@
 import { ownValue } from '../../core/base/ownValue.ts'
 import type { Progress } from '../../learner/workspace/progress.ts'
 import { CourseStorage } from '../storage/courseStorage.ts'
+import { watchPathLists } from './followedPath.ts'
 import { foldUnits, pageOf, showProgress } from './mapProgress.ts'
 import { WORDS } from './words.ts'
 
@@ -14,6 +15,7 @@ export async function mount(sidebar: HTMLElement): Promise<void> {
     markLinks(progress, stages)
     if (map !== null) showProgress(map, progress)
   }
+  watchPathLists()
   storage.onChange(mark)
   // The Back button may restore the page as it was.
   addEventListener('pageshow', ({ persisted }) => persisted && void mark())

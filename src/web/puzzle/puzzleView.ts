@@ -3,11 +3,13 @@ import { messageOf } from '../../core/base/errors.ts'
 import { followSolution } from '../../lessons/notebook/puzzle/followSolution.ts'
 import type { PuzzlePosition } from '../../lessons/notebook/puzzle/puzzle.ts'
 import { solvedWords, verdictWords } from '../../lessons/notebook/puzzle/solvedWords.ts'
+import { SPACE_TIME_WIDTHS } from '../../teaching/html/figure/spaceTimeHtml.ts'
 import { type Survey, surveyScenes } from '../../teaching/html/figure/stage/survey.ts'
 import { Lecture } from '../lecture/lecture.ts'
 import { outputOf } from '../lesson/outputOf.ts'
 import { button, el, fill } from '../page/element.ts'
-import { stations } from './stations.ts'
+import { diagramHtml } from './diagramHtml.ts'
+import { stations, tileWidth } from './stations.ts'
 import { WORDS } from './words.ts'
 import './puzzle.css'
 
@@ -41,6 +43,8 @@ export class PuzzleView {
   /** A tap during a move would belong to the previous position, so it is ignored. */
   private isBusy = false
   private readonly cluster = el('div', { className: 'pz-cluster', tabIndex: -1 })
+  /** The status and the list of steps say the same in words. */
+  private readonly diagram = el('div', { className: 'sd', ariaHidden: 'true' })
   private readonly status = el('div', { className: 'pz-status', role: 'status' })
   private readonly legend = el('small', { className: 'pz-legend', hidden: true }, WORDS.terms)
   private readonly below = el('div', { className: 'pz-below', hidden: true, ariaHidden: 'true' }, WORDS.below)
@@ -66,7 +70,7 @@ export class PuzzleView {
         'div',
         'pz-game',
         el('div', 'pz-head', host.goal !== undefined && el('b', {}, host.goal), this.status),
-        el('div', 'pz-board', this.cluster, this.below),
+        el('div', 'pz-board', this.diagram, this.cluster, this.below),
         this.legend,
         el('div', 'pz-bar', this.hints, this.tools, this.sharing, this.lecture.tools),
       ),
@@ -109,7 +113,8 @@ export class PuzzleView {
     this.position = position
     this.survey = surveyScenes([before, scene], this.survey)
     this.element.classList.toggle('is-solved', done)
-    fill(this.cluster, ...stations(position, this.survey, (line) => this.play([...moves, line])))
+    const tile = this.showDiagram(position)
+    fill(this.cluster, ...stations(position, this.survey, tile, (line) => this.play([...moves, line])))
     // Nothing shrinks during a game, so that the next tap finds things where they were.
     if (isPlaying && heights.length === this.cluster.children.length)
       for (const [i, station] of [...this.cluster.children].entries())
@@ -135,6 +140,18 @@ export class PuzzleView {
     if (hasJustWon) this.element.scrollIntoView({ block: 'start' })
   }
 
+  /** Returns the width of a tile. */
+  private showDiagram(position: PuzzlePosition): number {
+    const lanes = position.diagram?.lanes.length ?? 0
+    this.element.classList.toggle('has-diagram', lanes > 0)
+    this.element.style.setProperty('--lanes', String(lanes))
+    const width = this.diagram.clientWidth || SPACE_TIME_WIDTHS.narrow
+    this.diagram.innerHTML = diagramHtml(position, width)
+    const tile = tileWidth(width, lanes)
+    this.element.style.setProperty('--tile', `${tile}px`)
+    return tile
+  }
+
   private showTools(position: PuzzlePosition): void {
     const { moves, done, score } = position
     const { hints, solution, linkTo, watch } = this.host
@@ -152,7 +169,7 @@ export class PuzzleView {
     const report = (error: unknown): void => fill(this.sharing, messageOf(error))
     fill(
       this.tools,
-      el('span', {}, score, !done && position.par !== null && el('small', {}, WORDS.par)),
+      el('span', {}, score, done && position.par !== null && el('small', {}, WORDS.par)),
       back(WORDS.undo, moves.slice(0, -1)),
       back(WORDS.startOver, []),
       !done && hint !== undefined && button(WORDS.hint, giveHint),

@@ -8,14 +8,21 @@ import { tileShape } from '../../teaching/html/figure/stage/tileShape.ts'
 import { button, el } from '../page/element.ts'
 import { WORDS } from './words.ts'
 
-/** The narrowest column in the stylesheet. */
-const TILE_WIDTH = 140
+/** In pixels. The gap is the stylesheet's. */
+const TILE = { usual: 140, narrowest: 100, gap: 8 }
+
+/** Tiles shrink if that lets each stand under its lifeline. Otherwise they wrap. */
+export function tileWidth(boardWidth: number, lanes: number): number {
+  const room = Math.floor(boardWidth / lanes) - TILE.gap - 1
+  return room < TILE.narrowest ? TILE.usual : Math.min(TILE.usual, room)
+}
 
 type Take = (line: string) => void
 
 export function stations(
-  { scene, before, clients, offers }: PuzzlePosition,
+  { scene, before, clients, offers, diagram }: PuzzlePosition,
   survey: Survey,
+  width: number,
   take: Take,
 ): HTMLElement[] {
   const station = (name: string | null, tile: HTMLElement | null): HTMLElement => {
@@ -24,22 +31,32 @@ export function stations(
     return el('div', { className, role: 'group', ariaLabel: name }, tile && el('div', 'st', tile), ...own)
   }
   const nodes = scene.nodes.map((node, i) => {
-    const shape = tileShape(node.role, survey.roles.get(node.role)!, TILE_WIDTH, scene.nodes.length)
+    const shape = tileShape(node.role, survey.roles.get(node.role)!, width, scene.nodes.length)
     const { className, title, html } = nodeTile(node, before.nodes[i] ?? node, shape)
     const isCutOff = scene.cuts.length > 0 && node.side !== scene.nodes.at(-1)!.side
     const element = station(node.name, el('div', { className, title, innerHTML: html }))
     element.style.setProperty('--height', `${shape.h}px`)
     const { names } = survey.roles.get(node.role)!
-    if (names.size > 2 && [...names][0] === node.name) element.style.gridColumnStart = '1'
+    if (diagram === null && names.size > 2 && [...names][0] === node.name) element.style.gridColumnStart = '1'
     element.classList.toggle('is-cut-off', isCutOff)
     return element
   })
-  const outside = [...new Set([...scene.clients.map(({ name }) => name), ...clients])].map((name) => {
+  const order = [
+    ...new Set([
+      ...(diagram?.lanes ?? []),
+      ...[...scene.nodes, ...scene.clients].map(({ name }) => name),
+      ...clients,
+    ]),
+  ]
+  const clientStation = (name: string): HTMLElement => {
     const client = scene.clients.find((one) => one.name === name)
     const className = `st-client h-${client?.hue ?? 'plain'}${client?.reply ? ' st-answered' : ''}`
     return station(name, el('div', { className, innerHTML: clientHtml(name, client, true) }))
-  })
-  return [...nodes, ...outside, station(null, null)]
+  }
+  const all = order.map(
+    (name) => nodes[scene.nodes.findIndex((node) => node.name === name)] ?? clientStation(name),
+  )
+  return [...all, station(null, null)]
 }
 
 function offerElement({ kind, label, detail, hue, move, drop, more }: Offer, take: Take): HTMLElement {

@@ -56,7 +56,8 @@ test("in full screen, a remote plays the solution, and doesn't replace other mov
 test('is solved with the arrows and Enter, without a command on the screen', { tags: 'sample' }, async () => {
   const course = fakeCourse([lessonWith()], [])
   const screen = await begun(course)
-  expect(screen.text).toContain('0 of 4 steps · par 4')
+  expect(screen.text).toContain('0 of 4 steps')
+  expect(screen.text).not.toMatch(/\bpar\b/i)
   await screen.type('<enter>')
   expect(screen.text).toMatch(/╭─ shop .*╭─ bank .*○ retry o1.*●━+ add ▶│.*Deliver “add” from shop to bank/s)
   expect(screen.text).not.toMatch(/EffectOnce|rule\.|cluster/)
@@ -98,16 +99,16 @@ test('← undoes and → redoes, and without a step left, the footer says how to
 
 test("a crash slides through a handler's effects, which show the written values", async () => {
   const screen = await builtIn('tcc')
-  await screen.type('<tab>')
+  await screen.type('<tab><tab>')
   expect(screen.text).toContain('from tm to bank ── press ? for “Crash bank partway”')
   await screen.type('?<enter><down>')
   expect(screen.text).toMatch(
     /✓ writes .*tried.*spent 30.*\n.*✓ syncs.*\n.*✗ the power fails here.*\n │ {3}writes .*confirmed[\s\S]*Left on its disk: .*tried/,
   )
   await screen.type('<enter>')
-  expect(screen.text).toMatch(/1 of 4 steps.*✗ down.*\[Enter\] restart/s)
+  expect(screen.text).toMatch(/1 step\b.*✗ down.*\[Enter\] restart/s)
   await screen.type('3')
-  expect(screen.text).toMatch(/2 of 4 steps.*bank restarts/s)
+  expect(screen.text).toMatch(/ {2}2 steps.*bank restarts/s)
 })
 
 function builtIn(id: string): Promise<Mounted> {
@@ -117,6 +118,14 @@ function builtIn(id: string): Promise<Mounted> {
   const cell = cellsOf(lesson).find((one) => one.kind === 'challenge')!
   return Mounted.open(challengeScreen(model, cell, false))
 }
+
+test("a built-in challenge takes a solution of any length, and uses its figure's names", async () => {
+  const screen = await builtIn('first-faults')
+  expect(screen.text).toMatch(/ {2}0 steps.*total charged +0/s)
+  await screen.type(':')
+  await screen.paste('deliver pay\ndeliver add\ndrop added\nfire shop retry\ndeliver add\n')
+  expect(screen.text).toMatch(/Solved in 5 steps\. Can you do it in 4\?.*Par is the length/s)
+})
 
 test('a tile shows what a node has only in memory, and a crash says that it is lost', async () => {
   const screen = await builtIn('outbox')
@@ -155,7 +164,7 @@ test('Tab visits one move of each node, and the footer and the cards name the ke
 test('a request is on offer until it has been sent', async () => {
   const screen = await builtIn('leases')
   await screen.type('<down><enter>')
-  expect(screen.text).toContain('1 of 11 steps')
+  expect(screen.text).toContain('  1 step')
   expect(screen.text).not.toContain("Send Bob's request")
   await screen.type('<left>')
   expect(screen.text).toContain("Send Bob's request")
@@ -175,7 +184,7 @@ test('a closed screen stays, without its keys, until the next one has loaded', a
   screen.stack.back()
   screen.stack.browse(new Promise(() => {}))
   await screen.sees('Loading…')
-  expect(screen.text).toContain('0 of 4 steps · par 4')
+  expect(screen.text).toContain('0 of 4 steps')
   expect(screen.text).not.toContain('[Enter]')
 })
 

@@ -95,7 +95,7 @@ function boardTexts(board): readonly string[] {
 export function englishInChallenges(lesson: Lesson): readonly string[] {
   const boards = cellsOf(lesson).flatMap((cell) => {
     if (cell.kind !== 'challenge') return []
-    const puzzle = challengePuzzle(cell)
+    const puzzle = challengePuzzle(cell, lesson)
     return [[], puzzle.solution].map(openPuzzle(newSession(), puzzle, challengeJudge(cell)))
   })
   return englishIn(

@@ -10,7 +10,7 @@ const TAGS: { readonly [sign: string]: string } = {
   '.': '<p>.</p>',
 }
 
-/** `?` is a prediction, `r` a run, `(` and `)` the author's fold, and `[` opens an answer's fold. */
+/** `?` is a prediction, `!` a challenge, `r` a run, `(` and `)` the author's fold, and `[` opens an answer's fold. */
 test.each([
   ['H?r.Hr', 'H?[r.)Hr'],
   ['?.hr', '?[.hr)'],
@@ -19,9 +19,14 @@ test.each([
   ['??r', '??[r)'],
   ['?r(Hr).H', '?[r(Hr).)H'],
   ['(h?rh?r).', '(h?[r)h?[r)).'],
+  ['!.rH.', '![.r)H.'],
+  ['!H.', '!H.'],
+  ['!?rH', '![?[r))H'],
+  ['?r.H??', '?[r.)H??'],
   ['(?).', '(?).'],
 ])('%s becomes %s', (signs, folded) => {
-  const parts = signs.match(/[?r]|[^?r]+/g)!.map((html) => {
+  const parts = signs.match(/[?!r]|[^?!r]+/g)!.map((html) => {
+    if (html === '!') return { kind: 'challenge', html } as const
     if (html === '?' || html === 'r') return { kind: html === '?' ? 'predict' : 'scenario', html } as const
     return { kind: 'prose', html: [...html].map((sign) => TAGS[sign]).join('\n') } as const
   })

@@ -9,7 +9,7 @@ type Advice = readonly [rule: LessonRule, message: string, remedy: string]
 
 const SETTINGS: { readonly [kind in Cell['kind']]?: readonly string[] } = {
   algorithm: ['protocol'],
-  challenge: ['property', 'steps'],
+  challenge: ['property', 'steps', 'limit'],
   lab: ['recorded'],
   predict: ['review', 'shuffle', 'preview', 'problem', 'see'],
   question: ['see'],

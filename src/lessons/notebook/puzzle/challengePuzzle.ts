@@ -4,15 +4,17 @@ import { currentViolation } from '../../../core/run/explore/evaluateProperties.t
 import type { Choice } from '../../../core/world/choice.ts'
 import { type Fault, isFaultKind } from '../../../core/world/choiceKinds.ts'
 import { kindOfCommand, MOVE_KINDS } from '../../../core/world/moveKinds.ts'
-import type { ChallengeCell } from '../../format/lesson.ts'
+import type { ChallengeCell, Lesson } from '../../format/lesson.ts'
 import { challengeProgress } from '../challengeProgress.ts'
+import { borrowedLook } from './borrowedLook.ts'
 import type { Judge, Puzzle } from './puzzle.ts'
 
 const CRASH_MIDWAY = /^deliver .* crash=\d+$/
 const LIE = /^(?:traitor|byzantine) (\S+) tells \S+ (?:nothing|saying="[^"]*")$/
 
 /** Allows losses, the kinds of fault that the solution uses, and its other commands as they are. */
-export function challengePuzzle({ commands, steps, solution, moves }: ChallengeCell): Puzzle {
+export function challengePuzzle(cell: ChallengeCell, lesson: Lesson): Puzzle {
+  const { commands, steps, isUnlimited, solution, moves } = cell
   const lines = solution.filter((line) => !line.startsWith('#'))
   const used = lines.flatMap((line) => plainMoveIn(line) ?? [])
   const others = lines.filter(
@@ -24,7 +26,8 @@ export function challengePuzzle({ commands, steps, solution, moves }: ChallengeC
     crashesMidway: lines.some((line) => CRASH_MIDWAY.test(line)),
     traitors: [...new Set(lines.flatMap((line) => LIE.exec(line)?.[1] ?? []))],
     extras: moves ?? [...new Set(others)].sort().map((line) => ({ label: line, line })),
-    limit: steps,
+    limit: isUnlimited ? null : steps,
+    look: borrowedLook(cell, lesson),
     solution: lines,
   }
 }

@@ -1,6 +1,6 @@
 /** Plays a learner's moves in a puzzle, and describes the position that they lead to. */
 import { sayScene, t, tn } from '../../../core/base/language.ts'
-import type { SceneNode } from '../../../core/base/scene.ts'
+import type { Scene, SceneNode } from '../../../core/base/scene.ts'
 import { linesView } from '../../../core/base/view.ts'
 import { narrate } from '../../../core/draw/figure/narrate.ts'
 import { sceneAt, sceneWithClocks } from '../../../core/draw/figure/sceneAt.ts'
@@ -13,6 +13,7 @@ import type { Run, SearchObserver, Session } from '../../../core/scenario/sessio
 import { obeyTiming } from './obeyTiming.ts'
 import { offersOf } from './offers.ts'
 import type { Extent, Judge, Puzzle, PuzzlePosition } from './puzzle.ts'
+import { type PuzzlePicture, puzzlePicture } from './puzzlePicture.ts'
 
 const MAX_STORY = 40
 const HELP = { view: CHALLENGE_HELP, note: null }
@@ -50,12 +51,13 @@ export function openPuzzle(
   const best = judge(session, start)
   const par = best.done ? best.steps : null
   const extent = extentOf(session.current, start)
+  const { restyle, diagram } = puzzlePicture(puzzle.look, session.current, start)
   return (lines) => {
     const played = replay(lines)
     const standing = judge(session, start)
     const run = session.current
     const end = run.moments.length
-    const scene = sayScene(sceneWithClocks(run, end))
+    const scene = sayScene(restyle(sceneWithClocks(run, end)))
     const extras = puzzle.extras.filter(({ line }) => !isUsedUp(line, played.moves, solution))
     const offers = standing.done ? [] : offersOf(session, { ...puzzle, faults, extras }, scene)
     const isInvolved = (name: string): boolean =>
@@ -79,10 +81,11 @@ export function openPuzzle(
       limit: puzzle.limit,
       says: standing.says || remark,
       ahead: played.moves.every((move, i) => move === solution[i]) ? solution.slice(played.moves.length) : [],
-      score: scoreOf(standing.steps, puzzle.limit, par),
-      before: end > start ? sayScene(sceneWithClocks(run, end - 1)) : scene,
+      score: scoreOf(standing.steps, puzzle.limit, standing.done ? par : null),
+      before: end > start ? sayScene(restyle(sceneWithClocks(run, end - 1))) : scene,
+      diagram: diagram(run),
       clients: Object.keys(session.world.clients).filter(isInvolved),
-      story: storyOf(run, Math.max(start, end - MAX_STORY)),
+      story: storyOf(run, Math.max(start, end - MAX_STORY), restyle),
       token: session.token(),
     }
   }
@@ -142,14 +145,15 @@ function extentOf(run: Run, start: number): Extent {
 }
 
 /** Says what happened in the step that led to a position. */
-export function narrateStep(run: Run, at: number): string {
-  return narrate(stepFacts(run.model, run.moments[at - 1]!, sceneAt(run, at - 1), sceneAt(run, at)).facts)
+export function narrateStep(run: Run, at: number, restyle = (scene: Scene) => scene): string {
+  const [before, after] = [restyle(sceneAt(run, at - 1)), restyle(sceneAt(run, at))]
+  return narrate(stepFacts(run.model, run.moments[at - 1]!, before, after).facts)
 }
 
-function storyOf(run: Run, from: number): string[] {
+function storyOf(run: Run, from: number, restyle: PuzzlePicture['restyle']): string[] {
   return run.moments
     .slice(from)
-    .flatMap(({ choice }, i) => (choice.kind === 'wait' ? [] : narrateStep(run, from + i + 1)))
+    .flatMap(({ choice }, i) => (choice.kind === 'wait' ? [] : narrateStep(run, from + i + 1, restyle)))
 }
 
 function scoreOf(steps: number, limit: number | null, par: number | null): string {

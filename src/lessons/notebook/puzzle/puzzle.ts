@@ -1,6 +1,8 @@
 /** Defines a puzzle, which a learner solves one move at a time, and the board that both front ends draw. */
 import type { Hue, Scene } from '../../../core/base/scene.ts'
+import type { SpaceTime } from '../../../core/base/spaceTime.ts'
 import type { View } from '../../../core/base/view.ts'
+import type { ShowItem } from '../../../core/draw/shown/selection.ts'
 import type { Session } from '../../../core/scenario/session.ts'
 import type { Fault } from '../../../core/world/choiceKinds.ts'
 import type { Move } from '../../format/lesson.ts'
@@ -21,6 +23,13 @@ export interface Puzzle {
   readonly limit: number | null
   /** The commands of a solution, whose length is par. May be empty. */
   readonly solution: readonly string[]
+  readonly look?: PuzzleLook | undefined
+}
+
+/** What a puzzle borrows from a figure's `# Show:` and `# Draw:`. The names are in the learner's language. */
+export interface PuzzleLook {
+  readonly items: readonly ShowItem[]
+  readonly lanes: readonly string[]
 }
 
 /** Judges a run whose first `start` steps are the setup. `says` is a sentence for the learner, or empty. */
@@ -38,7 +47,7 @@ export interface PuzzlePosition extends Standing {
   readonly moves: readonly string[]
   /** The rest of the solution, or nothing if `moves` depart from it. */
   readonly ahead: readonly string[]
-  /** Such as "3 of 4 steps · par 3". */
+  /** Such as "3 of 4 steps". It adds par once the puzzle is solved. */
   readonly score: string
   readonly par: number | null
   readonly limit: number | null
@@ -46,6 +55,8 @@ export interface PuzzlePosition extends Standing {
   readonly scene: Scene
   /** The scene before the last step. */
   readonly before: Scene
+  /** The run so far, which has taken `at` steps with its setup. Null unless the puzzle has a look. */
+  readonly diagram: (SpaceTime & { readonly at: number }) | null
   /** The clients that have a reply, or one waiting. */
   readonly clients: readonly string[]
   /** A sentence for each of the learner's steps. */
