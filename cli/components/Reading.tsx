@@ -21,9 +21,11 @@ interface ReadingProps {
   readonly canFind?: boolean
   readonly firstQuery?: string | undefined
   readonly firstRow?: number
+  /** Makes Enter turn the page, and act at the end of the text. */
+  readonly onward?: { readonly label: string; act(): void }
 }
 
-export function Reading({ title, linesAt, canFind = false, firstQuery, firstRow = 0 }: ReadingProps) {
+export function Reading({ title, linesAt, canFind = false, firstQuery, firstRow = 0, onward }: ReadingProps) {
   /** The search query, or null when not searching. */
   const [query, setQuery] = useState(firstQuery ?? null)
   const { height, textWidth } = useRoom(query === null ? 0 : 1)
@@ -47,13 +49,21 @@ export function Reading({ title, linesAt, canFind = false, firstQuery, firstRow 
   )
 
   const left = lines.length - top - height
+  useKeys(
+    'onward',
+    { proceed: () => (left > 0 ? scroll(height - 2) : onward?.act()) },
+    { isActive: onward !== undefined },
+  )
+  const enterKeys = onward
+    ? relabelBindings('onward', { proceed: left > 0 ? t('read on') : onward.label })
+    : []
   return (
     <Frame
       where={[title]}
       below={left > 0 ? moreLines(left) : ''}
       keys={
         query === null
-          ? relabelBindings('help', { find: canFind ? t('find') : '' })
+          ? [...enterKeys, ...relabelBindings('help', { find: canFind ? t('find') : '' })]
           : relabelBindings('find', { open: t('close'), up: t('scroll') })
       }
       bar={query !== null && <QueryBar text={query} />}

@@ -11,6 +11,15 @@ export interface Place {
   readonly repeat?: number
   /** The id of the cell or note at which a lesson opens. */
   readonly cell?: string | undefined
+  /** Set if `section` is read as a part of the crash course. */
+  readonly plan?: PlanLink
+}
+
+/** Leads from a section of the crash course to the next one. */
+export interface PlanLink {
+  /** The next section's title and length, or null if the plan ends here. */
+  readonly next: string | null
+  goOn(): void
 }
 
 export interface Navigation {

@@ -31,13 +31,13 @@ async function incidentScreen(course: Course, place: Place): Promise<OpenScreen>
   return { screen: practiceScreen(course, place.id), place }
 }
 
-function openLesson(course: Course, { id, section, repeat, cell }: Place): Promise<OpenScreen> | null {
+function openLesson(course: Course, { id, section, repeat, cell, plan }: Place): Promise<OpenScreen> | null {
   const text = course.lessons.find((one) => one.id === id)
   if (text === undefined) return null
   return Promise.all([import('./lesson/Lesson.tsx'), import('./lesson/lessonModel.ts')]).then(
     ([{ Lesson }, { LessonModel }]) => {
       const lesson = new LessonModel(text, course)
-      if (section !== undefined) lesson.startAt(section, repeat)
+      if (section !== undefined) lesson.startAt(section, repeat, plan)
       if (cell !== undefined) lesson.startAtPiece(cell)
       return { screen: createElement(Lesson, { lesson, course }), closed: () => lesson.close() }
     },

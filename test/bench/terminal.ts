@@ -85,7 +85,7 @@ export const terminalRows: { readonly [name: string]: () => Promise<Figures> } =
     const plain = await barePressed()
     const seat = await Seat.open([PROGRAM, 'learn', '09'], ' more')
     try {
-      seat.pty.write('nn\r')
+      seat.pty.write('nnr')
       await seat.shows(' prompt')
       const scrolled = await seat.keys(['k', 'j'])
       seat.pty.write(':')

@@ -31,9 +31,7 @@ describe.each([
     t.type(KEYS.enter)
     await t.sees(/^ 09 Two-phase commit/)
     // The first run of the lesson, with the prediction before it skipped.
-    await t.toFirstRun()
-    t.type(KEYS.enter)
-    await t.sees('p play')
+    await t.toFirstPicture()
     t.type('t')
     await t.sees(/ step (\d+) of \1/)
     t.type(KEYS.home)
@@ -112,9 +110,7 @@ test('SIGTERM restores the terminal, and the next visit resumes at the same plac
   const workspace = mkdtempSync(join(tmpdir(), 'splitbrain-'))
   try {
     const t = open({ workspace, words: ['learn', '09'] })
-    await t.toFirstRun()
-    t.type(KEYS.enter)
-    await t.sees('p play')
+    await t.toFirstPicture()
     t.signal('SIGTERM')
     expect(await t.ended()).toBe(143)
     expect(t.written).toContain('\u001b[?1049l')

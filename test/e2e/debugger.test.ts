@@ -61,9 +61,7 @@ test('branching in the debugger leaves the lesson unchanged', {
   const t = new Terminal({ columns: 100, rows: 40, words: ['learn', '09'] })
   terminal = t
   await t.sees('? more')
-  await t.toFirstRun()
-  t.type(KEYS.enter)
-  await t.sees('p play')
+  await t.toFirstPicture()
   await t.quiet()
   const before = t.text()
   t.type('t')

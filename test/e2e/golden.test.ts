@@ -68,22 +68,18 @@ test('the map of the real course opens', async () => {
 test('a lesson with a run', async () => {
   terminal = new Terminal({ columns: 80, rows: 30, workspace, words: ['learn', '09'] })
   await terminal.sees('? more')
-  await terminal.toFirstRun()
-  terminal.type(KEYS.enter)
-  await terminal.sees('p play')
+  await terminal.toFirstPicture()
   await golden('lesson', terminal)
 })
 
 test.each([
-  ['card', 'en', 'Tab skip', '[Enter] run', 'p play', '· Figure 9.6'],
-  ['card.zh-CN', 'zh-CN', 'Tab 跳过', '[Enter] 运行', 'p 播放', '· 图 9.6'],
-])('a figure beside its %s', async (name, language, question, cell, figure, stepping) => {
+  ['card', 'en', 'Tab skip', 'p play', '· Figure 9.6'],
+  ['card.zh-CN', 'zh-CN', 'Tab 跳过', 'p 播放', '· 图 9.6'],
+])('a figure beside its %s', async (name, language, question, figure, stepping) => {
   const words = ['learn', '09', '--section', 'Durable votes and decisions', '--language', language]
   terminal = new Terminal({ columns: 140, rows: 40, workspace, words })
   await terminal.sees(question)
   terminal.type('n')
-  await terminal.sees(cell)
-  terminal.type(KEYS.enter)
   await terminal.sees(figure)
   terminal.type('F')
   await terminal.sees(stepping)

@@ -137,14 +137,25 @@ export class Terminal {
       )
   }
 
-  /** Moves to a lesson's first runnable cell, skipping the question before it. */
+  /** Moves to a lesson's first figure, skipping the question before it. */
   async toFirstRun(): Promise<void> {
     await this.sees('? more')
-    const atCell = /\[Enter\] run |Tab skip/
+    const atFigure = /\[Enter\] play |p play/
+    const atCell = new RegExp(`${atFigure.source}|\\] answer`)
     if (!atCell.test(this.text())) this.type('n')
     await this.sees(atCell)
-    if (this.text().includes('Tab skip')) this.type('n')
-    await this.sees('[Enter] run ')
+    if (!atFigure.test(this.text())) this.type('n')
+    await this.sees(atFigure)
+  }
+
+  /** Brings the first figure's picture onto the page. One that doesn't fit has to be played first. */
+  async toFirstPicture(): Promise<void> {
+    await this.toFirstRun()
+    if (!this.text().includes('[Enter] play ')) return
+    this.type(KEYS.enter)
+    await this.sees('[Enter] next step')
+    this.type('q')
+    await this.sees(/┃ Figure.*p play/s)
   }
 
   async ended(ms = 50_000): Promise<number> {

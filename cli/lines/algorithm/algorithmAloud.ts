@@ -1,21 +1,11 @@
-/** Puts a card, and the lines that a figure lights, into sentences for a screen reader. */
+/** Puts a card into sentences for a screen reader. */
 
 import type { Algorithm } from '../../../src/core/base/algorithm.ts'
 import { t } from '../../../src/core/base/language.ts'
 import { sentences } from '../../../src/core/base/phrasing.ts'
-import {
-  quotedLines,
-  type ShownBlock,
-  type ShownLine,
-  wholeBlocks,
-} from '../../../src/core/draw/algorithm/algorithmAtStep.ts'
+import { type ShownLine, wholeBlocks } from '../../../src/core/draw/algorithm/algorithmAtStep.ts'
 import { coreOf, partSentence } from '../../../src/core/draw/algorithm/algorithmParts.ts'
-import {
-  conventionsNote,
-  footnotesOf,
-  litSentence,
-  skippedNote,
-} from '../../../src/core/draw/algorithm/algorithmWords.ts'
+import { conventionsNote, footnotesOf } from '../../../src/core/draw/algorithm/algorithmWords.ts'
 import { plainInline } from '../../../src/core/draw/markdown/inlineSpans.ts'
 import type { BreakingFigure } from '../../../src/lessons/format/algorithm/breakingFigures.ts'
 
@@ -35,18 +25,7 @@ export function algorithmAloud(algorithm: Algorithm, figures: ReadonlyMap<number
   ].map((text) => text.replaceAll('`', ''))
 }
 
-/** Names the lines of a step, or reads them out. */
-export function litAloud(blocks: readonly ShownBlock[], quotes: boolean): string[] {
-  const texts = [litSentence(blocks), ...(quotes ? quotedLines(blocks).map(lineAloud) : [])]
-  return texts.filter((text) => text !== '').map((text) => text.replaceAll('`', ''))
-}
-
-function lineAloud(line: ShownLine): string {
-  const { number, name, instead } = line
-  const text = line.text + skippedNote(line)
+function lineAloud({ number, name, text }: ShownLine): string {
   const subject = number === null ? name : t('Line {number}', { number })
-  const said = subject === null ? t('{text}.', { text }) : t('{subject}: {facts}.', { subject, facts: text })
-  if (instead === null) return said
-  const replacement = instead === '' ? '' : t('Instead: {text}.', { text: instead })
-  return sentences([said, t('This line is switched off.'), replacement])
+  return subject === null ? t('{text}.', { text }) : t('{subject}: {facts}.', { subject, facts: text })
 }

@@ -6,6 +6,7 @@ import { isLit, type ShownBlock, type ShownLine } from '../../../src/core/draw/a
 import { skippedNote } from '../../../src/core/draw/algorithm/algorithmWords.ts'
 import { padLine, widest } from '../../../src/core/draw/pictures/cells.ts'
 import { justify, lineWidth, textWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
+import { breakingKey } from '../../../src/lessons/format/algorithm/breakingFigures.ts'
 import type { CellProps } from '../lesson/cellParts.ts'
 
 export interface LineStyle {
@@ -25,14 +26,17 @@ export const LINE_LINK = 'line:'
 /** Tags each line that a run breaks. Plain text can't open a run, so it names the figure, if there is one. */
 export function breakingTag({
   breaking,
+  broken,
   isPlain,
   isOpenQuestion,
-}: Pick<CellProps, 'breaking' | 'isPlain' | 'isOpenQuestion'>): LineStyle['tag'] {
+}: Pick<CellProps, 'breaking' | 'broken' | 'isPlain' | 'isOpenQuestion'>): LineStyle['tag'] {
   return ({ id }) => {
     const figure = breaking?.get(id)
     if (figure === undefined) return []
     const { number, question } = figure
     if (isPlain) return number === null ? [] : toned('fault', t('break it: Figure {number}', { number }))
+    if (broken?.includes(breakingKey(figure)))
+      return [{ text: `✓ ${t('break it')}`, tone: 'good', href: LINE_LINK + id }]
     const isLocked = question !== null && isOpenQuestion?.(question)
     return [
       {

@@ -7,18 +7,16 @@ import {
   type FigureAlgorithm,
   isAtStake,
   numberOfSwitch,
-  quotedLines,
   type ShownBlock,
   type ShownLine,
 } from '../../../src/core/draw/algorithm/algorithmAtStep.ts'
-import { litWords } from '../../../src/core/draw/algorithm/algorithmWords.ts'
+import { brokenRules } from '../../../src/core/draw/algorithm/algorithmWords.ts'
 import { stackBlocks } from '../../../src/core/draw/pictures/cells.ts'
 import { cutLine, textWidth } from '../../../src/core/draw/wrap.ts'
 import type { Setting } from '../../../src/lessons/format/figure/controls.ts'
 import { CORRECT } from '../../../src/lessons/format/figure/parseControls.ts'
 import { type ControlPanel, digitOf } from '../figure/controlLines.ts'
 import type { Figure } from '../figure/describeFigure.ts'
-import { wrapAfter } from '../wrapAfter.ts'
 import { blockLines, cardText, type LineStyle, naturalWidth, rowsOf } from './algorithmLines.ts'
 import { type PlayedCard, windowLines } from './cardWindow.ts'
 
@@ -100,15 +98,10 @@ export function firstRowOf(column: readonly Line[], height: number): number {
   return Math.max(0, Math.min(column.findIndex(hasBar), endsWithLitLines))
 }
 
-/** Plain text quotes the lit lines of the resting step, and names those of the others. */
-export function stepCardLines(figure: Figure, run: FigureRun, index: number, width: number): Line[] {
+/** Text quotes only the lines that the run breaks. */
+export function brokenRulesOf(figure: Figure, run: FigureRun): string[] {
   const card = cardOf(figure, run)
-  if (card === null) return []
-  const played = playedCard(card, run, index)
-  const style = { width: Math.min(width, columnWidth(played)), isPlayed: true, tag: played.tag }
-  if (index === run.rest) return quotedLines(played.blocks).flatMap((line) => rowsOf(line, style))
-  const lines = litWords(played.blocks)
-  return lines === null ? [] : wrapAfter(' ', toned('dim', t('({text})', { text: lines })), width)
+  return card === null ? [] : brokenRules(blocksAt(card, run, run.rest))
 }
 
 /** Says what a figure's first control does to its line, or returns null if it has no numbered line. */

@@ -3,14 +3,15 @@
 import type { FigureRun } from '../../../src/core/base/figure.ts'
 import { currentLanguage, sayPicture, sayScene, sayView } from '../../../src/core/base/language.ts'
 import type { Scene } from '../../../src/core/base/scene.ts'
-import { type Line, lineText } from '../../../src/core/base/view.ts'
+import { type Line, lineText, plain } from '../../../src/core/base/view.ts'
 import { stepScenes } from '../../../src/core/draw/figure/figureSteps.ts'
 import { paintPicture } from '../../../src/core/draw/pictures/paintPicture.ts'
 import { paintChanges } from '../../../src/core/draw/shown/paintVariables.ts'
 import { paintWaves } from '../../../src/core/draw/spaceTime/paintWaves.ts'
 import { saySpaceTime } from '../../../src/core/draw/spaceTime/spaceTimeWords.ts'
+import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { heightsAt, timelineHeight, timelineLines } from './figureTimeline.ts'
-import { networkLines } from './sceneLines.ts'
+import { logLegend, networkLines } from './sceneLines.ts'
 import { ideaLines, looseMarkLines, type StepPainter, showsVariables, statePainter } from './statePainter.ts'
 import { padRows, tallestStep } from './tallestStep.ts'
 
@@ -39,6 +40,14 @@ export function pictureLines(
   if (typeof height !== 'number') return [...unmarkedPicture(run, index, width, height), ...marksAt(index)]
   const markRows = tallestStep(run, `marks ${width}`, marksAt)
   return [...unmarkedPicture(run, index, width, height - markRows), ...padRows(marksAt(index), markRows)]
+}
+
+/** Returns the lines of a `logs` or `idea` picture that are its legend. */
+export function legendLines(run: FigureRun, index: number, width: number): Line[] {
+  const scene = sceneOfStep(translated(run), index)
+  if (run.picture === 'logs') return logLegend(scene, width)
+  const { ideaPicture: idea } = scene
+  return idea && 'legend' in idea && idea.legend ? wrapSpans(plain(idea.legend.text), width) : []
 }
 
 function unmarkedPicture(run: FigureRun, index: number, width: number, height: PictureHeight): Line[] {

@@ -119,10 +119,10 @@ export function logTable(scene: Scene, showsMessages: boolean, width: number): L
   const marked = table.map((line, row) =>
     withMarks(line, showsMessages ? nodes[row - 1]?.marks?.filter((mark) => mark !== 'down') : [], width),
   )
-  return [...marked, ...logLegend(scene, carried, width)]
+  return [...marked, ...logLegend(scene, width, carried)]
 }
 
-function logLegend(scene: Scene, carried: readonly SceneMessage[], width: number): Line[] {
+export function logLegend(scene: Scene, width: number, carried = carriersOf(scene)): Line[] {
   const hasTerms = scene.nodes.some(({ log }) => log?.some((entry) => entry?.term !== undefined))
   const shape = hasTerms ? t('term entry') : t('entry')
   const signs = [

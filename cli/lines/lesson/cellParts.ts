@@ -20,6 +20,8 @@ export interface CellProps {
   readonly figure?: Figure | null
   /** The figure's run. A cell from a saved notebook has only its output until it is recorded again. */
   readonly recording?: FigureRun | undefined
+  /** Whether the figure needs no run: it appears whole if it fits, and is played otherwise. */
+  readonly isAutomatic?: boolean
   /** For an open prediction, the first frame of the figure that it hides. */
   readonly preview?: FigureRun | null
   /** The height of the screen, if the cell is on one. */
@@ -47,6 +49,8 @@ export interface CellProps {
   readonly breaking?: ReadonlyMap<number, BreakingFigure>
   /** For a long algorithm on a screen, whether each of its parts is open. */
   readonly openParts?: readonly boolean[]
+  /** The `breakingKey` of each line that the learner has broken. */
+  readonly broken?: readonly string[] | undefined
   isOpenQuestion?(id: string): boolean
   /** The state of a lab's live run, if the learner has started one. */
   readonly lab?: LiveLab | undefined

@@ -30,7 +30,14 @@ import {
 import { type CellLines, type CellProps, inlineMarkdown, nameOf, titleLine } from './cellParts.ts'
 import { challengeLines } from './challengeCell.ts'
 import { claimLines } from './claimCell.ts'
-import { narrationLines, outcomeList, pageLines, printedLines } from './figureCell.ts'
+import {
+  narrationLines,
+  outcomeList,
+  pageLines,
+  printedLines,
+  unplayedLines,
+  wholeLines,
+} from './figureCell.ts'
 import { labLines } from './labCell.ts'
 import { predictLines } from './predictCell.ts'
 import { questionLines } from './questionCell.ts'
@@ -124,6 +131,11 @@ function figureLines(figure: Figure, props: CellProps, width: number): CellLines
   const run = form.isScript ? undefined : recording
   const { cell, listsCommands } = figure
   const summary = listsCommands && cell.kind === 'scenario' ? commandSummary(cell.commands, width) : []
+  if (form.isBookStyle && run !== undefined && props.isAutomatic) {
+    const whole = wholeLines(figure, run, width, props.height)
+    if (whole !== null) return withExchanges(whole, 0, exchanges, width)
+    if (!props.ranBefore) return withExchanges(unplayedLines(figure, run, width), 0, exchanges, width)
+  }
   if (form.isBookStyle && run !== undefined)
     return withExchanges(
       pageLines(figure, run, [...statusLines(figure, props), ...summary], width, props.height),

@@ -2,23 +2,28 @@
 
 import type { FigureRun } from '../../../src/core/base/figure.ts'
 import { t } from '../../../src/core/base/language.ts'
+import { withCurlyQuotes } from '../../../src/core/base/phrasing.ts'
 import { type Line, lineText, plain, toned } from '../../../src/core/base/view.ts'
 import { stackBlocks } from '../../../src/core/draw/pictures/cells.ts'
 import { otherSettings } from '../../../src/lessons/format/figure/settingWords.ts'
-import { stepSentence } from '../../../src/lessons/notebook/figure/figureWords.ts'
+import { setupOf } from '../../../src/lessons/format/setup.ts'
+import { isNarrated, stepSentence } from '../../../src/lessons/notebook/figure/figureWords.ts'
 import { withShownNames } from '../../../src/lessons/notebook/figure/shownNames.ts'
 import { isWarningView } from '../../../src/lessons/notebook/own/cellWarnings.ts'
-import { stepCardLines } from '../algorithm/figureCard.ts'
+import { cardText } from '../algorithm/algorithmLines.ts'
+import { brokenRulesOf } from '../algorithm/figureCard.ts'
+import { controlLines } from '../figure/controlLines.ts'
 import type { Figure } from '../figure/describeFigure.ts'
 import {
-  forkLines,
+  briefVerdictLines,
+  captionLines,
   panelAsWritten,
   sentenceLines,
   situationLines,
   verdictLines,
 } from '../figure/figureLines.ts'
 import { figureScreenLines } from '../figure/figureScreenLines.ts'
-import { pictureLines } from '../figure/pictureLines.ts'
+import { legendLines, pictureLines } from '../figure/pictureLines.ts'
 import { type Passage, passageOf, viewPassage } from '../passage.ts'
 import { wrapAfter } from '../wrapAfter.ts'
 import { type CellProps, indent, inlineMarkdown } from './cellParts.ts'
@@ -45,6 +50,40 @@ export function pageLines(
   )
 }
 
+/**
+ * Renders a figure with its last picture and the sentences of all steps. Returns null if that is taller than
+ * `height`, or if the last picture doesn't show the earlier steps.
+ */
+export function wholeLines(figure: Figure, run: FigureRun, width: number, height = 40): Passage | null {
+  if (run.steps.length <= 2) return pageLines(figure, run, [], width, height)
+  if (forgetsPast(run)) return null
+  const parts = [
+    [
+      ...captionLines(figure, width),
+      ...situationLines(figure, width),
+      ...controlLines({ ...panelAsWritten(figure), hasDigits: true }, width),
+    ],
+    printedPicture(withShownNames(figure.cell, run), width),
+    allStepLines(figure, run, width),
+    briefVerdictLines(run, width),
+    ...run.views.map((view) => viewPassage(view, width).lines),
+  ].filter((lines) => lines.length > 0)
+  const spare = height - parts.flat().length
+  return spare < 0
+    ? null
+    : { lines: parts.flatMap((lines, i) => (i > 0 && i <= spare ? [[], ...lines] : lines)) }
+}
+
+/** Stands in for a figure that doesn't fit, so that the reader doesn't see its last step first. */
+export function unplayedLines(figure: Figure, { steps }: FigureRun, width: number): Passage {
+  const offer = toned('code', `▷ ${t('{n} steps to play', { n: steps.length - 1 })}`)
+  return passageOf(captionLines(figure, width), situationLines(figure, width), [offer])
+}
+
+function forgetsPast({ picture, scenes }: FigureRun): boolean {
+  return picture === 'logs' || (picture === 'idea' && scenes.at(-1)?.ideaPicture?.shape !== 'crowds')
+}
+
 /** Renders what follows a figure's title in plain text, or its commands during a search. */
 export function printedLines(figure: Figure, run: FigureRun, width: number, hasAllSteps: boolean): Passage {
   const named = withShownNames(figure.cell, run)
@@ -54,10 +93,14 @@ export function printedLines(figure: Figure, run: FigureRun, width: number, hasA
     hasAllSteps && run.steps.length > 1
       ? { lines: allStepLines(figure, run, width) }
       : { lines: hasSteps ? sentenceLines(figure, run, run.rest, width) : [] },
-    { lines: verdictLines(run, width) },
+    { lines: (hasAllSteps && isNarrated(run) ? briefVerdictLines : verdictLines)(run, width) },
     ...run.views.map((view) => viewPassage(view, width)),
   ]
-  return passageOf(...parts.filter(({ lines }) => lines.length > 0).flatMap((part) => [[plain('')], part]))
+  const rules = hasAllSteps ? brokenRulesOf(figure, run) : []
+  return passageOf(
+    rules.flatMap((rule) => wrapAfter('', cardText(rule, 'fault'), width)),
+    ...parts.filter(({ lines }) => lines.length > 0).flatMap((part) => [[plain('')], part]),
+  )
 }
 
 /**
@@ -67,39 +110,47 @@ export function printedLines(figure: Figure, run: FigureRun, width: number, hasA
 function printedPicture(run: FigureRun, width: number): Line[] {
   const last = run.steps.length - 1
   const frameAt = (step: number): Line[] => pictureLines(run, step, width, 'whole')
-  const isCrowd = run.scenes.at(-1)?.ideaPicture?.shape === 'crowds'
-  if (run.picture !== 'logs' && (run.picture !== 'idea' || isCrowd)) return frameAt(last)
+  if (!forgetsPast(run)) return frameAt(last)
   const frames = run.steps
     .flatMap(({ written }, step) =>
       step === last || (step > 0 && written !== null) ? { step, lines: frameAt(step) } : [],
     )
     .filter(({ lines }, i, all) => lines.map(lineText).join() !== all[i - 1]?.lines.map(lineText).join())
   if (frames.length === 1) return frames[0]!.lines
+  const legends = frames.map(({ step }) => legendLines(run, step, width).map(lineText))
+  // Only the first of the frames with the fullest legend keeps it.
+  const isRepeated = (text: string, frame: number): boolean =>
+    legends[frame]!.includes(text) &&
+    legends.some((legend, i) => legend.some((other) => (other === text ? i < frame : other.startsWith(text))))
   return stackBlocks(
-    frames.map(({ step, lines }) => [toned('dim', t('After step {n}:', { n: step })), ...lines]),
+    frames.map(({ step, lines }, i) => [
+      toned('dim', t('After step {n}:', { n: step })),
+      ...lines.filter((line) => !isRepeated(lineText(line), i)),
+    ]),
   )
 }
 
 /** Plain text has no controls, so it says what happens under the settings that the author has narrated. */
-export function outcomeList({ cell, algorithm }: Figure, width: number): Line[] {
-  return otherSettings(cell, algorithm).flatMap((text) => [[], ...wrapAfter('', inlineMarkdown(text), width)])
+export function outcomeList({ cell }: Figure, width: number): Line[] {
+  return otherSettings(cell).flatMap((text) => [[], ...wrapAfter('', inlineMarkdown(text), width)])
 }
 
 /** A cell from an earlier visit can be played too, because it is recorded on demand. */
 export function canPlay({ state, figure, recording }: CellProps): boolean {
-  if (state.cell.kind !== 'scenario' || state.status !== 'done') return false
+  if (state.cell.kind !== 'scenario' || (state.status !== 'done' && recording === undefined)) return false
   return recording === undefined || recording.steps.length > 1 || Boolean(figure?.controls.length)
 }
 
-/** Lists the steps for plain text, which can't play them. */
+/** Step 0 is usually the setup, which stands under the caption. It is told only if it has a sentence of its own. */
+export function firstToldStep({ cell, caption }: Figure, run: FigureRun): 0 | 1 {
+  const told = [caption, withCurlyQuotes(setupOf(cell)?.says ?? '')]
+  return run.steps[0]?.written && !told.includes(stepSentence(cell, run, 0)) ? 0 : 1
+}
+
 function allStepLines(figure: Figure, run: FigureRun, width: number): Line[] {
-  return run.steps
-    .slice(1)
-    .flatMap((_, i) => [
-      ...wrapAfter(`${i + 1}. `, inlineMarkdown(stepSentence(figure.cell, run, i + 1)), width),
-      ...forkLines(figure, run, i + 1, width, `${i + 1}. ◆ `.length),
-      ...indent(stepCardLines(figure, run, i + 1, width - 2)),
-    ])
+  return [...run.steps.keys()]
+    .slice(firstToldStep(figure, run))
+    .flatMap((n) => wrapAfter(`${n}. `, inlineMarkdown(stepSentence(figure.cell, run, n)), width))
 }
 
 /** Lists the sentences that the author wrote, below a cell that is shown as a script. */

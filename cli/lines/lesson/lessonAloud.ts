@@ -2,9 +2,8 @@
 
 import type { FigureRun } from '../../../src/core/base/figure.ts'
 import { say, t, tn } from '../../../src/core/base/language.ts'
-import { commaList, sentences } from '../../../src/core/base/phrasing.ts'
+import { commaList, sentences, withCurlyQuotes } from '../../../src/core/base/phrasing.ts'
 import { type Line, plain, type View } from '../../../src/core/base/view.ts'
-import { blocksAt } from '../../../src/core/draw/algorithm/algorithmAtStep.ts'
 import { plainInline } from '../../../src/core/draw/markdown/inlineSpans.ts'
 import { markdownForScreenReader } from '../../../src/core/draw/markdown/screenReader.ts'
 import { fateWords, saySpaceTime } from '../../../src/core/draw/spaceTime/spaceTimeWords.ts'
@@ -14,7 +13,6 @@ import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import { breakingFigures } from '../../../src/lessons/format/algorithm/breakingFigures.ts'
 import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
-import { withoutEvidence } from '../../../src/lessons/format/evidence.ts'
 import { isWrittenAsFigure } from '../../../src/lessons/format/figure/figureSpec.ts'
 import { otherSettings } from '../../../src/lessons/format/figure/settingWords.ts'
 import {
@@ -34,35 +32,45 @@ import { claimWords, VERDICT_WORDS } from '../../../src/lessons/notebook/claimWo
 import {
   allVerdicts,
   exampleWords,
+  isNarrated,
   stepSentence,
+  verdictLine,
   verdictWords,
 } from '../../../src/lessons/notebook/figure/figureWords.ts'
-import { forkWords } from '../../../src/lessons/notebook/figure/forkWords.ts'
 import { changeWords } from '../../../src/lessons/notebook/figure/shownOutput.ts'
 import { recordedOutput, recordedWords } from '../../../src/lessons/notebook/labOutput.ts'
 import { type Notebook, viewsOf } from '../../../src/lessons/notebook/notebook.ts'
-import { algorithmAloud, litAloud } from '../algorithm/algorithmAloud.ts'
-import { cardOf } from '../algorithm/figureCard.ts'
+import { algorithmAloud } from '../algorithm/algorithmAloud.ts'
+import { brokenRulesOf } from '../algorithm/figureCard.ts'
 import { describeFigure, type Figure } from '../figure/describeFigure.ts'
-import { type Piece, piecesOf } from './pieces.ts'
-import { type PrintedBlock, printedBlocks } from './printedBlocks.ts'
+import { learnCommand } from '../learnCommand.ts'
+import type { Piece } from './pieces.ts'
+import { type PrintedBlock, printedBlocks, printedPieces } from './printedBlocks.ts'
 import { problemLines } from './problemLines.ts'
 
-/** Returns the lesson's blocks, which fit in `width` columns. */
+/** Returns the lesson's blocks, which fit in `width` columns. Without an exercise, it leads on to `next`. */
 export function blocksAloud(
   notebook: Notebook,
   width: number,
-  pieces = piecesOf(withoutEvidence(notebook.lesson)),
+  pieces = printedPieces(notebook.lesson),
   showsCommands = false,
+  next?: Lesson,
 ): PrintedBlock[] {
   return printedBlocks(
     pieces,
-    (piece) => pieceAloud(piece, notebook, width, showsCommands),
+    (piece) => pieceAloud(piece, notebook, width, showsCommands, next),
     (cell, repeatsQuestion) => answersAloud(cell, repeatsQuestion, width),
+    (title) => wrapForSpeech(t('{text}.', { text: t('End of “{title}”', { title }) }), width),
   )
 }
 
-function pieceAloud(piece: Piece, notebook: Notebook, width: number, showsCommands: boolean): Line[] {
+function pieceAloud(
+  piece: Piece,
+  notebook: Notebook,
+  width: number,
+  showsCommands: boolean,
+  next?: Lesson,
+): Line[] {
   switch (piece.kind) {
     case 'intro':
       return intro(notebook.lesson, width)
@@ -71,11 +79,16 @@ function pieceAloud(piece: Piece, notebook: Notebook, width: number, showsComman
     case 'cell':
       return cellAloud(piece.cell, notebook, width, showsCommands)
     case 'fold':
-      return wrapForSpeech(t('Section: {title}.', { title: piece.title }), width)
+      return wrapForSpeech(t('{text}.', { text: t('Optional: {title}', { title: piece.title }) }), width)
     case 'older':
       return []
     case 'end':
-      return exercisesAloud(notebook.lesson, width)
+      if (next === undefined || notebook.lesson.exercises.length > 0)
+        return exercisesAloud(notebook.lesson, width)
+      return [
+        t('Next lesson: {title}.', { title: next.title }),
+        t('Command: {text}', { text: learnCommand(next.id, '') }),
+      ].flatMap((text) => wrapForSpeech(text, width))
     case 'sources':
       return shownSources(notebook.lesson).flatMap((source, i) =>
         wrapForSpeech(t('Source: {source}.', { source: `[${i + 1}] ${plainInline(source)}` }), width),
@@ -145,8 +158,8 @@ function cellAloud(cell: Cell, notebook: Notebook, width: number, showsCommands:
           width,
         ),
         ...markdownForScreenReader(cell.says, width).slice(0, -1),
-        ...commandsAloud(cell.commands, width),
-        ...outcome(state, width),
+        ...(showsCommands ? commandsAloud(cell.commands, width) : []),
+        ...outcome(showsCommands ? state : { ...state, output: null }, width),
       ]
     }
   }
@@ -169,33 +182,40 @@ function figureAloud(figure: Figure, state: CellState, width: number, showsComma
   const output: View | null = views.length === 0 ? null : { kind: 'stack', views }
   return [
     ...head,
-    ...runSentences(figure, run).flatMap((text) => wrapForSpeech(text, width)),
+    ...runSentences(figure, run, !isScript && isNarrated(run)).flatMap((text) => wrapForSpeech(text, width)),
     ...outcome({ ...state, output }, width),
-    ...otherSettings(cell, figure.algorithm).flatMap((text) => wrapForSpeech(text, width)),
+    ...otherSettings(cell).flatMap((text) => wrapForSpeech(text, width)),
   ]
 }
 
-function runSentences(figure: Figure, run: FigureRun): string[] {
+function runSentences(figure: Figure, run: FigureRun, isBrief: boolean): string[] {
   const { cell } = figure
-  const card = cardOf(figure, run)
-  const fork = forkWords(cell, run, card)
   const diagram = run.spaceTime && saySpaceTime(run.spaceTime)
+  const setup = withCurlyQuotes(setupOf(cell)?.says ?? '')
+  const stepWords = (n: number): string[] => {
+    const sentence = stepSentence(cell, run, n)
+    return sentence === setup ? [] : [t('Step {n}: {sentence}', { n, sentence })]
+  }
   return [
-    ...allVerdicts(run)
-      .map((one) => verdictWords(one, run))
-      .flatMap(({ headline, detail }) => [headline, detail || []].flat()),
-    ...[exampleWords(run) ?? []].flat(),
+    ...brokenRulesOf(figure, run).map((text) => text.replaceAll('`', '')),
+    ...(isBrief ? [] : detailedVerdicts(run)),
     ...run.steps.flatMap((_, n) => [
-      t('Step {n}: {sentence}', { n, sentence: stepSentence(cell, run, n) }),
+      ...stepWords(n),
       ...changeWords(cell, run, n),
       ...(diagram ? fateWords(diagram, run.steps[n - 1]?.at ?? 0, run.steps[n]!.at) : []),
-      ...(card === null ? [] : litAloud(blocksAt(card, run, n), n === run.rest)),
-      ...(fork === null || n !== run.fork
-        ? []
-        : [t('{mark}.', { mark: fork.mark }), fork.quote ?? []].flat()),
-      ...(run.checks.some(({ violatedAt }) => violatedAt === n) ? [t('Violated in step {n}', { n })] : []),
+      ...(!isBrief && run.checks.some(({ violatedAt }) => violatedAt === n)
+        ? [t('Violated in step {n}', { n })]
+        : []),
     ]),
+    ...(isBrief ? allVerdicts(run).map((verdict) => verdictLine(verdict, run.checks)) : []),
   ]
+}
+
+function detailedVerdicts(run: FigureRun): string[] {
+  const words = allVerdicts(run).map((verdict) => verdictWords(verdict, run))
+  return [...words.flatMap(({ headline, detail }) => [headline, detail]), exampleWords(run) ?? ''].filter(
+    Boolean,
+  )
 }
 
 function runAloud(cell: RunCell, width: number, isScript: boolean): Line[] {

@@ -2,6 +2,7 @@
 import { t, tn } from '../../../src/core/base/language.ts'
 import { andList, commaList, sentences } from '../../../src/core/base/phrasing.ts'
 import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { stackBlocks } from '../../../src/core/draw/pictures/cells.ts'
 import { justify, padLine, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { wrapAfter } from '../wrapAfter.ts'
 
@@ -42,16 +43,15 @@ export function lessonEnd(summary: LessonSummary, width: number): Line[] {
           toned('strong', t("{title} isn't done yet.", { title })),
           ...wrapSpans(plain(t('Left: {cells}.', { cells: leftWords(missing) })), width),
         ]
-  return [
-    ...head,
-    plain(''),
-    ...factsOf(summary).flatMap(([name, text]) =>
-      wrapAfter(padLine(plain(name), COLUMN), plain(text), width),
+  const blocks = [
+    head,
+    factsOf(summary).flatMap(([name, text]) => wrapAfter(padLine(plain(name), COLUMN), plain(text), width)),
+    next.flatMap((place, i) =>
+      i === 0 ? nextLines(place, t('Next'), width) : nextLines({ ...place, says: '' }, t('Or'), width),
     ),
-    plain(''),
-    ...next.flatMap((place, i) => [...nextLines(place, i === 0 ? t('Next') : t('Or'), width), plain('')]),
-    ...unit.flatMap((line) => wrapSpans(line, width)),
+    unit.flatMap((line) => wrapSpans(line, width)),
   ]
+  return stackBlocks(blocks.filter((lines) => lines.length > 0))
 }
 
 function leftWords(missing: readonly string[]): string {

@@ -6,32 +6,40 @@ import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import { breakingFigures } from '../../../src/lessons/format/algorithm/breakingFigures.ts'
-import { withoutEvidence } from '../../../src/lessons/format/evidence.ts'
 import type { Cell, Lesson } from '../../../src/lessons/format/lesson.ts'
 import { answerPointer } from '../../../src/lessons/format/modelAnswer.ts'
 import type { Notebook } from '../../../src/lessons/notebook/notebook.ts'
 import { describeFigure } from '../figure/describeFigure.ts'
+import { learnCommand } from '../learnCommand.ts'
 import { cellLines } from './cells.ts'
 import { introLines, sourceLines } from './pageBlocks.ts'
-import { type Piece, piecesOf } from './pieces.ts'
+import type { Piece } from './pieces.ts'
 import { printedAnswerLines } from './predictCell.ts'
-import { type PrintedBlock, printedBlocks } from './printedBlocks.ts'
+import { type PrintedBlock, printedBlocks, printedPieces } from './printedBlocks.ts'
 
-/** Returns the lesson's blocks, which fit in `width` columns. */
+/** Returns the lesson's blocks, which fit in `width` columns. Without an exercise, it leads on to `next`. */
 export function linearBlocks(
   notebook: Notebook,
   width: number,
-  pieces = piecesOf(withoutEvidence(notebook.lesson)),
+  pieces = printedPieces(notebook.lesson),
   showsCommands = false,
+  next?: Lesson,
 ): PrintedBlock[] {
   return printedBlocks(
     pieces,
-    (piece) => pieceLines(piece, notebook, width, showsCommands),
+    (piece) => pieceLines(piece, notebook, width, showsCommands, next),
     (cell, repeatsQuestion) => printedAnswerLines(cell, repeatsQuestion, width),
+    (title) => wrapSpans(toned('dim', `└─ ${t('End of “{title}”', { title })}`), width),
   )
 }
 
-function pieceLines(piece: Piece, notebook: Notebook, width: number, showsCommands: boolean): Line[] {
+function pieceLines(
+  piece: Piece,
+  notebook: Notebook,
+  width: number,
+  showsCommands: boolean,
+  next?: Lesson,
+): Line[] {
   switch (piece.kind) {
     case 'intro':
       return introLines(notebook.lesson, width)
@@ -40,11 +48,11 @@ function pieceLines(piece: Piece, notebook: Notebook, width: number, showsComman
     case 'cell':
       return [...cellLines({ ...propsOf(piece.cell, notebook), showsCommands }, width).lines]
     case 'fold':
-      return renderMarkdown(`## ${piece.title}`, width)
+      return wrapSpans(toned('strong', `┌─ ${t('Optional: {title}', { title: piece.title })}`), width)
     case 'older':
       return []
     case 'end':
-      return exerciseLines(notebook.lesson, width)
+      return endLines(notebook.lesson, next, width)
     case 'sources':
       return sourceLines(notebook.lesson, width)
   }
@@ -67,14 +75,15 @@ function propsOf(cell: Cell, notebook: Notebook) {
   }
 }
 
-function exerciseLines({ exercises }: Lesson, width: number): Line[] {
+function endLines({ exercises }: Lesson, next: Lesson | undefined, width: number): Line[] {
   const exercise: Line = [
     ...toned('strong', t('Exercise: ')),
     ...toned('code', exercises.join(', ')),
     ...plain(`   ${programName()} check ${exercises[0]}`),
   ]
-  return [
-    toned('dim', '─'.repeat(Math.min(width, 40))),
-    ...(exercises.length === 0 ? [] : wrapSpans(exercise, width)),
-  ]
+  const rule = toned('dim', '─'.repeat(Math.min(width, 40)))
+  if (exercises.length > 0) return [rule, ...wrapSpans(exercise, width)]
+  if (next === undefined) return [rule]
+  const lesson = toned('strong', t('Next lesson: {title}.', { title: next.title }))
+  return [rule, ...wrapSpans([...lesson, ...plain(`   ${learnCommand(next.id, '')}`)], width)]
 }

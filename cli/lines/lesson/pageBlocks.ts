@@ -36,7 +36,7 @@ export interface PageProps {
   /** The open editor, and the id of the piece that it replaces. */
   readonly editor?: (EditorProps & { readonly id: string }) | null
   look(cell: Cell): CellProps
-  end(width: number): readonly Line[]
+  end(width: number, id: string): readonly Line[]
 }
 
 /** Pieces are drawn in any order, so this scans the prose above a piece before it marks the piece. */
@@ -110,9 +110,10 @@ function drawPiece(piece: Piece, page: PageProps, isOpen: boolean, width: number
     case 'older':
       return { lines: indentBy(1, olderLines(piece.saved, room)) }
     case 'end':
-      return { lines: indentBy(1, page.end(room)) }
+      return { lines: indentBy(1, page.end(room, piece.id)) }
     case 'sources':
-      return { lines: indentBy(1, sourceLines(page.lesson, room)) }
+      // In a fold, its title replaces the heading.
+      return { lines: indentBy(1, sourceLines(page.lesson, room).slice(piece.fold === null ? 0 : 1)) }
   }
 }
 

@@ -49,7 +49,7 @@ export type Piece =
   /** The saved state of a cell that was removed from the lesson. */
   | { readonly kind: 'older'; readonly id: string; readonly saved: SavedCell; readonly fold: string }
   | { readonly kind: 'end'; readonly id: string; readonly fold: null }
-  | { readonly kind: 'sources'; readonly id: string; readonly fold: null }
+  | { readonly kind: 'sources'; readonly id: string; readonly fold: string | null }
 
 /**
  * Returns a lesson's pieces in order. For a piece inside a collapsible section, `fold` is the id of the innermost one.
@@ -106,7 +106,7 @@ export function withDraft(pieces: readonly Piece[], below: string | null): reado
     : pieces.toSpliced(pieces.indexOf(above) + 1, 0, ownText(DRAFT, '', above.fold))
 }
 
-/** The id of the closing summary, which is followed only by the evidence and the sources. */
+/** The id of the closing summary, which is followed only by optional parts. */
 export const END = '#end'
 
 /** Returns the ids of a fold and of those around it. The id of a nested fold begins with that of its parent. */
@@ -142,7 +142,10 @@ function prosePieces(run: Run, id: string, fold: string | null, isOwn: boolean):
     })
 }
 
-function splitBefore(segments: readonly Segment[], begins: (one: Segment, last: Run) => boolean): Run[] {
+export function splitBefore(
+  segments: readonly Segment[],
+  begins: (one: Segment, last: Run) => boolean,
+): Run[] {
   const runs: Run[] = []
   for (const segment of segments) {
     const last = runs.at(-1)

@@ -1,8 +1,10 @@
 /** Divides a lesson into the blocks of its printed form. */
 
 import type { Line } from '../../../src/core/base/view.ts'
-import type { Cell, PredictCell } from '../../../src/lessons/format/lesson.ts'
-import type { Piece } from './pieces.ts'
+import { withoutEvidence } from '../../../src/lessons/format/evidence.ts'
+import type { Cell, Lesson, PredictCell } from '../../../src/lessons/format/lesson.ts'
+import { foldChain, type Piece, piecesOf } from './pieces.ts'
+import { printedOrder } from './readingOrder.ts'
 
 export interface PrintedBlock {
   /** The cell that the block shows, or null for text. */
@@ -11,10 +13,16 @@ export interface PrintedBlock {
   render(): Line[]
 }
 
+/** Returns the pieces of a whole lesson, for a learner on the path with this id. */
+export function printedPieces(lesson: Lesson, path?: string): readonly Piece[] {
+  return printedOrder(lesson, piecesOf(withoutEvidence(lesson)), path)
+}
+
 export function printedBlocks(
   pieces: readonly Piece[],
   pieceLines: (piece: Piece) => Line[],
   answerLines: (question: PredictCell, repeatsQuestion: boolean) => Line[],
+  foldEndLines: (title: string) => Line[],
 ): PrintedBlock[] {
   const answers = placedAnswers(pieces)
   return pieces.flatMap((piece, i) => [
@@ -22,7 +30,16 @@ export function printedBlocks(
     ...answers
       .filter(({ after }) => after === i)
       .map(({ cell, isApart }) => block(() => answerLines(cell, isApart))),
+    ...foldsEndingAt(pieces, i).map((title) => block(() => foldEndLines(title))),
   ])
+}
+
+/** Returns the titles of the folds whose last piece has this index, starting with the innermost. */
+function foldsEndingAt(pieces: readonly Piece[], at: number): string[] {
+  const { kind, id, fold } = pieces[at]!
+  const continuing = foldChain(pieces[at + 1]?.fold ?? null)
+  const ending = foldChain(kind === 'fold' ? id : fold).filter((one) => !continuing.includes(one))
+  return pieces.flatMap((one) => (one.kind === 'fold' && ending.includes(one.id) ? one.title : [])).reverse()
 }
 
 function block(lines: () => Line[], cell: Cell | null = null): PrintedBlock {

@@ -82,6 +82,20 @@ export class FigureModels {
     return this.#models.get(key) ?? null
   }
 
+  /** Returns a cell's recording whether or not the learner has run it, or null if none has been made. */
+  recorded(cell: Cell): FigureModel | null {
+    return this.#models.get(this.#keyOf(cell)) ?? null
+  }
+
+  /** Returns true unless the cell has been recorded, or has failed to be. */
+  isAwaited(cell: Cell): boolean {
+    return this.recorded(cell) === null && (this.isRecording(cell) || !this.#previewed.has(this.#keyOf(cell)))
+  }
+
+  get isIdle(): boolean {
+    return this.#missing.size === 0
+  }
+
   /** Only scenario cells are recorded, and each of those has a figure. */
   #describe(cell: Cell): Figure {
     return describeFigure(this.kernel.notebook.lesson, cell)!
@@ -107,7 +121,11 @@ export class FigureModels {
   #recordNext(onChange: () => void): void {
     onChange()
     const missing = [...this.#missing]
-    const next = missing.find(([key]) => this.#wanted.has(key)) ?? missing[0]
+    // The reader may have left a slow figure behind, so the latest preview goes first.
+    const next =
+      missing.findLast(([key]) => this.#previewed.has(key)) ??
+      missing.find(([key]) => this.#wanted.has(key)) ??
+      missing[0]
     if (next === undefined) return this.close()
     const [key, figure] = next
     this.#spare!.ask(

@@ -15,7 +15,8 @@ import { type Transport, useTransport } from './transport.ts'
 /** How a figure opens. By default it rests on the step that matters. */
 export interface Opening {
   readonly plays?: boolean
-  readonly isRewound?: boolean
+  /** The index of the step at which to open. */
+  readonly step?: number
   /** Whether to open one step before the one that the lesson's page shows. */
   readonly stepsBack?: boolean
   readonly startsFull?: boolean
@@ -23,7 +24,7 @@ export interface Opening {
   readonly setting?: Setting
   /** The index of a control to change at once. */
   readonly control?: number
-  /** Goes on with the lesson, once Enter has closed the figure. */
+  /** Goes on with the lesson, once Enter has passed the last step. */
   readonly readOn?: () => void
 }
 
@@ -49,10 +50,10 @@ export interface FigureState extends FigureProps {
 }
 
 export function useFigureState(props: FigureProps, notify: Notify): FigureState {
-  const { model, plays = false, isRewound = false, stepsBack = false, startsFull = false } = props
+  const { model, plays = false, stepsBack = false, startsFull = false } = props
   const { figure, run, setting, runAt } = useStore(model)
-  const step = stepsBack ? Math.max(0, run.rest - 1) : run.rest
-  const transport = useTransport(model, { index: plays || isRewound || startsFull ? 0 : step, plays })
+  const step = props.step ?? (stepsBack ? Math.max(0, run.rest - 1) : run.rest)
+  const transport = useTransport(model, { index: plays || startsFull ? 0 : step, plays })
   const [selected, select] = useState<number | null>(null)
   const [showsCommands, setShowsCommands] = useState(false)
   const [isFull, setFull] = useState(startsFull)

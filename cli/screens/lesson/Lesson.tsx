@@ -5,7 +5,7 @@
 
 import { Box } from 'ink'
 import { use, useEffect, useState } from 'react'
-import { t, tn } from '../../../src/core/base/language.ts'
+import { t } from '../../../src/core/base/language.ts'
 import { type Line, toned } from '../../../src/core/base/view.ts'
 import { textWidth } from '../../../src/core/draw/wrap.ts'
 import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
@@ -22,6 +22,7 @@ import { isRoomy, ruleLine } from '../../lines/frame.ts'
 import { withHeavyBar } from '../../lines/lesson/cells.ts'
 import { lessonEnd } from '../../lines/lesson/lessonEnd.ts'
 import { notebookEnd } from '../../lines/lesson/notebookEnd.ts'
+import { PLAN_END, planEndLines } from '../../lines/lesson/planSection.ts'
 import { markSelected } from '../../lines/panes.ts'
 import { progressLine } from '../../lines/progressLine.ts'
 import { type Binding, KEYS } from '../../terminal/keys.ts'
@@ -29,7 +30,7 @@ import { aboveWords, notebookHint, notebookKeys, shownPath } from '../notebook/n
 import { withCursor } from './cardCursor.ts'
 import { LessonMargin } from './LessonMargin.tsx'
 import { useLessonActions } from './lessonActions.tsx'
-import { cellsInView, lessonKeys } from './lessonKeys.ts'
+import { cellsInView, lessonKeys, withFoldKey } from './lessonKeys.ts'
 import type { LessonModel } from './lessonModel.ts'
 import { useLessonPage } from './lessonPage.ts'
 import { type Found, matchWords, type Search, useLessonSearch, withMatches } from './lessonSearch.ts'
@@ -66,7 +67,8 @@ export function Lesson({ lesson, course }: LessonProps) {
     height,
     isWhole: search !== null,
     showsCommands: search?.isInCommands === true,
-    end(room, pieces) {
+    end(room, id, pieces) {
+      if (id === PLAN_END) return planEndLines(lesson.plan?.next ?? null, room)
       if (!lesson.text.isNotebook) return lessonEnd(summaryOf(lesson, course, pieces), room)
       // In the editor, the keys that the ending lists would only be typed.
       return lesson.writing === null
@@ -158,10 +160,9 @@ function belowWords({ lesson, notebook, page, card, own }: LessonState, columns:
   const withheld = page.withheld === null ? '' : `↓ ${lesson.figureName(page.withheld) ?? t('more')}`
   if (notebook !== null) return [withheld, notebookHint(notebook, page)].filter(Boolean).join(' · ')
   if (withheld !== '') return withheld
-  if (page.question !== null && page.isRead(page.question.id))
-    return columns < WIDE_LABELS ? t('answer to continue') : t('the lesson continues once you answer')
-  const hasSources = page.current?.kind === 'end' && !page.isRead('#sources')
-  return hasSources ? tn(lesson.lesson.sources.length, 'below: {n} source', 'below: {n} sources') : ''
+  if (page.question === null || !page.isRead(page.question.id)) return ''
+  if (page.question.kind === 'challenge') return t('solve or skip it to continue')
+  return columns < WIDE_LABELS ? t('answer to continue') : t('the lesson continues once you answer')
 }
 
 function footerKeys(state: LessonState): readonly Binding[] {
@@ -169,7 +170,7 @@ function footerKeys(state: LessonState): readonly Binding[] {
   if (confirming !== null) return KEYS.confirm
   if (lesson.writing !== null) return state.own.keys
   if (search !== null) return search.isTyping ? KEYS.search : KEYS.found
-  return notebook === null ? lessonKeys(lesson, page, enter, card) : notebookKeys(state)
+  return withFoldKey(notebook === null ? lessonKeys(lesson, page, enter, card) : notebookKeys(state), page)
 }
 
 /** Chooses the one message that the screen has room for. */

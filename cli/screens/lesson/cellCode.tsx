@@ -109,8 +109,9 @@ function openFigure(host: CellHost, id: string, opening: Opening): void {
 function showRecording(host: CellHost, id: string, opening: Opening): boolean {
   const { model, course } = host
   const state = model.state(id)
-  const figure = model.figures.of(state)
+  const figure = model.figureOf(state.cell)
   if (figure === null) return false
+  model.markSeen(id)
   const hasCluster = !model.isHistory(id) && !isRecorded(state.cell)
   showFigure(host, {
     ...opening,
@@ -127,10 +128,12 @@ function openBrokenLine(
   host: CellHost,
   card: Algorithm,
   line: AlgorithmLine,
-  { id, setting }: BreakingFigure,
+  breaking: BreakingFigure,
   run: FigureRun,
 ): void {
   const { model, course } = host
+  const { id, setting } = breaking
+  model.markBroken(breaking)
   const figure = describeFigure(model.text, model.state(id).cell)!
   const name = brokenLineWords(line)
   showFigure(host, {
@@ -141,7 +144,7 @@ function openBrokenLine(
     ),
     setting,
     // No prose introduces the run here, so it starts with its setup.
-    isRewound: true,
+    step: 0,
     where: [titleOf(model, id)[0], figure.name ?? name],
     spoiler: spoilerOf(host),
     saveStory: course.saveStory,

@@ -1,6 +1,7 @@
 /** Tracks which of a lesson's claims the learner has judged. */
 import { type LessonProgress, withLesson } from '../../../src/learner/workspace/progress.ts'
-import type { Lesson } from '../../../src/lessons/format/lesson.ts'
+import { type Cell, cellsOf, chainTo, isRun, type Lesson } from '../../../src/lessons/format/lesson.ts'
+import { cellsOfProof } from '../../../src/lessons/notebook/claimWords.ts'
 import { JUDGMENTS, type Judgment, judgmentFor } from '../../../src/lessons/notebook/judgments.ts'
 import type { LessonRuns } from './lessonRuns.ts'
 
@@ -23,6 +24,16 @@ export class ClaimJudgments {
     const { cells } = this.model.kernel.notebook
     const isClaim = cells.some(({ cell }) => cell.id === id && cell.kind === 'claim')
     return isClaim && this.verdictGiven(id) === undefined
+  }
+
+  /** A judged claim shows its conclusion without a search, unless the learner has edited a cell of its proof. */
+  isExplained(cell: Cell): boolean {
+    if (cell.kind !== 'claim' || cell.conclusion === undefined || this.isOpen(cell.id)) return false
+    const { lesson } = this.model.kernel.notebook
+    const proof = cellsOf(lesson)
+      .filter(isRun)
+      .filter(({ id }) => cellsOfProof(cell).includes(id))
+    return proof.flatMap((one) => chainTo(lesson, one)).every(({ own }) => own === null)
   }
 
   /** Records the verdict at an index of `JUDGMENTS`. Returns false if there is no such option. */

@@ -6,6 +6,7 @@ import { textWidth } from '../../../src/core/draw/wrap.ts'
 import { type Cell, chainTo, isRecorded, isRun } from '../../../src/lessons/format/lesson.ts'
 import { JUDGMENTS } from '../../../src/lessons/notebook/judgments.ts'
 import { canPlay } from '../../lines/lesson/figureCell.ts'
+import { PLAN_END } from '../../lines/lesson/planSection.ts'
 import { type Binding, relabelBindings, type Wording, withDigits } from '../../terminal/keys.ts'
 import type { CardCursor, Target } from './cardCursor.ts'
 import type { EnterAct } from './lessonEnter.ts'
@@ -42,7 +43,10 @@ export function numberedOn(lesson: LessonModel, page: LessonPage): Numbered | nu
   if (page.cell?.kind === 'lab') return { cell: page.cell, count: 1 }
   const figures = seen.map((cell) => {
     const { figure, recording } = lesson.look(cell)
-    return { cell, count: recording === undefined ? 0 : (figure?.controls.length ?? 0) }
+    return {
+      cell,
+      count: recording === undefined || !lesson.isDone(cell.id) ? 0 : (figure?.controls.length ?? 0),
+    }
   })
   return figures.find(({ count }) => count > 0) ?? null
 }
@@ -55,7 +59,10 @@ export function lessonKeys(
   { selected }: CardCursor,
 ): readonly Binding[] {
   const { cell } = page
-  const hasRun = cell !== null && isRun(cell) && lesson.state(cell.id).status === 'done'
+  const hasRun =
+    cell !== null &&
+    isRun(cell) &&
+    (lesson.state(cell.id).status === 'done' || (lesson.isAutomatic(cell) && lesson.isDone(cell.id)))
   const isPlayable = hasRun && canPlay(lesson.look(cell))
   const hasPrompt = hasRun && !lesson.isHistory(cell.id) && !isRecorded(cell)
   const isOwn = page.current?.kind === 'prose' || (cell !== null && isRun(cell) && cell.own !== null)
@@ -68,18 +75,31 @@ export function lessonKeys(
     play: isPlayable ? t('play') : '',
     firstStep: isPlayable ? t('step') : '',
     number: numbered === null ? '' : digitsLabel(numbered.cell),
-    next: enter.kind === 'question' || enter.kind === 'offer' ? t('skip') : '',
-    break: selected === null ? '' : cursorLabel(selected),
+    next: tabLabel(page, enter),
+    previous: page.closedFold === -1 ? t('optional parts') : '',
+    break: selected === null || enter.kind === 'question' ? '' : cursorLabel(selected),
     ...(selected !== null && { up: t('select') }),
-    ...(page.isAmongFolds && { next: t('skip all'), up: t('select') }),
     prompt: hasPrompt ? t('prompt') : '',
     glossary: offersTerms ? t('terms') : '',
     commands: isOwn || (hasRun && !isRecorded(cell)) ? t('edit') : '',
-    note: numbered === null && selected === null && !page.isAmongFolds ? t('note') : '',
+    note: numbered === null && selected === null && page.closedFold === null ? t('note') : '',
     quit: t('quit'),
     menu: hasEvidence ? t('evidence and more') : t('more'),
   })
   return withDigits(labeled, numbered?.count ?? 0)
+}
+
+/** On a closed fold, the right arrow opens it instead of stepping through a figure. */
+export function withFoldKey(keys: readonly Binding[], { closedFold }: LessonPage): readonly Binding[] {
+  const open = { shown: '→', label: t('open this optional part') }
+  return keys.map((key) => (key.action === 'firstStep' && closedFold === 0 ? { ...key, ...open } : key))
+}
+
+function tabLabel({ current, closedFold }: LessonPage, enter: EnterAct): string {
+  if (current?.id === PLAN_END) return t('stay in this lesson')
+  if (enter.kind !== undefined) return t('skip')
+  if (closedFold === 0) return t('next')
+  return closedFold === 1 ? t('optional parts') : ''
 }
 
 function cursorLabel(target: Target): string {

@@ -11,8 +11,20 @@ import {
   withLesson,
   withOpened,
 } from '../../../src/learner/workspace/progress.ts'
-import { breakingFigures } from '../../../src/lessons/format/algorithm/breakingFigures.ts'
-import { type Cell, type ClaimCell, cellsOf, type Lesson } from '../../../src/lessons/format/lesson.ts'
+import {
+  type BreakingFigure,
+  breakingFigures,
+  breakingKey,
+} from '../../../src/lessons/format/algorithm/breakingFigures.ts'
+import { figureNumbers } from '../../../src/lessons/format/figure/figureNumbers.ts'
+import { isWrittenAsFigure } from '../../../src/lessons/format/figure/figureSpec.ts'
+import {
+  type Cell,
+  type ClaimCell,
+  cellsOf,
+  chainTo,
+  type Lesson,
+} from '../../../src/lessons/format/lesson.ts'
 import { answerPointer } from '../../../src/lessons/format/modelAnswer.ts'
 import { shownOptions } from '../../../src/lessons/format/optionOrder.ts'
 import { cellsOfProof } from '../../../src/lessons/notebook/claimWords.ts'
@@ -22,12 +34,15 @@ import type { NewBlock } from '../../../src/lessons/notebook/own/editNotebook.ts
 import type { SavedCell } from '../../../src/lessons/notebook/savedNotebook.ts'
 import type { Course } from '../../course/course.ts'
 import { newKernel } from '../../course/newSession.ts'
+import type { PlanLink } from '../../hooks/navigation.ts'
 import { describeFigure } from '../../lines/figure/describeFigure.ts'
 import type { CellProps } from '../../lines/lesson/cellParts.ts'
 import type { EditorProps } from '../../lines/lesson/editorLines.ts'
 import { countedCells, piecesOf } from '../../lines/lesson/pieces.ts'
+import { planStart } from '../../lines/lesson/planSection.ts'
 import { findSection, type SectionStart } from '../../lines/lesson/sectionStart.ts'
 import type { TextBox } from '../../lines/lesson/textBox.ts'
+import type { FigureModel } from '../figure/figureModel.ts'
 import { FigureModels } from '../figure/figureModels.ts'
 import { ClaimJudgments } from './claimJudgments.ts'
 import { type Editable, isEdited, isRunnable, type SaveResult, type Writing } from './editing/editable.ts'
@@ -47,6 +62,8 @@ export class LessonModel extends LessonRuns {
   place: LessonProgress['at']
   /** The section at which the page opens, or null to open at `place`. */
   start: SectionStart | null = null
+  /** Set if the section at `start` is read as a part of the crash course. */
+  plan: PlanLink | null = null
   /** The learner's copy of the lesson. */
   readonly book: LessonBook
   readonly labs = new LiveLabs(() => this.changed())
@@ -78,8 +95,12 @@ export class LessonModel extends LessonRuns {
   }
 
   /** Makes the page open at a section. Call it before the first render. */
-  startAt(section: string, repeat?: number): void {
+  startAt(section: string, repeat?: number, plan?: PlanLink): void {
     this.start = findSection(this.text, section, repeat)
+    if (this.start !== null && plan !== undefined) {
+      this.plan = plan
+      this.start = { ...this.start, piece: { ...this.start.piece, id: planStart(this.start) }, before: '' }
+    }
     if (this.start === null)
       this.message ??= toned('warn', t('This lesson has no section "{section}".', { section }))
     else this.place = { block: this.start.piece.id, offset: 0, focus: null }
@@ -107,7 +128,9 @@ export class LessonModel extends LessonRuns {
     this.#file.close()
     this.finishWriting()
     this.save()
-    if (this.place !== null) this.course.record((p) => withLesson(p, this.lesson.id, { at: this.place }))
+    // The plan divides the page differently, and keeps its own place.
+    if (this.place !== null && this.plan === null)
+      this.course.record((p) => withLesson(p, this.lesson.id, { at: this.place }))
     this.kernel.close()
     this.figures.close()
     this.labs.stop()
@@ -159,12 +182,14 @@ export class LessonModel extends LessonRuns {
 
   /** Each kind of cell has its own way of being done. */
   #isDoneNow(id: string): boolean {
-    const { status, chosen } = this.state(id)
+    const { cell, status, chosen } = this.state(id)
     const hasRun = status === 'done'
     const isPredictionMade = chosen !== null
     const isInterviewAnswerShown = this.showsAnswer(id)
     const isChallengeOver = this.goal(id)?.done === true || this.isRevealed(id)
-    return hasRun || isPredictionMade || isInterviewAnswerShown || isChallengeOver
+    return (
+      hasRun || isPredictionMade || isInterviewAnswerShown || isChallengeOver || this.claims.isExplained(cell)
+    )
   }
 
   /** The ids of the cells required to complete the lesson, in order. */
@@ -188,9 +213,11 @@ export class LessonModel extends LessonRuns {
       figure: describeFigure(this.text, cell),
       breaking: breakingFigures(this.text, cell),
       isOpenQuestion: (question) => this.isOpenQuestion(question),
-      recording: this.figures.of(this.state(id))?.asWritten,
+      broken: this.progress.broken,
+      recording: this.figureOf(cell)?.asWritten,
+      isAutomatic: this.isAutomatic(cell),
       isRunning: this.running === id || this.figures.isRestoring(cell),
-      ranBefore: this.progress.done.includes(id),
+      ranBefore: this.progress.done.includes(id) || this.claims.isExplained(cell),
       exchanges: this.typed(id),
       missing: cell.kind === 'claim' ? this.missingFor(cell) : [],
       goal: this.goal(id),
@@ -201,6 +228,36 @@ export class LessonModel extends LessonRuns {
       isInNotebook: this.text.isNotebook,
       isPlain: false,
     }
+  }
+
+  /** A numbered figure needs no run while it is as its author wrote it, and nothing is wrong with its result. */
+  isAutomatic(cell: Cell): boolean {
+    if (cell.kind !== 'scenario' || this.text.isNotebook || !isWrittenAsFigure(cell)) return false
+    const { status, older, matches } = this.state(cell.id)
+    if (status === 'failed' || older !== null || matches === false) return false
+    const isUnedited = chainTo(this.text, cell).every(({ kind, own }) => kind === 'scenario' && own === null)
+    return (
+      isUnedited && figureNumbers(this.text).has(cell.id) && !this.figures.recorded(cell)?.asWritten.problem
+    )
+  }
+
+  /** Returns the recording that the page shows for a cell, if there is one. */
+  figureOf(cell: Cell): FigureModel | null {
+    return (
+      this.figures.of(this.state(cell.id)) ?? (this.isAutomatic(cell) ? this.figures.recorded(cell) : null)
+    )
+  }
+
+  /** Counts a figure as done without running its cell. */
+  markSeen(id: string): void {
+    if (this.isDone(id)) return
+    this.#saveProgress([id])
+    this.changed()
+  }
+
+  markBroken(line: BreakingFigure): void {
+    this.#record((before) => ({ ...before, broken: [...new Set(before.broken).add(breakingKey(line))] }))
+    this.changed()
   }
 
   /** Until a question is answered, it shows the first frame of the figure that it asks about. */
@@ -358,9 +415,9 @@ export class LessonModel extends LessonRuns {
     this.#saveProgress()
   }
 
-  #saveProgress(): void {
+  #saveProgress(seen: readonly string[] = []): void {
     const stored = this.progress
-    const done = [...new Set([...stored.done, ...this.#doneCells()])]
+    const done = [...new Set([...stored.done, ...this.#doneCells(), ...seen])]
     const chosen = answersToStore(this.kernel.notebook.cells, stored.chosen)
     // A finished lesson stays finished even if cells are added later. Its summary lists the new cells.
     const finished = stored.finished || this.counted.every((id) => done.includes(id))

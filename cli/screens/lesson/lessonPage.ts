@@ -10,6 +10,7 @@ import { INTRO } from '../../../src/lessons/notebook/applyEdits.ts'
 import { termMarker } from '../../../src/lessons/search/termLinks.ts'
 import { inReadingOrder, type PageProps, pieceBlock } from '../../lines/lesson/pageBlocks.ts'
 import {
+  END,
   type Piece,
   partFolds,
   piecesOf,
@@ -17,13 +18,23 @@ import {
   sectionsOf,
   withDraft,
 } from '../../lines/lesson/pieces.ts'
+import { withPlanEnd } from '../../lines/lesson/planSection.ts'
+import { screenOrder } from '../../lines/lesson/readingOrder.ts'
 import { type Block, type LineCache, Pages, type Place, type Row, withPinned } from '../../lines/pages.ts'
 import type { LessonModel } from './lessonModel.ts'
 import { firstStopIn, foldsAround, headingPlace } from './openAtSection.ts'
-import { BEGINNING, foldBeside, type PageMoves, type PageState, pageMoves } from './pageMoves.ts'
+import { BEGINNING, closedFoldInReach, type PageMoves, type PageState, pageMoves } from './pageMoves.ts'
 import { sameStop, sameTarget } from './samePlace.ts'
 import { pageAt, startOf } from './scrollTarget.ts'
-import { idsBefore, isStop, openQuestion, type Stop, shownPieces } from './shownPieces.ts'
+import {
+  idsBefore,
+  isEnterStop,
+  isStop,
+  openQuestion,
+  type Stop,
+  shownPieces,
+  withinPlan,
+} from './shownPieces.ts'
 import { Viewport } from './viewport.ts'
 
 export interface LessonPage extends PageMoves {
@@ -37,15 +48,15 @@ export interface LessonPage extends PageMoves {
   readonly current: Stop | null
   /** The cell that has the focus. Null if nothing has it, or a fold or the ending does. */
   readonly cell: Cell | null
-  /** The title of the algorithm that continues here, or else of the section. Null before the first heading. */
+  /** The title of the algorithm that continues here, or else of the section. Null outside the sections. */
   readonly section: string | null
-  /** The unanswered question or claim that hides the rest of the lesson, or null. */
+  /** The unanswered question, claim or challenge that hides the rest of the lesson, or null. */
   readonly question: Cell | null
   /** The width of a cell, in columns. */
   readonly cellWidth: number
   readonly height: number
-  /** Whether the focus is on one of several closed optional parts in a row. */
-  readonly isAmongFolds: boolean
+  /** The nearest closed fold in reach: 0 if it has the focus, 1 if Tab selects it, -1 if Shift-Tab does. */
+  readonly closedFold: 0 | 1 | -1 | null
   isOpen(fold: string): boolean
   /** Returns true if any line of the piece is visible. */
   isSeen(id: string): boolean
@@ -74,24 +85,28 @@ interface PageOptions {
   readonly isWhole: boolean
   /** Whether figures and challenges show their commands. */
   readonly showsCommands: boolean
-  /** Renders the closing summary. */
-  readonly end: (width: number, pieces: readonly Piece[]) => readonly Line[]
+  /** Renders the closing summary, or the end of a section of the plan. */
+  readonly end: (width: number, id: string, pieces: readonly Piece[]) => readonly Line[]
 }
 
 export function useLessonPage(lesson: LessonModel, options: PageOptions): LessonPage {
   const { text, older } = lesson
   const draftBelow = lesson.writing?.below ?? null
-  const pieces = useMemo(() => withDraft(piecesOf(text, older), draftBelow), [text, older, draftBelow])
+  const pieces = useMemo(
+    () => withDraft(arranged(piecesOf(text, older), lesson), draftBelow),
+    [lesson, text, older, draftBelow],
+  )
   const sections = useMemo(() => sectionsOf(pieces), [pieces])
-  const [openFolds, setOpenFolds] = useState(() => foldsAround(lesson.start))
-  const [skipped, setSkipped] = useState(() => idsBefore(pieces, lesson.place))
+  const [openFolds, setOpenFolds] = useState(() => foldsAround(lesson, pieces))
+  const [skipped, setSkipped] = useState(() => idsBefore(pieces, lesson.place, openFolds))
   const { look, pan } = usePageLook(lesson, pieces, openFolds, options)
   const { target, setTarget, focus, setFocus } = useReadingPlace(lesson, pieces, look, options.width)
   const [cache] = useState<LineCache>(() => new Map())
   const [commandsCache] = useState<LineCache>(() => new Map())
 
-  const question = options.isWhole ? null : openQuestion(pieces, lesson, skipped, openFolds)
-  const shown = shownPieces(pieces, question, openFolds)
+  const reachable = options.isWhole ? pieces : withinPlan(pieces, lesson, target)
+  const question = options.isWhole ? null : openQuestion(reachable, lesson, skipped, openFolds)
+  const shown = shownPieces(reachable, question, openFolds)
   const blocks = shown.map((piece) => pieceBlock(piece, look))
   const pagesOf = (some: readonly Block[], showsCommands: boolean): Pages =>
     new Pages(some, options.width, showsCommands ? commandsCache : cache)
@@ -115,7 +130,7 @@ export function useLessonPage(lesson: LessonModel, options: PageOptions): Lesson
     setFocus,
     setTarget,
     setOpenFolds,
-    skip: (ids) => setSkipped(new Set([...skipped, ...ids])),
+    skip: (ids) => setSkipped((before) => new Set([...before, ...ids])),
   }
   const here = current?.id ?? top.block
   const continuedAlgorithm = top.offset > 0 ? algorithmTitle(shown, top.block) : null
@@ -131,11 +146,13 @@ export function useLessonPage(lesson: LessonModel, options: PageOptions): Lesson
     withheld: viewport.withheld,
     current,
     cell: current?.kind === 'cell' ? current.cell : null,
-    section: continuedAlgorithm ?? sectionOf(here, sections),
+    section:
+      continuedAlgorithm ??
+      (upTo(pieces, here).some(({ id }) => id === END) ? null : sectionOf(here, sections)),
     question: question?.cell ?? null,
     cellWidth: options.width - 1,
     height: options.height,
-    isAmongFolds: foldBeside(state, 1) !== null || foldBeside(state, -1) !== null,
+    closedFold: closedFoldInReach(state),
     isOpen: look.isOpen,
     isSeen: (id) => viewport.isSeen(id),
     isWhole: (id) => viewport.isRead(id) && !viewport.startsAbove(id),
@@ -157,6 +174,11 @@ export function useLessonPage(lesson: LessonModel, options: PageOptions): Lesson
       return nearest === undefined ? -1 : ids.indexOf(nearest.id)
     },
   }
+}
+
+function arranged(pieces: readonly Piece[], { text, plan, start, course }: LessonModel): readonly Piece[] {
+  if (plan === null) return screenOrder(text, pieces, course.progress.path)
+  return withPlanEnd(screenOrder(text, pieces, 'crash-course'), start!.piece.id)
 }
 
 /** Gathers everything that determines how a piece is drawn. */
@@ -181,7 +203,7 @@ function usePageLook(
     height,
     editor: lesson.editor,
     look: (cell) => ({ ...lesson.look(cell), height }),
-    end: (room) => end(room, pieces),
+    end: (room, id) => end(room, id, pieces),
     pan,
     markTerms,
   }
@@ -221,7 +243,11 @@ function resumedPlace(saved: Place | null, pieces: readonly Piece[]): Place {
 /** The chosen piece keeps the focus while it is visible. Otherwise the first one that ends on the screen has it. */
 function focusedStop(shown: readonly Piece[], focus: string | null, viewport: Viewport): Stop | null {
   const seen = shown.filter(isStop).filter(({ id }) => viewport.isSeen(id))
-  return seen.find(({ id }) => id === focus) ?? seen.find(({ id }) => viewport.isRead(id)) ?? null
+  return (
+    seen.find(({ id }) => id === focus) ??
+    seen.find((one) => isEnterStop(one) && viewport.isRead(one.id)) ??
+    null
+  )
 }
 
 /** Returns the cells directly inside the open folds of which some line is on the screen. */

@@ -17,12 +17,11 @@ import { INCIDENT_MINUTES, isDone, itemAfter } from '../../lines/map/mapProgress
 import type { LessonModel } from './lessonModel.ts'
 
 export function summaryOf(lesson: LessonModel, course: Course, pieces: readonly Piece[]): LessonSummary {
-  const { title, id, exercises } = lesson.lesson
+  const { title, id } = lesson.lesson
   const sections = sectionsOf(pieces)
   const sectionAround = (cellId: string): string => sectionOf(cellId, sections) ?? title
   const cells = pieces.flatMap((piece) => (piece.kind === 'cell' ? [piece.cell] : []))
   const answered = cells.filter((cell) => cell.kind === 'predict' && lesson.state(cell.id).chosen !== null)
-  const noExercise = exercises.length === 0 ? [plain(t('This lesson has no exercise.'))] : []
   return {
     title,
     missing: missingCells(lesson).map((cellId) => missingText(lesson, cellId, sectionAround(cellId))),
@@ -31,7 +30,7 @@ export function summaryOf(lesson: LessonModel, course: Course, pieces: readonly 
     predictions: answered.length,
     surprises: surprisesIn(lesson).map(sectionAround),
     next: nextPlaces(lesson, course),
-    unit: [...noExercise, ...unitLines(id, course)],
+    unit: unitLines(id, course),
   }
 }
 
@@ -122,29 +121,19 @@ function titleAndSize(item: MapItem): Pick<NextPlace, 'title' | 'size'> {
   }
 }
 
-/** Renders the progress of a lesson's path or unit and, once all its lessons are done, a tally of its claims. */
+/** Renders the progress of a lesson's path or unit, and says when the whole course is done. */
 function unitLines(id: string, course: Course): Line[] {
   const unit = unitOf({ kind: 'lesson', id }, course)
   if (unit === undefined) return []
-  const lessons = unit.items.filter((item) => item.kind === 'lesson')
   const counts = unitSummary({ ...unit, name: t('Across {unit}', { unit: unit.name }) })
-  if (!lessons.every(isDone)) return [counts]
-  const claims = lessons.flatMap(({ lesson }) => cellsOf(lesson).filter((cell) => cell.kind === 'claim'))
-  const wrong = claims.filter(({ verdict }) => verdict === 'false').length
-  const tally = tn(
-    claims.length,
-    '{unit} is complete: {n} claim examined, {wrong} of them false.',
-    '{unit} is complete: {n} claims examined, {wrong} of them false.',
-    { unit: unit.name, wrong },
-  )
   const isCourseDone = course.lessons.every((one) => course.progress.lessons[one.id]?.finished === true)
-  if (!isCourseDone) return [counts, plain(tally)]
+  if (!isCourseDone) return [counts]
   const farewell = tn(
     course.lessons.length,
     'You have done all {n} lesson of the course.',
     'You have done all {n} lessons of the course.',
   )
-  return [counts, plain(tally), plain(farewell)]
+  return [counts, plain(farewell)]
 }
 
 /** Returns the id of the run that demonstrates an interview question or supports a claim, or null. */

@@ -3,12 +3,14 @@ import { type PageProps, pieceBlock } from '../../lines/lesson/pageBlocks.ts'
 import { foldChain, type Piece } from '../../lines/lesson/pieces.ts'
 import type { SectionStart } from '../../lines/lesson/sectionStart.ts'
 import { Pages, type Place } from '../../lines/pages.ts'
-import { isStop } from './shownPieces.ts'
+import type { LessonModel } from './lessonModel.ts'
+import { isEnterStop } from './shownPieces.ts'
 
-/** Returns the folds that must be open to show a section. */
-export function foldsAround(start: SectionStart | null): ReadonlySet<string> {
-  const fold = start?.piece.kind === 'fold' ? start.piece.id : (start?.piece.fold ?? null)
-  return new Set(foldChain(fold))
+/** Returns the folds that must be open to show a section or a saved position. */
+export function foldsAround({ start, place }: LessonModel, pieces: readonly Piece[]): ReadonlySet<string> {
+  if (start?.piece.kind === 'fold') return new Set(foldChain(start.piece.id))
+  const shown = pieces.filter(({ id }) => id === place?.block || id === place?.focus)
+  return new Set(shown.flatMap(({ fold }) => foldChain(fold)))
 }
 
 /** Returns the line of a section's heading, which may be in the middle of a piece. */
@@ -23,5 +25,5 @@ export function firstStopIn(start: SectionStart | null, pieces: readonly Piece[]
   if (start === null) return null
   if (start.piece.kind === 'cell') return start.piece.id
   const rest = pieces.slice(pieces.findIndex(({ id }) => id === start.piece.id) + 1)
-  return rest.find(isStop)?.id ?? null
+  return rest.find(isEnterStop)?.id ?? null
 }

@@ -2,7 +2,7 @@
 import { END, foldChain, type Piece, partFolds } from '../../lines/lesson/pieces.ts'
 import type { Place } from '../../lines/pages.ts'
 import { pageAt, type ScrollTarget, startOf } from './scrollTarget.ts'
-import { type CellPiece, isStop, isUnfolded, type Stop } from './shownPieces.ts'
+import { type CellPiece, idsBefore, isEnterStop, isStop, isUnfolded, type Stop } from './shownPieces.ts'
 import { isCell, type Viewport } from './viewport.ts'
 
 export const BEGINNING: Place = startOf('#intro')
@@ -27,11 +27,11 @@ export interface PageState {
 export interface PageMoves {
   /** Goes to the next focusable piece if that passes no unread text, and otherwise turns the page. */
   readOn(): void
-  /** Goes to whatever follows a row of closed optional parts. */
-  passFolds(): void
+  /** Starts the page with whatever follows a piece, which no longer hides it. */
+  readPast(id: string): void
   /** Moves the focus to the next or previous piece. */
   step(by: 1 | -1): void
-  /** Scrolls by a line, or selects the adjacent one in a row of optional parts. */
+  /** Scrolls by a line. */
   scroll(by: 1 | -1): void
   /** Scrolls one page down or up. */
   turn(by: 1 | -1): void
@@ -56,7 +56,7 @@ export function pageMoves(page: PageState): PageMoves {
   const { viewport, setFocus, setTarget } = page
   return {
     readOn: () => readOn(page),
-    passFolds: () => passFolds(page),
+    readPast: (id) => readPast(page, id),
     step: (by) => (by > 0 ? stepForward(page) : stepBack(page)),
     scroll: (by) => scroll(page, by),
     turn: (by) => (by > 0 ? turnForward(page) : setTarget({ kind: 'top', place: viewport.turnedTop(-1) })),
@@ -76,12 +76,12 @@ export function pageMoves(page: PageState): PageMoves {
   }
 }
 
-/** If the focus is on a closed fold, returns the closed fold directly below or above it. */
-export function foldBeside(page: PageState, by: 1 | -1): Piece | null {
-  const { shown, current } = page
-  if (current === null || !isClosedFold(page, current)) return null
-  const neighbor = shown[shown.indexOf(current) + by]
-  return neighbor !== undefined && isClosedFold(page, neighbor) ? neighbor : null
+export function closedFoldInReach(page: PageState): 0 | 1 | -1 | null {
+  const isInReach = (piece: Stop | null): boolean =>
+    isClosedFold(page, piece) && (page.viewport.isSeen(piece!.id) || page.current?.id === END)
+  if (isClosedFold(page, page.current)) return 0
+  if (isInReach(followingStop(page))) return 1
+  return isInReach(precedingStop(page)) ? -1 : null
 }
 
 function isClosedFold({ openFolds }: PageState, piece: Piece | null): boolean {
@@ -89,10 +89,9 @@ function isClosedFold({ openFolds }: PageState, piece: Piece | null): boolean {
 }
 
 /** Returns the stop after the focus or, without a focus, the first that starts on the screen or below it. */
-function followingStop({ shown, current, viewport }: PageState): Stop | null {
-  const stops = shown.filter(isStop)
-  if (current === null) return stops.find(({ id }) => !viewport.startsAbove(id)) ?? null
-  return stops[stops.indexOf(current) + 1] ?? null
+function followingStop({ shown, current, viewport }: PageState, counts = isStop): Stop | null {
+  if (current === null) return shown.filter(counts).find(({ id }) => !viewport.startsAbove(id)) ?? null
+  return shown.slice(shown.indexOf(current) + 1).find(counts) ?? null
 }
 
 function precedingStop({ shown, current, viewport }: PageState): Stop | null {
@@ -104,17 +103,25 @@ function precedingStop({ shown, current, viewport }: PageState): Stop | null {
 function readOn(page: PageState): void {
   const { current, viewport } = page
   const { pages } = viewport
-  const next = current !== null && !viewport.isRead(current.id) ? current : followingStop(page)
+  const next = current !== null && !viewport.isRead(current.id) ? current : followingStop(page, isEnterStop)
   if (next === null) {
-    // Only the evidence and the sources follow the ending, which is where the course goes on.
-    const isFinished = isClosedFold(page, current) || viewport.isRead(pages.last.block)
+    // Only optional parts follow the ending, which is where the course goes on.
+    const isFinished = viewport.isRead(pages.last.block)
     return isFinished && pages.has(END) ? showCell(page, END) : turnForward(page)
   }
   const endsByNextPage = viewport.isRead(next.id, viewport.turnedTop(1))
   const needsOwnPage = next.id === viewport.withheld || next.id === viewport.cutAlgorithm
   if (!endsByNextPage || needsOwnPage) return turnForward(page)
   page.setFocus(next.id)
-  if (!viewport.isRead(next.id)) page.setTarget({ kind: 'end', id: next.id, from: viewport.top })
+  if (viewport.isRead(next.id)) return
+  if (next.id !== END) return page.setTarget({ kind: 'end', id: next.id, from: viewport.top })
+  // The ending moves up as far as it can, so that the optional parts below it appear too.
+  const turned = viewport.turnedTop(1)
+  page.setTarget({
+    kind: 'page',
+    place: pages.isAbove(turned, startOf(END)) ? turned : startOf(END),
+    read: viewport.bottom,
+  })
 }
 
 function turnForward(page: PageState): void {
@@ -152,30 +159,32 @@ function stepBack(page: PageState): void {
 }
 
 function scroll(page: PageState, by: 1 | -1): void {
-  const fold = foldBeside(page, by)
-  if (fold !== null) return showCell(page, fold.id)
   const { pages, top, height } = page.viewport
   page.setTarget({ kind: 'top', place: pages.clamp(pages.move(top, by), height) })
 }
 
-function passFolds(page: PageState): void {
-  const { shown, current } = page
-  if (current === null) return
-  const rest = shown.slice(shown.indexOf(current)).filter((piece) => !isClosedFold(page, piece))
-  page.setFocus(rest.find(isStop)?.id ?? END)
-  page.setTarget(pageAt(startOf(rest[0]?.id ?? END)))
+function readPast({ pieces, openFolds, skip, setFocus, setTarget }: PageState, id: string): void {
+  const rest = pieces
+    .slice(pieces.findIndex((one) => one.id === id) + 1)
+    .filter((one) => isUnfolded(one, openFolds))
+  skip([id])
+  setFocus(rest.find(isEnterStop)?.id ?? END)
+  setTarget(pageAt(startOf(rest[0]?.id ?? END)))
 }
 
 /** Goes to the ending, or to the question that hides it. */
-function toEnd({ viewport: { pages }, question, setFocus, setTarget }: PageState): void {
-  const hasEnding = pages.has(END)
-  setFocus(hasEnding ? END : (question?.id ?? null))
-  setTarget(pageAt(startOf(hasEnding ? END : pages.last.block)))
+function toEnd({ viewport: { pages }, setFocus, setTarget }: PageState): void {
+  const id = pages.has(END) ? END : pages.last.block
+  setFocus(id)
+  setTarget(pageAt(startOf(id)))
 }
 
 function showCell(page: PageState, id: string): void {
   const piece = page.pieces.find((one) => one.id === id)
   if (piece !== undefined) unfold(page, piece)
+  // An open question further up would hide the piece.
+  if (!page.viewport.pages.has(id))
+    page.skip([...idsBefore(page.pieces, { ...startOf(id), focus: id }, page.openFolds)])
   page.setFocus(id)
   page.setTarget({ kind: 'cell', id, from: page.viewport.top })
 }
@@ -187,10 +196,16 @@ function showLine(page: PageState, place: Place): void {
   page.setTarget({ kind: 'line', place, from: page.viewport.top })
 }
 
-/** Opens the folds around a piece, and those `inside` it. */
-function unfold({ openFolds, setOpenFolds }: PageState, piece: Piece, inside: readonly string[] = []): void {
+/** Opens the folds around a piece, and those `inside` it. The questions in those folds hide nothing. */
+function unfold(
+  { pieces, skip, openFolds, setOpenFolds }: PageState,
+  piece: Piece,
+  inside: readonly string[] = [],
+): void {
   const closed = [...foldChain(piece.fold), ...inside].filter((fold) => !openFolds.has(fold))
-  if (closed.length > 0) setOpenFolds(new Set([...openFolds, ...closed]))
+  if (closed.length === 0) return
+  setOpenFolds(new Set([...openFolds, ...closed]))
+  skip(pieces.filter(({ fold }) => fold !== null && closed.includes(fold)).map(({ id }) => id))
 }
 
 function openFold(page: PageState, fold: string): void {

@@ -1,6 +1,8 @@
 /** Decides which pieces of a lesson are on its page: those in open folds, down to the first open question. */
 import { foldChain, type Piece } from '../../lines/lesson/pieces.ts'
+import { PLAN_END } from '../../lines/lesson/planSection.ts'
 import type { LessonModel } from './lessonModel.ts'
+import type { ScrollTarget } from './scrollTarget.ts'
 
 /** A piece that can receive focus. */
 export type Stop = Extract<Piece, { kind: 'cell' | 'fold' | 'end' | 'intro' | 'prose' }>
@@ -9,6 +11,11 @@ export type CellPiece = Extract<Piece, { kind: 'cell' }>
 export function isStop(piece: Piece): piece is Stop {
   if (piece.kind === 'intro' || piece.kind === 'prose') return piece.isOwn === true
   return piece.kind === 'cell' || piece.kind === 'fold' || piece.kind === 'end'
+}
+
+/** Enter passes folds, so only Tab stops at them. */
+export function isEnterStop(piece: Piece): piece is Stop {
+  return isStop(piece) && piece.kind !== 'fold'
 }
 
 export function isUnfolded({ fold }: Piece, openFolds: ReadonlySet<string>): boolean {
@@ -26,8 +33,8 @@ export function shownPieces(
 }
 
 /**
- * Returns the first unskipped question that follows the last completed cell. An open claim counts as a
- * question, because the text below it usually states its verdict.
+ * Returns the first unskipped question that follows the last completed cell, or is in an open fold. An open claim
+ * or challenge counts as a question, because the text below it usually gives its answer.
  */
 export function openQuestion(
   pieces: readonly Piece[],
@@ -41,20 +48,39 @@ export function openQuestion(
   const lastDone = cells.findLastIndex(
     ({ id, cell }) => cell.kind !== 'claim' && cell.kind !== 'question' && lesson.isDone(id),
   )
-  const hidesRest = (piece: CellPiece, next: CellPiece | undefined): boolean => {
-    const isShown = isUnfolded(piece, openFolds)
-    if (piece.cell.kind !== 'predict') return isShown && lesson.claims.isOpen(piece.id)
-    if (piece.fold === null) return true
-    // A lab shows its output without being run, so even in a fold it would give the answer away.
-    return isShown && next?.cell.kind === 'lab'
-  }
-  const ahead = cells.slice(lastDone + 1)
-  return ahead.find((piece, i) => !skipped.has(piece.id) && hidesRest(piece, ahead[i + 1])) ?? null
+  const isOpen = ({ id, cell }: CellPiece): boolean =>
+    cell.kind === 'challenge' ? !lesson.isDone(id) : lesson.isOpenQuestion(id) || lesson.claims.isOpen(id)
+  const ahead = cells.filter((piece, i) =>
+    piece.fold === null ? i > lastDone : isUnfolded(piece, openFolds),
+  )
+  return ahead.find((piece) => !skipped.has(piece.id) && isOpen(piece)) ?? null
 }
 
-/** Returns the ids of the pieces above the saved position. Any questions among them count as skipped. */
-export function idsBefore(pieces: readonly Piece[], place: LessonModel['place']): ReadonlySet<string> {
+/** Returns the ids of the unfolded pieces above a position. Any questions among them count as skipped. */
+export function idsBefore(
+  pieces: readonly Piece[],
+  place: LessonModel['place'],
+  openFolds: ReadonlySet<string>,
+): ReadonlySet<string> {
   const top = pieces.findIndex(({ id }) => id === place?.block)
   const focus = pieces.findIndex(({ id }) => id === place?.focus)
-  return new Set(pieces.slice(0, Math.max(0, top, focus)).map(({ id }) => id))
+  return new Set(
+    pieces
+      .slice(0, Math.max(0, top, focus))
+      .filter((piece) => isUnfolded(piece, openFolds))
+      .map(({ id }) => id),
+  )
+}
+
+/** Returns only the section of the plan, unless the page has gone to a piece outside it. */
+export function withinPlan(
+  pieces: readonly Piece[],
+  { plan, start }: LessonModel,
+  target: ScrollTarget,
+): readonly Piece[] {
+  if (plan === null) return pieces
+  const ids = pieces.map(({ id }) => id)
+  const section = pieces.slice(ids.indexOf(start!.piece.id), ids.indexOf(PLAN_END) + 1)
+  const here = 'id' in target ? target.id : target.place.block
+  return section.some(({ id }) => id === here) ? section : pieces
 }

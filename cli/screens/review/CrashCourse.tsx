@@ -4,7 +4,12 @@ import { t } from '../../../src/core/base/language.ts'
 import { plain, toned } from '../../../src/core/base/view.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
-import { isUntested, studyPlan, withSectionRead } from '../../../src/learner/review/studyPlan.ts'
+import {
+  isUntested,
+  type PlannedSection,
+  studyPlan,
+  withSectionRead,
+} from '../../../src/learner/review/studyPlan.ts'
 import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
 import { proseOf } from '../../../src/lessons/format/digest/topicSections.ts'
 import type { Path } from '../../../src/lessons/format/paths.ts'
@@ -18,6 +23,7 @@ import { useNavigation } from '../../hooks/navigation.ts'
 import { useProgress } from '../../hooks/progress.ts'
 import { useRoom } from '../../hooks/room.ts'
 import { useTop } from '../../hooks/scroll.ts'
+import { planEndLines, planEnterLabel } from '../../lines/lesson/planSection.ts'
 import { planRows, planStatus } from '../../lines/map/planLines.ts'
 import { pane } from '../../lines/panes.ts'
 import { relabelBindings } from '../../terminal/keys.ts'
@@ -46,21 +52,32 @@ export function CrashCourse({ course, path }: { readonly course: Course; readonl
     setOpened(0)
     browse(startReview(course, mode).then((session) => <Review first={session} />))
   }
+  const read = (section: PlannedSection): void => {
+    const { lesson, title, heading } = section
+    const index = plan.indexOf(section)
+    const following = plan.find(({ isDone }, i) => i > index && !isDone)
+    const next = following
+      ? `${following.lesson.title} · ${following.title} · ${t('{n} min', { n: following.minutes })}`
+      : null
+    const goOn = (): void => {
+      back()
+      if (following) read(following)
+    }
+    move(null)
+    setOpened(index)
+    course.record((progress) => withSectionRead(progress, section))
+    if (heading !== null)
+      return void visit({ kind: 'lesson', id: lesson.id, section: heading, plan: { next, goOn } })
+    show(
+      <Reading
+        title={`${lesson.title} · ${title}`}
+        linesAt={(width) => [...renderMarkdown(proseOf(section), width), [], ...planEndLines(next, width)]}
+        onward={{ label: planEnterLabel(next), act: goOn }}
+      />,
+    )
+  }
   useKeys('crashCourse', {
-    open() {
-      if (marked === undefined) return ask('placement')()
-      const { lesson, title, heading } = marked
-      move(null)
-      setOpened(at)
-      course.record((progress) => withSectionRead(progress, marked))
-      if (heading !== null) return visit({ kind: 'lesson', id: lesson.id, section: heading })
-      show(
-        <Reading
-          title={`${lesson.title} · ${title}`}
-          linesAt={(width) => renderMarkdown(proseOf(marked), width)}
-        />,
-      )
-    },
+    open: () => (marked === undefined ? ask('placement')() : read(marked)),
     up: () => move(Math.max(0, at - 1)),
     down: () => move(Math.min(plan.length - 1, at + 1)),
     test: ask('placement'),
@@ -79,9 +96,7 @@ export function CrashCourse({ course, path }: { readonly course: Course; readonl
     title: t('Your plan'),
     note: needsTest
       ? t('A short test decides the order.')
-      : marked?.id === '#Takeaways'
-        ? t('After the last question, Esc brings you back here.')
-        : t('At the next heading, Esc brings you back here.'),
+      : t('Enter leads through the plan. Esc brings you back here.'),
     width,
     height,
     tone: 'you',

@@ -18,6 +18,8 @@ export interface LessonProgress extends CellProgress {
   readonly judged?: { readonly [claim: string]: string } | undefined
   /** The ids of the challenges whose solution was shown before the learner had solved them. */
   readonly revealed?: readonly string[] | undefined
+  /** The lines of cards that the learner has broken, each by its `breakingKey`. */
+  readonly broken?: readonly string[] | undefined
   /** The ids of the questions in the optional parts that the learner has opened. Read it with `hasOpened`. */
   readonly opened?: readonly string[] | undefined
 }
@@ -163,6 +165,7 @@ const LESSON: v.GenericSchema<unknown, LessonProgress> = v.looseObject({
   at: field(v.nullable(PLACE), null),
   judged: v.optional(v.fallback(objectOf(v.string()), {})),
   revealed: v.optional(v.fallback(v.array(v.string()), [])),
+  broken: v.optional(v.fallback(v.array(v.string()), [])),
   opened: v.optional(v.fallback(v.array(v.string()), [])),
 })
 
@@ -330,6 +333,7 @@ function mergeLesson(a: LessonProgress, b: LessonProgress): LessonProgress {
     done: union(a.done, b.done),
     chosen: { ...a.chosen, ...b.chosen },
     ...((a.judged ?? b.judged) && { judged: { ...a.judged, ...b.judged } }),
+    ...((a.broken ?? b.broken) && { broken: union(a.broken ?? [], b.broken ?? []) }),
     ...((a.revealed ?? b.revealed) && { revealed: union(a.revealed ?? [], b.revealed ?? []) }),
     finished: a.finished || b.finished,
     at: b.at ?? a.at,

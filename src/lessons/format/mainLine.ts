@@ -1,6 +1,6 @@
 /** Separates a lesson's main line from its collapsible sections and its takeaways. */
 import { withoutEvidence } from './evidence.ts'
-import type { Lesson, Part } from './lesson.ts'
+import type { Cell, Lesson, Part } from './lesson.ts'
 import { isBlank, isHeading, outlineOf, type Segment } from './outline.ts'
 
 /** Returns the parts that every learner works through. */
@@ -35,6 +35,13 @@ export function sectionParts(lesson: Lesson, name: string): readonly Part[] {
 export function takeawaysOf(lesson: Lesson): readonly Segment[] {
   return contentOf(withoutEvidence(lesson).parts).flatMap(({ segment, isTakeaway }) =>
     isTakeaway && !isHeading(segment, 2) ? segment : [],
+  )
+}
+
+/** Returns the interview questions among the takeaways, which are shown below the lesson's ending. */
+export function closingQuestions(lesson: Lesson): readonly Cell[] {
+  return takeawaysOf(lesson).flatMap((one) =>
+    one.kind === 'cell' && one.cell.kind === 'question' && one.folds === 0 ? one.cell : [],
   )
 }
 

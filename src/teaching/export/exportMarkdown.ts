@@ -2,15 +2,17 @@
 
 import { say, t } from '../../core/base/language.ts'
 import { lineText } from '../../core/base/view.ts'
-import { blocksAt, quotedLines } from '../../core/draw/algorithm/algorithmAtStep.ts'
+import { blocksAt } from '../../core/draw/algorithm/algorithmAtStep.ts'
+import { brokenRules } from '../../core/draw/algorithm/algorithmWords.ts'
 import { figureName } from '../../core/draw/declared/drawingSentences.ts'
 import { paintBody } from '../../core/draw/declared/paintDrawing.ts'
 import { balanceInline, balanceTags } from '../../core/draw/markdown/balanceTags.ts'
 import { withFootnotes } from '../../core/draw/markdown/footnotes.ts'
 import { viewText } from '../../core/draw/text.ts'
-import { algorithmMarkdown, linesMarkdown } from '../../lessons/format/algorithm/algorithmMarkdown.ts'
+import { algorithmMarkdown, cardMarkdown } from '../../lessons/format/algorithm/algorithmMarkdown.ts'
 import { breakingFigures } from '../../lessons/format/algorithm/breakingFigures.ts'
 import { figureAlgorithm } from '../../lessons/format/algorithm/figureAlgorithm.ts'
+import { withoutEvidence } from '../../lessons/format/evidence.ts'
 import { replaceDrawings } from '../../lessons/format/figure/drawings.ts'
 import { figureComments, withoutFigureComments } from '../../lessons/format/figure/figureComments.ts'
 import { figureNumbers } from '../../lessons/format/figure/figureNumbers.ts'
@@ -28,6 +30,7 @@ import {
   type ScenarioCell,
 } from '../../lessons/format/lesson.ts'
 import { lessonFacts, shownSources } from '../../lessons/format/lessonFacts.ts'
+import { closingQuestions } from '../../lessons/format/mainLine.ts'
 import { answerPointer, modelAnswer } from '../../lessons/format/modelAnswer.ts'
 import { shownOptions } from '../../lessons/format/optionOrder.ts'
 import { shownParts } from '../../lessons/format/outline.ts'
@@ -48,10 +51,21 @@ import { standaloneProse } from './standaloneProse.ts'
 
 export function exportMarkdown(input: ExportInput): string {
   const { lesson } = input
-  const parts = shownParts(lesson.parts).map((part) =>
-    part.kind === 'prose' ? partMarkdown(part.markdown) : cellMarkdown(part.cell, input),
-  )
-  const sections = [titleMarkdown(lesson), ...parts, endMarkdown(lesson)].filter((text) => text !== '')
+  const questions = lesson.isNotebook ? [] : closingQuestions(lesson)
+  const parts = shownParts(lesson.parts).map((part) => {
+    if (part.kind === 'prose') return partMarkdown(part.markdown)
+    return questions.includes(part.cell) ? '' : cellMarkdown(part.cell, input)
+  })
+  const ending = withoutEvidence(lesson).parts.length
+  const sections = [
+    titleMarkdown(lesson),
+    ...parts.slice(0, ending),
+    ...exercisesMarkdown(lesson),
+    questions.length === 0 ? '' : `## ${t('Interview questions ({n})', { n: questions.length })}`,
+    ...questions.map((cell) => cellMarkdown(cell, input)),
+    ...parts.slice(ending),
+    ...sourcesMarkdown(lesson),
+  ].filter((text) => text !== '')
   return portableMarkdown(`${sections.join('\n\n')}\n`)
 }
 
@@ -63,14 +77,16 @@ export function titleMarkdown(lesson: Lesson): string {
 
 /** Renders a lesson's exercises and sources. Returns an empty string if it has neither. */
 export function endMarkdown(lesson: Lesson): string {
-  const { exercises } = lesson
-  const sources = shownSources(lesson)
-  return [
-    ...(exercises.length > 0 ? [`${t('Exercise: ')}${exercises.map((id) => `\`${id}\``).join(', ')}`] : []),
-    ...(sources.length > 0
-      ? [`## ${t('Sources')}`, sources.map((source, i) => `${i + 1}. ${balanceInline(source)}`).join('\n')]
-      : []),
-  ].join('\n\n')
+  return [...exercisesMarkdown(lesson), ...sourcesMarkdown(lesson)].join('\n\n')
+}
+
+function exercisesMarkdown({ exercises }: Lesson): string[] {
+  return exercises.length > 0 ? [`${t('Exercise: ')}${exercises.map((id) => `\`${id}\``).join(', ')}`] : []
+}
+
+function sourcesMarkdown(lesson: Lesson): string[] {
+  const sources = shownSources(lesson).map((source, i) => `${i + 1}. ${balanceInline(source)}`)
+  return sources.length > 0 ? [`## ${t('Sources')}`, sources.join('\n')] : []
 }
 
 /** Renders the prose of one of `shownParts`. */
@@ -125,19 +141,17 @@ export function figureMarkdown(cell: RunCell, input: ExportInput): string {
   const { caption, narration } = figureComments(cell.source)
   const number = figureNumbers(lesson).get(cell.id)
   const label = number === undefined ? '' : `**${t('Figure {number}', { number })}** `
-  const others = otherSettings(cell, figureAlgorithm(lesson, cell)).map((text) => `${text}\n\n`)
+  const others = otherSettings(cell).map((text) => `${text}\n\n`)
   const steps = narration.map(({ text }, i) => `${i + 1}. ${figureText(cell, text)}\n`).join('')
-  return `${caption === null ? '' : `${label}${figureText(cell, caption)}\n\n`}${steps && `${steps}\n`}${litMarkdown(cell, input)}${others.join('')}`
+  return `${caption === null ? '' : `${label}${figureText(cell, caption)}\n\n`}${brokenMarkdown(cell, input)}${steps && `${steps}\n`}${others.join('')}`
 }
 
-/** Quotes the lines of the card that the figure's resting step lights. */
-function litMarkdown(cell: RunCell, input: ExportInput): string {
+/** Quotes the lines of the card that the run breaks. */
+function brokenMarkdown(cell: RunCell, input: ExportInput): string {
   const card = figureAlgorithm(input.lesson, cell)
   const run = stateOf(input, cell.id).figure
-  const lines = card && run ? quotedLines(blocksAt(card, run, run.rest)) : []
-  if (lines.length === 0) return ''
-  const label = t('{algorithm}, at step {n}:', { algorithm: card!.algorithm.title, n: run!.rest })
-  return `${blockQuote(`${label}\n\n${linesMarkdown(lines)}`)}\n\n`
+  const rules = card && run ? brokenRules(blocksAt(card, run, run.rest)) : []
+  return rules.map((rule) => `${blockQuote(cardMarkdown(rule))}\n\n`).join('')
 }
 
 function commandsText(commands: readonly { readonly text: string }[]): string {

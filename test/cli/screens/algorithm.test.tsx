@@ -38,7 +38,7 @@ async function inFigure(size: Size): Promise<Mounted> {
   const screen = await atCard(size)
   await screen.type('x')
   await screen.sees('step 0 of 3')
-  await screen.type('<right><right>')
+  await screen.type('<enter><enter>')
   return screen
 }
 
@@ -88,7 +88,7 @@ describe('a figure', { tags: 'full' }, () => {
   })
 })
 
-test('x breaks the selected line once its prediction is answered, and Esc returns to that line', {
+test('x breaks the selected line once its prediction is answered, and Esc returns to that line, now ticked', {
   tags: 'full',
 }, async () => {
   const course = fakeCourse([parseLesson(LESSON.file, LOCKED_LESSON)], [])
@@ -99,11 +99,12 @@ test('x breaks the selected line once its prediction is answered, and Esc return
   expect(screen.text).toMatch(/▶ +12 .*predict first/)
   await screen.type('<end>1')
   await screen.sees(/▶ +12 .*break it/)
-  const card = screen.text
+  const card = screen.text.replace(/ +break it/g, '')
   await screen.type('x')
   await screen.sees(/Breaking line 12 +Giving up.*Violated/s)
   await screen.type('<esc>')
-  expect(screen.text).toBe(card)
+  expect(screen.text).toMatch(/voting +break it.*▶ +12 [^\n]*✓ break it/s)
+  expect(screen.text.replace(/[ ✓]+break it/g, '')).toBe(card)
   expect(course.progress.lessons[LESSON.id]!.done).not.toContain('gives-up')
 })
 
@@ -141,13 +142,13 @@ describe('as text', () => {
       .join('\n')
       .split(/The algorithm|The promise/)
 
-  test('the card is printed once, and a figure quotes only its lit lines', () => {
+  test('the card is printed once, and a figure quotes only its broken line', () => {
     const [early, card, figure] = partsOf(linearLesson)
     expect(card).toMatch(
       /6 +fsync before voting +break it: Figure 9\.2.*Assumes: honest nodes\..*Left out: recovery\./s,
     )
-    expect(figure).toMatch(/\(lines 1–2\).*2\. Both.*▌ 5 .*\[off\].*✗ skip the disk.*\(lines 8–10\)/s)
-    expect(figure).not.toMatch(/repeat its vote|announce it|Durable votes/)
+    expect(figure).toMatch(/Switched off: “fsync before voting”\. Instead: skip the disk\..*2\. Both/s)
+    expect(figure).not.toMatch(/lines? \d|repeat its vote|announce it/)
     expect(asciiText(card! + figure!)).toMatch(/^[\n -~]+$/)
     // The card would give away the prediction between this figure and the card.
     expect(early).not.toMatch(/lines? \d|on BEGIN/)
@@ -156,10 +157,8 @@ describe('as text', () => {
   test('a screen reader gets the lines as sentences', () => {
     const [, card, figure] = partsOf(lessonAloud)
     expect(card).toContain('Line 6: fsync before voting. Figure 9.2 breaks this line.')
-    expect(figure).toContain('This step reaches lines 3, 5 to 7.')
-    expect(figure).toContain(
-      'Line 6: fsync before voting. This line is switched off. Instead: skip the disk.',
-    )
+    expect(figure).toMatch(/Switched off: .fsync before voting.\. Instead: skip the disk\./)
+    expect(figure).not.toMatch(/lines? \d/i)
   })
 
   test("a link follows its line's last word", () => {
@@ -176,11 +175,16 @@ describe('as text', () => {
     )
     const waiting = newNotebook(parseLesson('09-two-phase-commit.md', source))
     waiting.runAll()
-    const [text, aloud] = [linearLesson, lessonAloud].map((render) =>
-      render(waiting, 80).map(lineText).join('\n'),
+    const { cell, figure: run } = waiting.cells.find(({ cell }) => cell.source.includes('fire rm1'))!
+    const figure = describeFigure(waiting.lesson, cell)!
+    const { lines } = figureScreenLines(
+      figure,
+      { run, index: run.rest, panel: panelAsWritten(figure) },
+      80,
+      60,
     )
-    expect(text).toMatch(/t1 begins.*╎12 +abort \(not run\s+here\).*▌13/s)
-    expect(aloud).toContain('This step reaches lines 11, 13. Not run here: line 12.')
+    expect(lines.map(lineText).join('\n')).toMatch(/╎12 +abort \(not run\s+here\).*▌13/s)
+    expect(linearLesson(waiting, 80).map(lineText).join('\n')).toContain('t1 begins')
   })
 
   test.each([30, 44, 120])('no word is lost at %i columns', (width) => {

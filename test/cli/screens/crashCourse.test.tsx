@@ -1,5 +1,9 @@
 /** The crash course: its progress, its placement test, and the order of its sections. */
 import { expect, test } from 'vitest'
+import { piecesOf } from '../../../cli/lines/lesson/pieces.ts'
+import { PLAN_END, planStart, withPlanEnd } from '../../../cli/lines/lesson/planSection.ts'
+import { findSection } from '../../../cli/lines/lesson/sectionStart.ts'
+import { placesOf } from '../../../cli/screens/places.ts'
 import { CrashCourse } from '../../../cli/screens/review/CrashCourse.tsx'
 import { placementFlashcards, studyPlan } from '../../../src/learner/review/studyPlan.ts'
 import { NO_PROGRESS } from '../../../src/learner/workspace/progress.ts'
@@ -60,7 +64,47 @@ test('it starts with the test, and then opens the sections that were missed firs
   await screen.type('<esc>')
   await screen.sees(/✓ Definitions/)
   await screen.type('<enter>')
-  expect(screen.visited).toEqual([{ kind: 'lesson', id: 'kafka', section: 'The partitioned log' }])
+  expect(screen.visited).toMatchObject([{ kind: 'lesson', id: 'kafka', section: 'The partitioned log' }])
   const size = ({ reviews }) => studyPlan(path, course.progress, reviews, new Date()).length
   expect(size(course.reviews())).toBe(size({ reviews: NO_REVIEWS }))
+})
+
+test('Enter leads from section to section, and shows nothing outside the plan', {
+  tags: 'full',
+}, async () => {
+  const course = fakeCourse(lessons, [])
+  const plan = () => studyPlan(path, course.progress, NO_REVIEWS, new Date())
+  const screen = await Mounted.open(<CrashCourse course={course} path={path} />, undefined, placesOf(course))
+  const second = path.lessons[1]
+  const pages: string[] = []
+  await screen.type('<down><enter>')
+  while (!screen.lines[0].includes(second.title) && pages.length < 80) {
+    await screen.sees(/\[(Enter\] (read on|play|next|show)|1-\d\] answer)/)
+    pages.push(screen.text)
+    await screen.type(screen.lines.at(-1).includes('] answer') ? '1' : '<enter>')
+  }
+  expect(pages.join()).toMatch(/Next in your plan.*Interview question/s)
+  expect(pages.join()).not.toMatch(/Challenge|isn't done/)
+  await screen.type('<esc>')
+  await screen.sees('Your plan')
+  expect(plan().find(({ isDone }) => !isDone).lesson).toBe(second)
+})
+
+test('every section of the plan starts at its heading, and ends after its own cells', {
+  tags: 'full',
+}, () => {
+  for (const { lesson, heading, parts } of studyPlan(path, NO_PROGRESS, NO_REVIEWS, new Date())) {
+    if (heading === null) continue
+    const start = planStart(findSection(lesson, heading))
+    const pieces = withPlanEnd(piecesOf(lesson), start)
+    const [from, to] = [start, PLAN_END].map((id) => pieces.findIndex((one) => one.id === id))
+    const cells = pieces
+      .slice(from, to)
+      .filter(({ kind, fold }) => kind === 'cell' && fold === pieces[from].fold)
+    expect(from).toBeLessThan(to)
+    expect(
+      cells.map(({ id }) => id),
+      heading,
+    ).toEqual(parts.flatMap(({ cell }) => cell?.id ?? []))
+  }
 })

@@ -54,9 +54,10 @@ cluster abd s1 s2 s3 r=1 w=1 rule.writeBack=never
 client ann s1 put value=A then s3 get
 explore Linearizable show=votes`)
 
+/** Runs the cell, which leaves the focus on its figure. */
 async function afterRun(course: FakeCourse, size = SMALL): Promise<Mounted> {
   const screen = await inLesson(course, size)
-  await screen.type('<enter>')
+  await screen.type(screen.text.includes('┃') ? 'r' : 'nr')
   return screen
 }
 
@@ -100,14 +101,13 @@ afterEach(() => {
 })
 
 describe('on the page', () => {
-  test('a figure has a caption and controls, and after its run a verdict, a picture and a sentence', async () => {
+  test('a figure that fits has its controls, picture, sentences and verdict without a run', async () => {
     const screen = await inLesson(fakeCourse([VOTE], []))
-    expect(screen.text).toMatch(
-      /Figure 9\.1 +Which writes.*\n. fsync before voting: off {3}Crashes: \( \) 0 {2}\(•\) 1/,
+    await screen.sees(
+      /Figure 9\.1 +Which writes.*\n. \[1\] fsync before voting: off {3}\[2\] Crashes: \( \) 0 {2}\(•\) 1/,
     )
-    await screen.type('<enter>')
     expect(screen.text).toMatch(
-      /●──prepare.*7\/7 .*Violated in 7 steps: “everyone reaches the same decision”\n.*p play {3}←→ step {3}1-2 change/s,
+      /●──prepare.* 1\. .* 7\. .*Violated in 7 steps: “everyone reaches the same decision”\n.*Votes is done.*p play {3}←→ step {3}1-2 change/s,
     )
     expect(screen.text).not.toMatch(/cluster two|Figure:|Controls:/)
   })
@@ -163,16 +163,17 @@ describe('playing', () => {
     expect(screen.text).toContain('p play')
   })
 
-  test('→ opens a figure paused at its start, and Enter goes on with the lesson', async () => {
+  test('→ opens a figure paused at its start, and Enter goes on with the lesson after the last step', async () => {
     const screen = await afterRun(fakeCourse([NARRATED], []))
     await screen.type('<right>')
     expect(screen.text).toMatch(/· Figure 9\.1 +step 0 of 3.*p play/s)
-    await screen.type('<enter>')
+    await screen.type('<enter><enter><enter><enter>')
     expect(screen.text).toContain('Votes is done.')
   })
 
   test('a step that draws nothing shares the label of the next row', async () => {
     const screen = await afterRun(fakeCourse([lessonWith(SILENT_START)], []))
+    await screen.type('<left><right>')
     expect(screen.text).toMatch(/1–2 +●─+begin/)
   })
 
@@ -295,12 +296,10 @@ describe('as text', () => {
     expect(text).not.toContain('crash tm')
   })
 
-  test('plain text and a screen reader mark the fork, and get the name of the property', () => {
+  test('plain text and a screen reader name the property of a run that has no narration', () => {
     for (const render of [linearLesson, lessonAloud]) {
       const text = textOf(render, VOTE)
-      expect(text).toMatch(
-        /(2\.|Step 2:) rm1 receives[^◆]*?\n[│ ◆]*“fsync before voting” makes the difference/,
-      )
+      expect(text).not.toContain('makes the difference')
       expect(text).toContain('(AC1)')
     }
   })

@@ -317,20 +317,20 @@ test('a timeline keeps its lane names while it scrolls, and paging skips none of
   expect(bodyOf(tall).filter((line) => isRow(line) && !seen.has(line))).toEqual([])
 })
 
-test('Enter expands a collapsed section', async () => {
+test('→ expands a collapsed section', async () => {
   const screen = await inLesson()
-  await screen.type('nnnn')
+  await screen.type('nnnn<shift-tab>')
   expect(screen.text).toContain('▸ Also said')
   expect(screen.text).not.toContain('Some say otherwise.')
-  await screen.type('<enter>')
+  await screen.type('<right>')
   expect(screen.text).toContain('Some say otherwise.')
 })
 
-test('Tab passes a collapsed section without skipping the text after it', async () => {
+test('Enter passes a collapsed section without skipping the text after it', async () => {
   const fold = '<details><summary>Aside</summary>\n\nHidden.\n\n</details>'
   const screen = await inLesson(lessonOf(fold, numbered(60)), SMALL)
-  expect(screen.lines.at(-1)).toContain('Tab skip')
-  await screen.type('<tab>')
+  expect(screen.lines.at(-1)).toContain('Tab optional parts')
+  await screen.type('<enter>')
   expect(screen.text).toContain('line 20 of')
 })
 
@@ -340,19 +340,18 @@ test('a collapsed section may have another inside it', async () => {
     lessonOf(`<details><summary>Hint</summary>\n\n${inner}\n\nBelow.\n\n</details>`),
   )
   expect(screen.text).not.toMatch(/Solution|Below/)
-  await screen.type('<enter><tab><enter>')
+  await screen.type('<shift-tab><right><tab><right>')
   expect(screen.text).toMatch(/▾ Hint.*▾ Solution.*Inside\..*Below\./s)
 })
 
-test('the arrows select among optional parts in a row, and Tab passes them all', async () => {
+test('Tab selects among optional parts in a row', async () => {
   const folds = ['A', 'B', 'C'].map(
     (name) => `<details><summary>${name}</summary>\n\nIn ${name}.\n\n</details>`,
   )
   const screen = await inLesson(lessonOf(...folds, numbered(60)), SMALL)
-  expect(screen.lines.at(-1)).toContain('Tab skip all   ↑↓ select')
-  await screen.type('<tab>')
-  expect(screen.lines[2]).toContain('line 1 of')
-  await screen.type('<home><down><down><up><enter>')
+  await screen.type('<tab><tab>')
+  expect(screen.lines.at(-1)).toContain('→ open this optional part')
+  await screen.type('<right>')
   expect(screen.text).toMatch(/▾ B.*In B\..*▸ C/s)
 })
 
@@ -384,11 +383,11 @@ test.for([3, 9, 14])('pages cut no figure that fits, after %i lines of text', as
   expect(wholeFigures).toBeGreaterThanOrEqual(2)
 })
 
-test('Enter never offers an optional part that has scrolled away', async () => {
+test('the footer never offers an optional part that has scrolled away', async () => {
   const fold = '<details>\n<summary>Aside</summary>\n\nMore.\n\n</details>'
   const screen = await inLesson(lessonOf(fold, numbered(40)), SMALL)
   for (let i = 0; i < 8; i++) {
-    expect(enter(screen).includes('optional'), screen.text).toBe(screen.text.includes('Aside'))
+    expect(screen.text.includes('optional'), screen.text).toBe(screen.text.includes('Aside'))
     await screen.type('<down>')
   }
 })

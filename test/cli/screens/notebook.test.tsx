@@ -225,7 +225,7 @@ test('a cell removed by the author moves to the end, and the menu discards it af
   await host.type('nn<enter>')
   course.author(changed('```scenario id=next-run\ncrash tm\nshow state\n```\n', ''))
   await host.sees('▸ From an earlier version of this lesson (1)')
-  await host.type('n<enter>')
+  await host.type('n<right>')
   expect(host.text).toMatch(/next-run[\s\S]*crash tm[\s\S]*tm .*down/)
   await host.type('?/remove<enter>y')
   expect(host.text).not.toContain('From an earlier version')

@@ -39,7 +39,7 @@ test('opening a part on the last row scrolls it into view, and adds only its fla
   const screen = await inLesson(course, { columns: 80, rows: 24 })
   await screen.type('1<tab>')
   expect(due(course.progress)).toEqual(['main'])
-  await screen.type('<enter>')
+  await screen.type('<right>')
   expect(screen.text).toContain('What about tracing?')
   expect(due(readStoredProgress(progressText(course.progress)).progress)).toEqual(['tracing', 'main'])
 })
@@ -47,7 +47,7 @@ test('opening a part on the last row scrolls it into view, and adds only its fla
 test('a lesson that was finished in an earlier release keeps every flashcard', async () => {
   const course = fakeCourse([LESSON], [])
   course.record((progress) => withLesson(progress, 'a', { finished: true }))
-  await (await inLesson(course)).type('1<tab><enter>')
+  await (await inLesson(course)).type('1<tab><right>')
   expect(due(course.progress)).toEqual(['tracing', 'generals', 'main'])
 })
 

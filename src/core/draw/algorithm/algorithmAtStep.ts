@@ -94,14 +94,6 @@ export function isAtStake({ control, instead }: ShownLine): boolean {
   return control !== null || instead !== null
 }
 
-/** Returns the lines that a text quotes for a step: those that are lit or struck out, under their headings. */
-export function quotedLines(blocks: readonly ShownBlock[]): ShownLine[] {
-  return blocks.flatMap(({ lines }) => {
-    const quoted = lines.filter((line) => isLit(line) || line.instead !== null)
-    return quoted.length === 0 ? [] : [...new Set([lines[0]!, ...quoted])]
-  })
-}
-
 /** Returns the line's text after the name that it defines. */
 export function namedText({ name, text }: AlgorithmLine): string {
   return name === null ? text : `\`${name}\` ${text}`

@@ -3,7 +3,7 @@
 import type { Algorithm, AlgorithmLine } from '../../base/algorithm.ts'
 import { t, tn } from '../../base/language.ts'
 import { commaList, sentences } from '../../base/phrasing.ts'
-import { isLit, type ShownBlock, type ShownLine } from './algorithmAtStep.ts'
+import { isLit, namedText, type ShownBlock, type ShownLine } from './algorithmAtStep.ts'
 
 /** Names the lit lines, as in `lines 3, 7–10`, or returns null if there are none. */
 export function litWords(blocks: readonly ShownBlock[]): string | null {
@@ -62,6 +62,17 @@ const CONVENTIONS = '01-first-faults.md#fold-how-to-read-an-algorithm-card'
 export function conventionsNote({ hasStandardConventions }: Algorithm): string[] {
   const link = `[${t('How to read an algorithm card')}](${CONVENTIONS})`
   return hasStandardConventions ? [t('Conventions: {link}.', { link })] : []
+}
+
+/** Quotes the broken lines without their numbers, because a text may print the card only later. */
+export function brokenRules(blocks: readonly ShownBlock[]): string[] {
+  return blocks.flatMap(({ lines }) =>
+    lines.flatMap((line) => {
+      if (line.instead === null) return []
+      const instead = line.instead === '' ? '' : t('Instead: {text}.', { text: line.instead })
+      return sentences([t('Switched off: “{rule}”.', { rule: namedText(line) }), instead])
+    }),
+  )
 }
 
 /** Names the run in which a line is broken. */

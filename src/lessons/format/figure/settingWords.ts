@@ -59,16 +59,18 @@ export function outcomeWords(
   return outcome === null ? null : figureText(cell, outcome)
 }
 
-/** Returns a paragraph for each account, for readers who can't change the controls. */
-export function otherSettings(cell: RunCell, card: FigureAlgorithm | null = null): string[] {
+/** Gives readers who can't change the controls the caption of each other setting or, without one, its account. */
+export function otherSettings(cell: RunCell): string[] {
   const { controls } = figureSpecOf(cell)
   const settings = settingsOf(controls).filter((one) => !isInitial(controls, one))
-  const byControls = [...Map.groupBy(settings, (setting) => outcomeWords(cell, setting))].flatMap(
-    ([outcome, group]) => {
-      const [least] = group.map((one) => changesOf(controls, one, card)).sort((a, b) => a.length - b.length)
-      return outcome === null ? [] : t('With {setting}: {outcome}', { setting: andList(least!), outcome })
-    },
-  )
+  const summary = (setting: Setting): string | null => {
+    const { caption } = commentsAt(cell, setting)
+    return caption === null ? outcomeWords(cell, setting) : figureText(cell, caption)
+  }
+  const byControls = [...Map.groupBy(settings, summary)].flatMap(([outcome, group]) => {
+    const [least] = group.map((one) => changesOf(controls, one, null)).sort((a, b) => a.length - b.length)
+    return outcome === null ? [] : t('With {setting}: {outcome}', { setting: andList(least!), outcome })
+  })
   const byVerdict = (verdict: Verdict['kind']): string[] => {
     const own = settings.filter((one) => outcomeWords(cell, one, verdict) !== outcomeWords(cell, one))
     return [...new Set(own.flatMap((one) => outcomeWords(cell, one, verdict) ?? []))]

@@ -25,6 +25,11 @@ export function stepSentence(cell: RunCell, run: FigureRun, index: number): stri
   return isSetup ? withCurlyQuotes(setupOf(cell)!.says) : figureText(cell, written)
 }
 
+/** An author's sentences explain the outcome, so a brief verdict is enough after them. */
+export function isNarrated({ steps }: FigureRun): boolean {
+  return steps.slice(1).some(({ written }) => written !== null)
+}
+
 /** `detail` gives the reason for a violation, which holds whatever the bound, and otherwise the bound. */
 export function verdictWords(
   verdict: FigureVerdict,

@@ -112,7 +112,7 @@ describe('a setting with comments of its own', () => {
       'A vote on disk survives',
       'With “crashes” set to “0”',
     ])
-    expect(otherSettings(cell)).toEqual(['With “fsync” on: Votes on disk. rm1 remembers.'])
+    expect(otherSettings(cell)).toEqual(['With “fsync” on: A vote on disk survives'])
   })
 
   test('derives the step of a script that it has no sentence for, and rests where it says', () => {

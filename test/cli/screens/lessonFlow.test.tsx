@@ -1,0 +1,126 @@
+/** Tests the order in which a lesson shows its figures, answers, ending and optional parts. */
+// @module-tag full
+import { expect, test, vi } from 'vitest'
+import { newNotebook } from '../../../cli/course/newSession.ts'
+import { printedPieces } from '../../../cli/lines/lesson/printedBlocks.ts'
+import { lineText } from '../../../src/core/base/view.ts'
+import { withLesson } from '../../../src/learner/workspace/progress.ts'
+import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
+import { exportMarkdown } from '../../../src/teaching/export/exportMarkdown.ts'
+import { fakeCourse } from '../fakes.ts'
+import { lessonAloud, linearLesson } from '../printedLesson.ts'
+import { inLesson } from './inLesson.tsx'
+
+const cell = (head: string, body: string): string => `\`\`\`${head}\n${body}\n\`\`\``
+const fold = (...parts: string[]): string =>
+  `<details><summary>Aside</summary>\n\n${parts.join('\n\n')}\n\n</details>`
+const guess = (id: string): string =>
+  cell(`predict id=${id}`, `Which ${id}?\n- [ ] No :: Wrong ${id}.\n- [x] Yes :: Right ${id}.`)
+const lessonOf = (...parts: string[]) =>
+  parseLesson(
+    '09-flow.md',
+    `---\ntitle: Flow\nunit: A\nexercises: [two-phase-commit]\nsources: [Gray 1978]\n---\n\n${parts.join('\n\n')}\n`,
+  )
+
+const FIGURE = cell(
+  'scenario id=it',
+  `# Figure: The coordinator crashes
+cluster two-phase-commit tm rm1 rm2 open=t1
+#: The client asks.
+request client tm begin tx=t1
+deliver begin
+#: Both prepare.
+deliver prepare to rm1
+deliver prepare to rm2
+#: Silence follows.
+crash tm
+check AC1`,
+)
+
+const ENDING = [
+  '## Takeaways',
+  'Remember this.',
+  cell('question id=why', 'Why block?\n----\nFor safety.'),
+  '## Problems',
+  guess('problem'),
+]
+
+test('Enter plays a figure that is too tall from its first step, and then reads on', async () => {
+  const course = fakeCourse([lessonOf(FIGURE, 'Afterward.')])
+  const screen = await inLesson(course, { columns: 80, rows: 16 })
+  await screen.sees('[Enter] play')
+  expect(screen.text).not.toContain('Silence')
+  expect(course.progress.lessons['flow']?.done ?? []).toEqual([])
+  for (const text of ['1/3  The client asks.', '2/3  Both prepare.', '3/3  Silence follows.', 'Afterward.']) {
+    await screen.type('<enter>')
+    expect(screen.text).toContain(text)
+  }
+  expect(course.progress.lessons['flow'].finished).toBe(true)
+})
+
+test('a question in an open fold hides its figure, even above a cell that is done', async () => {
+  const course = fakeCourse([lessonOf(fold(guess('inner'), FIGURE), guess('outer'))])
+  const screen = await inLesson(course)
+  await screen.type('1<shift-tab><right>')
+  expect(screen.text).toContain('Which inner?')
+  expect(screen.text).not.toContain('Figure')
+  expect(course.progress.lessons['flow'].done).toEqual(['outer'])
+  await screen.type('1')
+  await screen.sees('3. Silence follows.')
+})
+
+test('a claim explains itself without running its proof', async () => {
+  const lesson = lessonOf(
+    cell('claim id=safe verdict=true holds=it:AC1 mutant=it:AC1', 'It is safe.\n----\nNobody decides alone.'),
+    fold(FIGURE),
+  )
+  const course = fakeCourse([lesson])
+  const ask = vi.spyOn(course.kernel(lesson), 'ask')
+  const screen = await inLesson(course)
+  await screen.type('1')
+  expect(screen.text).toMatch(/Nobody decides alone.*1 of 1 claim.*\[Enter\] read on/s)
+  expect(ask).not.toHaveBeenCalled()
+})
+
+test.each([
+  ['everything', /Remember.*Which problem.*Flow is done.*▸ Interview questions \(1\).*▸ Sources \(1\)/s],
+  ['interview', /Remember.*Why block.*Which problem.*Flow is done.*▸ Sources/s],
+])('orders the end of a lesson for the path %s', async (path, order) => {
+  const course = fakeCourse([lessonOf(...ENDING)])
+  course.record((progress) => ({ ...progress, path }))
+  const screen = await inLesson(course)
+  await screen.type('1')
+  expect(screen.text).toMatch(order)
+})
+
+test('a position that was saved at an interview question opens its fold', async () => {
+  const course = fakeCourse([lessonOf(...ENDING)])
+  course.record((p) => withLesson(p, 'flow', { at: { block: 'why', offset: 0, focus: 'why' } }))
+  expect((await inLesson(course)).text).toMatch(/┃ +Why block/)
+})
+
+test('text has each answer below its figure, and the optional parts below its ending', () => {
+  const lesson = lessonOf(guess('first'), FIGURE, 'Afterward.', fold('Inside.'), ...ENDING)
+  const notebook = newNotebook(lesson)
+  notebook.runAll()
+  for (const print of [linearLesson, lessonAloud]) {
+    const textOn = (path?: string): string =>
+      print(notebook, 80, printedPieces(lesson, path)).map(lineText).join('\n')
+    expect(textOn()).toMatch(
+      /Silence.*Right first.*Afterward.*Remember.*Right problem.*Exercise.*Why block.*Optional: Aside.*Inside.*End of .Aside.*Gray/s,
+    )
+    expect(textOn().match(/Which first/g)).toHaveLength(1)
+    expect(textOn('interview')).toMatch(/Why block.*Exercise/s)
+  }
+  expect(exportMarkdown(notebook)).toMatch(/Remember.*Which problem.*Exercise.*Why block.*Gray/s)
+})
+
+test('the frames of a printed figure share one legend', () => {
+  const source =
+    '# Figure: Logs\ncluster raft-log n1 n2 n3\n#: One.\nrun until elected\n#: Two.\ncrash leader\nshow logs'
+  const notebook = newNotebook(lessonOf(cell('scenario', source)))
+  notebook.runAll()
+  const text = linearLesson(notebook, 80).map(lineText).join('\n')
+  expect(text).toContain('After step 2')
+  expect(text.match(/not known to be committed/g)).toHaveLength(1)
+})
