@@ -41,6 +41,7 @@ const BUNDLES = {
     options: { plugins: [typeLibraries] },
   },
   marks: { entry: 'src/web/page/marks.ts', runsIn: 'page' },
+  plan: { entry: 'src/web/page/plan.ts', runsIn: 'page' },
   lesson: { entry: 'src/web/lesson/main.ts', runsIn: 'page' },
   cells: { entry: 'src/web/lesson/lessonCells.ts', runsIn: 'page' },
   incident: { entry: 'src/web/incident/main.ts', runsIn: 'page' },

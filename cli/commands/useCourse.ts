@@ -23,7 +23,8 @@ export async function takeCourse(io: Io, course: Course, at?: Place): Promise<nu
   const { showCourse } = await import('../screens/ui.tsx')
   const folder = workspaceFolder(io.workspace)
   const code = await showCourse(course, io, at && { at })
-  if (code !== EXIT.good) return code
+  // Ctrl-C is the usual way to quit a lesson.
+  if (code !== EXIT.good && code !== EXIT.interrupted) return code
   const lines = (await import('./lesson/partingLines.ts')).partingLines(course, folder)
   if (lines.length > 0) print(io, lines)
   return code

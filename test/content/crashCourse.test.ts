@@ -1,13 +1,16 @@
 // isolated: switches the language
 /** Checks that the crash course is enough by itself, and that times are the same in both languages. */
 // @module-tag full
-import { beforeAll, describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { plannedText } from '../../cli/commands/lesson/plannedText.ts'
 import { setLanguage } from '../../cli/course/chooseLanguage.ts'
 import { readExercises } from '../../cli/course/readExercises.ts'
 import { findSection } from '../../cli/lines/lesson/sectionStart.ts'
+import { lineText } from '../../src/core/base/view.ts'
 import { exerciseMinutes } from '../../src/exercises/format/exerciseMinutes.ts'
 import { placementFlashcards, studyPlan } from '../../src/learner/review/studyPlan.ts'
 import { NO_PROGRESS } from '../../src/learner/workspace/progress.ts'
+import { ProgressFile } from '../../src/learner/workspace/progressFile.ts'
 import { NO_REVIEWS } from '../../src/learner/workspace/reviews.ts'
 import { loadCourse } from '../../src/lessons/format/course.ts'
 import { CRASH_COURSE } from '../../src/lessons/format/digest/crashCourse.ts'
@@ -19,6 +22,7 @@ import { TermNames } from '../../src/lessons/search/termNames.ts'
 import { passagesOf, replaceLesson } from '../../src/lessons/translate/passages.ts'
 import { cheatSheetMarkdown, cheatSheetOf, shortSheet } from '../../src/teaching/export/cheatSheet.ts'
 import { pathsHtml } from '../../src/teaching/export/siteLists.ts'
+import { AnswerFolder } from '../exercises/answers.ts'
 
 /** The terms that an interview answer explains in place, by the question's id. */
 const EXPLAINED = {
@@ -128,9 +132,31 @@ describe.each([
     }
   })
 
+  test('in plain text, each section leads to the next, and no answer mentions a skipped figure', () => {
+    const files = new AnswerFolder()
+    onTestFinished(() => files.remove())
+    new ProgressFile(files.folder).record((before) => ({ ...before, path: 'crash-course' }))
+    const sections = course.plan.filter(({ heading }) => heading !== null)
+    const idsIn = (parts) => parts.flatMap(({ cell }) => cell?.id ?? [])
+    const read: string[] = []
+    for (const [i, { lesson, heading, parts }] of sections.entries()) {
+      const io = { workspace: files.folder, columns: 80 }
+      const { pieces, ending } = plannedText(io, lesson, findSection(lesson, heading))
+      expect(idsIn(pieces), `${lesson.id}: ${heading}`).toEqual(idsIn(parts))
+      read.push(...idsIn(parts))
+      expect(read).toEqual(expect.arrayContaining(pieces.flatMap(({ cell }) => cell?.see ?? [])))
+      const next = sections[i + 1]
+      expect(lineText(ending.at(-1))).toContain(
+        next ? `${next.lesson.id} --plain --section "${next.heading}"` : 'review',
+      )
+    }
+  })
+
   test('the website links to every section, and says what the path leaves out', () => {
     const html = pathsHtml({ paths: [course.path] }).join('\n')
-    expect(html.match(/\.html#(?!main)/g)).toHaveLength(course.plan.filter(({ heading }) => heading).length)
+    expect(html.match(/\.html\?plan#(?!main)/g)).toHaveLength(
+      course.plan.filter(({ heading }) => heading).length,
+    )
     expect(html.match(/<details>/g)).toHaveLength(CRASH_COURSE.length)
     expect(html).toContain('RPC')
   })

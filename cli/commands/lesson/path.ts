@@ -97,7 +97,9 @@ function planLines({ title, goal, digest }: Path, plan: Plan, io: Io): Line[] {
       ...renderMarkdown(`**${one.lesson.title}**\n\n${proseOf(one)}`, io.columns),
       plain(''),
     ])
-  const read = section && `learn ${section.lesson.id} --section "${section.heading}"`
+  // The plan's own screen leads from one section to the next.
+  const read =
+    section && (io.interactive ? 'start' : `learn ${section.lesson.id} --section "${section.heading}"`)
   return [
     ...wrapSpans(
       toned('strong', t('Your path is now {path}: {size}.', { path: title, size: planStatus(plan) })),

@@ -223,7 +223,7 @@ export class LessonModel extends LessonRuns {
       goal: this.goal(id),
       judgment: this.claims.isOpen(id) ? 'asking' : this.claims.verdictGiven(id),
       showsAnswer: this.showsAnswer(id),
-      pointer: answerPointer(this.text, cell, true),
+      pointer: this.#pointer(cell),
       lab: cell.kind === 'lab' ? this.labs.resultOf(cell) : undefined,
       isInNotebook: this.text.isNotebook,
       isPlain: false,
@@ -258,6 +258,12 @@ export class LessonModel extends LessonRuns {
   markBroken(line: BreakingFigure): void {
     this.#record((before) => ({ ...before, broken: [...new Set(before.broken).add(breakingKey(line))] }))
     this.changed()
+  }
+
+  /** No key leads to a drawing, and the plan may skip it, so there an answer mentions only runs. */
+  #pointer(cell: Cell): string | null {
+    const isDrawing = cell.kind === 'question' && !cellsOf(this.text).some(({ id }) => id === cell.see)
+    return isDrawing && this.plan !== null ? null : answerPointer(this.text, cell, true)
   }
 
   /** Until a question is answered, it shows the first frame of the figure that it asks about. */

@@ -4,22 +4,14 @@ import { currentLanguage, t, tn } from '../../core/base/language.ts'
 import { commaList } from '../../core/base/phrasing.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
 import { type Assignment, INCIDENT_POINTS } from '../../lessons/format/assignments.ts'
-import { proseOf, topicSections } from '../../lessons/format/digest/topicSections.ts'
 import { lessonOf } from '../../lessons/format/exerciseOrder.ts'
-import { anchorOf, headingId, linkableHeadings } from '../../lessons/format/headings.ts'
 import type { Lesson } from '../../lessons/format/lesson.ts'
-import {
-  incidentPageName,
-  LIST_PAGES,
-  lessonPageName,
-  PROJECT_PAGE,
-  termId,
-} from '../../lessons/format/pages/siteNames.ts'
-import type { Topic } from '../../lessons/format/parsePaths.ts'
+import { incidentPageName, LIST_PAGES, PROJECT_PAGE, termId } from '../../lessons/format/pages/siteNames.ts'
 import { termLabel } from '../../lessons/format/termLabel.ts'
 import { isChinese } from '../../lessons/search/words.ts'
 import { fill } from '../html/fillHtml.ts'
 import { htmlWriter } from '../html/htmlWriter.ts'
+import { planListHtml } from './planHtml.ts'
 import { linkToExercise, linkToLesson, type SiteCourse, stagesOf } from './siteCourse.ts'
 
 export function sizeOf(lessons: readonly Lesson[]): string {
@@ -105,7 +97,7 @@ export function exercisesHtml({ exercises, lessons }: SiteCourse): readonly stri
   ]
 }
 
-export function pathsHtml({ paths, incidents = [] }: SiteCourse): readonly string[] {
+export function pathsHtml({ paths, exercises, incidents = [] }: SiteCourse): readonly string[] {
   const incidentsOf = ({ id }: Lesson): string =>
     incidents
       .filter(({ lesson }) => lesson === id)
@@ -114,32 +106,33 @@ export function pathsHtml({ paths, incidents = [] }: SiteCourse): readonly strin
           ` · <a href="${incidentPageName(one)}">${escapeXml(t('Incident: {title}', { title: one.title }))}</a>`,
       )
       .join('')
+  const exercisesOf = (lesson: Lesson): string =>
+    exercises
+      .filter(({ id }) => lesson.exercises.includes(id))
+      .map((one) => ` · ${fill(t('Exercise: {title}'), { title: linkToExercise(one) })}`)
+      .join('')
+  const language = currentLanguage() === 'en' ? '' : `--language ${currentLanguage()} `
   return [
     `<p>${fill(t('A path is a shorter way through the course, for a particular goal.'))}</p>`,
-    ...paths.flatMap(({ id, title, goal, lessons, digest, hasIncidents }) => [
-      `<h2 id="path-${escapeXml(id)}">${escapeXml(title)}</h2>`,
-      `<p>${escapeXml(goal)}</p>`,
-      `<p class="facts">${fill(t('{size}. To follow it in the terminal: {command}', { size: digest === undefined ? sizeOf(lessons) : t('Selected sections of these lessons, in {n} hours', { n: digest.minutes / 60 }) }), { command: command(`path ${id}`) })}</p>`,
-      ...(digest === undefined ? [] : [`<p>${escapeXml(t(digest.omits))}</p>`]),
-      `<ul class="map" data-path="${escapeXml(id)}">\n${lessons.map((lesson) => `<li>${linkToLesson(lesson)}${hasIncidents ? incidentsOf(lesson) : ''}${topicHtml(lesson, digest?.topics)}</li>`).join('\n')}\n</ul>`,
-    ]),
+    ...paths.flatMap((path) => {
+      const { id, title, goal, lessons, digest, hasIncidents, hasExercises, omits = digest?.omits } = path
+      const size =
+        digest === undefined
+          ? sizeOf(lessons)
+          : t('Selected sections of these lessons, in {n} hours', { n: digest.minutes / 60 })
+      const item = (lesson: Lesson): string =>
+        `<li>${linkToLesson(lesson)}${hasIncidents ? incidentsOf(lesson) : ''}${hasExercises ? exercisesOf(lesson) : ''}</li>`
+      return [
+        `<h2 id="path-${escapeXml(id)}">${escapeXml(title)}</h2>`,
+        `<p>${escapeXml(goal)}</p>`,
+        `<p class="facts">${fill(t('{size}. To follow it in the terminal: {command}', { size }), { command: command(`${language}path ${id}`) })}</p>`,
+        ...(omits === undefined ? [] : [`<p>${escapeXml(t(omits))}</p>`]),
+        ...(digest === undefined
+          ? [`<ul class="map" data-path="${escapeXml(id)}">`, ...lessons.map(item), '</ul>']
+          : planListHtml(path)),
+      ]
+    }),
   ]
-}
-
-/** Lists the sections that a path selects from a lesson. Empty if the path takes the whole lesson. */
-function topicHtml(lesson: Lesson, topics: readonly Topic[] = []): string {
-  const topic = topics.find((one) => one.lesson === lesson.id)
-  if (topic === undefined) return ''
-  const headings = linkableHeadings(lesson)
-  const items = topicSections(topic, lesson).map((section) => {
-    const title = escapeXml(section.title)
-    const time = fill(t('{n} min', { n: section.minutes }))
-    if (section.heading === null)
-      return `<details><summary>${title} · ${time}</summary>${htmlWriter().prose(proseOf(section))}</details>`
-    const anchor = headingId(headings, anchorOf(section.heading)) ?? 'main'
-    return `<a href="${lessonPageName(lesson)}#${anchor}">${title}</a> · ${time}`
-  })
-  return `<ol>${items.map((item) => `<li>${item}</li>`).join('')}</ol>`
 }
 
 export function glossaryHtml({ terms, lessons }: SiteCourse): readonly string[] {

@@ -6,7 +6,7 @@ import { WORDS } from './words.ts'
 
 /** Returns the lesson or exercise that a link opens. The id of any other page is empty. */
 export function pageOf(link: Element): { readonly isExercise: boolean; readonly id: string } {
-  const [, prefix, id = ''] = /^(exercise|\d+)-(.+)\.html$/.exec(link.getAttribute('href')!) ?? []
+  const [, prefix, id = ''] = /^(exercise|\d+)-(.+)\.html(?:\?plan)?$/.exec(link.getAttribute('href')!) ?? []
   return { isExercise: prefix === 'exercise', id }
 }
 
