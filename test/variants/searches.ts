@@ -227,6 +227,7 @@ export const searches: { readonly [variant: string]: VariantSearch } = {
   'cache-aside/write=update-cache': { params: { plans: 'w,w' }, within: { timeouts: 0 } },
   'cache-aside/leases=none': { within: { timeouts: 0 } },
   'cache-aside/accepts=always': { within: { timeouts: 0 } },
+  'cache-aside/accepts=uncontested': { within: { timeouts: 0 } },
   'cache-aside/accepts=any-lease': { params: { plans: 'r,wr' }, within: { timeouts: 0 } },
   'cache-aside/outbox=none': {
     ...SET,
@@ -247,6 +248,10 @@ export const searches: { readonly [variant: string]: VariantSearch } = {
   'shard-handoff/installs=always': { within: { timeouts: 0, duplicates: 1 } },
   'online-migration/': { within: { timeouts: 0 } },
 
+  'deposit/isNew=last-entry': {
+    asks: ['o1', 'o2'].map((id) => at('shop', 'pay', { id })),
+    within: { timeouts: 1 },
+  },
   'deposit/again=never': paid,
 
   'primary-backup/': { asks: [['s1', { type: 'put', value: 'A' }]], within: { timeouts: 2 } },
@@ -356,6 +361,7 @@ export const searches: { readonly [variant: string]: VariantSearch } = {
   },
   'outbox/consume=ack-first': { liveness: 'NoLostEvent' },
   'outbox/recordsAbort=never': { ...outbox, params: { commits: 'any' }, properties: [outcomeHonored] },
+  'outbox/place=also-send': { ...SET, asks: [pay('t1'), pay('t2')], within: ANY_TIME },
   'outbox/sends=all': { ...SET, asks: [pay('t1'), pay('t2')], within: ANY_TIME },
   'outbox/refused=for-ever': poisoned,
   'outbox/refused=drop': dropped,
@@ -379,6 +385,7 @@ export const searches: { readonly [variant: string]: VariantSearch } = {
 
   'saga/': saga,
   'saga/log=after': short,
+  'saga/log=undo-first': { ...short, params: { pivot: 1 } },
   'saga/onSilence=not-executed': short,
   'saga/onDo=refused-once': {
     ...SET,
@@ -419,6 +426,10 @@ export const searches: { readonly [variant: string]: VariantSearch } = {
     ...held,
     from: (model) =>
       lead(model, [{ kind: 'clock', node: 'a', stepUs: -3_600_000_000, rate: null }, ...leaseOfA]),
+  },
+  'leases/recoverMs=minus-margin': {
+    ...held,
+    within: { ...ANY_TIME, ticks: 2, tickMs: 16, drift: [1, 10], crashes: 1, mayCrash: ['server'] },
   },
   'leases/recoverMs=half-a-term': {
     ...held,
@@ -555,6 +566,12 @@ export const searches: { readonly [variant: string]: VariantSearch } = {
   },
   'swim/unanswered=dead': { limits: { ...QUIET, loss: 0.1, delayMs: 10 } },
   'gossip/': { ...SET, names: ['a', 'b'], asks: [putX, deleteX], within: { timeouts: 3 } },
+  'gossip/remains=same-counter': {
+    ...SET,
+    names: ['a', 'b'],
+    asks: [at('b', 'put', { key: 'x', value: 'B' }), deleteX],
+    within: { timeouts: 2 },
+  },
   'gossip/again=never': {
     ...SET,
     names: ['a', 'b'],
@@ -565,6 +582,11 @@ export const searches: { readonly [variant: string]: VariantSearch } = {
   'gossip/partners=children': partners,
   'gossip/partners=always-the-same': partners,
   'gossip/partners=nearest': { ...partners, params: { way: 'push', where: [0, 1, 2, 100] } },
+  'key-placement/copies=opposite': {
+    params: { nodes: 2, points: 1, copies: 2 },
+    asks: [at('ring', 'leave', { node: 'n1' })],
+    within: {},
+  },
   'hash-slots/': slots,
   'hash-slots/servesHalf=always': {
     clients: {

@@ -23,6 +23,12 @@ export const availabilityVariants: readonly RuleOverride[] = [
   ),
   breaker('mayAsk', 'always', 'the shop keeps calling while its breaker is open', () => true),
   breaker('mayAsk', 'unless-open', 'a half-open breaker lets all calls through', (mode) => mode !== 'open'),
+  breaker.safe(
+    'mayAsk',
+    'one-probe',
+    'a half-open breaker sends one probe, however many outcomes it needs (safe, but it can stay half-open)',
+    (mode, probesSent) => mode === 'closed' || (mode === 'half-open' && probesSent === 0),
+  ),
   breaker('counts', 'always', 'an old call that succeeds closes an open breaker', () => true),
   bucket(
     'refill',

@@ -19,5 +19,11 @@ export const cachesVariants: readonly RuleOverride[] = [
     'the cache accepts a fill whenever some lease is outstanding',
     (_token, lease) => lease !== null,
   ),
+  variant(
+    'accepts',
+    'uncontested',
+    'the cache also accepts a fill when no lease is outstanding',
+    (token, lease) => lease === null || token === lease,
+  ),
   variant('outbox', 'none', 'only the writer invalidates the cache', () => false),
 ]

@@ -32,6 +32,12 @@ export const xaVariants: readonly RuleOverride[] = [
     ({ isMine, isInProgress }) => (!isMine || isInProgress ? null : 'commit'),
   ),
   of('recover', 'nothing', 'the recovery job settles nothing', () => null),
+  of.safe(
+    'recover',
+    'commits-only',
+    'the recovery job skips branches that have no commit record (safe, but orphans keep their locks)',
+    ({ isCommitted }) => (isCommitted ? 'commit' : null),
+  ),
   of('mayCommit', 'without-votes', 'the manager commits without waiting for anybody to prepare', () => true),
   of(
     'mayForget',

@@ -54,6 +54,12 @@ export const leasesVariants: readonly RuleOverride[] = [
     'a grant serves all waiting reads, even if its lease has expired',
     (_isLive, _waitedThen, waitNow) => waitNow,
   ),
+  lease.safe(
+    'answered',
+    'live-only',
+    'a grant that has expired serves no reads (safe, but a distant cache never responds)',
+    (isLive, _pendingAtRequest, pendingNow) => (isLive ? pendingNow : 0),
+  ),
   lease(
     'mayWrite',
     'at-once',
@@ -69,6 +75,12 @@ export const leasesVariants: readonly RuleOverride[] = [
     () => 0,
   ),
   lease('recoverMs', 'half-a-term', 'a restarted server waits for only half a term', (termMs) => termMs / 2),
+  lease(
+    'recoverMs',
+    'minus-margin',
+    'a restarted server waits for one term minus the margin for a drift of 10%',
+    (termMs) => safeLeaseMs(termMs, 0.1),
+  ),
   writer(
     'until',
     'from-arrival',

@@ -82,6 +82,14 @@ export const messagingVariants: readonly RuleOverride[] = [
     },
   ),
   ofOutbox(
+    'place',
+    'also-send',
+    'the producer commits an outbox row, and also sends the event directly',
+    (actions) => {
+      if (actions.commitWithRow()) actions.publish()
+    },
+  ),
+  ofOutbox(
     'relay',
     'delete-first',
     'the relay deletes the row before the broker has the event',
@@ -98,6 +106,17 @@ export const messagingVariants: readonly RuleOverride[] = [
   ),
   ofOutbox('sends', 'all', 'the relay sends all rows at once', (rows) => rows),
   ...shared(ofOutbox),
+  ofOutbox.safe(
+    'consume',
+    'filter',
+    'the consumer discards events that it has already acknowledged (safe, but a lost acknowledgment blocks the queue)',
+    (recorded, actions) => {
+      if (recorded.memory) return
+      if (!recorded.database) actions.applyOnce()
+      actions.acknowledge()
+      actions.note()
+    },
+  ),
   ofHalfMessage('checkBack', 'from-memory', 'the producer answers a check-back from memory', (recorded) =>
     recorded.memory ? 'commit' : 'rollback',
   ),

@@ -25,7 +25,7 @@ import {
 
 interface SagaRules extends ServiceRules {
   /** Writes the saga log entry and calls the service, in the order that this rule chooses. */
-  log(writeLog: () => void, call: () => void): void
+  log(writeLog: () => void, call: () => void, way: Entry['way']): void
   /**
    * Chooses forward or backward recovery when step `at` times out. The pivot and later steps can only be
    * retried.
@@ -97,6 +97,7 @@ function orchestrator(rule: SagaRules) {
       () => {
         if (!over) call(ctx, saga, entry)
       },
+      entry.way,
     )
     // 2. If the saga is over, report its outcome to the client.
     if (!over) return

@@ -23,6 +23,11 @@ export const sagaVariants: readonly RuleOverride[] = [
     call()
     writeLog()
   }),
+  ofSaga('log', 'undo-first', 'a compensation is sent before it is logged', (writeLog, call, way) => {
+    if (way === 'backward') call()
+    writeLog()
+    if (way !== 'backward') call()
+  }),
   ofSaga(
     'onSilence',
     'not-executed',

@@ -34,7 +34,7 @@ interface TccRules {
   /** Forces the transaction's `begin` record to disk before the first Try is sent. */
   forceBegin(ctx: Context): void
   /** Forces the decision to disk before the first Confirm or Cancel is sent. */
-  forceDecision(ctx: Context): void
+  forceDecision(ctx: Context, phase: 'confirm' | 'cancel'): void
   /** Returns true if the coordinator resends its decision until every account has acknowledged it. */
   repeats(): boolean
 }
@@ -217,7 +217,7 @@ function coordinator(rule: TccRules) {
   ): void {
     // 1. Log the decision and make it durable with an fsync.
     ctx.disk.write(tx, phase)
-    rule.forceDecision(ctx)
+    rule.forceDecision(ctx, phase)
     // 2. Send Confirm or Cancel to every account.
     broadcastDecision(state, ctx, tx, phase)
     const pending = state.trying.get(tx)

@@ -10,6 +10,12 @@ export const tccVariants: readonly RuleOverride[] = [
   of('onTry', 'forgets', 'an account deletes its fence record after rejecting a late Try', (note) =>
     note === null ? 'reserve' : note === 'cancelled' ? 'refuse and forget' : 'answer',
   ),
+  of.safe(
+    'onTry',
+    'any-record',
+    'an account reports success for any Try that finds a fence record (safe: a decision to cancel is final)',
+    (note) => (note === null ? 'reserve' : 'answer'),
+  ),
   of(
     'onConfirm',
     'always',
@@ -45,5 +51,13 @@ export const tccVariants: readonly RuleOverride[] = [
   ),
   of('forceBegin', 'never', 'the coordinator sends Try before the transaction is logged on disk', () => {}),
   of('forceDecision', 'never', 'the coordinator sends its decision before it is on disk', () => {}),
+  of.safe(
+    'forceDecision',
+    'confirm-only',
+    'the coordinator syncs its decision only if it is Confirm (safe: a restart cancels undecided transactions)',
+    (ctx, phase) => {
+      if (phase === 'confirm') ctx.disk.sync()
+    },
+  ),
   of('repeats', 'never', 'the coordinator sends its decision only once', () => false),
 ]

@@ -1,7 +1,7 @@
 /** Faulty variants of the hash ring and of Redis Cluster's slot migration. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
-import { firstPointFrom, wrapIndex } from './hashRing.ts'
+import { firstPointFrom, preferenceList, wrapIndex } from './hashRing.ts'
 import { hashSlots } from './hashSlots.ts'
 import { keyPlacement } from './keyPlacement.ts'
 
@@ -21,6 +21,13 @@ export const hashingVariants: readonly RuleOverride[] = [
         { length: count },
         (_, i) => points[wrapIndex(firstPointFrom(points, at) + i, points.length)]!.owner,
       ),
+  ),
+  ring(
+    'copies',
+    'opposite',
+    'the second replica of a key is stored at the opposite position of the ring',
+    (points, at, count) =>
+      Array.from({ length: count }, (_, i) => preferenceList(points, (at + i * 2 ** 31) % 2 ** 32, 1)[0]!),
   ),
   slots('onMoved', 'computed', 'a client treats MOVED as if the key did not exist', () => null),
   slots.safe(
