@@ -42,4 +42,20 @@ export const generalsVariants: readonly RuleOverride[] = [
   ),
   signed('mustRelay', 'first', 'only the first order is relayed', (orders) => orders.length === 0),
   signed('mustRelay', 'never', 'no order is relayed', () => false),
+  oral(
+    'counted',
+    'direct-twice',
+    'an order that came directly from its general counts twice',
+    (own, others) => [...own, ...own, ...others],
+  ),
+  signed(
+    'inTime',
+    'one-fewer',
+    'an order needs only r - 1 signatures in round r',
+    (signatures, round) => signatures >= round - 1,
+  ),
+  signed.safe('rounds', 'm-plus-two', 'there are m + 2 rounds (safe)', (m) => m + 2),
+  signed.safe('decide', 'prefer-attack', 'a lieutenant that holds both orders attacks (safe)', (orders) =>
+    orders.includes('attack') ? 'attack' : DEFAULT_ORDER,
+  ),
 ]

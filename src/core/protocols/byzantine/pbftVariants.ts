@@ -60,4 +60,20 @@ export const pbftVariants: readonly RuleOverride[] = [
     'a replica times a view change that no quorum has asked for, and runs ahead of the others (safe)',
     () => true,
   ),
+  of(
+    'repeated',
+    'reported-twice',
+    'a new primary ignores a command unless two replicas report a certificate for it',
+    (certificates) =>
+      certificates
+        .toSorted((a, b) => b.view - a.view)
+        .find(({ command }) => certificates.filter((one) => one.command === command).length >= 2)?.command ??
+      null,
+  ),
+  of.safe(
+    'startsTimer',
+    'above-quorum',
+    'a replica times a view change only once more than a quorum has asked for it (safe, but a silent new primary may never be replaced)',
+    (replicas, quorum) => replicas > quorum,
+  ),
 ]

@@ -29,4 +29,10 @@ export const failoverVariants: readonly RuleOverride[] = [
     'the view service promotes a spare instead of the backup',
     (all) => all.at(-1)!,
   ),
+  variant.safe(
+    'isFenced',
+    'other-view',
+    'a server also ignores the log of a newer view, until the view service tells it of that view (safe)',
+    (view, ownView) => view !== ownView,
+  ),
 ]

@@ -21,4 +21,16 @@ export const idsVariants: readonly RuleOverride[] = [
   ofSnowflake('workerId', 'same', 'every generator uses worker ID 1', () => 1),
   ofSegments('forceCounter', 'never', 'the database sends a segment before its counter is durable', () => {}),
   ofSegments('isAwaited', 'always', 'a generator accepts every segment that arrives', () => true),
+  ofSnowflake.safe(
+    'timestamp',
+    'capped',
+    'the timestamp follows the clock by at most a second per request (safe)',
+    (nowMs, lastMs) => Math.max(lastMs, Math.min(nowMs, lastMs + 1000)),
+  ),
+  ofSegments(
+    'isAwaited',
+    'any-boot',
+    'a generator matches a segment to its request by a number that starts over after a restart',
+    (tag, current) => tag.split('.')[1] === current.split('.')[1],
+  ),
 ]

@@ -168,4 +168,10 @@ export const paxosVariants: readonly RuleOverride[] = [
     vballot: -1,
     vval: null,
   })),
+  of(
+    'chooseValue',
+    'own-if-split',
+    'a proposer proposes its own value if the reported votes are for different values',
+    (votes, own) => (new Set(votes.map(({ vval }) => vval)).size === 1 ? votes[0]!.vval : own),
+  ),
 ]

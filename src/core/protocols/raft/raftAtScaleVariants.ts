@@ -65,6 +65,12 @@ export const atScaleVariants: readonly RuleOverride[] = [
     () => null,
   ),
   of('forceLog', 'never', 'an entry counts for a majority before it is on disk', () => {}),
+  of.safe(
+    'isNewer',
+    'far-ahead',
+    'a follower installs a snapshot only if it is at least 100 entries ahead (safe, but the follower may never catch up)',
+    (index, lastApplied) => index >= lastApplied + 100,
+  ),
 ]
 
 const requestOf = (command: unknown) => (command as { readonly request: Request }).request

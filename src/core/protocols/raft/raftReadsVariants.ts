@@ -54,4 +54,16 @@ export const readsVariants = [
     'a lease starts when the acknowledgment arrives, although the follower started its timer earlier',
     (_sentMs, arrivedMs) => arrivedMs,
   ),
+  of.safe(
+    'firstEntry',
+    'none',
+    'a new leader appends no no-op (safe, but its reads wait for the next write)',
+    () => null,
+  ),
+  of.safe(
+    'isUpToDate',
+    'equal',
+    'a server serves a read only while its applied index equals the read index (safe, but it can pass that index)',
+    (index, lastApplied) => lastApplied === index,
+  ),
 ]

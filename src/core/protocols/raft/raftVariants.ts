@@ -191,4 +191,10 @@ export const raftVariants: readonly RuleOverride[] = [
     () => 'no-op',
   ),
   ...keyValueVariants(overrideOf(raftKeyValue)),
+  ofLog.safe(
+    'mayCommit',
+    'previous-term',
+    'a leader also commits an entry of the term just before its own by counting replicas (safe, because no term lies between them)',
+    (entryTerm, currentTerm) => entryTerm >= currentTerm - 1,
+  ),
 ]

@@ -24,4 +24,16 @@ export const reshardingVariants: readonly RuleOverride[] = [
   handoff('installs', 'always', 'a server installs every copy of a shard that it receives', () => true),
   migration('overwrites', 'always', 'the new database stores whichever version arrives last', () => true),
   migration('hasCaughtUp', 'always', 'the cutover does not wait for outstanding dual writes', () => true),
+  handoff(
+    'installs',
+    'other-epoch',
+    'a server installs every copy whose epoch differs from its own',
+    (epoch, ownEpoch) => epoch !== ownEpoch,
+  ),
+  migration.safe(
+    'hasCaughtUp',
+    'beyond',
+    'the cutover waits for a write that follows the freeze (safe, but there is none)',
+    (copiedVersion, version) => copiedVersion > version,
+  ),
 ]

@@ -119,4 +119,10 @@ export const zabVariants: readonly RuleOverride[] = [
     'every waiter watches the lock holder, which causes the herd effect (safe)',
     (before) => before[0]!,
   ),
+  ofLock.safe(
+    'accepts',
+    'consecutive',
+    'the store accepts only its highest token or the next one (safe, but an unused token blocks all later writes)',
+    (token, highest) => token === highest || token === highest + 1,
+  ),
 ]
