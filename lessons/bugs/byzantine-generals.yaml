@@ -6,6 +6,10 @@ tests:
       explore IC2 traitors=l1 lies=2
 
 harmless:
+  - bugs: ['signed-messages:rule.decide=prefer-attack']
+    reason: Loyal lieutenants hold the same set, and it has both orders only if the commander is a traitor.
+  - bugs: ['signed-messages:rule.rounds=m-plus-two']
+    reason: The extra round only delays the decision.
   - bugs: [signedMessages:lieutenant.on.order:unchecked:81b0]
     reason: After the last round the lieutenant has decided, and an order that long is never relayed.
   - bugs: [signedMessages:lieutenant.on.order:no-dedup:4e72]

@@ -177,6 +177,8 @@ tests:
       expect no sent replicate from s3
 
 harmless:
+  - bugs: ['primary-backup:rule.isFenced=other-view']
+    reason: The backup learns the view through its next heartbeat, and accepts the primary's retry.
   - bugs: ['replicaServer:adopt:off-by-one:fc8b']
     reason: Adopting the current view again stores it once more, and a primary repeats its state transfer.
   - bugs: ['replicaServer:replicaServer.submit:no-dedup:49fc']

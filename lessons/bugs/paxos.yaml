@@ -63,6 +63,7 @@ unrelated:
       - paxos:rule.chooseValue=lowest-ballot
       - paxos:rule.chooseValue=any
       - paxos:rule.chooseValue=most-frequent
+      - paxos:rule.chooseValue=own-if-split
     reason: The claim covers promises that report no vote. These rules differ only if two values are reported.
   - claim: PAX-16
     bugs:

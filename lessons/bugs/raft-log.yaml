@@ -87,6 +87,8 @@ tests:
       expect no announced commit
 
 harmless:
+  - bugs: ['raft-log:rule.mayCommit=previous-term']
+    reason: Only a leader of a term in between could overwrite the entry, and there is no such term.
   - bugs:
       - raftLogRules:conflict:unchecked:56ac
       - raftReplication:replication.on.AppendEntriesResult:reversed:ce4d

@@ -22,3 +22,8 @@ tests:
       deliver all
       expect sent write_ok to ann
       check Linearizable
+
+unrelated:
+  - claim: RAFT-15
+    bugs: ['raft-reads:rule.isUpToDate=equal']
+    reason: Every read that it serves is linearizable. The cell design-read-table-run shows the read that it strands.

@@ -43,4 +43,10 @@ export const pbftSearches: { readonly [variant: string]: VariantSearch } = {
     drop prepare r2 from r3; drop prepare r3 from r2; run 1ms; heal
     partition r0 | r1 r2 r3; request bob r1 submit command=B; run 1s; crash r1; heal`,
   ),
+  'pbft/repeated=reported-twice': after(
+    'after a traitor has hidden one of two certificates',
+    `partition r1 | r0 r2 r3; request ann r0 submit command=A; run 3ms
+    drop commit r2 from r0; drop commit r3 from r0; run 2ms; heal; partition r0 | r1 r2 r3
+    traitor r2; fire r2 timeout; fire r3 timeout; traitor r2 tells r1 saying="view 1? none"`,
+  ),
 }

@@ -246,6 +246,7 @@ export const searches: { readonly [variant: string]: VariantSearch } = {
   },
 
   'shard-handoff/installs=always': { within: { timeouts: 0, duplicates: 1 } },
+  'shard-handoff/installs=other-epoch': { params: { moves: 2 }, within: { timeouts: 0, duplicates: 1 } },
   'online-migration/': { within: { timeouts: 0 } },
 
   'deposit/isNew=last-entry': {
