@@ -15,6 +15,8 @@ export interface LessonSummary {
   /** For each claim that the learner judged, whether the verdict was right. */
   readonly claims: readonly boolean[]
   readonly predictions: number
+  /** The number of unanswered problems, which a lesson that is done still offers. */
+  readonly openProblems: number
   /** The titles of the sections in which the learner's prediction was wrong. */
   readonly surprises: readonly string[]
   readonly next: readonly NextPlace[]
@@ -62,7 +64,7 @@ function leftWords(missing: readonly string[]): string {
 
 /** Returns the rows of the summary table, omitting empty ones. */
 function factsOf(summary: LessonSummary): (readonly [name: string, text: string])[] {
-  const { solved, claims, predictions, surprises } = summary
+  const { solved, claims, predictions, surprises, openProblems } = summary
   const right = predictions - surprises.length
   const surprise =
     surprises[0] === undefined ? '' : t('First miss: {section} (? goes there).', { section: surprises[0] })
@@ -84,6 +86,10 @@ function factsOf(summary: LessonSummary): (readonly [name: string, text: string]
             tn(predictions, '{right} of {n} outcome.', '{right} of {n} outcomes.', { right }),
             surprise,
           ]),
+    ],
+    [
+      t('Still to try'),
+      openProblems > 0 ? tn(openProblems, '{n} problem above (↑).', '{n} problems above (↑).') : '',
     ],
   ].filter((row): row is [string, string] => row[1] !== '')
 }

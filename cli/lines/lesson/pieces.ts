@@ -5,7 +5,13 @@ import { foldedParts } from '../../../src/core/draw/algorithm/algorithmParts.ts'
 import { answerEnd } from '../../../src/lessons/format/answerEnd.ts'
 import { evidenceOf } from '../../../src/lessons/format/evidence.ts'
 import { plainHeading } from '../../../src/lessons/format/headings.ts'
-import { type Cell, isRun, type Lesson, type RunCell } from '../../../src/lessons/format/lesson.ts'
+import {
+  type Cell,
+  isProblemCell,
+  isRun,
+  type Lesson,
+  type RunCell,
+} from '../../../src/lessons/format/lesson.ts'
 import {
   formerNames,
   isBlank,
@@ -194,7 +200,10 @@ function olderPieces(older: readonly SavedCell[]): Piece[] {
  */
 export function countedCells({ parts }: Lesson): string[] {
   return outlineOf(parts).flatMap((one) =>
-    one.kind === 'prose' || one.folds > 0 || ['claim', 'question', 'lab', 'algorithm'].includes(one.cell.kind)
+    one.kind === 'prose' ||
+    one.folds > 0 ||
+    isProblemCell(one.cell) ||
+    ['claim', 'question', 'lab', 'algorithm'].includes(one.cell.kind)
       ? []
       : one.cell.id,
   )

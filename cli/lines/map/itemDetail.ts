@@ -1,7 +1,7 @@
 /** Renders the course map's preview of the selected lesson or exercise. */
 
 import type { Token } from 'marked'
-import { t } from '../../../src/core/base/language.ts'
+import { t, tn } from '../../../src/core/base/language.ts'
 import { sentences } from '../../../src/core/base/phrasing.ts'
 import { type Line, plain, toned } from '../../../src/core/base/view.ts'
 import { withoutFootnotes } from '../../../src/core/draw/markdown/footnotes.ts'
@@ -13,6 +13,7 @@ import { textWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { exerciseMinutes } from '../../../src/exercises/format/exerciseMinutes.ts'
 import { assignmentsWith } from '../../../src/lessons/format/assignments.ts'
 import { currentCourse, dateOf, lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
+import { cellsOf, isProblemCell } from '../../../src/lessons/format/lesson.ts'
 import { assignmentHeading } from '../exercise/assignmentLines.ts'
 import { lessonOutline } from './lessonOutline.ts'
 import { lessonPicture } from './lessonPicture.ts'
@@ -85,9 +86,19 @@ function factsOf(item: MapItem): string {
 }
 
 function timeOf(item: Extract<MapItem, { kind: 'lesson' }>): string {
+  const open = openProblems(item)
+  if (open > 0)
+    return tn(open, '{n} problem at its end is still to try.', '{n} problems at its end are still to try.')
   const { done, of } = cellsDone(item)
   if (!isInProgress(item) || done === 0) return t('about {n} min', { n: item.lesson.minutes })
   return t('{n} min left', { n: minutesLeft(item.lesson, done / of) })
+}
+
+/** Counts the unanswered problems of a finished lesson. */
+function openProblems({ lesson, progress }: Extract<MapItem, { kind: 'lesson' }>): number {
+  if (progress?.finished !== true) return 0
+  return cellsOf(lesson).filter((cell) => isProblemCell(cell) && !Object.hasOwn(progress.chosen, cell.id))
+    .length
 }
 
 /** Returns the lesson's first unfinished claim, without its quotation marks and final period. */

@@ -66,7 +66,7 @@ export function lessonKeys(
   const isPlayable = hasRun && canPlay(lesson.look(cell))
   const hasPrompt = hasRun && !lesson.isHistory(cell.id) && !isRecorded(cell)
   const isOwn = page.current?.kind === 'prose' || (cell !== null && isRun(cell) && cell.own !== null)
-  const hasEvidence = cell?.kind === 'claim' && !lesson.claims.isOpen(cell.id)
+  const hasEvidence = cell !== null && cell.kind !== 'question' && surpriseWords(lesson, cell) !== ''
   const numbered = numberedOn(lesson, page)
   const offersTerms = !isPlayable && numbered === null && selected === null && termsInView(page).length > 0
 
@@ -144,6 +144,7 @@ function widestCode(markdown: string): number {
 
 function surpriseWords(lesson: LessonModel, cell: Cell | null): string {
   if (cell === null) return surprisesIn(lesson).length > 0 ? t('Go to your first miss') : ''
-  const hasEvidence = runBehind(lesson, cell) !== null && !lesson.claims.isOpen(cell.id)
+  const hasEvidence =
+    runBehind(lesson, cell) !== null && !lesson.claims.isOpen(cell.id) && !lesson.isOpenQuestion(cell.id)
   return hasEvidence ? t('Show the evidence') : ''
 }

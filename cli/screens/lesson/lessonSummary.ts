@@ -5,7 +5,7 @@ import { sentences } from '../../../src/core/base/phrasing.ts'
 import { type Line, plain } from '../../../src/core/base/view.ts'
 import { exerciseMinutes } from '../../../src/exercises/format/exerciseMinutes.ts'
 import { citedEvidence } from '../../../src/lessons/format/evidence.ts'
-import { type Cell, cellsOf } from '../../../src/lessons/format/lesson.ts'
+import { type Cell, cellsOf, isProblemCell } from '../../../src/lessons/format/lesson.ts'
 import type { Course } from '../../course/course.ts'
 import type { Place } from '../../hooks/navigation.ts'
 import type { LessonSummary, NextPlace } from '../../lines/lesson/lessonEnd.ts'
@@ -28,6 +28,7 @@ export function summaryOf(lesson: LessonModel, course: Course, pieces: readonly 
     solved: cells.flatMap((cell) => solvedText(lesson, cell, sectionAround(cell.id)) ?? []),
     claims: cells.flatMap((cell) => isJudgedRight(lesson, cell) ?? []),
     predictions: answered.length,
+    openProblems: cells.filter((cell) => isProblemCell(cell) && !answered.includes(cell)).length,
     surprises: surprisesIn(lesson).map(sectionAround),
     next: nextPlaces(lesson, course),
     unit: unitLines(id, course),
@@ -136,9 +137,10 @@ function unitLines(id: string, course: Course): Line[] {
   return [counts, plain(farewell)]
 }
 
-/** Returns the id of the run that demonstrates an interview question or supports a claim, or null. */
+/** Returns the id of the run that demonstrates the answer to a question or supports a claim, or null. */
 export function runBehind({ text }: LessonModel, cell: Cell | null): string | null {
   if (cell?.kind === 'claim') return citedEvidence(text, cell) ?? cell.proof[0]?.cell ?? null
+  if (cell?.kind === 'predict') return cell.see ?? null
   if (cell?.kind !== 'question') return null
   // A drawing has a number to look for, but no run.
   return cellsOf(text).some(({ id }) => id === cell.see) ? cell.see : null

@@ -9,6 +9,7 @@ import { paintBody } from '../../core/draw/declared/paintDrawing.ts'
 import { balanceInline, balanceTags } from '../../core/draw/markdown/balanceTags.ts'
 import { withFootnotes } from '../../core/draw/markdown/footnotes.ts'
 import { viewText } from '../../core/draw/text.ts'
+import { predictionTitle } from '../../learner/review/flashcards.ts'
 import { algorithmMarkdown, cardMarkdown } from '../../lessons/format/algorithm/algorithmMarkdown.ts'
 import { breakingFigures } from '../../lessons/format/algorithm/breakingFigures.ts'
 import { figureAlgorithm } from '../../lessons/format/algorithm/figureAlgorithm.ts'
@@ -199,7 +200,15 @@ function predictText(cell: PredictCell, { isTaskSheet }: ExportInput): string {
       : `<details><summary>${oneLine(text)}</summary>\n\n${right ? t('Yes.') : t('No.')} ${oneLine(reason)}\n\n</details>`,
   )
   const list = answers.join(isTaskSheet === true ? '\n' : '\n\n')
-  return `**${t('What do you expect?')}** ${proseMarkdown(cell.question)}\n\n${list}`
+  const { picture, witness } = cell.generated?.version ?? {}
+  return [
+    `**${predictionTitle(cell)}** ${proseMarkdown(cell.question)}`,
+    ...(picture ? [fenceCode(viewText(picture))] : []),
+    list,
+    ...(witness && isTaskSheet !== true
+      ? [`<details><summary>${t('Evidence')}</summary>`, fenceCode(viewText(witness)), '</details>']
+      : []),
+  ].join('\n\n')
 }
 
 function challengeText(cell: ChallengeCell, { isTaskSheet }: ExportInput): string {

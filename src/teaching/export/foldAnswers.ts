@@ -5,7 +5,7 @@ import type { Cell } from '../../lessons/format/lesson.ts'
 import { fill } from '../html/fillHtml.ts'
 
 export interface RenderedPart {
-  readonly kind: 'prose' | Cell['kind']
+  readonly kind: 'prose' | 'problem' | Cell['kind']
   readonly html: string
   /** For a prediction, the index of the part with its figure or lab, if it has one. */
   readonly figure?: number | undefined

@@ -4,6 +4,7 @@ import { t, tn } from '../../core/base/language.ts'
 import { brokenLineWords } from '../../core/draw/algorithm/algorithmWords.ts'
 import { sourceAnchor } from '../../core/draw/markdown/citations.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
+import { predictionTitle } from '../../learner/review/flashcards.ts'
 import { breakingFigures } from '../../lessons/format/algorithm/breakingFigures.ts'
 import { answerEnd } from '../../lessons/format/answerEnd.ts'
 import { currentCourse, lessonNumber } from '../../lessons/format/currentCourse.ts'
@@ -16,6 +17,7 @@ import {
   type ChallengeCell,
   type ClaimCell,
   cellsOf,
+  isProblemCell,
   isRun,
   type LabCell,
   type Lesson,
@@ -60,7 +62,8 @@ export function lessonHtml(
       return { kind: part.kind, html: writer.part(part.markdown, (tokens) => markTerms?.(tokens, part)) }
     const end = isFolded && part.cell.kind === 'predict' ? answerEnd(lesson.parts, i) : null
     const html = cellHtml(part.cell, input, writer, isFolded)
-    return { kind: part.cell.kind, html, figure: end?.kind === 'cell' ? end.index : undefined }
+    const kind = isProblemCell(part.cell) ? 'problem' : part.cell.kind
+    return { kind, html, figure: end?.kind === 'cell' ? end.index : undefined }
   })
   const render: typeof foldAnswers = isFolded ? foldAnswers : (all) => all.map(({ html }) => html)
   const { labels, notes } = lessonFacts(lesson)
@@ -157,7 +160,7 @@ function labHtml(cell: LabCell, input: ExportInput): string {
 
 function predictHtml(
   cell: PredictCell,
-  { isTaskSheet }: ExportInput,
+  { isTaskSheet, lesson }: ExportInput,
   { prose, inline }: HtmlWriter,
   preview: string,
 ): string {
@@ -169,7 +172,19 @@ function predictHtml(
     const written = cell.order === undefined ? '' : ` data-option="${index}"`
     return `<li${written}><details><summary>${inline(text)}</summary><p>${verdict} ${inline(reason)}</p></details></li>`
   })
-  return `<section class="predict"><p class="kind">${fill(t('What do you expect?'))}</p>\n${prose(cell.question)}${preview}\n<ol>\n${answers.join('\n')}\n</ol></section>`
+  const picture = cell.generated ? outputHtml([cell.generated.version.picture], null, lesson.title) : preview
+  const proof = isTaskSheet === true ? '' : proofHtml(cell, lesson.title)
+  return `<section class="predict"><p class="kind">${fill(predictionTitle(cell))}</p>\n${prose(cell.question)}${picture}\n<ol>\n${answers.join('\n')}\n</ol>${proof}</section>`
+}
+
+/** Folds the runs that explain the answer to a problem. */
+function proofHtml({ generated, see }: PredictCell, title: string): string {
+  const witness = generated?.version.witness
+  if (!witness && see === undefined) return ''
+  const proof = witness
+    ? outputHtml([witness], null, title)
+    : `<p><a href="#run-${escapeXml(see!)}">${fill(t('Show the evidence'))}</a></p>`
+  return `<details class="proof"><summary>${fill(t('Evidence'))}</summary>${proof}</details>`
 }
 
 function questionHtml(cell: QuestionCell, input: ExportInput, { prose }: HtmlWriter): string {

@@ -5,6 +5,7 @@ import {
   type Cell,
   cellsOf,
   chainTo,
+  isProblemCell,
   isRun,
   type Lesson,
   type Part,
@@ -77,9 +78,11 @@ export function liveLesson(input: ExportInput, writer: HtmlWriter, withheld: rea
       return { id: cell.id, hints: hintsOf(cell).map(writer.inline), property, puzzle }
     })
   const main = isSheet ? [] : cellsOf({ ...lesson, parts: mainLineOf(input.lesson.parts) })
-  const asked = main.filter(
-    ({ id, kind }) => kind === 'predict' || kind === 'claim' || challenges.some((one) => one?.id === id),
-  )
+  const asked = main
+    .filter((cell) => !isProblemCell(cell))
+    .filter(
+      ({ id, kind }) => kind === 'predict' || kind === 'claim' || challenges.some((one) => one?.id === id),
+    )
   const required = asked.length > 0 ? asked : main.filter((cell) => runs.some(({ id }) => id === cell.id))
   return {
     course: currentCourse().id,

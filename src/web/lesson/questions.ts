@@ -23,6 +23,9 @@ export function askPrediction(section: HTMLElement, id: string, record: LessonRe
   list.className = 'options'
   const feedback = el('p', { className: 'feedback', role: 'status' })
   list.before(feedback)
+  // Its mere presence could tell that some answer is yes.
+  const proof = section.querySelector<HTMLDetailsElement>(':scope > .proof')
+  proof?.remove()
   /** Only the first answer counts. Later clicks show why the other options are wrong. */
   function choose(index: number): void {
     list.ariaLive = 'polite'
@@ -40,6 +43,7 @@ export function askPrediction(section: HTMLElement, id: string, record: LessonRe
       reason.hidden = i !== index && !isRight
       item.className = isRight ? 'is-right' : i === index ? 'is-wrong' : ''
     }
+    if (proof !== null) list.after(Object.assign(proof, { open: !options[index]!.isRight }))
     liftVeil(section)
   }
   const earlier = record.progress.chosen[id]

@@ -1,0 +1,37 @@
+/** Checks that the course's lessons end with problems, and that their answers can't be guessed. */
+// @module-tag full
+import { expect, test } from 'vitest'
+import { cellsOf } from '../../../src/lessons/format/lesson.ts'
+import { sectionParts } from '../../../src/lessons/format/mainLine.ts'
+import { FAMILIES, lessons } from './builtInFamilies.ts'
+import { keyPosition, problemsOf, REVIEWS, SCORES } from './guessing.ts'
+
+test('nearly every lesson has two problems under their heading, and the final review a mixed set', () => {
+  const counts = lessons.map((lesson) => [
+    lesson.number,
+    sectionParts(lesson, 'Problems').filter(({ cell }) => cell?.isProblem).length,
+  ])
+  expect(counts.filter(([, count]) => count !== 2)).toEqual([
+    ['04', 0],
+    ['34', 6],
+  ])
+  expect(FAMILIES.filter(({ family }) => family.isReviewed).length).toBeGreaterThanOrEqual(16)
+})
+
+test.each([0, 1, 2])('option %i is right for 25 to 40 percent of the design reviews', (position) => {
+  const share = REVIEWS.filter((cell) => keyPosition(cell) === position).length / REVIEWS.length
+  expect(share).toBeGreaterThanOrEqual(0.25)
+  expect(share).toBeLessThanOrEqual(0.4)
+})
+
+test('the run behind a design review has a violation unless the change is safe', () => {
+  for (const lesson of lessons)
+    for (const review of problemsOf(lesson).filter((one) => REVIEWS.includes(one))) {
+      const { expected } = cellsOf(lesson).find(({ id }) => id === review.see)
+      expect(/violated|not so/.test(expected), review.id).toBe(keyPosition(review) !== 0)
+    }
+})
+
+test('no blind strategy beats chance by more than ten points', () => {
+  expect(SCORES.filter(({ score, chance }) => score > chance + 10)).toEqual([])
+})
