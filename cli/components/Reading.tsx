@@ -51,7 +51,7 @@ export function Reading({ title, linesAt, canFind = false, firstQuery, firstRow 
   const left = lines.length - top - height
   useKeys(
     'onward',
-    { proceed: () => (left > 0 ? scroll(height - 2) : onward?.act()) },
+    { proceed: () => (left > 0 ? scroll(height - 2) : onward?.act()), back },
     { isActive: onward !== undefined },
   )
   const enterKeys = onward
@@ -63,7 +63,10 @@ export function Reading({ title, linesAt, canFind = false, firstQuery, firstRow 
       below={left > 0 ? moreLines(left) : ''}
       keys={
         query === null
-          ? [...enterKeys, ...relabelBindings('help', { find: canFind ? t('find') : '' })]
+          ? [
+              ...enterKeys,
+              ...relabelBindings('help', { find: canFind ? t('find') : '', ...(onward && { close: '' }) }),
+            ]
           : relabelBindings('find', { open: t('close'), up: t('scroll') })
       }
       bar={query !== null && <QueryBar text={query} />}

@@ -3,7 +3,6 @@ import { useLayoutEffect } from 'react'
 import type { Cell } from '../../../src/lessons/format/lesson.ts'
 import { innerWidth } from '../../lines/lesson/cells.ts'
 import { wholeLines } from '../../lines/lesson/figureCell.ts'
-import { cellsInView } from './lessonKeys.ts'
 import type { LessonModel } from './lessonModel.ts'
 import type { LessonPage } from './lessonPage.ts'
 
@@ -17,7 +16,9 @@ export function isShownWhole(lesson: LessonModel, { cellWidth, height }: LessonP
 export function useAutomaticFigures(lesson: LessonModel, page: LessonPage, isActive: boolean): void {
   useLayoutEffect(() => {
     if (!isActive) return
-    const inView = cellsInView(page).filter((cell) => lesson.isAutomatic(cell))
+    const inView = page.pieces
+      .flatMap((piece) => (piece.kind === 'cell' && page.isSeen(piece.id) ? piece.cell : []))
+      .filter((cell) => lesson.isAutomatic(cell))
     for (const cell of inView)
       if (!lesson.isDone(cell.id) && page.isRead(cell.id) && isShownWhole(lesson, page, cell))
         lesson.markSeen(cell.id)

@@ -173,7 +173,6 @@ describe('playing', () => {
 
   test('a step that draws nothing shares the label of the next row', async () => {
     const screen = await afterRun(fakeCourse([lessonWith(SILENT_START)], []))
-    await screen.type('<left><right>')
     expect(screen.text).toMatch(/1–2 +●─+begin/)
   })
 

@@ -36,7 +36,7 @@ show timeline
 
 test('the recording waits for the prediction, and Enter moves past it without starting a server', async () => {
   const screen = await inLesson(fakeCourse([lesson], []))
-  await screen.type('<enter>')
+  await screen.type('<shift-tab><right>')
   expect(screen.text).toContain('What does it return?')
   expect(screen.text).not.toContain('nil')
   await screen.type('1<enter>')

@@ -117,7 +117,7 @@ test('text has each answer below its figure, and the optional parts below its en
 
 test('the frames of a printed figure share one legend', () => {
   const source =
-    '# Figure: Logs\ncluster raft-log n1 n2 n3\n#: One.\nrun until elected\n#: Two.\ncrash leader\nshow logs'
+    '# Figure: Logs\ncluster raft-log n1 n2 n3\n#: One.\nrun until elected\n#: Two.\ncrash leader\nshow log'
   const notebook = newNotebook(lessonOf(cell('scenario', source)))
   notebook.runAll()
   const text = linearLesson(notebook, 80).map(lineText).join('\n')

@@ -231,7 +231,12 @@ describe("a prediction's answer", () => {
   ])('stays hidden when a heading follows %s', (_, blocks) => {
     const lesson = lessonOf('## Question', PREDICTION, ...blocks, '## Next', 'LATER')
     expect([foldsAt(website(lesson), 'SPOILER'), foldsAt(website(lesson), 'LATER')]).toEqual([1, 0])
-    expect(terminal(lesson)).toMatch(/^(?:(?!They overlap).)*SPOILER.*They overlap.*Next/s)
+    // Without a figure, plain text answers at once.
+    expect(terminal(lesson)).toMatch(
+      blocks.includes(FIGURE)
+        ? /^(?:(?!They overlap).)*SPOILER.*They overlap.*Next/s
+        : /They overlap.*SPOILER/s,
+    )
   })
 
   test('is not quoted by the search when a heading precedes it', () => {

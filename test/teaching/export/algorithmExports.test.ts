@@ -29,26 +29,13 @@ function notebookMarkdown(): string {
 test.each([
   ['Markdown', () => exportMarkdown(input)],
   ['Jupyter', notebookMarkdown],
-])("%s keeps the card's numbers and signs, and quotes a figure's lit lines", (_, write) => {
+])("%s keeps the card's numbers and signs, and quotes a figure's broken line", (_, write) => {
   const [card, figure] = (marked.parse(write()) as string).split('The promise')
   expect(card).toContain('Voting &lt;b&gt;twice&lt;/b&gt;')
   expect(card).toMatch(/<ol start="2">\s*<li>send PREPARE to \*every\* participant/)
   expect(card).toContain('fsync before voting <em>(break it: Figure 9.2)</em>')
-  expect(figure).toMatch(/<ol start="5">.*<del>fsync before voting<\/del> skip the disk/s)
+  expect(figure).toContain('Switched off: “fsync before voting”. Instead: skip the disk.')
   expect(figure).not.toContain('repeat its vote')
-})
-
-test("Markdown keeps a quotation's numbers where it skips a line", () => {
-  const skipping = parseLesson(
-    '09-votes.md',
-    ALGORITHM_LESSON.replace('  vote Yes', '  vote No | send vote:yes=false\n  vote Yes'),
-  )
-  const own = newNotebook(skipping)
-  own.runAll()
-  const [, figure] = (marked.parse(exportMarkdown({ lesson: skipping, cells: own.cells })) as string).split(
-    'The promise',
-  )
-  expect(figure).toMatch(/<ol start="8">\s*<li>vote Yes/)
 })
 
 test('a page without scripts has the card, and lights it beside the figure', () => {
