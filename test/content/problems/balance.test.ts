@@ -27,8 +27,10 @@ test.each([0, 1, 2])('option %i is right for 25 to 40 percent of the design revi
 test('the run behind a design review has a violation unless the change is safe', () => {
   for (const lesson of lessons)
     for (const review of problemsOf(lesson).filter((one) => REVIEWS.includes(one))) {
-      const { expected } = cellsOf(lesson).find(({ id }) => id === review.see)
-      expect(/violated|not so/.test(expected), review.id).toBe(keyPosition(review) !== 0)
+      const { source, expected } = cellsOf(lesson).find(({ id }) => id === review.see)
+      // Where no property covers progress, the run shows that a reply never comes.
+      const isStalled = keyPosition(review) === 1 && /^expect no /m.test(source)
+      expect(isStalled || /violated/.test(expected), review.id).toBe(keyPosition(review) !== 0)
     }
 })
 

@@ -61,7 +61,7 @@ test.each([
     /^15: the search .* gave up/,
   ],
   ['count>=1', 'rule.quorum=none-such', /^16: .*none-such/],
-  ['scatter {1..4}', 'scatter some', /^10: write it like/],
+  ['scatter {2..5}', 'scatter some', /^10: write it like/],
 ])('with "%s" changed to "%s", nothing is recorded', (from, to, message) => {
   const { issues, text } = audit(SOURCE.replace(from, to))
   expect(issues.map(({ line, message }) => `${line}: ${message}`)).toEqual([expect.stringMatching(message)])
@@ -79,8 +79,8 @@ can decide@rm1:decision={?}`
 
 test.each([
   ['each a|b', 'each a|b|c', /:13: .*two candidates/],
-  ['draws=40', 'draw=40', /:6: .*no setting "draw"/],
-  ['draws=40', 'shown=0', /:6: shown= needs a number/],
+  ['draws=90', 'draw=90', /:6: .*no setting "draw"/],
+  ['draws=90', 'shown=0', /:6: shown= needs a number/],
   ['does get_ok', 'expect get_ok', /:15: a script ends with/],
   [' :: A', ' A', /:16: a mistake is written/],
   ['show cluster', '# none', /:13: a problem needs a picture/],

@@ -8,11 +8,11 @@ title: Reads
 unit: Tools
 ---
 
-\`\`\`problem id=read draws=40
+\`\`\`problem id=read draws=90
 Can Bob's read return a? Can it return b?
 ----
 cluster abd s1 s2 s3
-2 times: request {id} {x} put value={id}; deliver put; scatter {1..4};
+2 times: request {id} {x} put value={id}; deliver put; scatter {2..5};
   scatter loss=1; crash {x}; restart {x}
 show cluster
 each a|b
