@@ -4,17 +4,20 @@ import { type PictureRules, rowsOf, subsets } from './pictureRule.ts'
 function raftLogs(picture: string) {
   return rowsOf(picture, /^. n\d/).map((row) => ({
     name: row.slice(2, 4),
-    entries: [...row.matchAll(/[([](\d+) +(\w+) *[)\]]/g)].map(([, term, text]) => ({
+    entries: [...row.matchAll(/[([](\d+) +(.+?) *[)\]]/g)].map(([, term, text]) => ({
       term: Number(term),
       text,
     })),
   }))
 }
 
+function recency({ entries }: ReturnType<typeof raftLogs>[number]): number {
+  return (entries.at(-1)?.term ?? 0) * 100 + entries.length
+}
+
 function electable(picture: string) {
   const logs = raftLogs(picture)
-  const rank = ({ entries }: (typeof logs)[number]) => (entries.at(-1)?.term ?? 0) * 100 + entries.length
-  return logs.filter((log) => logs.filter((voter) => rank(voter) <= rank(log)).length > logs.length / 2)
+  return logs.filter((log) => logs.filter((voter) => recency(voter) <= recency(log)).length > logs.length / 2)
 }
 
 function latestVotes(picture: string) {
@@ -25,10 +28,86 @@ function latestVotes(picture: string) {
   })
 }
 
+/** Returns the quorums of three that include the member at `index`. */
+function quorumsWith<T>(members: readonly T[], index: number): T[][] {
+  return subsets(members, 3).filter((quorum) => quorum.includes(members[index]!))
+}
+
+function mayFollowFastBallot(picture: string, value: string): boolean {
+  const votes = picture.match(/(?<=● )[A-Z]/g)!
+  return subsets(votes, 3).some((reports) => {
+    const silent = votes.length - reports.length
+    const possible = reports.find((one) => reports.filter((other) => other === one).length + silent >= 4)
+    return (possible ?? 'A') === value
+  })
+}
+
+function mayDecide(picture: string, decision: string): boolean {
+  const noColumn = picture.indexOf('No votes')
+  const acceptors = rowsOf(picture, /^. tm\d/).map((row) =>
+    [...row.matchAll(/(rm\d)@(\d)/g)].map(({ 1: voter, 2: ballot, index }) => ({
+      voter,
+      ballot: Number(ballot),
+      isYes: index < noColumn,
+    })),
+  )
+  return quorumsWith(acceptors, 2).some((quorum) => {
+    const votes = quorum.flat().sort((a, b) => b.ballot - a.ballot)
+    const commits = ['rm1', 'rm2'].every((name) => votes.find(({ voter }) => voter === name)?.isYes)
+    return commits === (decision === 'commit')
+  })
+}
+
+function mayWinDuringChange(picture: string, server: string): boolean {
+  const [before, after] = ['{n1 n2 n3}', '{n3 n4 n5}']
+  const logs = raftLogs(picture)
+  const own = logs.find(({ name }) => name === server)!
+  const latest = own.entries.findLast(({ text }) => text!.startsWith('{'))?.text ?? before
+  const voters = logs.filter((voter) => recency(voter) <= recency(own))
+  const groups = latest.includes('+') ? [before, after] : [latest]
+  return groups.every((group) => voters.filter(({ name }) => group.includes(name)).length >= 2)
+}
+
+function mayAdopt(picture: string, command: string): boolean {
+  const servers = [...picture.matchAll(/synced +(?:epoch (\d))?.*\n +history +(.*)/g)].map(
+    ([, epoch = 0, history = '']) => ({
+      epoch: Number(epoch),
+      zxid: Number(history.match(/\d\.\d/g)?.at(-1) ?? 0),
+      hasCommand: history.split(/,? /).includes(command),
+    }),
+  )
+  return quorumsWith(servers, 0).some(
+    (quorum) => quorum.sort((a, b) => b.epoch - a.epoch || b.zxid - a.zxid)[0]!.hasCommand,
+  )
+}
+
+function mayRead(picture: string, value: string): boolean {
+  const rowOf = (name: string) => rowsOf(picture, new RegExp(`^${name} `))[0]!
+  // Timestamps increase from left to right.
+  const isInSnapshot = rowOf('ann').indexOf('commit time') < rowOf('carl').indexOf('snapshot')
+  const isCommitted = rowOf('bob').includes('3 (committed)')
+  const mayCommit = rowOf('bob').includes('primary lock') && !rowOf('ann').includes('down')
+  return value === '9' ? isInSnapshot && (isCommitted || mayCommit) : !(isInSnapshot && isCommitted)
+}
+
+function mayTruncate(picture: string, broker: string): boolean {
+  const logOf = (row: string) => row.match(/m\d(?: \(epoch \d\))?/g)!.join()
+  const own = logOf(rowsOf(picture, new RegExp(`^${broker} `))[0]!)
+  return rowsOf(picture, /follower, in the ISR/).some((leader) => !logOf(leader).startsWith(own))
+}
+
 export const CONSENSUS_RULES: PictureRules = {
   'next-ballot': (picture, value) =>
     subsets(latestVotes(picture), 3).some(
-      (quorum) => quorum.sort((a, b) => b.ballot - a.ballot)[0]!.value === value,
+      (quorum) => (quorum.sort((a, b) => b.ballot - a.ballot)[0]!.value ?? 'D') === value,
     ),
+  'after-fast-ballot': mayFollowFastBallot,
+  'next-takeover': mayDecide,
   'next-leader': (picture, server) => electable(picture).some(({ name }) => name === server),
+  'inherited-entries': (picture, command) =>
+    electable(picture).some(({ entries }) => entries.every(({ text }) => text !== command)),
+  'during-the-change': mayWinDuringChange,
+  'next-epoch': mayAdopt,
+  'reading-joe': mayRead,
+  'after-the-election': mayTruncate,
 }
