@@ -1,5 +1,6 @@
 /** Solves the problems about consistency and transactions from their pictures. */
-import { orders, type PictureRules } from './pictureRule.ts'
+import { ATOMIC_COMMIT_RULES } from './atomicCommitRules.ts'
+import { orders, type PictureRules, rowsOf, subsets } from './pictureRule.ts'
 
 function operationsIn(picture: string) {
   const rows = picture.split('\n')
@@ -17,7 +18,82 @@ function operationsIn(picture: string) {
   })
 }
 
+function isDisplayed(picture: string, post: string): boolean {
+  const posts = [...picture.matchAll(/(\w+) +→ dan +(\w) (.*)/g)].map(([, author, text, vector]) => ({
+    author: ['ann', 'bob', 'carl'].indexOf(author!),
+    text,
+    vector: vector!.split(' ').map(Number),
+  }))
+  return posts
+    .find(({ text }) => text === post)!
+    .vector.every(
+      (count, i) =>
+        posts.filter(({ author, vector }) => author === i && vector[i]! <= count).length === count,
+    )
+}
+
+function isReadable(picture: string, value: string): boolean {
+  const [own, ...others] = [...picture.matchAll(/● s\d +(\S+) +(\d)(?: s(\d))?/g)].map(
+    ([, text, count, server = 0]) => ({
+      text,
+      version: 10 * Number(count) + Number(server),
+    }),
+  )
+  return subsets(others, 2).some(
+    (two) => [own!, ...two].sort((a, b) => b.version - a.version)[0]!.text === value,
+  )
+}
+
+function hasLiveTag(picture: string, receiver: string): boolean {
+  const words = rowsOf(picture, new RegExp(`^. (r1|${receiver})`)).flatMap((row) => row.split(' '))
+  return words.some((word) => word.startsWith('tea:') && !words.includes(word.slice('tea:'.length)))
+}
+
+function passesFence(picture: string, worker: string): boolean {
+  const requests = rowsOf(picture, /→ store/)
+  const own = requests.find((row) => row.startsWith(worker))!
+  const earlier = own.includes('write') ? requests.slice(0, requests.indexOf(own)) : requests
+  const tokenIn = (row: string) => Number(row.at(-1))
+  return tokenIn(own) >= Math.max(Number(/● store +(\d)/.exec(picture)![1]), ...earlier.map(tokenIn))
+}
+
+function staysSuspect(picture: string, member: string): boolean {
+  const reports = rowsOf(picture, /^. s[123]/).map((row) => {
+    const found = new RegExp(`${member}(?:#(\\d+))?`).exec(row)!
+    return { incarnation: Number(found[1] ?? 0), isSuspect: found.index >= picture.indexOf('suspect') }
+  })
+  return reports.some(
+    (one) => one.isSuspect && reports.every(({ incarnation }) => incarnation <= one.incarnation),
+  )
+}
+
+function isAbortedBySsi(picture: string, client: string): boolean {
+  const all = [...picture.matchAll(/(\w+) +→ db +commit (\d)/g)].map(([, name, key]) => {
+    const [, low, high] = new RegExp(`${name} .* select (\\d)-(\\d)`).exec(picture)!
+    return { name, key: Number(key), low: Number(low), high: Number(high) }
+  })
+  type Transaction = (typeof all)[number]
+  const misses = (a: Transaction, b: Transaction) => a !== b && a.low <= b.key && b.key <= a.high
+  const committed: Transaction[] = []
+  for (const next of all) {
+    const order = [...committed, next]
+    const isDangerous = order.some((t3, i) => {
+      const rest = order.slice(i)
+      return rest.some((t2) => misses(t2, t3) && rest.some((t1) => misses(t1, t2)))
+    })
+    if (!isDangerous && committed.every(({ key }) => key !== next.key)) committed.push(next)
+  }
+  return committed.every(({ name }) => name !== client)
+}
+
 export const CONSISTENCY_RULES: PictureRules = {
+  ...ATOMIC_COMMIT_RULES,
+  'arriving-posts': isDisplayed,
+  'next-read': isReadable,
+  'after-the-merge': hasLiveTag,
+  'three-holders': passesFence,
+  'merged-reports': staysSuspect,
+  'three-commits': isAbortedBySsi,
   'which-model': (picture, model) =>
     orders(operationsIn(picture)).some((order) =>
       order.every((one, i) => {
