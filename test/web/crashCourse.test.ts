@@ -1,13 +1,16 @@
 // isolated: switches the language
 /** Reads the crash course in Chromium. Its sections don't depend on the results of the cells, so no lesson is run. */
+// @module-tag full
 import { expect, onTestFinished, test } from 'vitest'
 import { contentsOf, readEdition } from '../../cli/commands/lesson/siteEdition.ts'
 import { setLanguage } from '../../cli/course/chooseLanguage.ts'
-import { kitFile } from '../../src/host/files/kitFile.ts'
 import { topicSections } from '../../src/lessons/format/digest/topicSections.ts'
 import { cellsOf } from '../../src/lessons/format/lesson.ts'
 import { IDLE } from '../../src/lessons/notebook/cellState.ts'
+import { builtFiles } from '../../src/teaching/export/siteScripts.ts'
 import { launchChromium } from '../e2e/launchChromium.ts'
+
+const built = builtFiles()
 
 test.each([
   ['en', 17],
@@ -29,9 +32,8 @@ test.each([
     const page = await browser.newPage()
     await page.route('**', (route) => {
       const name = new URL(route.request().url()).pathname.slice(1)
-      if (!files.has(name)) return route.fulfill({ path: kitFile(name) })
       const contentType = `text/${name.endsWith('.js') ? 'javascript' : name.split('.').at(-1)}`
-      return route.fulfill({ body: contentsOf(files.get(name)), contentType })
+      return route.fulfill({ body: built.get(name) ?? contentsOf(files.get(name)), contentType })
     })
     const shown = (selector: string) => page.locator(`main :is(${selector}):not([hidden], [hidden] *)`)
 
