@@ -157,7 +157,10 @@ describe('out of order', () => {
   test('rereading a lesson leads on to the first unfinished one', () => {
     const course = newCourse()
     finish(course, ({ number }) => number <= '10')
-    expect(take(course, lessons[0]!).next).toEqual([called(lessons[10]!)])
+    expect(take(course, lessons[0]!).next).toEqual([
+      'the exercise Book each payment once',
+      called(lessons[10]!),
+    ])
   })
 
   test('after the last lesson, the remaining exercises are offered', () => {

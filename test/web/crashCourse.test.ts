@@ -47,7 +47,9 @@ test.each([
       expect((await shown('h2, h3').allTextContents()).slice(0, headings.length)).toEqual(headings)
       const kinds = sections.flatMap(({ parts }) => parts.map(({ cell }) => cell?.kind))
       const count = (kind: string): number => kinds.filter((one) => one === kind).length
-      expect(await shown('figure[id^="run-"]').count(), lesson.id).toBe(count('scenario') + count('lab'))
+      expect(await shown('figure[id^="run-"]').count(), lesson.id).toBe(
+        count('scenario') + count('ts') + count('lab'),
+      )
       expect(await page.locator('[id^="question-"]:visible').count(), lesson.id).toBe(count('question'))
       const deadLinks = await shown('a[href^="#"]').evaluateAll((links) =>
         links

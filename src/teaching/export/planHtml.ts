@@ -28,7 +28,7 @@ export function planListHtml(path: Path): readonly string[] {
   return [
     `<p>${escapeXml(t('The placement test is only in the terminal. Here you read every topic, in the order below.'))}</p>`,
     button(planPage(path.lessons[0]!), t('Start reading')),
-    `<ul class="map">\n${topics.join('\n')}\n</ul>`,
+    `<ul class="map" data-path="${path.id}">\n${topics.join('\n')}\n</ul>`,
   ]
 }
 
