@@ -256,9 +256,10 @@ function footerKeys({ game, board, hasHint }: PuzzleState): readonly Binding[] {
   })
 }
 
-/** Draws the steps taken, out of the limit. Without one, an unsolved puzzle has one more step to take. */
+/** Draws the steps taken, out of the limit. Without one, the line fills only when the puzzle is solved. */
 function stepProgress({ steps, limit, done }: PuzzlePosition, width: number): Line {
-  const length = Math.max(steps, limit ?? steps + Number(!done))
+  if (limit === null) return progressLine([done ? 'done' : 'open'], null, width)
+  const length = Math.max(steps, limit)
   const marks = Array.from({ length }, (_, i) => (i < steps ? 'done' : 'open'))
   return progressLine(marks, null, width)
 }

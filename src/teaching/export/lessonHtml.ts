@@ -25,7 +25,7 @@ import {
   type QuestionCell,
 } from '../../lessons/format/lesson.ts'
 import { lessonFacts, shownSources } from '../../lessons/format/lessonFacts.ts'
-import { takeawaysOf } from '../../lessons/format/mainLine.ts'
+import { closingQuestions } from '../../lessons/format/mainLine.ts'
 import { answerPointer, modelAnswer } from '../../lessons/format/modelAnswer.ts'
 import { shownOptions } from '../../lessons/format/optionOrder.ts'
 import { shownParts } from '../../lessons/format/outline.ts'
@@ -103,8 +103,9 @@ function aroundEnding(
   ending: string,
   render: typeof foldAnswers,
 ): string[] {
-  const questions = takeawaysOf(lesson).flatMap(({ index, folds }) =>
-    folds === 0 && parts[index]!.kind === 'question' ? parts[index]! : [],
+  const closing = closingQuestions(lesson)
+  const questions = lesson.parts.flatMap((part, i) =>
+    part.kind === 'cell' && closing.includes(part.cell) ? parts[i]! : [],
   )
   const evidenceAt = withoutEvidence(lesson).parts.length
   // A prediction refers to its figure by index, so the other parts leave a blank.

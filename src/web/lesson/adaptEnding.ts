@@ -1,15 +1,13 @@
-/** Adapts a lesson's ending to the path that the reader follows. */
+/** Adapts a lesson's ending to the path that the reader follows. The crash course has its own, in `page/plan.ts`. */
 import { t } from '../../core/base/language.ts'
 import { followedPath } from '../page/followedPath.ts'
-
-const INTERVIEW_PATHS = ['interview', 'crash-course']
 
 export function adaptEnding(): void {
   const path = followedPath()
   const ending = document.querySelector('main > nav.next')
   if (path === null || ending === null) return
   const questions = document.querySelector<HTMLDetailsElement>('details.interview')
-  if (questions !== null && INTERVIEW_PATHS.includes(path.id)) {
+  if (questions !== null && path.id === 'interview') {
     questions.open = true
     ending.before(questions)
   }
