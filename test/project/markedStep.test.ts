@@ -2,7 +2,8 @@
 // @module-tag full
 import { expect, test } from 'vitest'
 import { handlerAt } from '../../src/exercises/check/shownHandler.ts'
-import { checkStore } from './stores.ts'
+import { listedSteps } from '../../src/exercises/excerpt/listedSteps.ts'
+import { checkStore, plantedBugs } from './stores.ts'
 import { editedStore } from './variations.ts'
 
 const LONG = { timeout: 300_000 }
@@ -121,6 +122,15 @@ test.each([
     steps: 80,
   },
   {
+    bug: 'a snapshot that is installed but not counted as applied',
+    stage: 6,
+    only: 'brings back a server whose missing entries are compacted',
+    edit: ['replication.ts', '    state.lastApplied = snapshot.index\n', ''],
+    handler: 'onInstallSnapshot',
+    cause: /has a snapshot up to index \d+, but has applied only/,
+    steps: 200,
+  },
+  {
     bug: 'a retry that is ignored',
     store: 'paxos',
     stage: 2,
@@ -159,4 +169,27 @@ test.each([
   expect(failed.cause ?? '').toMatch(cause)
   expect(handlerAt(failed, failed.trace.wrongStep).code.functions[0].name).toBe(handler)
   expect(failed.trace.steps).toBeLessThan(steps)
+})
+
+test.each([
+  ['raft/term-not-stored', 7, /announces ballot 1, but a restart/],
+  ['raft/old-round-echoed', 7, /acts on a message from ballot 1/],
+  ['shards/confirmed-before-commit', 8, /that entry goes back to step \d+, when shard 0 was absent/],
+])('a finder explains %s', LONG, async (name, stage, cause) => {
+  const { source, check } = plantedBugs(['raft', 'shards']).find((bug) => bug.name === name)!
+  const { checks } = await checkStore(source(), stage, { only: check })
+  expect(checks.find((one) => one.name === check)!.cause).toMatch(cause)
+})
+
+test('the sender of a false commit index is listed without a finder', LONG, async () => {
+  const source = editedStore('raft', [
+    'replication.ts',
+    'entries, leaderCommit })',
+    'entries, leaderCommit: last(state).index })',
+  ])
+  const { checks } = await checkStore(source, 5, { only: ON_THREE })
+  const ran = listedSteps(checks.find(({ name }) => name === ON_THREE)!).flatMap(
+    ({ handler }) => handler.code.functions,
+  )
+  expect(ran.flatMap(({ text }) => text).join()).toContain('leaderCommit: last(state).index')
 })

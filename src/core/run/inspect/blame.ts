@@ -25,16 +25,14 @@ const FINDERS: { readonly [property: string]: readonly Finder[] } = {
   BallotCoversLog: [unsavedPromise],
   LeaderComplete: [incompletePromise],
   CommitIsFinal: [incompletePromise],
-  VoteRestricted: [misreportedLog],
   MatchIsDurable: [falseCopy],
-  CommitIsDurable: [erasedEntry, falseCopy, misreportedCommit],
+  CommitIsDurable: [erasedEntry, falseCopy],
   ResultIsDurable: [falseCopy],
   ReadConfirmed: [staleMessage, unextendedLease],
   FreshRead: [staleMessage],
   ShardKept: [earlyHandoff],
   OneOwner: [earlyHandoff],
-  LogsMatch: [misreportedPredecessor],
-  Available: [falseCopy, misreportedPredecessor, behindSnapshot],
+  Available: [falseCopy, behindSnapshot],
   NoThrow: [behindSnapshot],
   Linearizable: [wrongValue],
 }
@@ -67,14 +65,6 @@ function unsavedPromise(one: Described, past: Hindsight): Blame | null {
   return { step, cause }
 }
 
-function misreportedLog({ step, received, sender }: Described, past: Hindsight): Blame | null {
-  if (step < past.steps.length || !isDescribed(sender)) return null
-  const { index, ballot } = lastOf(sender.after)
-  if (carries(received!.body, [sender.after.ballot, index, ballot])) return null
-  const cause = `at step ${sender.step}, ${sender.node} asks for that vote without reporting index ${index} of ballot ${ballot}`
-  return { step: sender.step, cause }
-}
-
 /** Finds a snapshot or an entry that a new Paxos leader lacks, because the promise that elected it left it out. */
 function incompletePromise(one: Described, { steps }: Hindsight): Blame | null {
   const { step, node, before, after, received, sender } = one
@@ -89,26 +79,6 @@ function incompletePromise(one: Described, { steps }: Hindsight): Blame | null {
   )
   if (omitted === undefined) return null
   const cause = `at step ${sender.step}, ${sender.node} has index ${omitted.index}, but its reply to ${node} doesn't mention it`
-  return { step: sender.step, cause }
-}
-
-/** Understands both `prev: { index, term }` and names like `prevLogIndex`. */
-function misreportedPredecessor({ received, sender }: Described): Blame | null {
-  if (!isDescribed(sender) || !sender.after.leads || sender.after.protocol !== 'raft') return null
-  const fields = fieldsIn(new Map(Object.entries(received!.body).filter(([name]) => /^prev/i.test(name))))
-  const [index, term] = [/index/i, /term/i].map((pattern) => fields.find(([name]) => pattern.test(name))?.[1])
-  const { snapshot } = sender.after
-  const entry = index === snapshot.index ? snapshot : entryAt(sender.after, Number(index))
-  if (entry === undefined || term === undefined || entry.ballot === term) return null
-  const cause = `at step ${sender.step}, ${sender.node} reports ballot ${term} for index ${index}, but that entry has ballot ${entry.ballot}`
-  return { step: sender.step, cause }
-}
-
-function misreportedCommit({ received, sender, after }: Described): Blame | null {
-  if (!isDescribed(sender) || !sender.after.leads || after.committed <= sender.after.committed) return null
-  const [field, claimed] = Object.entries(received!.body).find(([name]) => /commit|chosen/i.test(name)) ?? []
-  if (typeof claimed !== 'number' || claimed < after.committed) return null
-  const cause = `at step ${sender.step}, ${sender.node} sends ${field} ${claimed}, but its commit index is ${sender.after.committed}`
   return { step: sender.step, cause }
 }
 
