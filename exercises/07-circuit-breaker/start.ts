@@ -42,7 +42,7 @@ export const breaker = defineNode<State, ToBreaker, Config>({
   },
 
   timers: {
-    timeout(_state, _ctx, _id) {
+    timeout(_state, _ctx, _id: string) {
       // ctx.arm('timeout', ctx.config.timeoutMs, id) starts a timer for one call.
       // This handler receives the id as its last argument.
     },

@@ -42,7 +42,7 @@ export const lock = defineNode<LockState, ToLock, LockConfig>({
   },
 
   timers: {
-    expiry(_state, _ctx, _id) {
+    expiry(_state, _ctx, _id: string) {
       // One term has passed. This handler receives the last argument of ctx.arm.
     },
   },

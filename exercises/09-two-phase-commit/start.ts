@@ -51,7 +51,7 @@ export const coordinator = defineNode<CoordinatorState, ToCoordinator>({
   },
 
   timers: {
-    votes(_state, _ctx, _tx) {
+    votes(_state, _ctx, _tx: string) {
       // A vote is still missing. Which decision is safe without it?
     },
   },
@@ -100,7 +100,7 @@ export const participant = defineNode<ParticipantState, ToParticipant, Participa
   },
 
   timers: {
-    inquire(_state, _ctx, _tx) {
+    inquire(_state, _ctx, _tx: string) {
       // Still in doubt after a while, so ask the coordinator, ctx.config.coordinator.
     },
   },

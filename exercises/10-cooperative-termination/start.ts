@@ -60,7 +60,7 @@ export const participant = defineNode<State, ToParticipant, Config>({
   },
 
   timers: {
-    ask(_state, _ctx, _tx) {
+    ask(_state, _ctx, _tx: string) {
       // ctx.arm('ask', ms, tx) starts a timer, and its handler receives the last argument.
       // Ask everyone who might know the decision.
     },

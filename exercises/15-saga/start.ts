@@ -52,7 +52,7 @@ export const orchestrator = defineNode<State, Messages, Config>({
   },
 
   timers: {
-    silence(_state, _ctx, _saga) {
+    silence(_state, _ctx, _saga: string) {
       // No reply came, so the step may or may not be in effect. Is it before the pivot?
     },
   },

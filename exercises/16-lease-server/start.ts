@@ -49,7 +49,7 @@ export const server = defineNode<State, ToServer, Config>({
   },
 
   timers: {
-    expiry(_state, _ctx, _id) {
+    expiry(_state, _ctx, _id: string) {
       // ctx.arm('expiry', ms, id) starts a timer on your clock. This handler receives its last argument.
     },
   },

@@ -47,7 +47,7 @@ export const cache = defineNode<CacheState, ToCache, Config>({
   },
 
   timers: {
-    expiry(_state, _ctx, _key) {
+    expiry(_state, _ctx, _key: string) {
       // This handler receives the last argument of ctx.arm. Arming again with the same argument resets the timer.
     },
   },

@@ -99,7 +99,7 @@ export const views = defineNode<{ view: View }, Heartbeat, Config>({
   },
 
   timers: {
-    timeout(_state, _ctx, _name) {
+    timeout(_state, _ctx, _name: string) {
       // This server has been silent for a whole timeout. Who may replace it?
     },
   },
