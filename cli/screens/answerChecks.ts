@@ -1,11 +1,11 @@
 /** Checks the learner's answer after every save, even while another screen is in the foreground. */
 import type { CheckReport, CheckResult } from '../../src/exercises/format/exercise.ts'
+import { settledFailure } from '../../src/exercises/format/shownFailure.ts'
 import { MachineProblem } from '../../src/host/sandbox/machineProblem.ts'
 import { resultOf, withExercise } from '../../src/learner/workspace/progress.ts'
 import { CheckStopped, type Course, type ExerciseSession } from '../course/course.ts'
 import { Store } from '../hooks/store.ts'
 import { reportSoFar } from '../lines/exercise/exercisePage.ts'
-import { firstFailure } from '../lines/exercise/report.ts'
 
 export class AnswerChecks extends Store {
   /**
@@ -96,7 +96,7 @@ export class AnswerChecks extends Store {
     this.results = [...this.results, result]
     // Show the first failure immediately. Until then, leave the previous report up to avoid flicker.
     const soFar = reportSoFar(this.session.exercise, this.results)
-    if (firstFailure(soFar) !== null) this.#show(soFar)
+    if (settledFailure(this.results, this.session.exercise.checks) !== null) this.#show(soFar)
     this.changed()
   }
 

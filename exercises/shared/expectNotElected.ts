@@ -11,5 +11,7 @@ export function expectNotElected(run: HandRun): void {
   const votes = 1 + countSenders(steps, elected.node, { type: 'RequestVoteResult', term, voteGranted: true })
   run.fail(
     `${elected.node} was elected in term ${term} with the votes of ${votes} of ${run.model.cluster.names.length} servers`,
+    undefined,
+    { node: elected.node, type: 'elected', term },
   )
 }

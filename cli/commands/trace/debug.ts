@@ -5,6 +5,7 @@ import { changedSince } from '../../../src/core/scenario/replayRun.ts'
 import { Checker, checkExercise } from '../../../src/exercises/check/checker.ts'
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
 import { withPrivateChecks } from '../../../src/exercises/format/privateChecks.ts'
+import { shownFailure } from '../../../src/exercises/format/shownFailure.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import { saveTrace } from '../../../src/learner/workspace/saveTrace.ts'
 import { exerciseNumber } from '../../../src/lessons/format/exerciseOrder.ts'
@@ -218,10 +219,12 @@ function openOnProtocols(trace: ReturnType<typeof readToken>): OpenTrace {
 async function openFailedCheck(io: Io, word: string, file: string | undefined): Promise<OpenTrace | null> {
   const exercise = await findExercise(word)
   const answer = file ?? ownAnswer(io, exercise)
-  const report = await checkExercise(exercise, answer, { stopAtFirst: true, types: false })
+  // The failure that `check` shows may not be the first to occur.
+  const stopAtFirst = !exercise.checks.some(({ isHappyPath }) => isHappyPath)
+  const report = await checkExercise(exercise, answer, { stopAtFirst, types: false })
   if (report.problem !== null) throw new UsageProblem(report.problem.message, report.problem.next)
-  const failed = report.checks.find((check) => check.verdict === 'failed')
-  if (failed === undefined) {
+  const failed = shownFailure(report.checks.filter((check) => check.verdict === 'failed'))
+  if (failed === null) {
     tell(
       io,
       `No check fails, so there is no trace. ${programName()} check ${exercise.id} prints the report.\n`,

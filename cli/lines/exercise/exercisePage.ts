@@ -80,7 +80,6 @@ export function verdictPage(report: CheckReport, options: VerdictOptions): Line[
   const lines = verdictLines(report, {
     ...options,
     height: options.height - top.length,
-    pageHeight: options.height,
     ascii: false,
     aloud: false,
     brief: true,

@@ -16,7 +16,7 @@ import { REPORT_ROWS, tracePicture } from '../trace/tracePicture.ts'
 import { wrapAfter } from '../wrapAfter.ts'
 import { failurePanes, fullHeight, isStepped, openedFunctions, type SteppedCheck } from './failurePanes.ts'
 import { checkLines, mark, NARROW, type ReportOptions, renderLabelled, SIGNS } from './reportOptions.ts'
-import { functionLines, listedOnPage, listLines } from './stepList.ts'
+import { functionLines, listLines, screenList } from './stepList.ts'
 import { stepLogs } from './stepLogs.ts'
 import { wrongStepLines } from './wrongStepLines.ts'
 
@@ -118,7 +118,8 @@ function steppedLines(
   const reserved = opened.length > 0 ? latestHint.length : reason.length
   /** Those of them that even the list doesn't displace. */
   const essential = opened.length > 0 ? reserved : 1
-  const listed = listedOnPage(check, options.pageHeight ?? height)
+  const steps = screenList(check, cursor.step, height)
+  const listed = steps.all
   const leastList = Math.min(1, listed.length)
   const maxNames = Math.floor(height / ROWS_PER_NAME_ROW)
   const nameRows = Math.max(
@@ -147,10 +148,10 @@ function steppedLines(
   const logsFit =
     spare - logRows - leastList - nameRows >= (isAboutLogs ? PANES_ABOVE_LOGS : MIN_PANES + reserved)
   const shared = spare - (logsFit ? logRows : 0) - nameRows
-  const list = listLines(check, listed, cursor.step, width, shared - MIN_PANES - essential)
+  const list = listLines(check, steps, width, shared - MIN_PANES - essential)
   const free = shared - list.length
   const wanted = fullHeight(check, listed, paneWidth)
-  const focus = { ...cursor, listed }
+  const focus = { ...cursor, listed: steps.visible }
   const panes = openedFunctions(check, focus, paneWidth, Math.max(SMALLEST_PANES, spare - list.length)) ?? [
     ...failurePanes(check, focus, paneWidth, panesHeight({ free, wanted, reserved, below: below.length })),
     ...functionNames(handlerAt(check, cursor.step), paneWidth, nameRows),
@@ -253,9 +254,11 @@ function section({ section: name }: CheckResult, options: ReportOptions): Line[]
   ]
 }
 
-/** Summarizes the later checks that also failed or have no verdict yet. */
+/** Summarizes the other checks that also failed or have no verdict yet. */
 function others({ checks }: CheckReport, failed: CheckResult, options: ReportOptions): Line[] {
-  const rest = checks.slice(checks.indexOf(failed) + 1)
+  const rest = checks.filter(
+    (check, i) => check !== failed && (i > checks.indexOf(failed) || check.verdict !== 'skipped'),
+  )
   const broken = rest.filter(({ verdict }) => verdict === 'failed' || verdict === 'error')
   const open = rest.filter(({ verdict }) => verdict === 'skipped' || verdict === 'gaveUp')
   const words = [

@@ -18,9 +18,11 @@ import { survivedLines } from './survivedLines.ts'
 /** The range of widths at which the result has a border. */
 const MIN_BOXED = 56
 const MAX_BOX = 120
+/** The screen leaves a longer list of what was tested to the printed report. */
+const MAX_TESTED_ROWS = 3
 
 /**
- * Renders the summary, then the individual checks. The wording deliberately avoids calling the answer
+ * Renders the summary, and in print the individual checks. The wording deliberately avoids calling the answer
  * "correct".
  */
 export function passedLines(report: CheckReport, options: ReportOptions): Line[] {
@@ -56,13 +58,26 @@ export function passedLines(report: CheckReport, options: ReportOptions): Line[]
     ...warningLines(report, options),
     ...renderList(t('Undecided'), unfinished, options),
     // The screen has just summarized what was shown, so the limits come first there.
-    ...(options.keys ? [...notShown, ...shown] : [...shown, ...notShown]),
+    ...(options.keys
+      ? [...notShown, ...(shown.length > MAX_TESTED_ROWS ? reportOffer(report, options) : shown)]
+      : [...shown, ...notShown]),
     ...renderList(t('Reference'), costsOf(report), options),
     // On the interactive screen, show the next step early so that it is visible without scrolling. In command
     // output, it comes last.
     ...(options.keys && options.next.length > 0 ? [plain(''), ...options.next] : []),
-    ...(options.isContinued ? [] : [plain(''), toned('strong', t('Every check')), ...everyCheck]),
+    ...(options.isContinued || options.keys
+      ? []
+      : [plain(''), toned('strong', t('Every check')), ...everyCheck]),
   ]
+}
+
+function reportOffer({ exercise }: CheckReport, options: ReportOptions): Line[] {
+  const command = `${programName()} check ${exercise}`
+  return renderLabelled(
+    t('Tested'),
+    plain(t('For every check and its bounds, run {command}', { command: `\n${command}` })),
+    options,
+  )
 }
 
 /** Relates the points of the checks to those of each assignment, in which `submit` and `grade` count. */

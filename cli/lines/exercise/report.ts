@@ -11,14 +11,15 @@ import { partialPassNotes, unjudgedIn } from '../../../src/exercises/check/passW
 import { problemSource } from '../../../src/exercises/excerpt/problemSource.ts'
 import type { CheckReport, CheckResult } from '../../../src/exercises/format/exercise.ts'
 import { milestoneText } from '../../../src/exercises/format/milestones.ts'
+import { shownFailure } from '../../../src/exercises/format/shownFailure.ts'
 import { failureLines, failureSummary } from './failure.ts'
 import { passedLines } from './passed.ts'
 import { checkLines, mark, type ReportOptions, renderLabelled } from './reportOptions.ts'
 import { scenarioLines } from './scenarios.ts'
 
-/** Returns the first check that neither passed nor was skipped, or null. */
+/** Returns the failure that the report is about, or null. */
 export function firstFailure(report: CheckReport): CheckResult | null {
-  return report.checks.find((check) => check.verdict !== 'passed' && check.verdict !== 'skipped') ?? null
+  return shownFailure(report.checks)
 }
 
 export function reportLines(report: CheckReport, options: ReportOptions): Line[] {

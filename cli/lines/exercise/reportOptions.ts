@@ -32,8 +32,6 @@ export interface ReportOptions {
   readonly passedEarlier?: boolean
   /** The screen height. If set, the start of a long diagram is trimmed to keep the violation visible. */
   readonly height?: number
-  /** The same, including the rows above the report. */
-  readonly pageHeight?: number
   /** The width of the screen's panes, which may exceed that of its text. */
   readonly paneWidth?: number
   /** The step of the failure that the screen shows, and how often its code has been paged. Default: the wrong step. */

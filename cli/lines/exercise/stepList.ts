@@ -7,12 +7,23 @@ import type { CheckResult } from '../../../src/exercises/format/exercise.ts'
 import type { ListedFunction } from '../../../src/lessons/code/stepCode.ts'
 import { packLines } from '../panes.ts'
 
-/** A page with fewer rows than this lists only so many steps. */
+/** A page with fewer rows than this shows only so many steps at a time. */
 const SHORT_PAGE = { rows: 26, steps: 3 }
 
-/** Returns the steps that a page of this height lists. */
-export function listedOnPage(check: CheckResult, height: number): ListedStep[] {
-  return listedSteps(check, height < SHORT_PAGE.rows ? SHORT_PAGE.steps : undefined)
+interface ScreenList {
+  readonly all: readonly ListedStep[]
+  readonly visible: readonly ListedStep[]
+  /** The step whose handler the panes show. */
+  readonly current: number | undefined
+}
+
+/** Returns the list of a page of this height, scrolled so that the step `at` is visible. */
+export function screenList(check: CheckResult, at: number, height: number): ScreenList {
+  const all = listedSteps(check)
+  const current = check.scene?.steps[at - check.scene.first]?.handler?.step
+  const size = height < SHORT_PAGE.rows ? SHORT_PAGE.steps : all.length
+  const end = Math.max(size, all.findIndex(({ step }) => step === current) + 1)
+  return { all, visible: all.slice(end - size, end), current }
 }
 
 /** Renders a row for each step, and points at the `current` one. */
@@ -29,21 +40,22 @@ export function listRows(listed: readonly ListedStep[], width: number, current?:
 /** Renders the screen's list, which shrinks to one line if it needs more than `rows`. */
 export function listLines(
   check: CheckResult,
-  listed: readonly ListedStep[],
-  at: number,
+  { all, visible, current }: ScreenList,
   width: number,
   rows: number,
 ): Line[] {
-  if (listed.length === 0) return []
-  const current = check.scene?.steps[at - check.scene.first]?.handler?.step
-  const key = toned('code', listed.some(({ step }) => step !== current) ? t('v: next') : '')
-  const withKey = (line: Line): Line => justify(cutLine(line, width - lineWidth(key) - 1), key, width)
-  if (rows > listed.length)
-    return [withKey(toned('dim', `  ${listHeading(check, listed)}`)), ...listRows(listed, width, current)]
-  const names = listed.flatMap(({ step, name }) =>
+  if (all.length === 0) return []
+  const next = all.some(({ step }) => step !== current) ? t('v: next') : ''
+  const withKey = (line: Line, key: string): Line =>
+    justify(cutLine(line, width - textWidth(key) - 1), toned('code', key), width)
+  if (rows > visible.length) {
+    const key = visible.length < all.length ? t('v: next of {n}', { n: all.length }) : next
+    return [withKey(toned('dim', `  ${listHeading(check, all)}`), key), ...listRows(visible, width, current)]
+  }
+  const names = visible.flatMap(({ step, name }) =>
     step === current ? toned('you', ` ▸${step} ${name}`) : plain(`  ${step} ${name}`),
   )
-  return [withKey([...toned('dim', `  ${t('Your steps')}`), ...names])]
+  return [withKey([...toned('dim', `  ${t('Your steps')}`), ...names], next)]
 }
 
 /** Names the functions, and highlights the `open` ones. If they need more than `rows`, the rest are counted. */

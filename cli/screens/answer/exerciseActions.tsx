@@ -90,11 +90,7 @@ function useAnswerEditor({ checks: { session }, notify }: ExerciseState): () => 
 }
 
 /** The keys that step through a failure and reveal its hints. */
-function failureActions(
-  { stepping, hinting, setTask }: ExerciseState,
-  page: ExercisePage,
-  { width, height }: Room,
-) {
+function failureActions({ stepping, hinting, setTask }: ExerciseState, page: ExercisePage, { width }: Room) {
   const inPanes = (act: () => void): void => {
     if (width >= PANES_ON_TOP) page.scroll(-page.lines.length)
     act()
@@ -103,7 +99,7 @@ function failureActions(
     left: () => inPanes(() => stepping.stepBy(-1)),
     right: () => inPanes(() => stepping.stepBy(1)),
     moreCode: () => inPanes(stepping.pageCode),
-    wrongStep: () => inPanes(() => stepping.nextListed(height)),
+    wrongStep: () => inPanes(stepping.nextListed),
     hint() {
       // An opened function would push the hint off the screen.
       stepping.closeCode()

@@ -1,10 +1,10 @@
 /** A hook for the step of a failure that the exercise screen's panes show. */
 import { useMemo, useState } from 'react'
 import { t } from '../../../src/core/base/language.ts'
+import { listedSteps } from '../../../src/exercises/excerpt/listedSteps.ts'
 import type { CheckResult } from '../../../src/exercises/format/exercise.ts'
 import type { Notify } from '../../hooks/notice.ts'
 import { type FailureCursor, isStepped, stopsIn } from '../../lines/exercise/failurePanes.ts'
-import { listedOnPage } from '../../lines/exercise/stepList.ts'
 
 /** Every new failure opens on its wrong step. */
 export function useFailureCursor(failed: CheckResult | null, notify: Notify) {
@@ -28,10 +28,10 @@ export function useFailureCursor(failed: CheckResult | null, notify: Notify) {
     },
     pageCode: () =>
       setMoved(check && cursor && { of: check, to: { ...cursor, codePage: cursor.codePage + 1 } }),
-    /** Cycles through the list of a page of this height. From any other step, returns to the marked one. */
-    nextListed(height: number): void {
+    /** Cycles through the list. From any other step, returns to the marked one. */
+    nextListed(): void {
       if (check === null || cursor === null) return
-      const stops = [...new Set([check.trace.wrongStep, ...listedOnPage(check, height).map(({ at }) => at)])]
+      const stops = [...new Set([check.trace.wrongStep, ...listedSteps(check).map(({ at }) => at)])]
       setMoved({
         of: check,
         to: { step: stops[(stops.indexOf(cursor.step) + 1) % stops.length]!, codePage: 0 },

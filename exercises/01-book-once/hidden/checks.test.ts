@@ -1,9 +1,10 @@
 /** The hidden checks of the bank: one for each rule of the task, and then a search. */
-import { byHand, explored, type HandRun, makeModel, scenariosOn } from 'splitbrain/checks'
+import { byHand, explicitSteps, explored, type HandRun, makeModel, scenariosOn } from 'splitbrain/checks'
 import { expect, test } from 'vitest'
 import { protocol } from './cluster.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 const payment = (id: string) => ({ type: 'pay', id })
 const start = (clients = {}): HandRun => byHand(makeModel(protocol(), { clients }))

@@ -1,11 +1,12 @@
 /** The hidden checks of vector-clock, from the lowest level to the highest. */
-import { conforming, explored, type HandRun, scenariosOn, simulated } from 'splitbrain/checks'
+import { conforming, explicitSteps, explored, type HandRun, scenariosOn, simulated } from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { chat, nameOf, PEOPLE, protocol, SAFETY, shownAt, talk, write } from './cluster.ts'
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 const ALL = [...SAFETY, 'NothingHeldBack']
 

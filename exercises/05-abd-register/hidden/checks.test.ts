@@ -1,5 +1,14 @@
 /** The hidden checks of the ABD register, from the lowest level to the highest. */
-import { byHand, conforming, explored, type HandRun, scenariosOn, simulated } from 'splitbrain/checks'
+import {
+  byHand,
+  conforming,
+  expecting,
+  explicitSteps,
+  explored,
+  type HandRun,
+  scenariosOn,
+  simulated,
+} from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { afterPasts, waitLong } from '../../shared/pasts.ts'
@@ -19,6 +28,7 @@ import { rules } from './rules.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 const section = 'Quorums and the ABD algorithm'
 
@@ -27,6 +37,7 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 1,
+      happyPath: true,
       expected:
         'a client sends a put to s1, and later a get. Each time, s1 sends query to all four other servers',
       why: "any majority will do, and a server can't know in advance which servers are reachable",
@@ -46,6 +57,7 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 1,
+      happyPath: true,
       expected:
         's2 replies to a query with the same id and its copy: first the initial one, and then A with the tag 3 s1',
       why: 'the other server computes its result or its new tag from this reply',
@@ -79,6 +91,7 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 1,
+      happyPath: true,
       expected:
         's2 has A with the tag 3 s1. It ignores a record with the tag 2 s3, stores those with 4 s1 and 10 s1, and always replies recorded',
       why: 'a late message must not bring back an old value, and recorded only promises this copy or a newer one',
@@ -191,6 +204,7 @@ describe('one scenario', () => {
     meta: {
       rung: 2,
       points: 1,
+      happyPath: true,
       expected:
         'the first get returns null. Then A, B and the empty string are put at different servers, and each is returned by the next get',
       why: 'a read must return the last value that was written',
@@ -391,9 +405,18 @@ describe('one scenario', () => {
       run.deliverAll()
       expectAnswer(run, 'bob', { type: 'get_ok', value: 'A' })
     }
-    writesBackANewerTag()
-    countsOnlyTheSameTag()
-    writesBackAnOldCopy()
+    expecting(
+      "three of five servers have A, but only s3 has its newest tag. ann's get at s1 returns A once any three have that tag",
+      writesBackANewerTag,
+    )
+    expecting(
+      "only s1 has the newest tag, so ann's get waits until three of five servers have exactly that tag",
+      countsOnlyTheSameTag,
+    )
+    expecting(
+      "long after an unfinished put of A, bob's get at s2 returns A only once three of five servers have it",
+      writesBackAnOldCopy,
+    )
   })
 
   test('does not treat half of the servers as a quorum', {
@@ -501,7 +524,9 @@ describe('one scenario', () => {
           .map((m) => [String(m.body['value']), JSON.stringify(m.body['tag'])]),
       )
       if (tags.get('A') === tags.get('B'))
-        run.fail(`A and B were both recorded under the tag ${tags.get('A')}`, rules.unique)
+        run.fail(`A and B were both recorded under the tag ${tags.get('A')}`, rules.unique, {
+          type: 'record',
+        })
       const copies = ['s1', 's2', 's3'].map((node) => copyOf(run, node).value)
       if (new Set(copies).size > 1)
         run.fail(
@@ -525,7 +550,12 @@ describe('one scenario', () => {
       expectAnswer(alike, client, { type: 'get_ok' }, { ...rules.finish, hint: rules.sharedId.hint })
     const equal = asked(begun('s1', { type: 'put', value: 'A' }), 's1', { type: 'put', value: 'A' }, 'bob')
     if (!equal.deliverAll().sent.some(({ to }) => to === 'bob'))
-      equal.fail('s1 did not reply to bob, whose put has the same value as that of ann', rules.query)
+      equal.fail(
+        's1 did not reply to bob, whose put has the same value as that of ann',
+        rules.query,
+        undefined,
+        equal.lastDelivery({ from: 'bob' }),
+      )
     for (const client of ['ann', 'bob']) expectAnswer(equal, client, { type: 'put_ok' })
   })
 
@@ -630,6 +660,8 @@ describe('one scenario', () => {
         run.fail(
           `${client} received put_ok for B, which only s1 has: the recorded of s3 was for A`,
           idOf('A') === idOf('B') ? { ...rules.record, hint: reuse.hint } : rules.record,
+          undefined,
+          run.lastDelivery({ type: 'put' }),
         )
       run.deliverAll()
       if (answers() === before)
@@ -661,7 +693,7 @@ describe('one scenario', () => {
         run.fail(`s1 has restarted, but sent no record for B; ${run.sentWords()}`, rules.finish)
       const tags = [first, second].map((message) => JSON.stringify(message?.body['tag']))
       if (tags[0] === tags[1])
-        run.fail(`s1 recorded both A and B under the tag ${tags[0]}`, rules.tagAfterCrash)
+        run.fail(`s1 recorded both A and B under the tag ${tags[0]}`, rules.tagAfterCrash, { type: 'record' })
     }
   })
 })

@@ -131,7 +131,12 @@ export function expectAnswer(
     b.value === undefined ? b.type : `${b.type} with ${nameOf(b.value)}`
   const wanted = words(body)
   const got = told.length === 0 ? 'nothing' : told.map(words).join(', ')
-  run.fail(`${client} received ${got} instead of ${wanted}`, told.length === 0 ? ifSilent : undefined)
+  run.fail(
+    `${client} received ${got} instead of ${wanted}`,
+    told.length === 0 ? ifSilent : undefined,
+    { to: client },
+    run.lastDelivery({ from: client }),
+  )
 }
 
 /** Fails if the client has a reply. `confirmed` servers, including its own, can have confirmed the request. */
@@ -141,5 +146,6 @@ export function expectSilence(run: HandRun, client: string, confirmed: number, w
     run.fail(
       `${client} received ${told.body.type} with confirmations from at most ${confirmed} of ${run.model.cluster.names.length} servers`,
       why,
+      { to: client },
     )
 }

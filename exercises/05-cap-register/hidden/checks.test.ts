@@ -1,5 +1,13 @@
 /** The hidden checks of the register in two places, from the lowest level to the highest. */
-import { explored, type HandRun, scenariosOn, simulated, unlessCatchingUp, withHint } from 'splitbrain/checks'
+import {
+  explicitSteps,
+  explored,
+  type HandRun,
+  scenariosOn,
+  simulated,
+  unlessCatchingUp,
+  withHint,
+} from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { conformingCluster } from '../../shared/conformingCluster.ts'
 import { skipWeeks } from '../../shared/downtime.ts'
@@ -8,6 +16,7 @@ import { ask, cluster, expectTold, fresh, get, healed, protocol, put, told } fro
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 const section = 'The CAP theorem'
 

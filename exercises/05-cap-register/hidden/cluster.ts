@@ -191,7 +191,13 @@ export function told(
   client: string,
 ): { readonly type: string; readonly value: Json; readonly fresh: Json; readonly code: Json } {
   const body = (run.world.clients[client]?.at(-1)?.answer ?? null) as Body | null
-  if (body === null) return run.fail(`${client} has no reply a second after its request`, rules.reply)
+  if (body === null)
+    return run.fail(
+      `${client} has no reply a second after its request`,
+      rules.reply,
+      undefined,
+      run.lastDelivery({ from: client }),
+    )
   const fits =
     body.type === 'put_ok' ||
     (body.type === 'get_ok' && typeof body['fresh'] === 'boolean') ||
@@ -212,6 +218,8 @@ export function expectTold(run: HandRun, client: string, type: string, value?: J
     run.fail(
       `${client} received ${got.type}${got.code === null ? '' : ` ${String(got.code)}`}, although there was no partition`,
       got.type === 'error' ? rules.available : rules.format,
+      { to: client },
+      run.lastDelivery({ from: client }),
     )
   if (value !== undefined && got.value !== value)
     run.fail(

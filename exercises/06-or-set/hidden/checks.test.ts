@@ -1,6 +1,8 @@
 /** The hidden checks of the set, from the lowest level to the highest. */
 import {
   everyCrash,
+  expecting,
+  explicitSteps,
   explored,
   type HandRun,
   scenariosOn,
@@ -16,6 +18,7 @@ import { expectEveryMergeOrder, removesEachAddSeparately } from './mergeOrders.t
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 const told = (run: HandRun, type: string) => run.sent.filter(({ body }) => body.type === type).length
 
@@ -247,8 +250,11 @@ describe('one scenario', () => {
     if (old === undefined) return run.fail('a was asked to add milk, and sent no state within two seconds')
     ask(run, 'a', 'remove').wait(2000).receive('b', 'a', old.body)
     expectList(run, 'b', [], 'b already knows that this add was removed')
-    keepsAnEarlyRemove()
-    removesEachAddSeparately()
+    expecting('b receives the remove of milk before its add, and milk stays off the list', keepsAnEarlyRemove)
+    expecting(
+      'a and b each add milk and remove it again. Once c has heard of both removes, its list is empty',
+      removesEachAddSeparately,
+    )
   })
 
   test('recovers acknowledged updates after a crash', {
@@ -320,7 +326,10 @@ describe('one scenario', () => {
       expectList(run, 'a', ['milk'], 'this add came after the remove')
     }
     expectList(run.wait(2000), 'b', ['milk'], 'this add came after the remove')
-    separatesNameAndCount()
+    expecting(
+      'n11 adds eggs, which stays on the list when n1 adds milk eleven times and removes it',
+      separatesNameAndCount,
+    )
   })
 
   test('resends its state after a partition', {
@@ -369,7 +378,8 @@ describe('one scenario', () => {
       const missed = five.model.cluster.names.find(
         (name) => name !== 'a' && !told.some(({ to }) => to === name),
       )
-      if (missed !== undefined) five.fail(`a has sent no state to ${missed} for a second`)
+      if (missed !== undefined)
+        five.fail(`a has sent no state to ${missed} for a second`, undefined, { from: 'a', type: 'state' })
     }
     const first = start().wait(1000)
     const heard = first.sent.find(({ from, body }) => from === 'b' && body.type === 'state')

@@ -1,10 +1,20 @@
 /** The hidden checks of the circuit breaker, ordered by level. */
-import { conforming, explored, type HandRun, scenariosOn, simulated, type TaskRule } from 'splitbrain/checks'
+import {
+  conforming,
+  expecting,
+  explicitSteps,
+  explored,
+  type HandRun,
+  scenariosOn,
+  simulated,
+  type TaskRule,
+} from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import {
   answered,
   call,
+  callerOf,
   calmSucceeds,
   cluster,
   end,
@@ -20,6 +30,7 @@ import {
 import { rules, STAGES, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 const HOUR_US = 3_600_000_000
 
@@ -35,7 +46,12 @@ function expectTold(run: HandRun, id: string, answer: string, when: string): voi
 function expectOpen(run: HandRun, isOpen: boolean, when: string, rule: TaskRule): void {
   const id = `next${run.trace.length}`
   if (isRefused(run, id) !== isOpen)
-    run.fail(`${when}: the next call was ${isOpen ? 'forwarded' : 'refused'}`, rule)
+    run.fail(
+      `${when}: the next call was ${isOpen ? 'forwarded' : 'refused'}`,
+      rule,
+      undefined,
+      run.lastDelivery({ type: 'result' }),
+    )
 }
 
 /** The service is down until the breaker opens. */
@@ -116,10 +132,10 @@ describe('one call', () => {
       const run = call(start({ timeoutMs }), 'a').wait(60)
       call(run, 'b').wait(timeoutMs - 70)
       if (told(run, 'a').length > 0)
-        run.fail(`a got a reply before its timeout of ${timeoutMs} ms`, rules.timeout)
+        run.fail(`a got a reply before its timeout of ${timeoutMs} ms`, rules.timeout, { to: callerOf('a') })
       expectTold(run.wait(20), 'a', 'call_failed', `${timeoutMs} ms after its call`)
       if (told(run, 'b').length > 0)
-        run.fail(`b got a reply before its timeout of ${timeoutMs} ms`, rules.timeout)
+        run.fail(`b got a reply before its timeout of ${timeoutMs} ms`, rules.timeout, { to: callerOf('b') })
       expectTold(run.wait(60), 'b', 'call_failed', `${timeoutMs} ms after its call`)
       expectTold(end(run, 'a', true), 'a', 'call_failed', 'after a late result')
     }
@@ -294,8 +310,14 @@ describe('one outage', () => {
           'a call was refused although only one of four probes had failed, with percent=50',
           rules.verdict,
         )
-    staysClosedAfterARefusal()
-    countsFinishedProbes()
+    expecting(
+      'the only probe succeeds, so the breaker closes and stays closed, although it refused a call while half-open',
+      staysClosedAfterARefusal,
+    )
+    expecting(
+      'the breaker forwards at most three probes, including those that have already ended',
+      countsFinishedProbes,
+    )
   })
 
   test('reopens when the probes fail', {
@@ -312,15 +334,19 @@ describe('one outage', () => {
       ],
     },
   }, () => {
-    for (const ends of ['SF', 'FF', 'FS']) {
+    for (const [ends, outcome] of [
+      ['SF', 'one probe succeeded and then one failed'],
+      ['FF', 'every probe failed'],
+      ['FS', 'the first probe failed'],
+    ] as const) {
       const run = opened().wait(1010)
       for (const [i, one] of [...ends].entries()) {
         // It may have decided after the first probe, if that one has failed.
         if (!isRefused(run, `p${i}`)) end(run, `p${i}`, one === 'S')
       }
-      expectOpen(run, true, `the probes ended ${ends}`, rules.verdict)
-      expectOpen(run.wait(950), true, `the probes ended ${ends}, 950 ms ago`, rules.open)
-      expectOpen(run.wait(100), false, `the probes ended ${ends}, 1050 ms ago`, rules.open)
+      expectOpen(run, true, outcome, rules.verdict)
+      expectOpen(run.wait(950), true, '950 ms after a probe failed', rules.open)
+      expectOpen(run.wait(100), false, '1050 ms after a probe failed', rules.open)
     }
   })
 

@@ -187,7 +187,7 @@ export function play(run: HandRun, ends: string, name: string): HandRun {
     const id = `${name}${i + 1}`
     if (!isPassedOn(call(run, id), id))
       run.fail(
-        `${id} was not forwarded${i === 0 ? '' : ` after the outcomes ${ends.slice(0, i)} (F failed, S succeeded)`}`,
+        `${id} was not forwarded${i === 0 ? '' : ` after ${ends.slice(0, i).replaceAll('S', '').length} of the last ${i} calls had failed`}`,
       )
     end(run, id, one === 'S')
   }

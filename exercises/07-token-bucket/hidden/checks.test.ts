@@ -2,6 +2,7 @@
 import {
   byHand,
   conforming,
+  explicitSteps,
   explored,
   type HandRun,
   runSeed,
@@ -13,6 +14,7 @@ import { cluster, isLetIn, letIn, protocol, setClock, start } from './cluster.ts
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 const HOUR_MS = 3_600_000
 const ROUNDING_HINT =

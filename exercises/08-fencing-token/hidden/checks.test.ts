@@ -1,5 +1,14 @@
 /** The hidden checks of the lock and the store, ordered by level. */
-import { byHand, conforming, everyCrash, explored, scenariosOn, simulated } from 'splitbrain/checks'
+import {
+  byHand,
+  conforming,
+  everyCrash,
+  expecting,
+  explicitSteps,
+  explored,
+  scenariosOn,
+  simulated,
+} from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { acquire, cluster, grants, lastToken, protocol, quiet, read, write } from './cluster.ts'
@@ -7,6 +16,7 @@ import * as lock from './lockSpecification.ts'
 import * as store from './storeSpecification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 const TERM = 1000
 
@@ -41,7 +51,8 @@ describe('one message', () => {
       rung: 1,
       points: 1,
       section: 'Fencing tokens',
-      expected: 'ann reads 0 and writes 1 with the same token, and the next worker reads 1',
+      expected:
+        'a worker reads and then writes with the same token, and the next worker reads the value that it wrote',
       why: 'every update is a read and a write under one lease',
       hints: [
         'What does the store compare, and what happens if the two tokens are equal?',
@@ -157,6 +168,7 @@ describe('one scenario', () => {
       run.fail(
         `bob got the lock within ${0.9 * TERM} ms of ann's grant, although the term is ${TERM} ms`,
         lock.rules.exclusive,
+        { to: 'bob', type: 'grant' },
       )
     run.wait(0.2 * TERM)
     if (grants(run, 'bob').length === 0)
@@ -175,6 +187,7 @@ describe('one scenario', () => {
       next.fail(
         "bob got the lock after ann's release, but lost it to carl when ann's term would have ended",
         lock.rules.exclusive,
+        { to: 'carl', type: 'grant' },
       )
   })
 
@@ -205,6 +218,7 @@ describe('one scenario', () => {
         run.fail(
           `carl got the lock within ${0.8 * TERM} ms of bob's grant, although the term is ${TERM} ms`,
           lock.rules.exclusive,
+          { to: 'carl', type: 'grant' },
         )
     }
   })
@@ -260,7 +274,10 @@ describe('one scenario', () => {
     lastToken(run, 'bob')
     run.receive('lock', 'bob', { type: 'release', key: 'x', id: 'bob 1' })
     if (acquire(run, 'carl', 'carl 1') === null) run.fail('bob released the lock, but carl did not get it')
-    queuesEachRequest()
+    expecting(
+      'bob sends two acquires with different IDs while ann holds the lock, and each is granted in turn',
+      queuesEachRequest,
+    )
   })
 
   test('keeps a separate lock and token for each key', {
@@ -375,7 +392,12 @@ describe('one scenario', () => {
       run.fail('ann retried a write that had been applied, and was refused')
     const value = read(run, 'carl', 3)
     if (value !== 2)
-      run.fail(`ann's write arrived twice, and then a read returned ${String(value)} instead of 2`)
+      run.fail(
+        `ann's write arrived twice, and then a read returned ${String(value)} instead of 2`,
+        undefined,
+        undefined,
+        run.lastDelivery({ type: 'write' }),
+      )
     for (const one of everyCrash(quiet(), 'store', (one) => write(one, 'ann', 1, 1)))
       if (read(one, 'bob', 2) === 1 && write(one, 'ann', 1, 1) !== 'written')
         one.fail("ann's write with token 1 survived a crash, but the store refused its retry", {

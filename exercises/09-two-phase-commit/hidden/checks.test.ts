@@ -2,6 +2,9 @@
 import {
   byHand,
   conforming,
+  type DriverResult,
+  expecting,
+  explicitSteps,
   explored,
   type HandRun,
   scenariosOn,
@@ -15,6 +18,7 @@ import { coordinatorRules, participantRules } from './rules.ts'
 import { coordinator, participant } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 /** IDs that don't survive being split or trimmed at a separator. */
 const SEPARATED_IDS = [...':/ ,|.-_#'].map((mark) => `${mark}t${mark}${mark}`)
@@ -27,6 +31,26 @@ const FORGOTTEN =
 const RECOVERY = {
   says: 'Once all nodes and the network work again, every participant that has voted must decide within 20 seconds.',
   hint: 'Keep retrying for as long as the outage lasts. If you back off, cap the interval well below 20 seconds.',
+}
+const NO_VOTER = {
+  says: 'A participant that votes no must output `decide` too, although `tm` need not send it the `decision`.',
+  hint: 'After a no, abort is the only possible decision, so output it together with the vote.',
+}
+
+/** Explains a violation of termination by a participant that voted no, and so had nothing to wait for. */
+function withSilentNoVoter(result: DriverResult): DriverResult {
+  const broken = result.verdicts.find(({ kind }) => kind === 'broken')
+  if (broken?.kind !== 'broken' || broken.property !== 'AC5') return result
+  const run = byHand(result.model)
+  for (const choice of broken.trace) run.tryTo(choice)
+  const isOpen = ({ node, body }: HandRun['outputs'][number]) =>
+    body.type === 'vote' && !hasDecided(run, node, String(body['tx']))
+  const vote = run.outputs.filter(isOpen).find(({ node }) => broken.why.includes(node))
+  if (vote?.body['yes'] !== false) return result
+  return run.fail(`${vote.node} voted no on ${String(vote.body['tx'])}, but never output decide`, NO_VOTER, {
+    ...vote.body,
+    node: vote.node,
+  })
 }
 
 /** Every node announces this decision on the transaction. */
@@ -77,10 +101,14 @@ function expectBacklogRecovered(): void {
     const inDoubt = () => ids.find((tx) => !hasDecided(run, 'rm1', tx))
     for (let ms = 0; ms < 20_000 && inDoubt() !== undefined; ms += 500) run.wait(500)
     if (inDoubt() !== undefined)
-      run.fail(`rm1 has not decided ${inDoubt()} 20 seconds after ${node} restarted`, {
-        ...RECOVERY,
-        hint: 'A crash cancels all timers. In start, resume the retries for every unfinished transaction on the disk, however many there are.',
-      })
+      run.fail(
+        `rm1 has not decided ${inDoubt()} 20 seconds after ${node} restarted`,
+        {
+          ...RECOVERY,
+          hint: 'A crash cancels all timers. In start, resume the retries for every unfinished transaction on the disk, however many there are.',
+        },
+        run.trace.findLastIndex(({ kind }) => kind === 'restart') + 1,
+      )
   }
 }
 
@@ -89,6 +117,7 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 1,
+      happyPath: true,
       section: 'The prepare phase and the commit phase',
       expected: 'when the client begins t1, tm sends prepare for t1 to rm1, rm2 and rm3',
       why: 'a transaction can commit only if every participant agrees',
@@ -106,6 +135,7 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 1,
+      happyPath: true,
       section: 'The prepare phase and the commit phase',
       expected:
         'rm1 is configured to vote yes. When it receives prepare for t1, it outputs its vote and sends it to tm',
@@ -161,7 +191,7 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 1,
-      expected: 'tm has no record of t9, so it answers an inquire about t9 with abort',
+      expected: 'if tm has no record of a transaction, it answers an inquire about it with abort',
       why: 'tm may have crashed before deciding. Commit would be a guess, and silence would leave the participant in doubt forever',
       hints: [
         'The disk has no record of exactly this tx. What can tm conclude?',
@@ -190,6 +220,7 @@ function expectNoToStand(meanwhile: (run: HandRun) => HandRun): void {
     run.fail(
       'rm1 voted no on t1, but answered a duplicate prepare with a yes vote',
       participantRules.sameVote,
+      { type: 'vote', yes: true },
     )
 }
 
@@ -226,6 +257,7 @@ describe('one scenario', () => {
     meta: {
       rung: 2,
       points: 1,
+      happyPath: true,
       section: 'The prepare phase and the commit phase',
       reference: {
         messages: 11,
@@ -350,6 +382,8 @@ describe('one scenario', () => {
           run.fail(
             `${client} began ${tx}, but got ${answer ? `a reply about ${answer.body['tx']}` : 'no reply'}`,
             coordinatorRules.finish,
+            { type: 'begin_ok' },
+            run.lastDelivery({ type: 'begin', tx }),
           )
       }
     }
@@ -477,7 +511,10 @@ describe('one scenario', () => {
         'rm1 did not decide t1 within 20 seconds while it kept preparing other transactions. The trace shows the first second',
       )
     expectBacklogRecovered()
-    answersEveryInquiry()
+    expecting(
+      'tm answers every inquiry about t1 within 3 seconds, even if it has answered one before',
+      answersEveryInquiry,
+    )
     keepsRetryingAfterARestart()
   })
 
@@ -643,7 +680,7 @@ describe('chaos', () => {
       hints: [
         'A participant is still waiting at the end of the trace. Which node should have sent another message, and what became of its timer?',
       ],
-      covers: [RECOVERY.says],
+      covers: [RECOVERY.says, NO_VOTER.says],
       hintFor: {
         crash: 'A crash cancels all timers, so start(ctx) has to arm them again for every open transaction.',
       },
@@ -656,12 +693,14 @@ describe('chaos', () => {
       faults: { ...chaos(n).faults, crashInside: 0, crashes: 3, loss: 0.2 },
     })
     expect(
-      simulated(chaosCluster(['AC5']), {
-        runs: 40,
-        run,
-        faults: FAULTS,
-        sometimes: { type: 'vote', yes: true },
-      }),
+      withSilentNoVoter(
+        simulated(chaosCluster(['AC5']), {
+          runs: 40,
+          run,
+          faults: FAULTS,
+          sometimes: { type: 'vote', yes: true },
+        }),
+      ),
     ).toHold()
     // Several transactions are in doubt at once when nodes restart, before or after tm has decided.
     const ids = ['t1', 't10', '', 'a b']

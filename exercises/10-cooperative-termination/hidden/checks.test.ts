@@ -1,11 +1,21 @@
 /** The hidden checks of cooperative termination, ordered by level. */
-import { conforming, explored, type HandRun, scenariosOn, simulated, withHint } from 'splitbrain/checks'
+import {
+  conforming,
+  expecting,
+  explicitSteps,
+  explored,
+  type HandRun,
+  scenariosOn,
+  simulated,
+  withHint,
+} from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterRetries, expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { begun, cluster, committed, decisionOf, protocol } from './cluster.ts'
 import { rules, specification, termination } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 /** IDs that don't survive being split or trimmed at a separator. */
 const SEPARATED_IDS = [...':/ ,|.-_#'].map((mark) => `${mark}t${mark}${mark}`)
@@ -30,7 +40,12 @@ function expectNoYes(run: HandRun, then: string): void {
       ({ from, body }) => from === node && body.type === 'vote' && body['yes'] === true,
     )
     if (hasVotedYes && toldBy(run, node, 'rm1') !== null)
-      run.fail(`${node} told rm1 that t1 is aborted, ${then}`, termination.keepRefusal)
+      run.fail(
+        `${node} told rm1 that t1 is aborted, ${then}`,
+        termination.keepRefusal,
+        { from: node, type: 'vote' },
+        run.lastDelivery({ to: node, type: 'inquire' }),
+      )
   }
 }
 
@@ -75,6 +90,7 @@ describe('one message', () => {
         run.fail(
           `rm1 voted ${vote === true ? 'yes and then no' : 'no and then yes'} on the same transaction`,
           rules.sameVote,
+          { from: 'rm1', type: 'vote', yes: !vote },
         )
       said.add(vote)
       if (first === 1 && said.size === 1)
@@ -195,7 +211,10 @@ describe('one scenario', () => {
       for (const node of ['rm2', 'rm3'])
         expectDecided(run, node, 'commit', `within 5 seconds of the end of a ${seconds}-second partition`)
     }
-    asksEveryoneInTime()
+    expecting(
+      'rm1 is in doubt, and asks all six other participants within 5 seconds, even while other messages arrive',
+      asksEveryoneInTime,
+    )
   })
 
   test('blocks while every participant is in doubt', {
@@ -340,7 +359,10 @@ describe('one scenario', () => {
     run.wait(10_000)
     const question = run.sent.slice(before).find(({ body }) => body.type === 'inquire')
     if (question)
-      run.fail(`${question.from} had committed t1, but asked ${question.to} about it`, termination.stop)
+      run.fail(`${question.from} had committed t1, but asked ${question.to} about it`, termination.stop, {
+        from: question.from,
+        type: 'inquire',
+      })
   })
 
   test('tracks each transaction separately', {

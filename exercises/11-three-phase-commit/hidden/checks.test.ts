@@ -1,5 +1,14 @@
 /** The hidden checks of three-phase commit, ordered by level. */
-import { byHand, conforming, explored, type HandRun, scenariosOn, simulated } from 'splitbrain/checks'
+import {
+  byHand,
+  conforming,
+  expecting,
+  explicitSteps,
+  explored,
+  type HandRun,
+  scenariosOn,
+  simulated,
+} from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { begun, cluster, expectDecided, protocol, SAFETY, stop } from './cluster.ts'
@@ -7,6 +16,7 @@ import { rules } from './rules.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 /** Fails if any site has decided, although c still lacks the ack of the running site `slow`. */
 function expectWaitingFor(run: HandRun, slow: string): void {
@@ -16,6 +26,7 @@ function expectWaitingFor(run: HandRun, slow: string): void {
   run.fail(
     `${early.node} decided ${decision}, although ${slow} is running and its ack has not reached c`,
     decision === 'commit' ? rules.commit : rules.safeAbort,
+    { node: early.node, type: 'decide' },
   )
 }
 
@@ -24,6 +35,7 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 1,
+      happyPath: true,
       section: 'CanCommit, PreCommit and DoCommit',
       expected: 'on begin, c sends canCommit to p1, p2 and p3',
       why: 'a transaction can commit only if every participant agrees',
@@ -41,6 +53,7 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 1,
+      happyPath: true,
       section: 'CanCommit, PreCommit and DoCommit',
       expected:
         "p1 is configured to vote yes. On canCommit it outputs its vote and sends it to c, but doesn't decide yet",
@@ -96,6 +109,7 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 1,
+      happyPath: true,
       section: 'CanCommit, PreCommit and DoCommit',
       expected: "p1 has voted yes. On preCommit it sends ack to c, but doesn't decide yet",
       why: 'p1 now knows that everyone voted yes, but the others may not know it yet',
@@ -175,6 +189,7 @@ describe('one scenario', () => {
     meta: {
       rung: 2,
       points: 1,
+      happyPath: true,
       section: 'CanCommit, PreCommit and DoCommit',
       reference: {
         messages: 16,
@@ -425,7 +440,10 @@ describe('one scenario', () => {
     ] as const)
       expectDecided(stop(run.branch(), other).deliverAll(), [last])
     expectDecided(run.deliverAll(), ['p2', 'p3'])
-    ignoresEarlierCoordinators()
+    expecting(
+      'once p4 has answered the stateRequest of p2, it ignores a preCommit from an earlier coordinator',
+      ignoresEarlierCoordinators,
+    )
   })
 })
 

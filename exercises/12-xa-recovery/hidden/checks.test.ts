@@ -1,6 +1,15 @@
 /** The hidden checks of XA recovery, ordered by level. */
 
-import { conforming, explored, type HandRun, scenariosOn, simulated, withHint } from 'splitbrain/checks'
+import {
+  conforming,
+  expecting,
+  explicitSteps,
+  explored,
+  type HandRun,
+  scenariosOn,
+  simulated,
+  withHint,
+} from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { skipWeeks } from '../../shared/downtime.ts'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
@@ -10,6 +19,7 @@ import { rules } from './rules.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 /** How long a manager may take to settle its branches in a database that it can reach. */
 const SETTLE_MS = 10_000
@@ -133,7 +143,7 @@ describe('one scenario', () => {
       points: 3,
       section: 'Recovering orphaned branches',
       expected:
-        'while tm1/o2 waits 15 seconds for a vote, the job rolls back the orphan tm1/o1 but leaves tm1/o2 alone, which commits once every vote has arrived. The same holds for a transaction that begins while recover is in flight',
+        'while a transaction waits 15 seconds for a vote, the job leaves it alone, but still rolls back any orphan. The transaction commits once every vote has arrived. The same holds for a transaction that begins while recover is in flight',
       why: 'a transaction that is still collecting votes has no commit in the log either',
       hints: [
         'Both transactions look the same in the list from rm1. What does tm1 know about them?',
@@ -144,13 +154,20 @@ describe('one scenario', () => {
     const four = prepare(start({ names: ['tm1', 'rm1', 'rm2', 'rm3', 'rm4'] }))
     four.cut(['tm1', 'rm1', 'rm2', 'rm3'], ['rm4']).wait(15_000)
     if (decisionAt(four, 'rm1') !== null)
-      four.fail('tm1 has only three of four votes, but rm1 has already ended tm1/o1')
+      four.fail('tm1 has only three of four votes, but rm1 has already ended tm1/o1', undefined, {
+        node: 'rm1',
+        type: 'decide',
+      })
     const run = orphan(start()).cut(['tm1', 'rm1'], ['rm2'])
     run.request('tm1', { type: 'begin', order: 'o2' }, 'bob').deliver({ type: 'begin' })
     run.deliver({ to: 'rm1', type: 'prepare' }).wait(15_000)
     expectSettled(run, 'rm1', 'abort', '15 seconds after the restart of tm1')
     if (decisionAt(run, 'rm1', 'tm1/o2') !== null)
-      run.fail('tm1 is still waiting for the vote of rm2, but rm1 has already ended tm1/o2', rules.inProgress)
+      run.fail(
+        'tm1 is still waiting for the vote of rm2, but rm1 has already ended tm1/o2',
+        rules.inProgress,
+        { node: 'rm1', type: 'decide', tx: 'tm1/o2' },
+      )
     run.heal().wait(SETTLE_MS)
     for (const node of ['rm1', 'rm2'])
       expectSettled(run, node, 'commit', '10 seconds after rm2 could be reached again', 'tm1/o2')
@@ -315,7 +332,10 @@ describe('one scenario', () => {
       expectSettled(run, 'rm1', decision, '10 seconds after rm2 was settled by hand')
       expectQuiet(run.wait(SETTLE_MS))
     }
-    reportsEachDatabase()
+    expecting(
+      'an operator rolls back both branches of a committed transaction, and tm1 reports the damage at each database',
+      reportsEachDatabase,
+    )
   })
 
   test('reports no damage if a heuristic decision matches its own', {
@@ -345,6 +365,7 @@ describe('one scenario', () => {
         run.fail(
           `tm1 decided ${decision} and the operator did the same at rm2, but tm1 reported damage`,
           rules.damage,
+          { type: 'damage' },
         )
       if (!hasForgotten(run, 'tm1/o1')) run.fail('rm2 is still waiting for forget', rules.byHand)
       expectQuiet(run.wait(SETTLE_MS))
@@ -466,6 +487,7 @@ function expectQuiet(run: HandRun): void {
     run.fail(
       `everything was settled long ago, but tm1 sent ${late.body.type} to ${late.to} again`,
       rules.quiet,
+      { to: late.to, type: late.body.type },
     )
 }
 

@@ -3,6 +3,8 @@ import {
   byHand,
   conforming,
   everyCrash,
+  expecting,
+  explicitSteps,
   explored,
   type HandRun,
   scenariosOn,
@@ -17,6 +19,7 @@ import { producer } from './producer.ts'
 import { rules } from './rules.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 /** IDs that don't survive being split or trimmed at a separator. */
 const SEPARATED_IDS = [...':/ ,|.-_#'].map((mark) => `${mark}t${mark}${mark}`)
@@ -74,6 +77,7 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 1,
+      happyPath: true,
       section: 'The transactional outbox',
       expected: 'for a request to pay t1, orders writes "paid t1", syncs, and replies pay_ok with commit',
       why: 'once the client has been told that it paid, that has to survive a crash',
@@ -102,7 +106,10 @@ describe('one message', () => {
     expect(run).toSend({ from: 'orders', type: 'pay_ok', tx: 't1', decision: 'abort' })
     expect(run).not.toSend({ from: 'orders', type: 'publish' })
     if (run.outputs.some(({ node, body }) => node === 'orders' && body.type === 'decide'))
-      run.fail('orders stored the payment of an order that it aborted')
+      run.fail('orders stored the payment of an order that it aborted', undefined, {
+        node: 'orders',
+        type: 'decide',
+      })
   })
 
   test('commits or aborts as ctx.pick chooses', {
@@ -130,6 +137,7 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 1,
+      happyPath: true,
       section: 'The transactional outbox',
       reference: {
         messages: 6,
@@ -151,6 +159,7 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 1,
+      happyPath: true,
       section: 'Idempotent consumers',
       expected:
         "for an event, stock lowers shelf by one, syncs, and sends ack. The shelf starts at ctx.config.pieces, and it doesn't refill when it reaches 0",
@@ -231,7 +240,10 @@ describe('one scenario', () => {
     run.crash('orders').restart('orders')
     if (times(run.wait(1000), 'publish', 't1') === before)
       run.fail('orders restarted with t1 paid, but did not publish it within a second')
-    paysAtomically()
+    expecting(
+      'wherever orders crashes, it publishes t1 if and only if the payment has survived',
+      paysAtomically,
+    )
   })
 
   test('retries until the broker confirms', {
@@ -287,7 +299,12 @@ describe('one scenario', () => {
     if (before === 0) run.fail('t1 was paid, but orders never published it')
     run.wait(3000).crash('orders').restart('orders').wait(3000)
     if (times(run, 'publish', 't1') > before)
-      run.fail('orders published t1 again after the broker had confirmed it')
+      run.fail(
+        'orders published t1 again after the broker had confirmed it',
+        undefined,
+        { type: 'publish' },
+        run.lastDelivery({ type: 'published' }),
+      )
   })
 
   test('deduplicates a redelivered event', {
@@ -337,7 +354,7 @@ describe('one scenario', () => {
       .receive('stock', 'broker', { ...EVENT, attempt: 2 })
     expectShipment(run)
     expect(run).toSend({ from: 'stock', type: 'ack', tx: 't1' })
-    shipsAtomically()
+    expecting('wherever stock crashes, t1 has been shipped exactly once after a redelivery', shipsAtomically)
   })
 
   test('rejects a poison message', {

@@ -3,6 +3,7 @@ import {
   byHand,
   conforming,
   everyCrash,
+  explicitSteps,
   explored,
   type HandRun,
   scenariosOn,
@@ -14,6 +15,7 @@ import { available, bank, type ClusterOptions, cluster, protocol } from './clust
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 type Asked = 'try' | 'confirm' | 'cancel'
 

@@ -2,6 +2,7 @@
 import {
   byHand,
   conforming,
+  explicitSteps,
   explored,
   type HandRun,
   scenariosOn,
@@ -25,6 +26,7 @@ import { ruleForSilence, rules } from './rules.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(protocols)
+explicitSteps()
 
 /** IDs that don't survive being split or trimmed at a separator. */
 const SEPARATED_IDS = [...':/ ,|.-_#'].map((mark) => `${mark}t${mark}${mark}`)

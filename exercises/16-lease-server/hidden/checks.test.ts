@@ -1,11 +1,21 @@
 /** The hidden checks of the lease server, ordered by level. */
-import { byHand, conforming, explored, type HandRun, scenariosOn, simulated } from 'splitbrain/checks'
+import {
+  byHand,
+  conforming,
+  expecting,
+  explicitSteps,
+  explored,
+  type HandRun,
+  scenariosOn,
+  simulated,
+} from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { cluster, count, get, granted, lend, lent, protocol, put, read } from './cluster.ts'
 import { ROUNDING_MS, rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 const TERM = 1000
 
@@ -20,7 +30,13 @@ function expectAnyTold(run: HandRun, when: string): void {
 
 /** `still` describes what the put has to wait for. */
 function expectWaits(run: HandRun, client: string, still: string, rule = rules.wait): void {
-  if (count(run, 'put_ok', client) > 0) run.fail(`${client} got put_ok, although ${still}`, rule)
+  if (count(run, 'put_ok', client) > 0)
+    run.fail(
+      `${client} got put_ok, although ${still}`,
+      rule,
+      { to: client, type: 'put_ok' },
+      run.lastDelivery({ from: client }),
+    )
 }
 
 describe('one message', () => {
@@ -160,7 +176,7 @@ describe('one scenario', () => {
     const busy = lent({}, 'a').cut(['server'], ['a']).request('server', put('A').body, 'bob').wait(100)
     for (let n = 1; n <= 5; n++) busy.request('server', put(`B${n}`).body, 'carl').wait(200)
     expectAnyTold(busy, "after a's lease had expired, while carl sent a put every 200 ms")
-    waitsUntilTheEnd()
+    expecting("a holds a lease and doesn't respond, so bob's put waits for the whole term", waitsUntilTheEnd)
   })
 
   test('expires each lease separately', {
@@ -272,7 +288,7 @@ describe('one scenario', () => {
       run.request('server', put('B').body, 'carl').deliverAll()
       for (const cache of others)
         if (count(run, 'grant', cache) > 1)
-          run.fail(`${cache} sent one fetch and got two grants`, rules.unasked)
+          run.fail(`${cache} sent one fetch and got two grants`, rules.unasked, { to: cache, type: 'grant' })
     }
     keepsTheTermOnADuplicate()
   })
@@ -297,7 +313,13 @@ describe('one scenario', () => {
     run.request('server', put('B').body, 'dora').deliver({ type: 'put' }).deliverAll()
     for (const client of ['bob', 'carl', 'dora']) expectTold(run, client, 'although a has approved')
     const value = read(run, 'b', 'ann')
-    if (value !== 'B') run.fail(`B was put last, but ann then read ${String(value)}`, rules.write)
+    if (value !== 'B')
+      run.fail(
+        `B was put last, but ann then read ${String(value)}`,
+        rules.write,
+        undefined,
+        run.lastDelivery({ type: 'put' }),
+      )
   })
 
   test('keeps an acknowledged write after a crash', {

@@ -1,6 +1,8 @@
 /** The hidden checks of gossip, from the lowest level to the highest. */
 import {
   everyCrash,
+  expecting,
+  explicitSteps,
   explored,
   type HandRun,
   scenariosOn,
@@ -26,6 +28,7 @@ import {
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 /** Keys that programs confuse with nothing, or with what every object has. */
 const ODD_KEYS = ['', 'constructor']
@@ -99,6 +102,7 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 1,
+      happyPath: true,
       section: 'Anti-entropy',
       expected:
         'a acknowledges puts of x and y and returns their values, while b still returns null. The strings "" and "null" are values too, and "" and "constructor" are keys',
@@ -160,6 +164,7 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 1,
+      happyPath: true,
       section: 'Push, pull and speed of convergence',
       expected:
         "b has x=A two seconds after it is put at a. The same holds for a newer value at either node, for the last of ten puts, for a burst of 64 keys, and if a's clock is wrong",
@@ -214,7 +219,10 @@ describe('one message', () => {
     // A limit on the size of a message leaves out one end, in the order of either insertion or sorting.
     for (const key of ['k1', 'k9', 'k32', 'k64'])
       expectValue(burst, 'b', 'A', 'a put 64 keys two seconds ago', key)
-    fillsAGap()
+    expecting(
+      "the messages about a's first put are lost, but b still learns that value after a second put",
+      fillsAGap,
+    )
   })
 
   test('starts a gossip round every second', {
@@ -424,7 +432,10 @@ describe('one scenario', () => {
     run.wait(2000).drop({ to: 'b' }).restart('b')
     const later = gossipUntil(meet(run), (one) => toldAt(one, 'b') === null, { times: 0 })
     for (const at of ['a', 'b']) expectValue(later, at, null, 'a deleted it while b was down for weeks')
-    keepsAnUnknownTombstone()
+    expecting(
+      'b hears of a delete for a key that it never had, and its own later put wins over that delete',
+      keepsAnUnknownTombstone,
+    )
   })
 
   test('keeps local and received updates after a crash', {
@@ -473,7 +484,10 @@ describe('one scenario', () => {
     unlessCatchingUp(() => {
       for (const one of everyCrash(shared, 'b', merge)) expectValue(one, 'b', 'B', atomic, 'y')
     })
-    keepsVersionsOfOneValue()
+    expecting(
+      'a puts A three times. After either node restarts, its put of B wins on both',
+      keepsVersionsOfOneValue,
+    )
   })
 })
 

@@ -1,6 +1,8 @@
 /** The hidden checks of SWIM, ordered by level. */
 import {
   conforming,
+  expecting,
+  explicitSteps,
   explored,
   scenariosOn,
   simulate,
@@ -28,6 +30,7 @@ import { rules } from './rules.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 const FIVE = ['a', 'b', 'c', 'd', 'e']
 const STATUSES: readonly Status[] = ['alive', 'suspect', 'dead']
@@ -192,10 +195,18 @@ describe('one message', () => {
         run.deliverAll()
         for (const [i, to] of askers.entries())
           if (heard(to) === before[i])
-            run.fail(`${to} asked a about c, and c replied, but a sent ${to} no heard`, rules.help)
+            run.fail(
+              `${to} asked a about c, and c replied, but a sent ${to} no heard`,
+              rules.help,
+              run.lastDelivery({ to: 'a', type: 'ack' }),
+              run.lastDelivery({ from: to, type: 'ask' }),
+            )
       }
     }
-    helpsDespiteDelays()
+    expecting(
+      'a pings c each time that b asks, and sends heard even if the ack takes 450 ms',
+      helpsDespiteDelays,
+    )
   })
 })
 
@@ -239,6 +250,7 @@ describe('one scenario', () => {
           run.fail(
             `all members are up, but ${node} lists ${String(body['member'])} as ${String(body['status'])}`,
             rules.trust,
+            { ...body, node },
           )
       run.crash('a')
       const isAccused = () => names.some((name) => name !== 'a' && statusOf(run, name, 'a') !== 'alive')
@@ -282,6 +294,8 @@ describe('one scenario', () => {
       if (statusOf(run.wait(2800), 'a', 'b') === 'dead')
         run.fail(
           'b had refuted one suspicion. a suspected it again, and listed it as dead less than 3 seconds later',
+          undefined,
+          { node: 'a', member: 'b', status: 'dead' },
         )
     }
   })
@@ -317,7 +331,11 @@ describe('one scenario', () => {
         if (probes.length < 2) run.fail(`${self} sent ${count} in 3 seconds ${busy}`, rules.probe)
         const isOverdue = probes.some(({ to, atMs }) => to === silent && atMs <= 2500)
         if (isOverdue && !run.sent.some(({ from, body }) => from === self && body.type === 'ask'))
-          run.fail(`${self} asked no helper about the silent ${silent} ${busy}`, rules.ask)
+          run.fail(`${self} asked no helper about the silent ${silent} ${busy}`, rules.ask, {
+            from: self,
+            to: silent,
+            type: 'ping',
+          })
       }
     for (const helpers of [
       ['c', 'c2'],
@@ -330,7 +348,10 @@ describe('one scenario', () => {
       run.wait(500)
       for (const to of helpers)
         if (!run.sent.some((one) => one.from === 'a' && one.to === to && one.body.type === 'ask'))
-          run.fail(`b did not reply to a's probe, but a did not ask ${to}`, rules.ask)
+          run.fail(`b did not reply to a's probe, but a did not ask ${to}`, rules.ask, {
+            from: 'a',
+            type: 'ask',
+          })
     }
     for (const [names, side, ms] of [
       [['a', 'b', 'c'], ['a'], 60_000],
@@ -345,7 +366,10 @@ describe('one scenario', () => {
           )
       expectDetection(run.crash('b'), ['a'], 'b')
     }
-    countsOneAckTwice()
+    expecting(
+      "b answers a's probe while a is also pinging b for c, and a doesn't suspect b",
+      countsOneAckTwice,
+    )
   })
 
   test('lists a recovered member as alive again', {

@@ -147,7 +147,8 @@ export function expectStatus(
   why: string | TaskRule,
 ): void {
   const now = statusOf(run, node, member)
-  if (now !== status) run.fail(`${node} lists ${member} as ${now} instead of ${status}`, why)
+  if (now !== status)
+    run.fail(`${node} lists ${member} as ${now} instead of ${status}`, why, { node, type: 'lists', member })
 }
 
 /** Waits until all `nodes` list a crashed member as dead, allowing 10 s to suspect it and 20 s for the verdict. */

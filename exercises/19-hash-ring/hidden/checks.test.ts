@@ -1,17 +1,19 @@
 /** The hidden checks of hash-ring, ordered by level. */
-import { conforming, everyCrash, explored, scenariosOn, withHint } from 'splitbrain/checks'
+import { conforming, everyCrash, explicitSteps, explored, scenariosOn, withHint } from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { add, begun, expectNodes, expectPlainRing, oneAfterTheOther, protocol, remove } from './cluster.ts'
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 describe('one message', () => {
   test('adds a node and locates it', {
     meta: {
       rung: 1,
       points: 1,
+      happyPath: true,
       section: 'The hash ring',
       expected:
         'after a is added with a point at 100, place 50 belongs to a. A node may also be named constructor, and have a point at 0',
@@ -51,6 +53,7 @@ describe('one scenario', () => {
     meta: {
       rung: 2,
       points: 1,
+      happyPath: true,
       section: 'The hash ring',
       reference: {
         messages: 6,

@@ -1,5 +1,5 @@
 /** The hidden checks of key-slot, ordered by level. */
-import { conforming, explored, makeModel, scenariosOn, simulated } from 'splitbrain/checks'
+import { conforming, explicitSteps, explored, makeModel, scenariosOn, simulated } from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import {
@@ -16,6 +16,7 @@ import {
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 describe('one message', () => {
   test('computes the slot of a key without a hash tag', {

@@ -1,5 +1,14 @@
 /** The hidden checks of Paxos, ordered by level. */
-import { byHand, conforming, explored, type HandRun, scenariosOn, simulated } from 'splitbrain/checks'
+import {
+  byHand,
+  conforming,
+  expecting,
+  explicitSteps,
+  explored,
+  type HandRun,
+  scenariosOn,
+  simulated,
+} from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { namesOf } from '../../shared/paxosAcceptors.ts'
@@ -27,6 +36,7 @@ import {
 import { proposerRules, proposerSpecification } from './proposerSpecification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 const TWO_PHASES = 'The two phases of a ballot'
 const VALUE_RULE = 'Choosing the value to propose'
@@ -39,6 +49,7 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 1,
+      happyPath: true,
       section: TWO_PHASES,
       expected: 'when a client proposes A, p1 sends prepare with the same ballot to all five acceptors',
       why: "any majority will do, but the proposer doesn't know which acceptors are reachable",
@@ -58,6 +69,7 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 1,
+      happyPath: true,
       section: TWO_PHASES,
       expected:
         "a1 replies to p2's prepare for ballot 3 with a promise for ballot 3, in which vballot and vval are null",
@@ -76,6 +88,7 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 1,
+      happyPath: true,
       section: TWO_PHASES,
       expected:
         'a1 has promised ballot 3 and receives an accept for A in that ballot. It sends accepted, with ballot 3 and A, to p1, p2 and p3',
@@ -244,7 +257,13 @@ function adoptsTheNewerOfTwo(): void {
 function repliesToEachRequest(): void {
   const run = untilAnswered(asked(asked(byHand(cluster()), 'p1', 'A', 'ann'), 'p1', 'B', 'ann'), 'ann', 'p1')
   const replies = run.sent.filter(({ body }) => body.type === 'propose_ok')
-  if (replies.length < 2) run.fail("p1 replied to only 1 of ann's 2 waiting requests", proposerRules.reply)
+  if (replies.length < 2)
+    run.fail(
+      "p1 replied to only 1 of ann's 2 waiting requests",
+      proposerRules.reply,
+      { type: 'propose_ok' },
+      run.lastDelivery({ type: 'propose' }),
+    )
 }
 
 /** Nothing fails and nobody competes, but every message takes 30 ms. */
@@ -271,6 +290,7 @@ describe('one scenario', () => {
     meta: {
       rung: 2,
       points: 1,
+      happyPath: true,
       section: TWO_PHASES,
       reference: {
         messages: 17,
@@ -345,9 +365,16 @@ describe('one scenario', () => {
         run.fail(
           `p1 sent accept for ballot ${String(unasked.body['ballot'])} without a prepare`,
           proposerRules.accept,
+          unasked.body,
         )
       expectUndecided(run, 'no ballot has votes from a majority')
-      if (known.length === before) run.fail(`p1 began no new ballot for 3 s${busy}`, proposerRules.retry)
+      if (known.length === before)
+        run.fail(
+          `p1 began no new ballot for 3 s${busy}`,
+          proposerRules.retry,
+          undefined,
+          run.lastDelivery({ type: 'propose' }),
+        )
       run.drop({})
     }
     const first = ballotOf(run)
@@ -377,7 +404,7 @@ describe('one scenario', () => {
     for (const name of acceptors) run.restart(name)
     run.wait(20_000)
     expect(run).toAnnounce({ node: 'p1', type: 'decide' })
-    waitsForSlowReplies()
+    expecting('nothing fails and every message takes 30 ms, so p1 decides within 20 s', waitsForSlowReplies)
   })
 
   test('prefers a reported vote to its own value', {
@@ -431,7 +458,10 @@ describe('one scenario', () => {
         if (value !== values[2])
           run.fail(`the newest vote is for ${values[2]} in ballot 11, but p1 proposed ${String(value)}`)
       }
-    adoptsTheNewerOfTwo()
+    expecting(
+      'two promises report A from ballot 1 and B from ballot 3. In either order, p1 proposes B',
+      adoptsTheNewerOfTwo,
+    )
   })
 
   test('decides when a majority has voted in one ballot', {
@@ -561,7 +591,12 @@ describe('one scenario', () => {
         for (let i = 0; i < attempts; i++) outbid(run, proposer, ballotOf(run, proposer))
         for (const ballot of ballots(run, proposer)) {
           const owner = owners.get(ballot) ?? proposer
-          if (owner !== proposer) run.fail(`${owner} and ${proposer} both began ballot ${ballot}`)
+          if (owner !== proposer)
+            run.fail(`${owner} and ${proposer} both began ballot ${ballot}`, undefined, {
+              from: proposer,
+              type: 'prepare',
+              ballot,
+            })
           owners.set(ballot, proposer)
         }
       }
@@ -720,7 +755,7 @@ describe('one scenario', () => {
     const clients = namesOf('client-', 70)
     for (const client of clients) asked(crowd, 'p1', 'A', client)
     for (const client of clients) untilAnswered(crowd, client, 'p1', '')
-    repliesToEachRequest()
+    expecting('ann has two requests waiting at p1, and gets a reply to each', repliesToEachRequest)
   })
 
   test('begins no ballot after deciding', {
@@ -744,6 +779,8 @@ describe('one scenario', () => {
       if (later !== undefined)
         run.fail(
           `${later.from} began ballot ${String(later.body['ballot'])} after every client had its reply`,
+          undefined,
+          { ...later.body, from: later.from },
         )
     }
   })

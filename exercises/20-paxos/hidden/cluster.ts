@@ -174,7 +174,14 @@ export const begun = (options: ClusterOptions = {}) => asked(byHand(cluster(opti
 export function untilAnswered(run: HandRun, client: string, proposer: string, because = ''): HandRun {
   const isAnswered = () => run.sent.some(({ to, body }) => to === client && body.type === 'propose_ok')
   for (let ms = 0; ms < 20_000 && !isAnswered(); ms += 50) run.wait(50)
-  return isAnswered() ? run : run.fail(`${client} got no reply from ${proposer} within 20 s${because}`)
+  return isAnswered()
+    ? run
+    : run.fail(
+        `${client} got no reply from ${proposer} within 20 s${because}`,
+        undefined,
+        undefined,
+        run.lastDelivery({ from: client }),
+      )
 }
 
 /** The ballots that a proposer has begun so far, in order. */
@@ -268,6 +275,7 @@ export function expectNoAccept(run: HandRun, ballot: number, why: string): void 
   run.fail(
     `p1 proposed ${String(sent.body['value'])} in ballot ${ballot} with promises from ${promises} of ${acceptorsOf(run).length} acceptors`,
     why,
+    sent.body,
   )
 }
 
@@ -296,5 +304,6 @@ export function expectUndecided(run: HandRun, why: string): void {
   run.fail(
     `${said.node} decided ${String(said.body['value'])} with votes from at most ${Math.max(0, ...counts)} of ${acceptorsOf(run).length} acceptors in any one ballot`,
     why,
+    { node: said.node, type: 'decide' },
   )
 }

@@ -1,5 +1,14 @@
 /** The hidden checks of Fast Paxos, ordered by level. */
-import { byHand, conforming, explored, type HandRun, scenariosOn, simulated } from 'splitbrain/checks'
+import {
+  byHand,
+  conforming,
+  expecting,
+  explicitSteps,
+  explored,
+  type HandRun,
+  scenariosOn,
+  simulated,
+} from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { afterPasts, IDLE } from '../../shared/pasts.ts'
@@ -18,6 +27,7 @@ import {
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 const ENOUGH = 'Fast quorums'
 const COLLISION = 'Collisions and coordinated recovery'
@@ -257,7 +267,10 @@ describe('one scenario', () => {
           `the newest vote is for y in ballot ${earlier}, but c proposed ${String(value ?? 'nothing')}`,
         )
     }
-    comparesClassicBallots()
+    expecting(
+      'the promises report x from one classic ballot and y from a later one. In any order, c proposes y',
+      comparesClassicBallots,
+    )
   })
 
   test('proposes once per ballot, after a quorum of promises', {

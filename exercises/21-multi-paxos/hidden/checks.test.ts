@@ -1,5 +1,13 @@
 /** The hidden checks of Multi-Paxos, ordered by level. */
-import { conforming, explored, type HandRun, scenariosOn, simulated } from 'splitbrain/checks'
+import {
+  conforming,
+  expecting,
+  explicitSteps,
+  explored,
+  type HandRun,
+  scenariosOn,
+  simulated,
+} from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import {
@@ -27,6 +35,7 @@ import { rules } from './rules.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 const LEADER = 'Multi-Paxos and the stable leader'
 const HOLE = 'Gaps and no-ops'
@@ -54,6 +63,7 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 2,
+      happyPath: true,
       section: LEADER,
       expected:
         'n2 votes for a in slot 1, "" in slot 2 and a no-op in slot 11, and then for b in slot 1 in a later ballot. Its promise reports b, "" and the no-op, each with its slot and ballot',
@@ -143,7 +153,12 @@ describe('one message', () => {
     expectReport(run, 'n2', 5, votes)
     run.crash('n2').restart('n2')
     if (vote(run, 'n2', 4, 3, 'x'))
-      run.fail('n2 promised ballot 5, crashed, and then voted in ballot 4', rules.keep)
+      run.fail(
+        'n2 promised ballot 5, crashed, and then voted in ballot 4',
+        rules.keep,
+        undefined,
+        run.lastDelivery({ to: 'n2', type: 'prepare' }),
+      )
     expectReport(run, 'n2', 6, votes, ' after a crash')
     for (let after = 0; after < 6; after++) {
       const half = fresh()
@@ -167,6 +182,7 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 2,
+      happyPath: true,
       section: HOLE,
       expected:
         'n2 learns slots 2, 4 and 3 and applies nothing. When it learns slot 1, it applies all four in order, including "" in slot 2 and a no-op in slot 3. A duplicate for slot 1 changes nothing, and an accept for it still gets a reply',
@@ -233,6 +249,7 @@ describe('one scenario', () => {
     meta: {
       rung: 2,
       points: 2,
+      happyPath: true,
       section: LEADER,
       expected:
         "n1, one of four or five servers, begins ballot 7. It proposes nothing after three copies of n2's promise and a promise for another ballot, but does once n3 promises ballot 7. If it crashes before that, it never leads this ballot",
@@ -263,6 +280,7 @@ describe('one scenario', () => {
     meta: {
       rung: 2,
       points: 2,
+      happyPath: true,
       section: LEADER,
       reference: {
         messages: 51,
@@ -297,7 +315,9 @@ describe('one scenario', () => {
     })
     for (const node of run.model.cluster.names) expectApplied(run, node, 'x, x, (empty)')
     if (run.sent.slice(before).some(({ body }) => body.type === 'prepare'))
-      run.fail('n1 sent prepare again although it was already leading', rules.stopResending)
+      run.fail('n1 sent prepare again although it was already leading', rules.stopResending, {
+        type: 'prepare',
+      })
   })
 
   test('chooses a command once a majority has voted for it', {
@@ -321,7 +341,11 @@ describe('one scenario', () => {
       accepted(run, 'n1', 'n3', 3, slot + 1)
       accepted(run, 'n1', 'n4', 2, slot)
       if (applied(run, 'n1') !== '')
-        run.fail(`n1 applied a with votes from 2 of ${servers} servers for slot ${slot} in ballot 3`)
+        run.fail(
+          `n1 applied a with votes from 2 of ${servers} servers for slot ${slot} in ballot 3`,
+          undefined,
+          { node: 'n1', type: 'apply' },
+        )
       accepted(run, 'n1', 'n3', 3, slot)
       expectApplied(run, 'n1', 'a')
       if (told(run, 'client-a') !== `slot ${slot}` || told(run, 'client-b') !== null)
@@ -407,7 +431,10 @@ describe('one scenario', () => {
       ]
       expectReport(run, 'n1', 10, own, ' after leading ballot 9')
     }
-    remembersARecoveredVote()
+    expecting(
+      'n1 re-proposes a in ballot 3, and still reports its own vote for it after a crash',
+      remembersARecoveredVote,
+    )
   })
 
   test('fills gaps with no-ops', {
@@ -482,6 +509,7 @@ describe('one scenario', () => {
           run.fail(
             `n1 did not resend its lost accept for slot ${slot} to ${name} within 100 ms, during which votes and requests arrived`,
             rules.resend,
+            { from: 'n1', type: 'accept' },
           )
     run.heal().wait(300)
     for (const client of ['client-a', 'client-b', 'client-c0', 'client-c1'])
@@ -503,10 +531,14 @@ describe('one scenario', () => {
       const sent = outage.cut(['n1'], ['n2', 'n3']).wait(12_000).sent.length
       const latest = outage.wait(100).sent.slice(sent)
       if (!latest.some(({ body }) => body.type === type))
-        outage.fail(`n1 stopped resending ${type} every 100 ms during a partition of 12 seconds`, {
-          ...rules.resend,
-          hint: 'Resend at the same interval for as long as the outage lasts, without a backoff or a limit on the attempts.',
-        })
+        outage.fail(
+          `n1 stopped resending ${type} every 100 ms during a partition of 12 seconds`,
+          {
+            ...rules.resend,
+            hint: 'Resend at the same interval for as long as the outage lasts, without a backoff or a limit on the attempts.',
+          },
+          { from: 'n1', type },
+        )
     }
     resendsDespiteAnOldLeader()
   })
@@ -555,7 +587,10 @@ describe('one scenario', () => {
       leading(run, 'n1', 6)
       slotOf(submit(run, 'n1', 'c'), 'n1', 6, 'c')
     }
-    remembersItsOwnBallot()
+    expecting(
+      'n1 begins ballot 7 and crashes. Afterward it neither votes in a lower ballot nor begins ballot 7 again',
+      remembersItsOwnBallot,
+    )
   })
 
   test('replies to a client only for its own command', {
@@ -590,10 +625,15 @@ describe('one scenario', () => {
     const twice = submit(submit(leading(fresh(), 'n1', 1), 'n1', 'x', 'ann'), 'n1', 'x', 'ann').wait(200)
     const replies = twice.sent.filter(({ to, body }) => to === 'ann' && body.type === 'submit_ok')
     if (new Set(replies.map(({ body }) => body['index'])).size < 2)
-      twice.fail('ann submitted x twice, but n1 did not reply with a slot for each request', {
-        ...rules.answer,
-        hint: 'A client can have several requests in progress, even with the same text. Store from and op under the slot, not under the client or the command.',
-      })
+      twice.fail(
+        'ann submitted x twice, but n1 did not reply with a slot for each request',
+        {
+          ...rules.answer,
+          hint: 'A client can have several requests in progress, even with the same text. Store from and op under the slot, not under the client or the command.',
+        },
+        { type: 'submit_ok' },
+        twice.lastDelivery({ type: 'submit' }),
+      )
   })
 })
 

@@ -1,5 +1,5 @@
 /** The hidden checks of Raft's election, ordered by level. */
-import { conforming, explored, type HandRun, scenariosOn, simulated } from 'splitbrain/checks'
+import { conforming, explicitSteps, explored, type HandRun, scenariosOn, simulated } from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { expectNotElected } from '../../shared/expectNotElected.ts'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
@@ -24,6 +24,7 @@ import {
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 const TERMS = 'One durable vote per term'
 const SPLIT = 'Split votes and randomized timeouts'
@@ -50,6 +51,7 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 1,
+      happyPath: true,
       section: 'Terms and roles',
       expected:
         'when its timeout expires, n1 asks its four peers for their votes in term 1, and reports that its log ends at index 7 of term 3',
@@ -70,6 +72,7 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 1,
+      happyPath: true,
       section: 'Terms and roles',
       expected: 'a new server that is asked for its vote in term 4 replies with voteGranted true and term 4',
       why: "a later term becomes the current term, and n2 hasn't voted in it yet",
@@ -290,6 +293,7 @@ describe('one scenario', () => {
     meta: {
       rung: 2,
       points: 1,
+      happyPath: true,
       section: 'Terms and roles',
       reference: {
         messages: 12,
@@ -358,6 +362,7 @@ describe('one scenario', () => {
       run.fail(
         'n1 output elected after two replies to AppendEntries, although only n2 had voted for it',
         rules.majority,
+        { type: 'elected' },
       )
   })
 
@@ -577,6 +582,7 @@ describe('one scenario', () => {
         run.fail(
           `n2 started an election less than ${ELECTION_MS} ms after it received ${body.type}`,
           rules.timeout,
+          { from: 'n2', type: 'RequestVote' },
         )
       run.wait(ELECTION_MS + 20)
       if (candidacy(run, 'n2') === 0)
@@ -592,6 +598,7 @@ describe('one scenario', () => {
         run.fail(
           "the candidate n2 heard from the leader of its term, but didn't restart its election timeout",
           rules.timeout,
+          { from: 'n2', type: 'RequestVote' },
         )
     }
   })
@@ -622,7 +629,12 @@ describe('one scenario', () => {
       const before = run.sent.length
       run.wait(2 * ELECTION_MS)
       if (run.sent.slice(before).some((m) => m.from === 'n1' && m.body.type === 'AppendEntries'))
-        run.fail(`n1 kept sending AppendEntries after it received ${body.type} with term 3`, rules.term)
+        run.fail(
+          `n1 kept sending AppendEntries after it received ${body.type} with term 3`,
+          rules.term,
+          { from: 'n1', type: 'AppendEntries' },
+          run.lastDelivery({ to: 'n1', type: body.type }),
+        )
       const term = candidacy(run, 'n1')
       if (term !== 4)
         run.fail(

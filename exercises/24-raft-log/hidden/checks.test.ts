@@ -3,7 +3,9 @@ import {
   byHand,
   conforming,
   everyCrash,
+  expecting,
   expectQuiet,
+  explicitSteps,
   explored,
   type HandRun,
   scenariosOn,
@@ -45,6 +47,7 @@ import { rules } from './rules.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 const COPY = 'Replicating an entry'
 const MATCH = 'The consistency check'
@@ -119,6 +122,7 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 1,
+      happyPath: true,
       section: COPY,
       expected:
         'n2 receives a, then b and c, and acknowledges index 1, then index 3. It applies a and b when leaderCommit is 2, and c when it is 3',
@@ -443,8 +447,14 @@ describe('one message', () => {
               hint: 'Store the term and the vote in one sync. A crash between two syncs can pair the new term with the vote of an older one.',
             },
           )
-    votesByItsTruncatedLog()
-    keepsItsVoteUntilTheNextTerm()
+    expecting(
+      "a conflict shortens n2's log, and n2 then votes for a candidate with the same log",
+      votesByItsTruncatedLog,
+    )
+    expecting(
+      'n2 votes only once in term 1, even if it crashes while moving to term 2',
+      keepsItsVoteUntilTheNextTerm,
+    )
   })
 })
 
@@ -526,6 +536,7 @@ describe('one scenario', () => {
     meta: {
       rung: 2,
       points: 2,
+      happyPath: true,
       section: COPY,
       reference: {
         messages: 52,
@@ -546,7 +557,9 @@ describe('one scenario', () => {
     const index = indexOf(run, 'n1', 'a')
     replicateTo(run, 'n1', 'n2', index)
     if (told(run, 'a') !== null)
-      run.fail('n1 replied to the client when only two of five servers had a', rules.replicas)
+      run.fail('n1 replied to the client when only two of five servers had a', rules.replicas, {
+        type: 'submit_ok',
+      })
     replicateTo(run, 'n1', 'n3', index)
     if (told(run, 'a') !== 'submit_ok')
       run.fail(
@@ -595,6 +608,9 @@ describe('one scenario', () => {
       if (index !== first + i)
         run.fail(
           `n2 has all three entries, but ${client}, whose command "${command}" is at index ${first + i}, got ${index === undefined ? 'no reply' : `index ${String(index)}`}`,
+          undefined,
+          run.lastDelivery({ to: 'n1', type: 'AppendEntriesResult' }),
+          run.lastDelivery({ from: client }),
         )
     }
   })
@@ -641,7 +657,10 @@ describe('one scenario', () => {
     const run = submit(leading(fresh({ servers: 5 }), 'n1', ['n2', 'n3']), 'n1', 'a')
     const index = indexOf(run, 'n1', 'a')
     for (const _ of [1, 2, 3]) ack(run, 'n1', 'n2', index)
-    if (told(run, 'a') !== null) run.fail('n1 replied to the client when only two of five servers had a')
+    if (told(run, 'a') !== null)
+      run.fail('n1 replied to the client when only two of five servers had a', undefined, {
+        type: 'submit_ok',
+      })
   })
 
   test('advances matchIndex only to the acknowledged index', {
@@ -681,7 +700,7 @@ describe('one scenario', () => {
         ...rules.commit,
         hint: 'The index in a rejection is only a hint. Raise matchIndex only if success is true.',
       })
-    comparesIndexesAsNumbers()
+    expecting("an acknowledgment of index 9 doesn't commit index 10", comparesIndexesAsNumbers)
   })
 
   test('ignores a reply from an earlier term', {
@@ -733,12 +752,18 @@ describe('one scenario', () => {
     const run = leading(holding(fresh({ servers: 5 }), 'n1', '1e', 1), 'n1', ['n2', 'n3'])
     for (const from of ['n2', 'n3', 'n4', 'n5']) ack(run, 'n1', from, 1)
     if (applied(run, 'n1') !== '')
-      run.fail('n1 applied e of term 1, although no entry of the current term is on a majority')
+      run.fail('n1 applied e of term 1, although no entry of the current term is on a majority', undefined, {
+        node: 'n1',
+        type: 'apply',
+      })
     submit(run, 'n1', 'g')
     const index = indexOf(run, 'n1', 'g')
     for (const from of ['n2', 'n3']) ack(run, 'n1', from, 1)
     if (applied(run, 'n1') !== '')
-      run.fail('n1 applied e of term 1, although only n1 has g of the current term')
+      run.fail('n1 applied e of term 1, although only n1 has g of the current term', undefined, {
+        node: 'n1',
+        type: 'apply',
+      })
     for (const from of ['n2', 'n3']) ack(run, 'n1', from, index)
     if (appliedOf(run, 'n1', 'e g') !== 'e g')
       run.fail(
@@ -748,7 +773,10 @@ describe('one scenario', () => {
           hint: 'Test only the term of the highest index that a majority has. An older entry before it must not end the search, because it is committed along with it.',
         },
       )
-    keepsItsCommitIndex()
+    expecting(
+      "a delayed request with a lower leaderCommit doesn't lower n1's commit index",
+      keepsItsCommitIndex,
+    )
   })
 
   test('resends lost entries until they are acknowledged', {
@@ -952,6 +980,7 @@ describe('one scenario', () => {
         run.fail(
           `there was another election while n1 served clients and nothing failed, with electionMs ${slower * ELECTION_MS} and heartbeatMs ${slower * HEARTBEAT_MS}`,
           rules.timeout,
+          { type: 'RequestVote' },
         )
     }
     for (const seed of [1, 2, 3]) {
@@ -960,7 +989,9 @@ describe('one scenario', () => {
       const before = electionsOf(run)
       run.wait(1000)
       if (electionsOf(run) > before)
-        run.fail(`the leader ${leader} was replaced although nothing failed`, rules.timeout)
+        run.fail(`the leader ${leader} was replaced although nothing failed`, rules.timeout, {
+          type: 'RequestVote',
+        })
       run.crash(leader).wait(1500)
       if (leaderOf(run) === leader) run.fail(`${leader} is down, but no new leader was elected within 1.5 s`)
       const then = electionsOf(run)
@@ -976,7 +1007,12 @@ describe('one scenario', () => {
       const before = run.sent.length
       run.wait(2 * ELECTION_MS)
       if (run.sent.slice(before).some((m) => m.from === 'n1' && m.body.type === 'AppendEntries'))
-        run.fail(`n1 kept sending AppendEntries after it received ${body.type} with term 9`, rules.term)
+        run.fail(
+          `n1 kept sending AppendEntries after it received ${body.type} with term 9`,
+          rules.term,
+          { from: 'n1', type: 'AppendEntries' },
+          run.lastDelivery({ to: 'n1', type: body.type }),
+        )
       expect(submit(run, 'n1', body.type)).toSend({ from: 'n1', type: 'error' })
       if (candidacy(run, 'n1') !== 10)
         run.fail(
@@ -1064,6 +1100,7 @@ describe('one scenario', () => {
           behind.fail(
             "n2 started an election while its leader kept sending heartbeats that didn't match its log",
             rules.timeout,
+            { from: 'n2', type: 'RequestVote' },
           )
       }
     }

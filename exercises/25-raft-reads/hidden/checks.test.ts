@@ -1,5 +1,14 @@
 /** The hidden checks of reads in Raft, ordered by level. */
-import { canonicalText, conforming, explored, type HandRun, scenariosOn, simulated } from 'splitbrain/checks'
+import {
+  canonicalText,
+  conforming,
+  expecting,
+  explicitSteps,
+  explored,
+  type HandRun,
+  scenariosOn,
+  simulated,
+} from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { afterPasts, type Past, waitLong } from '../../shared/pasts.ts'
@@ -19,6 +28,7 @@ import {
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 const LEADER = 'Stale reads at the leader'
 const ANSWERS = 'Delayed acknowledgments'
@@ -77,7 +87,10 @@ describe('one read', () => {
       for (const name of names)
         expectRead(run, `${name}-${value}`, name, value, `200 ms ago, after ${value} was written`)
     }
-    keepsReadsApart()
+    expecting(
+      "a read that reaches n3 after b was written doesn't return a, even if a reply about an earlier read arrives",
+      keepsReadsApart,
+    )
   })
 
   test('serves reads without disk writes', {
@@ -176,7 +189,11 @@ describe('one scenario', () => {
       run.heal().wait(1000)
       for (const name of asked)
         if (told(run, `early-${name}`) === null)
-          run.fail(`the network has worked for a second, but the read at ${name} has no reply`, rules.recover)
+          run.fail(
+            `the network has worked for a second, but the read at ${name} has no reply`,
+            rules.recover,
+            run.lastDelivery({ from: `early-${name}` }),
+          )
     }
     const busy = get(put(led(), 'n1', 'a').wait(100), 'n3', 'unheard').drop({ from: 'n3' })
     for (let i = 0; i < 33; i++) get(busy, 'n2', `busy-${i}`).wait(30)

@@ -138,12 +138,20 @@ export function expectRead(
   when: string,
 ): void {
   const answered = told(run, client)
-  if (answered === null) run.fail(`${client} sent get to ${node} ${when}, and has no reply`, rules.prompt)
+  if (answered === null)
+    run.fail(
+      `${client} sent get to ${node} ${when}, and has no reply`,
+      rules.prompt,
+      run.lastDelivery({ from: client }),
+    )
   if (answered.type !== 'get_ok')
     run.fail(`${client} sent get to ${node} ${when}, and got ${answered.type}`, rules.prompt)
   if (answered['value'] !== value)
     run.fail(
       `${client} sent get to ${node} ${when}, and read ${shown(answered['value'])} instead of ${shown(value)}`,
+      undefined,
+      { to: client },
+      run.lastDelivery({ from: client }),
     )
 }
 

@@ -1,5 +1,13 @@
 /** The hidden checks of Raft's membership changes, ordered by level. */
-import { type Body, conforming, explored, type HandRun, scenariosOn, simulated } from 'splitbrain/checks'
+import {
+  type Body,
+  conforming,
+  explicitSteps,
+  explored,
+  type HandRun,
+  scenariosOn,
+  simulated,
+} from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { inRounds } from '../../shared/raftRounds.ts'
 import {
@@ -20,6 +28,7 @@ import {
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 const LIST = 'Configurations and learners'
 const TWO = 'Joint consensus'
@@ -287,7 +296,9 @@ describe('one scenario', () => {
       const before = candidates()
       run.crash('n2').wait(3000)
       if (candidates() > before)
-        run.fail('a server started an election although it knows that n2 is the only member', rules.leaves)
+        run.fail('a server started an election although it knows that n2 is the only member', rules.leaves, {
+          type: 'RequestVote',
+        })
     }
   })
 })

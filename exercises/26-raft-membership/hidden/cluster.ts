@@ -7,6 +7,7 @@ import {
   canonicalText,
   defineProtocol,
   type HandRun,
+  isRecorded,
   type Json,
   type Membership,
   type Message,
@@ -15,6 +16,7 @@ import {
   membersServer,
   type Protocol,
   raftMembers,
+  unrecorded,
 } from 'splitbrain/checks'
 
 type Node = ReturnType<typeof answer>[string]
@@ -27,7 +29,8 @@ function asking({ start, on }: Node): Membership {
   function ask(type: string, fields: object, ctx: Context): Body | null {
     const body = JSON.parse(JSON.stringify({ type, ...fields })) as Body
     const key = canonicalText([ctx.self, body])
-    if (known.has(key)) return known.get(key)!
+    // A failure can show only the code that its replay runs.
+    if (known.has(key) && !isRecorded()) return known.get(key)!
     const said: Body[] = []
     const lent = new Proxy(ctx, {
       get: (target, name) =>
@@ -36,7 +39,11 @@ function asking({ start, on }: Node): Membership {
           : Reflect.get(target, name, target),
     })
     const handler = on[type] as Handler | undefined
-    handler?.(start(lent), { from: ctx.self, op: null, body }, lent)
+    handler?.(
+      unrecorded(() => start(lent)),
+      { from: ctx.self, op: null, body },
+      lent,
+    )
     known.set(key, said[0] ?? null)
     return said[0] ?? null
   }

@@ -3,7 +3,9 @@ import {
   type Body,
   conforming,
   everyCrash,
+  expecting,
   expectQuiet,
+  explicitSteps,
   explored,
   type HandRun,
   scenariosOn,
@@ -38,6 +40,7 @@ import { rules } from './rules.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 const CONTENT = 'Snapshots and log compaction'
 const BEHIND = 'Entries after the snapshot'
@@ -200,6 +203,8 @@ function replacesMembers(earlier: number, isSent: boolean): void {
   if (elected !== undefined)
     run.fail(
       `the cluster has four members, but ${elected.node} was elected while only ${up.join(' and ')} were up`,
+      undefined,
+      { node: elected.node, type: 'elected' },
     )
 }
 
@@ -235,10 +240,15 @@ function expectMembers(run: HandRun, node: string, members: readonly string[], h
   const asked = sent.filter(({ body }) => body.type === 'RequestVote').map(({ to }) => to)
   const [found, wanted] = [[node, ...asked], members].map((names) => [...new Set(names)].sort().join(' '))
   if (found !== wanted)
-    run.fail(`${node} held an election among ${found}, but the members are ${wanted}`, {
-      says: rules.members.says,
-      hint,
-    })
+    run.fail(
+      `${node} held an election among ${found}, but the members are ${wanted}`,
+      {
+        says: rules.members.says,
+        hint,
+      },
+      undefined,
+      run.lastDelivery({ to: node, type: 'InstallSnapshot' }),
+    )
 }
 
 /**
@@ -284,6 +294,7 @@ describe('taking a snapshot', () => {
     meta: {
       rung: 1,
       points: 2,
+      happyPath: true,
       section: CONTENT,
       expected:
         'after many writes to one key, no disk holds more than mostEntries of the values besides the one in the snapshot, with one server or three',
@@ -387,6 +398,7 @@ describe('taking a snapshot', () => {
     meta: {
       rung: 1,
       points: 2,
+      happyPath: true,
       section: CONTENT,
       expected:
         'after two restarts, every server has all values, including 0, "" and false, with one server or three',
@@ -481,7 +493,11 @@ describe('taking a snapshot', () => {
     run.restart('n1').restart('n2').wait(1500)
     const elected = run.outputs.slice(before).find(({ body }) => body.type === 'elected')
     if (elected !== undefined)
-      run.fail(`the cluster has five members, but ${elected.node} was elected while only n1 and n2 were up`)
+      run.fail(
+        `the cluster has five members, but ${elected.node} was elected while only n1 and n2 were up`,
+        undefined,
+        { node: elected.node, type: 'elected' },
+      )
     run.restart('n3').wait(1500)
     if (!run.outputs.slice(before).some(({ body }) => body.type === 'elected'))
       run.fail('three of five members are up, but no leader was elected in 1.5 s')
@@ -514,6 +530,7 @@ describe('installing a snapshot', () => {
     meta: {
       rung: 2,
       points: 2,
+      happyPath: true,
       section: AWAY,
       expected:
         'a minority misses 12 writes during a partition. Within 2 s after it heals, those servers have every value and receive new entries as usual. A follower that falls behind again and again keeps no old logs on its disk',
@@ -663,8 +680,14 @@ describe('installing a snapshot', () => {
           `${away} answered a snapshot by acknowledging index ${answer['index']}, although no other server has its entries after ${last}`,
         )
     }
-    discardsAConflictingLog()
-    catchesUpPastAnOldSnapshot()
+    expecting(
+      "a deposed leader installs its successor's snapshot, and discards its own longer log, which conflicts with it",
+      discardsAConflictingLog,
+    )
+    expecting(
+      'a deposed leader catches up, even if it has applied more than the snapshot that it receives',
+      catchesUpPastAnOldSnapshot,
+    )
   })
 
   test("installs a snapshot's sessions and members", {

@@ -162,7 +162,12 @@ export function expectValue(run: HandRun, node: string, key: string, value: Json
   const found = peek(run, node, key)
   if (JSON.stringify(found) === JSON.stringify(value)) return
   const name = key === '' ? 'the key ""' : key
-  run.fail(`${when}, ${node} has ${JSON.stringify(found)} for ${name} instead of ${JSON.stringify(value)}`)
+  run.fail(
+    `${when}, ${node} has ${JSON.stringify(found)} for ${name} instead of ${JSON.stringify(value)}`,
+    undefined,
+    undefined,
+    run.lastDelivery({ to: node, type: 'InstallSnapshot' }),
+  )
 }
 
 /** Waits until a server has a value, and fails the check if that takes more than 2 s. */

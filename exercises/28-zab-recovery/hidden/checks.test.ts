@@ -1,5 +1,5 @@
 /** The hidden checks of Zab recovery, ordered by level. */
-import { conforming, explored, type HandRun, scenariosOn, simulated } from 'splitbrain/checks'
+import { conforming, explicitSteps, explored, type HandRun, scenariosOn, simulated } from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { applied, cluster, historyOf, leaderOf, protocol, reportOf, start, sync, textOf } from './cluster.ts'
@@ -7,6 +7,7 @@ import { rules } from './rules.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 /** How long the checks let a candidate with a majority wait for more promises. */
 const HEAR_MS = 30
@@ -28,9 +29,13 @@ function expectReport(
   const report = reportOf(run, node, from, epoch)
   if (report === null)
     return run.fail(`${node} did not answer the newEpoch for epoch ${epoch} with ackEpoch`, rules.promise)
-  const [own, right] = [`${report.synced}: ${textOf(report.history)}`, `${synced}: ${history || 'nothing'}`]
+  const [own, right] = [reportText(report.synced, textOf(report.history)), reportText(synced, history)]
   if (own !== right)
-    run.fail(`${node} reported synced and history as ${own} instead of ${right}`, { ...rules.report, hint })
+    run.fail(`${node} reported ${own} in its ackEpoch instead of ${right}`, { ...rules.report, hint })
+}
+
+function reportText(synced: number, history: string): string {
+  return `(synced=${synced} history=[${history === 'nothing' ? '' : history}])`
 }
 
 describe('one message', () => {
@@ -150,9 +155,7 @@ describe('one scenario', () => {
         [other, one],
       ]) {
         const { run, chosen } = choice(own, ...reports)
-        const [mine, ...theirs] = [own, ...reports].map(
-          ([synced, history]) => `${synced}: ${history || 'nothing'}`,
-        )
+        const [mine, ...theirs] = [own, ...reports].map(([synced, history]) => reportText(synced, history))
         if (chosen !== right)
           run.fail(
             `n1 had ${mine} and was sent ${theirs.join(' and ')}, but adopted ${chosen} instead of ${right}`,
@@ -391,6 +394,7 @@ describe('synchronization', () => {
           run.fail(
             `n1 acknowledged the history of epoch ${synced}, crashed, and then reported synced ${report.synced}`,
             { ...rules.report, hint: 'Send ack last, after both the history and synced have been synced.' },
+            { from: 'n1', type: 'ack' },
           )
         if (report.synced === synced && textOf(report.history) !== history)
           run.fail(

@@ -2,6 +2,8 @@
 import {
   conforming,
   everyCrash,
+  expecting,
+  explicitSteps,
   explored,
   type HandRun,
   scenariosOn,
@@ -17,6 +19,7 @@ import { rules } from './rules.ts'
 import { RECOVERY_MS, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 const LOCK = 'The lock recipe'
 const TWO = 'Session expiry and fencing'
@@ -30,7 +33,13 @@ function expectServed(
   unwritten: TaskRule = rules.reply,
 ): void {
   for (const value of values) {
-    if (!isServed(run, value)) run.fail(`${when}, the put of "${value}" still has no reply`)
+    if (!isServed(run, value))
+      run.fail(
+        `${when}, the put of "${value}" still has no reply`,
+        undefined,
+        undefined,
+        run.lastDelivery({ type: 'put', value }),
+      )
     if (!run.outputs.some(({ body }) => body.type === 'wrote' && body['value'] === value))
       run.fail(`the put of "${value}" got put_ok, but the store never wrote that value`, unwritten)
   }
@@ -240,6 +249,7 @@ describe('one scenario', () => {
           says: rules.alive.says,
           hint: 'Messages to the store do not keep a session alive. Ping zk while you wait for written.',
         },
+        { from: 'a1', to: 'store' },
       )
     if (wrote(run) !== '') run.fail(`${wrote(run)} was written while a1 held the lock`)
     recovered(run.heal(), ['a1', 'a3'])
@@ -292,7 +302,9 @@ describe('one scenario', () => {
     for (let i = 0; i < 20; i++) put(run, 'a2', `more ${i}`).wait(50)
     recovered(run.heal(), ['a1', 'a2', 'a3'])
     if (count(run, 'zk', 'expired') > 0)
-      run.fail('a session expired although its worker was up and could reach zk', rules.alive)
+      run.fail('a session expired although its worker was up and could reach zk', rules.alive, {
+        type: 'expired',
+      })
     const first = wrote(run).split(' ').slice(0, 3).join(' ')
     if (first !== 'a1 a2 a3') run.fail(`the store first wrote ${first || 'nothing'} instead of a1 a2 a3`)
   })
@@ -313,8 +325,8 @@ describe('one scenario', () => {
     const names = Array.from({ length: 8 }, (_, i) => `a${i + 1}`)
     expectRecovery(run, names, 'the partition healed')
     const woken = count(run, 'zk', 'gone')
-    if (woken > 12) run.fail(`zk sent gone ${woken} times for eight workers`, rules.watch)
-    ordersZnodesAsNumbers()
+    if (woken > 12) run.fail(`zk sent gone ${woken} times for eight workers`, rules.watch, { type: 'watch' })
+    expecting('ten workers want the lock, and the one with znode 10 watches znode 9', ordersZnodesAsNumbers)
   })
 
   test('retries create without leaving a second znode', {
@@ -398,7 +410,10 @@ describe('one scenario', () => {
     withHint('Keep retrying however long zk is silent, and cap any backoff well below 5 seconds.', () =>
       expectRecovery(away.heal(), ['a1'], 'a partition of 30 seconds'),
     )
-    ignoresAnOldExpiry()
+    expecting(
+      'a1 holds the lock in a new session, and ignores a late expired for the old one',
+      ignoresAnOldExpiry,
+    )
   })
 
   test('starts a new session after a restart', {

@@ -3,6 +3,8 @@ import {
   byHand,
   conforming,
   diagnoseWith,
+  expecting,
+  explicitSteps,
   explored,
   type HandRun,
   scenariosOn,
@@ -37,6 +39,7 @@ import {
 } from './stalledPrograms.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 diagnoseWith(diagnose)
 
 /** The messages of a program until it has a time and the answer of a row. */
@@ -78,7 +81,10 @@ describe('one row', () => {
       run.wait(10_000)
       const more = run.sent[before]
       if (more !== undefined)
-        run.fail(`${more.from} had replied long ago, but sent ${more.body.type} to ${more.to}`, rules.quiet)
+        run.fail(`${more.from} had replied long ago, but sent ${more.body.type} to ${more.to}`, rules.quiet, {
+          from: more.from,
+          type: more.body.type,
+        })
     }
     const done = add(byHand(cluster()), 'ann', 'o1').wait(ANSWER_MS)
     withHint(rules.finish.hint, () =>
@@ -109,6 +115,7 @@ function expectFinished(done: HandRun, rows: readonly string[]): void {
       run.fail(
         `ann did not finish her commit in ${row}, one of ${rows.length} rows, so carl can't read it without the primary`,
         rules.finish,
+        { from: 'ann' },
       )
   }
 }
@@ -178,7 +185,10 @@ describe('one scenario', () => {
           patience,
         )
     }
-    readsAnOldVersion()
+    expecting(
+      'dave stalls during a show while both rows get many new versions, and still reads a consistent snapshot',
+      readsAnOldVersion,
+    )
   })
 
   test('resolves the locks of a crashed client', {
@@ -268,7 +278,10 @@ describe('one scenario', () => {
         expectShown(run, 'dave', 'within 5 seconds after the network was repaired')
       }
     }
-    findsAnOldOutcome()
+    expecting(
+      'ann dies, and one of her rows gets many more commits. A later reader sees her item in both rows or in neither',
+      findsAnOldOutcome,
+    )
   })
 
   test('does not commit after another client has rolled it back', {
@@ -300,9 +313,18 @@ describe('one scenario', () => {
           run.fail('ann did not reply within 5 seconds after the partition healed', rules.reply)
         lookAgain(run)
       }
-    survivesLaterRollbacks()
-    sparesAnotherLock()
-    fencesALatePrewrite()
+    expecting(
+      'bob begins to roll ann back, and she returns after further rollbacks in that row. Her item ends up in both rows or in neither, as her reply says',
+      survivesLaterRollbacks,
+    )
+    expecting(
+      "carl rolls ann back while bob is writing to one of her rows, and bob's transaction stays atomic",
+      sparesAnotherLock,
+    )
+    expecting(
+      "one of ann's prewrites arrives after carl has resolved her other lock. Her item ends up in both rows or in neither",
+      fencesALatePrewrite,
+    )
   })
 
   test('retries a request after a message is lost', {
@@ -411,7 +433,10 @@ describe('one scenario', () => {
         `within 5 seconds. He can reach ${row}, and ann finished long ago, so he doesn't need ${other}`,
       )
     }
-    finishesThreeRows()
+    expecting(
+      'after ann has added to three rows, carl can show each of them without reaching the others',
+      finishesThreeRows,
+    )
     // Whichever of ann's writes is lost, she has to repeat it.
     for (const run of everyMoment(add(byHand(cluster()), 'ann', 'o1')))
       expectFinished(run.drop({ from: 'ann', type: 'write' }).wait(2 * ANSWER_MS), ['x', 'y'])

@@ -5,7 +5,9 @@ import {
   type CouncilOptions,
   conforming,
   endOfRound,
+  expecting,
   expectOneDecision,
+  explicitSteps,
   explored,
   generalsNamed,
   type HandRun,
@@ -19,6 +21,7 @@ import { council, gathered, ORDERS, type Order, protocol, say } from './cluster.
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 /** The order that a scripted commander sends to each lieutenant. Those not listed receive nothing. */
 type Words = { readonly [lieutenant: string]: Order }
@@ -123,6 +126,7 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 1,
+      happyPath: true,
       section: 'Four generals and OM(1)',
       expected:
         'c sends l1 an order, and by the end of round 1, l1 has relayed it to l2 and l3 with the path c l1',
@@ -214,6 +218,7 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 1,
+      happyPath: true,
       section: 'Four generals and OM(1)',
       expected:
         'each lieutenant arms a timer called round with the argument 1, and rearms it with the argument 2 when it fires. A valid order from c is relayed',
@@ -272,6 +277,7 @@ describe('one scenario', () => {
     meta: {
       rung: 2,
       points: 1,
+      happyPath: true,
       section: 'Four generals and OM(1)',
       reference: {
         messages: 9,
@@ -511,7 +517,10 @@ describe('one scenario', () => {
     const lie = (path: readonly string[], to: string): Order =>
       to === 'l6' && (path[1] === 'l3' || path[1] === 'l4') ? 'attack' : 'retreat'
     expectOneDecision(throughRounds(run, 2, lie), LOYAL)
-    needsAMajorityOfFive()
+    expecting(
+      'c orders two of five lieutenants to attack and three to retreat, so none of them attacks',
+      needsAMajorityOfFive,
+    )
   })
 
   test('tolerates two traitors among seven generals', {
@@ -565,7 +574,10 @@ describe('one scenario', () => {
       throughRounds(run, 2, () => 'retreat'),
       LOYAL,
     )
-    forgetsAnImpostor()
+    expecting(
+      "l3 sends l1 a message in the name of l2. l1 still relays c's order, counts the real message from l2, and attacks",
+      forgetsAnImpostor,
+    )
   })
 
   test('counts a missing message as retreat in every round', {
@@ -661,7 +673,10 @@ function waitsForLongRounds(): void {
   )
   const early = run.outputs.find(({ body }) => body.type === 'decide')
   if (early !== undefined)
-    run.fail(`${early.node} decided before two rounds of 60 seconds had ended`, rules.timer)
+    run.fail(`${early.node} decided before two rounds of 60 seconds had ended`, rules.timer, {
+      node: early.node,
+      type: 'decide',
+    })
   expect(run.wait(2000)).toAnnounce({ node: 'l1', type: 'decide' })
 }
 

@@ -4,6 +4,7 @@ import {
   conforming,
   endOfRound,
   expectOneDecision,
+  explicitSteps,
   explored,
   generalsNamed,
   type HandRun,
@@ -25,6 +26,7 @@ import {
 import { commanderSpecification, lieutenantSpecification, rules } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 /** Returns the orders that a node has sent, without validating their chains. */
 function ordersOf(run: HandRun, from: string) {
@@ -55,6 +57,7 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 1,
+      happyPath: true,
       section: 'Signature chains',
       expected:
         'c outputs its command and sends the order to l1, l2 and l3, with its own signature as the whole chain',
@@ -81,6 +84,7 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 1,
+      happyPath: true,
       section: 'Signature chains',
       expected:
         "l1 receives an order signed by c, and by the end of round 1 has relayed it to l2 and l3, with its own signature over the order and c's signature",
@@ -153,7 +157,10 @@ describe('one message', () => {
         chain.length,
       )
       if (ordersOf(twin, 'l1').length > 0)
-        twin.fail(`l1 relayed an order whose chain ${signers(chain)} has an invalid signature`)
+        twin.fail(`l1 relayed an order whose chain ${signers(chain)} has an invalid signature`, undefined, {
+          from: 'l1',
+          type: 'order',
+        })
     }
     expectRelay()
   })
@@ -172,11 +179,16 @@ describe('one message', () => {
     for (const chain of [['l2'], ['l2', 'c']]) {
       const run = endOfRound(gathered({ n: 4, m: 2, silent: ['c', 'l2', 'l3'] }), chain.length - 1)
       endOfRound(say(run, 'l1', 'attack', chain), chain.length)
-      if (ordersOf(run, 'l1').length > 0) run.fail(`l1 relayed an order whose chain starts with ${chain[0]}`)
+      if (ordersOf(run, 'l1').length > 0)
+        run.fail(`l1 relayed an order whose chain starts with ${chain[0]}`, undefined, {
+          from: 'l1',
+          type: 'order',
+        })
     }
     const bare = gathered({ n: 4, m: 2, silent: ['c', 'l2', 'l3'] })
     endOfRound(say(bare, 'l1', 'attack', ['l2'], []), 1)
-    if (ordersOf(bare, 'l1').length > 0) bare.fail('l1 relayed an order with an empty chain')
+    if (ordersOf(bare, 'l1').length > 0)
+      bare.fail('l1 relayed an order with an empty chain', undefined, { from: 'l1', type: 'order' })
     expectRelay()
   })
 
@@ -184,6 +196,7 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 1,
+      happyPath: true,
       section: 'Detecting equivocation',
       expected:
         'each lieutenant arms a timer called round with the argument 1, and rearms it with the argument 2 when it fires. A valid order from c is relayed',
@@ -219,6 +232,7 @@ describe('one scenario', () => {
     meta: {
       rung: 2,
       points: 1,
+      happyPath: true,
       section: 'Detecting equivocation',
       reference: {
         messages: 9,
@@ -269,7 +283,11 @@ describe('one scenario', () => {
       const again = run.sent.find(
         ({ from, to }, i) => run.sent.findIndex((m) => m.from === from && m.to === to) < i,
       )
-      if (again !== undefined) run.fail(`${again.from} sent ${again.to} the same order twice`, rules.once)
+      if (again !== undefined)
+        run.fail(`${again.from} sent ${again.to} the same order twice`, rules.once, {
+          from: again.from,
+          to: again.to,
+        })
       const [sent, most] = [run.sent.length, (n - 1) ** 2]
       if (sent > most) run.fail(`${n} generals with m = ${m} sent ${sent} messages, but ${most} are enough`)
     }
@@ -279,9 +297,15 @@ describe('one scenario', () => {
       endOfRound(say(run, 'l2', 'attack', ['c', 'l1']), 2)
       const told = ordersOf(run, 'l2').map(({ to }) => to)
       if (told.includes('l1'))
-        run.fail('l2 relayed the order to l1, which had already signed it', rules.recipients)
+        run.fail('l2 relayed the order to l1, which had already signed it', rules.recipients, {
+          from: 'l2',
+          to: 'l1',
+        })
       if (m === 1 && told.length > 0)
-        run.fail(`l2 relayed an order of the last round to ${told[0]}`, rules.relay)
+        run.fail(`l2 relayed an order of the last round to ${told[0]}`, rules.relay, {
+          from: 'l2',
+          type: 'order',
+        })
     }
     const many = generalsNamed(12).filter((name) => name !== 'l2')
     const second = endOfRound(gathered({ n: 12, m: 2, silent: many }), 1)

@@ -2,6 +2,8 @@
 import {
   type Body,
   conforming,
+  expecting,
+  explicitSteps,
   explored,
   type HandRun,
   scenariosOn,
@@ -35,6 +37,7 @@ import { rules } from './rules.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 const PHASES = 'Pre-prepare, prepare and commit'
 const QUORUM = 'Byzantine quorums'
@@ -59,6 +62,7 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 1,
+      happyPath: true,
       section: PHASES,
       expected:
         'r0 receives A, an empty command, and A again. It sends every backup a signed prePrepare for 1=A and one for the empty command at number 2',
@@ -94,6 +98,7 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 1,
+      happyPath: true,
       section: PHASES,
       expected:
         "r1 proposes nothing itself. It broadcasts a signed prepare for r0's proposal, but none if the sender, the signature or the view is wrong",
@@ -190,6 +195,7 @@ describe('quorums', () => {
     meta: {
       rung: 1,
       points: 2,
+      happyPath: true,
       section: QUORUM,
       expected:
         'r1 sends commit once 3 of 4 replicas have validly signed the proposal (4 of 5, 4 of 6, 5 of 7), counting the primary, itself, and each other replica once',
@@ -215,6 +221,7 @@ describe('quorums', () => {
     meta: {
       rung: 1,
       points: 2,
+      happyPath: true,
       section: THIRD,
       expected:
         'r1 executes a prepared command once 3 of 4 replicas have committed it (4 of 5, 4 of 6, 5 of 7), including itself, and no sooner',
@@ -313,6 +320,7 @@ describe('normal operation', () => {
     meta: {
       rung: 2,
       points: 1,
+      happyPath: true,
       section: PHASES,
       reference: {
         messages: 29,
@@ -420,7 +428,10 @@ describe('view changes', () => {
       ['commit', '3=C'],
     ] as const)
       if (said(run, 'r2', type).includes(text))
-        run.fail(`r2 sent ${type} ${text} in view 0 after asking for view 1`, rules.inactive)
+        run.fail(`r2 sent ${type} ${text} in view 0 after asking for view 1`, rules.inactive, {
+          from: 'r2',
+          type,
+        })
     say(run, 'r2', 'r1', 'prePrepare', '5=E', { view: 1 })
     if (said(run, 'r2', 'prepare').includes('5=E'))
       run.fail('r2 prepared 5=E in view 1 before that view had started', rules.inactive)
@@ -503,7 +514,10 @@ describe('view changes', () => {
     if (own === undefined)
       return run.fail('C had been pending for a second, but r3 did not ask for view 2', rules.timeout)
     expectReport(run, own, own.view, ['1=B of view 1'])
-    keepsAnOldCertificate()
+    expecting(
+      'view 1 ends before r3 has prepared 1=A again, so r3 reports its certificate from view 0',
+      keepsAnOldCertificate,
+    )
   })
 })
 
@@ -886,7 +900,10 @@ describe('faulty primaries', () => {
       ],
     },
   }, () => {
-    timesAViewChangeByItsQuorum()
+    expecting(
+      'r3 keeps asking for view 1, and moves on to view 2 one timeout after a quorum has asked for view 1 or later',
+      timesAViewChangeByItsQuorum,
+    )
     for (const [replicas, silent] of [
       [4, ['r0']],
       [7, ['r0', 'r1']],

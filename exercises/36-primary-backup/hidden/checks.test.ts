@@ -3,6 +3,8 @@ import {
   byHand,
   conforming,
   everyCrash,
+  expecting,
+  explicitSteps,
   explored,
   scenariosOn,
   simulated,
@@ -29,6 +31,7 @@ import {
 import * as views from './viewsSpecification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 type Run = ReturnType<typeof byHand>
 
@@ -61,7 +64,11 @@ function servesAnOvertakenRequest(): void {
   const run = byHand(cluster()).request('s1', put('A'), 'ann').request('s1', put('B'), 'ann')
   const { sent } = run.deliver({ type: 'put', value: 'B' }).wait(250)
   if (!sent.some(({ body }) => body.type === 'replicate' && logText(body['log'] as Entry[]) === '["B" "A"]'))
-    run.fail("ann's second write overtook her first, and s1 did not replicate both", rules.append)
+    run.fail(
+      "ann's second write overtook her first, and s1 did not replicate both",
+      rules.append,
+      run.lastDelivery({ type: 'put' }),
+    )
 }
 
 /** A request waits while s1 can't reach its backup for 10 s. */
@@ -103,10 +110,15 @@ function servesACrowd(): void {
   const replies = run.wait(250).sent.filter(({ body }) => body.type === 'put_ok')
   const unanswered = clients.find((client) => !replies.some(({ to }) => to === client))
   if (unanswered !== undefined)
-    run.fail(`${clients.length} writes were waiting, and that of ${unanswered} got no put_ok`, {
-      ...rules.reply,
-      hint: 'Keep every waiting request, without a limit, and answer all that an ack covers.',
-    })
+    run.fail(
+      `${clients.length} writes were waiting, and that of ${unanswered} got no put_ok`,
+      {
+        ...rules.reply,
+        hint: 'Keep every waiting request, without a limit, and answer all that an ack covers.',
+      },
+      undefined,
+      run.lastDelivery({ from: unanswered }),
+    )
   const parcel = { from: 'c0', to: 's1', body: put('c0'), op: { client: 'c0', n: 1 } }
   const { sent } = run.take({ kind: 'deliver', parcel, injected: true }).wait(250)
   const log = sent.findLast(({ body }) => body.type === 'replicate')!.body['log'] as Entry[]
@@ -159,10 +171,13 @@ describe('one message', () => {
     const run = byHand(cluster()).pause('s2').request('s1', put('A'), 'ann').wait(250)
     expect(run).toSend({ from: 's1', to: 's2', type: 'replicate' })
     if (run.sent.some(({ body }) => body.type === 'put_ok'))
-      run.fail('s1 replied put_ok while s2 was paused', rules.wait)
+      run.fail('s1 replied put_ok while s2 was paused', rules.wait, { type: 'put_ok' })
     expect(run.resume('s2').deliverAll()).toSend({ to: 'ann', type: 'put_ok' })
     makesADuplicateWait()
-    servesAnOvertakenRequest()
+    expecting(
+      "ann's second write overtakes her first, and s1 replicates both in the order of their arrival",
+      servesAnOvertakenRequest,
+    )
   })
 })
 
@@ -214,10 +229,22 @@ describe('one scenario', () => {
       awaitView(one.crash('s1').drop({ from: 's1' }), 's2', 's3', 1000)
       expect(one.request('s2', GET, 'bob').wait(250)).toSend({ to: 'bob', type: 'get_ok' })
     }
-    reportsOnlyAStoredLog()
-    adoptsAShorterLog()
-    promotesOnlyASyncedBackup()
-    keepsAShorterLog()
+    expecting(
+      'the new backup s3 reports view 2 only once the first log of that view is on its disk',
+      reportsOnlyAStoredLog,
+    )
+    expecting(
+      "s1 becomes the backup, and replaces its log with the new primary's, although that is shorter",
+      adoptsAShorterLog,
+    )
+    expecting(
+      'the primary is silent, and views promotes s3 only after it has reported synced 2',
+      promotesOnlyASyncedBackup,
+    )
+    expecting(
+      'a shorter log replaces that of s1, and the discarded entry never returns, wherever s1 crashes',
+      keepsAShorterLog,
+    )
   })
 
   test('fences a primary that has been replaced', {
@@ -250,15 +277,24 @@ describe('one scenario', () => {
         const { sent } = run.request('s1', request, client).wait(250)
         const reply = sent.find(({ to, body }) => to === client && body.type !== 'error')
         if (reply !== undefined)
-          run.fail(`s1 replied ${reply.body.type} to ${client} after s2 had replaced it`)
+          run.fail(`s1 replied ${reply.body.type} to ${client} after s2 had replaced it`, undefined, {
+            to: client,
+            type: reply.body.type,
+          })
       })
     run.heal().wait(150)
     for (const to of ['carl', 'dora'])
       withHint(rules.deposed.hint, () => expect(run).toSend({ to, type: 'error' }))
-    needsAnAckInEachView()
-    staysInItsView()
-    rejectsUnlessPrimary()
-    handlesRetriesInEveryRole()
+    expecting(
+      'in view 3, s1 sends its log again and waits for a new ack, although it has the same backup as in view 1',
+      needsAnAckInEachView,
+    )
+    expecting('s2 has led view 2, and acknowledges no log of view 1, even after a crash', staysInItsView)
+    expecting("a server that isn't the primary replies error to every put and get", rejectsUnlessPrimary)
+    expecting(
+      "a retry whose entry is already in the log gets an error if the server isn't the primary, or is replaced while the retry waits",
+      handlesRetriesInEveryRole,
+    )
   })
 
   test('finds a running spare', {

@@ -1,5 +1,14 @@
 /** The hidden checks of the follower, ordered by level. */
-import { byHand, conforming, explored, scenariosOn, simulated, withHint } from 'splitbrain/checks'
+import {
+  byHand,
+  conforming,
+  expecting,
+  explicitSteps,
+  explored,
+  scenariosOn,
+  simulated,
+  withHint,
+} from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { announce, cluster, expectLog, following, protocol } from './cluster.ts'
@@ -17,6 +26,7 @@ import { rules, specification } from './specification.ts'
 import { followStepByStep } from './stepByStep.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 describe('one message', () => {
   test('fetches from its first leader', {
@@ -35,7 +45,10 @@ describe('one message', () => {
   }, () => {
     const run = announce(byHand(cluster()), 0)
     expect(run).toSend({ from: 'follower', to: 'b1', type: 'fetch', epoch: 0, offset: 0, lastEpoch: -1 })
-    followsOneBrokerTwice()
+    expecting(
+      'b1 is announced for epoch 0 and again for epoch 1, and the follower sends it a fetch each time',
+      followsOneBrokerTwice,
+    )
   })
 })
 
@@ -52,8 +65,14 @@ describe('one scenario', () => {
   }, () => {
     followStepByStep([0])
     expectLog(following(0), 0)
-    raisesTheWatermark()
-    repeatsALostFetch()
+    expecting(
+      "the follower's high watermark follows the leader's up to the end of its own log, even without new records",
+      raisesTheWatermark,
+    )
+    expecting(
+      'every fetch is lost for 20 seconds, and the follower sends another within 100 ms each time',
+      repeatsALostFetch,
+    )
   })
 
   test('keeps its log until a leader reports a divergence', {
@@ -72,8 +91,14 @@ describe('one scenario', () => {
       () => expectLog(run, 0),
     )
     expectLog(announce(run, 1), 0)
-    keepsTheWatermark()
-    adoptsAnEpochAtomically()
+    expecting(
+      'the follower keeps its high watermark when a new leader reports a lower one',
+      keepsTheWatermark,
+    )
+    expecting(
+      'wherever the follower crashes while adopting an epoch, it then fetches from the leader of the epoch that it names',
+      adoptsAnEpochAtomically,
+    )
   })
 
   test('replaces divergent records', {

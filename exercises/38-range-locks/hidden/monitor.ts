@@ -28,13 +28,11 @@ export const rules = {
     says: 'Break every deadlock at once, by sending `aborted` to the client of a transaction in the cycle.',
     hint: 'A request can wait for several transactions, a cycle can have any length, and one request can close several cycles.',
     section: 'Deadlock detection',
-    card: 'if that closes a cycle',
   },
   victim: {
     says: "Never abort a running transaction that isn't in a cycle.",
     hint: 'A transaction is in a cycle only if following the wait-for edges from it leads back to itself. A long chain is no cycle, nor are two paths to the same transaction, and a transaction never waits for its own lock.',
     section: 'Deadlock detection',
-    card: 'if that closes a cycle',
   },
   unblockedVictim: {
     says: "Never abort a running transaction that isn't in a cycle.",

@@ -3,6 +3,8 @@ import {
   byHand,
   conforming,
   everyCrash,
+  expecting,
+  explicitSteps,
   explored,
   type HandRun,
   scenariosOn,
@@ -25,6 +27,7 @@ import type { Data } from './shardModel.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
+explicitSteps()
 
 test('serves only its own shards', {
   meta: {
@@ -219,8 +222,14 @@ test('ignores the messages of an earlier move', {
     ...rules.late,
     hint: "A late installed arrived after the shard had come back. Act on it only if its epoch is the shard's current one.",
   })
-  takesAShardBack()
-  remembersEpochs()
+  expecting(
+    'a shard returns to s2 in a later epoch, and s2 serves the state that came with it',
+    takesAShardBack,
+  )
+  expecting(
+    "a server restarts at any stage of a move, and still knows the shard's epoch and whether it owns the shard",
+    remembersEpochs,
+  )
 })
 
 test('follows every rule of the task', {

@@ -17,7 +17,8 @@ export function sentenceOf(words: string | null, { trace }: CheckResult): string
   const first = /^(?:a|[a-z]{2,})(?= )/.exec(words)?.[0]
   const isName = first === undefined || lanesOf(trace?.picture ?? null).includes(first)
   const text = isName ? words : `${words[0]!.toUpperCase()}${words.slice(1)}`
-  return say(/[.?!]"?$/.test(text) ? text : `${text}.`)
+  // A quoted rule may contain the task's bold type.
+  return say(/[.?!]"?$/.test(text) ? text : `${text}.`).replace(/\*\*(\p{L}[^*]*)\*\*/gu, '$1')
 }
 
 /** Returns the sentences that open a failure: what happened, and the earlier cause if it is known. */

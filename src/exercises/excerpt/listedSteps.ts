@@ -17,16 +17,13 @@ export interface ListedStep {
   readonly did: string
 }
 
-/** Returns at most `max` steps: the code behind the marked one, and then the others, latest first. */
-export function listedSteps(check: CheckResult, max?: number): ListedStep[] {
+/** Returns no steps for a failure without a scene. */
+export function listedSteps(check: CheckResult): ListedStep[] {
   const { scene, trace } = check
   if (scene === undefined || trace?.listed === undefined) return []
   const { wrongStep = 0, listed } = trace
   const marked = scene.steps[wrongStep - scene.first]?.handler?.step
-  const steps = listed.steps
-    .slice(0, max)
-    .sort((a, b) => Number(b === marked) - Number(a === marked) || b - a)
-  return steps.flatMap((step) => {
+  return listed.steps.flatMap((step) => {
     const [handler, described] = [handlerAt(check, step), scene.steps[step - scene.first]]
     if (handler === null || described === undefined) return []
     const { name } = handler.code.functions[0]!

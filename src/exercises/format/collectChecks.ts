@@ -142,7 +142,15 @@ function readMeta(name: string, meta: Record<string, unknown>): CheckInfo {
   if (section !== null && typeof section !== 'string') return reject('section: a heading of its lesson')
   if (reference !== null && !isCost(reference))
     return reject('reference: { messages, syncs, how }, what the solution spends and on what')
-  return { name, rung, points, hints, section, reference }
+  return {
+    name,
+    rung,
+    points,
+    hints,
+    section,
+    reference,
+    ...(meta['happyPath'] === true && { isHappyPath: true }),
+  }
 }
 
 function isCost(value: unknown): value is ReferenceCost {

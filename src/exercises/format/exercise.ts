@@ -62,6 +62,8 @@ export interface CheckInfo {
   readonly section: string | null
   /** The solution's cost in this check, shown next to the answer's cost. Null if cost is irrelevant. */
   readonly reference: ReferenceCost | null
+  /** Set if a failure of this check is shown before the others. */
+  readonly isHappyPath?: true
   /** Set for a check in `hidden/private.test.ts`. */
   readonly isPrivate?: true
 }

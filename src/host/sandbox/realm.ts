@@ -76,6 +76,8 @@ export class Realm {
   private readonly scope: Readonly<Record<string, unknown>>
   private readonly engines: Engine[] = []
   private isUnrecorded = false
+  /** Whether `record` is running. */
+  isRecording = false
   private label = 0
 
   /** Creates a realm, first locking down the whole process if necessary. */
@@ -156,9 +158,11 @@ export class Realm {
       if (!callerOf.has(probe)) callerOf.set(probe, latestAtDepth[depth - 1] ?? -1)
     }
     for (const engine of this.engines) engine.watch(watcher)
+    this.isRecording = true
     try {
       run()
     } finally {
+      this.isRecording = false
       for (const engine of this.engines) engine.watch(null)
     }
     return { probes: [...callerOf.keys()], callers: [...callerOf.values()] }

@@ -7,6 +7,7 @@ import { attempt } from '../../core/base/errors.ts'
 import { ownValue } from '../../core/base/ownValue.ts'
 import { objectOf } from '../../core/base/schema.ts'
 import type { CheckReport, Exercise } from '../../exercises/format/exercise.ts'
+import { shownFailure } from '../../exercises/format/shownFailure.ts'
 import { type IncidentWork, mergeWork } from '../../lessons/incident/incidentWork.ts'
 
 export interface LessonProgress extends CellProgress {
@@ -284,7 +285,7 @@ export function resultOf(
   edition: string,
 ): Partial<ExerciseProgress> {
   const passed = verdict === 'passed'
-  const failed = checks.find((check) => check.verdict !== 'passed' && check.verdict !== 'skipped')
+  const failed = shownFailure(checks)
   return {
     held: checks.filter((check) => check.verdict === 'passed').length,
     checks: checks.length,

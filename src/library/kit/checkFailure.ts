@@ -32,6 +32,8 @@ export interface CheckFailure {
   readonly verdict: 'failed' | 'gaveUp'
   /** A one-sentence description of the actual behavior. */
   readonly happened: string
+  /** Overrides the `expected` in the check's `meta`. */
+  readonly expected?: string
   /** An explanation that overrides the `why` in the check's `meta`. */
   readonly why?: string
   /** A hint that comes before those in the check's `meta`. */
@@ -43,10 +45,14 @@ export interface CheckFailure {
   /** The trace that led to the failure. */
   readonly story?: { readonly model: Model; readonly trace: readonly Choice[] }
   /**
-   * The step that went wrong, counted from 1. By default it is inferred, because a script can notice a
-   * mistake many steps later. See `wrongStep`.
+   * The step that went wrong, counted from 1. A script can notice a mistake many steps later. For the
+   * default, see `wrongStep`.
    */
   readonly step?: number
+  /** The type of the message or output of `step` that was wrong. */
+  readonly wrongType?: string | undefined
+  /** Whether `step` only shows the mistake, so that an unsynced send before it takes precedence. */
+  readonly isSymptom?: boolean
   /** A sentence that says what is wrong with `step`, if the failure shows only later. */
   readonly cause?: string
   /** The step that a replay points to. It replaces `step`, unless the exercise's own diagnosis names one. */

@@ -10,7 +10,7 @@ import type { CheckFailure, Fault } from './checkFailure.ts'
 import { findLateDeliveries, type LateDelivery } from './lateDeliveries.ts'
 import { findUnsyncedSend } from './lostWrites.ts'
 import type { ReplayedTrace } from './trace.ts'
-import { type Effect, type WrongStep, wrongStep } from './wrongStep.ts'
+import type { Effect, WrongStep } from './wrongStep.ts'
 
 export interface FailedTrace {
   /** The violated property, or null if a script failed the check. */
@@ -42,23 +42,23 @@ const SUSPECTED = 'the marked step is the likely cause'
 
 /**
  * A message that was sent ahead of a lost write comes first, because the code that runs after the crash is
- * then not to blame. Next comes the exercise's own diagnosis, unless the failure already has a hint. Returns
- * null for a trace without steps.
+ * then not to blame. Next comes the exercise's own diagnosis, unless the failure already has a hint.
  */
 export function findCause(
   failure: CheckFailure,
   model: Model,
   replayed: ReplayedTrace,
+  marked: WrongStep,
   diagnose: Diagnose | null,
-): (WrongStep & { readonly hint?: string; readonly cause?: string | undefined }) | null {
-  const marked = wrongStep(failure, model, replayed)
-  if (marked === null || failure.endless) return marked
+): WrongStep & { readonly hint?: string; readonly cause?: string | undefined } {
+  if (failure.endless) return marked
   const { blame } = failure
   const symptom = blame
     ? { step: blame.step, effect: null, cause: blame.cause }
     : { ...marked, cause: undefined }
   const { moments: steps, worlds: states, ownNodes } = replayed
-  const isOpen = (failure.step === undefined || failure.cause !== undefined) && failure.threw === undefined
+  const isFixed = failure.step !== undefined && failure.cause === undefined && !failure.isSymptom
+  const isOpen = !isFixed && failure.threw === undefined
   const unsynced = isOpen ? findUnsyncedSend(model, states, steps, failure.property === undefined) : null
   if (unsynced !== null && ownNodes.includes(unsynced.message.from)) {
     const { wroteAt: step, message } = unsynced

@@ -40,3 +40,8 @@ export function scenariosOn(protocols: () => readonly Protocol[]): void {
 export function diagnoseWith(diagnose: Diagnose): void {
   currentRun().diagnose = diagnose
 }
+
+/** Declares that these checks pass their step to `run.fail` where it matters, so that none is inferred from a sentence. */
+export function explicitSteps(): void {
+  currentRun().hasExplicitSteps = true
+}

@@ -48,10 +48,16 @@ export const matchers = {
 
   /** Passes if a matching message has been sent at any point in the run. */
   toSend(run: ScriptedRun, pattern: Pattern): MatcherResult {
-    return resultOf(run, ({ sent }) => sent.some((message) => matches(pattern, message)), pattern.from, {
-      missing: `no ${patternText(pattern)} was sent; ${run.sentWords()}`,
-      unwanted: `${patternText(pattern)} was sent`,
-    })
+    return resultOf(
+      run,
+      ({ sent }) => sent.some((message) => matches(pattern, message)),
+      pattern.from,
+      pattern.type,
+      {
+        missing: `no ${patternText(pattern)} was sent; ${run.sentWords()}`,
+        unwanted: `${patternText(pattern)} was sent`,
+      },
+    )
   },
 
   /** Passes if a matching output has been emitted at any point in the run. */
@@ -60,7 +66,7 @@ export const matchers = {
     const output = patternText(pattern)
     const missing =
       node === undefined ? `no node emitted the output ${output}` : `${node} did not output ${output}`
-    return resultOf(run, ({ outputs }) => outputs.some((one) => matches(pattern, one)), node, {
+    return resultOf(run, ({ outputs }) => outputs.some((one) => matches(pattern, one)), node, pattern.type, {
       missing: `${missing}; ${run.outputWords(node)}`,
       unwanted: `${node ?? 'a node'} emitted the output ${output}`,
     })
@@ -103,6 +109,7 @@ function resultOf(
   run: ScriptedRun,
   isMatch: (step: StepRecord) => boolean,
   node: string | undefined,
+  type: string | undefined,
   words: { readonly missing: string; readonly unwanted: string },
 ): MatcherResult {
   const trace = { model: run.model, trace: run.trace }
@@ -117,7 +124,13 @@ function resultOf(
         ? found + 1 - boots
         : lastChance(run.moments.slice(boots), node === undefined ? run.model.cluster.names : [node])
       const happened = pass ? words.unwanted : words.missing
-      return messageOf({ verdict: 'failed', happened, story: trace, ...(step > 0 && { step }) })
+      return messageOf({
+        verdict: 'failed',
+        happened,
+        story: trace,
+        ...(step > 0 && { step }),
+        ...(pass && { wrongType: type }),
+      })
     },
   }
 }
@@ -169,6 +182,8 @@ declare module 'vitest' {
     /** The check's level: 1 for a single message, 2 for a scenario, 3 for chaos, 4 for exhaustive search. */
     rung?: 1 | 2 | 3 | 4
     points?: number
+    /** Whether a failure of this check is shown before those of the checks without this flag. */
+    happyPath?: boolean
     /** A one-sentence description of what a correct answer does. */
     expected?: string
     /** A one-sentence explanation of why any other behavior is wrong. */

@@ -9,7 +9,7 @@ import type { StepRecord } from '../../core/world/draft.ts'
 import type { Model } from '../../core/world/model.ts'
 import { oneWayLinks } from '../../core/world/oneWay.ts'
 import type { Envelope, World } from '../../core/world/world.ts'
-import { brokenRule, handlerFailure, type TaskRule } from './checkFailure.ts'
+import { brokenRule, type CheckFailure, handlerFailure, type TaskRule } from './checkFailure.ts'
 import { currentRun } from './checkRun.ts'
 import { failForBusyTimer, failForMessageLoop, followAll, hasInjectedMessages } from './endlessMessages.ts'
 
@@ -222,18 +222,27 @@ export class ScriptedRun {
   /**
    * Fails the check, with the steps so far as its trace. `happened` describes the failure in one sentence.
    * `why` is the reason that it is wrong, or the broken rule of the task, whose hint is then shown first.
-   * `step` is the step that went wrong, counted from 1. By default, it is inferred from `happened`.
-   * `namedStep` is another step that explains the failure, and is therefore never folded.
+   * `step` is the step that went wrong, counted from 1, or a pattern for the last step that sent or output a
+   * match. Pass it if the script has run on since then.
+   * `namedStep` is another step that explains the failure, and is therefore listed too.
    */
-  fail(happened: string, why?: string | TaskRule, step?: number, namedStep?: number): never {
+  fail(happened: string, why?: string | TaskRule, step?: number | Pattern, namedStep?: number): never {
     return currentRun().fail({
       verdict: 'failed',
       happened,
       story: { model: this.model, trace: this.trace },
       ...(why !== undefined && brokenRule(why)),
-      ...(step !== undefined && { step }),
+      ...(typeof step === 'object' ? producerOf(this, step) : step !== undefined && { step }),
       ...(namedStep !== undefined && { namedStep }),
     })
+  }
+
+  /** Returns the last step that delivered a matching message, to pass to `fail`. */
+  lastDelivery(pattern: Pattern): number | undefined {
+    const index = this.trace.findLastIndex(
+      (choice) => choice.kind === 'deliver' && matches(pattern, choice.parcel),
+    )
+    return index < 0 ? undefined : index + 1
   }
 
   /**
@@ -337,6 +346,15 @@ export function byHand(model: Model, token?: string, Run = ScriptedRun): Scripte
   const run = new Run({ ...model, options: { ...model.options, ...options } })
   for (const choice of trace) if (!run.tryTo(choice)) break
   return run
+}
+
+function producerOf({ moments, trace }: ScriptedRun, pattern: Pattern): Partial<CheckFailure> {
+  const matchIn = ({ sent, outputs }: StepRecord) =>
+    [...sent, ...outputs].findLast((one) => matches(pattern, one))
+  // The records begin with each node's first boot, which is not a step of the trace.
+  const steps = moments.slice(moments.length - trace.length)
+  const index = steps.findLastIndex(matchIn)
+  return index < 0 ? {} : { step: index + 1, wrongType: matchIn(steps[index]!)!.body.type, isSymptom: true }
 }
 
 export function matches(

@@ -95,11 +95,13 @@ export function survivedRun(
       close(({ node }) => node === `shard ${body['shard']}`)
       open('owned', `shard ${body['shard']}`, `group ${body['to']}`)
     }
-    const others = moment.outputs.filter(({ body }) => body.type !== ELECTED)
-    if (others.length > 0) {
-      outputs.push(
-        ...shownOutputs(model, { ...moment, outputs: others, sent: [] }).map((one) => ({ ...one, at })),
-      )
+    for (const output of moment.outputs.filter(({ body }) => body.type !== ELECTED)) {
+      const { tx } = output.body
+      for (const { node, text } of shownOutputs(model, { ...moment, outputs: [output], sent: [] })) {
+        // Without their names, the decisions of two transactions would look like a contradiction.
+        const isUnnamed = typeof tx === 'string' && !text.includes(tx)
+        outputs.push({ node, at, text: isUnnamed ? `${text} ${tx}` : text })
+      }
       latest = at
     }
     for (const crashed of moment.crashed) {

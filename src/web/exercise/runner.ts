@@ -3,6 +3,7 @@
 import { partialPassNotes } from '../../exercises/check/passWords.ts'
 import type { CheckResult } from '../../exercises/format/exercise.ts'
 import { milestoneText } from '../../exercises/format/milestones.ts'
+import { settledFailure, shownFailure } from '../../exercises/format/shownFailure.ts'
 import { hintsSoFar, NOT_TRIED, resultOf, withExercise, withHints } from '../../learner/workspace/progress.ts'
 import type { WebExercise } from '../../teaching/export/index.ts'
 import { button, el, fill } from '../page/element.ts'
@@ -87,15 +88,16 @@ export class Runner {
         if (this.checking !== own) return
         done.push(check)
         this.status.textContent = WORDS.running(done.length, exercise.checks.length)
-        if (shown === null && isFailure(check)) showFailure(check)
+        const failed = settledFailure(done, exercise.checks)
+        if (shown === null && failed !== null) showFailure(failed)
         fill(all, checksView(done, showFailure))
       },
     })
     if (this.checking !== own) return
     stop.remove()
-    const first = report.checks.find(isFailure)
+    const first = shownFailure(report.checks)
     // The report rewords a failure that ended the worker.
-    if (first !== undefined && !done.includes(first)) showFailure(first)
+    if (first !== null && (shown === null || !done.includes(first))) showFailure(first)
     const notes = [...partialPassNotes(report), ...(this.page.work ? [WORDS.notAGrade] : [])]
     if (report.problem !== null) fill(detail, problemView(report.problem, editor))
     else fill(all, checksView(report.checks, showFailure), ...notes.map((note) => el('p', 'facts', note)))
@@ -138,8 +140,4 @@ export class Runner {
       next && el('a', { className: 'button', href: next.href }, WORDS.nextStage(next.title)),
     )
   }
-}
-
-function isFailure({ verdict }: CheckResult): boolean {
-  return verdict !== 'passed' && verdict !== 'skipped'
 }

@@ -146,7 +146,7 @@ describe('a pass', () => {
     expect(screen.text).toMatch(/Tested +all 41,302 states up to depth 14/)
     expect(screen.text).toMatch(/Untested +two coordinators at once/)
     expect(screen.text).toMatch(/Atomic commit {2}○ {2}0 of 1 lesson, 1 of 1 exercise/)
-    expect(screen.text).not.toContain('correct')
+    expect(screen.text).not.toMatch(/correct|Every check/)
     expect(screen.text).toMatch(/▸ Next: 09 Two-phase commit.*p Watch your answer live/s)
     await screen.type('p')
     expect(watched).toHaveLength(1)

@@ -96,13 +96,15 @@ describe('an answer of several files', () => {
     const { screen } = await screenOf(failed)
     const listed = [...screen.text.matchAll(/^ [▸ ] step (\d+) +n\d +(\w+)/gm)]
     expect(listed.map(([, , name]) => name)).toEqual(['get', 'beat', 'beat'])
-    expect(screen.text).toMatch(/Your code in this run: 3 of its \d different steps/)
+    expect(screen.text).toMatch(/no other lines ran\. +v: next of 4/)
     for (const [, step, name] of listed.slice(1)) {
       await screen.type('v')
       expect(screen.text).toContain(`▸ step ${step} `)
       expect(screen.text).toContain(`Your code at step ${step} · ${name}`)
       expect(screen.text).toMatch(new RegExp(`│ ▶ +${step} `))
     }
+    await screen.type('v')
+    expect(screen.text).toMatch(/▸ step \d+ +n1 +put +changes log/)
     await screen.type('v')
     expect(screen.text).toContain('is marked')
   })
