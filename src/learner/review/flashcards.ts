@@ -47,7 +47,7 @@ export const FLASHCARD_TITLES: { readonly [kind in Flashcard['kind']]: string } 
 }
 
 export function predictionTitle({ isProblem }: PredictCell): string {
-  return isProblem ? t('Problem') : t(FLASHCARD_TITLES.predict)
+  return isProblem ? t('Can you work it out?') : t(FLASHCARD_TITLES.predict)
 }
 
 /** Returns the flashcards of the lessons, in course order. */

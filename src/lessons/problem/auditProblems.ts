@@ -5,7 +5,13 @@ import { CellProblem } from '../format/cellProblem.ts'
 import type { Lesson } from '../format/lesson.ts'
 import type { Family, Version } from '../format/problem/family.ts'
 import { familiesOf } from '../format/problem/versionCells.ts'
-import { fingerprintsOf, parseVersions, type RecordedFamily, versionsFile, versionsText } from '../format/problem/versionsFile.ts'
+import {
+  fingerprintsOf,
+  parseVersions,
+  type RecordedFamily,
+  versionsFile,
+  versionsText,
+} from '../format/problem/versionsFile.ts'
 import { IssueReporter, type LessonIssue } from '../format/rules/lessonIssue.ts'
 import { chooseVersions, solveSeeds, versionOf } from './chooseVersions.ts'
 
@@ -16,7 +22,12 @@ interface ProblemAudit {
 }
 
 /** `text` is the lesson's file of versions, if it has one. `updates` says that the caller will write the result. */
-export function auditProblems(lesson: Lesson, text: string | null, input: SessionInput, updates: boolean): ProblemAudit {
+export function auditProblems(
+  lesson: Lesson,
+  text: string | null,
+  input: SessionInput,
+  updates: boolean,
+): ProblemAudit {
   const report = new IssueReporter(lesson.file)
   const families = familiesOf(lesson)
   if (families.length === 0) return { issues: [], text }
@@ -24,7 +35,10 @@ export function auditProblems(lesson: Lesson, text: string | null, input: Sessio
   const update = `run "audit ${lesson.id} --update"`
   if (recorded === null) {
     const message = `${versionsFile(lesson.file)} is damaged`
-    return { issues: [report.issue(families[0]!.line, 'problem', message, `restore it, or delete it and ${update}`)], text }
+    return {
+      issues: [report.issue(families[0]!.line, 'problem', message, `restore it, or delete it and ${update}`)],
+      text,
+    }
   }
   const issues: LessonIssue[] = []
   const current = families.flatMap((family) => {
@@ -32,7 +46,9 @@ export function auditProblems(lesson: Lesson, text: string | null, input: Sessio
     if (lacksProtocol(lesson, family)) return old ?? []
     const now = catchError(CellProblem, () => recordFamily(family, old, input))
     if (now instanceof CellProblem) {
-      issues.push(report.issue(family.line + now.row, 'problem', now.message, 'see "Problems" in lessons/SYNTAX.md'))
+      issues.push(
+        report.issue(family.line + now.row, 'problem', now.message, 'see "Problems" in lessons/SYNTAX.md'),
+      )
       return old ?? []
     }
     const change = updates ? null : changeIn(old, now)
@@ -58,18 +74,25 @@ function recordFamily(family: Family, old: RecordedFamily | undefined, input: Se
   if (old?.script === identity.script && isBalanced(old.versions)) {
     const replayed = solveSeeds(family, kept, input)
     const isDistinct = new Set(replayed.map(({ solver }) => solver.text)).size === kept.length
-    if (isDistinct && keysText(replayed) === keysText(old.versions)) return { ...identity, versions: replayed.map(versionOf) }
+    if (isDistinct && keysText(replayed) === keysText(old.versions))
+      return { ...identity, versions: replayed.map(versionOf) }
   }
   return { ...identity, versions: chooseVersions(family, kept, input) }
 }
 
-function changeIn(old: RecordedFamily | undefined, now: RecordedFamily): { says: string; isAdvice: boolean } | null {
-  if (old?.script !== now.script) return { says: 'has no versions for its script yet', isAdvice: false }
+function changeIn(
+  old: RecordedFamily | undefined,
+  now: RecordedFamily,
+): { says: string; isAdvice: boolean } | null {
+  // `lessonIssues` reports this, so that exports and handouts warn of it too.
+  if (old?.script !== now.script) return null
   if (!isBalanced(old.versions)) return { says: 'has unbalanced keys', isAdvice: false }
   if (keysText(old.versions) !== keysText(now.versions))
     return { says: 'has recorded keys that its protocol no longer gives', isAdvice: false }
   // A later release may draw the same state differently, which must not fail a course.
-  return versionsText([old]) === versionsText([now]) ? null : { says: 'has outdated pictures or feedback', isAdvice: true }
+  return versionsText([old]) === versionsText([now])
+    ? null
+    : { says: 'has outdated pictures or feedback', isAdvice: true }
 }
 
 function isBalanced(versions: readonly Version[]): boolean {

@@ -1,10 +1,14 @@
 /** Finds the versions of a problem: equally many for each key, and preferably those that a misconception gets wrong. */
+import { ignoreError } from '../../core/base/errors.ts'
 import { randomStream } from '../../core/base/random.ts'
+import { viewText } from '../../core/draw/text.ts'
+import { ScenarioProblem } from '../../core/scenario/problem.ts'
 import type { SessionInput } from '../../core/scenario/session.ts'
 import { CellProblem } from '../format/cellProblem.ts'
 import { shuffled } from '../format/optionOrder.ts'
 import { type Family, KEYS, type Key, type Version } from '../format/problem/family.ts'
 import { drawState } from './drawState.ts'
+import { eventText } from './reachGoal.ts'
 import { ScriptRunner } from './scriptRunner.ts'
 import { Solver } from './solver.ts'
 
@@ -46,6 +50,11 @@ export function chooseVersions(family: Family, kept: readonly number[], input: S
   const runner = new ScriptRunner()
   const solved = solveSeeds(family, [...seeds], input, runner)
   runner.requireAllApplied()
+  if (runner.events.size > 0 && solved.every(({ key }) => key === 'neither'))
+    throw new CellProblem(
+      `the goal is never reached; the events that do occur include ${[...runner.events.values()].map(eventText).join(', ')}`,
+      family.goal.row,
+    )
   const rank = ({ seed, key, mistaken }: Solved): number => {
     if (preferred.includes(seed)) return preferred.indexOf(seed)
     return preferred.length + (mistaken.some((one) => one !== key) ? 0 : 1)
@@ -72,10 +81,24 @@ function distinctPictures({ setup }: Family, solved: readonly Solved[]): Solved[
     const other = twins.find(({ key }) => key !== first!.key)
     if (other === undefined) return first!
     throw new CellProblem(
-      `the picture is ambiguous: seeds ${first!.seed} and ${other.seed} look the same, but have different answers; show what tells them apart, for example with "show state" or "show disk"`,
+      `the picture is ambiguous: seeds ${first!.seed} and ${other.seed} look the same, but have different answers${hiddenDifference(first!, other)}`,
       setup.at(-1)!.row,
     )
   })
+}
+
+/** Returns a clause for each view that tells two states apart, with a row that only one of them has. */
+function hiddenDifference(...pair: readonly [Solved, Solved]): string {
+  if (pair[0].solver.state.session.run === null) return ''
+  const clauses = ['show network', 'show disk', 'show state at now'].flatMap((command) => {
+    const [ours, theirs] = pair.map(({ solver }) => {
+      const view = ignoreError(ScenarioProblem, () => solver.state.session.execute(command).view)
+      return new Set(view ? viewText(view).replace(/ +/g, ' ').split('\n') : [])
+    })
+    const [row] = ours!.symmetricDifference(theirs!)
+    return row === undefined ? [] : `; in "${command}", only one has "${row.trim()}"`
+  })
+  return clauses.join('')
 }
 
 /** Takes the first few states of each key whose answer stays the same with more timeouts. */
@@ -96,7 +119,7 @@ function balanced(family: Family, solved: readonly Solved[]): Solved[] {
     return `"${family.options[i]}" ${drawn}${lost}`
   }
   throw new CellProblem(
-    `the keys are unbalanced: the different pictures of ${family.draws} draws have ${KEYS.map(tally).join(', ')}; a problem needs ${MIN_VERSIONS} versions, spread evenly over at least two answers, so check the event, vary the setup, or raise draws=`,
+    `the keys are unbalanced: the different pictures of ${family.draws} draws have ${KEYS.map(tally).join(', ')}; a problem needs ${MIN_VERSIONS} versions, spread evenly over at least two answers, so vary the setup or raise draws=`,
     family.goal.row,
   )
 }

@@ -3,7 +3,6 @@ import { ignoreError } from '../../core/base/errors.ts'
 import { type RandomStream, randomStream } from '../../core/base/random.ts'
 import type { View } from '../../core/base/view.ts'
 import { historyView } from '../../core/draw/history.ts'
-import { labelOf } from '../../core/draw/labels.ts'
 import { wireView } from '../../core/draw/state.ts'
 import { historyOf } from '../../core/scenario/commands/judgeHistory.ts'
 import { ScenarioProblem } from '../../core/scenario/problem.ts'
@@ -14,6 +13,7 @@ import { CellProblem } from '../format/cellProblem.ts'
 import type { Family, ScriptRow } from '../format/problem/family.ts'
 import { braceFiller } from '../incident/night.ts'
 import { atRow, commandsIn, type ScriptRunner } from './scriptRunner.ts'
+import { messageText } from './witnessView.ts'
 
 export interface DrawnState {
   readonly seed: number
@@ -95,7 +95,7 @@ function viewOf(session: Session, command: string): View {
   if (command === 'show operations') return historyView(historyOf(session))
   if (command !== 'show messages') return session.execute(command).view!
   const { world, current } = session
-  return wireView({ ...world, wire: messagesToNodes(world) }, (body) => labelOf(current.model, body))
+  return wireView({ ...world, wire: messagesToNodes(world) }, (body) => messageText(current.model, body))
 }
 
 function messagesToNodes({ wire, nodes }: World): World['wire'] {

@@ -34,8 +34,15 @@ const MAX_STATES = 200_000
 /**
  * Returns null if the goal is out of reach. Only the steps after `from` count. With `isGenerous`, the search gets more
  * timeouts than the author asked for. Throws `ScenarioProblem` if it gives up, because a "no" would be a guess.
+ * `seen` collects the events by their type.
  */
-export function reachGoal(session: Session, goal: string, from: number, isGenerous: boolean): Witness | null {
+export function reachGoal(
+  session: Session,
+  goal: string,
+  from: number,
+  isGenerous: boolean,
+  seen: Map<string, GoalEvent>,
+): Witness | null {
   const [, verb, wanted = '', unwanted, budgets] = GOAL.exec(goal) ?? []
   if (![wanted, unwanted ?? wanted].every(isEventPattern) || (verb === 'does' && budgets !== undefined))
     throw new ScenarioProblem(
@@ -45,6 +52,7 @@ export function reachGoal(session: Session, goal: string, from: number, isGenero
   const isWanted = eventMatcher(wanted)
   const isUnwanted = unwanted === undefined ? null : eventMatcher(unwanted)
   const judge: Judge = ({ node, body }) => {
+    seen.set(body.type, { node, body })
     if (isWanted(node, body)) return 'reached'
     return isUnwanted?.(node, body) ? 'missed' : 'open'
   }
@@ -52,6 +60,12 @@ export function reachGoal(session: Session, goal: string, from: number, isGenero
     search(session, judge, budgets ?? '', isGenerous)
   const found = decisiveEvent(session, from, judge)
   return found !== null && judge(found.event) === 'reached' ? found : null
+}
+
+/** Writes an event as a goal would name it. */
+export function eventText({ node, body: { type, ...fields } }: GoalEvent): string {
+  const settings = Object.entries(fields).filter(([, value]) => typeof value !== 'object')
+  return [`${type}@${node}`, ...settings.map(([name, value]) => `${name}=${value}`)].join(':')
 }
 
 function decisiveEvent({ current }: Session, from: number, judge: Judge): Witness | null {

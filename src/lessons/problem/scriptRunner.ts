@@ -1,12 +1,16 @@
 /** Runs the commands of a problem's script, and remembers those that have never applied. */
+
 import { catchError } from '../../core/base/errors.ts'
 import { ScenarioProblem } from '../../core/scenario/problem.ts'
 import type { Session } from '../../core/scenario/session.ts'
 import { CellProblem } from '../format/cellProblem.ts'
 import type { ScriptRow } from '../format/problem/family.ts'
 import { tryCommand } from '../incident/night.ts'
+import type { GoalEvent } from './reachGoal.ts'
 
 export class ScriptRunner {
+  /** An example of each type of event that a goal has been compared with. */
+  readonly events = new Map<string, GoalEvent>()
   /** The first refusal of each written command, or null once it has applied. */
   private readonly refusals = new Map<string, CellProblem | null>()
 

@@ -85,7 +85,9 @@ export class Solver {
     for (const future of everyFilling(script)) {
       session.run = { ...drawn, model }
       for (const [i, row] of written.entries()) this.runner.attempt(session, row, future[i]!)
-      const witness = atRow(goal, () => reachGoal(session, future.at(-1)!, drawn.moments.length, isGenerous))
+      const witness = atRow(goal, () =>
+        reachGoal(session, future.at(-1)!, drawn.moments.length, isGenerous, this.runner.events),
+      )
       if (witness !== null) yield witness
     }
   }

@@ -1,8 +1,11 @@
 /** Tells in a few lines how the event that a problem asks about comes to happen. */
+
 import { type Line, plain, toned, type View } from '../../core/base/view.ts'
 import { data, joined, sentence, type Worded } from '../../core/base/worded.ts'
 import { labelOf, messageLabel, outputLabel } from '../../core/draw/labels.ts'
+import type { Body } from '../../core/node/node.ts'
 import { actorOf } from '../../core/world/actors.ts'
+import { bodyText } from '../../core/world/choice.ts'
 import { bodyData } from '../../core/world/choiceFact.ts'
 import type { StepRecord } from '../../core/world/draft.ts'
 import type { Model } from '../../core/world/model.ts'
@@ -13,10 +16,20 @@ export function witnessView(candidate: string, { model, steps, event }: Witness)
   const label = outputLabel(model, event.body)
   // A reply is the last delivery, whereas an output needs a line of its own.
   const isOutput = model.nodes[event.node] !== undefined
-  const ending = isOutput ? [joined([event.node, label.text === '' ? bodyData(event.body) : label], ': ')] : []
+  const ending = isOutput
+    ? [joined([event.node, label.text === '' ? bodyData(event.body) : label], ': ')]
+    : []
   const told = [...rounds(model, causesOfLast(steps)).map((round) => roundText(model, round)), ...ending]
   const items = told.map((text, i): Line => plain(joined([`  ${i + 1}.`, text], ' ')))
-  return { kind: 'lines', lines: [toned('strong', sentence`A run that gives a yes for ${candidate}:`), ...items] }
+  return {
+    kind: 'lines',
+    lines: [toned('strong', sentence`Yes for ${candidate}, as this run shows:`), ...items],
+  }
+}
+
+/** Unlike a diagram, a problem needs the fields of a message that its protocol doesn't label. */
+export function messageText(model: Model, body: Body): string {
+  return model.protocol.label === undefined ? bodyText(body) : labelOf(model, body) || body.type
 }
 
 /** Keeps the last step, the steps that happened before it in Lamport's sense, and every crash. */
@@ -49,12 +62,14 @@ function rounds(model: Model, steps: readonly StepRecord[]): StepRecord[][] {
 function isAlike(model: Model, { envelope: a, crashed }: StepRecord, other: StepRecord): boolean {
   const b = other.envelope
   if (a === null || b === null || crashed.length + other.crashed.length > 0) return false
-  return (a.from === b.from || a.to === b.to) && labelOf(model, a.body) === labelOf(model, b.body)
+  return (a.from === b.from || a.to === b.to) && messageText(model, a.body) === messageText(model, b.body)
 }
 
 function roundText(model: Model, round: readonly StepRecord[]): Worded {
   const { choice, envelope, crashed } = round[0]!
-  if (envelope === null || crashed.length > 0) return choiceSentence(choice, (body) => messageLabel(model, body))
-  const names = (end: 'from' | 'to'): string => [...new Set(round.map((one) => one.envelope![end]))].sort().join(', ')
-  return data(`${names('from')} → ${names('to')}: ${labelOf(model, envelope.body) || envelope.body.type}`)
+  if (envelope === null || crashed.length > 0)
+    return choiceSentence(choice, (body) => messageLabel(model, body))
+  const names = (end: 'from' | 'to'): string =>
+    [...new Set(round.map((one) => one.envelope![end]))].sort().join(', ')
+  return data(`${names('from')} → ${names('to')}: ${messageText(model, envelope.body)}`)
 }

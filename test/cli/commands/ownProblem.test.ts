@@ -26,6 +26,7 @@ test('students get the versions of a problem without its private protocol', () =
     expect(status, stdout + stderr).toBe(expected)
     return stdout + stderr
   }
+  expect(run('export tickets --sheet 1 --to md', 'course')).toContain('second-ticket has no versions')
   expect(run('audit --update', 'course')).toContain('problems/01-tickets.json')
   run('handout copy', 'course')
   expect(existsSync(join(folder, 'copy/protocols/tickets.ts'))).toBe(false)

@@ -35,9 +35,6 @@ test('an update keeps the recorded seeds, after any that the author pins', () =>
 test('keys that were recorded for another script are never asked', () => {
   const changed = SOURCE.replace('each a|b', 'each b|a')
   expect(cellsOf(parseLesson('01-reads.md', changed, RECORDED))).toEqual([])
-  expect(issuesOf(changed, RECORDED, false)).toEqual([
-    '6: the problem read has no versions for its script yet',
-  ])
 })
 
 test('reports wrong keys, and leaves a damaged file alone', () => {
@@ -51,10 +48,11 @@ test('reports wrong keys, and leaves a damaged file alone', () => {
 })
 
 test.each([
-  ['show cluster', 'show properties', /^12: the picture is ambiguous/],
+  ['show cluster', 'show properties', /^12: the picture is ambiguous.*in "show disk", only one has/],
   ['scatter loss=1; ', '', /^12: .* hides messages in flight/],
   ['deliver put', 'deliver put; delivr all', /^10: "delivr all" never applies/],
-  ['get_ok@bob', 'got_ok@bob', /^15: the keys are unbalanced/],
+  ['get_ok@bob', 'got_ok@bob', /^15: the goal is never reached.*get_ok@bob/],
+  ['draws=90', 'draws=5', /^15: the keys are unbalanced/],
   [
     '; deliver all\ndoes get_ok@bob:value={?}',
     '\ncan get_ok:value={?} with states=2',

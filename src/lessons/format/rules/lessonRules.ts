@@ -31,6 +31,7 @@ export function lessonIssues(lesson: Lesson, text: string, context: LessonContex
     ...texts.cellKinds(),
     ...texts.cellEnds(),
     ...cellAdvice(lesson, text),
+    ...unrecordedProblems(lesson),
     ...labIssues(lesson, context),
     ...texts.links(),
     ...pointers.figures(),
@@ -41,6 +42,14 @@ export function lessonIssues(lesson: Lesson, text: string, context: LessonContex
     ...tagIssues(lesson.file, source, separateTexts(lesson, source, front)),
   ]
   return allowingUnreadText(source, found).sort((a, b) => a.line - b.line)
+}
+
+function unrecordedProblems({ id, file, parts }: Lesson): LessonIssue[] {
+  return parts.flatMap((part) => {
+    if (part.kind === 'cell' || part.family === undefined) return []
+    const message = `the problem ${part.family.id} has no versions for its script, so it is left out`
+    return new IssueReporter(file).issue(part.line, 'problem', message, `run "audit ${id} --update"`)
+  })
 }
 
 /** Returns the texts within which tags must balance: the lesson, its evidence, and each field of a cell. */
