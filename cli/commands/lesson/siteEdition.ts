@@ -55,8 +55,14 @@ export interface Edition {
   readonly problems: readonly string[]
   /** Warnings for the instructor about the protocols and exercises that the site has or lacks. */
   notes(): readonly string[]
-  /** Yields the files by their path in the edition's folder, with those that are slow to list last. */
-  files(resultsOf: (lesson: Lesson) => LessonResults): Iterable<EditionFile>
+  /**
+   * Yields the files by their path in the edition's folder, with those that are slow to list last. Listing a lesson's
+   * extra files renders its page, so they are left out unless `listsExtras` selects the lesson.
+   */
+  files(
+    resultsOf: (lesson: Lesson) => LessonResults,
+    listsExtras?: (lesson: Lesson) => boolean,
+  ): Iterable<EditionFile>
 }
 
 /** The current language comes first. A course that has no translation or language of its own gets no other. */
@@ -111,7 +117,7 @@ export function readEdition(
     course,
     problems,
     notes: () => [...web.notes(), ...protocols().notes],
-    *files(resultsOf) {
+    *files(resultsOf, listsExtras) {
       const pages = lessons.map((lesson) => {
         const render = once(() => {
           const input = shown(withResults(lesson, resultsOf(lesson)))
@@ -122,9 +128,10 @@ export function readEdition(
         return {
           page: lazyPage(lessonPageName(lesson), render),
           script: lazyFile(`web/lessons/${lesson.id}.js`, () => lessonScripts.get(lesson) ?? render().script),
+          extras: listsExtras?.(lesson) ? render().extras : [],
         }
       })
-      for (const { page, script } of pages) yield* [page, script]
+      for (const { page, script, extras } of pages) yield* [page, script, ...extras]
       yield lazyFile('web/gallery.js', () => dataScript('gallery', gallery()))
       if (currentLanguage() !== 'en') yield* wordingFiles(exercises, course, phrasesOf, ownRunPhrases)
       yield* exportSiteFrame(

@@ -48,7 +48,10 @@ export async function writeSite(
   for (const lesson of hidesAnswers ? [] : lessons.filter((one) => !isBuiltInLesson(one)))
     warnOfProblems(io, runIssues(lesson, results.get(lesson.file)!))
   const write = (to: string, edition: Edition): void => {
-    for (const file of edition.files((lesson) => results.get(lesson.file)!))
+    for (const file of edition.files(
+      (lesson) => results.get(lesson.file)!,
+      () => true,
+    ))
       io.writeFile(join(to, file.name), contentsOf(file))
   }
   write(folder, first)

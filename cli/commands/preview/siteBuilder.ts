@@ -55,6 +55,12 @@ function isInvalid(page: string): boolean {
   )
 }
 
+/** Whether a name can be among a page's `extras`, which need the results of its cells. Its script doesn't. */
+function isExtraOf({ id }: Lesson, name: string): boolean {
+  const rest = name.replace(/^web\/lessons\//, '')
+  return rest !== `${id}.js` && (rest.startsWith(`${id}.`) || rest.startsWith(`${id}/`))
+}
+
 /** The parsed sources and built pages of one version of the course. */
 interface Snapshot {
   readonly versions: Versions
@@ -119,7 +125,8 @@ class SiteBuilder {
     const { languages, lessons } = this.snapshot
     const folder = languages.slice(1).find((tag) => path.startsWith(`${tag}/`))
     const name = folder === undefined ? path : path.slice(folder.length + 1)
-    const lesson = lessons.find((one) => lessonPageName(one) === name)
+    const lesson =
+      lessons.find((one) => lessonPageName(one) === name) ?? lessons.find((one) => isExtraOf(one, name))
     return { language: folder ?? this.firstLanguage, name, lesson }
   }
 
@@ -135,7 +142,7 @@ class SiteBuilder {
       : []
     try {
       const { edition, exercises } = this.read(language)
-      const file = this.find(edition, name)
+      const file = this.find(edition, name, lesson)
       if (file === null) return failurePage(isPage && isInvalid(name) ? 500 : 404, mistakes, versions.course)
       if (!isPage || 'source' in file) return { status: 200, contents: contentsOf(file), mistakes: [] }
       mistakes.push(...taskNotes(name, exercises, edition))
@@ -169,10 +176,11 @@ class SiteBuilder {
     return { edition: editions.get(language)!, exercises: this.exercises.get(language)!.all }
   }
 
-  private find(edition: Edition, name: string): EditionFile | null {
+  private find(edition: Edition, name: string, owner: Lesson | undefined): EditionFile | null {
     const { lessons } = this.snapshot
     const resultsOf = ({ file }: Lesson) => this.cells.of(lessons.find((one) => one.file === file)!)
-    for (const file of edition.files(resultsOf)) if (file.name === name) return file
+    for (const file of edition.files(resultsOf, (one) => one.file === owner?.file))
+      if (file.name === name) return file
     return null
   }
 
