@@ -74,6 +74,8 @@ export function runSources(families: readonly string[]): readonly TemplateSource
         'notebook/challengeHints.ts',
         'notebook/kernel/kernel.ts',
         'incident/mystery.ts',
+        'problem/historyWitness.ts',
+        'problem/witnessView.ts',
       ].map((path) => `src/lessons/${path}`),
       except: /printCode|outline/,
     },

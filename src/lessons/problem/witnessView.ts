@@ -67,8 +67,10 @@ function isAlike(model: Model, { envelope: a, crashed }: StepRecord, other: Step
 
 function roundText(model: Model, round: readonly StepRecord[]): Worded {
   const { choice, envelope, crashed } = round[0]!
+  // The number of a random pick would read like an option of the problem.
+  const told = 'picks' in choice ? { ...choice, picks: [] } : choice
   if (envelope === null || crashed.length > 0)
-    return choiceSentence(choice, (body) => messageLabel(model, body))
+    return choiceSentence(told, (body) => messageLabel(model, body))
   const names = (end: 'from' | 'to'): string =>
     [...new Set(round.map((one) => one.envelope![end]))].sort().join(', ')
   return data(`${names('from')} → ${names('to')}: ${messageText(model, envelope.body)}`)

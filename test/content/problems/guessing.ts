@@ -42,7 +42,7 @@ const STRATEGIES: { readonly [name: string]: Strategy } = {
   'commonest key at this place in a lesson': (cell, others) =>
     commonest(
       cell,
-      others.filter((one) => SECOND.has(one) === SECOND.has(cell)),
+      [cell, ...others].filter((one) => SECOND.has(one) === SECOND.has(cell)),
     ),
   'commonest key at this length of question': (cell, others) => {
     const distance = ({ question }: PredictCell): number => Math.abs(question.length - cell.question.length)

@@ -22,7 +22,9 @@ const QUOTES_CODE = /^show (?:flaw|code(?!.* (?:summary|steps)$))/m
 export function namesIn(lesson: Lesson): string {
   const code = cellsOf(lesson).flatMap((cell) => [
     cell.id,
-    ['scenario', 'challenge', 'lab', 'ts'].includes(cell.kind) ? cell.source.split('\n----')[0] : '',
+    cell.generated || ['scenario', 'challenge', 'lab', 'ts'].includes(cell.kind)
+      ? cell.source.split('\n----')[0]
+      : '',
   ])
   // A card defines variables, and a figure selects them.
   const variables = cellsOf(lesson).flatMap(({ kind, source }) =>
