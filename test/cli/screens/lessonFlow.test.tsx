@@ -124,3 +124,19 @@ test('the frames of a printed figure share one legend', () => {
   expect(text).toContain('After step 2')
   expect(text.match(/not known to be committed/g)).toHaveLength(1)
 })
+
+test('an answer in the crash course leads to a figure that the plan skips', async () => {
+  const question = cell('question id=why see=it', 'Why block?\n----\nFor safety.')
+  const lesson = lessonOf(guess('first'), FIGURE, '## Takeaways', question, '## Problems', guess('last'))
+  const screen = await inLesson(fakeCourse([lesson]))
+  await screen.stack.open({
+    kind: 'lesson',
+    id: 'flow',
+    section: 'Takeaways',
+    plan: { next: 'CAP', goOn() {} },
+  })
+  await screen.sees(/Why block.*Next in your plan +CAP/s)
+  expect(screen.text).not.toMatch(/Figure|Problems/)
+  await screen.type('<enter>s')
+  await screen.sees(/┃ 3\. Silence follows/)
+})
