@@ -14,7 +14,7 @@ import { otherStages, readExercises } from './readExercises.ts'
 import { readLessons, watchLesson } from './readLessons.ts'
 import { WorkspaceSession } from './workspaceSession.ts'
 
-interface OpenedCourse extends Course {
+export interface OpenedCourse extends Course {
   /**
    * The lines to print on exit, which explain why saving failed and include the unsaved text. Empty if
    * everything was saved.

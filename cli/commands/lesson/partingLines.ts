@@ -5,14 +5,14 @@ import { displayPath } from '../../../src/host/files/displayPath.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import { studyPlan } from '../../../src/learner/review/studyPlan.ts'
 import { chosenPath } from '../../../src/lessons/format/paths.ts'
-import type { Course } from '../../course/course.ts'
+import type { OpenedCourse } from '../../course/openCourse.ts'
 import { isSameItem, mapItems } from '../../lines/map/mapItems.ts'
 import { nameOf } from '../../lines/map/mapLines.ts'
 import { firstUnfinished, isDone, itemAfter } from '../../lines/map/mapProgress.ts'
 import { commandFor } from '../exercise/nextCommand.ts'
 
 /** Returns nothing if the learner hasn't begun, or if some work couldn't be saved. */
-export function partingLines(course: Course, workspace: string): Line[] {
+export function partingLines(course: OpenedCourse, workspace: string): Line[] {
   const { lessons, exercises, incidents } = course.progress
   if (course.unsaved.length > 0 || Object.keys({ ...lessons, ...exercises, ...incidents }).length === 0)
     return []
@@ -24,7 +24,7 @@ export function partingLines(course: Course, workspace: string): Line[] {
   return [saved, plain(t('Next: {name}', { name: next.name })), toned('strong', `  ${next.command}`)]
 }
 
-function nextStep(course: Course): { readonly name: string; readonly command: string } | undefined {
+function nextStep(course: OpenedCourse): { readonly name: string; readonly command: string } | undefined {
   const { progress } = course
   const path = chosenPath(progress.path, course.lessons)
   if (path.digest !== undefined) {
