@@ -1,4 +1,5 @@
 /** Selects the text of a section in the learner's crash course, and ends it with the command for the next one. */
+import { t } from '../../../src/core/base/language.ts'
 import { type Line, plain } from '../../../src/core/base/view.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import { programName } from '../../../src/host/files/programName.ts'
@@ -45,12 +46,16 @@ export function plannedText(
 
   const rest = plan.slice(plan.indexOf(section) + 1)
   const next = rest.find(({ heading }) => heading !== null)
-  const command = next ? `learn ${next.lesson.id} --plain --section "${next.heading}"` : 'review --interview'
   const ending = [
     plain(''),
     ...planEndLines(next ? `${next.lesson.title} · ${next.title}` : null, io.columns).slice(io.aloud ? 1 : 0),
     ...(rest[0]?.heading === null ? renderMarkdown(proseOf(rest[0]), io.columns) : []),
-    plain(`${programName()} ${command}`),
+    plain(
+      t('Next: {program} {command}', {
+        program: programName(),
+        command: next ? `learn ${next.lesson.id} --plain --section "${next.heading}"` : 'review --interview',
+      }),
+    ),
   ]
   return { pieces, ending }
 }
