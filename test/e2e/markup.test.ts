@@ -98,7 +98,7 @@ const MATH_ATTRIBUTES =
 /** The attributes that each element may have besides `id` and `class`. */
 const ELEMENTS = {
   ...Object.fromEntries(
-    `p h1 h2 h3 h4 h5 h6 ul li dl dt dd blockquote pre code em strong del b small hr table thead tbody tr
+    `p h1 h2 h3 h4 h5 h6 li dl dt dd blockquote pre code em strong del b small hr table thead tbody tr
     summary br sub sup kbd section figure figcaption header time`
       .split(/\s+/)
       .map((name) => [name, []]),
@@ -111,6 +111,7 @@ const ELEMENTS = {
   a: ['href', 'rel', 'title'],
   img: ['src', 'alt', 'title'],
   ol: ['start'],
+  ul: ['data-path'],
   details: ['open'],
   span: ['data-score', 'tabindex'],
   th: ['align'],

@@ -1,5 +1,6 @@
 /** The state of an open lesson: its text, the learner's edits and the saved progress. */
 
+import { LAYOUT } from '../../../src/compat/cells/movedBlocks.ts'
 import type { FigureRun } from '../../../src/core/base/figure.ts'
 import { t } from '../../../src/core/base/language.ts'
 import { sentences } from '../../../src/core/base/phrasing.ts'
@@ -129,8 +130,8 @@ export class LessonModel extends LessonRuns {
     this.finishWriting()
     this.save()
     // The plan divides the page differently, and keeps its own place.
-    if (this.place !== null && this.plan === null)
-      this.course.record((p) => withLesson(p, this.lesson.id, { at: this.place }))
+    const at = this.plan === null && this.place && { ...this.place, layout: LAYOUT }
+    if (at) this.course.record((p) => withLesson(p, this.lesson.id, { at }))
     this.kernel.close()
     this.figures.close()
     this.labs.stop()

@@ -2,9 +2,11 @@
 
 import { currentId } from '../../../src/compat/cells/fixedId.ts'
 import { releaseOf } from '../../../src/compat/cells/migrateProgress.ts'
+import { movedBlock } from '../../../src/compat/cells/movedBlocks.ts'
 import type { LessonProgress } from '../../../src/learner/workspace/progress.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
 import type { SavedCell } from '../../../src/lessons/notebook/savedNotebook.ts'
+import { isBuiltInLesson } from '../../course/readLessons.ts'
 import { piecesOf } from '../../lines/lesson/pieces.ts'
 
 /**
@@ -19,7 +21,9 @@ export function savedPlace(
 ): LessonProgress['at'] {
   const { at } = progress
   if (at === null) return null
-  const current = (id: string): string => currentId(lesson, id, releaseOf(progress, id))
+  const mayHaveMoved = at.layout === undefined && isBuiltInLesson(lesson)
+  const current = (id: string): string =>
+    currentId(lesson, mayHaveMoved ? movedBlock(lesson.id, id) : id, releaseOf(progress, id))
   const block = current(at.block)
   if (at.focus === null) return { ...at, block }
   const focus = current(at.focus)

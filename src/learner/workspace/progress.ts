@@ -14,7 +14,12 @@ export interface LessonProgress extends CellProgress {
   /** Whether every cell that counts toward completion has been done. */
   readonly finished: boolean
   /** The reading position: the block at the top of the page and the focused cell. */
-  readonly at: { readonly block: string; readonly offset: number; readonly focus: string | null } | null
+  readonly at: {
+    readonly block: string
+    readonly offset: number
+    readonly focus: string | null
+    readonly layout?: unknown
+  } | null
   /** The verdict that the learner gave for each claim. */
   readonly judged?: { readonly [claim: string]: string } | undefined
   /** The ids of the challenges whose solution was shown before the learner had solved them. */

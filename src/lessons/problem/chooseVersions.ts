@@ -95,7 +95,7 @@ function hiddenDifference(...pair: readonly [Solved, Solved]): string {
       const view = ignoreError(ScenarioProblem, () => solver.state.session.execute(command).view)
       return new Set(view ? viewText(view).replace(/ +/g, ' ').split('\n') : [])
     })
-    const [row] = ours!.symmetricDifference(theirs!)
+    const row = [...ours!, ...theirs!].find((one) => ours!.has(one) !== theirs!.has(one))
     return row === undefined ? [] : `; in "${command}", only one has "${row.trim()}"`
   })
   return clauses.join('')

@@ -345,7 +345,8 @@ describe("Jupyter's habits", () => {
 
   test.each([
     ['', 'Type settings'],
-    ['settings no-op<enter>', 'firstEntry is fixed in this protocol: no-op'],
+    ['settings no-op<enter>', 'firstEntry is now: no-op'],
+    ['settings refusalCode<enter>', 'refusalCode is fixed in this protocol: 0'],
     ['cluster?<enter>', 'Starts a new cluster'],
     ['nodes?<enter>', '.commitIndex'],
     ['_<enter>', 'const last'],

@@ -1,5 +1,7 @@
 /** Tests that work stored under the positional ids of earlier releases reaches the right cell, or none. */
+
 import { describe, expect, test } from 'vitest'
+import { piecesOf } from '../../../cli/lines/lesson/pieces.ts'
 import { savedPlace } from '../../../cli/screens/lesson/savedPlace.ts'
 import {
   type LessonProgress,
@@ -9,6 +11,7 @@ import {
   progressText,
   readStoredProgress,
 } from '../../../src/learner/workspace/progress.ts'
+import { originalLesson } from '../../../src/lessons/format/course.ts'
 import { cellsOf, type Lesson } from '../../../src/lessons/format/lesson.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { applyEdits } from '../../../src/lessons/notebook/applyEdits.ts'
@@ -172,4 +175,16 @@ test.each([
 ] as const)('the reading position: %s', (_, [block, offset, focus], expected) => {
   const place = savedPlace(LEASES, { ...NOT_BEGUN, at: { block, offset, focus } }, [])
   expect([place?.block, place?.offset, place?.focus]).toEqual(expected)
+})
+
+test('a position that 1.1.0 saved follows its block, and a later one is not moved again', () => {
+  const lesson = originalLesson({ file: '07-staying-available.md' })
+  const headingAt = (at) => {
+    const { block } = savedPlace(lesson, { ...NOT_BEGUN, at: { offset: 0, focus: null, ...at } }, [])
+    return piecesOf(lesson).find(({ id }) => id === block).heading
+  }
+  expect(headingAt({ block: '#prose-55.2' })).toBe('Takeaways')
+  expect(
+    savedPlace(lesson, { ...NOT_BEGUN, at: { block: '#prose-33', focus: null, layout: 2 } }, []).block,
+  ).toBe('#prose-33')
 })
