@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { dirname, posix, resolve } from 'node:path'
 import * as kit from '../../src/checks.ts'
 import { decodeText } from '../../src/core/base/decodeText.ts'
+import { starterIgnoresOrder } from '../../src/exercises/check/untouchedStarter.ts'
 import { startFiles } from '../../src/exercises/format/answerFiles.ts'
 import { answerCompilerOptions, GLOBALS, GLOBALS_TEXT } from '../../src/exercises/format/answerTypes.ts'
 import { bundleChecks } from '../../src/exercises/format/bundleChecks.ts'
@@ -149,6 +150,7 @@ function webExercise(exercise: Exercise, all: readonly Exercise[], { lessons }: 
     noScenarios,
     ...(stage !== undefined && { stage }),
     starter: Object.fromEntries(code.map(({ name, text }) => [name, text])),
+    starterIgnoresOrder: starterIgnoresOrder(exercise),
     edition: checksVersion(exercise),
     privatePart: privatePartOf(exercise),
     sections: Object.fromEntries(sections),

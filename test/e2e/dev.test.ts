@@ -39,4 +39,5 @@ test('a check runs the answer', { timeout: 200_000 }, async () => {
   terminal = new Terminal({ columns: 100, rows: 30, run: [...DEV, 'check', 'two-phase-commit'] })
   expect(await terminal.ended(100_000)).toBe(1)
   expect(terminal.written).toContain('splitbrain hint two-phase-commit')
+  expect(terminal.written).toContain('Running the remaining checks')
 })

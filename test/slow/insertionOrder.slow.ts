@@ -1,6 +1,7 @@
-/** Expects full marks for right answers that depend on insertion order, in every exercise. */
-import { afterAll, expect, test } from 'vitest'
-import { checkExercise } from '../../src/exercises/check/checker.ts'
+/** Expects full marks for right answers that depend on insertion order, and no gain for a starter, in every exercise. */
+import { afterAll, expect, onTestFinished, test } from 'vitest'
+import { Checker, checkExercise } from '../../src/exercises/check/checker.ts'
+import { startFiles } from '../../src/exercises/format/answerFiles.ts'
 import { loadExercises } from '../../src/exercises/format/loadExercise.ts'
 import { readSolution } from '../../src/exercises/format/solution.ts'
 import { shardOf } from '../content/parts.ts'
@@ -37,5 +38,21 @@ test.each(shardOf(loadExercises()))(
       happened === null ? [] : `${name}: ${happened}`,
     )
     expect([report.problem, failures, report.verdict, report.keepsOrder]).toEqual([null, [], 'passed', true])
+  },
+)
+
+test.each(shardOf(loadExercises()))(
+  'the starter of $id gains nothing from a second pass',
+  { timeout: 900_000 },
+  async (exercise) => {
+    const checker = Checker.watching(exercise)
+    onTestFinished(() => checker.close())
+    const [{ path }] = startFiles(exercise)
+    const options = { types: false, illustrates: false }
+    const { checks } = await checker.check(path, { ...options, keepsOrder: false })
+    if (!checks.some(({ dependsOnOrder }) => dependsOnOrder)) return
+    const except = checks.filter(({ verdict }) => verdict === 'passed').map(({ name }) => name)
+    const inserted = await checker.check(path, { ...options, keepsOrder: true, except })
+    expect(inserted.checks.filter(({ verdict }) => verdict === 'passed').map(({ name }) => name)).toEqual([])
   },
 )

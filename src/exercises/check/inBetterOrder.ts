@@ -68,6 +68,22 @@ export async function inBetterOrder<Report extends CheckReport | null>(
   return report
 }
 
+/** Like `inBetterOrder`, for an answer that is known to pass the same checks in both orders. */
+export async function inOneOrder(
+  { keepsOrder = false, retested = [], onCheck = ignore, onEnding = ignore }: PassOptions,
+  check: (pass: Pass) => Promise<CheckReport>,
+): Promise<CheckReport> {
+  // A screen redraws a failure unless the report has the very object that was announced.
+  const copies = new Map<CheckResult, CheckResult>()
+  const withoutDoubt = (result: CheckResult): CheckResult => {
+    const { dependsOnOrder: _, ...copy } = result
+    if (!copies.has(result)) copies.set(result, copy)
+    return copies.get(result)!
+  }
+  const report = await check({ keepsOrder, retested, onEnding, onCheck: (one) => onCheck(withoutDoubt(one)) })
+  return { ...report, checks: report.checks.map(withoutDoubt) }
+}
+
 /** Insertion order is what the code means in JavaScript, so it wins unless it would cost points. */
 function betterOf(sorted: CheckReport, inserted: CheckReport): CheckReport {
   const ms = sorted.ms + inserted.ms

@@ -7,6 +7,8 @@ import type { Assignment } from '../../lessons/format/assignments.ts'
 /** The script `exercises/ID`. */
 export interface WebExercise extends Pick<Exercise, 'id' | 'stage' | 'checks' | 'notShown' | 'noScenarios'> {
   readonly starter: AnswerTexts
+  /** Whether the untouched starter needs no second pass in insertion order. */
+  readonly starterIgnoresOrder?: boolean
   /** The `checksVersion`, which progress records. */
   readonly edition: string
   readonly privatePart: PrivatePart | null

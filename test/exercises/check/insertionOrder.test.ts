@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import type { CheckOptions } from '../../../src/exercises/check/checker.ts'
 import { SharedChecker } from '../../../src/exercises/check/sharedChecker.ts'
+import { isUntouchedStarter } from '../../../src/exercises/check/untouchedStarter.ts'
 import type { CheckReport } from '../../../src/exercises/format/exercise.ts'
 import { PROGRAM } from '../../e2e/terminal.ts'
 import { readText } from '../../house/source.ts'
@@ -134,4 +135,30 @@ test('a field that is set to undefined is deleted', FULL, async () => {
     ['{ leases: {},', '{ last: undefined, leases: {},'],
   )
   expect(failures(await check(text))).toEqual([])
+})
+
+test(
+  'an untouched starter is checked once, and earns the same as an edited or graded one',
+  FULL,
+  async () => {
+    const starter = readText('exercises/16-lease-server/start.ts')
+    const all = { except: [] }
+    const reports = [
+      await check(starter, all),
+      await check(`${starter}\n`, all),
+      await check(starter, { ...all, illustrates: false }),
+    ]
+    expect(reports.map(({ keepsOrder }) => keepsOrder)).toEqual([undefined, true, true])
+    expect(reports.map(failures)).toEqual(reports.map(() => failures(reports[0])))
+    expect(reports[0].checks.filter(({ dependsOnOrder }) => dependsOnOrder)).toEqual([])
+  },
+)
+
+test("an instructor's starter keeps its second pass", () => {
+  const file = answers.write(
+    'exercises/16-lease-server/start.ts',
+    readText('exercises/16-lease-server/start.ts'),
+  )
+  expect(isUntouchedStarter(exercise, file)).toBe(true)
+  expect(isUntouchedStarter({ ...exercise, folder: join(file, '..') }, file)).toBe(false)
 })

@@ -1,5 +1,5 @@
 /** Checks answers to one exercise in the browser, keeping the compiler and a spare worker ready. */
-import { inBetterOrder, type Pass } from '../../../exercises/check/inBetterOrder.ts'
+import { inBetterOrder, inOneOrder, type Pass } from '../../../exercises/check/inBetterOrder.ts'
 import { problemOf, Results, skippedResult } from '../../../exercises/check/results.ts'
 import type { CheckReport, CheckResult } from '../../../exercises/format/exercise.ts'
 import { type AnswerTexts, memoryFolder } from '../../../host/sandbox/answerFolder.ts'
@@ -45,7 +45,10 @@ export class BrowserChecker {
 
   /** Rejects only if a script can't be loaded or the checks are broken. */
   check(texts: AnswerTexts, options: CheckOptions = {}): Promise<CheckReport> {
-    return inBetterOrder(options, (pass) => this.checkOnce(texts, pass, options.signal))
+    const { starter, starterIgnoresOrder } = this.exercise
+    const isStarter = Object.entries(starter).every(([name, text]) => texts[name] === text)
+    const inOrder = isStarter && starterIgnoresOrder ? inOneOrder : inBetterOrder<CheckReport>
+    return inOrder(options, (pass) => this.checkOnce(texts, pass, options.signal))
   }
 
   private async checkOnce(
