@@ -2,7 +2,15 @@
  * Builds the website's scripts and fonts into `.build/web/`. Some are large, so a rebuild of the program leaves
  * them alone: `export --all` runs this file in a clone, and it rebuilds those whose sources have changed.
  */
-import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import {
+  accessSync,
+  constants,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  renameSync,
+  writeFileSync,
+} from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { phrasesIn } from '../../src/lessons/translate/phrasesIn.mjs'
@@ -12,8 +20,10 @@ import { packedWasm, typeLibraries } from './webPlugins.mjs'
 
 const self = fileURLToPath(import.meta.url)
 const root = join(dirname(self), '..', '..')
-const out = join(root, '.build', 'web')
-const stamps = join(root, '.build', 'webStamps')
+/** As a script, this file accepts another folder in place of `.build/`. */
+const target = (process.argv[1] === self && process.argv[2]) || join(root, '.build')
+const out = join(target, 'web')
+const stamps = join(target, 'webStamps')
 
 /**
  * @typedef {object} Bundle
@@ -68,6 +78,8 @@ const SEARCH_PAGE = ['src/lessons/search/searchWording.ts', 'src/core/base/phras
 /** Brings `.build/web/` up to date. Concurrent calls are safe, because each file is moved into place whole. */
 export async function bundleWeb() {
   const began = Date.now()
+  // A read-only clone fails here, before any work is wasted.
+  if (!existsSync(out)) accessSync(existsSync(target) ? target : root, constants.W_OK)
   const built = await Promise.all(
     Object.entries(BUNDLES).map(([name, bundle]) => freshen(name, bundle, began)),
   )

@@ -55,6 +55,18 @@ describe('in a clone', () => {
     expect((await start()).stdout).toBe('second\n')
   })
 
+  test("only the clone's own npm ci leaves the website's scripts for later", async () => {
+    writeFileSync(
+      join(clone, 'cli/build/bundleWeb.mjs'),
+      "export const bundleWeb = () => console.log('web')\n",
+    )
+    const prepare = (command: string, project: string) =>
+      start({ npm_command: command, npm_config_local_prefix: project }, {}, 'build/build.mjs')
+    expect(await prepare('ci', clone)).toMatchObject({ code: 0, stdout: '' })
+    expect(await prepare('ci', tmpdir())).toMatchObject({ code: 0, stdout: 'web\n' })
+    expect(await prepare('pack', clone)).toMatchObject({ code: 0, stdout: 'web\n' })
+  })
+
   test('concurrent starts all build and run', async () => {
     const runs = await Promise.all([start(), start(), start()])
     expect(runs.map((run) => run.stdout)).toEqual(['first\n', 'first\n', 'first\n'])
