@@ -10,7 +10,7 @@ import { packageRoot } from '../../../src/host/files/packageRoot.ts'
 import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
 import { practiceIncidents } from '../../../src/lessons/format/incident/loadIncidents.ts'
 import { languagesIn } from '../../../src/lessons/format/languages.ts'
-import { cellsOf, type Lesson } from '../../../src/lessons/format/lesson.ts'
+import type { Lesson } from '../../../src/lessons/format/lesson.ts'
 import { lessonPageName } from '../../../src/lessons/format/pages/siteNames.ts'
 import { galleryOf } from '../../../src/lessons/gallery/galleryOf.ts'
 import type { LessonResults } from '../../../src/lessons/notebook/kernel/kernelMessages.ts'
@@ -18,8 +18,8 @@ import { runPhrases } from '../../../src/lessons/translate/useLanguage.ts'
 import {
   dataScript,
   type ExportInput,
-  exportLessonPage,
   exportSiteFrame,
+  type IndexedPage,
   isTranslated,
   lazyFile,
   lazyPage,
@@ -36,6 +36,7 @@ import { webExercises } from '../../course/webExercises.ts'
 import { InvalidFiles } from '../../errors.ts'
 import { publicProtocols } from './publicProtocols.ts'
 import { publicRunPhrases } from './publicRunPhrases.ts'
+import { type PageContext, renderLesson } from './renderLesson.ts'
 
 export interface SiteOptions extends SiteAddresses {
   /** The first one is at the root of the site, and each other one in a folder of its name. */
@@ -55,6 +56,9 @@ export interface Edition {
   readonly problems: readonly string[]
   /** Warnings for the instructor about the protocols and exercises that the site has or lacks. */
   notes(): readonly string[]
+  pageContext(): PageContext
+  /** Yields the files that belong to no lesson. Only `SEARCH_INDEX` reads the lessons' pages. */
+  frame(pages: readonly IndexedPage[]): Iterable<EditionFile>
   /**
    * Yields the files by their path in the edition's folder, with those that are slow to list last. Listing a lesson's
    * extra files renders its page, so they are left out unless `listsExtras` selects the lesson.
@@ -113,15 +117,27 @@ export function readEdition(
   const gallery = () => galleryOf(lessons).filter(({ name }) => !protocols().withheld.includes(name))
   const ownRunPhrases = (language: string): Phrases =>
     publicRunPhrases(language, protocols().published, lessons, course.incidents ?? [])
+  const pageContext = (): PageContext => ({ course, hidesAnswers, withheld: protocols().withheld })
+  function* frame(pages: readonly IndexedPage[]): Iterable<EditionFile> {
+    yield lazyFile('web/gallery.js', () => dataScript('gallery', gallery()))
+    if (currentLanguage() !== 'en') yield* wordingFiles(exercises, course, phrasesOf, ownRunPhrases)
+    yield* exportSiteFrame(course, pages)
+    if (isRoot) {
+      for (const [name, source] of site.files) yield { name, source }
+      yield* sourceScripts()
+    }
+    yield* exerciseScripts().filter((script) => isRoot || isTranslated(script))
+  }
   return {
     course,
     problems,
     notes: () => [...web.notes(), ...protocols().notes],
+    pageContext,
+    frame,
     *files(resultsOf, listsExtras) {
       const pages = lessons.map((lesson) => {
         const render = once(() => {
-          const input = shown(withResults(lesson, resultsOf(lesson)))
-          const page = exportLessonPage(input, course, protocols().withheld)
+          const page = renderLesson(lesson, resultsOf(lesson), pageContext())
           lessonScripts.set(lesson, page.script)
           return page
         })
@@ -132,17 +148,7 @@ export function readEdition(
         }
       })
       for (const { page, script, extras } of pages) yield* [page, script, ...extras]
-      yield lazyFile('web/gallery.js', () => dataScript('gallery', gallery()))
-      if (currentLanguage() !== 'en') yield* wordingFiles(exercises, course, phrasesOf, ownRunPhrases)
-      yield* exportSiteFrame(
-        course,
-        pages.map(({ page }) => page),
-      )
-      if (isRoot) {
-        for (const [name, source] of site.files) yield { name, source }
-        yield* sourceScripts()
-      }
-      yield* exerciseScripts().filter((script) => isRoot || isTranslated(script))
+      yield* frame(pages.map(({ page }) => page))
     },
   }
 }
@@ -167,13 +173,4 @@ function* wordingFiles(
 
 export function contentsOf(file: EditionFile): string | Uint8Array {
   return 'source' in file ? readCourseFile(file.source) : file.text
-}
-
-/** Gives a lesson the results that its cells had on another thread, and possibly in another language. */
-function withResults(lesson: Lesson, { cells: states, variants }: LessonResults): ExportInput {
-  const cells = cellsOf(lesson).flatMap((cell) => {
-    const state = states.find((one) => one.cell.id === cell.id)
-    return state === undefined ? [] : { ...state, cell }
-  })
-  return { lesson, cells, variants }
 }

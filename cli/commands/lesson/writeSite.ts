@@ -1,21 +1,33 @@
 /** Runs every lesson and exports the course as a static website. */
 
 import { join } from 'node:path'
+import { setImmediate } from 'node:timers/promises'
+import { serialize } from 'node:v8'
+import { currentLanguage, pinLanguage } from '../../../src/core/base/language.ts'
 import { loadPublicPhrases } from '../../../src/exercises/translate/publicPhrases.ts'
 import { kitFile } from '../../../src/host/files/kitFile.ts'
+import { programName } from '../../../src/host/files/programName.ts'
 import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
-import { HOME_PAGE } from '../../../src/lessons/format/pages/siteNames.ts'
+import { HOME_PAGE, lessonPageName } from '../../../src/lessons/format/pages/siteNames.ts'
 import type { LessonResults } from '../../../src/lessons/notebook/kernel/kernelMessages.ts'
-import { runInParallel } from '../../../src/lessons/notebook/kernel/lessonPool.ts'
-import { beforeQuestions, builtFiles, numberedTitle } from '../../../src/teaching/export/index.ts'
+import { LessonPool } from '../../../src/lessons/notebook/kernel/lessonPool.ts'
+import {
+  beforeQuestions,
+  builtFiles,
+  type LessonPage,
+  lazyPage,
+  numberedTitle,
+  SEARCH_INDEX,
+} from '../../../src/teaching/export/index.ts'
 import { setLanguage } from '../../course/chooseLanguage.ts'
 import { SESSION_INPUT } from '../../course/newSession.ts'
 import { isBuiltInLesson } from '../../course/readLessons.ts'
 import type { SiteAddresses } from '../../course/readSite.ts'
 import { runIssues, sourceIssues, warnOfProblems } from '../audit/checkCourse.ts'
 import { EXIT, type Io } from '../command.ts'
-import { contentsOf, type Edition, readEdition, siteLanguages } from './siteEdition.ts'
+import { contentsOf, type Edition, type EditionFile, readEdition, siteLanguages } from './siteEdition.ts'
+import type { PageJob } from './siteKernelThread.ts'
 
 /** Writes the site and returns the exit code. */
 export async function writeSite(
@@ -44,35 +56,92 @@ export async function writeSite(
     ),
   )
   for (const note of first.notes()) io.err(`${note}\n`)
-  const results = await runLessons(io, hidesAnswers ? lessons.map(beforeQuestions) : lessons)
-  for (const lesson of hidesAnswers ? [] : lessons.filter((one) => !isBuiltInLesson(one)))
-    warnOfProblems(io, runIssues(lesson, results.get(lesson.file)!))
-  const write = (to: string, edition: Edition): void => {
-    for (const file of edition.files(
-      (lesson) => results.get(lesson.file)!,
-      () => true,
-    ))
-      io.writeFile(join(to, file.name), contentsOf(file))
-  }
-  write(folder, first)
+  const pool = new LessonPool(lessons, SESSION_INPUT, kitFile('siteKernel.js'))
   try {
+    const runs = startLessons(io, pool, hidesAnswers ? lessons.map(beforeQuestions) : lessons)
+    const finished = awaitedLater(Promise.all(runs.values()))
+    // This thread enforces the limits on an instructor's code, so it must stay idle while that runs.
+    await (lessons.every(isBuiltInLesson) ? setImmediate() : finished)
+    const editions = [await startEdition(first, pool, runs)]
     for (const language of languages.slice(1)) {
-      await setLanguage(language)
-      write(join(folder, language), readEdition(options))
+      await switchTo(language)
+      editions.push(await startEdition(readEdition(options), pool, runs))
+    }
+    await switchTo(languages[0]!)
+    await finished
+    for (const lesson of hidesAnswers ? [] : lessons.filter((one) => !isBuiltInLesson(one)))
+      warnOfProblems(io, runIssues(lesson, await runs.get(lesson.file)!))
+    for (const [i, language] of languages.entries()) {
+      await switchTo(language)
+      for (const file of await editions[i]!()) {
+        io.writeFile(join(folder, i === 0 ? '' : language, file.name), contentsOf(file))
+        await setImmediate()
+      }
     }
   } finally {
-    await setLanguage(languages[0]!)
+    pool.close()
+    await switchTo(languages[0]!)
   }
   for (const problem of first.problems) io.err(`left out, because it is not valid: ${problem}\n`)
   io.err(`Open ${join(folder, HOME_PAGE)} in a browser.\n`)
   return first.problems.length === 0 ? EXIT.good : EXIT.invalid
 }
 
-/** Returns the results by the file of each lesson. */
-async function runLessons(io: Io, lessons: readonly Lesson[]): Promise<Map<string, LessonResults>> {
+/** The results by the file of each lesson. */
+type Runs = ReadonlyMap<string, Promise<LessonResults>>
+
+function startLessons(io: Io, pool: LessonPool, lessons: readonly Lesson[]): Runs {
+  const inFirstLanguage = pinLanguage()
   let done = 0
-  const results = await runInParallel(lessons, SESSION_INPUT, kitFile('kernel.js'), (lesson) =>
-    io.err(`${++done} of ${lessons.length}  ${numberedTitle(lesson)}\n`),
-  )
-  return new Map(lessons.map(({ file }, i) => [file, results[i]!]))
+  const run = async (lesson: Lesson): Promise<LessonResults> => {
+    const results = await pool.run(lesson)
+    inFirstLanguage(() => io.err(`${++done} of ${lessons.length}  ${numberedTitle(lesson)}\n`))
+    return results
+  }
+  return new Map(lessons.map((lesson) => [lesson.file, run(lesson)]))
+}
+
+/**
+ * Queues the lessons' pages behind their runs, and meanwhile renders the other files on this thread. Returns a
+ * function that waits for all of the files.
+ */
+async function startEdition(
+  edition: Edition,
+  pool: LessonPool,
+  runs: Runs,
+): Promise<() => Promise<readonly EditionFile[]>> {
+  const { course, ...rest } = edition.pageContext()
+  const common = {
+    course: currentCourse().id === null ? undefined : currentCourse().folder,
+    language: currentLanguage(),
+    programName: programName(),
+    context: serialize({ ...rest, course: { ...course, dateOf: null } }),
+  }
+  const pages: LessonPage[] = []
+  const render = async (lesson: Lesson, i: number): Promise<void> => {
+    const jobOf = (results: LessonResults): PageJob => ({ ...common, file: lesson.file, results })
+    const request = runs.get(lesson.file)!.then((results) => ({ kind: 'job', job: jobOf(results) }) as const)
+    pages[i] = (await pool.ask(lesson, request)).product as LessonPage
+  }
+  const rendered = awaitedLater(Promise.all(course.lessons.map(render)))
+  const frame: EditionFile[] = []
+  for (const file of edition.frame(
+    course.lessons.map((one, i) => lazyPage(lessonPageName(one), () => pages[i]!)),
+  )) {
+    frame.push('source' in file || file.name === SEARCH_INDEX ? file : { name: file.name, text: file.text })
+    // A thread that has finished gets its next request only when this one yields.
+    await setImmediate()
+  }
+  return () =>
+    rendered.then(() => [...pages.flatMap((page) => [page, page.script, ...page.extras]), ...frame])
+}
+
+async function switchTo(language: string): Promise<void> {
+  if (language !== currentLanguage()) await setLanguage(language)
+}
+
+/** Keeps an early failure from counting as unhandled. */
+function awaitedLater<T>(promise: Promise<T>): Promise<T> {
+  promise.catch(() => {})
+  return promise
 }

@@ -44,8 +44,18 @@ export function setPhrases(language: string, phrases: Phrases, generated?: Gener
 
 /** Renders text that is stored or compared, and so must not depend on the language. */
 export function inEnglish<T>(render: () => T): T {
+  return inWording(ENGLISH, render)
+}
+
+/** Returns a function that renders in the language that is current now, even after it has changed. */
+export function pinLanguage(): <T>(render: () => T) => T {
+  const pinned = wording
+  return (render) => inWording(pinned, render)
+}
+
+function inWording<T>(other: Wording, render: () => T): T {
   const chosen = wording
-  wording = ENGLISH
+  wording = other
   try {
     return render()
   } finally {

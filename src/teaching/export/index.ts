@@ -7,7 +7,14 @@ export { exportMarkdown } from './exportMarkdown.ts'
 export { exportMoodle } from './exportMoodle.ts'
 export { exportNotebook } from './exportNotebook.ts'
 export { exportPictures } from './exportPictures.ts'
-export { exportLessonPage, exportSiteFrame, lazyPage } from './exportSite.ts'
+export {
+  exportLessonPage,
+  exportSiteFrame,
+  type IndexedPage,
+  type LessonPage,
+  lazyPage,
+  SEARCH_INDEX,
+} from './exportSite.ts'
 export type { LiveIncident } from './incidentPage.ts'
 export type { LiveChallenge, LiveLesson, LiveRun } from './liveLesson.ts'
 export { listsOf, numberedTitle, type SiteCourse, type SiteExercise } from './siteCourse.ts'

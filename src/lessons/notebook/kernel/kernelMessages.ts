@@ -37,6 +37,8 @@ export type KernelRequest =
     }
   /** Runs any lesson in full, with every setting of its controls, and likewise leaves the notebook alone. */
   | { readonly kind: 'export'; readonly lesson: Lesson }
+  /** Work that only the thread's entry point understands. It answers with a `product`. */
+  | { readonly kind: 'job'; readonly job: unknown }
   /** The output of a line that `isInteractive` goes to a person, so it needn't match an earlier release's. */
   | { readonly kind: 'line'; readonly line: string; readonly isInteractive?: boolean }
 
@@ -71,6 +73,7 @@ export type KernelAnswer =
       readonly thrown?: string
       readonly figure?: FigureRun
       readonly results?: LessonResults
+      readonly product?: unknown
     }
   | {
       readonly kind: 'problem'

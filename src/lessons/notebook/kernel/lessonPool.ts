@@ -6,39 +6,49 @@ import type { SessionInput } from '../../../core/scenario/session.ts'
 import { spareMemoryMb } from '../../../host/sandbox/memoryLimits.ts'
 import type { Lesson } from '../../format/lesson.ts'
 import { Kernel } from './kernel.ts'
-import type { LessonResults } from './kernelMessages.ts'
+import type { KernelRequest, LessonResults } from './kernelMessages.ts'
 import { askKernel } from './runLesson.ts'
 
 /** The memory to leave for each kernel, whose largest searches need several hundred megabytes. */
 const KERNEL_MB = 1_024
 
-/** Returns the results in the order of the lessons. `onDone` is called as each lesson finishes. */
-export async function runInParallel(
-  lessons: readonly Lesson[],
-  input: SessionInput,
-  entry: PlatformUrl,
-  onDone: (lesson: Lesson) => void,
-): Promise<LessonResults[]> {
-  const memoryMb = Math.min(
-    spareMemoryMb(),
-    totalmem() / 2 ** 20,
-    (process.constrainedMemory() || Infinity) / 2 ** 20,
-  )
-  const size = Math.max(1, Math.min(availableParallelism(), Math.floor(memoryMb / KERNEL_MB)))
-  const kernels = lessons.slice(0, size).map((lesson) => new Kernel(lesson, input, entry))
-  const results: LessonResults[] = []
-  const waiting = lessons.entries()
-  try {
-    await Promise.all(
-      kernels.map(async (kernel) => {
-        for (const [i, lesson] of waiting) {
-          results[i] = (await askKernel(kernel, lesson, { kind: 'export', lesson })).results!
-          onDone(lesson)
-        }
-      }),
+/** Requests start in the order in which they were made. */
+export class LessonPool {
+  private readonly kernels: readonly Kernel[]
+  private readonly idle: Kernel[]
+  private readonly waiting: ((kernel: Kernel) => void)[] = []
+  private isClosed = false
+
+  constructor(lessons: readonly Lesson[], input: SessionInput, entry: PlatformUrl) {
+    const memoryMb = Math.min(
+      spareMemoryMb(),
+      totalmem() / 2 ** 20,
+      (process.constrainedMemory() || Infinity) / 2 ** 20,
     )
-    return results
-  } finally {
-    for (const kernel of kernels) kernel.close()
+    const size = Math.max(1, Math.min(availableParallelism(), Math.floor(memoryMb / KERNEL_MB)))
+    this.kernels = lessons.slice(0, size).map((lesson) => new Kernel(lesson, input, entry))
+    this.idle = [...this.kernels]
+  }
+
+  async run(lesson: Lesson): Promise<LessonResults> {
+    return (await this.ask(lesson, { kind: 'export', lesson })).results!
+  }
+
+  /** A request that is still pending keeps its turn. It may depend only on earlier ones. */
+  async ask(lesson: Lesson, request: KernelRequest | Promise<KernelRequest>): ReturnType<typeof askKernel> {
+    const turn = this.idle.pop() ?? new Promise<Kernel>((resolve) => this.waiting.push(resolve))
+    const [kernel, ready] = await Promise.all([turn, request])
+    if (this.isClosed) throw new Error('the pool is closed')
+    // A kernel that fails isn't used again, because the caller gives up.
+    const answer = await askKernel(kernel, lesson, ready)
+    const next = this.waiting.shift()
+    if (next === undefined) this.idle.push(kernel)
+    else next(kernel)
+    return answer
+  }
+
+  close(): void {
+    this.isClosed = true
+    for (const kernel of this.kernels) kernel.close()
   }
 }

@@ -21,7 +21,7 @@ import {
   verdictWords,
 } from '../../../../src/lessons/notebook/figure/figureWords.ts'
 import { recordFigure } from '../../../../src/lessons/notebook/figure/recordFigure.ts'
-import { runInParallel } from '../../../../src/lessons/notebook/kernel/lessonPool.ts'
+import { LessonPool } from '../../../../src/lessons/notebook/kernel/lessonPool.ts'
 import { Notebook } from '../../../../src/lessons/notebook/notebook.ts'
 import { replaceLesson } from '../../../../src/lessons/translate/passages.ts'
 import { runHtml } from '../../../../src/teaching/export/figureHtml.ts'
@@ -357,9 +357,8 @@ describe('controls', () => {
 
 test('lessons that run in parallel come back in order, with every setting', { tags: 'full' }, async () => {
   const lessons = [['# Controls: crashes=0|1', ...UNFORCED], DOUBT, COMMIT].map((lines) => lessonOf(lines))
-  const done = []
-  const results = await runInParallel(lessons, INPUT, kitFile('kernel.js'), (lesson) => done.push(lesson))
-  expect(done).toHaveLength(3)
+  const pool = new LessonPool(lessons, INPUT, kitFile('kernel.js'))
+  const results = await Promise.all(lessons.map((lesson) => pool.run(lesson))).finally(() => pool.close())
   expect(results.map(({ cells }) => cells[0].figure)).toEqual(
     lessons.map((lesson) => new Notebook(lesson, INPUT).run('c0').figure),
   )
