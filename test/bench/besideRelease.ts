@@ -13,14 +13,17 @@ export const BASELINE = '55572a94' satisfies (typeof RELEASES)[number]
 /** The latest release, for the targets that were set after it. */
 export const LATEST = '01958136' satisfies (typeof RELEASES)[number]
 
+export const RELEASE_1_1 = '2c23e90d' satisfies (typeof RELEASES)[number]
+
 /** The parts of a release that its build and its program read. */
-const PARTS = [
+export const PARTS = [
   'cli',
   'exercises',
   'lessons',
   'src',
   'LICENSE',
   'package.json',
+  'package-lock.json',
   'tsconfig.json',
   '.tsconfig.types.json',
 ]

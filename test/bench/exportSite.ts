@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
-import { BASELINE, releaseRoot } from './besideRelease.ts'
+import { BASELINE, besideRelease, RELEASE_1_1, releaseRoot } from './besideRelease.ts'
 import type { Figures } from './measure.ts'
 
 function exportSeconds(root: string): number {
@@ -27,6 +27,8 @@ function exportSeconds(root: string): number {
 }
 
 export const exportRows = {
+  'beside 1.1.0: the export': () =>
+    besideRelease({ name: RELEASE_1_1, target: 0.75, pairs: 1, unit: 'wall s' }, exportSeconds),
   'export --all beside the release': (): Figures => {
     const [before, now] = [exportSeconds(releaseRoot()), exportSeconds(packageRoot())]
     return { 'wall s': now, [`${BASELINE}: wall s`]: before, "times the release's [<= 1]": now / before }

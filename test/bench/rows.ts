@@ -23,6 +23,7 @@ import { scenarioRows } from './scenario.ts'
 import { simulateRows } from './simulate.ts'
 import { storeRows } from './store.ts'
 import { terminalRows } from './terminal.ts'
+import { waitRows } from './waits.ts'
 import { watchRows } from './watch.ts'
 
 const rows: { readonly [name: string]: () => Figures | Promise<Figures> } = {
@@ -41,6 +42,7 @@ const rows: { readonly [name: string]: () => Figures | Promise<Figures> } = {
   ...projectRows,
   ...languageRows,
   ...storeRows,
+  ...waitRows,
   ...watchRows,
   ...terminalRows,
   ...figureControlRows,
