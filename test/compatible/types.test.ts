@@ -8,19 +8,22 @@ import { packageRoot } from '../../src/host/files/packageRoot.ts'
 import { typeChanges } from './typeChanges.ts'
 import { typeShapes } from './typeShapes.ts'
 
+const STEP_PATTERN = 'index: HandRun.fail(3) was number | undefined, and is number | object | undefined'
+
 /** A change is accepted if released programs still work, or if cli/UPGRADING.md lists it. */
 const ACCEPTED = {
   '01958136': [
-    // These four only accept more: as an argument, or as the callback that a check supplies.
+    // These five only accept more: as an argument, or as the callback that a check supplies.
     'index: typeof plain(1) was string, and is object | string',
     'index: typeof noteLessons(2) was object, and is object | string',
+    STEP_PATTERN,
     'checks: Workload.admins.[key]() requires more arguments',
     'checks: Workload.admins.[key]() was object, and is null | object',
     'index: CheckResult.scene.steps[].did[] was string, and is object',
     'index: CellState.figure.steps[].facts[].values.[key] was Array | number | string, and is Array | number | object | string',
   ],
-  badf1a5f: ['index: typeof noteLessons(2) was object, and is object | string'],
-  '2c23e90d': [],
+  badf1a5f: ['index: typeof noteLessons(2) was object, and is object | string', STEP_PATTERN],
+  '2c23e90d': [STEP_PATTERN],
 }
 
 test('no exported member has gone or changed its type', () => {
