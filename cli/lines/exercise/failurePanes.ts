@@ -126,8 +126,9 @@ function timelinePane(
   const { trace, scene } = check
   const [columns, rows] = [width - PANE_FRAME, height - 2]
   const shown = scene.steps[step - scene.first]
+  const drawn = drawnSteps(trace.picture, trace.wrongStep, pinnedSteps(check))
   const draw = (room: number): Line[] =>
-    stepTimeline(trace.picture, drawnSteps(trace.picture, trace.wrongStep, pinnedSteps(check)), {
+    stepTimeline(trace.picture, drawn, {
       at: step,
       wrong: trace.wrongStep,
       named: trace.namedStep,
@@ -138,7 +139,10 @@ function timelinePane(
       height: room,
     })
   const gapRows = rows >= MIN_ROWS_FOR_GAP ? 1 : 0
-  const stateRows = Math.min(rows - MIN_TIMELINE, Math.max(MIN_STATE, Math.floor(rows / 3)))
+  const others = listed.filter((one) => one.step !== step)
+  // The heading, the current step, and a row for each of the other listed ones come before the state.
+  const needed = 1 + (drawn.find((one) => one.step === step)?.rows.length ?? 0) + others.length
+  const stateRows = Math.min(rows - Math.max(MIN_TIMELINE, needed), Math.max(MIN_STATE, Math.floor(rows / 3)))
   // The state is drawn twice, because it also gets the rows that the timeline leaves unused.
   const wanted = stepState(check, step, columns, stateRows)
   const timeline = draw(rows - wanted.length - gapRows)
