@@ -110,9 +110,7 @@ export function useBoard<Act extends BoardMove>({
     /** The handlers of the keys that all boards share. */
     actions: {
       act: () =>
-        main
-          ? choose(main)
-          : notify(selected ? blockedWords(selected) : t('Nothing more can happen. Undo, or start over.')),
+        main ? choose(main) : notify(selected ? blockedWords(selected) : t('There is no move to make.')),
       break: () =>
         breaks
           ? play(breaks)

@@ -102,8 +102,14 @@ function footerKeys(state: ExerciseState, width: number): readonly Binding[] {
   })
 }
 
+/** npm sets `$EDITOR` to vi if the learner has chosen none, so they may not know how to leave it. */
+function editLabel(editor: string | null): string {
+  if (editor === null) return t('check now')
+  return editor === 'vi' ? t('vi (Esc :wq returns)') : t('open in editor')
+}
+
 function enterLabel({ checks, hasPassed, onward }: ExerciseState, width: number): string {
-  if (!hasPassed) return checks.session.editor === null ? t('check now') : t('open in editor')
+  if (!hasPassed) return editLabel(checks.session.editor)
   if (onward.next === undefined) return t('course map')
   const named = t('next: {name}', { name: nameOf(onward.next) })
   return textWidth(named) > width / 2 ? t('next') : named
