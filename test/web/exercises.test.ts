@@ -85,6 +85,19 @@ test('a click opens a listed step, and any function that it ran', LONG, async ()
   expect(await seriousViolations(page)).toEqual([])
 })
 
+test(
+  "a failure's diagram marks the wrong step, and draws the message that it didn't wait for",
+  LONG,
+  async () => {
+    const page = await site.open('exercise-chat.html')
+    const exercise = loadExercises().find(({ id }) => id === 'vector-clock')!
+    await replaceText(page, (await knownAnswerText(exercise, 'at-once'))!)
+    await check(page)
+    expect(await page.locator('.trace .sd-wide .sd-note.h-bad').textContent()).toContain('shows')
+    expect(await page.locator('.trace .sd-wide .sd-dashed').count()).toBe(1)
+  },
+)
+
 test('a student solves an exercise, and hands in the file that submit writes', LONG, async () => {
   const page = await site.open('exercise-chat.html')
   expect(await editorOf(page).innerText()).toMatch(/^\/\*\* Vector clock: your answer\. \*\//)

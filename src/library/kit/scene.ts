@@ -4,9 +4,12 @@ import type { Value } from '../../core/base/canonical.ts'
 import { ellipsize } from '../../core/base/text.ts'
 import type { ClusterView } from '../../core/base/view.ts'
 import { MAX_SOURCE, type Worded } from '../../core/base/worded.ts'
+import { undelivered } from '../../core/draw/figure/figureSteps.ts'
+import { labelOf } from '../../core/draw/labels.ts'
 import { stepsOf } from '../../core/draw/steps.ts'
 import { withoutHiddenFields } from '../../core/node/hiddenField.ts'
 import { handlerOwnerOf } from '../../core/world/actors.ts'
+import { sendingStep } from '../../core/world/clusterDetails.ts'
 import type { Model } from '../../core/world/model.ts'
 import type { World } from '../../core/world/world.ts'
 import { REACH } from './listSteps.ts'
@@ -20,6 +23,16 @@ export interface FailureScene {
   readonly steps: readonly SceneStep[]
   /** The wrong message or output, if there is one. */
   readonly effect: Effect | null
+  /** The messages from other nodes that the wrong step's node hasn't received yet. A timeline has only arrivals. */
+  readonly inFlight?: readonly MessageInFlight[] | undefined
+}
+
+export interface MessageInFlight {
+  readonly from: string
+  readonly to: string
+  readonly text: string
+  /** The step that sent it, counted from 1. */
+  readonly sent: number
 }
 
 /** A step, together with the handler call behind it. That call is earlier if the step delivers a reply. */
@@ -37,6 +50,7 @@ export interface SceneStep {
 }
 
 const MAX_ITEMS = 12
+const MAX_IN_FLIGHT = 3
 const MAX_CHARACTERS = 120
 
 export function sceneOf(
@@ -90,7 +104,21 @@ export function sceneOf(
   // If another node's message is the wrong one, no statement of the answer produced it.
   const { sent, outputs } = moments[(steps[wrong.step - first]?.handler?.step ?? wrong.step) - 1]!
   const isOwn = [...sent, ...outputs].some(({ body }) => body.type === wrong.effect?.type)
-  return { first, steps, effect: isOwn || wrong.effect?.kind === 'write' ? wrong.effect : null }
+  const inFlight = undelivered({ model, worlds, moments }, wrong.step)
+    .filter(({ from, to }) => to === steps[wrong.step - first]?.node && model.cluster.names.includes(from))
+    .slice(0, MAX_IN_FLIGHT)
+    .map(({ from, to, id, body }) => ({
+      from,
+      to,
+      text: shorten(labelOf(withSafeLabels(model), body)),
+      sent: sendingStep(moments, id),
+    }))
+  return {
+    first,
+    steps,
+    ...(inFlight.length > 0 && { inFlight }),
+    effect: isOwn || wrong.effect?.kind === 'write' ? wrong.effect : null,
+  }
 }
 
 function stateOf({ nodes }: World, node: string): Value | undefined {

@@ -1,7 +1,7 @@
 /** Renders a failed check: what happened, its hints, and its trace, which opens on the step that went wrong. */
 
 import { say, sayView } from '../../core/base/language.ts'
-import { toned, type View } from '../../core/base/view.ts'
+import { type TimelineView, toned, type View } from '../../core/base/view.ts'
 import { fittedSvg } from '../../core/draw/svg/svg.ts'
 import { viewText } from '../../core/draw/text.ts'
 import { foldedUpTo } from '../../core/draw/timeline/lateSteps.ts'
@@ -11,9 +11,10 @@ import { codeLegend, handlerSummary } from '../../exercises/excerpt/handlerLines
 import { listedSteps, listHeading, pinnedSteps } from '../../exercises/excerpt/listedSteps.ts'
 import type { CheckResult } from '../../exercises/format/exercise.ts'
 import type { WebExercise } from '../../teaching/export/index.ts'
-import { isDiagram, timelineHtml } from '../../teaching/html/figure/spaceTimeHtml.ts'
+import { isDiagram, spaceTimeHtml, timelineHtml } from '../../teaching/html/figure/spaceTimeHtml.ts'
 import { button, el, fill, list } from '../page/element.ts'
 import type { AnswerEditor } from './answerEditor.ts'
+import { failureDiagram } from './failureDiagram.ts'
 import { codeView, facts, placeLink, withCode } from './reportView.ts'
 import { serverLogs } from './serverLogs.ts'
 import { WORDS } from './words.ts'
@@ -92,6 +93,8 @@ function traceView(check: CheckResult, editor: AnswerEditor): HTMLElement | null
       el('span', '', did),
     ),
   )
+  const wrongStepHtml = (view: TimelineView): string =>
+    spaceTimeHtml(failureDiagram(view, wrongStep, check.scene?.inFlight))
   const show = (step: number): void => {
     const current = check.scene?.steps[step - check.scene.first]?.handler?.step
     for (const [i, choice] of choices.entries()) choice.ariaPressed = String(listed[i]!.step === current)
@@ -102,7 +105,10 @@ function traceView(check: CheckResult, editor: AnswerEditor): HTMLElement | null
     const [before, logs] = [step - 1, step].map((at) => check.scene?.steps[at - check.scene.first]?.logs)
     fill(
       shown,
-      drawing(foldedUpTo(picture, step, ROWS, pinnedSteps(check))),
+      drawing(
+        foldedUpTo(picture, step, ROWS, pinnedSteps(check)),
+        step === wrongStep ? wrongStepHtml : timelineHtml,
+      ),
       logs && (logs.nodes.some(({ log }) => log !== null) ? serverLogs(logs, before) : drawing(logs)),
       stepView(check, step, editor),
     )
@@ -121,13 +127,13 @@ function traceView(check: CheckResult, editor: AnswerEditor): HTMLElement | null
   return el('div', 'trace', ...overview, el('div', 'summary', title, slider), shown, whole)
 }
 
-function drawing(view: View): HTMLElement {
+function drawing(view: View, diagramHtml = timelineHtml): HTMLElement {
   if (view.kind === 'timeline' && isDiagram(view))
     return el('div', {
       className: 'picture',
       role: 'img',
       ariaLabel: WORDS.trace,
-      innerHTML: timelineHtml(sayView(view)),
+      innerHTML: diagramHtml(sayView(view)),
     })
   const width = (document.querySelector('.panes')?.clientWidth ?? 600) - 48
   return el('div', { className: 'picture', innerHTML: fittedSvg(view, WORDS.trace, width).svg })

@@ -1,0 +1,36 @@
+/** Turns the timeline of a failed check into a diagram that marks the wrong step, and what it hadn't received yet. */
+
+import { withLabelValues } from '../../compat/views/labelValues.ts'
+import type { Arrow, Note, SpaceTime } from '../../core/base/spaceTime.ts'
+import type { TimelineView } from '../../core/base/view.ts'
+import { data } from '../../core/base/worded.ts'
+import { timelineDiagram } from '../../core/draw/spaceTime/timelineDiagram.ts'
+import type { MessageInFlight } from '../../library/kit/scene.ts'
+
+/** Takes a timeline from `sayView` that ends with the `wrong` step. The events of step n lie between the times n - 1 and n. */
+export function failureDiagram(
+  view: TimelineView,
+  wrong: number,
+  inFlight: readonly MessageInFlight[] = [],
+): SpaceTime {
+  const diagram = timelineDiagram(withLabelValues(view))
+  const open = inFlight
+    .filter(({ from, to }) => view.lanes.includes(from) && view.lanes.includes(to))
+    .map(
+      ({ from, to, text, sent }): Arrow => ({
+        from,
+        to,
+        label: data(text),
+        sent: Math.max(sent, diagram.start),
+        ended: null,
+        fate: 'plain',
+      }),
+    )
+  const marked = (note: Note): Note =>
+    note.lane !== '' && note.at > wrong - 1 ? { ...note, hue: 'bad' } : note
+  return {
+    ...diagram,
+    arrows: [...diagram.arrows, ...open].sort((a, b) => a.sent - b.sent),
+    notes: diagram.notes.map(marked),
+  }
+}
