@@ -12,6 +12,7 @@ import { safeLine } from './wrap.ts'
 
 /** A longer history leaves its bars no room for their labels. */
 const MAX_SPAN_EVENTS = 16
+const COMMITTED = label('committed')
 
 interface TimedEvent {
   readonly at: number
@@ -49,6 +50,35 @@ export function historyView(history: History): TimelineView {
     lanes: [...new Set(history.map((operation) => oneLine(operation.process)))],
     rows,
   }
+}
+
+/**
+ * A history doesn't say when a transaction's reads happen, so `historyView` lists them at its start. That makes a read
+ * of a concurrent commit look dirty. This moves such a read, and the rest of its transaction, below that commit.
+ */
+export function withReadsAfterCommits(view: TimelineView): TimelineView {
+  const rows = [...view.rows]
+  const answerOf = (index: number): number =>
+    rows.findIndex(
+      (row, i) =>
+        i > index && markOf(row)?.mark === 'answer' && markOf(row)?.lane === markOf(rows[index])?.lane,
+    )
+  for (const row of view.rows.filter(
+    (one) => markOf(one)?.mark === 'within' && one.what.text.startsWith('read '),
+  )) {
+    const read = rows.indexOf(row)
+    const commit = answerOf(
+      rows.findIndex(({ what }) => what.text === row.what.text.replace('read', 'write')),
+    )
+    if (commit < read || commit >= answerOf(read) || rows[commit]!.what.text !== COMMITTED.text) continue
+    const moved = rows.splice(read, rows.slice(read).filter(({ step }) => step === row.step).length)
+    rows.splice(commit + 1 - moved.length, 0, ...moved)
+  }
+  return { ...view, rows }
+}
+
+function markOf(row: TimelineRow | undefined): (TimelineRow['what'] & { kind: 'mark' }) | null {
+  return row?.what.kind === 'mark' ? row.what : null
 }
 
 /** Redraws a translated `historyView` with a bar for each operation. Returns null for any other timeline. */
@@ -107,7 +137,7 @@ function responseText({ f, outcome, result }: HistoryOperation): Worded {
   if (outcome === 'fail') return f === 'txn' ? label('aborted') : label('failed')
   if (f === 'send') return sentence`offset ${formatValue(result)}`
   if (f === 'add' && typeof result === 'number') return data(formatValue(result))
-  return WITH_RESULT.includes(f) ? data(formatValue(result)) : f === 'txn' ? label('committed') : data('ok')
+  return WITH_RESULT.includes(f) ? data(formatValue(result)) : f === 'txn' ? COMMITTED : data('ok')
 }
 
 /** Operations that take no argument. */

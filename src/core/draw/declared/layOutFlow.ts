@@ -1,7 +1,7 @@
 /** Lays out a flow in character cells, for both the terminal and SVG. A flow that is too wide is transposed. */
 import { sum } from '../../base/collections.ts'
 import type { Hue } from '../../base/scene.ts'
-import { type Line, toned } from '../../base/view.ts'
+import { type Line, lineText, toned } from '../../base/view.ts'
 import { unbreakablePieces } from '../cjk.ts'
 import { widest } from '../pictures/cells.ts'
 import { textWidth, wrapSpans } from '../wrap.ts'
@@ -78,9 +78,15 @@ function tightestLayout(flow: Flow, wrap: number, width: number): FlowLayout | n
 function wrapLabel({ title, details }: FlowLabel, wrap: number): Line[] {
   const words = [title, ...details].flatMap(unbreakablePieces)
   const width = Math.max(wrap, ...words.map((word) => textWidth(word.trim())))
-  return [title, ...details].flatMap((text, i) =>
-    text === '' ? [] : wrapSpans(toned(i === 0 ? 'strong' : 'dim', text), width),
-  )
+  return [title, ...details].flatMap((text, i) => {
+    const wrapped = (part: string): Line[] => wrapSpans(toned(i === 0 ? 'strong' : 'dim', part), width)
+    const lines = text === '' ? [] : wrapped(text)
+    // A number that would be alone on the last line takes the word before it along.
+    const [, head, tail, number] = /^(.+) (\S+ (\S?\d+))$/.exec(text) ?? []
+    if (!head || !tail || lineText(lines.at(-1)!) !== number) return lines
+    const balanced = [head, tail].flatMap(wrapped)
+    return balanced.length > lines.length ? lines : balanced
+  })
 }
 
 function sideOf(arrow: FlowArrow, { arrows }: Flow): Side {

@@ -5,23 +5,27 @@ import { figureComments } from './figureComments.ts'
 import type { ControlProblem } from './parseControls.ts'
 
 const ITEM =
-  /^(?:(?<form>down|across|cards)|(?<bare>no algorithm)|lanes (?<lanes>.+)|refused (?<refused>.+)|(?<types>.+?) as (?<name>.+))$/
+  /^(?:(?<form>down|across|cards)|(?<shape>votes|spans|idea)|(?<bare>no algorithm)|lanes (?<lanes>.+)|refused (?<refused>.+)|(?<types>.+?) as (?<name>.+))$/
 
 interface ParsedDraw extends DrawOptions {
   /** False for a run about something that the lesson's algorithm card omits. */
   readonly hasAlgorithm: boolean
+  /** The picture of a `show` command, for a cell that doesn't print it. */
+  readonly shape: string | null
   readonly problems: readonly ControlProblem[]
 }
 
 /** An invalid item is left out, because earlier releases accepted any comment. */
 export function parseDraw(cell: RunCell): ParsedDraw {
   let hasAlgorithm = true
+  let shape: string | null = null
   let options: DrawOptions = { form: null, lanes: [], refused: [], phases: [] }
   const problems: ControlProblem[] = []
   for (const { text, line } of cell.kind === 'scenario' ? figureComments(cell.source).draws : [])
     for (const item of text.split(',').map((one) => one.trim().replace(/\s+/g, ' '))) {
-      const { form, bare, lanes, refused, types, name = '' } = ITEM.exec(item)?.groups ?? {}
+      const { form, shape: named, bare, lanes, refused, types, name = '' } = ITEM.exec(item)?.groups ?? {}
       if (form && options.form === null) options = { ...options, form: form as DrawOptions['form'] }
+      else if (named) shape = named
       else if (bare) hasAlgorithm = false
       else if (lanes) options = { ...options, lanes: [...options.lanes, ...lanes.split(' ')] }
       else if (refused) options = { ...options, refused: [...options.refused, ...refused.split(' ')] }
@@ -31,8 +35,8 @@ export function parseDraw(cell: RunCell): ParsedDraw {
           line: cell.line + line,
           message: `"${item}" in "# Draw:" ${form ? `contradicts "${options.form}"` : 'is not an option'}`,
           remedy:
-            'use one of down, across and cards, and any of: lanes NAME..., refused TYPE..., TYPE... as PHASE, no algorithm',
+            'use one of down, across, cards, votes, spans and idea, and any of: lanes NAME..., refused TYPE..., TYPE... as PHASE, no algorithm',
         })
     }
-  return { ...options, hasAlgorithm, problems }
+  return { ...options, hasAlgorithm, shape, problems }
 }

@@ -8,6 +8,8 @@ import { heldArrows, wavesOf } from '../../../core/draw/spaceTime/waves.ts'
 
 /** A run with more `steps` is never a diagram. The other limits apply unless the author asks for one. */
 export const MAX = { steps: 300, lanes: 6, arrows: 30, held: 4, waves: 6 }
+/** The number of lanes whose labels fit a phone. */
+const MAX_ROOMY_LANES = 4
 
 /** Returns the words of a `# Draw:` comment at `line` that name nothing in the run. */
 export function unknownInDraw(
@@ -34,7 +36,7 @@ export function figureDiagram(trace: Trace, plan: SpaceTimePlan, asWritten?: Fig
   if (!options?.form && trace.model.cluster.names.length > MAX.lanes) return null
   const diagram = recordSpaceTime(trace, plan)
   const { lanes, arrows } = diagram
-  if (options?.form) return diagram
+  if (options?.form) return withoutIdleLanes(diagram, options.lanes)
   if (asWritten) return { ...diagram, direction: asWritten.spaceTime!.direction }
   const isAboutTopology = !selection && trace.worlds.slice(from, to + 1).some(({ cut }) => cut.length > 0)
   const hasMessages = arrows.some(({ ended }) => ended !== null)
@@ -44,4 +46,17 @@ export function figureDiagram(trace: Trace, plan: SpaceTimePlan, asWritten?: Fig
   // Many messages that cross each other can be followed only as uniform waves.
   const { count, needsLabel } = wavesOf(diagram)
   return count <= MAX.waves && !arrows.some(needsLabel) ? { ...diagram, direction: 'across' } : null
+}
+
+/** A crowded diagram leaves out the lanes on which nothing happens, except for those that its author has `named`. */
+function withoutIdleLanes(diagram: SpaceTime, named: readonly string[]): SpaceTime {
+  const { lanes, arrows, notes, periods } = diagram
+  // A partition is drawn between two neighboring lanes, so it needs both.
+  if (lanes.length <= MAX_ROOMY_LANES || periods.some(({ kind }) => kind === 'cut')) return diagram
+  const used = [
+    ...arrows.flatMap(({ from, to }) => [from, to]),
+    ...[...notes, ...periods].map(({ lane }) => lane),
+  ]
+  const kept = lanes.filter((lane) => used.includes(lane) || named.includes(lane))
+  return kept.length > 1 ? { ...diagram, lanes: kept } : diagram
 }

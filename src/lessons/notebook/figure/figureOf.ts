@@ -7,6 +7,7 @@ import {
   worstVerdict,
 } from '../../../core/base/figure.ts'
 import { figureSteps } from '../../../core/draw/figure/figureSteps.ts'
+import { withReadsAfterCommits } from '../../../core/draw/history.ts'
 import { tokenOf } from '../../../core/run/trace/token.ts'
 import { LineProblem } from '../../../core/scenario/play.ts'
 import { keep } from '../../../core/scenario/replayRun.ts'
@@ -50,7 +51,9 @@ export function figureOf(
 /** Such a figure has no steps, and only shows the cell's output. */
 function figureWithoutRun({ played, variation }: FigureInput, session: Session): FigureRun {
   const run = session.run && aboutCommands(session.run, played.commands)
-  const views = played.commands.flatMap(({ result }) => flatViews(result.view))
+  const views = played.commands
+    .flatMap(({ result }) => flatViews(result.view))
+    .map((view) => (view.kind === 'timeline' ? withReadsAfterCommits(view) : view))
   return {
     picture: 'stage',
     scenes: [],

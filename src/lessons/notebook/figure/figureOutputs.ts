@@ -8,7 +8,7 @@ import type { PlayedCommand } from './playCell.ts'
 /** The tiles of a larger cluster have no room for its values. */
 const MAX_NODES_WITH_VALUES = 8
 
-const PICTURES: { readonly [shape: string]: FigurePicture } = {
+export const PICTURES: { readonly [shape: string]: FigurePicture } = {
   logs: 'logs',
   votes: 'quorums',
   spans: 'lanes',

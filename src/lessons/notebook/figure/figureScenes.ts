@@ -57,7 +57,9 @@ function withNodeMarks({ run, steps, scenes }: SteppedRun, violation: Culprit | 
     const index = steps.findIndex((step) => step.scene === i)
     if (index < 0) return scene
     const isViolated = index >= firstViolating && !marksViolation(scene)
-    const passed = run.worlds.slice(steps[Math.max(0, index - 1)]!.at, steps[index]!.at)
+    // A violation recalls every restart, because its cause may be what the node lost.
+    const since = index >= firstViolating ? 0 : Math.max(0, index - 1)
+    const passed = run.worlds.slice(steps[since]!.at, steps[index]!.at)
     const nodes = scene.nodes.map((node) => {
       const marks: NodeMark[] = []
       if (node.mood === 'down') marks.push('down')

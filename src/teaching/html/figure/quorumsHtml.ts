@@ -102,8 +102,10 @@ function resultHtml(round: VoteRound | undefined): string {
 
 function headingHtml(round: VoteRound | undefined, final: VoteRound, pointer: string): string {
   const unbroken = final.label.replace(/\{.*?\}| \d/g, (part) => part.replaceAll(' ', '\u00a0'))
-  const label = `<b data-pointer="${pointer}">${escapeXml(unbroken)}</b>`
-  const name = `<span>${label} ${escapeXml(final.by)}</span>`
+  // After a set of members, the node's name would be alone on its line, or look like one of them.
+  const isByFirst = final.by !== '' && final.label.endsWith('}')
+  const label = `<b data-pointer="${pointer}">${escapeXml(isByFirst ? `${final.by}: ${unbroken}` : unbroken)}</b>`
+  const name = `<span>${label} ${escapeXml(isByFirst ? '' : final.by)}</span>`
   const stages = [undefined, { ...final, result: null }, final].map(resultHtml)
   const result = `<div class="quorum-result">${steadyHtml(resultHtml(round), stages)}</div>`
   return `<div class="quorum-heading${round ? '' : ' quorum-waiting'}">${name}${result}</div>`

@@ -23,6 +23,7 @@ function played(...lines: string[]) {
   const textOf = (rows): string => rows.map(lineText).join('\n')
   return {
     texts: figure.steps.map((_, step) => textOf(pictureLines(figure, step, 100, null))),
+    figure,
     html: pictureHtml(describeRun(cell, figure, { title: '' }), figure.steps.length - 1),
     plain: textOf(printedLines(describeFigure(lesson, cell)!, figure, 100, true).lines),
   }
@@ -147,4 +148,53 @@ test('a declared drawing has the same mark for down, and a title on its axis', (
   })!
   expect(paintDrawing(drawing, 60).map(lineText).join()).toMatch(/╌ ✗ dead ╌.*offset →/)
   expect(drawingHtml(drawing)).toMatch(/lanes-down.*✕ dead.*offset →/)
+})
+
+describe('the cause of a violation', () => {
+  const TWO_VOTES = [
+    'cluster raft-election n1 n2 n3 rule.isFree=always',
+    ...['#: A restart.', 'crash n2', 'restart n2'],
+    ...['#: n1 wins.', 'fire n1 election', 'deliver RequestVote n2', 'deliver RequestVoteResult n1'],
+    ...['#: n3 wins.', 'fire n3 election', 'deliver RequestVote n2', 'deliver RequestVoteResult n3'],
+    'check ElectionSafety',
+  ]
+
+  test('a table recalls an earlier restart', () => {
+    const { texts } = played('# Show: votedFor', ...TWO_VOTES)
+    expect(texts.map((text) => text.includes('restarted'))).toEqual([false, true, false, true])
+  })
+
+  test('a short diagram keeps the crash, and marks what it omits', () => {
+    const { figure } = played('# Draw: down', ...TWO_VOTES)
+    const rows = pictureLines(figure, figure.rest, 78, 7).map(lineText)
+    expect(rows).toHaveLength(7)
+    expect(rows.join()).toMatch(/✗ crash.*⋮.*\[!] violation/)
+  })
+
+  test('"# Draw:" chooses a picture that the protocol has', () => {
+    expect(played('# Draw: votes', ...TWO_VOTES).texts.at(-1)).toContain('in both quorums')
+    expect(played('# Draw: spans', ...TWO_VOTES).figure.picture).toBe('lanes')
+    for (const shape of ['votes', 'idea'])
+      expect(played(`# Draw: ${shape}`, 'cluster heartbeats', 'run 1ms').figure.picture).toBe('stage')
+  })
+
+  test('a crowded diagram omits idle lanes, unless they are named', () => {
+    const run = ['cluster percolator', '#: A prewrite.', 'run 12ms']
+    const lanesOf = (draw: string) => played('# Show: send prewrite', draw, ...run).figure.spaceTime.lanes
+    expect(lanesOf('# Draw: down')).not.toContain('oracle')
+    expect(lanesOf('# Draw: down, lanes oracle')).toContain('oracle')
+  })
+
+  test.each([
+    ['ok', /committed.*read x=1/s],
+    ['fail', /read x=1.*aborted/s],
+  ])('a read follows the commit of its value, unless it is dirty: %s', (outcome, order) => {
+    const lines = ['', 't1 txn write x=1', 't2 txn write y=1 read x=1', `t1 ${outcome}`, 't2 ok'].map(
+      (line) => `history ${line}`,
+    )
+    const text = [...lines, 'judge ReadCommitted'].join('\n')
+    const lesson = parseLesson('07-t.md', `---\ntitle: T\nunit: U\n---\n\`\`\`scenario id=c\n${text}\n\`\`\``)
+    const [{ rows }] = newNotebook(lesson).run('c').figure.views
+    expect(rows.map(({ what }) => what.text).join()).toMatch(order)
+  })
 })

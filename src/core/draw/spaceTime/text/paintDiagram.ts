@@ -19,6 +19,8 @@ export interface DiagramRow {
   /** The index of the step in which the row appears. */
   readonly step: number
   readonly strokes: readonly Stroke[]
+  /** The notes in this row. Those of one stroke may take several rows. */
+  readonly notes?: readonly Note[]
   /** Paints the row, with a label in the columns before `TextFrame.left`. */
   paint(label: string): Line
   /** Paints only the lanes, as they are above this row. */
@@ -32,6 +34,7 @@ export function paintDiagram(diagram: SpaceTime, ends: readonly number[], frame:
   return painter.rows.map(({ step, parts, lanes, rails }) => ({
     step,
     strokes: parts.flatMap(({ stroke }) => stroke ?? []),
+    notes: parts.flatMap(({ notes }) => notes ?? []),
     paint: (label) => paintRow(frame, label, [...lanes, ...rails, ...parts.flatMap(({ writes }) => writes)]),
     paintLanes: () => paintRow(frame, '', lanes),
   }))
@@ -48,6 +51,7 @@ interface Row {
 interface Part {
   /** Null for the name of a phase. */
   readonly stroke: Stroke | null
+  readonly notes?: readonly Note[]
   /** The lanes on which something happens. */
   readonly lanes: readonly string[]
   readonly writes: readonly Write[]
@@ -79,15 +83,17 @@ class DiagramPainter {
     const lanes = lane === '' ? this.diagram.lanes : [lane]
     const room = Math.max(this.frame.width - this.x(lane), this.x(lane) - this.frame.left) - 2
     const facts = notes.filter(({ kind }) => kind !== 'violation')
-    for (const { note, text } of noteTexts(facts, Math.min(room, MAX_JOINED_VALUES))) {
+    for (const { group, text } of noteTexts(facts, Math.min(room, MAX_JOINED_VALUES))) {
+      const note = group.at(-1)!
       const { sign, tone } = MARKS[note.mark ?? 'write']
       const writes =
         lane === ''
           ? this.banner(text, note.kind === 'wait' ? 'dim' : noteTone(note))
           : noteLabel(this.frame, lane, sign, text, note.kind === 'value' ? noteTone(note) : tone)
-      this.put(stroke, { stroke, lanes, writes })
+      this.put(stroke, { stroke, notes: group, lanes, writes })
     }
-    if (facts.length < notes.length) this.put(stroke, { stroke, lanes, writes: this.violation(lane) })
+    const note = notes.find(({ kind }) => kind === 'violation')
+    if (note) this.put(stroke, { stroke, notes: [note], lanes, writes: this.violation(lane) })
     // A wait comes before everything else that has its time, such as a restart.
     const isAhead = notes[0]?.kind === 'wait'
     if (!isAhead) for (const one of lanes) this.times.set(one, at)
@@ -229,11 +235,11 @@ function lookOf(arrow: Arrow): { text: string; tone: Tone } {
 }
 
 /** Returns the text of each row of notes. The values that change together share a row, if they fit. */
-function noteTexts(notes: readonly Note[], room: number): { note: Note; text: string }[] {
+function noteTexts(notes: readonly Note[], room: number): { group: Note[]; text: string }[] {
   const groups = Map.groupBy(notes, (note) => (note.kind === 'value' ? note.kind : note))
   return [...groups.values()].flatMap((group) => {
     const text = commaList(group.map(noteText))
-    if (textWidth(text) <= room) return [{ note: group.at(-1)!, text }]
-    return group.map((note) => ({ note, text: noteText(note) }))
+    if (textWidth(text) <= room) return [{ group, text }]
+    return group.map((note) => ({ group: [note], text: noteText(note) }))
   })
 }
