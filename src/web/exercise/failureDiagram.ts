@@ -1,6 +1,7 @@
 /** Turns the timeline of a failed check into a diagram that marks the wrong step, and what it hadn't received yet. */
 
 import { withLabelValues } from '../../compat/views/labelValues.ts'
+import { t } from '../../core/base/language.ts'
 import type { Arrow, Note, SpaceTime } from '../../core/base/spaceTime.ts'
 import type { TimelineView } from '../../core/base/view.ts'
 import { data } from '../../core/base/worded.ts'
@@ -20,7 +21,7 @@ export function failureDiagram(
       ({ from, to, text, sent }): Arrow => ({
         from,
         to,
-        label: data(text),
+        label: data(t('{message} (not yet delivered)', { message: text })),
         sent: Math.max(sent, diagram.start),
         ended: null,
         fate: 'plain',
