@@ -10,7 +10,7 @@ import type { DrawnState } from './drawState.ts'
 import { historyWitness } from './historyWitness.ts'
 import { reachGoal, type Witness } from './reachGoal.ts'
 import { atRow, commandsIn, type ScriptRunner } from './scriptRunner.ts'
-import { witnessView } from './witnessView.ts'
+import { witnessSteps, witnessView } from './witnessView.ts'
 
 /** How a question differs from the one that the author asked. */
 interface Reading {
@@ -54,11 +54,12 @@ export class Solver {
         this.state.session,
         candidates.map((candidate) => goal.text.slice('judge '.length).replaceAll('{?}', candidate)),
       )
-    const views = candidates.flatMap((candidate) =>
-      [...this.witnesses(candidate, {})]
-        .map((witness) => witnessView(candidate, witness))
-        .sort((a, b) => a.lines.length - b.lines.length)
-        .slice(0, 1),
+    const runs = candidates.map(
+      (candidate) =>
+        [...this.witnesses(candidate, {})].map(witnessSteps).sort((a, b) => a.length - b.length)[0],
+    )
+    const views = runs.flatMap((steps, i) =>
+      steps ? witnessView(candidates[i]!, steps, runs[i - 1] ?? []) : [],
     )
     return views.length === 0 ? null : { kind: 'stack', views }
   }

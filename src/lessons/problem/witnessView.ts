@@ -1,6 +1,6 @@
 /** Tells in a few lines how the event that a problem asks about comes to happen. */
 
-import { type Line, plain, toned, type View } from '../../core/base/view.ts'
+import { type Line, linesView, plain, toned, type View } from '../../core/base/view.ts'
 import { data, joined, sentence, type Worded } from '../../core/base/worded.ts'
 import { labelOf, messageLabel, outputLabel } from '../../core/draw/labels.ts'
 import type { Body } from '../../core/node/node.ts'
@@ -12,19 +12,24 @@ import type { Model } from '../../core/world/model.ts'
 import { choiceSentence } from '../../core/world/stepWording.ts'
 import type { Witness } from './reachGoal.ts'
 
-export function witnessView(candidate: string, { model, steps, event }: Witness): View & { kind: 'lines' } {
+export function witnessSteps({ model, steps, event }: Witness): Worded[] {
   const label = outputLabel(model, event.body)
   // A reply is the last delivery, whereas an output needs a line of its own.
   const isOutput = model.nodes[event.node] !== undefined
   const ending = isOutput
     ? [joined([event.node, label.text === '' ? bodyData(event.body) : label], ': ')]
     : []
-  const told = [...rounds(model, causesOfLast(steps)).map((round) => roundText(model, round)), ...ending]
-  const items = told.map((text, i): Line => plain(joined([`  ${i + 1}.`, text], ' ')))
-  return {
-    kind: 'lines',
-    lines: [toned('strong', sentence`Yes for ${candidate}, as this run shows:`), ...items],
-  }
+  return [...rounds(model, causesOfLast(steps)).map((round) => roundText(model, round)), ...ending]
+}
+
+/** `above` has the steps of the other candidate's run, whose beginning isn't told again. */
+export function witnessView(candidate: string, steps: readonly Worded[], above: readonly Worded[]): View {
+  const shared = steps.findIndex(({ text }, i) => text !== above[i]?.text || i === steps.length - 1)
+  const items = steps.map((text, i): Line => plain(joined([`  ${i + 1}.`, text], ' ')))
+  if (shared < 2)
+    return linesView(toned('strong', sentence`Yes for ${candidate}, as this run shows:`), ...items)
+  const heading = sentence`Yes for ${candidate}, after the same first ${shared} steps:`
+  return linesView(toned('strong', heading), ...items.slice(shared))
 }
 
 /** Unlike a diagram, a problem needs the fields of a message that its protocol doesn't label. */
