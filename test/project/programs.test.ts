@@ -49,11 +49,10 @@ function withPython(text: string): void {
 }
 
 describe('the reference stores', () => {
-  test.each(['python', 'go'] as const)('the one in %s passes the last stage', LONG, async (template) => {
+  // `test/slow/programStores.slow.ts` takes them through the last stage.
+  test.each(['python', 'go'] as const)('the one in %s passes stage 3', LONG, async (template) => {
     start({ template, code: 'raft' })
-    const report = await check(7)
-    expect(failures(report)).toEqual([])
-    expect(report.checks.at(-1)!.effort?.inspected).toBe(true)
+    expect(failures(await check(3))).toEqual([])
   })
 })
 
