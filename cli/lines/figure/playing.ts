@@ -12,6 +12,8 @@ export interface Playing {
   readonly place?: 'page' | 'player'
   /** The lines under the caption. */
   readonly intro?: readonly Line[]
+  /** Whether the verdict's rows stay empty, because the reader hasn't reached the outcome. */
+  readonly hidesVerdict?: boolean
   /** Replaces the verdict while the run belongs to an earlier setting. */
   readonly waiting?: string | null
 }

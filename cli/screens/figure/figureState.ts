@@ -1,6 +1,7 @@
 /** A hook that gathers the state of the figure screen, which its page draws and its keys change. */
 
 import { useState } from 'react'
+import { isSameList } from '../../../src/core/base/collections.ts'
 import type { Setting } from '../../../src/lessons/format/figure/controls.ts'
 import type { Notify } from '../../hooks/notice.ts'
 import { type Room, useRoom } from '../../hooks/room.ts'
@@ -36,6 +37,8 @@ export interface FigureProps extends Opening, Pick<DebuggerProps, 'where' | 'sav
 
 export interface FigureState extends FigureProps {
   readonly transport: Transport
+  /** True from a start at the beginning until the reader reaches the outcome, or changes a control. */
+  readonly hidesVerdict: boolean
   readonly card: ReturnType<typeof cardOf>
   /** The controls, their values and the one that is selected. */
   readonly panel: ControlPanel
@@ -57,10 +60,18 @@ export function useFigureState(props: FigureProps, notify: Notify): FigureState 
   const [selected, select] = useState<number | null>(null)
   const [showsCommands, setShowsCommands] = useState(false)
   const [isFull, setFull] = useState(startsFull)
+  const [opened] = useState(setting)
+  const [knowsOutcome, setKnowsOutcome] = useState(
+    props.control !== undefined || (props.step === undefined && !plays),
+  )
+  const outcomeAt = Math.min(transport.last, ...run.checks.flatMap(({ violatedAt }) => violatedAt ?? []))
+  const isAtOutcome = !model.isWaiting && transport.index >= outcomeAt
+  if (!knowsOutcome && (isAtOutcome || !isSameList(setting, opened))) setKnowsOutcome(true)
   const room = useRoom(0, isFull)
   return {
     ...props,
     transport,
+    hidesVerdict: !knowsOutcome,
     card: cardOf(figure, run),
     panel: { controls: figure.controls, setting, selected, runAt, hasDigits: true },
     select,

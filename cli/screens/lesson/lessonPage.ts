@@ -140,7 +140,7 @@ export function useLessonPage(lesson: LessonModel, options: PageOptions): Lesson
     top,
     // In a notebook, an empty rest of the page would look as if the cells below were gone.
     rows: withPinned(
-      text.isNotebook ? pages.rows(top, options.height) : viewport.rows,
+      text.isNotebook ? pages.rows(top, options.height) : viewport.drawnRows,
       pages.laneNamesAt(top),
     ),
     withheld: viewport.withheld,

@@ -19,6 +19,8 @@ export class Viewport {
   readonly withheld: string | null
   /** The id of the algorithm that continues below the screen. */
   readonly cutAlgorithm: string | null
+  /** The first row of a heading that is left for the next page, because its text starts there. */
+  readonly #stranded: Row | null
 
   constructor(
     readonly pages: Pages,
@@ -37,6 +39,12 @@ export class Viewport {
     this.rows = isPaged && cutsAlgorithm ? upToLastGap(rows) : rows
     this.withheld = withheld
     this.cutAlgorithm = cutsAlgorithm ? last.block : null
+    this.#stranded = isPaged ? strandedHeading(this.rows, pages, height) : null
+  }
+
+  /** The rows to draw. */
+  get drawnRows(): readonly Row[] {
+    return this.#stranded === null ? this.rows : this.rows.slice(0, this.rows.indexOf(this.#stranded))
   }
 
   get bottom(): Row {
@@ -61,7 +69,9 @@ export class Viewport {
   /** Returns the top of the next or previous page. */
   turnedTop(by: 1 | -1): Place {
     const { pages } = this
-    return pages.turn(this.top, by, this.height, OVERLAP, (place) => pages.laneNamesAt(place))
+    const top = pages.turn(this.top, by, this.height, OVERLAP, (place) => pages.laneNamesAt(place))
+    const heading = this.#stranded
+    return heading && pages.isAbove(heading, top) ? pages.move(heading, 0) : top
   }
 
   /** Returns the first line of text below the screen, looking past one blank line. */
@@ -110,6 +120,23 @@ function filledTop(top: Place, withheld: string, pages: Pages, height: number): 
   const isHalfEmpty = pages.isAbove(pages.move(end, -Math.floor(height / 2)), top)
   const filled = pastCutCell(pages.move(end, -height), end, pages)
   return isHalfEmpty && pages.isAbove(filled, top) ? filled : top
+}
+
+/** Returns the first of the headings that end a page, if the next page will show them. */
+function strandedHeading(rows: readonly Row[], pages: Pages, height: number): Row | null {
+  const lastText = rows.findLastIndex((row) => hasText(row) && !isHeading(row))
+  const heading = rows.slice(lastText + 1).find(hasText)
+  const next = pages.rows(lastRow(rows), 3).slice(1).find(hasText)
+  if (lastText < 0 || heading === undefined || next === undefined) return null
+  if (!isCell(next.block)) return heading
+  const fitsAboveCell = pages.isAbove(pages.move(lastTextLine(pages, next.block), -height), heading)
+  // Above a cell that fills the page, the title bar names the section.
+  return fitsAboveCell || heading.offset === 0 ? heading : null
+}
+
+/** A bold line of prose introduces what follows, whether it is a heading or the head of a table. */
+function isHeading({ block, line }: Row): boolean {
+  return block.startsWith('#prose') && line.every(({ text, tone }) => tone === 'strong' || text.trim() === '')
 }
 
 /** A row of an algorithm that has nothing but the bar in its margin. */

@@ -1,4 +1,5 @@
 /** Words a figure's fork in the current language. */
+
 import type { FigureRun } from '../../../core/base/figure.ts'
 import { t } from '../../../core/base/language.ts'
 import { type FigureAlgorithm, numberOfSwitch } from '../../../core/draw/algorithm/algorithmAtStep.ts'
@@ -7,6 +8,7 @@ import { figureSpecOf, figureText } from '../../format/figure/figureSpec.ts'
 import { CORRECT } from '../../format/figure/parseControls.ts'
 import { valueWords } from '../../format/figure/settingWords.ts'
 import type { RunCell } from '../../format/lesson.ts'
+import { stepSentence } from './figureWords.ts'
 import { withShownNames } from './shownNames.ts'
 
 export interface ForkWords {
@@ -30,7 +32,10 @@ export function forkWords(
     number === null
       ? t('“{label}” makes the difference', { label: control.label })
       : t('Line {number} makes the difference', { number })
-  const outcome = twin.written === null ? narrate(twin.facts) : figureText(cell, twin.written)
+  const outcome =
+    twin.written === null
+      ? narrate(twin.facts)
+      : withoutRepeatedStart(figureText(cell, twin.written), stepSentence(cell, run, fork))
   if (outcome === '' || (twin.written !== null && twin.written === steps[fork]!.written))
     return { mark, quote: null }
   if (number === null)
@@ -43,4 +48,29 @@ export function forkWords(
       ? t('With line {number} intact: {outcome}', { number, outcome })
       : t('With line {number} broken: {outcome}', { number, outcome })
   return { mark, quote }
+}
+
+/** Fewer repeated words than this are context. */
+const MIN_REPEATED_WORDS = 5
+
+/** Leaves out the opening clauses of `text` that only repeat `told`. The last clause always stays. */
+export function withoutRepeatedStart(text: string, told: string): string {
+  const ends = [...text.matchAll(/`[^`]*`|([,.;] |[，。；])(?=.)/g)].filter(([, stop]) => stop !== undefined)
+  const starts = ends.map(({ index, 0: stop }) => ({ start: text.slice(0, index), stop }))
+  const repeated = starts.findLast(({ start, stop }) => {
+    const words = wordsOf(start)
+    if (words.length < MIN_REPEATED_WORDS) return false
+    if (told.startsWith(start)) return true
+    // A long sentence also repeats the step if it only omits some of its details.
+    return /[.。]/.test(stop) && words.length >= 2 * MIN_REPEATED_WORDS && isSubsequence(words, wordsOf(told))
+  })
+  return repeated ? `… ${text.slice(repeated.start.length + repeated.stop.length)}` : text
+}
+
+function wordsOf(text: string): string[] {
+  return text.match(/[\p{Script=Latin}\d']+|\p{L}/gu) ?? []
+}
+
+function isSubsequence(some: readonly string[], all: readonly string[]): boolean {
+  return all.reduce((found, word) => found + Number(word === some[found]), 0) === some.length
 }
