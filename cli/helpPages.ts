@@ -68,8 +68,9 @@ export async function helpPage(
       toned('strong', title),
       ...definitionLines(rows, WIDTH, column),
     ]),
-    [],
+    ...(topic === undefined ? [] : [[]]),
     toned('dim', t('help COMMAND explains one. --plain prints text. --language zh-CN is Chinese.')),
+    toned('dim', t('For a screen reader, set INK_SCREEN_READER=true: diagrams become sentences.')),
   ]
 }
 

@@ -82,7 +82,7 @@ test('renders a lesson as sentences without symbols', { tags: 'full' }, async ()
     'Run one.\nCommand: cluster two-phase-commit tm rm1 rm2\nCommand: request client tm begin tx=t1',
     'Step 1: client sends the request',
     'TypeScript two:\nbars("votes", { a: 1, b: 2 })\nIt prints:\nvotes.\na: 1.\nb: 2.',
-    'Exercise: two-phase-commit. The command is: splitbrain check two-phase-commit',
+    'Next, start the exercise:\nsplitbrain check two-phase-commit',
     'Source: [1] Gray 1978.',
   ])
     expect(text).toContain(part)

@@ -107,7 +107,7 @@ export function printedLines(figure: Figure, run: FigureRun, width: number, hasA
  * Draws every step. Most pictures keep their past, so their last step is enough. The others are printed again after
  * each step that the author has narrated, if it has changed them.
  */
-function printedPicture(run: FigureRun, width: number): Line[] {
+export function printedPicture(run: FigureRun, width: number): Line[] {
   const last = run.steps.length - 1
   const frameAt = (step: number): Line[] => pictureLines(run, step, width, 'whole')
   if (!forgetsPast(run)) return frameAt(last)

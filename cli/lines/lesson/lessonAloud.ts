@@ -1,8 +1,9 @@
 /** Renders a whole lesson for screen readers, with diagrams as sentences and no symbols. */
 
+import { isDeepStrictEqual } from 'node:util'
 import type { FigureRun } from '../../../src/core/base/figure.ts'
 import { say, t, tn } from '../../../src/core/base/language.ts'
-import { commaList, sentences, withCurlyQuotes } from '../../../src/core/base/phrasing.ts'
+import { sentences, withCurlyQuotes } from '../../../src/core/base/phrasing.ts'
 import { type Line, plain, type View } from '../../../src/core/base/view.ts'
 import { plainInline } from '../../../src/core/draw/markdown/inlineSpans.ts'
 import { markdownForScreenReader } from '../../../src/core/draw/markdown/screenReader.ts'
@@ -10,7 +11,6 @@ import { fateWords, saySpaceTime } from '../../../src/core/draw/spaceTime/spaceT
 import { spokenText } from '../../../src/core/draw/spokenText.ts'
 import { renderView } from '../../../src/core/draw/text.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
-import { programName } from '../../../src/host/files/programName.ts'
 import { breakingFigures } from '../../../src/lessons/format/algorithm/breakingFigures.ts'
 import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
 import { isWrittenAsFigure } from '../../../src/lessons/format/figure/figureSpec.ts'
@@ -29,6 +29,7 @@ import { shownOptions } from '../../../src/lessons/format/optionOrder.ts'
 import { setupOf, shownCommands, shownSource } from '../../../src/lessons/format/setup.ts'
 import type { CellState } from '../../../src/lessons/notebook/cellState.ts'
 import { claimWords, VERDICT_WORDS } from '../../../src/lessons/notebook/claimWords.ts'
+import { flatViews } from '../../../src/lessons/notebook/figure/figureSubject.ts'
 import {
   allVerdicts,
   exampleWords,
@@ -37,15 +38,14 @@ import {
   verdictLine,
   verdictWords,
 } from '../../../src/lessons/notebook/figure/figureWords.ts'
-import { changeWords } from '../../../src/lessons/notebook/figure/shownOutput.ts'
+import { shownValues } from '../../../src/lessons/notebook/figure/shownOutput.ts'
 import { recordedOutput, recordedWords } from '../../../src/lessons/notebook/labOutput.ts'
 import { type Notebook, viewsOf } from '../../../src/lessons/notebook/notebook.ts'
 import { algorithmAloud } from '../algorithm/algorithmAloud.ts'
 import { brokenRulesOf } from '../algorithm/figureCard.ts'
 import { describeFigure, type Figure } from '../figure/describeFigure.ts'
-import { learnCommand } from '../learnCommand.ts'
 import type { Piece } from './pieces.ts'
-import { type PrintedBlock, printedBlocks, printedPieces } from './printedBlocks.ts'
+import { nextStepLines, type PrintedBlock, printedBlocks, printedPieces } from './printedBlocks.ts'
 import { problemLines } from './problemLines.ts'
 
 /** Returns the lesson's blocks, which fit in `width` columns. Without an exercise, it leads on to `next`. */
@@ -59,7 +59,7 @@ export function blocksAloud(
   return printedBlocks(
     pieces,
     (piece) => pieceAloud(piece, notebook, width, showsCommands, next),
-    (cell, repeatsQuestion) => answersAloud(cell, repeatsQuestion, width),
+    (cell) => answersAloud(cell, width),
     (title) => wrapForSpeech(t('{text}.', { text: t('End of “{title}”', { title }) }), width),
   )
 }
@@ -83,12 +83,7 @@ function pieceAloud(
     case 'older':
       return []
     case 'end':
-      if (next === undefined || notebook.lesson.exercises.length > 0)
-        return exercisesAloud(notebook.lesson, width)
-      return [
-        t('Next lesson: {title}.', { title: next.title }),
-        t('Command: {text}', { text: learnCommand(next.id, '') }),
-      ].flatMap((text) => wrapForSpeech(text, width))
+      return nextStepLines(notebook.lesson, next, width)
     case 'sources':
       return shownSources(notebook.lesson).flatMap((source, i) =>
         wrapForSpeech(t('Source: {source}.', { source: `[${i + 1}] ${plainInline(source)}` }), width),
@@ -104,16 +99,6 @@ function intro(lesson: Lesson, width: number): Line[] {
     t('Lesson {number}: {facts}.', { number: lessonNumber(lesson), facts: facts.join('. ') }),
     width,
   )
-}
-
-function exercisesAloud({ exercises }: Lesson, width: number): Line[] {
-  const how = tn(
-    exercises.length,
-    'Exercise: {names}. The command is: {command}',
-    'Exercises: {names}. The command is: {command}',
-    { names: commaList(exercises), command: `${programName()} check ${exercises[0]}` },
-  )
-  return exercises.length === 0 ? [] : wrapForSpeech(how, width)
 }
 
 function cellAloud(cell: Cell, notebook: Notebook, width: number, showsCommands: boolean): Line[] {
@@ -165,7 +150,6 @@ function cellAloud(cell: Cell, notebook: Notebook, width: number, showsCommands:
   }
 }
 
-/** The steps replace the verdicts and timelines of the output. Its other views describe the picture. */
 function figureAloud(figure: Figure, state: CellState, width: number, showsCommands: boolean): Line[] {
   const { cell, name, caption } = figure
   const own = caption === setupOf(cell)?.says ? null : caption
@@ -174,40 +158,52 @@ function figureAloud(figure: Figure, state: CellState, width: number, showsComma
   const head = [...paragraph(title, width), ...runAloud(cell, width, isScript)]
   const { figure: run } = state
   if (run === undefined || run.steps.length === 0) return [...head, ...outcome(state, width)]
-  const hasSelection =
-    run.scenes[0]!.shown !== undefined && run.picture !== 'quorums' && run.picture !== 'lanes'
-  const views = (hasSelection ? run.views : viewsOf(state.output)).filter(
-    ({ kind }) => kind !== 'verdict' && kind !== 'timeline',
-  )
+  const views = untoldViews(run, viewsOf(state.output).flatMap(flatViews), isScript)
+  const spoken = (text: string): Line[] => wrapForSpeech(text.replaceAll('`', ''), width)
   const output: View | null = views.length === 0 ? null : { kind: 'stack', views }
   return [
     ...head,
-    ...runSentences(figure, run, !isScript && isNarrated(run)).flatMap((text) => wrapForSpeech(text, width)),
+    ...runSentences(figure, run, !isScript && isNarrated(run)).flatMap(spoken),
     ...outcome({ ...state, output }, width),
-    ...otherSettings(cell).flatMap((text) => wrapForSpeech(text, width)),
+    ...otherSettings(cell).flatMap(spoken),
   ]
+}
+
+/** Returns the views that add to the steps and verdicts. Lanes show the events that an author's sentences tell. */
+function untoldViews(run: FigureRun, output: readonly View[], isScript: boolean): View[] {
+  const hasSelection =
+    run.scenes[0]!.shown !== undefined && run.picture !== 'quorums' && run.picture !== 'lanes'
+  const isUntold = (view: View): boolean => {
+    if (isScript || run.views.some((other) => isDeepStrictEqual(other, view))) return true
+    if (view.kind === 'picture') return view.picture.shape !== 'spans' || !isNarrated(run)
+    return view.kind === 'board' || run.picture === 'levels'
+  }
+  return (hasSelection ? run.views : output.filter(isUntold)).filter(
+    ({ kind }) => kind !== 'verdict' && kind !== 'timeline',
+  )
 }
 
 function runSentences(figure: Figure, run: FigureRun, isBrief: boolean): string[] {
   const { cell } = figure
   const diagram = run.spaceTime && saySpaceTime(run.spaceTime)
   const setup = withCurlyQuotes(setupOf(cell)?.says ?? '')
+  const values = shownValues(cell, run)
   const stepWords = (n: number): string[] => {
     const sentence = stepSentence(cell, run, n)
     return sentence === setup ? [] : [t('Step {n}: {sentence}', { n, sentence })]
   }
   return [
-    ...brokenRulesOf(figure, run).map((text) => text.replaceAll('`', '')),
+    ...brokenRulesOf(figure, run),
     ...(isBrief ? [] : detailedVerdicts(run)),
-    ...run.steps.flatMap((_, n) => [
+    ...run.steps.flatMap(({ written }, n) => [
       ...stepWords(n),
-      ...changeWords(cell, run, n),
-      ...(diagram ? fateWords(diagram, run.steps[n - 1]?.at ?? 0, run.steps[n]!.at) : []),
+      ...(diagram && written === null ? fateWords(diagram, run.steps[n - 1]?.at ?? 0, run.steps[n]!.at) : []),
       ...(!isBrief && run.checks.some(({ violatedAt }) => violatedAt === n)
         ? [t('Violated in step {n}', { n })]
         : []),
     ]),
     ...(isBrief ? allVerdicts(run).map((verdict) => verdictLine(verdict, run.checks)) : []),
+    ...(values.length === 0 ? [] : [t('Values in the picture:'), ...values]),
   ]
 }
 
@@ -260,15 +256,14 @@ function questionAloud(cell: PredictCell, width: number): Line[] {
 }
 
 /** A listener can't glance back at the options, so each reason follows the text of its option. */
-function answersAloud(cell: PredictCell, repeatsQuestion: boolean, width: number): Line[] {
+function answersAloud(cell: PredictCell, width: number): Line[] {
   const reasons = shownOptions(cell).flatMap(({ text, right, reason }, i) =>
     paragraph(
       `${right ? t('Answer {n} is right: {text}', { n: i + 1, text }) : t('Answer {n} is wrong: {text}', { n: i + 1, text })}\n\n${reason}`,
       width,
     ),
   )
-  if (!repeatsQuestion) return [...reasons, ...problemLines(cell.generated?.version.witness, width, true)]
-  return [...paragraph(t('What happens? {question}', { question: cell.question }), width), ...reasons]
+  return [...reasons, ...problemLines(cell.generated?.version.witness, width, true)]
 }
 
 function paragraph(markdown: string, width: number): Line[] {

@@ -1,21 +1,19 @@
 /** Renders a whole lesson as plain text. */
 
 import { t } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { type Line, toned } from '../../../src/core/base/view.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
-import { programName } from '../../../src/host/files/programName.ts'
 import { breakingFigures } from '../../../src/lessons/format/algorithm/breakingFigures.ts'
 import type { Cell, Lesson } from '../../../src/lessons/format/lesson.ts'
 import { answerPointer } from '../../../src/lessons/format/modelAnswer.ts'
 import type { Notebook } from '../../../src/lessons/notebook/notebook.ts'
 import { describeFigure } from '../figure/describeFigure.ts'
-import { learnCommand } from '../learnCommand.ts'
 import { cellLines } from './cells.ts'
 import { introLines, sourceLines } from './pageBlocks.ts'
 import type { Piece } from './pieces.ts'
 import { printedAnswerLines } from './predictCell.ts'
-import { type PrintedBlock, printedBlocks, printedPieces } from './printedBlocks.ts'
+import { nextStepLines, type PrintedBlock, printedBlocks, printedPieces } from './printedBlocks.ts'
 
 /** Returns the lesson's blocks, which fit in `width` columns. Without an exercise, it leads on to `next`. */
 export function linearBlocks(
@@ -28,7 +26,7 @@ export function linearBlocks(
   return printedBlocks(
     pieces,
     (piece) => pieceLines(piece, notebook, width, showsCommands, next),
-    (cell, repeatsQuestion) => printedAnswerLines(cell, repeatsQuestion, width),
+    (cell) => printedAnswerLines(cell, width),
     (title) => wrapSpans(toned('dim', `└─ ${t('End of “{title}”', { title })}`), width),
   )
 }
@@ -52,7 +50,7 @@ function pieceLines(
     case 'older':
       return []
     case 'end':
-      return endLines(notebook.lesson, next, width)
+      return [toned('dim', '─'.repeat(Math.min(width, 40))), ...nextStepLines(notebook.lesson, next, width)]
     case 'sources':
       return sourceLines(notebook.lesson, width)
   }
@@ -73,17 +71,4 @@ function propsOf(cell: Cell, notebook: Notebook) {
     goal: null,
     isPlain: true,
   }
-}
-
-function endLines({ exercises }: Lesson, next: Lesson | undefined, width: number): Line[] {
-  const exercise: Line = [
-    ...toned('strong', t('Exercise: ')),
-    ...toned('code', exercises.join(', ')),
-    ...plain(`   ${programName()} check ${exercises[0]}`),
-  ]
-  const rule = toned('dim', '─'.repeat(Math.min(width, 40)))
-  if (exercises.length > 0) return [rule, ...wrapSpans(exercise, width)]
-  if (next === undefined) return [rule]
-  const lesson = toned('strong', t('Next lesson: {title}.', { title: next.title }))
-  return [rule, ...wrapSpans([...lesson, ...plain(`   ${learnCommand(next.id, '')}`)], width)]
 }

@@ -114,7 +114,7 @@ function answerLines(cell: PredictCell, chosen: number, width: number): Line[] {
 }
 
 /** Renders the answer for plain text: the right option with its reason, and then why the others are wrong. */
-export function printedAnswerLines(cell: PredictCell, repeatsQuestion: boolean, width: number): Line[] {
+export function printedAnswerLines(cell: PredictCell, width: number): Line[] {
   const options = shownOptions(cell).map((option, i) => ({ ...option, n: i + 1 }))
   const rightLines = options
     .filter(({ right }) => right)
@@ -130,11 +130,5 @@ export function printedAnswerLines(cell: PredictCell, repeatsQuestion: boolean, 
     .flatMap(({ n, reason }) =>
       wrapSpans(inlineMarkdown(t('Not {n}: {reason}', { n, reason })), width, INDENTED),
     )
-  const question = t('Question: {question}', { question: cell.question })
-  return [
-    ...(repeatsQuestion ? renderMarkdown(question, width) : []),
-    ...rightLines,
-    ...wrongLines,
-    ...problemLines(cell.generated?.version.witness, width),
-  ]
+  return [...rightLines, ...wrongLines, ...problemLines(cell.generated?.version.witness, width)]
 }

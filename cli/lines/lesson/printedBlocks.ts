@@ -1,8 +1,14 @@
 /** Divides a lesson into the blocks of its printed form. */
 
-import type { Line } from '../../../src/core/base/view.ts'
+import { t, tn } from '../../../src/core/base/language.ts'
+import { type Line, toned } from '../../../src/core/base/view.ts'
+import { lexBlocks } from '../../../src/core/draw/markdown/lexer.ts'
+import { wrapSpans } from '../../../src/core/draw/wrap.ts'
+import { programName } from '../../../src/host/files/programName.ts'
 import { withoutEvidence } from '../../../src/lessons/format/evidence.ts'
+import { drawingsOf } from '../../../src/lessons/format/figure/drawings.ts'
 import type { Cell, Lesson, PredictCell } from '../../../src/lessons/format/lesson.ts'
+import { learnCommand } from '../learnCommand.ts'
 import { foldChain, type Piece, piecesOf } from './pieces.ts'
 import { printedOrder } from './readingOrder.ts'
 
@@ -19,17 +25,16 @@ export function printedPieces(lesson: Lesson, path?: string): readonly Piece[] {
 }
 
 export function printedBlocks(
-  pieces: readonly Piece[],
+  whole: readonly Piece[],
   pieceLines: (piece: Piece) => Line[],
-  answerLines: (question: PredictCell, repeatsQuestion: boolean) => Line[],
+  answerLines: (question: PredictCell) => Line[],
   foldEndLines: (title: string) => Line[],
 ): PrintedBlock[] {
+  const pieces = whole.flatMap((piece, i) => (questionIn(whole[i - 1]) ? splitAtDrawing(piece) : piece))
   const answers = placedAnswers(pieces)
   return pieces.flatMap((piece, i) => [
     block(() => pieceLines(piece), piece.kind === 'cell' ? piece.cell : null),
-    ...answers
-      .filter(({ after }) => after === i)
-      .map(({ cell, isApart }) => block(() => answerLines(cell, isApart))),
+    ...answers.filter(({ after }) => after === i).map(({ cell }) => block(() => answerLines(cell))),
     ...foldsEndingAt(pieces, i).map((title) => block(() => foldEndLines(title))),
   ])
 }
@@ -46,23 +51,61 @@ function block(lines: () => Line[], cell: Cell | null = null): PrintedBlock {
   return { cell, render: () => [...lines(), []] }
 }
 
-/**
- * Places each answer after the figure that shows it or, without one, after its question. It is apart from
- * the question if a heading or another question comes between them.
- */
-function placedAnswers(pieces: readonly Piece[]): { cell: PredictCell; after: number; isApart: boolean }[] {
+/** The most paragraphs between a question and a figure that its answer waits for. */
+const MAX_LEAD_IN = 2
+
+/** Places each answer after the figure that directly follows its question or, without one, after the question. */
+function placedAnswers(pieces: readonly Piece[]): { cell: PredictCell; after: number }[] {
   return pieces.flatMap((piece, at) => {
-    if (piece.kind !== 'cell' || piece.cell.kind !== 'predict') return []
-    const figure = piece.answerEnd?.kind === 'cell' ? piece.answerEnd.cell.id : null
-    const after = Math.max(
-      at,
-      pieces.findIndex(({ id }) => id === figure),
-    )
-    return { cell: piece.cell, after, isApart: pieces.slice(at + 1, after).some(changesSubject) }
+    const cell = questionIn(piece)
+    return cell === null ? [] : { cell, after: at + distanceToFigure(pieces.slice(at, at + 3)) }
   })
 }
 
-function changesSubject(piece: Piece): boolean {
-  if (piece.kind === 'prose') return piece.segments.some(({ role }) => role === 'heading')
-  return piece.kind === 'cell' && piece.cell.kind === 'predict'
+function distanceToFigure([question, next, second]: readonly Piece[]): number {
+  if (question?.kind !== 'cell' || question.answerEnd === null || next?.fold !== question.fold) return 0
+  const figure = question.answerEnd.kind === 'cell' ? question.answerEnd.cell.id : null
+  if (next.kind !== 'prose') return next.id === figure ? 1 : 0
+  if (endOfLeadingDrawing(next.markdown) !== null) return 1
+  return second?.id === figure && isLeadIn(next.markdown) ? 2 : 0
+}
+
+function questionIn(piece: Piece | undefined): PredictCell | null {
+  return piece?.kind === 'cell' && piece.cell.kind === 'predict' ? piece.cell : null
+}
+
+function isLeadIn(markdown: string): boolean {
+  const blocks = lexBlocks(markdown).filter(({ type }) => type !== 'space')
+  return blocks.length <= MAX_LEAD_IN && blocks.every(({ type }) => type !== 'heading')
+}
+
+function endOfLeadingDrawing(markdown: string): number | null {
+  const [drawing] = drawingsOf({ kind: 'prose', markdown, line: 0 })
+  if (drawing === undefined) return null
+  const start = markdown.indexOf(drawing.block)
+  return start >= 0 && isLeadIn(markdown.slice(0, start)) ? start + drawing.block.length : null
+}
+
+/** A drawing is part of the prose, which has to make room for an answer below it. */
+function splitAtDrawing(piece: Piece): Piece[] {
+  if (piece.kind !== 'prose') return [piece]
+  const end = endOfLeadingDrawing(piece.markdown)
+  if (end === null) return [piece]
+  return [piece.markdown.slice(0, end), piece.markdown.slice(end)]
+    .filter((markdown) => markdown.trim() !== '')
+    .map((markdown) => ({ ...piece, markdown }))
+}
+
+/** Leads on to the exercises, or else to `next`. A command is never wrapped, so that it can be copied. */
+export function nextStepLines({ exercises }: Lesson, next: Lesson | undefined, width: number): Line[] {
+  const lines = (title: string, commands: readonly string[]): Line[] => [
+    ...wrapSpans(toned('strong', title), width),
+    ...commands.map((command) => toned('code', command)),
+  ]
+  if (exercises.length > 0)
+    return lines(
+      tn(exercises.length, 'Next, start the exercise:', 'Next, start the exercises:'),
+      exercises.map((id) => `${programName()} check ${id}`),
+    )
+  return next ? lines(t('Next lesson: {title}.', { title: next.title }), [learnCommand(next.id, '')]) : []
 }

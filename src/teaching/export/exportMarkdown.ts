@@ -1,7 +1,9 @@
 /** Exports a lesson and the output of its cells as a single Markdown document. */
 
-import { say, t } from '../../core/base/language.ts'
-import { lineText } from '../../core/base/view.ts'
+import type { FigureRun } from '../../core/base/figure.ts'
+import { say, t, tn } from '../../core/base/language.ts'
+import { withCurlyQuotes } from '../../core/base/phrasing.ts'
+import { type Line, lineText, type View } from '../../core/base/view.ts'
 import { blocksAt } from '../../core/draw/algorithm/algorithmAtStep.ts'
 import { brokenRules } from '../../core/draw/algorithm/algorithmWords.ts'
 import { figureName } from '../../core/draw/declared/drawingSentences.ts'
@@ -17,7 +19,7 @@ import { withoutEvidence } from '../../lessons/format/evidence.ts'
 import { replaceDrawings } from '../../lessons/format/figure/drawings.ts'
 import { figureComments, withoutFigureComments } from '../../lessons/format/figure/figureComments.ts'
 import { figureNumbers } from '../../lessons/format/figure/figureNumbers.ts'
-import { figureText } from '../../lessons/format/figure/figureSpec.ts'
+import { figureText, isWrittenAsFigure } from '../../lessons/format/figure/figureSpec.ts'
 import { otherSettings } from '../../lessons/format/figure/settingWords.ts'
 import {
   type Cell,
@@ -37,11 +39,14 @@ import { shownOptions } from '../../lessons/format/optionOrder.ts'
 import { shownParts } from '../../lessons/format/outline.ts'
 import { setupOf, shownCommands } from '../../lessons/format/setup.ts'
 import { VERDICT_WORDS } from '../../lessons/notebook/claimWords.ts'
+import { allVerdicts, stepSentence, verdictLine } from '../../lessons/notebook/figure/figureWords.ts'
+import { withShownNames } from '../../lessons/notebook/figure/shownNames.ts'
 import { portableMarkdown } from '../html/portableMarkdown.ts'
 import {
   type ExportInput,
   isTask,
   labCaption,
+  partsOf,
   partsWithPicture,
   proofWords,
   stateOf,
@@ -50,12 +55,21 @@ import {
 } from './exportInput.ts'
 import { standaloneProse } from './standaloneProse.ts'
 
+const WIDTH = 80
+
+type FigurePainter = (run: FigureRun, width: number) => readonly Line[]
+
 export function exportMarkdown(input: ExportInput): string {
+  return paintedMarkdown(input)
+}
+
+/** Without `paint`, a figure's picture is the one that its commands print, or else its timeline. */
+export function paintedMarkdown(input: ExportInput, paint?: FigurePainter): string {
   const { lesson } = input
   const questions = lesson.isNotebook ? [] : closingQuestions(lesson)
   const parts = shownParts(lesson.parts).map((part) => {
     if (part.kind === 'prose') return partMarkdown(part.markdown)
-    return questions.includes(part.cell) ? '' : cellMarkdown(part.cell, input)
+    return questions.includes(part.cell) ? '' : cellMarkdown(part.cell, input, paint)
   })
   const ending = withoutEvidence(lesson).parts.length
   const sections = [
@@ -82,7 +96,11 @@ export function endMarkdown(lesson: Lesson): string {
 }
 
 function exercisesMarkdown({ exercises }: Lesson): string[] {
-  return exercises.length > 0 ? [`${t('Exercise: ')}${exercises.map((id) => `\`${id}\``).join(', ')}`] : []
+  if (exercises.length === 0) return []
+  return [
+    tn(exercises.length, 'Next, start the exercise:', 'Next, start the exercises:'),
+    fenceCode(exercises.map((id) => `npx splitbrain check ${id}`).join('\n')),
+  ]
 }
 
 function sourcesMarkdown(lesson: Lesson): string[] {
@@ -107,9 +125,12 @@ export function withDrawingsAsText(markdown: string): string {
   })
 }
 
-export function cellMarkdown(cell: Cell, input: ExportInput): string {
+export function cellMarkdown(cell: Cell, input: ExportInput, paint?: FigurePainter): string {
   switch (cell.kind) {
     case 'scenario': {
+      const { figure, problem } = stateOf(input, cell.id)
+      if (figure && problem === null && isWrittenAsFigure(cell))
+        return runMarkdown(cell, figure, input, paint)
       const transcript = [commandsText(shownCommands(cell)), ...outputOf(cell.id, input)].join('\n\n')
       return `${figureMarkdown(cell, input)}${nameOf(cell.id, input)}${setupText(cell)}${fenceCode(transcript.replace(/^\n+/, ''))}`
     }
@@ -136,15 +157,62 @@ export function cellMarkdown(cell: Cell, input: ExportInput): string {
   }
 }
 
-/** Renders the caption and the narration that the author has written, each followed by a blank line. */
-export function figureMarkdown(cell: RunCell, input: ExportInput): string {
-  const { lesson } = input
-  const { caption, narration } = figureComments(cell.source)
+/** Tells a figure's run once, and folds its commands and their output away. */
+function runMarkdown(cell: ScenarioCell, run: FigureRun, input: ExportInput, paint?: FigurePainter): string {
+  const state = stateOf(input, cell.id)
+  const output = partsOf(state.output)
+  const setup = withCurlyQuotes(setupOf(cell)?.says ?? '')
+  const isPicture = (view: View): boolean =>
+    ['timeline', 'picture', 'board'].includes(view.kind) || (view.kind === 'lines' && !output.includes(view))
+  const pictures = paint
+    ? [
+        paint(withShownNames(cell, run), WIDTH)
+          .map((line) => lineText(line).trimEnd())
+          .join('\n'),
+      ]
+    : partsWithPicture(state, input.lesson).filter(isPicture).map(printedView)
+  const steps = run.steps.flatMap(({ written }, n) => {
+    const sentence = stepSentence(cell, run, n)
+    const isSetup = n === 0 && (written === null || sentence === setup)
+    return isSetup ? [] : `${n}. ${cardMarkdown(sentence)}`
+  })
+  return [
+    captionMarkdown(cell, input),
+    oneLine(setup),
+    brokenMarkdown(cell, input),
+    ...[...new Set([...pictures, ...run.views.map(printedView)])]
+      .filter(Boolean)
+      .map((text) => fenceCode(text)),
+    steps.join('\n'),
+    ...allVerdicts(run).map((verdict) => cardMarkdown(verdictLine(verdict, run.checks))),
+    ...otherSettings(cell),
+    `<details><summary>${t('Commands and output')}</summary>`,
+    nameOf(cell.id, input),
+    fenceCode([commandsText(cell.commands), ...output.map(printedView)].join('\n\n')),
+    '</details>',
+  ]
+    .map((text) => text.trimEnd())
+    .filter(Boolean)
+    .join('\n\n')
+}
+
+function captionMarkdown(cell: RunCell, { lesson }: ExportInput): string {
+  const { caption } = figureComments(cell.source)
   const number = figureNumbers(lesson).get(cell.id)
   const label = number === undefined ? '' : `**${t('Figure {number}', { number })}** `
+  return caption === null ? '' : `${label}${figureText(cell, caption)}\n\n`
+}
+
+function printedView(view: View): string {
+  return viewText(view, { width: WIDTH, spaceTime: true })
+}
+
+/** Renders the caption and the narration that the author has written, each followed by a blank line. */
+export function figureMarkdown(cell: RunCell, input: ExportInput): string {
+  const { narration } = figureComments(cell.source)
   const others = otherSettings(cell).map((text) => `${text}\n\n`)
   const steps = narration.map(({ text }, i) => `${i + 1}. ${figureText(cell, text)}\n`).join('')
-  return `${caption === null ? '' : `${label}${figureText(cell, caption)}\n\n`}${brokenMarkdown(cell, input)}${steps && `${steps}\n`}${others.join('')}`
+  return `${captionMarkdown(cell, input)}${brokenMarkdown(cell, input)}${steps && `${steps}\n`}${others.join('')}`
 }
 
 /** Quotes the lines of the card that the run breaks. */
@@ -187,9 +255,7 @@ function nameOf(id: string, input: ExportInput): string {
 /** Returns the output of a cell, followed by its error if it failed. */
 function outputOf(id: string, input: ExportInput): string[] {
   const { problem } = stateOf(input, id)
-  const texts = partsWithPicture(stateOf(input, id), input.lesson).map((view) =>
-    viewText(view, { width: 80, spaceTime: true }),
-  )
+  const texts = partsWithPicture(stateOf(input, id), input.lesson).map(printedView)
   return problem === null ? texts : [...texts, say(problem)]
 }
 
@@ -197,7 +263,7 @@ function predictText(cell: PredictCell, { isTaskSheet }: ExportInput): string {
   const answers = shownOptions(cell).map(({ text, right, reason }) =>
     isTaskSheet === true
       ? `- ${oneLine(text)}`
-      : `<details><summary>${oneLine(text)}</summary>\n\n${right ? t('Yes.') : t('No.')} ${oneLine(reason)}\n\n</details>`,
+      : `<details><summary>${oneLine(text)}</summary>\n\n${right ? t('Correct.') : t('Incorrect.')} ${oneLine(reason)}\n\n</details>`,
   )
   const list = answers.join(isTaskSheet === true ? '\n' : '\n\n')
   const { picture, witness } = cell.generated?.version ?? {}

@@ -3,7 +3,7 @@
 export { exportAnki } from './exportAnki.ts'
 export { exportHtml } from './exportHtml.ts'
 export type { ExportInput } from './exportInput.ts'
-export { exportMarkdown } from './exportMarkdown.ts'
+export { exportMarkdown, paintedMarkdown } from './exportMarkdown.ts'
 export { exportMoodle } from './exportMoodle.ts'
 export { exportNotebook } from './exportNotebook.ts'
 export { exportPictures } from './exportPictures.ts'

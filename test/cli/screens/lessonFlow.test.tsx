@@ -1,12 +1,14 @@
 /** Tests the order in which a lesson shows its figures, answers, ending and optional parts. */
 // @module-tag full
+
 import { expect, test, vi } from 'vitest'
 import { newNotebook } from '../../../cli/course/newSession.ts'
+import { printedPicture } from '../../../cli/lines/lesson/figureCell.ts'
 import { printedPieces } from '../../../cli/lines/lesson/printedBlocks.ts'
 import { lineText } from '../../../src/core/base/view.ts'
 import { withLesson } from '../../../src/learner/workspace/progress.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
-import { exportMarkdown } from '../../../src/teaching/export/exportMarkdown.ts'
+import { exportMarkdown, paintedMarkdown } from '../../../src/teaching/export/exportMarkdown.ts'
 import { fakeCourse } from '../fakes.ts'
 import { lessonAloud, linearLesson } from '../printedLesson.ts'
 import { inLesson } from './inLesson.tsx'
@@ -54,6 +56,7 @@ test('Enter plays a figure that is too tall from its first step, and then reads 
   for (const text of ['1/3  The client asks.', '2/3  Both prepare.', '3/3  Silence follows.', 'Afterward.']) {
     await screen.type('<enter>')
     expect(screen.text).toContain(text)
+    if (text !== 'Afterward.') expect(screen.text.includes('Holds')).toBe(text.startsWith('3/3'))
   }
   expect(course.progress.lessons['flow'].finished).toBe(true)
 })
@@ -107,12 +110,12 @@ test('text has each answer below its figure, and the optional parts below its en
     const textOn = (path?: string): string =>
       print(notebook, 80, printedPieces(lesson, path)).map(lineText).join('\n')
     expect(textOn()).toMatch(
-      /Silence.*Right first.*Afterward.*Remember.*Right problem.*Exercise.*Why block.*Optional: Aside.*Inside.*End of .Aside.*Gray/s,
+      /Silence.*Right first.*Afterward.*Remember.*Right problem.*start the exercise.*Why block.*Optional: Aside.*Inside.*End of .Aside.*Gray/s,
     )
     expect(textOn().match(/Which first/g)).toHaveLength(1)
-    expect(textOn('interview')).toMatch(/Why block.*Exercise/s)
+    expect(textOn('interview')).toMatch(/Why block.*start the exercise/s)
   }
-  expect(exportMarkdown(notebook)).toMatch(/Remember.*Which problem.*Exercise.*Why block.*Gray/s)
+  expect(exportMarkdown(notebook)).toMatch(/Remember.*Which problem.*start the exercise.*Why block.*Gray/s)
 })
 
 test('the frames of a printed figure share one legend', () => {
@@ -139,4 +142,58 @@ test('an answer in the crash course leads to a figure that the plan skips', asyn
   expect(screen.text).not.toMatch(/Figure|Problems/)
   await screen.type('<enter>s')
   await screen.sees(/┃ 3\. Silence follows/)
+})
+
+function ran(...parts: string[]) {
+  const notebook = newNotebook(lessonOf(...parts))
+  notebook.runAll()
+  return notebook
+}
+
+const DRAWING = cell('lanes', '# Figure: Bars\n1. a: 1-9 x\n2. b: 10-18 y\n3. c: 4-12 z\n# Axis: 1 | 9 | 15')
+
+test.each([
+  ['a short lead-in', ['Look.', FIGURE], /Silence.*Right first/s],
+  ['a heading', ['## Later', FIGURE], /Right first.*Later/s],
+  ['a long text', ['One.', 'Two.', 'Three.', FIGURE], /Right first.*One\./s],
+  ['a drawing', ['Look.', DRAWING, 'Afterward.', FIGURE], /Bars.*Right first.*Afterward/s],
+])('text answers a question that is followed by %s', (_, parts, order) => {
+  for (const print of [linearLesson, lessonAloud])
+    expect(
+      print(ran(guess('first'), ...parts), 80)
+        .map(lineText)
+        .join('\n'),
+    ).toMatch(order)
+})
+
+test('text never wraps the next command', () => {
+  expect(linearLesson(ran('Text.'), 24).map(lineText)).toContain('splitbrain check two-phase-commit')
+})
+
+test('a listener hears a run and its verdict once, and numbered lanes in their order', () => {
+  const figure = FIGURE.replace('Both prepare', 'Both `prepare`').replace('check', 'show spans\ncheck')
+  const text = lessonAloud(ran(figure, DRAWING), 80).map(lineText).join('\n')
+  expect(text).toMatch(/Step 2: Both prepare\.\nStep 3: Silence follows\.\nHolds[^\n]*\n\n/)
+  expect(text).toContain('1. a. From 1 to 9: x.\n2. b. From 10 to 18: y.\n3. c. From 4 to 12: z.\n\n')
+})
+
+test('Markdown has the picture, steps and verdict, and then the commands in a fold', () => {
+  expect(paintedMarkdown(ran(guess('first'), FIGURE), printedPicture)).toMatch(
+    /Correct\. Right first.*coordinator crashes.*●──prepare.*3\. Silence follows\.\n\nHolds[^\n]*\n\n<details>.*> crash tm.*<\/details>/s,
+  )
+})
+
+test.each([16, 17, 18, 19])('a heading stays with its text on %i rows', async (rows) => {
+  const topics = [...'ABCDEFGH']
+  const lesson = lessonOf(...topics.flatMap((one) => [`## Topic ${one}`, `Text ${one}.`]))
+  const screen = await inLesson(fakeCourse([lesson]), { columns: 80, rows })
+  const seen = new Set<string>()
+  for (let page = 0; page < 8 && seen.size < topics.length; page++) {
+    if (page > 0) await screen.type('<enter>')
+    for (const [, one] of screen.text.matchAll(/^ Topic (\w)/gm)) {
+      expect(screen.text).toContain(`Text ${one}.`)
+      seen.add(one!)
+    }
+  }
+  expect([...seen]).toEqual(topics)
 })

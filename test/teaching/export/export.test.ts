@@ -88,7 +88,9 @@ describe('Markdown export', () => {
     const input = small(
       '```scenario\n# Figure: A crash\ncluster two-phase-commit\n#: tm fails.\ncrash tm\n```',
     )
-    expect(exportMarkdown(input)).toContain('**Figure 1.1** A crash\n\n1. tm fails.\n\n```text\n> cluster')
+    expect(exportMarkdown(input)).toMatch(
+      /\*\*Figure 1\.1\*\* A crash\n.*\n1\. tm fails\.\n\n<details>.*> cluster/s,
+    )
     expect(JSON.parse(exportNotebook(input)).cells[1].source.join('')).toBe(
       '**Figure 1.1** A crash\n\n1. tm fails.',
     )

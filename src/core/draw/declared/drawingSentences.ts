@@ -1,6 +1,7 @@
 /** Describes a declared drawing in sentences, for a reader who can't see it. */
 
 import { currentLanguage, t } from '../../base/language.ts'
+import { sentences } from '../../base/phrasing.ts'
 import type { SpansPicture } from '../../base/statePicture.ts'
 import { punctuateSentence } from '../translate/typography.ts'
 import type { DeclaredDrawing, Flow, FlowLabel } from './declaredDrawing.ts'
@@ -39,7 +40,9 @@ function laneSentences({ timesMs, lanes, marks = [] }: SpansPicture): string[] {
     const mark = marks.find((one) => one.at === at)?.text ?? String(timesMs[at])
     return mark.startsWith(String(timesMs[at])) ? mark : `${timesMs[at]} (${mark})`
   }
-  const all = lanes.flatMap(({ name, spans, events }) =>
+  // Numbered lanes are steps, which are read in their own order.
+  const isNumbered = lanes.every(({ name }) => /^\d+[.)、]/.test(name))
+  const all = lanes.flatMap(({ name, spans, events }, lane) =>
     [
       ...spans.map(({ from, to, text }) => {
         const times = { from: timeOf(from), to: to === null ? '' : timeOf(to) }
@@ -50,11 +53,24 @@ function laneSentences({ timesMs, lanes, marks = [] }: SpansPicture): string[] {
         }
       }),
       ...events.map(({ at, text }) => ({ at, text, when: t('At {time}', { time: timeOf(at) }) })),
-    ].map(({ at, when, text }) => ({ at, text: sentence([when, name].filter(Boolean).join(', '), text) })),
+    ].map(({ at, when, text }) => ({
+      at,
+      lane,
+      text: sentence(isNumbered ? when : [when, name].filter(Boolean).join(', '), text),
+    })),
   )
-  const unused = marks.filter(({ at }) => !all.some((one) => one.at === at))
-  all.push(...unused.map(({ at }) => ({ at, text: sentence(t('At {time}', { time: timeOf(at) }), '') })))
-  return all.sort((a, b) => a.at - b.at).map(({ text }) => text)
+  // A tick without a label says nothing, and one at either end of a span has been read with it.
+  const used = [...all.map(({ at }) => at), ...lanes.flatMap(({ spans }) => spans.map(({ to }) => to))]
+  for (const { at, text } of marks)
+    if (!used.includes(at) && text !== String(timesMs[at]))
+      all.push({ at, lane: lanes.length, text: sentence(t('At {time}', { time: timeOf(at) }), '') })
+  all.sort((a, b) => a.at - b.at)
+  if (!isNumbered) return all.map(({ text }) => text)
+  const textsOf = (lane: number): string[] => all.filter((one) => one.lane === lane).map(({ text }) => text)
+  return [
+    ...lanes.map(({ name }, i) => sentences([sentence(name, ''), ...textsOf(i)])),
+    ...textsOf(lanes.length),
+  ]
 }
 
 export function sentence(subject: string, detail: string): string {

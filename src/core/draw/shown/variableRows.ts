@@ -1,7 +1,7 @@
 /** Compares two scenes of a figure with `# Show:`, for its table of variables in any medium. */
 
 import { t } from '../../base/language.ts'
-import { commaList, sentences } from '../../base/phrasing.ts'
+import { andList, commaList, sentences } from '../../base/phrasing.ts'
 import type { Scene, SceneNode, SceneValue } from '../../base/scene.ts'
 import type { NodeMark } from '../../base/statePicture.ts'
 import { entryAt, logChanges } from '../logChanges.ts'
@@ -116,6 +116,37 @@ export function variableWords(rows: readonly VariableRow[], { shown }: Scene): s
   return sentences(described)
 }
 
+/** Lists the values that each variable takes, given a scene per step. Nodes with the same values share a sentence. */
+export function valueHistories(scenes: readonly Scene[]): string[] {
+  const histories = scenes[0]!.nodes.flatMap(({ name: node, values, log }, i) => {
+    const history = (name: string, textOf: (node: SceneNode) => string, isMessage = false) => ({
+      node,
+      name,
+      values: historyWords(
+        scenes.map(({ nodes }) => textOf(nodes[i]!)),
+        isMessage,
+      ),
+    })
+    return [
+      history(t('status'), statusOf),
+      ...values.map(({ column, isMessage }, c) => history(column, (one) => one.values[c]!.text, isMessage)),
+      ...(log === null ? [] : [history(scenes[0]!.shown?.log ?? t('log'), entryWords)]),
+    ].filter((one) => one.values !== '')
+  })
+  return [...Map.groupBy(histories, ({ name, values }) => `${name}\n${values}`).values()].map((group) => {
+    const { name, values } = group[0]!
+    return t('{name} at {nodes}: {values}.', { name, nodes: andList(group.map(({ node }) => node)), values })
+  })
+}
+
+function historyWords(texts: readonly string[], isMessage: boolean): string {
+  const changes = texts.flatMap((text, n) => {
+    if (text === (isMessage ? '' : (texts[n - 1] ?? ''))) return []
+    return n === 0 ? text : t('{text} (step {n})', { text: text || t('none'), n })
+  })
+  return changes.reduce((list, item) => (list === '' ? item : t('{list}, then {item}', { list, item })), '')
+}
+
 function cellWords({ column, text, was, isMessage }: VariableCell): string {
   if (text === '') return ''
   if (isMessage) return t('receives “{message}”', { message: text })
@@ -123,12 +154,15 @@ function cellWords({ column, text, was, isMessage }: VariableCell): string {
   return t('{name} is {text}', { name: column, text })
 }
 
-function logWords({ log }: SceneNode, name: string): string {
-  if (log === null) return ''
-  const entries = log
+function logWords(node: SceneNode, name: string): string {
+  return node.log === null ? '' : t('{name} is {text}', { name, text: entryWords(node) })
+}
+
+function entryWords({ log }: SceneNode): string {
+  const entries = (log ?? [])
     .filter((entry) => entry !== null)
     .map(({ text, committed }) => (committed ? t('{text} (committed)', { text }) : text))
-  return t('{name} is {text}', { name, text: commaList(entries) || t('empty') })
+  return commaList(entries) || t('empty')
 }
 
 export function discardedWords(entries: readonly string[]): string {

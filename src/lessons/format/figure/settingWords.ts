@@ -65,11 +65,15 @@ export function otherSettings(cell: RunCell): string[] {
   const settings = settingsOf(controls).filter((one) => !isInitial(controls, one))
   const summary = (setting: Setting): string | null => {
     const { caption } = commentsAt(cell, setting)
-    return caption === null ? outcomeWords(cell, setting) : figureText(cell, caption)
+    if (caption === null) return outcomeWords(cell, setting)
+    const text = figureText(cell, caption)
+    return /[.?!。？！]”?$/.test(text) ? text : t('{text}.', { text })
   }
   const byControls = [...Map.groupBy(settings, summary)].flatMap(([outcome, group]) => {
     const [least] = group.map((one) => changesOf(controls, one, null)).sort((a, b) => a.length - b.length)
-    return outcome === null ? [] : t('With {setting}: {outcome}', { setting: andList(least!), outcome })
+    return outcome === null
+      ? []
+      : t('Another run ({setting}): {outcome}', { setting: andList(least!), outcome })
   })
   const byVerdict = (verdict: Verdict['kind']): string[] => {
     const own = settings.filter((one) => outcomeWords(cell, one, verdict) !== outcomeWords(cell, one))

@@ -5,22 +5,15 @@ import type { Scene } from '../../../core/base/scene.ts'
 import type { View } from '../../../core/base/view.ts'
 import { stepScenes } from '../../../core/draw/figure/figureSteps.ts'
 import { paintChanges } from '../../../core/draw/shown/paintVariables.ts'
-import { hasVariables, variableRows, variableWords } from '../../../core/draw/shown/variableRows.ts'
+import { hasVariables, valueHistories } from '../../../core/draw/shown/variableRows.ts'
 import type { RunCell } from '../../format/lesson.ts'
 import { withShownNames } from './shownNames.ts'
 
 const WIDTH = 76
 
-/** Describes every node in the opening step, and later those that have changed. Returns at most one text. */
-export function changeWords(cell: RunCell, run: FigureRun, index: number): string[] {
-  if (!hasVariables(run.scenes[0]!)) return []
-  const scenes = scenesOf(cell, run)
-  const rows = variableRows(scenes[index]!, scenes[Math.max(0, index - 1)]!)
-  const words = variableWords(
-    rows.filter(({ isChanged }) => index === 0 || isChanged),
-    scenes[index]!,
-  )
-  return words === '' ? [] : [words]
+/** Gives a listener the values in the picture, by variable, so that they don't retell the steps. */
+export function shownValues(cell: RunCell, run: FigureRun): string[] {
+  return hasVariables(run.scenes[0]!) ? valueHistories(scenesOf(cell, run)) : []
 }
 
 /** Replaces the pictures of the cluster and of its messages among a cell's `output`. */

@@ -17,7 +17,7 @@ import {
   stepSentence,
   verdictLine,
 } from '../../../../src/lessons/notebook/figure/figureWords.ts'
-import { forkWords } from '../../../../src/lessons/notebook/figure/forkWords.ts'
+import { forkWords, withoutRepeatedStart } from '../../../../src/lessons/notebook/figure/forkWords.ts'
 import { recordFigure } from '../../../../src/lessons/notebook/figure/recordFigure.ts'
 import { Notebook } from '../../../../src/lessons/notebook/notebook.ts'
 import { describeRun } from '../../../../src/teaching/figure/describeRun.ts'
@@ -112,7 +112,7 @@ describe('a setting with comments of its own', () => {
       'A vote on disk survives',
       'With “crashes” set to “0”',
     ])
-    expect(otherSettings(cell)).toEqual(['With “fsync” on: A vote on disk survives'])
+    expect(otherSettings(cell)).toEqual(['Another run (“fsync” on): A vote on disk survives.'])
   })
 
   test('derives the step of a script that it has no sentence for, and rests where it says', () => {
@@ -245,4 +245,22 @@ test("a check's verdict is about the whole run, wherever the figure rests", () =
 test("a search's verdict names the step of its violation", () => {
   const { verdicts, checks } = played(VOTE).figure
   expect(verdictLine(verdicts[0], checks)).toMatch(/^Violated in step 4: “/)
+})
+
+test.each([
+  [
+    'g1 restarts late with its clock set back by 7 ms.',
+    'g1 restarts with its clock set back by 7 ms. It waits.',
+    '… It waits.',
+  ],
+  [
+    'The clock reads 11 again, so g1 repeats it.',
+    'The clock reads 11 again, but g1 waits.',
+    '… but g1 waits.',
+  ],
+  ['时钟再次读到 11，g1 重复。', '时钟再次读到 11，但 g1 等待。', '… 但 g1 等待。'],
+  ['tm fails, and forgets.', 'tm fails, and recovers.', null],
+  ['n1 never sends e to n2, and fails.', 'n1 sends e to n2, and fails.', null],
+])('after “%s”, a fork quotes only what is new', (told, twin, quote) => {
+  expect(withoutRepeatedStart(twin, told)).toBe(quote ?? twin)
 })

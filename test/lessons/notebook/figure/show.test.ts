@@ -13,7 +13,7 @@ import { parseLesson } from '../../../../src/lessons/format/parseLesson.ts'
 import { figureIssues } from '../../../../src/lessons/notebook/figure/auditFigures.ts'
 import { stepSentence } from '../../../../src/lessons/notebook/figure/figureWords.ts'
 import { withShownNames } from '../../../../src/lessons/notebook/figure/shownNames.ts'
-import { changeWords } from '../../../../src/lessons/notebook/figure/shownOutput.ts'
+import { shownValues } from '../../../../src/lessons/notebook/figure/shownOutput.ts'
 import { Notebook } from '../../../../src/lessons/notebook/notebook.ts'
 import { partsWithPicture } from '../../../../src/teaching/export/exportInput.ts'
 import { describeRun } from '../../../../src/teaching/figure/describeRun.ts'
@@ -126,9 +126,9 @@ describe('the table of variables', () => {
     const html = pictureHtml(describeRun(cell, figure, { title: '' }), 1)
     expect(html).toContain('<span>&lt;epoch&gt;</span>')
     expect(html).toContain('1 → <mark>2</mark>')
-    expect(changeWords(cell, figure, 1)).toEqual([
-      'n1: <epoch> changes from 1 to 2, log is empty, X discarded.',
-    ])
+    expect(shownValues(cell, figure).join('\n')).toMatch(
+      /<epoch> at n1: 1, then 2 \(step 1\).*log at n1: X, then empty \(step 1\)/s,
+    )
     expect(partsWithPicture(state).map((view) => viewText(view))).toEqual([
       expect.stringMatching(/^1 +n1 +1 → 2 +X discarded$/m),
     ])
