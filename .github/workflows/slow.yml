@@ -22,6 +22,7 @@ jobs:
           - { run: 'test:slow -- released', shard: 1/2, install: python go }
           - { run: 'test:slow -- released', shard: 2/2, install: python go }
           - run: 'test:slow -- project shards'
+          - { run: 'test:slow -- programStores problems listedSteps', install: python go }
           - { run: 'test:slow -- mutation', shard: 1/2 }
           - { run: 'test:slow -- mutation', shard: 2/2 }
           - { run: 'test:slow -- exercises', shard: 1/2 }

@@ -1,7 +1,5 @@
 /** Validates and runs lessons for the `audit` command, and formats the issues found. */
 
-import { versionsFile } from '../../../src/lessons/format/problem/versionsFile.ts'
-import { auditProblems } from '../../../src/lessons/problem/auditProblems.ts'
 import { join } from 'node:path'
 import { count } from '../../../src/core/base/verdict.ts'
 import { type Line, plain, toned } from '../../../src/core/base/view.ts'
@@ -10,11 +8,13 @@ import { COURSE_FILE, LATEST_RULES } from '../../../src/lessons/format/courseFol
 import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
 import { changedFiles, readVersions } from '../../../src/lessons/format/lessonSource.ts'
+import { versionsFile } from '../../../src/lessons/format/problem/versionsFile.ts'
 import { ownLessons } from '../../../src/lessons/format/rules/courseRules.ts'
 import { isProblem, type LessonIssue } from '../../../src/lessons/format/rules/lessonIssue.ts'
 import { auditLesson } from '../../../src/lessons/notebook/auditLesson.ts'
 import { CellCache } from '../../../src/lessons/notebook/claims/cellCache.ts'
 import { CellRunner } from '../../../src/lessons/notebook/claims/cellRunner.ts'
+import { auditProblems } from '../../../src/lessons/problem/auditProblems.ts'
 import { newKernel, SESSION_INPUT } from '../../course/newSession.ts'
 import { lessonFolder, readLessons } from '../../course/readLessons.ts'
 import { wrapAfter } from '../../lines/wrapAfter.ts'
@@ -86,7 +86,11 @@ export async function runLessons(
         // Authors also add lessons to a clone, and a rewording must not fail their audit.
         allowsRewording: true,
       })
-      found.set(lesson.file, [...exceptionsIn(lesson, results), ...issues, ...runProblems(io, lesson, updates)])
+      found.set(lesson.file, [
+        ...exceptionsIn(lesson, results),
+        ...issues,
+        ...runProblems(io, lesson, updates),
+      ])
       cache.save()
       for (const changed of updates ? changedFiles(lesson.file, source, text) : []) {
         rewriteFile(io, join(lessonFolder(lesson.file), changed.file), changed.text)

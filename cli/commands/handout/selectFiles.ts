@@ -29,10 +29,10 @@ import {
   slugOf,
 } from '../../../src/lessons/format/courseFolder.ts'
 import { courseYamlText } from '../../../src/lessons/format/courseYaml.ts'
-import { filesOfLesson } from '../../../src/lessons/format/lessonSource.ts'
 import { GLOSSARY_FILE } from '../../../src/lessons/format/glossary.ts'
 import { practiceIncidents } from '../../../src/lessons/format/incident/loadIncidents.ts'
 import { courseCatalog, languagesIn, lessonCatalog } from '../../../src/lessons/format/languages.ts'
+import { filesOfLesson } from '../../../src/lessons/format/lessonSource.ts'
 import { gettingStarted } from '../../../src/lessons/format/pages/gettingStarted.ts'
 import { courseMedia } from '../../course/courseMedia.ts'
 import { isPrivateFile, quotingCell } from '../../course/privateProtocols.ts'
@@ -96,8 +96,7 @@ export function selectFiles(
   for (const path of refused) if (files.has(path)) files.set(path, new Uint8Array())
   for (const [path, bytes] of generated) files.set(path, bytes)
   const quoting = lessons.filter((lesson) => quotingCell(lesson) !== undefined)
-  for (const { file } of quoting)
-    for (const name of filesOfLesson(file)) files.delete(`lessons/${name}`)
+  for (const { file } of quoting) for (const name of filesOfLesson(file)) files.delete(`lessons/${name}`)
   const leftOut = quoting.map(({ id }) => id)
   files.set(COURSE_FILE, Buffer.from(publicCourseFile(course, leftOut)))
   const omitted = omittedBelow(root, '', [...files.keys()]).filter((path) => resolve(root, path) !== target)
@@ -114,7 +113,9 @@ function publicLessonFiles(course: CourseFolder): readonly string[] {
   const folder = join(course.folder, 'lessons')
   const listed = lessonFiles(course).files.flatMap((one) =>
     one.folder === folder
-      ? filesOfLesson(one.file).map((name) => join(folder, name)).filter(existsSync)
+      ? filesOfLesson(one.file)
+          .map((name) => join(folder, name))
+          .filter(existsSync)
       : [],
   )
   const texts = listed.map((path) => decodeText(readCourseFile(path)))

@@ -1,9 +1,10 @@
 /** Reads a lesson's file together with its evidence, and divides a changed source between the two. */
-import { versionsFile } from './problem/versionsFile.ts'
+
 import { join } from 'node:path'
 import { decodeText } from '../../core/base/decodeText.ts'
 import { hasCourseFile, readCourseFile } from '../../host/files/courseFiles.ts'
 import { evidenceFile, joinSource, splitSource } from './evidence.ts'
+import { versionsFile } from './problem/versionsFile.ts'
 
 /** The bytes of a lesson's files. A missing file has the value `MISSING`, or is left out if it is the last. */
 export type LessonBytes = readonly [lesson: Uint8Array, ...evidenceAndVersions: Uint8Array[]]

@@ -222,7 +222,8 @@ function checkDrawing(file: string, line: number, fence: Tokens.Code): void {
 
 function addProse(parts: Part[], raw: string, line: number): void {
   const last = parts.at(-1)
-  if (last?.kind === 'prose' && last.family === undefined) parts[parts.length - 1] = { ...last, markdown: last.markdown + raw }
+  if (last?.kind === 'prose' && last.family === undefined)
+    parts[parts.length - 1] = { ...last, markdown: last.markdown + raw }
   else parts.push({ kind: 'prose', markdown: raw, line })
 }
 

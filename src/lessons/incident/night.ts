@@ -106,7 +106,11 @@ export function tryCommand(session: Session, command: string): string | null {
 }
 
 /** Returns a function that replaces each brace with its entry in `values`, which it draws if there is none yet. */
-export function braceFiller(values: Map<string, string>, session: Session, random: RandomStream): (text: string) => string {
+export function braceFiller(
+  values: Map<string, string>,
+  session: Session,
+  random: RandomStream,
+): (text: string) => string {
   return (text) =>
     text.replace(/\{([^{}\s"]+)\}/g, (_, name: string) => {
       if (!values.has(name)) values.set(name, drawValue(name, session, [...values.values()], random))

@@ -14,17 +14,25 @@ type Precedes = (a: HistoryOperation, b: HistoryOperation) => boolean
 const inRealTime: Precedes = (a, b) => a.return !== null && a.return < b.invoke
 
 /** From the strictest on, so that the first order found also shows every weaker property. */
-const CONSTRAINTS: readonly Precedes[] = [inRealTime, (a, b) => a.process === b.process && inRealTime(a, b), () => false]
+const CONSTRAINTS: readonly Precedes[] = [
+  inRealTime,
+  (a, b) => a.process === b.process && inRealTime(a, b),
+  () => false,
+]
 
 export function historyWitness(session: Session, properties: readonly string[]): View {
   const history = historyOf(session)
-  const verdicts = properties.flatMap((names) => names.split(' ')).map((name) => checkersFor(history)[name]!(history))
+  const verdicts = properties
+    .flatMap((names) => names.split(' '))
+    .map((name) => checkersFor(history)[name]!(history))
   const { view } = judgedResult(verdicts)
   const isOrdered = verdicts.some(({ kind }) => kind === 'held') && history.length <= MAX_OPERATIONS
   const order = isOrdered && CONSTRAINTS.map((precedes) => serialOrder([], history, precedes)).find(Boolean)
   if (!order) return view
   const items = order.map((operation, i) => {
-    const texts = historyView([operation]).rows.flatMap(({ what }) => (what.marking === 'data' ? what.text : []))
+    const texts = historyView([operation]).rows.flatMap(({ what }) =>
+      what.marking === 'data' ? what.text : [],
+    )
     const text = operation.f === 'txn' ? texts.join(', ') : texts.filter((one) => one !== 'ok').join(' ')
     return plain(data(`  ${i + 1}. ${operation.process}: ${text}`))
   })

@@ -1,7 +1,5 @@
 /** Walks the translatable text of a lesson. Extraction and translation share the walk, so they can't disagree. */
 
-import type { Generated } from '../format/problem/family.ts'
-import { versionCell } from '../format/problem/versionCells.ts'
 import type { Token, Tokens } from 'marked'
 import type { Algorithm, AlgorithmLine } from '../../core/base/algorithm.ts'
 import { currentLanguage, t } from '../../core/base/language.ts'
@@ -14,6 +12,8 @@ import { figureTexts } from '../format/figure/figureSpec.ts'
 import type { Change, Incident } from '../format/incident/incident.ts'
 import type { Cell, Lesson, PredictCell, QuestionCell } from '../format/lesson.ts'
 import { FORMER_HEADING } from '../format/outline.ts'
+import type { Generated } from '../format/problem/family.ts'
+import { versionCell } from '../format/problem/versionCells.ts'
 import { setupOf } from '../format/setup.ts'
 
 /** Texts that are translated together or not at all: a block of prose, or the fields of one cell. */
@@ -218,8 +218,14 @@ function replaceProblem(cell: PredictCell, generated: Generated, replace: Replac
   if (question === undefined) return cell
   const options = rest.slice(0, family.options.length)
   const mistakes = family.mistakes.map((one, i) => ({ ...one, says: rest[options.length + i]! }))
-  const replaced = versionCell(cell.id, { ...generated, family: { ...family, question, rule, options, mistakes } })
-  return { ...replaced, answers: replaced.answers.map((one, i) => ({ ...one, original: cell.answers[i]!.text })) }
+  const replaced = versionCell(cell.id, {
+    ...generated,
+    family: { ...family, question, rule, options, mistakes },
+  })
+  return {
+    ...replaced,
+    answers: replaced.answers.map((one, i) => ({ ...one, original: cell.answers[i]!.text })),
+  }
 }
 
 /** Each line is a passage of its own, so that editing one keeps the translations of the others. */

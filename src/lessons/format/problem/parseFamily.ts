@@ -11,14 +11,18 @@ export const GOAL = /^(?:can|does|judge) /
 
 /** Any other `problem` block is displayed as text, as in earlier releases. */
 export function isFamily(lang: string, text: string): boolean {
-  return /^problem\s(?:.*\s)?id=/.test(lang) && /^----\s*$/m.test(text) && /^(?:cluster |history$)/m.test(text)
+  return (
+    /^problem\s(?:.*\s)?id=/.test(lang) && /^----\s*$/m.test(text) && /^(?:cluster |history$)/m.test(text)
+  )
 }
 
 /** The opening fence is on `line`. Throws `CellProblem` at the first error. */
 export function parseFamily(lang: string, text: string, line: number): Family {
   const [question = '', script = '', rule = '', ...rest] = text.split(/^---- *$/m)
   if (question.trim() === '' || rule.trim() === '' || rest.length > 0)
-    throw new CellProblem('a problem has a question, a script and a rule; separate them with two lines "----"')
+    throw new CellProblem(
+      'a problem has a question, a script and a rule; separate them with two lines "----"',
+    )
   const rows = rowsOf(script, question.split('\n').length)
   const [each, extra] = rows.filter((row) => commandOf(row) === 'each')
   const candidates = each === undefined ? [] : alternativesIn(each)
@@ -32,10 +36,16 @@ export function parseFamily(lang: string, text: string, line: number): Family {
   if (!GOAL.test(goal.text))
     throw new CellProblem('a script ends with "can EVENT", "does EVENT" or "judge PROPERTY"', goal.row)
   if (commandOf(goal) === 'judge' && commands.at(-2) !== each)
-    throw new CellProblem('"judge" decides on the picture alone; move this line above "each"', commands.at(-2)!.row)
+    throw new CellProblem(
+      '"judge" decides on the picture alone; move this line above "each"',
+      commands.at(-2)!.row,
+    )
   const setup = commands.slice(0, commands.indexOf(each))
   if (!setup.some((row) => commandOf(row) === 'show'))
-    throw new CellProblem('a problem needs a picture; add a line such as "show cluster" above this one', each.row)
+    throw new CellProblem(
+      'a problem needs a picture; add a line such as "show cluster" above this one',
+      each.row,
+    )
   return {
     ...settingsOf(infoOf(lang.trim().split(/\s+/).slice(1))),
     line,
