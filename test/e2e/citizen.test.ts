@@ -2,12 +2,14 @@
  * Job control and terminal handling: Ctrl-Z and `fg`, a crashing screen, a closed pipe, and a resized
  * terminal.
  */
+
 import { spawn } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterEach, expect, test, vi } from 'vitest'
+import { scratch } from '../systems/runtime/scratch.ts'
 import { KEYS, PROGRAM, Terminal } from './terminal.ts'
 
 const NODE = process.execPath
@@ -96,15 +98,16 @@ test.each([
 })
 
 test('a pipe that closes early ends the program silently', async () => {
-  const program = spawn(NODE, [PROGRAM, 'learn', '09', '--plain'], { stdio: ['ignore', 'pipe', 'pipe'] })
+  const program = spawn(NODE, [PROGRAM, '--workspace', scratch(), 'learn', '09', '--plain'], {
+    stdio: ['ignore', 'pipe', 'pipe'],
+  })
   let said = ''
   program.stderr.on('data', (text) => {
     said += text
   })
   const ended = new Promise<number | null>((resolve) => program.on('exit', resolve))
   program.stdout.once('data', () => program.stdout.destroy())
-  expect(await ended).toBe(0)
-  expect(said).toBe('')
+  expect([await ended, program.signalCode, said]).toEqual([0, null, ''])
 })
 
 test('the debugger and the prompt follow the terminal as it grows and shrinks', {
