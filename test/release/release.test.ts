@@ -13,7 +13,9 @@ test('a release runs every suite of released files, the mutations and the exerci
     file.startsWith('released'),
   )
   const inFull = releaseJobs(1).flatMap(({ file, env }) => (env.SEEDS === undefined ? file : []))
-  expect(new Set(inFull)).toEqual(new Set([...released, 'mutation.slow.ts', 'exercises.slow.ts']))
+  expect(new Set(inFull)).toEqual(
+    new Set([...released, 'programStores.slow.ts', 'mutation.slow.ts', 'exercises.slow.ts']),
+  )
 })
 
 test.each(SUITES)('$name obeys the variables that its jobs set', ({ name, shards, seeds }) => {

@@ -3,13 +3,15 @@
 import { expect, test } from 'vitest'
 import { loadCourse } from '../../../src/lessons/format/course.ts'
 import { cachedLesson } from '../../../src/lessons/format/lessonCache.ts'
-import { readLessonBytes } from '../../../src/lessons/format/lessonSource.ts'
+import { readLessonBytes, readVersions } from '../../../src/lessons/format/lessonSource.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 
 const { texts } = loadCourse('lessons')
 
 test.each(Object.keys(texts))('%s', (file) => {
-  expect(cachedLesson(file, readLessonBytes('lessons', file))).toEqual(parseLesson(file, texts[file]!))
+  expect(cachedLesson(file, readLessonBytes('lessons', file))).toEqual(
+    parseLesson(file, texts[file]!, readVersions('lessons', file)),
+  )
 })
 
 test('the cache misses for a changed file, and for the same text under another name', () => {

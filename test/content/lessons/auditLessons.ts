@@ -9,7 +9,7 @@ import { viewText } from '../../../src/core/draw/text.ts'
 import { kitFile } from '../../../src/host/files/kitFile.ts'
 import { packageRoot } from '../../../src/host/files/packageRoot.ts'
 import { filesIn } from '../../../src/lessons/format/courseFolder.ts'
-import { changedFiles, readLessonSource } from '../../../src/lessons/format/lessonSource.ts'
+import { changedFiles, readLessonSource, readVersions } from '../../../src/lessons/format/lessonSource.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { auditLesson } from '../../../src/lessons/notebook/auditLesson.ts'
 import type { CellState } from '../../../src/lessons/notebook/cellState.ts'
@@ -66,7 +66,7 @@ export function auditLessons(part: string): void {
     { timeout: 600_000 },
     async (file) => {
       const source = readLessonSource(folder, file)
-      const lesson = parseLesson(file, source)
+      const lesson = parseLesson(file, source, readVersions(folder, file))
       const updates = inject('update')
       const { issues, text, cells, variants } = await auditLesson(lesson, source, {
         input,
