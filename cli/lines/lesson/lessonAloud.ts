@@ -8,7 +8,7 @@ import { type Line, plain, type View } from '../../../src/core/base/view.ts'
 import { plainInline } from '../../../src/core/draw/markdown/inlineSpans.ts'
 import { markdownForScreenReader } from '../../../src/core/draw/markdown/screenReader.ts'
 import { fateWords, saySpaceTime } from '../../../src/core/draw/spaceTime/spaceTimeWords.ts'
-import { spokenText } from '../../../src/core/draw/spokenText.ts'
+import { spokenLine, spokenText } from '../../../src/core/draw/spokenText.ts'
 import { renderView } from '../../../src/core/draw/text.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { breakingFigures } from '../../../src/lessons/format/algorithm/breakingFigures.ts'
@@ -248,7 +248,7 @@ function outcome({ output, problem }: CellState, width: number): Line[] {
 function questionAloud(cell: PredictCell, width: number): Line[] {
   return [
     ...markdownForScreenReader(t('Question: {question}', { question: cell.question }), width).slice(0, -1),
-    ...problemLines(cell.generated?.version.picture, width, true),
+    ...problemLines(cell.generated?.version.picture, width, true).map(spokenLine),
     ...shownOptions(cell).flatMap(({ text }, i) =>
       paragraph(t('Answer {n}: {text}', { n: i + 1, text }), width),
     ),
@@ -263,7 +263,7 @@ function answersAloud(cell: PredictCell, width: number): Line[] {
       width,
     ),
   )
-  return [...reasons, ...problemLines(cell.generated?.version.witness, width, true)]
+  return [...reasons, ...problemLines(cell.generated?.version.witness, width, true).map(spokenLine)]
 }
 
 function paragraph(markdown: string, width: number): Line[] {

@@ -150,7 +150,10 @@ function ran(...parts: string[]) {
   return notebook
 }
 
-const DRAWING = cell('lanes', '# Figure: Bars\n1. a: 1-9 x\n2. b: 10-18 y\n3. c: 4-12 z\n# Axis: 1 | 9 | 15')
+const DRAWING = cell(
+  'lanes id=bars',
+  '# Figure: Bars\n1. a: 1-9 x\n2. b: 10-18 y\n3. c: 4-12 z\n# Axis: 1 | 9 | 15',
+)
 
 test.each([
   ['a short lead-in', ['Look.', FIGURE], /Silence.*Right first/s],

@@ -234,7 +234,7 @@ describe("a prediction's answer", () => {
     // Without a figure, plain text answers at once.
     expect(terminal(lesson)).toMatch(
       blocks.includes(FIGURE)
-        ? /^(?:(?!They overlap).)*SPOILER.*They overlap.*Next/s
+        ? /They overlap.*Ties.*SPOILER.*Next/s
         : /They overlap.*SPOILER/s,
     )
   })
