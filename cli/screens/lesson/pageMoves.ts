@@ -103,7 +103,10 @@ function precedingStop({ shown, current, viewport }: PageState): Stop | null {
 function readOn(page: PageState): void {
   const { current, viewport } = page
   const { pages } = viewport
-  const next = current !== null && !viewport.isRead(current.id) ? current : followingStop(page, isEnterStop)
+  // The rest of an answer shares its page with what follows.
+  const isAnswer = current?.kind === 'cell' && current.cell.kind === 'predict' && current !== page.question
+  const continues = current !== null && !isAnswer && !viewport.isRead(current.id)
+  const next = continues ? current : followingStop(page, isEnterStop)
   if (next === null) {
     // Only optional parts follow the ending, which is where the course goes on.
     const isFinished = viewport.isRead(pages.last.block)

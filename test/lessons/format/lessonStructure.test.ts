@@ -231,12 +231,8 @@ describe("a prediction's answer", () => {
   ])('stays hidden when a heading follows %s', (_, blocks) => {
     const lesson = lessonOf('## Question', PREDICTION, ...blocks, '## Next', 'LATER')
     expect([foldsAt(website(lesson), 'SPOILER'), foldsAt(website(lesson), 'LATER')]).toEqual([1, 0])
-    // Without a figure, plain text answers at once.
-    expect(terminal(lesson)).toMatch(
-      blocks.includes(FIGURE)
-        ? /They overlap.*Ties.*SPOILER.*Next/s
-        : /They overlap.*SPOILER/s,
-    )
+    // Without a figure in the same section, plain text answers at once.
+    expect(terminal(lesson)).toMatch(/They overlap.*Ties.*SPOILER/s)
   })
 
   test('is not quoted by the search when a heading precedes it', () => {
