@@ -112,7 +112,10 @@ function readOn(page: PageState): void {
     const isFinished = viewport.isRead(pages.last.block)
     return isFinished && pages.has(END) ? showCell(page, END) : turnForward(page)
   }
-  const endsByNextPage = viewport.isRead(next.id, viewport.turnedTop(1))
+  const endsByNextPage = viewport.isRead(
+    next.id,
+    next.id === END ? viewport.turnedTop(1) : viewport.furthestTop(),
+  )
   const needsOwnPage = next.id === viewport.withheld || next.id === viewport.cutAlgorithm
   if (!endsByNextPage || needsOwnPage) return turnForward(page)
   page.setFocus(next.id)

@@ -74,6 +74,12 @@ export class Viewport {
     return heading && pages.isAbove(heading, top) ? pages.move(heading, 0) : top
   }
 
+  /** Returns the lowest top of the next page. Prose gives up its overlap if that makes room for a whole cell. */
+  furthestTop(): Place {
+    const last = lastRow(this.drawnRows)
+    return isCell(last.block) ? this.turnedTop(1) : this.pages.move(last, 1)
+  }
+
   /** Returns the first line of text below the screen, looking past one blank line. */
   firstUnread(): Row | undefined {
     const [, ...below] = this.pages.rows(this.bottom, 3)
