@@ -87,7 +87,7 @@ const causalOrder: AnyProperty = property<Fold>({
         for (const [i, text] of texts.entries()) {
           const missing = past[text]!.find((earlier) => !texts.slice(0, i).includes(earlier))
           if (missing !== undefined)
-            return `${node} showed ${nameOf(text)} without ${nameOf(missing)}, which its writer had been shown`
+            return `${node} showed "${nameOf(text)}" without "${nameOf(missing)}", which its writer had been shown`
         }
       return null
     },
