@@ -232,6 +232,8 @@ export interface ChallengeCell extends CellBase {
   readonly solution: readonly string[]
   /** The author's hints, in order. Without any, `hintsOf` derives hints from the solution. */
   readonly hints?: readonly string[]
+  /** Announces a solution, in place of the property's own message. */
+  readonly solved?: string
   /** The author's further moves for the board, such as requests. */
   readonly moves?: readonly Move[]
 }

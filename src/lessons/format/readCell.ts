@@ -265,13 +265,16 @@ function readFlaw(item: string): Flaw {
 
 /** Matches a hint among a challenge's setup commands, including its indented continuation lines. */
 const HINT = /\nhint:(.*(?:\n[ \t]+\S.*)*)/g
+const SOLVED = /\nsolved: *(\S.*)/
 
 /** Matches `move: COMMAND :: LABEL` in the same place. */
 const MOVE = /\nmove:(.*)/g
 
 function withoutHints(source: string): string {
   const at = source.search(SEPARATOR)
-  return at < 0 ? source : source.slice(0, at) + source.slice(at).replace(HINT, '').replace(MOVE, '')
+  return at < 0
+    ? source
+    : source.slice(0, at) + source.slice(at).replace(HINT, '').replace(MOVE, '').replace(SOLVED, '')
 }
 
 function challengeOf(
@@ -293,7 +296,9 @@ function challengeOf(
     if (!command || !label) throw new CellProblem('a move is written "move: COMMAND :: LABEL"')
     return { label, line: command }
   })
+  const solved = SOLVED.exec(setup)?.[1]?.trim()
   const commands = setup
+    .replace(SOLVED, '\n')
     .replace(MOVE, '\n')
     .replace(HINT, (hint) => hint.replace(/.+/g, ''))
     .split('\n')
@@ -309,6 +314,7 @@ function challengeOf(
     ...(info.get('limit') === 'no' && { isUnlimited: true }),
     solution: [],
     ...(hints.length > 0 && { hints }),
+    ...(solved && { solved }),
     ...(moves.length > 0 && { moves }),
   }
 }

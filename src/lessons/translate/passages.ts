@@ -182,13 +182,19 @@ function replaceCell(cell: Cell, replace: Replace): Cell {
       return replaceQuestion(cell, fields)
     case 'challenge': {
       const labels = cell.moves?.map(({ label }) => label) ?? []
-      const [says, ...rest] = fields(cell.says, ...labels, ...(cell.hints ?? []))
+      const [says, ...rest] = fields(
+        cell.says,
+        ...labels,
+        ...(cell.hints ?? []),
+        ...(cell.solved ? [cell.solved] : []),
+      )
       if (says === undefined) return cell
       const moves = cell.moves?.map((move, i) => ({ ...move, label: rest[i]! }))
       return {
         ...cell,
         says,
         ...(moves && { moves }),
+        ...(cell.solved && { solved: rest.pop()! }),
         ...(cell.hints && { hints: rest.slice(labels.length) }),
       }
     }

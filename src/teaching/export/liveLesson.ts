@@ -19,7 +19,7 @@ import type { Puzzle } from '../../lessons/notebook/puzzle/puzzle.ts'
 import type { HtmlWriter } from '../html/htmlWriter.ts'
 import type { ExportInput } from './exportInput.ts'
 
-/** The value of the bundle `lessons/ID`. */
+/** The value of the bundle `lessons/ID`, except that the parts of `lesson` are only in `lessons/ID.cells`. */
 export interface LiveLesson {
   readonly course: string | null
   /** The cells that run, the cards and the challenges, without any prose, recorded output or solution. */
@@ -55,7 +55,9 @@ export function liveLesson(input: ExportInput, writer: HtmlWriter, withheld: rea
   // The id of a question can give its answer away.
   const idOf = (cell: Cell): string => (isSheet ? `challenge-${cells.indexOf(cell)}` : cell.id)
   const parts = cells.flatMap((cell): Part[] => {
-    const bare = bareCell(cell.kind === 'challenge' ? { ...cell, id: idOf(cell) } : cell)
+    const bare = bareCell(
+      cell.kind === 'challenge' ? { ...cell, id: idOf(cell), ...(isSheet && { solved: '' }) } : cell,
+    )
     return bare === null ? [] : [{ kind: 'cell', cell: bare, line: 0 }]
   })
   const { id, number, title, unit, minutes } = input.lesson
@@ -126,6 +128,7 @@ function bareCell(cell: Cell): Cell | null {
         property,
         steps,
         isUnlimited,
+        ...(cell.solved && { solved: cell.solved }),
         solution: [],
       }
     }

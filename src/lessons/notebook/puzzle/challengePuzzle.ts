@@ -49,7 +49,7 @@ export function challengeJudge(cell: ChallengeCell): Judge {
     if (property === undefined)
       return { steps, done, says: t("This isn't the challenge's cluster. Start over to return to it.") }
     const why = currentViolation(model, session.world, property)
-    if (done) return { steps, done, says: say(why?.replace(/\.?$/, '.') ?? '') }
+    if (done) return { steps, done, says: cell.solved ?? say(why?.replace(/\.?$/, '.') ?? '') }
     if (why !== null)
       return { steps, done, says: t('That works, but takes too many steps. Find a shorter way.') }
     return { steps, done, says: '' }
