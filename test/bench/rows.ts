@@ -15,6 +15,7 @@ import { languageRows } from './languages.ts'
 import { lessonRows } from './lessons.ts'
 import { liveLessonRows } from './liveLesson.ts'
 import type { Figures } from './measure.ts'
+import { pageByteRows } from './pageBytes.ts'
 import { parallelSearchRows } from './parallelSearch.ts'
 import { playerRows } from './player.ts'
 import { previewRows } from './preview.ts'
@@ -36,6 +37,7 @@ const rows: { readonly [name: string]: () => Figures | Promise<Figures> } = {
   ...lessonRows,
   ...liveLessonRows,
   ...exportRows,
+  ...pageByteRows,
   ...previewRows,
   ...checkRows,
   ...browserCheckRows,
