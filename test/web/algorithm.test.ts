@@ -31,7 +31,7 @@ const lit = async (figure: Locator): Promise<string> =>
   (await figure.locator('.fig-algo .is-lit > i').allInnerTexts()).join(' ')
 
 test('"Break it" opens the figure on top of the card, and its switch strikes the line out', async () => {
-  const figure = await openFigure('', { viewport: { width: 1280, height: 800 } })
+  const figure = await openFigure('', { reducedMotion: 'reduce', viewport: { width: 1280, height: 800 } })
   const page = figure.page()
   await page.getByRole('link', { name: 'Break it' }).click()
   await page.getByRole('dialog', { name: 'Breaking line 6' }).locator('#run-promise').waitFor()
@@ -99,6 +99,7 @@ test.each([
 
 test('a cell that the reader runs again still lights the card', async () => {
   const figure = await openFigure('', { viewport: { width: 1280, height: 800 } })
+  await figure.getByRole('button', { name: 'More' }).click()
   await figure.getByRole('button', { name: 'Commands' }).click()
   await figure.getByRole('button', { name: 'Run', exact: true }).click()
   await figure

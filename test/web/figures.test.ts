@@ -92,6 +92,7 @@ test('a figure rests on its violation, and steps by button, key and segment at o
   await expectStory(/Step 2 of 4/)
   expect(heights.size).toBe(1)
 
+  await click(figure, 'More')
   await click(figure, 'Timeline')
   await figure.locator('.fig-timeline svg:visible').waitFor()
   await click(figure, 'Commands')
@@ -129,6 +130,7 @@ test('a control changes the verdict, the run and the commands, and loads nothing
   await figure.locator('.fig-segments i').nth(1).click()
   expect(await story(figure)).toMatch(/Step 2 of \d: .*\s+“fsync before voting” makes the difference/)
   expect(await figure.locator('.fig-segments i').nth(1).getAttribute('class')).toContain('is-fork')
+  await click(figure, 'More')
   await click(figure, 'Commands')
   await click(figure, 'Next step')
   await figure.getByRole('switch', { name: 'fsync before voting' }).check()
@@ -165,6 +167,7 @@ test('Run and Edit start from the current setting, and Reset returns to it', asy
   const figure = page.locator('#run-fsync')
   await figure.getByRole('switch').check()
   const held = await verdict(figure)
+  await click(figure, 'More')
   await click(figure, 'Commands')
   await click(figure, 'Run')
   await figure.getByText('Ran in').waitFor()

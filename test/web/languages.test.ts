@@ -74,6 +74,7 @@ test('an answer given in Chinese is there in English, and cells run from the sha
   expect(await page.textContent('h2:has(#the-outcome)')).toBe('结局')
   await page.waitForFunction('document.querySelector("progress, meter").value === 1')
   const kernel = page.waitForEvent('requestfinished', (request) => request.url().endsWith('/web/kernel.js'))
+  await page.locator('.fig-more').click()
   await page.locator('.fig-commands-button').click()
   await page.getByRole('button', { name: '跑一下' }).click()
   expect((await kernel).url()).not.toContain('zh-CN')

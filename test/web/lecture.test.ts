@@ -119,6 +119,7 @@ test('snippets work on another origin, also without storage, and a wrong name is
   )
   const frame = page.frameLocator('iframe')
   await page.locator('.lesson-progress').waitFor()
+  await click(page, 'More')
   const figure = await copySnippet(page)
   await page.locator('.challenge .primary').click()
   await sees(page, '0 of 4 steps')

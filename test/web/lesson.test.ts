@@ -15,8 +15,10 @@ const click = (scope: Page | Locator, name: string | RegExp): Promise<void> =>
   scope.getByRole('button', { name, exact: true }).click()
 
 async function openCommands(cell: Locator): Promise<void> {
-  const toggle = cell.getByRole('button', { name: /^(?:Commands|Code)$/ })
-  if ((await toggle.getAttribute('aria-expanded')) === 'false') await toggle.click()
+  for (const name of [/^More$/, /^(?:Commands|Code)$/]) {
+    const toggle = cell.getByRole('button', { name })
+    if ((await toggle.getAttribute('aria-expanded')) === 'false') await toggle.click()
+  }
 }
 
 /** Returns all that a figure says about its run. */

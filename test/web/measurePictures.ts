@@ -8,7 +8,14 @@ import { currentLanguage, currentPhrases } from '../../src/core/base/language.ts
 import { VIEW_STYLE } from '../../src/teaching/html/styles/viewStyle.ts'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
-const STYLES = ['html/styles/page', 'export/styles/theme', 'figure/figure', 'figure/algorithm']
+const STYLES = [
+  'html/styles/page',
+  'export/styles/theme',
+  'figure/figure',
+  'figure/algorithm',
+  'export/styles/liveAlgorithm',
+  'export/styles/liveFigure',
+]
 const PLAYER = `import { setPhrases } from './src/core/base/language.ts'
 import { LiveFigure } from './src/web/figure/liveFigure.ts'
 Object.assign(globalThis, { LiveFigure, setPhrases })`

@@ -44,14 +44,15 @@ const filesWith = (text: string): string[] =>
 
 test('the scripts have the cells of the worksheet', () => {
   expect(filesWith('explore AC1 crashes=1 timeouts=0')).toEqual(
-    expect.arrayContaining(['web/lessons/commit.js']),
+    expect.arrayContaining(['web/lessons/commit.cells.js']),
   )
   expect(files.get('web/lessons/commit.js')).toContain('NonBlocking')
 })
 
 test('no file has an answer, a reason, a hint, a later cell or a solution', () => {
   expect(['zeppelin', 'Zeppelin'].flatMap(filesWith)).toEqual([])
-  expect(files.get('web/lessons/commit.js')).not.toMatch(/crash tm|forceVote|literal/)
+  for (const name of ['commit', 'commit.cells'])
+    expect(files.get(`web/lessons/${name}.js`)).not.toMatch(/crash tm|forceVote|literal/)
 })
 
 test('the figure that answers a question has its commands, but no scene, verdict or setting', () => {
@@ -61,6 +62,7 @@ test('the figure that answers a question has its commands, but no scene, verdict
   expect(dataOf('happy')).toMatchObject({ runs: { '': { token: expect.any(String) } } })
   expect(dataOf('task-1')).toEqual({
     controls: [],
+    caption: '',
     runs: { '': expect.objectContaining({ scenes: [], steps: [], verdicts: [], token: null }) },
   })
   expect(figureOf('task-1')).toContain('explore AC1 crashes=1 timeouts=0')

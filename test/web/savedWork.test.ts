@@ -76,7 +76,8 @@ async function expectFixture(page: Page): Promise<void> {
   expect(await page.locator('#run-verdict').getByRole('textbox').innerText()).toBe('check AC2')
   await press(page, 'Play the challenge')
   await page.getByText('Solved in 3 steps').waitFor()
-  await page.locator('#run-durable').getByRole('button', { name: 'Commands' }).click()
+  for (const name of ['More', 'Commands'])
+    await page.locator('#run-durable').getByRole('button', { name }).click()
   await page.locator('#run-durable').getByRole('button', { name: 'Edit the protocol' }).click()
   await page.getByRole('dialog').getByText('// My participant').waitFor()
   await visit(page, EXERCISE)
@@ -205,7 +206,7 @@ const EDITORS = {
   protocol: [
     LESSON,
     async (page: Page) => {
-      for (const name of ['Commands', 'Edit the protocol'])
+      for (const name of ['More', 'Commands', 'Edit the protocol'])
         await page.locator('#run-durable').getByRole('button', { name }).click()
       return page.getByRole('dialog').getByRole('textbox')
     },

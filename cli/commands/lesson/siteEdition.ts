@@ -27,6 +27,7 @@ import {
   type SiteCourse,
   type SiteFile,
   withoutAnswers,
+  withThumbnail,
   wordingScript,
 } from '../../../src/teaching/export/index.ts'
 import { otherStages, readExercises } from '../../course/readExercises.ts'
@@ -119,7 +120,7 @@ export function readEdition(
     publicRunPhrases(language, protocols().published, lessons, course.incidents ?? [])
   const pageContext = (): PageContext => ({ course, hidesAnswers, withheld: protocols().withheld })
   function* frame(pages: readonly IndexedPage[]): Iterable<EditionFile> {
-    yield lazyFile('web/gallery.js', () => dataScript('gallery', gallery()))
+    yield lazyFile('web/gallery.js', () => dataScript('gallery', gallery().map(withThumbnail)))
     if (currentLanguage() !== 'en') yield* wordingFiles(exercises, course, phrasesOf, ownRunPhrases)
     yield* exportSiteFrame(course, pages)
     if (isRoot) {

@@ -19,10 +19,28 @@ export function toPool(root: unknown): Pool {
   return entries
 }
 
+/** Shortens a pool for a page. An object with the same keys as entry `i` becomes `[~i, ...members]`. */
+export function withSharedKeys(pool: Pool): Pool {
+  const firsts = new Map<string, number>()
+  return pool.map((entry, index) => {
+    if (typeof entry !== 'object' || entry === null || Array.isArray(entry)) return entry
+    const keys = JSON.stringify(Object.keys(entry))
+    if (firsts.has(keys)) return [~firsts.get(keys)!, ...Object.values(entry)]
+    firsts.set(keys, index)
+    return entry
+  })
+}
+
+function withOwnKeys(entry: unknown, pool: Pool): unknown {
+  if (!Array.isArray(entry) || !(entry[0] < 0)) return entry
+  return Object.fromEntries(Object.keys(pool[~entry[0]] ?? {}).map((key, i) => [key, entry[i + 1]]))
+}
+
 /** Equal parts of the result are the same object. */
 export function fromPool(pool: Pool): unknown {
   const values: unknown[] = []
-  for (const entry of pool) values.push(mapMembers(entry, (index) => values[index as number]))
+  for (const entry of pool)
+    values.push(mapMembers(withOwnKeys(entry, pool), (index) => values[index as number]))
   return values.at(-1)
 }
 

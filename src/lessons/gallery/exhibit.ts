@@ -21,6 +21,8 @@ export interface Exhibit {
   readonly variants: readonly Variant[]
   /** The opening run, and the experiments that follow it. A course's own protocol has none. */
   readonly steps: readonly TourStep[]
+  /** The HTML of its picture, if the website's playground features it. */
+  readonly thumbnail?: string
 }
 
 /** A place in a lesson. */
@@ -64,7 +66,7 @@ export function hasTour({ steps }: Exhibit): boolean {
   return steps.length > 2
 }
 
-/** Whether the gallery opens on a protocol: it has a guided tour, or is the course's own. */
+/** Whether the terminal's gallery opens on a protocol: it has a guided tour, or is the course's own. */
 export function isFeatured(exhibit: Exhibit): boolean {
   return hasTour(exhibit) || exhibit.family === ''
 }

@@ -23,6 +23,8 @@ export interface ExportInput {
   readonly isTaskSheet?: boolean
   /** Whether this is a page of the website, where a script adds controls. */
   readonly isLive?: boolean
+  /** For a single figure, the setting that it opens with in place of its author's. */
+  readonly opening?: readonly string[]
 }
 
 export function stateOf({ cells }: ExportInput, id: string): CellState {

@@ -4,7 +4,7 @@ import type { AlgorithmLine } from '../../core/base/algorithm.ts'
 import type { FigureRun } from '../../core/base/figure.ts'
 import { worstVerdict } from '../../core/base/figure.ts'
 import { t } from '../../core/base/language.ts'
-import { toPool } from '../../core/base/pool.ts'
+import { toPool, withSharedKeys } from '../../core/base/pool.ts'
 import { blocksAt, type FigureAlgorithm } from '../../core/draw/algorithm/algorithmAtStep.ts'
 import { stripControls } from '../../core/draw/controlCharacters.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
@@ -21,7 +21,7 @@ import {
 } from '../../lessons/format/figure/controls.ts'
 import { figureSpecOf, isCodeShown } from '../../lessons/format/figure/figureSpec.ts'
 import { outcomeWords } from '../../lessons/format/figure/settingWords.ts'
-import { isNamed, type PredictCell, type RunCell } from '../../lessons/format/lesson.ts'
+import { cellsOf, isNamed, type PredictCell, type RunCell } from '../../lessons/format/lesson.ts'
 import { allVerdicts, verdictWords } from '../../lessons/notebook/figure/figureWords.ts'
 import { firstFrame, previewedCell } from '../../lessons/notebook/figure/firstFrame.ts'
 import { withIndentedValues } from '../../lessons/notebook/own/indentedValues.ts'
@@ -30,10 +30,13 @@ import { describeRun, recordingOf } from '../figure/describeRun.ts'
 import { pictureHtml, pictureWords, stepListHtml, VERDICT_CLASS, verdictsHtml } from '../figure/runHtml.ts'
 import { sentenceHtml } from '../figure/sentenceHtml.ts'
 import type { FigureData, ShownRun } from '../figure/shownRun.ts'
+import { controlsStandIn, gridStandIn, spacersHtml, standInHtml } from '../figure/standInHtml.ts'
 import { logKeyHtml } from '../html/figure/logGrid.ts'
 import { type ExportInput, isTask, stateOf, TRY_IT } from './exportInput.ts'
 
 const VALUE_COLUMNS = 72
+/** Beside a diagram, a card with no more lines than this leaves room for the narration below it. */
+const SHORT_CARD = 12
 
 /** The page's script finds each part by its class, so an empty part is present too. */
 export function figureHtml(cell: RunCell, number: string | undefined, input: ExportInput): string {
@@ -45,33 +48,45 @@ export function figureHtml(cell: RunCell, number: string | undefined, input: Exp
     input.lesson.isNotebook && state.output ? withIndentedValues(state.output, VALUE_COLUMNS) : state.output
   const recording = recordingOf({ ...state, output })
   const isLit = recording.algorithm !== undefined && recording.steps.length > 0
-  const hasCard = isLit && (!isCompact || breaksAnyLine(input.lesson, cell))
+  const hasCard = isLit && (!isCompact || input.opening !== undefined || breaksAnyLine(input.lesson, cell))
   const card = hasCard ? figureAlgorithm(input.lesson, cell) : null
-  // Unless a card links to it, the evidence has tiles, because dozens of diagrams would make a page too heavy.
+  const isProof = cellsOf(input.lesson).some((one) => one.kind === 'predict' && one.see === cell.id)
+  // Unless a card or a problem links to it, the evidence has tiles, because dozens of diagrams are heavy.
   const { spaceTime: _, ...withCards } = recording
-  const run = describeRun(cell, isCompact && !hasCard ? withCards : recording, { title, isCompact, card })
+  const run = describeRun(cell, isCompact && !hasCard && !isProof ? withCards : recording, {
+    title,
+    isCompact,
+    card,
+    setting: input.opening,
+  })
   const { views, timeline, commands } = run.panels
   const picture = pictureHtml(run, run.rest)
   const words = escapeXml(pictureWords(run, run.rest))
-  const verdicts = `<div class="fig-verdicts"><div>${verdictsHtml(run)}</div></div>`
+  const data = input.isLive === true ? dataOf(cell, run, title, input, card) : null
+  const runs = Object.values(data?.runs ?? {})
+  const blocks = card === null ? [] : blocksAt(card, run, run.rest)
+  const hasShortCard = card && run.spaceTime && blocks.flatMap(({ lines }) => lines).length <= SHORT_CARD
+  const [caption, ...others] = [run, ...runs].map((one) => captionHtml(cell, number, input, one.caption))
+  const spacers = spacersHtml(others)
+  const captions = spacers === '' ? caption : `<div>${caption}</div>${spacers}`
   const legend = input.lesson.isNotebook ? tileLegendHtml(run) : ''
   const isBare = picture === '' && views === '' && run.verdicts.length === 0
   const showsSource = isBare || isCodeShown(cell) || input.lesson.isNotebook
   return [
-    `<figure class="fig" id="run-${escapeXml(cell.id)}">${captionHtml(cell, number, input)}`,
-    '<div class="fig-run">',
-    // A card makes the figure tall, so the verdict stays next to the switch that changes it.
-    card === null ? '' : verdicts,
-    `<div class="fig-paper"><div class="fig-picture" role="img" aria-label="${words}">${picture}</div>${legend}</div>`,
+    `<figure class="fig" id="run-${escapeXml(cell.id)}">${captions && `<figcaption>${captions}</figcaption>`}`,
+    data?.controls.length ? controlsStandIn(data, blocks) : '',
+    `<div class="fig-run${hasShortCard ? ' has-short-card' : ''}">`,
+    `<div class="fig-verdicts"><div>${verdictsHtml(run)}</div>${spacersHtml(runs.map(verdictsHtml))}</div>`,
+    `<div class="fig-paper">${data ? gridStandIn(data) : ''}<div class="fig-picture" role="img" aria-label="${words}">${picture}</div>${legend}</div>`,
+    data && run.steps.length > 1 ? standInHtml('fig-transport') : '',
     `<div class="fig-steps">${stepListHtml(run, run.rest)}</div>`,
-    ...(card === null ? [] : [figureAlgorithmHtml(card.algorithm, blocksAt(card, run, run.rest))]),
-    card === null ? verdicts : '',
+    ...(card === null ? [] : [figureAlgorithmHtml(card.algorithm, blocks)]),
     `<div class="fig-views">${views}</div>`,
-    '</div><div class="fig-folds">',
+    `</div>${data ? standInHtml('fig-footer') : ''}<div class="fig-folds">`,
     fold('settings', t('Other settings'), settingsHtml(cell, input)),
     fold('timeline', t('Timeline'), timeline),
     fold('commands', cell.kind === 'ts' ? t('Code') : t('Commands'), commands, showsSource),
-    `</div>${input.isLive === true ? dataHtml(dataOf(cell, run, title, input, card)) : ''}</figure>`,
+    `</div>${data ? dataHtml(data) : ''}</figure>`,
   ].join('\n')
 }
 
@@ -103,9 +118,13 @@ export function runHtml(cell: RunCell, figure: FigureRun, title: string): string
   return figureHtml(cell, undefined, input as unknown as ExportInput)
 }
 
-function captionHtml(cell: RunCell, number: string | undefined, input: ExportInput): string {
-  if (isTask(input, cell.id)) return `<figcaption>${escapeXml(t(TRY_IT))}</figcaption>`
-  const { caption } = figureSpecOf(cell)
+function captionHtml(
+  cell: RunCell,
+  number: string | undefined,
+  input: ExportInput,
+  caption = figureSpecOf(cell).caption,
+): string {
+  if (isTask(input, cell.id)) return escapeXml(t(TRY_IT))
   const parts = [
     number === undefined ? '' : `<span>${escapeXml(t('Figure {number}', { number }))}</span>`,
     caption === null ? '' : sentenceHtml(caption),
@@ -114,7 +133,7 @@ function captionHtml(cell: RunCell, number: string | undefined, input: ExportInp
       ? `<small>${escapeXml(cell.id)}</small>`
       : '',
   ].filter((part) => part !== '')
-  return parts.length === 0 ? '' : `<figcaption>${parts.join(' ')}</figcaption>`
+  return parts.join(' ')
 }
 
 function fold(name: string, summary: string, html: string, isOpen = false): string {
@@ -123,8 +142,9 @@ function fold(name: string, summary: string, html: string, isOpen = false): stri
 }
 
 /** A worksheet has no recordings of other settings, so its figures have no controls. */
-function controlsOf(cell: RunCell, { variants }: ExportInput): readonly Control[] {
-  return variants?.has(cell.id) === true ? figureSpecOf(cell).controls : []
+function controlsOf(cell: RunCell, { variants, opening }: ExportInput): readonly Control[] {
+  const controls = variants?.has(cell.id) === true ? figureSpecOf(cell).controls : []
+  return controls.map((control, i) => ({ ...control, initial: opening?.[i] ?? control.initial }))
 }
 
 /** Renders the verdict after each change of a single control, for pages without scripts. */
@@ -169,7 +189,11 @@ function dataOf(
     const recording = input.variants!.get(cell.id)![key]!
     return [key, describeRun(cell, recording, { title, setting, isCompact: true, card })] as const
   })
-  const data = { controls, runs: Object.fromEntries(runs) }
+  const data = {
+    controls,
+    caption: controls.length === 0 ? '' : (figureSpecOf(cell).caption ?? ''),
+    runs: Object.fromEntries(runs),
+  }
   return card === null ? data : { ...data, card: shownPart(card, controls) }
 }
 
@@ -186,6 +210,8 @@ function shownPart({ algorithm, switches }: FigureAlgorithm, controls: readonly 
 
 /** The data is inert: it has no `<` that could end the element, and no control characters. */
 function dataHtml(data: FigureData): string {
-  const json = JSON.stringify(toPool(data).map((one) => (typeof one === 'string' ? stripControls(one) : one)))
+  const json = JSON.stringify(
+    withSharedKeys(toPool(data)).map((one) => (typeof one === 'string' ? stripControls(one) : one)),
+  )
   return `<script type="application/json">${json.replaceAll('<', '\\u003c')}</script>`
 }

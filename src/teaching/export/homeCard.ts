@@ -3,28 +3,26 @@
 import { t } from '../../core/base/language.ts'
 import { alternatives, protocols } from '../../core/protocols/index.ts'
 import { commands } from '../../core/scenario/commands/index.ts'
-import { breaksAnyLine } from '../../lessons/format/algorithm/breakingFigures.ts'
 import { figureAlgorithm } from '../../lessons/format/algorithm/figureAlgorithm.ts'
 import { initialSetting, settingKey } from '../../lessons/format/figure/controls.ts'
 import { figureSpecOf } from '../../lessons/format/figure/figureSpec.ts'
-import { wordsOf } from '../../lessons/format/figure/parseControls.ts'
+import { CORRECT, wordsOf } from '../../lessons/format/figure/parseControls.ts'
 import type { Lesson, ScenarioCell } from '../../lessons/format/lesson.ts'
 import type { CellState } from '../../lessons/notebook/cellState.ts'
 import { cellsWithControls, recordVariants } from '../../lessons/notebook/figure/recordFigure.ts'
 import { fill } from '../html/fillHtml.ts'
 import { figureHtml } from './figureHtml.ts'
 
-/** Takes the course's first search whose only control switches a line of a built-in protocol's card. */
+/** Takes the course's first search whose first control switches a line of a built-in protocol's card, with that line on. */
 export function homeCardHtml(lessons: readonly Lesson[]): readonly string[] {
-  // The cluster above it invites the visitor to break two-phase commit, so that lesson comes first.
-  const ordered = [...lessons.filter(({ id }) => id === 'two-phase-commit'), ...lessons]
-  const lesson = ordered.find((one) => cellsWithControls(one).some((cell) => isShowpiece(one, cell)))
+  const lesson = lessons.find((one) => cellsWithControls(one).some((cell) => isShowpiece(one, cell)))
   if (lesson === undefined) return []
   const cell = cellsWithControls(lesson).find((one) => isShowpiece(lesson, one))!
   const runs = recordVariants(lesson, cell, { protocols, alternatives, commands })
-  const figure = runs[settingKey(initialSetting(figureSpecOf(cell).controls))]!
+  const opening = initialSetting(figureSpecOf(cell).controls).with(0, CORRECT)
+  const figure = runs[settingKey(opening)]!
   const state = { cell, figure, output: null, problem: null } as CellState
-  const input = { lesson, cells: [state], variants: new Map([[cell.id, runs]]), isLive: true }
+  const input = { lesson, cells: [state], variants: new Map([[cell.id, runs]]), isLive: true, opening }
   const pitch = t(
     'A test tries one order of events. A model checker tries every order, within a budget of faults, and finds the shortest run that goes wrong. Flip the switch to see why this algorithm needs that line.',
   )
@@ -37,10 +35,10 @@ export function homeCardHtml(lessons: readonly Lesson[]): readonly string[] {
 function isShowpiece(lesson: Lesson, cell: ScenarioCell): boolean {
   const card = figureAlgorithm(lesson, cell)
   return (
-    card?.switches.length === 1 &&
-    card.switches[0] !== null &&
+    card !== null &&
+    card.switches.findLastIndex((one) => one !== null) === 0 &&
+    figureSpecOf(cell).controls[0]!.options.some(({ value }) => value === CORRECT) &&
     protocols.some(({ name }) => name === card.algorithm.protocol) &&
-    cell.commands.some(({ text }) => wordsOf(text)[0] === 'explore') &&
-    breaksAnyLine(lesson, cell)
+    cell.commands.some(({ text }) => wordsOf(text)[0] === 'explore')
   )
 }

@@ -17,6 +17,7 @@ export {
 } from './exportSite.ts'
 export type { LiveIncident } from './incidentPage.ts'
 export type { LiveChallenge, LiveLesson, LiveRun } from './liveLesson.ts'
+export { withThumbnail } from './playerPages.ts'
 export { listsOf, numberedTitle, type SiteCourse, type SiteExercise } from './siteCourse.ts'
 export { lazyFile, type SiteFile } from './sitePage.ts'
 export { protocolScripts, type SiteSources, type SourceFiles } from './siteProtocols.ts'

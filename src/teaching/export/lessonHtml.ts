@@ -1,6 +1,7 @@
 /** Renders the prose and cells of a lesson as HTML. */
 
-import { t, tn } from '../../core/base/language.ts'
+import { sayView, t, tn } from '../../core/base/language.ts'
+import type { View } from '../../core/base/view.ts'
 import { brokenLineWords } from '../../core/draw/algorithm/algorithmWords.ts'
 import { sourceAnchor } from '../../core/draw/markdown/citations.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
@@ -30,10 +31,13 @@ import { answerPointer, modelAnswer } from '../../lessons/format/modelAnswer.ts'
 import { shownOptions } from '../../lessons/format/optionOrder.ts'
 import { shownParts } from '../../lessons/format/outline.ts'
 import { VERDICT_WORDS } from '../../lessons/notebook/claimWords.ts'
+import { JUDGMENTS } from '../../lessons/notebook/judgments.ts'
 import { recordedOutput } from '../../lessons/notebook/labOutput.ts'
 import type { TermMarker } from '../../lessons/search/termLinks.ts'
 import { commandsHtml, outputHtml } from '../figure/describeRun.ts'
+import { standInHtml } from '../figure/standInHtml.ts'
 import { algorithmAnchor, wholeAlgorithmHtml } from '../figure/wholeAlgorithmHtml.ts'
+import { boardHtml } from '../html/figure/boardHtml.ts'
 import { fill } from '../html/fillHtml.ts'
 import type { HtmlWriter } from '../html/htmlWriter.ts'
 import { type ExportInput, labCaption, partsOf, proofWords, stateOf, VERDICT_CHOICES } from './exportInput.ts'
@@ -173,9 +177,15 @@ function predictHtml(
     const written = cell.order === undefined ? '' : ` data-option="${index}"`
     return `<li${written}><details><summary>${inline(text)}</summary><p>${verdict} ${inline(reason)}</p></details></li>`
   })
-  const picture = cell.generated ? outputHtml([cell.generated.version.picture], null, lesson.title) : preview
+  const picture = cell.generated ? situationHtml(cell.generated.version.picture, lesson.title) : preview
   const proof = isTaskSheet === true ? '' : proofHtml(cell, lesson.title)
   return `<section class="predict"><p class="kind">${fill(predictionTitle(cell))}</p>\n${prose(cell.question)}${picture}\n<ol>\n${answers.join('\n')}\n</ol>${proof}</section>`
+}
+
+function situationHtml(view: View, title: string): string {
+  if (view.kind === 'stack') return view.views.map((one) => situationHtml(one, title)).join('\n')
+  const said = sayView(view)
+  return (said.kind === 'board' && boardHtml(said)) || outputHtml([view], null, title)
 }
 
 /** Folds the runs that explain the answer to a problem. */
@@ -211,6 +221,14 @@ function claimHtml(cell: ClaimCell, input: ExportInput, { prose }: HtmlWriter, i
   return [
     `<section class="claim" id="claim-${escapeXml(cell.id)}"><p class="kind">${fill(t('Is this true?'))}</p>`,
     `<blockquote>${prose(cell.statement)}</blockquote>`,
+    ...(isFolded
+      ? [
+          standInHtml(
+            'choices',
+            JUDGMENTS.map(({ text }) => `<span class="button">${fill(t(text))}</span>`).join(''),
+          ),
+        ]
+      : []),
     `${isFolded ? `<details><summary>${fill(t('Verdict'))}</summary>${verdict}</details>` : verdict}</section>`,
   ].join('\n')
 }
@@ -230,7 +248,11 @@ function verdictHtml(cell: ClaimCell, input: ExportInput, prose: HtmlWriter['pro
   return `<p>${verdict}</p>\n${prose(cell.conclusion)}\n${fold}<p>${evidence}</p></details>`
 }
 
-function challengeHtml(cell: ChallengeCell, { isTaskSheet }: ExportInput, { prose }: HtmlWriter): string {
+function challengeHtml(
+  cell: ChallengeCell,
+  { isTaskSheet, isLive }: ExportInput,
+  { prose }: HtmlWriter,
+): string {
   const title = cell.isUnlimited
     ? t('Challenge')
     : tn(cell.steps, 'Challenge: at most {n} step', 'Challenge: at most {n} steps')
@@ -238,7 +260,8 @@ function challengeHtml(cell: ChallengeCell, { isTaskSheet }: ExportInput, { pros
   return [
     `<section class="challenge"><p class="kind">${escapeXml(title)}</p>`,
     prose(cell.says),
-    `<details${isTaskSheet === true ? ' open' : ''}><summary>${fill(t('setup'))}</summary>`,
+    ...(isLive ? [standInHtml('tools', `<span class="button primary">${fill(t('Loading…'))}</span>`)] : []),
+    `<details${isTaskSheet === true ? ' open' : ''}><summary>${fill(t('Setup'))}</summary>`,
     commandsHtml(cell.commands),
     // Only a student who types the commands needs the property's name.
     isTaskSheet === true
@@ -246,7 +269,7 @@ function challengeHtml(cell: ChallengeCell, { isTaskSheet }: ExportInput, { pros
       : '</details>',
     ...(isTaskSheet === true
       ? []
-      : [`<details><summary>${fill(t('one solution'))}</summary>${solution}</details>`]),
+      : [`<details><summary>${fill(t('One solution'))}</summary>${solution}</details>`]),
     '</section>',
   ].join('\n')
 }

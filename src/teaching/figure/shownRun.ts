@@ -8,6 +8,8 @@ import type { ForkWords } from '../../lessons/notebook/figure/forkWords.ts'
 /** The data inside a figure of the website. */
 export interface FigureData {
   readonly controls: readonly Control[]
+  /** The caption of the cell as written. */
+  readonly caption: string
   readonly card?: FigureAlgorithm
   /** By `settingKey`. The run that the page opens with has null `panels`, because they are in its HTML. */
   readonly runs: { readonly [setting: string]: Omit<ShownRun, 'panels'> & { readonly panels: Panels | null } }

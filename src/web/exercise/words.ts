@@ -22,7 +22,7 @@ export const WORDS = {
   checkKeys: 'Ctrl+Enter',
   saved: t('Saved in this browser'),
   saving: t('Saving'),
-  unchanged: t('Your answer is saved as you type. Ctrl+Enter runs the checks.'),
+  unchanged: t('Your draft is stored as you type. Save with Ctrl+S to run the checks.'),
   notSaved: t('Not saved'),
   files: t('Files'),
   editorLabel: (file: string) => t('Your answer, {file}', { file }),

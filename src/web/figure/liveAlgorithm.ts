@@ -12,7 +12,6 @@ import { blockClass, lineClass, nodesHtml, textHtml } from '../../teaching/figur
 import { button, el } from '../page/element.ts'
 import type { ControlPanel } from './controlPanel.ts'
 import { WORDS } from './words.ts'
-import './algorithm.css'
 
 /** More empty pixels than this below a card look like a gap. */
 const MAX_SPARE = 70
@@ -85,21 +84,19 @@ export class LiveAlgorithm {
     const { element } = this
     const body = element.parentElement!
     element.classList.remove('is-tight', 'is-roomy', 'is-unfolded')
-    body.classList.remove('has-short-card')
     for (const row of this.rows) row.hidden = false
     const isBeside = element.offsetWidth < body.clientWidth - 1 && element.closest('.is-lecture') === null
-    if (isBeside) this.fillColumn(body)
+    if (isBeside) this.fillColumn()
     else this.fillWindow()
     this.hideClipped()
   }
 
-  /** Beside a tall picture, the card unfolds. If it is still too short, the narration moves below it. */
-  private fillColumn(body: HTMLElement): void {
+  /** Beside a tall picture, the card unfolds. */
+  private fillColumn(): void {
     const { element } = this
     const room = (): number => element.clientHeight - element.firstElementChild!.clientHeight
     const spare = (): number => room() - sum(this.blocks.map(({ offsetHeight }) => offsetHeight))
     element.classList.toggle('is-unfolded', spare() > MAX_SPARE)
-    body.classList.toggle('has-short-card', spare() > MAX_SPARE)
     const lit = this.rows.filter((row) => row.matches('.is-lit') && row.offsetParent !== null)
     const between = this.rows.slice(this.rows.indexOf(lit[0]!), this.rows.indexOf(lit.at(-1)!))
     // If the lit lines are too far apart, as many of those between them fold as it takes.

@@ -14,6 +14,7 @@ import {
 } from '../../teaching/figure/runHtml.ts'
 import { sentenceHtml } from '../../teaching/figure/sentenceHtml.ts'
 import type { FigureData, Panels, ShownRun } from '../../teaching/figure/shownRun.ts'
+import { spacersHtml } from '../../teaching/figure/standInHtml.ts'
 import { Lecture } from '../lecture/lecture.ts'
 import { button, el } from '../page/element.ts'
 import type { Start } from '../player/messages.ts'
@@ -22,7 +23,7 @@ import { keepSetting, keptSetting } from './keptSetting.ts'
 import { LiveAlgorithm } from './liveAlgorithm.ts'
 import { mountStage } from './mountStage.ts'
 import { Transport } from './transport.ts'
-import './figure.css'
+import { WORDS } from './words.ts'
 
 export class LiveFigure {
   /** Everything between the controls and the footer. */
@@ -39,7 +40,6 @@ export class LiveFigure {
   private readonly written: Panels
   private readonly panel: ControlPanel
   private readonly algorithm: LiveAlgorithm | null
-  private readonly showCaption: (run: ShownRun) => void
   private run: ShownRun
   private transport: Transport
   /** Draws a step of the run. Null while the picture is the exported one. */
@@ -51,6 +51,7 @@ export class LiveFigure {
     address = `?embed=${encodeURIComponent(element.id)}`,
   ) {
     this.data = fromPool(JSON.parse(this.part(':scope > script').textContent!)) as FigureData
+    for (const standIn of element.querySelectorAll('.stand-in')) standIn.remove()
     this.body = this.part('.fig-run')
     this.commands = this.part('.fig-commands') as HTMLDetailsElement
     this.written = {
@@ -62,7 +63,6 @@ export class LiveFigure {
       keepSetting(element.id, this.setting)
       this.showRecorded()
     })
-    this.showCaption = liveCaption(element.querySelector('figcaption'), Object.values(this.data.runs))
     this.body.before(this.panel.row)
     if (this.panel.grid !== null) this.part('.fig-paper').prepend(this.panel.grid)
     this.part('.fig-steps').after(el('div', 'fig-story', el('div')))
@@ -71,8 +71,6 @@ export class LiveFigure {
       if (index >= 0) this.transport.go(index)
     }
     for (const live of ['.fig-verdicts > div', '.fig-story > div']) this.part(live).ariaLive = 'polite'
-    if (this.data.controls.length > 0)
-      reserveHeight(this.part('.fig-verdicts'), Object.values(this.data.runs).map(verdictsHtml))
     this.lecture = new Lecture(
       { element, address: () => address, startsOver: true },
       {
@@ -83,7 +81,7 @@ export class LiveFigure {
         step: (by) => (this.player ? this.player.step(by) : this.transport.go(this.transport.index + by)),
       },
     )
-    this.footer.append(this.foldButton('.fig-timeline'), this.foldButton('.fig-commands'), this.lecture.tools)
+    this.footer.append(...this.menu(), this.lecture.tools)
     this.body.after(this.footer)
     this.run = this.recorded
     this.algorithm = this.addAlgorithm()
@@ -108,11 +106,16 @@ export class LiveFigure {
     return { token, properties: violated, at: steps[this.transport.index]?.at ?? 'end' }
   }
 
-  /** Shows a setting, by default the author's, at `step` or else where it rests. A reader's edited run stays as it is. */
-  restAt(setting = initialSetting(this.data.controls), step?: number): void {
+  /** Shows a setting, by default the author's, where it rests. A reader's edited run stays as it is. */
+  restAt(setting = initialSetting(this.data.controls)): void {
     if (!Object.hasOwn(this.data.runs, settingKey(setting)) || this.element.matches('.is-edited')) return
     this.panel.choose(setting)
-    this.transport.go(step ?? this.run.rest)
+    this.transport.go(this.run.rest)
+  }
+
+  /** Plays from the first step, or only goes there if the reader prefers reduced motion. */
+  play(): void {
+    this.transport.go(1, !matchMedia('(prefers-reduced-motion: reduce)').matches)
   }
 
   pause(): void {
@@ -170,7 +173,8 @@ export class LiveFigure {
     const { run } = this
     const story = this.part('.fig-story')
     const transport = new Transport(run, (index, previous) => this.showStep(index, previous), start)
-    reserveHeight(story, run.steps.length < 2 ? [] : run.steps.map((_, index) => storyHtml(run, index)))
+    story.replaceChildren(story.firstElementChild!)
+    story.insertAdjacentHTML('beforeend', spacersHtml(run.steps.map((_, index) => storyHtml(run, index))))
     this.part('.fig-steps').before(transport.element)
     return transport
   }
@@ -218,7 +222,32 @@ export class LiveFigure {
     if (this.transport.press(event.key)) event.preventDefault()
   }
 
-  /** Replaces a fold's summary, so that the footer stays one row while the fold opens below it. */
+  /** Only a caption that depends on the setting has an element of its own. */
+  private showCaption({ caption = this.data.caption }: ShownRun): void {
+    const shown = this.element.querySelector('figcaption > div')
+    if (shown !== null)
+      shown.innerHTML = `${shown.querySelector(':scope > span')?.outerHTML ?? ''} ${sentenceHtml(caption)}`
+  }
+
+  /** Returns a button, and the row of tools that it reveals. */
+  private menu(): HTMLElement[] {
+    const folds = ['.fig-timeline', '.fig-commands'].map((one) => this.foldButton(one))
+    const row = el(
+      'div',
+      { className: 'fig-menu', hidden: true },
+      ...folds,
+      this.lecture.tools.querySelector('.lecture-embed'),
+    )
+    const toggle = button(
+      WORDS.more,
+      () => toggle.setAttribute('aria-expanded', String(!row.toggleAttribute('hidden'))),
+      'fig-more',
+    )
+    toggle.ariaExpanded = 'false'
+    return [toggle, row]
+  }
+
+  /** Replaces a fold's summary, so that the fold opens below the whole menu. */
   private foldButton(selector: string): HTMLElement {
     const fold = this.part(selector) as HTMLDetailsElement
     const toggle = button(fold.firstElementChild!.textContent!, () => fold.toggleAttribute('open'), '')
@@ -229,28 +258,4 @@ export class LiveFigure {
     }
     return toggle
   }
-}
-
-/** Returns a function that shows a run's caption. The height stays, so that the controls below don't move. */
-function liveCaption(
-  box: HTMLElement | null,
-  runs: readonly Pick<ShownRun, 'caption'>[],
-): (run: ShownRun) => void {
-  if (box === null || runs.every(({ caption }) => caption === undefined)) return () => {}
-  const written = box.innerHTML
-  const number = box.querySelector('span')?.outerHTML ?? ''
-  const html = ({ caption }: Pick<ShownRun, 'caption'>): string =>
-    caption === undefined ? written : `${number} ${sentenceHtml(caption)}`
-  const shown = el('div', { innerHTML: written })
-  box.replaceChildren(shown)
-  reserveHeight(box, runs.map(html))
-  return (run) => {
-    shown.innerHTML = html(run)
-  }
-}
-
-/** Stacks invisible copies of everything that the first child of `box` can show, so that its height is fixed. */
-function reserveHeight(box: HTMLElement, contents: readonly string[]): void {
-  const copies = [...new Set(contents)].map((innerHTML) => el('div', { className: 'fig-spacer', innerHTML }))
-  box.replaceChildren(box.firstElementChild!, ...copies)
 }

@@ -30,7 +30,11 @@ export class Transport {
     back.ariaLabel = WORDS.previous
     next.ariaLabel = WORDS.next
     Object.assign(slider, { ariaLabel: WORDS.step, ariaValueMin: '0', ariaValueMax: String(this.last) })
-    slider.append(...run.steps.slice(1).map(() => el('i')))
+    slider.append(
+      ...run.steps
+        .slice(1)
+        .map((_, i) => el('i', { title: (i + 1 === run.fork && run.forkWords?.mark) || '' })),
+    )
     slider.style.setProperty('--steps', String(this.last))
     slider.onpointerdown = (event) => {
       slider.setPointerCapture(event.pointerId)

@@ -6,6 +6,7 @@ export const WORDS = {
   pause: t('Pause'),
   previous: t('Previous step'),
   next: t('Next step'),
+  more: t('More'),
   step: t('Step'),
   wholeAlgorithm: t('Whole algorithm'),
   option: (control: string, option: string): string => t('{control}: {option}', { control, option }),

@@ -1,5 +1,5 @@
 /** Shows the suspects and the logs. Selecting a line offers it as an alibi, and its ids as filters. */
-import { sayLabel, t } from '../../core/base/language.ts'
+import { phrase, sayLabel, t } from '../../core/base/language.ts'
 import {
   ACCUSATION_RULE,
   ALIBI_RULE,
@@ -12,6 +12,7 @@ import { button, el, fill } from '../page/element.ts'
 
 /** Matches ids such as `o292`, `T3` and `lease 1.4`. */
 const ID = /\b(?:[a-z]+\d+|(?:token|lease) [\d.]+)/gi
+const ALIBI = phrase('An alibi is a line that would be different or missing if that suspect were guilty.')
 
 export function feedbackView({ tone, text }: Feedback): HTMLElement {
   return el('p', `feedback is-${tone}`, text)
@@ -77,7 +78,12 @@ export function evidenceView(investigation: Investigation, onChange: () => Promi
         return one
       }
       const question = el('p', {}, t('Which suspect does this line clear?'))
-      fill(choices, question, ...investigation.suspects.map(choice), ...accuseButton())
+      const rule = el(
+        'p',
+        'facts',
+        t(Object.keys(investigation.alibis).length === 0 ? ALIBI : ACCUSATION_RULE),
+      )
+      fill(choices, question, ...investigation.suspects.map(choice), rule, ...accuseButton())
     }
     const cite = async ({ name }: Item): Promise<void> => {
       fill(reply, feedbackView(investigation.toggle(name, place)))
@@ -132,7 +138,19 @@ export function evidenceView(investigation: Investigation, onChange: () => Promi
     'section',
     {},
     el('h2', {}, t('Suspects')),
-    el('p', {}, `${t(ALIBI_RULE)} ${t('Select a line to cite it.')} ${t(ACCUSATION_RULE)}`),
+    el(
+      'p',
+      {},
+      t(
+        'Exactly one suspect is guilty, and all other code is correct. Select a log line that clears one of the others.',
+      ),
+    ),
+    el(
+      'details',
+      {},
+      el('summary', {}, t('All the rules')),
+      el('p', {}, `${t(ALIBI_RULE)} ${t(ACCUSATION_RULE)}`),
+    ),
     suspects,
     el('div', 'tools', filter, hintButton),
     hint,

@@ -1,14 +1,13 @@
 /** Makes the links on a card open their run on top of it, so that the reader keeps their place. */
 import type { LiveFigure } from '../figure/liveFigure.ts'
 import { el } from '../page/element.ts'
+import type { LessonFigures } from './lessonFigures.ts'
 import { openDialog } from './openDialog.ts'
 import { WORDS } from './words.ts'
 
 /** `places` has the element of each prediction, by its id. */
-export function breakLines(figures: readonly LiveFigure[], places: ReadonlyMap<string, HTMLElement>): void {
+export function breakLines(figures: LessonFigures, places: ReadonlyMap<string, HTMLElement>): void {
   for (const link of document.querySelectorAll<HTMLAnchorElement>('.algo-whole a[data-setting]')) {
-    const figure = figures.find(({ element }) => link.getAttribute('href') === `#${element.id}`)
-    if (figure === undefined) continue
     const question = places.get(link.dataset['question']!)
     const isLocked = (): boolean => question?.querySelector('.is-answered') === null
     const usual = link.textContent
@@ -18,9 +17,14 @@ export function breakLines(figures: readonly LiveFigure[], places: ReadonlyMap<s
     }
     update()
     question?.addEventListener('click', update)
-    link.onclick = (event) => {
+    link.onclick = async (event) => {
       event.preventDefault()
-      if (isLocked()) showQuestion(question!)
+      if (isLocked()) return showQuestion(question!)
+      if (link.ariaBusy) return
+      link.ariaBusy = 'true'
+      const figure = await figures.load(document.getElementById(link.getAttribute('href')!.slice(1)))
+      link.ariaBusy = null
+      if (figure === undefined) location.assign(link.href)
       else openAtCard(figure, link)
     }
   }
@@ -35,7 +39,7 @@ function showQuestion(question: HTMLElement): void {
   target.querySelector<HTMLElement>('summary, button')?.focus({ preventScroll: true })
 }
 
-/** Borrows the figure from its place on the page, shows its first step, and gives it back as it was. */
+/** Borrows the figure from its place on the page, plays it, and gives it back as it was. */
 function openAtCard(figure: LiveFigure, link: HTMLElement): void {
   const { element, setting } = figure
   const gap = el('div', 'fig-gap')
@@ -47,6 +51,7 @@ function openAtCard(figure: LiveFigure, link: HTMLElement): void {
   })
   element.replaceWith(gap)
   body.append(element)
-  figure.restAt(link.dataset['setting']!.split(' ').filter(Boolean), 1)
+  figure.restAt(link.dataset['setting']!.split(' ').filter(Boolean))
+  figure.play()
   figure.body.focus({ preventScroll: true })
 }

@@ -1,7 +1,7 @@
-/** The playground's front page: the guided tours, and then the other protocols, folded by family. */
+/** The playground's front page: a few protocols with pictures, and then the others, folded by family. */
 import { type ReactNode, useEffect, useState } from 'react'
 import { commaList } from '../../core/base/phrasing.ts'
-import { type Exhibit, hasTour, isFeatured } from '../../lessons/gallery/exhibit.ts'
+import type { Exhibit } from '../../lessons/gallery/exhibit.ts'
 import { WORDS } from './words.ts'
 
 interface GalleryProps {
@@ -30,7 +30,9 @@ export function Gallery({ gallery, from }: GalleryProps): ReactNode {
     return (topic === '' || topic === topicOf(one)) && words.every((word) => text.includes(word))
   })
   const isFiltered = query !== '' || topic !== ''
-  const groups = Map.groupBy(matches, (one) => (hasTour(one) && topic === '' ? WORDS.tours : topicOf(one)))
+  const isFeatured = (one: Exhibit): boolean => one.thumbnail !== undefined || one.family === ''
+  const ordered = [...matches.filter(isFeatured), ...matches.filter((one) => !isFeatured(one))]
+  const groups = Map.groupBy(ordered, (one) => (one.thumbnail && topic === '' ? WORDS.tours : topicOf(one)))
   return (
     <div className="sbp-gallery">
       <h2>{WORDS.gallery}</h2>
@@ -85,7 +87,15 @@ function Cards({
   return (
     <ul>
       {exhibits.map((one) => (
-        <li key={one.name} className={hasTour(one) ? 'tour' : undefined}>
+        <li key={one.name}>
+          {one.thumbnail && (
+            <div
+              className="thumbnail"
+              inert
+              aria-hidden
+              dangerouslySetInnerHTML={{ __html: one.thumbnail }}
+            />
+          )}
           <a className="title" href={`#${one.name}`} ref={one.name === focused ? focus : null}>
             {one.title}
           </a>

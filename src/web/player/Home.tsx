@@ -1,6 +1,5 @@
 /** The home page's cluster: Raft at work, with a button that crashes its leader. */
 import { type ReactNode, useEffect } from 'react'
-import { PLAYGROUND_PAGE } from '../../lessons/format/pages/siteNames.ts'
 import { HOME_CLUSTER } from '../../lessons/gallery/exhibit.ts'
 import { type Controller, usePlayerState } from './controller.ts'
 import { Events } from './Events.tsx'
@@ -31,15 +30,12 @@ export function Home({ controller, still }: HomeProps): ReactNode {
   const down = scene.nodes.filter(({ mood }) => mood === 'down').length
   const hasMajority = 2 * down < scene.nodes.length
   return (
-    <div className="sbp-home">
-      <div className="sbp-figure">
-        <LiveStage controller={controller} tool="crash" />
-      </div>
-      <div className="sbp-intro">
-        <p className="lead" role="status">
+    <div className="home-grid">
+      <div className="home-intro">
+        <p role="status">
           {!hasMajority ? WORDS.homeNoMajority : leader ? WORDS.homeLeader(leader) : WORDS.homeElecting}
         </p>
-        <div className="sbp-actions">
+        <div>
           <button
             type="button"
             className="primary"
@@ -56,13 +52,13 @@ export function Home({ controller, still }: HomeProps): ReactNode {
           <PlayKey controller={controller} />
         </div>
       </div>
-      <div className="sbp-side">
+      <div className="home-stage">
+        <LiveStage controller={controller} tool="crash" />
+      </div>
+      <div className="home-side">
         <Logs scene={scene} />
         <Events scene={scene} />
       </div>
-      <a className="sbp-dare" href={`${PLAYGROUND_PAGE}#two-phase-commit`}>
-        <span>{WORDS.homeDare}</span> <b>{WORDS.breakCommit} →</b>
-      </a>
     </div>
   )
 }

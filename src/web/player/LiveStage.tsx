@@ -102,7 +102,14 @@ class Painter {
       return { ...part, tag: 'button', html: verb + part.html } as const
     })
     const timers = scene.nodes.flatMap((node) => timerPart(layout, node, motion.timeUs) ?? [])
-    this.view.show(layout, [...parts, ...timers], false)
+    // A client's place stays empty until its first request.
+    const idle = [...layout.survey.clients.keys()].filter(
+      (name) =>
+        scene.clients.every((one) => one.name !== name) &&
+        messages.every(({ from, to }) => from !== name && to !== name),
+    )
+    const shown = parts.filter(({ key }) => !idle.some((name) => key === `client ${name}`))
+    this.view.show(layout, [...shown, ...timers], false)
   }
 
   /** The layout grows with what the run shows, but keeps its nodes in their places while they fit. */
@@ -116,7 +123,9 @@ class Painter {
     // A burst of messages shouldn't push the nodes apart.
     surveyScenes([scene], survey).traffic = traffic
     const needs = needsOf(survey)
-    const maxHeight = innerWidth < PHONE.width ? innerHeight - PHONE.aroundStage : undefined
+    // The home page keeps the layout of its exported picture.
+    const isTight = innerWidth < PHONE.width && this.view.element.closest('.home-stage') === null
+    const maxHeight = isTight ? innerHeight - PHONE.aroundStage : undefined
     const layout = old?.needs === needs ? old.layout : layOutStage(survey, width, old?.layout, maxHeight)
     this.laidOut = { preview, scene, layout, needs }
     return layout

@@ -20,6 +20,8 @@ interface PlayerProps {
   readonly intro?: ReactNode
   /** What is happening, and what to try. */
   readonly tip?: ReactNode
+  /** Whether a tour is leading the visitor, so that the other controls can wait. */
+  readonly isGuided?: boolean
   readonly cards?: Exhibit['cards'] | undefined
   /** Renders a link to the explanation of a violated property. */
   explain?(property: string): ReactNode
@@ -32,10 +34,12 @@ export function Player({
   tip,
   cards = 'shown',
   explain,
+  isGuided,
 }: PlayerProps): ReactNode {
   const { scene, problem, busyWith } = usePlayerState(controller)
   const [tool, setTool] = useState<Tool>('crash')
   const [token, setToken] = useState<string | undefined>()
+  const [wantsAll, setWantsAll] = useState(false)
   const alert = problem !== null && (
     <p className="sbp-problem" role="alert">
       {problem}
@@ -59,7 +63,10 @@ export function Player({
     </>
   )
   return (
-    <div className="sbp-player" aria-busy={busyWith === 'open'}>
+    <div
+      className={isGuided && !wantsAll ? 'sbp-player is-guided' : 'sbp-player'}
+      aria-busy={busyWith === 'open'}
+    >
       <div className="sbp-intro">
         {intro}
         {tip}
@@ -97,6 +104,16 @@ export function Player({
           </details>
         )}
         <div className="sbp-actions">
+          {isGuided && (
+            <button
+              type="button"
+              className="all"
+              aria-expanded={wantsAll}
+              onClick={() => setWantsAll(!wantsAll)}
+            >
+              {wantsAll ? WORDS.fewerControls : WORDS.allControls}
+            </button>
+          )}
           {scene.takesRequests && (
             <button type="button" onClick={() => controller.act({ kind: 'request' })}>
               {WORDS.request}

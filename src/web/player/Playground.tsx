@@ -181,7 +181,15 @@ function Run({ controller, gallery, lecture, first, tour }: RunProps): ReactNode
           rewind={() => (tour ? goTo(0) : void controller.seek(0))}
         />
       </Picker>
-      <Player hasLinks controller={controller} intro={intro} tip={tip} explain={explain} cards={cards} />
+      <Player
+        hasLinks
+        controller={controller}
+        intro={intro}
+        tip={tip}
+        explain={explain}
+        cards={cards}
+        isGuided={isOnTour && !endsAtLesson}
+      />
       <Prompt controller={controller} />
     </>
   )

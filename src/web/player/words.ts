@@ -86,8 +86,6 @@ export const WORDS = {
 
   crashLeader: t('Crash the leader'),
   restartAll: t('Restart'),
-  homeDare: t('Not every protocol survives a crash.'),
-  breakCommit: t('Break two-phase commit'),
   homeLeader: (node: string): string =>
     t('Five servers run Raft in your browser, and {node} is their leader.', { node }),
   homeElecting: t('There is no leader. The first server whose timer runs out calls an election.'),
@@ -105,7 +103,9 @@ export const WORDS = {
   gallery: t('Pick a protocol, and break it'),
   galleryLead: t('Each one runs in your browser, says what is happening, and suggests a fault to try.'),
   allProtocols: t('All protocols'),
-  tours: t('Longer tours to start with'),
+  tours: t('Tours to start with'),
+  fewerControls: t('Fewer controls'),
+  allControls: t('More controls'),
   filter: t('Find a protocol'),
   topic: t('Topic'),
   allTopics: t('All topics'),

@@ -1,5 +1,6 @@
 /** The board of a puzzle in a page: the cluster with its moves, what the last one did, and the learner's tools. */
 import { messageOf } from '../../core/base/errors.ts'
+import { t } from '../../core/base/language.ts'
 import { followSolution } from '../../lessons/notebook/puzzle/followSolution.ts'
 import type { PuzzlePosition } from '../../lessons/notebook/puzzle/puzzle.ts'
 import { solvedWords, verdictWords } from '../../lessons/notebook/puzzle/solvedWords.ts'
@@ -45,7 +46,7 @@ export class PuzzleView {
   private readonly cluster = el('div', { className: 'pz-cluster', tabIndex: -1 })
   /** The status and the list of steps say the same in words. */
   private readonly diagram = el('div', { className: 'sd', ariaHidden: 'true' })
-  private readonly status = el('div', { className: 'pz-status', role: 'status' })
+  private readonly status = el('div', { className: 'pz-status', role: 'status' }, t('Loading…'))
   private readonly legend = el('small', { className: 'pz-legend', hidden: true }, WORDS.terms)
   private readonly below = el('div', { className: 'pz-below', hidden: true, ariaHidden: 'true' }, WORDS.below)
   /** Watches the lowest move. Its root reaches far above the screen, so only a move below is outside. */

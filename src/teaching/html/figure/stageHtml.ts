@@ -23,13 +23,20 @@ export function stageZoom({ frame }: StageLayout): number {
 
 export function stageHtml(scenes: readonly Scene[], at: number): string {
   const survey = surveyScenes(scenes)
-  const scene = scenes[at]!
-  const stages = Object.entries(STAGE_WIDTHS).map(([name, width]) => {
-    const layout = layOutStage(survey, width)
-    const parts = stageParts(layout, scene, placeLabels(layout, scene)).map(partHtml)
-    return `<div class="st st-${name}" style="width:${width}px;height:${layout.frame.h}px;zoom:${stageZoom(layout)}">${parts.join('')}</div>`
-  })
+  const stages = Object.entries(STAGE_WIDTHS).map(([name, width]) =>
+    layoutHtml(layOutStage(survey, width), scenes[at]!, name),
+  )
   return `<div class="st-frame">${stages.join('')}</div>`
+}
+
+export function layoutHtml(
+  layout: StageLayout,
+  scene: Scene,
+  name: string,
+  zoom = stageZoom(layout),
+): string {
+  const parts = stageParts(layout, scene, placeLabels(layout, scene)).map(partHtml)
+  return `<div class="st st-${name}" style="width:${layout.frame.w}px;height:${layout.frame.h}px;zoom:${zoom}">${parts.join('')}</div>`
 }
 
 function partHtml({ attributes, html }: Part): string {

@@ -1,13 +1,13 @@
 /** Samples a run and its likely future, so that the stage has room for them before they play. */
-import type { Scene } from '../../../core/base/scene.ts'
-import { sceneWithClocks } from '../../../core/draw/figure/sceneAt.ts'
-import type { Trace } from '../../../core/draw/live/chronicle.ts'
-import { sendRequest } from '../../../core/draw/live/liveActions.ts'
-import { followStep } from '../../../core/draw/observed/observedTiles.ts'
-import { playNext, type Taken } from '../../../core/run/playback.ts'
-import { apply } from '../../../core/world/apply.ts'
-import type { Model } from '../../../core/world/model.ts'
-import type { World } from '../../../core/world/world.ts'
+import type { Scene } from '../../base/scene.ts'
+import { playNext, type Taken } from '../../run/playback.ts'
+import { apply } from '../../world/apply.ts'
+import type { Model } from '../../world/model.ts'
+import type { World } from '../../world/world.ts'
+import { sceneWithClocks } from '../figure/sceneAt.ts'
+import { followStep } from '../observed/observedTiles.ts'
+import type { Trace } from './chronicle.ts'
+import { sendRequest } from './liveActions.ts'
 
 const STEPS_AHEAD = 80
 const MAX_SCENES = 40
