@@ -27,7 +27,7 @@ export function homeCardHtml(lessons: readonly Lesson[]): readonly string[] {
     'A test tries one order of events. A model checker tries every order, within a budget of faults, and finds the shortest run that goes wrong. Flip the switch to see why this algorithm needs that line.',
   )
   return [
-    `<section class="home-card" data-mount="lesson"><h2>${fill(t('Switch off a line'))}</h2><p>${fill(pitch)}</p>`,
+    `<section class="home-card" data-mount="lesson"><h2 id="switch-off-a-line">${fill(t('Switch off a line'))}</h2><p>${fill(pitch)}</p>`,
     `${figureHtml(cell, undefined, input)}</section>`,
   ]
 }

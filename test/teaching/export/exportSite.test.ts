@@ -74,7 +74,8 @@ test('every link points to an existing file and anchor', () => {
   const links = html.flatMap(([name, text]) =>
     [...text.matchAll(/(?:href|src)="(?!https:|web\/(?:page\.js|favicon\.svg)")([^"]*)"/g)].map(
       ([, target]) => {
-        const [file, place] = target!.split('#')
+        // The playground's fragment names a protocol.
+        const [file, place] = target!.replace(/(?<=^playground\.html)#.*/, '').split('#')
         return { name, target, text: files.get(file || name), place }
       },
     ),

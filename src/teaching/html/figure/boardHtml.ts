@@ -11,7 +11,7 @@ export function boardHtml({ nodes, notes }: ClusterView): string | null {
   if (notes.length > 0 || nodes.some(({ side, logStart }) => side !== 0 || logStart !== 1)) return null
   const columns = [...new Set(nodes.flatMap(({ values }) => values.map(([column]) => column)))]
   const indexes = [...Array(Math.max(0, ...nodes.map(({ log }) => log?.length ?? 0))).keys()]
-  const letter = statusLetter(nodes.find(({ up, log }) => up && log)?.status ?? '')
+  const letter = statusLetter(nodes.find(({ up, log }) => up && log)?.status ?? '') ?? 'T'
   const rows = nodes.map(({ name, up, status, log, values }) => [
     `<b>${escapeXml(name)}</b> <small class="${up ? 'dim' : 'bad'}">${escapeXml(up ? status : t('down'))}</small>`,
     ...indexes.map((i) => (log?.[i] ? entryHtml(log[i], letter, log[i].committed ? '' : ' log-open') : '')),
