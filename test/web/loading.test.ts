@@ -68,3 +68,13 @@ test.each([
     expect(await places()).toEqual(before)
   }
 })
+
+test("a challenge loads the lesson's cells, and announces a solution in its author's words", async () => {
+  const page = await open()
+  for (const name of [/^Play the/, /Deliver “pay/, /Deliver “add”/, /Fire/, /Deliver “add”/]) {
+    await page.getByRole('button', { name }).click()
+    await page.locator('.puzzle[aria-busy=false]').waitFor()
+  }
+  expect(await page.locator('.pz-verdict').innerText()).toContain('Ann has paid $20 for a $10 order.')
+  expect(await loaded(page)).toEqual(['cells'])
+})
