@@ -84,6 +84,18 @@ export function isCrash(what: RowEvent | undefined): what is RowEvent & { kind: 
   return what?.kind === 'mark' && what.mark === 'crash'
 }
 
+export function isDiskNote(what: RowEvent | undefined): boolean {
+  return what?.kind === 'note' && what.about === 'disk'
+}
+
+/** If a crash after the marked step lost writes, returns it and the last step, in which the loss shows. */
+export function consequencesOf(all: readonly DrawnStep[], wrong: number): DrawnStep[] {
+  const crash = all.find(
+    ({ step, rows }) => step > wrong && rows.some((what, i) => isCrash(what) && isDiskNote(rows[i + 1])),
+  )
+  return crash === undefined ? [] : [...new Set([crash, all.at(-1)!])]
+}
+
 export function lanesOfEvent(what: RowEvent): readonly string[] {
   return lanesOf({ label: '', step: 0, what })
 }

@@ -4,9 +4,10 @@ import { say, t } from '../../../src/core/base/language.ts'
 import { count } from '../../../src/core/base/verdict.ts'
 import { type Line, plain, toned } from '../../../src/core/base/view.ts'
 import { cutLine, justify, lineWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
-import { happenedText, quotedLine, sentenceOf } from '../../../src/exercises/check/reportWords.ts'
-import { functionsOf, handlerAt, type ShownHandler } from '../../../src/exercises/check/shownHandler.ts'
+import { happenedText, quotedLine, sentenceOf, whyText } from '../../../src/exercises/check/reportWords.ts'
+import { handlerAt, type ShownHandler } from '../../../src/exercises/check/shownHandler.ts'
 import { pinnedSteps } from '../../../src/exercises/excerpt/listedSteps.ts'
+import { rankFunctions } from '../../../src/exercises/excerpt/rankClauses.ts'
 import type { CheckReport, CheckResult } from '../../../src/exercises/format/exercise.ts'
 import { cardQuotations } from '../../../src/lessons/format/algorithm/lessonAlgorithms.ts'
 import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
@@ -167,7 +168,7 @@ function steppedLines(
 
 /** A single function needs no row, because the pane's title names it. */
 function functionNames(handler: ShownHandler | null, width: number, rows: number): Line[] {
-  const all = handler === null ? [] : functionsOf(handler)
+  const all = handler === null ? [] : rankFunctions(handler)
   return all.length > 1 && rows > 0 ? functionLines(all, [], width, rows) : []
 }
 
@@ -189,11 +190,12 @@ function panesHeight({ free, wanted, below, reserved }: PaneRows): number {
 
 function factsOf(check: CheckResult, options: ReportOptions) {
   const lesson = options.lessons?.find(({ id }) => id === options.exercise?.lesson)
+  const why = whyText(check)
   const quoted = lesson === undefined ? null : quotedLine(check, cardQuotations(lesson))
   return {
     expected: renderLabelled(t('Expected'), sentence(check.expected, check), options),
     why: [
-      ...renderLabelled(t('Why'), sentence(check.why, check), options),
+      ...renderLabelled(t('Why'), why === null ? null : plain(why), options),
       ...renderLabelled(t('Algorithm'), quoted === null ? null : plain(quoted), options),
     ],
     place: renderLabelled(t('At'), check.place === null ? null : toned('code', check.place), options),

@@ -1,18 +1,14 @@
 /** Lays out one step of a failed trace in two panes: what happened, and the learner's code. */
 import { say, t } from '../../../src/core/base/language.ts'
 import { type Line, type TimelineView, toned } from '../../../src/core/base/view.ts'
-import { lineWidth, padLine, safeLine, wrapSpans } from '../../../src/core/draw/wrap.ts'
-import {
-  callPath,
-  functionsOf,
-  handlerAt,
-  type ShownHandler,
-} from '../../../src/exercises/check/shownHandler.ts'
+import { lineWidth, padLine, safeLine, textWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
+import { callPath, handlerAt, type ShownHandler } from '../../../src/exercises/check/shownHandler.ts'
 import { codeLegend, handlerPages, handlerSummary } from '../../../src/exercises/excerpt/handlerLines.ts'
 import { type ListedStep, pinnedSteps } from '../../../src/exercises/excerpt/listedSteps.ts'
+import { rankFunctions } from '../../../src/exercises/excerpt/rankClauses.ts'
 import type { CheckResult } from '../../../src/exercises/format/exercise.ts'
 import { beside, pane } from '../panes.ts'
-import { drawnSteps } from './drawnSteps.ts'
+import { consequencesOf, drawnSteps } from './drawnSteps.ts'
 import type { ReportOptions } from './reportOptions.ts'
 import { functionLines } from './stepList.ts'
 import { stepState } from './stepState.ts'
@@ -84,7 +80,7 @@ export function openedFunctions(
 ): Line[] | null {
   const handler = focus.codePage === 0 ? null : handlerAt(check, focus.step)
   if (handler === null) return null
-  const all = functionsOf(handler)
+  const all = rankFunctions(handler)
   const namesOf = (open: typeof all): Line[] =>
     all.length > 1 ? functionLines(all, open, width, Math.max(1, height / 4)) : []
   const rows = height - namesOf([]).length
@@ -127,7 +123,7 @@ function timelinePane(
   const [columns, rows] = [width - PANE_FRAME, height - 2]
   const shown = scene.steps[step - scene.first]
   const drawn = drawnSteps(trace.picture, trace.wrongStep, pinnedSteps(check))
-  const draw = (room: number): Line[] =>
+  const draw = (room: number) =>
     stepTimeline(trace.picture, drawn, {
       at: step,
       wrong: trace.wrongStep,
@@ -141,15 +137,30 @@ function timelinePane(
   const gapRows = rows >= MIN_ROWS_FOR_GAP ? 1 : 0
   const others = listed.filter((one) => one.step !== step)
   // The heading, the current step, and a row for each of the other listed ones come before the state.
-  const needed = 1 + (drawn.find((one) => one.step === step)?.rows.length ?? 0) + others.length
+  const own = drawn.find((one) => one.step === step)?.rows.length ?? 0
+  // So do the consequences of a lost write, whose notes wrap.
+  const later = step === trace.wrongStep ? consequencesOf(drawn, step).flatMap((one) => one.rows) : []
+  const needed = 1 + own + others.length + Math.ceil(LINES_PER_TIMELINE_ROW * later.length)
   const stateRows = Math.min(rows - Math.max(MIN_TIMELINE, needed), Math.max(MIN_STATE, Math.floor(rows / 3)))
   // The state is drawn twice, because it also gets the rows that the timeline leaves unused.
   const wanted = stepState(check, step, columns, stateRows)
-  const timeline = draw(rows - wanted.length - gapRows)
+  const { lines: timeline, sampled } = draw(rows - wanted.length - gapRows)
   const state = stepState(check, step, columns, rows - timeline.length - gapRows)
   const gap = timeline.length + state.length < rows ? [[]] : []
-  const note = say(`step ${step} of ${trace.steps}${step === trace.wrongStep ? ' is marked' : ''}`)
-  return pane([...timeline, ...gap, ...state], { title: t('What happened'), note, width, height })
+  const title =
+    sampled === null
+      ? t('What happened')
+      : t('What happened · {n}/{all} steps', { n: sampled, all: trace.steps })
+  const note = stepNote(check, step, columns - 2)
+  return pane([...timeline, ...gap, ...state], { title, note, width, height })
+}
+
+/** Names the step, and relates it to the earlier one that the list and the code show, if they differ. */
+function stepNote({ trace, scene }: SteppedCheck, step: number, width: number): string {
+  const ran = scene.steps[step - scene.first]?.handler?.step ?? step
+  const related = t('step {step}, after your step {ran}', { step, ran })
+  if (ran < step && textWidth(related) <= width) return related
+  return say(`step ${step} of ${trace.steps}${ran === step && step === trace.wrongStep ? ' is marked' : ''}`)
 }
 
 function summaryPane(handler: ShownHandler | null, width: number, height: number): Line[] {

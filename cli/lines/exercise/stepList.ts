@@ -48,14 +48,19 @@ export function listLines(
   const next = all.some(({ step }) => step !== current) ? t('v: next') : ''
   const withKey = (line: Line, key: string): Line =>
     justify(cutLine(line, width - textWidth(key) - 1), toned('code', key), width)
-  if (rows > visible.length) {
-    const key = visible.length < all.length ? t('v: next of {n}', { n: all.length }) : next
+  const key = visible.length < all.length ? t('v: next of {n}', { n: all.length }) : next
+  if (rows > visible.length)
     return [withKey(toned('dim', `  ${listHeading(check, all)}`), key), ...listRows(visible, width, current)]
-  }
-  const names = visible.flatMap(({ step, name }) =>
-    step === current ? toned('you', ` ▸${step} ${name}`) : plain(`  ${step} ${name}`),
-  )
-  return [withKey([...toned('dim', `  ${t('Your steps')}`), ...names], next)]
+  const inOneLine = (steps: readonly ListedStep[]): Line => [
+    ...toned('dim', `  ${t('Your steps')}`),
+    ...steps.flatMap(({ step, name }) =>
+      step === current ? toned('you', ` ▸${step} ${name}`) : plain(`  ${step} ${name}`),
+    ),
+  ]
+  const whole = inOneLine(all)
+  return [
+    lineWidth(whole) + textWidth(next) < width ? withKey(whole, next) : withKey(inOneLine(visible), key),
+  ]
 }
 
 /** Names the functions, and highlights the `open` ones. If they need more than `rows`, the rest are counted. */

@@ -14,7 +14,15 @@ import { Canvas } from '../../../src/core/draw/paint/canvas.ts'
 import { withSendRemark } from '../../../src/core/draw/timeline/earlierSends.ts'
 import { MARKS } from '../../../src/core/draw/timeline/marks.ts'
 import { cutLine, textWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
-import { type DrawnStep, isCrash, isLate, lanesIn, type RowEvent, type TimelineFocus } from './drawnSteps.ts'
+import {
+  type DrawnStep,
+  isCrash,
+  isDiskNote,
+  isLate,
+  lanesIn,
+  type RowEvent,
+  type TimelineFocus,
+} from './drawnSteps.ts'
 
 export const WRONG_SIGN = '✗'
 const CURRENT_SIGN = '▶'
@@ -138,8 +146,8 @@ export class StepSheet {
       what.kind === 'message' ? this.paintArrow(canvas, what, tone) : this.paintSign(canvas, what, tone)
 
     // The writes that a crash lost explain what follows, so they are never shortened.
-    const isLostWrite = english.kind === 'note' && english.about === 'disk' && isCrash(one.rows[index - 1])
-    const wraps = longTexts === 'wrap' || one.step === this.focus.at || isLostWrite
+    const isLostWrite = isDiskNote(english) && isCrash(one.rows[index - 1])
+    const wraps = longTexts === 'wrap' || one.step === this.focus.at || isDiskNote(english)
     const text = remarked(sayEvent(withoutCaret(english)), room.width)
     const { head, rest } = wraps ? splitText(text, room.width) : cutText(text, room.width)
     this.paintText(canvas, head, room, tone)

@@ -1,7 +1,14 @@
 /** Fits the steps around one step of a failed trace into a pane, by choosing which ones to draw. */
 import { type Line, lineText, type TimelineView } from '../../../src/core/base/view.ts'
 import { repeated } from '../../../src/core/base/worded.ts'
-import { type DrawnStep, isCrash, isReferredTo, lanesIn, type TimelineFocus } from './drawnSteps.ts'
+import {
+  consequencesOf,
+  type DrawnStep,
+  isCrash,
+  isReferredTo,
+  lanesIn,
+  type TimelineFocus,
+} from './drawnSteps.ts'
 import { byRelevance } from './stepRelevance.ts'
 import { maxLanes, StepSheet, WRONG_SIGN } from './stepSheet.ts'
 
@@ -25,22 +32,36 @@ interface Timeline {
   readonly repeats: ReadonlyMap<string, readonly DrawnStep[]>
 }
 
-export function stepTimeline(view: TimelineView, all: readonly DrawnStep[], focus: TimelineFocus): Line[] {
+interface FittedTimeline {
+  readonly lines: Line[]
+  /** The number of steps drawn, if there was no room for the rows that count the others. */
+  readonly sampled: number | null
+}
+
+export function stepTimeline(
+  view: TimelineView,
+  all: readonly DrawnStep[],
+  focus: TimelineFocus,
+): FittedTimeline {
   const current = all.find(({ step }) => step === focus.at) ?? all.at(-1)
-  if (current === undefined) return []
+  if (current === undefined) return { lines: [], sampled: null }
   const foldsRepeats = all.length > focus.height
   const repeats = Map.groupBy(foldsRepeats ? all.filter(({ step }) => step < current.step) : [], contentKey)
   const spaced: Timeline = { view, all, current, focus, foldsRepeats, repeats, isDense: false }
   const chosen = chooseSteps(spaced)
-  const isDense = (focus.listed ?? []).some((listed) => chosen.every(({ step }) => step !== listed))
+  const isDense =
+    (focus.listed ?? []).some((listed) => chosen.every(({ step }) => step !== listed)) ||
+    consequencesOf(all, focus.wrong).some((one) => !chosen.includes(one))
   const timeline = { ...spaced, isDense }
 
-  const sheet = sheetOf(timeline, isDense ? chooseSteps(timeline) : chosen)
+  const drawn = isDense ? chooseSteps(timeline) : chosen
+  const sheet = sheetOf(timeline, drawn)
+  const sampled = isDense && drawn.length < all.length ? drawn.length : null
   for (const longTexts of ['wrap', 'cut'] as const) {
     const lines = sheet.lines(all, longTexts)
-    if (lines.length <= focus.height) return lines
+    if (lines.length <= focus.height) return { lines, sampled }
   }
-  return croppedStep(timeline)
+  return { lines: croppedStep(timeline), sampled: all.length > 1 ? 1 : null }
 }
 
 /** Starts with the current step, and adds candidates for as long as the drawing fits. */
@@ -62,9 +83,11 @@ function chooseSteps(timeline: Timeline): DrawnStep[] {
   // Each listed step gets its first row before any of them gets more. The list says what they did.
   for (const one of candidates.filter(isListed))
     if (!chosen.includes(one)) add({ ...one, rows: one.rows.slice(0, 1) })
+  for (const one of consequencesOf(all, focus.wrong))
+    if (!add(one) && !chosen.includes(one)) add({ ...one, rows: one.rows.slice(0, 1) })
   let misfits = 0
   for (const one of candidates) {
-    if (isEssential(one)) continue
+    if (isEssential(one) || chosen.includes(one)) continue
     if (isListed(one)) add(one)
     else if (!isClutter(timeline, chosen, one) && !add(one)) misfits++
     if (misfits === MAX_MISFITS) break

@@ -67,7 +67,7 @@ function picture(run: SurvivedRun, width: number): Line[] {
     canvas.put(0, y, cutLine(plain(lane), left - 2))
     if (lane !== '') canvas.put(left, y, toned('dim', '─'.repeat(width - left)))
     const spans = run.spans.filter(({ node }) => node === lane)
-    const outputs = run.outputs.filter(({ node }) => node === lane)
+    const outputs = (run.sent ?? run.outputs).filter(({ node }) => node === lane)
     for (const { kind, from, to } of spans) {
       const [, fill, tone] = STYLES[kind]
       canvas.put(column(from), y, toned(tone, fill.repeat(column(to) - column(from) + 1)))
@@ -101,7 +101,10 @@ function sentenceOf({ kind, node, text }: RunSpan): string {
   return `${node} ${{ leads: 'is elected', down: 'crashes', paused: 'is paused' }[kind]}.`
 }
 
-function factsOf({ spans, outputs, lost, duplicated, steps }: SurvivedRun, aloud: boolean): string {
+function factsOf(
+  { spans, outputs, sent = [], lost, duplicated, steps }: SurvivedRun,
+  aloud: boolean,
+): string {
   const of = (kind: RunSpan['kind']): number => spans.filter((span) => span.kind === kind).length
   const facts: readonly (readonly [number, string, string?])[] = [
     [of('down'), 'crash', 'crashes'],
@@ -112,7 +115,8 @@ function factsOf({ spans, outputs, lost, duplicated, steps }: SurvivedRun, aloud
     [of('leads'), 'election'],
   ]
   const counted = facts.filter(([n]) => n > 0).map(([n, one, many]) => count(n, one, many))
-  const legend = outputs.length > 0 && !aloud ? t(' • is an output.') : ''
+  const dot = sent.length > 0 ? t(' • is a sent message.') : t(' • is an output.')
+  const legend = outputs.length + sent.length > 0 && !aloud ? dot : ''
   const values = { faults: say(englishList(counted)), steps: say(count(steps, 'step')) }
   return (counted.length === 0 ? t('{steps}.', values) : t('{faults} in {steps}.', values)) + legend
 }

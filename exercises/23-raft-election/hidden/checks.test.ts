@@ -371,7 +371,8 @@ describe('one scenario', () => {
       rung: 2,
       points: 1,
       section: TERMS,
-      expected: "n1 is a candidate in term 2 when the votes for term 1 arrive, and it isn't elected",
+      expected:
+        "n1 isn't elected in term 2 with votes for term 1, whether they arrived before or after term 2 began",
       why: 'those servers may have voted for someone else in term 2',
       hints: [
         'For which term did n2 grant its vote?',

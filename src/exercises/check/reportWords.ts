@@ -21,6 +21,13 @@ export function sentenceOf(words: string | null, { trace }: CheckResult): string
   return say(/[.?!]"?$/.test(text) ? text : `${text}.`).replace(/\*\*(\p{L}[^*]*)\*\*/gu, '$1')
 }
 
+/** Returns the reason. Its released form has a comma after a property's name, where a reader expects a colon. */
+export function whyText(check: CheckResult): string | null {
+  const [, name, says] = /^((?:[A-Z][a-z]+){2,}), (.+)$/s.exec(check.why ?? '') ?? []
+  if (name === undefined) return sentenceOf(check.why, check)
+  return t('{property}: {meaning}', { property: name, meaning: sentenceOf(says!, check)! })
+}
+
 /** Returns the sentences that open a failure: what happened, and the earlier cause if it is known. */
 export function happenedText(check: CheckResult): string | null {
   const said = [check.happened, check.cause ?? null].flatMap((text) => sentenceOf(text, check) ?? [])

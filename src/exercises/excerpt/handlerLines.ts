@@ -6,12 +6,12 @@ import { say, t } from '../../core/base/language.ts'
 import { type Line, lineText, plain, toned } from '../../core/base/view.ts'
 import { highlight } from '../../core/draw/markdown/highlight.ts'
 import { cutLine, textWidth } from '../../core/draw/wrap.ts'
-import { asCode, headingOf, wrapCode } from '../../lessons/code/listing.ts'
+import { asCode, headingOf, wrapBetweenNames } from '../../lessons/code/listing.ts'
 import { isLineSkipped, type ListedFunction } from '../../lessons/code/stepCode.ts'
 import { functionsOf, leadingFunctions, outermost, type ShownHandler } from '../check/shownHandler.ts'
 import { branchMark } from './branchMark.ts'
 import { type Clause, clausesOf, isSignature } from './clauses.ts'
-import { exitsBefore, type OwnedClause, rankClauses, withContext } from './rankClauses.ts'
+import { exitsBefore, type OwnedClause, rankClauses, rankFunctions, withContext } from './rankClauses.ts'
 
 /** A line of the source. */
 interface Row {
@@ -41,7 +41,7 @@ export interface CodePage {
  * heading, and repeats the conditions it is under.
  */
 export function handlerPages(handler: ShownHandler, width: number, height: number): CodePage[] {
-  const excerpt = new Excerpt(handler, functionsOf(handler), width, height)
+  const excerpt = new Excerpt(handler, rankFunctions(handler), width, height)
   const pages: CodePage[] = []
   const turnPage = (carried: readonly Row[]): void => {
     const [heading = [], ...rest] = excerpt.draw()
@@ -84,8 +84,12 @@ export function handlerSummary(
   const owners = new Set([...excerpt.shown].map(({ owner }) => owner))
   for (const row of rows) if (owners.has(row.owner) && /\w/.test(row.clause?.code ?? '')) excerpt.add([row])
   for (const [i, row] of rows.entries())
-    if (row.number > row.owner.first && excerpt.shown.has(rows[i - 1]!)) excerpt.add([row])
+    if (row.number > row.owner.first && excerpt.shown.has(rows[i - 1]!) && !isComment(row)) excerpt.add([row])
   return excerpt.draw()
+}
+
+function isComment({ clause, owner, number }: Row): boolean {
+  return clause === undefined && owner.text[number - owner.first]!.trim() !== ''
 }
 
 /** Returns as much of the legend as fits. */
@@ -181,7 +185,7 @@ function rowsOf(handler: ShownHandler, owner: ListedFunction, width: number): Ro
     const usual = isLineSkipped(owner, code.ran, number) ? toned('dim', lineText(colored)) : colored
     const line = isCulprit && blamed.isAtFault ? toned('bad', lineText(colored)) : usual
     const clause = clauses.find(({ first, last }) => first <= index && index <= last)
-    const wrapped = wrapCode(line, width, [...plain(' '), ...sign, ...plain(' ')], '  ')
+    const wrapped = wrapBetweenNames(line, width, [...plain(' '), ...sign, ...plain(' ')], '  ')
     const exits = clause && showsExits ? exitsBefore(clause, clauses) : []
     return { owner, number, clause, exits, isCulprit, wrapped }
   })

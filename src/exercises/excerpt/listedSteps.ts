@@ -43,7 +43,7 @@ function summaryOf({ changes, unchanged, did }: SceneStep): string {
   // A handler that a crash interrupted leaves no state to compare.
   const state =
     changes.length > 0 ? t('changes {fields}', { fields }) : unchanged.length > 0 ? t('changes no state') : []
-  return [state, did.map(say)].flat().join(' · ')
+  return [state, did.map(say)].flat().join(' · ') || t('writes and sends nothing')
 }
 
 /** Says how much of the code that ran is in the list. A node's first boot is not a step. */

@@ -1,8 +1,8 @@
 /** Orders the clauses that a step ran by how much they tell about its mistake. */
 import { isLineSkipped, type ListedFunction } from '../../lessons/code/stepCode.ts'
-import { leadingFunctions, outermost, type ShownHandler } from '../check/shownHandler.ts'
-import type { Mark } from './branchMark.ts'
-import { type Clause, isSignature } from './clauses.ts'
+import { functionsOf, leadingFunctions, outermost, type ShownHandler } from '../check/shownHandler.ts'
+import { branchMark, type Mark } from './branchMark.ts'
+import { type Clause, clausesOf, isSignature } from './clauses.ts'
 
 export interface OwnedClause extends Clause {
   readonly owner: ListedFunction
@@ -119,6 +119,21 @@ export function exitsBefore(clause: OwnedClause, all: readonly OwnedClause[]): O
   return earlier.filter(
     (one) => one.mark === 'tested' && exits.some((exit) => exit === one || exit.guards.includes(one)),
   )
+}
+
+/** Orders the functions for browsing: the leading ones, those that used the disk, those with other effects, the rest. */
+export function rankFunctions(handler: ShownHandler): readonly ListedFunction[] {
+  const leading = leadingFunctions(handler)
+  const rankOf = (owner: ListedFunction): number => {
+    if (leading.includes(owner)) return 0
+    const ran = clausesOf(owner.text, owner.file).filter(
+      ({ first }, _, all) => branchMark(owner, all, handler.code.ran, owner.first + first) === 'ran',
+    )
+    if (ran.some(({ code }) => /\bdisk\./i.test(code))) return 1
+    return ran.some(({ code }) => WRITE.test(code) || EFFECT.test(code)) ? 2 : 3
+  }
+  const ranks = new Map(functionsOf(handler).map((one) => [one, rankOf(one)]))
+  return [...ranks.keys()].sort((a, b) => ranks.get(a)! - ranks.get(b)!)
 }
 
 function wordsOf(code: string): string[] {

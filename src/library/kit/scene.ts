@@ -3,15 +3,17 @@
 import type { Value } from '../../core/base/canonical.ts'
 import { ellipsize } from '../../core/base/text.ts'
 import type { ClusterView } from '../../core/base/view.ts'
-import { MAX_SOURCE, type Worded } from '../../core/base/worded.ts'
+import { data, MAX_SOURCE, sentence, type Worded } from '../../core/base/worded.ts'
 import { undelivered } from '../../core/draw/figure/figureSteps.ts'
 import { labelOf } from '../../core/draw/labels.ts'
 import { stepsOf } from '../../core/draw/steps.ts'
 import { withoutHiddenFields } from '../../core/node/hiddenField.ts'
 import { handlerOwnerOf } from '../../core/world/actors.ts'
 import { sendingStep } from '../../core/world/clusterDetails.ts'
+import type { StepRecord } from '../../core/world/draft.ts'
 import type { Model } from '../../core/world/model.ts'
-import type { World } from '../../core/world/world.ts'
+import { sameTimer } from '../../core/world/timers.ts'
+import type { Timer, World } from '../../core/world/world.ts'
 import { REACH } from './listSteps.ts'
 import { partsOf, readable, type StateChange, stateChanges } from './readableState.ts'
 import { type HandlerCall, type ReplayedTrace, withSafeLabels } from './trace.ts'
@@ -43,7 +45,7 @@ export interface SceneStep {
   readonly changes: readonly StateChange[]
   /** The fields of the state that stayed the same, such as `currentTerm 2`. */
   readonly unchanged: readonly string[]
-  /** The handler's writes, syncs and messages, such as `sends ok 2 to n1`. */
+  /** The handler's writes, syncs, messages and timers, such as `sends ok 2 to n1`. */
   readonly did: readonly Worded[]
   /** The servers' logs after the step, if they describe themselves. */
   readonly logs?: ClusterView | undefined
@@ -93,8 +95,14 @@ export function sceneOf(
         .filter(([field]) => !isChanged(field))
         .slice(0, MAX_ITEMS)
         .map(([field, value]) => shorten(`${field} ${readable(value)}`)),
-      did: stepsOf(withSafeLabels(model), [record])[0]!
-        .did.slice(0, MAX_ITEMS)
+      did: [
+        ...stepsOf(withSafeLabels(model), [record])[0]!.did,
+        ...(record.threw ? [sentence`throws an error`] : []),
+        ...(after === undefined
+          ? []
+          : timerChanges(worlds[step - 1]!.nodes[node]!.timers, worlds[step]!.nodes[node]!.timers, record)),
+      ]
+        .slice(0, MAX_ITEMS)
         .map(({ text, marking }) => ({
           text: shorten(text),
           marking: text.length < MAX_SOURCE ? marking : undefined,
@@ -119,6 +127,20 @@ export function sceneOf(
     ...(inFlight.length > 0 && { inFlight }),
     effect: isOwn || wrong.effect?.kind === 'write' ? wrong.effect : null,
   }
+}
+
+function timerChanges(before: readonly Timer[], after: readonly Timer[], { choice }: StepRecord): Worded[] {
+  const pending = before.filter((one) => choice.kind !== 'fire' || !sameTimer(one, choice.timer, choice.arg))
+  const twinIn = (timers: readonly Timer[], { timer, arg }: Timer) =>
+    timers.find((one) => sameTimer(one, timer, arg))
+  const names = (timers: readonly Timer[]): Worded[] =>
+    [...new Set(timers.map(({ timer }) => timer))].map((name) => data(name))
+  const disarmed = pending.filter((one) => twinIn(after, one) === undefined)
+  const armed = after.filter((one) => twinIn(pending, one)?.order !== one.order)
+  return [
+    ...names(disarmed).map((name) => sentence`disarms timer ${name}`),
+    ...names(armed).map((name) => sentence`arms timer ${name}`),
+  ]
 }
 
 function stateOf({ nodes }: World, node: string): Value | undefined {

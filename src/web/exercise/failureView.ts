@@ -5,10 +5,11 @@ import { type TimelineView, toned, type View } from '../../core/base/view.ts'
 import { fittedSvg } from '../../core/draw/svg/svg.ts'
 import { viewText } from '../../core/draw/text.ts'
 import { foldedUpTo } from '../../core/draw/timeline/lateSteps.ts'
-import { happenedText, quotedLine, sentenceOf } from '../../exercises/check/reportWords.ts'
-import { callPath, functionsOf, handlerAt, type ShownHandler } from '../../exercises/check/shownHandler.ts'
+import { happenedText, quotedLine, sentenceOf, whyText } from '../../exercises/check/reportWords.ts'
+import { callPath, handlerAt, type ShownHandler } from '../../exercises/check/shownHandler.ts'
 import { codeLegend, handlerSummary } from '../../exercises/excerpt/handlerLines.ts'
 import { listedSteps, listHeading, pinnedSteps } from '../../exercises/excerpt/listedSteps.ts'
+import { rankFunctions } from '../../exercises/excerpt/rankClauses.ts'
 import type { CheckResult } from '../../exercises/format/exercise.ts'
 import type { WebExercise } from '../../teaching/export/index.ts'
 import { isDiagram, spaceTimeHtml, timelineHtml } from '../../teaching/html/figure/spaceTimeHtml.ts'
@@ -35,6 +36,7 @@ export function failureView(check: CheckResult, options: Options): HTMLElement {
   const { exercise, editor } = options
   const sentence = (text: string | null): HTMLElement | null =>
     text ? withCode(sentenceOf(text, check)!) : null
+  const why = whyText(check)
   const section = exercise.sections[check.section ?? '']
   const [happened, quoted] = [happenedText(check), quotedLine(check, exercise.cardLines)]
   return el(
@@ -44,7 +46,7 @@ export function failureView(check: CheckResult, options: Options): HTMLElement {
     el('p', 'happened', happened && withCode(happened)),
     facts(
       [WORDS.expected, sentence(check.expected)],
-      [WORDS.why, sentence(check.why)],
+      [WORDS.why, why && withCode(why)],
       [WORDS.algorithm, quoted && withCode(quoted)],
       [WORDS.at, check.place && placeLink(check.place, editor)],
       [WORDS.read, section && el('a', { href: section.href }, section.title)],
@@ -182,7 +184,7 @@ function stepView(check: CheckResult, at: number, editor: AnswerEditor): HTMLEle
 
 /** Shows a summary of the step's code, with a button that opens each function in full. */
 function functionsView(handler: ShownHandler): HTMLElement {
-  const [all, shown] = [functionsOf(handler), el('div', '')]
+  const [all, shown] = [rankFunctions(handler), el('div', '')]
   const open = (index: number): void => {
     const one = all[index - 1]
     for (const [i, choice] of choices.entries()) choice.ariaPressed = String(i === index)

@@ -8,7 +8,7 @@ test('a long message type is continued at a capital, and not inside a word', () 
   const what = { kind: 'message', from: 'n2', to: 'n1', text: 'AppendResult T1', fate: 'delivered' }
   const view = { kind: 'timeline', lanes: ['n1', 'n2'], rows: [{ label: '1', step: 0, what }] }
   const focus = { at: 1, wrong: 1, handler: 1, node: 'n1', width: 20, height: 5 }
-  const text = stepTimeline(view, drawnSteps(view, 1), focus).map(lineText).join('\n')
+  const text = stepTimeline(view, drawnSteps(view, 1), focus).lines.map(lineText).join('\n')
   expect(text).toMatch(/ Append .*\n +Result T1$/)
 })
 
@@ -25,7 +25,7 @@ test('a crash is drawn with all that it lost, or named if it has no room', () =>
   const focus = { at: 11, wrong: 11, handler: 11, node: 'n1', width: 30 }
   const drawn = (height: number) =>
     stepTimeline(view, drawnSteps(view, 11), { ...focus, height })
-      .map(lineText)
+      .lines.map(lineText)
       .join('\n')
   expect(drawn(7)).toMatch(/crash.*not on the disk.*t1=prepared.*t2=prepared/s)
   expect(drawn(4)).toContain('steps, n1 crashes')
@@ -41,6 +41,22 @@ test('a continued label and a remark are recognized however their rows are worde
   const rows = events.map((what) => ({ label: '', step: 0, what }))
   const view = { kind: 'timeline', lanes: ['n1', 'n2'], rows } as const
   const focus = { at: 1, wrong: 1, handler: 1, node: 'n1', width: 60, height: 5 }
-  const text = stepTimeline(view, drawnSteps(view, 1), focus).map(lineText).join('\n')
+  const text = stepTimeline(view, drawnSteps(view, 1), focus).lines.map(lineText).join('\n')
   expect(text).toMatch(/vote term=2.*\n.*✗ too early/)
+})
+
+test('a lost write is drawn with its crash and its outcome, and steps without a row are counted', () => {
+  const ping = (text: string) => [{ kind: 'message', from: 'n2', to: 'n1', text, fate: 'delivered' }]
+  const crash = [
+    { kind: 'mark', lane: 'n1', mark: 'crash', text: 'crash' },
+    { kind: 'note', about: 'disk', text: 'not on the disk of n1: ledger o1' },
+  ]
+  const rows = [...['first', 'a', 'b'].map(ping), crash, ...['c', 'd', 'second'].map(ping)].flatMap(
+    (own, step) => own.map((what) => ({ label: String(step + 1), step, what })),
+  )
+  const view = { kind: 'timeline', lanes: ['n1', 'n2'], rows }
+  const focus = { at: 1, wrong: 1, handler: 1, node: 'n1', width: 30 }
+  const drawn = (height: number) => stepTimeline(view, drawnSteps(view, 1), { ...focus, height })
+  expect(drawn(6).lines.map(lineText).join('\n')).toMatch(/first.*crash.*ledger o1.*second/s)
+  expect([drawn(6).sampled, drawn(8).sampled]).toEqual([3, null])
 })

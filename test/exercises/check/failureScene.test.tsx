@@ -6,6 +6,7 @@ import type { Walk } from '../../../cli/course/walk.ts'
 import { reportLines } from '../../../cli/lines/exercise/report.ts'
 import type { ReportOptions } from '../../../cli/lines/exercise/reportOptions.ts'
 import { SHARED, shareText } from '../../../cli/lines/exercise/share.ts'
+import { listLines, screenList } from '../../../cli/lines/exercise/stepList.ts'
 import type { Size } from '../../../cli/lines/frame.ts'
 import { AnswerChecks } from '../../../cli/screens/answerChecks.ts'
 import { Debugger } from '../../../cli/screens/Debugger.tsx'
@@ -89,7 +90,7 @@ describe('an answer of several files', () => {
     expect(screen.text).toContain('log[1] + {by: ann, value: b}')
     expect(screen.text).toMatch(/11 ┃ +state\.log\.push/)
     await screen.type('v')
-    expect(screen.text).toContain('is marked')
+    expect(screen.text).toContain(`step ${traceOf('reply').wrongStep}, after your step`)
   })
 
   test('v moves both panes along the list, and comes back to the marked step', async () => {
@@ -106,7 +107,20 @@ describe('an answer of several files', () => {
     await screen.type('v')
     expect(screen.text).toMatch(/▸ step \d+ +n1 +put +changes log/)
     await screen.type('v')
-    expect(screen.text).toContain('is marked')
+    expect(screen.text).toContain(`step ${traceOf('reply').wrongStep}, after your step`)
+  })
+
+  test('a list of one line names every step or counts them, and a summary includes timers', () => {
+    const check = failed.checks.find(({ name }) => name === 'reply')!
+    const list = screenList(check, check.trace!.wrongStep!, 20)
+    expect(lineText(listLines(check, list, 78, 1)[0]!)).toMatch(/get.*beat.*beat.*put +v: next$/)
+    expect(lineText(listLines(check, list, 44, 1)[0]!)).toContain('v: next of 4')
+    expect(list.all.map(({ did }) => did).join()).toContain(' arms timer beat')
+  })
+
+  test("a reason sets off a property's name with a colon", () => {
+    const checks = failed.checks.map((check) => ({ ...check, why: 'ValidLog, the log is a prefix' }))
+    expect(printed({ ...failed, checks })).toContain('ValidLog: The log is a prefix.')
   })
 
   test('every function that ran is named, Tab opens them in full, and Esc closes them', async () => {

@@ -209,3 +209,34 @@ test('a line of a helper comes with the early exit before it', async () => {
     for (const summary of withLine) expect(summary).toContain('s.isStale')
   }
 })
+
+test('the pages open functions with effects before helpers that only compute', async () => {
+  const bodies = {
+    handle: 'last(s), bump(s), save(s)',
+    last: 'return s.n',
+    bump: 's.n += 1',
+    save: 's.disk.sync()',
+  }
+  const text = Object.entries(bodies).map(([name, body]) => `function ${name}(s) {\n  ${body}\n}`)
+  const source = await sourceOf({ 'start.ts': `export ${text.join('\n')}` })
+  const pages = handlerPages(handlerOf(source, [...source.probes.keys()]), 78, 4)
+  expect([...new Set(pages.map(({ functions }) => functions[0]!.name))]).toEqual([
+    'handle',
+    'save',
+    'bump',
+    'last',
+  ])
+})
+
+test('a narrow summary keeps names whole, and leaves out comments', async () => {
+  const comments = '  // Write your code here.\n'.repeat(9)
+  const text = `export function f(s) {\n${comments}  s.n = Object.entries(s.leases).filter(isCurrent).length\n}`
+  const source = await sourceOf({ 'start.ts': text })
+  for (let width = 24; width < 50; width++) {
+    const summary = handlerSummary(handlerOf(source, [...source.probes.keys()]), width, 10)
+      .map(lineText)
+      .join('\n')
+    expect(summary).toMatch(/Object.*entries.*leases.*filter.*isCurrent.*length/s)
+    expect(summary).not.toContain('//')
+  }
+})

@@ -52,3 +52,14 @@ test('the picture of a pass names each transaction', () => {
     'commit t2',
   ])
 })
+
+test('the picture of a short run without outputs shows its messages', () => {
+  const replying = defineNode({
+    start: () => ({}),
+    on: { begin: (_state, message, ctx) => ctx.reply(message, { type: 'ok' }) },
+  })
+  const run = byHand(makeModel({ ...protocol, roles: () => ({ node: replying }) }))
+  run.receive('tm', 'ann', { type: 'begin' })
+  expect(survivedRun(run, false).sent).toMatchObject([{ node: 'tm' }])
+  expect(survivedRun(twoDecisions(), false).sent).toBeUndefined()
+})

@@ -5,6 +5,7 @@
  * has reached it, directly or not. Each of them could have crashed right after that send, or been cut off, and
  * the server would have acted the same. So an action that only later events justify is wrong in some run.
  */
+import { englishList } from '../../base/text.ts'
 import type { Description } from '../../node/description.ts'
 import type { DiskImage } from '../../node/node.ts'
 import { type Entry, entryAt, type ServerView, ViewReader, valueText } from './serverView.ts'
@@ -134,5 +135,5 @@ export function entryText(entry: Entry | null | undefined): string {
 }
 
 export function namesOf(servers: readonly Server[]): string {
-  return servers.map(({ name }) => name).join(' and ')
+  return englishList(servers.map(({ name }) => name))
 }
