@@ -105,7 +105,7 @@ function footerKeys(state: ExerciseState, width: number): readonly Binding[] {
 /** npm sets `$EDITOR` to vi if the learner has chosen none, so they may not know how to leave it. */
 function editLabel(editor: string | null): string {
   if (editor === null) return t('check now')
-  return editor === 'vi' ? t('vi (Esc :wq returns)') : t('open in editor')
+  return editor === 'vi' ? t('edit in vi (:wq returns)') : t('open in editor')
 }
 
 function enterLabel({ checks, hasPassed, onward }: ExerciseState, width: number): string {
