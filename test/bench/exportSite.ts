@@ -8,7 +8,13 @@ import { packageRoot } from '../../src/host/files/packageRoot.ts'
 import { BASELINE, besideRelease, RELEASE_1_1, releaseRoot } from './besideRelease.ts'
 import type { Figures } from './measure.ts'
 
-function exportSeconds(root: string): number {
+/** The site stays there, so that its pages can be weighed without a second export. */
+export function siteOf(root: string): string {
+  return join(root, '.bench', 'site')
+}
+
+export function exportSeconds(root: string): number {
+  rmSync(siteOf(root), { recursive: true, force: true })
   const folder = mkdtempSync(join(tmpdir(), 'splitbrain-bench-'))
   const run = (...words: string[]) =>
     execFileSync(process.execPath, [join(root, 'cli', 'splitbrain.cjs'), ...words], {
@@ -19,7 +25,7 @@ function exportSeconds(root: string): number {
     // Both versions bring their bundles up to date before the clock starts.
     execFileSync(process.execPath, [join(root, 'cli', 'build', 'build.mjs')], { cwd: root, stdio: 'ignore' })
     const start = performance.now()
-    run('export', '--all', '-o', join(folder, 'site'))
+    run('export', '--all', '-o', siteOf(root))
     return (performance.now() - start) / 1000
   } finally {
     rmSync(folder, { recursive: true, force: true })

@@ -1,22 +1,19 @@
 /** The bytes that a lesson's page requests before a click. `SITES=OLD:NEW` names two sites that are already exported. */
-import { execFileSync } from 'node:child_process'
-import { readdirSync, rmSync, statSync } from 'node:fs'
+
+import { readdirSync, statSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { sum } from '../../src/core/base/collections.ts'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
 import { launchChromium } from '../e2e/launchChromium.ts'
-import { LATEST, releaseRoot } from './besideRelease.ts'
+import { RELEASE_1_1, releaseRoot } from './besideRelease.ts'
+import { exportSeconds, siteOf } from './exportSite.ts'
 import { type Figures, quantile } from './measure.ts'
 
 function exported(root: string): string {
-  const site = join(root, '.bench', 'site')
-  rmSync(site, { recursive: true, force: true })
-  execFileSync(process.execPath, [join(root, 'cli', 'splitbrain.cjs'), 'export', '--all', '-o', site], {
-    stdio: 'ignore',
-  })
-  return site
+  exportSeconds(root)
+  return siteOf(root)
 }
 
 /** Returns a function for the median lesson's kilobytes in the files whose names match. */
@@ -45,14 +42,15 @@ async function weigh(site: string): Promise<(names: RegExp) => number> {
 
 export const pageByteRows = {
   'page bytes of the median lesson beside the release': async (): Promise<Figures> => {
-    const sites = process.env['SITES']?.split(delimiter) ?? [releaseRoot(LATEST), packageRoot()].map(exported)
+    const sites =
+      process.env['SITES']?.split(delimiter) ?? [releaseRoot(RELEASE_1_1), packageRoot()].map(exported)
     const [before, now] = [await weigh(sites[0]!), await weigh(sites[1]!)]
     const [html, loaded, styled] = [/\.html$/, /\.(?:html|js)$/, /\.(?:html|js|css)$/]
     return {
       'HTML: kB': now(html),
-      [`${LATEST}: HTML: kB`]: before(html),
+      [`${RELEASE_1_1}: HTML: kB`]: before(html),
       'HTML, script and data: kB': now(loaded),
-      [`${LATEST}: HTML, script and data: kB`]: before(loaded),
+      [`${RELEASE_1_1}: HTML, script and data: kB`]: before(loaded),
       "times the release's [<= 0.5]": now(loaded) / before(loaded),
       'the same with the stylesheet': now(styled) / before(styled),
     }
