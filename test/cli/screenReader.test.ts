@@ -149,3 +149,12 @@ test('renders block quotes and code blocks', () => {
     'said\n\nCode:\n  const a = 1\n',
   )
 })
+
+test("a lab's request is read once, in its timeline", () => {
+  const lesson = readLessons().lessons.find(({ id }) => id === 'serializability')!
+  const parts = lesson.parts.filter(({ cell }) => cell?.kind === 'lab' && cell.source.includes('dr_bob'))
+  const text = lessonAloud(newNotebook({ ...lesson, parts }), 200)
+    .map(lineText)
+    .join('\n')
+  expect(text.match(/UPDATE duty SET oncall=0 WHERE who='dr_bob'/g)).toHaveLength(1)
+})

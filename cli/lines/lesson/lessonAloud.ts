@@ -19,6 +19,7 @@ import {
   type Cell,
   type ClaimCell,
   isNamed,
+  type LabCell,
   type Lesson,
   type PredictCell,
   type RunCell,
@@ -118,7 +119,7 @@ function cellAloud(cell: Cell, notebook: Notebook, width: number, showsCommands:
     case 'lab':
       return [
         ...wrapForSpeech(t('Lab {id}, {recorded}.', { id: cell.id, recorded: recordedWords(cell) }), width),
-        ...commandsAloud(cell.commands, width),
+        ...commandsAloud(showsCommands ? cell.commands : untoldCommands(cell), width),
         ...outcome({ ...state, output: recordedOutput(cell) }, width),
       ]
     case 'question':
@@ -148,6 +149,12 @@ function cellAloud(cell: Cell, notebook: Notebook, width: number, showsCommands:
       ]
     }
   }
+}
+
+/** Leaves out the requests that a lab's recorded timeline reads out anyway. */
+function untoldCommands({ commands, expected }: LabCell): LabCell['commands'] {
+  const drawn = expected ? commands.findLastIndex(({ text }) => text === 'show timeline') : -1
+  return commands.filter(({ text }, i) => i > drawn || !text.startsWith('ask '))
 }
 
 function figureAloud(figure: Figure, state: CellState, width: number, showsCommands: boolean): Line[] {

@@ -25,7 +25,9 @@ export function historyWitness(session: Session, properties: readonly string[]):
   const verdicts = properties
     .flatMap((names) => names.split(' '))
     .map((name) => checkersFor(history)[name]!(history))
-  const { view } = judgedResult(verdicts)
+  // A weaker model's reason names only one of the orders that fail, so the problem's rule has to explain it.
+  const first = verdicts.find(({ kind }) => kind === 'broken')
+  const { view } = judgedResult(verdicts.map((one) => (one === first ? one : { ...one, why: '' })))
   const isOrdered = verdicts.some(({ kind }) => kind === 'held') && history.length <= MAX_OPERATIONS
   const order = isOrdered && CONSTRAINTS.map((precedes) => serialOrder([], history, precedes)).find(Boolean)
   if (!order) return view
