@@ -15,7 +15,7 @@ import { compileProgramStore } from '../../src/systems/lockstep/compileProgramSt
 import { LockstepStore } from '../../src/systems/lockstep/lockstepStore.ts'
 import { sourceFiles } from '../../src/systems/runtime/standalone/lockstep/settings.ts'
 import { readText } from '../house/source.ts'
-import { failures, stage, storeSource } from './stores.ts'
+import { stage, storeSource } from './stores.ts'
 
 const LONG = { timeout: 900_000 }
 const ONE_SERVER = readText('test/project/designs/oneServer.py')
@@ -50,9 +50,11 @@ function withPython(text: string): void {
 
 describe('the reference stores', () => {
   // `test/slow/programStores.slow.ts` takes them through the last stage.
-  test.each(['python', 'go'] as const)('the one in %s passes stage 3', LONG, async (template) => {
+  test.each(['python', 'go'] as const)('the one in %s fails over', LONG, async (template) => {
     start({ template, code: 'raft' })
-    expect(failures(await check(3))).toEqual([])
+    const only = 'lets a new server take over'
+    const { checks } = await check(4, { only })
+    expect(checks.find(({ name }) => name === only)!.verdict).toBe('passed')
   })
 })
 

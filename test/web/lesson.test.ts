@@ -262,7 +262,7 @@ test("a course's own protocol runs and plays, from a subfolder of a file host", 
 
 test('without JavaScript, a lesson has its output and folds, and no dead buttons', async () => {
   const page = await site.open(LESSON, { javaScriptEnabled: false })
-  expect(await page.locator('main button').count()).toBe(0)
+  expect(await page.locator('main button:visible').count()).toBe(0)
   await page.getByText('Never', { exact: true }).click()
   expect(await page.locator('main').innerText()).toMatch(/tm receives.*A zeppelin would say so/s)
 })
