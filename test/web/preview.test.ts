@@ -98,7 +98,8 @@ test('serves every file of the export, and adds only its panel and script to a p
 test('reloads on a save, and returns to its place after a mistake is corrected', async () => {
   const page = await site.open('02-tickets.html', {}, preview.address)
   await page.locator('.lesson-progress').waitFor()
-  await page.evaluate('scrollTo({ top: 1500, behavior: "instant" })')
+  // A font that arrived later would shift the position.
+  await page.evaluate('document.fonts.ready.then(() => scrollTo({ top: 1500, behavior: "instant" }))')
   edit(TICKETS, 'The end.', 'The new end.')
   await page.getByText('The new end.').waitFor()
   await page.waitForFunction('scrollY === 1500')
