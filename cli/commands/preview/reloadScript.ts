@@ -10,8 +10,9 @@ export const RELOAD_SCRIPT = `{
   const hasContents = document.getElementById('main') !== null
   const isEmbedded = self !== top && new URLSearchParams(location.search).has('embed')
   let events
-  // A second reload can come before the position is back, and must not save the top of the page instead.
-  let held = null
+  // Once the reader takes over, the browser keeps the position again.
+  const INPUTS = ['wheel', 'keydown', 'pointerdown']
+  for (const type of INPUTS) addEventListener(type, () => (history.scrollRestoration = 'auto'))
 
   // The page's own scripts add and remove folds, so each is named by its figure or section, and by its kind.
   function folds() {
@@ -34,26 +35,19 @@ export const RELOAD_SCRIPT = `{
     const anchor = places.findLast((one) => one.checkVisibility() && one.getBoundingClientRect().top <= 0)
     const offset = anchor?.getBoundingClientRect().top
     const open = folds().flatMap(([name, fold]) => (fold.open ? [name] : []))
-    sessionStorage.setItem(key, JSON.stringify({ id: anchor?.id, offset, y: scrollY, ...held, open }))
+    sessionStorage.setItem(key, JSON.stringify({ id: anchor?.id, offset, y: scrollY, open }))
   }
 
   // The page's own scripts change its height as they load, so the position is held until the reader moves.
   function restore({ id, offset, y, open }) {
     for (const [name, fold] of folds()) fold.open ||= open.includes(name)
-    held = { id, offset, y }
-    let timer
-    const release = () => {
-      held = null
-      resizes.disconnect()
-    }
     const resizes = new ResizeObserver(() => {
-      clearTimeout(timer)
-      timer = setTimeout(release, 2000)
       const anchor = document.getElementById(id)
       scrollTo({ top: anchor ? scrollY + anchor.getBoundingClientRect().top - offset : y, behavior: 'instant' })
     })
     resizes.observe(document.body)
-    for (const type of ['wheel', 'keydown', 'pointerdown']) addEventListener(type, release)
+    for (const type of INPUTS) addEventListener(type, () => resizes.disconnect())
+    setTimeout(() => resizes.disconnect(), 2000)
   }
 
   // A browser allows only six connections to a host, so hidden tabs and embedded figures go without.
@@ -65,7 +59,11 @@ export const RELOAD_SCRIPT = `{
     events.addEventListener('building', () => (panel.firstChild.hidden = false))
     // Separate listeners, so that the page also reloads if the browser refuses to store anything.
     if (hasContents) events.addEventListener('ready', save)
-    events.addEventListener('ready', () => location.reload())
+    events.addEventListener('ready', () => {
+      // The browser would otherwise restore its own position, which is the top after a page that reports a failure.
+      history.scrollRestoration = 'manual'
+      location.reload()
+    })
   }
 
   document.addEventListener('visibilitychange', connect)
