@@ -6,3 +6,8 @@ tests:
       deliver all
       expect sent letter n=2
       expect no sent letter n=3
+
+unrelated:
+  - claim: MS-4
+    bugs: ['deposit:rule.isNew=last-entry']
+    reason: The claim's runs retry the latest payment. This rule fails only if another payment comes in between.

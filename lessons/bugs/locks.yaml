@@ -87,6 +87,9 @@ harmless:
     reason: The correct server has no limit on how long a write waits, so only a faulty variant runs this line.
 
 unrelated:
+  - claim: LEA-9b
+    bugs: ['leases:rule.recoverMs=minus-margin']
+    reason: The shorter wait fails only if the clocks drift during a restart, which the claim's runs leave out.
   - claim: LEA-3
     bugs: [leases:mayRead:no-expiry:69b9, leases:rule.mayRead=always, leases:rule.mayRead=to-the-end]
     reason: A cache that uses its lease for too long serves stale reads, but the claim is only that it saves requests.

@@ -88,6 +88,10 @@ tests:
       expect no sent updated
 
 harmless:
+  - bugs: ['tcc:rule.forceDecision=confirm-only']
+    reason: A restarted coordinator cancels an undecided transaction, which is the decision that it lost.
+  - bugs: ['tcc:rule.onTry=any-record']
+    reason: A record says canceled only after the final decision, so the coordinator ignores the reply.
   - bugs: [seataAt:finish.finished:no-dedup:ddc6]
     reason: The list is only tested for membership, so a repeated entry changes nothing.
   - bugs: [seataAt:coordinator.on.done:skip-sync:e74f]
@@ -105,6 +109,18 @@ harmless:
     reason: Only the faulty in-memory variant uses this list, and only to test whether an id is in it.
 
 unrelated:
+  - claim: MQ-4
+    bugs: ['outbox:rule.consume=filter']
+    reason: The inbox still applies each event once. The filter only blocks later events, if an acknowledgment is lost.
+  - claim: MS-1
+    bugs: ['outbox:rule.place=also-send']
+    reason: The row still commits with the change, so no event is lost or invented. Only their order suffers.
+  - claim: MQ-2
+    bugs: ['outbox:rule.place=also-send']
+    reason: The row still commits with the change, so no event is lost or invented. Only their order suffers.
+  - claim: MQ-1
+    bugs: ['outbox:rule.place=also-send']
+    reason: The row still commits with the change, so no event is lost or invented. Only their order suffers.
   - claim: MQ-1
     bugs: [broker:enqueue:no-dedup:5bc2]
     reason: The duplicate of a dead letter is rejected and dead-lettered again, which delays others but loses nothing.
