@@ -9,9 +9,12 @@ import { paintPicture } from '../../../src/core/draw/pictures/paintPicture.ts'
 import { paintChanges } from '../../../src/core/draw/shown/paintVariables.ts'
 import { paintWaves } from '../../../src/core/draw/spaceTime/paintWaves.ts'
 import { saySpaceTime } from '../../../src/core/draw/spaceTime/spaceTimeWords.ts'
+import { peakInFlight } from '../../../src/core/draw/spaceTime/text/timelineRows.ts'
+import { bareDiagram } from '../../../src/core/draw/spaceTime/timelineDiagram.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
+import { isNarrated } from '../../../src/lessons/notebook/figure/figureWords.ts'
 import { heightsAt, timelineHeight, timelineLines } from './figureTimeline.ts'
-import { logLegend, networkLines } from './sceneLines.ts'
+import { logLegend, networkLines, roundLines } from './sceneLines.ts'
 import { ideaLines, looseMarkLines, type StepPainter, showsVariables, statePainter } from './statePainter.ts'
 import { padRows, tallestStep } from './tallestStep.ts'
 
@@ -26,6 +29,9 @@ const PRINTED_HEIGHT = 80
 const MIN_TIMELINE = { onStage: 4, withOtherParts: 6, besideCard: 7 }
 /** The messages in flight take one row, and a partition another. */
 const MAX_NETWORK_ROWS = 2
+/** The most messages in flight that a reader can follow through a few rows of a timeline. */
+const MAX_IN_FLIGHT = 6
+const MAX_ROUND_ROWS = 4
 
 /** Renders the picture at the step `index`. With a number as its height, it has the same length at every step. */
 export function pictureLines(
@@ -53,6 +59,7 @@ export function legendLines(run: FigureRun, index: number, width: number): Line[
 function unmarkedPicture(run: FigureRun, index: number, width: number, height: PictureHeight): Line[] {
   const waves = waveLines(run, index, width, height)
   if (waves !== null) return waves
+  if (height !== 'whole' && isCrowded(run)) return roundPicture(withoutTimeline(run), index, width, height)
   if (typeof height === 'number' && run.spaceTime) return playedDiagram(run, index, width, height)
   if (typeof height === 'number') return playedPicture(run, index, width, height)
   if (height === null) return stillPicture(run, index, width, 'still')
@@ -67,6 +74,31 @@ function waveLines(run: FigureRun, index: number, width: number, height: Picture
   if (typeof height === 'number')
     return paintWaves(spaceTime, { at: timeOf(index), since: timeOf(index - 1) }, width, height)
   return paintWaves(spaceTime, { at: timeOf(index), since: -1 }, width, PAGE_HEIGHT)
+}
+
+const crowdedRuns = new WeakMap<FigureRun, boolean>()
+
+/**
+ * Returns whether a figure that the website draws as tiles has too many messages in flight for a timeline. A run
+ * without narration keeps its timeline, because nothing else on its page says what happened.
+ */
+function isCrowded(run: FigureRun): boolean {
+  if (run.picture !== 'stage' || run.spaceTime || run.timeline === null || !isNarrated(run)) return false
+  const result = crowdedRuns.get(run) ?? peakInFlight(bareDiagram(run.timeline)) > MAX_IN_FLIGHT
+  crowdedRuns.set(run, result)
+  return result
+}
+
+/** Shows what the website's tiles do: the state of each node, and the messages in flight. */
+function roundPicture(run: FigureRun, index: number, width: number, height: number | null): Line[] {
+  const stateAt = statePainter(run, width)
+  const roundsAt = (step: number, rows = MAX_ROUND_ROWS): Line[] =>
+    roundLines(sceneOfStep(run, step), width, rows)
+  if (height === null) return [...stateAt(index), ...roundsAt(index)]
+  const stateHeight = tallestStep(run, `state ${width}`, stateAt)
+  const wanted = tallestStep(run, `rounds ${width}`, (step) => roundsAt(step))
+  const rows = Math.min(wanted, Math.max(networkHeight(run), height - stateHeight))
+  return padRows([...stateAt(index), ...roundsAt(index, rows)], stateHeight + rows)
 }
 
 /** Returns whether the nodes' state is drawn only as a table of variables. */
@@ -133,7 +165,7 @@ function playedPicture(run: FigureRun, index: number, width: number, height: num
     const state = stateWithNetwork(networkRows)
     const room = Math.min(wholeTimeline, spare - networkRows - 1)
     // The end of a long timeline would only distract from the author's sentences.
-    const isNoise = room < wholeTimeline && run.steps.slice(1).some(({ written }) => written !== null)
+    const isNoise = room < wholeTimeline && isNarrated(run)
     if (isNoise || room < MIN_TIMELINE.withOtherParts || run.picture === 'variables') return state
     return [...state, [], ...timelineIn(room)]
   }

@@ -168,6 +168,31 @@ export function networkLines(scene: Scene, picture: FigurePicture, width: number
   return lines.map((line) => cutLine(line, width))
 }
 
+/** Like `networkLines`, but gives each label a row, as in `echo  a→b,c  b→a,c`. The last of the `rows` takes the rest. */
+export function roundLines(scene: Scene, width: number, rows: number): Line[] {
+  const partition = networkLines({ ...scene, messages: [] }, 'stage', width)
+  const flying = scene.messages.filter(({ fate }) => fate !== 'lost')
+  const rounds = [...Map.groupBy(flying, ({ label }) => label)].map(([label, messages]) => [
+    ...plain('  '),
+    ...cell('strong', label),
+    ...[...Map.groupBy(messages, ({ from }) => from).values()].flatMap(broadcastLine),
+  ])
+  const last = Math.max(0, rows - partition.length - 1)
+  const title = toned('dim', t('in flight'))
+  const lines = [...rounds.slice(0, last), rounds.slice(last).flat()]
+    .filter((line) => line.length > 0)
+    .map((line, row) => cutLine([...padLine(row === 0 ? title : [], lineWidth(title)), ...line], width))
+  return [...partition, ...lines]
+}
+
+/** Takes the messages of one sender. */
+function broadcastLine(messages: readonly SceneMessage[]): Line {
+  return messages.flatMap(({ from, to, fate }, i) => [
+    ...(i === 0 ? [...plain('  '), ...cell('accent', `${from}→`)] : toned('accent', ',')),
+    ...(fate === 'arrives' ? cell('accent', to) : cell('fault', `${to}✗`)),
+  ])
+}
+
 /** Lists the sides, as in `a b ╎ c`, or else the links that are cut, as in `a→b  a╎c`. */
 function partitionText({ nodes, cuts }: Scene): string {
   const sides = [...Map.groupBy(nodes, ({ side }) => side).values()]

@@ -234,6 +234,66 @@ describe('in a terminal', () => {
     ).toMatch(/│[ ┆]+■ .*t1 prepared/)
   })
 
+  describe('an all-to-all round that the website draws as tiles', () => {
+    const ROUND = [
+      ...['cluster pbft', 'request ann r0 submit command=A', 'deliver submit', '#: The backups prepare.'],
+      ...[
+        'deliver prePrepare r1',
+        'deliver prePrepare r2',
+        'deliver prePrepare r3',
+        'deliver prepare r1 from r2',
+      ],
+      ...['crash r3', '#: The others commit.', 'deliver all'],
+    ]
+
+    test('has the state of each node, and a row for each kind of message in flight', () => {
+      const { figure, last } = played('# Draw: cards', ...ROUND)
+      const lines = pictureLines(figure, last - 1, 76, null).map(lineText)
+      expect(lines).toMatchInlineSnapshot(`
+        [
+          "                1   prepared",
+          "★ r0  V0       (A)  ·",
+          "  r1  V0       (A)  1",
+          "  r2  V0       (A)  ·",
+          "✗ r3  down V0  (A)  ·",
+          "[entry] committed   (entry) not known to be committed",
+          "in flight  prepare 1=A  r1→r0,r2,r3✗  r2→r0,r3✗  r3→r0,r1,r2",
+          "           commit 1=A  r1→r0,r2,r3✗",
+        ]
+      `)
+    })
+
+    test.each([0, 7, 20])('keeps its height at every step if it is offered %i rows', (rows) => {
+      const { figure } = played('# Draw: cards', ...ROUND)
+      const pictures = figure.steps.map((_, step) => pictureLines(figure, step, 76, rows).map(lineText))
+      expect(new Set(pictures.map(({ length }) => length)).size).toBe(1)
+      expect(pictures.join()).not.toContain('│')
+    })
+
+    test('keeps its lanes if it has no narration', () => {
+      const { text } = played('# Draw: cards', ...ROUND.filter((line) => !line.startsWith('#:')))
+      expect(text(12).join()).toContain('│')
+    })
+
+    test('keeps its lanes in plain text, or if its author asks, and so does a run with few messages', () => {
+      expect(
+        played('# Draw: cards', ...ROUND)
+          .text('whole')
+          .join(),
+      ).toContain('│')
+      expect(
+        played('# Draw: down', ...ROUND)
+          .text(12)
+          .join(),
+      ).toContain('│')
+      expect(
+        played('# Draw: cards', '#: A vote is lost.', ...FAULTS)
+          .text(12)
+          .join(),
+      ).toContain('│')
+    })
+  })
+
   test('a broadcast runs across, in fewer rows if it must', () => {
     const { text } = played(...PBFT)
     expect(text(7)).toMatchInlineSnapshot(`

@@ -53,7 +53,8 @@ export function diagramForText(view: TimelineView): SpaceTime {
   return bareDiagram({ ...view, rows })
 }
 
-function peakInFlight({ arrows }: SpaceTime): number {
+/** Returns the greatest number of messages that are in flight at once. */
+export function peakInFlight({ arrows }: SpaceTime): number {
   let inFlight: Arrow[] = []
   let peak = 0
   for (const arrow of arrows) {
