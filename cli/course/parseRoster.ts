@@ -21,7 +21,7 @@ export interface ParsedRoster {
 
 interface Name {
   readonly text: string
-  /** The name as it stands in the file, with its line breaks. */
+  /** The name as it appears in the file, with its line breaks. */
   readonly source: string
   readonly place: string
 }

@@ -20,7 +20,7 @@ const STEP_LENGTH = { own: 1, other: 0.2 }
 const DIRECTION_WEIGHT = { earlier: 1, later: 6 }
 const LANDMARK_WEIGHT = 0.3
 const OTHER_NODE_WEIGHT = { landmark: 2, ordinary: 8 }
-/** Keeps another node's step from displacing the own step right before the current one. */
+/** Keeps another node's step from displacing this node's step right before the current one. */
 const OTHER_NODE_PENALTY = 1
 
 /** A lower tier always comes first. Distance only orders the steps within a tier. */

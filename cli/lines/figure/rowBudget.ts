@@ -16,7 +16,7 @@
 export interface RowNeeds {
   /** The height of the whole player. */
   readonly height: number
-  /** What the parts with fixed heights leave of it, which may be negative. */
+  /** The height that remains after the fixed parts. It may be negative. */
   readonly room: number
   /** Whether the figure stays at one step, as on a lesson's page. */
   readonly isStill: boolean

@@ -14,7 +14,7 @@ export interface Skipped {
   readonly to: number
   /** The steps that were taken past the end of the run. */
   readonly added: readonly Taken[]
-  /** What has changed or gone wrong. Empty if nothing has. */
+  /** Describes the change or the failure. Empty if there is none. */
   readonly news: string
 }
 

@@ -1,4 +1,4 @@
-/** What the learner can do next in an incident, and which of those things Enter does. */
+/** Lists the learner's next actions in an incident, and chooses the one for Enter. */
 import { t } from '../../../src/core/base/language.ts'
 import type { PlayedFigure } from '../../../src/lessons/incident/experiments.ts'
 import type { Workbench } from '../../../src/lessons/incident/workbench.ts'

@@ -21,7 +21,7 @@ interface LogPanes {
 }
 
 const MIN_LOG = { width: 40, height: 5 }
-/** The size from which the ticket stands beside the suspects. */
+/** The size from which the ticket appears beside the suspects. */
 const WIDE = { width: 116, height: 30 }
 
 interface Log {

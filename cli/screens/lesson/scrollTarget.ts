@@ -1,4 +1,4 @@
-/** What a lesson's page should keep in view, and the scroll position that achieves it. */
+/** The part of a lesson's page to keep in view, and the scroll position that shows it. */
 import type { Pages, Place } from '../../lines/pages.ts'
 
 /**

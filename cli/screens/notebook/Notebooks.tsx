@@ -18,7 +18,7 @@ import { NotebookModel } from './notebookModel.ts'
 interface Entry {
   readonly title: string
   readonly detail: string
-  /** What the search covers besides the title. */
+  /** The searchable text besides the title. */
   readonly text: string
   open(query: string): void
 }

@@ -8,7 +8,7 @@ export interface Algorithm {
   readonly parts?: readonly AlgorithmPart[]
   /** Whether the card relies on the conventions that the first lesson states. */
   readonly hasStandardConventions?: boolean
-  /** What the algorithm relies on, such as `FIFO channels`. */
+  /** The algorithm's assumptions, such as `FIFO channels`. */
   readonly assumes?: string
   /** The parts that the card leaves out, in words, such as `pings and restarts`. */
   readonly leftOut: string | null

@@ -52,7 +52,7 @@ export interface Period {
   readonly to: number | null
 }
 
-/** What a figure's `# Draw:` comment asks for. */
+/** The options in a figure's `# Draw:` comment. */
 export interface DrawOptions {
   readonly form: SpaceTime['direction'] | 'cards' | null
   readonly lanes: readonly string[]

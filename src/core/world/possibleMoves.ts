@@ -6,7 +6,7 @@ import type { ClusterDetails, MessageDetails, TimerDetails } from './clusterDeta
 import { sameParcel } from './draft.ts'
 import { MOVE_KINDS, MOVE_ORDER } from './moveKinds.ts'
 
-/** What a move acts on, and so where a screen lists it. */
+/** The target of a move, which decides where a screen lists it. */
 export type Target =
   | { readonly on: 'message'; readonly message: MessageDetails }
   | { readonly on: 'timer'; readonly node: string; readonly timer: TimerDetails }

@@ -3,7 +3,7 @@ import type { TaskMeta } from 'vitest'
 import { ownValue } from '../../core/base/ownValue.ts'
 import { type Advice, asAdvice, type CheckFailure, type Fault } from '../../library/kit/checkFailure.ts'
 
-/** What a replay of the failure has shown. */
+/** The findings from a replay of the failure. */
 export interface Findings {
   readonly isEndless: boolean
   readonly faults?: readonly Fault[] | undefined

@@ -17,7 +17,7 @@ import { chooseVersions, solveSeeds, versionOf } from './chooseVersions.ts'
 
 interface ProblemAudit {
   readonly issues: readonly LessonIssue[]
-  /** What the file of versions should contain, or null if the lesson needs none. */
+  /** The expected contents of the file of versions, or null if the lesson needs none. */
   readonly text: string | null
 }
 

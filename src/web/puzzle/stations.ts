@@ -11,7 +11,7 @@ import { WORDS } from './words.ts'
 /** In pixels. The gap is the stylesheet's. */
 const TILE = { usual: 140, narrowest: 100, gap: 8 }
 
-/** Tiles shrink if that lets each stand under its lifeline. Otherwise they wrap. */
+/** Tiles shrink if that lets each fit under its lifeline. Otherwise they wrap. */
 export function tileWidth(boardWidth: number, lanes: number): number {
   const room = Math.floor(boardWidth / lanes) - TILE.gap - 1
   return room < TILE.narrowest ? TILE.usual : Math.min(TILE.usual, room)

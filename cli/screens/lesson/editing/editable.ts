@@ -1,4 +1,4 @@
-/** What the editor needs to know about a text, whether it belongs to a lesson or to a notebook. */
+/** The editor's interface to a text, whether it belongs to a lesson or to a notebook. */
 import type { TextKind } from '../../../lines/lesson/editorLines.ts'
 import { type TextBox, textBox } from '../../../lines/lesson/textBox.ts'
 

@@ -35,7 +35,7 @@ export interface Selection {
   readonly writers: ReadonlyMap<string, ReadonlySet<string>>
 }
 
-/** What a run has that an item can name. */
+/** The parts of a run that an item can name. */
 interface Vocabulary extends Survey, Pick<Selection, 'fields'> {
   readonly types: readonly string[]
   readonly nodes: readonly string[]

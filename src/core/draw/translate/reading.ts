@@ -31,7 +31,7 @@ export function scoreOfWords(words: number): number {
   return words ** 2
 }
 
-/** What a slot's contents take off a score. These are far less than a word adds, so they mostly break ties. */
+/** The penalties for a slot's contents. These are far less than a word adds, so they mostly break ties. */
 const DOUBT = {
   /** A slot that accepts only numbers is better evidence than one that accepts anything. */
   number: -0.01,

@@ -51,7 +51,7 @@ export interface Version {
   readonly witness: View | null
 }
 
-/** What a generated prediction knows about its origin. */
+/** The origin of a generated prediction. */
 export interface Generated {
   readonly family: Family
   readonly version: Version
