@@ -54,6 +54,20 @@ test('the map starts the course, continues it, and leads to the project and back
   expect(await unit(page, 'Tools').getAttribute('open')).toBe('')
 })
 
+test('on a phone, the map has its height before its script folds it', async () => {
+  const page = await site.open('index.html', PHONE)
+  const height = async (): Promise<number> => {
+    await page.evaluate('document.fonts.ready')
+    return (await page.locator('#course-map').boundingBox())!.height
+  }
+  await page.locator('.unit:not([open])').first().waitFor()
+  const folded = await height()
+  await page.route('**/page.js', (route) => route.fulfill({ contentType: 'text/javascript', body: '' }))
+  await page.reload()
+  expect(await page.locator('.route.is-live').count()).toBe(0)
+  expect(await height()).toBe(folded)
+})
+
 test('the editor is one tap away, and a result outlasts a reload', { timeout: 120_000 }, async () => {
   const page = await site.open('exercise-chat.html', PHONE)
   const editor = page.getByRole('textbox', { name: 'Your answer, start.ts' })

@@ -48,7 +48,7 @@ function startPanel({ lessons: [first], paths }: SiteCourse): readonly string[] 
 function unitHtml(name: string, lessons: readonly Lesson[], course: SiteCourse): readonly string[] {
   const question = unitQuestion(lessons)
   return [
-    `<details class="unit" open><summary><h3>${escapeXml(name)}</h3><span class="count"></span>`,
+    `<details class="unit" open><summary><h3>${escapeXml(name)}</h3><span class="count">${fill(t('{part} of {all}', { part: 0, all: lessons.length }))}</span>`,
     question === null ? '' : `<span class="question">${escapeXml(question)}</span>`,
     '</summary><ol>',
     ...lessons.map((lesson) => lessonItem(lesson, course)),

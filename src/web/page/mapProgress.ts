@@ -71,6 +71,7 @@ export function foldUnits(map: HTMLElement): void {
   const isNarrow = matchMedia('(width<=44rem)').matches
   for (const [i, unit] of units.entries())
     unit.open = left?.open[i] ?? (!isNarrow || unit.querySelector('.next') !== null)
+  map.classList.add('is-live')
   if (left !== undefined) scrollTo({ top: left.top })
   const save = (): void =>
     history.replaceState({ map: { open: units.map(({ open }) => open), top: scrollY } }, '')
