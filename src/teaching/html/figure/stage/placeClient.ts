@@ -9,6 +9,8 @@ import { clientGap, clientSize } from './tileShape.ts'
 const OFFSETS = outward(Array.from({ length: 36 }, (_, i) => (i + 1) * 12))
 /** The room for messages between a client and a node that are one above the other. */
 const ROW_GAP = 52
+/** In a narrower gap, the link would have to bend sideways to find room for its message. */
+const MIN_ROW_GAP = 32
 /** The cost of being in the way, where a pixel of distance costs 1. */
 const OBSTRUCTION = 300
 
@@ -55,7 +57,7 @@ export function placeClient(
       const [apartX, apartY] = [Math.abs(x - home.x) - (home.w + w) / 2, Math.abs(dy) - (home.h + h) / 2]
       // The offsets only grow, so the rest of this line is even farther away.
       if (Math.max(apartX, apartY) > best.cost) break
-      if (apartX < spacing * gap && apartY < spacing * ROW_GAP) continue
+      if (apartX < spacing * gap && apartY < Math.max(MIN_ROW_GAP, spacing * ROW_GAP)) continue
       const box = { x, y: home.y + dy, w, h }
       const growth = Math.max(0, Math.abs(box.y - bounds.y) + (h - bounds.h) / 2)
       const slant = Math.min(Math.abs(x - home.x), Math.abs(dy))
