@@ -17,6 +17,7 @@ export interface Drawn {
   readonly to: number
   /** Whether the author has chosen what to show. */
   readonly isSelected: boolean
+  readonly hasAllTimers: boolean
   readonly arrows: readonly Arrow[]
   readonly values: readonly Note[]
 }
@@ -63,7 +64,8 @@ function isWorthNoting(event: Event, drawn: Drawn): boolean {
   if (what.kind === 'note' && what.about === 'repair') return hasFaults(event.before)
   // A lie is an arrow too, unless it withholds a message.
   if (choice.kind === 'lie') return choice.body === null
-  if (what.kind === 'mark' && what.mark === 'timer') return hasVisibleEffect(event, drawn)
+  if (what.kind === 'mark' && what.mark === 'timer')
+    return drawn.hasAllTimers || hasVisibleEffect(event, drawn)
   // A row that is no handler's effect is the step's own fault.
   if (effect === undefined) return true
   if (drawn.isSelected || what.kind !== 'mark' || what.mark === 'log') return false
@@ -91,10 +93,10 @@ function repeatsValue(text: string, values: readonly Note[]): boolean {
   return text.split(/[ :=]+/).some((word) => words.includes(word))
 }
 
-function noteOf({ row: { what }, step, at }: Event, { isSelected }: Drawn): Note {
+function noteOf({ row: { what }, step, at }: Event, { isSelected, hasAllTimers }: Drawn): Note {
   const note = rowNote(what, at)
   // A timer's name is internal, so a figure that chooses what to show leaves it out.
-  let text = isSelected && note.kind === 'timer' ? sentence`timer fires` : note.label
+  let text = isSelected && !hasAllTimers && note.kind === 'timer' ? sentence`timer fires` : note.label
   // The arrow alone would suggest that the message was processed.
   const isInterrupted = note.mark === 'crash' && step.choice.kind === 'deliver'
   if (isInterrupted && !step.lostWrites) text = sentence`crash midway`

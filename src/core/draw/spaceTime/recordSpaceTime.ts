@@ -24,12 +24,14 @@ export interface SpaceTimePlan {
   readonly options?: DrawOptions
   /** False for the trace of a search, whose times mean nothing. */
   readonly isTimed?: boolean
+  /** Draws every timer that fires, by its name, even if it has no visible effect. */
+  readonly hasAllTimers?: boolean
   /** If the `node` has no lane, the violation is drawn across all of them. */
   readonly violation?: { readonly at: number; readonly node: string; readonly says: string } | null
 }
 
 export function recordSpaceTime(trace: Trace, plan: SpaceTimePlan): SpaceTime {
-  const { from, to, selection = null, options } = plan
+  const { from, to, selection = null, options, hasAllTimers = false } = plan
   const { names } = trace.model.cluster
   const isShown = ({ from, to, body }: Envelope): boolean => {
     if (selection === null) return true
@@ -43,7 +45,7 @@ export function recordSpaceTime(trace: Trace, plan: SpaceTimePlan): SpaceTime {
     return selection === null ? scene : shownScene(selection, trace, from + i, scene)
   })
   const values = valueNotes(trace, scenes, from, selection)
-  const events = eventNotes(trace, { from, to, isSelected: selection !== null, arrows, values })
+  const events = eventNotes(trace, { from, to, isSelected: selection !== null, hasAllTimers, arrows, values })
   const periods = lanes.flatMap((lane, i) => periodsOf(scenes, from, lane, lanes[i + 1]))
   const notes = [...events, ...values, ...downNotes(periods, events), ...violationNotes(plan, lanes)]
   const waits = plan.isTimed ? waitNotes(trace, from, arrows, notes) : []

@@ -25,7 +25,8 @@ export function puzzlePicture(look: PuzzleLook | undefined, solved: Run, start: 
     return recordSpaceTime(run, {
       from: Math.max(Math.min(start, to), to - MAX.steps),
       to,
-      // Unlike a figure, a puzzle draws every message, because each one is a move.
+      // Unlike a figure, a puzzle draws every message and timer, because each one is a move.
+      hasAllTimers: true,
       selection: selection && { ...selection, sent: messageTypes(run), hasClients: true },
       options: { form: 'down', lanes, refused: [], phases: [] },
     })
