@@ -25,6 +25,11 @@ test('a slot has spaces around a name, but not around a Chinese word', () => {
   expect(['任期', 'votedFor'].map(change)).toEqual(['任期从 1 变为 2', 'votedFor 从 1 变为 2'])
 })
 
+test("a log's legend keeps the brackets and the space of an entry", () => {
+  expect(say('[term entry] committed')).toBe('[任期 条目] 已提交')
+  expect(say('(term entry) not known to be committed')).toBe('(任期 条目) 尚未确认提交')
+})
+
 test('sentences for a screen reader have full-width punctuation', () => {
   const what = { kind: 'mark', lane: 's2', mark: 'output', text: 'backup is ready' }
   const timeline = { kind: 'timeline', lanes: ['s2'], rows: [{ label: '', step: 0, what }] }
