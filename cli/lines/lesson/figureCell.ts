@@ -41,7 +41,8 @@ export function pageLines(
   const warnings = run.views.filter(isWarningView).flatMap((view) => viewPassage(view, width).lines)
   const shown =
     warnings.length === 0 ? run : { ...run, views: run.views.filter((view) => !isWarningView(view)) }
-  const intro = [...notes, ...warnings, ...situationLines(figure, width)]
+  const situation = restsOnSetup(figure, run) ? [] : situationLines(figure, width)
+  const intro = [...notes, ...warnings, ...situation]
   return figureScreenLines(
     figure,
     { run: shown, index: run.rest, panel, place: 'page', intro },
@@ -87,12 +88,12 @@ function forgetsPast({ picture, scenes }: FigureRun): boolean {
 /** Renders what follows a figure's title in plain text, or its commands during a search. */
 export function printedLines(figure: Figure, run: FigureRun, width: number, hasAllSteps: boolean): Passage {
   const named = withShownNames(figure.cell, run)
-  const hasSteps = run.steps.length > 0
+  const hasSentence = run.steps.length > 0 && !(hasAllSteps && restsOnSetup(figure, run))
   const parts: Passage[] = [
     { lines: hasAllSteps ? printedPicture(named, width) : pictureLines(named, run.rest, width, null) },
     hasAllSteps && run.steps.length > 1
       ? { lines: allStepLines(figure, run, width) }
-      : { lines: hasSteps ? sentenceLines(figure, run, run.rest, width) : [] },
+      : { lines: hasSentence ? sentenceLines(figure, run, run.rest, width) : [] },
     { lines: (hasAllSteps && isNarrated(run) ? briefVerdictLines : verdictLines)(run, width) },
     ...run.views.map((view) => viewPassage(view, width)),
   ]
@@ -145,6 +146,13 @@ export function canPlay({ state, figure, recording }: CellProps): boolean {
 export function firstToldStep({ cell, caption }: Figure, run: FigureRun): 0 | 1 {
   const told = [caption, withCurlyQuotes(setupOf(cell)?.says ?? '')]
   return run.steps[0]?.written && !told.includes(stepSentence(cell, run, 0)) ? 0 : 1
+}
+
+/** Returns whether the sentence of the resting step is that of the setup, which is then told only once. */
+function restsOnSetup({ cell }: Figure, run: FigureRun): boolean {
+  return (
+    run.steps.length > 0 && stepSentence(cell, run, run.rest) === withCurlyQuotes(setupOf(cell)?.says ?? '')
+  )
 }
 
 function allStepLines(figure: Figure, run: FigureRun, width: number): Line[] {
