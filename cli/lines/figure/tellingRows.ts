@@ -42,11 +42,15 @@ function messageWeight(stroke: Stroke): number {
   return arrows.some(({ fate }) => fate === 'plain') ? WEIGHTS.message : WEIGHTS.fault
 }
 
-/** A lane that resumes already shows its restart. A value without a name is a status, of which the last one matters. */
-function noteWeight({ kind, mark, name, lane, at }: Note, all: readonly Note[]): number {
+/**
+ * A lane that resumes already shows its restart. A value without a name is a status, of which the last one matters, and
+ * a log is repeated when its entry is committed.
+ */
+function noteWeight({ kind, mark, name, label, lane, at }: Note, all: readonly Note[]): number {
   if (kind === 'violation') return WEIGHTS.violation
   if (kind === 'timer' || kind === 'wait' || mark === 'restart') return WEIGHTS.time
   if (kind === 'crash' || kind === 'event') return lane === '' ? WEIGHTS.value : WEIGHTS.fault
-  const isReplaced = all.some((one) => one.kind === 'value' && !one.name && one.lane === lane && one.at > at)
-  return kind === 'value' && !name && isReplaced ? WEIGHTS.detail : WEIGHTS.value
+  const later = all.filter((one) => one.kind === 'value' && one.lane === lane && one.at > at)
+  const isReplaced = later.some((one) => (name ? one.label.text === `${label.text}✓` : !one.name))
+  return kind === 'value' && isReplaced ? WEIGHTS.detail : WEIGHTS.value
 }

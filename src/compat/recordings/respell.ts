@@ -1,6 +1,6 @@
 /** Rewrites the text in timelines and pictures as an earlier release spelled it. */
 
-import type { GridPicture } from '../../core/base/statePicture.ts'
+import type { GridPicture, PlacementPicture } from '../../core/base/statePicture.ts'
 import type { ClusterNode, ClusterView, TimelineView, View } from '../../core/base/view.ts'
 import { SNAPSHOT_LEGEND } from '../../core/ideas/versions.ts'
 import type { Spelling } from './vocabulary.ts'
@@ -26,6 +26,7 @@ export function respellPicture(view: View, spell: Spelling): View {
     return { ...view, picture: { ...picture, lanes } }
   }
   if (picture.shape === 'grid') return { ...view, picture: releasedGrid(picture) }
+  if (picture.shape === 'placement') return { ...view, picture: releasedPlacement(picture) }
   if (picture.shape !== 'logs') return view
   const points = picture.points.map(({ name, logs }) => ({
     name,
@@ -52,6 +53,15 @@ function releasedGrid(grid: GridPicture): GridPicture {
   const text =
     "Each line is a client's snapshot, which should contain the last commit to each row before the line."
   return { ...grid, rows, legend: grid.legend?.text === SNAPSHOT_LEGEND.text ? { text } : grid.legend }
+}
+
+/** Up to release 1.1.0, keys without a node or a replica had no row, and no sentence at the start of the legend. */
+function releasedPlacement(picture: PlacementPicture): PlacementPicture {
+  const nodes = picture.nodes.filter(({ name }) => !/^\?$| ×/.test(name))
+  if (nodes.length === picture.nodes.length) return picture
+  const sentences = picture.legend.text.split('. ').slice(picture.nodes.length - nodes.length)
+  const points = picture.points.filter(({ owner }) => owner < nodes.length)
+  return { ...picture, nodes, points, legend: { text: sentences.join('. ') } }
 }
 
 function respellNode(node: ClusterNode, spell: Spelling): ClusterNode {

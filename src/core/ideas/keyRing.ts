@@ -7,6 +7,7 @@ import { type RecordedRun, snapshotOf } from '../draw/pictures/recordedRun.ts'
 import type { Context } from '../node/node.ts'
 import {
   keyName,
+  keysLostWith,
   namedPoints,
   ownersOf,
   type PlacementConfig,
@@ -21,6 +22,7 @@ const RING_SIZE = 2 ** 32
 
 interface Placement extends Survey {
   readonly nodes: readonly string[]
+  readonly sets: readonly Survey[]
   readonly table?: readonly string[]
 }
 
@@ -58,13 +60,34 @@ export function keyRing(run: RecordedRun): Idea {
     )
     return { name, note: now.nodes.includes(name) ? amount(loads[name] ?? 0) : label('removed'), dots }
   })
+  const legend = [sentence`Each dot in a row is ${amount(perDot)}.`]
+  if (changed) legend.push(sentence`Large dots have moved, and keep the color of their previous node.`)
+
+  // Keys that have no node, or have lost all their replicas, get a row of their own.
+  const addRow = (name: string, keys: number, meaning: Worded): void => {
+    if (keys === 0) return
+    const dots = Array(isSkewed ? 0 : Math.round(keys / perDot)).fill(nodes.length)
+    nodes.push({ name, note: counted(keys, 'key'), dots })
+    legend.unshift(meaning)
+  }
+  const { nowhere } = now.sets[0]!
+  addRow('?', nowhere, sentence`The question mark stands for the keys that have no node.`)
+  const left = all.find((name) => !now.nodes.includes(name))
+  if (left !== undefined && config.copies > 1) {
+    const lost = keysLostWith(rules, before.nodes, left, [], 0, { ...ctx, config })
+    addRow(
+      `${left} ×${config.copies}`,
+      lost,
+      sentence`${left} held every replica of ${counted(lost, 'key')}.`,
+    )
+  }
 
   const isRing =
     config.scheme === 'ring' && all.length === names.length && all.length * config.points <= MAX.points
   const turnOf = (hash: number): number => Number((hash / RING_SIZE).toFixed(4))
   const points = isRing ? namedPoints(rules, now.nodes, 0, ctx) : []
+  const unowned = isRing && nowhere > 0 ? [{ at: RING_SIZE, owner: null }] : []
   const hasJoined = now.nodes.length > before.nodes.length
-  const dot = sentence`Each dot in a row is ${amount(perDot)}.`
   const picture: PlacementPicture = {
     shape: 'placement',
     heading: joined(
@@ -73,13 +96,11 @@ export function keyRing(run: RecordedRun): Idea {
     ),
     nodes,
     joined: hasJoined ? indexOf(changed!) : null,
-    points: points.map(({ at, owner }) => ({ at: turnOf(at), owner: indexOf(owner) })),
+    points: [...points, ...unowned].map(({ at, owner }) => ({ at: turnOf(at), owner: indexOf(owner) })),
     keys: earlier
       .slice(0, isRing ? MAX.onRing : 0)
       .map((owner, i) => ({ at: turnOf(hashText(keyName(i, ''))), owner, hasMoved: owner !== owners[i] })),
-    legend: changed
-      ? joined([dot, sentence`Large dots have moved, and keep the color of their previous node.`], ' ')
-      : dot,
+    legend: legend.length > 1 ? joined(legend, ' ') : legend[0]!,
   }
   return { title: t('Which node has which key'), picture }
 }

@@ -25,6 +25,7 @@ export function memoryOf(model: Model, world: World): Variables[] {
     const state = fieldsOf(slot.state)
     const viewed = memoryFacts(model, name, { ...slot, timers: [], paused: false })
     return new Map([
+      ['timers', slot.timers.map(({ timer }) => timer).join(' ')],
       ...state.flatMap(([field, value]) => withFields(field, value)),
       ...viewed.map(({ name, text }) => [name, text] as const),
       ...state.flatMap(([field, value]) => (typeof value === 'object' ? [] : withFields(field, value))),

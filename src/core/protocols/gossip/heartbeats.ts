@@ -98,6 +98,8 @@ function member(rule: HeartbeatRules) {
       const peers = Object.values(members)
       const listed = (isDead: boolean) =>
         listCell(Object.keys(members).filter((name) => members[name]!.isDead === isDead))
+      // A peer's first gap is assumed rather than measured.
+      const measured = peers.flatMap(({ gaps }) => gaps.slice(1))
       const isStopped = Object.keys(members).length === 0
       return {
         isStopped,
@@ -107,6 +109,7 @@ function member(rule: HeartbeatRules) {
           heard: Object.keys(members)
             .filter((name) => members[name]!.gaps.length > 0)
             .join(' '),
+          gap: measured.length === 0 ? '' : `${Math.round(Math.max(...measured))} ms`,
           alarms: peers.map(({ mistakes, isDead }) => mistakes + Number(isDead)).join(' '),
           timeout: peers
             .map(({ mistakes }) => `${rule.patienceMs(config.patienceMs, mistakes) ?? '∞'} ms`)

@@ -33,7 +33,7 @@ export function figureScenes(
   violation: Culprit | null,
 ): readonly Scene[] {
   let scenes: readonly Scene[] = stepped.scenes.map(withStoppedAsDown)
-  if (picture === 'levels') return withLevels(stepped, subject)
+  if (picture === 'levels') return withLevels({ ...stepped, scenes: withNodeMarks(stepped, null) }, subject)
   if (picture === 'idea') scenes = withIdeas({ ...stepped, scenes })
   scenes = withNodeMarks({ ...stepped, scenes }, violation)
   if (picture !== 'stage' && picture !== 'logs' && (picture === 'variables' || scenes.some(hasVariables)))

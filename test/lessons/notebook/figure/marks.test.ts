@@ -178,6 +178,20 @@ describe('the cause of a violation', () => {
       expect(played(`# Draw: ${shape}`, 'cluster heartbeats', 'run 1ms').figure.picture).toBe('stage')
   })
 
+  test('a diagram can show that a timer is not set again', () => {
+    const run = ['cluster gossip a b way=push rule.again=never', '#: A round.', 'fire a gossip']
+    const { texts } = played('# Show: timers@a', '# Draw: down', ...run)
+    expect(texts.at(-1)).toMatch(/timers gossip.*timer fires.*timers \(empty\)/s)
+  })
+
+  test.each([
+    ['nodes=3 points=1 rule.next=no-wrap', /\? +443 keys/],
+    ['copies=2 rule.copies=next-points', /n3 ×2 107 keys/],
+  ])('a ring with %s has a row for the keys that it fails', (settings, row) => {
+    const run = [`cluster key-placement ring ${settings}`, 'request ann ring leave node=n3', 'deliver all']
+    expect(played('# Draw: idea', ...run).texts.at(-1)).toMatch(row)
+  })
+
   test('a crowded diagram omits idle lanes, unless they are named', () => {
     const run = ['cluster percolator', '#: A prewrite.', 'run 12ms']
     const lanesOf = (draw: string) => played('# Show: send prewrite', draw, ...run).figure.spaceTime.lanes
