@@ -99,6 +99,8 @@ export const faultPlan = fields(
     oneWay: probability,
     pauseMs: amount,
     holdMs: amount,
+    lateMs: amount,
+    attack: flag,
     strategies: listOf(oneOf('strategy', STRATEGIES)),
   } satisfies Shapes<FaultPlan>,
   ['untilMs'],
@@ -159,10 +161,15 @@ export function fuzzOptions(
       'the results of runs executed elsewhere (use "seeds" for the number of runs)',
       (value) => typeof value === 'object' && value !== null && Symbol.iterator in value,
     ),
-    shrink: flag,
+    shrink: (value, place) => (value === 'faults' ? anything : flag)(value, place),
     onProgress: callback,
     strict: flag,
   }
 }
 
-export const SHRINK_OPTIONS: Shapes<ShrinkOptions> = { calmMs: amount, maxReplays: amount, goesOn: callback }
+export const SHRINK_OPTIONS: Shapes<ShrinkOptions> = {
+  calmMs: amount,
+  maxReplays: amount,
+  goesOn: callback,
+  onlyFaults: flag,
+}

@@ -128,6 +128,8 @@ const FAULT_NAMES: { readonly [Field in keyof FaultPlan]?: string } = {
   pauses: 'pauses',
   driftPpm: 'clock drift',
   lies: 'lies',
+  attack: 'Byzantine nodes',
+  lateMs: 'late messages',
 }
 
 function withVariedDelays(model: Model): Model {

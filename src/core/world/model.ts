@@ -8,6 +8,7 @@ import type { AnyNode, Body, StateView } from '../node/node.ts'
 import type { Signatures } from '../node/signatures.ts'
 import type { Choice } from './choice.ts'
 import type { DiskMode } from './disk.ts'
+import type { LieTable } from './lieTable.ts'
 import type { Pictures } from './pictures.ts'
 import type { AnyProperty, Cluster } from './property.ts'
 import type { Tolerance } from './tolerance.ts'
@@ -52,6 +53,11 @@ interface RequestKind {
    * }`, and can prove to other nodes that the client sent the rest of the body.
    */
   readonly signed?: boolean
+  /**
+   * Makes the request an input: in random runs and generated checks, every node of the role gets exactly one at the
+   * start, with one of these sets of fields.
+   */
+  readonly inputs?: readonly { readonly [field: string]: Json }[]
 }
 
 /** The role, peers and configuration of one node. */
@@ -109,9 +115,9 @@ export interface ProtocolDefinition<Rules extends RuleSet<Rules> = AnyRules> {
    * Returns the messages that a Byzantine node may send in place of `said`, the message that a correct node
    * would send. If `said` is null, returns the messages that the node may send unprompted. A Byzantine node
    * can always withhold and replay messages as well. By default, it negates one boolean field of a message
-   * and fabricates nothing.
+   * and fabricates nothing. A table of values can take the place of the function.
    */
-  lies?(said: Body | null, liar: Liar): readonly Body[]
+  readonly lies?: NonNullable<Protocol['lies']> | LieTable
   /**
    * For a synchronous protocol, the name of the timer that ends a round. The timer's argument is the round
    * number. If this is set, a search assumes that a round outlasts every message delay. Messages arrive in
@@ -164,6 +170,7 @@ export interface Protocol<_Rules = AnyRules> extends ProtocolDefinition {
   readonly says: string
   readonly rules: AnyRules
   assign: NonNullable<ProtocolDefinition['assign']>
+  lies?(said: Body | null, liar: Liar): readonly Body[]
 }
 
 /** Extracts the type of a protocol's rules, as in `RulesOf<typeof lock>`. */

@@ -1,11 +1,13 @@
 /** Functions for defining a protocol, deriving variants of it and instantiating it as a model. */
 
 import { canonicalJson, type Json } from '../base/canonical.ts'
+import { isRecord } from '../base/collections.ts'
 import { UnknownName } from '../base/unknownName.ts'
 import type { AnyNode, Body, StateView } from '../node/node.ts'
 import { ed25519, tags } from '../node/signatures.ts'
 import { handlersOf } from '../node/step.ts'
 import { trustHandler } from '../node/trustedHandlers.ts'
+import { liesFromTable } from './lieTable.ts'
 import type {
   AnyRules,
   Assignment,
@@ -49,14 +51,28 @@ export function defineProtocol<const Rules extends RuleSet<Rules> = AnyRules>(
   if (!/^[a-z][a-z0-9-]*$/.test(name))
     throw new TypeError(`a protocol's name is lower case with dashes, not "${name}"`)
   const protocol = definition as unknown as ProtocolDefinition
+  checkInputs(protocol)
+  const { lies, ...fields } = protocol
   const rules = protocol.rules ?? {}
   return {
     source: '',
     says: '',
     assign: (names) => assignByName(name, Object.keys(protocol.roles(rules)), names),
-    ...protocol,
+    ...fields,
     rules,
     view: viewOf(protocol),
+    ...(lies && { lies: typeof lies === 'function' ? lies : liesFromTable(name, lies) }),
+  }
+}
+
+function checkInputs({ name, requests }: ProtocolDefinition): void {
+  for (const [type, { fields = {}, inputs = [{}] }] of Object.entries(requests ?? {})) {
+    const isValid = (input: unknown): boolean =>
+      isRecord(input) && Object.keys(input).every((field) => field in fields)
+    if (!Array.isArray(inputs) || inputs.length === 0 || !inputs.every(isValid))
+      throw new TypeError(
+        `the inputs of ${type} in ${name} must list values for its fields, such as inputs: [{ value: 0 }, { value: 1 }]`,
+      )
   }
 }
 

@@ -37,6 +37,8 @@ export interface Tolerance {
     readonly driftPpm?: number
     /** The number of Byzantine nodes. Default: 1. */
     readonly traitors?: number
+    /** The nodes that may be Byzantine. Default: all. */
+    readonly mayLie?: readonly string[]
     /** The nodes that may crash. Default: all. */
     readonly mayCrash?: readonly string[]
     /** Whether messages to and from clients are never lost or duplicated, for clients that don't retry. */

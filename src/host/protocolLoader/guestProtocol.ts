@@ -1,6 +1,6 @@
 /** Wraps a sandboxed protocol from an instructor's course so that it can be used like a built-in one. */
 
-import type { Value } from '../../core/base/canonical.ts'
+import { canonicalJson, type Value } from '../../core/base/canonical.ts'
 import { withoutUndefined } from '../../core/base/collections.ts'
 import { attempt } from '../../core/base/errors.ts'
 import { ownValue } from '../../core/base/ownValue.ts'
@@ -141,6 +141,7 @@ class ProtocolReader {
       ...withoutUndefined({
         assign: this.wrap('assign'),
         corrupt: this.wrap('corrupt'),
+        lies: typeof this.fields['lies'] === 'function' ? this.lies() : this.data('lies'),
         pictures: this.pictures(),
       }),
       // `label` and `view` run while a diagram is drawn, so their errors must not propagate.
@@ -188,6 +189,23 @@ class ProtocolReader {
     } catch (error) {
       throw new RangeError(`${name} failed: ${(error as Error).message}`)
     }
+  }
+
+  private lies(): NonNullable<Protocol['lies']> {
+    const lies = this.fields['lies'] as () => unknown
+    return (said, { sign, ...known }) =>
+      this.enter('lies', () => {
+        const liar = { ...(argumentOf(known) as Fields), sign: argumentOf(sign) }
+        const bodies = copyData(
+          Reflect.apply(lies, undefined, [argumentOf(said), liar]) ?? null,
+          'the result',
+        )
+        if (!Array.isArray(bodies) || !bodies.every((body) => typeof body?.type === 'string'))
+          throw new TypeError(
+            "it must return a list of messages, such as [{ type: 'vote', value: 'B' }], or []",
+          )
+        return bodies.map((body) => canonicalJson(body) as Body)
+      })
   }
 
   private rules(): { readonly [name: string]: Rule } {
@@ -316,7 +334,18 @@ const DATA = [
   'rounds',
   'timing',
 ]
-const FIELDS = [...DATA, 'rules', 'roles', 'assign', 'properties', 'corrupt', 'label', 'view', 'pictures']
+const FIELDS = [
+  ...DATA,
+  'rules',
+  'roles',
+  'assign',
+  'properties',
+  'corrupt',
+  'lies',
+  'label',
+  'view',
+  'pictures',
+]
 
 /** Returns an object's fields without copying the guest values. A getter is treated as undefined. */
 function fieldsOf({ realm }: GuestModule, value: unknown): Fields {

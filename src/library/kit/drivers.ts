@@ -123,6 +123,10 @@ export interface SimulateRunsOptions {
  */
 const EXTRA_RUNS = 12
 
+export function seedOfRun(checkSeed: number, n: number): number {
+  return checkSeed * 100_003 + n
+}
+
 /**
  * Runs a series of seeded simulations. If any of them violate a property, reports the shortest counterexample
  * found, which is shrunk if it comes from an answer to an exercise.
@@ -147,7 +151,7 @@ export function simulateRuns(
       ...(strategy && { strategy }),
       ...run(n),
       ...(start && { from: start.world }),
-      seed: seed * 100_003 + n,
+      seed: seedOfRun(seed, n),
     }
     const simulation = simulate(start?.model ?? modelOf(n), options)
     onRun?.(simulation)

@@ -1,4 +1,5 @@
 /** Lets a check drive a cluster step by step, recording a trace to show if the check fails. */
+
 import { canonicalText, type Json } from '../../core/base/canonical.ts'
 import { lastFew } from '../../core/base/verdict.ts'
 import type { Body } from '../../core/node/node.ts'
@@ -12,6 +13,7 @@ import type { Envelope, World } from '../../core/world/world.ts'
 import { brokenRule, type CheckFailure, handlerFailure, type TaskRule } from './checkFailure.ts'
 import { currentRun } from './checkRun.ts'
 import { failForBusyTimer, failForMessageLoop, followAll, hasInjectedMessages } from './endlessMessages.ts'
+import { type Fate, stepsWhenSent } from './whenSent.ts'
 
 /** The fields that a message or output must have in order to match. Other fields are ignored. */
 export interface Pattern {
@@ -113,6 +115,17 @@ export class ScriptedRun {
     return failForMessageLoop(this)
   }
 
+  /**
+   * Waits up to a second for a matching message, and then delivers, drops, duplicates, withholds or changes it.
+   * An answer may have another design, so nothing happens if the message isn't sent or can't meet that fate.
+   */
+  whenSent(pattern: Pattern, fate: Fate): this {
+    const steps = stepsWhenSent(this.model, this.world, pattern.from, (one) => matches(pattern, one), fate)
+    for (const step of steps) this.tryTo(step)
+    return this
+  }
+
+  /** Drops every matching message that is in flight now, if there is any. */
   drop(pattern: Pattern): this {
     for (const envelope of this.world.wire.filter((e) => matches(pattern, e)))
       this.take({ kind: 'drop', parcel: parcelOf(envelope) })

@@ -10,7 +10,9 @@ import type { SimulateOptions } from '../../core/run/simulate/simulator.ts'
 import { begin } from '../../core/world/apply.ts'
 import type { Choice } from '../../core/world/choice.ts'
 import { isFault } from '../../core/world/choiceKinds.ts'
+import { hasInputs } from '../../core/world/inputs.ts'
 import type { Model } from '../../core/world/model.ts'
+import { assumesAccurateTimeouts } from '../../core/world/timing.ts'
 import { startWorkClock } from '../../host/sandbox/watchdog.ts'
 
 export interface RandomFailure {
@@ -28,7 +30,7 @@ type Broken = Verdict<Choice> & { readonly kind: 'broken' }
 const MAX_HANDLER_CALLS = 16_000
 const MAX_REPLAYS = 1500
 
-const FAULT_KINDS = ['crashes', 'crashInside', 'partitions', 'pauses', 'duplicate', 'loss'] as const
+const FAULT_KINDS = ['crashes', 'crashInside', 'partitions', 'pauses', 'duplicate', 'loss', 'lateMs'] as const
 
 /**
  * First repeats the run without each kind of fault, which always gives a run that the check could have drawn.
@@ -54,14 +56,25 @@ export function shrinkRandomRun(failure: RandomFailure): Verdict<Choice> {
     const random = { ...verdict, trace: verdict.trace.slice(scripted) }
     let best = withFewerFaultKinds(failure, random, () => calls < MAX_HANDLER_CALLS / 2)
     const requests = new Set(best.trace.flatMap(requestIn))
+    const { loss = 0, partitions = 0, lateMs = 0, attack = false } = options.faults ?? {}
+    const isTimely = lateMs > 0 ? assumesAccurateTimeouts(model) : attack
+    const onlyFaults = isTimely || hasInputs(model.protocol)
     const shrinkUpTo = (maxReplays: number, goesOn: () => boolean) =>
-      shrink(model, options.from ?? begin(model).world, best.trace, verdict.property, { maxReplays, goesOn })
+      shrink(model, options.from ?? begin(model).world, best.trace, verdict.property, {
+        maxReplays,
+        goesOn,
+        onlyFaults,
+      })
     // A single replay tells whether the answer reads its clock.
     shrinkUpTo(0, () => false)
-    const { loss = 0, partitions = 0 } = options.faults ?? {}
-    const isAsynchronous = !readsClock && loss + partitions > 0
+    const isAsynchronous = !readsClock && loss + partitions + lateMs > 0
     // For a liveness property, `shrink` itself keeps the run fair.
-    if (isAsynchronous || verdict.property === NO_THROW || judgeOf(model, verdict.property).needsEnding) {
+    if (
+      onlyFaults ||
+      isAsynchronous ||
+      verdict.property === NO_THROW ||
+      judgeOf(model, verdict.property).needsEnding
+    ) {
       let shrunk = shrinkUpTo(MAX_REPLAYS, () => calls < MAX_HANDLER_CALLS)
       // The later passes lower the numbers in requests, which could make them invalid for the task.
       while (shrunk?.trace.flatMap(requestIn).some((request) => !requests.has(request)))

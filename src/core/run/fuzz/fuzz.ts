@@ -6,6 +6,7 @@ import { type Bound, count, type Verdict } from '../../base/verdict.ts'
 import { grouped } from '../../base/worded.ts'
 import { begin } from '../../world/apply.ts'
 import type { Choice } from '../../world/choice.ts'
+import { hasInputs } from '../../world/inputs.ts'
 import type { Model, ModelOptions } from '../../world/model.ts'
 import { timingBound } from '../../world/timing.ts'
 import type { World } from '../../world/world.ts'
@@ -35,8 +36,8 @@ export interface FuzzOptions extends RunOptions {
   readonly firstSeed?: number
   /** Runs executed elsewhere, in seed order. A null element means that the next run is not ready yet. */
   readonly runs?: Iterable<FuzzRun | LostRun | null>
-  /** Whether to shrink counterexamples. Default: true. */
-  readonly shrink?: boolean
+  /** Whether to shrink counterexamples. Default: true. For `faults`, see `ShrinkOptions.onlyFaults`. */
+  readonly shrink?: boolean | 'faults'
   /**
    * Called after every run, while waiting for a run, and during shrinking. Returning `false` stops the
    * fuzzer: properties not yet violated get `gaveUp`, and the current counterexample is not shrunk further.
@@ -178,6 +179,7 @@ class Fuzzer {
     const limits: ShrinkOptions = {
       goesOn: () => this.goesOn(),
       ...(calmMs !== undefined && { calmMs }),
+      onlyFaults: this.options.shrink === 'faults' || hasInputs(this.model.protocol),
       ...(this.options.shrink === false && { maxReplays: 0 }),
     }
     const from = this.options.from ?? begin(this.model).world

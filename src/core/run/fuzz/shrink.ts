@@ -7,6 +7,7 @@ import { disturbs, isFault } from '../../world/choiceKinds.ts'
 import { type StepRecord, sameParcel } from '../../world/draft.ts'
 import type { Model } from '../../world/model.ts'
 import type { World } from '../../world/world.ts'
+import { applyNextDue } from '../due.ts'
 import {
   faultFreeEnding,
   firstBootError,
@@ -32,6 +33,11 @@ export interface ShrinkOptions {
   readonly maxReplays?: number
   /** Called before every replay. Returning false has the same effect as reaching `maxReplays`. */
   goesOn?(): boolean
+  /**
+   * Removes only faults, and lets no event become overdue. Use it if the protocol assumes accurate timeouts or
+   * needs all of its requests, because even correct nodes could fail in a run that lacks other steps.
+   */
+  readonly onlyFaults?: boolean
 }
 
 /** The result of `shrink`: a smaller counterexample for the same property. */
@@ -110,8 +116,11 @@ class Shrinker {
       this.judge = judgeOf(this.model, NO_THROW, { ...this.options, thrown: current.why })
     for (;;) {
       const before: Counterexample = current
-      current = this.withSmallerValues(this.withFewerEvents(this.withFewerFaults(current)))
-      if (current === before) current = this.withShorterEnding(current)
+      current = this.withFewerFaults(current)
+      if (!this.options.onlyFaults) {
+        current = this.withSmallerValues(this.withFewerEvents(current))
+        if (current === before) current = this.withShorterEnding(current)
+      }
       if (current === before || this.exhausted)
         return { trace: current.trace, why: current.why, replays: this.replays, unfinished: this.exhausted }
     }
@@ -228,7 +237,10 @@ class Shrinker {
     const replayed = [...before]
     const visited = [...states]
     let why = before.length === 0 ? (this.bootError ?? this.judge.here(states[0]!, null)) : null
-    for (const choice of why === null ? rest : []) {
+    const choices = this.options.onlyFaults
+      ? withOverdueEvents(this.model, rest, () => visited.at(-1)!)
+      : rest
+    for (const choice of why === null ? choices : []) {
       const state = visited.at(-1)!
       const applied = apply(this.model, state, choice)
       if (applied.kind === 'refused' || applied.world === state || !picksFit(choice, applied.moment)) continue
@@ -253,6 +265,21 @@ class Shrinker {
     replayed.push(...ending.choices)
     visited.push(...ending.worlds)
     return this.judge.atEnd(visited.at(-1)!, visited[replayed.findLastIndex(disturbs) + 1]!.timeUs)
+  }
+}
+
+/** Yields the choices, and before each one the events that it would leave overdue. `now` returns the latest state. */
+function* withOverdueEvents(model: Model, choices: readonly Choice[], now: () => World): Generator<Choice> {
+  for (const choice of choices) {
+    const next = apply(model, now(), choice)
+    if (next.kind === 'refused') continue
+    for (let steps = 0; next.world.timeUs > now().timeUs; steps++) {
+      const overdue = applyNextDue(model, now(), next.world.timeUs - 1)
+      if (overdue === null) break
+      if (steps > choices.length) return
+      yield overdue.moment.choice
+    }
+    yield choice
   }
 }
 

@@ -6,6 +6,7 @@ import { type RandomStream, randomStream } from '../../base/random.ts'
 import { count } from '../../base/verdict.ts'
 import { FAULTS, type FaultLimit } from '../../world/choiceKinds.ts'
 import type { DiskMode } from '../../world/disk.ts'
+import { drawInputs, hasInputs } from '../../world/inputs.ts'
 import type { Model } from '../../world/model.ts'
 import { requestBody } from '../../world/protocol.ts'
 import { STRATEGIES } from '../../world/strategies.ts'
@@ -163,9 +164,10 @@ export function randomRequests(model: Model, seed: number, forMs: number): Swarm
   return drawRequests(model, randomStream(seed, 'requests'), forMs)
 }
 
-/** Returns the protocol's workload if it defines one, or else one to three requests from distinct clients. */
+/** Returns the protocol's workload or inputs, or else one to three requests from distinct clients. */
 function drawRequests(model: Model, rng: RandomStream, forMs: number): SwarmPlan['requests'] {
   if (model.protocol.load !== undefined) return model.protocol.load(rng, model.cluster, forMs)
+  if (hasInputs(model.protocol)) return drawInputs(model, rng)
   const { names, roleOf } = model.cluster
   const kinds = Object.entries(model.protocol.requests ?? {}).flatMap(([type, { to }]) => {
     const receivers = names.filter((name) => roleOf[name] === to)

@@ -3,6 +3,7 @@
 import { randomStream } from '../../base/random.ts'
 import { type Choice, linksBetween } from '../../world/choice.ts'
 import type { FaultLimit } from '../../world/choiceKinds.ts'
+import { traitorSets } from '../../world/lies.ts'
 import type { Model, Protocol } from '../../world/model.ts'
 import { makeModel } from '../../world/protocol.ts'
 import { FAULT_KINDS, type Minority, type Tolerance } from '../../world/tolerance.ts'
@@ -45,6 +46,8 @@ export function toleratedModel(protocol: Protocol, tolerance: Tolerance): Model 
     if (!properties.includes(name)) throw unknown(`${protocol.name} has no property`, name, properties)
   for (const kind of faults)
     if (!FAULT_KINDS.includes(kind)) throw unknown('there is no fault', kind, FAULT_KINDS)
+  for (const name of tolerance.limits?.mayLie ?? [])
+    if (!model.cluster.names.includes(name)) throw unknown('there is no node', name, model.cluster.names)
   if (staysDown !== undefined) checkMinority(model, staysDown)
   return model
 }
@@ -78,7 +81,7 @@ export function promisedProperties(model: Model, { except = {} }: Tolerance): re
 
 /** Executes the run for one seed. `base` is the result of `toleratedModel`. */
 export function toleratedRun(base: Model, tolerance: Tolerance, seed: number): ToleratedRun {
-  const limits = limitsFor(tolerance)
+  const limits = limitsFor(tolerance, seed)
   const minority = seed % MINORITY_SEED === 0 ? tolerance.staysDown : undefined
   const drawn = minority === undefined ? SHAPES[seed % SHAPES.length]! : 'minority'
   const shape = drawn === 'outage' && limits.partitions === 0 ? 'together' : drawn
@@ -109,9 +112,12 @@ export function toleratedRun(base: Model, tolerance: Tolerance, seed: number): T
   return { shape, model, trace: run.trace, judged, broken: run.broken }
 }
 
-/** Returns the fuzzing limits that allow the declared faults and no others. */
-export function limitsFor({ faults, limits = {} }: Tolerance): SwarmLimits {
-  const { driftPpm = SWARM_LIMITS.driftPpm, delayMs = SWARM_LIMITS.delayMs, traitors = 1, mayCrash } = limits
+/** Returns the fuzzing limits that allow the declared faults and no others. The seed chooses among `mayLie`. */
+export function limitsFor({ faults, limits = {} }: Tolerance, seed = 1): SwarmLimits {
+  const { driftPpm = SWARM_LIMITS.driftPpm, delayMs = SWARM_LIMITS.delayMs, mayCrash, mayLie } = limits
+  const count = limits.traitors ?? 1
+  const traitors =
+    mayLie === undefined ? count : randomStream(seed, 'traitors').choose(traitorSets(mayLie, count, []))
   const most = { ...SWARM_LIMITS, driftPpm, delayMs, traitors, lies: 0.75, ...(mayCrash && { mayCrash }) }
   return onlyTolerated(most, faults)
 }

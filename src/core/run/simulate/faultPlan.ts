@@ -56,6 +56,13 @@ export interface FaultPlan {
   readonly lies?: number
   /** The strategies that Byzantine nodes use. Default: all. */
   readonly strategies?: readonly Strategy[]
+  /**
+   * Lets the Byzantine nodes follow tactics that the seed chooses, in place of `lies` and `strategies`. They also
+   * speak unprompted and repeat themselves, and keep doing so after `untilMs`.
+   */
+  readonly attack?: boolean
+  /** The most by which a message between nodes may be late, beyond the model's delays. */
+  readonly lateMs?: number
 }
 
 /**

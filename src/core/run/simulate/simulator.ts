@@ -14,6 +14,7 @@ import { STRATEGIES, strategyReplacements } from '../../world/strategies.ts'
 import { localUs, type World } from '../../world/world.ts'
 import type { Due } from '../due.ts'
 import { NO_THROW } from '../judgeRun.ts'
+import { Attack } from './attack.ts'
 import {
   crashableNodeOf,
   type FaultPlan,
@@ -22,6 +23,7 @@ import {
   type PlannedRequest,
   planOf,
 } from './faultPlan.ts'
+import { lateMessages } from './lateMessages.ts'
 import type { SimulationBackend } from './mutableState.ts'
 import type { RecordedStep } from './recordedStep.ts'
 import { type Division, divideWork } from './rounds/divideWork.ts'
@@ -157,7 +159,11 @@ export class Simulator {
     const endUs = this.startUs + untilMs * 1000
     this.judge()
     const hasEnded = this.playRounds(endUs, maxSteps)
+    const react = this.reaction()
+    let reacted = 0
     while (!hasEnded) {
+      while (react !== null && reacted < this.steps && this.steps < maxSteps)
+        react(this.records[reacted++]!.toRecord())
       if (this.trace.length >= maxSteps) {
         this.stopped = `${maxSteps} steps`
         break
@@ -188,6 +194,21 @@ export class Simulator {
         steps ??= records.map((step) => step.toRecord())
         return steps
       },
+    }
+  }
+
+  /** Returns the function that injects faults as soon as a step has sent its messages, if the plan has any. */
+  private reaction(): ((step: StepRecord) => void) | null {
+    const { attack = false, lateMs = 0, untilMs = 0 } = this.options.faults ?? {}
+    if (!attack && lateMs === 0) return null
+    const attacker = attack
+      ? new Attack(this.model, this.first, this.backend, (choice) => this.take(choice))
+      : null
+    const delaysOf = lateMessages(this.model, lateMs)
+    return (step) => {
+      attacker?.after(step)
+      if (lateMs > 0 && step.timeUs <= this.startUs + untilMs * 1000)
+        for (const delay of delaysOf(step)) this.take(delay)
     }
   }
 

@@ -32,8 +32,8 @@ export const fuzz: Command = {
   name: 'fuzz',
   effect: 'searches',
   usage:
-    'fuzz PROPERTY... [seeds=N] [seed=N] [loss=CHANCE] [dups=CHANCE] [inside=CHANCE] [crashes=N] [partitions=N] [pauses=N] [byzantine=N|NODE,...] [lies=CHANCE] [drift=CHANCE] [delay=TIME] [calm=TIME] [may-crash=NODE,...] [strategy=swarm|rounds] [shrink=true|false] [workers=N]',
-  says: 'Simulates many random runs from the current state, each with its own faults up to these limits (0 disables a fault; inside is the probability of a crash inside a handler). After the last fault, the nodes get 5 s to recover, or the time in calm. A counterexample is shrunk before it is shown, unless shrink=false. With strategy=rounds, each run isolates one leader after another, which finds bugs that need several leader changes. Workers run seeds in parallel and do not affect the result.',
+    'fuzz PROPERTY... [seeds=N] [seed=N] [loss=CHANCE] [dups=CHANCE] [inside=CHANCE] [crashes=N] [partitions=N] [pauses=N] [byzantine=N|NODE,...] [lies=CHANCE] [drift=CHANCE] [delay=TIME] [calm=TIME] [may-crash=NODE,...] [strategy=swarm|rounds] [shrink=true|false|faults] [workers=N]',
+  says: 'Simulates many random runs from the current state, each with its own faults up to these limits (0 disables a fault; inside is the probability of a crash inside a handler). After the last fault, the nodes get 5 s to recover, or the time in calm. A counterexample is shrunk before it is shown, unless shrink=false; shrink=faults removes only faults, which suits a protocol that needs accurate timeouts. With strategy=rounds, each run isolates one leader after another, which finds bugs that need several leader changes. Workers run seeds in parallel and do not affect the result.',
   example: 'fuzz AC1 seeds=500 loss=0.1',
   run(session, words) {
     const properties = requestedProperties(session, words)
@@ -133,7 +133,7 @@ interface Runs {
   firstSeed?: number
   calmMs?: number
   strategy?: FuzzStrategy
-  shrink?: boolean
+  shrink?: boolean | 'faults'
 }
 
 function strategyOf({ text, column }: Word): FuzzStrategy {
@@ -193,7 +193,8 @@ function readSetting(
       runs.strategy = strategyOf(value)
       return
     case 'shrink':
-      runs.shrink = oneOf(value, ['true', 'false'], 'true or false') === 'true'
+      runs.shrink =
+        value.text === 'faults' ? 'faults' : oneOf(value, ['true', 'false'], 'true or false') === 'true'
       return
     case 'delay':
       limits.delayMs = millisOf(value)

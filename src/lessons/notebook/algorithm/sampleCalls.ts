@@ -26,7 +26,13 @@ export function randomCalls(protocol: Protocol, seed: number): HandlerCall[] {
   const { tolerates = [] } = protocol
   const tolerance: Tolerance = tolerates[seed % tolerates.length] ?? { faults: BENIGN_FAULTS }
   const base = toleratedModel(protocol, tolerance)
-  const { faults, requests, delayMs, disk } = drawPlan(base, seed, limitsFor(tolerance), FAULTS_MS, true)
+  const { faults, requests, delayMs, disk } = drawPlan(
+    base,
+    seed,
+    limitsFor(tolerance, seed),
+    FAULTS_MS,
+    true,
+  )
   const wire = base.options.wire === 'fifo' ? 'fifo' : 'bag'
   const model: Model = { ...base, properties: [], options: { ...base.options, wire, seed, delayMs, disk } }
   const plan = { seed, faults, requests: tolerance.requests ?? requests }

@@ -1,0 +1,92 @@
+/** The random runs of generated checks, which take each workload and each Byzantine node in turn. */
+import { hashText, randomStream } from '../../core/base/random.ts'
+import type { FaultPlan } from '../../core/run/simulate/faultPlan.ts'
+import type { SimulateOptions } from '../../core/run/simulate/simulator.ts'
+import { drawInputs } from '../../core/world/inputs.ts'
+import { traitorSets } from '../../core/world/lies.ts'
+import type { Model, TimedRequest } from '../../core/world/model.ts'
+import type { AnyProperty } from '../../core/world/property.ts'
+import { currentRun } from './checkRun.ts'
+import { seedOfRun, simulateRuns } from './drivers.ts'
+import type { DriverResult } from './matchers.ts'
+import { everyRequestAnswered, judgedAtEnd } from './progress.ts'
+import { byHand, type ScriptedRun } from './scriptedRun.ts'
+
+export const RUN_LIMITS = { untilMs: 5000, maxSteps: 5000 } as const
+export const DELAY_MS = [1, 20] as const
+/** A deep check multiplies the number of runs, so it starts from at most this many. */
+const MAX_DEEP_RUNS = 60
+
+/** The requests of a run besides its inputs: at fixed times, or from clients that wait for each reply. */
+export interface Load {
+  readonly requests?: readonly TimedRequest[]
+  readonly clients?: Model['clients']
+}
+
+export interface RunSeries {
+  readonly runs: number
+  readonly loads?: readonly Load[]
+  readonly faults?: FaultPlan
+  /** The faults in words, for the verdict. */
+  readonly names?: readonly string[]
+  /** The nodes that take turns if `faults.traitors` is a number. Default: all. */
+  readonly mayLie?: readonly string[]
+  /** Leads to the state in which each run starts. It has to send any inputs itself. */
+  script?(run: ScriptedRun): ScriptedRun
+}
+
+/** Makes random runs of five seconds, and judges progress at the end of each. */
+export function underFaults(model: Model, series: RunSeries): DriverResult {
+  const { script, runs, names = [] } = series
+  const { seed, deep } = currentRun().request
+  const runOf = (n: number): SeriesRun => seriesRun(model, series, n, seed)
+  return simulateRuns((n) => runOf(n).model, {
+    runs: deep ? Math.min(runs, MAX_DEEP_RUNS) : runs,
+    run: (n) => runOf(n).options,
+    faults: names,
+    ...(script && { from: (n: number) => script(byHand(runOf(n).model)) }),
+  })
+}
+
+interface SeriesRun {
+  readonly model: Model
+  readonly options: SimulateOptions
+}
+
+/** Returns run `n` of a series, without playing its script. */
+export function seriesRun(base: Model, series: RunSeries, n: number, checkSeed: number): SeriesRun {
+  const { loads = [{}], faults, mayLie = base.cluster.names, script } = series
+  const all = traitorSets(mayLie, faults?.traitors ?? 0, [])
+  const sets = all.filter(({ length }) => length === all.at(-1)!.length)
+  const traitors = sets[n % sets.length]!
+  const { requests = [], clients = base.clients } = loads[Math.floor(n / sets.length) % loads.length]!
+  const seed = seedOfRun(checkSeed, n)
+  const model = judgedAtEnd({
+    ...base,
+    clients,
+    properties: base.properties.map((one) => (one === everyRequestAnswered ? answeredExcept(traitors) : one)),
+    options: { ...base.options, delayMs: DELAY_MS, seed },
+    // A trace is replayed on the first model that has its params.
+    params: { ...base.params, series: [...traitors, hashText(JSON.stringify(clients))] },
+  })
+  const inputs = script === undefined ? drawInputs(model, randomStream(seed, 'inputs')) : []
+  return {
+    model,
+    options: {
+      ...RUN_LIMITS,
+      // Byzantine nodes get a millisecond in which to speak first.
+      requests: [...inputs.map((one) => ({ ...one, atMs: 1 })), ...requests],
+      ...(faults && { faults: { ...faults, traitors } }),
+    },
+  }
+}
+
+function answeredExcept(traitors: readonly string[]): AnyProperty {
+  return {
+    ...everyRequestAnswered,
+    see: (open, seen, cluster) =>
+      seen.kind === 'invoke' && traitors.includes(seen.to)
+        ? open
+        : everyRequestAnswered.see(open, seen, cluster),
+  }
+}
