@@ -67,6 +67,7 @@ const BELOW: { readonly [folder: string]: readonly string[] } = {
   'src/compat/scenes': ['src/core/base'],
   'src/exercises/translate': ['src/exercises/format', 'src/lessons/translate'],
   'src/exercises/excerpt': ['src/exercises/check'],
+  'src/exercises/generate': ['src/exercises/check'],
   'src/exercises/audit': ['src/exercises/check'],
   'src/exercises/live': ['src/exercises/check', 'src/lessons/notebook'],
   'src/learner/workspace': ['src/exercises/format', 'src/lessons/incident'],
@@ -96,7 +97,7 @@ const BELOW: { readonly [folder: string]: readonly string[] } = {
   'cli/hooks': ['cli/course', 'cli/limits'],
   'cli/components': ['cli/hooks'],
   'cli/screens': ['cli/components'],
-  'cli/commands': ['cli/screens', 'src/lessons/problem'],
+  'cli/commands': ['cli/screens', 'src/lessons/problem', 'src/exercises/generate'],
   cli: ['cli/commands', 'cli/build'],
 }
 

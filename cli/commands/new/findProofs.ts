@@ -6,14 +6,14 @@ import { alternatives } from '../../../src/core/protocols/index.ts'
 import { ScenarioProblem } from '../../../src/core/scenario/problem.ts'
 import type { Protocol, RuleOverride } from '../../../src/core/world/model.ts'
 import { isSearchedByDefault } from '../../../src/core/world/property.ts'
+import { awaitedRequests } from '../../../src/exercises/generate/awaitedRequests.ts'
+import { clientsOf } from '../../../src/exercises/generate/chooseWorkloads.ts'
+import { defaultRequests, rivalOf } from '../../../src/exercises/generate/defaultRequests.ts'
+import { isPromised, promiseOf } from '../../../src/exercises/generate/promisedFaults.ts'
+import { whyGaveUp } from '../../../src/exercises/generate/whyGaveUp.ts'
 import { newSession } from '../../course/newSession.ts'
 import { UsageProblem } from '../../errors.ts'
-import { awaitedRequests } from './awaitedRequests.ts'
-import { defaultRequests, rivalOf } from './defaultRequests.ts'
-import { clientsOf } from './probeProperties.ts'
-import { isPromised } from './promisedFaults.ts'
 import type { SearchRequest } from './searchRequest.ts'
-import { whyGaveUp } from './whyGaveUp.ts'
 
 /** The fault budgets to try, in order of preference. */
 const FAULTS = [
@@ -33,11 +33,14 @@ export interface Proof {
   readonly opening: readonly string[]
   readonly search: string
   readonly flaws: readonly RuleOverride[]
+  /** Set if `search` makes random runs instead of trying every schedule. */
+  readonly isRandom?: true
 }
 
 export interface NoProof {
   readonly why: string
   readonly remedy: string
+  readonly gaveUp: boolean
 }
 
 /** Returns the first proof with between `least` and `most` flaws. Once a search is too large, the rest are smaller. */
@@ -48,7 +51,9 @@ export function findProof(request: SearchRequest, least: number, most: number): 
   const hasFaults = !budgets.every(isLimit)
   const variants = alternatives.filter((one) => one.protocol === protocol.name)
   const promised = FAULTS.flatMap(([fault, budget]) => (isPromised(protocol, fault) ? budget : []))
-  const queue = (hasFaults ? [''] : [...promised, '']).flatMap((faults) =>
+  const queue = (
+    hasFaults ? [''] : [...byzantineSetting(protocol).map((setting) => `${setting} lies=2`), ...promised, '']
+  ).flatMap((faults) =>
     protocol.properties.filter(isSearchedByDefault).map((property) => ({ faults, ...property })),
   )
   const findings = new Map<string, string>()
@@ -73,6 +78,8 @@ export function findProof(request: SearchRequest, least: number, most: number): 
       return found?.kind
     }
     const verdict = verdictWith('')
+    // Fewer timeouts don't tame a search with lies, so leave that to a lesson's random runs.
+    if (verdict === 'gaveUp' && most === 1 && isPromised(protocol, 'byzantine')) break
     if (verdict === 'gaveUp' && !isSmall && !hasFaults) isSmall = true
     else queue.shift()
     if (verdict !== 'held') {
@@ -89,15 +96,24 @@ export function findProof(request: SearchRequest, least: number, most: number): 
   }
   return limit === null
     ? {
+        gaveUp: false,
         why: `the searches finished and found nothing: ${[...findings.values()].join('; ') || 'there is no property to search'}`,
         remedy:
           'add to the protocol\'s "flaws", or reach their situation with --after and budgets such as --crashes 1',
       }
     : {
+        gaveUp: true,
         why: limit,
         remedy:
           'narrow the search with --after and budgets such as --timeouts 1, or raise the limit that it reached, such as --states',
       }
+}
+
+/** Returns the setting of `explore` and `fuzz` for the Byzantine nodes that the protocol tolerates, if any. */
+export function byzantineSetting(protocol: Protocol): readonly string[] {
+  const promise = promiseOf(protocol, 'byzantine')
+  const { traitors = 1, mayLie } = promise?.limits ?? {}
+  return promise === undefined ? [] : [`byzantine=${mayLie?.slice(0, traitors).join(',') ?? traitors}`]
 }
 
 function isLimit(budget: string): boolean {
@@ -105,7 +121,7 @@ function isLimit(budget: string): boolean {
 }
 
 /** Returns the verdict of the last line, if all are valid. If not, and the author wrote them, throws `UsageProblem`. */
-function verdictOf(lines: readonly string[], isAuthors: boolean): Verdict | undefined {
+export function verdictOf(lines: readonly string[], isAuthors: boolean): Verdict | undefined {
   const session = newSession()
   let verdict: Verdict | undefined
   for (const line of lines) {
@@ -127,12 +143,19 @@ export function requestLines(protocol: Protocol, clients = 2): readonly string[]
   const { cluster } = session.current.model
   const [first] = defaultRequests(protocol, cluster)
   if (first === undefined) return []
-  const { type, to, body } = first
+  const { type, to, body, inputs } = first
   const [ann, bob] = clientsOf(protocol)
   const awaited = awaitedRequests(protocol, { client: ann, to, body })
   const own = [
     { client: ann, to },
     { client: bob, to: awaited.length > 0 ? to : rivalOf(to, cluster) },
   ]
-  return [...own.slice(0, clients), ...awaited].map((one) => `request ${one.client} ${one.to} ${type}`)
+  const fieldsOf = (i: number): string[] =>
+    Object.entries(inputs?.[i % inputs.length] ?? {}).map(
+      ([field, value]) =>
+        `${field}=${typeof value === 'string' && /^[a-z]\w*$/i.test(value) ? value : JSON.stringify(value)}`,
+    )
+  return [...own.slice(0, inputs === undefined ? clients : 1), ...awaited].map((one, i) =>
+    ['request', one.client, one.to, type, ...fieldsOf(i)].join(' '),
+  )
 }

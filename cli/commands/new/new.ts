@@ -17,6 +17,7 @@ import { newVariant } from './newVariant.ts'
 import { nextFreeNumber, numberFor } from './numberFor.ts'
 import type { SearchRequest } from './searchRequest.ts'
 import { exerciseFiles, type Subject } from './templates/exercise.ts'
+import { withLies } from './withLies.ts'
 import { linkExercise, printSteps, requireNew, writeNew } from './writeNew.ts'
 
 const SEARCH_OPTIONS = explore.options!.filter(([flag]) =>
@@ -99,13 +100,13 @@ function protocolByName(word: string): Protocol {
 
 async function newFromProtocol(io: Io, subject: Subject, request: SearchRequest): Promise<number> {
   const folder = join('exercises', subject.name)
-  // Generating takes minutes, so find out first whether the result can be written.
+  // Generating is slow, so find out first whether the result can be written.
   requireNew(io, [join(folder, 'task.md')])
-  const { files, steps } = await exerciseFromProtocol(io, subject, request)
+  const { files, notes, steps } = await exerciseFromProtocol(io, subject, await withLies(io, request))
   return printSteps(
     io,
     writeFiles(io, folder, files),
-    `Generated from ${request.protocol.name}. The checks expect the behavior that it showed in a few runs. `,
+    [`Generated from ${request.protocol.name}.`, ...notes, ''].join(' '),
     [...steps, ...lastSteps(io, subject)],
   )
 }
@@ -119,6 +120,7 @@ function newExercise(io: Io, subject: Subject): number {
     `${folder}/hidden/checks.test.ts: write the checks, and a wrong answer for each in hidden/wrong.md`,
     `${folder}/hidden/right.md: write a correct answer that differs from the solution`,
     ...lastSteps(io, subject),
+    `run: ${programName()} audit ${subject.slug} --mutate`,
   ])
 }
 
@@ -130,7 +132,6 @@ function lastSteps(io: Io, exercise: Pick<Subject, 'name' | 'slug'>): string[] {
       ? []
       : [`add ${slug} to "exercises" in its lesson, and set "lesson" in task.md`]),
     `run: ${programName()} audit ${slug}`,
-    `run: ${programName()} audit ${slug} --mutate`,
   ]
 }
 

@@ -1,10 +1,9 @@
-/** Generates an exercise from a protocol, including its checks and a wrong answer for each check. */
+/** Generates an exercise from a protocol, and tries its checks on the protocol's flaws. */
 
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { capitalize, englishList } from '../../../src/core/base/text.ts'
 import type { Protocol } from '../../../src/core/world/model.ts'
-import { findWrongAnswers } from '../../../src/exercises/audit/findWrongAnswers.ts'
 import { IDLE_FILE, idleAnswer, passingIdleAnswer } from '../../../src/exercises/audit/idleAnswer.ts'
 import { firstNotPassed } from '../../../src/exercises/audit/runAnswers.ts'
 import { isOvertime } from '../../../src/exercises/check/explainEnding.ts'
@@ -12,6 +11,8 @@ import { findTypeErrorsOfAll } from '../../../src/exercises/check/findTypeErrors
 import { SharedChecker } from '../../../src/exercises/check/sharedChecker.ts'
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
 import { loadExercise } from '../../../src/exercises/format/loadExercise.ts'
+import { probeProtocol } from '../../../src/exercises/generate/probeProtocol.ts'
+import { searchForFlaw } from '../../../src/exercises/generate/searchForFlaw.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import { temporaryFolder } from '../../../src/host/files/temporaryFolder.ts'
 import { courseProtocols } from '../../../src/host/protocolLoader/loadedProtocols.ts'
@@ -19,28 +20,21 @@ import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
 import { UsageProblem } from '../../errors.ts'
 import type { Io } from '../command.ts'
 import { checkFlaws, type FlawedAnswer, flawSetting, flawsOf } from './flawedAnswers.ts'
-import { probeProtocol } from './probeProtocol.ts'
 import { readGuidance } from './readGuidance.ts'
-import { searchForFlaw } from './searchForFlaw.ts'
 import type { SearchRequest } from './searchRequest.ts'
 import type { Subject } from './templates/exercise.ts'
-import {
-  checkedProperties,
-  type FromProtocol,
-  filesFromProtocol,
-  type WrongChange,
-} from './templates/fromProtocol.ts'
-import { checkName, plannedChecks, SPECIFICATION_CHECK } from './templates/plannedChecks.ts'
+import { type FromProtocol, filesFromProtocol, type WrongChange } from './templates/fromProtocol.ts'
+import { SPECIFICATION_CHECK } from './templates/plannedChecks.ts'
 import { DETAILS, type Detail } from './templates/specification.ts'
+import { checkedProperties } from './templates/taskFromProtocol.ts'
 
-/** The time limit for the search for wrong answers. */
-const SEARCH_MS = 90_000
 const TYPES_MS = 60_000
-const WORKERS = 2
 const SOLUTION = 'hidden/solution.ts'
 
 interface GeneratedExercise {
   readonly files: { readonly [path: string]: string }
+  /** Sentences about the result that need no action. */
+  readonly notes: readonly string[]
   /** The remaining to-do items for the author. */
   readonly steps: readonly string[]
 }
@@ -67,10 +61,14 @@ export async function exerciseFromProtocol(
       next,
     )
   }
-  if (behavior.unguided.length > 0 && !behavior.searches.some(({ guidance }) => guidance))
+  if (
+    behavior.unguided.length > 0 &&
+    !behavior.searches.some(({ guidance }) => guidance) &&
+    !behavior.randomRuns.some(({ calls }) => calls)
+  )
     throw new UsageProblem(
       `can't generate a check from --after or the budgets: ${behavior.unguided.join('; ')}`,
-      'allow fewer faults or requests, or raise a limit that a search reached, such as --states',
+      'allow fewer faults or requests',
     )
   // Imported lazily, because the parser pulls in all of Vite.
   const { builtInFiles, copyNodes, courseFiles } = await import('./source/copyNodes.ts')
@@ -78,7 +76,7 @@ export async function exerciseFromProtocol(
   const own = courseProtocols().find((one) => one.protocol.name === protocol.name) ?? null
   const nodes = copyNodes(protocol, own === null ? builtInFiles(protocol) : courseFiles(own))
   const definition = own && copyDefinition(courseFiles(own), behavior.roles)
-  let whole: FromProtocol = {
+  const draft: FromProtocol = {
     ...subject,
     ...nodes,
     behavior,
@@ -86,36 +84,19 @@ export async function exerciseFromProtocol(
     definition,
     detail: 'requests',
     wrong: [],
-    failed: [],
   }
-  const repairs =
+  const { whole, idle, notes, steps } =
     nodes.solution === null
-      ? [`${SOLUTION}: write the solution. The protocol's nodes weren't copied, because ${nodes.because}`]
-      : await withDraft(subject, whole, typeErrorsOf)
-  let flawed: readonly FlawedAnswer[] = []
-  if (nodes.solution !== null) {
-    whole = { ...whole, detail: await passingDetail(subject, whole) }
-    const { solution } = nodes
-    flawed = await withDraft(subject, whole, (draft) => checkFlaws(draft, protocol))
-    const stronger = withSearchesFor(io, flawed, protocol, whole)
-    if (stronger !== null) {
-      whole = stronger
-      flawed = await withDraft(subject, whole, (draft) => checkFlaws(draft, protocol))
-    }
-    const found = await withDraft(subject, whole, (draft) => wrongAnswersOf(io, draft, solution, flawed))
-    whole = { ...whole, ...found, ...(found.failed.includes(SPECIFICATION_CHECK) && { detail: null }) }
-  }
-  // Until there is a solution, nothing shows that the checks reject an idle answer.
-  const idle =
-    nodes.solution === null
-      ? idleAnswer(behavior.roles, false)
-      : await withDraft(subject, whole, (draft) => passingIdleAnswer(draft, behavior.roles))
-  const unfinished =
-    idle === null || nodes.solution === null
-      ? []
-      : [
-          `${IDLE_FILE}: this answer stores nothing, yet it passes every check. Add a check that it fails; until then, audit and handout refuse the exercise`,
-        ]
+      ? {
+          whole: draft,
+          // Until there is a solution, nothing shows that the checks reject an idle answer.
+          idle: idleAnswer(behavior.roles, false),
+          notes: [],
+          steps: [
+            `${SOLUTION}: write the solution. The protocol's nodes weren't copied, because ${nodes.because}`,
+          ],
+        }
+      : await tested(io, subject, protocol, { ...draft, detail: await passingDetail(subject, draft) })
   const folder = join('exercises', subject.name)
   const hidden = join(currentCourse().folder, folder, 'hidden')
   const relativeToChecks = own && { ...own, file: relative(hidden, own.file).replaceAll('\\', '/') }
@@ -124,9 +105,55 @@ export async function exerciseFromProtocol(
       ...filesFromProtocol({ ...whole, own: relativeToChecks }),
       ...(idle !== null && { [IDLE_FILE]: idle }),
     },
-    steps: [...repairs, ...unfinished, ...flawSteps(protocol, flawed, whole), ...stepsFor(whole)].map(
-      (step) => `${folder}/${step}`,
-    ),
+    notes: [...notes, ...behavior.notes],
+    steps: [...steps, ...stepsFor(whole)].map((step) => `${folder}/${step}`),
+  }
+}
+
+type Tested = Omit<GeneratedExercise, 'files'> & {
+  readonly whole: FromProtocol
+  readonly idle: string | null
+}
+
+/** Runs the checks on the flaws and on an idle answer. A second draft is needed only if a flaw gets its own search. */
+async function tested(io: Io, subject: Subject, protocol: Protocol, first: FromProtocol): Promise<Tested> {
+  const tryOut = async (draft: Exercise) => ({
+    repairs: await typeErrorsOf(draft),
+    flawed: await checkFlaws(draft, protocol),
+    idle: await passingIdleAnswer(draft, first.behavior.roles),
+  })
+  const results = await withDraft(subject, first, tryOut)
+  const stronger = withSearchesFor(io, results.flawed, protocol, first)
+  const { repairs, flawed, idle } = stronger === null ? results : await withDraft(subject, stronger, tryOut)
+  const rejected = flawed.filter((one) => rejectingCheck(one) !== null)
+  const missed = flawed.filter(({ report }) => report.verdict === 'passed')
+  const untried = flawsOf(protocol).filter(
+    (one) => ![...rejected, ...missed].some(({ flaw }) => flaw === one),
+  )
+  const about = (answers: readonly Pick<FlawedAnswer, 'flaw'>[], say: (names: string) => string): string[] =>
+    answers.length === 0 ? [] : [say(englishList(answers.map(({ flaw }) => flawSetting(flaw))))]
+  return {
+    whole: { ...(stronger ?? first), wrong: await wrongAnswersOf(first.solution!, rejected) },
+    idle,
+    notes: about(rejected, (names) => `The checks reject ${names}.`),
+    steps: [
+      ...repairs,
+      ...(idle === null
+        ? []
+        : [
+            `${IDLE_FILE}: this answer stores nothing, yet it passes every check. Add a check that it fails; until then, audit and handout refuse the exercise`,
+          ]),
+      ...about(
+        missed,
+        (names) =>
+          `hidden/checks.test.ts: the checks give full marks to ${names}. Add a check, or generate the exercise again with the --after and budgets that lead to a violation`,
+      ),
+      ...about(
+        untried.map((flaw) => ({ flaw })),
+        (names) =>
+          `hidden/wrong.md: the checks could not be tried on ${names}, so write a wrong answer for each`,
+      ),
+    ],
   }
 }
 
@@ -138,6 +165,7 @@ function withSearchesFor(
   whole: FromProtocol,
 ): FromProtocol | null {
   const { behavior } = whole
+  if (behavior.searches.length === 0) return null
   const found = flawed
     .filter(({ report }) => report.verdict === 'passed')
     .flatMap(({ flaw }) => {
@@ -150,36 +178,10 @@ function withSearchesFor(
     : { ...whole, behavior: { ...behavior, searches: [...behavior.searches, ...added] } }
 }
 
-/** Returns the check that rejects a flaw, unless the solution fails it too or only the clock stopped it. */
-function rejectingCheck({ report }: FlawedAnswer, failed: readonly string[] = []): string | null {
+/** Returns the check that rejects a flaw, unless only the clock stopped it. */
+function rejectingCheck({ report }: FlawedAnswer): string | null {
   const first = firstNotPassed(report)
-  return first?.verdict === 'failed' && !isOvertime(first) && !failed.includes(first.name) ? first.name : null
-}
-
-/** Says what became of each flaw. */
-function flawSteps(
-  protocol: Protocol,
-  flawed: readonly FlawedAnswer[],
-  { failed }: FromProtocol,
-): readonly string[] {
-  const passing = flawed.filter(({ report }) => report.verdict === 'passed').map(({ flaw }) => flaw)
-  const rejected = flawed.filter((one) => rejectingCheck(one, failed) !== null).map(({ flaw }) => flaw)
-  const untested = flawsOf(protocol).filter((flaw) => !passing.includes(flaw) && !rejected.includes(flaw))
-  const about = (flaws: typeof untested, step: (names: string) => string): readonly string[] =>
-    flaws.length === 0 ? [] : [step(englishList(flaws.map(flawSetting)))]
-  return [
-    ...about(
-      passing,
-      (names) =>
-        `hidden/checks.test.ts: the checks give full marks to ${names}, and no small search within the tolerated faults could change that. Add a check, or generate the exercise again with the --after and budgets that lead to a violation`,
-    ),
-    ...about(
-      untested,
-      (names) =>
-        `hidden/wrong.md: the checks could not be tried on ${names}, so write a wrong answer for each`,
-    ),
-    ...about(rejected, (names) => `hidden/wrong.md: the checks reject ${names}. Review those entries`),
-  ]
+  return first?.verdict === 'failed' && !isOvertime(first) ? first.name : null
 }
 
 /** Writes the exercise to a temporary folder for the duration of `use`. */
@@ -233,46 +235,20 @@ async function passingDetail(subject: Subject, whole: FromProtocol): Promise<Det
   return null
 }
 
-/** Lists the rejected flaws, and mutates the solution until every other check has caught a mutant or time runs out. */
 async function wrongAnswersOf(
-  io: Io,
-  draft: Exercise,
   solution: string,
-  flawed: readonly FlawedAnswer[],
-): Promise<Pick<FromProtocol, 'wrong' | 'failed'>> {
-  const { malformedFields } = await import('./source/malformedFields.ts')
+  rejected: readonly FlawedAnswer[],
+): Promise<readonly WrongChange[]> {
   const { diffBetween } = await import('./source/flawSource.ts')
-  const { wrong, passed } = await findWrongAnswers(draft, {
-    workers: WORKERS,
-    limitMs: SEARCH_MS,
-    proven: flawed.flatMap((one) => rejectingCheck(one) ?? []),
-    extra: malformedFields(solution).map((mutant) => ({ ...mutant, file: SOLUTION })),
-    onChange(done, all, found) {
-      if (done % 20 === 0)
-        io.err(
-          `tried ${done} of ${all} small bugs in the solution: ${found} of ${draft.checks.length} checks have caught one\n`,
-        )
-    },
-  })
-  const failed = draft.checks.map(({ name }) => name).filter((name) => !passed.includes(name))
-  const entries = wrong.map(({ check, change: { change, place, diff } }) => ({
-    check,
-    says: `A generated bug${place === '' ? '' : ` in \`${place}\``}: ${change}.`,
-    diff,
-  }))
-  const flaws = flawed.flatMap((one): readonly WrongChange[] => {
+  return rejected.map((one) => {
     const { flaw, text } = one
-    const check = rejectingCheck(one, failed)
     const name = `${flaw.rule} ${flaw.name}`.match(/[a-z0-9]+/gi)?.join('-') ?? 'flaw'
     const says = `${capitalize(flaw.says || `has the flaw ${flawSetting(flaw)}`)}.`
-    return check === null ? [] : [{ name, check, says, diff: diffBetween(solution, text) }]
+    return { name, check: rejectingCheck(one)!, says, diff: diffBetween(solution, text) }
   })
-  const mutants = entries.map((entry, i) => ({ ...entry, name: `mistake-${i + 1}` }))
-  const position = ({ check }: WrongChange): number => passed.indexOf(check)
-  return { wrong: [...flaws, ...mutants].sort((a, b) => position(a) - position(b)), failed }
 }
 
-function stepsFor({ behavior, detail, wrong, failed }: FromProtocol): readonly string[] {
+function stepsFor({ behavior, detail }: FromProtocol): readonly string[] {
   const checked = checkedProperties(behavior)
   const properties = behavior.properties.map(({ name }) => name).filter((name) => !checked.includes(name))
   const contested = behavior.contests.flatMap((clients) => Object.values(clients).flat())
@@ -280,33 +256,14 @@ function stepsFor({ behavior, detail, wrong, failed }: FromProtocol): readonly s
     .filter(({ eventually }) => eventually.length === 0)
     .map(({ type }) => type)
     .filter((type) => !contested.some(({ body }) => body.type === type))
-  const merged = plannedChecks(behavior, detail !== null)
-    .map(checkName)
-    .filter(
-      (name) => wrong.length > 0 && !failed.includes(name) && !wrong.some(({ check }) => check === name),
-    )
   return [
-    ...(failed.length === 0
-      ? []
-      : [
-          `${SOLUTION}: the copy of the protocol fails ${englishList(failed.map((name) => `"${name}"`))}. ${wrong.length === 0 ? 'The audit shows why' : 'Those checks were left out'}`,
-        ]),
     ...behavior.weakened.map((why) => `hidden/checks.test.ts: ${why}`),
-    'task.md: explain the problem and complete the rules, including how long each timeout is. The messages listed there were seen in a few runs, so rare ones may be missing',
+    'task.md: explain the algorithm, including how long each timeout is. The messages listed there were seen in a few runs, so rare ones may be missing',
     'start.ts: say what each handler has to do, and remove any comment that gives the solution away',
-    ...(behavior.timing.rounds === undefined
+    ...(detail === null
       ? []
       : [
-          `task.md: answers must name a timer "${behavior.timing.rounds}", because the protocol has "rounds". With timing: 'synchronous' instead, any name would do`,
-        ]),
-    detail === null
-      ? 'hidden/specification.ts: this optional file was left out, because a generated one could reject a correct answer'
-      : 'hidden/specification.ts: this optional file is only a skeleton. Finish it as its first comment explains, or delete it with the check that imports it',
-    'hidden/checks.test.ts: reword the explanations and hints, and add checks for specific traces',
-    ...(merged.length === 0
-      ? []
-      : [
-          `hidden/checks.test.ts: these checks still run, but as part of a neighboring check, because no generated wrong answer failed them first: ${merged.join('; ')}. To separate one, give it a wrong answer`,
+          'hidden/specification.ts: this optional file is only a skeleton. Finish it as its first comment explains, or delete it with the check that imports it',
         ]),
     ...(properties.length === 0
       ? []
@@ -321,7 +278,5 @@ function stepsFor({ behavior, detail, wrong, failed }: FromProtocol): readonly s
       : [
           `hidden/checks.test.ts: nothing checks ${englishList(requests)}, which led to no reply or output in a new cluster`,
         ]),
-    `hidden/wrong.md: ${wrong.length === 0 ? 'write a wrong answer for each check, with' : 'describe each wrong answer, and add'} mistakes that learners make`,
-    'hidden/right.md: write a correct answer that differs from the solution',
   ]
 }

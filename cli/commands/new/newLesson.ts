@@ -13,20 +13,26 @@ import { rewrite } from '../../../src/lessons/notebook/rewrite.ts'
 import { newNotebook, SESSION_INPUT } from '../../course/newSession.ts'
 import { UsageProblem } from '../../errors.ts'
 import type { Io } from '../command.ts'
-import { findProof } from './findProofs.ts'
+import { lessonProof } from './lessonProof.ts'
 import { nextFreeNumber } from './numberFor.ts'
 import type { SearchRequest } from './searchRequest.ts'
 import type { Subject } from './templates/exercise.ts'
 import { lessonText } from './templates/lesson.ts'
 import { lessonFromProtocol } from './templates/lessonFromProtocol.ts'
+import { withLies } from './withLies.ts'
 import { listLesson, printSteps, requireNew, writeNew } from './writeNew.ts'
 
-export function newLesson(io: Io, { name, slug, title }: Subject, request: SearchRequest | null): number {
+export async function newLesson(
+  io: Io,
+  { name, slug, title }: Subject,
+  given: SearchRequest | null,
+): Promise<number> {
   const path = join('lessons', `${name}.md`)
   requireNew(io, [path])
   const renaming = resolveClash({ name, slug, title })
   const exercises = existsSync(join(currentCourse().folder, 'exercises', name)) ? [slug] : []
-  const proof = request && findProof(request, 1, 1)
+  const request = given && (await withLies(io, given))
+  const proof = request && lessonProof(request)
   const text =
     request === null || proof === null
       ? lessonText(title, exercises)

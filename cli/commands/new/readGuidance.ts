@@ -1,34 +1,22 @@
 /** Turns the `--after` and budgets of `new exercise` into a script and a search that any answer can run. */
 
+import { sameCanonical } from '../../../src/core/base/canonical.ts'
 import { catchError } from '../../../src/core/base/errors.ts'
+import { englishList } from '../../../src/core/base/text.ts'
 import { readOptions } from '../../../src/core/scenario/commands/checkAndExplore.ts'
 import { ScenarioProblem } from '../../../src/core/scenario/problem.ts'
 import type { Session } from '../../../src/core/scenario/session.ts'
 import { splitWords } from '../../../src/core/scenario/words.ts'
-import { BudgetProblem, type Budgets, budgetsOf } from '../../../src/core/world/budgets.ts'
-import type { Choice } from '../../../src/core/world/choice.ts'
-import type { Model } from '../../../src/core/world/model.ts'
+import { BudgetProblem, budgetsOf } from '../../../src/core/world/budgets.ts'
+import type { Choice, Parcel } from '../../../src/core/world/choice.ts'
+import type { Protocol } from '../../../src/core/world/model.ts'
 import type { World } from '../../../src/core/world/world.ts'
-import { byHand, type ScriptedRun } from '../../../src/library/kit/scriptedRun.ts'
+import type { Call, Guidance } from '../../../src/exercises/generate/guidance.ts'
+import { isPromised, promiseOf } from '../../../src/exercises/generate/promisedFaults.ts'
+import type { Pattern } from '../../../src/library/kit/scriptedRun.ts'
 import { newSession } from '../../course/newSession.ts'
 import { UsageProblem } from '../../errors.ts'
 import type { SearchRequest } from './searchRequest.ts'
-
-/** A method of `ScriptedRun`, and its arguments. */
-export type Call = readonly [method: keyof ScriptedRun, ...args: readonly unknown[]]
-
-export interface Guidance {
-  /** The lines of `--after`. */
-  readonly after: readonly string[]
-  /** The same situation, as a check scripts it. */
-  readonly calls: readonly Call[]
-  /** The kinds of step that the protocol takes in it. */
-  readonly steps: readonly Choice['kind'][]
-  /** The clients that `client` lines define. */
-  readonly clients: Model['clients']
-  readonly budgets: Partial<Budgets>
-  readonly maxStates: number | undefined
-}
 
 /** Returns null if the author gave neither option. Throws `UsageProblem` for one that a check can't follow. */
 export function readGuidance({ protocol, after, budgets: words }: SearchRequest): Guidance | null {
@@ -43,14 +31,43 @@ export function readGuidance({ protocol, after, budgets: words }: SearchRequest)
     budgetsOf(model, options.budgets)
     return options
   })
-  const steps = moments.map(({ choice }) => choice.kind)
-  return { after, calls, steps, clients: model.clients, budgets, maxStates: maxWorlds }
+  const script = withToleratedLosses(protocol, calls, session.world.traitors)
+  const steps: Choice['kind'][] = moments.map(({ choice }) => choice.kind).filter((kind) => kind !== 'drop')
+  if (script.calls.some(isLoss)) steps.push('drop')
+  if (script.calls.some(([, , fate]) => fate === 'withhold')) steps.push('traitor')
+  return { after, ...script, steps, clients: model.clients, budgets, maxStates: maxWorlds }
 }
 
-export function playCalls(model: Model, calls: readonly Call[]): ScriptedRun {
-  const run = byHand(model)
-  for (const [method, ...args] of calls) Reflect.apply(run[method] as () => void, run, args)
-  return run
+function isLoss([method, , fate]: Call): boolean {
+  return method === 'whenSent' && fate === 'drop'
+}
+
+/** Unless the protocol tolerates loss, lets a Byzantine sender withhold each dropped message, or else only delays it. */
+function withToleratedLosses(
+  protocol: Protocol,
+  calls: readonly Call[],
+  traitors: readonly string[],
+): Pick<Guidance, 'calls' | 'notes'> {
+  const senders = [...new Set(calls.filter(isLoss).map(([, pattern]) => (pattern as Pattern).from!))]
+  if (senders.length === 0 || isPromised(protocol, 'loss')) return { calls, notes: [] }
+  const promise = promiseOf(protocol, 'byzantine')
+  const { traitors: most = 1, mayLie = protocol.cluster } = promise?.limits ?? {}
+  const liars = [...new Set([...traitors, ...senders])]
+  const because = `${protocol.name} doesn't tolerate loss`
+  if (promise === undefined || liars.length > most || !senders.every((node) => mayLie.includes(node)))
+    return {
+      calls: calls.filter((call) => !isLoss(call)),
+      notes: [`The messages that --after drops stay in flight, because ${because}.`],
+    }
+  return {
+    calls: [
+      ...liars.map((node): Call => ['tryTo', { kind: 'traitor', node }]),
+      ...calls.map((call): Call => (isLoss(call) ? ['whenSent', call[1], 'withhold'] : call)),
+    ],
+    notes: [
+      `The messages that --after drops are withheld by a Byzantine ${englishList(senders)}, because ${because}.`,
+    ],
+  }
 }
 
 function orUsageProblem<Result>(typed: string, read: () => Result): Result {
@@ -87,7 +104,7 @@ function losses({ nodes, cut }: World): readonly Call[] {
   ]
 }
 
-/** Returns null for a step that refers to a timer's name, a handler's effects or a message's fields. */
+/** Returns null for a step that refers to a timer's name, a handler's effects or a message's delay or corruption. */
 function callOf(choice: Choice): Call | null {
   if (('crash' in choice && choice.crash) || ('picks' in choice && choice.picks?.length)) return null
   switch (choice.kind) {
@@ -95,9 +112,17 @@ function callOf(choice: Choice): Call | null {
       return ['request', choice.to, choice.body, choice.client]
     case 'deliver':
     case 'drop':
-    case 'duplicate': {
-      const { from, to, body } = choice.parcel
-      return [choice.kind, { type: body.type, from, to }]
+    case 'duplicate':
+      return ['whenSent', patternOf(choice.parcel), choice.kind]
+    case 'traitor':
+      return ['tryTo', choice]
+    case 'lie': {
+      const { instead, body } = choice
+      if (instead === null) return ['take', choice]
+      const changes = Object.entries(body ?? {}).filter(
+        ([field, value]) => !sameCanonical(value, instead.body[field] ?? null),
+      )
+      return ['whenSent', patternOf(instead), body === null ? 'withhold' : Object.fromEntries(changes)]
     }
     case 'crash':
       return choice.disk === 0 ? ['crash', choice.node] : ['take', choice]
@@ -108,9 +133,12 @@ function callOf(choice: Choice): Call | null {
     case 'fire':
     case 'delay':
     case 'corrupt':
-    case 'lie':
       return null
     default:
       return ['take', choice]
   }
+}
+
+function patternOf({ from, to, body }: Parcel): Pattern {
+  return { type: body.type, from, to }
 }

@@ -95,7 +95,7 @@ interface AuditOptions {
  * - the starter type-checks and fails, and the solution and the right answers pass,
  * - the first check that each wrong answer fails is the one that it names, and so is its first hint,
  * - the idle answer of a generated draft fails,
- * - every check is named by a wrong answer,
+ * - every check that wasn't generated is named by a wrong answer,
  * - every rule that a check quotes is in the task, and
  * - no check uses the clock or random numbers, and two runs with the same seed give the same result.
  *

@@ -5,8 +5,8 @@ import { childrenOf, isFunction, type Syntax, walk } from '../../host/source/sco
 import { parseSource } from '../../host/source/syntax.ts'
 import { Misreadings } from './misreadings.ts'
 
-export const DROP_STATEMENT = 'drop a statement'
-export const DROP_EFFECT = 'drop an effect'
+const DROP_STATEMENT = 'drop a statement'
+const DROP_EFFECT = 'drop an effect'
 
 /**
  * Returns all mutants of a TypeScript file in source order. `applyDiff` reproduces a mutant from its diff.

@@ -147,7 +147,7 @@ function solutionFailed(
 }
 
 /** Checks mutated copies of the solution in a private temporary folder. */
-export class MutantRunner {
+class MutantRunner {
   private readonly checker: SharedChecker
   private readonly folder = temporaryFolder()
 
@@ -156,10 +156,10 @@ export class MutantRunner {
   }
 
   /** Checks a mutant, or the solution itself if `change` is null. */
-  check(change: Change | null, { stopAtFirst = true } = {}): Promise<CheckReport> {
+  check(change: Change | null): Promise<CheckReport> {
     const changed = change === null ? [] : [{ name: basename(change.file), text: change.text }]
     const file = copySolution(this.exercise, changed, this.folder)
-    return this.checker.check(file, { types: false, stopAtFirst })
+    return this.checker.check(file, { types: false, stopAtFirst: true })
   }
 
   async close(): Promise<void> {

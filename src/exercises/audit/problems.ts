@@ -200,8 +200,9 @@ export function untestedChecks(exercise: Exercise, named: readonly string[]): st
   const renames = readRenames(exercise)
   const formerNames = (name: string): readonly string[] =>
     Object.keys(renames.checks).filter((former) => latestName(renames, former) === name)
-  return exercise.checks.flatMap(({ name, hints }) => [
-    ...(named.includes(name) ||
+  return exercise.checks.flatMap(({ name, hints, isGenerated }) => [
+    ...(isGenerated ||
+    named.includes(name) ||
     inherited.includes(name) ||
     formerNames(name).some((one) => inherited.includes(one))
       ? []

@@ -150,6 +150,7 @@ function readMeta(name: string, meta: Record<string, unknown>): CheckInfo {
     section,
     reference,
     ...(meta['happyPath'] === true && { isHappyPath: true }),
+    ...(meta['generated'] === true && { isGenerated: true }),
   }
 }
 

@@ -64,6 +64,8 @@ export interface CheckInfo {
   readonly reference: ReferenceCost | null
   /** Set if a failure of this check is shown before the others. */
   readonly isHappyPath?: true
+  /** Set if `new exercise` wrote the check, which then needs no wrong answer. */
+  readonly isGenerated?: true
   /** Set for a check in `hidden/private.test.ts`. */
   readonly isPrivate?: true
 }

@@ -2,13 +2,13 @@
 // @module-tag full
 // isolated: it adds a protocol to the built-in ones
 import { describe, expect, test } from 'vitest'
-import { probeProtocol } from '../../../cli/commands/new/probeProtocol.ts'
 import { playCalls, readGuidance } from '../../../cli/commands/new/readGuidance.ts'
 import { incidentDrafts } from '../../../cli/commands/new/templates/incidentFromProtocol.ts'
 import { checkName, plannedChecks } from '../../../cli/commands/new/templates/plannedChecks.ts'
 import { newSession, SESSION_INPUT } from '../../../cli/course/newSession.ts'
 import { addProtocols, protocols } from '../../../src/core/protocols/index.ts'
 import { makeModel } from '../../../src/core/world/protocol.ts'
+import { probeProtocol } from '../../../src/exercises/generate/probeProtocol.ts'
 import { parseIncident } from '../../../src/lessons/format/incident/parseIncident.ts'
 import { auditIncident } from '../../../src/lessons/incident/auditIncident.ts'
 import { election, flaws } from './election.ts'

@@ -2,14 +2,14 @@
 // @module-tag full
 import { expect, test } from 'vitest'
 import { flawsOf } from '../../../cli/commands/new/flawedAnswers.ts'
-import { probeProtocol } from '../../../cli/commands/new/probeProtocol.ts'
-import { searchForFlaw } from '../../../cli/commands/new/searchForFlaw.ts'
 import { builtInFiles, copyNodes } from '../../../cli/commands/new/source/copyNodes.ts'
 import { diffBetween } from '../../../cli/commands/new/source/flawSource.ts'
 import { defineNode, defineProtocol } from '../../../src/checks.ts'
 import { once } from '../../../src/core/base/once.ts'
 import { protocols } from '../../../src/core/protocols/index.ts'
 import { applyDiff } from '../../../src/exercises/audit/applyDiff.ts'
+import { probeProtocol } from '../../../src/exercises/generate/probeProtocol.ts'
+import { searchForFlaw } from '../../../src/exercises/generate/searchForFlaw.ts'
 import { flaws, stopAndWait } from './stopAndWait.ts'
 
 const probed = once(() => probeProtocol(stopAndWait))

@@ -6,11 +6,11 @@ import { simulate } from '../../../../src/core/run/simulate/simulate.ts'
 import type { Protocol } from '../../../../src/core/world/model.ts'
 import { isSearchedByDefault } from '../../../../src/core/world/property.ts'
 import { makeModel } from '../../../../src/core/world/protocol.ts'
+import { clientsOf } from '../../../../src/exercises/generate/chooseWorkloads.ts'
+import { defaultRequests } from '../../../../src/exercises/generate/defaultRequests.ts'
 import { playFigure } from '../../../../src/lessons/incident/experiments.ts'
 import { newSession } from '../../../course/newSession.ts'
-import { defaultRequests } from '../defaultRequests.ts'
 import { type Proof, requestLines } from '../findProofs.ts'
-import { clientsOf } from '../probeProperties.ts'
 import type { SearchRequest } from '../searchRequest.ts'
 import { cardFromProtocol } from './cardFromProtocol.ts'
 import { claimId } from './lesson.ts'
@@ -83,7 +83,7 @@ function cell(id: string, lines: readonly string[]): string {
 }
 
 function proofCells(
-  { property, says, opening, search, flaws }: Proof,
+  { property, says, opening, search, flaws, isRandom }: Proof,
   cluster: string,
   event: string | null,
   id: string,
@@ -91,7 +91,7 @@ function proofCells(
   const flaw = flaws[0]!
   const faulty = [`${cluster} rule.${flaw.rule}=${flaw.name}`, ...opening]
   return [
-    'Next, a search of every schedule:',
+    isRandom ? 'Next, a search by random runs:' : 'Next, a search of every schedule:',
     cell(event === null ? 'right' : `right occurs=${event}`, [
       `# Figure: The protocol satisfies ${property}`,
       cluster,
@@ -102,7 +102,7 @@ function proofCells(
     cell('wrong', [
       `# Figure: A faulty variant violates ${property}`,
       `# Controls: rule.${flaw.rule} "Follow the ${flaw.rule} rule"`,
-      `# If correct: With the correct rule, no schedule violates ${property}.`,
+      `# If correct: With the correct rule, ${isRandom ? 'none of these runs' : 'no schedule'} violates ${property}.`,
       SETUP,
       ...faulty,
       '',

@@ -3,18 +3,20 @@
 import { englishList } from '../../../../src/core/base/text.ts'
 import { isFutureJudge } from '../../../../src/core/run/explore/judgeFutures.ts'
 import type { Model } from '../../../../src/core/world/model.ts'
+import type { Call } from '../../../../src/exercises/generate/guidance.ts'
+import type {
+  ObservedMessage,
+  ProbedRequest,
+  ProtocolBehavior,
+} from '../../../../src/exercises/generate/probeProtocol.ts'
+import type { RandomRuns } from '../../../../src/exercises/generate/probeRandomRuns.ts'
+import { MAX_STATES, type Search } from '../../../../src/exercises/generate/probeSearches.ts'
 import { everyRequestAnswered } from '../../../../src/library/kit/progress.ts'
-import type { ObservedMessage, ProbedRequest, ProtocolBehavior } from '../probeProtocol.ts'
-import { DELAY_MS, RUN_LIMITS, RUNS } from '../probeRandomRuns.ts'
-import { MAX_STATES, type Search } from '../probeSearches.ts'
+import { type Load, RUN_LIMITS } from '../../../../src/library/kit/underFaults.ts'
 import { key, literal } from './literal.ts'
 
 export interface Check {
-  readonly kind: 'request' | 'progress' | 'property' | 'specification'
-  /** The types of request, or the properties, that it tests. */
-  readonly subjects: readonly string[]
-  /** Returns the name of the check, given the subjects in words. */
-  nameOf(subjects: string, isPlural: boolean): string
+  readonly name: string
   readonly rung: number
   readonly points: number
   readonly expected: string
@@ -27,50 +29,31 @@ export interface Check {
 export const SPECIFICATION_CHECK = 'follows the specification'
 const MAX_NAMED = 3
 
-export function checkName({ subjects, nameOf }: Check): string {
-  const named = subjects.length > MAX_NAMED ? [subjects[0]!, `${subjects.length - 1} others`] : subjects
-  return nameOf(englishList(named), subjects.length > 1)
+/** Returns the start of a check's name, such as "Agreement and Validity hold". */
+function holding(properties: readonly string[]): string {
+  const own = [...new Set(properties)].filter(
+    (name, _, all) => name !== everyRequestAnswered.name || all.length === 1,
+  )
+  const named = own.length > MAX_NAMED ? [own[0]!, `${own.length - 1} others`] : own
+  return `${englishList(named)} ${own.length > 1 ? 'hold' : 'holds'}`
 }
 
 /** Returns every check that can be generated, in the order in which they run. */
 export function plannedChecks(behavior: ProtocolBehavior, hasSpecification: boolean): readonly Check[] {
+  const alikeSearches = Map.groupBy(behavior.searches, (search) =>
+    JSON.stringify({ ...search, property: '' }),
+  )
   return [
     ...behavior.requests.filter(({ eventually }) => eventually.length > 0).map(completes),
     ...behavior.requests.filter(({ alsoAt }) => alsoAt.length > 0).map(completesElsewhere),
     ...(behavior.spontaneous.length === 0 ? [] : [startsByItself(behavior)]),
     ...(behavior.contests.length === 0 || behavior.progress.length === 0 ? [] : [servesRivals(behavior)]),
-    ...(behavior.randomRuns.length === 0 ? [] : [randomRuns(behavior)]),
-    ...behavior.searches.map((search, i) => everySchedule(search, `start${i + 1}`, behavior)),
+    ...[...Map.groupBy(behavior.randomRuns, settingOf)].map(([setting, all]) =>
+      randomRuns(setting, all, behavior),
+    ),
+    ...[...alikeSearches.values()].map((all) => everySchedule(all, behavior)),
     ...(hasSpecification ? [specification(behavior)] : []),
   ]
-}
-
-/**
- * `audit` requires a wrong answer for each check, so a check for which none was found becomes part of a
- * neighbor that has one, preferably of its own kind. Every wrong answer then still fails the same check first.
- * The result maps the name that a remaining check had before to what it has become.
- */
-export function mergedChecks(
-  checks: readonly Check[],
-  proven: readonly string[],
-): ReadonlyMap<string, Check> {
-  const isProven = (check: Check): boolean => proven.includes(checkName(check))
-  const hosts = checks.filter(isProven)
-  const merged = new Map((hosts.length === 0 ? checks : hosts).map((check) => [checkName(check), check]))
-  for (const [i, check] of checks.entries()) {
-    if (isProven(check) || hosts.length === 0) continue
-    const neighbors = [checks.slice(0, i).findLast(isProven), checks.slice(i).find(isProven)]
-    const name = checkName(neighbors.find((one) => one?.kind === check.kind) ?? neighbors[0] ?? neighbors[1]!)
-    const host = merged.get(name)!
-    merged.set(name, {
-      ...host,
-      subjects:
-        host.kind === check.kind ? [...new Set([...host.subjects, ...check.subjects])] : host.subjects,
-      expected: `${host.expected}; ${check.expected}`,
-      body: `${host.body}\n${check.body}`,
-    })
-  }
-  return merged
 }
 
 /** Returns the source of a run that has the request and those that it awaits. */
@@ -83,17 +66,14 @@ export function requestedRun({ to, body, awaited }: ProbedRequest): string {
 
 function completes(request: ProbedRequest): Check {
   const { type, to, awaited, eventually } = request
-  const run = `completed${variablePart(type)}`
   return {
-    kind: 'request',
-    subjects: [type],
-    nameOf: (subjects) => `completes ${subjects}`,
+    name: `completes ${type}`,
     rung: 2,
     points: 1,
     expected: `within five seconds of the ${type} request to ${englishList([to, ...awaited.map((one) => one.to)])}, ${inWords(eventually)}`,
     why: 'without faults, nothing prevents the request from completing',
     hint: 'Step through the trace: which node is waiting, and for which message?',
-    body: `    const ${run} = ${requestedRun(request)}.wait(5000)\n${expectations(run, eventually)}`,
+    body: `    const run = ${requestedRun(request)}.wait(5000)\n${expectations(eventually)}`,
   }
 }
 
@@ -101,11 +81,11 @@ function completesElsewhere(request: ProbedRequest): Check {
   const { type, body, alsoAt, eventually } = request
   return {
     ...completes(request),
-    nameOf: (subjects) => `completes ${subjects} at other nodes`,
+    name: `completes ${type} at other nodes`,
     expected: `within five seconds of the ${type} request to ${alsoAt.join(' or ')}, ${inWords(eventually)}`,
     body: `    for (const node of ${literal(alsoAt)}) {
       const run = request(node, ${literal(body)}).wait(5000)
-${expectations('run', eventually, '      ')}    }
+${expectations(eventually, '      ')}    }
 `,
   }
 }
@@ -118,9 +98,7 @@ export function spontaneousRun({ crashed }: ProtocolBehavior): string {
 function startsByItself(behavior: ProtocolBehavior): Check {
   const { spontaneous, crashed } = behavior
   return {
-    kind: 'request',
-    subjects: [],
-    nameOf: () => (crashed === null ? 'starts without a request' : 'reacts to a crash'),
+    name: crashed === null ? 'starts without a request' : 'reacts to a crash',
     rung: 2,
     points: 1,
     expected: `within ${crashed === null ? 'the first five seconds' : `five seconds of a crash of ${crashed}`}, ${inWords(spontaneous)}`,
@@ -129,16 +107,14 @@ function startsByItself(behavior: ProtocolBehavior): Check {
       crashed === null
         ? 'What does the first node do in start?'
         : `How does a node notice that ${crashed} is silent?`,
-    body: `    const run = ${spontaneousRun(behavior)}.wait(5000)\n${expectations('run', spontaneous)}`,
+    body: `    const run = ${spontaneousRun(behavior)}.wait(5000)\n${expectations(spontaneous)}`,
   }
 }
 
 /** A search judges progress only within its budget of timeouts, but this run lets an answer use any number. */
 function servesRivals({ progress }: ProtocolBehavior): Check {
   return {
-    kind: 'progress',
-    subjects: [],
-    nameOf: () => 'serves competing clients',
+    name: 'serves competing clients',
     rung: 2,
     points: 2,
     expected: `when several clients start at once, ${englishList(progress.map((name) => (name === everyRequestAnswered.name ? everyRequestAnswered.says : `${name} holds`)))} within five seconds`,
@@ -159,73 +135,89 @@ export function clientsText(clients: Model['clients'], indent: string): string {
   return `{\n${lines.join('')}${indent}}`
 }
 
-function randomRuns(behavior: ProtocolBehavior): Check {
-  const groups = behavior.randomRuns
-  const requests = behavior.workload.map((one) => `      ${literal(one)},\n`).join('')
-  const turns = behavior.contests.length + 1
-  const clients = turns === 1 ? '' : `clients: [{}, ...contests][n % ${turns}]!, `
-  const parameter = turns === 1 ? '' : 'n'
-  const timed = requests === '' ? ': []' : turns === 1 ? '' : `: n % ${turns} === 0 ? requests : []`
-  const runs = groups.map(
-    ({ plan, faults, properties }) => `    expect(
-      simulated((${parameter}) => judgedAtEnd(cluster(${literal(properties)}, { ${clients}options: { delayMs: ${literal(DELAY_MS)} } })), {
-        runs: ${RUNS},
-        run: (${parameter}) => ({
-          untilMs: ${RUN_LIMITS.untilMs},
-          maxSteps: ${RUN_LIMITS.maxSteps},
-          requests${timed},
-          faults: ${literal(plan)},
-        }),
-        faults: ${literal(faults)},
-      }),
-    ).toHold()
-`,
+/** Returns the source of a workload for random runs. */
+export function loadText({ requests = [], clients }: Load, { contests }: ProtocolBehavior): string {
+  if (clients === undefined)
+    return requests.length === 0
+      ? '{}'
+      : `{ requests: [\n${requests.map((one) => `    ${literal(one)},\n`).join('')}  ] }`
+  return `{ clients: ${contests.includes(clients) ? `contests[${contests.indexOf(clients)}]!` : clientsText(clients, '  ')} }`
+}
+
+export function scriptText(calls: readonly Call[], indent: string): string {
+  return calls.map(([method, ...args]) => `\n${indent}.${method}(${args.map(literal).join(', ')})`).join('')
+}
+
+/** Returns the end of the name of the check that has these runs. */
+function settingOf({ calls, faults }: RandomRuns): string {
+  if (calls !== undefined) return 'in random runs of one scenario'
+  return faults?.attack ? 'with Byzantine nodes' : 'in random runs'
+}
+
+function randomRuns(setting: string, groups: readonly RandomRuns[], behavior: ProtocolBehavior): Check {
+  const { calls, faults } = groups[0]!
+  const start = calls === undefined ? '' : `after "${behavior.guidance!.after.join('; ')}", `
+  const demands = groups.map(
+    ({ runs, names = [], properties }) =>
+      `${runs} random runs with ${englishList(names)} satisfy ${englishList(properties)}`,
   )
   return {
-    kind: 'property',
-    subjects: groups
-      .flatMap(({ properties }) => properties)
-      .filter((name, _, all) => name !== everyRequestAnswered.name || all.length === 1),
-    nameOf: (subjects, isPlural) => `${subjects} ${isPlural ? 'hold' : 'holds'} in random runs`,
+    name: `${holding(groups.flatMap(({ properties }) => properties))} ${setting}`,
     rung: 3,
     points: 2,
-    expected: groups
-      .map(
-        ({ faults, properties }) =>
-          `${RUNS} random runs with ${englishList(faults)} satisfy ${englishList(properties)}`,
-      )
-      .join('; '),
-    why: `${englishList([...new Set(groups.flatMap(({ faults }) => faults))])} occur in any real system`,
+    expected: start + demands.join('; '),
+    why: `a real system has ${englishList([...new Set(groups.flatMap(({ names = [] }) => names))])}`,
     hint: behavior.traffic.some(({ usesDisk }) => usesDisk)
       ? 'What does each message promise, and is that on disk by the time the node sends it?'
       : 'Which message or timer came at an unexpected moment, and what did the node assume when it handled it?',
-    body: `    expectProgress()\n${requests === '' ? '' : `    const requests: { atMs: number; client: string; to: string; body: Body }[] = [\n${requests}    ]\n`}${runs.join('')}`,
+    ...(faults?.attack && {
+      points: 8,
+      why: 'a Byzantine node may stay silent, repeat itself, or tell each node something else',
+      hint: 'Which lie did a correct node act on? Who may send that message, and how many different nodes must agree?',
+    }),
+    body: `    expectProgress()\n${groups.map((group) => seriesText(group, behavior)).join('')}`,
   }
 }
 
-function everySchedule(search: Search, variable: string, { properties }: ProtocolBehavior): Check {
-  const { property, clients, calls, budgets, says, guidance, qualifier } = search
-  const start = guidance === null ? variable : `chosenFor${variablePart(property)}`
-  const { after = [], maxStates = search.maxStates ?? MAX_STATES } = guidance ?? {}
+function seriesText(series: RandomRuns, behavior: ProtocolBehavior): string {
+  const { properties, runs, loads = [], faults, names, mayLie, calls } = series
+  const some = loads.map((one) =>
+    behavior.loads.includes(one) ? `loads[${behavior.loads.indexOf(one)}]!` : literal(one),
+  )
+  const options = [
+    `runs: ${runs}`,
+    calls === undefined && loads.length === behavior.loads.length ? 'loads' : `loads: [${some.join(', ')}]`,
+    calls === undefined ? `faults: ${literal(faults)}` : 'script: scenario',
+    ...(faults?.attack && mayLie ? [`mayLie: ${literal(mayLie)}`] : []),
+    `names: ${literal(names)}`,
+  ]
+  return `    expect(
+      underFaults(cluster(${literal(properties)}), {
+${options.map((option) => `        ${option},\n`).join('')}      }),
+    ).toHold()
+`
+}
+
+/** The searches differ only in their property. */
+function everySchedule(searches: readonly Search[], { properties }: ProtocolBehavior): Check {
+  const { clients, calls, budgets, says, guidance, qualifier, maxStates: ownLimit } = searches[0]!
+  const { after = [], maxStates = ownLimit ?? MAX_STATES } = guidance ?? {}
+  const names = searches.map(({ property }) => property)
   const input =
     Object.keys(clients).length === 0 ? '' : `, {\n      clients: ${clientsText(clients, '      ')},\n    }`
-  const model = `cluster([${literal(property)}]${input})`
-  const script = calls.map(([method, ...args]) => `\n      .${method}(${args.map(literal).join(', ')})`)
+  const run = `byHand(cluster(${literal(names)}${input}))`
   const where = guidance === null ? qualifier : after.length > 0 ? 'of one scenario' : `with ${says}`
-  const explored = `explored(${start}, { budgets: ${literal(budgets)}, maxWorlds: ${2 * maxStates} })`
-  const looksAhead = properties.some(({ name, judge }) => name === property && isFutureJudge(judge.kind))
+  const explored = `explored(start, { budgets: ${literal(budgets)}, maxWorlds: ${2 * maxStates} })`
+  const looksAhead = properties.some(({ name, judge }) => names.includes(name) && isFutureJudge(judge.kind))
   return {
-    kind: 'property',
-    subjects: [property],
-    nameOf: (subjects, isPlural) =>
-      `${subjects} ${isPlural ? 'hold' : 'holds'} in every schedule${where === undefined ? '' : ` ${where}`}`,
+    name: `${holding(names)} in every schedule${where === undefined ? '' : ` ${where}`}`,
     rung: 4,
     points: 3,
-    expected: `${after.length > 0 ? `after "${after.join('; ')}", ` : ''}every schedule with ${says} satisfies ${property}`,
+    expected: `${after.length > 0 ? `after "${after.join('; ')}", ` : ''}every schedule with ${says} satisfies ${englishList(names)}`,
     why: 'even a rare schedule will occur if the system runs long enough',
     hint: 'Step through the trace. After which step is the violation unavoidable?',
     body: `    expectProgress()
-    const ${start} = ${script.length === 0 ? model : `byHand(${model})${script.join('')}`}
+    const start = ${after.length > 0 ? `scenario(${run})` : run + scriptText(calls, '      ')}
     expect(${looksAhead ? `unlessUndecided(${explored})` : explored}).toHold()
 `,
   }
@@ -233,9 +225,7 @@ function everySchedule(search: Search, variable: string, { properties }: Protoco
 
 function specification({ traffic }: ProtocolBehavior): Check {
   return {
-    kind: 'specification',
-    subjects: [],
-    nameOf: () => SPECIFICATION_CHECK,
+    name: SPECIFICATION_CHECK,
     rung: 4,
     points: 2,
     expected: `on its own, each node (${traffic.map(({ role }) => role).join(', ')}) follows the rules and message formats of the task`,
@@ -245,11 +235,6 @@ function specification({ traffic }: ProtocolBehavior): Check {
     for (const specification of specifications) expect(conforming(specification)).toHold()
 `,
   }
-}
-
-/** Turns a name such as `take-ticket` into `TakeTicket`. */
-function variablePart(name: string): string {
-  return name.replace(/(?:^|[^A-Za-z0-9]+)(.?)/g, (_, letter: string) => letter.toUpperCase())
 }
 
 /** Describes the messages in a clause, with each type between two `quote`s. */
@@ -263,12 +248,12 @@ export function inWords(observed: readonly ObservedMessage[], quote = ''): strin
 }
 
 /** Returns assertions that the run in the variable `run` contains the messages. */
-export function expectations(run: string, observed: readonly ObservedMessage[], indent = '    '): string {
+export function expectations(observed: readonly ObservedMessage[], indent = '    '): string {
   return observed
     .flatMap((one) => (one.everyOf?.nodes ?? [null]).map((node) => ({ ...one, node })))
     .map(({ verb, type, node }) => {
       const who = node === null ? '' : `node: ${literal(node)}, `
-      return `${indent}expect(${run}).${verb === 'sent' ? 'toSend' : 'toAnnounce'}({ ${who}type: ${literal(type)} })\n`
+      return `${indent}expect(run).${verb === 'sent' ? 'toSend' : 'toAnnounce'}({ ${who}type: ${literal(type)} })\n`
     })
     .join('')
 }

@@ -1,8 +1,8 @@
 /** The template for the specification of an exercise, filled in with what the protocol did in a few runs. */
 
 import { englishList } from '../../../../src/core/base/text.ts'
-import type { ProtocolBehavior } from '../probeProtocol.ts'
-import type { FieldTypes, Input, RoleTraffic } from '../recordTraffic.ts'
+import type { ProtocolBehavior } from '../../../../src/exercises/generate/probeProtocol.ts'
+import type { FieldTypes, Input, RoleTraffic } from '../../../../src/exercises/generate/recordTraffic.ts'
 import { key, literal } from './literal.ts'
 
 /** How much of the recording a specification uses. Each level leaves out something that the previous one has. */

@@ -1,15 +1,15 @@
 /** Looks for a search that tells a flaw from the correct protocol, to add it to an exercise's checks. */
-import { catchError } from '../../../src/core/base/errors.ts'
-import { englishList } from '../../../src/core/base/text.ts'
-import { count } from '../../../src/core/base/verdict.ts'
-import { explore } from '../../../src/core/run/explore/explore.ts'
-import { type Budgets, budgetsOf, budgetWords } from '../../../src/core/world/budgets.ts'
-import type { Model, Protocol, RuleOverride } from '../../../src/core/world/model.ts'
-import { makeModel, variant } from '../../../src/core/world/protocol.ts'
-import { CheckFailed } from '../../../src/library/kit/checkFailure.ts'
+import { catchError } from '../../core/base/errors.ts'
+import { englishList } from '../../core/base/text.ts'
+import { count } from '../../core/base/verdict.ts'
+import { explore } from '../../core/run/explore/explore.ts'
+import { type Budgets, budgetsOf, budgetWords } from '../../core/world/budgets.ts'
+import type { Model, Protocol, RuleOverride } from '../../core/world/model.ts'
+import { makeModel, variant } from '../../core/world/protocol.ts'
+import { CheckFailed } from '../../library/kit/checkFailure.ts'
+import { playCalls } from './guidance.ts'
 import { probe, type Search, startsOf } from './probeSearches.ts'
 import { crashLimit, type InjectedFault } from './promisedFaults.ts'
-import { playCalls } from './readGuidance.ts'
 
 const MAX_STATES = 100_000
 
@@ -22,7 +22,7 @@ export function searchForFlaw(
 ): Search | null {
   const flawed = variant(protocol, name, { [rule]: is })
   for (const timeouts of protocol.timing === 'synchronous' ? [12] : [1, 3])
-    for (const fault of [{}, ...faults.map(({ budget }) => budget)])
+    for (const fault of [{}, ...faults.flatMap(({ budget }) => budget ?? [])])
       for (const workload of workloads) {
         const found = tellApart(protocol, flawed, workload, { ...fault, timeouts, ...crashLimit(protocol) })
         if (found === 'too large') break

@@ -1,8 +1,8 @@
 /** Builds the workloads in which clients compete. Each client sends a request once its previous one has a reply. */
-import type { Json } from '../../../src/core/base/canonical.ts'
-import type { Body } from '../../../src/core/node/node.ts'
-import type { ClientRequest, Model } from '../../../src/core/world/model.ts'
-import type { Cluster } from '../../../src/core/world/property.ts'
+import type { Json } from '../../core/base/canonical.ts'
+import type { Body } from '../../core/node/node.ts'
+import type { ClientRequest, Model } from '../../core/world/model.ts'
+import type { Cluster } from '../../core/world/property.ts'
 
 /** Returns workloads with a client for each node that takes the first request, from the busiest to the lightest. */
 export function competingClients(
@@ -21,6 +21,13 @@ export function competingClients(
   const count = Math.max(2, alike(requests[0].to).length)
   const twice = [...requests, ...requests]
   return [workload(count + 1, twice), workload(count, twice), workload(count, requests)]
+}
+
+/** Returns workloads that alternate the types of request, or overlap them, as a read may follow or overlap a write. */
+export function orderlyClients(requests: readonly ClientRequest[]): readonly Model['clients'][] {
+  if (requests.length < 2) return []
+  const overlapping = requests.map((request, i) => [`user${i + 1}`, [request, request, request]])
+  return [{ user1: [...requests, ...requests, ...requests] }, Object.fromEntries(overlapping)]
 }
 
 /**

@@ -1,18 +1,20 @@
 /** Finds the requests without which another is never answered, as at a barrier. */
-import type { ClientRequest, Protocol } from '../../../src/core/world/model.ts'
-import { makeModel } from '../../../src/core/world/protocol.ts'
-import { byHand } from '../../../src/library/kit/scriptedRun.ts'
+import { isInput } from '../../core/world/inputs.ts'
+import type { ClientRequest, Protocol } from '../../core/world/model.ts'
+import { makeModel } from '../../core/world/protocol.ts'
+import { byHand } from '../../library/kit/scriptedRun.ts'
 
 /** It has a client of its own, because a client waits for one reply at a time. */
 export type AwaitedRequest = Pick<ClientRequest, 'to' | 'body'> & { readonly client: string }
 
-/** Returns the same request for each other node of its role, if it is answered only once they all have one. */
+/** Returns the same request for each other node of its role, if it is an input or is answered only once they all have one. */
 export function awaitedRequests(protocol: Protocol, first: AwaitedRequest): readonly AwaitedRequest[] {
   const model = makeModel(protocol, { properties: [] })
   const { names, roleOf } = model.cluster
   const others = names
     .filter((name) => roleOf[name] === roleOf[first.to] && name !== first.to)
     .map((to) => ({ ...first, to, client: `${first.client}-${to}` }))
+  if (isInput(protocol, first.body.type)) return others
   const isAnswered = (requests: readonly AwaitedRequest[]): boolean =>
     requests
       .reduce((run, { to, body, client }) => run.request(to, body, client), byHand(model))

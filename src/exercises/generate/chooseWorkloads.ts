@@ -1,41 +1,36 @@
-/** Finds, for each property of a protocol, the random runs and the search in which the protocol satisfies it. */
+/** Chooses the clients' requests for generated checks, among those that the protocol handles without faults. */
 
-import { sameCanonical } from '../../../src/core/base/canonical.ts'
-import { ignoreError } from '../../../src/core/base/errors.ts'
-import { englishList } from '../../../src/core/base/text.ts'
-import type { ClientRequest, Model, Protocol, TimedRequest } from '../../../src/core/world/model.ts'
-import { type AnyProperty, isSimulatedByDefault } from '../../../src/core/world/property.ts'
-import { makeModel } from '../../../src/core/world/protocol.ts'
-import { CheckFailed } from '../../../src/library/kit/checkFailure.ts'
-import { competing, everyRequestAnswered, expectFinished } from '../../../src/library/kit/progress.ts'
-import { byHand } from '../../../src/library/kit/scriptedRun.ts'
+import { sameCanonical } from '../../core/base/canonical.ts'
+import { ignoreError } from '../../core/base/errors.ts'
+import { hasInputs, isInput } from '../../core/world/inputs.ts'
+import type { ClientRequest, Model, Protocol, TimedRequest } from '../../core/world/model.ts'
+import { type AnyProperty, isSimulatedByDefault } from '../../core/world/property.ts'
+import { makeModel } from '../../core/world/protocol.ts'
+import { CheckFailed } from '../../library/kit/checkFailure.ts'
+import { competing, everyRequestAnswered, expectFinished } from '../../library/kit/progress.ts'
+import { byHand } from '../../library/kit/scriptedRun.ts'
+import { type Load, RUN_LIMITS } from '../../library/kit/underFaults.ts'
 import type { AwaitedRequest } from './awaitedRequests.ts'
-import { competingClients, withDistinctValues } from './competingClients.ts'
+import { competingClients, orderlyClients, withDistinctValues } from './competingClients.ts'
 import { defaultRequests, rivalOf } from './defaultRequests.ts'
-import { heldInRuns, type Load, type RandomRuns, RUN_LIMITS, randomRunsOf } from './probeRandomRuns.ts'
-import { defaultSearches, type Search, searchesOf } from './probeSearches.ts'
-import { type InjectedFault, promisedFaults, promiseOf } from './promisedFaults.ts'
-import type { Guidance } from './readGuidance.ts'
-import { withSurvivedFaults } from './survivedFaults.ts'
+import { promisesOf } from './promisedFaults.ts'
+import { seriesOf, trySeries } from './trySeries.ts'
 
-export interface PropertyProbes {
+export interface Workloads {
   /** Requests that are far enough apart not to compete. */
   readonly workload: readonly TimedRequest[]
-  /** The workloads of competing clients that the protocol handles. Random runs take these and `workload` in turn. */
+  /** The workloads of competing clients that the protocol handles. */
   readonly contests: readonly Model['clients'][]
-  /** The properties about how a run ends that the protocol satisfies in those contests. */
-  readonly progress: readonly string[]
-  /** The promised faults that the protocol survives. */
-  readonly faults: readonly InjectedFault[]
-  /** Each property appears at most once, with the harshest faults that it survived. */
-  readonly randomRuns: readonly RandomRuns[]
-  readonly searches: readonly Search[]
+  /** The workloads that random runs take in turn, including those above. */
+  readonly loads: readonly Load[]
+  /** The properties that the protocol satisfies under all of them. */
+  readonly satisfied: readonly AnyProperty[]
+  /** The clients of the default searches, the larger workload first. */
+  readonly searched: readonly Model['clients'][]
   /** The clients that a search for a flaw can try, the smallest workload first. */
   readonly searchable: readonly Model['clients'][]
-  /** For each property that has no search with the author's `--after` and budgets, the reason. */
-  readonly unguided: readonly string[]
-  /** A sentence for each way in which the checks are weaker than intended. */
-  readonly weakened: readonly string[]
+  /** A sentence for each workload that had to be left out. */
+  readonly notes: readonly string[]
 }
 
 /** The number of requests that one client sends in a search. */
@@ -47,11 +42,10 @@ export function clientsOf({ cluster }: Protocol): readonly [string, string] {
   return [unused('ann'), unused('bob')]
 }
 
-export function probeProperties(
+export function chooseWorkloads(
   protocol: Protocol,
   given: readonly (ClientRequest & { readonly awaited: readonly AwaitedRequest[] })[],
-  guidance: Guidance | null,
-): PropertyProbes {
+): Workloads {
   const requests = given.map(({ to, body }) => ({ to, body }))
   const { cluster } = makeModel(protocol)
   const rivals = given.map(({ to, body, awaited }) => ({
@@ -70,10 +64,25 @@ export function probeProperties(
   const others: { [client: string]: readonly ClientRequest[] } = {}
   for (const { client, ...request } of given.slice(0, SEARCHED_REQUESTS).flatMap(({ awaited }) => awaited))
     others[client] = [...(others[client] ?? []), request]
-  const properties =
-    heldInRuns(protocol, simulatedProperties(protocol, requests), [{ requests: turns[0]! }]) ?? []
+  const first = { requests: turns[0]!.filter(({ body }) => !isInput(protocol, body.type)) }
+  const properties = trySeries(protocol, simulatedProperties(protocol, requests), seriesOf([first])).held
+  const plain = workloadsOf(protocol, requests, rivals, others)
+  if (hasInputs(protocol)) {
+    // Each node gets its input only once, so no clients compete.
+    const searched = plain.slice(-1)
+    const workload = turns[0]!
+    return {
+      workload,
+      contests: [],
+      loads: [first],
+      satisfied: properties,
+      searched,
+      searchable: searched,
+      notes: [],
+    }
+  }
   const handles = (load: Load): boolean =>
-    heldInRuns(protocol, properties, [load])?.length === properties.length
+    trySeries(protocol, properties, seriesOf([load])).failures.size === 0
   const workload = handles({ requests: turns.flat() }) ? turns.flat() : turns[0]!
   const busiest = (all: readonly Model['clients'][]) =>
     all.find((clients) => finishes(protocol, properties, clients) && handles({ clients }))
@@ -87,15 +96,7 @@ export function probeProperties(
   const candidates = ladders.flat()
   const varied = sameCanonical(distinct(candidates), candidates) ? undefined : busiest(distinct(candidates))
   const contests = [busiest(candidates), varied].filter((one) => one !== undefined)
-  const loads = [{ requests: workload }, ...contests.map((clients) => ({ clients }))]
-
-  const plain = workloadsOf(protocol, requests, rivals, others)
-  const workloads = varied === undefined ? plain : distinct(plain)
-  const survived = withSurvivedFaults(protocol, properties, loads, workloads[0]!)
-  const faults = promisedFaults(survived.protocol)
-  const randomRuns = randomRunsOf(survived.protocol, properties, loads)
-  const searches = defaultSearches(survived.protocol, workloads)
-  const guided = guidance && searchesOf(survived.protocol, workloads, guidance)
+  const orderly = distinct(orderlyClients(requests)).filter((clients) => handles({ clients }))
   const searchable = [
     ...plain.toReversed(),
     ...plain.toReversed().map(withRepeats),
@@ -104,24 +105,17 @@ export function probeProperties(
   return {
     workload,
     contests,
-    progress: properties.filter(({ judge }) => judge.kind !== 'always').map(({ name }) => name),
-    faults,
-    randomRuns,
-    searches: [...searches.found, ...(guided?.found ?? [])],
+    loads: [{ requests: workload }, ...[...contests, ...orderly].map((clients) => ({ clients }))],
+    satisfied: properties,
+    searched: varied === undefined ? plain : distinct(plain),
     searchable: varied === undefined ? searchable : [...distinct(searchable), plain[0]!],
-    unguided: guided?.misses ?? [],
-    weakened: [
-      ...survived.weakened,
-      ...weakenedContests(candidates, contests),
-      ...randomRuns.flatMap((runs) => weakenedRuns(runs, faults)),
-      ...searches.weakened,
-    ],
+    notes: weakenedContests(candidates, contests),
   }
 }
 
 function simulatedProperties(protocol: Protocol, requests: readonly ClientRequest[]): readonly AnyProperty[] {
   const own = protocol.properties
-    .filter((one) => isSimulatedByDefault(one) && !promiseOf(protocol)?.except?.[one.name])
+    .filter((one) => isSimulatedByDefault(one) && !promisesOf(protocol)[0].except?.[one.name])
     .filter(({ judge }) => !['sometimes', 'nonBlocking'].includes(judge.kind))
   return requests.length === 0 ? own : [...own, everyRequestAnswered]
 }
@@ -144,23 +138,13 @@ function weakenedContests(
   if (busiest === undefined) return []
   if (contests.length === 0)
     return [
-      'no scripted or random run has competing clients, because the protocol itself then fails or leaves a request unanswered',
+      'No clients compete at a node, because the protocol itself then fails or leaves a request unanswered.',
     ]
   return contests.some((one) => Object.values(one).flat().length === Object.values(busiest).flat().length)
     ? []
     : [
-        'the competing clients send fewer requests, because the protocol itself fails if they share a node and send every request twice',
+        'The competing clients send fewer requests, because the protocol itself fails if they share a node and send every request twice.',
       ]
-}
-
-function weakenedRuns(runs: RandomRuns, faults: readonly InjectedFault[]): readonly string[] {
-  return runs.properties.flatMap((property) => {
-    const expected = faults.filter(({ kind }) => kind !== 'crash' || property !== everyRequestAnswered.name)
-    const missing = expected.map(({ name }) => name).filter((name) => !runs.faults.includes(name))
-    return missing.length === 0
-      ? []
-      : `random runs test ${property} without ${englishList(missing)}, because the protocol itself violates it otherwise`
-  })
 }
 
 /** Lets the first client send its requests twice. */

@@ -1,5 +1,5 @@
 /** Says why one of a generator's searches has no verdict. */
-import { limitText, type Verdict } from '../../../src/core/base/verdict.ts'
+import { limitText, type Verdict } from '../../core/base/verdict.ts'
 
 /** Returns the rest of a sentence whose subject is the search. */
 export function whyGaveUp({ reason, budget }: Verdict & { readonly kind: 'gaveUp' }): string {

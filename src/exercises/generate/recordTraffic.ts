@@ -1,14 +1,14 @@
 /** Records what each role of a protocol receives, sends and emits, for the task and the specification. */
 
-import { canonicalText, type Json } from '../../../src/core/base/canonical.ts'
-import { attempt } from '../../../src/core/base/errors.ts'
-import type { Body } from '../../../src/core/node/node.ts'
-import { simulate } from '../../../src/core/run/simulate/simulate.ts'
-import type { StepRecord } from '../../../src/core/world/draft.ts'
-import type { Assignment, Model, Protocol, TimedRequest } from '../../../src/core/world/model.ts'
-import { makeModel } from '../../../src/core/world/protocol.ts'
-import { DELAY_MS, RUN_LIMITS } from './probeRandomRuns.ts'
-import { type Call, playCalls } from './readGuidance.ts'
+import { canonicalText, type Json } from '../../core/base/canonical.ts'
+import { attempt } from '../../core/base/errors.ts'
+import type { Body } from '../../core/node/node.ts'
+import { simulate } from '../../core/run/simulate/simulate.ts'
+import type { StepRecord } from '../../core/world/draft.ts'
+import type { Assignment, Model, Protocol, TimedRequest } from '../../core/world/model.ts'
+import { makeModel } from '../../core/world/protocol.ts'
+import { DELAY_MS, RUN_LIMITS } from '../../library/kit/underFaults.ts'
+import { type Call, playCalls } from './guidance.ts'
 
 /** For each type of message, the `Shape` of each field, such as `number` or `string?`. */
 export type FieldTypes = { readonly [type: string]: { readonly [field: string]: string } }

@@ -1,14 +1,15 @@
 /** Records how a protocol responds to each request, so that `new exercise` can generate checks from it. */
 
-import { sameCanonical } from '../../../src/core/base/canonical.ts'
-import type { Model, Protocol } from '../../../src/core/world/model.ts'
-import { makeModel } from '../../../src/core/world/protocol.ts'
-import { CheckFailed } from '../../../src/library/kit/checkFailure.ts'
-import { byHand, type ScriptedRun } from '../../../src/library/kit/scriptedRun.ts'
+import { sameCanonical } from '../../core/base/canonical.ts'
+import type { Model, Protocol } from '../../core/world/model.ts'
+import { makeModel } from '../../core/world/protocol.ts'
+import { CheckFailed } from '../../library/kit/checkFailure.ts'
+import { byHand, type ScriptedRun } from '../../library/kit/scriptedRun.ts'
 import { type AwaitedRequest, awaitedRequests } from './awaitedRequests.ts'
+import { chooseWorkloads, clientsOf } from './chooseWorkloads.ts'
 import { type DefaultRequest, defaultRequests } from './defaultRequests.ts'
-import { clientsOf, type PropertyProbes, probeProperties } from './probeProperties.ts'
-import type { Guidance } from './readGuidance.ts'
+import type { Guidance } from './guidance.ts'
+import { type PropertyProbes, probeProperties } from './probeProperties.ts'
 import { type RoleTraffic, recordTraffic } from './recordTraffic.ts'
 
 /** A message that a node sent or an output that it emitted, identified by its type. */
@@ -45,6 +46,7 @@ export interface ProtocolBehavior extends PropertyProbes {
   /** The node that has to crash first, if the protocol has no outputs otherwise, as a failure detector hasn't. */
   readonly crashed: string | null
   readonly timing: Pick<Protocol, 'timing' | 'rounds' | 'wire'>
+  readonly guidance: Guidance | null
   readonly traffic: readonly RoleTraffic[]
 }
 
@@ -75,6 +77,7 @@ export function probeProtocol(
     const awaited = awaitedRequests(protocol, { to, body, client })
     const eventually = observe(() => withAwaited(sentTo(to), awaited, body).wait(5000))
     const alsoAt = model.cluster.names.filter((node) => {
+      if (request.inputs !== undefined) return false
       if (node === to || model.cluster.roleOf[node] !== role || eventually.length === 0) return false
       const results = observe(() => sentTo(node).wait(5000))
       return eventually.every((one) => results.some((other) => sameCanonical(one, other)))
@@ -99,11 +102,8 @@ export function probeProtocol(
       }),
     )
   })
-  const probes = probeProperties(
-    protocol,
-    all.filter(({ eventually }) => eventually.length > 0),
-    guidance,
-  )
+  const effective = all.filter(({ eventually }) => eventually.length > 0)
+  const probes = probeProperties(protocol, chooseWorkloads(protocol, effective), guidance)
   return {
     protocol: protocol.name,
     says: protocol.says,
@@ -117,6 +117,7 @@ export function probeProtocol(
     spontaneous,
     crashed,
     timing: protocol,
+    guidance,
     traffic: recordTraffic(protocol, probes.workload, guidance?.calls, probes.contests),
     ...probes,
   }

@@ -1,16 +1,16 @@
 /** Finds, for each property of a protocol, the largest search in which the protocol satisfies it. */
 
-import { catchError } from '../../../src/core/base/errors.ts'
-import { englishList } from '../../../src/core/base/text.ts'
-import { explore } from '../../../src/core/run/explore/explore.ts'
-import { isUnjudged } from '../../../src/core/run/neverAtRest.ts'
-import { type Budgets, budgetsOf, budgetWords } from '../../../src/core/world/budgets.ts'
-import type { Model, Protocol } from '../../../src/core/world/model.ts'
-import { isSearchedByDefault } from '../../../src/core/world/property.ts'
-import { makeModel } from '../../../src/core/world/protocol.ts'
-import { CheckFailed } from '../../../src/library/kit/checkFailure.ts'
+import { catchError } from '../../core/base/errors.ts'
+import { englishList } from '../../core/base/text.ts'
+import { explore } from '../../core/run/explore/explore.ts'
+import { isUnjudged } from '../../core/run/neverAtRest.ts'
+import { type Budgets, budgetsOf, budgetWords } from '../../core/world/budgets.ts'
+import type { Model, Protocol } from '../../core/world/model.ts'
+import { isSearchedByDefault } from '../../core/world/property.ts'
+import { makeModel } from '../../core/world/protocol.ts'
+import { CheckFailed } from '../../library/kit/checkFailure.ts'
+import { type Call, type Guidance, playCalls } from './guidance.ts'
 import { crashLimit, isPromised } from './promisedFaults.ts'
-import { type Call, type Guidance, playCalls } from './readGuidance.ts'
 import { whyGaveUp } from './whyGaveUp.ts'
 
 export interface Search {
@@ -26,6 +26,13 @@ export interface Search {
   /** Ends the name of its check, if the property has another search too. */
   readonly qualifier?: string
   readonly maxStates?: number
+}
+
+/** Why a property didn't hold in a search. */
+interface Miss {
+  readonly why: string
+  /** Whether the search had no verdict, so that random runs can take its place. */
+  readonly gaveUp: boolean
 }
 
 /** The default limit of a probe. A learner's answer may have more states, so its check allows twice as many. */
@@ -89,12 +96,12 @@ export function searchesOf(
   guidance: Guidance | null,
 ): {
   readonly found: readonly Search[]
-  readonly misses: readonly string[]
-  readonly firstMisses: ReadonlyMap<string, string>
+  readonly misses: readonly Miss[]
+  readonly firstMisses: ReadonlyMap<string, Miss>
 } {
   const found = new Map<string, Search>()
-  const misses = new Map<string, string>()
-  const firstMisses = new Map<string, string>()
+  const misses = new Map<string, Miss>()
+  const firstMisses = new Map<string, Miss>()
   for (const { budgets, says } of budgetsFor(protocol, guidance)) {
     const starts = guidance?.after.length ? [guidance] : workloads.flatMap((one) => startsOf(one, budgets))
     for (const { clients, calls } of starts) {
@@ -116,13 +123,14 @@ export function searchesOf(
         }
       }
     }
-    for (const [name, why] of misses)
-      if (!found.has(name) && !firstMisses.has(name)) firstMisses.set(name, `with ${says}, ${why}`)
+    for (const [name, miss] of misses)
+      if (!found.has(name) && !firstMisses.has(name))
+        firstMisses.set(name, { ...miss, why: `with ${says}, ${miss.why}` })
   }
   return {
     found: protocol.properties.flatMap(({ name }) => found.get(name) ?? []),
     firstMisses,
-    misses: [...new Set([...misses].flatMap(([name, why]) => (found.has(name) ? [] : why)))],
+    misses: [...misses].flatMap(([name, miss]) => (found.has(name) ? [] : miss)),
   }
 }
 
@@ -130,21 +138,27 @@ export function searchesOf(
 export function defaultSearches(
   protocol: Protocol,
   [larger, ...smaller]: readonly Model['clients'][],
-): { readonly found: readonly Search[]; readonly weakened: readonly string[] } {
+): {
+  readonly found: readonly Search[]
+  readonly weakened: readonly string[]
+  readonly gaveUpOn: readonly string[]
+} {
   const { found, firstMisses } = searchesOf(protocol, [larger!], null)
   const searchOf = (name: string): Search | undefined => found.find(({ property }) => property === name)
   const properties = protocol.properties.filter(({ name }) => firstMisses.has(name))
   const single = searchesOf({ ...protocol, properties }, smaller, null)
     .found.filter(({ property, says }) => says !== searchOf(property)?.says)
     .map((search) => ({ ...search, qualifier: 'with one client' }))
-  const weakened = [...firstMisses].map(([name, why]) => {
+  const weakened = [...firstMisses].flatMap(([name, { why, gaveUp }]) => {
+    if (gaveUp) return []
     const kept = [
       ...[searchOf(name)?.says ?? []].flat(),
       ...single.filter(({ property }) => property === name).map(({ says }) => `one client, ${says}`),
     ]
     return `${why}, so ${name} is ${kept.length === 0 ? 'not searched' : `searched only with ${kept.join(', and with ')}`}`
   })
-  return { found: [...found, ...single], weakened }
+  const gaveUpOn = [...firstMisses].flatMap(([name, { gaveUp }]) => (gaveUp ? name : []))
+  return { found: [...found, ...single], weakened, gaveUpOn }
 }
 
 /** Runs one search. The result says why a property didn't hold in it, or returns null if it did. */
@@ -153,18 +167,21 @@ export function probe(
   budgets: Partial<Budgets>,
   calls: readonly Call[],
   maxWorlds = MAX_STATES,
-): (property: string) => string | null {
+): (property: string) => Miss | null {
   const run = catchError(CheckFailed, () => playCalls(model, calls))
-  if (run instanceof CheckFailed) return (name) => `the script for ${name} fails (${run.failure.happened})`
+  if (run instanceof CheckFailed)
+    return (name) => ({ why: `the script for ${name} fails (${run.failure.happened})`, gaveUp: false })
   const { verdicts } = explore(model, { budgets, maxWorlds, maxRepaired: 2 * maxWorlds, from: run.world })
   if (verdicts.some(({ property, kind }) => property === 'NoThrow' && kind === 'broken'))
-    return () => 'a handler throws'
+    return () => ({ why: 'a handler throws', gaveUp: false })
   return (name) => {
     const verdict = verdicts.find(({ property }) => property === name)
     if (verdict?.kind === 'held')
-      return isUnjudged(verdict) ? `no state is at rest, where ${name} is judged` : null
+      return isUnjudged(verdict)
+        ? { why: `no state is at rest, where ${name} is judged`, gaveUp: true }
+        : null
     return verdict?.kind === 'gaveUp'
-      ? `the search of ${name} ${whyGaveUp(verdict)}`
-      : `${name} fails even with the correct rules`
+      ? { why: `the search of ${name} ${whyGaveUp(verdict)}`, gaveUp: true }
+      : { why: `${name} fails even with the correct rules`, gaveUp: false }
   }
 }

@@ -1,0 +1,61 @@
+/** Finds the flaw that a new lesson is built around: by a search, or else by random runs. */
+import { limitsOf } from '../../../src/core/run/fuzz/fuzzRuns.ts'
+import { limitsFor } from '../../../src/core/run/fuzz/toleratedRuns.ts'
+import type { Protocol } from '../../../src/core/world/model.ts'
+import { isSimulatedByDefault } from '../../../src/core/world/property.ts'
+import { makeModel } from '../../../src/core/world/protocol.ts'
+import { assumesAccurateTimeouts } from '../../../src/core/world/timing.ts'
+import { promiseOf, promisesOf } from '../../../src/exercises/generate/promisedFaults.ts'
+import {
+  byzantineSetting,
+  findProof,
+  type NoProof,
+  type Proof,
+  requestLines,
+  verdictOf,
+} from './findProofs.ts'
+import { flawSetting, flawsOf } from './flawedAnswers.ts'
+import type { SearchRequest } from './searchRequest.ts'
+
+/** The setting of `fuzz` for each of its limits. */
+const SETTINGS = [
+  ['loss', 'loss'],
+  ['duplicate', 'dups'],
+  ['crashInside', 'inside'],
+  ['crashes', 'crashes'],
+  ['partitions', 'partitions'],
+  ['pauses', 'pauses'],
+] as const
+
+export function lessonProof(request: SearchRequest): Proof | NoProof {
+  const { protocol, after, budgets } = request
+  const searched = findProof(request, 1, 1)
+  if (!('why' in searched) || (!searched.gaveUp && budgets.length > 0)) return searched
+  // Without an opening, `fuzz` draws the requests.
+  for (const opening of after.length > 0 ? [after] : [requestLines(protocol, 1), []])
+    for (const { name: property, says } of protocol.properties.filter(isSimulatedByDefault)) {
+      const search = ['fuzz', property, ...toleratedSettings(protocol)].join(' ')
+      const verdictWith = (rule: string): string | undefined =>
+        verdictOf([`cluster ${protocol.name} ${rule}`, ...opening, search], false)?.kind
+      if (verdictWith('') !== 'held') continue
+      const flaw = flawsOf(protocol).find((one) => verdictWith(flawSetting(one)) === 'broken')
+      if (flaw !== undefined) return { property, says, opening, search, flaws: [flaw], isRandom: true }
+    }
+  return { ...searched, why: `${searched.why}, and random runs told no flaw from the correct rules` }
+}
+
+/** Returns the settings that restrict `fuzz` to the tolerated faults. */
+function toleratedSettings(protocol: Protocol): readonly string[] {
+  const model = makeModel(protocol)
+  const usual = limitsOf(model, {})
+  const allowed = limitsFor(promiseOf(protocol, 'byzantine') ?? promisesOf(protocol)[0])
+  return [
+    ...byzantineSetting(protocol),
+    ...SETTINGS.flatMap(([limit, name]) =>
+      allowed[limit] === usual[limit] ? [] : `${name}=${allowed[limit]}`,
+    ),
+    ...(allowed.driftPpm === usual.driftPpm ? [] : [`drift=${allowed.driftPpm / 1_000_000}`]),
+    ...(allowed.mayCrash === undefined ? [] : [`may-crash=${allowed.mayCrash.join(',')}`]),
+    ...(assumesAccurateTimeouts(model) ? ['shrink=faults'] : []),
+  ]
+}

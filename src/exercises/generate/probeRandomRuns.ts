@@ -1,0 +1,120 @@
+/** Finds the faults under which a protocol satisfies each property in random runs. */
+import { englishList } from '../../core/base/text.ts'
+import type { Protocol } from '../../core/world/model.ts'
+import type { AnyProperty } from '../../core/world/property.ts'
+import { makeModel } from '../../core/world/protocol.ts'
+import { assumesAccurateTimeouts } from '../../core/world/timing.ts'
+import type { Tolerance } from '../../core/world/tolerance.ts'
+import { everyRequestAnswered } from '../../library/kit/progress.ts'
+import type { Load } from '../../library/kit/underFaults.ts'
+import type { Guidance } from './guidance.ts'
+import { ASYNCHRONY, faultsOf, type InjectedFault, promiseOf, promisesOf } from './promisedFaults.ts'
+import { RUNS, runOf, type Series, seriesOf, trySeries } from './trySeries.ts'
+
+export type RandomRuns = Series & { readonly properties: readonly string[] }
+
+interface Probed {
+  readonly found: readonly RandomRuns[]
+  /** A sentence for each promise that the protocol itself doesn't keep. */
+  readonly weakened: readonly string[]
+}
+
+/** The size of a series that stands in for a search. It takes a few seconds, which leaves room for slower answers. */
+const THOROUGH = { steps: 40_000, runs: 600 }
+/** Grading also uses secret seeds, so the protocol has to pass this many more runs than a check makes. */
+const CONFIRMING_RUNS = 120
+
+/** Returns the runs for every promised fault. They are thorough if a search gave up, or if nodes may lie. */
+export function randomRunsOf(
+  protocol: Protocol,
+  properties: readonly AnyProperty[],
+  loads: readonly Load[],
+  searchGaveUp: boolean,
+): Probed {
+  const byzantine = promiseOf(protocol, 'byzantine')
+  const benign = promisesOf(protocol).flatMap((promise, i) => {
+    const faults = promise.faults.filter((kind) => kind !== 'byzantine')
+    return i === 0 || faults.some((kind) => promiseOf(protocol, kind) === promise)
+      ? { ...promise, faults }
+      : []
+  })
+  const all = [...benign, ...(byzantine ? [byzantine] : [])].map((promise) => {
+    // Byzantine runs have the other faults too, so one thorough series is enough.
+    const isThorough = promise === (byzantine ?? (searchGaveUp ? benign[0] : null))
+    return runsFor(protocol, promise, properties, loads, isThorough)
+  })
+  return { found: all.flatMap(({ found }) => found), weakened: all.flatMap(({ weakened }) => weakened) }
+}
+
+/** Groups the properties by the harshest of a promise's faults that they survive. */
+function runsFor(
+  protocol: Protocol,
+  promise: Tolerance,
+  properties: readonly AnyProperty[],
+  loads: readonly Load[],
+  isThorough: boolean,
+): Probed {
+  const { mayLie, delayMs } = promise.limits ?? {}
+  const promised = faultsOf(promise)
+  const isAsynchronous = isThorough && delayMs === undefined && !assumesAccurateTimeouts(makeModel(protocol))
+  // Late messages make requests at fixed times overlap, which the protocol may not allow.
+  const lateLoads = (isAsynchronous ? loads : []).filter(
+    (load) => trySeries(protocol, properties, seriesOf([load], [ASYNCHRONY])).failures.size === 0,
+  )
+  const late =
+    lateLoads.length === 0 ? [] : [[...promised.filter(({ kind }) => kind !== 'delay'), ASYNCHRONY]]
+  const ladder = [
+    ...late,
+    promised,
+    promised.filter(({ kind }) => kind !== 'crash'),
+    promised.filter(({ kind }) => kind === 'byzantine'),
+  ]
+  let open = properties.filter(({ name }) => !promise.except?.[name])
+  const found: RandomRuns[] = []
+  const broken = new Map<string, { readonly faults: readonly InjectedFault[]; readonly why: string }>()
+  for (const faults of ladder) {
+    // A request to a node that is down is lost, whatever the answer does.
+    const tried = open.filter(
+      (one) => one !== everyRequestAnswered || !faults.some(({ plan }) => plan.crashes),
+    )
+    if (tried.length === 0) continue
+    const isLate = faults.includes(ASYNCHRONY)
+    const sample = { ...seriesOf(isLate ? lateLoads : loads, faults), ...(mayLie && { mayLie }) }
+    const runs = isThorough && found.length === 0 ? thoroughRuns(protocol, sample) : RUNS
+    const { held, failures } = trySeries(protocol, tried, {
+      ...sample,
+      runs: runs + Math.max(runs, CONFIRMING_RUNS),
+    })
+    if (!isLate) for (const [name, why] of failures) broken.set(name, { faults, why })
+    if (held.length > 0) found.push({ ...sample, runs, properties: held.map(({ name }) => name) })
+    open = open.filter((one) => !held.includes(one))
+  }
+  const reasons = Map.groupBy(broken.keys(), (name) => {
+    const { faults, why } = broken.get(name)!
+    return `${englishList(seriesOf([], faults).names!)}, under which the protocol itself fails (${why})`
+  })
+  const remedy = promise.faults.includes('byzantine') ? 'its "lies" or "limits.mayLie"' : 'or its "tolerates"'
+  const weakened = [...reasons].map(
+    ([reason, names]) =>
+      `no random run tests ${englishList(names)} with ${reason}. Correct the protocol, ${remedy}`,
+  )
+  return { found, weakened }
+}
+
+function thoroughRuns(protocol: Protocol, series: Series): number {
+  let steps = 0
+  for (let n = 0; n < RUNS; n++) steps += runOf(protocol, [], series, n).trace.length
+  return Math.min(THOROUGH.runs, RUNS * Math.ceil(THOROUGH.steps / steps))
+}
+
+/** Returns the runs that continue the author's script. They judge progress however many timers an answer uses. */
+export function scriptedRuns(
+  protocol: Protocol,
+  properties: readonly AnyProperty[],
+  { calls, clients }: Guidance,
+): readonly RandomRuns[] {
+  const series = { runs: RUNS, calls, loads: [{ clients }], names: ['random delays'] }
+  const own = properties.filter((one) => one !== everyRequestAnswered)
+  const { held } = trySeries(protocol, own, { ...series, runs: RUNS + CONFIRMING_RUNS })
+  return held.length === 0 ? [] : [{ ...series, properties: held.map(({ name }) => name) }]
+}
