@@ -36,7 +36,7 @@ test('generated checks tell right answers from wrong ones, and name a flaw that 
   cpSync(join(import.meta.dirname, '../cli/commands/stopAndWait.ts'), join(folder, 'c/protocols/link.ts'))
   run('new lesson link --protocol stop-and-wait --course c')
   expect(run('new exercise link --protocol stop-and-wait --course c').out).toMatch(
-    /full marks to rule.isNew=wraps.*reject rule.isCurrent=always/,
+    /reject rule.isCurrent=always.*full marks to rule.isNew=wraps/,
   )
 
   const solution = read('c/exercises/41-link/hidden/solution.ts')
@@ -65,3 +65,30 @@ test('generated checks tell right answers from wrong ones, and name a flaw that 
     out: expect.stringContaining(`(advice) ${finding}`),
   })
 })
+
+test.each([
+  ['bracha', 'bracha', { batched: 0, unamplified: 1 }],
+  ['phase-king', 'phaseKing', {}],
+])(
+  'the generated lesson and exercise on %s pass their audit',
+  { timeout: 900_000 },
+  (name, file, answers) => {
+    const cwd = scratch()
+    const fixture = (one) => join(import.meta.dirname, `../exercises/generate/${one}.ts`)
+    const run = (words, code = 0) => {
+      const result = spawnSync(process.execPath, [PROGRAM, ...words, '--workspace', 'w'], {
+        cwd,
+        encoding: 'utf8',
+      })
+      expect(result.status, result.stdout + result.stderr).toBe(code)
+    }
+    run(['new', 'course', 'c'])
+    cpSync(fixture(file), join(cwd, 'c/protocols/own.ts'))
+    for (const kind of ['lesson', 'exercise']) run(['new', kind, name, '--protocol', name, '--course', 'c'])
+    expect(readFileSync(join(cwd, 'c/protocols/own.ts'), 'utf8').match(/^ {2}lies: /gm)).toHaveLength(1)
+    expect(readFileSync(join(cwd, `c/lessons/41-${name}.md`), 'utf8')).toContain('```claim')
+    run(['audit', name, '--course', 'c'])
+    for (const [answer, code] of Object.entries(answers))
+      run(['check', name, fixture(answer), '--course', 'c'], code)
+  },
+)

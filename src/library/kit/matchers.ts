@@ -145,7 +145,7 @@ function messageOf(failure: CheckFailure): string {
   return currentRun().textOf(failure)
 }
 
-function brokenFailure(model: Model, verdict: Verdict<Choice> & { kind: 'broken' }): CheckFailure {
+export function brokenFailure(model: Model, verdict: Verdict<Choice> & { kind: 'broken' }): CheckFailure {
   const threw = replay(model, begin(model).world, verdict.trace).moments.at(-1)?.threw
   if (threw) return handlerFailure(model, verdict.trace, threw)
   const says = model.properties.find((property) => property.name === verdict.property)?.says

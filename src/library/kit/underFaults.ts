@@ -1,4 +1,5 @@
 /** The random runs of generated checks, which take each workload and each Byzantine node in turn. */
+
 import { hashText, randomStream } from '../../core/base/random.ts'
 import type { FaultPlan } from '../../core/run/simulate/faultPlan.ts'
 import type { SimulateOptions } from '../../core/run/simulate/simulator.ts'
@@ -11,6 +12,7 @@ import { seedOfRun, simulateRuns } from './drivers.ts'
 import type { DriverResult } from './matchers.ts'
 import { everyRequestAnswered, judgedAtEnd } from './progress.ts'
 import { byHand, type ScriptedRun } from './scriptedRun.ts'
+import { withLiesNamed } from './withLiesNamed.ts'
 
 export const RUN_LIMITS = { untilMs: 5000, maxSteps: 5000 } as const
 export const DELAY_MS = [1, 20] as const
@@ -40,12 +42,13 @@ export function underFaults(model: Model, series: RunSeries): DriverResult {
   const { script, runs, names = [] } = series
   const { seed, deep } = currentRun().request
   const runOf = (n: number): SeriesRun => seriesRun(model, series, n, seed)
-  return simulateRuns((n) => runOf(n).model, {
+  const result = simulateRuns((n) => runOf(n).model, {
     runs: deep ? Math.min(runs, MAX_DEEP_RUNS) : runs,
     run: (n) => runOf(n).options,
     faults: names,
     ...(script && { from: (n: number) => script(byHand(runOf(n).model)) }),
   })
+  return withLiesNamed(result)
 }
 
 interface SeriesRun {

@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
 import { exerciseFiles } from '../../../cli/commands/new/templates/exercise.ts'
 import { lessonText } from '../../../cli/commands/new/templates/lesson.ts'
-import { checkName, mergedChecks, plannedChecks } from '../../../cli/commands/new/templates/plannedChecks.ts'
+import { plannedChecks } from '../../../cli/commands/new/templates/plannedChecks.ts'
 import { newNotebook } from '../../../cli/course/newSession.ts'
 import { defineNode } from '../../../src/core/node/node.ts'
 import { protocols } from '../../../src/core/protocols/index.ts'
@@ -66,16 +66,14 @@ test('the example exercise passes its audit with the added check and wrong answe
   expect(wrong.map(({ name }) => name)).toContainEqual(expect.stringContaining('two-digits'))
 })
 
-test('a protocol without outputs gets checks for every request and property, even with few wrong answers', () => {
+test('a protocol without outputs gets checks for every request and property', () => {
   const checks = plannedChecks(
     probeProtocol(protocols.find(({ name }) => name === 'replicated-register')!)!,
     true,
   )
-  const merged = [...mergedChecks(checks, ['completes put', 'follows the specification']).values()]
-  expect(merged.map(checkName)).toEqual(['completes put and get', 'follows the specification'])
-  const bodies = merged.map(({ body }) => body).join('')
-  for (const { body } of checks) expect(bodies).toContain(body)
-  expect(bodies).toMatch(/simulated\(.*explored\(/s)
+  expect(checks.map(({ name }) => name).join()).toMatch(
+    /^completes put,completes get,.*in random runs,.*in every schedule.*,follows the specification$/,
+  )
 })
 
 test('a protocol that starts on its own gets checks too', () => {
@@ -83,7 +81,7 @@ test('a protocol that starts on its own gets checks too', () => {
     probeProtocol(protocols.find(({ name }) => name === 'commit-recovery')!)!,
     false,
   )
-  expect(checks.map(checkName)).toContain('starts without a request')
+  expect(checks.map(({ name }) => name)).toContain('starts without a request')
 })
 
 test('generated clients are not named after nodes', () => {

@@ -30,7 +30,6 @@ const DRAFT = {
   definition: null,
   detail: null,
   wrong: [],
-  failed: [],
 }
 
 const incident = () => incidentDrafts('Early', { protocol: barrier, after: [], budgets: [] }, 'barrier')[0]!

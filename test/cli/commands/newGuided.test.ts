@@ -1,13 +1,15 @@
 /** Tests how the generators follow `--after` and budgets. */
 // @module-tag full
 // isolated: it adds a protocol to the built-in ones
+
 import { describe, expect, test } from 'vitest'
-import { playCalls, readGuidance } from '../../../cli/commands/new/readGuidance.ts'
+import { readGuidance } from '../../../cli/commands/new/readGuidance.ts'
 import { incidentDrafts } from '../../../cli/commands/new/templates/incidentFromProtocol.ts'
-import { checkName, plannedChecks } from '../../../cli/commands/new/templates/plannedChecks.ts'
+import { plannedChecks } from '../../../cli/commands/new/templates/plannedChecks.ts'
 import { newSession, SESSION_INPUT } from '../../../cli/course/newSession.ts'
 import { addProtocols, protocols } from '../../../src/core/protocols/index.ts'
 import { makeModel } from '../../../src/core/world/protocol.ts'
+import { playCalls } from '../../../src/exercises/generate/guidance.ts'
 import { probeProtocol } from '../../../src/exercises/generate/probeProtocol.ts'
 import { parseIncident } from '../../../src/lessons/format/incident/parseIncident.ts'
 import { auditIncident } from '../../../src/lessons/incident/auditIncident.ts'
@@ -29,27 +31,34 @@ function probed(after, budgets = '') {
 }
 
 describe('an exercise', () => {
-  test('gets one more check, which searches from the scripted situation within the budgets', () => {
+  test('gets random runs from the scripted situation, and a search within the budgets', () => {
     const checks = plannedChecks(probed(FAILOVER, 'dups=1 states=5000'), false)
-    expect(checks.slice(0, -1).map(checkName)).toEqual(plannedChecks(probed(''), false).map(checkName))
+    const usual = plannedChecks(probed(''), false).map(({ name }) => name)
+    expect(checks.map(({ name }) => name).filter((name) => !usual.includes(name))).toEqual([
+      'Latest holds in random runs of one scenario',
+      'Latest holds in every schedule of one scenario',
+    ])
     expect(checks.at(-1)!.body.replace(/\n */g, '')).toContain(
-      "byHand(cluster(['Latest'])).crash('n3').request('n1', { type: 'stand' }, 'ann')" +
-        'expect(explored(chosenForLatest, { budgets: { duplicates: 1 }, maxWorlds: 10000 }))',
+      "scenario(byHand(cluster(['Latest'])))expect(explored(start, { budgets: { duplicates: 1 }, maxWorlds: 10000 }))",
     )
   })
 
   test('with budgets alone gets a check that names them', () => {
-    expect(checkName(plannedChecks(probed('', 'dups=1 timeouts=2'), false).at(-1)!)).toBe(
+    expect(plannedChecks(probed('', 'dups=1 timeouts=2'), false).at(-1)!.name).toBe(
       'Latest holds in every schedule with 1 duplicate and 2 timeouts',
     )
   })
 
-  test.each([
-    ['drops=1', 'Latest fails even with the correct rules'],
-    ['states=2', 'the search of Latest reached its limit of 2 states'],
-  ])('says why it gets no such check with %s', (budgets, why) => {
-    const { unguided, searches } = probed(FAILOVER, budgets)
-    expect(unguided).toEqual([why])
+  test('relies on random runs if its search gives up', () => {
+    const { notes, unguided, randomRuns } = probed(FAILOVER, 'states=2')
+    expect(notes.join()).toMatch(/random runs.*the search of Latest reached its limit of 2 states/)
+    expect(unguided).toEqual([])
+    expect(randomRuns[0].runs).toBeGreaterThan(100)
+  })
+
+  test('says why it gets no search that the protocol fails', () => {
+    const { unguided, searches } = probed(FAILOVER, 'drops=1')
+    expect(unguided).toEqual(['Latest fails even with the correct rules'])
     expect(searches.filter(({ guidance }) => guidance !== null)).toEqual([])
   })
 
@@ -64,9 +73,13 @@ describe('an exercise', () => {
       wire: wire.map(({ from, to, body }) => [from, to, body.type]),
       cut,
     })
+    const lossy = { ...election, tolerates: [{ faults: ['loss'] }] }
     const session = newSession()
     for (const line of ['cluster election', ...after.split('; ')]) session.execute(line)
-    const run = playCalls(makeModel(election, { properties: [] }), readGuidance(requestOf(after))!.calls)
+    const run = playCalls(
+      makeModel(election, { properties: [] }),
+      readGuidance(requestOf(after, '', lossy))!.calls,
+    )
     expect(stateOf(run.world)).toEqual(stateOf(session.world))
   })
 

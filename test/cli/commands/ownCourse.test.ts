@@ -108,7 +108,7 @@ test('the generated course passes its audit without advice, and leaves no cache'
   const files = readdirSync(course, { recursive: true, encoding: 'utf8' })
   expect(files.filter((file) => file.includes('node_modules'))).toEqual([])
   const wrong = readFileSync(join(course, files.find((file) => file.endsWith('wrong.md'))!), 'utf8')
-  expect(wrong).toMatch(/Fails: completes take.*Fails: Unique holds.*Fails: follows the specification/s)
+  expect(wrong).toMatch(/### force-never.*Fails: Unique holds.*### force-batched.*Fails: Unique holds/s)
 })
 
 test('the example lesson and a generated one have a narrated figure with a control', () => {
@@ -136,7 +136,7 @@ test('a generator says why it gave up, and takes the situation and budgets of a 
   )
   expect(generate('lesson b --after crash\tn9')).toContain('no node is called "n9"')
   expect(generate('exercise b --crashes 1 --states 5')).toMatch(
-    /the search of Unique reached its limit of 5 states.*--states/,
+    /rely on random runs.*the search of Unique reached its limit of 5 states/,
   )
   generate('lesson c --after request\tcy\tn1\ttake;request\tdi\tn2\ttake --crashes 1 --timeouts 0')
   expect(readFileSync(join(home, 'guided/lessons/43-c.md'), 'utf8')).toMatch(
