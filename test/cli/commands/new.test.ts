@@ -47,19 +47,19 @@ test('refuses to overwrite existing files', () => {
   expect(() => newFiles.run(io as never, ['exercise', '14-leases'], {})).toThrow('already exists')
 })
 
-test('refuses a lesson whose number or name is taken, and names the next free number', () => {
+test('refuses a lesson whose number or name is taken, and names the next free number', async () => {
   const io = {
     readFile: (path: string) => (path.endsWith('README.md') ? { text: '' } : { problem: 'gone' }),
     writeFile: () => expect.unreachable('written'),
   }
   const free = Number(lessonNames(join(packageRoot(), 'lessons')).at(-1)!.number) + 1
-  expect(() => newFiles.run(io as never, ['lesson', '14-tickets'], {})).toThrow(
+  await expect(newFiles.run(io as never, ['lesson', '14-tickets'], {})).rejects.toThrow(
     expect.objectContaining({
       message: 'lessons/14-tcc.md already has the number 14',
       next: expect.stringContaining(`new lesson ${free}-tickets`),
     }),
   )
-  expect(() => newFiles.run(io as never, ['lesson', `${free}-leases`], {})).toThrow(
+  await expect(newFiles.run(io as never, ['lesson', `${free}-leases`], {})).rejects.toThrow(
     'lessons/16-leases.md already has the name "leases"',
   )
 })
