@@ -5,7 +5,7 @@ import { dirname, join, relative } from 'node:path'
 import { capitalize, englishList } from '../../../src/core/base/text.ts'
 import type { Protocol } from '../../../src/core/world/model.ts'
 import { IDLE_FILE, idleAnswer, passingIdleAnswer } from '../../../src/exercises/audit/idleAnswer.ts'
-import { firstNotPassed } from '../../../src/exercises/audit/runAnswers.ts'
+import { firstNotPassed, runAnswers } from '../../../src/exercises/audit/runAnswers.ts'
 import { isOvertime } from '../../../src/exercises/check/explainEnding.ts'
 import { findTypeErrorsOfAll } from '../../../src/exercises/check/findTypeErrors.ts'
 import { SharedChecker } from '../../../src/exercises/check/sharedChecker.ts'
@@ -118,7 +118,7 @@ type Tested = Omit<GeneratedExercise, 'files'> & {
 /** Runs the checks on the flaws and on an idle answer. A second draft is needed only if a flaw gets its own search. */
 async function tested(io: Io, subject: Subject, protocol: Protocol, first: FromProtocol): Promise<Tested> {
   const tryOut = async (draft: Exercise) => ({
-    repairs: await typeErrorsOf(draft),
+    repairs: [...(await typeErrorsOf(draft)), ...(await failureOfSolution(draft))],
     flawed: await checkFlaws(draft, protocol),
     idle: await passingIdleAnswer(draft, first.behavior.roles),
   })
@@ -212,6 +212,14 @@ async function typeErrorsOf({ folder }: Exercise): Promise<readonly string[]> {
   return files.flatMap((file, i) =>
     errors[i]!.slice(0, 1).map(({ place, message }) => `${file}: fix the type error at ${place}: ${message}`),
   )
+}
+
+async function failureOfSolution(draft: Exercise): Promise<readonly string[]> {
+  const { outcomes } = await runAnswers(draft, [{ file: join(draft.folder, SOLUTION), stopAtFirst: true }])
+  const failed = firstNotPassed(outcomes[0]!.report)
+  return failed === undefined
+    ? []
+    : [`${SOLUTION}: the copy of the protocol fails "${failed.name}": ${failed.happened}`]
 }
 
 /** Returns the most detailed specification that the solution passes at the budget of an audit, if any. */

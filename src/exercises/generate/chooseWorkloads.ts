@@ -25,6 +25,8 @@ export interface Workloads {
   readonly loads: readonly Load[]
   /** The properties that the protocol satisfies under all of them. */
   readonly satisfied: readonly AnyProperty[]
+  /** What went wrong for each of the others, in a run without faults. */
+  readonly failures: ReadonlyMap<string, string>
   /** The clients of the default searches, the larger workload first. */
   readonly searched: readonly Model['clients'][]
   /** The clients that a search for a flaw can try, the smallest workload first. */
@@ -65,7 +67,11 @@ export function chooseWorkloads(
   for (const { client, ...request } of given.slice(0, SEARCHED_REQUESTS).flatMap(({ awaited }) => awaited))
     others[client] = [...(others[client] ?? []), request]
   const first = { requests: turns[0]!.filter(({ body }) => !isInput(protocol, body.type)) }
-  const properties = trySeries(protocol, simulatedProperties(protocol, requests), seriesOf([first])).held
+  const { held: properties, failures } = trySeries(
+    protocol,
+    simulatedProperties(protocol, requests),
+    seriesOf([first]),
+  )
   const plain = workloadsOf(protocol, requests, rivals, others)
   if (hasInputs(protocol)) {
     // Each node gets its input only once, so no clients compete.
@@ -76,6 +82,7 @@ export function chooseWorkloads(
       contests: [],
       loads: [first],
       satisfied: properties,
+      failures,
       searched,
       searchable: searched,
       notes: [],
@@ -107,6 +114,7 @@ export function chooseWorkloads(
     contests,
     loads: [{ requests: workload }, ...[...contests, ...orderly].map((clients) => ({ clients }))],
     satisfied: properties,
+    failures,
     searched: varied === undefined ? plain : distinct(plain),
     searchable: varied === undefined ? searchable : [...distinct(searchable), plain[0]!],
     notes: weakenedContests(candidates, contests),

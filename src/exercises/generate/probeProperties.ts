@@ -2,11 +2,12 @@
 
 import { englishList } from '../../core/base/text.ts'
 import type { Protocol } from '../../core/world/model.ts'
+import { DELAY_MS } from '../../library/kit/underFaults.ts'
 import type { Workloads } from './chooseWorkloads.ts'
 import type { Guidance } from './guidance.ts'
 import { type RandomRuns, randomRunsOf, scriptedRuns } from './probeRandomRuns.ts'
 import { defaultSearches, type Search, searchesOf } from './probeSearches.ts'
-import { faultsOf, type InjectedFault, promisesOf } from './promisedFaults.ts'
+import { faultsOf, type InjectedFault, isPromised, promisesOf } from './promisedFaults.ts'
 import { withSurvivedFaults } from './survivedFaults.ts'
 
 export interface PropertyProbes extends Workloads {
@@ -50,11 +51,28 @@ export function probeProperties(
     randomRuns: [...runs.found, ...scripted],
     searches: [...searches.found, ...guided.found],
     unguided: [...new Set(guided.misses.flatMap(({ why, gaveUp }) => (gaveUp ? [] : why)))],
-    weakened: [...weakened, ...runs.weakened, ...searches.weakened],
+    weakened: [...untested(given, workloads), ...weakened, ...runs.weakened, ...searches.weakened],
     notes: [
       ...workloads.notes,
       ...(guidance?.notes ?? []),
       ...(limits.length === 0 ? [] : [`The checks rely on random runs, because ${limits.join(', and ')}.`]),
     ],
   }
+}
+
+/** Names the properties and the tolerated faults that random runs can't test at all. */
+function untested(protocol: Protocol, { failures }: Workloads): readonly string[] {
+  const sentences: string[] = []
+  const failing = protocol.properties.flatMap(({ name }) => (failures.has(name) ? name : []))
+  if (failing.length > 0)
+    sentences.push(
+      `no random run tests ${englishList(failing)}, because the protocol itself fails without faults, when messages take up to ${DELAY_MS[1]} ms (${failures.get(failing[0]!)}). Check its timeouts, and whether a request needs "inputs"`,
+    )
+  const tolerated = new Set(protocol.tolerates?.flatMap(({ faults }) => faults))
+  const elsewhere = [...tolerated].filter((kind) => !isPromised(protocol, kind)).map((kind) => `"${kind}"`)
+  if (elsewhere.length > 0)
+    sentences.push(
+      `no check injects ${englishList(elsewhere)}, which only another cluster or other params tolerate`,
+    )
+  return sentences
 }

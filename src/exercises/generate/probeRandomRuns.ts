@@ -1,15 +1,18 @@
 /** Finds the faults under which a protocol satisfies each property in random runs. */
+import { canonicalText } from '../../core/base/canonical.ts'
+import { ignoreError } from '../../core/base/errors.ts'
 import { englishList } from '../../core/base/text.ts'
 import type { Protocol } from '../../core/world/model.ts'
 import type { AnyProperty } from '../../core/world/property.ts'
 import { makeModel } from '../../core/world/protocol.ts'
 import { assumesAccurateTimeouts } from '../../core/world/timing.ts'
 import type { Tolerance } from '../../core/world/tolerance.ts'
+import { CheckFailed } from '../../library/kit/checkFailure.ts'
 import { everyRequestAnswered } from '../../library/kit/progress.ts'
 import type { Load } from '../../library/kit/underFaults.ts'
 import type { Guidance } from './guidance.ts'
 import { ASYNCHRONY, faultsOf, type InjectedFault, promiseOf, promisesOf } from './promisedFaults.ts'
-import { RUNS, runOf, type Series, seriesOf, trySeries } from './trySeries.ts'
+import { RUNS, runOf, type Series, seriesOf, type Trial, trySeries } from './trySeries.ts'
 
 export type RandomRuns = Series & { readonly properties: readonly string[] }
 
@@ -19,10 +22,13 @@ interface Probed {
   readonly weakened: readonly string[]
 }
 
-/** The size of a series that stands in for a search. It takes a few seconds, which leaves room for slower answers. */
-const THOROUGH = { steps: 40_000, runs: 600 }
-/** Grading also uses secret seeds, so the protocol has to pass this many more runs than a check makes. */
-const CONFIRMING_RUNS = 120
+/** The most work in a series, in steps of nodes with small states. It takes a few seconds, so slower answers have room. */
+const MAX_WORK = 50_000
+/** The size of a node's state, in characters, at which a step takes twice as long. */
+const LARGE_STATE = 1500
+/** The most runs in a series that stands in for a search. */
+const THOROUGH_RUNS = 600
+const SAMPLED_RUNS = 10
 
 /** Returns the runs for every promised fault. They are thorough if a search gave up, or if nodes may lie. */
 export function randomRunsOf(
@@ -80,11 +86,12 @@ function runsFor(
     if (tried.length === 0) continue
     const isLate = faults.includes(ASYNCHRONY)
     const sample = { ...seriesOf(isLate ? lateLoads : loads, faults), ...(mayLie && { mayLie }) }
-    const runs = isThorough && found.length === 0 ? thoroughRuns(protocol, sample) : RUNS
-    const { held, failures } = trySeries(protocol, tried, {
-      ...sample,
-      runs: runs + Math.max(runs, CONFIRMING_RUNS),
-    })
+    const { runs, held, failures } = confirmed(
+      protocol,
+      tried,
+      sample,
+      isThorough && found.length === 0 ? THOROUGH_RUNS : RUNS,
+    )
     if (!isLate) for (const [name, why] of failures) broken.set(name, { faults, why })
     if (held.length > 0) found.push({ ...sample, runs, properties: held.map(({ name }) => name) })
     open = open.filter((one) => !held.includes(one))
@@ -101,10 +108,23 @@ function runsFor(
   return { found, weakened }
 }
 
-function thoroughRuns(protocol: Protocol, series: Series): number {
-  let steps = 0
-  for (let n = 0; n < RUNS; n++) steps += runOf(protocol, [], series, n).trace.length
-  return Math.min(THOROUGH.runs, RUNS * Math.ceil(THOROUGH.steps / steps))
+/** Chooses the number of runs. Grading also uses secret seeds, so the protocol has to pass more than that. */
+function confirmed(
+  protocol: Protocol,
+  properties: readonly AnyProperty[],
+  series: Series,
+  mostRuns: number,
+): Trial & { readonly runs: number } {
+  let work = 0
+  for (let n = 0; n < SAMPLED_RUNS; n++) {
+    const run = ignoreError(CheckFailed, () => runOf(protocol, [], series, n))
+    if (run === null) continue
+    const states = Object.values(run.last.nodes).map(({ state }) => state)
+    work += run.trace.length * (1 + canonicalText(states).length / states.length / LARGE_STATE)
+  }
+  const affordable = Math.min(THOROUGH_RUNS, SAMPLED_RUNS * Math.ceil(MAX_WORK / work))
+  const runs = Math.min(mostRuns, affordable)
+  return { ...trySeries(protocol, properties, { ...series, runs: Math.min(5 * runs, 2 * affordable) }), runs }
 }
 
 /** Returns the runs that continue the author's script. They judge progress however many timers an answer uses. */
@@ -115,6 +135,6 @@ export function scriptedRuns(
 ): readonly RandomRuns[] {
   const series = { runs: RUNS, calls, loads: [{ clients }], names: ['random delays'] }
   const own = properties.filter((one) => one !== everyRequestAnswered)
-  const { held } = trySeries(protocol, own, { ...series, runs: RUNS + CONFIRMING_RUNS })
-  return held.length === 0 ? [] : [{ ...series, properties: held.map(({ name }) => name) }]
+  const { held, runs } = confirmed(protocol, own, series, RUNS)
+  return held.length === 0 ? [] : [{ ...series, runs, properties: held.map(({ name }) => name) }]
 }

@@ -10,7 +10,7 @@ import type { AnyProperty } from '../../core/world/property.ts'
 import { makeModel } from '../../core/world/protocol.ts'
 import type { Load } from '../../library/kit/underFaults.ts'
 import { MAX_STATES } from './probeSearches.ts'
-import { crashLimit, faultsOf, type InjectedFault, isPromised, promisesOf } from './promisedFaults.ts'
+import { crashLimit, faultsOf, type InjectedFault, promisesOf } from './promisedFaults.ts'
 import { seriesOf, trySeries } from './trySeries.ts'
 
 /**
@@ -34,11 +34,7 @@ export function withSurvivedFaults(
       .verdicts.filter((verdict) => verdict.kind === 'broken' && !verdict.trace.some(harmsClient))
       .map(({ property }) => property)
   const brokenAnyway = once(() => brokenInSearch({}))
-  const weakened = (protocol.tolerates ?? [])
-    .flatMap(({ faults }) => faults.filter((kind) => !isPromised(protocol, kind)))
-    .map(
-      (kind) => `no check injects the fault "${kind}", which only another cluster or other params tolerate`,
-    )
+  const weakened: string[] = []
   const survives = (fault: InjectedFault, except: object = {}): boolean => {
     // The Byzantine runs report on each property separately.
     if (fault.kind === 'byzantine') return true

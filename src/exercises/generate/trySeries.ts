@@ -37,7 +37,7 @@ export function runOf(
   return simulate(model, { ...options, ...(calls && { from: playCalls(model, calls).world }) })
 }
 
-interface Trial {
+export interface Trial {
   /** The properties that hold in every run. */
   readonly held: readonly AnyProperty[]
   /** What went wrong, for each of the others. */
