@@ -109,6 +109,9 @@ harmless:
     reason: Only the faulty in-memory variant uses this list, and only to test whether an id is in it.
 
 unrelated:
+  - claim: BASE-2
+    bugs: ['outbox:rule.place=also-send']
+    reason: The row still commits with the change, so no event is lost or invented. Only their order suffers.
   - claim: MQ-4
     bugs: ['outbox:rule.consume=filter']
     reason: The inbox still applies each event once. The filter only blocks later events, if an acknowledgment is lost.
