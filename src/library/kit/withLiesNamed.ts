@@ -1,6 +1,6 @@
 /** Puts the lies behind a violation into its report, because a long trace folds them away. */
 import { sameCanonical } from '../../core/base/canonical.ts'
-import { choiceText } from '../../core/world/stepWording.ts'
+import { bodyText, type Choice } from '../../core/world/choice.ts'
 import { brokenFailure, type DriverResult } from './matchers.ts'
 
 const MAX_NAMED = 3
@@ -20,7 +20,16 @@ export function withLiesNamed(result: DriverResult): DriverResult {
       ),
   )
   const failure = brokenFailure(result.model, verdict)
-  const steps = [...traitors, ...lies.slice(-MAX_NAMED)].map((choice) => choiceText(choice))
+  const steps = [
+    ...traitors.map(({ node }) => `${node} was Byzantine`),
+    ...lies.slice(-MAX_NAMED).map(lieText),
+  ]
   const happened = [failure.happened, ...steps].join('; ')
   return { ...result, failure: { ...failure, happened, ...(arrival >= 0 && { namedStep: arrival + 1 }) } }
+}
+
+function lieText({ node, to, instead, body }: Choice & { readonly kind: 'lie' }): string {
+  if (body === null) return `${node} withheld "${bodyText(instead!.body)}" from ${to}`
+  if (instead === null) return `${node} sent an extra "${bodyText(body)}" to ${to}`
+  return `${node} changed a message to ${to} into "${bodyText(body)}"`
 }

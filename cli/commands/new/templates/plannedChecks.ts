@@ -151,7 +151,7 @@ export function scriptText(calls: readonly Call[], indent: string): string {
 /** Returns the end of the name of the check that has these runs. */
 function settingOf({ calls, faults }: RandomRuns): string {
   if (calls !== undefined) return 'in random runs of one scenario'
-  return faults?.attack ? 'with Byzantine nodes' : 'in random runs'
+  return faults?.attack ? 'despite Byzantine nodes' : 'in random runs'
 }
 
 function randomRuns(setting: string, groups: readonly RandomRuns[], behavior: ProtocolBehavior): Check {
