@@ -35,12 +35,17 @@ const HELD: StateVerdict = { kind: 'held', why: null }
 const READS_CLOCK =
   'a handler reads the clock, but no time passes in the search of what can still happen; use fuzz instead'
 
-/** Checks a property in one state. */
-export function judgeState(model: Model, state: World, property: AnyProperty): StateVerdict {
+/** Checks a property in one state. A search of its futures gives up after `maxStates`. */
+export function judgeState(
+  model: Model,
+  state: World,
+  property: AnyProperty,
+  maxStates?: number,
+): StateVerdict {
   const { kind } = property.judge
   // A node without an obligation can't be blocked, whatever the future holds.
   if (kind === 'nonBlocking' && pendingNow(model, state, property) === null) return HELD
-  return judgeNow(model, state, property) ?? lookAhead(model, state, [property])(property)
+  return judgeNow(model, state, property) ?? lookAhead(model, state, [property], maxStates)(property)
 }
 
 /** Returns the reason that this state violates the property. Null is not a pass: the check may have given up. */

@@ -3,6 +3,7 @@ import type { FigureRun } from '../../../core/base/figure.ts'
 import { undelivered } from '../../../core/draw/figure/figureSteps.ts'
 import { applyNextDue, type Due, dueInOrder } from '../../../core/run/due.ts'
 import { earlyTimer } from '../../../core/run/earlyTimer.ts'
+import { judgeState } from '../../../core/run/explore/evaluateProperties.ts'
 import { currentChoice } from '../../../core/run/trace/currentChoice.ts'
 import { judgeSoFar } from '../../../core/scenario/judgeSoFar.ts'
 import type { Session } from '../../../core/scenario/session.ts'
@@ -19,6 +20,8 @@ const MAX_EXAMPLE_STEPS = 24
 const MAX_SPARSE_STEPS = 48
 const MAX_ROUND_STEPS = 400
 const MAX_TIMERS = 6
+/** Limits the check that an example can still recover. With terms or ballots, its futures are often infinite. */
+const MAX_FUTURE_STATES = 20_000
 
 export interface ExampleOptions {
   /** Returns a failing schedule for the example to follow, or null. */
@@ -160,10 +163,16 @@ function continueToRest(session: Session, search: PlayedCommand, { awaitsRule }:
 }
 
 /** The search hasn't covered the steps of these timers, so they may violate a property that it reports as holding. */
-function contradictsVerdict({ current }: Session, { result }: PlayedCommand): boolean {
+function contradictsVerdict({ current, world }: Session, { result }: PlayedCommand): boolean {
   return current.model.properties
     .filter(({ name }) => result.verdicts.some(({ property }) => property === name))
-    .some((property) => judgeSoFar(current, property).kind === 'broken')
+    .some((property) => {
+      const { kind } =
+        property.judge.kind === 'afterRepair'
+          ? judgeState(current.model, world, property, MAX_FUTURE_STATES)
+          : judgeSoFar(current, property)
+      return kind === 'broken'
+    })
 }
 
 /** Fires a few timers, and returns the length up to which the run is worth showing. */
