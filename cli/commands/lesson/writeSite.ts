@@ -11,7 +11,7 @@ import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
 import { HOME_PAGE, lessonPageName } from '../../../src/lessons/format/pages/siteNames.ts'
 import type { LessonResults } from '../../../src/lessons/notebook/kernel/kernelMessages.ts'
-import { LessonPool } from '../../../src/lessons/notebook/kernel/lessonPool.ts'
+import { LessonPool, locksThread } from '../../../src/lessons/notebook/kernel/lessonPool.ts'
 import {
   beforeQuestions,
   builtFiles,
@@ -73,10 +73,11 @@ export async function writeSite(
       warnOfProblems(io, runIssues(lesson, await runs.get(lesson.file)!))
     for (const [i, language] of languages.entries()) {
       await switchTo(language)
-      for (const file of await editions[i]!()) {
-        io.writeFile(join(folder, i === 0 ? '' : language, file.name), contentsOf(file))
-        await setImmediate()
-      }
+      for (const batch of editions[i]!)
+        for (const file of await batch) {
+          io.writeFile(join(folder, i === 0 ? '' : language, file.name), contentsOf(file))
+          await setImmediate()
+        }
     }
   } finally {
     pool.close()
@@ -98,18 +99,19 @@ function startLessons(io: Io, pool: LessonPool, lessons: readonly Lesson[]): Run
     inFirstLanguage(() => io.err(`${++done} of ${lessons.length}  ${numberedTitle(lesson)}\n`))
     return results
   }
-  return new Map(lessons.map((lesson) => [lesson.file, run(lesson)]))
+  const ordered = lessons.toSorted((a, b) => Number(locksThread(a)) - Number(locksThread(b)))
+  return new Map(ordered.map((lesson) => [lesson.file, run(lesson)]))
 }
 
 /**
- * Queues the lessons' pages behind their runs, and meanwhile renders the other files on this thread. Returns a
- * function that waits for all of the files.
+ * Queues the lessons' pages behind their runs, and meanwhile renders the other files on this thread. Returns the
+ * files in batches, which must be awaited in order, because the search index in the last one reads every page.
  */
 async function startEdition(
   edition: Edition,
   pool: LessonPool,
   runs: Runs,
-): Promise<() => Promise<readonly EditionFile[]>> {
+): Promise<readonly Promise<readonly EditionFile[]>[]> {
   const { course, ...rest } = edition.pageContext()
   const common = {
     course: currentCourse().id === null ? undefined : currentCourse().folder,
@@ -118,12 +120,14 @@ async function startEdition(
     context: serialize({ ...rest, course: { ...course, dateOf: null } }),
   }
   const pages: LessonPage[] = []
-  const render = async (lesson: Lesson, i: number): Promise<void> => {
+  const render = async (lesson: Lesson, i: number): Promise<readonly EditionFile[]> => {
     const jobOf = (results: LessonResults): PageJob => ({ ...common, file: lesson.file, results })
     const request = runs.get(lesson.file)!.then((results) => ({ kind: 'job', job: jobOf(results) }) as const)
-    pages[i] = (await pool.ask(lesson, request)).product as LessonPage
+    const page = (await pool.ask(lesson, request)).product as LessonPage
+    pages[i] = page
+    return [page, page.script, ...page.extras]
   }
-  const rendered = awaitedLater(Promise.all(course.lessons.map(render)))
+  const rendered = course.lessons.map(render).map(awaitedLater)
   const frame: EditionFile[] = []
   for (const file of edition.frame(
     course.lessons.map((one, i) => lazyPage(lessonPageName(one), () => pages[i]!)),
@@ -132,8 +136,7 @@ async function startEdition(
     // A thread that has finished gets its next request only when this one yields.
     await setImmediate()
   }
-  return () =>
-    rendered.then(() => [...pages.flatMap((page) => [page, page.script, ...page.extras]), ...frame])
+  return [...rendered, Promise.resolve(frame)]
 }
 
 async function switchTo(language: string): Promise<void> {

@@ -4,7 +4,7 @@ import process from 'node:process'
 import type { PlatformUrl } from '../../../core/base/platformTypes.ts'
 import type { SessionInput } from '../../../core/scenario/session.ts'
 import { spareMemoryMb } from '../../../host/sandbox/memoryLimits.ts'
-import type { Lesson } from '../../format/lesson.ts'
+import { cellsOf, type Lesson } from '../../format/lesson.ts'
 import { Kernel } from './kernel.ts'
 import type { KernelRequest, LessonResults } from './kernelMessages.ts'
 import { askKernel } from './runLesson.ts'
@@ -12,11 +12,23 @@ import { askKernel } from './runLesson.ts'
 /** The memory to leave for each kernel, whose largest searches need several hundred megabytes. */
 const KERNEL_MB = 1_024
 
-/** Requests start in the order in which they were made. */
+/**
+ * Whether running a lesson locks down its thread for the TypeScript sandbox. That disables V8's fast paths for
+ * regular expressions and iterators, which slows all later work on the thread.
+ */
+export function locksThread(lesson: Lesson): boolean {
+  return cellsOf(lesson).some(({ kind }) => kind === 'ts')
+}
+
+/**
+ * Requests start in the order in which they were made. A locked thread is replaced before a request that doesn't
+ * need the sandbox, so run the lessons that need it together.
+ */
 export class LessonPool {
   private readonly kernels: readonly Kernel[]
   private readonly idle: Kernel[]
   private readonly waiting: ((kernel: Kernel) => void)[] = []
+  private readonly locked = new Set<Kernel>()
   private isClosed = false
 
   constructor(lessons: readonly Lesson[], input: SessionInput, entry: PlatformUrl) {
@@ -39,6 +51,8 @@ export class LessonPool {
     const turn = this.idle.pop() ?? new Promise<Kernel>((resolve) => this.waiting.push(resolve))
     const [kernel, ready] = await Promise.all([turn, request])
     if (this.isClosed) throw new Error('the pool is closed')
+    if (ready.kind === 'export' && locksThread(lesson)) this.locked.add(kernel)
+    else if (this.locked.delete(kernel)) kernel.restart()
     // A kernel that fails isn't used again, because the caller gives up.
     const answer = await askKernel(kernel, lesson, ready)
     const next = this.waiting.shift()
