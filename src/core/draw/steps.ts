@@ -53,11 +53,15 @@ export function stepsOf(model: Model, steps: readonly StepRecord[]): StepSummary
       node,
       who: [...who].filter((name) => model.nodes[name] !== undefined),
       types: message === null ? (choice.kind === 'request' ? [choice.body.type] : []) : [message.body.type],
-      isFault: choice.kind !== 'request' && disturbs(choice),
+      isFault: isFaultChoice(choice),
       isSeen: shownOutputs(model, step).length > 0 || threw !== null || crashed.length > 0 || toClient,
       did: actionsOf(model, step, node),
     }
   })
+}
+
+export function isFaultChoice(choice: StepRecord['choice']): boolean {
+  return choice.kind !== 'request' && disturbs(choice)
 }
 
 /** Consecutive sends of the same message become one action. */

@@ -173,9 +173,13 @@ export function placedText(message: Pick<Envelope, 'from' | 'to' | 'body' | 'op'
  * Serializes the nodes, the clients and the network. If `ordered` is set, the text includes the send order on
  * each link. If `timed` is set, it includes the clock readings, but not the times at which messages were sent.
  */
-export function textBeforeFolds(state: World, ordered = false, timed = false): string {
+export function textBeforeFolds(
+  state: World,
+  ordered = false,
+  timed = false,
+  textOf = (slot: NodeSlot) => (timed ? timedSlotText(slot, state.timeUs) : slotText(slot)),
+): string {
   const places = ordered ? placesOf(state.wire) : []
-  const textOf = (slot: NodeSlot) => (timed ? timedSlotText(slot, state.timeUs) : slotText(slot))
   const nodes = Object.keys(state.nodes).map((name) => `${name} ${textOf(state.nodes[name]!)}`)
   return [
     ...nodes,

@@ -6,7 +6,7 @@ import type { Model } from '../../world/model.ts'
 import { lostMessages } from '../../world/stepEffects.ts'
 import { type Envelope, linkText, type World } from '../../world/world.ts'
 import { messageLabel } from '../labels.ts'
-import { stepsOf } from '../steps.ts'
+import { isFaultChoice } from '../steps.ts'
 import { liveNodes, type NodeState } from './liveNodes.ts'
 import { expiryNews, lossNews, type News, stepEvents } from './stepEvents.ts'
 
@@ -87,7 +87,7 @@ function next(before: Chronicle, { model, worlds, moments }: Trace, index: numbe
   const [step, old, world] = [moments[index]!, worlds[index]!, worlds[index + 1]!]
   const { choice, envelope, timeUs } = step
   const drawn = liveNodes(model, world)
-  const isFault = stepsOf(model, [step])[0]!.isFault && choice.kind !== 'drop'
+  const isFault = isFaultChoice(choice) && choice.kind !== 'drop'
   const seen = new Set(isFault || before.seen.size > MAX_SEEN ? [] : before.seen)
   const isNew = (key: string): boolean => seen.size < seen.add(key).size
   const news = stepEvents(model, step, before.nodes, drawn.nodes)

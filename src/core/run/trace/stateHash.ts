@@ -12,7 +12,7 @@ import { ORDER_FIELD, withoutFields } from '../../node/hiddenField.ts'
 import { begin } from '../../world/apply.ts'
 import type { Choice } from '../../world/choice.ts'
 import type { Model } from '../../world/model.ts'
-import { textBeforeFolds, type World } from '../../world/world.ts'
+import { type NodeSlot, slotText, textBeforeFolds, type World } from '../../world/world.ts'
 import { replay } from '../replay.ts'
 import type { Story } from './token.ts'
 
@@ -22,7 +22,7 @@ import type { Story } from './token.ts'
  * file.
  */
 export function stateHash(state: World): string {
-  return hasherOf(state)([])
+  return hasherFactory()(state)([])
 }
 
 /**
@@ -31,13 +31,14 @@ export function stateHash(state: World): string {
  */
 export function traceHash(model: Model, trace: readonly Choice[]): string | undefined {
   const { worlds, stopped } = replay(model, begin(model).world, trace)
-  return stopped === null ? pathHash(worlds.map(stateHash)) : undefined
+  const hasherOf = hasherFactory()
+  return stopped === null ? pathHash(worlds.map((state) => hasherOf(state)([]))) : undefined
 }
 
 /** Returns whether a complete replay passed through different states than the original run. */
 export function hasDiverged({ met }: Pick<Story, 'met'>, states: readonly World[]): boolean {
   if (met === undefined) return false
-  const hashers = states.map(hasherOf)
+  const hashers = states.map(hasherFactory())
   return !possibleAdditions(states).some((added) => met === pathHash(hashers.map((hash) => hash(added))))
 }
 
@@ -46,7 +47,7 @@ export function hasDiverged({ met }: Pick<Story, 'met'>, states: readonly World[
  * hashes match.
  */
 export function firstDifference(recorded: readonly string[], states: readonly World[]): number | null {
-  const hashers = states.map(hasherOf)
+  const hashers = states.map(hasherFactory())
   let furthest = 0
   for (const added of possibleAdditions(states)) {
     const at = recorded.findIndex((hash, i) => hash !== hashers[i]?.(added))
@@ -59,22 +60,37 @@ export function firstDifference(recorded: readonly string[], states: readonly Wo
 /** The indexes of the properties that were added after a trace was recorded. */
 type Added = readonly number[]
 
-/** Returns a function that hashes a state without the folds of some properties. */
-function hasherOf(state: World): (added: Added) => string {
-  const hash = primitives.sha256After(`${textBeforeFolds(withoutOrder(state))}\n`)
-  const folds = state.folds.map((fold) => canonicalText(fold))
-  const deadlines = Object.values(state.nodes).flatMap((slot) => slot.timers.map((timer) => timer.dueUs))
-  const end = `${canonicalText(state.spent)}\n${state.timeUs} ${deadlines.join()}`
-  return (added) => hash(`[${folds.filter((_, i) => !added.includes(i)).join()}]\n${end}`).slice(0, 12)
+/** Hashes a state without the folds of some properties. */
+type Hasher = (added: Added) => string
+
+/** A step changes one node and few folds, so the states of a trace share the texts of the others. */
+function hasherFactory(): (state: World) => Hasher {
+  const nodeText = memoized(textWithoutOrder)
+  const foldText = memoized(canonicalText)
+  return (state) => {
+    const hash = primitives.sha256After(`${textBeforeFolds(state, false, false, nodeText)}\n`)
+    const folds = state.folds.map(foldText)
+    const deadlines = Object.values(state.nodes).flatMap((slot) => slot.timers.map((timer) => timer.dueUs))
+    const end = `${canonicalText(state.spent)}\n${state.timeUs} ${deadlines.join()}`
+    return (added) => hash(`[${folds.filter((_, i) => !added.includes(i)).join()}]\n${end}`).slice(0, 12)
+  }
+}
+
+/** Bounds the memory for a long trace. */
+const MAX_TEXTS = 256
+
+function memoized<T>(textOf: (value: T) => string): (value: T) => string {
+  const texts = new Map<T, string>()
+  return (value) => {
+    if (texts.size > MAX_TEXTS) texts.clear()
+    if (!texts.has(value)) texts.set(value, textOf(value))
+    return texts.get(value)!
+  }
 }
 
 /** Released tokens don't record the order of an answer's collections, so it counts only through its effects. */
-function withoutOrder(state: World): World {
-  const nodes = Object.entries(state.nodes).map(([name, slot]) => {
-    const memory = withoutFields(slot.state, [ORDER_FIELD])
-    return [name, memory === slot.state ? slot : { ...slot, state: memory }]
-  })
-  return { ...state, nodes: Object.fromEntries(nodes) }
+function textWithoutOrder(slot: NodeSlot): string {
+  return slotText({ ...slot, state: withoutFields(slot.state, [ORDER_FIELD]) })
 }
 
 /**

@@ -36,6 +36,8 @@ const PENALTY = {
   perArrowCrossed: 40,
   perTextCovered: 400,
 }
+/** An arrow within this many pixels of a label is nearby. */
+const NEARBY = 5
 /** Equal replies, and the two sides of a broadcast, share a label unless each finds a better place than this. */
 const MAX_OWN_PENALTY = 18
 /** Such replies leave and arrive within these distances of each other. */
@@ -114,14 +116,24 @@ function bestPlace(
   const candidates = bundle
     .flatMap((route) => candidatesFor(plan, route, text))
     .sort((p, q) => p.penalty - q.penalty)
+  const bounds = candidates.map(({ box }) => boundsOf(box))
+  const top = Math.min(...bounds.map(({ y }) => y)) - NEARBY
+  const bottom = Math.max(...bounds.map(({ y, h }) => y + h)) + NEARBY
+  const routesInReach = routes.filter(({ a, b }) => Math.max(a.y, b.y) >= top && Math.min(a.y, b.y) <= bottom)
+  const textsInReach = texts.filter((other) => {
+    const { y, h } = boundsOf(other)
+    return y + h >= top && y <= bottom
+  })
   let best: PlacedLabel | undefined
   for (const { box, lines, penalty: own } of candidates) {
     if (best !== undefined && own >= best.penalty) break
+    const covered =
+      textsInReach.filter((other) => overlaps(box, other)).length + Number(boundsOf(box).y < plan.top)
+    if (best !== undefined && own + PENALTY.perTextCovered * covered >= best.penalty) continue
     // Letters don't fill the height of their lines, so an arrow may come closer than another text.
     const ink = { x: box.x + 1.5, y: box.y + 1.5, w: box.w - 3, h: box.h - 3, tilt: box.tilt }
-    const nearby = routes.filter((route) => crosses(route, ink, bundle.includes(route) ? 0 : 5))
+    const nearby = routesInReach.filter((route) => crosses(route, ink, bundle.includes(route) ? 0 : NEARBY))
     const crossed = nearby.filter((route) => crosses(route, ink, 1.5))
-    const covered = texts.filter((other) => overlaps(box, other)).length + Number(boundsOf(box).y < plan.top)
     const penalty =
       own +
       PENALTY.perRuleCrossed * rules.filter((rule) => crosses(rule, ink)).length +

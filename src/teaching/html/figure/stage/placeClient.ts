@@ -61,8 +61,10 @@ export function placeClient(
       const box = { x, y: home.y + dy, w, h }
       const growth = Math.max(0, Math.abs(box.y - bounds.y) + (h - bounds.h) / 2)
       const slant = Math.min(Math.abs(x - home.x), Math.abs(dy))
+      let cost = Math.max(apartX, apartY) + (1.5 * growth) / spacing ** 2 + 2.5 * slant
+      if (cost >= best.cost) continue
       const detour = sum(used.slice(1).map((node) => distance(box, node))) / (4 * used.length)
-      let cost = Math.max(apartX, apartY) + (1.5 * growth) / spacing ** 2 + 2.5 * slant + detour
+      cost += detour
       if (cost >= best.cost || boxes.some((other) => overlaps(box, other, 12))) continue
       cost += OBSTRUCTION * countObstructions(box)
       if (cost < best.cost) best = { box, cost }
