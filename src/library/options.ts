@@ -161,7 +161,8 @@ export function fuzzOptions(
       'the results of runs executed elsewhere (use "seeds" for the number of runs)',
       (value) => typeof value === 'object' && value !== null && Symbol.iterator in value,
     ),
-    shrink: (value, place) => (value === 'faults' ? anything : flag)(value, place),
+    shrink: flag,
+    onlyFaults: flag,
     onProgress: callback,
     strict: flag,
   }

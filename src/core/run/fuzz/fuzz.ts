@@ -36,8 +36,10 @@ export interface FuzzOptions extends RunOptions {
   readonly firstSeed?: number
   /** Runs executed elsewhere, in seed order. A null element means that the next run is not ready yet. */
   readonly runs?: Iterable<FuzzRun | LostRun | null>
-  /** Whether to shrink counterexamples. Default: true. For `faults`, see `ShrinkOptions.onlyFaults`. */
-  readonly shrink?: boolean | 'faults'
+  /** Whether to shrink counterexamples. Default: true. */
+  readonly shrink?: boolean
+  /** Whether shrinking removes only faults; see `ShrinkOptions`. Default: true if the protocol has inputs. */
+  readonly onlyFaults?: boolean
   /**
    * Called after every run, while waiting for a run, and during shrinking. Returning `false` stops the
    * fuzzer: properties not yet violated get `gaveUp`, and the current counterexample is not shrunk further.
@@ -179,7 +181,7 @@ class Fuzzer {
     const limits: ShrinkOptions = {
       goesOn: () => this.goesOn(),
       ...(calmMs !== undefined && { calmMs }),
-      onlyFaults: this.options.shrink === 'faults' || hasInputs(this.model.protocol),
+      onlyFaults: this.options.onlyFaults ?? hasInputs(this.model.protocol),
       ...(this.options.shrink === false && { maxReplays: 0 }),
     }
     const from = this.options.from ?? begin(this.model).world

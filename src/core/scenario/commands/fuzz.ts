@@ -133,7 +133,8 @@ interface Runs {
   firstSeed?: number
   calmMs?: number
   strategy?: FuzzStrategy
-  shrink?: boolean | 'faults'
+  shrink?: boolean
+  onlyFaults?: boolean
 }
 
 function strategyOf({ text, column }: Word): FuzzStrategy {
@@ -193,8 +194,8 @@ function readSetting(
       runs.strategy = strategyOf(value)
       return
     case 'shrink':
-      runs.shrink =
-        value.text === 'faults' ? 'faults' : oneOf(value, ['true', 'false'], 'true or false') === 'true'
+      if (value.text === 'faults') runs.onlyFaults = true
+      else runs.shrink = oneOf(value, ['true', 'false'], 'true or false') === 'true'
       return
     case 'delay':
       limits.delayMs = millisOf(value)
