@@ -69,6 +69,7 @@ test('generated checks tell right answers from wrong ones, and name a flaw that 
 test.each([
   ['bracha', 'bracha', { batched: 0, unamplified: 1 }],
   ['phase-king', 'phaseKing', {}],
+  ['masking', 'masking', {}],
 ])(
   'the generated lesson and exercise on %s pass their audit',
   { timeout: 900_000 },

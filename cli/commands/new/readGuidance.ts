@@ -9,11 +9,13 @@ import type { Session } from '../../../src/core/scenario/session.ts'
 import { splitWords } from '../../../src/core/scenario/words.ts'
 import { BudgetProblem, budgetsOf } from '../../../src/core/world/budgets.ts'
 import type { Choice, Parcel } from '../../../src/core/world/choice.ts'
+import { sameParcel } from '../../../src/core/world/draft.ts'
 import type { Protocol } from '../../../src/core/world/model.ts'
 import type { World } from '../../../src/core/world/world.ts'
 import type { Call, Guidance } from '../../../src/exercises/generate/guidance.ts'
 import { isPromised, promiseOf } from '../../../src/exercises/generate/promisedFaults.ts'
-import type { Pattern } from '../../../src/library/kit/scriptedRun.ts'
+import { matches, type Pattern } from '../../../src/library/kit/scriptedRun.ts'
+import type { Fate } from '../../../src/library/kit/whenSent.ts'
 import { newSession } from '../../course/newSession.ts'
 import { UsageProblem } from '../../errors.ts'
 import type { SearchRequest } from './searchRequest.ts'
@@ -62,7 +64,9 @@ function withToleratedLosses(
   return {
     calls: [
       ...liars.map((node): Call => ['tryTo', { kind: 'traitor', node }]),
-      ...calls.map((call): Call => (isLoss(call) ? ['whenSent', call[1], 'withhold'] : call)),
+      ...calls.map(
+        (call): Call => (isLoss(call) ? ['whenSent', call[1], 'withhold', ...call.slice(3)] : call),
+      ),
     ],
     notes: [
       `The messages that --after drops are withheld by a Byzantine ${englishList(senders)}, because ${because}.`,
@@ -87,7 +91,9 @@ function callsOf(session: Session, line: string): readonly Call[] {
   if (command === 'client') return []
   if (command === 'run') return [['wait', (world.timeUs - startUs) / 1000], ...losses(world)]
   if (command === 'deliver' && argument === 'all') return [['deliverAll'], ...losses(world)]
-  const calls = current.moments.slice(before.moments.length).map(({ choice }) => callOf(choice))
+  const calls = current.moments
+    .map(({ choice }, i) => callOf(choice, current.worlds[i]!))
+    .slice(before.moments.length)
   if (current.model !== before.model || calls.length === 0 || calls.includes(null))
     throw new UsageProblem(
       `a check can't repeat "${line}" on a learner's nodes`,
@@ -105,7 +111,7 @@ function losses({ nodes, cut }: World): readonly Call[] {
 }
 
 /** Returns null for a step that refers to a timer's name, a handler's effects or a message's delay or corruption. */
-function callOf(choice: Choice): Call | null {
+function callOf(choice: Choice, state: World): Call | null {
   if (('crash' in choice && choice.crash) || ('picks' in choice && choice.picks?.length)) return null
   switch (choice.kind) {
     case 'request':
@@ -113,7 +119,7 @@ function callOf(choice: Choice): Call | null {
     case 'deliver':
     case 'drop':
     case 'duplicate':
-      return ['whenSent', patternOf(choice.parcel), choice.kind]
+      return whenSent(choice.parcel, choice.kind, state)
     case 'traitor':
       return ['tryTo', choice]
     case 'lie': {
@@ -122,7 +128,7 @@ function callOf(choice: Choice): Call | null {
       const changes = Object.entries(body ?? {}).filter(
         ([field, value]) => !sameCanonical(value, instead.body[field] ?? null),
       )
-      return ['whenSent', patternOf(instead), body === null ? 'withhold' : Object.fromEntries(changes)]
+      return whenSent(instead, body === null ? 'withhold' : Object.fromEntries(changes), state)
     }
     case 'crash':
       return choice.disk === 0 ? ['crash', choice.node] : ['take', choice]
@@ -139,6 +145,9 @@ function callOf(choice: Choice): Call | null {
   }
 }
 
-function patternOf({ from, to, body }: Parcel): Pattern {
-  return { type: body.type, from, to }
+/** An answer chooses its own ids and timestamps, so a message is known by its type, its link and its place there. */
+function whenSent(message: Parcel, fate: Fate, { wire }: World): Call {
+  const pattern = { type: message.body.type, from: message.from, to: message.to }
+  const older = wire.filter((one) => matches(pattern, one)).findIndex((one) => sameParcel(one, message))
+  return ['whenSent', pattern, fate, ...(older > 0 ? [older] : [])]
 }

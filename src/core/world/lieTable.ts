@@ -11,6 +11,8 @@ type FieldValues = { readonly [field: string]: readonly Json[] }
 /** The most combinations of values for one type of message. A search tries each of them in every state. */
 const MAX_LIES = 256
 
+const tables = new WeakMap<object, LieTable>()
+
 /**
  * Returns a `lies` function. In a changed message, each field either stays or takes a listed value. An invented
  * message has any combination of the listed values. Throws `TypeError` if the table is malformed.
@@ -18,7 +20,16 @@ const MAX_LIES = 256
 export function liesFromTable(protocol: string, table: LieTable): (said: Body | null) => readonly Body[] {
   checkTable(protocol, table)
   const invented = Object.entries(table).flatMap(([type, fields]) => combinations({ type }, fields))
-  return (said) => (said === null ? invented : combinations(said, ownValue(table, said.type) ?? {}))
+  const lies = (said: Body | null): readonly Body[] =>
+    said === null ? invented : combinations(said, ownValue(table, said.type) ?? {})
+  tables.set(lies, table)
+  return lies
+}
+
+/** Returns the fields that a table lets a Byzantine node change independently. A function promises no such thing. */
+export function freeFields(lies: object | undefined, type: string): readonly string[] {
+  const table = lies && tables.get(lies)
+  return Object.keys(ownValue(table ?? {}, type) ?? {})
 }
 
 function combinations(start: Body, fields: FieldValues): readonly Body[] {

@@ -27,7 +27,7 @@ export function competingClients(
 export function orderlyClients(requests: readonly ClientRequest[]): readonly Model['clients'][] {
   if (requests.length < 2) return []
   const overlapping = requests.map((request, i) => [`user${i + 1}`, [request, request, request]])
-  return [{ user1: [...requests, ...requests, ...requests] }, Object.fromEntries(overlapping)]
+  return [{ user1: Array(5).fill(requests).flat() }, Object.fromEntries(overlapping)]
 }
 
 /**

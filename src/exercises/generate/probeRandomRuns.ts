@@ -9,7 +9,7 @@ import { assumesAccurateTimeouts } from '../../core/world/timing.ts'
 import type { Tolerance } from '../../core/world/tolerance.ts'
 import { CheckFailed } from '../../library/kit/checkFailure.ts'
 import { everyRequestAnswered } from '../../library/kit/progress.ts'
-import type { Load } from '../../library/kit/underFaults.ts'
+import { type Load, RUN_LIMITS } from '../../library/kit/underFaults.ts'
 import type { Guidance } from './guidance.ts'
 import { ASYNCHRONY, faultsOf, type InjectedFault, promiseOf, promisesOf } from './promisedFaults.ts'
 import { RUNS, runOf, type Series, seriesOf, type Trial, trySeries } from './trySeries.ts'
@@ -22,8 +22,8 @@ interface Probed {
   readonly weakened: readonly string[]
 }
 
-/** The most work in a series, in steps of nodes with small states. It takes a few seconds, so slower answers have room. */
-const MAX_WORK = 50_000
+/** The most work in a series, in steps of nodes with small states. It takes about five seconds. */
+const MAX_WORK = 100_000
 /** The size of a node's state, in characters, at which a step takes twice as long. */
 const LARGE_STATE = 1500
 /** The most runs in a series that stands in for a search. */
@@ -44,12 +44,24 @@ export function randomRunsOf(
       ? { ...promise, faults }
       : []
   })
-  const all = [...benign, ...(byzantine ? [byzantine] : [])].map((promise) => {
-    // Byzantine runs have the other faults too, so one thorough series is enough.
-    const isThorough = promise === (byzantine ?? (searchGaveUp ? benign[0] : null))
-    return runsFor(protocol, promise, properties, loads, isThorough)
-  })
-  return { found: all.flatMap(({ found }) => found), weakened: all.flatMap(({ weakened }) => weakened) }
+  // Byzantine runs have the other faults too, so one promise is enough to test thoroughly.
+  const thorough = byzantine ?? (searchGaveUp ? benign[0] : undefined)
+  const shared = loads.filter((load) => !isOneClient(load))
+  const all = [...benign, ...(byzantine ? [byzantine] : [])].map((promise) =>
+    runsFor(protocol, promise, properties, promise === thorough ? shared : loads, promise === thorough),
+  )
+  // Overlapping requests allow many results, so a stale one mostly shows when a single client takes turns.
+  const alone = loads.filter(isOneClient)
+  if (thorough !== undefined && alone.length > 0)
+    all.push(runsFor(protocol, thorough, properties, alone, true))
+  return {
+    found: all.flatMap(({ found }) => found),
+    weakened: [...new Set(all.flatMap(({ weakened }) => weakened))],
+  }
+}
+
+export function isOneClient({ clients = {} }: Load): boolean {
+  return Object.keys(clients).length === 1
 }
 
 /** Groups the properties by the harshest of a promise's faults that they survive. */
@@ -124,17 +136,27 @@ function confirmed(
   }
   const affordable = Math.min(THOROUGH_RUNS, SAMPLED_RUNS * Math.ceil(MAX_WORK / work))
   const runs = Math.min(mostRuns, affordable)
-  return { ...trySeries(protocol, properties, { ...series, runs: Math.min(5 * runs, 2 * affordable) }), runs }
+  return {
+    ...trySeries(protocol, properties, { ...series, runs: Math.min(5 * runs, 1.5 * affordable) }),
+    runs,
+  }
 }
 
 /** Returns the runs that continue the author's script. They judge progress however many timers an answer uses. */
 export function scriptedRuns(
   protocol: Protocol,
   properties: readonly AnyProperty[],
-  { calls, clients }: Guidance,
+  { calls, clients, budgets, steps }: Guidance,
 ): readonly RandomRuns[] {
-  const series = { runs: RUNS, calls, loads: [{ clients }], names: ['random delays'] }
+  const calm: Series = { runs: RUNS, calls, loads: [{ clients }], names: ['random delays'] }
+  const traitors = steps.includes('traitor') ? [] : budgets.traitors
+  const mayLie = promiseOf(protocol, 'byzantine')?.limits?.mayLie
+  // The faults outlast the run, because their repair would restart a node that the script has crashed.
+  const faults = traitors && { untilMs: RUN_LIMITS.untilMs + 1, traitors, attack: true }
+  const attacked = faults ? [{ ...calm, faults, names: ['Byzantine nodes'], ...(mayLie && { mayLie }) }] : []
   const own = properties.filter((one) => one !== everyRequestAnswered)
-  const { held, runs } = confirmed(protocol, own, series, RUNS)
-  return held.length === 0 ? [] : [{ ...series, runs, properties: held.map(({ name }) => name) }]
+  return [calm, ...attacked].flatMap((series) => {
+    const { held, runs } = confirmed(protocol, own, series, series === calm ? RUNS : 4 * RUNS)
+    return held.length === 0 ? [] : { ...series, runs, properties: held.map(({ name }) => name) }
+  })
 }

@@ -11,7 +11,7 @@ import { makeModel } from '../../core/world/protocol.ts'
 import { CheckFailed } from '../../library/kit/checkFailure.ts'
 import { type Load, type RunSeries, seriesRun } from '../../library/kit/underFaults.ts'
 import { type Call, playCalls } from './guidance.ts'
-import type { InjectedFault } from './promisedFaults.ts'
+import { ASYNCHRONY, type InjectedFault } from './promisedFaults.ts'
 
 export const RUNS = 30
 
@@ -19,7 +19,13 @@ export const RUNS = 30
 export type Series = Omit<RunSeries, 'script'> & { readonly calls?: readonly Call[] }
 
 export function seriesOf(loads: readonly Load[], faults: readonly InjectedFault[] = []): Series {
-  const plan: FaultPlan = Object.assign({ untilMs: 900 }, ...faults.map((one) => one.plan))
+  // A crash or a partition has to hit the first requests, but late messages should last through a long workload.
+  const onlyDelays =
+    faults.includes(ASYNCHRONY) && faults.every(({ kind }) => kind === 'delay' || kind === 'byzantine')
+  const plan: FaultPlan = Object.assign(
+    { untilMs: onlyDelays ? 2500 : 900 },
+    ...faults.map((one) => one.plan),
+  )
   const names = faults.length === 0 ? ['random delays'] : faults.map(({ name }) => name)
   return { runs: RUNS, loads, faults: plan, names }
 }

@@ -118,9 +118,11 @@ export class ScriptedRun {
   /**
    * Waits up to a second for a matching message, and then delivers, drops, duplicates, withholds or changes it.
    * An answer may have another design, so nothing happens if the message isn't sent or can't meet that fate.
+   * `skip` is the number of older matches that stay in flight.
    */
-  whenSent(pattern: Pattern, fate: Fate): this {
-    const steps = stepsWhenSent(this.model, this.world, pattern.from, (one) => matches(pattern, one), fate)
+  whenSent(pattern: Pattern, fate: Fate, skip = 0): this {
+    const find = ({ wire }: World): Envelope | undefined => wire.filter((one) => matches(pattern, one))[skip]
+    const steps = stepsWhenSent(this.model, this.world, pattern.from, find, fate)
     for (const step of steps) this.tryTo(step)
     return this
   }

@@ -7,6 +7,7 @@ import { drawInputs } from '../../core/world/inputs.ts'
 import { traitorSets } from '../../core/world/lies.ts'
 import type { Model, TimedRequest } from '../../core/world/model.ts'
 import type { AnyProperty } from '../../core/world/property.ts'
+import { startWorkClock } from '../../host/sandbox/watchdog.ts'
 import { currentRun } from './checkRun.ts'
 import { seedOfRun, simulateRuns } from './drivers.ts'
 import type { DriverResult } from './matchers.ts'
@@ -18,6 +19,7 @@ export const RUN_LIMITS = { untilMs: 5000, maxSteps: 5000 } as const
 export const DELAY_MS = [1, 20] as const
 /** A deep check multiplies the number of runs, so it starts from at most this many. */
 const MAX_DEEP_RUNS = 60
+const BATCH_RUNS = 100
 
 /** The requests of a run besides its inputs: at fixed times, or from clients that wait for each reply. */
 export interface Load {
@@ -40,11 +42,16 @@ export interface RunSeries {
 /** Makes random runs of five seconds, and judges progress at the end of each. */
 export function underFaults(model: Model, series: RunSeries): DriverResult {
   const { script, runs, names = [] } = series
-  const { seed, deep } = currentRun().request
+  const { request, isAssigned } = currentRun()
+  const { seed, deep } = request
   const runOf = (n: number): SeriesRun => seriesRun(model, series, n, seed)
   const result = simulateRuns((n) => runOf(n).model, {
     runs: deep ? Math.min(runs, MAX_DEEP_RUNS) : runs,
-    run: (n) => runOf(n).options,
+    run(n) {
+      // A right answer may take many more steps than the solution, so each batch gets a check's whole time limit.
+      if (isAssigned && n % BATCH_RUNS === 0) startWorkClock()
+      return runOf(n).options
+    },
     faults: names,
     ...(script && { from: (n: number) => script(byHand(runOf(n).model)) }),
   })

@@ -4,7 +4,7 @@ import { applyNextDue, dueInOrder } from '../../core/run/due.ts'
 import { type Choice, type Parcel, parcelOf } from '../../core/world/choice.ts'
 import type { Model } from '../../core/world/model.ts'
 import { assumesAccurateTimeouts } from '../../core/world/timing.ts'
-import type { World } from '../../core/world/world.ts'
+import type { Envelope, World } from '../../core/world/world.ts'
 
 /** What happens to a message. Only a Byzantine sender can withhold it, or give its fields the values in an object. */
 export type Fate = 'deliver' | 'drop' | 'duplicate' | 'withhold' | { readonly [field: string]: Json }
@@ -20,13 +20,13 @@ export function stepsWhenSent(
   model: Model,
   start: World,
   sender: string | undefined,
-  isAwaited: (message: Parcel) => boolean,
+  find: (state: World) => Envelope | undefined,
   fate: Fate,
 ): readonly Choice[] {
   const waitWith = (isAllowed: (choice: Choice) => boolean): readonly Choice[] | null => {
     const steps: Choice[] = []
     for (let state = start; steps.length < MAX_STEPS; ) {
-      const message = state.wire.find(isAwaited)
+      const message = find(state)
       if (message !== undefined) return [...steps, choiceOf(parcelOf(message), fate)]
       const due = dueInOrder(state).filter(({ choice }) => isAllowed(choice))
       const next = applyNextDue(model, state, start.timeUs + MAX_WAIT_MS * 1000, due)

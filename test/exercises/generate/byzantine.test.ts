@@ -1,6 +1,7 @@
 /** Tests the lies, random runs and scripts that are generated for a Byzantine protocol. */
 // @module-tag full
 // isolated: it adds protocols to the built-in ones
+
 import { describe, expect, test } from 'vitest'
 import { lessonProof } from '../../../cli/commands/new/lessonProof.ts'
 import { readGuidance } from '../../../cli/commands/new/readGuidance.ts'
@@ -19,13 +20,14 @@ import { faultsOf } from '../../../src/exercises/generate/promisedFaults.ts'
 import { runOf, seriesOf } from '../../../src/exercises/generate/trySeries.ts'
 import * as batched from './batched.ts'
 import * as broadcast from './bracha.ts'
+import * as register from './masking.ts'
 import * as consensus from './phaseKing.ts'
 import * as unamplified from './unamplified.ts'
 
 const lying = (protocol) => defineProtocol({ ...protocol, lies: deriveLies(protocol) })
 const [bracha, phaseKing] = [lying(broadcast.bracha), lying(consensus.phaseKing)]
 addProtocols(
-  [bracha],
+  [bracha, register.masking],
   broadcast.flaws.map((flaw) => ({ ...flaw, protocol: 'bracha' })),
 )
 
@@ -113,6 +115,14 @@ describe('a script', () => {
 
   test('catches a flaw in an answer that sends to itself', () => {
     expect(() => expectFinished(play(unamplified, WITHHOLDING))).toThrow(/n2 delivers, but n3 never does/)
+  })
+
+  test('keeps two messages on one link in the order that the author chose', () => {
+    const acknowledged = [1, 2, 3, 4].map((n) => `deliver store server${n}; deliver ack`).join('; ')
+    const write = 'request ann writer write; deliver write'
+    const after = `${write}; ${acknowledged}; deliver write_ok; ${write}; ${acknowledged}; deliver write_ok; deliver 2`
+    const { trace } = playCalls(makeModel(register.masking), guidanceOf(after, register.masking).calls)
+    expect(trace.at(-1).parcel).toMatchObject({ to: 'server5', body: { ts: 2 } })
   })
 
   test('changes a message once it is sent', () => {

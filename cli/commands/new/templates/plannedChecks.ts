@@ -9,7 +9,7 @@ import type {
   ProbedRequest,
   ProtocolBehavior,
 } from '../../../../src/exercises/generate/probeProtocol.ts'
-import type { RandomRuns } from '../../../../src/exercises/generate/probeRandomRuns.ts'
+import { isOneClient, type RandomRuns } from '../../../../src/exercises/generate/probeRandomRuns.ts'
 import { MAX_STATES, type Search } from '../../../../src/exercises/generate/probeSearches.ts'
 import { everyRequestAnswered } from '../../../../src/library/kit/progress.ts'
 import { type Load, RUN_LIMITS } from '../../../../src/library/kit/underFaults.ts'
@@ -27,6 +27,7 @@ export interface Check {
 }
 
 export const SPECIFICATION_CHECK = 'follows the specification'
+const SCRIPTED = 'after a scripted start, '
 const MAX_NAMED = 3
 
 /** Returns the start of a check's name, such as "Agreement and Validity hold". */
@@ -149,14 +150,15 @@ export function scriptText(calls: readonly Call[], indent: string): string {
 }
 
 /** Returns the end of the name of the check that has these runs. */
-function settingOf({ calls, faults }: RandomRuns): string {
+function settingOf({ calls, faults, loads }: RandomRuns): string {
   if (calls !== undefined) return 'in random runs of one scenario'
-  return faults?.attack ? 'despite Byzantine nodes' : 'in random runs'
+  const setting = faults?.attack ? 'despite Byzantine nodes' : 'in random runs'
+  return loads?.every(isOneClient) ? `for one client ${setting}` : setting
 }
 
 function randomRuns(setting: string, groups: readonly RandomRuns[], behavior: ProtocolBehavior): Check {
   const { calls, faults } = groups[0]!
-  const start = calls === undefined ? '' : `after "${behavior.guidance!.after.join('; ')}", `
+  const start = calls === undefined ? '' : SCRIPTED
   const demands = groups.map(
     ({ runs, names = [], properties }) =>
       `${runs} random runs with ${englishList(names)} satisfy ${englishList(properties)}`,
@@ -187,7 +189,8 @@ function seriesText(series: RandomRuns, behavior: ProtocolBehavior): string {
   const options = [
     `runs: ${runs}`,
     calls === undefined && loads.length === behavior.loads.length ? 'loads' : `loads: [${some.join(', ')}]`,
-    calls === undefined ? `faults: ${literal(faults)}` : 'script: scenario',
+    ...(calls === undefined ? [] : ['script: scenario']),
+    ...(faults === undefined ? [] : [`faults: ${literal(faults)}`]),
     ...(faults?.attack && mayLie ? [`mayLie: ${literal(mayLie)}`] : []),
     `names: ${literal(names)}`,
   ]
@@ -213,7 +216,7 @@ function everySchedule(searches: readonly Search[], { properties }: ProtocolBeha
     name: `${holding(names)} in every schedule${where === undefined ? '' : ` ${where}`}`,
     rung: 4,
     points: 3,
-    expected: `${after.length > 0 ? `after "${after.join('; ')}", ` : ''}every schedule with ${says} satisfies ${englishList(names)}`,
+    expected: `${after.length > 0 ? SCRIPTED : ''}every schedule with ${says} satisfies ${englishList(names)}`,
     why: 'even a rare schedule will occur if the system runs long enough',
     hint: 'Step through the trace. After which step is the violation unavoidable?',
     body: `    expectProgress()

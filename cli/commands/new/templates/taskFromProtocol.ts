@@ -147,7 +147,7 @@ function assumptionsOf({
 }
 
 function byzantineAssumptions({ randomRuns, guidance }: ProtocolBehavior): readonly string[] {
-  const runs = randomRuns.find(({ faults }) => faults?.attack)
+  const runs = randomRuns.find(({ faults, calls }) => faults?.attack && calls === undefined)
   if (runs === undefined)
     return guidance?.budgets.traitors || guidance?.steps.includes('traitor')
       ? ['A node may be Byzantine.']
@@ -160,16 +160,17 @@ function byzantineAssumptions({ randomRuns, guidance }: ProtocolBehavior): reado
   ]
 }
 
-function requestText({ type, role, says, inputs, awaited, eventually }: ProbedRequest): string {
+function requestText({ type, body, role, says, inputs, awaited, eventually }: ProbedRequest): string {
   const condition =
     awaited.length === 0 || inputs !== undefined ? '' : `if every ${role} gets such a request, `
   const results = eventually.length === 0 ? '' : ` Without faults, ${condition}${inWords(eventually, '`')}.`
+  const example = Object.keys(body).length > 1 ? ` An example is \`${literal(body)}\`.` : ''
   const values = inputs?.map((fields) => `\`${literal(fields)}\``).join(' or ')
   const once =
     values === undefined
       ? ''
       : ` Every ${role} gets exactly one at the start, with ${values}. They arrive up to ${DELAY_MS[1]} ms apart, so a peer's message may come first.`
-  return `\`${type}\`, sent to the ${role}: ${says}.${once}${results}`
+  return `\`${type}\`, sent to the ${role}: ${says}.${example}${once}${results}`
 }
 
 function interfaceOf(

@@ -2,12 +2,14 @@
  * Plays the Byzantine nodes of a random run. Lies that are drawn independently tend to cancel out, so each run
  * draws a few tactics and keeps to them.
  */
+
 import { canonicalText, sameCanonical } from '../../base/canonical.ts'
 import { hashText, type RandomStream, randomStream } from '../../base/random.ts'
 import type { Body } from '../../node/node.ts'
 import { type Choice, type Parcel, parcelOf } from '../../world/choice.ts'
 import type { StepRecord } from '../../world/draft.ts'
 import { fabricatedMessages, replacementLies } from '../../world/lies.ts'
+import { freeFields } from '../../world/lieTable.ts'
 import type { Model } from '../../world/model.ts'
 import type { World } from '../../world/world.ts'
 import type { SimulationBackend } from './mutableState.ts'
@@ -23,6 +25,8 @@ interface Tactics {
   readonly change: number
   /** The probability of an unprompted message after each step. */
   readonly forge: number
+  /** Whether a changed message gets the values of an earlier one, which a slow but correct node may confirm. */
+  readonly isStale: boolean
   /** How often each message is sent. */
   readonly copies: number
   /** Whether the messages arrive at once, ahead of those from correct nodes. */
@@ -34,7 +38,11 @@ export class Attack {
   private readonly tactics: Tactics
   /** The messages that Byzantine nodes have sent to other nodes or received from them. */
   private readonly replayable: Body[] = []
+  /** The latest truthful message for each receiver and type. */
+  private readonly previous = new Map<string, Body>()
   private extraMessages = 0
+  /** The message that the current step delivers, if any. */
+  private received: Body | null = null
 
   constructor(
     private readonly model: Model,
@@ -43,14 +51,16 @@ export class Attack {
     private readonly take: (choice: Choice) => boolean,
   ) {
     const rng = randomStream(model.options.seed, 'attack')
+    const nodes = model.cluster.names.length
     this.rng = rng
     this.tactics = {
       audience: rng.choose(['everyone', 'receiver', 'receiver', 'receiverAndType', 'message'] as const),
       withhold: rng.choose([0, 0, 0, 0, 0.3, 0.3, 0.5, 1]),
       change: rng.choose([0.3, 1, 1]),
       forge: rng.choose([0, 0, 0.03, 0.15]),
-      copies: rng.choose([1, 1, 1, 2, model.cluster.names.length]),
-      rushes: rng.chance(0.5),
+      copies: rng.choose([1, 1, 1, 2, nodes, nodes]),
+      isStale: rng.chance(0.5),
+      rushes: rng.chance(0.7),
     }
   }
 
@@ -68,6 +78,7 @@ export class Attack {
       this.isBetweenNodes(choice.parcel)
     )
       this.replayable.push(choice.parcel.body)
+    this.received = choice.kind === 'deliver' ? choice.parcel.body : null
     for (const message of sent) if (traitors.includes(message.from)) this.tamper(parcelOf(message))
     const isOwnDoing = choice.kind === 'deliver' && traitors.includes(choice.parcel.from)
     if (!isOwnDoing && this.rng.chance(this.tactics.forge)) this.forge(this.rng.choose(traitors))
@@ -90,6 +101,8 @@ export class Attack {
 
   private replacement(message: Parcel): Body | null {
     const { to, body } = message
+    const stale = this.tactics.isStale ? this.staleVersion(message) : body
+    if (!sameCanonical(stale, body)) return stale
     const audience = this.audienceOf(to, body.type)
     if (this.fraction(audience, 'withhold') < this.tactics.withhold) return null
     if (this.fraction(audience, 'change') >= this.tactics.change) return body
@@ -100,6 +113,17 @@ export class Attack {
       fixed.every((field) => sameCanonical(lie[field] ?? null, body[field]!)),
     )
     return this.favorite(audience, [body, ...(plausible.length > 0 ? plausible : lies)])
+  }
+
+  /** Goes back to the previous message of this type, except in the fields that repeat the message just received. */
+  private staleVersion({ to, body }: Parcel): Body {
+    const earlier = this.previous.get(`${to}/${body.type}`)
+    this.previous.set(`${to}/${body.type}`, body)
+    const fields = freeFields(this.model.protocol.lies, body.type).filter(
+      (field) =>
+        earlier?.[field] !== undefined && !sameCanonical(this.received?.[field] ?? null, body[field] ?? null),
+    )
+    return { ...body, ...Object.fromEntries(fields.map((field) => [field, earlier![field]!])) }
   }
 
   private forge(node: string): void {

@@ -208,7 +208,7 @@ export class Simulator {
     return (step) => {
       attacker?.after(step)
       if (lateMs > 0 && step.timeUs <= this.startUs + untilMs * 1000)
-        for (const delay of delaysOf(step)) this.take(delay)
+        for (const choice of delaysOf(step)) this.take(choice)
     }
   }
 
