@@ -1,6 +1,7 @@
 /** Records how a protocol responds to each request, so that `new exercise` can generate checks from it. */
 
 import { sameCanonical } from '../../core/base/canonical.ts'
+import { fabricatedMessages } from '../../core/world/lies.ts'
 import type { Model, Protocol } from '../../core/world/model.ts'
 import { makeModel } from '../../core/world/protocol.ts'
 import { CheckFailed } from '../../library/kit/checkFailure.ts'
@@ -10,6 +11,7 @@ import { chooseWorkloads, clientsOf } from './chooseWorkloads.ts'
 import { type DefaultRequest, defaultRequests } from './defaultRequests.ts'
 import type { Guidance } from './guidance.ts'
 import { type PropertyProbes, probeProperties } from './probeProperties.ts'
+import { promiseOf } from './promisedFaults.ts'
 import { type RoleTraffic, recordTraffic } from './recordTraffic.ts'
 
 /** A message that a node sent or an output that it emitted, identified by its type. */
@@ -47,6 +49,8 @@ export interface ProtocolBehavior extends PropertyProbes {
   readonly crashed: string | null
   readonly timing: Pick<Protocol, 'timing' | 'rounds' | 'wire'>
   readonly guidance: Guidance | null
+  /** The types of request that a Byzantine node can send to its peers, because `lies` has them. */
+  readonly forged: readonly string[]
   readonly traffic: readonly RoleTraffic[]
 }
 
@@ -117,10 +121,18 @@ export function probeProtocol(
     spontaneous,
     crashed,
     timing: protocol,
+    forged: forgedRequests(model),
     guidance,
     traffic: recordTraffic(protocol, probes.workload, guidance?.calls, probes.contests),
     ...probes,
   }
+}
+
+function forgedRequests(model: Model): readonly string[] {
+  const { protocol, cluster } = model
+  const { mayLie = cluster.names } = promiseOf(protocol, 'byzantine')?.limits ?? {}
+  const invented = mayLie.flatMap((node) => fabricatedMessages(model, { traitors: [node], heard: [] }, node))
+  return Object.keys(protocol.requests ?? {}).filter((type) => invented.some((body) => body.type === type))
 }
 
 function withAwaited(

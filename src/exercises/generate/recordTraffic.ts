@@ -5,10 +5,12 @@ import { attempt } from '../../core/base/errors.ts'
 import type { Body } from '../../core/node/node.ts'
 import { simulate } from '../../core/run/simulate/simulate.ts'
 import type { StepRecord } from '../../core/world/draft.ts'
+import { hasInputs } from '../../core/world/inputs.ts'
 import type { Assignment, Model, Protocol, TimedRequest } from '../../core/world/model.ts'
 import { makeModel } from '../../core/world/protocol.ts'
 import { DELAY_MS, RUN_LIMITS } from '../../library/kit/underFaults.ts'
 import { type Call, playCalls } from './guidance.ts'
+import { runOf, seriesOf } from './trySeries.ts'
 
 /** For each type of message, the `Shape` of each field, such as `number` or `string?`. */
 export type FieldTypes = { readonly [type: string]: { readonly [field: string]: string } }
@@ -55,7 +57,11 @@ export function recordTraffic(
       (_, seed) => simulate({ ...model, clients }, { ...RUN_LIMITS, seed }).moments,
     ).flat(),
   )
-  const calm = [...stepsWith({}), ...stepsWith({ loss: 0.2 }), ...contended]
+  const varied = Array.from(
+    { length: hasInputs(protocol) ? 3 * RUNS : 0 },
+    (_, n) => runOf(protocol, [], seriesOf([{}]), n).moments,
+  ).flat()
+  const calm = [...stepsWith({}), ...stepsWith({ loss: 0.2 }), ...contended, ...varied]
   const scripted = attempt(() => playCalls(model, opening).wait(RUN_LIMITS.untilMs).moments, [])
   const all = [...calm, ...stepsWith({ crashes: 2 }), ...(opening.length === 0 ? [] : scripted)]
   const firsts = names.filter((name) => names.find((one) => roleOf[one] === roleOf[name]) === name)

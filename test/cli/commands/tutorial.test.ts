@@ -53,7 +53,7 @@ test('the tutorial works as written', { timeout: 600_000 }, () => {
     if (edit === undefined) runTranscript(text!)
     else EDITS[edit](join(home, file!), text!)
   }
-  expect(readFileSync(join(home, 'class-grades/totals.csv'), 'utf8')).toMatch(/\b20\b/)
+  expect(readFileSync(join(home, 'class-grades/totals.csv'), 'utf8')).toMatch(/\b22\.22\b/)
   expect(typeCheck(join(home, 'systems'), join(home, 'systems/protocols/forks.ts')).errors).toEqual([])
 
   const exercise = join(home, 'systems/exercises/41-forks')

@@ -46,6 +46,12 @@ test('lies have the values that the runs contain', () => {
   expect(deriveLies(consensus.phaseKing)).toEqual({ vote: fields, king: fields })
 })
 
+test('a task has the types that any of the inputs lead to', () => {
+  const propose = { ...phaseKing.requests.propose, inputs: [{ value: 0 }, { value: 'none' }] }
+  const behavior = probeProtocol({ ...phaseKing, requests: { propose }, properties: [], tolerates: [] })
+  expect(taskOf(behavior)).toContain("{ type: 'vote', phase: number, value: Json }")
+})
+
 describe('the Byzantine runs', () => {
   test.each([
     ...broadcast.flaws.map((flaw) => [flaw.says, bracha, flaw]),
@@ -67,6 +73,18 @@ describe('the Byzantine runs', () => {
       runOf(phaseKing, [], series, n).trace.find(({ kind }) => kind === 'lie' || kind === 'request'),
     )
     expect(new Set(firstActs.flatMap(({ node }) => node ?? []))).toEqual(new Set(['n2', 'n5']))
+  })
+
+  test('forge a request only if the lies list it, and the task says so', () => {
+    const forging = defineProtocol({ ...phaseKing, properties: [], lies: { propose: { value: [1] } } })
+    const forges = (protocol) =>
+      Array.from({ length: 20 }, (_, n) => runOf(protocol, [], attackOn(phaseKing), n).trace)
+        .flat()
+        .some(({ kind, body }) => kind === 'lie' && body?.type === 'propose')
+    expect([phaseKing, forging].map(forges)).toEqual([false, true])
+    const { forged } = probeProtocol({ ...forging, tolerates: [] })
+    expect(taskOf({ ...probed.get(phaseKing), forged })).toContain('may also send `propose`')
+    expect(taskOf(probed.get(phaseKing))).toContain('Requests come only from clients')
   })
 
   test('are announced by the task', () => {

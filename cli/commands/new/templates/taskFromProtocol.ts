@@ -146,7 +146,7 @@ function assumptionsOf({
   ]
 }
 
-function byzantineAssumptions({ randomRuns, guidance }: ProtocolBehavior): readonly string[] {
+function byzantineAssumptions({ randomRuns, guidance, forged }: ProtocolBehavior): readonly string[] {
   const runs = randomRuns.find(({ faults, calls }) => faults?.attack && calls === undefined)
   if (runs === undefined)
     return guidance?.budgets.traitors || guidance?.steps.includes('traitor')
@@ -157,6 +157,9 @@ function byzantineAssumptions({ randomRuns, guidance }: ProtocolBehavior): reado
   return [
     `Any ${runs.faults!.traitors === 1 ? 'one' : runs.faults!.traitors} of ${among} may be Byzantine. Such a node may withhold or repeat messages, put false values into their fields, and tell each node something else. It may also send messages out of turn, even before the first request.`,
     "A Byzantine node can't forge a message's `from`, and it owes its clients no reply.",
+    forged.length === 0
+      ? 'Requests come only from clients.'
+      : `A Byzantine node may also send ${englishList(forged.map((type) => `\`${type}\``))}, as if it were a client.`,
   ]
 }
 

@@ -64,7 +64,7 @@ export class Attack {
     }
   }
 
-  /** Reacts to a step of the run. Clients are left alone: their requests aren't forged, nor their replies changed. */
+  /** Reacts to a step of the run. Replies to clients stay intact, and a request is forged only if `lies` has it. */
   after({ choice, sent }: StepRecord): void {
     const { traitors } = this.backend.byzantine
     if (choice.kind === 'traitor') {
@@ -128,13 +128,11 @@ export class Attack {
 
   private forge(node: string): void {
     const { model, rng } = this
-    const bodies = rng.chance(0.25)
-      ? this.replayable
-      : fabricatedMessages(model, this.backend.byzantine, node)
-    const allowed = bodies.filter(({ type }) => model.protocol.requests?.[type] === undefined)
-    if (allowed.length === 0) return
-    const type = rng.choose([...new Set(allowed.map((body) => body.type))])
-    const alike = allowed.filter((body) => body.type === type)
+    const replays = this.replayable.filter(({ type }) => model.protocol.requests?.[type] === undefined)
+    const bodies = rng.chance(0.25) ? replays : fabricatedMessages(model, this.backend.byzantine, node)
+    if (bodies.length === 0) return
+    const type = rng.choose([...new Set(bodies.map((body) => body.type))])
+    const alike = bodies.filter((body) => body.type === type)
     const shared = rng.chance(0.5) ? rng.choose(alike) : null
     const reach = rng.choose([0.5, 1])
     for (const to of model.cluster.names)
