@@ -71,5 +71,5 @@ test('the tutorial works as written', { timeout: 600_000 }, () => {
   const silentOnN2 = solution.replace("ctx.output({ type: 'eat' })", "if (ctx.self === 'n1') $&")
   expect(check(silentOnN2, 1)).toContain('✗ completes dine')
   const eatsTwice = solution.replace("ctx.output({ type: 'eat' })", '$&; $&')
-  expect(check(eatsTwice, 1)).toMatch(/0\/5 points.*✗ completes dine.*Two eat at once/s)
+  expect(check(eatsTwice, 1)).toMatch(/0\/9 points.*✗ completes dine.*Two eat at once/s)
 })
