@@ -136,8 +136,9 @@ export function verdictOf(lines: readonly string[], isAuthors: boolean): Verdict
 /**
  * Returns scenario lines in which clients send the same request, and others the requests that it awaits.
  * Uses the first request type that some node in the cluster can handle, and returns no lines if there is none.
+ * Nodes get the request's inputs in turn, or all the one with the index `input`.
  */
-export function requestLines(protocol: Protocol, clients = 2): readonly string[] {
+export function requestLines(protocol: Protocol, clients = 2, input?: number): readonly string[] {
   const session = newSession()
   session.execute(`cluster ${protocol.name}`)
   const { cluster } = session.current.model
@@ -151,7 +152,7 @@ export function requestLines(protocol: Protocol, clients = 2): readonly string[]
     { client: bob, to: awaited.length > 0 ? to : rivalOf(to, cluster) },
   ]
   const fieldsOf = (i: number): string[] =>
-    Object.entries(inputs?.[i % inputs.length] ?? {}).map(
+    Object.entries(inputs?.[(input ?? i) % inputs.length] ?? {}).map(
       ([field, value]) =>
         `${field}=${typeof value === 'string' && /^[a-z]\w*$/i.test(value) ? value : JSON.stringify(value)}`,
     )

@@ -1,6 +1,8 @@
 /** Finds the flaw that a new lesson is built around: by a search, or else by random runs. */
+
 import { limitsOf } from '../../../src/core/run/fuzz/fuzzRuns.ts'
 import { limitsFor } from '../../../src/core/run/fuzz/toleratedRuns.ts'
+import { hasInputs } from '../../../src/core/world/inputs.ts'
 import type { Protocol } from '../../../src/core/world/model.ts'
 import { isSimulatedByDefault } from '../../../src/core/world/property.ts'
 import { makeModel } from '../../../src/core/world/protocol.ts'
@@ -31,8 +33,9 @@ export function lessonProof(request: SearchRequest): Proof | NoProof {
   const { protocol, after, budgets } = request
   const searched = findProof(request, 1, 1)
   if (!('why' in searched) || (!searched.gaveUp && budgets.length > 0)) return searched
-  // Without an opening, `fuzz` draws the requests.
-  for (const opening of after.length > 0 ? [after] : [requestLines(protocol, 1), []])
+  const unanimous = hasInputs(protocol) ? [0, 1].map((input) => requestLines(protocol, 1, input)) : []
+  // Without an opening, `fuzz` draws the requests, but the figure of the correct protocol has no run to show.
+  for (const opening of after.length > 0 ? [after] : [requestLines(protocol, 1), ...unanimous, []])
     for (const { name: property, says } of protocol.properties.filter(isSimulatedByDefault)) {
       const search = ['fuzz', property, ...toleratedSettings(protocol)].join(' ')
       const verdictWith = (rule: string): string | undefined =>

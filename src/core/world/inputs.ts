@@ -20,7 +20,7 @@ export function drawInputs({ protocol, cluster }: Model, rng: RandomStream): rea
       .filter((name) => cluster.roleOf[name] === role)
       .map((to) => ({
         atMs: 0,
-        client: `to-${to}`,
+        client: `client-${to}`,
         to,
         body: requestBody(protocol, type, rng.choose(allowed)),
       }))

@@ -71,6 +71,11 @@ ${sent.map((one) => `request ${one.client} ${one.to} ${one.body.type}\n`).join('
 ${(first?.eventually ?? spontaneous).map(({ verb, type }) => `expect ${verb} ${type}\n`).join('')}`
 }
 
+const LABEL = `  // A lie differs from the truth only in its values, so a trace shows them.
+  const label: NonNullable<Protocol['label']> = ({ type, ...fields }) =>
+    [type, ...Object.values(fields).filter((value) => typeof value !== 'object')].join(' ')
+`
+
 const LEVELS = ['one message', 'one scenario', 'chaos', 'every schedule']
 
 function checksText(
@@ -102,6 +107,7 @@ function checksText(
     ...used('underFaults'),
     ...used('unlessUndecided'),
   ]
+  const hasLies = behavior.faults.some(({ kind }) => kind === 'byzantine')
   const [first] = requests
   const start = first === undefined ? spontaneousRun(behavior) : requestedRun(first)
   const progress = `
@@ -126,7 +132,7 @@ ${expectations((first?.eventually ?? spontaneous).slice(0, 1), '  ')}}
 function protocol(): Protocol {
   const nodes = answer(${roles.map(literal).join(', ')})
   const { view: _, ...shared } = reference
-  return defineProtocol({ ...shared, name: '${slug}', roles: () => nodes })
+${hasLies ? LABEL : ''}  return defineProtocol({ ${hasLies ? 'label, ' : ''}...shared, name: '${slug}', roles: () => nodes })
 }
 
 scenariosOn(() => [protocol()])

@@ -51,7 +51,7 @@ sources:${protocol.source ? `\n  - ${JSON.stringify(protocol.source)}` : ' []'}
 ---
 
 Open with a real incident or a practical problem.
-In this lesson, ${protocol.says || `the nodes run ${protocol.name}`}.
+This lesson is about ${protocol.name}${protocol.says && `: ${protocol.says}`}.
 
 \`\`\`predict id=prediction
 What will happen?
