@@ -19,6 +19,8 @@ import { alignColumns } from '../command.ts'
 const NAME_WIDTH = 30
 const MAX_PAIRS = 20
 const MAX_CLOSEST = 5
+/** The number of columns of a reason that must remain after the name of its check. */
+const MIN_HAPPENED = 10
 const INDENT = { first: plain('  '), rest: plain('    ') }
 
 export function gradeLines(
@@ -33,14 +35,18 @@ export function gradeLines(
       `${lineText(cutLine(plain(safeLine(student.name)), NAME_WIDTH))}${student.late ? ' (late)' : ''}`,
       exercise?.id ?? '?',
       points === null ? 'not graded' : weightedText(points, exercise, assignment),
-      `${firstFailure(answer)?.isPrivate ? '(private) ' : ''}${safeLine(reasonOf(answer) ?? '')}`,
     ]
   })
-  const [head, ...table] = alignColumns([['student', 'exercise', 'points', 'first reason'], ...rows])
+  const titles = ['student', 'exercise', 'points']
+  const room = width - Math.max(...alignColumns([titles, ...rows]).map((row) => textWidth(`${row}  `)))
+  const [head, ...table] = alignColumns([
+    [...titles, 'first reason'],
+    ...rows.map((row, i) => [...row, reasonWithin(answers[i]!, room)]),
+  ])
   return [
     cutLine(toned('dim', head!), width),
     ...table.map((row, i) => cutLine(toned(pointsOf(answers[i]!) === null ? 'warn' : 'plain', row), width)),
-    ...(table.some((row) => textWidth(row) > width)
+    ...(answers.some((answer) => textWidth(reasonWithin(answer, Infinity)) > room)
       ? wrapSpans(toned('dim', 'grades.csv has each reason in full.'), width)
       : []),
     ...(answers.every(({ student }) => student.name === answers[0]!.student.name)
@@ -56,6 +62,16 @@ export function gradeLines(
     plain(''),
     ...wrapSpans(plain(summaryOf(answers)), width),
   ]
+}
+
+/** A check's name says what should hold, so alone it reads like a pass. It is left out if little else would fit. */
+function reasonWithin(answer: GradedAnswer, room: number): string {
+  const failed = firstFailure(answer)
+  const label = failed?.isPrivate ? '(private) ' : ''
+  const name = failed === null ? '' : `${failed.name}: `
+  const reason = reasonOf(answer) ?? ''
+  const isCrowded = reason.startsWith(name) && textWidth(label + name) + MIN_HAPPENED > room
+  return label + safeLine(isCrowded ? reason.slice(name.length) : reason)
 }
 
 function section(title: string, lines: readonly Line[]): readonly Line[] {

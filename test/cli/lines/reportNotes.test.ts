@@ -61,3 +61,11 @@ test('grade says where to read a reason that it cuts', () => {
   expect(graded(reportOf(false), 60)).toContain('grades.csv has each reason in full')
   expect(graded(reportOf(false))).not.toContain('in full')
 })
+
+test("grade never shows only a failed check's name, which reads like a pass", () => {
+  const report = reportOf(false)
+  const name = 'Agreement, Validity and Termination hold despite Byzantine nodes'
+  const failed = { ...report, checks: report.checks.with(1, { ...report.checks[1], name }) }
+  expect(graded(failed, 80)).toMatch(/^ann .* {2}rm1 came back with nothing/m)
+  expect(graded(failed)).toContain(`${name}: rm1 came back`)
+})
