@@ -53,9 +53,12 @@ export function withSourceIssues(
   const others = [...issues.keys()].flatMap((file) =>
     isAudited(file) ? [] : { id: null, file, cells: 0, issues: [] },
   )
+  // A problem with a mistake has no versions either, but `--update` can't help until the mistake is corrected.
+  const isPremature = ({ rule }: LessonIssue, lesson: AuditedLesson): boolean =>
+    rule === 'problem' && lesson.issues.some((found) => found.rule === rule && !found.isAdvice)
   return [...others, ...audited].map((one) => ({
     ...one,
-    issues: [...(issues.get(one.file) ?? []), ...one.issues].sort(
+    issues: [...(issues.get(one.file) ?? []).filter((issue) => !isPremature(issue, one)), ...one.issues].sort(
       (a, b) => a.file.localeCompare(b.file, 'en') || a.line - b.line,
     ),
   }))
@@ -107,7 +110,9 @@ export async function runLessons(
 function runProblems(io: Io, lesson: Lesson, updates: boolean): readonly LessonIssue[] {
   const folder = lessonFolder(lesson.file)
   const before = readVersions(folder, lesson.file)
-  const { issues, text } = auditProblems(lesson, before, SESSION_INPUT, updates)
+  const { issues, text } = auditProblems(lesson, before, SESSION_INPUT, updates, ({ id, draws }) =>
+    io.err(`solving ${count(draws, 'draw')} of the problem ${id}\n`),
+  )
   if (updates && text !== null && text !== before) {
     io.writeFile(join(folder, versionsFile(lesson.file)), text)
     io.err(`wrote the versions of its problems into ${versionsFile(lesson.file)}\n`)

@@ -21,12 +21,16 @@ interface ProblemAudit {
   readonly text: string | null
 }
 
-/** `text` is the lesson's file of versions, if it has one. `updates` says that the caller will write the result. */
+/**
+ * `text` is the lesson's file of versions, if it has one. `updates` says that the caller will write the result.
+ * `onDraw` is called before the search for a problem's versions, which can take minutes.
+ */
 export function auditProblems(
   lesson: Lesson,
   text: string | null,
   input: SessionInput,
   updates: boolean,
+  onDraw?: (family: Family) => void,
 ): ProblemAudit {
   const report = new IssueReporter(lesson.file)
   const families = familiesOf(lesson)
@@ -44,7 +48,7 @@ export function auditProblems(
   const current = families.flatMap((family) => {
     const old = recorded.find(({ id }) => id === family.id)
     if (lacksProtocol(lesson, family)) return old ?? []
-    const now = catchError(CellProblem, () => recordFamily(family, old, input))
+    const now = catchError(CellProblem, () => recordFamily(family, old, input, onDraw))
     if (now instanceof CellProblem) {
       issues.push(
         report.issue(family.line + now.row, 'problem', now.message, 'see "Problems" in lessons/SYNTAX.md'),
@@ -68,7 +72,12 @@ function lacksProtocol({ recordedProtocols = [] }: Lesson, { setup }: Family): b
 }
 
 /** Replays the recorded seeds, and draws others only if the script or a key has changed. */
-function recordFamily(family: Family, old: RecordedFamily | undefined, input: SessionInput): RecordedFamily {
+function recordFamily(
+  family: Family,
+  old: RecordedFamily | undefined,
+  input: SessionInput,
+  onDraw?: (family: Family) => void,
+): RecordedFamily {
   const identity = { id: family.id, ...fingerprintsOf(family) }
   const kept = old?.setup === identity.setup ? old.versions.map(({ seed }) => seed) : []
   if (old?.script === identity.script && isBalanced(old.versions)) {
@@ -77,6 +86,7 @@ function recordFamily(family: Family, old: RecordedFamily | undefined, input: Se
     if (isDistinct && keysText(replayed) === keysText(old.versions))
       return { ...identity, versions: replayed.map(versionOf) }
   }
+  onDraw?.(family)
   return { ...identity, versions: chooseVersions(family, kept, input) }
 }
 

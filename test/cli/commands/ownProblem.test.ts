@@ -27,7 +27,13 @@ test('students get the versions of a problem without its private protocol', () =
     return stdout + stderr
   }
   expect(run('export tickets --sheet 1 --to md', 'course')).toContain('second-ticket has no versions')
-  expect(run('audit --update', 'course')).toContain('problems/01-tickets.json')
+  const lesson = 'lessons/01-tickets.md'
+  writeFileSync(join(folder, 'course', lesson), files[lesson].replace('cluster tickets', 'cluster tikets'))
+  const mistake = run('audit --update', 'course', 1)
+  expect(mistake).toContain('tikets')
+  expect(mistake).not.toContain('--update')
+  writeFileSync(join(folder, 'course', lesson), files[lesson])
+  expect(run('audit --update', 'course')).toMatch(/draws of the problem second-ticket.*01-tickets\.json/s)
   run('handout copy', 'course')
   expect(existsSync(join(folder, 'copy/protocols/tickets.ts'))).toBe(false)
   run('audit', 'copy')
