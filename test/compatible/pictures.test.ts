@@ -1,4 +1,4 @@
-/** Tests that pictures which release 1.0.0 recorded still match, although their marks and legends have changed. */
+/** Tests that pictures which earlier releases recorded still match, although their marks and legends have changed. */
 // @module-tag full
 import { expect, test } from 'vitest'
 import { newNotebook } from '../../cli/course/newSession.ts'
@@ -19,4 +19,10 @@ test.each(cellsOf(lessonOf(SOURCE)).map(({ id }) => id))('%s', (id) => {
 
 test('a recording that lacks the violation does not match', () => {
   expect(newNotebook(lessonOf(SOURCE.replaceAll('✗', ' '))).run('votes').matches).toBe(false)
+})
+
+test.each(['no-node', 'no-replica'])('a ring without a row for the keys with %s', (id) => {
+  const source = readText('test/compatible/seventh/pictures.md')
+  expect(newNotebook(lessonOf(source)).run(id)).toMatchObject({ matches: true, isReworded: true })
+  expect(newNotebook(lessonOf(source.replaceAll('n2  1,', 'n2  2,'))).run(id).matches).toBe(false)
 })
