@@ -27,7 +27,7 @@ const SAMPLES = [
   /\b(?:turn|under) \d+|\b(?:value|client) of \S*| of (?: |\.$)|\bby (?:hand|[a-d]|n\d)\b|\brm\d in t\d|\bto tm(?: rm\d+)+/g,
   /not now|moved away|this server is not the leader|\w is (?:alive|susp\w*|dead)/g,
   // These are fields of a node's state.
-  /\b(?:from|to)[：:]|(?:shards |sessions none )?data none/g,
+  /\b(?:from|to)[：:]|(?<=[\w\]])\.(?:from|to)\b|(?:shards |sessions none )?data none/g,
 ]
 
 const bundled = new Map<string, string>()
