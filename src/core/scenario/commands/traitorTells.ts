@@ -200,8 +200,8 @@ function sentTo(session: Session, node: string, { to, type, saying }: LieSpec): 
     return sent.find((message) => replacementLies(model, session.world, message).some(matches)) ?? null
   }
   const types = [...new Set(sent.map(({ body }) => body.type))]
-  const fabricated = fabricatedMessages(model, session.world, node).map((body) => body.type)
-  if (type !== undefined && !fabricated.includes(type.text)) oneOf(type, types, 'message')
+  const sendable = sendableBodies(session, node).map((body) => body.type)
+  if (type !== undefined && !sendable.includes(type.text)) oneOf(type, types, 'message')
   return sent.find(({ body }) => type === undefined || body.type === type.text) ?? null
 }
 
