@@ -107,13 +107,21 @@ function evidenceOf({ input, result, effects }: HandlerCall): string[] {
     .map((field) => named('set', field))
 }
 
-/** Returns a list that contains each of the lists in its own order. */
+/**
+ * Returns a list that contains each of the lists in its own order. Where that leaves a choice, changes of state come
+ * first, and effects follow in the order in which they first occurred.
+ */
 function merged(lists: readonly (readonly string[])[]): string[] {
+  const seen = [...new Set(lists.flat())]
+  const rank = (item: string): number => (item.startsWith('set') ? -1 : seen.indexOf(item))
   const all: string[] = []
   for (const list of lists.toSorted((a, b) => b.length - a.length)) {
     let at = 0
     for (const item of list) {
-      if (!all.includes(item, at)) all.splice(at, 0, item)
+      if (!all.includes(item, at)) {
+        while (at < all.length && !list.includes(all[at]!) && rank(all[at]!) < rank(item)) at++
+        all.splice(at, 0, item)
+      }
       at = all.indexOf(item, at) + 1
     }
   }
