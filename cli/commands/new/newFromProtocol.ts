@@ -122,6 +122,7 @@ async function tested(io: Io, subject: Subject, protocol: Protocol, first: FromP
     flawed: await checkFlaws(draft, protocol),
     idle: await passingIdleAnswer(draft, first.behavior.roles),
   })
+  if (flawsOf(protocol).length > 0) io.err('trying the checks on each flaw, which can take several minutes\n')
   const results = await withDraft(subject, first, tryOut)
   const stronger = withSearchesFor(io, results.flawed, protocol, first)
   const { repairs, flawed, idle } = stronger === null ? results : await withDraft(subject, stronger, tryOut)

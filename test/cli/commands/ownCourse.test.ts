@@ -43,7 +43,10 @@ beforeAll(() => {
     'new lesson tickets --protocol ticket-server',
     'new exercise tickets --protocol ticket-server',
   ])
-    expect(splitbrain(line)).toMatchObject({ code: 0, err: expect.stringMatching(/^(?:tried .*\n)*$/) })
+    expect(splitbrain(line)).toMatchObject({
+      code: 0,
+      err: expect.stringMatching(/^(?:(?:trying|tried) .*\n)*$/),
+    })
   // The audit below covers the examples of the guide too.
   const guide = readFileSync(join(packageRoot(), 'lessons/SYNTAX.md'), 'utf8')
   const example = (start: string) => new RegExp(`^(\`{3,})\\w+\\n(${start}.*?)^\\1$`, 'ms').exec(guide)![2]!
