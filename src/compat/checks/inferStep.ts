@@ -24,7 +24,8 @@ export function inferStep(failure: CheckFailure, model: Model, replayed: Replaye
   const { moments, ownNodes } = replayed
   const last = moments.length
   const { names } = model.cluster
-  const claim = claimOf(failure.happened)
+  const happened = failure.symptom ?? failure.happened
+  const claim = claimOf(happened)
   const produced = moments.flatMap((step, i) => producedIn(model, step, i + 1))
   const matchIn = (candidates: readonly Produced[]): Produced | undefined =>
     isOmission(claim) ? undefined : bestMatch(claim, candidates)
@@ -39,13 +40,13 @@ export function inferStep(failure: CheckFailure, model: Model, replayed: Replaye
     return lacksEffect ? inStep(known.step) : known
   }
   const reply = replyIn(model, moments[last - 1]!)
-  const subjects = [...subjectsOf(claim), ...subjectsOf(failure.happened)]
+  const subjects = [...subjectsOf(claim), ...subjectsOf(happened)]
   const clients = new Map(
     moments.flatMap(({ sent }) =>
       sent.filter(({ from }) => !names.includes(from)).map(({ from, to }) => [from, to]),
     ),
   )
-  const client = wordsOf(failure.happened).find((word) => clients.has(word))
+  const client = wordsOf(happened).find((word) => clients.has(word))
   const named = subjects.find((word) => ownNodes.includes(word))
   const isOwnReply = reply !== null && ownNodes.includes(reply.from)
   if (reply !== null && !isOmission(claim) && ((named === undefined && isOwnReply) || client === reply.to))
@@ -54,7 +55,7 @@ export function inferStep(failure: CheckFailure, model: Model, replayed: Replaye
   const suspects = node === null ? ownNodes : [node]
   const own = produced.filter((one) => suspects.includes(one.node))
   // A name such as `useMs` can only be a field.
-  const fields = isOmission(claim) ? [] : wordsOf(failure.happened).filter((word) => /[a-z][A-Z]/.test(word))
+  const fields = isOmission(claim) ? [] : wordsOf(happened).filter((word) => /[a-z][A-Z]/.test(word))
   const found =
     matchIn(own) ??
     matchIn(produced.filter(({ to }) => to === client)) ??

@@ -32,6 +32,8 @@ export interface CheckFailure {
   readonly verdict: 'failed' | 'gaveUp'
   /** A one-sentence description of the actual behavior. */
   readonly happened: string
+  /** `happened` without the circumstances, if those name nodes that the marked step shouldn't depend on. */
+  readonly symptom?: string
   /** Overrides the `expected` in the check's `meta`. */
   readonly expected?: string
   /** An explanation that overrides the `why` in the check's `meta`. */

@@ -42,7 +42,7 @@ export function wrongStep(failure: CheckFailure, model: Model, replayed: Replaye
   const known = knownStep(failure, model, replayed)
   if (known !== null) return known
   const { moments, ownNodes } = replayed
-  const words = wordsOf(failure.happened)
+  const words = wordsOf(failure.symptom ?? failure.happened)
   // A node called "a" can't be told from the article.
   const named = ownNodes.includes('a') ? [] : ownNodes.filter((node) => words.includes(node))
   const suspects = named.length > 0 ? named : ownNodes

@@ -5,8 +5,18 @@
 import { describe, expect, test } from 'vitest'
 import { lessonProof } from '../../../cli/commands/new/lessonProof.ts'
 import { readGuidance } from '../../../cli/commands/new/readGuidance.ts'
+import { cardFromProtocol } from '../../../cli/commands/new/templates/cardFromProtocol.ts'
 import { taskText } from '../../../cli/commands/new/templates/taskFromProtocol.ts'
-import { defineProtocol, expectFinished, makeModel, underFaults, variant } from '../../../src/checks.ts'
+import { newSession } from '../../../cli/course/newSession.ts'
+import {
+  defineNode,
+  defineProtocol,
+  expectFinished,
+  makeModel,
+  underFaults,
+  variant,
+} from '../../../src/checks.ts'
+import { inferStep } from '../../../src/compat/checks/inferStep.ts'
 import { addProtocols } from '../../../src/core/protocols/index.ts'
 import { dueInOrder } from '../../../src/core/run/due.ts'
 import { shrink } from '../../../src/core/run/fuzz/shrink.ts'
@@ -18,6 +28,8 @@ import { playCalls } from '../../../src/exercises/generate/guidance.ts'
 import { probeProtocol } from '../../../src/exercises/generate/probeProtocol.ts'
 import { faultsOf } from '../../../src/exercises/generate/promisedFaults.ts'
 import { runOf, seriesOf } from '../../../src/exercises/generate/trySeries.ts'
+import { storyOf } from '../../../src/library/kit/trace.ts'
+import { wrongStep } from '../../../src/library/kit/wrongStep.ts'
 import * as batched from './batched.ts'
 import * as broadcast from './bracha.ts'
 import * as register from './masking.ts'
@@ -60,6 +72,38 @@ describe('the Byzantine runs', () => {
     expect(underFaults(flawed(protocol, flaw), attackOn(protocol)).failure.happened).toMatch(
       /; n\d .*Byzantine/,
     )
+  })
+
+  test("report the correct nodes' inputs, and a trace without empty waits that still fails", () => {
+    const { failure } = underFaults(flawed(phaseKing, consensus.flaws[3]), attackOn(phaseKing))
+    const { model, trace } = failure.story
+    const traitor = trace.find(({ kind }) => kind === 'traitor').node
+    const inputs = trace.filter(({ kind, to }) => kind === 'request' && to !== traitor)
+    expect(inputs).toHaveLength(4)
+    for (const { to, body } of inputs)
+      expect(failure.happened).toMatch(
+        new RegExp(`the input of [^;]*${to}[^;]* was "propose value=${body.value}"`),
+      )
+    const { worlds } = replay(model, begin(model).world, trace)
+    expect(
+      trace.filter(({ kind }, i) => kind === 'wait' && worlds[i + 1].timeUs === worlds[i].timeUs),
+    ).toEqual([])
+    const property = model.properties.findIndex(({ name }) => name === failure.property)
+    expect(model.properties[property].judge.broken(worlds.at(-1).folds[property], model.cluster)).toBe(
+      failure.symptom,
+    )
+  })
+
+  test.each([wrongStep, inferStep])('mark the same step whichever nodes the lies involve (%#)', (mark) => {
+    const { failure } = underFaults(answering(unamplified), attackOn(bracha))
+    const { model, trace } = failure.story
+    const { replayed } = storyOf(model, trace, 'bracha')
+    const symptom = 'a node never delivers'
+    const steps = model.cluster.names.map(
+      (name) =>
+        mark({ ...failure, symptom, happened: `${symptom}; ${name} was Byzantine` }, model, replayed).step,
+    )
+    expect(new Set(steps).size).toBe(1)
   })
 
   test('accept an answer that acts 5 ms later', () => {
@@ -108,6 +152,38 @@ describe('the Byzantine runs', () => {
     const { worlds } = replay(model, begin(model).world, shrunk)
     expect(worlds.filter((state) => dueInOrder(state)[0]?.dueUs < state.timeUs)).toEqual([])
   })
+})
+
+test('a scenario can replay a message that a Byzantine node received, by its type', () => {
+  const session = newSession()
+  const lines =
+    'cluster bracha; byzantine n1; request ann n1 broadcast; deliver broadcast; byzantine n1 tells n2 broadcast value=A'
+  for (const line of lines.split('; ')) session.execute(line)
+  expect(session.world.wire.at(-1)).toMatchObject({ from: 'n1', to: 'n2', body: { type: 'broadcast' } })
+})
+
+test('a card lists effects in the order in which a node gets to them, after the changes of state', () => {
+  const member = defineNode({
+    start: (ctx) => {
+      ctx.broadcast({ type: 'echo' })
+      return { echoes: 0 }
+    },
+    on: {
+      echo(state, _, ctx) {
+        if (++state.echoes === 2) ctx.broadcast({ type: 'vote' })
+        if (state.echoes === 3) ctx.output({ type: 'decide' })
+      },
+    },
+  })
+  const counter = defineProtocol({
+    name: 'counter',
+    says: 'counts',
+    properties: [],
+    cluster: ['n1', 'n2', 'n3', 'n4'],
+    roles: () => ({ member }),
+    tolerates: [{ faults: [] }],
+  })
+  expect(cardFromProtocol('Counter', counter)).toMatch(/set echoes\n.*send vote\n.*output decide\n/)
 })
 
 const STEP_OF = { byzantine: 'lie', loss: 'drop', partition: 'cut', drift: 'clock' }
