@@ -28,6 +28,8 @@ const SAMPLES = [
   /not now|moved away|this server is not the leader|\w is (?:alive|susp\w*|dead)/g,
   // These are fields of a node's state.
   /\b(?:from|to)[：:]|(?<=[\w\]])\.(?:from|to)\b|(?:shards |sessions none )?data none/g,
+  // A wrong answer has a function called `has`.
+  /(?<=, )has(?! ?[a-z])|\bhas(?= +start\.ts)/g,
 ]
 
 const bundled = new Map<string, string>()
@@ -65,7 +67,9 @@ export function englishInTask(original: Exercise): readonly string[] {
     exercise.noScenarios ?? '',
   ]
   const lines = taskLines({ ...exercise, task }, '', true, WIDTH).map(withoutCode)
-  return englishIn([exercise.title, ...lines, ...comments, ...sentences.map(say)], namesIn(original))
+  // The pseudo-language keeps the type argument of a call, which it takes for an HTML tag.
+  const prose = comments.map((text) => text.replace(/<\w+>(?=\()/g, ''))
+  return englishIn([exercise.title, ...lines, ...prose, ...sentences.map(say)], namesIn(original))
 }
 
 /** Covers the printed report, the screen, and what a screen reader says. The learner's own code is left out. */
