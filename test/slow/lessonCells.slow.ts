@@ -60,11 +60,14 @@ async function inFirefox(lesson: string): Promise<string> {
   const address = `http://127.0.0.1:${port}/kernel.html?report=${lesson}`
   const firefox = spawn(findFirefox(), ['--headless', '--no-remote', '--profile', profile, address], {
     stdio: 'ignore',
+    // Some packages start Firefox from a script, so the whole process group has to be stopped.
+    detached: true,
     env: { ...process.env, HOME: profile, MOZ_CRASHREPORTER_DISABLE: '1' },
   })
   const exited = once(firefox, 'exit')
   onTestFinished(async () => {
-    firefox.kill()
+    if (process.platform === 'win32') firefox.kill()
+    else if (firefox.exitCode === null && firefox.signalCode === null) process.kill(-firefox.pid!)
     await exited
     server.close().closeAllConnections()
   })
