@@ -3,7 +3,13 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
-import { CORRECTED_CELLS, STRICTER_EXERCISES, STRICTER_SINCE_1_0, STRICTER_SINCE_1_1 } from './corrections.ts'
+import {
+  CORRECTED_CELLS,
+  STRICTER_EXERCISES,
+  STRICTER_SINCE_1_0,
+  STRICTER_SINCE_1_1,
+  STRICTER_SINCE_1_2,
+} from './corrections.ts'
 
 const manual = readFileSync(join(packageRoot(), 'cli/UPGRADING.md'), 'utf8')
 
@@ -33,5 +39,11 @@ test('the manual lists exactly the exercises that have become stricter since 1.0
 test('the manual lists exactly the exercises that have become stricter since 1.1.0', () => {
   expect(new Set(namesUnder('Exercises that are stricter than in 1.1.0'))).toEqual(
     new Set(STRICTER_SINCE_1_1),
+  )
+})
+
+test('the manual lists exactly the exercises that have become stricter since 1.2.0', () => {
+  expect(new Set(namesUnder('Exercises that are stricter than in 1.2.0'))).toEqual(
+    new Set(STRICTER_SINCE_1_2),
   )
 })

@@ -3,7 +3,16 @@ import { execFileSync } from 'node:child_process'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
 
 /** The commits that were released, oldest first. A shallow clone doesn't have them. */
-export const RELEASES = ['79bf9dd5', '704f9d80', '7e6db826', '55572a94', '01958136', 'badf1a5f', '2c23e90d']
+export const RELEASES = [
+  '79bf9dd5',
+  '704f9d80',
+  '7e6db826',
+  '55572a94',
+  '01958136',
+  'badf1a5f',
+  '2c23e90d',
+  '94f74abd',
+]
 
 const git = (...words: string[]) =>
   execFileSync('git', words, { cwd: packageRoot(), encoding: 'utf8', maxBuffer: 1 << 26 })

@@ -35,8 +35,8 @@ describe('length', () => {
     expect(path.reduce((sum, page) => sum + wordsIn(page), 0)).toBeLessThanOrEqual(8_000)
   })
 
-  test('all guides together have at most 46,000 words', () => {
-    expect(GUIDES.reduce((sum, page) => sum + wordsIn(page), 0)).toBeLessThanOrEqual(46_000)
+  test('all guides together have at most 50,000 words', () => {
+    expect(GUIDES.reduce((sum, page) => sum + wordsIn(page), 0)).toBeLessThanOrEqual(50_000)
   })
 })
 

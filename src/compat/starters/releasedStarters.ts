@@ -11,17 +11,24 @@ export function isReleasedStarter(exercise: string, name: string, text: string):
 /** The hashes of every released version of each file. `test/slow/releasedSolutions.slow.ts` checks the list. */
 const RELEASED: { readonly [file: string]: readonly string[] } = {
   'abd-register/start.ts': ['ba4507457b7e8b62', '034c9ae757382f88', '41ecf5980bae2b06'],
-  'cache-leases/start.ts': ['55708b22253af64d', '58c447550223f0ad', 'c6950a957062fa8d'],
+  'book-once/start.ts': ['185960f8dba7e8b9'],
+  'cache-leases/start.ts': ['55708b22253af64d', '58c447550223f0ad', 'c6950a957062fa8d', 'ca625c82e6d74031'],
   'cap-register/start.ts': ['859574ca1161a01e', '3b7597b6a6a2ad34'],
-  'circuit-breaker/start.ts': ['3cb667c7608c755a', '23447aad55801809', '0571f87616a3513f'],
+  'circuit-breaker/start.ts': [
+    '3cb667c7608c755a',
+    '23447aad55801809',
+    '0571f87616a3513f',
+    '814ddef8fab61508',
+  ],
   'cooperative-termination/start.ts': [
     '9aa9b5e2d54e35d5',
     '46607c1f0854f57c',
     '39b2d7dea18d61eb',
     'b5661f1c503b7f47',
+    '62cc78202e0e290d',
   ],
   'fast-paxos/start.ts': ['2d0fc64bb275624f', '88d7ba138beddf22', '1bf14bebdee3cd75'],
-  'fencing-token/start.ts': ['ea2d69c92957cec0', 'f2c5675079aa1deb', '0d9e1772920249ca'],
+  'fencing-token/start.ts': ['ea2d69c92957cec0', 'f2c5675079aa1deb', '0d9e1772920249ca', '58052658a78645de'],
   'gossip/start.ts': [
     'd419ccd5421cac24',
     '618eb038e9037228',
@@ -39,6 +46,7 @@ const RELEASED: { readonly [file: string]: readonly string[] } = {
     '1ffdb3f0d9f7dc5a',
     '3facc3891caccf1c',
     '74bdf90c153c440c',
+    '30bd89bd0f6be826',
   ],
   'multi-paxos/start.ts': ['31214d2d07062d65', 'fbc8b72b70164c40', 'a4948f54c7c60630', '9414139f7b6193e4'],
   'or-set/start.ts': ['9eca235136745906', '474e06ed4474d350', 'e7d851b7f95ed56d', '5c829feb488f3b0a'],
@@ -54,7 +62,7 @@ const RELEASED: { readonly [file: string]: readonly string[] } = {
   'pbft/service.ts': ['6f22edf7be5daedd', 'ebed0995b1f008a4', '39f972b424e0953e'],
   'pbft/start.ts': ['e9c82430f4ab5935', 'c80932bf4fb9adaa', 'b4e2cfee76aeda03'],
   'percolator/start.ts': ['56d78f11a872f05a', '019870539a3e5f60', 'f8deffee1a3df372'],
-  'primary-backup/start.ts': ['ff4dce9a7a6fd9c4', '847771afa6e6767f', '0b57cc3f9e90ef40'],
+  'primary-backup/start.ts': ['ff4dce9a7a6fd9c4', '847771afa6e6767f', '0b57cc3f9e90ef40', '28a89e4cf3ad6f69'],
   'raft-election/start.ts': [
     '5d98df9ecfafb22c',
     'a601650b3964435f',
@@ -80,6 +88,7 @@ const RELEASED: { readonly [file: string]: readonly string[] } = {
     'f38dcc82421b3b26',
     '398a65f18340fd21',
     'b1c913aa2dcedbf9',
+    '669ff7f96f8473e1',
   ],
   'shard-handoff/start.ts': ['e5a303ddd9185c98', '73fcc7923fde0cc9', '135e25b6178bb41b'],
   'signed-messages/start.ts': [
@@ -102,6 +111,7 @@ const RELEASED: { readonly [file: string]: readonly string[] } = {
     '246cf3786d6a05e7',
     '13d7b87de53f572a',
     '72a4b7cca0795aa5',
+    '60bb6a0861c95d0c',
   ],
   'vector-clock/start.ts': ['82c5d6cee71f4ee3', '08df38978cf79d15', '9f225e8c586ca154', '63f56def4891e1c0'],
   'xa-recovery/start.ts': ['5350f7fdda55f4da', '69889bd51a40a20f'],
