@@ -2,10 +2,11 @@
 import { afterAll, afterEach, beforeAll, beforeEach, expect, type TestError } from 'vitest'
 import { currentRun } from '../../library/kit/checkRun.ts'
 import { matchers } from '../../library/kit/matchers.ts'
-import { reportCheck, startCheck } from './reportCheck.ts'
+import { type Declared, reportCheck, startCheck } from './reportCheck.ts'
 import { warmUpUntil } from './warmUp.ts'
 
 const run = currentRun()
+const declared = new Map<string, Declared>()
 
 expect.extend(matchers)
 
@@ -27,6 +28,7 @@ class ErrorsWithPlaces extends Array<TestError> {
 
 beforeEach(({ task }) => {
   if (task.result) task.result.errors = new ErrorsWithPlaces()
+  declared.set(task.name, task.meta)
   startCheck(run, task.name)
 })
 
@@ -35,6 +37,7 @@ afterEach(({ task }) => reportCheck(run, task.name, task.meta, task.result?.erro
 // `afterAll` hooks run in reverse order, so this one runs after the checks' own cleanup. If that cleanup
 // throws, `finished` is not sent.
 afterAll(async () => {
+  playSecondSeries()
   if (run.request.scenarios.length > 0) {
     // Imported lazily, because the scenario language is slow to load and most answers have no scenarios.
     const { playScenarios } = await import('./playScenarios.ts')
@@ -42,3 +45,18 @@ afterAll(async () => {
   }
   run.send({ kind: 'finished' })
 })
+
+/** The outcome of a check's second series replaces the one that it has already reported. */
+function playSecondSeries(): void {
+  for (const { check, play } of run.secondSeries) {
+    if (run.hasFailedCheck || run.isReplay) return
+    startCheck(run, check)
+    let thrown: Error | null = null
+    try {
+      play()
+    } catch (error) {
+      thrown = error as Error
+    }
+    reportCheck(run, check, declared.get(check)!, thrown)
+  }
+}

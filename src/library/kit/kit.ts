@@ -9,6 +9,7 @@ import type { Diagnose } from './diagnosis.ts'
 export { answer } from './answer.ts'
 export type { Advice, TaskRule } from './checkFailure.ts'
 export { conforming } from './conformance/conforming.ts'
+export { inTwoSeries } from './conformance/inTwoSeries.ts'
 export type { Random } from './conformance/random.ts'
 export type { Shape } from './conformance/shapes.ts'
 export {

@@ -15,6 +15,10 @@ const LENGTHS = [8, 15, 30, 30, 60, 120]
 /** The first runs are short, so that a simple bug gets a simple counterexample even before shrinking. */
 const SHORT_RUNS = 20
 const CRASH_RATES = [0, 0.03, 0.08, 0.2]
+/** The probabilities that a move is interrupted, in a series with overlaps. */
+const INTERRUPTION_RATES = [0.1, 0.3, 0.6]
+/** The upper bounds for the number of inputs that such a move delivers. */
+const INTERRUPTION_DEPTHS = [1, 2, 4, 10]
 /** The factors by which a run scales the weight of each move, so that runs differ in character. */
 const EMPHASES = [0.1, 1, 1, 3]
 /** Every so many runs repeat one move often enough for a count to pass 10, or 100. */
@@ -32,6 +36,7 @@ const MAX_SEED = 2 ** 31
 export function randomSteps(campaign: Campaign, random: RandomStream, run: number): NextStep {
   const lastCall = campaign.calls + MAX_CALLS_PER_RUN
   const crashRate = campaign.specification.crashes ? random.choose(CRASH_RATES) : 0
+  const interruptionRate = campaign.overlaps ? random.choose(INTERRUPTION_RATES) : 0
   let left = run < SHORT_RUNS ? 4 + run : random.choose(LENGTHS)
   const burst = BURSTS.find(({ every }) => run % every === every - 1)
   const burstAt = burst === undefined ? -1 : random.integer(left >> 1, left)
@@ -56,7 +61,9 @@ export function randomSteps(campaign: Campaign, random: RandomStream, run: numbe
     const chosen = legalStep(trial, random, seed, preferred, weights)
     if (chosen === null) return null
     last = chosen.step.move
+    const isInterrupted = campaign.overlaps && last in trial.ownMoves && random.chance(interruptionRate)
     return applyChanges(chosen, {
+      ...(isInterrupted && { interruptedAfter: random.integer(0, random.choose(INTERRUPTION_DEPTHS)) }),
       crashesIn: !isInBurst && random.chance(crashRate) ? [random.choose([0, 0, 0, 1, 2, 4])] : [],
       crashesIfRisky: crashRate > CRASH_RATES[1]! && seed.value % 4 === 0,
     })

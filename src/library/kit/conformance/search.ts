@@ -4,10 +4,13 @@ import { startWorkClock } from '../../../host/sandbox/watchdog.ts'
 import { CheckFailed } from '../checkFailure.ts'
 import { currentRun } from '../checkRun.ts'
 import { CrashSweep } from './crashSweep.ts'
+import { longRuns } from './longRuns.ts'
 import type { Seed } from './random.ts'
 import { type NextStep, newSeed, randomSteps } from './randomSteps.ts'
 import { steadyLoads } from './steadyLoad.ts'
 import { type Campaign, CRASH, RunningTrial, type TrialStep, Violation } from './trial.ts'
+
+const LONG_RUN_SHARE = 0.2
 
 /** A run that broke a rule. `seed` and `steps` determine the whole run. */
 export interface Counterexample {
@@ -21,7 +24,8 @@ export interface Counterexample {
 
 /**
  * Plays runs until one breaks a rule: random ones that make `calls` handler calls, then steady loads, and then
- * a crash at each risky point that the random runs came across.
+ * a crash at each risky point that the random runs came across. A series with overlaps spends some of the calls
+ * on long runs.
  */
 export function search(
   campaign: Campaign,
@@ -32,11 +36,13 @@ export function search(
   const nextRandom = (): RandomStream => randomStream(series, `conformance ${runs}`)
   const sweep = new CrashSweep(campaign)
   function* plans(): Generator<readonly [Seed, NextStep]> {
-    for (const end = campaign.work + calls; campaign.work < end; ) {
+    const longCalls = campaign.overlaps ? calls * LONG_RUN_SHARE : 0
+    for (const end = campaign.work + calls - longCalls; campaign.work < end; ) {
       const random = nextRandom()
       const seed = newSeed(random)
       yield [seed, sweep.watching(seed, randomSteps(campaign, random, runs))]
     }
+    yield* longRuns(campaign, nextRandom, longCalls)
     yield* steadyLoads(campaign, nextRandom, calls)
     yield* sweep.runs(nextRandom, calls)
   }

@@ -58,6 +58,7 @@ export function shrink(campaign: Campaign, found: Counterexample): Counterexampl
         const step = best.steps[at]
         if (step !== undefined) accepts(best.steps.with(at, { ...step, ...changed(step) }))
       }
+      if (best.steps[at]!.interruptedAfter !== undefined) change(() => ({ interruptedAfter: undefined }))
       for (const position of best.simplifiable[at]?.slice(0, DRAWS_PER_STEP) ?? [])
         change(({ seed }) => ({ seed: simpler(seed, position) }))
     }

@@ -77,6 +77,12 @@ export interface Environment<In extends Typed = Body, Out extends Typed = Body, 
   probe?(random: Random): void
   /** Returns whether an earlier input may arrive again now. Default: always. */
   mayRepeat?(input: Message<In>): boolean
+  /**
+   * Returns whether the current move may end just before it delivers this input, so that the next move overlaps it.
+   * The environment must be consistent at that point. A peer's message then counts as delayed, and may arrive whenever
+   * a duplicate of it could. Only the checks in `inTwoSeries` interrupt moves. Default: never.
+   */
+  mayInterrupt?(from: string, body: In): boolean
   /** Called before the node's `start`. */
   started?(boot: 'first' | 'restart'): void
   /** Called before the node handles an input. `isDuplicate` is true if the driver repeated the input. */

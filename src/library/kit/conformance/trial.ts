@@ -26,6 +26,8 @@ import {
 export interface Campaign {
   readonly specification: Specification
   modelOf(identity: NodeIdentity): Model
+  /** Whether the current series combines disturbances, by interrupting moves and adding long runs. */
+  overlaps: boolean
   /** The number of handler calls so far. */
   calls: number
   /** Like `calls`, but a call counts several times if the node's state is very large. */
@@ -56,6 +58,8 @@ export interface TrialStep {
   readonly crashesAt?: { readonly point: string; readonly skips: number } | undefined
   /** Whether `trial.crash` does nothing in this step. Shrinking uses it to find out whether a crash matters. */
   readonly ignoresCrash?: boolean
+  /** The number of interruptible inputs that the move delivers before it is interrupted. Default: all. */
+  readonly interruptedAfter?: number | undefined
   /** The silence that follows the move. */
   readonly gapMs?: number
 }
@@ -90,8 +94,9 @@ interface Duty {
 
 /** The names of the moves that the driver adds. The parentheses keep them apart from an environment's own. */
 export const [WAIT, REPEAT, CRASH, PROBE] = ['(wait)', '(repeat)', '(crash)', '(probe)'] as const
+const LATE = '(late)'
 /** The weights of those moves, as fractions of the total weight of the environment's own. */
-const [WAIT_SHARE, REPEAT_SHARE] = [0.2, 0.15]
+const [WAIT_SHARE, REPEAT_SHARE, LATE_SHARE] = [0.2, 0.15, 0.4]
 /** A timer is too busy if it fires this many times in a row at an average of more than once per millisecond. */
 const BUSY_FIRINGS = 200
 /**
@@ -101,6 +106,10 @@ const BUSY_FIRINGS = 200
 const [LARGE_STATE, CHARACTERS_PER_CALL, CALLS_PER_MEASUREMENT] = [16_000, 2000, 64]
 const SIGNATURES = tags(1)
 const NO_SEED: Seed = { value: 0, simplified: [] }
+/** Thrown through a move to end it early. */
+const INTERRUPTION = Symbol('interruption')
+
+type Input = readonly [from: string, body: Body]
 
 export class RunningTrial implements Trial {
   /** The moves of the environment, and those together with the moves that the driver adds. */
@@ -116,11 +125,14 @@ export class RunningTrial implements Trial {
   readonly events: StepEvents[] = []
   private readonly environment: Environment
   private readonly duties = new Map<string, Duty>()
-  private readonly inputs = new Map<readonly [string, Body], OperationId | null>()
+  private readonly inputs = new Map<Input, OperationId | null>()
+  /** The messages that interrupted moves have left in flight. */
+  private readonly delayed = new Set<Input>()
   private readonly operations = new Map<string, number>()
   /** The step that is being played. */
   private step: TrialStep | null = null
   private crashesIfRisky = false
+  private inputsBeforeInterruption: number | undefined
   private callsInStep = 0
   private callsInRun = 0
   private workPerCall = 1
@@ -153,6 +165,7 @@ export class RunningTrial implements Trial {
         [WAIT]: move(total * WAIT_SHARE, (random) => this.wait(random.choose(waitsMs))),
       }),
       ...(duplicates && { [REPEAT]: this.repeatMove(total * REPEAT_SHARE) }),
+      ...(duplicates && campaign.overlaps && { [LATE]: this.lateMove(total * LATE_SHARE) }),
       ...(probe && { [PROBE]: move(1, probe) }),
     }
   }
@@ -176,8 +189,13 @@ export class RunningTrial implements Trial {
     this.events.push({ crashes: 0, hasSynced: false, hasTruncated: false, risks: [] })
     this.crashesIfRisky = step.crashesIfRisky
     this.callsInStep = 0
-    if (step.move === CRASH) this.crash()
-    else this.moves[step.move]!.play(option, this.draws)
+    this.inputsBeforeInterruption = step.interruptedAfter
+    try {
+      if (step.move === CRASH) this.crash()
+      else this.moves[step.move]!.play(option, this.draws)
+    } catch (thrown) {
+      if (thrown !== INTERRUPTION) throw thrown
+    }
     if (step.gapMs !== undefined) this.wait(step.gapMs)
     this.step = null
     this.crashesIfRisky = false
@@ -185,6 +203,10 @@ export class RunningTrial implements Trial {
 
   deliver(from: string, body: Body): OperationId | null {
     const isClient = !Object.hasOwn(this.node.model.nodes, from)
+    if (this.isInterruptedAt(from, body)) {
+      if (!isClient) this.delayed.add([from, canonicalJson(body) as Body])
+      throw INTERRUPTION
+    }
     const op = isClient ? Object.freeze({ client: from, n: (this.operations.get(from) ?? 0) + 1 }) : null
     if (op !== null) this.operations.set(from, op.n)
     const frozen = canonicalJson(body) as Body
@@ -251,17 +273,37 @@ export class RunningTrial implements Trial {
     else for (const pending of this.duties.keys()) if (duty.test(pending)) this.duties.delete(pending)
   }
 
+  private isInterruptedAt(from: string, body: Body): boolean {
+    if (this.inputsBeforeInterruption === undefined || !this.environment.mayInterrupt?.(from, body))
+      return false
+    return this.inputsBeforeInterruption-- === 0
+  }
+
   private repeatMove(weight: number): Move {
-    const messageOf = (input: readonly [string, Body]): Message => ({
-      from: input[0],
-      body: input[1],
-      op: this.inputs.get(input)!,
-    })
     return move(
       weight,
-      () => [...this.inputs.keys()].filter((input) => this.environment.mayRepeat?.(messageOf(input)) ?? true),
-      (input) => this.receive(messageOf(input), true),
+      () => this.deliverable(this.inputs.keys()),
+      (input) => this.receive(this.messageOf(input), true),
     )
+  }
+
+  private lateMove(weight: number): Move {
+    return move(
+      weight,
+      () => this.deliverable(this.delayed),
+      (input) => {
+        this.delayed.delete(input)
+        this.deliver(...input)
+      },
+    )
+  }
+
+  private deliverable(inputs: Iterable<Input>): Input[] {
+    return [...inputs].filter((input) => this.environment.mayRepeat?.(this.messageOf(input)) ?? true)
+  }
+
+  private messageOf(input: Input): Message {
+    return { from: input[0], body: input[1], op: this.inputs.get(input) ?? null }
   }
 
   private receive(input: Message, isDuplicate: boolean): void {
