@@ -1,5 +1,13 @@
 /** The hidden checks of vector-clock, from the lowest level to the highest. */
-import { conforming, explicitSteps, explored, type HandRun, scenariosOn, simulated } from 'splitbrain/checks'
+import {
+  conforming,
+  explicitSteps,
+  explored,
+  type HandRun,
+  inTwoSeries,
+  scenariosOn,
+  simulated,
+} from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { chat, nameOf, PEOPLE, protocol, SAFETY, shownAt, talk, write } from './cluster.ts'
@@ -372,8 +380,10 @@ describe('chaos', () => {
       ],
     },
   }, () => {
-    expect(conforming(specification('short chats'))).toHold()
-    expect(conforming(specification('long chat'))).toHold()
+    inTwoSeries(() => {
+      expect(conforming(specification('short chats'))).toHold()
+      expect(conforming(specification('long chat'))).toHold()
+    })
     expectRulesAfterSilence(specification('short chats'))
   })
 

@@ -6,6 +6,7 @@ import {
   explicitSteps,
   explored,
   type HandRun,
+  inTwoSeries,
   scenariosOn,
   simulated,
 } from 'splitbrain/checks'
@@ -770,7 +771,7 @@ describe('chaos', () => {
       hints: ['Read the trace from the end. Which replies had the server received for this request?'],
     },
   }, () => {
-    expect(conforming(specification)).toHold()
+    inTwoSeries(() => expect(conforming(specification)).toHold())
     expectRulesAfterSilence(specification)
   })
 

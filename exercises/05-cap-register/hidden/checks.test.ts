@@ -3,6 +3,7 @@ import {
   explicitSteps,
   explored,
   type HandRun,
+  inTwoSeries,
   scenariosOn,
   simulated,
   unlessCatchingUp,
@@ -436,7 +437,7 @@ describe('chaos', () => {
       hints: ['Read the trace from the end. What had the server heard from the other one when it replied?'],
     },
   }, () => {
-    expect(conformingCluster(specification, protocol().label)).toHold()
+    inTwoSeries(() => expect(conformingCluster(specification, protocol().label)).toHold())
     afterPasts(fresh({ delayMs: [50, 50] }), PASTS, repliesDuringAPartition)
     afterPasts(fresh(), PASTS, readsAcrossAPartition)
     afterPasts(fresh(), PASTS, acknowledgesASlowPut)

@@ -5,6 +5,7 @@ import {
   explicitSteps,
   explored,
   type HandRun,
+  inTwoSeries,
   scenariosOn,
   simulated,
   unlessCatchingUp,
@@ -487,8 +488,10 @@ describe('chaos', () => {
       ],
     },
   }, () => {
-    for (const stage of ['faults', 'long silence'] as const)
-      expect(conformingCluster(specification(stage), protocol().label)).toHold()
+    inTwoSeries(() => {
+      for (const stage of ['faults', 'long silence'] as const)
+        expect(conformingCluster(specification(stage), protocol().label)).toHold()
+    })
   })
 
   test('converges in random runs', {

@@ -5,6 +5,7 @@ import {
   explicitSteps,
   explored,
   type HandRun,
+  inTwoSeries,
   scenariosOn,
   simulated,
   type TaskRule,
@@ -433,7 +434,9 @@ describe('chaos', () => {
       hints: ['Follow the trace from the top, and note the state and the window after each call that ends.'],
     },
   }, () => {
-    for (const stage of STAGES) expect(conforming(specification(stage))).toHold()
+    inTwoSeries(() => {
+      for (const stage of STAGES) expect(conforming(specification(stage))).toHold()
+    })
     expectRulesAfterSilence(specification('prompt results'), { mayPause: false })
   })
 

@@ -5,6 +5,7 @@ import {
   explicitSteps,
   explored,
   type HandRun,
+  inTwoSeries,
   runSeed,
   scenariosOn,
   type TaskRule,
@@ -241,8 +242,10 @@ describe('chaos', () => {
       ],
     },
   }, () => {
-    expect(conforming(specification('steady'))).toHold()
-    expect(conforming(specification('jumping'))).toHold()
+    inTwoSeries(() => {
+      expect(conforming(specification('steady'))).toHold()
+      expect(conforming(specification('jumping'))).toHold()
+    })
   })
 
   test('enforces the limit in random runs with clock jumps', {

@@ -6,6 +6,7 @@ import {
   expecting,
   explicitSteps,
   explored,
+  inTwoSeries,
   scenariosOn,
   simulated,
 } from 'splitbrain/checks'
@@ -496,8 +497,10 @@ describe('chaos', () => {
       hints: ['Read the trace from the end. What had the node been told about this key?'],
     },
   }, () => {
-    expect(conforming(lock.specification)).toHold()
-    expect(conforming(store.specification)).toHold()
+    inTwoSeries(() => {
+      expect(conforming(lock.specification)).toHold()
+      expect(conforming(store.specification)).toHold()
+    })
     expectRulesAfterSilence(lock.specification, { mayPause: false })
     expectRulesAfterSilence(store.specification)
   })

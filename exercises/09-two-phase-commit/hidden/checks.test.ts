@@ -7,6 +7,7 @@ import {
   explicitSteps,
   explored,
   type HandRun,
+  inTwoSeries,
   scenariosOn,
   simulated,
   withHint,
@@ -617,8 +618,10 @@ describe('chaos', () => {
       ],
     },
   }, () => {
-    expect(conforming(coordinator)).toHold()
-    expect(conforming(participant)).toHold()
+    inTwoSeries(() => {
+      expect(conforming(coordinator)).toHold()
+      expect(conforming(participant)).toHold()
+    })
     expectRulesAfterSilence(coordinator)
     expectRulesAfterSilence(participant)
     expectRulesAfterRetries(participant)

@@ -5,6 +5,7 @@ import {
   explicitSteps,
   explored,
   type HandRun,
+  inTwoSeries,
   scenariosOn,
   simulated,
   withHint,
@@ -431,7 +432,7 @@ describe('chaos', () => {
       hints: ['Read the trace from the end. What had the participant received for this transaction?'],
     },
   }, () => {
-    expect(conforming(specification)).toHold()
+    inTwoSeries(() => expect(conforming(specification)).toHold())
     expectRulesAfterSilence(specification)
     expectRulesAfterRetries(specification)
     for (const tx of SEPARATED_IDS) {

@@ -6,6 +6,7 @@ import {
   explicitSteps,
   explored,
   type HandRun,
+  inTwoSeries,
   scenariosOn,
   simulated,
   withHint,
@@ -527,7 +528,7 @@ describe('chaos', () => {
       ],
     },
   }, () => {
-    expect(conforming(specification)).toHold()
+    inTwoSeries(() => expect(conforming(specification)).toHold())
     expectRulesAfterSilence(specification)
     findsABranchAfterAnOutage()
   })

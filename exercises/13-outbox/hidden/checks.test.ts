@@ -7,6 +7,7 @@ import {
   explicitSteps,
   explored,
   type HandRun,
+  inTwoSeries,
   scenariosOn,
   simulated,
   withHint,
@@ -527,8 +528,10 @@ describe('chaos', () => {
       hints: ['Read the trace from the end. What had the node stored about this order?'],
     },
   }, () => {
-    expect(conforming(producer)).toHold()
-    expect(conforming(consumer)).toHold()
+    inTwoSeries(() => {
+      expect(conforming(producer)).toHold()
+      expect(conforming(consumer)).toHold()
+    })
     expectRulesAfterSilence(producer)
     expectRulesAfterSilence(consumer)
     withHint(

@@ -6,6 +6,7 @@ import {
   explicitSteps,
   explored,
   type HandRun,
+  inTwoSeries,
   scenariosOn,
   simulated,
 } from 'splitbrain/checks'
@@ -499,7 +500,7 @@ describe('chaos', () => {
       hints: ['Read the trace from the end. Which leases were still valid, and which writes were waiting?'],
     },
   }, () => {
-    expect(conforming(specification)).toHold()
+    inTwoSeries(() => expect(conforming(specification)).toHold())
     expectRulesAfterSilence(specification, { calls: 4000, mayPause: false })
   })
 

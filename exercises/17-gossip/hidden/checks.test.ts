@@ -5,6 +5,7 @@ import {
   explicitSteps,
   explored,
   type HandRun,
+  inTwoSeries,
   scenariosOn,
   simulate,
   simulated,
@@ -533,7 +534,7 @@ describe('chaos', () => {
       ],
     },
   }, () => {
-    expect(conformingCluster(specification, protocol().label)).toHold()
+    inTwoSeries(() => expect(conformingCluster(specification, protocol().label)).toHold())
     for (const key of [...':/ ,|.-_#'].map(separatedKey)) {
       const run = write(start({ properties: [] }), 'a', 'A', key)
         .crash('a')

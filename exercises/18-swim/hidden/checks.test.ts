@@ -4,6 +4,7 @@ import {
   expecting,
   explicitSteps,
   explored,
+  inTwoSeries,
   scenariosOn,
   simulate,
   simulated,
@@ -441,7 +442,10 @@ describe('chaos', () => {
       ],
     },
   }, () => {
-    for (const stage of ['faults', 'long outage'] as const) expect(conforming(specification(stage))).toHold()
+    inTwoSeries(() => {
+      for (const stage of ['faults', 'long outage'] as const)
+        expect(conforming(specification(stage))).toHold()
+    })
     waitsForAnUnreachableSuspect()
   })
 

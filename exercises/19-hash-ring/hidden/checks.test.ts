@@ -1,5 +1,13 @@
 /** The hidden checks of hash-ring, ordered by level. */
-import { conforming, everyCrash, explicitSteps, explored, scenariosOn, withHint } from 'splitbrain/checks'
+import {
+  conforming,
+  everyCrash,
+  explicitSteps,
+  explored,
+  inTwoSeries,
+  scenariosOn,
+  withHint,
+} from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { add, begun, expectNodes, expectPlainRing, oneAfterTheOther, protocol, remove } from './cluster.ts'
@@ -243,7 +251,7 @@ describe('chaos', () => {
       hints: ['Sort the points in the trace by hand, and walk the ring from the requested place.'],
     },
   }, () => {
-    expect(conforming(specification)).toHold()
+    inTwoSeries(() => expect(conforming(specification)).toHold())
     expectRulesAfterSilence(specification)
     for (const mark of ':/ ,|.-_#') {
       const name = `${mark}a${mark}${mark}`

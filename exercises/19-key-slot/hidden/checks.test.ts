@@ -1,5 +1,13 @@
 /** The hidden checks of key-slot, ordered by level. */
-import { conforming, explicitSteps, explored, makeModel, scenariosOn, simulated } from 'splitbrain/checks'
+import {
+  conforming,
+  explicitSteps,
+  explored,
+  inTwoSeries,
+  makeModel,
+  scenariosOn,
+  simulated,
+} from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import {
@@ -339,7 +347,7 @@ describe('chaos', () => {
       hints: ['Read the trace from the end. What was the last MOVED for the slot of this key?'],
     },
   }, () => {
-    expect(conforming(specification)).toHold()
+    inTwoSeries(() => expect(conforming(specification)).toHold())
     expectRulesAfterSilence(specification)
   })
 

@@ -6,6 +6,7 @@ import {
   explicitSteps,
   explored,
   type HandRun,
+  inTwoSeries,
   scenariosOn,
   simulated,
 } from 'splitbrain/checks'
@@ -801,8 +802,10 @@ describe('chaos', () => {
       hints: ['Read the trace from the end. What had the node received for this ballot?'],
     },
   }, () => {
-    expect(conforming(acceptorSpecification)).toHold()
-    expect(conforming(proposerSpecification)).toHold()
+    inTwoSeries(() => {
+      expect(conforming(acceptorSpecification)).toHold()
+      expect(conforming(proposerSpecification)).toHold()
+    })
     expectRulesAfterSilence(acceptorSpecification)
     expectRulesAfterSilence(proposerSpecification)
   })

@@ -6,6 +6,7 @@ import {
   explicitSteps,
   explored,
   type HandRun,
+  inTwoSeries,
   scenariosOn,
   simulated,
 } from 'splitbrain/checks'
@@ -345,7 +346,7 @@ describe('chaos', () => {
       hints: ['Read the trace from the end. Which votes and promises had c received for each ballot?'],
     },
   }, () => {
-    expect(conforming(specification)).toHold()
+    inTwoSeries(() => expect(conforming(specification)).toHold())
     expectRulesAfterSilence(specification)
   })
 

@@ -1,5 +1,13 @@
 /** The hidden checks of Raft's election, ordered by level. */
-import { conforming, explicitSteps, explored, type HandRun, scenariosOn, simulated } from 'splitbrain/checks'
+import {
+  conforming,
+  explicitSteps,
+  explored,
+  type HandRun,
+  inTwoSeries,
+  scenariosOn,
+  simulated,
+} from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { expectNotElected } from '../../shared/expectNotElected.ts'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
@@ -789,7 +797,7 @@ describe('chaos', () => {
       hints: ['Read the trace from the end. What were the term, vote and role of the server?'],
     },
   }, () => {
-    expect(conforming(specification)).toHold()
+    inTwoSeries(() => expect(conforming(specification)).toHold())
     expectRulesAfterSilence(specification, { calls: 4000 })
   })
 

@@ -8,6 +8,7 @@ import {
   explicitSteps,
   explored,
   type HandRun,
+  inTwoSeries,
   scenariosOn,
   simulated,
   type TaskRule,
@@ -1132,7 +1133,7 @@ describe('chaos', () => {
       ],
     },
   }, () => {
-    expect(conforming(specification)).toHold()
+    inTwoSeries(() => expect(conforming(specification)).toHold())
     expectRulesAfterSilence(specification)
     const isolated = aloneUp(submit(leading(fresh()), 'n1', 'a'), 'n1')
     afterPasts(isolated, [{ says: 'a long outage of both followers', play: waitLong }], (run) =>

@@ -5,6 +5,7 @@ import {
   explicitSteps,
   explored,
   type HandRun,
+  inTwoSeries,
   scenariosOn,
   simulated,
 } from 'splitbrain/checks'
@@ -317,7 +318,7 @@ describe('chaos', () => {
       ],
     },
   }, () => {
-    expect(conforming(specification)).toHold()
+    inTwoSeries(() => expect(conforming(specification)).toHold())
   })
 
   test('replaces a failed server and stays safe in random runs', {

@@ -8,6 +8,7 @@ import {
   explicitSteps,
   explored,
   type HandRun,
+  inTwoSeries,
   scenariosOn,
   unlessCatchingUp,
   withHint,
@@ -782,7 +783,7 @@ describe('chaos', () => {
       ],
     },
   }, () => {
-    expect(conforming(specification())).toHold()
+    inTwoSeries(() => expect(conforming(specification())).toHold())
     expectRulesAfterSilence(specification())
     catchesUpAfterAnOutage()
   })

@@ -1,5 +1,13 @@
 /** The hidden checks of Zab recovery, ordered by level. */
-import { conforming, explicitSteps, explored, type HandRun, scenariosOn, simulated } from 'splitbrain/checks'
+import {
+  conforming,
+  explicitSteps,
+  explored,
+  type HandRun,
+  inTwoSeries,
+  scenariosOn,
+  simulated,
+} from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { applied, cluster, historyOf, leaderOf, protocol, reportOf, start, sync, textOf } from './cluster.ts'
@@ -562,7 +570,7 @@ describe('chaos', () => {
       hints: ['Read the trace from the end. What had the server promised and installed?'],
     },
   }, () => {
-    expect(conforming(specification)).toHold()
+    inTwoSeries(() => expect(conforming(specification)).toHold())
     expectRulesAfterSilence(specification)
   })
 

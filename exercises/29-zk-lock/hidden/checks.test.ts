@@ -6,6 +6,7 @@ import {
   explicitSteps,
   explored,
   type HandRun,
+  inTwoSeries,
   scenariosOn,
   simulated,
   type TaskRule,
@@ -459,7 +460,7 @@ describe('chaos', () => {
       hints: ['Read the trace from the end. Which znodes existed, and which replies did the worker act on?'],
     },
   }, () => {
-    expect(conforming(specification)).toHold()
+    inTwoSeries(() => expect(conforming(specification)).toHold())
     expectRulesAfterSilence(specification)
     servesACrowd()
     afterPasts(start(), [IDLE, PARTITION], losesEachMessage)

@@ -7,6 +7,7 @@ import {
   explicitSteps,
   explored,
   type HandRun,
+  inTwoSeries,
   scenariosOn,
   simulated,
   withHint,
@@ -514,7 +515,7 @@ describe('chaos', () => {
       ],
     },
   }, () => {
-    expect(conforming(specification)).toHold()
+    inTwoSeries(() => expect(conforming(specification)).toHold())
     expectRulesAfterSilence(specification)
     afterPasts(byHand(cluster({ rows: ['x', 'y', 'z'] })), [RESOLVED_LOCK], waitsForASlowWriter)
     repliesAfterALongPartition()

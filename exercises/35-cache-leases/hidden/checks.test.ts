@@ -1,5 +1,5 @@
 /** The hidden checks of the cache, ordered by level. */
-import { conforming, explicitSteps, explored, scenariosOn, simulated } from 'splitbrain/checks'
+import { conforming, explicitSteps, explored, inTwoSeries, scenariosOn, simulated } from 'splitbrain/checks'
 import { expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { afterPasts, type Past } from '../../shared/pasts.ts'
@@ -203,7 +203,7 @@ test('follows every rule of the task', {
     hints: ['Read the trace from the end. Did this key have a value, a lease or neither, and since when?'],
   },
 }, () => {
-  expect(conforming(specification)).toHold()
+  inTwoSeries(() => expect(conforming(specification)).toHold())
   keepsManyKeys()
   expectRulesAfterSilence(specification, { mayPause: false })
 })

@@ -6,6 +6,7 @@ import {
   expecting,
   explicitSteps,
   explored,
+  inTwoSeries,
   scenariosOn,
   simulated,
   type TaskRule,
@@ -397,7 +398,7 @@ describe('every schedule', () => {
       hints: ['Read the trace from the end. Which view was the server in, and what was in its log?'],
     },
   }, () => {
-    expect(conforming(server.specification)).toHold()
+    inTwoSeries(() => expect(conforming(server.specification)).toHold())
     expectRulesAfterSilence(server.specification)
     outlastsALongOutage()
     servesACrowd()
@@ -414,7 +415,7 @@ describe('every schedule', () => {
       hints: ['Read the trace from the end. What had the backup reported in the current view?'],
     },
   }, () => {
-    expect(conforming(views.specification)).toHold()
+    inTwoSeries(() => expect(conforming(views.specification)).toHold())
     expectRulesAfterSilence(views.specification)
     unlessCatchingUp(neverPromotesAStaleBackup)
   })

@@ -5,6 +5,7 @@ import {
   expecting,
   explicitSteps,
   explored,
+  inTwoSeries,
   scenariosOn,
   simulated,
   withHint,
@@ -203,7 +204,7 @@ describe('every schedule', () => {
       ],
     },
   }, () => {
-    expect(conforming(specification)).toHold()
+    inTwoSeries(() => expect(conforming(specification)).toHold())
     expectRulesAfterSilence(specification)
   })
 })

@@ -1,5 +1,5 @@
 /** The hidden checks of the lock manager, ordered by level. */
-import { byHand, conforming, explicitSteps, explored, scenariosOn } from 'splitbrain/checks'
+import { byHand, conforming, explicitSteps, explored, inTwoSeries, scenariosOn } from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { CLIENTS, cluster, play, protocol } from './cluster.ts'
@@ -146,7 +146,7 @@ describe('chaos', () => {
       hints: ['Read the trace from the end. Which locks were held, and which requests were waiting?'],
     },
   }, () => {
-    expect(conforming(specification)).toHold()
+    inTwoSeries(() => expect(conforming(specification)).toHold())
     expectRulesAfterSilence(specification)
   })
 })

@@ -7,6 +7,7 @@ import {
   explicitSteps,
   explored,
   type HandRun,
+  inTwoSeries,
   scenariosOn,
   simulated,
 } from 'splitbrain/checks'
@@ -243,7 +244,7 @@ test('follows every rule of the task', {
     hints: ['Read the trace from the end. What was on the disk for this shard, and in which epoch?'],
   },
 }, () => {
-  expect(conforming(specification)).toHold()
+  inTwoSeries(() => expect(conforming(specification)).toHold())
   expectRulesAfterSilence(specification)
   for (const separator of ':/ ,|.-_#') passOnLookalikes(quiet(), separator)
 })

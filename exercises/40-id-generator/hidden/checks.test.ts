@@ -1,5 +1,5 @@
 /** The hidden checks of the ID generator, ordered by level. */
-import { conforming, explicitSteps, explored, scenariosOn } from 'splitbrain/checks'
+import { conforming, explicitSteps, explored, inTwoSeries, scenariosOn } from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { Driver, protocol } from './cluster.ts'
@@ -98,8 +98,10 @@ describe('random runs', () => {
       hints: ['Read the trace from the end, and compare the last ID with the clock and with your disk.'],
     },
   }, () => {
-    expect(conforming(specification)).toHold()
-    expect(conforming(underLoad)).toHold()
+    inTwoSeries(() => {
+      expect(conforming(specification)).toHold()
+      expect(conforming(underLoad)).toHold()
+    })
     expectRulesAfterSilence(specification)
   })
 })
