@@ -342,6 +342,7 @@ export const proposerSpecification: Specification<In, Out, Decide> = {
           ([from, reply]) => awaitBallot(140, () => deliver(from, reply)),
         ),
       },
+      mayInterrupt: () => true,
       mayRepeat: ({ body }) => body.type !== 'propose' && !isVoid,
       received: (input) => monitor.received(input),
       fired: () => monitor.fired(),

@@ -166,9 +166,16 @@ export const specification: Specification<In, Out, never> = {
         highWatermark: random.integer(0, committed.length),
       })
     }
-    function answer(fetch: Position, batch: number): void {
+    /** `meanwhile` happens while the response is in flight. */
+    function answer(fetch: Position, batch: number, meanwhile?: () => void): void {
       const leader = leaders.find(({ epoch }) => epoch === fetch.epoch)!
-      trial.deliver(leader.name, respond(leader, fetch, batch))
+      const response = respond(leader, fetch, batch)
+      meanwhile?.()
+      trial.deliver(leader.name, response)
+    }
+    function changeLeader(random: Random): void {
+      elect(random)
+      announce(leaders.at(-1)!)
     }
     function catchUp(random: Random): void {
       announce(leaders.at(-1)!)
@@ -202,8 +209,20 @@ export const specification: Specification<In, Out, never> = {
           produce(random)
           catchUp(random)
         }),
+        overtaken: move(2, (random) => {
+          if (random.chance(0.6)) changeLeader(random)
+          const fetch = fetches.at(-1)
+          if (fetch === undefined) return
+          answer(fetch, random.choose([1, 0, 2, 1000]), () => {
+            if (random.chance(0.3)) answer(fetch, random.choose([1, 2]))
+            if (random.chance(0.7)) changeLeader(random)
+            if (random.chance(0.2)) trial.crash()
+          })
+          read()
+        }),
         read: move(1, read),
       },
+      mayInterrupt: () => true,
       started(boot) {
         isStarting = true
         if (boot === 'restart') cause = rules.durable
