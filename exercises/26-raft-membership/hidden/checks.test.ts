@@ -210,7 +210,11 @@ function walk(from: Group, to: Group): void {
     lists = [...lists, { ...next, index: index + 1 }]
     if (lists.length > 13)
       run.fail(`after 12 steps the members are ${members.join(' ')}, not ${to.join(' ')}`, rules.progress)
-    const groups = groupsIn(askWith(self, { type: 'groups', configurations: lists, commitIndex: index }).body)
+    const appendedAt = run.trace.length
+    const question = { type: 'groups', configurations: lists, commitIndex: index }
+    const groups = groupsIn(askWith(self, question, run).body)
+    // Further fields make the configuration a joint one, whose safety depends on its groups.
+    const wrongStep = Object.keys(next).length > 1 ? run.trace.length : appendedAt
     const [old, now] = [before, groups].map((each) => subsetsOf(all).filter((some) => decides(some, each)))
     for (const a of old!)
       for (const b of now!)
@@ -218,6 +222,7 @@ function walk(from: Group, to: Group): void {
           run.fail(
             `${a.join(' ')} is a quorum of the old configuration, and ${b.join(' ')} one of the new`,
             rules.overlap,
+            wrongStep,
           )
     before = groups
   }

@@ -153,22 +153,44 @@ export function asked(
   return askWith(self, { type, configurations: lists, ...fields })
 }
 
-/** The same with lists as the answer itself has written them. */
-export function askWith(self: string, question: object): { readonly run: HandRun; readonly body: Body } {
-  const { membership } = answer('membership')
+/** The same with lists as the answer itself has written them. The question continues `run`, if there is one. */
+export function askWith(
+  self: string,
+  question: object,
+  run: HandRun = byHand(questionModel(self)),
+): { readonly run: HandRun; readonly body: Body } {
   const body = question as Body
-  const model = makeModel(
+  const earlier = run.sent.length
+  run.request(self, body, 'raft').deliver({ to: self })
+  const reply = run.sent.slice(earlier).find(({ to }) => to === 'raft')
+  return { run, body: reply?.body ?? run.fail(`${self} did not reply to ${body.type}`) }
+}
+
+function questionModel(self: string): Model {
+  return makeModel(
     defineProtocol({
       name: 'questions',
       cluster: [self],
-      roles: () => ({ membership }),
+      roles: () => ({ membership: stateless() }),
       properties: [],
       label: ({ type, ...rest }) => `${type} ${Object.values(rest).map(textOf).join(' ')}`,
     }),
   )
-  const run = byHand(model).request(self, body, 'raft').deliver({ to: self })
-  const reply = run.sent.find(({ to }) => to === 'raft')
-  return { run, body: reply?.body ?? run.fail(`${self} did not reply to ${body.type}`) }
+}
+
+/** Returns the answer's node. As in the cluster, every request goes to a new instance of it. */
+export function stateless(): Node {
+  const { start, on } = answer('membership').membership
+  const handlers = Object.entries(on).map(([type, handler]): [string, Handler] => [
+    type,
+    (_state, message, ctx) =>
+      (handler as Handler)(
+        unrecorded(() => start(ctx)),
+        message,
+        ctx,
+      ),
+  ])
+  return { start: () => ({}), on: Object.fromEntries(handlers) }
 }
 
 const textOf = (value: Json) => (typeof value === 'object' ? canonicalText(value) : String(value))

@@ -1,16 +1,7 @@
 /** The rules of the task, and a monitor that asks about every configuration along a series of changes. */
-import {
-  answer,
-  type Body,
-  type Json,
-  move,
-  type Random,
-  type Specification,
-  type Trial,
-} from 'splitbrain/checks'
-import type { Handler, Node } from '../../shared/nodeCopy.ts'
+import { type Body, type Json, move, type Random, type Specification, type Trial } from 'splitbrain/checks'
 import { drawNames } from '../../shared/raftElectorate.ts'
-import { decides, subsetsOf } from './cluster.ts'
+import { decides, stateless, subsetsOf } from './cluster.ts'
 
 const LATEST =
   "Outside a joint configuration, a quorum is a majority of the latest configuration's `members`, whether that configuration is committed or not."
@@ -87,17 +78,18 @@ export const rules = {
 type Names = readonly string[]
 type Configuration = { readonly index: number; readonly members: Names; readonly [field: string]: Json }
 
+/** What keeps a leader from appending a configuration. Both hold after a failover during a change. */
+type Leader = {
+  /** It hasn't committed an entry of its own term. */
+  readonly isNew: boolean
+  /** Its latest configuration is uncommitted. */
+  readonly isChanging: boolean
+}
+
+const READY: Leader = { isNew: false, isChanging: false }
+
 const text = (names: Names): string => `{${names.join(' ')}}`
 const isSame = (a: Names, b: Names): boolean => a.length === b.length && b.every((name) => a.includes(name))
-
-/** As in the cluster, every request goes to a new instance of the node. */
-function stateless({ start, on }: Node): Node {
-  const handlers = Object.entries(on).map(([type, handler]): [string, Handler] => [
-    type,
-    (_state, message, ctx) => (handler as Handler)(start(ctx), message, ctx),
-  ])
-  return { start: () => ({}), on: Object.fromEntries(handlers) }
-}
 
 /** The configurations in one server's log, and the requests that the server makes about them. */
 class History {
@@ -177,14 +169,11 @@ class History {
   }
 
   /** Asks for the next step, and appends it if there is one. `lagging` servers lack a committed entry. */
-  askNext(wanted: Names, lagging: Names, leader: 'ready' | 'new' | 'changing', random: Random): boolean {
+  askNext(wanted: Names, lagging: Names, leader: Leader, random: Random): boolean {
     const { trial, latest, isJoint } = this
-    const commitIndex =
-      leader === 'changing'
-        ? random.choose([latest.index - 1, this.configurations.at(-2)!.index])
-        : latest.index + random.choose([1, 0, 7, 95].slice(0, latest.index === 0 ? 1 : 4))
-    const committedTerm = this.term
-    if (leader === 'new') this.term += random.choose([1, 2])
+    const commitIndex = this.commitIndexOf(leader, random)
+    const committedTerm = leader.isNew && commitIndex === 0 ? 0 : this.term
+    if (leader.isNew) this.term += random.choose([1, 2])
     const matchOf = (name: string): number =>
       lagging.includes(name)
         ? Math.max(0, random.choose([0, commitIndex - 1]))
@@ -200,8 +189,9 @@ class History {
     })
     const members = (next['members'] ?? null) as Names | null
     if (members === null) return false
-    const appended = `${this.names[0]} appended ${text(members)} after ${text(latest.members)}`
-    trial.must(leader !== 'changing', rules.oneChange, `${appended}, which is not committed yet`)
+    const before = this.groups.at(-1)!
+    const appended = `${this.names[0]} appended ${text(members)} after ${before.map(text).join('+')}`
+    trial.must(!leader.isChanging, rules.oneChange, `${appended}, which is not committed yet`)
     const isValid =
       members.length > 0 &&
       isSame(
@@ -214,7 +204,6 @@ class History {
       rules.progress,
       `${appended}, although no change was wanted`,
     )
-    const before = this.groups.at(-1)!
     const groups = this.append(
       { ...next, members, index: commitIndex + random.choose([2, 3, 9]) },
       commitIndex,
@@ -226,7 +215,7 @@ class History {
     const removesNone = before.flat().every((name) => groups.flat().includes(name))
     const isSafe = added.length === 0 && (isJoint || (keepsOldQuorum && removesNone))
     trial.must(
-      leader !== 'new' || isSafe,
+      !leader.isNew || isSafe,
       rules.ownTerm,
       `${appended}, before it had committed an entry of term ${this.term}`,
     )
@@ -237,7 +226,7 @@ class History {
   complete(wanted: Names, down: Names, random: Random): void {
     const self = this.names[0]!
     // A leader that an earlier change removes can't take on another one.
-    if (this.isJoint) this.askNext(wanted, [], 'ready', random)
+    if (this.isJoint) this.askNext(wanted, [], READY, random)
     if (!this.latest.members.includes(self)) return
     const lagging = down.filter((name) => this.latest.members.includes(name) || !wanted.includes(name))
     const { members } = this.latest
@@ -251,7 +240,7 @@ class History {
         `the members are ${text(this.latest.members)} and should become ${text(wanted)}, but ${what}`,
       )
     for (let steps = 0; this.askMayLead(this.latest.index); steps++) {
-      if (!this.askNext(wanted, lagging, 'ready', random)) {
+      if (!this.askNext(wanted, lagging, READY, random)) {
         fail(isSame(this.latest.members, wanted), `${self} waits`)
         return this.requireMajority(this.askGroups(random.choose([this.latest.index, 0])))
       }
@@ -275,6 +264,14 @@ class History {
     if (this.isJoint || next.length === 0) return
     this.configurations.push({ index: index + random.choose([1, 2, 9]), members: next })
     this.groups.push([next])
+  }
+
+  /** A leader that has restarted knows of no committed entry until it commits one of its own. */
+  private commitIndexOf({ isNew, isChanging }: Leader, random: Random): number {
+    const { index } = this.latest
+    const afterRestart = isNew ? [0] : []
+    if (isChanging) return random.choose([index - 1, this.configurations.at(-2)!.index, ...afterRestart])
+    return index === 0 ? random.choose([1, ...afterRestart]) : index + random.choose([1, 0, 7, 95])
   }
 
   private append(configuration: Configuration, commitIndex: number): readonly Names[] {
@@ -318,7 +315,7 @@ class History {
 }
 
 export const specification: Specification = {
-  node: () => stateless(answer('membership').membership),
+  node: stateless,
   rules,
   sends: {
     groups_ok: { groups: [['string']] },
@@ -345,9 +342,11 @@ export const specification: Specification = {
     const [self, ...peers] = names
     const some = (random: Random): string[] => random.sample(names, random.integer(1, names.length))
     const history = new History(trial, names, some(random), random.choose([1, 8, 9, 99]))
-    const ifLeading = (play: (random: Random) => void) => (random: Random) => {
-      if (history.askMayLead(history.latest.index)) play(random)
-      else history.toggle(self, random)
+    /** Returns whether the server may lead. If it may not, another leader adds it. */
+    const leads = (commitIndex: number, random: Random): boolean => {
+      const may = history.askMayLead(commitIndex)
+      if (!may) history.toggle(self, random)
+      return may
     }
     return {
       identity: { self, peers, config: {} },
@@ -359,34 +358,27 @@ export const specification: Specification = {
           () => names,
           (name, random) => history.toggle(name, random),
         ),
-        next: move(
-          6,
-          ifLeading((random) => {
-            const leader = random.choose([
-              'ready',
-              'new',
-              history.latest.index > 0 ? 'changing' : 'ready',
-            ] as const)
-            const wanted = random.chance(0.15) ? history.latest.members : some(random)
-            history.askNext(wanted, random.sample(peers, random.choose([0, 1, 2])), leader, random)
-          }),
-        ),
-        complete: move(
-          2,
-          ifLeading((random) => {
-            const [{ members }, wanted] = [history.latest, some(random)]
-            const mayFail = members.length >= 3 && wanted.length >= 3
-            const down = mayFail
-              ? random.sample(
-                  members.filter((name) => name !== self),
-                  random.integer(0, 1),
-                )
-              : []
-            // Servers that have nothing to do with the change may be down too.
-            const unrelated = peers.filter((name) => !members.includes(name) && !wanted.includes(name))
-            history.complete(wanted, [...down, ...unrelated], random)
-          }),
-        ),
+        next: move(6, (random) => {
+          const { index, members } = history.latest
+          const leader = { isNew: random.chance(0.4), isChanging: index > 0 && random.chance(0.4) }
+          if (!leads(leader.isChanging ? index - 1 : index, random)) return
+          const wanted = random.chance(0.15) ? members : some(random)
+          history.askNext(wanted, random.sample(peers, random.choose([0, 1, 2])), leader, random)
+        }),
+        complete: move(2, (random) => {
+          if (!leads(history.latest.index, random)) return
+          const [{ members }, wanted] = [history.latest, some(random)]
+          const mayFail = members.length >= 3 && wanted.length >= 3
+          const down = mayFail
+            ? random.sample(
+                members.filter((name) => name !== self),
+                random.integer(0, 1),
+              )
+            : []
+          // Servers that have nothing to do with the change may be down too.
+          const unrelated = peers.filter((name) => !members.includes(name) && !wanted.includes(name))
+          history.complete(wanted, [...down, ...unrelated], random)
+        }),
       },
       sent({ body }) {
         history.reply ??= body
