@@ -17,9 +17,13 @@ export class ItemMonitor {
     return this.items.size
   }
 
+  isVisible(item: string): boolean {
+    const status = this.items.get(item)?.status
+    return status === 'shown' || status === 'accepted'
+  }
+
   requested(program: string, request: Request): void {
-    const visible = [...this.items].filter(([, { status }]) => status === 'shown' || status === 'accepted')
-    this.visible.set(program, new Set(visible.map(([name]) => name)))
+    this.visible.set(program, new Set([...this.items.keys()].filter((item) => this.isVisible(item))))
     if (request.type === 'add') this.items.set(request.item, { rows: request.rows, status: 'open' })
   }
 

@@ -37,6 +37,11 @@ function after(count: number, isCounted: Filter): Filter {
   return (call) => isCounted(call) && ++seen > count
 }
 
+/** Draws how many of an add's writes take effect. Half the time, the last one is normally the commit point. */
+function writesBeforeStall({ length }: readonly string[], random: Random): number {
+  return Math.min(2 * length - 1, random.choose([length + 1, random.integer(1, 2 * length - 1)]))
+}
+
 export class Rival implements Program {
   private readonly copy: NodeCopy
   private calls: Sent[] = []
@@ -148,6 +153,33 @@ export class Races {
     const retries = this.serveUntil(isForThatRow)
     for (const response of stale) ann.respond(response)
     this.release(ann, retries)
+  }
+
+  /** bob dies during an add, and often during another, so that ann may find the locks of both. */
+  abandon(random: Random): void {
+    const { ann, bob, world } = this
+    const dieDuringAdd = (rows: string[]): void => {
+      bob.ask({ type: 'add', item: world.newItem(), rows })
+      this.serve(bob, after(writesBeforeStall(rows, random), isWrite))
+      bob.die()
+    }
+    dieDuringAdd(random.sample(world.rows, random.choose([2, 2, 3])))
+    if (random.chance(0.8)) dieDuringAdd(random.sample(world.rows, random.choose([1, 1, 1, 2])))
+    const rows = random.sample(world.rows, random.choose([1, 1, 2]))
+    if (random.chance(0.3)) ann.ask({ type: 'add', item: world.newItem(), rows })
+    else ann.ask({ type: 'show', rows })
+  }
+
+  /** The reply to one of ann's writes is lost, and she is cut off until bob has shown one of her rows. */
+  help(item: string, random: Random): void {
+    const { ann, bob, world } = this
+    const rows = random.sample(world.rows, 3)
+    ann.ask({ type: 'add', item, rows })
+    const [last] = this.serve(ann, after(writesBeforeStall(rows, random) - 1, isWrite))
+    if (last !== undefined) world.execute(last)
+    bob.ask({ type: 'show', rows: [random.choose(rows)] })
+    this.run([bob])
+    bob.die()
   }
 
   /** Serves a program's calls, and returns those that are held back. */

@@ -65,6 +65,7 @@ export const specification: Specification<Request | Response, Call | Reply, neve
     /** The rows of the last request, if it was an accepted add. */
     let acceptedRows: readonly string[] = []
     let mustBeQuiet = false
+    let crashes = 0
 
     function execute({ to, body, request }: Sent): Received {
       const row = rows.get(to)
@@ -129,6 +130,38 @@ export const specification: Specification<Request | Response, Call | Reply, neve
     const bob = random.chance(0.5) ? new Rival(trial, { ...identity, self: 'bob' }, items) : null
     const races = bob && new Races(trial, { rows: names, execute, newItem }, ann, bob)
 
+    /** Returns whether ann can show a row while the other rows are unreachable. */
+    function showsAlone(row: string): boolean {
+      ann.ask({ type: 'show', rows: [row] })
+      operate(() => pending === null, ['oracle', row])
+      return pending === null
+    }
+
+    function requireFinished(row: string): void {
+      trial.must(
+        showsAlone(row),
+        rules.finish,
+        `ann can't show ${row} without the other rows, long after its add_ok`,
+      )
+    }
+
+    /** Disturbs an add. Returns false if bob may have rolled it back, after which ann may leave her locks. */
+    function disturbAdd(random: Random): boolean {
+      if (races === null) {
+        addAndLoseCommit(random.choose(names))
+        awaitReply()
+        return true
+      }
+      const item = newItem()
+      hasOthers = true
+      refusedRows = null
+      races.help(item, random)
+      const hasCommitted = items.isVisible(item)
+      awaitReply()
+      refusedRows = null
+      return hasCommitted
+    }
+
     /** Plays a race, lets ann finish, and often looks at the result. */
     const race = (weight: number, play: (random: Random) => void) =>
       move(
@@ -163,6 +196,7 @@ export const specification: Specification<Request | Response, Call | Reply, neve
         show: ask('show', 4),
         overlap: race(5, (random) => races!.overlap(random)),
         staleConflict: race(2, (random) => races!.staleConflict(random)),
+        abandon: race(5, (random) => races!.abandon(random)),
         serve: move(3, whenCalling, (_, random) => serve(random.integer(1, 3))),
         loseCall: move(1, whenCalling, () => next++),
         loseResponse: move(1.5, whenCalling, () => execute(calls[next++]!)),
@@ -188,26 +222,21 @@ export const specification: Specification<Request | Response, Call | Reply, neve
           () => trial.crash(),
         ),
         work: move(3, () => (pending === null ? [] : [null]), awaitReply),
-        rest: move(1, whenIdle, (_, random) => {
-          if (!hasOthers && random.chance(0.5)) {
-            addAndLoseCommit(random.choose(names))
-            awaitReply()
-          }
+        rest: move(1, whenIdle, () => {
           operate(() => false)
           mustBeQuiet = true
           trial.wait(REPLY_MS)
           mustBeQuiet = false
           // A row's format may let a dead program's lock remain beside a later commit.
-          if (hasOthers) return
-          for (const row of acceptedRows) {
-            trial.deliver('app', { type: 'show', rows: [row] })
-            operate(() => pending === null, ['oracle', row])
-            trial.must(
-              pending === null,
-              rules.finish,
-              `ann can't show ${row} without the other rows, long after its add_ok`,
-            )
-          }
+          if (!hasOthers) for (const row of acceptedRows) requireFinished(row)
+        }),
+        // Whatever happened earlier, a row that didn't depend on another before an add must not do so afterward.
+        finish: move(2.5, whenIdle, (_, random) => {
+          const crashesBefore = crashes
+          serve(MAX_CALLS)
+          if (!names.every(showsAlone) || !disturbAdd(random)) return
+          operate(() => false)
+          for (const row of acceptedRows) if (crashes === crashesBefore) requireFinished(row)
         }),
       },
       mayRepeat: ({ from }) => from !== 'app',
@@ -251,6 +280,7 @@ export const specification: Specification<Request | Response, Call | Reply, neve
         refusedRows = body.type === 'refused' ? request.rows : null
       },
       crashed() {
+        crashes++
         hasOthers = true
         if (pending?.op) interrupted.add(pending.op.n)
         pending = refusedRows = null
