@@ -42,7 +42,7 @@ describe.each(shardOf(loadExercises()))('$number-$id', { timeout: 3_600_000 }, (
     }
   })
 
-  test('passes the complete audit, with repeated runs and each specification at ten times its budget', async () => {
+  test('passes the complete audit, with repeated runs and every right answer on all ten series', async () => {
     expect((await audit(exercise, { lessons })).problems).toEqual([])
   })
 })

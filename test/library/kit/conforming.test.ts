@@ -1,10 +1,11 @@
 /** Tests `conforming` on a small counter service, outside the sandbox. */
-import { expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import {
   byHand,
   type Context,
   conforming,
   defineNode,
+  inTwoSeries,
   move,
   type Specification,
 } from '../../../src/checks.ts'
@@ -12,6 +13,7 @@ import { lineText } from '../../../src/core/base/view.ts'
 import { paintTimeline } from '../../../src/core/draw/paint/paintTimeline.ts'
 import type { Message } from '../../../src/core/node/node.ts'
 import { sharedCalls, WORK } from '../../../src/host/sandbox/watchdog.ts'
+import { CheckRun, currentRun, setCurrentRun } from '../../../src/library/kit/checkRun.ts'
 import { storyOf } from '../../../src/library/kit/trace.ts'
 
 type Take = { type: 'take'; id: number }
@@ -254,4 +256,71 @@ test('a change that other runs need is not blamed for a later violation', () => 
   )
   expect(failure?.happened).toBe('s repeated 1')
   expect(failure?.cause).toBeUndefined()
+})
+
+describe('in two series', { tags: 'full' }, () => {
+  /** Returns what happened in each series, or undefined if the node conformed. */
+  function failuresOf(spec: Specification<Take, { type: 'ok'; n: number }, never>) {
+    const [outer, run] = [currentRun(), new CheckRun()]
+    onTestFinished(() => setCurrentRun(outer))
+    setCurrentRun(run)
+    run.check = 'rules'
+    const failures: (string | undefined)[] = []
+    inTwoSeries(() => failures.push(conforming(spec).failure?.happened))
+    run.secondSeries[0]!.play()
+    return failures
+  }
+
+  test('a long outage ends in a restart', () => {
+    // The node's retries use up the numbers that it has reserved.
+    const node = defineNode<State, Take>({
+      start(ctx) {
+        const n = ctx.disk.read<number>('n') ?? 0
+        ctx.disk.write('n', n + 100)
+        ctx.disk.sync()
+        return { n }
+      },
+      on: {
+        take(state, { from }, ctx) {
+          ctx.disk.write('n', state.n + 100)
+          ctx.disk.sync()
+          ctx.send(from, { type: 'ok', n: ++state.n })
+          ctx.arm('retry', 1000)
+        },
+      },
+      timers: {
+        retry(state, ctx) {
+          ctx.send('a', { type: 'ok', n: ++state.n })
+          ctx.arm('retry', 1000)
+        },
+      },
+    })
+    expect(failuresOf(specOf(correct, { node: () => node }))).toEqual([
+      undefined,
+      expect.stringMatching(/^s repeated 1\d\d$/),
+    ])
+  })
+
+  test.each([
+    [true, true, 'overtaken'],
+    [true, false, undefined],
+    [false, true, undefined],
+  ])('with mayInterrupt %s and mayRepeat %s, a message is %s', (mayInterrupt, mayRepeat, happened) => {
+    const spec = specOf(correct, {
+      setup(trial) {
+        let [sent, newest] = [0, 0]
+        return {
+          identity: { self: 's', peers: ['a'], config: {} },
+          moves: { take: move(1, () => trial.deliver('a', { type: 'take', id: ++sent })) },
+          mayInterrupt: () => mayInterrupt,
+          mayRepeat: () => mayRepeat,
+          received({ body: { id } }, isDuplicate) {
+            trial.must(isDuplicate || id > newest, rules.unique, 'overtaken')
+            newest = Math.max(newest, id)
+          },
+        }
+      },
+    })
+    expect(failuresOf(spec)).toEqual([undefined, happened])
+  })
 })
