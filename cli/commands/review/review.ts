@@ -1,5 +1,6 @@
 /** The `review` command, which asks the flashcards that are due, holds a mock interview, or exports to Anki. */
 
+import { t } from '../../../src/core/base/language.ts'
 import { count } from '../../../src/core/base/verdict.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import { flashcardsOf } from '../../../src/learner/review/flashcards.ts'
@@ -60,5 +61,10 @@ async function writeFlashcards(io: Io, { name, lessons }: Selection, file: strin
     exportAnki(flashcards, currentCourse()),
     () => `${what}; in Anki, choose File > Import`,
   )
+  // Anki translates the name of the note type, and its media check takes an embedded picture for a file.
+  const advice = t(
+    "In Anki's import dialog, choose the note type Basic, or the cards may be blank. Check Media may list their pictures as missing, but they are part of the cards.",
+  )
+  if (file !== '-') io.err(`${advice}\n`)
   return EXIT.good
 }

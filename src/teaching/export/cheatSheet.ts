@@ -17,11 +17,11 @@ import FIGURE_STYLE from '../figure/figure.css' with { type: 'text' }
 import { algorithmAnchor, wholeAlgorithmHtml } from '../figure/wholeAlgorithmHtml.ts'
 import type { HtmlWriter } from '../html/htmlWriter.ts'
 import { pageHtml } from '../html/pageHtml.ts'
-import { portableMarkdown } from '../html/portableMarkdown.ts'
 import PAGE_STYLE from '../html/styles/page.css' with { type: 'text' }
 import { VIEW_STYLE } from '../html/styles/viewStyle.ts'
-import { documentWriter } from './documentWriter.ts'
+import { excerptWriter } from './documentWriter.ts'
 import { withDrawingsAsText } from './exportMarkdown.ts'
+import { standaloneDocument } from './standaloneProse.ts'
 import PRINT_STYLE from './styles/cheatSheet.css' with { type: 'text' }
 import SHORT_STYLE from './styles/shortCheatSheet.css' with { type: 'text' }
 
@@ -107,7 +107,8 @@ export function cheatSheetMarkdown({ title, sections }: CheatSheet): readonly st
 
 /** Returns a sanitized Markdown file, for other programs to render. */
 export function cheatSheetDocument(sheet: CheatSheet): string {
-  return `${portableMarkdown(cheatSheetMarkdown(sheet).map(withDrawingsAsText).join('\n\n'))}\n`
+  const markdown = cheatSheetMarkdown(sheet).map(withDrawingsAsText).join('\n\n')
+  return `${standaloneDocument(markdown, 'cheatSheet')}\n`
 }
 
 /** Prefixes a label, in a paragraph of its own if the text starts with a list, table, quote or code block. */
@@ -148,7 +149,7 @@ export function cheatSheetHtml(
 
 /** Renders a self-contained, printable page. */
 export function cheatSheetPage(sheet: CheatSheet): string {
-  const body = cheatSheetHtml(sheet, documentWriter())
+  const body = cheatSheetHtml(sheet, excerptWriter())
   const isDrawn = body.some((html) => /<figure|<div class="algo /.test(html))
   const drawings = isDrawn ? `\n${VIEW_STYLE}\n${FIGURE_STYLE}\n${ALGORITHM_STYLE}` : ''
   return pageHtml({

@@ -4,7 +4,7 @@ import { escapeJsonControls, stripControls } from '../../core/draw/controlCharac
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
 import type { Flashcard } from '../../learner/review/flashcards.ts'
 import type { CourseFolder } from '../../lessons/format/courseFolder.ts'
-import { documentWriter } from './documentWriter.ts'
+import { excerptWriter } from './documentWriter.ts'
 import { portableView } from './portableView.ts'
 
 /**
@@ -66,20 +66,19 @@ function literal(html: string): string {
 }
 
 function frontOf({ title: kind, lesson, question, options, generated }: Flashcard): string {
-  const { prose, inline } = documentWriter()
+  const { prose, inline } = excerptWriter()
   const items = options.map(({ text }) => `<li>${inline(text)}</li>`).join('')
   const title = `<p><small>${escapeXml(lesson.title)} · ${escapeXml(kind)}</small></p>`
   return `${title}${prose(question)}${portableView(generated?.version.picture, lesson.title)}${items === '' ? '' : `<ol>${items}</ol>`}`
 }
 
-function backOf({ kind, options, answer }: Flashcard): string {
-  const { prose, inline } = documentWriter()
+function backOf({ kind, lesson, options, answer, generated }: Flashcard): string {
+  const { prose, inline } = excerptWriter()
   if (kind !== 'predict') return prose(answer)
-  return options
-    .flatMap(({ text, right, reason }, i) =>
-      right ? [`<p><b>${i + 1}. ${inline(text)}</b></p><p>${inline(reason)}</p>`] : [],
-    )
-    .join('')
+  const answers = options.flatMap(({ text, right, reason }, i) =>
+    right ? [`<p><b>${i + 1}. ${inline(text)}</b></p><p>${inline(reason)}</p>`] : [],
+  )
+  return answers.join('') + portableView(generated?.version.witness, lesson.title)
 }
 
 /** Quotes a field and puts it on one line. Line breaks matter only in code blocks. */

@@ -41,7 +41,6 @@ import { setupOf, shownCommands } from '../../lessons/format/setup.ts'
 import { VERDICT_WORDS } from '../../lessons/notebook/claimWords.ts'
 import { allVerdicts, stepSentence, verdictLine } from '../../lessons/notebook/figure/figureWords.ts'
 import { withShownNames } from '../../lessons/notebook/figure/shownNames.ts'
-import { portableMarkdown } from '../html/portableMarkdown.ts'
 import {
   type ExportInput,
   isTask,
@@ -53,7 +52,7 @@ import {
   TRY_IT,
   VERDICT_CHOICES,
 } from './exportInput.ts'
-import { standaloneProse } from './standaloneProse.ts'
+import { standaloneDocument, standaloneProse } from './standaloneProse.ts'
 
 const WIDTH = 80
 
@@ -81,7 +80,7 @@ export function paintedMarkdown(input: ExportInput, paint?: FigurePainter): stri
     ...parts.slice(ending),
     ...sourcesMarkdown(lesson),
   ].filter((text) => text !== '')
-  return portableMarkdown(`${sections.join('\n\n')}\n`)
+  return standaloneDocument(`${sections.join('\n\n')}\n`, 'lesson')
 }
 
 export function titleMarkdown(lesson: Lesson): string {

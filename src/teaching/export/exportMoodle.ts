@@ -4,7 +4,7 @@ import { t } from '../../core/base/language.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
 import { everyVersion, FLASHCARD_TITLES, type Flashcard } from '../../learner/review/flashcards.ts'
 import { lessonNumber } from '../../lessons/format/currentCourse.ts'
-import { documentWriter } from './documentWriter.ts'
+import { excerptWriter } from './documentWriter.ts'
 import { portableView } from './portableView.ts'
 
 /**
@@ -42,14 +42,15 @@ function questionXml({
   generated,
 }: Flashcard): readonly string[] {
   const suffix = generated ? ` #${generated.version.seed}` : ''
-  // Moodle shows only the chosen option's feedback, so a problem's rule goes into the general one.
-  const rule = generated?.family.rule
-  const { prose, inline } = documentWriter()
+  // Moodle shows only the chosen option's feedback, so the explanation goes into the general one.
+  const reasons = options.filter(({ right }) => right).map(({ reason }) => reason)
+  const explanation = generated?.family.rule ?? (kind === 'predict' ? reasons.join('\n\n') : answer)
+  const { prose, inline } = excerptWriter()
   const asked =
     kind === 'claim'
       ? `<p>${escapeXml(t(FLASHCARD_TITLES.claim))}</p><blockquote>${prose(question)}</blockquote>`
       : prose(question) + portableView(generated?.version.picture, lesson.title)
-  const feedback = prose(rule ?? answer) + portableView(generated?.version.witness, lesson.title)
+  const feedback = prose(explanation) + portableView(generated?.version.witness, lesson.title)
   return [
     '<question type="multichoice">',
     `  <name>${nameXml(`${lessonNumber(lesson)} ${summaryOf(question)}${suffix}`)}</name>`,
@@ -63,7 +64,7 @@ function questionXml({
     ...options.flatMap(({ text, right, reason }) => [
       `  <answer fraction="${right ? 100 : 0}" format="html">`,
       `    ${textXml(inline(text))}`,
-      `    <feedback format="html">${textXml(reason === rule ? '' : inline(reason))}</feedback>`,
+      `    <feedback format="html">${textXml(reason === explanation ? '' : inline(reason))}</feedback>`,
       '  </answer>',
     ]),
     '</question>',
@@ -71,7 +72,10 @@ function questionXml({
 }
 
 function summaryOf(markdown: string): string {
-  const text = markdown.replace(/[`*"]/g, '').trim()
+  const text = markdown
+    .replace(/!?\[([^[\]]*)\]\([^()\s]*\)/g, '$1')
+    .replace(/[`*"]/g, '')
+    .trim()
   // Chinese has no spaces to count words by.
   if (/\p{sc=Han}/u.test(text)) return text.replace(/\s+/g, ' ').replace(/^(.{30}).+/u, '$1 ...')
   const words = text.split(/\s+/)

@@ -4,19 +4,20 @@
  * Diagrams are embedded as HTML images, because GitHub and untrusted notebooks display SVG in no other form.
  */
 
+import { say, t } from '../../core/base/language.ts'
 import type { View } from '../../core/base/view.ts'
 import { stripControls } from '../../core/draw/controlCharacters.ts'
 import { isPicture } from '../../core/draw/svg/svg.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
 import { viewText } from '../../core/draw/text.ts'
+import { shellText } from '../../host/files/shellWord.ts'
 import { withoutFigureComments } from '../../lessons/format/figure/figureComments.ts'
-import { isRun, type Part, type RunCell } from '../../lessons/format/lesson.ts'
+import { isRun, type Lesson, type Part, type RunCell } from '../../lessons/format/lesson.ts'
 import { shownParts } from '../../lessons/format/outline.ts'
-import { portableMarkdown } from '../html/portableMarkdown.ts'
 import { type ExportInput, partsWithPicture, stateOf } from './exportInput.ts'
 import { cellMarkdown, endMarkdown, figureMarkdown, partMarkdown, titleMarkdown } from './exportMarkdown.ts'
 import { portableView } from './portableView.ts'
-import { dropComments } from './standaloneProse.ts'
+import { dropComments, standaloneDocument } from './standaloneProse.ts'
 
 interface MarkdownCell {
   readonly cell_type: 'markdown'
@@ -58,7 +59,7 @@ export function exportNotebook(input: ExportInput): string {
   }
   const notebook = {
     cells: [
-      ...markdownCell('title', `${titleMarkdown(lesson)}\n\n${howToRead(lesson.id)}`),
+      ...markdownCell('title', `${titleMarkdown(lesson)}\n\n${howToRead(lesson)}`),
       ...shownParts(lesson.parts).flatMap(cellOf),
       ...markdownCell('end', endMarkdown(lesson)),
     ],
@@ -69,12 +70,17 @@ export function exportNotebook(input: ExportInput): string {
   return `${JSON.stringify(notebook, null, 1)}\n`
 }
 
-function howToRead(id: string): string {
-  return `The cells are commands of Splitbrain, and no kernel runs them here: if you are asked for one, choose none. To run and change them: \`npx splitbrain learn ${id}\`.`
+/** A notebook's id contains its folder, which doesn't belong in a file that is shared. */
+function howToRead({ id, file, isNotebook }: Lesson): string {
+  const command = isNotebook ? `npx splitbrain notebook ${shellText(file)}` : `npx splitbrain learn ${id}`
+  return t(
+    'The cells are commands of Splitbrain, and no kernel runs them here: if you are asked for one, choose none. To run and change them: `{command}`.',
+    { command },
+  )
 }
 
 function markdownCell(id: string, text: string): readonly MarkdownCell[] {
-  const source = portableMarkdown(dropComments(text).trim(), 'jupyter')
+  const source = standaloneDocument(dropComments(text).trim(), 'jupyter')
   return source === '' ? [] : [{ cell_type: 'markdown', id, metadata: {}, source: linesOf(source) }]
 }
 
@@ -93,7 +99,7 @@ function codeCell(id: string, cell: RunCell, input: ExportInput, count: number |
       ...partsWithPicture(state, input.lesson).map((view) =>
         viewOutput(view, `${input.lesson.title}: ${cell.id}`),
       ),
-      ...(problem === null ? [] : [streamOutput('stderr', problem)]),
+      ...(problem === null ? [] : [streamOutput('stderr', say(problem))]),
     ],
   }
 }
@@ -108,7 +114,7 @@ function viewOutput(view: View, title: string): Output {
   if (!isPicture(view)) return streamOutput('stdout', text)
   const html = [
     portableView(view, title),
-    `<details><summary>as text</summary><pre>${escapeXml(text)}</pre></details>`,
+    `<details><summary>${escapeXml(t('as text'))}</summary><pre>${escapeXml(text)}</pre></details>`,
   ].join('\n')
   return {
     output_type: 'display_data',

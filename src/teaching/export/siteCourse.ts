@@ -96,8 +96,7 @@ export function siteWriter(course: SiteCourse, current?: Lesson, folder?: string
       const image = shownImage(href, folder)
       return image && rootOf(course) + image.address
     }
-    const [, task] = /^\.\.\/exercises\/\d+-([\w-]+)\/task\.md$/.exec(href) ?? []
-    const exercise = course.exercises.find((one) => one.id === task)
+    const exercise = course.exercises.find((one) => one.id === linkedExercise(href))
     if (exercise !== undefined) return exercisePageName(exercise)
     const id = href.startsWith('#') ? current?.id : lessonLink(href)?.id
     const lesson = course.lessons.find((one) => one.id === id)
@@ -120,4 +119,9 @@ export function linkToLesson(lesson: Lesson): string {
 
 export function linkToExercise(exercise: SiteExercise): string {
   return `<a href="${exercisePageName(exercise)}">${escapeXml(stagedTitle(exercise))}</a>`
+}
+
+/** Returns the id of the exercise whose task a lesson links to, or null. */
+export function linkedExercise(href: string): string | null {
+  return /^\.\.\/exercises\/\d+-([\w-]+)\/task\.md$/.exec(href)?.[1] ?? null
 }

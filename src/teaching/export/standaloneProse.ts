@@ -13,20 +13,49 @@ import {
   placeTokens,
   unlink,
 } from '../../core/draw/markdown/placeTokens.ts'
+import { anchorOf, percentDecode, plainHeading } from '../../lessons/format/headings.ts'
 import { formerNames } from '../../lessons/format/outline.ts'
+import { portableMarkdown } from '../html/portableMarkdown.ts'
+import { linkedExercise } from './siteCourse.ts'
+import { summaryHtml, unmaskTags } from './summaryHtml.ts'
 
 const MAY_CHANGE = /<|\[/
 
-/** Links to other lessons become plain text, because their files may not be available. Citations become numbers. */
+/** A Jupyter notebook has other anchors than a Markdown file, and a cheat sheet has no list of sources. */
+type Destination = 'lesson' | 'jupyter' | 'cheatSheet'
+
+/** Rewrites the folds and comments of a piece of prose. */
 export function standaloneProse(markdown: string): string {
+  return editTokens(markdown, (placed) =>
+    placed.token.type === 'html' ? [...htmlEdits(markdown, placed), ...blankLineAfter(markdown, placed)] : [],
+  )
+}
+
+/** Finishes and sanitizes a whole document or Jupyter cell, so that no generated text is overlooked. */
+export function standaloneDocument(markdown: string, destination: Destination): string {
+  const text = withoutDeadLinks(markdown, destination)
+  const marked = editTokens(text, ({ token, from, to }) => {
+    if (!isFoldTag(token) || token.summary === undefined) return []
+    const summary = summaryHtml(withoutDeadLinks(token.summary, destination))
+    return [{ from, to, text: `<details><summary>${summary}</summary>` }]
+  })
+  return unmaskTags(portableMarkdown(marked, destination === 'jupyter' ? 'jupyter' : 'any'))
+}
+
+/** A link into the course becomes text that says where to look. A citation becomes its number. */
+function withoutDeadLinks(markdown: string, destination: Destination): string {
+  const headings =
+    destination === 'jupyter' ? [] : lexBlocks(markdown).filter(({ type }) => type === 'heading')
+  const anchors = headings.map(({ raw }) => anchorOf(plainHeading(raw)))
   return editTokens(markdown, (placed) => {
-    const { token } = placed
-    if (token.type === 'html') return [...htmlEdits(markdown, placed), ...blankLineAfter(markdown, placed)]
-    if (token.type !== 'link') return []
-    const source = citedSource(token['href'])
-    if (source !== null) return unlink(markdown, placed, ` \\[${source}\\]`)
-    const lesson = lessonLabel(token['href'])
-    return lesson === null ? [] : unlink(markdown, placed, ` (${lesson})`)
+    if (placed.token.type !== 'link') return []
+    const href: string = placed.token['href']
+    const [source, lesson, exercise] = [citedSource(href), lessonLabel(href), linkedExercise(href)]
+    if (source !== null && destination !== 'cheatSheet') return unlink(markdown, placed, ` \\[${source}\\]`)
+    if (lesson !== null) return unlink(markdown, placed, ` (${lesson})`)
+    if (exercise !== null) return unlink(markdown, placed, ` (\`npx splitbrain check ${exercise}\`)`)
+    const isDead = href.startsWith('#') && !anchors.includes(anchorOf(percentDecode(href)))
+    return isDead ? unlink(markdown, placed) : []
   })
 }
 
@@ -48,8 +77,6 @@ function htmlEdits(markdown: string, { from, to }: PlacedToken): Edit[] {
 
 function portableHtml(piece: Token): string {
   if (isComment(piece) && formerNames(piece.raw).length > 0) return ''
-  // Other programs find no code in a block of HTML.
-  if (piece.type === 'codespan') return piece.raw.replaceAll('<', '&lt;')
   const tag = tagOf(piece)
   if (tag?.name !== 'details') return piece.raw
   return tag.isEnd ? '</details>' : '<details>'

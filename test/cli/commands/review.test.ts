@@ -62,7 +62,9 @@ test('the chosen path selects the lessons, and the extension selects the format'
   splitbrain('d', 'cheatsheet -o sheet.html')
   expect(read('sheet.html')).toMatch(/^<!doctype html>.*Do clocks agree/s)
   expect(read('sheet.html')).not.toContain('Retries')
-  expect(splitbrain('d', 'review everything --export cards.txt').err).toContain('wrote 4 cards')
+  expect(splitbrain('d', 'review everything --export cards.txt').err).toMatch(
+    /wrote 4 cards.*note type Basic.*Check Media/s,
+  )
   expect(splitbrain('d', 'export --all -o bank.xml').err).toMatch(/wrote 2 questions.*left out 1 prediction/s)
   expect(read('bank.xml')).toMatch(/^<\?xml/)
 })

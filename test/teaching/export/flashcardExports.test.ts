@@ -2,8 +2,15 @@
 import { expect, test } from 'vitest'
 import { lineText } from '../../../src/core/base/view.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
-import { flashcardsOf } from '../../../src/learner/review/flashcards.ts'
-import { cheatSheetHtml, cheatSheetMarkdown, cheatSheetOf } from '../../../src/teaching/export/cheatSheet.ts'
+import { escapeXml } from '../../../src/core/draw/svg/svgParts.ts'
+import { viewText } from '../../../src/core/draw/text.ts'
+import { everyVersion, flashcardsOf } from '../../../src/learner/review/flashcards.ts'
+import {
+  cheatSheetHtml,
+  cheatSheetMarkdown,
+  cheatSheetOf,
+  cheatSheetPage,
+} from '../../../src/teaching/export/cheatSheet.ts'
 import { exportAnki } from '../../../src/teaching/export/exportAnki.ts'
 import { exportMoodle } from '../../../src/teaching/export/exportMoodle.ts'
 import { htmlWriter } from '../../../src/teaching/html/htmlWriter.ts'
@@ -84,6 +91,35 @@ test('a Moodle bank has a category for each lesson, and full marks for the right
   ])
   expect(questions[0]).toContain('&lt;code&gt;id&amp;lt;2&lt;/code&gt;')
   expect(questions[1]).toMatch(/<generalfeedback format="html"><text>.*Only with deduplication/s)
+})
+
+test("Moodle explains a prediction to every student, and doesn't repeat it to those who were right", () => {
+  const xml = exportMoodle(flashcardsOf([RETRIES]).slice(0, 1), 'T')
+  expect(xml).toMatch(/<generalfeedback format="html"><text>[^<]*tell the two apart/)
+  expect(xml.match(/(?<=<feedback format="html"><text>)[^<]*/g)).toEqual([
+    'Nothing detects the duplicate.',
+    '',
+  ])
+})
+
+test('the back of a generated problem has the run that proves its answer', { tags: 'full' }, async () => {
+  const { LESSON } = await import('../../lessons/problem/sampleProblem.ts')
+  const card = everyVersion(flashcardsOf([LESSON])[0]!).find(({ generated }) => generated?.version.witness)!
+  const [, front, back] = notesOf(exportAnki([card], COURSE))[0]!
+  const evidence = escapeXml(viewText(card.generated!.version.witness!)).replaceAll('\n', '<br>')
+  expect([front!.includes(evidence), back!.includes(evidence)]).toEqual([false, true])
+})
+
+test("a card or a cheat sheet doesn't link to a place in its lesson", () => {
+  const text = 'Says [Gray](#source-1), [above](#locks) and [here](https://a.org).'
+  const prediction = cell('predict id=p review=yes', `${text}\n- [x] Yes :: ${text}\n- [ ] No :: ${text}`)
+  const lesson = lessonOf('01-a.md', 'A', 'U', `${prediction}\n## Takeaways\n\n- ${text}`)
+  const cards = flashcardsOf([lesson])
+  const page = cheatSheetPage(cheatSheetOf('All', [lesson]))
+  for (const file of [exportAnki(cards, COURSE), exportMoodle(cards, 'T'), page]) {
+    expect(file).not.toMatch(/#source-1|#locks/)
+    expect(file).toMatch(/Says Gray, above and .*https:\/\/a\.org/)
+  }
 })
 
 const sheet = cheatSheetOf('Basics', [lessonOf('01-none.md', 'None', 'U', 'Text.'), RETRIES])
