@@ -7,6 +7,7 @@ import type { Exercise } from '../../../src/exercises/format/exercise.ts'
 import type { Assignment } from '../../../src/lessons/format/assignments.ts'
 import type { Filling, IgnoredFile, RowOutcome } from '../../../src/teaching/grade/index.ts'
 import {
+  isMark,
   keyOf,
   reasonOf,
   type Student,
@@ -111,9 +112,13 @@ export function accountsLines(accounts: Accounts, width: number): readonly Line[
   ]
 }
 
-/** Explains the marks that were kept, and a late penalty that could not be applied in full. */
+/** Explains the marks that were kept, the zeros that Moodle may skip, and a late penalty that could not be applied in full. */
 export function accountsWarnings({ assignment, students, gradebooks }: Accounts): readonly string[] {
   const kept = gradebooks.flatMap(({ rows }) => rows).filter(({ status }) => status === 'kept').length
+  const zeros = gradebooks
+    .flatMap(({ platform, rows }) => (platform === 'moodle' ? rows : []))
+    .filter(({ mark, previous }) => mark === '0' && (previous === '' || !isMark(previous, 0)))
+    .map(({ name }) => safeLine(name))
   const penalty = assignment?.latePenalty
   const hasWorksheet = gradebooks.some(({ platform }) => platform === 'moodle')
   const isBlind = !hasWorksheet && students.every(({ student }) => student.platform !== 'canvas')
@@ -123,6 +128,11 @@ export function accountsWarnings({ assignment, students, gradebooks }: Accounts)
       ? []
       : [
           `Kept ${count(kept, 'mark')} that no known run of grade wrote. To replace such marks, add --overwrite-marks.`,
+        ]),
+    ...(zeros.length === 0
+      ? []
+      : [
+          `Some versions of Moodle skip a mark of zero. After the upload, check these, and enter any missing zero by hand: ${zeros.join('; ')}.`,
         ]),
     ...(penalty !== undefined && isBlind
       ? [

@@ -20,6 +20,7 @@ import {
   HISTORY_FILE,
   junitXml,
   keyOf,
+  noCommentsAdvice,
   PointsHistory,
   printable,
   type Regrading,
@@ -61,9 +62,6 @@ interface Written {
   /** Whether a Gradescope result was the only platform file written. It may merely explain a mistake. */
   readonly isReported: boolean
 }
-
-const NO_COMMENTS =
-  'The worksheet has no column "Feedback comments", so it holds only marks. Turn on that feedback type in Moodle, or name the column with --feedback-column.'
 
 interface Folders {
   readonly folder: string
@@ -113,7 +111,7 @@ export function writeGrades(
       )
       feedback.push(
         `${archive}: their pages, to upload as feedback files`,
-        ...(commented === null ? [NO_COMMENTS] : []),
+        ...(commented === null ? [noCommentsAdvice(text)] : []),
       )
     }
     io.writeFile(file, commented ?? text)
@@ -172,7 +170,11 @@ function recordPoints(
       `${file} was damaged, so marks from earlier runs count as set by hand. The old file is now ${backup}.\n`,
     )
   }
-  io.writeFile(file, history.textWith(students))
+  // If Moodle skips a zero, the old mark stays but loses the comment that identified it as automatic.
+  const { moodle, column } = platform
+  const zeroed =
+    moodle === null ? [] : fillFrom(io, moodle, (text) => fillMoodle(text, students, column)).zeroed
+  io.writeFile(file, history.textWith([...zeroed, ...students]))
   return { overwrites: platform.overwritesMarks, earlierPoints: ({ student }) => history.pointsOf(student) }
 }
 

@@ -44,6 +44,11 @@ export function similarityText({ similarity = null }: GradedAnswer): string {
   return similarity === null ? '' : `${Math.round(similarity * 100)} %`
 }
 
+/** An incident is graded like an exercise, but each of its questions earns points by itself. */
+export function isIncident(id: string, assignment: Assignment | undefined): boolean {
+  return assignment?.incidents?.some((one) => one.id === id) ?? false
+}
+
 /** Returns the first check that was neither passed nor skipped, or null if there is none. */
 export function firstFailure({ grade }: Pick<GradedAnswer, 'grade'>): CheckResult | null {
   if (grade.kind === 'notGraded') return null

@@ -26,6 +26,7 @@ export { feedbackComment } from './platforms/feedbackComment.ts'
 export {
   type Filling,
   type HandMark,
+  isMark,
   type Regrading,
   type RowOutcome,
   TableProblem,
@@ -33,7 +34,7 @@ export {
 export { gradescopeResults, VISIBILITIES, type Visibility } from './platforms/gradescope.ts'
 export { junitXml } from './platforms/junit.ts'
 export { fillMoodle } from './platforms/moodle.ts'
-export { feedbackArchive, withComments } from './platforms/moodleFeedback.ts'
+export { feedbackArchive, noCommentsAdvice, withComments } from './platforms/moodleFeedback.ts'
 export { HISTORY_FILE, PointsHistory } from './platforms/pointsHistory.ts'
 export { printable } from './printable.ts'
 export { progressOf, withoutStarters } from './reports/classAttempts.ts'

@@ -1,6 +1,7 @@
 /** Tests which marks a regrade replaces, what late work loses, and tables that a spreadsheet has saved again. */
 
 import { afterAll, describe, expect, test } from 'vitest'
+import { accountsWarnings } from '../../../cli/commands/grade/accounting.ts'
 import { studentPage } from '../../../cli/lines/class/studentPage.ts'
 import type { Assignment } from '../../../src/lessons/format/assignments.ts'
 import { type StudentResult, studentsOf } from '../../../src/teaching/grade/classResult.ts'
@@ -68,6 +69,42 @@ describe('an existing mark', () => {
     const history = { earlierPoints: () => [{ earned: 5, most: 10 }] }
     expect(regrade(sheet('10'), result(true), history)[0]).toBe('20')
     expect(regrade(sheet('10', EARLIER), result(true), history)[0]).toBe('10')
+  })
+})
+
+describe('a zero that Moodle has skipped', () => {
+  const ZERO = { ...result(false), points: { earned: 0, most: 10 } }
+  const comment = (earned: number): string =>
+    `Automatic feedback on Clocks: ${earned} of 10 points. End of the automatic feedback.`
+  const history = { earlierPoints: () => [{ earned: 5, most: 10 }] }
+
+  test("leaves an earlier run's mark, which a regrade replaces", () => {
+    expect(regrade(sheet('10', comment(0)), result(true), history)[0]).toBe('20')
+    expect(regrade(sheet('10', comment(0)), ZERO, history)[1]).not.toContain('by hand')
+  })
+
+  test("doesn't explain a mark that no run gave, even if this one agrees with it", () => {
+    expect(regrade(sheet('7', comment(0)), result(true), history)[0]).toBe('7')
+    expect(regrade(sheet('20', comment(0)), result(true), history)[1]).toContain('by hand')
+  })
+
+  test.each([
+    ['', ZERO, true],
+    ['10.00', ZERO, true],
+    ['0.00', ZERO, false],
+    ['7.00', ZERO, false],
+    ['', result(false), false],
+  ])('is announced if it would change the mark: case %#', (mark, one, isNamed) => {
+    const filling = fillMoodle(sheet(mark, comment(mark === '0.00' ? 0 : 5)), [one])
+    const warningsFor = (platform: 'moodle' | 'canvas'): readonly string[] =>
+      accountsWarnings({
+        assigned: [],
+        students: [one],
+        ignored: [],
+        gradebooks: [{ platform, file: '', ...filling }],
+      })
+    expect(warningsFor('moodle').some((text) => /zero.*: Ann\.$/.test(text))).toBe(isNamed)
+    expect(warningsFor('canvas').join()).not.toContain('zero')
   })
 })
 

@@ -1,8 +1,8 @@
 /** Generates the `result.json` that Classroom 50 reads after running its autograder on a repository. */
 import type { CheckResult } from '../../../exercises/format/exercise.ts'
 import type { StudentResult } from '../classResult.ts'
-import { scoreIn, studentView } from '../reports/studentView.ts'
-import { applyWeight, worthOf } from '../weights.ts'
+import { studentView } from '../reports/studentView.ts'
+import { roundedScores, worthOf } from '../weights.ts'
 
 /** The environment variables through which the Classroom 50 runner describes the submission. */
 interface Classroom50Environment {
@@ -31,11 +31,12 @@ export function classroom50Result(
   const tests = answers.flatMap((answer) => {
     const { exercise, grade } = answer
     if (grade.kind === 'notGraded') return []
+    const scoreOf = roundedScores(grade.report.checks, exercise, assignment, 0)
     const testOf = (name: string, checks: readonly CheckResult[]) => ({
       'test-name': answers.length + skipped.length === 1 ? name : `${exercise?.id}: ${name}`,
       passed: checks.every(({ verdict }) => verdict === 'passed'),
-      score: Math.round(applyWeight(scoreIn(checks).earned, exercise, assignment)),
-      'max-score': Math.round(applyWeight(scoreIn(checks).most, exercise, assignment)),
+      score: scoreOf(checks).earned,
+      'max-score': scoreOf(checks).most,
     })
     const { withheld } = studentView(answer)
     return [

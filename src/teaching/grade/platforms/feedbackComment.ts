@@ -1,9 +1,11 @@
 /** Summarizes a student's result as a short HTML comment for a learning platform. */
+import { count } from '../../../core/base/verdict.ts'
 import { escapeXml } from '../../../core/draw/svg/svgParts.ts'
 import { safeText } from '../../../core/draw/wrap.ts'
 import type { CheckResult } from '../../../exercises/format/exercise.ts'
 import {
   type GradedAnswer,
+  isIncident,
   type Points,
   reasonOf,
   type StudentResult,
@@ -77,20 +79,29 @@ function answerHtml(answer: GradedAnswer, { assignment }: StudentResult, reveals
   const shown = checks.filter((check) => !withheld.includes(check))
   const failed = shown.filter((check) => check.verdict !== 'passed' && check.verdict !== 'skipped')
   const unreached = shown.filter((check) => check.verdict === 'skipped')
+  // Without the first check, the other failures cost nothing more, and would only bury the reason.
+  const hasBegun = failed[0] !== checks[0] || isIncident(exercise.id, assignment)
+  const listed = hasBegun ? failed : failed.slice(0, 1)
+  const others = failed.length - listed.length
   const items = [
+    ...(hasBegun ? [] : ['An answer earns points only if it passes the first check.']),
     ...(failed.length + unreached.length === 0 ? [`All public checks passed (${score(shown)}).`] : []),
-    ...failed.map(
-      (check) =>
-        `Failed "${check.name}" (${score([check])}): ${check.happened ?? 'it has no verdict'}.${check.why === null ? '' : ` Why: ${check.why}.`}`,
-    ),
+    ...listed.map((check) => `Failed "${check.name}" (${score([check])}): ${failureText(check)}`),
+    ...(others === 0 ? [] : [`${count(others, 'other check')} also failed.`]),
     ...(unreached.length === 0 ? [] : [`The later checks were not reached (${score(unreached)}).`]),
     ...(withheld.length === 0 ? [] : [`${privateSummary(withheld)} (${score(withheld)}).`]),
-    ...(failed[0] === checks[0] ? ['An answer earns points only if it passes the first check.'] : []),
     ...(assignment?.needsFullPass
       ? ['In this assignment, an answer earns points only if it passes every check.']
       : []),
   ]
-  return `${element('p', heading)} <ul>${items.map((item) => element('li', item)).join(' ')}</ul>`
+  const list = items.map((item) => element('li', item).replace(/`([^`]+)`/g, '<code>$1</code>'))
+  return `${element('p', heading)} <ul>${list.join(' ')}</ul>`
+}
+
+function failureText({ happened, why }: CheckResult): string {
+  const sentences = [happened ?? 'it has no verdict', ...(why === null ? [] : [`Why: ${why}`])]
+  // A quoted rule brings its own full stop.
+  return sentences.map((text) => (/[.?!]"?$/.test(text) ? text : `${text}.`)).join(' ')
 }
 
 function element(tag: string, text: string): string {

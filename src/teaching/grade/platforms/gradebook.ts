@@ -76,6 +76,8 @@ export interface Filling {
   readonly owners: ReadonlyMap<number, StudentResult>
   /** For each submission, the hand mark of each of its rows, or null. Only a team has several rows. */
   readonly handMarks: ReadonlyMap<StudentResult, readonly (HandMark | null)[]>
+  /** The submissions whose automatic mark is replaced by a zero, each with the points behind that mark. */
+  readonly zeroed: readonly StudentResult[]
   /** The submissions that the table lists as late, with the number of days if it is known. */
   readonly late?: readonly (StudentResult & { readonly days: number | undefined })[]
   /** A note for the instructor about the table as a whole. */
@@ -171,6 +173,7 @@ export function fillRows(
   )
   const owners = new Map<number, StudentResult>()
   const handMarks = new Map<StudentResult, readonly (HandMark | null)[]>()
+  const zeroed: StudentResult[] = []
   const outcomes = rows.map((one): RowOutcome => {
     const { row, name, id, hold, maximum } = one
     const claims = matches.flatMap(({ result, match }) =>
@@ -190,9 +193,9 @@ export function fillRows(
     if (hold === null) owners.set(row, claim.result)
     const { points } = claim.result
     const isBlank = previous === '' || previous === '-'
-    // A comment travels with the mark, so it says more than the history about what was uploaded.
-    const automatic = one.commented ?? [points ?? [], earlierPoints(claim.result)].flat()
-    const isByHand = !isBlank && !automatic.some((old) => isMark(previous, scalePoints(old, maximum)))
+    const automatic = automaticPoints(one, points, earlierPoints(claim.result))
+    const source = automatic.find((old) => isMark(previous, scalePoints(old, maximum)))
+    const isByHand = !isBlank && source === undefined
     // A locked cell may hold a word such as `N/A` instead of a mark.
     const isKept = isByHand && (hold === null ? !overwrites || points === null : numberIn(previous) !== null)
     const handMark = isKept ? { mark: String(numberIn(previous) ?? previous), maximum } : null
@@ -207,6 +210,7 @@ export function fillRows(
       [change ?? [], claim.note ?? []].flat().join('; ') || null
     if (isKept)
       return { ...base, status: 'kept', note: noteWith(`keeps ${previous}; the automatic mark is ${mark}`) }
+    if (mark === 0 && source !== undefined) zeroed.push({ ...claim.result, points: source })
     const note = noteWith(
       isBlank || isMark(previous, mark) ? null : `${mark} replaces the existing mark ${previous}`,
     )
@@ -220,10 +224,25 @@ export function fillRows(
     rows: outcomes,
     owners,
     handMarks,
+    zeroed,
   }
 }
 
-function isMark(cell: string, mark: number): boolean {
+/** Returns the points that an earlier run may have left in a row as its mark. */
+function automaticPoints(
+  { commented, maximum }: StudentRow,
+  current: Points | null,
+  earlier: readonly Points[],
+): readonly Points[] {
+  if (!commented) return current === null ? earlier : [current, ...earlier]
+  // A comment travels with the mark, so it says more than the history about what was uploaded. The exception is a
+  // zero, which some versions of Moodle skip, although they store its comment.
+  const isZero = commented.some((points) => scalePoints(points, maximum) === 0)
+  return isZero ? [...commented, ...earlier] : commented
+}
+
+/** Returns true if a cell holds this mark, in any number format. */
+export function isMark(cell: string, mark: number): boolean {
   return (numberIn(cell) ?? Number(cell.replace(',', '.'))) === mark
 }
 

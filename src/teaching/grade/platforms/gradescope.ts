@@ -1,10 +1,18 @@
 /** Generates the `results/results.json` that Gradescope reads after autograding one student. */
+import { sum } from '../../../core/base/collections.ts'
 import { safeText } from '../../../core/draw/wrap.ts'
 import type { CheckResult } from '../../../exercises/format/exercise.ts'
-import { type GradedAnswer, reasonOf, type StudentResult, submissionMistake } from '../classResult.ts'
+import {
+  type GradedAnswer,
+  isIncident,
+  pointsOf,
+  reasonOf,
+  type StudentResult,
+  submissionMistake,
+} from '../classResult.ts'
 import { explainCheck } from '../reports/explainCheck.ts'
-import { privateSummary, scoreIn, studentView } from '../reports/studentView.ts'
-import { applyWeight, roundPoints, worthOf } from '../weights.ts'
+import { privateSummary, studentView } from '../reports/studentView.ts'
+import { applyWeight, roundedScores, roundPoints, worthOf } from '../weights.ts'
 
 /** The values of Gradescope's `visibility` field, which says when students see their results. */
 export const VISIBILITIES = ['visible', 'after_due_date', 'after_published', 'hidden'] as const
@@ -45,8 +53,9 @@ export function gradescopeResults(
   const summary = answers.some((answer) => studentView(answer).withheld.length > 0)
     ? 'Your total includes private checks, whose points are released later.'
     : `${points?.earned} of ${points?.most} points`
+  const graded = answers.map((one) => applyWeight(pointsOf(one)?.earned ?? 0, one.exercise, assignment))
   const results = {
-    score: points?.earned ?? roundPoints(tests.reduce((sum, { score }) => sum + score, 0)),
+    score: points?.earned ?? roundPoints(sum(graded)),
     output: points === null ? safeText(mistake ?? '') : summary,
     // By default this text is rendered as HTML, and it can contain the names of submitted files.
     output_format: 'text',
@@ -58,7 +67,7 @@ export function gradescopeResults(
 }
 
 function howToSubmit(id: string, { assignment }: StudentResult): string {
-  return assignment?.incidents?.some((one) => one.id === id)
+  return assignment !== undefined && isIncident(id, assignment)
     ? `Answer it with "splitbrain incident ${id} --student ID", then run "splitbrain submit ${assignment.id}", and upload the file that it writes.`
     : `Submit it as ${id}/start.ts.`
 }
@@ -77,11 +86,10 @@ function testsOf(
   if (grade.kind === 'notGraded') return []
   const named = (name: string): string =>
     answers.length + skipped.length === 1 ? name : `${exercise?.id}: ${name}`
+  const scoreOf = roundedScores(grade.report.checks, exercise, assignment, 2)
   const scored = (name: string, checks: readonly CheckResult[]): Omit<Test, 'output' | 'visibility'> => {
-    const { earned, most } = scoreIn(checks)
-    // With only two decimals, the tests would not add up to the total.
-    const scaled = (points: number): number => Number(applyWeight(points, exercise, assignment).toFixed(4))
-    return { name: named(name), score: scaled(earned), max_score: scaled(most) }
+    const { earned, most } = scoreOf(checks)
+    return { name: named(name), score: earned, max_score: most }
   }
   const later = visibility === 'hidden' ? 'hidden' : 'after_published'
   const { withheld } = studentView(answer, revealsPrivate)

@@ -237,7 +237,7 @@ function lockReader(head: Cells, rows: readonly Cells[], grade: number): (cells:
   )
 }
 
-function isEnglish(head: Cells): boolean {
+export function isEnglish(head: Cells): boolean {
   return head.includes('Identifier') && head.includes('Grade')
 }
 

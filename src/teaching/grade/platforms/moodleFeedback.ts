@@ -1,10 +1,12 @@
 /** Returns feedback to Moodle, as comments in the grading worksheet and as an archive of feedback files. */
 
+import { shellText } from '../../../host/files/shellWord.ts'
 import { writeZip } from '../../../learner/archive/writeZip.ts'
 import { type StudentResult, submissionMistake } from '../classResult.ts'
 import { csvText } from '../reports/csv.ts'
 import { mergeComment } from './feedbackComment.ts'
 import { columnNamed, type Filling, readTable } from './gradebook.ts'
+import { isEnglish } from './moodle.ts'
 
 /** Moodle's own name for the column. */
 const COMMENTS = 'Feedback comments'
@@ -32,6 +34,15 @@ export function withComments(
     return [cells.with(at, mergeComment(cells[at]!, commentFor(student, kept.has(i + 2))))]
   })
   return csvText([head, ...commented], ',')
+}
+
+/** Says what to do about a worksheet for which `withComments` has returned null. */
+export function noCommentsAdvice(worksheet: string): string {
+  const { head } = readTable(worksheet)
+  if (isEnglish(head))
+    return `The worksheet has no column "${COMMENTS}", so it holds only marks. Turn on that feedback type in Moodle, or name the column with --feedback-column.`
+  // Without that feedback type, the last column is a date, which must not be overwritten.
+  return `The worksheet isn't in English, so it holds only marks. If its last column is for feedback comments, add --feedback-column ${shellText(head.at(-1)!)}.`
 }
 
 /**

@@ -1,8 +1,12 @@
 /** Formats a failed check and its counterexample as plain text. */
 import { inEnglish } from '../../../core/base/language.ts'
+import type { View } from '../../../core/base/view.ts'
 import { viewText } from '../../../core/draw/text.ts'
 import { safeText } from '../../../core/draw/wrap.ts'
 import type { CheckResult } from '../../../exercises/format/exercise.ts'
+
+/** More lanes than this leave no room for their names and messages in 80 columns. */
+const MAX_LANES = 12
 
 /**
  * Describes the failure. If `withToken` is set, appends the command that replays the counterexample. Tokens
@@ -15,10 +19,16 @@ export function explainCheck(check: CheckResult, withToken: boolean): string {
     expected === null ? null : `Expected: ${expected}`,
     why === null ? null : `Why: ${why}`,
     place === null ? null : `At: ${place}`,
-    trace === null ? null : `\n${inEnglish(() => viewText(trace.picture))}`,
+    trace === null ? null : `\n${pictureText(trace.picture)}`,
     trace === null || !withToken
       ? null
       : `\nReplay the same trace with your own answer:\nnpx splitbrain debug ${trace.token}`,
   ]
   return safeText(lines.filter((line) => line !== null).join('\n'))
+}
+
+function pictureText(picture: View): string {
+  if (picture.kind === 'timeline' && picture.lanes.length > MAX_LANES)
+    return `The timeline is left out, because it has ${picture.lanes.length} lanes.`
+  return inEnglish(() => viewText(picture))
 }
