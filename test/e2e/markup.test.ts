@@ -116,7 +116,7 @@ const ELEMENTS = {
   span: ['data-score', 'tabindex'],
   th: ['align'],
   td: ['align'],
-  div: ['tabindex'],
+  div: ['tabindex', 'style'],
   nav: ['aria-label'],
 }
 

@@ -20,6 +20,9 @@ const HEADERS = [
   '#tags column:5',
 ]
 
+/** Anki centers each line of a card, which would misalign code and tables. */
+const CODE_STYLE = 'display:inline-block;text-align:left'
+
 /** A note's GUID depends only on ids, so importing a later export updates the note and keeps its schedule. */
 export function exportAnki(
   flashcards: readonly Flashcard[],
@@ -84,7 +87,10 @@ function backOf({ kind, lesson, options, answer, generated }: Flashcard): string
 /** Quotes a field and puts it on one line. Line breaks matter only in code blocks. */
 function quoteField(field: string): string {
   const line = field
-    .replace(/<pre[\s\S]*?<\/pre>/g, (code) => code.replaceAll('\n', '<br>'))
+    .replace(
+      /<pre[\s\S]*?<\/pre>/g,
+      (code) => `<div style="${CODE_STYLE}">${code.replaceAll('\n', '<br>')}</div>`,
+    )
     .replace(/[\t\r\n]/g, ' ')
   return `"${line.replaceAll('"', '""')}"`
 }

@@ -108,6 +108,7 @@ test('the back of a generated problem has the run that proves its answer', { tag
   const [, front, back] = notesOf(exportAnki([card], COURSE))[0]!
   const evidence = escapeXml(viewText(card.generated!.version.witness!)).replaceAll('\n', '<br>')
   expect([front!.includes(evidence), back!.includes(evidence)]).toEqual([false, true])
+  expect(back).toMatch(/<div style=""[^"]*text-align:left""><pre>/)
 })
 
 test("a card or a cheat sheet doesn't link to a place in its lesson", () => {
