@@ -16,6 +16,7 @@ import type { Path } from '../../lessons/format/paths.ts'
 import { type HtmlWriter, htmlWriter, webLink } from '../html/htmlWriter.ts'
 import type { CheatSheet } from './cheatSheet.ts'
 import { rootOf } from './siteLanguages.ts'
+import { linkedExercise } from './standaloneProse.ts'
 
 export interface SiteCourse {
   readonly title: string
@@ -119,9 +120,4 @@ export function linkToLesson(lesson: Lesson): string {
 
 export function linkToExercise(exercise: SiteExercise): string {
   return `<a href="${exercisePageName(exercise)}">${escapeXml(stagedTitle(exercise))}</a>`
-}
-
-/** Returns the id of the exercise whose task a lesson links to, or null. */
-export function linkedExercise(href: string): string | null {
-  return /^\.\.\/exercises\/\d+-([\w-]+)\/task\.md$/.exec(href)?.[1] ?? null
 }

@@ -16,7 +16,6 @@ import {
 import { anchorOf, percentDecode, plainHeading } from '../../lessons/format/headings.ts'
 import { formerNames } from '../../lessons/format/outline.ts'
 import { portableMarkdown } from '../html/portableMarkdown.ts'
-import { linkedExercise } from './siteCourse.ts'
 import { summaryHtml, unmaskTags } from './summaryHtml.ts'
 
 const MAY_CHANGE = /<|\[/
@@ -57,6 +56,11 @@ function withoutDeadLinks(markdown: string, destination: Destination): string {
     const isDead = href.startsWith('#') && !anchors.includes(anchorOf(percentDecode(href)))
     return isDead ? unlink(markdown, placed) : []
   })
+}
+
+/** Returns the id of the exercise whose task a lesson links to, or null. */
+export function linkedExercise(href: string): string | null {
+  return /^\.\.\/exercises\/\d+-([\w-]+)\/task\.md$/.exec(href)?.[1] ?? null
 }
 
 export function dropComments(markdown: string): string {

@@ -85,11 +85,11 @@ test('a cheat sheet links to no file, and cites no source that it lacks', () => 
 
 describe("a notebook's Jupyter export", () => {
   const source = `# Notes\n${cell('scenario', 'cluster two-phase-commit\ncrash tm\nshow timeline')}`
-  const exported = (): string => exportNotebook(inputOf(parseNotebook('/home/ann/my notes.md', source)))
+  const exported = (): string => exportNotebook(inputOf(parseNotebook('/private/ann/my notes.md', source)))
 
   test('says how to open the notebook, without its folder', () => {
     expect(exported()).toContain("`npx splitbrain notebook 'my notes.md'`")
-    expect(exported()).not.toContain('/home/ann')
+    expect(exported()).not.toContain('/private/ann')
   })
 
   test('has its instructions in the language of the reader', { tags: 'full' }, () => {
