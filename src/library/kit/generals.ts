@@ -101,9 +101,7 @@ export function expectOneDecision(run: ScriptedRun, lieutenants: readonly string
     return names.length === 0 ? [] : [`${englishList(names)} decided ${value}`]
   })
   run.fail(
-    order === undefined
-      ? englishList(words)
-      : `the commander ordered ${order} of all, and ${englishList(words)}`,
+    order === undefined ? englishList(words) : `${englishList(words)}, but the correct decision is ${order}`,
   )
 }
 

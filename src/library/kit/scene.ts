@@ -1,6 +1,8 @@
 /** Describes what the answer did in each step of a failed trace, for the screen that opens on the wrong step. */
 
 import type { Value } from '../../core/base/canonical.ts'
+import { isRecord } from '../../core/base/collections.ts'
+import { attempt } from '../../core/base/errors.ts'
 import { ellipsize } from '../../core/base/text.ts'
 import type { ClusterView } from '../../core/base/view.ts'
 import { data, MAX_SOURCE, sentence, type Worded } from '../../core/base/worded.ts'
@@ -80,7 +82,9 @@ export function sceneOf(
       isWrong || listed.includes(step)
         ? worlds.slice(0, step).findLast(({ nodes }) => nodes[node]!.up)
         : undefined
-    const [before, after] = [stateOf(lastUp ?? worlds[step - 1]!, node), stateOf(worlds[step]!, node)]
+    const [before, after] = [lastUp ?? worlds[step - 1]!, worlds[step]!].map((one) =>
+      stateOf(model, one, node),
+    )
     const changes = before === undefined || after === undefined ? [] : stateChanges(before, after)
     const isChanged = (field: string): boolean => changes.some(({ name }) => name.split(/[.[]/)[0] === field)
     return {
@@ -143,8 +147,14 @@ function timerChanges(before: readonly Timer[], after: readonly Timer[], { choic
   ]
 }
 
-function stateOf({ nodes }: World, node: string): Value | undefined {
-  return nodes[node]!.up ? withoutHiddenFields(nodes[node]!.state) : undefined
+/** If the checks wrap the answer in a node of their own, its view returns the field that holds the answer's state. */
+function stateOf({ protocol, cluster }: Model, { nodes }: World, node: string): Value | undefined {
+  const { up, state } = nodes[node]!
+  if (!up) return undefined
+  // A view that is inherited from a built-in protocol may not fit the answer's state.
+  const shown = attempt(() => protocol.view?.(state, cluster.roleOf[node]!), undefined)
+  const inner = isRecord<Value>(state) ? Object.values(state).find((field) => field === shown) : undefined
+  return withoutHiddenFields(inner ?? state)
 }
 
 function shorten(text: string): string {

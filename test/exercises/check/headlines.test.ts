@@ -47,3 +47,23 @@ test.each(['propagates an update to a peer', 'follows every rule of the task'])(
     expect(handlerAt(failure, failure.trace!.namedStep!)!.code.functions[0]!.name).toBe('put')
   },
 )
+
+test("a wrong decision is compared with the correct one, which a silent commander didn't order", async () => {
+  const { happened } = await failureOf(
+    'signed-messages',
+    'attack-by-default',
+    'retreats if there is no valid order',
+  )
+  expect(happened).toBe('l1 and l2 decided attack, but the correct decision is retreat')
+})
+
+test("a step shows the answer's own state, without the fields of a node that wraps it", async () => {
+  const check = 'commits after a failover if all sites are pre-committed'
+  const { scene } = await failureOf('three-phase-commit', 'aborts-when-in-charge', check)
+  const fields = scene!.steps.flatMap(({ changes, unchanged }) => [
+    ...changes.map(({ name }) => name),
+    ...unchanged,
+  ])
+  expect(fields).toContain('phase')
+  expect(fields.filter((field) => /^(?:answer|stopped)\b/.test(field))).toEqual([])
+})
