@@ -90,7 +90,7 @@ export function IncidentScreen({ course, first }: { readonly course: Course; rea
       status={student ?? t('seed {seed}', { seed })}
       hasPanes={isLogs}
       below={more > 0 ? moreLines(more) : ''}
-      keys={isTyping ? relabelBindings('find', { open: t('done'), up: t('move') }) : footerKeys(state)}
+      keys={isTyping ? relabelBindings('find', { open: t('finish'), up: t('move') }) : footerKeys(state)}
       notice={notice ?? standingNotice(state)}
       bar={isTyping && <QueryBar text={filter} />}
     >

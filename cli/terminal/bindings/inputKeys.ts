@@ -22,7 +22,7 @@ export const INPUT_KEYS = {
   edit: [
     { action: 'runIt', keys: ['ctrl-r'], aliases: ['ctrl-enter'], label: 'run' },
     { action: 'runAndLeave', keys: ['shift-enter', 'alt-enter'] },
-    { action: 'leave', keys: ['esc'], aliases: ['ctrl-s'], label: 'done', isRight: true },
+    { action: 'leave', keys: ['esc'], aliases: ['ctrl-s'], label: 'finish', isRight: true },
     { action: 'complete', keys: ['tab'], label: 'complete' },
     { action: 'undo', keys: ['ctrl-_'], aliases: ['ctrl-/'], label: 'undo' },
     { action: 'newline', keys: ['enter'], label: 'new line' },

@@ -261,7 +261,7 @@ test('o waits for the answer to a question, and a new cell that stays empty leav
   await host.type('o')
   expect(host.text).toContain('Answer the question first, or skip it with Tab')
   await host.type('no')
-  expect(host.text).toContain('Esc done')
+  expect(host.text).toContain('Esc finish')
   const long = SOURCE.replace('Both or neither.', 'Both or neither.\n\n'.repeat(20))
   const top = await inLesson(fakeCourse([parseLesson(LESSON.file, long)]), { columns: 80, rows: 24 })
   await top.type('nn<enter>')
