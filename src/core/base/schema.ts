@@ -46,7 +46,7 @@ export function memberOf<T extends string>(members: Record<T, true>): v.GenericS
 /** The `marking` of a stored text. */
 export const marking: v.GenericSchema<unknown, Marking | undefined> = v.optional(
   v.union([
-    v.picklist(['data', 'label']),
+    v.picklist(['data', 'label', 'list']),
     v.object({
       template: v.string(),
       values: v.array(

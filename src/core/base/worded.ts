@@ -10,8 +10,11 @@ export interface Worded {
   readonly marking?: Marking | undefined
 }
 
-/** `data` is never translated. A `label` is a heading or a status, which may be a single word. */
-export type Marking = 'data' | 'label' | Template
+/**
+ * `data` is never translated. A `label` is a heading or a status, which may be a single word. A `list` is data, apart
+ * from its commas.
+ */
+export type Marking = 'data' | 'label' | 'list' | Template
 
 /** A postponed call of `t`. The slots `{1}`, `{2}` and so on refer to the values, and `{n}` to the first. */
 export interface Template {
@@ -35,6 +38,11 @@ export function sentence(literals: TemplateStringsArray, ...values: readonly Par
 /** Marks a name, a key, a value, a setting or a dump of state. */
 export function data(text: string): Worded {
   return { text, marking: 'data' }
+}
+
+/** Joins names with commas, which a translation replaces with its own. */
+export function listed(names: readonly string[]): Worded {
+  return { text: names.join(', '), marking: names.some((name) => name.includes(', ')) ? 'data' : 'list' }
 }
 
 export function label(text: string): Worded {

@@ -3,7 +3,7 @@
 import type { Json } from '../base/canonical.ts'
 import { attempt } from '../base/errors.ts'
 import { editDistance } from '../base/text.ts'
-import { joined, label, type Part, prose, sentence } from '../base/worded.ts'
+import { joined, label, listed, type Part, prose, sentence } from '../base/worded.ts'
 import { ScenarioProblem, type Word } from './problem.ts'
 
 /** Replaces curly double quotes with straight ones, unless the line already contains a straight quote. */
@@ -135,16 +135,14 @@ export function oneOf<Name extends string>(
   if (word === undefined)
     throw new ScenarioProblem(
       after,
-      sentence`expected ${label(what)}: ${list.join(', ') || sentence`there is none`}`,
+      sentence`expected ${label(what)}: ${list.length > 0 ? listed(list) : sentence`there is none`}`,
       list[0] ?? null,
     )
   const found = list.find((name) => name === word.text)
   if (found !== undefined) return found
   const headline = sentence`no ${label(what)} is called "${word.text}"`
-  const candidates = joined(
-    [candidatesText(word.text, list), prose(list.length > MAX_LISTED ? more : '')],
-    '',
-  )
+  const candidates =
+    list.length > MAX_LISTED ? joined([candidatesText(word.text, list), prose(more)], '') : listed(list)
   throw new ScenarioProblem(
     word.column,
     list.length === 0
@@ -158,7 +156,7 @@ export function oneOf<Name extends string>(
 }
 
 export function listOrNone(names: readonly string[]): Part {
-  return names.join(', ') || label('none')
+  return names.length > 0 ? listed(names) : label('none')
 }
 
 const MAX_LISTED = 20
@@ -166,14 +164,13 @@ const MAX_LISTED = 20
 const LONG_LIST = 100
 
 /**
- * Formats a list of valid words for an error message. A long list is shortened, preferring the words that
- * contain the user's input, `text`.
+ * Shortens a long list of valid words for an error message, preferring the words that contain the user's input,
+ * `text`.
  */
 function candidatesText(text: string, list: readonly string[]): Part {
-  if (list.length <= MAX_LISTED) return listOrNone(list)
   const similar = list.filter((word) => word.includes(text))
   const shown = (similar.length > 0 ? similar : list).slice(0, 10)
-  return sentence`${shown.join(', ')} and ${list.length - shown.length} more`
+  return sentence`${listed(shown)} and ${list.length - shown.length} more`
 }
 
 /** Returns the closest match in `list` by edit distance, or null if none is close enough to be a typo. */

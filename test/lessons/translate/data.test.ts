@@ -6,8 +6,9 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { setLanguage } from '../../../cli/course/chooseLanguage.ts'
 import { newSession } from '../../../cli/course/newSession.ts'
 import { nodeFacts } from '../../../cli/lines/trace/sight.ts'
+import { INPUT_KEYS } from '../../../cli/terminal/bindings/inputKeys.ts'
 import { catchError } from '../../../src/core/base/errors.ts'
-import { inEnglish, say, sayLive, sayScene } from '../../../src/core/base/language.ts'
+import { inEnglish, say, sayLive, sayScene, t } from '../../../src/core/base/language.ts'
 import { once } from '../../../src/core/base/once.ts'
 import { lineText } from '../../../src/core/base/view.ts'
 import { narrate } from '../../../src/core/draw/figure/narrate.ts'
@@ -165,7 +166,8 @@ test.each([
 })
 
 test.each([
-  ['crash 司令', /^没有名为“司令”的节点；现有 tm, /],
+  ['crash 司令', /^没有名为“司令”的节点；现有 tm、rm1、rm2/],
+  ['request ann tm begin 司令', /：row、tx|：tx、row/],
   ['fire tm nothing', /^没有名为“nothing”的 tm 的定时器；一个也没有$/],
   ['check ac9', /^没有名为“ac9”的性质/],
   ['partition tm，rm1 | rm2', /^，（U\+FF0C）只是看起来像 ,$/],
@@ -175,6 +177,31 @@ test.each([
   session.execute('cluster two-phase-commit')
   const { message, marking } = catchError(ScenarioProblem, () => session.execute(line))
   expect(say({ text: message, marking })).toMatch(expected)
+})
+
+test('a list of names without any word gets Chinese commas too', () => {
+  const session = newSession()
+  session.execute('cluster raft-log')
+  const { message, marking } = catchError(ScenarioProblem, () => session.execute('crash n9'))
+  expect([message, say({ text: message, marking })]).toEqual([
+    'no node is called "n9"; there are n1, n2, n3',
+    '没有名为“n9”的节点；现有 n1、n2、n3',
+  ])
+})
+
+test.each([
+  ['图 2', '要从笔记本中删除图 2 吗？'],
+  ['所选文字', '要从笔记本中删除所选文字吗？'],
+])('the question before deleting %s has a space only after a number', (name, expected) => {
+  expect(t('Delete {name} from the notebook?', { name })).toBe(expected)
+})
+
+test('the label of a key is an action, and no status shares its phrase', () => {
+  const labels = Object.values(INPUT_KEYS).flatMap((keys) =>
+    keys.map((key) => t('label' in key ? key.label : '')),
+  )
+  expect(labels).toContain('完成')
+  expect(labels.filter((label) => label.startsWith('已'))).toEqual([])
 })
 
 test('the report of a fuzzer ends in a whole sentence', () => {

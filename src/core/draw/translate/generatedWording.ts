@@ -1,5 +1,6 @@
 /** Translates what runs and checks generate. It is stored in English, and marked with what it is made of. */
 import type { GeneratedWording, Phrases } from '../../base/language.ts'
+import { commaList } from '../../base/phrasing.ts'
 import { ellipsize } from '../../base/text.ts'
 import { fill, type Template, type Worded } from '../../base/worded.ts'
 import { isData, wordsIn } from './english.ts'
@@ -43,6 +44,7 @@ export function generatedWording(load: () => Phrases): GeneratedWording {
 }
 
 function translate({ text, marking }: Worded, templates: () => Templates): string {
+  if (marking === 'list') return commaList(text.split(', '))
   if (marking === 'data' || !/[A-Za-z]{2}/.test(text)) return text
   if (marking === undefined) return templates().say(text)
   if (marking === 'label') return translateLabel(text, templates())

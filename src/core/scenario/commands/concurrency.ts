@@ -3,7 +3,7 @@
 import { byText } from '../../base/canonical.ts'
 import { visitedStates } from '../../base/verdict.ts'
 import { summaryView, type TableCell, toned } from '../../base/view.ts'
-import { counted, data, label, sentence } from '../../base/worded.ts'
+import { counted, data, label, listed, sentence } from '../../base/worded.ts'
 import { brief } from '../../draw/state.ts'
 import { everyState } from '../../run/explore/everyState.ts'
 import type { Budgets } from '../../world/budgets.ts'
@@ -84,7 +84,7 @@ function fieldOf(session: Session, words: readonly Word[]): string {
   if (near !== null)
     throw new ScenarioProblem(
       word.column,
-      sentence`no field of a state is called "${word.text}"; there is ${known.join(', ')}`,
+      sentence`no field of a state is called "${word.text}"; there is ${listed(known)}`,
       near,
     )
   return word.text
@@ -102,7 +102,7 @@ function readSettings(
     if (set.name !== 'both')
       throw new ScenarioProblem(
         word.column,
-        sentence`concurrency has no setting "${set.name}"; it has both, ${BUDGET_WORDS.join(', ')}`,
+        sentence`concurrency has no setting "${set.name}"; it has both, ${listed(BUDGET_WORDS)}`,
         nearest(set.name, ['both', ...BUDGET_WORDS]),
       )
     both = set.value.text.split(',')
