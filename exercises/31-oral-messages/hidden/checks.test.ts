@@ -11,6 +11,7 @@ import {
   explored,
   generalsNamed,
   type HandRun,
+  inTwoSeries,
   makeModel,
   scenariosOn,
   simulated,
@@ -691,7 +692,7 @@ describe('chaos', () => {
       hints: ['Read the trace from the start, and note which value counts on each path.'],
     },
   }, () => {
-    expect(conforming(specification)).toHold()
+    inTwoSeries(() => expect(conforming(specification)).toHold())
     waitsForLongRounds()
   })
 

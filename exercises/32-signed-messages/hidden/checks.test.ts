@@ -8,6 +8,7 @@ import {
   explored,
   generalsNamed,
   type HandRun,
+  inTwoSeries,
   scenariosOn,
   simulated,
 } from 'splitbrain/checks'
@@ -509,8 +510,10 @@ describe('chaos', () => {
       ],
     },
   }, () => {
-    expect(conforming(commanderSpecification)).toHold()
-    expect(conforming(lieutenantSpecification)).toHold()
+    inTwoSeries(() => {
+      expect(conforming(commanderSpecification)).toHold()
+      expect(conforming(lieutenantSpecification)).toHold()
+    })
   })
 
   test('agrees in random runs with traitors', {
