@@ -4,6 +4,7 @@ import { catchError } from '../../../src/core/base/errors.ts'
 import type { Verdict } from '../../../src/core/base/verdict.ts'
 import { alternatives } from '../../../src/core/protocols/index.ts'
 import { ScenarioProblem } from '../../../src/core/scenario/problem.ts'
+import type { Choice } from '../../../src/core/world/choice.ts'
 import type { Protocol, RuleOverride } from '../../../src/core/world/model.ts'
 import { isSearchedByDefault } from '../../../src/core/world/property.ts'
 import { awaitedRequests } from '../../../src/exercises/generate/awaitedRequests.ts'
@@ -121,9 +122,9 @@ function isLimit(budget: string): boolean {
 }
 
 /** Returns the verdict of the last line, if all are valid. If not, and the author wrote them, throws `UsageProblem`. */
-export function verdictOf(lines: readonly string[], isAuthors: boolean): Verdict | undefined {
+export function verdictOf(lines: readonly string[], isAuthors: boolean): Verdict<Choice> | undefined {
   const session = newSession()
-  let verdict: Verdict | undefined
+  let verdict: Verdict<Choice> | undefined
   for (const line of lines) {
     const result = catchError(ScenarioProblem, () => session.execute(line))
     if (!(result instanceof ScenarioProblem)) verdict = result.found?.[0]

@@ -2,12 +2,16 @@
 
 import { limitsOf } from '../../../src/core/run/fuzz/fuzzRuns.ts'
 import { limitsFor } from '../../../src/core/run/fuzz/toleratedRuns.ts'
+import { playRequiring } from '../../../src/core/scenario/requiredEvents.ts'
 import { hasInputs } from '../../../src/core/world/inputs.ts'
 import type { Protocol } from '../../../src/core/world/model.ts'
 import { isSimulatedByDefault } from '../../../src/core/world/property.ts'
 import { makeModel } from '../../../src/core/world/protocol.ts'
 import { assumesAccurateTimeouts } from '../../../src/core/world/timing.ts'
+import { finishOf } from '../../../src/exercises/generate/finishOf.ts'
 import { promiseOf, promisesOf } from '../../../src/exercises/generate/promisedFaults.ts'
+import { newSession } from '../../course/newSession.ts'
+import { claimedEvent, ordinaryRun } from './claimedEvent.ts'
 import {
   byzantineSetting,
   findProof,
@@ -29,9 +33,14 @@ const SETTINGS = [
   ['pauses', 'pauses'],
 ] as const
 
-export function lessonProof(request: SearchRequest): Proof | NoProof {
+export interface LessonProof extends Proof {
+  /** The type of output or reply that the property is about, which the search reaches. Null if there is none. */
+  readonly event: string | null
+}
+
+export function lessonProof(request: SearchRequest): LessonProof | NoProof {
   const { protocol, after, budgets } = request
-  const searched = findProof(request, 1, 1)
+  const searched = searchedProof(request)
   if (!('why' in searched) || (!searched.gaveUp && budgets.length > 0)) return searched
   const unanimous = hasInputs(protocol) ? [0, 1].map((input) => requestLines(protocol, 1, input)) : []
   // Without an opening, `fuzz` draws the requests, but the figure of the correct protocol has no run to show.
@@ -42,9 +51,37 @@ export function lessonProof(request: SearchRequest): Proof | NoProof {
         verdictOf([`cluster ${protocol.name} ${rule}`, ...opening, search], false)?.kind
       if (verdictWith('') !== 'held') continue
       const flaw = flawsOf(protocol).find((one) => verdictWith(flawSetting(one)) === 'broken')
-      if (flaw !== undefined) return { property, says, opening, search, flaws: [flaw], isRandom: true }
+      if (flaw === undefined) continue
+      const proof = withEvent(protocol, { property, says, opening, search, flaws: [flaw], isRandom: true })
+      if (!('why' in proof)) return proof
     }
   return { ...searched, why: `${searched.why}, and random runs told no flaw from the correct rules` }
+}
+
+/** If the usual search ends too early, tries one client with as many timeouts as it needs. */
+function searchedProof(request: SearchRequest): LessonProof | NoProof {
+  const { protocol, after, budgets } = request
+  const found = findProof(request, 1, 1)
+  if ('why' in found) return found
+  const usual = withEvent(protocol, found)
+  if (!('why' in usual) || budgets.length > 0) return usual
+  const opening = after.length > 0 ? after : requestLines(protocol, 1)
+  const { model, moments } = ordinaryRun(protocol, opening)
+  const { timeouts } = finishOf(model, moments)
+  const longer = findProof({ protocol, after: opening, budgets: [`timeouts=${timeouts}`] }, 1, 1)
+  return 'why' in longer ? usual : withEvent(protocol, longer)
+}
+
+/** Rejects a search that never reaches the event, as `audit` would. */
+function withEvent(protocol: Protocol, proof: Proof): LessonProof | NoProof {
+  const event = claimedEvent(protocol, proof)
+  if (event === null) return { ...proof, event }
+  const lines = [`cluster ${protocol.name}`, ...proof.opening, proof.search].map((text, i) => ({
+    text,
+    line: i + 1,
+  }))
+  if (playRequiring(newSession(), lines, [event]).absent === undefined) return { ...proof, event }
+  return { gaveUp: false, why: `"${proof.search}" never reaches ${event}`, remedy: 'allow more --timeouts' }
 }
 
 /** Returns the settings that restrict `fuzz` to the tolerated faults. */

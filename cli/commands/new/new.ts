@@ -120,7 +120,6 @@ function newExercise(io: Io, subject: Subject): number {
     `${folder}/hidden/checks.test.ts: write the checks, and a wrong answer for each in hidden/wrong.md`,
     `${folder}/hidden/right.md: write a correct answer that differs from the solution`,
     ...lastSteps(io, subject),
-    `run: ${programName()} audit ${subject.slug} --mutate`,
   ])
 }
 
@@ -132,6 +131,7 @@ function lastSteps(io: Io, exercise: Pick<Subject, 'name' | 'slug'>): string[] {
       ? []
       : [`add ${slug} to "exercises" in its lesson, and set "lesson" in task.md`]),
     `run: ${programName()} audit ${slug}`,
+    `find bugs that the checks miss: ${programName()} audit ${slug} --mutate`,
   ]
 }
 

@@ -13,6 +13,7 @@ import type { Exercise } from '../../../src/exercises/format/exercise.ts'
 import { loadExercise } from '../../../src/exercises/format/loadExercise.ts'
 import { probeProtocol } from '../../../src/exercises/generate/probeProtocol.ts'
 import { searchForFlaw } from '../../../src/exercises/generate/searchForFlaw.ts'
+import { untestedParts } from '../../../src/exercises/generate/untestedParts.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import { temporaryFolder } from '../../../src/host/files/temporaryFolder.ts'
 import { courseProtocols } from '../../../src/host/protocolLoader/loadedProtocols.ts'
@@ -287,5 +288,6 @@ function stepsFor({ behavior, detail }: FromProtocol): readonly string[] {
       : [
           `hidden/checks.test.ts: nothing checks ${englishList(requests)}, which led to no reply or output in a new cluster`,
         ]),
+    `hidden/checks.test.ts: these checks are a draft. ${untestedParts(behavior).join(' ')} Add checks for the other cases that your task covers`,
   ]
 }

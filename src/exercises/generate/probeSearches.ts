@@ -1,7 +1,8 @@
 /** Finds, for each property of a protocol, the largest search in which the protocol satisfies it. */
 
-import { catchError } from '../../core/base/errors.ts'
+import { catchError, ignoreError } from '../../core/base/errors.ts'
 import { englishList } from '../../core/base/text.ts'
+import { count } from '../../core/base/verdict.ts'
 import { explore } from '../../core/run/explore/explore.ts'
 import { isUnjudged } from '../../core/run/neverAtRest.ts'
 import { type Budgets, budgetsOf, budgetWords } from '../../core/world/budgets.ts'
@@ -9,8 +10,13 @@ import type { Model, Protocol } from '../../core/world/model.ts'
 import { isSearchedByDefault } from '../../core/world/property.ts'
 import { makeModel } from '../../core/world/protocol.ts'
 import { CheckFailed } from '../../library/kit/checkFailure.ts'
+import { competing } from '../../library/kit/progress.ts'
+import { byHand } from '../../library/kit/scriptedRun.ts'
+import { RUN_LIMITS } from '../../library/kit/underFaults.ts'
+import { finishOf } from './finishOf.ts'
 import { type Call, type Guidance, playCalls } from './guidance.ts'
 import { crashLimit, isPromised } from './promisedFaults.ts'
+import { watchResults } from './watchResults.ts'
 import { whyGaveUp } from './whyGaveUp.ts'
 
 export interface Search {
@@ -26,6 +32,8 @@ export interface Search {
   /** Ends the name of its check, if the property has another search too. */
   readonly qualifier?: string
   readonly maxStates?: number
+  /** The types of the outputs and replies that the protocol produces in it. */
+  readonly reached: ReadonlySet<string>
 }
 
 /** Why a property didn't hold in a search. */
@@ -94,6 +102,7 @@ export function searchesOf(
   protocol: Protocol,
   workloads: readonly Model['clients'][],
   guidance: Guidance | null,
+  tried: typeof BUDGETS = budgetsFor(protocol, guidance),
 ): {
   readonly found: readonly Search[]
   readonly misses: readonly Miss[]
@@ -102,7 +111,7 @@ export function searchesOf(
   const found = new Map<string, Search>()
   const misses = new Map<string, Miss>()
   const firstMisses = new Map<string, Miss>()
-  for (const { budgets, says } of budgetsFor(protocol, guidance)) {
+  for (const { budgets, says } of tried) {
     const starts = guidance?.after.length ? [guidance] : workloads.flatMap((one) => startsOf(one, budgets))
     for (const { clients, calls } of starts) {
       const open = protocol.properties.filter((one) => isSearchedByDefault(one) && !found.has(one.name))
@@ -110,7 +119,7 @@ export function searchesOf(
       // A script stops at its first violation, which must not cost the other properties their checks.
       const groups = guidance === null ? [open] : open.map((one) => [one])
       for (const properties of groups) {
-        const whyNot = probe(
+        const { whyNot, reached } = probe(
           makeModel(protocol, { clients, properties }),
           budgets,
           calls,
@@ -118,7 +127,8 @@ export function searchesOf(
         )
         for (const { name } of properties) {
           const why = whyNot(name)
-          if (why === null) found.set(name, { property: name, clients, calls, budgets, says, guidance })
+          if (why === null)
+            found.set(name, { property: name, clients, calls, budgets, says, guidance, reached })
           else misses.set(name, why)
         }
       }
@@ -146,9 +156,11 @@ export function defaultSearches(
   const { found, firstMisses } = searchesOf(protocol, [larger!], null)
   const searchOf = (name: string): Search | undefined => found.find(({ property }) => property === name)
   const properties = protocol.properties.filter(({ name }) => firstMisses.has(name))
-  const single = searchesOf({ ...protocol, properties }, smaller, null)
+  const withFaults = searchesOf({ ...protocol, properties }, smaller, null)
     .found.filter(({ property, says }) => says !== searchOf(property)?.says)
     .map((search) => ({ ...search, qualifier: 'with one client' }))
+  const finishing = finishingSearches(protocol, smaller.at(-1) ?? larger!, [...found, ...withFaults])
+  const single = [...withFaults, ...finishing]
   const weakened = [...firstMisses].flatMap(([name, { why, gaveUp }]) => {
     if (gaveUp) return []
     const kept = [
@@ -161,13 +173,46 @@ export function defaultSearches(
   return { found: [...found, ...single], weakened, gaveUpOn }
 }
 
-/** Runs one search. The result says why a property didn't hold in it, or returns null if it did. */
+/** Allows as many timeouts as the workload needs, for each property whose other searches all end before its results. */
+function finishingSearches(
+  protocol: Protocol,
+  clients: Model['clients'],
+  others: readonly Search[],
+): readonly Search[] {
+  const model = makeModel(protocol, { properties: [] })
+  const run = ignoreError(CheckFailed, () => competing(byHand(model), clients, RUN_LIMITS.untilMs))
+  if (run === null) return []
+  const { results, timeouts } = finishOf(model, run.moments)
+  const complete = others.filter(({ reached }) => [...results].every((type) => reached.has(type)))
+  const properties = protocol.properties.filter(({ name }) => complete.every((one) => one.property !== name))
+  const tried = [{ budgets: { timeouts }, says: count(timeouts, 'timeout') }]
+  const { found } = searchesOf({ ...protocol, properties }, [clients], null, tried)
+  return found.map((search) => ({ ...search, qualifier: 'of a complete run' }))
+}
+
+interface Probe extends Pick<Search, 'reached'> {
+  /** Says why a property didn't hold in the search, or returns null if it did. */
+  whyNot(property: string): Miss | null
+}
+
+/** Runs one search. */
 export function probe(
   model: Model,
   budgets: Partial<Budgets>,
   calls: readonly Call[],
   maxWorlds = MAX_STATES,
-): (property: string) => Miss | null {
+): Probe {
+  const reached = new Set<string>()
+  const watched = watchResults(model, (type) => reached.add(type))
+  return { reached, whyNot: missesIn(watched, budgets, calls, maxWorlds) }
+}
+
+function missesIn(
+  model: Model,
+  budgets: Partial<Budgets>,
+  calls: readonly Call[],
+  maxWorlds: number,
+): Probe['whyNot'] {
   const run = catchError(CheckFailed, () => playCalls(model, calls))
   if (run instanceof CheckFailed)
     return (name) => ({ why: `the script for ${name} fails (${run.failure.happened})`, gaveUp: false })

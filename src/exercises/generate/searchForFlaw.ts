@@ -48,9 +48,10 @@ function tellApart(
       const tested = protocol.properties.find(({ name }) => name === property) ?? protocol.properties[0]
       if (tested === undefined) continue
       const model = makeModel(protocol, { clients, properties: [tested] })
-      if (probe(model, budgets, calls, MAX_STATES)(tested.name) !== null) continue
+      const { whyNot, reached } = probe(model, budgets, calls, MAX_STATES)
+      if (whyNot(tested.name) !== null) continue
       const says = englishList([load, ...budgetWords(model, budgetsOf(model, budgets))])
-      const search = { property: tested.name, clients, calls, budgets, says, guidance: null }
+      const search = { property: tested.name, clients, calls, budgets, says, guidance: null, reached }
       return { ...search, qualifier: `with ${says}`, maxStates: MAX_STATES }
     }
     if (distinct > MAX_STATES) return 'too large'

@@ -2,15 +2,11 @@
 
 import { capitalize } from '../../../../src/core/base/text.ts'
 import { narrate } from '../../../../src/core/draw/figure/narrate.ts'
-import { simulate } from '../../../../src/core/run/simulate/simulate.ts'
-import type { Protocol } from '../../../../src/core/world/model.ts'
 import { isSearchedByDefault } from '../../../../src/core/world/property.ts'
-import { makeModel } from '../../../../src/core/world/protocol.ts'
-import { clientsOf } from '../../../../src/exercises/generate/chooseWorkloads.ts'
-import { defaultRequests } from '../../../../src/exercises/generate/defaultRequests.ts'
 import { playFigure } from '../../../../src/lessons/incident/experiments.ts'
 import { newSession } from '../../../course/newSession.ts'
-import { type Proof, requestLines } from '../findProofs.ts'
+import { requestLines } from '../findProofs.ts'
+import type { LessonProof } from '../lessonProof.ts'
 import type { SearchRequest } from '../searchRequest.ts'
 import { cardFromProtocol } from './cardFromProtocol.ts'
 import { claimId } from './lesson.ts'
@@ -22,7 +18,7 @@ const SETUP = '# Setup: The cluster starts, and any requests are on their way.'
 export function lessonFromProtocol(
   title: string,
   { protocol, after }: SearchRequest,
-  proof: Proof | null,
+  proof: LessonProof | null,
   exercises: readonly string[],
 ): string {
   const cluster = `cluster ${protocol.name}`
@@ -41,7 +37,7 @@ export function lessonFromProtocol(
       ...judged.slice(0, 3).map((name) => `check ${name}`),
       'show timeline',
     ]),
-    ...(proof === null ? [] : proofCells(proof, cluster, firstEvent(protocol), claimId(title))),
+    ...(proof === null ? [] : proofCells(proof, cluster, claimId(title))),
   ]
   return `---
 title: ${title}
@@ -63,29 +59,13 @@ ${cells.filter(Boolean).join('\n\n')}
 `
 }
 
-/** Returns the type of an output or reply that the protocol produces without faults, for a cell's `occurs`. */
-function firstEvent(protocol: Protocol): string | null {
-  const model = makeModel(protocol, { properties: [] })
-  const [client] = clientsOf(protocol)
-  const requests = defaultRequests(protocol, model.cluster)
-    .slice(0, 1)
-    .map(({ to, body }) => ({ atMs: 0, client, to, body }))
-  const { moments } = simulate(model, { untilMs: 500, maxSteps: 500, requests, seed: 1 })
-  const events = moments.flatMap(({ outputs, sent }) => [
-    ...outputs,
-    ...sent.filter(({ to }) => to === client),
-  ])
-  return events[0]?.body.type ?? null
-}
-
 function cell(id: string, lines: readonly string[]): string {
   return `\`\`\`scenario id=${id}\n${lines.join('\n')}\n----\n\`\`\``
 }
 
 function proofCells(
-  { property, says, opening, search, flaws, isRandom }: Proof,
+  { property, says, opening, search, flaws, isRandom, event }: LessonProof,
   cluster: string,
-  event: string | null,
   id: string,
 ): readonly string[] {
   const flaw = flaws[0]!

@@ -42,7 +42,7 @@ function holding(properties: readonly string[]): string {
 /** Returns every check that can be generated, in the order in which they run. */
 export function plannedChecks(behavior: ProtocolBehavior, hasSpecification: boolean): readonly Check[] {
   const alikeSearches = Map.groupBy(behavior.searches, (search) =>
-    JSON.stringify({ ...search, property: '' }),
+    JSON.stringify({ ...search, property: '', reached: null }),
   )
   return [
     ...behavior.requests.filter(({ eventually }) => eventually.length > 0).map(completes),
