@@ -143,12 +143,13 @@ function shop(rule: BreakerRules) {
         refreshLater(String(page), ctx)
       },
     },
-    picture: ({ breaker, outcomes, calls }) => ({
+    picture: ({ breaker, outcomes, calls, probesSent }, _disk, { config }) => ({
       values: {
         breaker,
         window: listCell(outcomes.map((isSuccess) => (isSuccess ? 'ok' : 'fail'))),
         pending: Object.keys(calls).length,
       },
+      details: { admission: rule.mayAsk(breaker, probesSent, Number(config.probes)) ? 'allowed' : 'refused' },
     }),
   })
 }

@@ -297,11 +297,16 @@ function coordinator(rule: TccRules) {
         ctx.arm('silence', ctx.config.patienceMs, tx)
       },
     },
-    picture: (_state, disk) => ({
-      status: 'coordinator',
-      leads: true,
-      values: mapCells(storedUnder<Phase>(disk, ''), String),
-    }),
+    picture(_state, disk) {
+      const phases = storedUnder<Phase>(disk, '')
+      const undecided = phases.flatMap(([tx, phase]) => (phase === 'trying' ? tx : []))
+      return {
+        status: 'coordinator',
+        leads: true,
+        values: mapCells(phases, String),
+        details: { undecided: undecided.join(' ') },
+      }
+    },
   })
 }
 
