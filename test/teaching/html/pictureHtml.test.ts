@@ -132,8 +132,11 @@ describe('quorums', () => {
   const IGNORED = ballots('chooseValue=own', 'deliver accept a2')
   const BROKEN = ballots('mayAccept=always', 'deliver prepare a2')
 
-  function steps(cluster: string, ...lines: string[]): string[] {
-    const session = after(cluster, 'client ann s1 put value=A then s3 get', ...lines)
+  const steps = (cluster: string, ...lines: string[]): string[] =>
+    stepsOf(cluster, 'client ann s1 put value=A then s3 get', ...lines)
+
+  function stepsOf(...lines: string[]): string[] {
+    const session = after(...lines)
     const { worlds, moments, ...run } = session.current
     const scenes = worlds.map((_, at) => ({
       ...sceneAt(session.current, at),
@@ -147,6 +150,13 @@ describe('quorums', () => {
     expect(new Set(all.map((html) => html.match(/quorum-round/g)!.length))).toEqual(new Set([2]))
     expect(all[0]).not.toMatch(/in both|quorum-band" style/)
     expect(textOf(all.at(-1)!)).toMatch(/A stored .*read A .*s3 in both quorums/)
+  })
+
+  test('the legend explains a promise that a vote later replaces', () => {
+    const all = stepsOf('cluster paxos p1 a1 a2 a3', 'fire p1 attempt', 'deliver all')
+    const promising = all.filter((html) => /quorum-cell[^>]*><i class="quorum-hollow/.test(html))
+    expect(promising.length).toBeGreaterThan(0)
+    for (const html of promising) expect(textOf(html)).toContain('only promised')
   })
 
   test('a stale read is marked, and its quorum shares no replica with the write', () => {

@@ -26,11 +26,18 @@ export function quorumsHtml(scenes: readonly Scene[], at: number): string {
   const keys = keysOf(last)
   // A long run leaves out its early rounds.
   const whole = keysOf(now).every((key) => keys.includes(key)) ? last : now
-  return votesHtml(now, whole, inBands(whole))
+  // A vote can replace a promise, whose sign the legend must still explain.
+  const drawn = scenes.flatMap(({ votes }) => votes?.rounds ?? [])
+  return votesHtml(now, whole, inBands(whole), drawn)
 }
 
-/** Draws `now` in the room that `whole` needs. `voters` are the columns. */
-export function votesHtml(now: VotesPicture, whole = now, voters = whole.voters): string {
+/** Draws `now` in the room that `whole` needs. `voters` are the columns, and the legend covers the `drawn` rounds. */
+export function votesHtml(
+  now: VotesPicture,
+  whole = now,
+  voters = whole.voters,
+  drawn = whole.rounds,
+): string {
   const [keys, current] = [keysOf(whole), keysOf(now)]
   const pair = now.overlap?.rounds.map((r) => keys.indexOf(current[r]!)) ?? []
   const pointer = whole.rounds.filter(({ result }) => result !== null).length > 2 ? '▸' : ''
@@ -61,7 +68,7 @@ export function votesHtml(now: VotesPicture, whole = now, voters = whole.voters)
   const grid = [...names, ...rows, ...frames].join('')
   const omitted = t('Earlier rounds not shown: {n}', { n: whole.omitted })
   return [
-    `<div class="quorums">${keyHtml(now, whole)}`,
+    `<div class="quorums">${keyHtml(now, whole, drawn)}`,
     `<div class="quorum-grid" style="--voters:${Math.max(1, voters.length)}">${grid}</div>`,
     whole.omitted > 0 ? `<p class="legend">${escapeXml(omitted)}</p>` : '',
     `${overlapHtml(now, pointer)}</div>`,
@@ -134,8 +141,8 @@ function overlapHtml({ overlap }: VotesPicture, pointer: string): string {
   return `<p class="quorum-overlap h-${isEmpty ? 'bad' : 'warn'}">${html}</p>`
 }
 
-function keyHtml({ violates }: VotesPicture, whole: VotesPicture): string {
-  const cells = whole.rounds.flatMap((round) => round.cells)
+function keyHtml({ violates }: VotesPicture, whole: VotesPicture, drawn: readonly VoteRound[]): string {
+  const cells = drawn.flatMap((round) => round.cells)
   const item = (sign: string, text: string, look = ''): string =>
     `<span${look}>${sign}${escapeXml(text)}</span>`
   const used = Object.entries(KINDS).flatMap(([kind, one]) =>
