@@ -69,6 +69,17 @@ async function download(page: Page, name: string, file: string): Promise<string>
   return scratch(file)
 }
 
+test('every tab has one top-level heading', LONG, async () => {
+  const page = await site.open('exercise-chat.html')
+  const headings = page.getByRole('heading', { level: 1 })
+  await showPane(page, 'Task')
+  const title = await headings.innerText()
+  for (const name of ['Results', 'Task', 'Hand in']) {
+    await showPane(page, name)
+    expect(await headings.allTextContents(), name).toEqual([title])
+  }
+})
+
 test('a click opens a listed step, and any function that it ran', LONG, async () => {
   const page = await site.open('exercise-chat.html')
   const exercise = loadExercises().find(({ id }) => id === 'vector-clock')!

@@ -71,8 +71,16 @@ export async function mount(root: HTMLElement): Promise<void> {
   const editor = new AnswerEditor(answer, createEditor, check)
   // A failure here is reported when the learner asks for a check.
   editor.used.then(async () => (await loadRunner()).warm()).catch(() => {})
+  // The page's heading is part of the task, so a screen reader needs another while that is hidden.
+  const heading = el('h1', 'aloud', root.querySelector('h1')?.textContent ?? document.title)
+  root.before(heading)
   const show = addPanes(part('.panes'), [
-    { title: WORDS.panes.task, element: part('#task') },
+    {
+      title: WORDS.panes.task,
+      element: part('#task'),
+      onShow: () => heading.remove(),
+      onHide: () => root.before(heading),
+    },
     // On a narrow screen, an empty pane brings the editor to the top.
     { title: WORDS.panes.code, element: el('section', { id: 'code' }) },
     { title: WORDS.panes.results, element: results },
