@@ -1,8 +1,11 @@
 /** Checks the recorded versions of a lesson's problems against their protocols, or records them. */
 import { catchError } from '../../core/base/errors.ts'
+import { englishList } from '../../core/base/text.ts'
+import { viewText } from '../../core/draw/text.ts'
 import type { SessionInput } from '../../core/scenario/session.ts'
 import { CellProblem } from '../format/cellProblem.ts'
 import type { Lesson } from '../format/lesson.ts'
+import { withoutChangeMarks } from '../format/problem/changeMarks.ts'
 import type { Family, Version } from '../format/problem/family.ts'
 import { familiesOf } from '../format/problem/versionCells.ts'
 import {
@@ -61,6 +64,11 @@ export function auditProblems(
         ...report.issue(family.line, 'problem', `the problem ${family.id} ${change.says}`, update),
         isAdvice: change.isAdvice,
       })
+    for (const seeds of byPicture(now.versions).filter(({ length }) => length > 1)) {
+      const message = `the problem ${family.id} shows the same picture for the seeds ${englishList(seeds.map(String))}`
+      const remedy = `delete ${versionsFile(lesson.file)} and ${update}`
+      issues.push({ ...report.issue(family.line, 'problem', message, remedy), isAdvice: true })
+    }
     return now
   })
   return { issues, text: current.length === 0 ? text : versionsText(current) }
@@ -82,7 +90,9 @@ function recordFamily(
   const kept = old?.setup === identity.setup ? old.versions.map(({ seed }) => seed) : []
   if (old?.script === identity.script && isBalanced(old.versions)) {
     const replayed = solveSeeds(family, kept, input)
-    const isDistinct = new Set(replayed.map(({ solver }) => solver.text)).size === kept.length
+    // Earlier releases recorded versions that differ only in their change marks, and those stay valid.
+    const isDistinct =
+      new Set(replayed.map(({ solver }) => solver.text)).size >= byPicture(old.versions).length
     if (isDistinct && keysText(replayed) === keysText(old.versions))
       return { ...identity, versions: replayed.map(versionOf) }
   }
@@ -103,6 +113,12 @@ function changeIn(
   return versionsText([old]) === versionsText([now])
     ? null
     : { says: 'has outdated pictures or feedback', isAdvice: true }
+}
+
+/** Groups the seeds of the versions that look the same. */
+function byPicture(versions: readonly Version[]): number[][] {
+  const groups = Map.groupBy(versions, ({ picture }) => viewText(withoutChangeMarks(picture)))
+  return [...groups.values()].map((group) => group.map(({ seed }) => seed))
 }
 
 function isBalanced(versions: readonly Version[]): boolean {

@@ -10,6 +10,7 @@ import { Session, type SessionInput } from '../../core/scenario/session.ts'
 import { parcelOf } from '../../core/world/choice.ts'
 import type { World } from '../../core/world/world.ts'
 import { CellProblem } from '../format/cellProblem.ts'
+import { withoutChangeMarks } from '../format/problem/changeMarks.ts'
 import type { Family, ScriptRow } from '../format/problem/family.ts'
 import { braceFiller } from '../incident/night.ts'
 import { atRow, commandsIn, type ScriptRunner } from './scriptRunner.ts'
@@ -55,7 +56,7 @@ export function drawState(
       `the picture of seed ${seed} hides messages in flight; add "show messages", or lose them first with "scatter loss=1"`,
       family.setup.at(-1)!.row,
     )
-  return { seed, session, start, picture: { kind: 'stack', views } }
+  return { seed, session, start, picture: withoutChangeMarks({ kind: 'stack', views }) }
 }
 
 /** Yields each command as written, and with its braces filled in. Equal braces agree within one pass over a line. */
