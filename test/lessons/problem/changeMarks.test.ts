@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { viewText } from '../../../src/core/draw/text.ts'
 import { addProtocols } from '../../../src/core/protocols/index.ts'
+import { parseVersions } from '../../../src/lessons/format/problem/versionsFile.ts'
 import { termination } from '../../exercises/generate/termination.ts'
 import { audit, SOURCE, versionsIn } from './sampleProblem.ts'
 
@@ -50,4 +51,9 @@ test.each([false, true])('recorded twins keep their seeds, and are only advice (
     'the problem who-is-parent shows the same picture for the seeds 1, 13 and 16',
   )
   expect(versionsIn(text).map(({ seed }) => seed)).toEqual([1, 13, 3, 8, 16, 28, 9, 11])
+})
+
+test('recorded versions are shown without their marks', () => {
+  expect(viewText(versionsIn(MARKED)[1].picture)).toMatch(MARK)
+  expect(viewText(parseVersions(MARKED)![0]!.versions[1]!.picture)).not.toMatch(MARK)
 })

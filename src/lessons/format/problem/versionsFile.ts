@@ -4,6 +4,7 @@ import { attempt } from '../../../core/base/errors.ts'
 import { hashText } from '../../../core/base/random.ts'
 import { isValidView } from '../../../core/base/validateView.ts'
 import type { View } from '../../../core/base/view.ts'
+import { withoutChangeMarks } from './changeMarks.ts'
 import { type Family, KEYS, type ScriptRow, type Version } from './family.ts'
 
 export interface RecordedFamily {
@@ -21,7 +22,8 @@ const VERSION = v.object({
   seed: v.number(),
   key: KEY,
   mistaken: v.array(KEY),
-  picture: VIEW,
+  // Earlier releases recorded the marks.
+  picture: v.pipe(VIEW, v.transform(withoutChangeMarks)),
   witness: v.nullable(VIEW),
 })
 const FILE = v.object({
