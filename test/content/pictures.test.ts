@@ -2,6 +2,7 @@
 // @module-tag full
 import { expect, test } from 'vitest'
 import { newSession } from '../../cli/course/newSession.ts'
+import { legendLines } from '../../cli/lines/figure/pictureLines.ts'
 import { printedPicture } from '../../cli/lines/lesson/figureCell.ts'
 import { lineText } from '../../src/core/base/view.ts'
 import { cellsOf } from '../../src/lessons/format/lesson.ts'
@@ -30,6 +31,17 @@ test.each([
 
 test('the step at which syncing promises makes the difference says what differs', () => {
   expect(forkWords(cellOf('paxos', 'amnesia'), runOf('paxos', 'amnesia'))?.quote).toMatch(/is synced/)
+})
+
+test.each(['alone', 'unclean', 'epoch-end'])('the figure %s prints each of its legends whole', (id) => {
+  const run = runOf('kafka', id)
+  const legends = run.steps.map((_, step) => flat(legendLines(run, step, 200)))
+  for (const width of [40, 60, 78]) {
+    let rest = flat(printedPicture(run, width))
+    expect(rest).toContain(legends.at(-1))
+    for (const legend of legends.toSorted((a, b) => b.length - a.length)) rest = rest.replaceAll(legend, '')
+    expect(rest).not.toMatch(/The line is|are committed|to the producer/)
+  }
 })
 
 test('a lesson with parts has no section between them at their own level', () => {

@@ -118,16 +118,18 @@ export function printedPicture(run: FigureRun, width: number): Line[] {
     )
     .filter(({ lines }, i, all) => lines.map(lineText).join() !== all[i - 1]?.lines.map(lineText).join())
   if (frames.length === 1) return frames[0]!.lines
-  const legends = frames.map(({ step }) => legendLines(run, step, width).map(lineText))
+  const legendAt = (step: number, columns: number): string[] => legendLines(run, step, columns).map(lineText)
+  // They are compared unwrapped, so that each is printed whole or not at all.
+  const legends = frames.map(({ step }) => legendAt(step, Number.POSITIVE_INFINITY).join())
   // Only the first of the frames with the fullest legend keeps it.
-  const isRepeated = (text: string, frame: number): boolean =>
-    legends[frame]!.includes(text) &&
-    legends.some((legend, i) => legend.some((other) => (other === text ? i < frame : other.startsWith(text))))
+  const isRepeated = (frame: number): boolean =>
+    legends.some((other, i) => (other === legends[frame] ? i < frame : other.startsWith(legends[frame]!)))
   return stackBlocks(
-    frames.map(({ step, lines }, i) => [
-      toned('dim', t('After step {n}:', { n: step })),
-      ...lines.filter((line) => !isRepeated(lineText(line), i)),
-    ]),
+    frames.map(({ step, lines }, i) => {
+      const omitted = isRepeated(i) ? legendAt(step, width) : []
+      const kept = lines.filter((line) => !omitted.includes(lineText(line)))
+      return [toned('dim', t('After step {n}:', { n: step })), ...kept]
+    }),
   )
 }
 
