@@ -7,9 +7,11 @@ import { say, t } from '../../../src/core/base/language.ts'
 import { sentence } from '../../../src/core/draw/declared/drawingSentences.ts'
 import { messageLabel } from '../../../src/core/draw/labels.ts'
 import { viewText } from '../../../src/core/draw/text.ts'
+import { translateView } from '../../../src/core/draw/translate/translateView.ts'
 import { untriedNotes } from '../../../src/core/run/untriedFaults.ts'
 import { happenedText } from '../../../src/exercises/check/reportWords.ts'
 import { verdictLine, verdictWords } from '../../../src/lessons/notebook/figure/figureWords.ts'
+import { FAMILIES } from '../../content/problems/builtInFamilies.ts'
 
 beforeAll(() => setLanguage('zh-CN'))
 afterAll(() => setLanguage('en'))
@@ -68,4 +70,21 @@ test('no space follows full-width punctuation', () => {
 
 test("a failure's label for a rule's purpose isn't the word for a cause", () => {
   expect(t('Reason: {reason}', { reason: '' })).not.toContain(t('Why'))
+})
+
+test("a problem's table has Chinese headings and placeholders, and keeps its data", () => {
+  const views = FAMILIES.flatMap(({ versions }) =>
+    versions.flatMap(({ picture }) => translateView(picture, say).views),
+  )
+  const headings = views.flatMap(({ kind, nodes, keys = [], picture }) => {
+    if (kind !== 'board') return picture?.points ?? []
+    return nodes
+      .flatMap(({ values }) => values.map(([column]) => column))
+      .filter((one) => !keys.includes(one))
+  })
+  expect([...new Set(headings)].filter((heading) => !/\p{Script=Han}/u.test(heading))).toEqual([])
+  const values = views.flatMap(({ picture }) =>
+    picture?.shape === 'fields' ? picture.rows.flatMap((row) => row.values) : [],
+  )
+  expect(values).toEqual(expect.arrayContaining(['（空）', '1.1 a']))
 })
