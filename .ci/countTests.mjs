@@ -1,10 +1,17 @@
 /**
  * Totals the results of several Vitest runs. Each test counts once, and as skipped only if no run executed
- * it. Fails if that happens to a test tagged `full`. Also prints the slowest files.
+ * it. Fails if that happens to a test tagged `full` or `long`, unless `--sample` is given and the test is outside
+ * CI's sample. Also prints the slowest files.
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { relative } from 'node:path'
 import process from 'node:process'
+import { parseArgs } from 'node:util'
+
+const { values, positionals: reports } = parseArgs({
+  options: { sample: { type: 'boolean' } },
+  allowPositionals: true,
+})
 
 /** @typedef {'failed' | 'passed' | 'skipped'} Status */
 
@@ -12,12 +19,12 @@ import process from 'node:process'
 const found = new Map()
 /** The failures are repeated at the end, and then their names, because a long log may be cut off at the top. */
 const failures = []
-/** @type {Set<string>} */
-const tagged = new Set()
+/** The tags of each test. @type {Map<string, string[]>} */
+const tagsOf = new Map()
 /** The seconds that each file's tests took, in all runs together. @type {Map<string, number>} */
 const seconds = new Map()
 
-for (const report of process.argv.slice(2)) {
+for (const report of reports) {
   if (!existsSync(report)) {
     console.error(`${report} is missing: that run of the tests did not end`)
     add(report, 'failed')
@@ -39,7 +46,7 @@ for (const report of process.argv.slice(2)) {
       if (test.status === 'failed')
         failures.push(`FAILED ${name}\n${test.failureMessages[0]?.slice(0, 1000)}`)
       seen.set(name, (seen.get(name) ?? 0) + 1)
-      if (test.tags?.includes('full')) tagged.add(`${name} ${seen.get(name)}`)
+      tagsOf.set(`${name} ${seen.get(name)}`, test.tags ?? [])
       add(
         `${name} ${seen.get(name)}`,
         test.status === 'failed' || test.status === 'passed' ? test.status : 'skipped',
@@ -58,11 +65,15 @@ function add(test, status) {
   found.set(test, before === 'failed' || status === 'skipped' ? before : status)
 }
 
-for (const test of tagged) {
+let leftOut = 0
+for (const [test, tags] of tagsOf) {
   if (found.get(test) !== 'skipped') continue
-  add(test, 'failed')
-  failures.push(`NEVER RAN ${test}\nWrite the tag 'full' in the test's own file.`)
-  process.exitCode = 1
+  if (values.sample && tags.includes('long') && !tags.includes('ci')) leftOut++
+  else if (tags.includes('full') || tags.includes('long')) {
+    add(test, 'failed')
+    failures.push(`NEVER RAN ${test}\nWrite the tag 'full' in the test's own file.`)
+    process.exitCode = 1
+  }
 }
 
 console.log('The slowest files:')
@@ -73,4 +84,6 @@ for (const [file, time] of [...seconds].sort(([, a], [, b]) => b - a).slice(0, 1
 const count = (status) => [...found.values()].filter((one) => one === status).length
 for (const failure of failures.slice(0, 10)) console.log(failure)
 for (const failure of failures.slice(0, 30)) console.log(failure.split('\n')[0]?.slice(0, 200))
+if (values.sample)
+  console.log(`This was a sample: ${leftOut} long tests were skipped. To run them too: .ci/run full`)
 console.log(`${count('passed')} passed, ${count('failed')} failed, ${count('skipped')} skipped`)

@@ -29,7 +29,7 @@ jobs:
           - { run: 'test:slow -- exercises', shard: 2/2 }
           - { run: 'test:slow -- browser lessonCells gitUrl', install: chromium firefox }
           # Every other slow suite, so that a new one needs no entry here.
-          - run: 'test:hostile -- --exclude "**/slow/{reference,rounds,simulateLaws,inspect,released*,project,shards,mutation,exercises,browser,lessonCells,gitUrl}.slow.ts"'
+          - run: 'test:hostile -- --exclude "**/slow/{reference,rounds,simulateLaws,inspect,released*,project,shards,programStores,problems,listedSteps,mutation,exercises,browser,lessonCells,gitUrl}.slow.ts"'
             install: chromium python go
           - run: 'test:all -- protocols/duplicates'
           - run: 'test:nodes'

@@ -1,4 +1,5 @@
 /** Watches a cluster, reads its code and edits a protocol in a real terminal. */
+// @module-tag long
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -39,7 +40,7 @@ test(
   },
 )
 
-test('playback stops at a violation', SLOW, async () => {
+test('playback stops at a violation', { ...SLOW, tags: 'ci' }, async () => {
   const terminal = open(['repl', 'raft-election n1 n2 n3 n4 rule.isMajority=half'])
   await terminal.sees('raft-election/half: n1')
   terminal.type('partition n1 n2 | n3 n4\r')
@@ -83,7 +84,10 @@ test(
   },
 )
 
-test('without a terminal, edit compares once and reports through its exit code', SLOW, () => {
+test('without a terminal, edit compares once and reports through its exit code', {
+  ...SLOW,
+  tags: 'ci',
+}, () => {
   const workspace = mkdtempSync(join(tmpdir(), 'splitbrain-'))
   onTestFinished(() => rmSync(workspace, { recursive: true }))
   const edit = (...more: string[]) =>

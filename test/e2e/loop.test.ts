@@ -1,6 +1,7 @@
 /**
  * A learner's workflow with the built program: creating a workspace, checking on save, hints and debugging.
  */
+// @module-tag long
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { appendFileSync, copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -46,7 +47,7 @@ function splitbrain(...words: string[]): { code: number | null; out: string; err
   return { code: status, out: stdout, err: stderr }
 }
 
-test('init creates a folder for every exercise, and status reports none as passed', () => {
+test('init creates a folder for every exercise, and status reports none as passed', { tags: 'ci' }, () => {
   expect(made).toMatchObject({ code: 0, err: '' })
   expect(made.out).toMatch(/^Next: (?:npx )?splitbrain check \S+ --watch$/m)
   expect(readFileSync(answer, 'utf8')).toContain('defineNode')
@@ -56,7 +57,7 @@ test('init creates a folder for every exercise, and status reports none as passe
   expect(out).not.toContain('passed')
 })
 
-test('hints are given one at a time, and only after a check', () => {
+test('hints are given one at a time, and only after a check', { tags: 'ci' }, () => {
   expect(splitbrain('hint', 'two-phase-commit').err).toContain('has not been checked yet')
   expect(splitbrain('check', 'two-phase-commit').code).toBe(1)
   const hints = [1, 2, 3].map(() => splitbrain('hint', 'two-phase-commit').out)

@@ -1,4 +1,5 @@
 /** Packs the package, installs it in an empty folder, and uses it there without a clone. */
+// @module-tag long
 import { execFileSync, spawnSync } from 'node:child_process'
 import {
   copyFileSync,
@@ -38,7 +39,7 @@ beforeAll(() => {
 
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-describe('the tarball', () => {
+describe('the tarball', { tags: 'ci' }, () => {
   test('contains every lesson and every file needed to check an answer', () => {
     const wanted = [
       ...filesUnder('lessons'),
@@ -129,7 +130,7 @@ describe('the installed course', () => {
     expect(run.stdout.split('\n').length).toBeGreaterThan(50)
   })
 
-  test('a correct answer passes, and the starter fails', () => {
+  test('a correct answer passes, and the starter fails', { tags: 'ci' }, () => {
     const exercise = join(packageRoot(), 'exercises', '09-two-phase-commit')
     const good = check(join(exercise, 'hidden', 'solution.ts'))
     expect(good.report).toMatchObject({ schemaVersion: 1, exercise: 'two-phase-commit', verdict: 'passed' })

@@ -1,4 +1,5 @@
 /** The command line without a terminal: standard output, standard error and exit codes. */
+// @module-tag long
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -34,7 +35,7 @@ function file(name: string, text: string): string {
   return path
 }
 
-describe('for scripts', () => {
+describe('for scripts', { tags: 'ci' }, () => {
   test('an answer that does not compile is reported with its line, and the program exits', () => {
     const { code, out } = splitbrain([
       'check',
@@ -120,7 +121,7 @@ describe('invalid command lines', () => {
   })
 })
 
-describe('run', () => {
+describe('run', { tags: 'ci' }, () => {
   const start = 'cluster two-phase-commit tm rm1 rm2\nrequest client tm begin tx=t1\n'
 
   test('an error shows the line, a caret, what was expected, and a suggestion', () => {
@@ -147,7 +148,7 @@ describe('run', () => {
   })
 })
 
-test('the repl reads lines from a pipe', () => {
+test('the repl reads lines from a pipe', { tags: 'ci' }, () => {
   const { code, out, err } = splitbrain(
     ['repl', 'two-phase-commit'],
     'request client tm begin tx=t1\ndeliver all\ncrsh\nshow timeline\n',
@@ -189,7 +190,7 @@ test('an unknown protocol is reported once, with a suggestion', () => {
   })
 })
 
-test('an error in piped repl input sets the exit code, and the next line still runs', () => {
+test('an error in piped repl input sets the exit code, and the next line still runs', { tags: 'ci' }, () => {
   const { code, out, err } = splitbrain(['repl', 'two-phase-commit'], 'crahs tm\nshow wire\n')
   expect(code).toBe(2)
   expect(err).toContain('no command is called "crahs"')
@@ -261,7 +262,9 @@ describe('judge', () => {
   const wrote = op('invoke', 0, 'write', '1') + op('ok', 0, 'write', '1')
   const read = (value: string) => op('invoke', 1, 'read', 'nil') + op('ok', 1, 'read', value)
 
-  test('exits with 0 on a pass, 1 with a witness on a violation, and 3 with the line on a damaged file', () => {
+  test('exits with 0 on a pass, 1 with a witness on a violation, and 3 with the line on a damaged file', {
+    tags: 'ci',
+  }, () => {
     expect(splitbrain(['judge', file('good.edn', wrote + read('1')), '--model', 'register'])).toMatchObject({
       code: 0,
       out: expect.stringContaining('2 operations of 2 processes'),

@@ -1,4 +1,5 @@
 /** Uses the final project as a learner and as an instructor, through the built program. */
+// @module-tag long
 import { spawnSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -39,7 +40,7 @@ function writeStore(folder: string, text: string): void {
   write(`${folder}/parts/server.ts`, text.replace('./contract.ts', '../contract.ts'))
 }
 
-test('a learner passes stage 1, and gets a trace and a hint for stage 2', LONG, () => {
+test('a learner passes stage 1, and gets a trace and a hint for stage 2', { ...LONG, tags: 'ci' }, () => {
   expect(splitbrain('project', 'init').code).toBe(0)
   expect(readFileSync(join(home, 'ws/project/task.md'), 'utf8')).toContain(
     '\n- Lesson 01, Crashes and durability\n',

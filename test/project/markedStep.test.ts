@@ -1,4 +1,5 @@
 /** Tests that a store's failure marks the step with the mistake, and explains it if a finder recognizes it. */
+// @module-tag long
 // @module-tag full
 import { expect, test } from 'vitest'
 import { handlerAt } from '../../src/exercises/check/shownHandler.ts'
@@ -181,7 +182,7 @@ test.each([
   expect(checks.find((one) => one.name === check)!.cause).toMatch(cause)
 })
 
-test('the sender of a false commit index is listed without a finder', LONG, async () => {
+test('the sender of a false commit index is listed without a finder', { ...LONG, tags: 'ci' }, async () => {
   const source = editedStore('raft', [
     'replication.ts',
     'entries, leaderCommit })',

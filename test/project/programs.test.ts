@@ -1,4 +1,5 @@
 /** Checks stores in other languages: the references, and programs that misbehave in every way. */
+// @module-tag long
 
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -59,7 +60,10 @@ describe('the reference stores', () => {
 })
 
 describe('a failure', () => {
-  test('is shrunk, shows the state and the code, and replays in another process', LONG, async () => {
+  test('is shrunk, shows the state and the code, and replays in another process', {
+    ...LONG,
+    tags: 'ci',
+  }, async () => {
     withPython(ONE_SERVER.replace('self.ctx.disk.sync()', 'print("not synced")'))
     const failed = await firstFailure()
     expect(failed.name).toBe('keeps acknowledged writes through power cuts')
@@ -88,7 +92,7 @@ describe('a failure', () => {
   })
 })
 
-test('Go finds the type of a message wherever that field is', LONG, async () => {
+test('Go finds the type of a message wherever that field is', { ...LONG, tags: 'ci' }, async () => {
   start({ template: 'go', code: 'start' })
   const source = `package main
     type Echo struct{ ctx *Context }
@@ -221,7 +225,7 @@ test(
   },
 )
 
-describe('the workspace', () => {
+describe('the workspace', { tags: 'ci' }, () => {
   test('changes its language only while the starter is unedited', () => {
     start({ template: 'go', code: 'start' })
     withPython(ONE_SERVER)

@@ -1,4 +1,5 @@
 /** Tests that stage 8 accepts different ways to move a shard, and finds a sample of the planted bugs. */
+// @module-tag long
 import { describe, expect, test } from 'vitest'
 import { SharedChecker } from '../../src/exercises/check/sharedChecker.ts'
 import { milestoneText } from '../../src/exercises/format/milestones.ts'
@@ -8,7 +9,7 @@ import { failures, plantedBugs, stage, storeSource, withStore } from './stores.t
 
 const OWN_CHECKS = stage(8).checks.filter(({ name }) => !stage(7).checks.some((check) => check.name === name))
 
-test('stage 8 repeats every check of stage 7', () => {
+test('stage 8 repeats every check of stage 7', { tags: 'ci' }, () => {
   expect(stage(8).checks).toEqual(expect.arrayContaining([...stage(7).checks]))
 })
 

@@ -1,4 +1,5 @@
 /** Tests that the stages accept different designs, and that each asks for more than the one before. */
+// @module-tag long
 import { expect, test } from 'vitest'
 import { applyDiff } from '../../src/exercises/audit/applyDiff.ts'
 import { Checker } from '../../src/exercises/check/checker.ts'
@@ -34,7 +35,7 @@ test.each(['raft', 'paxos'] as const)('the %s store passes stage 7, and shows a 
   expect(report.checks.at(-1)!.survived?.spans.map(({ kind }) => kind)).toContain('leads')
 })
 
-test('a store that doubles its election timeout without limit passes', LONG, async () => {
+test('a store that doubles its election timeout without limit passes', { ...LONG, tags: 'ci' }, async () => {
   const diff = `@@ election.ts
 - else campaign(state, ctx)
 + else {
@@ -66,7 +67,7 @@ test.each([
   }).finally(() => checker.close())
 })
 
-test('the starter has no type errors, and passes no check', LONG, async () => {
+test('the starter has no type errors, and passes no check', { ...LONG, tags: 'ci' }, async () => {
   expect(await withStore(storeSource('start'), findTypeErrors)).toEqual([])
   const { checks } = await checkStore(storeSource('start'), 1)
   expect(checks.map(({ verdict }) => verdict)).toEqual(['failed', 'failed', 'failed'])
@@ -112,7 +113,7 @@ test('a store may change what it has read from its disk, once that is in its sta
   ).toEqual([])
 })
 
-test('every brief links to sections that exist', () => {
+test('every brief links to sections that exist', { tags: 'ci' }, () => {
   for (let n = 1; n <= 8; n++) {
     const links = linksIn(stage(n).task)
     expect(links.length).toBeGreaterThan(1)

@@ -1,10 +1,15 @@
-/** Lists the slow suites that a release needs, divided into jobs of a few minutes each. */
+/** Lists the slow suites that a release needs and the tests outside CI's sample, divided into jobs of a few minutes each. */
 
 export interface Job {
   /** Such as `mutation 2/10`. */
   readonly name: string
-  readonly file: string
+  /** Vitest's arguments, which select the tests. */
+  readonly args: readonly string[]
   readonly env: { readonly [name: string]: string }
+}
+
+interface SlowJob extends Job {
+  readonly file: string
 }
 
 interface Suite {
@@ -28,12 +33,29 @@ export const SUITES: readonly Suite[] = [
   { name: 'inspect', shards: 1, seeds: 1 },
 ]
 
-export function releaseJobs(firstSeed: number): Job[] {
+export function releaseJobs(firstSeed: number): SlowJob[] {
   return SUITES.flatMap(({ name, shards, seeds }) =>
     Array.from({ length: shards }, (_, i) => {
       const shard = `${i + 1}/${shards}`
       const sample = seeds === undefined ? {} : { FIRST_SEED: `${firstSeed}`, SEEDS: `${seeds}` }
-      return { name: `${name} ${shard}`, file: `${name}.slow.ts`, env: { SHARD: shard, ...sample } }
+      const file = `${name}.slow.ts`
+      const args = ['--mode', 'slow', '--dir', 'test/slow', file]
+      return { name: `${name} ${shard}`, file, args, env: { SHARD: shard, ...sample } }
     }),
   )
 }
+
+const LONG_SHARDS = 12
+
+/** The tests that `.ci/run` only samples. */
+export const LONG_JOBS: readonly Job[] = [
+  ...Array.from({ length: LONG_SHARDS }, (_, i) => {
+    const shard = `${i + 1}/${LONG_SHARDS}`
+    return {
+      name: `long ${shard}`,
+      args: ['--tagsFilter', 'long', '--shard', shard, '--maxWorkers', '1'],
+      env: {},
+    }
+  }),
+  { name: 'long labs', args: ['--mode', 'labs', '--tagsFilter', 'long'], env: {} },
+]

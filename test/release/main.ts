@@ -1,5 +1,5 @@
 /**
- * `npm run test:release` runs the slow suites that a release needs. Started again on the same commit, it skips the
+ * `npm run test:release` runs the slow suites that a release needs, and the long tests. Started again on the same commit, it skips the
  * jobs that have passed. Arguments select jobs by the start of their names.
  */
 import { execFileSync, spawn } from 'node:child_process'
@@ -10,12 +10,11 @@ import { join, relative } from 'node:path'
 import process from 'node:process'
 import { freshen } from '../../cli/build/build.mjs'
 import { firstSeedOn } from '../slow/seeds.ts'
-import { type Job, releaseJobs, SUITES } from './jobs.ts'
+import { type Job, LONG_JOBS, releaseJobs, SUITES } from './jobs.ts'
 import { Progress } from './progress.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
 const VITEST = join(ROOT, 'node_modules/vitest/vitest.mjs')
-const SLOW = ['run', '--config', '.vitest.config.ts', '--mode', 'slow', '--dir', 'test/slow']
 
 const git = (...words: string[]): string => execFileSync('git', words, { cwd: ROOT, encoding: 'utf8' }).trim()
 
@@ -30,7 +29,7 @@ const commit = git('rev-parse', '--short', 'HEAD')
 const folder = join(ROOT, '.release', commit)
 mkdirSync(folder, { recursive: true })
 const progress = new Progress(join(folder, 'progress.json'), firstSeedOn(new Date()))
-const all = releaseJobs(progress.firstSeed)
+const all = [...releaseJobs(progress.firstSeed), ...LONG_JOBS]
 const selected = selectJobs(process.argv.slice(2))
 
 for (const { name, seeds } of SUITES)
@@ -45,7 +44,9 @@ process.exitCode = failed.length === 0 ? 0 : 1
 function selectJobs(prefixes: readonly string[]): Job[] {
   const unknown = prefixes.find((prefix) => !all.some(({ name }) => name.startsWith(prefix)))
   if (unknown !== undefined)
-    refuse(`No job starts with "${unknown}". The suites are ${SUITES.map(({ name }) => name).join(', ')}.`)
+    refuse(
+      `No job starts with "${unknown}". The suites are ${SUITES.map(({ name }) => name).join(', ')} and long.`,
+    )
   return all.filter(({ name }) => prefixes.length === 0 || prefixes.some((prefix) => name.startsWith(prefix)))
 }
 
@@ -59,7 +60,7 @@ function logOf({ name }: Job): string {
 
 async function runJob(job: Job): Promise<boolean> {
   const log = openSync(logOf(job), 'w')
-  const vitest = spawn(process.execPath, [VITEST, ...SLOW, job.file], {
+  const vitest = spawn(process.execPath, [VITEST, 'run', '--config', '.vitest.config.ts', ...job.args], {
     cwd: ROOT,
     env: { ...process.env, ...job.env, NO_COLOR: '1' },
     stdio: ['ignore', log, log],

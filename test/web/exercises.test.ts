@@ -1,4 +1,5 @@
 /** Solves exercises on the website, and compares what it saves and hands in with the terminal. */
+// @module-tag long
 
 import { spawnSync } from 'node:child_process'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
@@ -109,7 +110,10 @@ test(
   },
 )
 
-test('a student solves an exercise, and hands in the file that submit writes', LONG, async () => {
+test('a student solves an exercise, and hands in the file that submit writes', {
+  ...LONG,
+  tags: 'ci',
+}, async () => {
   const page = await site.open('exercise-chat.html')
   expect(await editorOf(page).innerText()).toMatch(/^\/\*\* Vector clock: your answer\. \*\//)
   const loaded = await page.evaluate('Object.keys(self.splitbrain)')

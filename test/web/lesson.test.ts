@@ -1,4 +1,5 @@
 /** Takes a lesson on the website in Chromium, by clicking. */
+// @module-tag long
 import { readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -43,7 +44,7 @@ async function edit(cell: Locator, text: string): Promise<void> {
   await cell.getByText('Edited.').waitFor()
 }
 
-test('questions and a challenge are answered by clicking, and are remembered', async () => {
+test('questions and a challenge are answered by clicking, and are remembered', { tags: 'ci' }, async () => {
   const page = await site.open(LESSON, { viewport: { width: 400, height: 800 } })
   const isShown = (text: string): Promise<boolean> => page.getByText(text).isVisible()
   await page.getByText('0 of 3 done').waitFor()
@@ -161,7 +162,7 @@ test('a drawing scrolls on a phone', async () => {
   expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390)
 })
 
-test('cells run in any order, and print what the export recorded', async () => {
+test('cells run in any order, and print what the export recorded', { tags: 'ci' }, async () => {
   const page = await site.open(LESSON)
   await page.getByText('0 of 3 done').waitFor()
   for (const id of ['again', 'quoted', 'verdict', 'durable', 'sum']) {

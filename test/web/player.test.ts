@@ -1,4 +1,5 @@
 /** Clicks through the home page's cluster and the playground in Chromium. */
+// @module-tag long
 import { execFileSync } from 'node:child_process'
 import type { Locator, Page } from 'playwright-core'
 import { expect, test } from 'vitest'
@@ -19,7 +20,9 @@ const site = useSite({ files: { 'lessons/01-tickets.md': LESSON, 'lessons/02-two
 const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name, exact: true })
 const STILL = { reducedMotion: 'reduce' } as const
 
-test('the home page elects a new leader after a crash, and leads to two-phase commit', async () => {
+test('the home page elects a new leader after a crash, and leads to two-phase commit', {
+  tags: 'ci',
+}, async () => {
   const page = await site.open('index.html')
   await button(page, 'Crash the leader').click()
   await button(page, /^Restart n\d/).waitFor()
@@ -30,7 +33,9 @@ test('the home page elects a new leader after a crash, and leads to two-phase co
   await page.waitForURL(/playground.html#two-phase-commit$/)
 })
 
-test('a visitor breaks two-phase commit and shares the run, which a friend and the terminal replay', async () => {
+test('a visitor breaks two-phase commit and shares the run, which a friend and the terminal replay', {
+  tags: 'ci',
+}, async () => {
   const page = await site.open('playground.html#two-phase-commit', {
     ...STILL,
     permissions: ['clipboard-read', 'clipboard-write'],
@@ -237,7 +242,7 @@ test('the prompt searches a variant, plays its counterexample, and can stop a se
   await page.getByText(/violates .*AC1/).waitFor()
 })
 
-test('a link cannot inject markup or a command, and cannot hang the page', async () => {
+test('a link cannot inject markup or a command, and cannot hang the page', { tags: 'ci' }, async () => {
   const savedTrace = { rules: [], params: {}, options: {}, trace: [] }
   const markup = '<img src=x onerror=alert(1)>'
   const trace = [{ kind: 'request', client: 'c', to: 'a', body: { type: markup } }] as const

@@ -1,4 +1,5 @@
 /** Opens the browser's storage of earlier releases, also while it fails, and moves it through archives. */
+// @module-tag long
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { buildSync } from 'esbuild'
@@ -101,7 +102,10 @@ test("the fourth release's storage opens intact", LONG, async () => {
   await expectFixture(await openRestored())
 })
 
-test("the fifth release's storage opens intact, with its half-finished incident", LONG, async () => {
+test("the fifth release's storage opens intact, with its half-finished incident", {
+  ...LONG,
+  tags: 'ci',
+}, async () => {
   const page = await openRestored(readText('test/compatible/fifth/browser-storage.json'))
   await expectFixture(page)
   await visit(page, 'incident-charged-twice.html')
@@ -264,7 +268,10 @@ test('an open tab shows the draft that a closing one leaves', LONG, async () => 
   await editorOf(page).getByText('// left behind').waitFor()
 })
 
-test('all work reaches the terminal, and another browser after it was zipped again', LONG, async () => {
+test('all work reaches the terminal, and another browser after it was zipped again', {
+  ...LONG,
+  tags: 'ci',
+}, async () => {
   const first = await openRestored()
   await openWorkPane(first)
   await download(first, 'first.zip')

@@ -1,4 +1,5 @@
 /** Follows the examples in exercises/ASSIGNMENTS.md and GRADING.md, from a graded variant to marks and feedback. */
+// @module-tag long
 
 import { spawnSync } from 'node:child_process'
 import {
@@ -63,7 +64,7 @@ const answer = (who: string, path: string, text: string) =>
 const GRADE = ['grade', at('class'), '--assignment', 'hw1', '--moodle', at('worksheet.csv')]
 
 describe('an assignment with a private check', { timeout: 300_000 }, () => {
-  test('a variant of a built-in exercise passes its audit', () => {
+  test('a variant of a built-in exercise passes its audit', { tags: 'ci' }, () => {
     folder.write(
       'course/course.yaml',
       `title: Systems\nid: ds\nlessons: [first-faults]\n${example('course.yaml')}`,
@@ -87,7 +88,7 @@ describe('an assignment with a private check', { timeout: 300_000 }, () => {
     expect(audit.code).toBe(0)
   })
 
-  test('check runs no private check, even in the original course', () => {
+  test('check runs no private check, even in the original course', { tags: 'ci' }, () => {
     const { code, out } = run(
       'teacher',
       'check',
@@ -100,7 +101,7 @@ describe('an assignment with a private check', { timeout: 300_000 }, () => {
     expect(code).toBe(0)
   })
 
-  test('the handout has the public files and nothing else', () => {
+  test('the handout has the public files and nothing else', { tags: 'ci' }, () => {
     for (const stray of [
       'notes.md',
       'exercises/07-token-bucket/hidden/draft.ts',

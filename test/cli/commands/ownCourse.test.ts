@@ -1,4 +1,5 @@
 /** Tests an instructor's course through the CLI, from an empty folder to a clean audit. */
+// @module-tag long
 import { spawn, spawnSync } from 'node:child_process'
 import {
   appendFileSync,
@@ -62,7 +63,7 @@ beforeAll(() => {
   expect(splitbrain('audit tickets --update').code).toBe(0)
 }, 300_000)
 
-test('the new lesson is listed with its exercise and generated claim', () => {
+test('the new lesson is listed with its exercise and generated claim', { tags: 'ci' }, () => {
   const { lessons } = JSON.parse(splitbrain('lessons --json').out) as { lessons: readonly object[] }
   expect(lessons).toMatchObject([
     { id: 'first-faults' },
@@ -290,7 +291,9 @@ test('audit only advises an update if the expected output is worded differently'
   expect(code).toBe(0)
 })
 
-test('a course protocol runs on worker threads, stays in the sandbox and is validated', () => {
+test('a course protocol runs on worker threads, stays in the sandbox and is validated', {
+  tags: 'ci',
+}, () => {
   const search = 'explore ticket-server Unique --crashes 1 --json --after'.split(' ')
   expect(splitbrain(`${search.join(' ')} request`).code).toBe(2)
   const trace =
@@ -314,7 +317,7 @@ test('a course protocol runs on worker threads, stays in the sandbox and is vali
   rmSync(evil)
 })
 
-test('exceptions from nodes and properties are reported with their line', () => {
+test('exceptions from nodes and properties are reported with their line', { tags: 'ci' }, () => {
   const source = readFileSync(join(course, 'protocols', 'ticketServer.ts'), 'utf8').replaceAll(
     'ticket-server',
     'faulty',

@@ -1,4 +1,5 @@
 /** Tests `project run`, `chaos`, `bench` and `export` as their users do, with Redis's own clients. */
+// @module-tag long
 import { type ChildProcess, execFile, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { appendFileSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs'
@@ -77,7 +78,9 @@ function hasEnded({ pid }: { readonly pid: number }): boolean {
 }
 
 describe('project run', () => {
-  test('counts every INCR once although the leader is killed, and keeps the count after a restart', async () => {
+  test('counts every INCR once although the leader is killed, and keeps the count after a restart', {
+    tags: 'ci',
+  }, async () => {
     const workspace = workspaceWith('reference')
     const { child, seen, closed, servers } = await run(workspace)
     expect(seen.text).toContain('on 3 servers, because it is the reference store')

@@ -7,6 +7,7 @@ import { packageRoot } from '../../../src/host/files/packageRoot.ts'
 import { cardQuotations } from '../../../src/lessons/format/algorithm/lessonAlgorithms.ts'
 import { loadCourse } from '../../../src/lessons/format/course.ts'
 import { linkableHeadings } from '../../../src/lessons/format/headings.ts'
+import { CI_EXERCISES } from '../ciSample.ts'
 import { partOf } from '../parts.ts'
 import { hintProblems } from './hintProblems.ts'
 import { screenProblems } from './screenProblems.ts'
@@ -28,8 +29,9 @@ export function auditExercises(part: string): void {
     const title = brief
       ? 'the starter fails, the solution and one other right answer pass, and every wrong answer fails its check'
       : 'the starter fails, every right answer passes, and every wrong answer fails its check first, reproducibly'
+    const tags = CI_EXERCISES.includes(exercise.id) ? ['ci'] : []
     // One worker is cheapest, because each further process spends seconds warming up.
-    test(`${exercise.number}-${exercise.id}: ${title}`, { timeout: 1_200_000 }, async () => {
+    test(`${exercise.number}-${exercise.id}: ${title}`, { timeout: 1_200_000, tags }, async () => {
       const hidden: string[] = []
       const { problems, advice } = await audit(exercise, {
         lessons,

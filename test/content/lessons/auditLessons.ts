@@ -21,6 +21,7 @@ import { partsOf, partsWithPicture } from '../../../src/teaching/export/exportIn
 import { lessonHtml } from '../../../src/teaching/export/lessonHtml.ts'
 import { lessonTimeFlaws } from '../../core/draw/timeFlaws.ts'
 import { stageFlaws } from '../../teaching/html/stageFlaws.ts'
+import { CI_LESSONS } from '../ciSample.ts'
 import { partOf } from '../parts.ts'
 import { linkFlaws } from './linkFlaws.ts'
 
@@ -61,10 +62,11 @@ export function auditLessons(part: string): void {
   const runner = new CellRunner((lesson) => new Kernel(lesson, input, entry), 1)
   afterAll(() => runner.close())
 
-  test.each(partOf(part, filesIn(folder)).map(({ file }) => file))(
-    '%s: every cell prints the expected output, every claim is proven, and every challenge is solvable',
-    { timeout: 600_000 },
-    async (file) => {
+  for (const { file } of partOf(part, filesIn(folder)))
+    test(`${file}: every cell prints the expected output, every claim is proven, and every challenge is solvable`, {
+      timeout: 600_000,
+      tags: CI_LESSONS.includes(file) ? ['ci'] : [],
+    }, async () => {
       const source = readLessonSource(folder, file)
       const lesson = parseLesson(file, source, readVersions(folder, file))
       const updates = inject('update')
@@ -94,6 +96,5 @@ export function auditLessons(part: string): void {
       if (!updates) expect(text).toBe(source)
       const runs = unrecordedRuns(cells)
       if (runs !== '') await expect(runs).toMatchFileSnapshot(`runs/${file.replace(/md$/, 'txt')}`)
-    },
-  )
+    })
 }

@@ -1,4 +1,5 @@
 /** Tests that an answer may rely on insertion order, and that one that relied on sorting keeps its points. */
+// @module-tag long
 // @module-tag full
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
@@ -49,7 +50,7 @@ test('it also passes in the fork that an audit shares', FULL, async () => {
   expect(failures(await shared.check(file, { types: false, only: RULES }))).toEqual([])
 })
 
-test('an answer that relies on sorting still passes', FULL, async () => {
+test('an answer that relies on sorting still passes', { ...FULL, tags: 'ci' }, async () => {
   expect(failures(await check(withCanary(LEASE_SERVER, '!isSorted')))).toEqual([])
 })
 
@@ -111,7 +112,7 @@ test.each([
   expect(walk).toMatchObject({ result: { verdict: 'passed', held: 4 } })
 })
 
-test('a served answer keeps the order', FULL, () => {
+test('a served answer keeps the order', { ...FULL, tags: 'ci' }, () => {
   answers.write('start.ts', withCanary(LEASE_SERVER, 'isSorted'))
   const bodies = [
     { type: 'init', msg_id: 1, node_id: 'server', node_ids: ['server', 'a', 'b'] },

@@ -2,6 +2,7 @@
  * Grades a class locally and then through a queue, killing one of the workers along the way. `npm run
  * test:all` uses 20 answers; set `ANSWERS=200` in the environment for a larger class.
  */
+// @module-tag long
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -1,4 +1,5 @@
 /** Uses each single word of the Chinese catalogs as a value, a key and a name, and finds it unchanged in every view. */
+// @module-tag long
 // @module-tag full
 // isolated: it changes the language
 
@@ -109,10 +110,11 @@ function standIn(word: string, last: string): string {
   return `${word.slice(0, -1)}${last}`.replace(/(?<=^.)./, word.length > 2 ? 'q' : last)
 }
 
-test.each(Object.entries(SCENARIOS))(
-  'no word is translated as data: %s',
-  { timeout: 300_000 },
-  (_, lines) => {
+for (const [name, lines] of Object.entries(SCENARIOS))
+  test(`no word is translated as data: ${name}`, {
+    timeout: 300_000,
+    tags: name === 'set' ? ['ci'] : [],
+  }, () => {
     const unusable: string[] = []
     const translated = WORDS.flatMap((first, i) => {
       const words = [first, WORDS[(i + 1) % WORDS.length]!]
@@ -138,8 +140,7 @@ test.each(Object.entries(SCENARIOS))(
     })
     expect(unusable.slice(3)).toEqual([])
     expect(translated).toEqual([])
-  },
-)
+  })
 
 test.each([
   [
@@ -204,14 +205,14 @@ test('the label of a key is an action, and no status shares its phrase', () => {
   expect(labels.filter((label) => label.startsWith('已'))).toEqual([])
 })
 
-test('the report of a fuzzer ends in a whole sentence', () => {
+test('the report of a fuzzer ends in a whole sentence', { tags: 'ci' }, () => {
   const session = newSession()
   session.execute('cluster two-phase-commit rule.inDoubt=commit')
   const { note, marking } = session.execute('fuzz AC1 AC3 seeds=20')
   expect(say({ text: note, marking })).toMatch(/^(?:AC\d：随机种子 \d+，.*?从 \d+ 步缩减到 \d+ 步；?){2}$/)
 })
 
-test('replicas that hold different words look different', () => {
+test('replicas that hold different words look different', { tags: 'ci' }, () => {
   const shown = shownBy([
     'cluster replicated-register p r1',
     'request ann p put value=refused',

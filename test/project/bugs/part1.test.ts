@@ -1,4 +1,5 @@
 /** Checks a share of the planted bugs. */
+// @module-tag long
 import { findBugs } from './findBugs.ts'
 
 findBugs(import.meta.filename)

@@ -1,6 +1,7 @@
 /**
  * Tests runs of external programs: correct ones pass, faulty ones are caught, and no process is left behind.
  */
+// @module-tag long
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
@@ -118,7 +119,9 @@ describe('a faulty program is caught', () => {
     expect(verdict.kind === 'broken' && verdict.witness.length).toBeGreaterThan(0)
   })
 
-  test('a broadcast that is sent only once loses values when messages are dropped', async () => {
+  test('a broadcast that is sent only once loses values when messages are dropped', {
+    tags: 'ci',
+  }, async () => {
     const options = { faults: ['loss', 'partition'], forMs: 1500, rate: 100, settleMs: 500 } as const
     const { verdict, messages } = await run('gossip once', 'broadcast', options)
     expect(messages.lost).toBeGreaterThan(0)
@@ -194,7 +197,7 @@ describe('a misbehaving node', () => {
     expect(Number(/; so it was with (\d+) other answers$/.exec(why)?.[1])).toBeGreaterThan(5)
   })
 
-  test('strange: a reply of the wrong type violates the protocol', async () => {
+  test('strange: a reply of the wrong type violates the protocol', { tags: 'ci' }, async () => {
     const { verdict } = await run('echo strange', 'echo')
     expect(verdict).toMatchObject({
       property: 'Protocol',
@@ -348,7 +351,7 @@ test('a simple command replaces the shell', () => {
     expect(withExec(more)).toBe(more)
 })
 
-test('grandchild processes are killed too', async () => {
+test('grandchild processes are killed too', { tags: 'ci' }, async () => {
   const command = `sleep 1000 & "${process.execPath}" "${program('echo')}" well ${MARK}; wait`
   const { verdict } = await run('echo', 'echo', { command: `: ${MARK}; ${command}` })
   expect(verdict.kind).toBe('held')

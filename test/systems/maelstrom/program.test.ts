@@ -2,6 +2,7 @@
  * Tests `serve` and `simulate --exec` from the command line: processes, disks, traces, signals and exit
  * codes.
  */
+// @module-tag long
 import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -107,7 +108,7 @@ class ServedProcess {
   }
 }
 
-describe('a served protocol', () => {
+describe('a served protocol', { tags: 'ci' }, () => {
   test('retains synced data across kill -9, and its trace replays both runs', async () => {
     const trace = join(folder, 'life-{node}.jsonl')
     const words = ['raft-kv', '--disk', join(folder, 'disk'), '--trace', trace]
@@ -244,7 +245,9 @@ describe('Raft as processes', () => {
 describe('simulate --exec', () => {
   const echo = (how: string) => `"${NODE}" "${ECHO}" ${how}`
 
-  test('exits with 0 if the property holds, and with 1 and the witness and faults if it is violated', () => {
+  test('exits with 0 if the property holds, and with 1 and the witness and faults if it is violated', {
+    tags: 'ci',
+  }, () => {
     const held = simulate(echo('well'), '--workload', 'echo', '--faults', 'pause', '--seed', '5')
     expect(held).toMatchObject({ code: 0, out: expect.stringContaining('Echo held') })
     expect(held.out).toContain('External programs do not replay exactly: seed 5')
