@@ -3,6 +3,7 @@ import { count } from '../../base/verdict.ts'
 import { type ForeignEvent, NEMESIS } from './event.ts'
 import type { NamedRecord } from './fields.ts'
 import type { ImportNotes } from './importNotes.ts'
+import { hasOverlappingPairs, isLogOfPairs } from './logOfPairs.ts'
 import { problemAt } from './problem.ts'
 import { compareTimes, parseTime, toNanoseconds } from './time.ts'
 
@@ -12,7 +13,8 @@ const SKEW_DIVISOR = 10n
 /**
  * Returns the events of `records` in chronological order, which is normally the order of the file. If the
  * time jumps back and different processes continue, the file is a concatenation of per-client files and is
- * sorted by `time`. Throws `ForeignProblem` if the order is inconsistent.
+ * sorted by `time`. So is a log of pairs, which writes each invocation together with its completion. Throws
+ * `ForeignProblem` if the order is inconsistent.
  */
 export function orderEvents(
   records: readonly NamedRecord[],
@@ -26,6 +28,7 @@ export function orderEvents(
   if (times === null || parts.length < 2) {
     if (problem !== null) throw problem
     if (times === null) return events
+    if (!isIndexed && hasOverlappingPairs(events, times)) return sortPairs(events, times, notes)
     noteDisorder(events, times, notes)
     return isIndexed ? events : markTies(events, times)
   }
@@ -36,12 +39,22 @@ export function orderEvents(
       const before = partOf.get(client) ?? part
       partOf.set(client, before)
       if (before === part) continue
+      if (problem === null && isLogOfPairs(events, times)) return sortPairs(events, times, notes)
       throw problemAt(
         records[from]!.location,
         `the time goes back from ${records[from - 1]!.fields.time} to ${records[from]!.fields.time}, as where files are joined, and process ${records[i]!.fields.process} is on both sides (${location}); judge each run alone, or sort by time`,
       )
     }
   notes.add('order', `The file joins ${parts.length} logs, which were merged by time.`)
+  return sortByTime(events, times)
+}
+
+function sortPairs(
+  events: readonly ForeignEvent[],
+  times: readonly bigint[],
+  notes: ImportNotes,
+): readonly ForeignEvent[] {
+  notes.add('order', 'The file lists each invocation together with its completion, so it was sorted by time.')
   return sortByTime(events, times)
 }
 

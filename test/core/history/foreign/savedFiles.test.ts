@@ -103,6 +103,43 @@ describe('invalid JSON is reported with its line and cause', () => {
   })
 })
 
+describe('a log that writes each invocation together with its completion', () => {
+  /** The read overlaps the second write, which is listed after it. */
+  const overlapping = (found: number) => [
+    ...op(0, 'write', 1, 10, 20),
+    ...op(1, 'read', found, 30, 60),
+    ...op(0, 'write', 2, 40, 70),
+  ]
+  /** In a long log, the time goes back by only a small part of the whole. */
+  const later = op(0, 'read', 2, 10_000, 10_010)
+
+  test.each([
+    ['short', []],
+    ['long', later],
+  ])('is sorted by time if it is %s', (_, more) => {
+    const kinds = [1, 2, 3].map((found) => kindOf(lines([...overlapping(found), ...more])))
+    expect(kinds).toEqual(['held', 'held', 'broken'])
+  })
+
+  test('may be in the order of the completions', () => {
+    const all = [...op(1, 'read', 2, 40, 60), ...op(0, 'write', 2, 30, 70), ...later]
+    expect(kindOf(lines(all))).toBe('held')
+  })
+
+  test('still shows a stale read', () => {
+    expect(kindOf(lines([...overlapping(1), ...op(1, 'read', 1, 80, 90)]))).toBe('broken')
+  })
+
+  test('may be in no order, if the times of each process increase', () => {
+    const all = [...op(0, 'write', 1, 10, 20), ...op(1, 'read', 2, 50, 60), ...op(0, 'write', 2, 30, 40)]
+    expect(kindOf(lines(all))).toBe('held')
+  })
+
+  test('keeps the order of its indexes', () => {
+    expect(kindOf(lines(overlapping(2).map((event, index) => ({ ...event, index }))))).toBe('broken')
+  })
+})
+
 describe('concatenated per-client files', () => {
   const writes = [...op(0, 'write', 1, 1, 2), ...op(0, 'write', 2, 10, 11)]
 
