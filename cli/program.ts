@@ -5,6 +5,7 @@ import { currentLanguage, say, t } from '../src/core/base/language.ts'
 import { lineText } from '../src/core/base/view.ts'
 import { safeText } from '../src/core/draw/wrap.ts'
 import { nearest } from '../src/core/scenario/words.ts'
+import { ProtocolMistake } from '../src/core/world/protocolMistake.ts'
 import { ExerciseProblem } from '../src/exercises/format/exerciseFolders.ts'
 import { CourseFileProblem } from '../src/host/files/courseFiles.ts'
 import { WorkspaceProblem } from '../src/host/files/fileErrors.ts'
@@ -216,6 +217,10 @@ export async function exitFor(error: unknown, program: Program, words: readonly 
   if (error instanceof NoVerdict) {
     report(error.message, error.next)
     return EXIT.gaveUp
+  }
+  if (error instanceof ProtocolMistake) {
+    report(error.message, null)
+    return EXIT.invalid
   }
   if (error instanceof InvalidFiles) {
     for (const problem of error.problems) report(problem, null)

@@ -6,7 +6,7 @@ import { joined, prose, withoutMarkings } from '../../../src/core/base/worded.ts
 import { renderView } from '../../../src/core/draw/text.ts'
 import { safeLine, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { protocols } from '../../../src/core/protocols/index.ts'
-import { problemWithSetting } from '../../../src/core/scenario/problem.ts'
+import { ProblemInProtocol, problemWithSetting } from '../../../src/core/scenario/problem.ts'
 import { NOTHING, type Result } from '../../../src/core/scenario/session.ts'
 import { begin } from '../../../src/core/world/apply.ts'
 import { FAULT_FREE } from '../../../src/core/world/budgets.ts'
@@ -201,6 +201,7 @@ async function runLine(runner: LineRunner, line: string): Promise<Result | null>
   const outcome = await runner.line(line)
   if (outcome.kind === 'done') return outcome.result
   if (outcome.kind === 'ended') throw endedBy(outcome)
+  if (outcome.problem instanceof ProblemInProtocol) throw new InvalidFiles([outcome.problem.message])
   const isCluster = line.startsWith('cluster ')
   const {
     message: text,

@@ -12,6 +12,11 @@ export function enableTrust(enabled: boolean): void {
   isEnabled = enabled
 }
 
+/** Returns whether a handler belongs to a built-in protocol that nobody has edited. */
+export function isBuiltInHandler(handler: object): boolean {
+  return trusted.has(handler)
+}
+
 export function isTrusted(handler: object | undefined): boolean {
   return isEnabled && handler !== undefined && trusted.has(handler)
 }

@@ -5,7 +5,8 @@ import { lookalikeIn, lookalikeRemedy, lookalikeSentence, lookalikeText } from '
 import { ownValue } from '../base/ownValue.ts'
 import { UnknownName } from '../base/unknownName.ts'
 import { sentence } from '../base/worded.ts'
-import { ScenarioProblem, type Word } from './problem.ts'
+import { ProtocolMistake } from '../world/protocolMistake.ts'
+import { ProblemInProtocol, ScenarioProblem, type Word } from './problem.ts'
 import { nearest, normalizeQuotes } from './words.ts'
 
 /** Maps words that users often mistake for commands to the commands that they probably meant. */
@@ -43,6 +44,7 @@ export function unknownCommand({ text, column }: Word, names: readonly string[])
  */
 export function locatedError(error: unknown, line: string, command: Word, words: readonly Word[]): unknown {
   if (error instanceof ScenarioProblem) return lookalikeProblem(line) ?? error
+  if (error instanceof ProtocolMistake) return new ProblemInProtocol(command.column, error.message)
   if (error instanceof UnknownName)
     return new ScenarioProblem(columnOf(error.word, words), error.message, nearest(error.word, error.known))
   if (error instanceof RangeError || ValueProblem.is(error))

@@ -25,6 +25,9 @@ export class ScenarioProblem extends Error {
   }
 }
 
+/** Thrown for a valid line that can't run because of a `ProtocolMistake`. */
+export class ProblemInProtocol extends ScenarioProblem {}
+
 /** Prefixes an error with the name of the offending setting, for output that doesn't show the line itself. */
 export function problemWithSetting(
   line: string,

@@ -4,7 +4,7 @@
  */
 
 import type { Verdict } from '../base/verdict.ts'
-import { joined, type Marking, prose } from '../base/worded.ts'
+import { joined, type Marking, prose, type Worded } from '../base/worded.ts'
 import { neverAtRestNotes } from '../run/neverAtRest.ts'
 import { untriedIn, untriedNotes } from '../run/untriedFaults.ts'
 import type { Word } from './problem.ts'
@@ -37,6 +37,7 @@ interface Noted {
   readonly marking?: Marking | undefined
   readonly warnings?: readonly Warning[]
   readonly found?: readonly Verdict[]
+  readonly untested?: readonly Worded[]
 }
 
 /**
@@ -59,10 +60,15 @@ export function withWarnings<T extends Noted>(result: T, grammar: Grammar, words
   return { ...result, warnings, note: text, marking }
 }
 
-/** Adds a warning for each property that held without being judged, and for the faults that were never tried. */
-export function withRestWarnings<T extends Noted>(result: T): T {
-  const { found = [] } = result
-  const notes = [...neverAtRestNotes(found), ...untriedNotes(found.flatMap(untriedIn))]
+/** Adds a warning for each property that held without being judged, each untried fault, and all else that is untested. */
+export function withRestWarnings<T extends Noted>(result: T, ofSteps: readonly Worded[]): T {
+  const { found = [], untested = [] } = result
+  const notes = [
+    ...ofSteps,
+    ...untested,
+    ...neverAtRestNotes(found),
+    ...untriedNotes(found.flatMap(untriedIn)),
+  ]
   if (notes.length === 0) return result
   const earlier = result.note === null ? [] : [{ text: result.note, marking: result.marking }]
   const { text, marking } = joined([...earlier, ...notes], '; ')

@@ -81,7 +81,7 @@ export function allPicks(
 
 function noClock(event: Event, arities: readonly number[]): StepResult {
   const handler = handlerName(event)
-  const message = `${handler} ${CLOCKLESS}, so there is no clock to read: give the search ticks of time (explore ... ticks=6), or use a timer to measure elapsed time`
+  const message = `${handler} ${CLOCKLESS}, so there is no clock to read: add ticks that together outlast your longest lease or timeout (for a minute, explore ... ticks=6 tick=10s), or measure elapsed time with a timer`
   return { kind: 'threw', error: { handler, message, stack: '' }, arities, readClock: true }
 }
 

@@ -30,6 +30,7 @@ import { exposeToGuest } from '../sandbox/exposeToGuest.ts'
 import { type GuestModule, guestKit } from '../sandbox/guestModule.ts'
 import { dataProperty, nodeIn } from '../sandbox/guestNode.ts'
 import { labelNumber } from '../sandbox/watchdog.ts'
+import { checkedJudge, requiring } from './checkedJudge.ts'
 import { checkedPicture } from './checkedPicture.ts'
 import { CHECKED_PICTURES } from './checkedPictures.ts'
 
@@ -143,6 +144,7 @@ class ProtocolReader {
         corrupt: this.wrap('corrupt'),
         lies: typeof this.fields['lies'] === 'function' ? this.lies() : this.data('lies'),
         pictures: this.pictures(),
+        situations: this.situations(),
       }),
       // `label` and `view` run while a diagram is drawn, so their errors must not propagate.
       ...(label && { label: (body: Body) => attempt(() => String(label(body)), body.type) }),
@@ -206,6 +208,12 @@ class ProtocolReader {
           )
         return bodies.map((body) => canonicalJson(body) as Body)
       })
+  }
+
+  private situations(): unknown {
+    const all = this.data('situations')
+    if (!Array.isArray(all)) return all
+    return all.map((one) => requiring(one, ['play'], `${this.protocolName}: a situation`))
   }
 
   private rules(): { readonly [name: string]: Rule } {
@@ -312,7 +320,7 @@ class ProtocolReader {
         if (next === undefined) throw new RangeError(`see of ${name} returned nothing: return the new fold`)
         return next
       },
-      judge: Object.fromEntries(functions),
+      judge: checkedJudge(Object.fromEntries(functions), this.protocolName, name),
     }
     return property(definition as unknown as PropertyDefinition)
   }
@@ -326,7 +334,6 @@ const DATA = [
   'params',
   'requests',
   'tolerates',
-  'situations',
   'wire',
   'refusals',
   'unchanged',
@@ -336,6 +343,7 @@ const DATA = [
 ]
 const FIELDS = [
   ...DATA,
+  'situations',
   'rules',
   'roles',
   'assign',

@@ -31,7 +31,9 @@ test.each(exercises)('$id', async (exercise) => {
   const view = liveViewOf(session.current, session.current.moments.length)
   const page = livePage(view, [], { width: 80, height: 20 })
   expect(view.notes).toEqual([])
-  expect(JSON.stringify([printed, page])).not.toMatch(/is violated|threw|undefined|NaN|\[object|skips a step/)
+  expect(JSON.stringify([printed, page])).not.toMatch(
+    /is violated|threw|no handler|undefined|NaN|\[object|skips a step/,
+  )
   // The given servers of this exercise draw themselves.
   if (exercise.id === 'raft-membership') expect(view.nodes.some(({ log }) => log?.length)).toBe(true)
   else expect(tilesIn(model, session.world)).not.toEqual(first)

@@ -40,6 +40,11 @@ export class PackedMessages {
     return this.interned.value(id).parcel
   }
 
+  /** Returns every message that was in flight in some state. */
+  all(): Parcel[] {
+    return Array.from({ length: this.interned.size }, (_, id) => this.value(id))
+  }
+
   /** Returns the id of the same message at another position in its link's queue. */
   at(id: number, place: number): number {
     if (this.places[id] === place) return id

@@ -12,6 +12,7 @@ import { timingBound } from '../../world/timing.ts'
 import type { World } from '../../world/world.ts'
 import { judgeOf, NO_THROW } from '../judgeRun.ts'
 import { IN_ROUNDS } from '../simulate/faultPlan.ts'
+import { onePerType, type Route, unhandledRoutes } from '../unhandledMessages.ts'
 import { type FaultSet, faultsInPlan, untriedField } from '../untriedFaults.ts'
 import {
   type FuzzRun,
@@ -76,6 +77,8 @@ export interface Fuzzed {
   readonly runs: number
   /** The first run that the workers failed to execute, if any. Later runs are ignored. */
   readonly lost: LostRun | null
+  /** The messages that no receiver had a handler for, if there were any. */
+  readonly unhandled?: readonly Route[]
 }
 
 /**
@@ -100,6 +103,7 @@ class Fuzzer {
   private readonly situations = new Set<string>()
   private readonly allowed: FaultSet
   private tried: FaultSet = 0
+  private routes: readonly Route[] = []
   private runs = 0
   private lost: LostRun | null = null
   private stopped = false
@@ -128,11 +132,13 @@ class Fuzzer {
       if (!this.goesOn() || this.allViolated()) break
     }
     const names = this.findings.has(NO_THROW) ? [NO_THROW, ...this.wanted] : this.wanted
+    const unhandled = unhandledRoutes(this.model, this.routes)
     return {
       verdicts: names.map((name) => this.verdict(name)),
       findings: [...this.findings.values()],
       runs: this.runs,
       lost: this.lost,
+      ...(unhandled.length > 0 && { unhandled }),
     }
   }
 
@@ -149,11 +155,13 @@ class Fuzzer {
     excused,
     neverAtRest = [],
     faults = 0,
+    routes = [],
     undecided = {},
     broken,
   }: FuzzRun): void {
     this.runs++
     this.tried |= faults
+    this.routes = onePerType(this.model, [...this.routes, ...routes])
     if (situation !== null) this.situations.add(situation)
     for (const name of judged) this.judged.set(name, (this.judged.get(name) ?? 0) + 1)
     for (const name of neverAtRest) this.neverAtRest.set(name, (this.neverAtRest.get(name) ?? 0) + 1)

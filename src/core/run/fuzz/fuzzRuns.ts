@@ -15,6 +15,7 @@ import { isUnjudged } from '../neverAtRest.ts'
 import type { FuzzStrategy } from '../simulate/faultPlan.ts'
 import { simulate } from '../simulate/simulate.ts'
 import type { SimulateOptions } from '../simulate/simulator.ts'
+import { onePerType, type Route, routeOf } from '../unhandledMessages.ts'
 import { type FaultSet, faultsInTrace } from '../untriedFaults.ts'
 import { drawRoundsPlan, ROUNDS_LIMITS } from './roundsPlan.ts'
 import {
@@ -70,6 +71,8 @@ export interface FuzzRun {
   readonly neverAtRest?: readonly string[]
   /** The faults that occurred in the run. */
   readonly faults?: FaultSet
+  /** One route for each type of message that was sent to a node. */
+  readonly routes?: readonly Route[]
   /** For each invariant whose own search gave up in this run, the reason. */
   readonly undecided?: { readonly [property: string]: string }
   readonly broken: readonly {
@@ -113,7 +116,7 @@ function runOf(model: Model, options: RunOptions, wanted: readonly string[], see
   const plan = planOf(model, options, seed)
   const own = modelOf(model, seed, plan)
   const { situation, from, before } = startOf(own, options, seed)
-  const { verdicts, stopped, first, trace } = simulate(own, {
+  const { verdicts, stopped, first, last, trace } = simulate(own, {
     seed,
     ...(from !== null && { from }),
     untilMs: runLengthMs(options),
@@ -129,9 +132,11 @@ function runOf(model: Model, options: RunOptions, wanted: readonly string[], see
   const undecided = selected.flatMap((verdict) =>
     verdict.kind === 'gaveUp' && verdict.budget !== stopped ? [[verdict.property, verdict.budget]] : [],
   )
+  const messages = [...trace.flatMap((choice) => ('parcel' in choice && choice.parcel) || []), ...last.wire]
   return {
     seed,
     situation,
+    routes: onePerType(model, messages.map(routeOf)),
     faults: faultsInTrace(first, trace),
     ...(undecided.length > 0 && { undecided: Object.fromEntries(undecided) }),
     judged: selected.flatMap(({ kind, property }) => (kind === 'gaveUp' ? [] : [property])),

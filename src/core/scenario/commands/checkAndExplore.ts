@@ -10,7 +10,9 @@ import { verdictView } from '../../draw/verdict.ts'
 import { earlyTimer } from '../../run/earlyTimer.ts'
 import type { ExploreOptions } from '../../run/explore/exploration.ts'
 import { explore as exploreModel } from '../../run/explore/explore.ts'
+import type { Space } from '../../run/explore/space.ts'
 import { SymmetryProblem } from '../../run/explore/symmetry/groups.ts'
+import { routeOf } from '../../run/unhandledMessages.ts'
 import type { Budgets } from '../../world/budgets.ts'
 import type { Choice } from '../../world/choice.ts'
 import type { AnyProperty } from '../../world/property.ts'
@@ -20,6 +22,7 @@ import { judgeSoFar } from '../judgeSoFar.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import { keep } from '../replayRun.ts'
 import { type Command, noted, type Result, type Session } from '../session.ts'
+import { notesOfTime, unhandledNotes } from '../untested.ts'
 import { positional } from '../warnings.ts'
 import { countOf, endOf, nearest, oneOf, releasedName, setting } from '../words.ts'
 import { BUDGET_WORDS, budgetNote, checkByzantineSettings, readBudget, withBudgetErrors } from './budgets.ts'
@@ -107,6 +110,7 @@ export const explore: Command = {
     const run = keep(session)
     const helpers = !counting && run && onlooker?.helpers?.(run, { ...options, properties })
     const column = words.find((word) => setting(word)?.name === 'symmetry')?.column ?? 0
+    let space: Space | undefined
     try {
       const { verdicts, symmetry, distinct } = withBudgetErrors(words, () =>
         exploreModel(model, {
@@ -116,8 +120,16 @@ export const explore: Command = {
           ...(helpers && { helpers }),
           properties,
           from,
+          onSpace: (last) => {
+            space = last
+          },
         }),
       )
+      const hasPassed = verdicts.every((verdict) => verdict.kind === 'held')
+      const untested = [
+        ...unhandledNotes(model, space!.parcels.all().map(routeOf)),
+        ...(hasPassed ? notesOfTime(model, space!, options.budgets) : []),
+      ]
       const found = resultOf(session, verdicts)
       const levels =
         totals && [...new Set([...totals, distinct])].map((total, i, all) => total - (all[i - 1] ?? 0))
@@ -128,6 +140,7 @@ export const explore: Command = {
         ...found,
         ...(levels && { levels }),
         ...(usesDefault ? defaultSearchCautions(model, verdicts) : namedSearchCautions(model, verdicts)),
+        ...(untested.length > 0 && { untested }),
         view,
         note: budgetNote(model, options.budgets ?? {}),
       }

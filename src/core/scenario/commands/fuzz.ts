@@ -12,6 +12,7 @@ import type { Choice } from '../../world/choice.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import { keep } from '../replayRun.ts'
 import { type Command, noted, type Session } from '../session.ts'
+import { unhandledNotes } from '../untested.ts'
 import { countOf, millisOf, nearest, oneOf, setting } from '../words.ts'
 import { checkByzantineSettings } from './budgets.ts'
 import { propertyNames, requestedProperties, resultOfViews } from './checkAndExplore.ts'
@@ -44,13 +45,18 @@ export const fuzz: Command = {
     }
     const options = { ...optionsOf(session, words), properties }
     const crew = pooledRuns(session, options, workersOf(words))
-    const { verdicts, findings, lost } = fuzzModel(model, { ...options, ...watched, ...crew })
+    const { verdicts, findings, lost, unhandled } = fuzzModel(model, { ...options, ...watched, ...crew })
     const views = verdicts.map((verdict) => viewOf(session, verdict, findings))
     const notes = [
       ...findings.map((one) => noteOf(one, options.shrink !== false)),
       ...(lost === null ? [] : [nextStep(lost)]),
     ]
-    return { ...resultOfViews(views), found: verdicts, ...(notes.length > 0 && noted(joined(notes, '; '))) }
+    return {
+      ...resultOfViews(views),
+      found: verdicts,
+      ...(unhandled && { untested: unhandledNotes(model, unhandled) }),
+      ...(notes.length > 0 && noted(joined(notes, '; '))),
+    }
   },
   complete: (session, before) => [
     ...propertyNames(session).filter((name) => !before.includes(name)),

@@ -3,7 +3,7 @@
 import type { FigureRun } from '../../../core/base/figure.ts'
 import type { Marking } from '../../../core/base/worded.ts'
 import { followRun } from '../../../core/draw/observed/observedTiles.ts'
-import { ScenarioProblem } from '../../../core/scenario/problem.ts'
+import { ProblemInProtocol, ScenarioProblem } from '../../../core/scenario/problem.ts'
 import { createCluster } from '../../../core/scenario/replayRun.ts'
 import type { Result } from '../../../core/scenario/session.ts'
 import {
@@ -81,6 +81,7 @@ export type KernelAnswer =
       readonly message: string
       readonly marking?: Marking | undefined
       readonly suggestion: string | null
+      readonly isInProtocol?: boolean
     }
 
 export type FromKernelThread =
@@ -148,5 +149,12 @@ function runOf(session: Session, before: Run | null, change: RunChange): Run {
 export function problemData(error: unknown): KernelAnswer {
   if (!(error instanceof ScenarioProblem)) throw error
   const { column, message, marking, suggestion } = error
-  return { kind: 'problem', column, message, marking, suggestion }
+  return {
+    kind: 'problem',
+    column,
+    message,
+    marking,
+    suggestion,
+    ...(error instanceof ProblemInProtocol && { isInProtocol: true }),
+  }
 }

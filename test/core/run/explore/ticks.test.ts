@@ -80,7 +80,7 @@ describe('a lease', () => {
     const { verdicts } = explore(makeModel(lease))
     expect(verdicts[0]).toMatchObject({ kind: 'broken', property: 'NoThrow' })
     expect(verdicts[0]!.kind === 'broken' && verdicts[0]!.why).toMatchInlineSnapshot(
-      `"timers.read called ctx.now(), but no time passes in this search, so there is no clock to read: give the search ticks of time (explore ... ticks=6), or use a timer to measure elapsed time"`,
+      `"timers.read called ctx.now(), but no time passes in this search, so there is no clock to read: add ticks that together outlast your longest lease or timeout (for a minute, explore ... ticks=6 tick=10s), or measure elapsed time with a timer"`,
     )
   })
 })

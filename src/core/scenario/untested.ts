@@ -1,0 +1,45 @@
+/** Words the warnings about what a run or a search didn't test: messages without a handler, and time that never passed. */
+
+import { data, joined, sentence, type Worded } from '../base/worded.ts'
+import { isBuiltInHandler } from '../node/trustedHandlers.ts'
+import type { Space } from '../run/explore/space.ts'
+import { type Route, routeOf, unhandledRoutes } from '../run/unhandledMessages.ts'
+import { type Budgets, budgetsOf } from '../world/budgets.ts'
+import type { Model } from '../world/model.ts'
+import type { Run } from './session.ts'
+import { nearest } from './words.ts'
+
+/** Built-in nodes ignore some of each other's messages on purpose, so those get no note. */
+export function unhandledNotes(model: Model, routes: readonly Route[]): Worded[] {
+  const isOwn = (name: string): boolean =>
+    Object.hasOwn(model.nodes, name) && !isBuiltInHandler(model.nodes[name]!.start)
+  const mistakes = unhandledRoutes(model, routes).filter(({ from, to }) => isOwn(from) || isOwn(to))
+  return mistakes.map(({ from, to, type }) => {
+    const meant = nearest(type, Object.keys(model.nodes[to]!.on))
+    const note = sentence`${data(from)} sends "${data(type)}" to ${data(to)}, which has no handler for it`
+    return meant === null ? note : joined([note, sentence`did you mean "${data(meant)}"?`], '; ')
+  })
+}
+
+/** Covers the steps from the index `first` on, or the whole run with its first boot if that is null. */
+export function notesOfSteps({ model, worlds, moments }: Run, first: number | null): Worded[] {
+  const booted = first === null ? worlds[0]!.wire : []
+  const sent = moments.slice(first ?? 0).flatMap((step) => step.sent)
+  return unhandledNotes(model, [...booted, ...sent].map(routeOf))
+}
+
+/** Says if the ticks of a search that passed end before a timer is due, or are too short for most leases. */
+export function notesOfTime(model: Model, { nodes }: Space, given: Partial<Budgets> = {}): Worded[] {
+  const { ticks, tickMs, timeouts } = budgetsOf(model, given)
+  if (ticks === 0) return []
+  const spanMs = ticks * tickMs
+  const notes = (timeouts > 0 ? nodes.timersNeverDue() : []).map(
+    ([timer, ms]) =>
+      sentence`the timer "${data(timer)}" never fired, because it takes ${ms} ms and the search covered only ${spanMs} ms; try ticks=${ticks} tick=${ms}ms`,
+  )
+  const isDefaultTick = given.tickMs === undefined && model.protocol.tickMs === undefined
+  if (notes.length > 0 || !nodes.readClock || !isDefaultTick) return notes
+  return [
+    sentence`a handler reads the clock, but the search covered only ${spanMs} ms; set tick= so that the ticks together outlast your longest lease or timeout`,
+  ]
+}
