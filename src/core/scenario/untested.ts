@@ -5,9 +5,16 @@ import { isBuiltInHandler } from '../node/trustedHandlers.ts'
 import type { Space } from '../run/explore/space.ts'
 import { type Route, routeOf, unhandledRoutes } from '../run/unhandledMessages.ts'
 import { type Budgets, budgetsOf } from '../world/budgets.ts'
+import type { StepRecord } from '../world/draft.ts'
 import type { Model } from '../world/model.ts'
-import type { Run } from './session.ts'
+import type { World } from '../world/world.ts'
 import { nearest } from './words.ts'
+
+interface Steps {
+  readonly model: Model
+  readonly worlds: readonly World[]
+  readonly moments: readonly StepRecord[]
+}
 
 /** Built-in nodes ignore some of each other's messages on purpose, so those get no note. */
 export function unhandledNotes(model: Model, routes: readonly Route[]): Worded[] {
@@ -22,7 +29,7 @@ export function unhandledNotes(model: Model, routes: readonly Route[]): Worded[]
 }
 
 /** Covers the steps from the index `first` on, or the whole run with its first boot if that is null. */
-export function notesOfSteps({ model, worlds, moments }: Run, first: number | null): Worded[] {
+export function notesOfSteps({ model, worlds, moments }: Steps, first: number | null): Worded[] {
   const booted = first === null ? worlds[0]!.wire : []
   const sent = moments.slice(first ?? 0).flatMap((step) => step.sent)
   return unhandledNotes(model, [...booted, ...sent].map(routeOf))
