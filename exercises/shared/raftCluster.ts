@@ -23,7 +23,7 @@ export interface Observer {
 }
 
 /** A message, with the latest term that had a leader when it was sent. */
-type Logged = Packet & { readonly era: number }
+export type Logged = Packet & { readonly era: number }
 
 const LOG_TYPES = ['RequestVote', 'RequestVoteResult', 'AppendEntries', 'AppendEntriesResult']
 const MAX_MOVES = 12
@@ -31,7 +31,7 @@ const MAX_MOVES = 12
 export const HOP_MS = 10
 
 /** Returns whether a message is one of the answer's own design, or at least not part of log replication. */
-export const isOwn = ({ body }: Packet): boolean => !LOG_TYPES.includes(body.type)
+export const isOwn = ({ body }: Pick<Packet, 'body'>): boolean => !LOG_TYPES.includes(body.type)
 
 /** Declares every type of message that the node handles, so that none is treated as lost. */
 export function sendsOf(node: Node): { readonly [type: string]: Record<string, never> } {
@@ -201,6 +201,11 @@ export class RaftCluster {
   /** Whether the run has had its share of moves. Each move takes many steps, and many short runs find more. */
   get isOver(): boolean {
     return this.played >= MAX_MOVES
+  }
+
+  /** Returns whether a move may end before an input from this sender. A client's request is numbered by then. */
+  mayInterrupt(from: string): boolean {
+    return this.copies.has(from)
   }
 
   /** Returns the moves of the network together with those of a task. */

@@ -47,4 +47,10 @@ export const rules = {
     section: 'InstallSnapshot',
     card: 'either way, reply as to AppendEntries',
   },
+  follow: {
+    says: 'Reply to an `InstallSnapshot` as to an `AppendEntries`: follow its sender unless its term is over, and acknowledge only an index up to which you certainly match the leader.',
+    hint: "Send the leader's current term with every snapshot, and pass it to log.follow even if you don't need the snapshot. That restarts the election timer, but only for a current leader.",
+    section: 'InstallSnapshot',
+    card: 'either way, reply as to AppendEntries',
+  },
 }

@@ -20,6 +20,8 @@ interface Committed {
   readonly read?: Json | undefined
 }
 
+export const ELECTION_MS = 150
+
 export class SnapshotMonitor {
   readonly committed: Committed[]
   /** The lowest index whose state the server may have. */
@@ -40,8 +42,8 @@ export class SnapshotMonitor {
   /** The highest index that the server has accepted from the leader of each term. */
   private readonly accepted = new Map<number, number>()
   private held: Last = { lastLogIndex: 0, lastLogTerm: 0 }
-  /** The latest term that the server may have seen. */
-  private term = 0
+  /** When the server last got a snapshot from a current leader. */
+  private followedAt = Number.NEGATIVE_INFINITY
   private input: { readonly from: string; readonly body: Body; isAnswered: boolean } | null = null
   private campaign: { readonly last: Last; readonly asked: string[] } | null = null
 
@@ -53,6 +55,11 @@ export class SnapshotMonitor {
     this.committed = [{ term: 0, map: new Map(), members }]
   }
 
+  /** The members as of the last committed entry. */
+  get members(): readonly string[] {
+    return this.committed.at(-1)!.members
+  }
+
   /** Returns the term of the entry at `index` in the log of the leader of `term`, if that is known. */
   termIn(term: number, index: number): number | undefined {
     return this.leaderLogs.get(`${term} ${index}`) ?? this.committed[index]?.term
@@ -61,7 +68,6 @@ export class SnapshotMonitor {
   received(from: string, body: Body): void {
     this.input = { from, body, isAnswered: false }
     if (body.type === 'InstallSnapshot') this.mayHaveSkipped = true
-    else this.term = Math.max(this.term, Number(body['term'] ?? 0))
   }
 
   sent({ from, to, body }: Packet): void {
@@ -75,11 +81,17 @@ export class SnapshotMonitor {
       this.requireTerm(Number(body['prevLogIndex']), Number(body['prevLogTerm']))
     if (body.type === 'peek_ok') this.peeked(String(this.input?.body['key']), body['value'] ?? null)
     if (body.type === 'read_ok') this.returned(body['value'] ?? null)
+    if (body.type === 'AppendEntriesResult') this.trial.done('reply to InstallSnapshot')
     if (body.type === 'AppendEntriesResult' && this.input?.from === to) this.replied(to, body as AppendResult)
     if (body.type === 'RequestVote') {
       this.campaign ??= { last: body as Body & Last, asked: [] }
       this.campaign.asked.push(to)
-      this.term = Math.max(this.term, Number(body['term']))
+      const waited = Math.round(this.trial.now - this.followedAt)
+      this.trial.must(
+        waited >= ELECTION_MS,
+        rules.follow,
+        `${from} started an election only ${waited} ms after an InstallSnapshot from its leader`,
+      )
       this.requireTerm(this.campaign.last.lastLogIndex, this.campaign.last.lastLogTerm)
       this.requireHeld(this.campaign.last, 'says that its log ends at')
     }
@@ -116,7 +128,7 @@ export class SnapshotMonitor {
 
   handled(): void {
     const { input, campaign, self } = this
-    if (input?.body.type === 'InstallSnapshot' && !input.isAnswered && this.termOf(input) >= this.term)
+    if (input?.body.type === 'InstallSnapshot' && !input.isAnswered)
       this.trial.owes('reply to InstallSnapshot', rules.reply, 100)
     const members = campaign && this.membersAt(campaign.last)
     if (campaign && members) {
@@ -202,8 +214,6 @@ export class SnapshotMonitor {
     const leaderTerm = this.termOf(input)
     const isSnapshot = input.body.type === 'InstallSnapshot'
     input.isAnswered = true
-    this.term = Math.max(this.term, term)
-    trial.done('reply to InstallSnapshot')
     trial.must(
       term >= leaderTerm,
       rules.reply,
@@ -215,6 +225,7 @@ export class SnapshotMonitor {
         rules.reply,
         `${self} is in term ${term}, but acknowledged a message from term ${leaderTerm}`,
       )
+    if (isSnapshot) this.followedAt = trial.now
     const request = input.body as Append
     if (!success)
       return trial.must(

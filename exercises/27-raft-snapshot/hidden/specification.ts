@@ -1,17 +1,10 @@
 /** Drives one server through its own snapshots and those of its leaders, with a crash after any effect. */
-import {
-  answer,
-  canonicalText,
-  type Json,
-  type Message,
-  move,
-  type Random,
-  type Specification,
-} from 'splitbrain/checks'
-import { RaftCluster, sendsOf } from '../../shared/raftCluster.ts'
+import { answer, type Json, type Message, move, type Random, type Specification } from 'splitbrain/checks'
+import { type Logged, RaftCluster, sendsOf } from '../../shared/raftCluster.ts'
 import { raftLabel, VOTE_SHAPES } from '../../shared/raftMessages.ts'
+import { CALM_MS, Progress } from './progress.ts'
 import { rules } from './rules.ts'
-import { SnapshotMonitor } from './snapshotMonitor.ts'
+import { ELECTION_MS, SnapshotMonitor } from './snapshotMonitor.ts'
 
 const KEYS = ['x', '', 'constructor', 'x y', '10']
 const ODD_VALUES: readonly Json[] = [0, false, '', null, [1], { a: 1 }]
@@ -38,18 +31,24 @@ export function specification(): Specification {
     calls: 6000,
     label: raftLabel,
     setup(trial, random) {
-      const names = ['n1', 'n2', 'n3', 'n4', 'n5'].slice(0, random.choose([3, 3, 3, 3, 4, 4, 5, 1, 2]))
+      const names = ['n1', 'n2', 'n3', 'n4', 'n5'].slice(0, random.choose([3, 3, 3, 3, 4, 4, 5, 5, 5, 1, 2]))
       const [self, peers] = ['n1', names.slice(1)]
       // These two configurations differ by one server, so any sequence of changes between them is safe.
-      const configurations = names.length > 3 ? [names, names.slice(0, -1)] : [names]
-      const [members, mostEntries] = [random.choose(configurations), random.choose([1, 2, 2, 3, 4])]
-      const identity = { self, peers, config: { electionMs: 150, heartbeatMs: 50, mostEntries, members } }
+      const all = random.sample(names, names.length)
+      const configurations = names.length > 3 ? [all, all.filter((name) => name !== names.at(-1))] : [all]
+      const [members, mostEntries] = [random.choose([all, ...configurations]), random.choose([1, 2, 2, 3, 4])]
+      const identity = {
+        self,
+        peers,
+        config: { electionMs: ELECTION_MS, heartbeatMs: 50, mostEntries, members },
+      }
       const keys = random.sample(KEYS, 2)
       const monitor = new SnapshotMonitor(trial, self, members)
       const cluster = new RaftCluster(trial, server, identity, {
         sent: (packet) => monitor.sent(packet),
         emitted: (name, output) => monitor.emitted(name, output),
       })
+      const progress = new Progress(trial, cluster, monitor, mostEntries)
       const requests: Message[] = []
 
       function peek(): void {
@@ -135,12 +134,19 @@ export function specification(): Specification {
         if (random.chance(0.3) && cluster.leader !== self) trial.wait(300)
       }
 
-      /** The cluster goes on without one follower or its leader, which then gets a snapshot. */
+      /**
+       * The cluster goes on without one follower or its leader, which then gets a snapshot. A second follower may be
+       * left behind too, and the first server may be elected before that one returns.
+       */
       function fallBehind(random: Random): void {
         const leader = cluster.led(random)
         if (leader === null || peers.length < 2) return
         const away = random.choose([self, self, self, random.choose(peers)])
-        const rest = names.filter((name) => name !== away)
+        const followers = names.filter((name) => name !== away && name !== leader)
+        const straggler = monitor.members.length === 5 && random.chance(0.7) ? random.choose(followers) : null
+        const rest = names.filter((name) => name !== away && name !== straggler)
+        // The first server then has a snapshot of its own that is already too old for the second.
+        if (straggler !== null && random.chance(0.7)) work([away, ...rest], mostEntries + 2, random)
         if (away === leader) {
           work([], random.choose([0, 2, mostEntries + 5]), random)
           if (random.chance(0.3)) changeMembers(random)
@@ -153,12 +159,48 @@ export function specification(): Specification {
         }
         if (random.chance(0.3)) changeMembers(random)
         submit(random)
+        if (straggler !== null && straggler !== self && random.chance(0.4))
+          progress.expectCatchUp([away, ...rest])
         const from = cluster.history.length
         const hasReplied = (): boolean =>
           cluster.history.slice(from).some((one) => one.from === away && one.body['success'] === true)
         cluster.exchange([cluster.leader ?? away, away], 6, hasReplied)
+        const snapshot = snapshots().at(-1)
+        if (snapshot && away === self && random.chance(0.15)) resend(snapshot)
+        if (random.chance(straggler === null ? 0.15 : 0.6)) {
+          cluster.elect([away, ...rest])
+          progress.expectCatchUp(names)
+        }
         inspect(random)
         if (random.chance(0.3)) repeat(requests.slice(-5, -2))
+        if (random.chance(0.15)) settle(random)
+      }
+
+      function snapshots(): Logged[] {
+        return cluster.history.filter(({ to, body }) => to === self && body.type === 'InstallSnapshot')
+      }
+
+      /** The server hears nothing but one snapshot, which postpones its election only if the sender still leads. */
+      function resend(snapshot: Logged): void {
+        const [first, { disturbedAt }] = [cluster.history.length, cluster]
+        for (let i = 0; i < 3; i++) {
+          cluster.deliver(snapshot)
+          trial.wait(110)
+        }
+        const isIdle = cluster.history
+          .slice(first)
+          .every(({ body }) => body.type === 'AppendEntriesResult' && Number(body['term']) > snapshot.era)
+        trial.must(
+          !isIdle || cluster.history.length === first || cluster.disturbedAt !== disturbedAt,
+          rules.follow,
+          `${self} started no election, although it heard only from a deposed leader for 330 ms`,
+        )
+      }
+
+      /** The followers have to catch up without new writes, and then to compact their logs like the leader. */
+      function settle(random: Random): void {
+        if (cluster.led(random) !== null && progress.expectCatchUp(names))
+          progress.expectCompaction(() => submit(random))
       }
 
       /** On a working network, the server has to catch up and every log has to be short. */
@@ -166,7 +208,7 @@ export function specification(): Specification {
         if (cluster.led(random) === null) return
         const since = trial.now
         const goal = monitor.committed.length
-        const isCalm = (): boolean => trial.now - Math.max(since, cluster.disturbedAt) > 1000
+        const isCalm = (): boolean => trial.now - Math.max(since, cluster.disturbedAt) > CALM_MS
         const isDone = (): boolean => monitor.applied >= goal || isCalm()
         // A server that applies a new entry has caught up. Each attempt may arrive as part of a snapshot instead.
         for (let i = 0; i < 16 && !isDone(); i++) {
@@ -180,16 +222,7 @@ export function specification(): Specification {
           rules.catchUp,
           `the network has worked for a second, but ${self} has not reached entry ${goal}`,
         )
-        const leader = cluster.copies.get(cluster.leader ?? self)
-        const stored = [...(leader?.logs.values() ?? [])]
-          .flat()
-          .filter((record) => canonicalText(record).includes('"command"')).length
-        const limit = mostEntries + (monitor.unapplied.get(cluster.leader ?? self) ?? stored) + 1
-        trial.must(
-          stored <= limit,
-          rules.compact,
-          `${cluster.leader}, which runs your code too, has ${stored} entries on its disk, although mostEntries is ${mostEntries}`,
-        )
+        progress.expectShortLog(cluster.leader ?? self)
       }
 
       return {
@@ -213,9 +246,16 @@ export function specification(): Specification {
           fallBehind: move(4, fallBehind),
           crowd: move(0.3, crowd),
           heal: move(1, heal),
+          settle: move(0.5, settle),
+          resend: move(
+            1,
+            () => snapshots().map((_, i) => i),
+            (i) => resend(snapshots()[i]!),
+          ),
         }),
         probe,
         mayRepeat: () => !cluster.isOver,
+        mayInterrupt: (from) => cluster.mayInterrupt(from),
         received: ({ from, body }) => monitor.received(from, body),
         sent: (message) => cluster.sent({ from: self, ...message }),
         emitted: (output) => cluster.emitted(self, output),
