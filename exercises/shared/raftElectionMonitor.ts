@@ -132,7 +132,7 @@ export class ElectionMonitor {
     this.checkQuorum()
     if (term > this.term) this.hasCrashed = false
     if (term > this.lowestTerm) {
-      if (this.role !== 'follower' || !isRequest) this.stepDown()
+      if (this.role !== 'follower') this.stepDown()
       this.halfWritten = [{ term, vote: UNKNOWN }]
       this.become(this.ballots.map((one) => (one.term < term ? { term, vote: null } : one)))
     }

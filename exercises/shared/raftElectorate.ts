@@ -129,6 +129,24 @@ export class Electorate {
     this.deliver(request)
   }
 
+  /**
+   * One new message arrives late in the server's election timeout, and the silence after it shows whether the timeout
+   * restarted. The server may have lost an election or its leadership before, and the sender may be in a later term.
+   */
+  private interject(peer: string, random: Random): void {
+    const { monitor, peers, electionMs } = this.options
+    if (random.chance(0.5)) this.awaitCampaign()
+    if (random.chance(0.7)) this.takeOver(random.choose(peers), random)
+    if (random.chance(0.15)) this.trial.crash()
+    this.trial.wait(0.85 * electionMs)
+    const requests = this.requests.filter(([to]) => to === peer).slice(-3)
+    const isReply = requests.length > 0 && random.chance(0.5)
+    if (isReply && random.chance(0.7)) this.runFor(peer, Math.max(monitor.term, this.termOf(peer)) + 1, true)
+    if (isReply) this.answer(random.choose(requests))
+    else this.campaign(peer, random)
+    this.awaitCampaign()
+  }
+
   /** Every peer that still can asks for a vote in a term that the server may be in, earliest term first. */
   probe(random: Random): void {
     const { monitor, peers } = this.options
@@ -167,6 +185,7 @@ export class Electorate {
           this.trial.wait(0.6 * electionMs)
         }
       }),
+      interject: move(2, candidates, (peer, random) => this.interject(peer, random)),
       pause: move(1.5, (random) => this.trial.wait(random.choose([0.1, 0.4, 0.85, 0.85, 2.2]) * electionMs)),
     }
   }

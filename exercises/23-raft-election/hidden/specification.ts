@@ -114,6 +114,8 @@ export const specification: Specification<
         ),
       },
       probe: (random) => electorate.probe(random),
+      // The electorate records a message before it delivers it, so an interrupted one can still arrive late.
+      mayInterrupt: () => true,
       started: () => monitor.started(),
       received: (input) => monitor.received(input),
       fired: () => monitor.fired(),
