@@ -123,6 +123,24 @@ export const specification: Specification<In, Out, Output> = {
       if (random.chance(0.4)) catchUp(witness!)
     }
 
+    /** A new leader overwrites entries that the server got in either role. It may restart before or after that. */
+    function overwrite(random: Random): void {
+      if (random.chance(0.6)) electorate.elect(random)
+      const old = others.reigns.at(-1)
+      if (election.role === 'leader')
+        for (let count = random.integer(1, 3); count > 0; count--) submit(random)
+      else if (old) replicate(old, random)
+      if (random.chance(0.4)) trial.crash()
+      const rivals = peers.filter((peer) => peer !== old?.leader)
+      for (let tries = 0; tries < 3 && others.reigns.at(-1) === old; tries++)
+        electorate.takeOver(random.choose(rivals), random)
+      const reign = others.reigns.at(-1)
+      if (reign === undefined) return
+      electorate.send(reign.leader, requestOf(reign, 0, reign.log.length))
+      if (random.chance(0.6)) trial.crash()
+      probe(random)
+    }
+
     const isLeaderOf = (term: number): boolean =>
       election.role === 'leader' && election.term === term && !election.mayHaveResigned
 
@@ -212,7 +230,7 @@ export const specification: Specification<In, Out, Output> = {
             }
           },
         ),
-        ...(peers.length > 1 && { comeBack: move(4, comeBack) }),
+        ...(peers.length > 1 && { comeBack: move(4, comeBack), overwrite: move(3, overwrite) }),
         catchUp: move(2, () => (election.role === 'leader' ? peers : []), catchUp),
         settle: move(
           1,
@@ -221,6 +239,8 @@ export const specification: Specification<In, Out, Output> = {
         ),
       },
       probe,
+      // The electorate records a message before it delivers it, so an interrupted one can still arrive late.
+      mayInterrupt: () => true,
       started: () => election.started(),
       received({ from, body, op }) {
         if (body.type === 'submit') return log.submit(clientOf(op), body.command)
