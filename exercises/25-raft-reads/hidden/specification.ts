@@ -2,6 +2,8 @@
 import {
   answer,
   type Body,
+  canonicalText,
+  type Environment,
   move,
   type OperationId,
   type Random,
@@ -155,13 +157,43 @@ class ReadMonitor {
   }
 }
 
+type DiskImage = Parameters<NonNullable<Environment['synced']>>[0]
+
+const LOG_TIMERS = ['election', 'heartbeat', 'apply']
+
+/** Checks that the handlers of reads leave the disk as it is, unless they adopt a later term. */
+class DiskMonitor {
+  private isReading = false
+  private vote = canonicalText(null)
+  private rest = canonicalText([{}, {}])
+
+  constructor(
+    private readonly trial: Trial,
+    private readonly self: string,
+  ) {}
+
+  began(isReading: boolean): void {
+    this.isReading = isReading
+  }
+
+  synced({ keys: { vote = null, ...keys }, logs }: DiskImage): void {
+    const [newVote, rest] = [canonicalText(vote), canonicalText([keys, logs])]
+    this.trial.must(
+      !this.isReading || newVote !== this.vote || rest === this.rest,
+      rules.noDisk,
+      `${this.self} wrote to its disk to serve a read`,
+    )
+    this.vote = newVote
+    this.rest = rest
+  }
+}
+
 /** Returns the specification. It depends on the answer, whose messages the peers have to understand. */
 export function specification(): Specification {
   const { server } = answer('server')
-  const { noDisk: _, ...monitored } = rules
   return {
     node: 'server',
-    rules: monitored,
+    rules,
     sends: { ...sendsOf(server), get_ok: { value: 'string?' }, put_ok: {}, error: { code: 'number' } },
     outputs: { elected: {} },
     crashes: true,
@@ -176,6 +208,7 @@ export function specification(): Specification {
       const [self, ...peers] = names
       const identity = { self, peers, config: { electionMs: 150, heartbeatMs: 50 } }
       const monitor = new ReadMonitor(trial, names)
+      const disk = new DiskMonitor(trial, self)
       const cluster = new RaftCluster(trial, server, identity, monitor)
 
       function get(to: string, random: Random): Read {
@@ -183,12 +216,18 @@ export function specification(): Specification {
         return monitor.reads.get(keyOf(cluster.request(client, to, { type: 'get' }).op))!
       }
 
+      function write(): void {
+        const { leader } = cluster
+        const count = monitor.writes.length
+        if (leader !== null)
+          cluster.request(`writer@${leader}`, leader, { type: 'put', value: count === 2 ? '' : `v${count}` })
+      }
+
       /** Writes at the leader, and replicates within a group until the writer has its reply. */
       function put(group: readonly string[], hops = 6): void {
         const { leader } = cluster
         if (leader === null) return
-        const count = monitor.writes.length
-        cluster.request(`writer@${leader}`, leader, { type: 'put', value: count === 2 ? '' : `v${count}` })
+        write()
         cluster.exchange(group, hops)
         cluster.advance([leader], 5)
       }
@@ -244,6 +283,7 @@ export function specification(): Specification {
         const group = random.chance(0.3) ? [...rest, random.choose(names)] : rest
         cluster.exchange(group, 4)
         cluster.run(group, random.choose([10, 60, 60, 320]), () => reads.every(({ reply }) => reply !== null))
+        if (random.chance(0.2)) recover(random)
       }
 
       /** The replies for one read are delayed until a write has completed and a second read is waiting too. */
@@ -277,29 +317,58 @@ export function specification(): Specification {
             if (isOwn(packet) && quorum.includes(packet.to)) cluster.deliver(packet)
           }
         cluster.run(quorum, 40)
+        if (random.chance(0.3)) recover(random)
+      }
+
+      /** A read stops at a random stage while the leadership changes, possibly twice and back to the same server. */
+      function unseat(random: Random): void {
+        const leader = cluster.led(random)
+        if (leader === null) return
+        if (random.chance(0.3)) put([leader, self], random.choose([1, 2]))
+        get(self, random)
+        cluster.exchange(names, random.choose([0, 1, 2, 3, 4]))
+        if (leader !== self && random.chance(0.2)) cluster.restart(leader)
+        for (let count = random.choose([1, 1, 2]); count > 0; count--) {
+          const successors = [self, leader, random.choose(names)].filter((name) => name !== cluster.leader)
+          const quorum = cluster.quorum(random, random.choose([...successors, random.choose(names)]))
+          cluster.elect(quorum)
+          if (random.chance(0.3)) get(self, random)
+          cluster.exchange(random.choose([quorum, names]), random.choose([0, 2, 4]))
+          if (random.chance(0.3)) put(quorum)
+        }
+        if (random.chance(0.7)) recover(random)
       }
 
       /** The network works again, and other clients may keep reading. */
-      function heal(random: Random): void {
+      function recover(random: Random): void {
         const waiting = [...monitor.reads.values()].filter((one) => one.server === self)
         const busy = random.choose([null, null, ...names])
         const since = trial.now
-        const calmMs = (): number => trial.now - Math.max(since, cluster.disturbedAt)
         const isAnswered = (): boolean => waiting.every(({ reply }) => reply !== null)
         for (let i = 0; i < 100 && !isAnswered(); i++) {
           trial.must(
-            calmMs() <= 1000,
+            calmMs(since) <= 1000,
             rules.recover,
             `the cluster has worked for a second, but a read at ${self} is still waiting`,
           )
           if (busy !== null) get(busy, random)
           cluster.run(names, 3 * HOP_MS, isAnswered)
         }
+      }
+
+      function calmMs(since: number): number {
+        return trial.now - Math.max(since, cluster.disturbedAt)
+      }
+
+      /** Once the cluster has recovered, reads have to be prompt, even while others keep reading and writing. */
+      function heal(random: Random): void {
+        const since = trial.now
+        recover(random)
         // Every follower needs a few heartbeats to catch up.
         const from = cluster.history.length
         cluster.run(names, 120)
         if (
-          calmMs() < 120 ||
+          calmMs(since) < 120 ||
           cluster.leader === null ||
           cluster.history.slice(from).some(({ body }) => body['success'] === false)
         )
@@ -312,7 +381,13 @@ export function specification(): Specification {
           if (count > 100 && i % 5 === 0) cluster.advance(names, HOP_MS)
           return get(self, random)
         })
-        cluster.run(names, 200, () => reads.every(({ reply }) => reply !== null))
+        const isAnswered = (): boolean => reads.every(({ reply }) => reply !== null)
+        const [reader, isWriting] = [random.choose([null, random.choose(names)]), random.chance(0.5)]
+        for (let ms = 0; ms < 200 && !isAnswered(); ms += HOP_MS) {
+          if (reader !== null && ms % (2 * HOP_MS) === 0) get(reader, random)
+          if (isWriting) write()
+          cluster.run(names, HOP_MS, isAnswered)
+        }
         const failed = reads.find(({ reply }) => reply !== 'get_ok')
         trial.must(
           !failed || cluster.disturbedAt > disturbedAt,
@@ -329,9 +404,15 @@ export function specification(): Specification {
           leaveBehind: move(4, leaveBehind),
           overtake: move(1.5, overtake),
           handOver: move(1.5, handOver),
+          unseat: move(2.5, unseat),
           heal: move(peers.length === 0 ? 6 : 1, heal),
         }),
         mayRepeat: ({ body }) => !cluster.isOver && body.type !== 'put',
+        mayInterrupt: (from) => cluster.mayInterrupt(from),
+        started: () => disk.began(false),
+        received: (input) => disk.began(isOwn(input) && input.body.type !== 'put'),
+        fired: (timer) => disk.began(!LOG_TIMERS.includes(timer)),
+        synced: (image) => disk.synced(image),
         sent: (message) => cluster.sent({ from: self, ...message }),
         emitted: (output) => cluster.emitted(self, output),
         crashed: () => cluster.crashed(self),
