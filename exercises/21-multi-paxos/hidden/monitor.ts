@@ -21,7 +21,7 @@ import {
 import type { Origin, OtherServers } from './otherServers.ts'
 import { rules } from './rules.ts'
 
-const RESEND_MS = 100
+export const RESEND_MS = 100
 
 /** A client that has no reply yet. Each client sends one request. */
 interface Client {

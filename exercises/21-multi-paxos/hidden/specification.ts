@@ -10,7 +10,7 @@ import {
   type ServerSpecification,
   sends,
 } from './messages.ts'
-import { Monitor } from './monitor.ts'
+import { Monitor, RESEND_MS } from './monitor.ts'
 import { OtherServers, type Plan } from './otherServers.ts'
 import { rules } from './rules.ts'
 import { singleServer } from './singleServer.ts'
@@ -161,8 +161,28 @@ export const specification: ServerSpecification = {
           submit(random)
           playRival(top + 1, random, { turnout: 1, arrivalRate: 0, added: 2 })
           if (random.chance(0.3)) probe(top + 1, random)
-          if (random.chance(0.5)) return announceDecisions()
+          if (random.chance(0.5)) announceDecisions()
+          if (random.chance(0.4)) return
           playElection(top + 1, random)
+          playVotes(random, true)
+        }),
+        // The messages of the previous leader trickle in at every stage of the server's ballot.
+        succession: move(2, whileShort, (_, random) => {
+          const previous = top + 1
+          playRival(previous, random, { turnout: 1, arrivalRate: 0, added: random.choose([2, 3]) })
+          const late = others.messages.where((body) => body.type === 'chosen' || body.ballot === previous)
+          const ballot = top + 1
+          const stages = [
+            () => lead(ballot),
+            () => playElection(ballot, random),
+            () => submit(random),
+            () => playVotes(random),
+          ]
+          for (const stage of stages) {
+            stage()
+            for (const [from, body] of random.sample(late, random.choose([0, 1, 2]))) deliver(from, body)
+            if (random.chance(0.3)) trial.wait(RESEND_MS + 1)
+          }
           playVotes(random, true)
         }),
         // The server crashes right after its own vote has decided the slots that it recovered.
@@ -202,6 +222,8 @@ export const specification: ServerSpecification = {
         ),
       },
       mayRepeat: ({ body }) => body.type !== 'submit',
+      // Every message is recorded before it is delivered, and a rival may stop anywhere in its ballot.
+      mayInterrupt: () => true,
       received: ({ from, body }) => monitor.received(from, body),
       sent: ({ to, body, op }) => monitor.sent(to, body, op !== null),
       emitted: (output) => monitor.emitted(output),
