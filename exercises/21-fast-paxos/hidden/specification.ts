@@ -90,7 +90,14 @@ export const specification: Specification<Reply, Request, { type: 'decide'; valu
     const classic = Math.min(size, (size >> 1) + random.choose([1, 1, 1, 1, 2, 3]))
     const fast = Math.min(size, ((2 * size - classic) >> 1) + random.choose([1, 1, 1, 2]))
     const values = random.sample(random.choose(VALUE_SETS), random.choose([2, 2, 3]))
-    const remote = new RemoteAcceptors(peers, (from, reply) => trial.deliver(from, reply))
+    /** In some runs, an acceptor's first or previous reply of the same type arrives again after each new one. */
+    const echoAt = random.choose([null, null, null, null, 0, -2])
+    const remote: RemoteAcceptors = new RemoteAcceptors(peers, (from, reply) => {
+      trial.deliver(from, reply)
+      if (echoAt === null) return
+      const old = remote.replies.where(({ type }, name) => name === from && type === reply.type).at(echoAt)
+      if (old !== undefined && old[1].ballot < reply.ballot) trial.deliver(...old)
+    })
     const duties = new HandlerDuties(trial, 'c')
     const evidence = new Evidence()
     const proposed = new Map<number, string>()
@@ -221,6 +228,8 @@ export const specification: Specification<Reply, Request, { type: 'decide'; valu
           ([from, reply]) => awaitBallot(90, () => trial.deliver(from, reply)),
         ),
       },
+      // An acceptor's reply is recorded before it is delivered, so an interrupted one is merely late.
+      mayInterrupt: () => true,
       received({ from, body }) {
         evidence.add(from, body)
         if (isDecided) return
