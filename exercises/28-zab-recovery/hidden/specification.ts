@@ -75,8 +75,11 @@ export const specification: ServerSpecification = {
       others.peers.filter(matches).map(({ name }) => name)
     /** Delivers or loses the next `count` messages from a peer. */
     const flush = (peer: Peer, random: Random, lossRate = 0, count = peer.outbox.length): void => {
-      for (const body of peer.outbox.splice(0, count))
+      for (const body of peer.outbox.slice(0, count)) {
         if (!random.chance(lossRate)) trial.deliver(peer.name, body)
+        // If the move is interrupted, this message and the later ones stay in flight.
+        peer.outbox.shift()
+      }
     }
     const exchange = (peer: Peer, random: Random, lossRate = 0): void => {
       others.drain(peer, random, lossRate)
@@ -245,6 +248,24 @@ export const specification: ServerSpecification = {
           namesWhere(({ outbox }) => outbox.length > 0),
           (name, random) => flush(others.named(name), random, 0, 1),
         ),
+        // A refusal names a distant epoch. Before the server's next election, it hears of one that isn't as high.
+        outbid: move(1, (random) => {
+          const [far, near] = random.sample(others.peers, 2) as [Peer, Peer]
+          far.promise(highest() + 5)
+          awaitElection(10)
+          exchange(far, random)
+          near.promise(Math.max(near.promised, storage.promised) + 1)
+          const epoch = near.promised
+          const leads = random.chance(0.5) && others.elect(near, null, random)
+          overtake(near, leads ? near.outbox.at(-1)! : { type: 'newEpoch', epoch })
+          awaitElection(10)
+        }),
+        // A message of any type from an older epoch keeps arriving, whatever the server's role.
+        echo: move(
+          1.5,
+          () => [...lastFrom].filter(([, body]) => 'epoch' in body && body.epoch < storage.promised),
+          ([from, body]) => awaitElection(config.electionMs - 10, () => trial.deliver(from, body)),
+        ),
         deposedLeader: move(
           0.7,
           namesWhere(({ leadership, promised }) => leadership !== null && promised < storage.promised),
@@ -261,6 +282,7 @@ export const specification: ServerSpecification = {
       },
       started: () => monitor.started(),
       mayRepeat: ({ from, body }) => lastFrom.get(from) === body,
+      mayInterrupt: () => true,
       received({ from, body }) {
         if (body.type !== 'submit') lastFrom.set(from, body)
         monitor.received(from, body)
