@@ -62,7 +62,6 @@ export class Monitor {
   /** For each view, the defect of the last `newView` that the replica had to reject. */
   private readonly defects = new Map<number, { readonly text: string; readonly rule: TaskRule }>()
   private enteredAt = 0
-  private executedBeforeView = 0
   private quorumAt: number | null = null
   /** Whether histories have led up to a committed proposal, which the given code doesn't go on to execute. */
   private isCatchingUp = false
@@ -226,7 +225,6 @@ export class Monitor {
   private enter({ view, proposals }: NewView): void {
     this.moveTo(view, false)
     this.enteredAt = this.trial.now
-    this.executedBeforeView = this.executed.length
     for (const proposal of proposals) this.accept(proposal, true)
   }
 
@@ -415,9 +413,6 @@ export class Monitor {
     for (const { proposal, isRepeated, hasEarlyVotes } of this.slots.values()) {
       const text = textOf(proposal)
       if (isPrimary && !isRepeated) this.mustHaveSent(`prePrepare for ${text}`, rules.propose)
-      // A replica may stop voting on a sequence number that it executes in this view.
-      if (proposal.seq > this.executedBeforeView && proposal.seq <= executed.length) continue
-      if (!isRepeated && proposal.seq <= executed.length) continue
       if (!isPrimary)
         this.mustHaveSent(`prepare for ${text}`, isRepeated ? rules.help : rules.rejectedProposal)
       if (this.signers.of(text).size < quorum) continue

@@ -63,9 +63,14 @@ export class Peers {
 
   /** Sends a message to the replica under test. If it arrives, so do the earlier ones of the same sender. */
   send(from: string, body: In, fate: Fate = 'arrives'): void {
+    if (fate !== 'lost') this.inFlight(from).push(body)
+    if (fate === 'arrives') this.flush(from)
+  }
+
+  /** Delivers a peer's messages. If the move is interrupted, the remaining ones stay in flight. */
+  flush(from: string): void {
     const queue = this.inFlight(from)
-    if (fate !== 'lost') queue.push(body)
-    if (fate === 'arrives') for (const one of queue.splice(0)) this.trial.deliver(from, one)
+    for (; queue.length > 0; queue.shift()) this.trial.deliver(from, queue[0]!)
   }
 
   /** Learns from a message of the replica under test. */

@@ -93,8 +93,7 @@ export const specification: Specification<In, Out, Execute> = {
       if (isSmooth) vote(proposal, random, quorum - 1, ['arrives'])
       else vote(proposal, random, drawCommits(random))
       const primary = committee.primary(view)
-      if (!isOwn && random.chance(0.7))
-        for (const one of peers.inFlight(primary).splice(0)) trial.deliver(primary, one)
+      if (!isOwn && random.chance(0.7)) peers.flush(primary)
     }
     /** Plays a whole view change, and often the votes on the proposals that the new view repeats. */
     const changeView = (random: Random): void => {
@@ -112,6 +111,43 @@ export const specification: Specification<In, Out, Execute> = {
       }
       for (const proposal of peers.logs.get(view)?.slice(-3) ?? [])
         if (random.chance(0.5)) vote(proposal, random, drawCommits(random))
+    }
+
+    /**
+     * The others go through one or two views, whose primaries' messages are slow. The replica gets the votes first,
+     * and may time out or hear of a still later view before it enters any of them.
+     */
+    const fallBehind = (random: Random): void => {
+      const slow: string[] = []
+      for (let count = random.choose([1, 2]); count > 0; count--) {
+        let view = nextView(random)
+        while (committee.primary(view) === self) view++
+        const primary = committee.primary(view)
+        const changes = peers.canAct(primary, view) ? peers.gather(view, random, quorum) : null
+        if (changes === null) break
+        const body = committee.newView(primary, view, changes)
+        peers.start(body)
+        peers.send(primary, body, 'delayed')
+        slow.push(primary)
+        const proposal = peers.propose(view, random.choose(commands))
+        if (proposal !== null) sendProposal(proposal, 'delayed')
+        const fateOf = (name: string): Fate => (slow.includes(name) ? 'delayed' : 'arrives')
+        for (const one of peers.logs.get(view)!.slice(-2)) {
+          for (const name of committee.peers) if (name !== primary) peers.prepare(name, one, fateOf(name))
+          for (const name of committee.peers) peers.commit(name, one, fateOf(name))
+        }
+      }
+      if (random.chance(0.5)) {
+        submit(random.choose(commands))
+        waitTimeouts(1.1)
+      }
+      const later = peers.view + 1
+      const askers = shuffled(random)
+        .filter((name) => !slow.includes(name))
+        .slice(0, random.choose([0, committee.f]))
+      for (const name of askers) peers.ask(name, later, random, 'arrives')
+      for (const name of slow) peers.flush(name)
+      if (askers.length > 0 && slow.length > 0) peers.ask(slow[0]!, later, random, 'arrives')
     }
 
     /** Hides one peer's certificate from the next view, which certifies another command in its place. */
@@ -141,6 +177,7 @@ export const specification: Specification<In, Out, Execute> = {
       identity: { self, peers: committee.peers, config: { timeoutMs: committee.timeoutMs } },
       // A correct peer's messages stay in order.
       mayRepeat: ({ from, body }) => liars.includes(from) || lastInput.get(from) === body,
+      mayInterrupt: () => true,
       moves: {
         submit: move(1.5, (random) => submit(random.choose(commands))),
         request: move(1, (random) => {
@@ -201,6 +238,7 @@ export const specification: Specification<In, Out, Execute> = {
           peers.ask(random.choose(committee.peers), view, random, random.choose(FATES))
         }),
         changeView: move(2.5, changeView),
+        fallBehind: move(1.5, fallBehind),
         // The replica times out, the reports of its peers trickle in, and no newView follows.
         stall: move(1.5, (random) => {
           if (!monitor.isChanging) {
@@ -219,13 +257,26 @@ export const specification: Specification<In, Out, Execute> = {
           for (const name of shuffled(random).slice(0, random.choose([1, committee.f + 1])))
             peers.send(name, { type: 'history', commands: peers.history })
         }),
-        // The replica misses a command, catches up from histories, and then takes part in the next one.
-        catchUp: move(0.5, (random) => {
+        // The replica misses a command, catches up from histories, and then takes part in the next one. The
+        // proposal and the votes that it missed may still arrive.
+        catchUp: move(1, (random) => {
           const [first, second] = random.sample(commands, 2) as [string, string]
           const missed = peers.propose(peers.view, first)
           if (missed === null) return
+          const [primary, fate] = [
+            committee.primary(missed.view),
+            random.choose(['lost', 'arrives', 'delayed'] as const),
+          ]
+          sendProposal(missed, fate)
           vote(missed, random, quorum, ['lost'])
-          for (const name of committee.peers) peers.send(name, { type: 'history', commands: peers.history })
+          for (const name of committee.peers)
+            peers.send(
+              name,
+              { type: 'history', commands: peers.history },
+              name === primary ? 'delayed' : 'arrives',
+            )
+          peers.flush(primary)
+          if (fate !== 'lost') vote(missed, random, 0, ['arrives'])
           order(second, random, true)
         }),
         arrive: move(
