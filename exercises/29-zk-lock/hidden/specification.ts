@@ -72,6 +72,8 @@ export const specification: Specification<In, Out, never> = {
     let [putCount, progressMs] = [0, 0]
     /** The faults that the worker has faced since it was last idle. The stricter rules apply only without other faults. */
     let weather: Weather = 'faults'
+    /** The sessions from before the latest setback, to which the stricter rules don't apply. */
+    const doubtful = new Set<string>()
     let repliesInARow = 0
     /** The numbers in the list that the worker is handling, if any. */
     let listed: readonly number[] | null = null
@@ -81,7 +83,9 @@ export const specification: Specification<In, Out, never> = {
       if (puts.size < MAX_WAITING_PUTS) trial.deliver(random.choose(['ann', 'bob']), { type: 'put', value })
     }
     function advance(nowMs: number): void {
-      const lost = servers.advance(nowMs).find(({ number }) => !removed.has(number))
+      const lost = servers
+        .advance(nowMs)
+        .find(({ number, owner }) => !removed.has(number) && !doubtful.has(owner!.session))
       trial.must(
         weather !== 'contention' || lost === undefined,
         rules.alive,
@@ -188,11 +192,43 @@ export const specification: Specification<In, Out, never> = {
       for (const number of others()) servers.leave(number)
     }
 
-    /** The worker waits behind others, who leave in any order, and then can't reach the store for a while. */
+    /** At some step of a put, the worker crashes or its session expires. Then the network is healthy again. */
+    function setBack(random: Random): void {
+      const before = weather
+      weather = 'faults'
+      if (random.chance(0.5)) servers.join()
+      put(random)
+      for (let steps = random.integer(1, 4); steps > 0; steps--) tick(random, () => false)
+      if (random.chance(0.3)) trial.crash()
+      else overtake(random)
+      requests.length = 0
+      replies.length = 0
+      for (const old of oldRequests.values()) if (old.type !== 'write') doubtful.add(old.session)
+      weather = before
+    }
+
+    /** The worker gets two puts, and the first is about to be confirmed. */
+    function queueUp(random: Random): void {
+      for (const number of others()) servers.leave(number)
+      put(random)
+      put(random)
+      for (let i = 0; i < 40; i++) {
+        const write = requests.findLast(({ body }) => body.type === 'write')
+        if (write) return serve(write.body, trial.now, random)
+        tick(random, () => false)
+      }
+    }
+
+    /**
+     * The worker waits behind others, who leave in any order, and then can't reach the store for a while. It may be
+     * starting over, or serving a put that has waited in its queue.
+     */
     function contend(random: Random): void {
       const setbacks = [...oldReplies.values()].filter(({ type }) => type === 'expired' || type === 'refused')
+      if (random.chance(0.4)) setBack(random)
+      if (random.chance(0.3)) queueUp(random)
       for (let count = random.integer(1, 3); count > 0; count--) servers.join()
-      put(random)
+      if (puts.size === 0) put(random)
       const hasTraffic = random.chance(0.2)
       const linger = (sessions: number): void => {
         for (const untilMs = trial.now + sessions * sessionMs; trial.now < untilMs; ) {
@@ -209,6 +245,7 @@ export const specification: Specification<In, Out, never> = {
       if (random.chance(0.6)) {
         for (const number of others()) servers.leave(number)
         for (const sessions of [0.5, 1.5]) linger(sessions)
+        for (let i = 0; i < 15 && puts.size > 0; i++) tick(random, () => false)
       }
       weather = 'faults'
       heal(random)
@@ -250,9 +287,9 @@ export const specification: Specification<In, Out, never> = {
       writes.set(token, { value, status: 'unanswered' })
     }
 
-    function checkWatch(number: number): void {
+    function checkWatch(number: number, session: string): void {
       const at = servers.znodes.findIndex((znode) => znode.number === number)
-      if (weather !== 'contention') return
+      if (weather !== 'contention' || doubtful.has(session)) return
       const isTooFar = servers.znodes[at]?.owner === null && !servers.znodes[at + 1]?.owner
       trial.must(
         !isTooFar && (listed?.includes(number) ?? true),
@@ -366,8 +403,8 @@ export const specification: Specification<In, Out, never> = {
             finish(random, () => before-- === 0)
           }),
         ),
-        contend: move(0.4, (random) => {
-          if (random.chance(0.5)) {
+        contend: move(0.7, (random) => {
+          if (random.chance(0.4)) {
             put(random)
             for (let i = 0; i < 4 && !requests.some(({ body }) => body.type === 'write'); i++)
               tick(random, ({ type }) => type === 'write')
@@ -377,6 +414,8 @@ export const specification: Specification<In, Out, never> = {
         }),
       },
       mayRepeat: ({ body }) => body.type !== 'put',
+      // The stricter rules assume that a move runs to its end.
+      mayInterrupt: () => weather === 'faults',
       received({ from, body, op }) {
         if (body.type === 'nodes') listed = body.numbers
         if (body.type === 'put') puts.set(`${from} ${op!.n}`, body.value)
@@ -386,7 +425,8 @@ export const specification: Specification<In, Out, never> = {
         if (write?.status !== 'unanswered') return
         write.status = body.type === 'written' ? 'confirmed' : 'over'
         const isHeld = servers.znodes[0]?.number === body.token
-        if (weather === 'faults' || !isHeld || body.type === 'refused') return
+        const isDoubtful = doubtful.has(servers.sessionOf.get(body.token)!)
+        if (weather === 'faults' || isDoubtful || !isHeld || body.type === 'refused') return
         trial.owes(`reply to the put that token ${body.token} wrote`, rules.release, RELEASE_MS)
         trial.owes(`remove znode ${body.token}`, rules.release, RELEASE_MS)
       },
@@ -394,7 +434,7 @@ export const specification: Specification<In, Out, never> = {
         if (body.type === 'put_ok') return checkReply(to, `${to} ${op?.n}`)
         if (to !== (body.type === 'write' ? store : service)) return
         if (body.type === 'write') checkWrite(body.token, body.value)
-        if (body.type === 'watch') checkWatch(body.number)
+        if (body.type === 'watch') checkWatch(body.number, body.session)
         if (body.type === 'remove') checkRemove(body.number, body.session)
         requests.push({ body, sentMs: trial.now })
         oldRequests.set(JSON.stringify(body), body)
