@@ -222,8 +222,6 @@ export const specification: ServerSpecification = {
         ),
       },
       mayRepeat: ({ body }) => body.type !== 'submit',
-      // Every message is recorded before it is delivered, and a rival may stop anywhere in its ballot.
-      mayInterrupt: () => true,
       received: ({ from, body }) => monitor.received(from, body),
       sent: ({ to, body, op }) => monitor.sent(to, body, op !== null),
       emitted: (output) => monitor.emitted(output),
