@@ -79,7 +79,7 @@ type In = Reply | { type: 'propose'; value: string }
 type Out = Request | { type: 'propose_ok'; value: string }
 type Decide = { type: 'decide'; value: string }
 type Hooks = Required<
-  Omit<Environment<In, Out, Decide>, 'identity' | 'moves' | 'probe' | 'mayRepeat' | 'started' | 'synced'>
+  Pick<Environment<In, Out, Decide>, 'received' | 'fired' | 'sent' | 'emitted' | 'handled' | 'crashed'>
 >
 
 const RETRY_MS = 3000
