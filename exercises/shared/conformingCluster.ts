@@ -32,12 +32,15 @@ export interface ClusterSpecification {
   readonly faults: readonly string[]
   /** The total number of handler calls in all runs. */
   readonly calls: number
-  /** Creates the moves and the monitor of one run. */
+  /** Creates the moves and the monitor of one run. A move may be interrupted before any `request` or `wait`. */
   setup(cluster: DrivenCluster, random: Random): { readonly moves: Moves; observe(step: Step): void }
 }
 
 /** `conforming` measures its budgets in calls of a single node, so this node is called for every step. */
-const stepCounter = defineNode<object, { type: 'step' }>({ start: () => ({}), on: { step() {} } })
+const stepCounter = defineNode<object, { type: 'step'; mayInterrupt: boolean }>({
+  start: () => ({}),
+  on: { step() {} },
+})
 /** A step of a cluster costs several times as much as a call of a single node. */
 const CALLS_PER_STEP = 3
 const DAY_US = 86_400e6
@@ -79,8 +82,9 @@ export function conformingCluster(spec: ClusterSpecification, label?: (body: Bod
           failedRuns.set(happened, { run: cluster.run, blame })
         trial.must(holds, rule, happened)
       }
-      const countStep = (): void => {
-        for (let i = 0; i < CALLS_PER_STEP; i++) trial.deliver('cluster', { type: 'step' })
+      const countStep = (mayInterrupt = false): void => {
+        for (let i = 0; i < CALLS_PER_STEP; i++)
+          trial.deliver('cluster', { type: 'step', mayInterrupt: mayInterrupt && i === 0 })
       }
       const cluster: DrivenCluster = new DrivenCluster(random.choose(models), { must, countStep }, random)
       const { moves, observe } = spec.setup(cluster, random)
@@ -96,6 +100,7 @@ export function conformingCluster(spec: ClusterSpecification, label?: (body: Bod
       return {
         identity: { self: 'counter', peers: ['cluster'], config: {} },
         moves: Object.fromEntries(Object.entries(moves).map(([name, one]) => [name, driven(one)])),
+        mayInterrupt: (_, body) => body['mayInterrupt'] === true,
       }
     },
   })

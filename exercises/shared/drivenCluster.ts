@@ -40,7 +40,8 @@ export interface Blame {
 /** How the cluster reports to the driver of the check. */
 export interface Driver {
   must(holds: boolean, rule: TaskRule, happened: () => string, blame: Blame): void
-  countStep(): void
+  /** With `mayInterrupt`, the driver may end the current move here, by throwing through it. */
+  countStep(mayInterrupt?: boolean): void
 }
 
 type Node = Model['nodes'][string]
@@ -123,6 +124,7 @@ export class DrivenCluster {
 
   /** Sends a client request, which arrives immediately. */
   request(to: string, body: Body, client = 'user'): void {
+    this.driver.countStep(true)
     const { op } = this.take({ kind: 'request', client, to, body }).sent[0]!
     const parcel = { from: client, to, body, op }
     this.handle(to, 'request', parcel, { kind: 'deliver', parcel, atUs: this.run.world.timeUs })
@@ -159,7 +161,7 @@ export class DrivenCluster {
   /** Lets time pass while timers fire and messages arrive. Returns false if the run has become too long. */
   wait(ms: number): boolean {
     const untilUs = this.run.world.timeUs + ms * 1000
-    this.driver.countStep()
+    this.driver.countStep(true)
     while (this.run.trace.length < MAX_TRACE) {
       const timers = this.names.flatMap((node) =>
         this.run.world.nodes[node]!.timers.map((one) => ({ node, ...one })),
@@ -216,7 +218,8 @@ export class DrivenCluster {
   }
 
   private handle(node: string, cause: Step['cause'], input: Packet | null, call: HandlerCall): void {
-    this.driver.countStep()
+    // A request has already been counted.
+    if (cause !== 'request') this.driver.countStep()
     const crash = this.nextCrash?.node === node ? { after: this.nextCrash.after, disk: 0 } : null
     if (crash !== null) this.nextCrash = null
     const attempt = (picks: readonly number[]): HandRun | null => {
@@ -240,6 +243,12 @@ export class DrivenCluster {
     if (crashed.length > 0) this.restart(node)
   }
 
+  /** When too many messages are delayed, one in the middle is lost, so that both old and recent ones remain. */
+  private delay(parcel: Packet): void {
+    if (this.late.push(parcel) > MAX_LATE)
+      this.take({ kind: 'drop', parcel: this.late.splice(MAX_LATE / 2, 1)[0]! })
+  }
+
   private report(step: Step): void {
     const sent = step.sent.map(({ from, to, body, op }) => ({ from, to, body, op }))
     for (const parcel of sent) {
@@ -250,7 +259,7 @@ export class DrivenCluster {
       }
       const fate = parcel.to === step.node ? 1 : this.isCut(parcel) ? 'lost' : this.fate(parcel)
       if (typeof fate === 'number') this.inFlight.push({ packet: parcel, dueUs: timeUs + fate * 1000 })
-      else if (fate === 'late' && this.late.length < MAX_LATE) this.late.push(parcel)
+      else if (fate === 'late') this.delay(parcel)
       else this.take({ kind: 'drop', parcel })
     }
     this.observe({ ...step, sent })
