@@ -216,6 +216,45 @@ export const specification: Specification<In, Out, never> = {
       deliver(peer, { type: 'record', id: idOf(peer), ...copy })
     }
     const client = (random: Random): string => random.choose(['c', 'c', 'c1', 'ann'])
+    const put = (random: Random): void => deliver(client(random), { type: 'put', value: nextValue(random) })
+    const get = (random: Random): void => deliver(client(random), { type: 'get' })
+    /** Starts a put at a peer, with a count that is `ahead` of the highest one if the peer's own copy allows it. */
+    const newCopy = (server: string, ahead: number, random: Random): Copy => {
+      const highest = Math.max(...[...copies.values()].map(({ tag }) => tag.count))
+      const wanted = Math.max(firstCount, highest + ahead)
+      const tag = { count: Math.max(wanted, stored.get(server)!.tag.count + 1), server }
+      const copy = { tag, value: nextValue(random) }
+      copies.set(tagText(tag), copy)
+      store(server, copy)
+      return copy
+    }
+    /** A peer's put reaches some of the servers. Its tag can tie with, or be older than, the newest one. */
+    const peerPut = (random: Random): void => {
+      const copy = newCopy(random.choose(peers), random.choose([1, 1, 0, 0, -1]), random)
+      for (const peer of random.sample(peers, random.integer(0, peers.length))) store(peer, copy)
+      if (random.chance(0.5)) record(copy.tag.server, copy)
+    }
+    /** Two puts get the same count. The server stores one of them, and its peers the other. */
+    const tie = (random: Random): void => {
+      const [first, second] = random.sample(peers, 2).map((peer, i) => newCopy(peer, 1 - i, random))
+      if (second !== undefined) for (const peer of peers) store(peer, second)
+      record(first!.tag.server, first!)
+    }
+    /** Plays a whole request, with other writes before and between its phases, and often a crash at the end. */
+    const contested = (random: Random): void => {
+      if (random.chance(0.4)) tie(random)
+      if (random.chance(0.4)) peerPut(random)
+      random.choose([get, put])(random)
+      const queries = calls.filter(({ begun }) => begun === operations.length)
+      playRounds(random, 1)
+      if (random.chance(0.7)) peerPut(random)
+      if (random.chance(0.6)) for (const call of queries) if (calls.includes(call)) answer(call)
+      if (random.chance(0.4)) record(random.choose(peers), [...copies.values()].at(-1)!)
+      playRounds(random, 1)
+      if (!random.chance(0.4)) return
+      trial.crash()
+      query(random.choose(peers))
+    }
     const keysOf = (some: readonly Call[]): string[] =>
       some.map(({ peer, body }) => `${peer} ${body.type} ${body.id}`)
     const callOf = (key: string): Call => calls[keysOf(calls).indexOf(key)]!
@@ -223,8 +262,8 @@ export const specification: Specification<In, Out, never> = {
     return {
       identity: { self, peers, config: {} },
       moves: {
-        put: move(3, (random) => deliver(client(random), { type: 'put', value: nextValue(random) })),
-        get: move(3, (random) => deliver(client(random), { type: 'get' })),
+        put: move(3, put),
+        get: move(3, get),
         answer: move(
           8,
           () => keysOf(calls),
@@ -239,18 +278,8 @@ export const specification: Specification<In, Out, never> = {
         round: move(3, (random) => playRounds(random, 1)),
         finish: move(2, (random) => playRounds(random, 3)),
         query: move(3, (random) => query(random.choose(peers))),
-        // A peer's put reaches some of the servers. Its tag can tie with, or be older than, the newest one.
-        peerPut: move(4, (random) => {
-          const server = random.choose(peers)
-          const highest = Math.max(...[...copies.values()].map(({ tag }) => tag.count))
-          const wanted = Math.max(firstCount, highest + random.choose([1, 1, 0, 0, -1]))
-          const tag = { count: Math.max(wanted, stored.get(server)!.tag.count + 1), server }
-          const copy = { tag, value: nextValue(random) }
-          copies.set(tagText(tag), copy)
-          for (const peer of [server, ...random.sample(peers, random.integer(0, peers.length))])
-            store(peer, copy)
-          if (random.chance(0.5)) record(server, copy)
-        }),
+        peerPut: move(4, peerPut),
+        contested: move(4, contested),
         // The write-back of a peer's get, which may be long overdue.
         writeBack: move(2, (random) =>
           record(random.choose(peers), random.choose([...copies.values()].slice(-4))),
@@ -261,7 +290,10 @@ export const specification: Specification<In, Out, never> = {
           () => deliver(self, loopback.shift()!),
         ),
       },
+      probe: (random) => query(random.choose(peers)),
       mayRepeat: ({ op }) => op === null,
+      // A response is counted before it is delivered, so it can't be held back here.
+      mayInterrupt: (from, { type }) => from !== self && type !== 'queried' && type !== 'recorded',
       received({ from, body, op }) {
         if (body.type === 'query' || body.type === 'record') awaited = { from, body }
         if (op === null) return
