@@ -1,5 +1,5 @@
 /** The rules of the task, and a monitor that compares the ring's replies with a simple model. */
-import { move, type Specification, type TaskRule } from 'splitbrain/checks'
+import { move, type Random, type Specification, type TaskRule } from 'splitbrain/checks'
 
 const stated = {
   reply: {
@@ -135,29 +135,68 @@ export const specification: Specification<Request, Reply, never> = {
       return placeOf(nodes[at]) === placeOf(correct[at]) ? rules.tie : rules.walk
     }
 
+    /** The points of each `add` so far. */
+    const adds: { readonly node: string; readonly points: number[] }[] = []
+    let lastLocate: Request | null = null
+    /** The places at which the latest change has added or deleted a point. */
+    let changedPlaces: readonly number[] = []
+
+    const newPoints = (random: Random): number[] =>
+      Array.from({ length: random.choose([1, maxPoints, maxPoints, 0]) }, () =>
+        isCrowded && random.chance(0.8) ? random.choose(EDGES) : random.integer(0, SIZE - 1),
+      )
+    /** Returns new points, or some or all of those that this node or another one had before. */
+    const pointsFor = (node: string, random: Random): number[] => {
+      const earlier = random.choose([adds.findLast((add) => add.node === node), adds.at(-1)])
+      if (earlier === undefined || !random.chance(0.4)) return [...new Set(newPoints(random))]
+      const { points } = earlier
+      return random.chance(0.5) ? random.sample(points, random.integer(0, points.length)) : points
+    }
+    const add = (node: string, random: Random): void => {
+      adds.push({ node, points: pointsFor(node, random) })
+      trial.deliver('ann', { type: 'add', ...adds.at(-1)! })
+    }
+    const remove = (node: string): void => void trial.deliver('ann', { type: 'remove', node })
+    const locateAt = (place: number, random: Random): void => {
+      lastLocate = { type: 'locate', place, copies: random.choose([1, 2, 3, 20, 20]) }
+      trial.deliver(random.choose(['ann', 'bob']), lastLocate)
+    }
+    const locateChange = (random: Random): void => {
+      for (const place of random.sample(changedPlaces, 2)) locateAt(place, random)
+    }
+
     return {
       identity: { self: 'ring', peers: [], config: {} },
       moves: {
-        add: move(3, changeable, (node, random) => {
-          const places = Array.from({ length: random.choose([1, maxPoints, maxPoints, 0]) }, () =>
-            isCrowded && random.chance(0.8) ? random.choose(EDGES) : random.integer(0, SIZE - 1),
-          )
-          trial.deliver('ann', { type: 'add', node, points: [...new Set(places)] })
-        }),
-        remove: move(1, changeable, (node) => trial.deliver('ann', { type: 'remove', node })),
-        locate: move(6, (random) => {
+        add: move(3, changeable, add),
+        remove: move(1, changeable, remove),
+        locate: move(5, (random) => {
           const near = random.choose([...rings.flat().map(([place]) => place), 0, SIZE - 1])
-          const place = (near + random.choose([0, 1, -1]) + SIZE) % SIZE
-          trial.deliver(random.choose(['ann', 'bob']), {
-            type: 'locate',
-            place,
-            copies: random.choose([1, 2, 3, 20, 20]),
-          })
+          locateAt((near + random.choose([0, 1, -1]) + SIZE) % SIZE, random)
         }),
+        // One node changes several times, and the ring may restart after any of the changes.
+        churn: move(1, changeable, (node, random) => {
+          for (let n = random.choose([1, 2, 3]); n > 0; n--) {
+            random.choose([add, add, remove])(node, random)
+            if (random.chance(0.4)) trial.crash()
+            if (n === 1 || random.chance(0.5)) locateChange(random)
+          }
+        }),
+        // A cached reply must not outlive a change.
+        locateAgain: move(
+          1.5,
+          () => (lastLocate === null ? [] : [lastLocate]),
+          (request) => trial.deliver('ann', request),
+        ),
       },
+      probe: locateChange,
+      mayInterrupt: () => true,
       received({ from, body: request }) {
         pending = { request, from, replies: 0 }
         if (request.type === 'locate') return
+        const old = rings[0]!.flatMap(([place, node]) => (node === request.node ? [place] : []))
+        const points = request.type === 'add' ? request.points : []
+        changedPlaces = [...old, ...points].filter((place) => old.includes(place) !== points.includes(place))
         const before = lastChanges.get(request.node)
         if (request.type === 'remove') readded.delete(request.node)
         else if (before !== undefined)
