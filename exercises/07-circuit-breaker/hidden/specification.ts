@@ -213,16 +213,24 @@ export const specification = (stage: (typeof STAGES)[number]): Specification<In,
     }
     function answer(one: Call, ok: boolean): void {
       if (one.forwardedMs === null) return
-      one.ok ??= ok
-      trial.deliver('service', { type: 'result', id: one.id, ok: one.ok })
+      trial.deliver('service', { type: 'result', id: one.id, ok: one.ok ?? ok })
     }
-    /** Plays a whole window or set of probes, with just enough failures to open the breaker or one fewer. */
-    function playState(opens: boolean, random: Random): void {
+    /**
+     * Plays a whole window or set of probes, with just enough failures to open the breaker or one fewer.
+     * `meanwhile` happens before the first call, or while one of the calls is outstanding.
+     */
+    function playState(opens: boolean, random: Random, meanwhile?: () => void): void {
       if (modes[0]!.is === 'open') trial.wait(waitMs + 2)
       const length = modes[0]!.is === 'closed' ? size : probes
       const failures = Math.ceil((percent * length) / 100) - (opens ? 0 : 1)
       const outcomes = Array.from({ length }, (_, i) => i >= failures)
-      for (const ok of random.sample(outcomes, length)) answer(call('ann'), ok)
+      const at = meanwhile && random.integer(-1, length - 1)
+      if (at === -1) meanwhile!()
+      for (const [i, ok] of random.sample(outcomes, length).entries()) {
+        const one = call('ann')
+        if (i === at) meanwhile!()
+        answer(one, ok)
+      }
     }
     function jump(ms: number): void {
       trial.setClock(ms)
@@ -257,15 +265,20 @@ export const specification = (stage: (typeof STAGES)[number]): Specification<In,
         wholeState: move(1.5, (random) => playState(random.chance(0.5), random)),
         // Calls stay outstanding while the breaker goes through several states, often back to the same one.
         stragglers: move(
-          1,
+          2,
           () => (hasOldCalls && timeoutMs > waitMs ? [1, 2, 4] : []),
           (count, random) => {
             const slow = Array.from({ length: count }, () => call('bob'))
+            const timedOutMs = trial.now + timeoutMs + 2
+            const end = (): void => {
+              for (const one of slow) if (!random.chance(0.4)) answer(one, random.chance(0.3))
+              if (!slow.every(({ isOver }) => isOver)) trial.wait(Math.max(0, timedOutMs - trial.now))
+              if (modes[0]!.is === 'half-open' && random.chance(0.4))
+                for (let n = 0; n < probes; n++) call('bob')
+            }
             playState(true, random)
-            playState(random.chance(0.3), random)
-            if (modes[0]!.is === 'open') trial.wait(waitMs + 2)
-            for (const one of slow) answer(one, random.chance(0.3))
-            playState(random.chance(0.5), random)
+            if (!random.chance(0.3)) playState(random.chance(0.3), random)
+            playState(random.chance(0.5), random, end)
           },
         ),
         wait: move(3, (random) => {
@@ -287,9 +300,13 @@ export const specification = (stage: (typeof STAGES)[number]): Specification<In,
           },
         ),
       },
-      mayRepeat: ({ body }) => body.type === 'result',
-      received({ body: { type, id }, op }) {
+      // A delayed result must not contradict one that has arrived in the meantime.
+      mayRepeat: ({ body }) => body.type === 'result' && calls.get(body.id)!.ok !== !body.ok,
+      mayInterrupt: () => hasOldCalls,
+      received({ body, op }) {
+        const { type, id } = body
         const one = calls.get(id)!
+        if (body.type === 'result') one.ok = body.ok
         if (type === 'call') {
           byOperation.set(`${op!.client} ${op!.n}`, one)
           trial.owes(`forward or refuse the call "${id}"`, rules.decide, 0)
