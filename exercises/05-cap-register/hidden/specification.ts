@@ -302,6 +302,20 @@ export const specification: ClusterSpecification = {
           moment(random)
           recover(random)
         }),
+        // The partitions are shorter than a timeout, so requests from before, during and after them overlap.
+        flap: move(2, (random) => {
+          for (let n = random.choose([1, 1, 2]); n > 0; n--) {
+            put(random.choose(names), random)
+            for (let hops = random.choose([1, 1, 0, 2]); hops > 0; hops--) cluster.wait(random.choose(delays))
+            cut()
+            if (random.chance(0.3)) put(random.choose(names), random)
+            cluster.wait(random.choose([60, 160, 160, 300]))
+            heal()
+            readBoth(random)
+            cluster.wait(random.choose([2, 110]))
+          }
+          if (random.chance(0.4)) recover(random)
+        }),
         longPartition: move(1, (random) => {
           cut()
           for (let n = random.integer(1, 3); n > 0; n--) put(random.choose(names), random)
