@@ -59,12 +59,20 @@ const KEYS = [
   ...['{ann}name', '{ann}town', 'user218', 'user41', 'user41886', 'key3444', 'key7487'],
   ...['', 'foo', 'Foo', 'foo ', 'constructor', 'toString', '0'],
 ]
+const ODD_KEYS = ['foo{}{bar}', '{{a}}b', '}a{b}', 'a{b', '{a}{b}', '{\n}x', '槽', '槽{🔑}']
 const CHARACTERS = [...'a{{{}}}B7 .\n$ß槽🔑\0']
 
 const isRedirection = (rule?: TaskRule): boolean => rule === rules.moved || rule === rules.ask
 
 function randomKey(random: Random): string {
   return Array.from({ length: random.choose([1, 3, 5, 8, 50]) }, () => random.choose(CHARACTERS)).join('')
+}
+
+/** Adds keys that share a slot with the first ones, and keys with odd braces and characters. */
+function withRelatives(keys: readonly string[], random: Random): string[] {
+  const twins = keys.slice(0, random.choose([0, 1, 2])).map((key) => `{${key}}.twin`)
+  const odd = random.sample(ODD_KEYS, random.choose([0, 1, 3]))
+  return [...new Set([...keys, ...twins, ...odd])]
 }
 
 export const specification: Specification<ToClient, FromClient, never> = {
@@ -86,7 +94,9 @@ export const specification: Specification<ToClient, FromClient, never> = {
     const servers = [...'abcdefghijkl'].slice(0, random.choose([2, 3, 3, 12]))
     const count = random.choose([2, 5, 14, 130])
     const keys =
-      count > KEYS.length ? Array.from({ length: count }, (_, i) => `k${i}`) : random.sample(KEYS, count)
+      count > KEYS.length
+        ? Array.from({ length: count }, (_, i) => `k${i}`)
+        : withRelatives(random.sample(KEYS, count), random)
     const cuts = keys.slice(0, random.integer(0, 5)).map((key) => plainSlot(key) + random.choose([0, 1]))
     const starts = [...new Set([0, ...cuts])].filter((slot) => slot < SLOTS).sort((a, b) => a - b)
     const ranges = starts.map((from, i) => ({
@@ -94,6 +104,7 @@ export const specification: Specification<ToClient, FromClient, never> = {
       to: (starts[i + 1] ?? SLOTS) - 1,
       server: random.choose(servers),
     }))
+    const slots = new Map(keys.map((key) => [key, plainSlot(key)]))
     const moved = new Map<number, string>()
     /** For each key that is being read, the user's request and the server that has to respond next. */
     const reads = new Map<string, { readonly op: OperationId | null; server: string }>()
@@ -112,7 +123,12 @@ export const specification: Specification<ToClient, FromClient, never> = {
     return {
       identity: { self: 'app', peers: servers, config: { slots: random.sample(ranges, ranges.length) } },
       moves: {
-        slot: move(2, (random) => trial.deliver('ann', { type: 'slot', key: randomKey(random) })),
+        slot: move(2, (random) =>
+          trial.deliver('ann', {
+            type: 'slot',
+            key: random.chance(0.3) ? random.choose(keys) : randomKey(random),
+          }),
+        ),
         get: move(
           4,
           () => keys.filter((key) => !reads.has(key)),
@@ -129,6 +145,19 @@ export const specification: Specification<ToClient, FromClient, never> = {
           for (let i = random.choose([12, 12, 110]); i > 0; i--)
             redirect(key, random.choose<'moved' | 'ask'>(types), random)
         }),
+        // Several reads of one slot are redirected in turn, so each response may be about an outdated table.
+        sameSlot: move(
+          1,
+          () => keys.filter((key) => !reads.has(key)),
+          (key, random) => {
+            const group = keys.filter((other) => slots.get(other) === slots.get(key))
+            for (const one of group) if (!reads.has(one)) trial.deliver('ann', { type: 'get', key: one })
+            for (let n = random.integer(1, 3); n > 0; n--)
+              redirect(random.choose(group), random.choose(['moved', 'moved', 'ask'] as const), random)
+            trial.deliver(reads.get(key)!.server, { type: 'value', key, value: 'x' })
+            trial.deliver('bob', { type: 'get', key })
+          },
+        ),
         // A resharding moves many slots at once, and the client has to remember all of them.
         reshard: move(0.15, (random) => {
           const idle = keys.filter((key) => !reads.has(key)).slice(0, random.choose([14, 14, 110]))
@@ -140,6 +169,7 @@ export const specification: Specification<ToClient, FromClient, never> = {
             }
         }),
       },
+      mayInterrupt: () => true,
       received({ from, op, body }) {
         const { key } = body
         const slot = plainSlot(key)
