@@ -66,8 +66,8 @@ interface Request {
   wasReleased: boolean
   /** `optional` if the lock may either grant the request or forget it. */
   waits: 'no' | 'yes' | 'optional'
-  /** Whether the request arrived before a crash, so that the lock may have granted it unobserved. */
-  isFromEarlierBoot: boolean
+  /** Whether the lock granted the request before a crash, or may have done so in an interrupted handler. */
+  mayBeOnDisk: boolean
 }
 
 interface Lock {
@@ -112,6 +112,7 @@ export const specification: Specification<In, Grant, never> = {
     let waiting: Request[] = []
     /** When a timer last fired. */
     let firedMs = LONG_AGO
+    let isInHandler = false
 
     function acquire(worker: string, key: string): string {
       const id = `turn ${requests.size + 1}`
@@ -122,7 +123,7 @@ export const specification: Specification<In, Grant, never> = {
         wasGranted: false,
         wasReleased: false,
         waits: 'no',
-        isFromEarlierBoot: false,
+        mayBeOnDisk: false,
       })
       send('acquire', id)
       return id
@@ -134,6 +135,13 @@ export const specification: Specification<In, Grant, never> = {
     function wholeTurn(worker: string, key: string): void {
       const id = acquire(worker, key)
       if (requests.get(id)!.wasGranted) send('release', id)
+    }
+    /** Queues a request behind the holder, whose lease then ends. */
+    function handOver(key: string, expires: boolean): void {
+      const holder = locks.get(key)!.last?.request
+      acquire('ann', key)
+      if (expires) trial.wait(termMs + SLACK_MS + 1)
+      else if (holder !== undefined) send('release', holder.id)
     }
     const idsOf = (list: Iterable<Request>): string[] => [...list].map(({ id }) => id)
     const holders = (): string[] =>
@@ -162,23 +170,33 @@ export const specification: Specification<In, Grant, never> = {
         // A lock that reserves its tokens in blocks has to use up a block before the crash.
         longUptime: move(
           0.3,
-          () => (requests.size < 5 && waiting.length === 0 && holders().length === 0 ? [12, 105] : []),
-          (turns) => {
+          () => (requests.size < 5 && waiting.length === 0 ? [12, 105] : []),
+          (turns, random) => {
+            const key = random.choose(keys)
+            const [isContended, expires] = [random.chance(0.5), random.chance(0.3)]
+            if (random.chance(0.5)) trial.crash()
             trial.wait(1.2 * termMs)
-            for (let i = 0; i < turns; i++) wholeTurn('ann', keys[0]!)
+            for (let i = 0; i < turns; i++)
+              if (isContended) handOver(key, false)
+              else wholeTurn('ann', key)
+            if (expires) handOver(key, true)
             trial.crash()
-            acquire('bob', keys[0]!)
+            acquire('bob', key)
           },
         ),
         wait: move(3, (random) => trial.wait(termMs * random.choose([1.2, 0.5, 0.3, 0.7, 0.99, 1, 2.5]))),
       },
+      probe: (random) => void acquire(random.choose(WORKERS), random.choose(keys)),
+      mayInterrupt: () => true,
       started(boot) {
+        isInHandler = true
         if (boot === 'first') return
         recoveredMs = trial.now + termMs + SLACK_MS
         for (const lock of locks.values())
           Object.assign(lock, { heldUntilMs: LONG_AGO, freeAfterMs: recoveredMs })
       },
       received({ body: { type, key, id } }) {
+        isInHandler = true
         const request = requests.get(id)!
         const lock = locks.get(key)!
         const isLast = lock.last?.request === request
@@ -193,6 +211,7 @@ export const specification: Specification<In, Grant, never> = {
         if (isLast) Object.assign(lock, { heldUntilMs: LONG_AGO, freeAfterMs: recoveredMs })
       },
       fired() {
+        isInHandler = true
         firedMs = trial.now
       },
       sent({ to, body: { key, id, token } }) {
@@ -226,7 +245,7 @@ export const specification: Specification<In, Grant, never> = {
           () => `lock granted "${key}" with token ${token}, after an earlier grant with token ${last!.token}`,
         )
         // A lease that was restored from the disk may end at any time during the first term.
-        const mayBeRestored = request!.isFromEarlierBoot && now <= recoveredMs
+        const mayBeRestored = request!.mayBeOnDisk && now <= recoveredMs
         if (!isRepeat && !mayBeRestored) lock.heldUntilMs = now + termMs
         if (!isRepeat || request!.waits !== 'no') lock.freeAfterMs = now + termMs + SLACK_MS
         lock.last = { request: request!, token, atMs: isRepeat ? last!.atMs : now }
@@ -234,6 +253,7 @@ export const specification: Specification<In, Grant, never> = {
         if (asking === request) asking = null
       },
       handled() {
+        isInHandler = false
         waiting = waiting.filter(({ waits }) => waits === 'yes')
         const deadlines: Deadline[] = []
         for (const [key, { last, heldUntilMs, freeAfterMs }] of locks) {
@@ -255,8 +275,10 @@ export const specification: Specification<In, Grant, never> = {
       },
       crashed() {
         asking = null
-        for (const request of requests.values())
-          Object.assign(request, { waits: 'optional', isFromEarlierBoot: true })
+        for (const request of requests.values()) {
+          request.waits = 'optional'
+          request.mayBeOnDisk ||= request.wasGranted || isInHandler
+        }
       },
     }
   },

@@ -1,5 +1,5 @@
 /** The rules for the store, and a monitor that tracks every row that could explain its replies. */
-import { move, type Specification } from 'splitbrain/checks'
+import { move, type Random, type Specification } from 'splitbrain/checks'
 import { DOWN_MS } from '../../shared/downtime.ts'
 import { KEYS, WORKERS } from './names.ts'
 
@@ -93,6 +93,7 @@ export const specification: Specification<In, Out, never> = {
   waitsMs: [10, 5000, 100_000],
   restMs: 1,
   downMs: DOWN_MS,
+  steadyLoad: { move: 'wholeTurn', gapsMs: [10, 5000], times: 105 },
   calls: 10_000,
   setup(trial, random) {
     const keys = random.sample(KEYS, random.choose([1, 1, 2, 3]))
@@ -104,7 +105,9 @@ export const specification: Specification<In, Out, never> = {
     )
     let pending: { readonly from: string; readonly request: In } | null = null
 
-    function newTurn(key: string, step: number, value: number): Turn {
+    function newTurn(key: string, step: number, random: Random): Turn {
+      const current = rows.get(key)![0]!.value
+      const value = random.chance(0.4) ? random.choose([0, -1, 1, current, current]) : turns.length + 1
       const last = turns.findLast((turn) => turn.key === key)
       const token = last === undefined ? firstToken : last.token + step
       turns.push({ worker: WORKERS[turns.length % WORKERS.length]!, key, token, value })
@@ -114,37 +117,48 @@ export const specification: Specification<In, Out, never> = {
       void trial.deliver(worker, { type: 'read', key, token })
     const write = ({ worker, ...fields }: Turn): void =>
       void trial.deliver(worker, { type: 'write', ...fields })
-    const valueFor = (kind: number): number => [turns.length + 1, 0, -1, 1][kind] ?? turns.length + 1
 
     return {
       identity: { self: 'store', peers: WORKERS, config: {} },
       moves: {
-        grant: move(2, (random) =>
-          newTurn(random.choose(keys), random.choose([1, 1, 2, 10]), valueFor(random.integer(0, 5))),
-        ),
+        grant: move(2, (random) => newTurn(random.choose(keys), random.choose([1, 1, 2, 10]), random)),
         read: move(3, () => turns, read),
         write: move(3, () => turns, write),
         wholeTurn: move(1, (random) => {
-          const turn = newTurn(random.choose(keys), 1, valueFor(0))
+          const turn = newTurn(random.choose(keys), 1, random)
           read(turn)
           write(turn)
         }),
         lateWrite: move(1.5, (random) => {
-          const late = newTurn(random.choose(keys), 1, valueFor(0))
-          const next = newTurn(late.key, 1, valueFor(0))
-          random.choose([read, write])(next)
+          const late = newTurn(random.choose(keys), 1, random)
+          const next = newTurn(late.key, 1, random)
+          if (random.chance(0.5)) read(late)
+          for (const send of random.choose([[read], [write], [read, write]])) send(next)
+          if (random.chance(0.15)) trial.crash()
           write(late)
           read(next)
         }),
         overtakenRetry: move(1, (random) => {
-          const turn = newTurn(random.choose(keys), 1, valueFor(0))
+          const turn = newTurn(random.choose(keys), 1, random)
+          if (random.chance(0.5)) read(turn)
           write(turn)
-          const next = newTurn(turn.key, 1, valueFor(0))
+          if (random.chance(0.15)) trial.crash()
+          const next = newTurn(turn.key, 1, random)
           read(next)
+          if (random.chance(0.5)) write(next)
           write(turn)
           read(next)
         }),
       },
+      // The read comes last, because it could restore a highest token that the crash has erased.
+      probe(random) {
+        if (turns.length === 0) return
+        const recent = random.choose(turns.slice(-3))
+        write(recent)
+        write(turns[0]!)
+        read(turns.findLast(({ key }) => key === recent.key)!)
+      },
+      mayInterrupt: () => true,
       received({ from, body: request }) {
         pending = { from, request }
       },
