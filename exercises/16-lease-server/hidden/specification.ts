@@ -212,13 +212,17 @@ export const specification: Specification<In, Out, never> = {
       if (oldest !== undefined && trial.now <= oldest.earliestEndMs) trial.wait(1.2 * termMs)
       trial.deliver(cache, { type: 'fetch', id: `${cache} 1.${leases.size + 1}` })
     }
-    function put(client: string, kind: number): void {
-      trial.deliver(client, { type: 'put', value: ['', 'A', 'A', 'null'][kind - 6] ?? `v${++puts}` })
+    function put(client: string, random: Random): void {
+      const usual = ['A', '', 'null', value ?? 'A', value ?? 'A', waiting[0]?.value ?? 'A']
+      trial.deliver(client, { type: 'put', value: random.chance(0.35) ? random.choose(usual) : `v${++puts}` })
+    }
+    function approveAll(random: Random): void {
+      for (const recall of random.sample([...recalls.values()], recalls.size)) approve(recall)
     }
 
     function wholeWrite(random: Random): void {
-      put('bob', 0)
-      for (const recall of random.sample([...recalls.values()], recalls.size)) approve(recall)
+      put('bob', random)
+      approveAll(random)
       fetch(random.choose(caches))
     }
 
@@ -226,7 +230,7 @@ export const specification: Specification<In, Out, never> = {
       identity: { self: 'server', peers: caches, config: { termMs, drift } },
       moves: {
         fetch: move(4, () => caches, fetch),
-        put: move(3, (random) => put(random.choose(['bob', 'carl']), random.integer(0, 9))),
+        put: move(3, (random) => put(random.choose(['bob', 'carl']), random)),
         approve: move(3, () => [...recalls.values()], approve),
         wholeWrite: move(1, wholeWrite),
         // Starts with the approval that completes a write and its queued fetch, where a crash does most harm.
@@ -237,21 +241,41 @@ export const specification: Specification<In, Out, never> = {
             trial.wait(1.2 * termMs)
           }
           if (![...leases.values()].some(isInUse)) fetch(random.choose(caches))
-          put('bob', 0)
+          put('bob', random)
           fetch(random.choose(caches))
         }),
-        writeAfterRestart: move(0.5, (random) => {
+        // The server may crash again before it has recovered, with or without new leases and writes.
+        writeAfterRestart: move(1, (random) => {
           fetch(random.choose(caches))
-          trial.crash()
-          trial.wait(termMs * random.choose([0, 0.3, 0.7]))
-          fetch(random.choose(caches))
-          wholeWrite(random)
+          for (let left = random.choose([1, 2, 2, 3]); left > 0; left--) {
+            trial.crash()
+            trial.wait(termMs * random.choose([0, 0.3, 0.7]))
+            if (random.chance(0.6)) fetch(random.choose(caches))
+            if (left === 1 || random.chance(0.5)) put('bob', random)
+            if (random.chance(0.6)) approveAll(random)
+          }
+          if (random.chance(0.5)) trial.wait(1.2 * termMs)
         }),
+        // A crash follows the handler that completes the waiting writes, whether an approval or a timer ran it.
+        crashAfterWrite: move(
+          1,
+          () => (waiting.length > 0 ? caches : []),
+          (cache, random) => {
+            if (random.chance(0.4)) put('carl', random)
+            if (random.chance(0.4)) fetch(cache)
+            if (random.chance(0.5)) approveAll(random)
+            for (let i = 0; i < 3 && waiting.length > 0; i++) trial.wait(0.4 * termMs)
+            trial.crash()
+            if (random.chance(0.4)) put('bob', random)
+            if (random.chance(0.5)) trial.wait(1.2 * termMs)
+            fetch(cache)
+          },
+        ),
         // The holder never approves, and a duplicate of its fetch arrives while the write is waiting.
         duplicateDuringWrite: move(0.7, (random) => {
           fetch(random.choose(caches))
           const { cache, id } = [...leases.values()].at(-1)!
-          put('bob', 0)
+          put('bob', random)
           trial.wait(0.5 * termMs)
           trial.deliver(cache, { type: 'fetch', id })
           trial.wait(0.7 * termMs)
@@ -262,7 +286,7 @@ export const specification: Specification<In, Out, never> = {
         }),
         manyWrites: move(0.08, (random) => {
           fetch(random.choose(caches))
-          for (let i = random.choose([24, 24, 101]); i > 0; i--) put('carl', 0)
+          for (let i = random.choose([24, 24, 101]); i > 0; i--) put('carl', random)
           wholeWrite(random)
         }),
         crowd: move(
@@ -278,6 +302,7 @@ export const specification: Specification<In, Out, never> = {
         wait: move(3, (random) => trial.wait(termMs * random.choose([1.2, 0.5, 0.3, 0.1, 0.7, 0.99, 1]))),
       },
       mayRepeat: ({ body }) => body.type !== 'put' && !body.id.startsWith(CROWD),
+      mayInterrupt: (_, body) => body.type === 'put' || !body.id.startsWith(CROWD),
       started(boot) {
         if (boot === 'restart') recoveredMs = trial.now + termMs + SLACK_MS
       },
