@@ -134,11 +134,14 @@ export const specification = (
         crowd: move(
           0.15,
           () => (everyMs >= 1000 && burst <= 5 && buckets.size <= customers.length ? [12, 130] : []),
-          (count) => {
+          (count, random) => {
             for (let n = 1; n <= count; n++) call(`c${n}`)
+            if (jumps.length > 0 && random.chance(0.5)) jump(random.choose(jumps))
+            for (const customer of [`c${count + 1}`, `c${count}`, 'c1']) drain(customer)
           },
         ),
       },
+      mayInterrupt: () => true,
       received({ from, op }) {
         pending = op
         if (buckets.has(from)) refill(buckets.get(from)!)
