@@ -84,6 +84,7 @@ interface Knowledge {
 
 const NONE: Facts = { added: 0n, removed: 0n }
 const union = (a: Facts, b: Facts): Facts => ({ added: a.added | b.added, removed: a.removed | b.removed })
+const isSingle = (adds: bigint): boolean => (adds & (adds - 1n)) === 0n
 const GET = { type: 'get' }
 /** Elements that are easy to confuse with each other, with a tag, or with a missing value. */
 const ELEMENTS = [
@@ -131,7 +132,7 @@ export const specification = (stage: 'faults' | 'long silence'): ClusterSpecific
     let nextAdd = 1n
     let isLong = names.length === 2 && random.chance(0.3)
 
-    const checkList = (node: string, reply: Body | undefined, { cause }: Step): void => {
+    const checkList = (node: string, reply: Body | undefined, { cause, input }: Step): void => {
       const replica = replicas.get(node)!
       const { certain, possible } = replica
       const must = (holds: boolean, rule: TaskRule, happened: string): void => {
@@ -157,7 +158,16 @@ export const specification = (stage: 'faults' | 'long silence'): ClusterSpecific
           : `doesn't list "${element}", although it has seen an add of it that no known remove had seen`
         const { absent, present } = cause === 'message' ? mergeRules : rules
         const rule = cause === 'restart' ? rules.durable : isListed ? absent : present
-        must(isListed === ((adds & added & ~removed) !== 0n), rule, `${node} ${problem}`)
+        // Whichever adds the replica has seen, its own remove has seen them too.
+        const isJustRemoved =
+          cause === 'request' && input!.body.type === 'remove' && input!.body['element'] === element
+        const live = isJustRemoved ? 0n : adds & added & ~removed
+        must(isListed === (live !== 0n), rule, `${node} ${problem}`)
+        // The list shows some of what has survived a crash, and the replica has to act on that from now on.
+        const shown = isListed
+          ? { added: isSingle(live) ? live : 0n, removed: 0n }
+          : { added: 0n, removed: adds & certain.added }
+        replica.certain = union(replica.certain, shown)
       }
       replica.list = JSON.stringify([...listed].sort())
     }
@@ -238,6 +248,22 @@ export const specification = (stage: 'faults' | 'long silence'): ClusterSpecific
           }
           cluster.request(here, { type: types.at(-1)!, element })
           cluster.crash(here)
+        }),
+        // An add travels from replica to replica. Each may remove it or restart, and some states arrive again later.
+        relay: move(2, (random) => {
+          const path = random.sample(names, 3)
+          const element = random.choose(elements)
+          cluster.request(path[0]!, { type: 'add', element })
+          for (const [i, node] of [...path.slice(1), path[0]!].entries()) {
+            cluster.fate = ({ from, to }) => {
+              if (from !== path[i]) return 'lost'
+              return to === node ? 1 : cluster.random.choose(['lost', 'late'])
+            }
+            cluster.wait(1010)
+            if (random.chance(0.5)) cluster.crash(node)
+            if (random.chance(0.4)) cluster.request(node, { type: 'remove', element })
+            if (random.chance(0.3)) cluster.crash(node)
+          }
         }),
         // If the interrupted add has revealed its tag, the next add must not get the same one.
         interruptedAdd: move(1, (random) => {
