@@ -132,6 +132,10 @@ export const specification = (
     }
 
     const write = (): void => void trial.deliver('user', { type: 'write', text: create(self).text })
+    const compare = (pool: readonly string[], random: Random): void => {
+      const [a, b] = random.sample(pool, 2)
+      if (b !== undefined) trial.deliver('user', { type: 'compare', a: a!, b })
+    }
     /** Each peer has shown only the first text of the other, so their stamps mirror each other. */
     const longChat = (): void => {
       const oldest = peers.map(create)
@@ -162,22 +166,37 @@ export const specification = (
               () => missing().map(({ text }) => text),
               (text) => post(texts.get(text)!),
             ),
-            // Fills the buffer, and then delivers the oldest missing text last.
+            // Fills the buffer, and may write or get a duplicate before the oldest missing text arrives.
             backlog: move(0.6, (random) => {
               const writers = random.sample(peers, random.choose([1, 2, 3]))
-              const size = random.choose(texts.size < 20 ? [0, 0, 3, 3, 3, 12, 12, 12, 12, 105] : [0, 3])
+              const size = random.choose(texts.size < 20 ? [0, 0, 3, 3, 3, 12, 12, 12, 33, 105] : [0, 3])
               for (let n = 0; n < size; n++) peerWrites(random, writers)
               const [oldest, ...rest] = missing()
               for (const one of random.chance(0.5) ? random.sample(rest, rest.length) : rest) post(one)
+              if (random.chance(0.7)) write()
+              if (rest.length > 0 && random.chance(0.5)) post(random.choose(rest))
               if (oldest !== undefined) post(oldest)
+            }),
+            // Something happens while a text waits, and the texts that were shown around that time are compared.
+            overtaken: move(1.5, (random) => {
+              const first = peerWrites(random)
+              const writer = random.choose(peers)
+              learn(writer, first)
+              post(create(writer))
+              if (random.chance(0.6)) write()
+              if (random.chance(0.4)) post(peerWrites(random))
+              const latest = [...texts.keys()].slice(-3)
+              if (random.chance(0.3)) compare(latest, random)
+              for (const one of missing()) post(one)
+              for (let n = 0; n < 2; n++) compare(latest, random)
             }),
             compare: move(4, (random) => {
               const all = [...new Set([...texts.keys(), 'constructor', 'never written'])]
-              const [a, b] = random.sample(shown.size > 1 && random.chance(0.7) ? [...shown] : all, 2)
-              trial.deliver('user', { type: 'compare', a: a!, b: b! })
+              compare(shown.size > 1 && random.chance(0.7) ? [...shown] : all, random)
             }),
           },
       mayRepeat: ({ body }) => body.type !== 'write',
+      mayInterrupt: (_, body) => !isLong && body.type === 'post',
       received({ body }) {
         current = body
         isAnswered = false
