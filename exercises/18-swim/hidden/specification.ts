@@ -101,7 +101,15 @@ export const specification = (stage: 'faults' | 'long outage'): Specification<Me
       })
       const body = replyTo(self, request, freshCluster)
       answering = request
-      trial.deliver(request.to, { ...body, news: { ...news, ...Object.fromEntries(refutations) } } as Message)
+      try {
+        trial.deliver(request.to, {
+          ...body,
+          news: { ...news, ...Object.fromEntries(refutations) },
+        } as Message)
+      } finally {
+        // If the move is interrupted, the reply arrives later as a stale message.
+        answering = null
+      }
     }
     const send = (type: Message['type'], from: string, news: News, random: Random): void => {
       const others = peers.filter((name) => name !== from)
@@ -114,13 +122,14 @@ export const specification = (stage: 'faults' | 'long outage'): Specification<Me
         send(type, from, drawNews(from, random), random)
       })
 
-    /** One member stays down while the others reply promptly. */
-    const outage = (down: string, ms: number): void => {
+    const isSuspect = (name: string): boolean => monitor.list.get(name)!.status === 'suspect'
+    /** Some members stay down while the others reply promptly. */
+    const outage = (down: readonly string[], ms: number): void => {
       for (let left = ms; left > 0; left -= 250) {
         const done = monitor.requests.length
         trial.wait(250)
         for (const request of monitor.requests.slice(done))
-          if (request.to !== down && request.target !== down) reply(request, newsOf(request.to))
+          if (!down.includes(request.to) && !down.includes(request.target)) reply(request, newsOf(request.to))
       }
     }
     const longOutage = move(
@@ -129,7 +138,7 @@ export const specification = (stage: 'faults' | 'long outage'): Specification<Me
       (down, random) => {
         // The member is active until it crashes.
         for (const type of ['ping', 'ask', 'heard'] as const) send(type, down, newsOf(down), random)
-        outage(down, 400_000)
+        outage([down], 400_000)
       },
     )
     const moves = {
@@ -164,20 +173,38 @@ export const specification = (stage: 'faults' | 'long outage'): Specification<Me
               reply(request, newsOf(request.to))
         }
       }),
-      // One of two peers stays down for so long that each of them has to be probed.
+      // Some peers stay down for so long that each peer has to be probed.
       outage: move(
-        0.1,
-        () => (peers.length === 2 ? peers : []),
-        (down) => outage(down, 47_500),
+        0.07,
+        () => (peers.length === 2 || peers.length === 3 ? [1, 2] : []),
+        (count, random) => outage(random.sample(peers, count), 20_000 * peers.length + 7500),
+      ),
+      // News about one member keeps changing, and ends in a suspicion that nobody refutes.
+      rumors: move(
+        0.6,
+        () => (peers.length > 1 ? peers : []),
+        (member, random) => {
+          for (let left = random.integer(1, 3); left > 0; left--) {
+            const from = random.choose(peers.filter((name) => name !== member))
+            const status = left === 1 ? 'suspect' : random.choose<Status>(['suspect', 'dead', 'alive'])
+            const incarnation = monitor.list.get(member)!.incarnation + random.choose([1, 1, 1, 0])
+            highest.set(member, Math.max(highest.get(member)!, incarnation))
+            const news = newsOf(from, { [member]: { status, incarnation } })
+            const type = random.choose(['ping', 'ack', 'ask', 'heard'] as const)
+            trial.deliver(from, type === 'ping' || type === 'ack' ? { type, news } : { type, member, news })
+            trial.wait(random.choose([40, 40, 1000, 2900]))
+          }
+          for (let i = 0; i < 21 && isSuspect(member); i++) trial.wait(1000)
+        },
       ),
       // One peer keeps repeating what the member already knows, for longer than any suspicion may last.
       chatter: move(
         0.3,
-        () => peers.filter((name) => monitor.list.get(name)!.status === 'suspect'),
+        () => peers.filter(isSuspect),
         (suspect, random) => {
           const from = random.choose(peers)
           const news = newsOf(from, { [suspect]: monitor.list.get(suspect)! })
-          for (let i = 0; i < 11 && monitor.list.get(suspect)!.status === 'suspect'; i++) {
+          for (let i = 0; i < 11 && isSuspect(suspect); i++) {
             trial.deliver(from, { type: 'ping', news })
             trial.wait(1900)
           }
@@ -188,6 +215,7 @@ export const specification = (stage: 'faults' | 'long outage'): Specification<Me
     return {
       identity: { self, peers, config: {} },
       moves: stage === 'faults' ? moves : { longOutage },
+      mayInterrupt: () => stage === 'faults',
       started() {
         monitor = new Monitor(trial, self, peers, acked)
       },
