@@ -271,6 +271,17 @@ export const specification: ClusterSpecification = {
       )
     }
 
+    /**
+     * Returns a function that may restart some nodes, before later messages make them sync what they have merged.
+     * Call it at the start of a move, because shrinking simplifies only the first draws.
+     */
+    const drawRestarts = (random: Random): ((group: readonly string[]) => void) => {
+      const rate = random.choose([0, 0.7, 0.7])
+      return (group) => {
+        for (const node of group) if (random.chance(rate)) cluster.crash(node)
+      }
+    }
+
     const put = (node: string, key: string, random: Random): void => {
       const value = random.chance(repeatRate)
         ? random.choose(VALUES)
@@ -302,9 +313,25 @@ export const specification: ClusterSpecification = {
           }
         }),
         conflict: move(3, (random) => {
-          const pair = random.sample(names, 2)
-          for (const node of pair) random.choose([putFirst, removeFirst])(node, random)
-          settle(pair)
+          const restartSome = drawRestarts(random)
+          const group = random.sample(names, random.choose([2, 2, 3]))
+          for (const node of group) random.choose([putFirst, removeFirst])(node, random)
+          settle(group)
+          restartSome(group)
+        }),
+        // One change is already under way when another conflicts with it, and a copy arrives after they are settled.
+        lateConflict: move(2, (random) => {
+          const restartSome = drawRestarts(random)
+          const [first, second] = random.sample(names, 2) as [string, string]
+          settle([first, second])
+          random.choose([putFirst, putFirst, removeFirst])(first, random)
+          cluster.fate = ({ from, to }) =>
+            to === first ? 1 : from === first && to === second ? 'late' : 'lost'
+          cluster.wait(700)
+          random.choose([putFirst, removeFirst])(second, random)
+          settle([first, second])
+          restartSome([second])
+          for (const packet of cluster.late.slice(-4)) cluster.deliverLate(packet, false)
         }),
         // Changes that leave the value as it was are news too, so the other node's next change has to
         // beat them, even after a crash.
@@ -358,13 +385,19 @@ export const specification: ClusterSpecification = {
           2.5,
           () => (names.length > 2 ? [null] : []),
           (_, random) => {
+            const restartSome = drawRestarts(random)
             const [first, middle, last] = random.sample(names, 3) as [string, string, string]
             putFirst(last, random)
             settle([last, first])
+            // The node in the middle may have a row of its own, and may merge other keys in the same message.
+            if (random.chance(0.3)) random.choose([removeFirst, putAny])(middle, random)
+            if (random.chance(0.3)) putAny(first, random)
             random.choose([removeFirst, removeFirst, putFirst])(first, random)
             settle([first, middle])
+            restartSome([middle])
             cluster.wait(random.choose([0, 1010, 2020]))
             settle([middle, last])
+            restartSome([last])
           },
         ),
         settle: move(3, (random) => settle(random.chance(0.3) ? random.sample(names, 2) : names)),
