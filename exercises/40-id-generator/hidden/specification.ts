@@ -105,6 +105,16 @@ export const specification: Specification<{ type: 'next' }, { type: 'next_ok'; i
         next: move(6, () => ask(1)),
         burst: move(1, (random) => ask(random.choose([2, 16, 17, 35]))),
         jump: move(3, jumps, jump),
+        // The clock is far ahead for one request and is then corrected, so the timestamps stay ahead of it.
+        excursion: move(
+          0.5,
+          () => jumps().filter((ms) => ms >= YEAR_MS),
+          (ms) => {
+            jump(ms)
+            ask(1)
+            jump(-ms)
+          },
+        ),
         restartAfterJump: move(1, jumps, (ms) => {
           ask(1)
           jump(ms)
@@ -136,17 +146,30 @@ export const specification: Specification<{ type: 'next' }, { type: 'next_ok'; i
           () => stored.filter((ms) => ms > trial.clock + 1 && ms < trial.clock + 3 * PER_BOOT_MS),
           (ms, random) => {
             trial.wait(ms - trial.clock - random.choose([0, 1]))
-            ask(random.choose([1, 17]))
+            ask(1)
+            if (random.chance(0.5))
+              jump(-Math.min(Math.floor(trial.clock), random.choose([5, 2500, HOUR_MS])))
+            ask(random.choose([0, 16]))
             trial.crash()
             ask(1)
           },
         ),
+        // Several boots in a row may issue no ID, and the clock may jump between any two of them.
+        crashLoop: move(0.4, (random) => {
+          const asks = random.chance(0.3)
+          for (let n = random.choose([2, 3, 8]); n > 0; n--) {
+            if (random.chance(0.3)) jump(random.choose(jumps()))
+            trial.crash()
+            if (asks || n === 1) ask(1)
+          }
+        }),
       },
       // After a rollback, only the disk can keep the next ID above the earlier ones.
       probe(random) {
         jump(-Math.min(Math.floor(trial.clock), random.choose([0, HOUR_MS, HOUR_MS])))
         ask(1)
       },
+      mayInterrupt: () => true,
       started() {
         boots++
         syncedAt = []
@@ -205,7 +228,7 @@ export const underLoad: typeof specification = {
       trial.wait(1001)
       for (let n = 0; n < count; n++) trial.deliver('ann', { type: 'next' })
     }
-    const { probe: _, ...environment } = specification.setup(trial, random)
+    const { probe: _probe, mayInterrupt: _mayInterrupt, ...environment } = specification.setup(trial, random)
     return { ...environment, moves: { flood: move(1, () => counts, flood) } }
   },
 }
