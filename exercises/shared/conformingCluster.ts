@@ -20,6 +20,7 @@ import {
 import { type Blame, DrivenCluster, type Fate, peekable, type Step } from './drivenCluster.ts'
 
 type Moves = { readonly [name: string]: Move }
+type StepCall = { type: 'step'; mayInterrupt: boolean }
 type Request = (node: string, random: Random) => void
 
 export interface ClusterSpecification {
@@ -37,10 +38,7 @@ export interface ClusterSpecification {
 }
 
 /** `conforming` measures its budgets in calls of a single node, so this node is called for every step. */
-const stepCounter = defineNode<object, { type: 'step'; mayInterrupt: boolean }>({
-  start: () => ({}),
-  on: { step() {} },
-})
+const stepCounter = defineNode<object, StepCall>({ start: () => ({}), on: { step() {} } })
 /** A step of a cluster costs several times as much as a call of a single node. */
 const CALLS_PER_STEP = 3
 const DAY_US = 86_400e6
@@ -64,7 +62,7 @@ export function conformingCluster(spec: ClusterSpecification, label?: (body: Bod
   /** The shortest run for each description of a violation. */
   const failedRuns = new Map<string, { readonly run: HandRun; readonly blame: Blame }>()
 
-  const { model, verdicts, failure } = conforming({
+  const { model, verdicts, failure } = conforming<StepCall, never, never>({
     node: () => stepCounter,
     rules: spec.rules,
     sends: {},
@@ -100,7 +98,7 @@ export function conformingCluster(spec: ClusterSpecification, label?: (body: Bod
       return {
         identity: { self: 'counter', peers: ['cluster'], config: {} },
         moves: Object.fromEntries(Object.entries(moves).map(([name, one]) => [name, driven(one)])),
-        mayInterrupt: (_, body) => body['mayInterrupt'] === true,
+        mayInterrupt: (_, body) => body.mayInterrupt,
       }
     },
   })
