@@ -8,7 +8,7 @@ type Request = { type: 'put'; value: string } | { type: 'get' }
 type Reply = { type: 'put_ok' } | { type: 'get_ok'; value: string | null } | { type: 'error'; code: number }
 type Out = Reply | Exclude<PeerMessage, { type: 'view' }> | { type: 'heartbeat'; synced: number }
 
-const HEARTBEAT_MS = 100
+const [HEARTBEAT_MS, RESEND_MS, CHATTER_MS] = [100, 200, 45]
 /** The view service's timeout, by the tested server's position. No rule for the server depends on it. */
 const TIMEOUTS_MS = [300, 150, 1000]
 const CLIENTS = ['ann', 'ann1', 'bob']
@@ -50,6 +50,8 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
     const [accepted, waiting] = [new Map<string, Entry>(), new Set<string>()]
     /** The number of replies that each request may still get, and the last one that it got. */
     const [allowance, lastReplies] = [new Map<string, number>(), new Map<string, string>()]
+    /** The requests that a new view's log has replaced, and that haven't reached the server as the primary since. */
+    const replaced = new Set<string>()
     /** The correct reply to each request that an acknowledgment has covered. */
     const covered = new Map<string, string>()
     /** True until the server has finished with its last input or acted on it, which proves it durable. */
@@ -110,6 +112,7 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
       const value = [`v${++serial}`, null, null, ''][kind] ?? null
       trial.deliver(client, value === null ? { type: 'get' } : { type: 'put', value })
     }
+    const foreignEntry = (): Entry => ({ client: 'zoe', n: ++serial, value: `v${serial}` })
     const currentLogs = (): number[] => (view === peers.view ? sentLogs.map((_, i) => i) : [])
 
     function adopt(next: View): void {
@@ -215,7 +218,7 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
           4,
           () => (peers.view.backup === self ? [true, false] : []),
           (arrives, random) => {
-            const foreign = { client: 'zoe', n: ++serial, value: `v${serial}` }
+            const foreign = foreignEntry()
             const posted = peers.extend([random.choose([foreign, requests.at(-1) ?? foreign])])
             if (arrives) deliver(posted)
           },
@@ -226,11 +229,44 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
         }),
         lateMessage: move(
           3,
-          () => peers.posted.map((_, i) => i).slice(-5),
+          () => peers.posted.map((_, i) => i),
           (i) => deliver(peers.posted[i]!),
+        ),
+        // Messages that bring no news must not keep the primary from resending its log.
+        chatter: move(
+          1.5,
+          () => (isPrimary() && acked < log.length ? peers.posted.map((_, i) => i) : []),
+          (i) => {
+            for (let ms = 0; ms <= RESEND_MS; ms += CHATTER_MS) {
+              deliver(peers.posted[i]!)
+              trial.wait(CHATTER_MS)
+            }
+          },
+        ),
+        // A replaced primary, whose log may be longer, rejoins as the backup and later leads again.
+        rejoin: move(
+          1,
+          () =>
+            peers.view.primary === self ? peers.nextViews().filter(({ primary }) => primary !== self) : [],
+          (next, random) => {
+            for (let n = random.choose([0, 1, 3]); n > 0; n--) request(0, 'ann')
+            const news = peers.change(next)
+            if (random.chance(0.5)) news.forEach(deliver)
+            const back = peers.nextViews().find(({ backup }) => backup === self)!
+            peers.change(back).forEach(deliver)
+            for (let n = random.choose([1, 0, 2]); n > 0 && peers.view.backup === self; n--)
+              deliver(peers.extend([foreignEntry()]))
+            if (random.chance(0.3)) trial.crash()
+            if (random.chance(0.7)) promote()
+          },
         ),
       },
       probe: promote,
+      // `lateMessage` repeats the peers' messages. Retries of requests that the log has lost come first.
+      mayRepeat({ op }) {
+        if (op === null) return false
+        return !isPrimary() || replaced.size === 0 || replaced.has(idOf(op))
+      },
       started() {
         isRestarting = true
       },
@@ -238,6 +274,7 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
         if (body.type === 'put' || body.type === 'get') {
           const entry = { client: op!.client, n: op!.n, value: body.type === 'put' ? body.value : null }
           requests.push(entry)
+          if (isPrimary()) replaced.delete(idOf(entry))
           waiting.add(idOf(entry))
           allowance.set(idOf(entry), (allowance.get(idOf(entry)) ?? 0) + 1)
           if (isPrimary()) accepted.set(idOf(entry), entry)
@@ -252,6 +289,8 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
         isNewlySynced = view.number > synced
         if (body.log.length < log.length) shorterLogRule = isNewlySynced ? rules.replace : rules.longer
         if (isNewlySynced || body.log.length > log.length) {
+          for (const entry of log.filter((old, i) => !isSame(old, body.log[i])))
+            if (CLIENTS.includes(entry.client)) replaced.add(idOf(entry))
           log = body.log
           synced = view.number
           isInherited = isUnsettled = true
@@ -289,7 +328,7 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
           trial.owes(
             'send its log to the backup',
             acked < 0 && sentLogs.length === 0 ? rules.newView : rules.resend,
-            200,
+            RESEND_MS,
           )
         else trial.done('send its log to the backup')
       },

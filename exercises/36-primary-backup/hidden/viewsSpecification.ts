@@ -48,11 +48,17 @@ export const rules = {
     section: 'Two failovers in a row',
     card: 'replace a silent primary with its backup',
   },
+  running: {
+    says: 'If any spare is running, choose a running one within as many view changes as there are servers.',
+    hint: 'Keep the spares in a queue, and store it with the view, so that a restart continues with the next one.',
+    section: 'Views and fencing',
+  },
 }
 
 type In = { type: 'heartbeat'; synced: number }
 type Out = { type: 'view'; view: View }
 
+const HEARTBEAT_MS = 100
 const NAMES = [
   ['s1', 's2', 's3'],
   ['s2', 's1', 's10', 's'],
@@ -91,6 +97,8 @@ export const specification: Specification<In, Out, never> = {
       watch('primary')
       watch('backup')
     }
+    const isSpare = (name: string): boolean =>
+      servers.includes(name) && name !== view.primary && name !== view.backup
     const beat = (name: string): void =>
       void trial.deliver(name, { type: 'heartbeat', synced: synced.get(name)! })
 
@@ -98,8 +106,7 @@ export const specification: Specification<In, Out, never> = {
       const change = `${viewText(next)} followed ${viewText(view)}`
       trial.must(next.number === view.number + 1, rules.numbers, change)
       const members = [view.primary, view.backup]
-      const isSpare = servers.includes(next.backup) && !members.includes(next.backup)
-      trial.must(members.includes(next.primary) && isSpare, rules.roles, change)
+      trial.must(members.includes(next.primary) && isSpare(next.backup), rules.roles, change)
       const removed = members.find((name) => name !== next.primary)!
       const silentMs = trial.now - heardAt.get(removed)!
       trial.must(
@@ -117,6 +124,15 @@ export const specification: Specification<In, Out, never> = {
       hasReported = false
       begin()
       trial.owes('send the view to its primary', rules.announce, 0)
+    }
+
+    /** Lets the `running` servers send heartbeats until the view changes, or for three timeouts. */
+    function awaitChange(running: readonly string[], everyMs: number): void {
+      const { number } = view
+      for (let ms = 0; ms <= 3 * timeoutMs && view.number === number; ms += everyMs) {
+        running.forEach(beat)
+        trial.wait(everyMs)
+      }
     }
 
     return {
@@ -146,7 +162,35 @@ export const specification: Specification<In, Out, never> = {
             }
           },
         ),
+        // Each failure follows directly on the view change that the last one caused.
+        cascade: move(2, (random) => {
+          for (let failures = random.choose([2, 3]); failures > 0; failures--) {
+            if (random.chance(0.5)) synced.set(view.backup, view.number)
+            beat(view.backup)
+            awaitChange(random.choose([[view.backup], [view.primary], []]), timeoutMs / 2)
+            if (random.chance(0.4)) trial.crash()
+          }
+        }),
+        // Only the primary and one spare are running. A short timeout keeps their heartbeats few.
+        lastSpare: move(
+          2,
+          () => (timeoutMs <= 3 * HEARTBEAT_MS && servers.length > 3 ? servers.filter(isSpare) : []),
+          (spare, random) => {
+            const { number, primary } = view
+            const restarts = random.chance(0.5)
+            while (view.primary === primary && view.backup !== spare) {
+              awaitChange([primary, spare], HEARTBEAT_MS)
+              trial.must(
+                view.backup === spare || view.number <= number + servers.length,
+                rules.running,
+                `${spare} kept sending heartbeats, but was still a spare in ${viewText(view)}`,
+              )
+              if (restarts) trial.crash()
+            }
+          },
+        ),
       },
+      mayInterrupt: () => true,
       started(boot) {
         begin()
         if (boot === 'restart') trial.owes('send the view to its primary', rules.announce, 0)
