@@ -18,6 +18,8 @@ import { DOWN_MS } from './downtime.ts'
 type Rules<Name extends string> = { readonly [Key in Name]: TaskRule }
 type BasicRules = Rules<'vote' | 'sameVote' | 'inDoubt' | 'apply' | 'final' | 'name'> & {
   readonly ack?: TaskRule
+  /** Present only if the node can't count on the coordinator to resend a decision. */
+  readonly recovery?: TaskRule
 }
 type TerminationRules = Rules<'ask' | 'stop' | 'tell' | 'refuse' | 'keepRefusal' | 'recover'>
 
@@ -30,12 +32,18 @@ type Output = Vote | { type: 'decide'; tx: string; decision: Decision }
 const CHATTER_MS = 200
 const ASK_PEER_MS = 5000
 const ASK_COORDINATOR_MS = 20_000
+const RECOVERY_MS = 20_000
+/** How long an inquiry waits for its answer while the network works. */
+const STEP_MS = 50
+/** Waiting for long is affordable with at most this many transactions in doubt. */
+const FEW_IN_DOUBT = 4
 /** The number of new transactions that arrive in a row while another one is in doubt. */
 const TRAFFIC = 26
 
 /** The history of one transaction. */
 class Transaction {
-  /** The outcome that the environment has settled on, which the node has then received. */
+  /** The outcome that the environment has settled on, and the one that the node has received. */
+  planned: Decision | null = null
   outcome: Decision | null = null
   prepares = 0
   wasInquired = false
@@ -52,8 +60,24 @@ class Transaction {
   isAcknowledged = false
   /** Whether a crash cut a handler short, so that the node may have stored more than it revealed. */
   wasInterrupted = false
+  /** Whether such a crash came after the outcome had arrived. */
+  wasInterruptedLate = false
+  /** Whether the outcome has arrived since the node last started. */
+  isTold = false
+  /** The nodes that it has asked since a move began to listen. */
+  readonly asked = new Set<string>()
 
   constructor(readonly id: string) {}
+
+  /** Whether a crash may have come between storing the decision and its output. */
+  get mayHaveLostOutput(): boolean {
+    return this.wasInterruptedLate || (this.wasInterrupted && this.vote !== true)
+  }
+
+  /** Whether a crash may have come between storing a yes and revealing it. */
+  get mayHideYes(): boolean {
+    return this.wasInterrupted && this.prepares > 0 && (this.decision === null || this.outcome !== null)
+  }
 }
 
 /** Pass `termination` if the participants have to ask and answer each other. */
@@ -85,6 +109,7 @@ export function participantSpecification(
       let input: { from: string; type: In['type']; tx: Transaction; isAnswered: boolean } | null = null
       let isHandling = false
       let isStarting = false
+      let crashes = 0
 
       const find = (id: string): Transaction => {
         const tx = all.find((one) => one.id === id)
@@ -95,6 +120,8 @@ export function participantSpecification(
       const inDoubt = (): string[] => ids((tx) => tx.vote === true && !tx.isDecided)
       const mayBeStarved = (): boolean => !isTimeless && inDoubt().length === 1
       const askDuty = (tx: Transaction, to: string): string => `send inquire for "${tx.id}" to ${to}`
+      const notOutputAgain = (tx: Transaction): string =>
+        `${self} did not output ${tx.decision} for "${tx.id}" again`
 
       function revealVote(tx: Transaction, yes: boolean, isOutput: boolean): void {
         const voted = `${self} voted ${voteWord(yes)} on "${tx.id}"`
@@ -128,7 +155,7 @@ export function participantSpecification(
       }
 
       function checkReply({ from, type, tx, isAnswered }: NonNullable<typeof input>): void {
-        const isExcused = tx.wasInterrupted && termination === null
+        const isExcused = tx.mayHaveLostOutput && termination === null
         if (type === 'prepare' && tx.prepares === 1 && tx.outcome === null && !tx.wasInquired) {
           trial.must(tx.hasSentVote, rules.vote, `${self} did not send a vote on "${tx.id}" to tm`)
           trial.must(tx.hasOutputVote, rules.vote, `${self} did not output its vote on "${tx.id}"`)
@@ -136,15 +163,16 @@ export function participantSpecification(
           trial.must(tx.hasOutputDecision, rules.apply, `${self} did not output decide for "${tx.id}"`)
         } else if (type === 'inquire' && termination !== null) {
           const silent = `${self} did not send ${from} a decision for "${tx.id}"`
-          if (tx.vote === false || (tx.vote === null && !tx.wasInterrupted))
+          if (tx.vote === false || (tx.vote === null && (votes === 'no' || !tx.mayHideYes)))
             trial.must(isAnswered, termination.refuse, silent)
           else if (tx.isDecided) trial.must(isAnswered, termination.tell, silent)
+          // After a yes, a decision that hasn't arrived since the restart can only have come from the disk.
+          else if (tx.vote && !tx.isTold) trial.must(!isAnswered, termination.recover, notOutputAgain(tx))
         }
       }
 
       function checkTermination(tx: Transaction, { recover, ask }: TerminationRules): void {
-        if (isStarting && tx.isDurable)
-          trial.must(tx.isDecided, recover, `${self} did not output ${tx.decision} for "${tx.id}" again`)
+        if (isStarting && tx.isDurable) trial.must(tx.isDecided, recover, notOutputAgain(tx))
         if (tx.isDecided) tx.isDurable ||= tx.decision === 'commit' || tx.outcome === null
         // A participant that voted no may wait for the decision too, but then it has to ask for it.
         if (tx.vote === null || tx.isDecided || (!tx.vote && tx.hasOutputDecision)) return
@@ -163,8 +191,8 @@ export function participantSpecification(
           (tx, random) => trial.deliver(random.choose(helpers), { type, tx }),
         )
       const tell = (tx: Transaction): void => {
-        tx.outcome ??= tx.vote && tx.hasSentVote ? 'commit' : 'abort'
-        trial.deliver('tm', { type: 'decision', tx: tx.id, decision: tx.outcome })
+        tx.planned ??= tx.vote && tx.hasSentVote ? 'commit' : 'abort'
+        trial.deliver('tm', { type: 'decision', tx: tx.id, decision: tx.planned })
       }
       const prepareNew = (): Transaction => {
         const tx = new Transaction(`other ${all.length}`)
@@ -178,14 +206,37 @@ export function participantSpecification(
           () => ids(fits),
           (id, random) => {
             const tx = find(id)
-            tx.outcome ??= tx.vote && tx.hasSentVote ? random.choose<Decision>(['commit', 'abort']) : 'abort'
+            tx.planned ??= tx.vote && tx.hasSentVote ? random.choose<Decision>(['commit', 'abort']) : 'abort'
             trial.deliver(random.choose(['tm', ...helpers]), {
               type: 'decision',
               tx: id,
-              decision: tx.outcome,
+              decision: tx.planned,
             })
           },
         )
+
+      /** Answers every new inquiry, and requires the node to decide each transaction that it is in doubt about. */
+      function recover(rule: TaskRule): void {
+        const [crashesBefore, untilMs] = [crashes, trial.now + RECOVERY_MS]
+        const open = (): Transaction[] =>
+          all.filter((tx) => tx.vote === true && !tx.hasOutputDecision && !tx.mayHaveLostOutput)
+        for (const tx of all) tx.asked.clear()
+        while (open().length > 0 && crashes === crashesBefore) {
+          trial.must(trial.now <= untilMs, rule, () => `${self} did not output decide for "${open()[0]!.id}"`)
+          trial.wait(STEP_MS)
+          for (const tx of all) if (tx.asked.delete('tm')) tell(tx)
+        }
+      }
+
+      /** Waits for one round of inquiries, which takes far fewer calls than waiting for the deadlines. */
+      function listen(): void {
+        const [open, crashesBefore] = [inDoubt().map(find), crashes]
+        const untilMs = trial.now + (open.length > FEW_IN_DOUBT ? ASK_PEER_MS : ASK_COORDINATOR_MS)
+        const isPending = (tx: Transaction): boolean => tx.asked.size <= peers.length
+        for (const tx of open) tx.asked.clear()
+        do trial.wait(2 * CHATTER_MS)
+        while (trial.now <= untilMs && crashes === crashesBefore && open.some(isPending))
+      }
 
       return {
         identity: { self, peers, others: ['tm'], config: { coordinator: 'tm', votes } },
@@ -261,7 +312,9 @@ export function participantSpecification(
               }
             },
           ),
+          ...(rules.recovery && { recover: move(2, () => recover(rules.recovery!)) }),
           ...(termination && {
+            listen: move(2, listen),
             // Neither must other transactions that begin and end, for as long as either deadline lasts.
             traffic: move(
               0.6,
@@ -287,14 +340,20 @@ export function participantSpecification(
             ),
           }),
         },
+        mayInterrupt: () => true,
         started() {
           isHandling = isStarting = true
         },
         fired() {
           isHandling = true
         },
-        received({ from, body: { type, tx: id } }) {
-          const tx = find(id)
+        received({ from, body }) {
+          const { type } = body
+          const tx = find(body.tx)
+          if (body.type === 'decision') {
+            tx.outcome ??= body.decision
+            tx.isTold = true
+          }
           if (type === 'prepare') tx.prepares++
           if (type === 'inquire') tx.wasInquired = true
           input = { from, type, tx, isAnswered: false }
@@ -315,8 +374,10 @@ export function participantSpecification(
             const early = `${self} sent ack for "${tx.id}" while it was in doubt`
             trial.must(tx.outcome !== null || tx.vote !== true, rules.ack, early)
             tx.isAcknowledged ||= tx.outcome !== null
-          } else if (termination !== null) {
+          } else if (termination === null) all.find(({ id }) => id === body.tx)?.asked.add(to)
+          else {
             const tx = find(body.tx)
+            tx.asked.add(to)
             trial.must(
               !tx.isDecided,
               termination.stop,
@@ -343,9 +404,12 @@ export function participantSpecification(
           isHandling = isStarting = false
         },
         crashed() {
+          crashes++
           for (const tx of all) {
-            tx.wasInterrupted ||= isHandling && (input === null ? tx.prepares > 0 : input.tx === tx)
-            tx.isDecided = false
+            const isInterrupted = isHandling && (input === null ? tx.prepares > 0 : input.tx === tx)
+            tx.wasInterrupted ||= isInterrupted
+            tx.wasInterruptedLate ||= isInterrupted && tx.outcome !== null
+            tx.isDecided = tx.isTold = false
           }
           input = null
         },

@@ -15,8 +15,8 @@ import {
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterRetries, expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { begun, called, cluster, hasDecided, hasVoted, protocol, SAFETY } from './cluster.ts'
-import { coordinatorRules, participantRules } from './rules.ts'
-import { coordinator, participant } from './specification.ts'
+import { coordinatorRules, participantRules, RECOVERY } from './rules.ts'
+import { askingParticipant, coordinator, participant } from './specification.ts'
 
 scenariosOn(() => [protocol()])
 explicitSteps()
@@ -29,10 +29,6 @@ const YES = 0
 const NO = 1
 const FORGOTTEN =
   "Did tm still have its commit record when rm1 asked, and did rm1 wait for the answer? tm may delete that record only after every participant's ack."
-const RECOVERY = {
-  says: 'Once all nodes and the network work again, every participant that has voted must decide within 20 seconds.',
-  hint: 'Keep retrying for as long as the outage lasts. If you back off, cap the interval well below 20 seconds.',
-}
 const NO_VOTER = {
   says: 'A participant that votes no must output `decide` too, although `tm` need not send it the `decision`.',
   hint: 'After a no, abort is the only possible decision, so output it together with the vote.',
@@ -602,6 +598,21 @@ const chaosCluster = (properties: readonly string[]) => (n: number) =>
 const asked = () => begun({ votes: 'any' }).deliver({ to: 'tm', type: 'begin' })
 const FAULTS = ['loss', 'duplication', 'crashes', 'lost writes', 'partitions']
 
+/** Returns whether an in-doubt participant keeps sending `inquire` while nobody resends the decision to it. */
+function reliesOnInquiries(): boolean {
+  const inDoubt = begun({ properties: [] })
+    .deliverAll({ to: 'rm1', type: 'decision' })
+    .cut(['rm1'], ['tm', 'rm2'])
+  return [inDoubt.branch().crash('rm1').restart('rm1'), inDoubt].every((run) => {
+    const before = run.wait(1000).sent.length
+    const later = run.wait(20_000).sent.slice(before)
+    return (
+      later.some(({ from, to, body }) => from === 'rm1' && to === 'tm' && body.type === 'inquire') &&
+      later.every(({ to }) => to !== 'rm1')
+    )
+  })
+}
+
 describe('chaos', () => {
   test('follows every rule of the task', {
     meta: {
@@ -620,7 +631,7 @@ describe('chaos', () => {
   }, () => {
     inTwoSeries(() => {
       expect(conforming(coordinator)).toHold()
-      expect(conforming(participant)).toHold()
+      expect(conforming(reliesOnInquiries() ? askingParticipant : participant)).toHold()
     })
     expectRulesAfterSilence(coordinator)
     expectRulesAfterSilence(participant)

@@ -56,6 +56,18 @@ export const coordinatorRules = {
   },
 }
 
+export const RECOVERY = {
+  says: 'Once all nodes and the network work again, every participant that has voted must decide within 20 seconds.',
+  hint: 'Keep retrying for as long as the outage lasts. If you back off, cap the interval well below 20 seconds.',
+}
+
+/** The same rule, for a participant that has stopped asking. */
+export const keepAsking = {
+  says: RECOVERY.says,
+  hint: 'tm answered every inquire, but the participant had stopped asking about this tx. Only its own decision may cancel the timer, and start has to arm it again.',
+  section: 'In-doubt transactions and blocking',
+}
+
 export const participantRules = {
   vote: {
     says: 'On the first `prepare`, immediately send and output your vote as `votes` dictates, unless the transaction is already aborted.',

@@ -9,7 +9,7 @@ import {
 } from '../../shared/atomicCommit.ts'
 import { participantSpecification } from '../../shared/commitParticipant.ts'
 import { DOWN_MS } from '../../shared/downtime.ts'
-import { participantRules, coordinatorRules as rules } from './rules.ts'
+import { keepAsking, participantRules, coordinatorRules as rules } from './rules.ts'
 
 type FromParticipant = { type: 'inquire' | 'ack'; tx: string } | { type: 'vote'; tx: string; yes: boolean }
 type In = { type: 'begin'; tx: string } | FromParticipant
@@ -44,6 +44,8 @@ class Transaction {
 }
 
 export const participant = participantSpecification(participantRules, null)
+/** For an answer whose coordinator doesn't resend its decisions. */
+export const askingParticipant = participantSpecification({ ...participantRules, recovery: keepAsking }, null)
 
 export const coordinator: Specification<In, Out, Output> = {
   node: 'coordinator',
@@ -130,6 +132,20 @@ export const coordinator: Specification<In, Out, Output> = {
           opponents.includes(from) ? [] : [{ type: 'inquire', tx: id }],
         ),
         ack: fromParticipant(2, ({ id, told }, from) => (told.has(from) ? [{ type: 'ack', tx: id }] : [])),
+        // Some participants acknowledge, possibly twice, and one that hasn't is still in doubt.
+        commitPhase: move(
+          2,
+          () => planned.flatMap(({ id, told }) => (told.size > 0 ? [id] : [])),
+          (id, random) => {
+            const { told, asked, acknowledged, opponents } = find(id)
+            const silent = [...asked].filter((from) => !acknowledged.has(from) && !opponents.includes(from))
+            const [slow] = random.sample(silent, 1)
+            for (const from of [...told].filter((one) => one !== slow))
+              for (let n = random.choose([1, 2]); n > 0; n--) trial.deliver(from, { type: 'ack', tx: id })
+            if (random.chance(0.3)) trial.crash()
+            if (slow !== undefined) trial.deliver(slow, { type: 'inquire', tx: id })
+          },
+        ),
         unknown: move(0.3, (random) =>
           trial.deliver(random.choose(peers), { type: 'inquire', tx: unknown.id }),
         ),
@@ -171,6 +187,7 @@ export const coordinator: Specification<In, Out, Output> = {
         outage: move(0.05, () => trial.wait(70_000)),
       },
       mayRepeat: ({ body }) => body.type !== 'begin',
+      mayInterrupt: () => true,
       received({ from, body, op }) {
         const tx = find(body.tx)
         current = tx
