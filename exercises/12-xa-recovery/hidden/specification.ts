@@ -16,14 +16,18 @@ type Output =
   | { type: 'damage'; tx: string; database: string }
   | { type: 'decide'; tx: string; decision: Decision }
 type Packet<Body> = { readonly database: string; readonly body: Body }
+type Branch = { readonly database: string; readonly tx: string }
 
 const VOTES_MS = 30_000
 const SETTLE_MS = 10_000
 /** How long a request may wait for a reachable database. */
 const STEP_MS = 25
 const ORDER_MS = 400
+const LOSS_RATE = 0.15
 /** Bounds the requests that one step serves, in case the manager retries without a timer. */
 const MAX_REQUESTS = 200
+/** Bounds the requests that old lists prompt in one move, because each response may bring another old list. */
+const MAX_STALE_REQUESTS = 30
 /** Bounds the attached branches of a backlog, because the manager retries each of them in every pass. */
 const MAX_ATTACHED = 50
 const TX = { tx: 'string' } as const
@@ -96,6 +100,7 @@ export const specification: Specification<In, Request, Output> = {
     const requests: Packet<Request>[] = []
     const responses: Packet<Response>[] = []
     let crashes = 0
+    let staleLeft = 0
     /** Whether new orders keep arriving while the network works. */
     let isBusy = false
     /** The transactions about which the manager has to be silent by now. */
@@ -154,12 +159,15 @@ export const specification: Specification<In, Request, Output> = {
         if (!reachable.includes(requests[next]!.database)) continue
         const response = execute(requests[next]!)
         respond(response)
-        if (response.body.type !== 'settled' || response.body.outcome === 'ok' || !stale?.chance(0.4))
-          continue
+        if (response.body.type !== 'settled' || response.body.outcome === 'ok') continue
+        if (staleLeft <= 0 || !stale?.chance(0.4)) continue
         const lists = responses.filter(
           (one) => one.database === response.database && one.body.type === 'branches',
         )
-        if (lists.length > 0) respond(stale.choose(lists.slice(0, 3)))
+        if (lists.length === 0) continue
+        const before = requests.length
+        respond(stale.choose(lists.slice(0, 3)))
+        staleLeft -= requests.length - before
       }
       return next
     }
@@ -171,6 +179,7 @@ export const specification: Specification<In, Request, Output> = {
       stale: Random | null,
       isDone = () => false,
     ): void {
+      staleLeft = MAX_STALE_REQUESTS
       let [next, seenCrashes, untilMs] = [requests.length, crashes, trial.now + ms]
       while (trial.now < untilMs && !isDone()) {
         trial.wait(STEP_MS)
@@ -200,10 +209,18 @@ export const specification: Specification<In, Request, Output> = {
       trial.must(left === undefined, knowsOutcome ? rules.byHand : neglect, happened)
     }
 
+    /** Lets the manager settle everything, and then requires it to fall silent. */
+    function calm(): void {
+      settle(peers, null)
+      const done = [...own.values()].filter((tx) => isDue(tx) && !databases.some((one) => one.isOpen(tx.id)))
+      operate(SETTLE_MS, peers, null)
+      finished = done
+      operate(SETTLE_MS / 2, peers, null)
+      finished = []
+    }
+
     /** Lists the manager's own branches that are open and fit a condition. */
-    function branches(
-      fits: (status: Status, tx: Transaction) => boolean,
-    ): { database: string; tx: string }[] {
+    function branches(fits: (status: Status, tx: Transaction) => boolean): Branch[] {
       return databases.flatMap((database) =>
         [...own.values()]
           .filter((tx) => database.isOpen(tx.id) && fits(database.branches.get(tx.id)!, tx))
@@ -211,8 +228,35 @@ export const specification: Specification<In, Request, Output> = {
       )
     }
     const withStatus = (wanted: Status) => () => branches((status) => status === wanted)
-    const setStatus = (status: Status, { database, tx }: { database: string; tx: string }) =>
+    const setStatus = (status: Status, { database, tx }: Branch) =>
       databaseOf(database)!.branches.set(tx, status)
+    function settleByHand(branch: Branch, random: Random): void {
+      const decision = random.choose<Decision>(['abort', 'commit'])
+      own.get(branch.tx)!.byHand.set(branch.database, decision)
+      setStatus(decision === 'commit' ? 'committed by hand' : 'rolled back by hand', branch)
+    }
+    function loseResponseToDecision(branch: Branch): void {
+      const request = requests.findLast(
+        ({ database, body }) =>
+          database === branch.database &&
+          body.tx === branch.tx &&
+          (body.type === 'commit' || body.type === 'rollback'),
+      )
+      if (request !== undefined) execute(request)
+    }
+    /** Serves the requests of some passes, but loses some messages, and every response to one type of request. */
+    function operateWithLoss(passes: number, random: Random): void {
+      const unanswered = random.choose([null, 'forget', 'forget', 'commit', 'rollback'])
+      let next = requests.length
+      for (let pass = 0; pass < passes; pass++) {
+        trial.wait(1100)
+        for (const end = next + MAX_REQUESTS; next < Math.min(requests.length, end); next++) {
+          if (random.chance(LOSS_RATE)) continue
+          const response = execute(requests[next]!)
+          if (requests[next]!.body.type !== unanswered && !random.chance(LOSS_RATE)) respond(response)
+        }
+      }
+    }
     const some = (random: Random): string[] => random.sample(peers, peers.length - random.choose([0, 0, 1]))
 
     return {
@@ -224,7 +268,7 @@ export const specification: Specification<In, Request, Output> = {
           () => orders.filter((order) => !own.has(`${self}/${order}`)).slice(0, 1),
           (order, random) => {
             if (random.chance(0.3)) operate(random.choose([1100, 4100]), peers, null)
-            if (random.chance(0.15)) databaseOf(random.choose(peers))!.refuses.add(`${self}/${order}`)
+            if (random.chance(0.25)) databaseOf(random.choose(peers))!.refuses.add(`${self}/${order}`)
             const from = requests.length
             trial.deliver('ann', { type: 'begin', order })
             const votes = requests
@@ -266,15 +310,43 @@ export const specification: Specification<In, Request, Output> = {
         lateRequest: move(1.5, () => requests, execute),
         lateResponse: move(2, () => responses, respond),
         lateOutcome: move(1.5, () => responses.filter(({ body }) => body.type !== 'branches'), respond),
-        byHand: move(2, withStatus('prepared'), (branch, random) => {
-          const decision = random.choose<Decision>(['abort', 'commit'])
-          own.get(branch.tx)!.byHand.set(branch.database, decision)
-          setStatus(decision === 'commit' ? 'committed by hand' : 'rolled back by hand', branch)
-        }),
+        byHand: move(2, withStatus('prepared'), settleByHand),
+        // Every branch of one transaction meets its own fate, before a pass can settle any of them.
+        incident: move(
+          4,
+          () => [...new Set(withStatus('prepared')().map(({ tx }) => tx))],
+          (id, random) => {
+            for (const branch of branches((status, tx) => status === 'prepared' && tx.id === id)) {
+              const fate = random.choose(['none', 'attached', 'by hand', 'ended'] as const)
+              if (fate === 'attached') setStatus('attached', branch)
+              else if (fate === 'by hand') settleByHand(branch, random)
+              else if (fate === 'ended') loseResponseToDecision(branch)
+            }
+            if (random.chance(0.4)) trial.crash()
+            operateWithLoss(random.choose([1, 2]), random)
+            for (const branch of withStatus('attached')())
+              if (branch.tx === id && random.chance(0.6)) setStatus('prepared', branch)
+            if (random.chance(0.3)) calm()
+            else if (random.chance(0.5)) settle(peers, null)
+          },
+        ),
         attach: move(2, withStatus('prepared'), (branch) => setStatus('attached', branch)),
         detach: move(0.7, withStatus('attached'), (branch) => setStatus('prepared', branch)),
         pass: move(1.5, (random) => operate(random.choose([1100, 2100, 4100]), some(random), random)),
         settle: move(2, (random) => settle(some(random), random)),
+        // A vote never arrives, and duplicates of the others must not postpone the timeout.
+        missingVote: move(
+          1,
+          () => [...own.values()].filter((tx) => !isDue(tx) && tx.yes.size > 0).map(({ id }) => id),
+          (id, random) => {
+            const tx = own.get(id)!
+            while (!isDue(tx)) {
+              trial.wait(Math.min(SETTLE_MS, tx.beganMs + VOTES_MS - trial.now))
+              trial.deliver(random.choose([...tx.yes]), { type: 'prepared', tx: id, yes: true })
+            }
+            settle(peers, null)
+          },
+        ),
         rush: move(0.5, () => {
           isBusy = true
           settle(peers, null)
@@ -285,22 +357,10 @@ export const specification: Specification<In, Request, Output> = {
           () => (branches(() => true).length > 0 ? [VOTES_MS - 1000, VOTES_MS, 70_000] : []),
           (ms) => trial.wait(ms),
         ),
-        calm: move(
-          0.25,
-          () => (own.size > 0 ? [null] : []),
-          () => {
-            settle(peers, null)
-            const done = [...own.values()].filter(
-              (tx) => isDue(tx) && !databases.some((one) => one.isOpen(tx.id)),
-            )
-            operate(SETTLE_MS, peers, null)
-            finished = done
-            operate(SETTLE_MS / 2, peers, null)
-            finished = []
-          },
-        ),
+        calm: move(0.25, () => (own.size > 0 ? [null] : []), calm),
       },
       mayRepeat: ({ body }) => body.type !== 'begin',
+      mayInterrupt: () => !isBusy && finished.length === 0,
       received({ from, body }) {
         if (body.type === 'begin')
           own.set(`${self}/${body.order}`, new Transaction(`${self}/${body.order}`, trial.now))
