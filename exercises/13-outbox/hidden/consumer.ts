@@ -46,8 +46,10 @@ export const consumer: Specification<Delivery, { type: 'ack' | 'reject'; tx: str
         backlog: move(
           0.3,
           () => (ids.length > 12 && attempts.size < ids.length ? [null] : []),
-          () => {
-            for (const tx of [...ids.filter((one) => !attempts.has(one)), ...ids.slice(0, 4)]) deliver(tx, 0)
+          (_, random) => {
+            for (const tx of ids.filter((one) => !attempts.has(one))) deliver(tx, 0)
+            if (random.chance(0.5)) trial.crash()
+            for (const tx of [...ids.slice(0, 4), ids.at(-1)!]) deliver(tx, 0)
           },
         ),
         redeliver: move(
@@ -58,6 +60,7 @@ export const consumer: Specification<Delivery, { type: 'ack' | 'reject'; tx: str
           },
         ),
       },
+      mayInterrupt: () => true,
       received({ body: { tx } }, isDuplicate) {
         current = { tx, isDuplicate, isAnswered: false }
       },

@@ -49,20 +49,25 @@ export const producer: Specification<ToProducer, FromProducer, never> = {
           (tx, random) => trial.deliver(random.choose(['ann', 'bob']), { type: 'pay', tx }),
         ),
         confirm: move(2, () => published(false), confirm),
+        // The node may have published the order again, because a crash undid the first confirmation.
+        confirmAgain: move(0.5, () => published(true), confirm),
         // Traffic that never lets a timer expire if each message resets it.
-        stayBusy: move(0.5, (random) => {
+        stayBusy: move(0.8, (random) => {
           const old = published(true)[0]
-          const pays = old === undefined || random.chance(0.5)
+          const repeats = old !== undefined && random.chance(0.6)
+          const pays = !repeats || random.chance(0.3)
+          if (random.chance(0.3)) trial.crash()
           for (let i = 0; i < 12; i++) {
             const tx = unused.find((one) => !orders.has(one))
-            if (!pays) confirm(old)
-            else if (tx !== undefined) trial.deliver('ann', { type: 'pay', tx })
+            if (repeats) confirm(old)
+            if (pays && tx !== undefined) trial.deliver('ann', { type: 'pay', tx })
             trial.wait(90)
           }
         }),
-        drain: move(0.5, () => {
+        drain: move(0.5, (random) => {
           for (const tx of unused.filter((one) => !orders.has(one)).slice(0, 12))
             trial.deliver('ann', { type: 'pay', tx })
+          if (random.chance(0.3)) trial.crash()
           trial.wait(LIMIT_MS)
           for (const tx of published(false).slice(1, 13)) {
             confirm(tx)
@@ -71,6 +76,7 @@ export const producer: Specification<ToProducer, FromProducer, never> = {
         }),
       },
       mayRepeat: ({ body }) => body.type === 'published',
+      mayInterrupt: () => true,
       received({ body, op }) {
         current = body
         const blank = { decision: null, isPaid: false, wasPublished: false, confirmedMs: null }
