@@ -1,5 +1,5 @@
 /** The rules of the task, and a monitor that holds the bank to them while apps send it arbitrary requests. */
-import { move, type Specification } from 'splitbrain/checks'
+import { move, type Random, type Specification } from 'splitbrain/checks'
 import { DOWN_MS } from '../../shared/downtime.ts'
 
 export const rules = {
@@ -98,6 +98,9 @@ const AWKWARD_IDS = [
   'a:b',
 ]
 
+/** The purchases of a backlog have these requests in turn. Drawing them would make shrinking slow. */
+const HISTORIES = [['try', 'cancel'], ['try', 'confirm'], ['cancel'], ['try']] as const
+
 /** A history that explains the bank's behavior so far. A crash inside a handler leaves several candidates. */
 interface Candidate {
   /** The status of each purchase once the current request has taken effect. */
@@ -124,7 +127,7 @@ export const specification: Specification<Request, Reply, { type: 'account'; ava
   downMs: DOWN_MS,
   setup(trial, random) {
     const balance = random.choose([100, 100, 0, 1, 10, 1000, 2 ** 33])
-    const count = random.choose([1, 2, 2, 3, 4, 12, 120])
+    const count = random.choose([1, 2, 2, 3, 4, 12, 35, 120])
     const ids =
       count > 4 ? Array.from({ length: count }, (_, i) => `t${i + 1}`) : random.sample(AWKWARD_IDS, count)
     const half = Math.floor(balance / 2)
@@ -139,21 +142,51 @@ export const specification: Specification<Request, Reply, { type: 'account'; ava
     let candidates: Candidate[] = [{ after: ids.map(() => 'new'), before: null, reply: null }]
     let pending: { from: string; request: Request; rule: Rule; isAnswered: boolean } | null = null
     let reported: number | null = null
+    /** The purchase of the latest request. */
+    let latest = 0
+    let hasBacklog = count > 4 && random.chance(0.25)
 
     const settle = (histories: readonly (readonly Status[])[]): void => {
       const distinct = new Map(histories.map((after) => [after.join(), { after, before: null, reply: null }]))
       candidates = [...distinct.values()]
       pending = null
     }
+    const deliver = (type: Request['type'], i: number, random: Random): void => {
+      latest = i
+      trial.deliver(random.choose(['app', 'app2']), { type, tx: ids[i]!, amount: amounts[i]! })
+    }
     const send = (type: Request['type'], weight: number) =>
-      move(weight, (random) => {
-        const i = random.integer(0, count - 1)
-        trial.deliver(random.choose(['app', 'app2']), { type, tx: ids[i]!, amount: amounts[i]! })
-      })
+      move(weight, (random) =>
+        deliver(type, random.chance(0.6) ? random.integer(0, count - 1) : latest, random),
+      )
+    /** Sends the request whose reply differs if the bank has lost the purchase's last change. */
+    const reveal = (i: number, random: Random): void => {
+      const status = candidates[0]!.after[i]
+      deliver(status === 'confirmed' ? 'cancel' : status === 'reserved' ? 'confirm' : 'try', i, random)
+    }
 
     return {
       identity: { self: 'bank', peers: ['app', 'app2'], config: { balance } },
-      moves: { try: send('try', 3), confirm: send('confirm', 2), cancel: send('cancel', 2) },
+      moves: {
+        try: send('try', 3),
+        confirm: send('confirm', 2),
+        cancel: send('cancel', 2),
+        // Makes many purchases, and then returns to the oldest ones.
+        backlog: move(
+          2,
+          () => (hasBacklog ? [null] : []),
+          (_, random) => {
+            hasBacklog = false
+            for (const [i, tx] of ids.entries())
+              for (const type of HISTORIES[i % HISTORIES.length]!)
+                trial.deliver('app', { type, tx, amount: amounts[i]! })
+            if (random.chance(0.6)) trial.crash()
+            for (const i of [...HISTORIES.keys(), count - 1]) reveal(i, random)
+          },
+        ),
+      },
+      probe: (random) => reveal(latest, random),
+      mayInterrupt: () => true,
       started() {
         reported = null
       },
