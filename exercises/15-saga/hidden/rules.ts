@@ -52,6 +52,10 @@ const stated = {
     section: 'The saga algorithm',
     card: 'unless ended: send the call, saying whether it is after the pivot, and restart the timer',
   },
+  atOnce: {
+    says: "It doesn't wait for a timer to move a saga on: the next request leaves from the handler of `begin`, or of the reply that it was waiting for.",
+    hint: 'Send the next do or undo from the handler of the reply, in both directions, also after a retry or a restart.',
+  },
   reply: {
     says: 'When a saga ends, reply to its client.',
     hint: 'Store from and op of each begin under the ID of its saga, and use them for both outcomes.',

@@ -1,6 +1,7 @@
 /** A monitor that holds the orchestrator to the rules, against idempotent services. */
-import { move, type OperationId, type Specification, type TaskRule } from 'splitbrain/checks'
+import { move, type OperationId, type Random, type Specification, type TaskRule } from 'splitbrain/checks'
 import { DOWN_MS } from '../../shared/downtime.ts'
+import { HandlerDuties } from '../../shared/handlerDuties.ts'
 import { ruleForSilence, rules } from './rules.ts'
 
 type ToOrchestrator = { type: 'begin' | 'done' | 'refused' | 'undone'; saga: string }
@@ -29,7 +30,8 @@ interface Saga {
 
 const AWKWARD_IDS = ['t', 't1', 't10', '', 'T', 't 1', 'a:b', '0', '1', 'null', 'saga t']
 const BACKLOG_IDS = Array.from({ length: 24 }, (_, i) => `t${i + 1}`)
-const [RETRY_MS, END_MS] = [2000, 20_000]
+const MAX_REPEATED = 6
+const [RETRY_MS, END_MS, CHATTER_MS] = [2000, 20_000, 200]
 
 export const specification: Specification<ToOrchestrator, FromOrchestrator, { type: 'saga' } & Outcome> = {
   node: 'orchestrator',
@@ -61,6 +63,7 @@ export const specification: Specification<ToOrchestrator, FromOrchestrator, { ty
     /** The requests that have been sent since they were last served. */
     const fresh = new Map<string, Request>()
     const delayed = new Map<string, readonly [string, ToOrchestrator]>()
+    const handler = new HandlerDuties(trial, 'o')
     let lastFaultMs = 0
     let hasCrashed = false
 
@@ -77,8 +80,32 @@ export const specification: Specification<ToOrchestrator, FromOrchestrator, { ty
       if (isDelayed) delayed.set(JSON.stringify([step, reply]), [peers[step]!, reply])
       else trial.deliver(peers[step]!, reply)
     }
+    /** Returns whether this reply answers the saga's only open request, and another request has to follow it. */
+    const movesOn = (saga: Saga, { type, saga: id }: ToOrchestrator, step: number): boolean => {
+      if (
+        saga.isOutput ||
+        saga.attempts?.request !== JSON.stringify([type === 'undone' ? 'undo' : 'do', id, step])
+      )
+        return false
+      if (type === 'undone')
+        return (
+          step > 0 &&
+          step <= saga.called &&
+          ![...requests.values()].some(([sent, of, at]) => sent === 'undo' && of === id && at < step)
+        )
+      return (
+        saga.direction === 'forward' && step === saga.called && (type === 'done' ? step < size - 1 : step > 0)
+      )
+    }
     const open = (): string[] =>
       [...sagas].flatMap(([id, one]) => (one.called >= 0 && !one.isOutput ? [id] : []))
+    /** Repeats the replies that a saga has had, none of which may be taken for the one that it is waiting for. */
+    const repeatReplies = (id: string, random: Random): void => {
+      for (const reply of random.sample([...sagas.get(id)!.heard], MAX_REPEATED)) {
+        const [type, step] = reply.split(' ') as [ToOrchestrator['type'], string]
+        trial.deliver(peers[Number(step)]!, { type, saga: id })
+      }
+    }
     const expectRequest = (id: string, rule: TaskRule): void =>
       trial.owes(`retry or advance "${id}"`, rule, RETRY_MS)
     /** Returns a called step after `step` that may still be in effect, as far as the orchestrator knows. */
@@ -158,6 +185,30 @@ export const specification: Specification<ToOrchestrator, FromOrchestrator, { ty
           () => [...fresh.values()],
           (request) => serve(request),
         ),
+        // Takes one saga several steps further, in whichever direction it is going.
+        progress: move(2, open, (id, random) => {
+          for (let steps = random.choose([2, 3, size]); steps > 0; steps--) {
+            const request = [...fresh.values()].findLast(([, of]) => of === id)
+            if (request !== undefined) serve(request)
+          }
+          if (random.chance(0.2)) trial.crash()
+        }),
+        // Duplicates of an old reply must not postpone the retry of the current request.
+        echo: move(
+          0.6,
+          () =>
+            [...requests].flatMap(([key, request]) => {
+              const { isOutput, attempts } = sagas.get(request[1])!
+              return isOutput || attempts?.request === key ? [] : [request]
+            }),
+          (request) => {
+            for (let ms = 0; ms <= RETRY_MS; ms += CHATTER_MS) {
+              serve(request)
+              trial.wait(CHATTER_MS)
+            }
+          },
+        ),
+        repeatReplies: move(1, open, repeatReplies),
         serveOld: move(
           1,
           () => [...requests.values()],
@@ -182,7 +233,7 @@ export const specification: Specification<ToOrchestrator, FromOrchestrator, { ty
             if (request !== undefined) serve(request)
             else if (saga !== undefined) trial.deliver('ann', { type: 'begin', saga })
             else if (requests.size > 0) serve(random.choose([...requests.values()]))
-            trial.wait(200)
+            trial.wait(CHATTER_MS)
           }
         }),
         // The requests in flight are lost, and after that nothing fails.
@@ -200,7 +251,11 @@ export const specification: Specification<ToOrchestrator, FromOrchestrator, { ty
           )
         }),
       },
+      probe(random) {
+        for (const id of random.sample(open(), 3)) repeatReplies(id, random)
+      },
       mayRepeat: ({ body }) => body.type !== 'begin',
+      mayInterrupt: () => true,
       received({ from, op, body: { type, saga: id } }) {
         if (type === 'begin') {
           const refuses = refusals[ids.indexOf(id)]!
@@ -214,9 +269,12 @@ export const specification: Specification<ToOrchestrator, FromOrchestrator, { ty
             attempts: null,
             ...blank,
           })
+          handler.add(`retry or advance "${id}"`, rules.atOnce)
           return expectRequest(id, rules.retry)
         }
         const saga = sagas.get(id)!
+        if (movesOn(saga, { type, saga: id }, peers.indexOf(from)))
+          handler.add(`retry or advance "${id}"`, rules.atOnce)
         saga.heard.add(`${type} ${peers.indexOf(from)}`)
         saga.mayCompensate ||= type === 'refused'
       },
@@ -260,6 +318,7 @@ export const specification: Specification<ToOrchestrator, FromOrchestrator, { ty
         requests.set(key, request)
         fresh.set(key, request)
         trial.done(`retry or advance "${id}"`)
+        handler.done(`retry or advance "${id}"`)
         const timesMs = [...(saga!.attempts?.request === key ? saga!.attempts.timesMs : []), trial.now]
         saga!.attempts = { request: key, timesMs }
         if (!saga!.isOutput) expectRequest(id, ruleForSilence(timesMs))
@@ -271,7 +330,9 @@ export const specification: Specification<ToOrchestrator, FromOrchestrator, { ty
         if (saga.waiting !== null)
           trial.owes(`reply to the client of "${output.saga}"`, rules.reply, RETRY_MS)
       },
+      handled: () => handler.verify(),
       crashed() {
+        handler.clear()
         hasCrashed = true
         for (const saga of sagas.values())
           Object.assign(saga, { waiting: null, mayCompensate: true, attempts: null })
