@@ -110,27 +110,44 @@ export const specification: Specification<In, Out, never> = {
   waitsMs: [1, 20],
   restMs: 0,
   downMs: [0, 0, 30],
-  calls: 4000,
+  calls: 4400,
   setup(trial, random) {
     const leaseMs = random.choose([100, 300, 2000])
     const ttlMs = random.choose([1000, 150, 5000])
+    // Requests can overtake each other, so their IDs needn't arrive in increasing order.
+    const isReordered = random.chance(0.3)
     const names = random.sample(KEYS, random.choose([1, 2, 2, 3]))
     const keys = new Map<string, Key>(
       names.map((name) => [name, { possible: [EMPTY], restorable: [], tokens: [], cause: null }]),
     )
     /** The request that is being handled, until it has its reply. */
     let open: (Request & { readonly from: string }) | null = null
-    let [requests, inputs] = [0, 0]
+    let inputs = 0
     /** The number of inputs that had arrived when each request first did. */
     const arrivedAt = new Map<string, number>()
 
-    const get = (from: string, key: string) => trial.deliver(from, { type: 'get', key, id: `r${++requests}` })
-    const invalidate = (key: string) => trial.deliver('db', { type: 'invalidate', key, id: `r${++requests}` })
+    const sent: (readonly [from: string, request: Request])[] = []
+    let isCycling = false
+
+    function request(from: string, type: Request['type'], key: string): void {
+      sent.push([from, { type, key, id: `r${isReordered ? 999 - sent.length : sent.length + 1}` }])
+      trial.deliver(...sent.at(-1)!)
+    }
+    const get = (from: string, key: string): void => request(from, 'get', key)
+    const invalidate = (key: string): void => request('db', 'invalidate', key)
     const fill = (key: string, token: string, value: Value) =>
       trial.deliver('ann', { type: 'fill', key, token, value })
     /** Lists leases as a key and a position, because the tokens themselves depend on the answer. */
     const leases = (last: number) =>
       [...keys].flatMap(([name, { tokens }]) => tokens.map((_, i) => [name, i] as const).slice(-last))
+
+    /** Returns when the key's lease or value expires, or null if it certainly has neither. */
+    function deadlineOf(name: string): number | null {
+      const entry = keys.get(name)!.possible.findLast(({ reply }) => reply !== 'miss')
+      return entry === undefined || entry.reply === 'miss' || entry.untilMs <= trial.now
+        ? null
+        : entry.untilMs
+    }
 
     function expire(key: Key): void {
       const before = key.possible
@@ -189,11 +206,48 @@ export const specification: Specification<In, Out, never> = {
           )
           for (const name of names) if (random.choose([true, false])) get('bob', name)
         }),
+        // Replaces a key's value, often by an equal one, while the timers of the old one may still be running.
+        reload: move(3, (random) => {
+          const name = random.choose(names)
+          const { tokens } = keys.get(name)!
+          invalidate(name)
+          if (random.chance(0.7)) trial.wait(Math.min(leaseMs, ttlMs) / 4)
+          get(random.choose(SERVERS), name)
+          if (tokens.length > 0) fill(name, tokens.at(-1)!, random.chance(0.4) ? random.choose(VALUES) : 'A')
+        }),
+        retry: move(
+          1.5,
+          () => sent.slice(-3),
+          (retried) => trial.deliver(...retried),
+        ),
+        // An input in the middle of a lease or a TTL must not move its deadline in either direction.
+        outlast: move(
+          3,
+          () => names.filter((name) => deadlineOf(name) !== null),
+          (name, random) => {
+            const untilMs = deadlineOf(name)!
+            const waitUntil = (ms: number): void => trial.wait(Math.max(0, ms - trial.now))
+            const { tokens } = keys.get(name)!
+            waitUntil((trial.now + untilMs) / 2)
+            if (random.chance(0.4)) get('carl', name)
+            if (random.chance(0.4)) trial.deliver(...random.choose(sent.slice(-3)))
+            if (tokens.length > 1 && random.chance(0.4)) fill(name, random.choose(tokens.slice(-4, -1)), 'A')
+            if (random.chance(0.5)) {
+              waitUntil(untilMs - 1)
+              get('bob', name)
+            }
+            waitUntil(untilMs + SLACK_MS + 1)
+            if (tokens.length > 0 && random.chance(0.3)) fill(name, tokens.at(-1)!, 'B')
+            get('bob', name)
+          },
+        ),
         // Tokens that are reserved in blocks, or pasted together from two numbers, repeat only after many leases.
         longUptime: move(
           0.3,
-          () => (requests < 4 ? [12, 105] : []),
-          (count) => {
+          () => (sent.length < 4 ? [12, 105] : []),
+          (count, random) => {
+            isCycling = true
+            if (random.chance(0.5)) trial.crash()
             const cycle = (times: number) => {
               for (let i = 0; i < times; i++) {
                 get('ann', names[0]!)
@@ -210,9 +264,11 @@ export const specification: Specification<In, Out, never> = {
               trial.crash()
               cycle(1)
             }
+            isCycling = false
           },
         ),
       },
+      mayInterrupt: () => !isCycling,
       received({ from, body }) {
         const key = keys.get(body.key)!
         expire(key)
