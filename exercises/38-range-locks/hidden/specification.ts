@@ -1,5 +1,5 @@
 /** Generates transactions that lock overlapping ranges, and passes everything to the monitor. */
-import { move, type Specification } from 'splitbrain/checks'
+import { move, type Random, type Specification } from 'splitbrain/checks'
 import { CLIENTS, label } from './cluster.ts'
 import { type Acquire, type In, Monitor, type Out, rules } from './monitor.ts'
 
@@ -11,7 +11,6 @@ const KEYS = [
   [8, 9, 10, 11, 12, 100],
   [-(2 ** 40), 0, 5, 7, 2 ** 40],
 ]
-const MODES = ['shared', 'exclusive'] as const
 /** The limit on running transactions, which keeps conflicts frequent and traces short. */
 const MAX_RUNNING = 8
 
@@ -24,12 +23,14 @@ export const specification: Specification<In, Out, never> = {
   duplicates: true,
   waitsMs: [10, 100_000],
   restMs: 1,
-  calls: 3000,
+  calls: 3300,
   label,
   setup(trial, random) {
     const keys = random.choose(KEYS)
+    const exclusiveShare = random.choose([0.5, 0.5, 0.25])
     const monitor = new Monitor((holds, rule, happened) => trial.must(holds, rule, happened))
     const clients = new Map<string, string>()
+    const requests: Acquire[] = []
 
     function begin(): string {
       const tx = ODD_NAMES[clients.size] ?? `u${clients.size}`
@@ -38,21 +39,18 @@ export const specification: Specification<In, Out, never> = {
     }
     const send = (body: In): void => void trial.deliver(clients.get(body.tx)!, body)
     const release = (tx: string): void => send({ type: 'release', tx })
-    function acquire(tx: string, mode: Acquire['mode'], low: number, high = low): void {
-      send({
-        type: 'acquire',
-        tx,
-        n: monitor.held.filter((lock) => lock.tx === tx).length + 1,
-        low,
-        high,
-        mode,
-      })
+    function nextRequest(tx: string, mode: Acquire['mode'], low: number, high = low): Acquire {
+      const n = monitor.held.filter((lock) => lock.tx === tx).length + 1
+      return { type: 'acquire', tx, n, low, high, mode }
     }
-    function acquireAny(tx: string, draw: typeof random): void {
+    function anyRequest(tx: string, draw: Random): Acquire {
       const first = draw.choose(keys)
       const second = draw.chance(0.5) ? draw.choose(keys) : first
-      acquire(tx, draw.choose(MODES), Math.min(first, second), Math.max(first, second))
+      const mode = draw.chance(exclusiveShare) ? 'exclusive' : 'shared'
+      return nextRequest(tx, mode, Math.min(first, second), Math.max(first, second))
     }
+    const acquire = (tx: string, mode: Acquire['mode'], key: number): void => send(nextRequest(tx, mode, key))
+    const acquireAny = (tx: string, draw: Random): void => send(anyRequest(tx, draw))
     const running = () => [...clients.keys()].filter((tx) => !monitor.ended.has(tx))
     const ready = () => running().filter((tx) => !monitor.waiting.some((request) => request.tx === tx))
     const ifRoom =
@@ -71,11 +69,26 @@ export const specification: Specification<In, Out, never> = {
           release,
         ),
         retry: move(1, () => monitor.waiting, send),
-        overtake: move(0.3, (draw) => {
-          const tx = begin()
-          release(tx)
-          acquireAny(tx, draw)
-        }),
+        duplicate: move(1, () => requests.filter(({ tx }) => monitor.ended.get(tx) !== 'released'), send),
+        // A release overtakes the first request of a new transaction, or the next one of a running transaction.
+        overtake: move(
+          0.6,
+          () => [null, ...ready().slice(0, 2)],
+          (chosen, draw) => {
+            const request = anyRequest(chosen ?? begin(), draw)
+            release(request.tx)
+            send(request)
+          },
+        ),
+        // New transactions queue up behind a lock and behind each other, and then its holder needs another lock.
+        convoy: move(
+          1,
+          () => (running().length < MAX_RUNNING - 2 ? ready() : []),
+          (holder, draw) => {
+            for (let n = draw.choose([2, 3]); n > 0; n--) acquireAny(begin(), draw)
+            if (ready().includes(holder)) acquireAny(holder, draw)
+          },
+        ),
         ring: move(0.3, ifRoom(2, 3, 4, 7), (size) => {
           const base = 2 ** 41 + clients.size
           const ring = Array.from({ length: size }, begin)
@@ -83,7 +96,11 @@ export const specification: Specification<In, Out, never> = {
           for (const [i, tx] of ring.entries()) acquire(tx, 'shared', base + ((i + 1) % size))
         }),
       },
-      received: ({ from, body }) => monitor.received(from, body),
+      received({ from, body }) {
+        if (body.type === 'acquire' && !requests.some(({ tx, n }) => tx === body.tx && n === body.n))
+          requests.push(body)
+        monitor.received(from, body)
+      },
       sent: ({ to, body }) => monitor.sent(to, body),
       handled: () => monitor.handled(),
     }
