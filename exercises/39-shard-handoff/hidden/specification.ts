@@ -97,8 +97,7 @@ export const specification: Specification<In, Out, never> = {
 
     type Random = typeof random
     const deliver = ({ from, body }: Input): void => void trial.deliver(from, body)
-    function newAdd(track: Track, random: Random): Input {
-      const from = random.choose(CLIENTS)
+    function newAdd(track: Track, random: Random, from = random.choose(CLIENTS)): Input {
       const seq = seqs.get(from)! + 1
       seqs.set(from, seq)
       const amount = random.choose([1, 1, 0, -1, 2 ** 32])
@@ -203,11 +202,34 @@ export const specification: Specification<In, Out, never> = {
             deliver(newAdd(track, random))
           },
         ),
+        // The controller has missed `moved`, so the last move is finished once more.
+        lostMoved: move(
+          1.5,
+          indexes(({ phase, departures, epoch }) => phase === 'away' && departures.has(epoch)),
+          (i, random) => {
+            const { name: shard, epoch, departures } = tracks[i]!
+            const departure = departures.get(epoch)!
+            const repeatMove = (): void =>
+              deliver({ from: 'ctl', body: { type: 'move', shard, epoch, to: departure.to } })
+            if (random.chance(0.3)) trial.crash()
+            repeatMove()
+            if (departure.progress !== 'sent') return
+            deliver({ from: departure.to, body: { type: 'installed', shard, epoch } })
+            repeatMove()
+          },
+        ),
+        // A client's request to one shard is overtaken by its next one, which may be for another shard.
+        overtake: move(1, (random) => {
+          const first = newAdd(random.choose(tracks), random)
+          deliver(newAdd(random.choose(tracks), random, first.from))
+          deliver(first)
+        }),
         roundTrip: move(1, (random) => {
           const track = random.choose(tracks)
           for (let i = 0; i < 3; i++) advance(track, random)
         }),
       },
+      mayInterrupt: () => true,
       // Retries show whether the sessions still match the counters.
       probe(random) {
         for (const track of tracks)
