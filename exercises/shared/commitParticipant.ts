@@ -66,6 +66,8 @@ class Transaction {
   isTold = false
   /** The nodes that it has asked since a move began to listen. */
   readonly asked = new Set<string>()
+  /** The nodes to which it owes an inquiry. Renewing every duty after every handler call would be slow. */
+  readonly owed = new Set<string>()
 
   constructor(readonly id: string) {}
 
@@ -176,8 +178,11 @@ export function participantSpecification(
         if (tx.isDecided) tx.isDurable ||= tx.decision === 'commit' || tx.outcome === null
         // A participant that voted no may wait for the decision too, but then it has to ask for it.
         if (tx.vote === null || tx.isDecided || (!tx.vote && tx.hasOutputDecision)) return
-        trial.owes(askDuty(tx, 'tm'), ask, ASK_COORDINATOR_MS)
-        if (tx.vote) for (const peer of peers) trial.owes(askDuty(tx, peer), ask, ASK_PEER_MS)
+        for (const to of tx.vote ? ['tm', ...peers] : ['tm']) {
+          if (tx.owed.has(to)) continue
+          tx.owed.add(to)
+          trial.owes(askDuty(tx, to), ask, to === 'tm' ? ASK_COORDINATOR_MS : ASK_PEER_MS)
+        }
       }
 
       const fromHelper = (
@@ -383,6 +388,7 @@ export function participantSpecification(
               termination.stop,
               `${self} asked ${to} about "${tx.id}" after deciding it`,
             )
+            tx.owed.delete(to)
             trial.done(askDuty(tx, to))
           }
         },
@@ -395,7 +401,8 @@ export function participantSpecification(
           }
           revealDecision(tx, output.decision, 'output')
           tx.hasOutputDecision = tx.isDecided = true
-          for (const to of ['tm', ...peers]) trial.done(askDuty(tx, to))
+          for (const to of tx.owed) trial.done(askDuty(tx, to))
+          tx.owed.clear()
         },
         handled() {
           if (input !== null) checkReply(input)
@@ -410,6 +417,7 @@ export function participantSpecification(
             tx.wasInterrupted ||= isInterrupted
             tx.wasInterruptedLate ||= isInterrupted && tx.outcome !== null
             tx.isDecided = tx.isTold = false
+            tx.owed.clear()
           }
           input = null
         },
