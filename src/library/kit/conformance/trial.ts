@@ -32,8 +32,8 @@ export interface Campaign {
   calls: number
   /** Like `calls`, but a call counts several times if the node's state is very large. */
   work: number
-  /** The rules that the monitor has applied. */
-  readonly tested: Set<TaskRule>
+  /** The quotations of the rules that the monitor has applied. */
+  readonly tested: Set<string>
   /** The types of the messages that the node has received. */
   readonly delivered: Set<string>
   /** The error that the specification itself has thrown. */
@@ -259,12 +259,12 @@ export class RunningTrial implements Trial {
   }
 
   must(holds: boolean, rule: TaskRule, happened: string | (() => string)): void {
-    this.campaign.tested.add(rule)
+    this.campaign.tested.add(rule.says)
     if (!holds) this.violate(rule, typeof happened === 'string' ? happened : happened())
   }
 
   owes(duty: string, rule: TaskRule, ms: number, { ifQuiet = false } = {}): void {
-    this.campaign.tested.add(rule)
+    this.campaign.tested.add(rule.says)
     if (!this.duties.has(duty)) this.duties.set(duty, { rule, ms, ifQuiet, sinceUs: this.node?.timeUs ?? 0 })
   }
 
