@@ -598,7 +598,7 @@ const chaosCluster = (properties: readonly string[]) => (n: number) =>
 const asked = () => begun({ votes: 'any' }).deliver({ to: 'tm', type: 'begin' })
 const FAULTS = ['loss', 'duplication', 'crashes', 'lost writes', 'partitions']
 
-/** Returns whether an in-doubt participant keeps sending `inquire` while nobody resends the decision to it. */
+/** Returns whether an in-doubt participant keeps sending `inquire`, and nothing else, while nobody resends the decision to it. */
 function reliesOnInquiries(): boolean {
   const inDoubt = begun({ properties: [] })
     .deliverAll({ to: 'rm1', type: 'decision' })
@@ -606,8 +606,10 @@ function reliesOnInquiries(): boolean {
   return [inDoubt.branch().crash('rm1').restart('rm1'), inDoubt].every((run) => {
     const before = run.wait(1000).sent.length
     const later = run.wait(20_000).sent.slice(before)
+    const own = later.filter(({ from }) => from === 'rm1')
     return (
-      later.some(({ from, to, body }) => from === 'rm1' && to === 'tm' && body.type === 'inquire') &&
+      own.length > 0 &&
+      own.every(({ to, body }) => to === 'tm' && body.type === 'inquire') &&
       later.every(({ to }) => to !== 'rm1')
     )
   })

@@ -24,6 +24,8 @@ export const consumer: Specification<Delivery, { type: 'ack' | 'reject'; tx: str
     const closedIds = random.sample(ids.slice(0, 12), random.choose([0, 1, 1, 3]))
     const pieces = random.choose([ids.length + 5, ids.length, 1000])
     const attempts = new Map<string, number>()
+    /** The highest attempt of each order that has reached the consumer. */
+    const arrived = new Map<string, number>()
     const shipped = new Set<string>()
     /** For each order, the deliveries that the consumer has handled since it last rejected the order. */
     const ignored = new Map<string, number>()
@@ -61,8 +63,11 @@ export const consumer: Specification<Delivery, { type: 'ack' | 'reject'; tx: str
         ),
       },
       mayInterrupt: () => true,
-      received({ body: { tx } }, isDuplicate) {
-        current = { tx, isDuplicate, isAnswered: false }
+      received({ body: { tx, attempt } }) {
+        // To the consumer, an overtaken attempt looks like a duplicate.
+        const newest = arrived.get(tx) ?? 0
+        current = { tx, isDuplicate: attempt <= newest, isAnswered: false }
+        arrived.set(tx, Math.max(newest, attempt))
       },
       synced({ keys }) {
         const now = keys['shelf'] ?? pieces

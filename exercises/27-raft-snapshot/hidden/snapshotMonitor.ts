@@ -42,6 +42,8 @@ export class SnapshotMonitor {
   /** The highest index that the server has accepted from the leader of each term. */
   private readonly accepted = new Map<number, number>()
   private held: Last = { lastLogIndex: 0, lastLogTerm: 0 }
+  /** The latest term that the server may have seen. */
+  private term = 0
   /** When the server last got a snapshot from a current leader. */
   private followedAt = Number.NEGATIVE_INFINITY
   private input: { readonly from: string; readonly body: Body; isAnswered: boolean } | null = null
@@ -68,6 +70,7 @@ export class SnapshotMonitor {
   received(from: string, body: Body): void {
     this.input = { from, body, isAnswered: false }
     if (body.type === 'InstallSnapshot') this.mayHaveSkipped = true
+    else this.term = Math.max(this.term, Number(body['term'] ?? 0))
   }
 
   sent({ from, to, body }: Packet): void {
@@ -86,6 +89,7 @@ export class SnapshotMonitor {
     if (body.type === 'RequestVote') {
       this.campaign ??= { last: body as Body & Last, asked: [] }
       this.campaign.asked.push(to)
+      this.term = Math.max(this.term, Number(body['term']))
       const waited = Math.round(this.trial.now - this.followedAt)
       this.trial.must(
         waited >= ELECTION_MS,
@@ -128,7 +132,7 @@ export class SnapshotMonitor {
 
   handled(): void {
     const { input, campaign, self } = this
-    if (input?.body.type === 'InstallSnapshot' && !input.isAnswered)
+    if (input?.body.type === 'InstallSnapshot' && !input.isAnswered && this.termOf(input) >= this.term)
       this.trial.owes('reply to InstallSnapshot', rules.reply, 100)
     const members = campaign && this.membersAt(campaign.last)
     if (campaign && members) {
@@ -214,6 +218,7 @@ export class SnapshotMonitor {
     const leaderTerm = this.termOf(input)
     const isSnapshot = input.body.type === 'InstallSnapshot'
     input.isAnswered = true
+    this.term = Math.max(this.term, term)
     trial.must(
       term >= leaderTerm,
       rules.reply,
