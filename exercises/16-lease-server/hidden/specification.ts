@@ -108,7 +108,7 @@ export const specification: Specification<In, Out, never> = {
   waitsMs: [1, 20],
   restMs: 5100,
   downMs: [0, 0, 30, 700, 6000],
-  calls: 16_000,
+  calls: 13_000,
   label: ({ type, id, value }) =>
     [type, id, value]
       .filter((part) => part !== undefined)

@@ -223,6 +223,18 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
             if (arrives) deliver(posted)
           },
         ),
+        // A longer log overtakes a shorter one, and the backup may restart between the two.
+        overtake: move(
+          2,
+          () => (peers.view.backup === self ? [null] : []),
+          (_, random) => {
+            const shorter = peers.extend([foreignEntry()])
+            deliver(peers.extend([foreignEntry()]))
+            if (random.chance(0.5)) trial.crash()
+            deliver(shorter)
+            if (random.chance(0.5)) promote()
+          },
+        ),
         ack: move(3, currentLogs, (i, random) => {
           const posted = peers.store(sentLogs[i]!)
           if (random.choose([true, true, false])) deliver(posted)
@@ -253,7 +265,8 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
             const news = peers.change(next)
             if (random.chance(0.5)) news.forEach(deliver)
             const back = peers.nextViews().find(({ backup }) => backup === self)!
-            peers.change(back).forEach(deliver)
+            // The new primary's log may arrive ahead of the view.
+            for (const posted of peers.change(back).slice(random.choose([0, 1]))) deliver(posted)
             for (let n = random.choose([1, 0, 2]); n > 0 && peers.view.backup === self; n--)
               deliver(peers.extend([foreignEntry()]))
             if (random.chance(0.3)) trial.crash()
