@@ -98,7 +98,7 @@ export const begun = (to: string, body: { type: string; value?: string }, option
 export function copyOf(run: HandRun, node: string): { readonly tag: Json; readonly value: Json } {
   const from = node === 's1' ? 's2' : 's1'
   const before = run.sent.length
-  run.receive(node, from, { type: 'query', id: 'check' })
+  run.receive(node, from, { type: 'query', id: `check ${before}` })
   const said = run.sent.slice(before).find((m) => m.from === node && m.body.type === 'queried')
   if (said === undefined) return run.fail(`${node} did not reply to a query`, rules.queried)
   return { tag: said.body['tag'] ?? null, value: said.body['value'] ?? null }
