@@ -16,7 +16,12 @@ export type Out =
   | { type: 'ok'; shard: string; seq: number; value: number }
   | { type: 'wrong_owner'; shard: string; seq: number }
 
-export type Shard = Data & { isServing: boolean; epoch: number }
+export type Shard = Data & {
+  isServing: boolean
+  epoch: number
+  /** The sessions that reads have replaced or made since their client's last write. A `seq` of 0 stands for none. */
+  unsettled?: readonly Session[]
+}
 
 const sessionOf = ({ sessions }: Data, from: string): Session | undefined =>
   sessions.find(({ client }) => client === from)
@@ -26,7 +31,8 @@ export function shardAfter(shard: Shard, from: string, body: In): Shard {
   if (body.type !== 'add') {
     if (body.type === 'installed' || body.epoch <= shard.epoch) return shard
     const { rows, sessions } = body.type === 'install' ? body : shard
-    return { rows, sessions, epoch: body.epoch, isServing: body.type === 'install' }
+    const isServing = body.type === 'install'
+    return { ...(!isServing && shard), rows, sessions, epoch: body.epoch, isServing }
   }
   const { key, seq, amount } = body
   if (!shard.isServing || seq <= (sessionOf(shard, from)?.seq ?? 0)) return shard
@@ -41,7 +47,21 @@ export function shardAfter(shard: Shard, from: string, body: In): Shard {
 /** Returns the states that an input may lead to. A read needn't update its client's session. */
 export function shardsAfter(shard: Shard, from: string, body: In): Shard[] {
   const after = shardAfter(shard, from, body)
-  return body.type === 'add' && body.amount === 0 && after !== shard ? [after, shard] : [after]
+  if (body.type !== 'add' || after === shard) return [after]
+  const { unsettled = [] } = shard
+  if (body.amount !== 0) return [{ ...after, unsettled: unsettled.filter(({ client }) => client !== from) }]
+  const both = [after, shard]
+  const sessions = both.map((one) => sessionOf(one, from) ?? { client: from, seq: 0, value: 0 })
+  return both.map((one) => ({ ...one, unsettled: [...unsettled, ...sessions] }))
+}
+
+/** Returns the states after a crash, which may undo a read's update of this client's session even if it has shown. */
+export function shardsAfterCrash(shard: Shard, from: string): Shard[] {
+  const others = shard.sessions.filter(({ client }) => client !== from)
+  const restored = (shard.unsettled ?? [])
+    .filter(({ client }) => client === from)
+    .map((session) => ({ ...shard, sessions: session.seq === 0 ? others : [...others, session] }))
+  return [shard, ...restored]
 }
 
 /** Returns whether `got` is a correct reply to an `add`. */

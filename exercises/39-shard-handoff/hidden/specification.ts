@@ -12,6 +12,7 @@ import {
   type Shard,
   shardAfter,
   shardsAfter,
+  shardsAfterCrash,
 } from './shardModel.ts'
 
 const CLIENTS = ['ann', 'bob', 'ann2']
@@ -324,6 +325,8 @@ export const specification: Specification<In, Out, never> = {
         hasCrashed = true
         for (const track of tracks) {
           track.possible = distinct([...track.possible, ...afterPending(track, track.possible)])
+          for (const client of CLIENTS)
+            track.possible = distinct(track.possible.flatMap((state) => shardsAfterCrash(state, client)))
           for (const departure of track.departures.values()) departure.progress = 'none'
         }
         pending = null
