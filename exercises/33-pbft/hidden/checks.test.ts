@@ -952,6 +952,7 @@ describe('chaos', () => {
       expected:
         'one replica follows every rule through many views, whatever its correct and Byzantine peers send and whenever its timer fires',
       why: 'safety and progress depend on every correct replica following each rule',
+      covers: ["If you don't, you still have to vote on it."],
       hints: [
         'Read the trace from the end. Which view is the replica in, and which valid votes and reports has it received?',
       ],

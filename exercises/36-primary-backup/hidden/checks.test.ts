@@ -410,7 +410,7 @@ describe('every schedule', () => {
       points: 3,
       section: 'Two failovers in a row',
       expected: 'the view service follows every rule, whichever servers fall silent and wherever it crashes',
-      covers: ['Do so even if no spare seems to be running.'],
+      covers: ['Do so even if no spare seems to be running.', "A restart doesn't reset that count."],
       why: 'one wrong view can promote a server that lacks acknowledged writes',
       hints: ['Read the trace from the end. What had the backup reported in the current view?'],
     },

@@ -144,9 +144,11 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
       const differs = log.findIndex((entry, i) => !isSame(entry, sent[i]))
       const isKept = differs < 0 || differs >= log.length - unstored
       const added = sent.slice(differs < 0 ? log.length : differs)
+      // Failing to replace a log can't explain missing entries.
+      const suspect = shorterLogRule === rules.replace && sent.length < log.length ? null : shorterLogRule
       trial.must(
         isKept && added.every((entry) => isSame(entry, accepted.get(idOf(entry)))),
-        isInherited ? (shorterLogRule ?? rules.inherit) : rules.keepLog,
+        isInherited ? (suspect ?? rules.inherit) : rules.keepLog,
         () =>
           `${what()}, which is not ${logText(log.slice(0, log.length - unstored))} followed by new requests`,
       )
