@@ -1,11 +1,14 @@
 /** Runs a cluster on a working network, and checks that its followers catch up and compact their logs. */
 import { canonicalText, type Trial } from 'splitbrain/checks'
 import type { Packet } from '../../shared/nodeCopy.ts'
-import { HOP_MS, type RaftCluster } from '../../shared/raftCluster.ts'
+import { HOP_MS, type Logged, type RaftCluster } from '../../shared/raftCluster.ts'
 import { rules } from './rules.ts'
 import { ELECTION_MS, type SnapshotMonitor } from './snapshotMonitor.ts'
 
 export const CALM_MS = 1000
+
+/** An `InstallSnapshot` that the leader of the term `era` has sent on a working network. */
+type SentSnapshot = { readonly to: string; readonly era: number; readonly atMs: number }
 
 export class Progress {
   constructor(
@@ -24,6 +27,7 @@ export class Progress {
     const [since, goal] = [trial.now, monitor.committed.length - 1]
     const caughtUp = new Set<string>()
     const contacts = new Map<string, number>()
+    const snapshots: SentSnapshot[] = []
     for (let ms = 0; ms < 1.3 * CALM_MS; ms += HOP_MS) {
       const name = monitor.members.find(
         (one) => group.includes(one) && one !== cluster.leader && !caughtUp.has(one),
@@ -35,12 +39,20 @@ export class Progress {
         rules.catchUp,
         `the network has worked for a second, but ${name} has not reached entry ${goal}`,
       )
-      const first = cluster.history.length
+      const [first, { leader, era }] = [cluster.history.length, cluster]
       cluster.run(group, HOP_MS)
       const sent = cluster.history.slice(first)
       for (const { from, body } of sent)
         if (body['success'] === true && Number(body['index']) >= goal) caughtUp.add(from)
       this.expectContact(name, sent, contacts)
+      this.expectFollowing(sent, snapshots)
+      for (const { from, to, body } of sent)
+        if (
+          from === leader &&
+          body.type === 'InstallSnapshot' &&
+          [from, to].every((one) => group.includes(one))
+        )
+          snapshots.push({ to, era, atMs: trial.now })
     }
     return false
   }
@@ -71,6 +83,22 @@ export class Progress {
     const isWritten = monitor.committed.length >= before + this.mostEntries + 2
     if (!isWritten || !this.expectCatchUp(names) || cluster.disturbedAt !== disturbedAt) return
     for (const name of monitor.members) this.expectShortLog(name)
+  }
+
+  /** Fails if a server starts an election although a snapshot has just reached it. That election would hide the fault. */
+  private expectFollowing(sent: readonly Logged[], snapshots: readonly SentSnapshot[]): void {
+    const { now } = this.trial
+    for (const { from, body } of sent.filter(({ body }) => body.type === 'RequestVote')) {
+      const heard = snapshots.findLast(
+        ({ to, era, atMs }) => to === from && Number(body['term']) <= era + 1 && now - atMs > HOP_MS,
+      )
+      const waited = Math.round(now - (heard?.atMs ?? Number.NEGATIVE_INFINITY))
+      this.trial.must(
+        waited >= ELECTION_MS - 2 * HOP_MS,
+        rules.follow,
+        `${from} started an election only ${waited} ms after an InstallSnapshot from its leader`,
+      )
+    }
   }
 
   /**
