@@ -44,10 +44,12 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(home, { recursive: true, force: true }))
 
-test('a pass stays fresh, and a failure names the same check by its new name', () => {
+test('a pass stays fresh until its checks become stricter, and a failure names the same check by its new name', () => {
   const { progress, warning } = new ProgressFile(join(home, 'workspace'))
   const version = checksVersion({ folder: join(EXERCISES, '07-token-bucket') })
-  expect(exerciseStatusOf(progress.exercises['token-bucket'], version, true)).toBe('passed')
+  const reworded = JSON.parse(readText('test/compatible/eighth/versions.json'))['token-bucket']
+  expect(exerciseStatusOf(progress.exercises['token-bucket'], reworded, true)).toBe('passed')
+  expect(exerciseStatusOf(progress.exercises['token-bucket'], version, true)).toBe('stale')
   expect(progress.exercises['tcc']).toMatchObject({ failing: NAME, gaveUpAt: NAME, hints: 1, earned: 13 })
   expect(progress.exercises['tcc']!.hinted).toEqual({ 'reserves funds on Try only if they are available': 1 })
   expect(warning).toBeNull()
