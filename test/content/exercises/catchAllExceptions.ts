@@ -41,6 +41,34 @@ export const EXCEPTIONS: { readonly [reason: string]: string } = {
   'The bug takes several rules together, and the specification quotes the one that breaks.': `
     two-phase-commit/deletes-finished-transactions zk-lock/ignores-only-empty-lists pbft/stalls-after-catching-up
     primary-backup/keeps-rejected-requests`,
+  'The bug needs a combination of circumstances. The specification generates those, where a script would cover just one.': `
+    cache-leases/retry-extends-the-lease cache-leases/same-value-keeps-its-deadline
+    cache-leases/skips-overtaken-invalidations cap-register/reads-a-pending-put cap-register/response-fails-older-puts
+    circuit-breaker/old-call-frees-a-probe circuit-breaker/old-timeout-counts-when-closed-again
+    cooperative-termination/peer-decision-after-restart fast-paxos/late-promise-replaces-a-report
+    fencing-token/handover-skips-the-reservation fencing-token/restored-queue-short-term
+    gossip/relays-only-news-of-this-boot hash-ring/subset-is-not-synced id-generator/overflow-reserves-from-the-clock
+    kafka-follower/trusts-the-same-broker key-slot/ignores-an-overtaken-moved lease-server/deferred-grants-not-recorded
+    lease-server/same-value-skips-recovery multi-paxos/chosen-drops-all-clients
+    multi-paxos/chosen-settles-earlier-slots or-set/drops-foreign-tombstones-at-restart
+    or-set/index-of-own-tags-after-restart paxos/outgrows-its-reserved-ballots pbft/entering-drops-later-commits
+    pbft/silent-once-executed percolator/misreads-a-relocked-primary percolator/relies-on-a-helper
+    primary-backup/deposed-by-a-log primary-backup/forgets-its-first-log primary-backup/rebuilds-the-queue-of-spares
+    primary-backup/stale-acks-postpone-the-retry primary-backup/stores-the-old-synced-flag
+    raft-election/late-vote-restarts-the-timer raft-log/forgets-its-stored-length
+    raft-log/late-reply-restarts-the-timer raft-membership/leaves-joint-after-a-failover
+    raft-membership/removes-first-if-odd raft-reads/new-leader-appends-for-a-read
+    raft-reads/re-elected-leader-ignores-retries raft-reads/waits-for-an-idle-log
+    raft-snapshot/follower-stops-compacting raft-snapshot/follows-only-new-snapshots
+    raft-snapshot/installs-from-any-term raft-snapshot/one-snapshot-per-heartbeat raft-snapshot/resends-installed-term
+    raft-snapshot/sends-its-last-own-snapshot range-locks/grants-a-late-second-request
+    saga/recovered-sagas-wait-for-the-timer saga/stale-replies-postpone-an-undo swim/less-time-for-a-silent-member
+    swim/newer-suspicion-cancels-the-timer swim/probes-one-dead-member swim/reaps-the-dead
+    token-bucket/evicts-nearly-full token-bucket/hundred-buckets two-phase-commit/duplicate-prepare-ends-the-inquiries
+    vector-clock/released-text-gets-the-clock xa-recovery/duplicate-votes-extend-the-timeout
+    xa-recovery/forgets-once-after-damage xa-recovery/never-confirms-a-forgotten-branch
+    zab-recovery/promise-lowers-highest zk-lock/no-pings-after-an-expiry zk-lock/queued-put-watches-the-holder
+    zk-lock/second-attempt-keeps-the-lock`,
   'A scenario for the bug would also catch the only answer that shows that a later check can fail.': `
     fast-paxos/classic-ballots-mixed raft-log/truncates-at-the-request zk-lock/one-session
     zk-lock/one-session-for-the-queue cache-leases/boot-not-synced`,

@@ -43,7 +43,9 @@ test.each(['propagates an update to a peer', 'follows every rule of the task'])(
   'a lost update shows its write, and a node that lacks it: %s',
   async (check) => {
     const failure = await failureOf('gossip', 'skips-a-version-gap', check)
-    expect(failure.marked).toMatch(/^[bc]\.tell$/)
+    const writer = failure.scene!.steps[failure.trace!.namedStep! - failure.scene!.first]!.node
+    expect(failure.marked).toMatch(/^[abc]\.tell$/)
+    expect(failure.marked).not.toBe(`${writer}.tell`)
     expect(handlerAt(failure, failure.trace!.namedStep!)!.code.functions[0]!.name).toBe('put')
   },
 )
