@@ -24,7 +24,7 @@ import { linksOf } from '../../../src/lessons/format/links.ts'
 import { courseIssues } from '../../../src/lessons/format/rules/courseRules.ts'
 import { titleMarkdown } from '../../../src/teaching/export/exportMarkdown.ts'
 import { exportLessonPage } from '../../../src/teaching/export/exportSite.ts'
-import { standaloneProse } from '../../../src/teaching/export/standaloneProse.ts'
+import { standaloneDocument } from '../../../src/teaching/export/standaloneProse.ts'
 import { EXERCISE } from '../../cli/fakes.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'splitbrain-names-'))
@@ -89,8 +89,8 @@ test('sharing a number or an id with a built-in lesson is not an error', () => {
 test('links lead to the lesson that they name, and show its position', () => {
   const labelled = 'See mine (lesson 03), theirs (lesson 02) and sagas (lesson 01).'
   expect(lineText(renderMarkdown(LINKS, 80)[0]!)).toBe(labelled)
-  expect(standaloneProse(LINKS)).toBe(labelled)
-  expect(standaloneProse('[CAP](05-cap.md)')).toBe('CAP (built-in lesson 05)')
+  expect(standaloneDocument(LINKS, 'lesson')).toBe(labelled)
+  expect(standaloneDocument('[CAP](05-cap.md)', 'lesson')).toBe('CAP (built-in lesson 05)')
   expect(linksOf(tickets, lessons).filter(({ kind }) => kind === 'lesson')).toHaveLength(2)
   const site = {
     title: 'Mine',

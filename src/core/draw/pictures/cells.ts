@@ -60,7 +60,7 @@ export function groupToFit<T>(
   const groups: T[][] = []
   let used = Number.POSITIVE_INFINITY
   for (const item of items) {
-    if (used + widthOf(item) > (groups.length > 1 ? laterRoom : room)) {
+    if (groups.length === 0 || used + widthOf(item) > (groups.length > 1 ? laterRoom : room)) {
       groups.push([])
       used = 0
     }
