@@ -10,7 +10,7 @@ import { GUEST_LIMITS } from '../../src/host/sandbox/limits.ts'
 import { Kernel, type KernelClient, type RequestCallbacks } from '../../src/lessons/notebook/kernel/kernel.ts'
 import type { KernelRequest } from '../../src/lessons/notebook/kernel/kernelMessages.ts'
 import { importedFiles } from './importedFiles.ts'
-import { NO_LESSON, newNotebook } from './newSession.ts'
+import { NO_LESSON, newLessonRun } from './newSession.ts'
 import { fingerprint, type SaveWatcher, watchFiles } from './watchSaves.ts'
 
 export class AnswerKernel implements KernelClient {
@@ -22,7 +22,7 @@ export class AnswerKernel implements KernelClient {
   #asking: RequestCallbacks | null = null
   #loadedFiles = ''
   #isClosed = false
-  readonly #empty = newNotebook(NO_LESSON)
+  readonly #empty = newLessonRun(NO_LESSON)
 
   /** `file` is the answer's entry file, which may be in any folder. */
   constructor(

@@ -3,8 +3,8 @@
 import type { Line } from '../../src/core/base/view.ts'
 import type { ScenarioWalk, StoryReplay } from '../../src/exercises/check/walkAnswer.ts'
 import type { CheckReport, CheckResult, Exercise } from '../../src/exercises/format/exercise.ts'
-import type { NotebookStore } from '../../src/learner/workspace/notebookFile.ts'
 import type { Progress } from '../../src/learner/workspace/progress.ts'
+import type { ResultStore } from '../../src/learner/workspace/resultsFile.ts'
 import type { ReviewStore } from '../../src/learner/workspace/reviewFile.ts'
 import type { Incident } from '../../src/lessons/format/incident/incident.ts'
 import type { Lesson } from '../../src/lessons/format/lesson.ts'
@@ -41,8 +41,8 @@ export interface Course {
   kernel(lesson: Lesson, create: (lesson: Lesson) => KernelClient): KernelClient
   /** Returns a new kernel for background work, which the caller closes. */
   spareKernel(lesson: Lesson, create: (lesson: Lesson) => KernelClient): KernelClient
-  /** Opens a lesson's saved notebook. */
-  notebook(lesson: Lesson): NotebookStore
+  /** Opens a lesson's saved results. */
+  results(lesson: Lesson): ResultStore
   /** Calls `read` whenever the lesson's file changes. Returns a function that stops watching. */
   watch(lesson: Lesson, read: (text: LessonText) => void): () => void
   /**

@@ -1,7 +1,7 @@
 /** Presents a notebook's file to the lesson screen as a course does a lesson, but without recording progress. */
 import { dirname } from 'node:path'
 import { catchError } from '../../src/core/base/errors.ts'
-import { NotebookProblem, readOwnNotebook } from '../../src/learner/workspace/notebooks/markdownFile.ts'
+import { NotebookProblem, readDocument } from '../../src/learner/workspace/notebooks/markdownFile.ts'
 import { outputCache } from '../../src/learner/workspace/notebooks/outputCache.ts'
 import { NO_PROGRESS, type Progress } from '../../src/learner/workspace/progress.ts'
 import type { Course, LessonText } from './course.ts'
@@ -29,7 +29,7 @@ export function notebookCourse(course: Course, workspace: string, path: string):
     },
     saveWarning: null,
     kernel: course.spareKernel,
-    notebook: () => cache,
+    results: () => cache,
     reload,
     watch(_, read) {
       const saves = watchFiles(dirname(path), () => [path], reload)
@@ -46,7 +46,7 @@ export function notebookCourse(course: Course, workspace: string, path: string):
 }
 
 function textAt(path: string): LessonText {
-  const lesson = catchError(NotebookProblem, () => readOwnNotebook(path))
+  const lesson = catchError(NotebookProblem, () => readDocument(path))
   return lesson instanceof NotebookProblem
     ? { kind: 'problem', says: lesson.message }
     : { kind: 'lesson', lesson }

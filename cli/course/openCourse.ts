@@ -1,8 +1,8 @@
 /** Implements `Course` on top of the installed lessons and exercises and the learner's workspace. */
 
 import { promptHistory } from '../../src/learner/workspace/historyFile.ts'
-import { NotebookFile } from '../../src/learner/workspace/notebookFile.ts'
 import { ProgressFile } from '../../src/learner/workspace/progressFile.ts'
+import { ResultsFile } from '../../src/learner/workspace/resultsFile.ts'
 import { ReviewFile } from '../../src/learner/workspace/reviewFile.ts'
 import { saveTrace } from '../../src/learner/workspace/saveTrace.ts'
 import { currentCourse } from '../../src/lessons/format/currentCourse.ts'
@@ -35,7 +35,7 @@ export function openCourse(folder: string | undefined): OpenedCourse {
   let stages: Course['stages']
   let incidents: Course['incidents']
   const progressFile = new ProgressFile(folder)
-  const notebooks: NotebookFile[] = []
+  const resultFiles: ResultsFile[] = []
   const kernels = new Map<string, KernelClient>()
   let reviewFile: ReviewFile | null = null
   return {
@@ -78,15 +78,15 @@ export function openCourse(folder: string | undefined): OpenedCourse {
       return kernel
     },
     spareKernel: (lesson, create) => create(lesson),
-    notebook(lesson) {
-      const file = new NotebookFile(folder, lesson.id)
-      notebooks.push(file)
+    results(lesson) {
+      const file = new ResultsFile(folder, lesson.id)
+      resultFiles.push(file)
       return file
     },
     get unsaved() {
       const reviews = reviewFile?.hasUnsaved === true ? [reviewFile] : []
-      const problems = [progressFile, ...reviews, ...notebooks].map(({ problem }) => problem)
-      const texts = notebooks.flatMap(({ lesson, unsavedTexts }) =>
+      const problems = [progressFile, ...reviews, ...resultFiles].map(({ problem }) => problem)
+      const texts = resultFiles.flatMap(({ lesson, unsavedTexts }) =>
         unsavedTexts.map(({ id, text }) => `\n${lesson}, cell ${id}:\n\n${text}`),
       )
       return [...new Set(problems.filter((problem) => problem !== null)), ...texts]

@@ -352,23 +352,23 @@ export {
 } from '../lessons/notebook/kernel/kernel.ts'
 export type { KernelRequest as Ask } from '../lessons/notebook/kernel/kernelMessages.ts'
 export { runLesson as takeLesson } from '../lessons/notebook/kernel/runLesson.ts'
-export { migrateNotebook as settled } from '../lessons/notebook/migrateNotebook.ts'
-export { Notebook } from '../lessons/notebook/notebook.ts'
+export { LessonRun as Notebook } from '../lessons/notebook/lessonRun.ts'
+export { migrateResults as settled } from '../lessons/notebook/migrateResults.ts'
 export { rewrite } from '../lessons/notebook/rewrite.ts'
 export {
-  EMPTY_NOTEBOOK as NOTHING_KEPT,
   type Exchange,
   type Language,
-  notebookText,
-  readNotebook,
+  NO_RESULTS as NOTHING_KEPT,
+  readResults as readNotebook,
+  resultsText as notebookText,
   type SavedCell as KeptCell,
-  type SavedNotebook as KeptNotebook,
+  type SavedResults as KeptNotebook,
   withCell,
   withoutCell,
   withoutText,
   withScratch,
   withText,
-} from '../lessons/notebook/savedNotebook.ts'
+} from '../lessons/notebook/savedResults.ts'
 export {
   MAX_CHARACTERS as MOST_CHARACTERS,
   truncateCell as shortened,

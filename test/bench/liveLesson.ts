@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { gzipSync } from 'node:zlib'
 import type { Browser, Page } from 'playwright-core'
-import { newNotebook } from '../../cli/course/newSession.ts'
+import { newLessonRun } from '../../cli/course/newSession.ts'
 import { findLesson, readLessons } from '../../cli/course/readLessons.ts'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
 import { trustBuiltIns } from '../../src/host/sandbox/builtInTrust.ts'
@@ -103,7 +103,7 @@ async function firstScripts(browser: Browser, folder: string): Promise<Figures> 
 async function cellSpeed(name: string, browser: Browser, folder: string): Promise<Figures> {
   const lesson = findLesson(name)
   trustBuiltIns()
-  const notebook = newNotebook(lesson)
+  const notebook = newLessonRun(lesson)
   const node = timed(() => notebook.runAll()).seconds
   writeKernelPage(folder, [lesson])
   const [page, session] = await Promise.all([browser.newPage(), browser.newBrowserCDPSession()])

@@ -1,15 +1,15 @@
 /** A small in-memory course for screen tests, which needs no files or processes. */
 
 import type { Course, EditedText, ExerciseSession, LessonText } from '../../cli/course/course.ts'
-import { newNotebook, newSession, SESSION_INPUT } from '../../cli/course/newSession.ts'
+import { newLessonRun, newSession, SESSION_INPUT } from '../../cli/course/newSession.ts'
 import { sessionWalk } from '../../cli/course/walk.ts'
 import { toned, type View } from '../../src/core/base/view.ts'
 import { storyOf, tokenOf } from '../../src/core/run/trace/token.ts'
 import { ScenarioProblem } from '../../src/core/scenario/problem.ts'
 import { replayRun } from '../../src/core/scenario/replayRun.ts'
 import type { CheckReport, CheckResult, Exercise } from '../../src/exercises/format/exercise.ts'
-import type { NotebookStore } from '../../src/learner/workspace/notebookFile.ts'
 import { NO_PROGRESS, type Progress } from '../../src/learner/workspace/progress.ts'
+import type { ResultStore } from '../../src/learner/workspace/resultsFile.ts'
 import type { ReviewStore } from '../../src/learner/workspace/reviewFile.ts'
 import { mergeReviews, NO_REVIEWS } from '../../src/learner/workspace/reviews.ts'
 import { cellsOf, type Lesson, type ScenarioCell } from '../../src/lessons/format/lesson.ts'
@@ -17,11 +17,11 @@ import { parseLesson } from '../../src/lessons/format/parseLesson.ts'
 import { recordFigure } from '../../src/lessons/notebook/figure/recordFigure.ts'
 import type { KernelClient } from '../../src/lessons/notebook/kernel/kernel.ts'
 import {
-  EMPTY_NOTEBOOK,
-  notebookText,
-  readNotebook,
-  type SavedNotebook,
-} from '../../src/lessons/notebook/savedNotebook.ts'
+  NO_RESULTS,
+  readResults,
+  resultsText,
+  type SavedResults,
+} from '../../src/lessons/notebook/savedResults.ts'
 import type { ScenarioResult } from '../../src/library/kit/checkFacts.ts'
 import type { StoryWalk } from '../../src/library/kit/trace.ts'
 import { LOST_COORDINATOR, sessionAfter } from './lostCoordinator.ts'
@@ -209,7 +209,7 @@ export interface FakeCourse extends Course {
 
 /** Creates a kernel that runs synchronously on the current thread. */
 function directKernel(lesson: Lesson): KernelClient {
-  const notebook = newNotebook(lesson)
+  const notebook = newLessonRun(lesson)
   return {
     notebook,
     busy: false,
@@ -235,14 +235,14 @@ function directKernel(lesson: Lesson): KernelClient {
 }
 
 /** Creates an in-memory notebook store that serializes to text, as the real one does. */
-export function fakePlace(text = notebookText(EMPTY_NOTEBOOK)): NotebookStore {
+export function fakePlace(text = resultsText(NO_RESULTS)): ResultStore {
   let now = text
-  const read = (): SavedNotebook => readNotebook(now)!
+  const read = (): SavedResults => readResults(now)!
   return {
     problem: null,
     read,
     change: (by) => {
-      now = notebookText(by(read()))
+      now = resultsText(by(read()))
       return read()
     },
   }
@@ -284,7 +284,7 @@ export function fakeCourse(
   let progress: Progress = NO_PROGRESS
   const history: string[] = []
   const kernels = new Map<string, KernelClient>()
-  const notebooks = new Map<string, NotebookStore>()
+  const notebooks = new Map<string, ResultStore>()
   let reread = (_: LessonText): void => {}
   let onSave = (): void => {}
   const reviews = fakeReviews()
@@ -294,7 +294,7 @@ export function fakeCourse(
     saved: () => onSave(),
     author: (text) => reread(text),
     edited: (text) => ({ kind: 'text', text }),
-    notebook: ({ id }) => {
+    results: ({ id }) => {
       const place = notebooks.get(id) ?? fakePlace()
       notebooks.set(id, place)
       return place

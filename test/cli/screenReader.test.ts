@@ -1,7 +1,7 @@
 /** Tests screen reader output, which replaces diagrams with sentences and symbols with words. */
 
 import { expect, test } from 'vitest'
-import { newNotebook, runAllCells } from '../../cli/course/newSession.ts'
+import { newLessonRun, runAllCells } from '../../cli/course/newSession.ts'
 import { readLessons } from '../../cli/course/readLessons.ts'
 import { reportLines } from '../../cli/lines/exercise/report.ts'
 import { lineText, type View } from '../../src/core/base/view.ts'
@@ -90,7 +90,7 @@ test('renders a lesson as sentences without symbols', { tags: 'full' }, async ()
 
 test('no lesson of the course contains symbols before it is run', { tags: 'full' }, () => {
   for (const lesson of readLessons().lessons) {
-    const text = textOf(lessonAloud(newNotebook(lesson), 80))
+    const text = textOf(lessonAloud(newLessonRun(lesson), 80))
     expect(
       text.split('\n').filter((line) => SIGNS.test(line)),
       lesson.id,
@@ -153,7 +153,7 @@ test('renders block quotes and code blocks', () => {
 test("a lab's request is read once, in its timeline", () => {
   const lesson = readLessons().lessons.find(({ id }) => id === 'serializability')!
   const parts = lesson.parts.filter(({ cell }) => cell?.kind === 'lab' && cell.source.includes('dr_bob'))
-  const text = lessonAloud(newNotebook({ ...lesson, parts }), 200)
+  const text = lessonAloud(newLessonRun({ ...lesson, parts }), 200)
     .map(lineText)
     .join('\n')
   expect(text.match(/UPDATE duty SET oncall=0 WHERE who='dr_bob'/g)).toHaveLength(1)

@@ -7,10 +7,10 @@ import { expect, onTestFinished, test } from 'vitest'
 import { quotedLine } from '../../src/exercises/check/reportWords.ts'
 import { checksVersion } from '../../src/exercises/format/checksVersion.ts'
 import { loadExercises } from '../../src/exercises/format/loadExercise.ts'
-import { NotebookFile } from '../../src/learner/workspace/notebookFile.ts'
 import { outputCache } from '../../src/learner/workspace/notebooks/outputCache.ts'
 import { exerciseStatusOf } from '../../src/learner/workspace/progress.ts'
 import { ProgressFile } from '../../src/learner/workspace/progressFile.ts'
+import { ResultsFile } from '../../src/learner/workspace/resultsFile.ts'
 import { ReviewFile } from '../../src/learner/workspace/reviewFile.ts'
 import { cardQuotations } from '../../src/lessons/format/algorithm/lessonAlgorithms.ts'
 import { currentLessons } from '../../src/lessons/format/course.ts'
@@ -63,7 +63,7 @@ test('the progress, the note, the cached outputs and the review history are read
   expect(progress).toMatchObject(stored('workspace/progress.json'))
   expect(history.reviews).toMatchObject(stored('workspace/review.json'))
   expect([warning, history.warning]).toEqual([null, null])
-  expect(new NotebookFile(workspace, 'order').read()).toMatchObject(stored('workspace/notebooks/order.json'))
+  expect(new ResultsFile(workspace, 'order').read()).toMatchObject(stored('workspace/notebooks/order.json'))
   for (const [name, hash] of Object.entries(OUTPUTS))
     expect(outputCache(workspace, join(workspace, 'notebooks', `${name}.md`)).read()).toMatchObject(
       stored(`workspace/notebooks/.outputs/${hash}.json`),

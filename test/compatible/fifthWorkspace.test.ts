@@ -6,8 +6,8 @@ import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { openIncident } from '../../cli/course/openIncident.ts'
-import { NotebookFile } from '../../src/learner/workspace/notebookFile.ts'
 import { ProgressFile } from '../../src/learner/workspace/progressFile.ts'
+import { ResultsFile } from '../../src/learner/workspace/resultsFile.ts'
 import { practiceIncidents } from '../../src/lessons/format/incident/loadIncidents.ts'
 import { awaitAnswer } from '../../src/systems/runtime/awaitAnswer.ts'
 import { compileStore } from '../../src/systems/runtime/compileStore.ts'
@@ -37,7 +37,7 @@ test('the progress and the notebook are read in full', () => {
   const stored = (name: string): object => JSON.parse(readText(`test/compatible/fifth/workspace/${name}`))
   const workspace = copyOf('workspace')
   const { progress, warning } = new ProgressFile(workspace)
-  const notebook = new NotebookFile(workspace, 'two-phase-commit')
+  const notebook = new ResultsFile(workspace, 'two-phase-commit')
   expect(progress).toMatchObject(stored('progress.json'))
   expect(notebook.read()).toMatchObject(stored('notebooks/two-phase-commit.json'))
   expect([warning, notebook.problem]).toEqual([null, null])

@@ -1,7 +1,7 @@
 /** Tests that pictures which earlier releases recorded still match, although their marks and legends have changed. */
 // @module-tag full
 import { expect, test } from 'vitest'
-import { newNotebook } from '../../cli/course/newSession.ts'
+import { newLessonRun } from '../../cli/course/newSession.ts'
 import { cellsOf } from '../../src/lessons/format/lesson.ts'
 import { parseLesson } from '../../src/lessons/format/parseLesson.ts'
 import { readText } from '../house/source.ts'
@@ -10,7 +10,7 @@ const SOURCE = readText('test/compatible/sixth/pictures.md')
 const lessonOf = (source: string) => parseLesson('01-pictures.md', source)
 
 test.each(cellsOf(lessonOf(SOURCE)).map(({ id }) => id))('%s', (id) => {
-  expect(newNotebook(lessonOf(SOURCE)).run(id)).toMatchObject({
+  expect(newLessonRun(lessonOf(SOURCE)).run(id)).toMatchObject({
     problem: null,
     matches: true,
     isReworded: true,
@@ -18,11 +18,11 @@ test.each(cellsOf(lessonOf(SOURCE)).map(({ id }) => id))('%s', (id) => {
 })
 
 test('a recording that lacks the violation does not match', () => {
-  expect(newNotebook(lessonOf(SOURCE.replaceAll('✗', ' '))).run('votes').matches).toBe(false)
+  expect(newLessonRun(lessonOf(SOURCE.replaceAll('✗', ' '))).run('votes').matches).toBe(false)
 })
 
 test.each(['no-node', 'no-replica'])('a ring without a row for the keys with %s', (id) => {
   const source = readText('test/compatible/seventh/pictures.md')
-  expect(newNotebook(lessonOf(source)).run(id)).toMatchObject({ matches: true, isReworded: true })
-  expect(newNotebook(lessonOf(source.replaceAll('n2  1,', 'n2  2,'))).run(id).matches).toBe(false)
+  expect(newLessonRun(lessonOf(source)).run(id)).toMatchObject({ matches: true, isReworded: true })
+  expect(newLessonRun(lessonOf(source.replaceAll('n2  1,', 'n2  2,'))).run(id).matches).toBe(false)
 })

@@ -5,9 +5,9 @@ import { expect, onTestFinished, test } from 'vitest'
 import { quotedLine } from '../../src/exercises/check/reportWords.ts'
 import { checksVersion } from '../../src/exercises/format/checksVersion.ts'
 import { loadExercises } from '../../src/exercises/format/loadExercise.ts'
-import { NotebookFile } from '../../src/learner/workspace/notebookFile.ts'
 import { exerciseStatusOf } from '../../src/learner/workspace/progress.ts'
 import { ProgressFile } from '../../src/learner/workspace/progressFile.ts'
+import { ResultsFile } from '../../src/learner/workspace/resultsFile.ts'
 import { ReviewFile } from '../../src/learner/workspace/reviewFile.ts'
 import { cardQuotations } from '../../src/lessons/format/algorithm/lessonAlgorithms.ts'
 import { currentLessons } from '../../src/lessons/format/course.ts'
@@ -39,7 +39,7 @@ test('the progress, the notebooks and the review history are read in full', () =
   expect(history.reviews).toMatchObject(stored('workspace/review.json'))
   expect([warning, history.warning]).toEqual([null, null])
   for (const lesson of ['first-faults', 'order'])
-    expect(new NotebookFile(workspace, lesson).read()).toMatchObject(
+    expect(new ResultsFile(workspace, lesson).read()).toMatchObject(
       stored(`workspace/notebooks/${lesson}.json`),
     )
 })

@@ -9,9 +9,9 @@ import { expect, onTestFinished, test } from 'vitest'
 import { ADDED_EXERCISES } from '../../src/compat/exercises/addedExercises.ts'
 import { checksVersion } from '../../src/exercises/format/checksVersion.ts'
 import { loadExercises } from '../../src/exercises/format/loadExercise.ts'
-import { NotebookFile } from '../../src/learner/workspace/notebookFile.ts'
 import { exerciseStatusOf } from '../../src/learner/workspace/progress.ts'
 import { ProgressFile } from '../../src/learner/workspace/progressFile.ts'
+import { ResultsFile } from '../../src/learner/workspace/resultsFile.ts'
 import { ReviewFile } from '../../src/learner/workspace/reviewFile.ts'
 import { PROGRAM, Terminal } from '../e2e/terminal.ts'
 import { readText } from '../house/source.ts'
@@ -38,7 +38,7 @@ function inHandout(...command: string[]): string {
 test('the progress, the notebook and the review history are read in full', () => {
   const workspace = workspaceCopy()
   const { progress, warning } = new ProgressFile(workspace)
-  const notebook = new NotebookFile(workspace, 'first-faults')
+  const notebook = new ResultsFile(workspace, 'first-faults')
   const history = new ReviewFile(workspace)
   expect(progress).toMatchObject(stored('workspace/progress.json'))
   expect(notebook.read()).toMatchObject(stored('workspace/notebooks/first-faults.json'))

@@ -12,7 +12,7 @@ import { readLessonSource } from '../../src/lessons/format/lessonSource.ts'
 import { mainLineOf } from '../../src/lessons/format/mainLine.ts'
 import { parseLesson } from '../../src/lessons/format/parseLesson.ts'
 import { courseIssues } from '../../src/lessons/format/rules/courseRules.ts'
-import { Notebook } from '../../src/lessons/notebook/notebook.ts'
+import { LessonRun } from '../../src/lessons/notebook/lessonRun.ts'
 import { sampleLesson } from './sampleLesson.ts'
 
 const input = SESSION_INPUT
@@ -31,7 +31,7 @@ describe.each(lessons)('$file', ({ lesson }) => {
   const tags = SAMPLE.includes(lesson.number) ? [] : ['full']
 
   test('a sample of its first scenarios prints the expected output', { tags }, () => {
-    const notebook = new Notebook(sampleLesson(lesson), input)
+    const notebook = new LessonRun(sampleLesson(lesson), input)
     notebook.runAll()
     expect(notebook.cells.length).toBeGreaterThan(0)
     const changed = notebook.cells.filter(

@@ -5,7 +5,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { nextCommand, resumeCommand } from '../../cli/commands/exercise/nextCommand.ts'
-import { newNotebook } from '../../cli/course/newSession.ts'
+import { newLessonRun } from '../../cli/course/newSession.ts'
 import { readExercises } from '../../cli/course/readExercises.ts'
 import { readLessons } from '../../cli/course/readLessons.ts'
 import { countedCells } from '../../cli/lines/lesson/pieces.ts'
@@ -37,7 +37,7 @@ function newCourse(): FakeCourse {
 
 /** A fake kernel that returns the expected output. */
 function recordedKernel(lesson: Lesson): KernelClient {
-  const notebook = newNotebook(lesson)
+  const notebook = newLessonRun(lesson)
   const runCell = (id: string): CellState => {
     const { states, ...record } = notebook.record
     const state = states.find(({ cell }) => cell.id === id)!

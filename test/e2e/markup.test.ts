@@ -8,14 +8,14 @@ import type { Tone } from '../../src/core/base/view.ts'
 import { bars } from '../../src/core/draw/chart.ts'
 import { flashcardsOf } from '../../src/learner/review/flashcards.ts'
 import { parseLesson } from '../../src/lessons/format/parseLesson.ts'
-import { Notebook } from '../../src/lessons/notebook/notebook.ts'
+import { LessonRun } from '../../src/lessons/notebook/lessonRun.ts'
 import { cheatSheetDocument, cheatSheetOf, cheatSheetPage } from '../../src/teaching/export/cheatSheet.ts'
 import { documentWriter } from '../../src/teaching/export/documentWriter.ts'
 import { exportAnki } from '../../src/teaching/export/exportAnki.ts'
 import { exportHtml } from '../../src/teaching/export/exportHtml.ts'
+import { exportJupyter } from '../../src/teaching/export/exportJupyter.ts'
 import { exportMarkdown } from '../../src/teaching/export/exportMarkdown.ts'
 import { exportMoodle } from '../../src/teaching/export/exportMoodle.ts'
-import { exportNotebook } from '../../src/teaching/export/exportNotebook.ts'
 import { exportLessonPage, exportSiteFrame } from '../../src/teaching/export/exportSite.ts'
 import { stillHtml } from '../../src/teaching/export/playerPages.ts'
 import type { SiteCourse } from '../../src/teaching/export/siteCourse.ts'
@@ -197,7 +197,7 @@ function exportsOf(seed: number): { readonly files: readonly string[]; readonly 
   )
   const input = {
     lesson,
-    cells: new Notebook(lesson, { protocols: [], alternatives: [], commands: [] }).cells,
+    cells: new LessonRun(lesson, { protocols: [], alternatives: [], commands: [] }).cells,
   }
   const sheet = cheatSheetOf(line(), [lesson])
   const course: SiteCourse = {
@@ -221,7 +221,7 @@ function exportsOf(seed: number): { readonly files: readonly string[]; readonly 
     ...site.flatMap(({ name, text }) => (name.endsWith('.html') ? text : [])),
   ]
   const markdown = [exportMarkdown(input), cheatSheetDocument(sheet)]
-  const notebook = exportNotebook(input)
+  const notebook = exportJupyter(input)
   const cells: { cell_type: string; source: string[] }[] = JSON.parse(notebook).cells
   const anki = exportAnki(flashcardsOf([lesson]), { id: 'c', title: course.title })
   const moodle = exportMoodle(flashcardsOf([lesson]).slice(0, 1), course.title)

@@ -20,7 +20,7 @@ import { Session } from '../../src/core/scenario/session.ts'
 import { parseLesson } from '../../src/lessons/format/parseLesson.ts'
 import { figureIssues } from '../../src/lessons/notebook/figure/auditFigures.ts'
 import { verdictLine } from '../../src/lessons/notebook/figure/figureWords.ts'
-import { Notebook } from '../../src/lessons/notebook/notebook.ts'
+import { LessonRun } from '../../src/lessons/notebook/lessonRun.ts'
 import { explore, fuzz, simulate } from '../../src/library/drivers.ts'
 
 /** A node whose timer fires `ticks` times, and which never replies. */
@@ -81,7 +81,7 @@ test.each([
   const source = '---\ntitle: T\nunit: U\n---\n```scenario id=c\ncluster ticking\nexplore Done\n```'
   const lesson = parseLesson('07-t.md', source)
   const input = { ...SESSION_INPUT, protocols: [ticking(ticks)] }
-  const state = new Notebook(lesson, input).run('c')
+  const state = new LessonRun(lesson, input).run('c')
   expect(state.verdicts).toEqual([{ property: 'Done', kind: 'held', steps: null }])
   expect(verdictLine(state.figure.verdicts[0])).toMatch(words)
   expect(figureIssues(lesson, state, input)).toMatchObject(issues)

@@ -6,7 +6,7 @@ import { Session } from '../../src/core/scenario/session.ts'
 import { parseLesson } from '../../src/lessons/format/parseLesson.ts'
 import { figureIssues } from '../../src/lessons/notebook/figure/auditFigures.ts'
 import { verdictLine, verdictWords } from '../../src/lessons/notebook/figure/figureWords.ts'
-import { Notebook } from '../../src/lessons/notebook/notebook.ts'
+import { LessonRun } from '../../src/lessons/notebook/lessonRun.ts'
 import { explore, fuzz } from '../../src/library/drivers.ts'
 
 /** n1 broadcasts `fields`, unless they are null. The property holds whatever happens. */
@@ -86,7 +86,7 @@ test('a figure qualifies its verdict, and its audit gives advice', () => {
   const cell = '```scenario id=c\ncluster naive\nexplore Safe byzantine=n1 lies=1\n```'
   const lesson = parseLesson('07-t.md', `---\ntitle: T\nunit: U\n---\n${cell}`)
   const input = { ...SESSION_INPUT, protocols: [NAIVE] }
-  const state = new Notebook(lesson, input).run('c')
+  const state = new LessonRun(lesson, input).run('c')
   expect(verdictLine(state.figure.verdicts[0])).toContain('but some faults were never tried')
   expect(verdictWords(state.figure.verdicts[0]).detail).toContain('never changed or invented')
   expect(figureIssues(lesson, state, input)).toMatchObject([

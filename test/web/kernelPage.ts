@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { buildSync } from 'esbuild'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
 import { isRun, type Lesson } from '../../src/lessons/format/lesson.ts'
-import type { Notebook } from '../../src/lessons/notebook/notebook.ts'
+import type { LessonRun } from '../../src/lessons/notebook/lessonRun.ts'
 import { contentPolicy } from '../../src/teaching/export/contentPolicy.ts'
 import { liveLesson } from '../../src/teaching/export/liveLesson.ts'
 import { protocolScripts } from '../../src/teaching/export/siteProtocols.ts'
@@ -67,7 +67,7 @@ export function writeKernelPage(folder: string, lessons: readonly Lesson[]): voi
 }
 
 /** Returns the results of a notebook in the form in which the page reports them. */
-export function resultsOf({ cells }: Notebook): unknown {
+export function resultsOf({ cells }: LessonRun): unknown {
   const results = cells
     .filter(({ cell }) => isRun(cell))
     .map(({ cell, output, verdicts, problem }) => ({ id: cell.id, output, verdicts, problem }))

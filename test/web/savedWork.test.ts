@@ -9,7 +9,7 @@ import { progress } from '../../cli/commands/workspace/progress.ts'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
 import { readZip } from '../../src/learner/archive/readZip.ts'
 import { writeZip } from '../../src/learner/archive/writeZip.ts'
-import { NotebookFile } from '../../src/learner/workspace/notebookFile.ts'
+import { ResultsFile } from '../../src/learner/workspace/resultsFile.ts'
 import { quietIo } from '../cli/quietIo.ts'
 import { readText } from '../house/source.ts'
 import { useSite } from './site.ts'
@@ -277,7 +277,7 @@ test('all work reaches the terminal, and another browser after it was zipped aga
   await download(first, 'first.zip')
   const io = quietIo(scratch('own'))
   progress.run(io, ['import', scratch('first.zip')], {})
-  expect(new NotebookFile(io.workspace, 'commit').read().changed).toMatchObject([{ text: 'check AC2' }])
+  expect(new ResultsFile(io.workspace, 'commit').read().changed).toMatchObject([{ text: 'check AC2' }])
   expect(
     readFileSync(scratch('own/protocols/two-phase-commit/commit/twoPhaseCommitParticipant.ts'), 'utf8'),
   ).toBe('// My participant\n')

@@ -27,7 +27,7 @@ import { cellIssues, challengeIssues, proofIssues } from '../../../src/lessons/n
 import { figureIssues } from '../../../src/lessons/notebook/figure/auditFigures.ts'
 import type { LessonResults } from '../../../src/lessons/notebook/kernel/kernelMessages.ts'
 import { builtInExercises, listExercises } from '../../course/listExercises.ts'
-import { newNotebook, SESSION_INPUT } from '../../course/newSession.ts'
+import { newLessonRun, SESSION_INPUT } from '../../course/newSession.ts'
 import { readLessons } from '../../course/readLessons.ts'
 import type { Io } from '../command.ts'
 import { catalogIssues } from './catalogIssues.ts'
@@ -135,7 +135,7 @@ export function runIssues(lesson: Lesson, { cells, variants }: LessonResults): L
   )
   // The runs that cells have saved stay on the kernel's thread.
   const parts = lesson.parts.filter((part) => part.kind === 'cell' && !/^\s*load\b/m.test(part.cell.source))
-  return [...issues, ...cards, ...challengeIssues({ ...lesson, parts }, newNotebook(lesson))]
+  return [...issues, ...cards, ...challengeIssues({ ...lesson, parts }, newLessonRun(lesson))]
     .sort((a, b) => a.line - b.line)
     .map((issue) => ({ ...issue, ...placeOf(lesson, issue.line) }))
 }

@@ -10,7 +10,7 @@ import { lessonNames } from '../../../src/lessons/format/lessonNames.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { auditAlgorithm } from '../../../src/lessons/notebook/algorithm/auditAlgorithm.ts'
 import { rewrite } from '../../../src/lessons/notebook/rewrite.ts'
-import { newNotebook, SESSION_INPUT } from '../../course/newSession.ts'
+import { newLessonRun, SESSION_INPUT } from '../../course/newSession.ts'
 import { UsageProblem } from '../../errors.ts'
 import type { Io } from '../command.ts'
 import { lessonProof } from './lessonProof.ts'
@@ -58,7 +58,7 @@ export async function newLesson(
 
 /** Runs the lesson's cells, and returns its text with their output. */
 export function withOutput(file: string, text: string): string {
-  const notebook = newNotebook(parseLesson(file, text))
+  const notebook = newLessonRun(parseLesson(file, text))
   notebook.runAll()
   const { lesson, cells } = notebook
   const cards = algorithmsOf(lesson).flatMap(

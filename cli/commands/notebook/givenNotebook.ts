@@ -5,12 +5,12 @@ import { catchError, ignoreError } from '../../../src/core/base/errors.ts'
 import { t } from '../../../src/core/base/language.ts'
 import { WorkspaceProblem } from '../../../src/host/files/fileErrors.ts'
 import { programName } from '../../../src/host/files/programName.ts'
-import { NotebookProblem, readOwnNotebook } from '../../../src/learner/workspace/notebooks/markdownFile.ts'
+import { NotebookProblem, readDocument } from '../../../src/learner/workspace/notebooks/markdownFile.ts'
 import { findNotebook, isMarkdownName } from '../../../src/learner/workspace/notebooks/shelf.ts'
 import { workspaceFolder } from '../../../src/learner/workspace/workspace.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
 import type { CellState } from '../../../src/lessons/notebook/cellState.ts'
-import type { OwnNotebook } from '../../../src/lessons/notebook/own/parseNotebook.ts'
+import type { NotebookDocument } from '../../../src/lessons/notebook/own/parseNotebook.ts'
 import { findLesson } from '../../course/readLessons.ts'
 import { InvalidFiles, UsageProblem } from '../../errors.ts'
 import { failureWords } from '../../lines/notebookWords.ts'
@@ -19,14 +19,14 @@ import { EXIT, type Io } from '../command.ts'
 export function requireNotebook(
   io: Io,
   name: string,
-): { readonly path: string; readonly notebook: OwnNotebook } {
+): { readonly path: string; readonly notebook: NotebookDocument } {
   const path = findNotebook(workspaceFolder(io.workspace), name)
   if (path === null)
     throw new UsageProblem(
       t('no notebook is called "{name}"', { name }),
       t('{command} lists yours', { command: `${programName()} notebook` }),
     )
-  const notebook = catchError(NotebookProblem, () => readOwnNotebook(path))
+  const notebook = catchError(NotebookProblem, () => readDocument(path))
   if (notebook instanceof NotebookProblem) throw new InvalidFiles([notebook.message])
   return { path, notebook }
 }

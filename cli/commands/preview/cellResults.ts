@@ -17,7 +17,7 @@ import { type CellState, IDLE } from '../../../src/lessons/notebook/cellState.ts
 import type { FigureVariants } from '../../../src/lessons/notebook/figure/recordFigure.ts'
 import type { LessonResults } from '../../../src/lessons/notebook/kernel/kernelMessages.ts'
 import { askKernel } from '../../../src/lessons/notebook/kernel/runLesson.ts'
-import { NO_LESSON, newKernel, newNotebook } from '../../course/newSession.ts'
+import { NO_LESSON, newKernel, newLessonRun } from '../../course/newSession.ts'
 
 interface CellResult {
   readonly state: CellState
@@ -51,7 +51,7 @@ export class CellResults {
         variants,
       }
     // Every cell has a recording, so this only judges the claims.
-    const notebook = newNotebook(this.withResults(lesson, new Set()))
+    const notebook = newLessonRun(this.withResults(lesson, new Set()))
     notebook.runAll()
     return { cells: cells.map((cell, i) => ({ ...IDLE, ...notebook.cells[i], cell })), variants }
   }

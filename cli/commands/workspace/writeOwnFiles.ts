@@ -12,8 +12,8 @@ import type { WorkFiles } from '../../../src/learner/archive/workArchive.ts'
 import { answerPath } from '../../../src/learner/archive/workPaths.ts'
 import { updateFile } from '../../../src/learner/workspace/updateFile.ts'
 import { openAnswer, openWorkspace, workspaceFolder } from '../../../src/learner/workspace/workspace.ts'
-import { intactNotebook, keepsResults, mergeNotebooks } from '../../../src/lessons/notebook/mergeNotebooks.ts'
-import { notebookText, readNotebook } from '../../../src/lessons/notebook/savedNotebook.ts'
+import { intactNotebook, keepsResults, mergeResults } from '../../../src/lessons/notebook/mergeResults.ts'
+import { readResults, resultsText } from '../../../src/lessons/notebook/savedResults.ts'
 import {
   namesProgram,
   SETTINGS_FILE,
@@ -92,10 +92,10 @@ class Import {
     const merge = (text: string | null): string | null => {
       const own = intactNotebook(text ?? '')
       isMerged = own !== null
-      return own && notebookText(mergeNotebooks(own, imported))
+      return own && resultsText(mergeResults(own, imported))
     }
     const isKept = (before: string, after: string): boolean =>
-      keepsResults(readNotebook(before)!, readNotebook(after)!)
+      keepsResults(readResults(before)!, readResults(after)!)
     const backup = updateFile({ folder: this.folder }, path, merge, this.now, isKept)
     if (backup !== null) this.reportBackup(path, backup)
     return isMerged

@@ -9,7 +9,7 @@ import type { BreakingFigure } from '../../../src/lessons/format/algorithm/break
 import { type Cell, isNamed, isRun } from '../../../src/lessons/format/lesson.ts'
 import type { CellState, ChallengeState } from '../../../src/lessons/notebook/cellState.ts'
 import type { Judgment } from '../../../src/lessons/notebook/judgments.ts'
-import type { Exchange } from '../../../src/lessons/notebook/savedNotebook.ts'
+import type { Exchange } from '../../../src/lessons/notebook/savedResults.ts'
 import type { Figure } from '../figure/describeFigure.ts'
 import type { Passage } from '../passage.ts'
 

@@ -6,7 +6,7 @@ import { algorithmMarkdown } from '../../../src/lessons/format/algorithm/algorit
 import { modelAnswer } from '../../../src/lessons/format/modelAnswer.ts'
 import { shownOptions } from '../../../src/lessons/format/optionOrder.ts'
 import type { CellState } from '../../../src/lessons/notebook/cellState.ts'
-import type { Exchange } from '../../../src/lessons/notebook/savedNotebook.ts'
+import type { Exchange } from '../../../src/lessons/notebook/savedResults.ts'
 
 /**
  * Returns the cell's text. A runnable cell is exported as a scenario that includes the prompt lines entered

@@ -12,7 +12,7 @@ import { type Cell, isNamed, type RunCell } from '../../../src/lessons/format/le
 import { setupOf, shownCommands, shownSource } from '../../../src/lessons/format/setup.ts'
 import type { CellState } from '../../../src/lessons/notebook/cellState.ts'
 import { markedProperties } from '../../../src/lessons/notebook/figure/figureMarks.ts'
-import type { Exchange } from '../../../src/lessons/notebook/savedNotebook.ts'
+import type { Exchange } from '../../../src/lessons/notebook/savedResults.ts'
 import { breakingTag } from '../algorithm/algorithmLines.ts'
 import { foldedAlgorithmLines, wholeAlgorithmLines } from '../algorithm/wholeCard.ts'
 import { controlLines } from '../figure/controlLines.ts'

@@ -41,7 +41,7 @@ import {
 } from '../../../src/lessons/notebook/figure/figureWords.ts'
 import { shownValues } from '../../../src/lessons/notebook/figure/shownOutput.ts'
 import { recordedOutput, recordedWords } from '../../../src/lessons/notebook/labOutput.ts'
-import { type Notebook, viewsOf } from '../../../src/lessons/notebook/notebook.ts'
+import { type LessonRun, viewsOf } from '../../../src/lessons/notebook/lessonRun.ts'
 import { algorithmAloud } from '../algorithm/algorithmAloud.ts'
 import { brokenRulesOf } from '../algorithm/figureCard.ts'
 import { describeFigure, type Figure } from '../figure/describeFigure.ts'
@@ -51,7 +51,7 @@ import { problemLines } from './problemLines.ts'
 
 /** Returns the lesson's blocks, which fit in `width` columns. Without an exercise, it leads on to `next`. */
 export function blocksAloud(
-  notebook: Notebook,
+  notebook: LessonRun,
   width: number,
   pieces = printedPieces(notebook.lesson),
   showsCommands = false,
@@ -67,7 +67,7 @@ export function blocksAloud(
 
 function pieceAloud(
   piece: Piece,
-  notebook: Notebook,
+  notebook: LessonRun,
   width: number,
   showsCommands: boolean,
   next?: Lesson,
@@ -102,7 +102,7 @@ function intro(lesson: Lesson, width: number): Line[] {
   )
 }
 
-function cellAloud(cell: Cell, notebook: Notebook, width: number, showsCommands: boolean): Line[] {
+function cellAloud(cell: Cell, notebook: LessonRun, width: number, showsCommands: boolean): Line[] {
   const state = notebook.cells.find((one) => one.cell.id === cell.id)!
   switch (cell.kind) {
     case 'scenario':

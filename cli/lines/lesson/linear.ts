@@ -7,7 +7,7 @@ import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { breakingFigures } from '../../../src/lessons/format/algorithm/breakingFigures.ts'
 import type { Cell, Lesson } from '../../../src/lessons/format/lesson.ts'
 import { answerPointer } from '../../../src/lessons/format/modelAnswer.ts'
-import type { Notebook } from '../../../src/lessons/notebook/notebook.ts'
+import type { LessonRun } from '../../../src/lessons/notebook/lessonRun.ts'
 import { describeFigure } from '../figure/describeFigure.ts'
 import { cellLines } from './cells.ts'
 import { introLines, sourceLines } from './pageBlocks.ts'
@@ -17,7 +17,7 @@ import { nextStepLines, type PrintedBlock, printedBlocks, printedPieces } from '
 
 /** Returns the lesson's blocks, which fit in `width` columns. Without an exercise, it leads on to `next`. */
 export function linearBlocks(
-  notebook: Notebook,
+  notebook: LessonRun,
   width: number,
   pieces = printedPieces(notebook.lesson),
   showsCommands = false,
@@ -33,7 +33,7 @@ export function linearBlocks(
 
 function pieceLines(
   piece: Piece,
-  notebook: Notebook,
+  notebook: LessonRun,
   width: number,
   showsCommands: boolean,
   next?: Lesson,
@@ -56,7 +56,7 @@ function pieceLines(
   }
 }
 
-function propsOf(cell: Cell, notebook: Notebook) {
+function propsOf(cell: Cell, notebook: LessonRun) {
   const state = notebook.cells.find((one) => one.cell.id === cell.id)!
   return {
     state,

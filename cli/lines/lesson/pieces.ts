@@ -21,7 +21,7 @@ import {
   type Segment,
 } from '../../../src/lessons/format/outline.ts'
 import { isNote, noteMarkdown } from '../../../src/lessons/notebook/own/notes.ts'
-import type { SavedCell } from '../../../src/lessons/notebook/savedNotebook.ts'
+import type { SavedCell } from '../../../src/lessons/notebook/savedResults.ts'
 
 export type Piece =
   | { readonly kind: 'intro'; readonly id: string; readonly fold: null; readonly isOwn?: boolean }

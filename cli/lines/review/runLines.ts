@@ -5,12 +5,12 @@ import { renderView } from '../../../src/core/draw/text.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { chainTo, type RunCell } from '../../../src/lessons/format/lesson.ts'
 import type { Outcome } from '../../../src/lessons/notebook/kernel/kernel.ts'
-import type { Notebook } from '../../../src/lessons/notebook/notebook.ts'
+import type { LessonRun } from '../../../src/lessons/notebook/lessonRun.ts'
 import { commandLines, outcomeLines } from '../lesson/cellOutput.ts'
 import { type Layout, note } from './flashcardLines.ts'
 
 /** `outcome` is null while the cell is running. */
-export function runLines(notebook: Notebook, run: RunCell, outcome: Outcome | null, layout: Layout): Line[] {
+export function runLines(notebook: LessonRun, run: RunCell, outcome: Outcome | null, layout: Layout): Line[] {
   const { width, aloud } = layout
   const commands = chainTo(notebook.lesson, run)
     .flatMap((cell) => (cell.kind === 'ts' ? cell.source.split('\n') : cell.commands.map(({ text }) => text)))

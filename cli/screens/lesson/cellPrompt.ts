@@ -1,8 +1,8 @@
 /** The state of the prompt on a lesson's cell. The cell keeps the lines that succeed, and only the prompt shows the rest. */
-import type { Exchange } from '../../../src/lessons/notebook/savedNotebook.ts'
+import type { Exchange } from '../../../src/lessons/notebook/savedResults.ts'
 import { Store } from '../../hooks/store.ts'
 import type { PromptModel } from '../replModel.ts'
-import type { LessonRuns } from './lessonRuns.ts'
+import type { CellRuns } from './cellRuns.ts'
 
 export class CellPrompt extends Store implements PromptModel {
   readonly kernel: PromptModel['kernel']
@@ -14,7 +14,7 @@ export class CellPrompt extends Store implements PromptModel {
   #entered: readonly Exchange[] = []
 
   constructor(
-    private readonly lesson: LessonRuns,
+    private readonly lesson: CellRuns,
     private readonly id: string,
   ) {
     super()

@@ -3,10 +3,10 @@ import { type LessonProgress, withLesson } from '../../../src/learner/workspace/
 import { type Cell, cellsOf, chainTo, isRun, type Lesson } from '../../../src/lessons/format/lesson.ts'
 import { cellsOfProof } from '../../../src/lessons/notebook/claimWords.ts'
 import { JUDGMENTS, type Judgment, judgmentFor } from '../../../src/lessons/notebook/judgments.ts'
-import type { LessonRuns } from './lessonRuns.ts'
+import type { CellRuns } from './cellRuns.ts'
 
 /** The parts of an open lesson that its judgments need. */
-interface OpenLesson extends Pick<LessonRuns, 'kernel' | 'course' | 'changed'> {
+interface OpenLesson extends Pick<CellRuns, 'kernel' | 'course' | 'changed'> {
   readonly lesson: Lesson
   readonly progress: LessonProgress
 }

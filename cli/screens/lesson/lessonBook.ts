@@ -3,26 +3,26 @@
  * output.
  */
 
-import type { NotebookStore } from '../../../src/learner/workspace/notebookFile.ts'
+import type { ResultStore } from '../../../src/learner/workspace/resultsFile.ts'
 import { cellsOf, isRun, type Lesson, type RunCell } from '../../../src/lessons/format/lesson.ts'
 import { applyEdits } from '../../../src/lessons/notebook/applyEdits.ts'
 import type { KernelClient } from '../../../src/lessons/notebook/kernel/kernel.ts'
-import { migrateNotebook } from '../../../src/lessons/notebook/migrateNotebook.ts'
+import { migrateResults } from '../../../src/lessons/notebook/migrateResults.ts'
 import { withoutDirectives, withoutStaleNarration } from '../../../src/lessons/notebook/own/editedFigures.ts'
 import {
-  EMPTY_NOTEBOOK,
   type Language,
+  NO_RESULTS,
   type SavedCell,
-  type SavedNotebook,
+  type SavedResults,
   withCell,
   withoutText,
   withScratch,
   withText,
-} from '../../../src/lessons/notebook/savedNotebook.ts'
+} from '../../../src/lessons/notebook/savedResults.ts'
 import { truncateCell } from '../../../src/lessons/notebook/truncateCell.ts'
 
 export class LessonBook {
-  saved: SavedNotebook = EMPTY_NOTEBOOK
+  saved: SavedResults = NO_RESULTS
   /** The JSON of each cell as last read from or written to the file, keyed by cell id. */
   readonly #written = new Map<string, string>()
 
@@ -30,7 +30,7 @@ export class LessonBook {
   constructor(
     public lesson: Lesson,
     readonly kernel: KernelClient,
-    readonly file: NotebookStore,
+    readonly file: ResultStore,
     readonly revised: () => void,
   ) {}
 
@@ -56,7 +56,7 @@ export class LessonBook {
     })
     if (updates.length === 0) return
     const before = ownTexts(this.saved)
-    this.saved = this.file.change((fresh) => updates.reduce(withCell, migrateNotebook(fresh, this.lesson)))
+    this.saved = this.file.change((fresh) => updates.reduce(withCell, migrateResults(fresh, this.lesson)))
     // Another process with the same lesson open may have edited a cell in the meantime.
     if (ownTexts(this.saved) !== before) this.#load(this.saved)
   }
@@ -105,12 +105,12 @@ export class LessonBook {
     this.#change((saved) => ({ ...saved, older: [] }))
   }
 
-  #change(by: (saved: SavedNotebook) => SavedNotebook): void {
-    this.#load(this.file.change((fresh) => by(migrateNotebook(fresh, this.lesson))))
+  #change(by: (saved: SavedResults) => SavedResults): void {
+    this.#load(this.file.change((fresh) => by(migrateResults(fresh, this.lesson))))
   }
 
-  #load(saved: SavedNotebook): void {
-    this.saved = migrateNotebook(saved, this.lesson)
+  #load(saved: SavedResults): void {
+    this.saved = migrateResults(saved, this.lesson)
     this.#written.clear()
     for (const cell of this.saved.cells) this.#written.set(cell.id, JSON.stringify(cell))
     // Earlier releases stored an edit together with the narration that the lesson had at the time.
@@ -124,6 +124,6 @@ export class LessonBook {
   }
 }
 
-function ownTexts({ changed, scratch }: SavedNotebook): string {
+function ownTexts({ changed, scratch }: SavedResults): string {
   return JSON.stringify([changed, scratch])
 }

@@ -1,6 +1,6 @@
 /** The jobs that a lesson queues for its kernel. Each belongs to the cell with the id `cell`. */
 import type { KernelRequest } from '../../../src/lessons/notebook/kernel/kernelMessages.ts'
-import type { Exchange } from '../../../src/lessons/notebook/savedNotebook.ts'
+import type { Exchange } from '../../../src/lessons/notebook/savedResults.ts'
 
 export type Job = CellJob | NewLineJob | RerunLineJob
 

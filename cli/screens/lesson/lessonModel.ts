@@ -32,7 +32,7 @@ import { cellsOfProof } from '../../../src/lessons/notebook/claimWords.ts'
 import { firstFrame, previewedCell } from '../../../src/lessons/notebook/figure/firstFrame.ts'
 import type { KernelClient } from '../../../src/lessons/notebook/kernel/kernel.ts'
 import type { NewBlock } from '../../../src/lessons/notebook/own/editNotebook.ts'
-import type { SavedCell } from '../../../src/lessons/notebook/savedNotebook.ts'
+import type { SavedCell } from '../../../src/lessons/notebook/savedResults.ts'
 import type { Course } from '../../course/course.ts'
 import { newKernel } from '../../course/newSession.ts'
 import type { PlanLink } from '../../hooks/navigation.ts'
@@ -45,17 +45,17 @@ import { findSection, type SectionStart } from '../../lines/lesson/sectionStart.
 import type { TextBox } from '../../lines/lesson/textBox.ts'
 import type { FigureModel } from '../figure/figureModel.ts'
 import { FigureModels } from '../figure/figureModels.ts'
+import { CellRuns } from './cellRuns.ts'
 import { ClaimJudgments } from './claimJudgments.ts'
 import { type Editable, isEdited, isRunnable, type SaveResult, type Writing } from './editing/editable.ts'
 import { editableInLesson, newInLesson } from './editing/lessonTexts.ts'
 import { LessonBook } from './lessonBook.ts'
 import { LessonFile } from './lessonFile.ts'
-import { LessonRuns } from './lessonRuns.ts'
 import { LiveLabs } from './liveLabs.ts'
 import { savedPlace } from './savedPlace.ts'
 import { answersToStore, restoreAnswers } from './storedAnswers.ts'
 
-export class LessonModel extends LessonRuns {
+export class LessonModel extends CellRuns {
   writing: Writing | null = null
   /** The piece that the page should move to. Each new object is honored once. */
   focusRequest: { readonly id: string } | null = null
@@ -79,7 +79,7 @@ export class LessonModel extends LessonRuns {
 
   constructor(lesson: Lesson, course: Course) {
     super(course.kernel(lesson, newKernel), course)
-    this.book = new LessonBook(lesson, this.kernel, course.notebook(lesson), () =>
+    this.book = new LessonBook(lesson, this.kernel, course.results(lesson), () =>
       this.restore(this.book.saved.cells),
     )
     this.#file = new LessonFile(

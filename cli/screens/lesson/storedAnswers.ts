@@ -1,14 +1,14 @@
 /** Copies the answers to a lesson's predictions between its notebook and the progress file. */
 import type { LessonProgress } from '../../../src/learner/workspace/progress.ts'
 import type { CellState } from '../../../src/lessons/notebook/cellState.ts'
-import type { Notebook } from '../../../src/lessons/notebook/notebook.ts'
-import type { SavedCell } from '../../../src/lessons/notebook/savedNotebook.ts'
+import type { LessonRun } from '../../../src/lessons/notebook/lessonRun.ts'
+import type { SavedCell } from '../../../src/lessons/notebook/savedResults.ts'
 
 /** The index of the chosen option, by the id of the prediction. */
 type Answers = LessonProgress['chosen']
 
 /** Restores answers that are in the progress file but not in the notebook, as happens after an import. */
-export function restoreAnswers(notebook: Notebook, saved: readonly SavedCell[], stored: Answers): void {
+export function restoreAnswers(notebook: LessonRun, saved: readonly SavedCell[], stored: Answers): void {
   for (const { cell, chosen } of notebook.cells) {
     const answer = stored[cell.id]
     if (cell.kind !== 'predict' || answer === undefined) continue

@@ -7,7 +7,7 @@ import { changedSince, replayRun } from '../../../src/core/scenario/replayRun.ts
 import type { Setting } from '../../../src/lessons/format/figure/controls.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
 import { figureBlocks, type TypedBlock, typedBlock } from '../../../src/lessons/notebook/own/promptCells.ts'
-import type { Exchange } from '../../../src/lessons/notebook/savedNotebook.ts'
+import type { Exchange } from '../../../src/lessons/notebook/savedResults.ts'
 import { newSession, SESSION_INPUT } from '../../course/newSession.ts'
 import type { Walk } from '../../course/walk.ts'
 import type { Figure } from '../../lines/figure/describeFigure.ts'

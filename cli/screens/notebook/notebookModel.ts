@@ -6,7 +6,7 @@ import { type Line, toned } from '../../../src/core/base/view.ts'
 import {
   changeMarkdown,
   NotebookProblem,
-  readOwnNotebook,
+  readDocument,
 } from '../../../src/learner/workspace/notebooks/markdownFile.ts'
 import { cellHash } from '../../../src/learner/workspace/notebooks/outputCache.ts'
 import { type Cell, cellsOf, isNamed, isRun, type RunCell } from '../../../src/lessons/format/lesson.ts'
@@ -17,9 +17,9 @@ import {
   type NewBlock,
   type NotebookEdit,
 } from '../../../src/lessons/notebook/own/editNotebook.ts'
-import { type OwnNotebook, parseNotebook } from '../../../src/lessons/notebook/own/parseNotebook.ts'
+import { type NotebookDocument, parseNotebook } from '../../../src/lessons/notebook/own/parseNotebook.ts'
 import { type AppliedEdit, applyEdit, revertEdit } from '../../../src/lessons/notebook/own/reversibleEdits.ts'
-import type { SavedCell } from '../../../src/lessons/notebook/savedNotebook.ts'
+import type { SavedCell } from '../../../src/lessons/notebook/savedResults.ts'
 import type { Course } from '../../course/course.ts'
 import type { Desk } from '../../course/desk.ts'
 import { edit } from '../../course/editor.ts'
@@ -49,7 +49,7 @@ export class NotebookModel extends LessonModel {
   ) {
     const own = notebookCourse(course, desk.workspace, path)
     // A malformed file opens as an empty one, under the error that watching it reports.
-    super(ignoreError(NotebookProblem, () => readOwnNotebook(path)) ?? parseNotebook(path, ''), own)
+    super(ignoreError(NotebookProblem, () => readDocument(path)) ?? parseNotebook(path, ''), own)
     this.#reload = own.reload
     this.#isLive = this.waiting.length < this.runnable.length
     this.#shownText = JSON.stringify(this.lesson.blocks)
@@ -66,8 +66,8 @@ export class NotebookModel extends LessonModel {
   }
 
   /** The book only ever gets what `parseNotebook` has returned. */
-  override get lesson(): OwnNotebook {
-    return this.book.lesson as OwnNotebook
+  override get lesson(): NotebookDocument {
+    return this.book.lesson as NotebookDocument
   }
 
   override get older(): readonly SavedCell[] {

@@ -3,14 +3,14 @@
 import { isSameSource } from '../format/figure/figureComments.ts'
 import { type Cell, isRun, type Lesson, type Part } from '../format/lesson.ts'
 import { runCell } from '../format/readCell.ts'
-import type { SavedNotebook } from './savedNotebook.ts'
+import type { SavedResults } from './savedResults.ts'
 
 /** The anchor of a cell that comes before all of the lesson's own. Earlier releases show such a cell last. */
 export const INTRO = '#intro'
 
 export function applyEdits(
   lesson: Lesson,
-  { changed, scratch }: Pick<SavedNotebook, 'changed' | 'scratch'>,
+  { changed, scratch }: Pick<SavedResults, 'changed' | 'scratch'>,
 ): Lesson {
   if (changed.length === 0 && scratch.length === 0) return lesson
   const placed = new Set<string>()
@@ -29,7 +29,7 @@ export function applyEdits(
   return { ...lesson, parts: [...first, ...parts, ...orphans] }
 }
 
-function editCell(cell: Cell, changed: SavedNotebook['changed']): Cell {
+function editCell(cell: Cell, changed: SavedResults['changed']): Cell {
   const own = changed.find((one) => one.id === cell.id)
   if (own === undefined || !isRun(cell)) return cell
   return {

@@ -12,7 +12,7 @@ import { type RunOneCell, tryFlaws } from './claims/proveClaim.ts'
 import { figureIssues } from './figure/auditFigures.ts'
 import { type FigureVariants, lessonVariants } from './figure/recordFigure.ts'
 import { runLesson } from './kernel/runLesson.ts'
-import type { Notebook } from './notebook.ts'
+import type { LessonRun } from './lessonRun.ts'
 import { rewrite } from './rewrite.ts'
 
 interface LessonAudit {
@@ -132,7 +132,7 @@ function oneLine(problem: string): string {
 }
 
 /** Checks that each challenge starts out unsolved and that its reference solution solves it. */
-export function challengeIssues(lesson: Lesson, notebook: Notebook): readonly LessonIssue[] {
+export function challengeIssues(lesson: Lesson, notebook: LessonRun): readonly LessonIssue[] {
   const report = new IssueReporter(lesson.file)
   return cellsOf(lesson).flatMap((cell): LessonIssue[] => {
     if (cell.kind !== 'challenge') return []

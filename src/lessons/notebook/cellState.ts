@@ -1,4 +1,4 @@
-/** Describes the latest result of a notebook cell. */
+/** Describes the latest result of a cell. */
 import type { FigureRun } from '../../core/base/figure.ts'
 import { phrase } from '../../core/base/language.ts'
 import type { View } from '../../core/base/view.ts'

@@ -1,10 +1,10 @@
 /** Writes each cell's current output back into the lesson's source. */
 import { isRun } from '../format/lesson.ts'
-import { type Notebook, viewsOf } from './notebook.ts'
+import { type LessonRun, viewsOf } from './lessonRun.ts'
 import { type CellOutput, replaceOutputs } from './replaceOutputs.ts'
 
 /** Replaces the text below `----` in every cell that ran, and in `others`. */
-export function rewrite(source: string, notebook: Notebook, others: readonly CellOutput[] = []): string {
+export function rewrite(source: string, notebook: LessonRun, others: readonly CellOutput[] = []): string {
   const outputs = notebook.cells
     .filter(({ cell, status }) => isRun(cell) && status === 'done')
     .map(({ cell, output }) => ({ cell, views: viewsOf(output) }))

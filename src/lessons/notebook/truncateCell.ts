@@ -2,7 +2,7 @@
 
 import type { View } from '../../core/base/view.ts'
 import { grouped } from '../../core/base/worded.ts'
-import type { SavedCell } from './savedNotebook.ts'
+import type { SavedCell } from './savedResults.ts'
 
 /**
  * The maximum saved size of a cell, in characters of JSON. The learner can rerun the cell to see the rest.

@@ -3,9 +3,9 @@
 export { exportAnki } from './exportAnki.ts'
 export { exportHtml } from './exportHtml.ts'
 export type { ExportInput } from './exportInput.ts'
+export { exportJupyter } from './exportJupyter.ts'
 export { exportMarkdown, paintedMarkdown } from './exportMarkdown.ts'
 export { exportMoodle } from './exportMoodle.ts'
-export { exportNotebook } from './exportNotebook.ts'
 export { exportPictures } from './exportPictures.ts'
 export {
   exportLessonPage,

@@ -3,14 +3,14 @@ import type { SearchObserver, SessionInput } from '../../core/scenario/session.t
 import { cellsOf, chainTo, isRun, type Lesson } from '../../lessons/format/lesson.ts'
 import { applyEdits } from '../../lessons/notebook/applyEdits.ts'
 import { recordFigure } from '../../lessons/notebook/figure/recordFigure.ts'
-import { Notebook } from '../../lessons/notebook/notebook.ts'
-import type { TypeScriptRunner } from '../../lessons/notebook/notebookSteps.ts'
+import { LessonRun } from '../../lessons/notebook/lessonRun.ts'
+import type { TypeScriptRunner } from '../../lessons/notebook/runSteps.ts'
 import type { TypeScriptPrompt } from '../../lessons/notebook/typescriptPrompt.ts'
 import { recordingOf } from '../../teaching/figure/describeRun.ts'
 import type { CellRequest, CellResult } from './messages.ts'
 
 export class CellRunner {
-  private notebook: Notebook
+  private notebook: LessonRun
   private changed = '[]'
   /** The cell at whose end the session stands. */
   private finished: string | null = null
@@ -29,13 +29,13 @@ export class CellRunner {
     private readonly input: SessionInput,
     private readonly observer: SearchObserver | null,
   ) {
-    this.notebook = new Notebook(lesson, input)
+    this.notebook = new LessonRun(lesson, input)
   }
 
   async run({ id, changed, setting }: CellRequest): Promise<Omit<CellResult, 'thrown' | 'run' | 'ms'>> {
     if (JSON.stringify(changed) !== this.changed) {
       this.changed = JSON.stringify(changed)
-      this.notebook = new Notebook(applyEdits(this.lesson, { changed, scratch: [] }), this.input)
+      this.notebook = new LessonRun(applyEdits(this.lesson, { changed, scratch: [] }), this.input)
       this.finished = null
     }
     const { notebook, finished } = this

@@ -13,11 +13,11 @@ import type { Workbench } from '../../lessons/incident/workbench.ts'
 import type { CellRun } from '../../lessons/notebook/cellChanges.ts'
 import type { FirstEdit } from '../../lessons/notebook/firstEdits.ts'
 import type { Puzzle, PuzzlePosition } from '../../lessons/notebook/puzzle/puzzle.ts'
-import type { SavedNotebook } from '../../lessons/notebook/savedNotebook.ts'
+import type { SavedResults } from '../../lessons/notebook/savedResults.ts'
 import type { SiteSources } from '../../teaching/export/index.ts'
 import type { PlayerReply, PlayerRequest } from '../player/messages.ts'
 
-export type ChangedCells = SavedNotebook['changed']
+export type ChangedCells = SavedResults['changed']
 
 export interface Setup {
   /** Null for a kernel that only drives the player. */

@@ -6,8 +6,8 @@ import { decodeText } from '../../core/base/decodeText.ts'
 import { objectOf } from '../../core/base/schema.ts'
 import type { WorkFiles } from '../../learner/archive/workArchive.ts'
 import { datedPath } from '../../learner/archive/workPaths.ts'
-import { intactNotebook } from '../../lessons/notebook/mergeNotebooks.ts'
-import type { SavedNotebook } from '../../lessons/notebook/savedNotebook.ts'
+import { intactNotebook } from '../../lessons/notebook/mergeResults.ts'
+import type { SavedResults } from '../../lessons/notebook/savedResults.ts'
 import type { LessonWork } from './lessonWork.ts'
 
 /** The part of a lesson's work that the terminal's notebook has no field for. */
@@ -39,7 +39,7 @@ export function extrasIn(files: WorkFiles, lesson: string): Extras | null {
   return read.success ? read.output : null
 }
 
-export function notebookIn(files: WorkFiles, lesson: string): SavedNotebook | null {
+export function notebookIn(files: WorkFiles, lesson: string): SavedResults | null {
   return intactNotebook(textIn(files, notebookPath(lesson)))
 }
 

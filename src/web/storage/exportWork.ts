@@ -2,7 +2,7 @@
 import type { AnswerTexts } from '../../host/sandbox/answerFolder.ts'
 import type { Work } from '../../learner/archive/workArchive.ts'
 import { progressText } from '../../learner/workspace/progress.ts'
-import { EMPTY_NOTEBOOK, notebookText } from '../../lessons/notebook/savedNotebook.ts'
+import { NO_RESULTS, resultsText } from '../../lessons/notebook/savedResults.ts'
 import { extrasFile, extrasPath, notebookIn, notebookPath, putBackup, putFile, utf8 } from './archiveFiles.ts'
 import type { CourseStorage } from './courseStorage.ts'
 import type { LessonWork } from './lessonWork.ts'
@@ -28,7 +28,7 @@ export async function exportWork(
 function addLesson(files: Map<string, Uint8Array>, id: string, work: LessonWork): void {
   const { changed, edits, moves } = work
   const imported = notebookIn(files, id)
-  const notebook = utf8(notebookText({ ...(imported ?? EMPTY_NOTEBOOK), changed }))
+  const notebook = utf8(resultsText({ ...(imported ?? NO_RESULTS), changed }))
   if (imported !== null) files.set(notebookPath(id), notebook)
   else if (changed.length > 0) putFile(files, notebookPath(id), notebook)
   if (Object.keys({ ...edits, ...moves }).length > 0) putFile(files, extrasPath(id), extrasFile(work))

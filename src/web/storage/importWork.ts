@@ -5,8 +5,8 @@ import type { ImportedWork } from '../../learner/archive/workArchive.ts'
 import { answerPath, backupPath, isCode, timeOf } from '../../learner/archive/workPaths.ts'
 import { mergeProgress, type Progress, readStoredProgress } from '../../learner/workspace/progress.ts'
 import { mergeReviews, storedReviews } from '../../learner/workspace/reviews.ts'
-import { keepsResults, mergeNotebooks } from '../../lessons/notebook/mergeNotebooks.ts'
-import { EMPTY_NOTEBOOK, notebookText, type SavedNotebook } from '../../lessons/notebook/savedNotebook.ts'
+import { keepsResults, mergeResults } from '../../lessons/notebook/mergeResults.ts'
+import { NO_RESULTS, resultsText, type SavedResults } from '../../lessons/notebook/savedResults.ts'
 import {
   type Extras,
   extrasFile,
@@ -85,16 +85,16 @@ async function importNotebook(
   storage: CourseStorage,
   id: string,
   own: LessonWork,
-  imported: SavedNotebook,
+  imported: SavedResults,
 ): Promise<void> {
   await storage.changeFiles((files) => {
     const before = notebookIn(files, id)
-    const merged = mergeNotebooks({ ...(before ?? EMPTY_NOTEBOOK), changed: own.changed }, imported)
+    const merged = mergeResults({ ...(before ?? NO_RESULTS), changed: own.changed }, imported)
     if (before !== null && keepsResults(before, merged)) files.delete(notebookPath(id))
-    putFile(files, notebookPath(id), utf8(notebookText(merged)))
+    putFile(files, notebookPath(id), utf8(resultsText(merged)))
   })
   await storage.changeLesson(id, ({ changed }) => ({
-    changed: mergeNotebooks({ ...EMPTY_NOTEBOOK, changed }, imported).changed,
+    changed: mergeResults({ ...NO_RESULTS, changed }, imported).changed,
   }))
 }
 

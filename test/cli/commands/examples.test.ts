@@ -9,7 +9,7 @@ import { expect, test } from 'vitest'
 import { exerciseFiles } from '../../../cli/commands/new/templates/exercise.ts'
 import { lessonText } from '../../../cli/commands/new/templates/lesson.ts'
 import { plannedChecks } from '../../../cli/commands/new/templates/plannedChecks.ts'
-import { newNotebook } from '../../../cli/course/newSession.ts'
+import { newLessonRun } from '../../../cli/course/newSession.ts'
 import { defineNode } from '../../../src/core/node/node.ts'
 import { protocols } from '../../../src/core/protocols/index.ts'
 import { defineProtocol } from '../../../src/core/world/protocol.ts'
@@ -43,7 +43,7 @@ const lesson = parseLesson(LESSON, lessonText('Tickets', ['tickets']))
 const lessons = [{ ...lesson, headings: headingsOf(lesson) }]
 
 test('the claim of the example lesson is proven', () => {
-  const notebook = newNotebook(lesson)
+  const notebook = newLessonRun(lesson)
   notebook.runAll()
   const claims = notebook.cells.filter(({ cell }) => cell.kind === 'claim')
   expect(claims.map(({ unproven }) => unproven)).toEqual([[]])

@@ -8,7 +8,7 @@ import { untypedStarter } from '../../../cli/commands/new/source/starter.ts'
 import { filesFromProtocol } from '../../../cli/commands/new/templates/fromProtocol.ts'
 import { incidentDrafts } from '../../../cli/commands/new/templates/incidentFromProtocol.ts'
 import { plannedChecks } from '../../../cli/commands/new/templates/plannedChecks.ts'
-import { newNotebook, SESSION_INPUT } from '../../../cli/course/newSession.ts'
+import { newLessonRun, SESSION_INPUT } from '../../../cli/course/newSession.ts'
 import { once } from '../../../src/core/base/once.ts'
 import { addProtocols } from '../../../src/core/protocols/index.ts'
 import { probeProtocol } from '../../../src/exercises/generate/probeProtocol.ts'
@@ -99,7 +99,7 @@ test('occurs= in a violated cell is not reported as a missing event', () => {
   )
   const source = `---\ntitle: T\nunit: U\n---\n\n\`\`\`scenario id=c occurs=passed\n${commands}\n\`\`\`\n`
   const lesson = parseLesson('41-t.md', source)
-  expect(cellIssues(lesson, newNotebook(lesson).run('c'), true, false)).toMatchObject([
+  expect(cellIssues(lesson, newLessonRun(lesson).run('c'), true, false)).toMatchObject([
     { message: 'the cell c has occurs=, which needs a property that holds, but none does' },
   ])
 })

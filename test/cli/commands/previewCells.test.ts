@@ -4,7 +4,7 @@ import { CellResults } from '../../../cli/commands/preview/cellResults.ts'
 import { SESSION_INPUT } from '../../../cli/course/newSession.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { lessonVariants } from '../../../src/lessons/notebook/figure/recordFigure.ts'
-import { Notebook } from '../../../src/lessons/notebook/notebook.ts'
+import { LessonRun } from '../../../src/lessons/notebook/lessonRun.ts'
 
 const SOURCE = `---
 title: Commit
@@ -85,7 +85,7 @@ test('after any edit, the results are those of running the whole lesson', { tags
   ] as const) {
     const lesson = parseLesson('01-commit.md', WITH_CARD.replace(from, to))
     await results.run(lesson)
-    const whole = new Notebook(lesson, SESSION_INPUT)
+    const whole = new LessonRun(lesson, SESSION_INPUT)
     whole.runAll()
     expect(results.of(lesson), to).toEqual({
       cells: whole.cells,

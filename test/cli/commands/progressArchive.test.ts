@@ -16,12 +16,12 @@ import { progress } from '../../../cli/commands/workspace/progress.ts'
 import { readExercises, readStages } from '../../../cli/course/readExercises.ts'
 import { readZip } from '../../../src/learner/archive/readZip.ts'
 import { writeZip } from '../../../src/learner/archive/writeZip.ts'
-import { NotebookFile } from '../../../src/learner/workspace/notebookFile.ts'
 import { NO_PROGRESS, progressText } from '../../../src/learner/workspace/progress.ts'
 import { ProtocolCopy } from '../../../src/learner/workspace/protocolCopy.ts'
+import { ResultsFile } from '../../../src/learner/workspace/resultsFile.ts'
 import { startProgram } from '../../../src/learner/workspace/startProgram.ts'
 import { openAnswer, openWorkspace } from '../../../src/learner/workspace/workspace.ts'
-import { withScratch } from '../../../src/lessons/notebook/savedNotebook.ts'
+import { withScratch } from '../../../src/lessons/notebook/savedResults.ts'
 import { quietIo } from '../quietIo.ts'
 
 let home: string
@@ -119,11 +119,11 @@ test('a store in another language replaces a starter, but never work', () => {
 
 test('notebooks are merged', () => {
   for (const name of ['a', 'b'])
-    new NotebookFile(at(name), 'saga').change((own) => withScratch(own, 'x', name, 'ts').kept)
+    new ResultsFile(at(name), 'saga').change((own) => withScratch(own, 'x', name, 'ts').kept)
   run('a', 'export')
   for (let i = 0; i < 2; i++) run('b', 'import')
   expect(
-    new NotebookFile(at('b'), 'saga')
+    new ResultsFile(at('b'), 'saga')
       .read()
       .scratch.map(({ text }) => text)
       .sort(),

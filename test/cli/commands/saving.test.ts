@@ -9,7 +9,7 @@ import { useCourse } from '../../../cli/commands/useCourse.ts'
 import { packageRoot } from '../../../src/host/files/packageRoot.ts'
 import { withExercise } from '../../../src/learner/workspace/progress.ts'
 import { ProgressFile } from '../../../src/learner/workspace/progressFile.ts'
-import { withScratch } from '../../../src/lessons/notebook/savedNotebook.ts'
+import { withScratch } from '../../../src/lessons/notebook/savedResults.ts'
 
 const PROGRAM = join(packageRoot(), 'cli', 'splitbrain.cjs')
 const home = mkdtempSync(join(tmpdir(), 'splitbrain-saving-'))
@@ -88,7 +88,7 @@ test('unsaved work is printed when the screen closes', async () => {
   const errors: string[] = []
   const io = { workspace: folder, err: (text: string) => void errors.push(text) } as Io
   const code = await useCourse(io, async (course) => {
-    const notebook = course.notebook(course.lessons[0]!)
+    const notebook = course.results(course.lessons[0]!)
     notebook.change((kept) => withScratch(kept, '', 'crash n1', 'scenario').kept)
     expect(notebook.problem).toContain('Your notebook is not saved')
     return 0

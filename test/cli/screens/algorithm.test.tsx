@@ -1,7 +1,7 @@
 /** Tests algorithm cards in the terminal: on the page, in figures, on slides, in exercises and as text. */
 
 import { describe, expect, test } from 'vitest'
-import { newNotebook } from '../../../cli/course/newSession.ts'
+import { newLessonRun } from '../../../cli/course/newSession.ts'
 import { readLessons } from '../../../cli/course/readLessons.ts'
 import { describeFigure } from '../../../cli/lines/figure/describeFigure.ts'
 import { panelAsWritten } from '../../../cli/lines/figure/figureLines.ts'
@@ -137,7 +137,7 @@ test("an exercise's task leads to its lesson's card", async () => {
 })
 
 describe('as text', () => {
-  const notebook = newNotebook(LESSON)
+  const notebook = newLessonRun(LESSON)
   notebook.runAll()
   const partsOf = (render: typeof linearLesson): string[] =>
     render(notebook, 80)
@@ -176,7 +176,7 @@ describe('as text', () => {
       /# Controls:[^`]*/,
       '# Controls: rule.inDoubt=correct|abort\n# Setup: `t1` begins.\ncluster two-phase-commit tm rm1 rm2\nrequest client tm begin\ndeliver begin\ndeliver prepare rm1\n\n#: A timeout.\nfire rm1 inquire\n',
     )
-    const waiting = newNotebook(parseLesson('09-two-phase-commit.md', source))
+    const waiting = newLessonRun(parseLesson('09-two-phase-commit.md', source))
     waiting.runAll()
     const { cell, figure: run } = waiting.cells.find(({ cell }) => cell.source.includes('fire rm1'))!
     const figure = describeFigure(waiting.lesson, cell)!
@@ -207,7 +207,7 @@ test("PBFT's quorums fit 80x24 with the line that defines them, and the verdict"
   const lesson = readLessons().lessons.find(({ id }) => id === 'pbft')!
   const cell = cellsOf(lesson).find(({ source }) => source.includes('rule.quorum=two-f-plus-one'))!
   const figure = describeFigure(lesson, cell)!
-  const run = newNotebook(lesson).run(cell.id).figure!
+  const run = newLessonRun(lesson).run(cell.id).figure!
   const { lines } = figureScreenLines(
     figure,
     { run, index: run.fork!, panel: panelAsWritten(figure) },
@@ -249,7 +249,7 @@ describe('a card with parts', { tags: 'full' }, () => {
   })
 
   test.each([linearLesson, lessonAloud])('is printed as its core, and then in full (%#)', (print) => {
-    const text = print(newNotebook(folded), 80).map(lineText).join('\n')
+    const text = print(newLessonRun(folded), 80).map(lineText).join('\n')
     expect(text).toMatch(
       /durable promise.*One write settles it.*how far.*vote Yes.*commit or abort.*announce it/s,
     )

@@ -2,7 +2,7 @@
 // @module-tag full
 
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { newNotebook } from '../../../cli/course/newSession.ts'
+import { newLessonRun } from '../../../cli/course/newSession.ts'
 import { Presentation } from '../../../cli/screens/Presentation.tsx'
 import { PresentationModel } from '../../../cli/screens/presentationModel.ts'
 import { lineText } from '../../../src/core/base/view.ts'
@@ -284,7 +284,7 @@ describe('controls', () => {
 
 describe('as text', () => {
   function textOf(render: typeof linearLesson, lesson: Lesson, showsCommands = false): string {
-    const notebook = newNotebook(lesson)
+    const notebook = newLessonRun(lesson)
     notebook.runAll()
     return render(notebook, 80, undefined, showsCommands).map(lineText).join('\n')
   }

@@ -2,7 +2,7 @@
 // @module-tag full
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { newNotebook } from '../../../cli/course/newSession.ts'
+import { newLessonRun } from '../../../cli/course/newSession.ts'
 import { textWidth } from '../../../src/core/draw/wrap.ts'
 import {
   mergeProgress,
@@ -452,7 +452,7 @@ test('y copies a run as a scenario that reproduces its state, and other cells as
   expect(commands).toBe(
     'cluster two-phase-commit tm rm1 rm2\nrequest client tm begin tx=t1\ndeliver all\nshow timeline\ncrash tm\n',
   )
-  const again = newNotebook(LESSON)
+  const again = newLessonRun(LESSON)
   for (const line of commands!.trimEnd().split('\n')) again.prompt(line)
   expect(again.session.world.nodes['tm']!.state).toBeNull()
   expect(printed).toContain('prepare')

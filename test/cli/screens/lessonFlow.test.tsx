@@ -2,7 +2,7 @@
 // @module-tag full
 
 import { expect, test, vi } from 'vitest'
-import { newNotebook } from '../../../cli/course/newSession.ts'
+import { newLessonRun } from '../../../cli/course/newSession.ts'
 import { printedPicture } from '../../../cli/lines/lesson/figureCell.ts'
 import { printedPieces } from '../../../cli/lines/lesson/printedBlocks.ts'
 import { lineText } from '../../../src/core/base/view.ts'
@@ -104,7 +104,7 @@ test('a position that was saved at an interview question opens its fold', async 
 
 test('text has each answer below its figure, and the optional parts below its ending', () => {
   const lesson = lessonOf(guess('first'), FIGURE, 'Afterward.', fold('Inside.'), ...ENDING)
-  const notebook = newNotebook(lesson)
+  const notebook = newLessonRun(lesson)
   notebook.runAll()
   for (const print of [linearLesson, lessonAloud]) {
     const textOn = (path?: string): string =>
@@ -121,7 +121,7 @@ test('text has each answer below its figure, and the optional parts below its en
 test('the frames of a printed figure share one legend', () => {
   const source =
     '# Figure: Logs\ncluster raft-log n1 n2 n3\n#: One.\nrun until elected\n#: Two.\ncrash leader\nshow log'
-  const notebook = newNotebook(lessonOf(cell('scenario', source)))
+  const notebook = newLessonRun(lessonOf(cell('scenario', source)))
   notebook.runAll()
   const text = linearLesson(notebook, 80).map(lineText).join('\n')
   expect(text).toContain('After step 2')
@@ -145,7 +145,7 @@ test('an answer in the crash course leads to a figure that the plan skips', asyn
 })
 
 function ran(...parts: string[]) {
-  const notebook = newNotebook(lessonOf(...parts))
+  const notebook = newLessonRun(lessonOf(...parts))
   notebook.runAll()
   return notebook
 }

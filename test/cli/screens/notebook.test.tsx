@@ -274,7 +274,7 @@ test('o waits for the answer to a question, and a new cell that stays empty leav
 
 test("two sessions on the same lesson keep each other's results and edits", async () => {
   const [course, other] = [small(), small()]
-  other.notebook = course.notebook
+  other.results = course.results
   const [a, b] = [await inLesson(course), await inLesson(other)]
   await a.type('2')
   await b.type('n<enter>')
@@ -399,7 +399,7 @@ test('# adds a note anywhere, which is stored as the comments that earlier relea
   const course = small()
   const screen = await inLesson(course)
   await screen.type('#A **first** note<enter><enter>Figure: no<esc>q')
-  expect(course.notebook(LESSON).read().scratch).toMatchObject([
+  expect(course.results(LESSON).read().scratch).toMatchObject([
     { language: 'scenario', text: '# A **first** note\n# \n# Figure: no' },
   ])
   const again = await inLesson(course)

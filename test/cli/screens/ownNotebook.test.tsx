@@ -18,11 +18,11 @@ import { Desk } from '../../../cli/course/desk.ts'
 import { CourseMap } from '../../../cli/screens/CourseMap.tsx'
 import { showNotebook } from '../../../cli/screens/notebook/Notebooks.tsx'
 import { placesOf } from '../../../cli/screens/places.ts'
-import { NotebookFile } from '../../../src/learner/workspace/notebookFile.ts'
 import { changeMarkdown } from '../../../src/learner/workspace/notebooks/markdownFile.ts'
 import { listNotebooks } from '../../../src/learner/workspace/notebooks/shelf.ts'
 import { NO_PROGRESS } from '../../../src/learner/workspace/progress.ts'
-import { withScratch } from '../../../src/lessons/notebook/savedNotebook.ts'
+import { ResultsFile } from '../../../src/learner/workspace/resultsFile.ts'
+import { withScratch } from '../../../src/lessons/notebook/savedResults.ts'
 import { fakeCourse, LESSON } from '../fakes.ts'
 import { Mounted } from './mounted.tsx'
 
@@ -241,8 +241,8 @@ test('a figure and a counterexample can be added to a notebook, and run there', 
 
 test('the list finds a note in a lesson, and opens the lesson there', async () => {
   const course = fakeCourse()
-  course.notebook = ({ id }) => new NotebookFile(desk.workspace, id)
-  course.notebook(LESSON).change((saved) => withScratch(saved, '', '# A zebra', 'scenario').kept)
+  course.results = ({ id }) => new ResultsFile(desk.workspace, id)
+  course.results(LESSON).change((saved) => withScratch(saved, '', '# A zebra', 'scenario').kept)
   const screen = await onMap(course)
   await screen.type('n')
   await screen.sees('1 note')

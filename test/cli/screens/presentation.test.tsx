@@ -1,7 +1,7 @@
 /** Tests slide navigation and block letters in presentation mode. */
 // @module-tag full
 import { describe, expect, test } from 'vitest'
-import { newNotebook } from '../../../cli/course/newSession.ts'
+import { newLessonRun } from '../../../cli/course/newSession.ts'
 import { blockLetters } from '../../../cli/lines/lesson/blockLetters.ts'
 import { Presentation } from '../../../cli/screens/Presentation.tsx'
 import { PresentationModel } from '../../../cli/screens/presentationModel.ts'
@@ -158,7 +158,7 @@ test('the commands stay while a cell runs, and a stopped run says so', async () 
 test('collapsed sections get no slides, and the notebook is unchanged', async () => {
   const { model } = await open()
   expect(model.slides.some((slide) => slide.kind === 'cell' && slide.cell.id === 'folded')).toBe(false)
-  expect(newNotebook(LESSON).cells.every(({ status }) => status === 'idle')).toBe(true)
+  expect(newLessonRun(LESSON).cells.every(({ status }) => status === 'idle')).toBe(true)
 })
 
 describe('block letters', () => {

@@ -11,7 +11,7 @@ import { ScenarioProblem } from '../../../src/core/scenario/problem.ts'
 import { keep, replayRun } from '../../../src/core/scenario/replayRun.ts'
 import { Session } from '../../../src/core/scenario/session.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
-import { Notebook } from '../../../src/lessons/notebook/notebook.ts'
+import { LessonRun } from '../../../src/lessons/notebook/lessonRun.ts'
 
 const input = { protocols, alternatives, commands }
 
@@ -157,9 +157,9 @@ test('a cell that starts with history resets it, and an adopted notebook preserv
   const cell = (id: string, ...text: string[]) => `\`\`\`scenario id=${id}\n${text.join('\n')}\n\`\`\`\n`
   const source = `---\ntitle: T\nunit: U\nminutes: 1\n---\n${cell('a', 'history', 'history ann write 1 ok')}\n${cell('b', 'history bob read ok nothing', 'judge Linearizable')}\n${cell('c', 'history', 'history bob read ok nothing', 'judge Linearizable')}`
   const lesson = parseLesson('01-t.md', source)
-  const notebook = new Notebook(lesson, input)
+  const notebook = new LessonRun(lesson, input)
   expect(notebook.run('b').verdicts).toMatchObject([{ kind: 'broken' }])
-  const other = new Notebook(lesson, input)
+  const other = new LessonRun(lesson, input)
   other.adopt(notebook.record, new Session(input))
   expect(other.prompt('judge Linearizable').verdicts).toMatchObject([{ kind: 'broken' }])
   expect(notebook.run('c').verdicts).toMatchObject([{ kind: 'held' }])

@@ -12,18 +12,18 @@ import { readZip } from '../../../src/learner/archive/readZip.ts'
 import { writeZip } from '../../../src/learner/archive/writeZip.ts'
 import { readCourseSetting } from '../../../src/learner/workspace/courseSetting.ts'
 import { promptHistory } from '../../../src/learner/workspace/historyFile.ts'
-import { NotebookFile } from '../../../src/learner/workspace/notebookFile.ts'
 import { lastWorkspace, rememberLanguage } from '../../../src/learner/workspace/preferences.ts'
 import { NO_PROGRESS, progressText, withLesson } from '../../../src/learner/workspace/progress.ts'
 import { ProgressFile } from '../../../src/learner/workspace/progressFile.ts'
 import { ProtocolCopy } from '../../../src/learner/workspace/protocolCopy.ts'
+import { ResultsFile } from '../../../src/learner/workspace/resultsFile.ts'
 import { ReviewFile } from '../../../src/learner/workspace/reviewFile.ts'
 import type { Reviews } from '../../../src/learner/workspace/reviews.ts'
 import { startProgram } from '../../../src/learner/workspace/startProgram.ts'
 import { startProject } from '../../../src/learner/workspace/startProject.ts'
 import { openAnswer, openWorkspace, resetAnswer } from '../../../src/learner/workspace/workspace.ts'
 import { readCourseFolder } from '../../../src/lessons/format/courseFolder.ts'
-import { EMPTY_NOTEBOOK, notebookText, withScratch } from '../../../src/lessons/notebook/savedNotebook.ts'
+import { NO_RESULTS, resultsText, withScratch } from '../../../src/lessons/notebook/savedResults.ts'
 import { readCatalog } from '../../../src/lessons/translate/catalog.ts'
 import { PointsHistory } from '../../../src/teaching/grade/platforms/pointsHistory.ts'
 import { quietIo } from '../../cli/quietIo.ts'
@@ -61,7 +61,7 @@ const finished =
   (id: string) =>
   (before = NO_PROGRESS) =>
     withLesson(before, id, { finished: true })
-const notebookWith = (text: string): string => notebookText(withScratch(EMPTY_NOTEBOOK, '', text, 'ts').kept)
+const notebookWith = (text: string): string => resultsText(withScratch(NO_RESULTS, '', text, 'ts').kept)
 const reviewed = (card: string): Reviews => ({
   schemaVersion: 1,
   cards: { [card]: [{ at: '2026-01-01T00:00:00.000Z', rating: 'good', due: '2026-01-02T00:00:00.000Z' }] },
@@ -99,7 +99,7 @@ const CASES: { readonly [name: string]: Case } = {
   },
   'a notebook': {
     files: { 'notebooks/a.json': notebookWith('precious') },
-    act: () => new NotebookFile(folder, 'a').change((own) => withScratch(own, '', 'new', 'ts').kept),
+    act: () => new ResultsFile(folder, 'a').change((own) => withScratch(own, '', 'new', 'ts').kept),
   },
   preferences: {
     files: { 'preferences.json': '{"workspace":"precious"}' },

@@ -15,8 +15,8 @@ import { originalLesson } from '../../../src/lessons/format/course.ts'
 import { cellsOf, type Lesson } from '../../../src/lessons/format/lesson.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { applyEdits } from '../../../src/lessons/notebook/applyEdits.ts'
-import { migrateNotebook } from '../../../src/lessons/notebook/migrateNotebook.ts'
-import { EMPTY_NOTEBOOK, type SavedCell } from '../../../src/lessons/notebook/savedNotebook.ts'
+import { migrateResults } from '../../../src/lessons/notebook/migrateResults.ts'
+import { NO_RESULTS, type SavedCell } from '../../../src/lessons/notebook/savedResults.ts'
 import { countAnswers, countUnmatchedAnswers } from '../../../src/teaching/grade/reports/countStruggles.ts'
 
 const question = (info: string): string =>
@@ -136,15 +136,15 @@ describe('a notebook', () => {
     ['From when on does the cache count?\n- [x] a', 'start-of-term'],
     ['The server loses power and is back at once. It had', 'server-restart'],
   ])('attributes the ambiguous id by its source: %j', (source, id) => {
-    const stored = { ...EMPTY_NOTEBOOK, cells: [saved('cell-20', source)], scratch: scratchBelow('cell-20') }
-    const now = migrateNotebook(stored, LEASES)
+    const stored = { ...NO_RESULTS, cells: [saved('cell-20', source)], scratch: scratchBelow('cell-20') }
+    const now = migrateResults(stored, LEASES)
     expect(now).toMatchObject({ cells: [{ id, source }], scratch: [{ below: id }], older: [] })
-    expect(migrateNotebook(now, LEASES)).toEqual(now)
+    expect(migrateResults(now, LEASES)).toEqual(now)
   })
 
   test('sets aside the answer to a removed question, and recovers one that was set aside', () => {
-    const stored = { ...EMPTY_NOTEBOOK, cells: [saved('cell-30', 'A?')], older: [saved('cell-24', 'B?')] }
-    expect(migrateNotebook(stored, LEASES)).toMatchObject({
+    const stored = { ...NO_RESULTS, cells: [saved('cell-30', 'A?')], older: [saved('cell-24', 'B?')] }
+    expect(migrateResults(stored, LEASES)).toMatchObject({
       cells: [{ id: 'server-restart' }],
       older: [{ id: 'cell-30' }],
     })
@@ -155,14 +155,14 @@ describe('a notebook', () => {
     const changed = [
       { id: 'cell-20', language: 'scenario', text: 'cluster mine', source: 'cluster old' },
     ] as const
-    const now = migrateNotebook({ ...EMPTY_NOTEBOOK, changed }, lesson)
+    const now = migrateResults({ ...NO_RESULTS, changed }, lesson)
     expect(cellsOf(applyEdits(lesson, now))).toMatchObject([{ id: 'message-costs', source: 'cluster mine' }])
   })
 
   test("keeps a learner's cell below a question to which an instructor has added an id", () => {
     const lesson = lessonOf('tickets', question('id=new'), question('id=guess'), question('id=last'))
     const cells = [saved('cell-1', cellsOf(lesson)[1]!.source)]
-    const now = migrateNotebook({ ...EMPTY_NOTEBOOK, cells, scratch: scratchBelow('cell-1') }, lesson)
+    const now = migrateResults({ ...NO_RESULTS, cells, scratch: scratchBelow('cell-1') }, lesson)
     expect(cellsOf(applyEdits(lesson, now)).map(({ id }) => id)).toEqual(['new', 'guess', 'mine-1', 'last'])
   })
 })

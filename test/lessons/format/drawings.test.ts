@@ -16,8 +16,8 @@ import { taskEntry } from '../../../src/lessons/search/entries.ts'
 import { passagesOf, replaceLesson } from '../../../src/lessons/translate/passages.ts'
 import { cheatSheetOf, cheatSheetPage } from '../../../src/teaching/export/cheatSheet.ts'
 import { exportHtml } from '../../../src/teaching/export/exportHtml.ts'
+import { exportJupyter } from '../../../src/teaching/export/exportJupyter.ts'
 import { exportMarkdown } from '../../../src/teaching/export/exportMarkdown.ts'
-import { exportNotebook } from '../../../src/teaching/export/exportNotebook.ts'
 import { exportPictures } from '../../../src/teaching/export/exportPictures.ts'
 
 const fence = (info: string, ...lines: string[]): string => [`\`\`\`${info}`, ...lines, '```', ''].join('\n')
@@ -219,7 +219,7 @@ describe('in a lesson', () => {
       expect(page).toMatch(/<figure class="fig".*Figure 9\.1.*<svg.*calls &lt;fail&gt;.*From closed to open/)
       for (const rule of ['figure.fig {', '.flow {', '.lanes {', '.h-good{']) expect(page).toContain(rule)
     }
-    for (const text of [exportMarkdown(input), exportNotebook(input)]) {
+    for (const text of [exportMarkdown(input), exportJupyter(input)]) {
       expect(text).toMatch(/\*\*Figure 9\.1\*\* States[\s\S]*│ closed │/)
       expect(text).not.toContain('# Figure')
     }

@@ -10,8 +10,8 @@ import { outlineOf } from '../../../src/lessons/format/outline.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { replaceLesson } from '../../../src/lessons/translate/passages.ts'
 import { exportHtml } from '../../../src/teaching/export/exportHtml.ts'
+import { exportJupyter } from '../../../src/teaching/export/exportJupyter.ts'
 import { exportMarkdown } from '../../../src/teaching/export/exportMarkdown.ts'
-import { exportNotebook } from '../../../src/teaching/export/exportNotebook.ts'
 import { previewTags } from '../../../src/teaching/export/linkPreview.ts'
 import { withoutAnswers } from '../../../src/teaching/export/withoutAnswers.ts'
 import { htmlWriter } from '../../../src/teaching/html/htmlWriter.ts'
@@ -67,7 +67,7 @@ Two may fail.[^answer]
 `,
 )
 
-test.each([exportHtml, exportMarkdown, exportNotebook])('$name finds definitions beyond a cell', (write) => {
+test.each([exportHtml, exportMarkdown, exportJupyter])('$name finds definitions beyond a cell', (write) => {
   const written = write({ lesson, cells: [] })
   expect(written).toMatch(
     /overlap\.<sup>1<.*<sup>1<\/sup> Count the nodes.*How many.*<sup>2<\/sup> Three are/s,

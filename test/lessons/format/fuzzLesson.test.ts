@@ -7,7 +7,7 @@ import { commands } from '../../../src/core/scenario/commands/index.ts'
 import { linksOf, namesClaim } from '../../../src/lessons/format/links.ts'
 import { LessonProblem, parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { claimIssues, lessonIssues } from '../../../src/lessons/format/rules/lessonRules.ts'
-import { Notebook } from '../../../src/lessons/notebook/notebook.ts'
+import { LessonRun } from '../../../src/lessons/notebook/lessonRun.ts'
 import { rewrite } from '../../../src/lessons/notebook/rewrite.ts'
 
 const FILE = '14-tickets.md'
@@ -123,7 +123,7 @@ test.each<[string, fc.Arbitrary<string>]>([
 
 /** Runs the scenario cells and returns the text as `audit --update` would write it. */
 function updated(text: string): string {
-  const notebook = new Notebook(parseLesson(FILE, text), { protocols, alternatives, commands })
+  const notebook = new LessonRun(parseLesson(FILE, text), { protocols, alternatives, commands })
   for (const { cell } of notebook.cells) if (cell.kind === 'scenario') notebook.run(cell.id)
   return rewrite(text, notebook)
 }

@@ -11,13 +11,13 @@ import { cellsOf, type LabCell } from '../../../src/lessons/format/lesson.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { labIssues } from '../../../src/lessons/format/rules/labRules.ts'
 import { withRecordings } from '../../../src/lessons/notebook/labOutput.ts'
-import { Notebook } from '../../../src/lessons/notebook/notebook.ts'
+import { LessonRun } from '../../../src/lessons/notebook/lessonRun.ts'
 import { recordedView } from '../../../src/lessons/notebook/recordedView.ts'
 import { LabHistory } from '../../../src/systems/lab/labHistory.ts'
 import { redisMeaning } from '../../../src/systems/lab/meanings.ts'
 import { exportHtml } from '../../../src/teaching/export/exportHtml.ts'
+import { exportJupyter } from '../../../src/teaching/export/exportJupyter.ts'
 import { exportMarkdown } from '../../../src/teaching/export/exportMarkdown.ts'
-import { exportNotebook } from '../../../src/teaching/export/exportNotebook.ts'
 import { withoutAnswers } from '../../../src/teaching/export/withoutAnswers.ts'
 import { lessonAloud, linearLesson } from '../../cli/printedLesson.ts'
 
@@ -44,7 +44,7 @@ const timeline: TimelineView = {
 const lab = cell('lab id=race recorded="PostgreSQL 15.1"', `servers postgres db\n----\n${viewText(timeline)}`)
 
 function inputOf(body: string) {
-  const notebook = new Notebook(lessonOf(body), { protocols: [], alternatives: [], commands })
+  const notebook = new LessonRun(lessonOf(body), { protocols: [], alternatives: [], commands })
   notebook.runAll()
   return notebook
 }
@@ -65,7 +65,7 @@ describe('a recording', () => {
       width: 80,
       height: 24,
     }).linesAt(0)
-    const exported = [exportHtml, exportMarkdown, exportNotebook].map((format) => format(notebook))
+    const exported = [exportHtml, exportMarkdown, exportJupyter].map((format) => format(notebook))
     const aloud = textOf(lessonAloud(notebook, 200))
     for (const text of [textOf(linearLesson(notebook, 80)), textOf(slide), aloud, ...exported])
       expect(text).toMatch(/recorded with PostgreSQL 15\.1[\s\S]*error 40001/i)

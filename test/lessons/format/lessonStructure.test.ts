@@ -18,10 +18,10 @@ import { cellsOf, type Lesson } from '../../../src/lessons/format/lesson.ts'
 import { sectionParts } from '../../../src/lessons/format/mainLine.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { previewedCell } from '../../../src/lessons/notebook/figure/firstFrame.ts'
-import { Notebook } from '../../../src/lessons/notebook/notebook.ts'
+import { LessonRun } from '../../../src/lessons/notebook/lessonRun.ts'
 import { lessonEntries } from '../../../src/lessons/search/entries.ts'
+import { exportJupyter } from '../../../src/teaching/export/exportJupyter.ts'
 import { exportMarkdown } from '../../../src/teaching/export/exportMarkdown.ts'
-import { exportNotebook } from '../../../src/teaching/export/exportNotebook.ts'
 import { lessonHtml } from '../../../src/teaching/export/lessonHtml.ts'
 import { withoutAnswers } from '../../../src/teaching/export/withoutAnswers.ts'
 import { htmlWriter } from '../../../src/teaching/html/htmlWriter.ts'
@@ -40,7 +40,8 @@ const CARD = fence(
 )
 const FIGURE = fence('scenario id=run', '# Figure: SPOILER\nhelp')
 
-const notebookOf = (lesson: Lesson) => new Notebook(lesson, { protocols: [], alternatives: [], commands: [] })
+const notebookOf = (lesson: Lesson) =>
+  new LessonRun(lesson, { protocols: [], alternatives: [], commands: [] })
 const inputOf = (lesson: Lesson) => ({ lesson, cells: notebookOf(lesson).cells })
 const terminal = (lesson: Lesson) => linearLesson(notebookOf(lesson), 100).map(lineText).join('\n')
 const website = (lesson: Lesson) =>
@@ -48,7 +49,7 @@ const website = (lesson: Lesson) =>
 const markdown = (lesson: Lesson) => exportMarkdown(inputOf(lesson))
 const viewed = (text: string) => marked.parse(text, { async: false })
 const jupyter = (lesson: Lesson): string =>
-  JSON.parse(exportNotebook(inputOf(lesson)))
+  JSON.parse(exportJupyter(inputOf(lesson)))
     .cells.map((cell: { source: string[] }) => cell.source.join(''))
     .join('\n\n')
 const text = (source: string) => renderMarkdown(source, 100).map(lineText).join('\n').trim()

@@ -4,7 +4,7 @@ import { alternatives, protocols } from '../../../src/core/protocols/index.ts'
 import { commands } from '../../../src/core/scenario/commands/index.ts'
 import { cellsOf } from '../../../src/lessons/format/lesson.ts'
 import { LessonProblem, parseLesson } from '../../../src/lessons/format/parseLesson.ts'
-import { Notebook } from '../../../src/lessons/notebook/notebook.ts'
+import { LessonRun } from '../../../src/lessons/notebook/lessonRun.ts'
 import { rewrite } from '../../../src/lessons/notebook/rewrite.ts'
 
 const front = '---\ntitle: A title\nunit: A unit\nminutes: 5\n---\n'
@@ -12,7 +12,7 @@ const scenario =
   '```scenario id=broken\ncluster two-phase-commit rule.inDoubt=abort\nrequest client tm begin\nexplore AC1\n```\n'
 const fixed = '```scenario id=fixed\ncluster two-phase-commit\nrequest client tm begin\nexplore AC1\n```\n'
 const lesson = (body: string) => parseLesson('42-a-lesson.md', front + body)
-const notebook = (body: string) => new Notebook(lesson(body), { protocols, alternatives, commands })
+const notebook = (body: string) => new LessonRun(lesson(body), { protocols, alternatives, commands })
 
 test('ignores trailing spaces after the dashes, a byte order mark and the style of line endings', () => {
   const body = `${front}\nHello.\n\n${fixed}`
@@ -325,7 +325,7 @@ describe('a notebook', () => {
 
   test('rewriting preserves a cell swallowed by an unclosed fence', () => {
     const source = `${front}\`\`\`scenario id=one\ncluster two-phase-commit\n----\n\n\`\`\`scenario id=two\nshow wire\n\`\`\`\n`
-    const book = new Notebook(parseLesson('42-a-lesson.md', source), { protocols, alternatives, commands })
+    const book = new LessonRun(parseLesson('42-a-lesson.md', source), { protocols, alternatives, commands })
     book.runAll()
     expect(book.cells.map(({ status }) => status)).toEqual(['done'])
     expect(rewrite(source, book)).toBe(source)
@@ -333,13 +333,13 @@ describe('a notebook', () => {
 
   test('rewriting changes nothing but the outputs', () => {
     const source = `${front}Before.\n\n${three}\nAfter.\n`
-    const book = new Notebook(parseLesson('42-a-lesson.md', source), { protocols, alternatives, commands })
+    const book = new LessonRun(parseLesson('42-a-lesson.md', source), { protocols, alternatives, commands })
     book.runAll()
     const once = rewrite(source, book)
     expect(once.replace(/----\n[\s\S]*?```/g, '```').replace(/\n\n```scenario/g, '\n\n```scenario')).toBe(
       source,
     )
-    const again = new Notebook(parseLesson('42-a-lesson.md', once), { protocols, alternatives, commands })
+    const again = new LessonRun(parseLesson('42-a-lesson.md', once), { protocols, alternatives, commands })
     again.runAll()
     expect(rewrite(once, again)).toBe(once)
     expect(again.cells.every(({ matches }) => matches)).toBe(true)

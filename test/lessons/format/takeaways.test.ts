@@ -8,10 +8,10 @@ import { currentHeading, headingsOf } from '../../../src/lessons/format/headings
 import { cellsOf } from '../../../src/lessons/format/lesson.ts'
 import { takeawaysOf } from '../../../src/lessons/format/mainLine.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
-import { Notebook } from '../../../src/lessons/notebook/notebook.ts'
+import { LessonRun } from '../../../src/lessons/notebook/lessonRun.ts'
 import { exportHtml } from '../../../src/teaching/export/exportHtml.ts'
+import { exportJupyter } from '../../../src/teaching/export/exportJupyter.ts'
 import { exportMarkdown } from '../../../src/teaching/export/exportMarkdown.ts'
-import { exportNotebook } from '../../../src/teaching/export/exportNotebook.ts'
 import { withoutAnswers } from '../../../src/teaching/export/withoutAnswers.ts'
 import { lessonAloud, linearLesson } from '../../cli/printedLesson.ts'
 
@@ -32,7 +32,7 @@ ${cell('claim id=R-1 verdict=false literal=careless:EffectOnce fixed=careful:Eff
 - **Problem:** a retry repeats the effect.
 ${cell('question id=safe see=careless', 'When is a retry safe?\n----\nWhen it is idempotent.')}`)
 
-const notebook = new Notebook(lesson, { protocols, alternatives, commands })
+const notebook = new LessonRun(lesson, { protocols, alternatives, commands })
 notebook.runAll()
 const input = { lesson, cells: notebook.cells }
 const textOf = (lines: ReturnType<typeof linearLesson>) =>
@@ -43,7 +43,7 @@ describe.each([
   ['a screen reader', () => textOf(lessonAloud(notebook, 80, undefined, true))],
   ['HTML', () => exportHtml(input)],
   ['Markdown', () => exportMarkdown(input)],
-  ['Jupyter', () => exportNotebook(input)],
+  ['Jupyter', () => exportJupyter(input)],
 ])('in %s', (_, render) => {
   test('a question is followed by its answer and by the figure that demonstrates it', () => {
     expect(render()).toMatch(/When is a retry safe\?.*When it is idempotent\..*See Figure 42\.1\./s)

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { newNotebook, newSession } from '../../../cli/course/newSession.ts'
+import { newLessonRun, newSession } from '../../../cli/course/newSession.ts'
 import { withExplicitReply } from '../../../src/core/scenario/awaitable.ts'
 import { figureNumbers } from '../../../src/lessons/format/figure/figureNumbers.ts'
 import { cellsOf, chainTo, isRun } from '../../../src/lessons/format/lesson.ts'
@@ -121,7 +121,7 @@ test('a cell that loads a run depends on the cell that saves it, and on nothing 
     cell('saves', `cluster two-phase-commit\nrequest client tm begin tx=t1\nrun ${ms}ms\nsave s`) +
     cell('broken', 'cluster nonsense') +
     cell('loads', 'cluster raft-log\nload s')
-  const notebook = newNotebook(parse(text(2)))
+  const notebook = newLessonRun(parse(text(2)))
   const loaded = notebook.run('loads')
   expect(notebook.session.current.moments).toHaveLength(4)
   const saved = {

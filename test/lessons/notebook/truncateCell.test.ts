@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { View } from '../../../src/core/base/view.ts'
 import { viewText } from '../../../src/core/draw/text.ts'
-import type { SavedCell } from '../../../src/lessons/notebook/savedNotebook.ts'
+import type { SavedCell } from '../../../src/lessons/notebook/savedResults.ts'
 import { MAX_CHARACTERS, truncateCell } from '../../../src/lessons/notebook/truncateCell.ts'
 
 const line = (text: string): View => ({ kind: 'lines', lines: [[{ text, tone: 'plain' }]] })

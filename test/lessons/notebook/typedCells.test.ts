@@ -6,7 +6,7 @@ import { kitFile } from '../../../src/host/files/kitFile.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { Kernel, type Outcome } from '../../../src/lessons/notebook/kernel/kernel.ts'
 import { runLesson } from '../../../src/lessons/notebook/kernel/runLesson.ts'
-import { Notebook } from '../../../src/lessons/notebook/notebook.ts'
+import { LessonRun } from '../../../src/lessons/notebook/lessonRun.ts'
 import { rewrite } from '../../../src/lessons/notebook/rewrite.ts'
 import { exportHtml } from '../../../src/teaching/export/exportHtml.ts'
 import { exportMarkdown } from '../../../src/teaching/export/exportMarkdown.ts'
@@ -50,7 +50,7 @@ const source = (cells = CELLS): string =>
   `---\ntitle: A\nunit: U\nminutes: 5\nneeds: []\nexercises: []\nsources: []\n---\n\n${cells}\n`
 const lesson = (cells?: string) => parseLesson('42-a-lesson.md', source(cells))
 const runAll = (cells?: string) => runLesson(lesson(cells), INPUT, KERNEL)
-const stateOf = (notebook: Notebook, id: string) => notebook.cells.find(({ cell }) => cell.id === id)!
+const stateOf = (notebook: LessonRun, id: string) => notebook.cells.find(({ cell }) => cell.id === id)!
 
 let kernel: Kernel | null = null
 afterEach(() => kernel?.close())
@@ -118,7 +118,7 @@ describe('a whole lesson', () => {
 })
 
 test('a notebook without a kernel throws on TypeScript cells', () => {
-  expect(() => new Notebook(lesson(), INPUT).runAll()).toThrow('ask one')
+  expect(() => new LessonRun(lesson(), INPUT).runAll()).toThrow('ask one')
 })
 
 test('a single cell matches the whole-lesson result, and its names last until a new run starts', {

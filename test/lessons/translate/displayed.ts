@@ -1,6 +1,6 @@
 /** Displays a lesson in every form that a learner can see, and lists the English in it. */
 
-import { newNotebook, runAllCells } from '../../../cli/course/newSession.ts'
+import { newLessonRun, runAllCells } from '../../../cli/course/newSession.ts'
 import { describeFigure } from '../../../cli/lines/figure/describeFigure.ts'
 import { panelAsWritten, propertyLines } from '../../../cli/lines/figure/figureLines.ts'
 import { figureScreenLines } from '../../../cli/lines/figure/figureScreenLines.ts'
@@ -10,7 +10,7 @@ import { lineWidth } from '../../../src/core/draw/wrap.ts'
 import { evidenceOf, withoutEvidence } from '../../../src/lessons/format/evidence.ts'
 import { cellsOf, type Lesson, type Part } from '../../../src/lessons/format/lesson.ts'
 import type { CellState } from '../../../src/lessons/notebook/cellState.ts'
-import type { Notebook } from '../../../src/lessons/notebook/notebook.ts'
+import type { LessonRun } from '../../../src/lessons/notebook/lessonRun.ts'
 import { exportHtml } from '../../../src/teaching/export/exportHtml.ts'
 import { lessonAloud, linearLesson } from '../../cli/printedLesson.ts'
 import { englishIn, PROTOCOL_SOURCE } from './pseudoLanguage.ts'
@@ -47,7 +47,7 @@ export async function resultsOf(lesson: Lesson): Promise<readonly CellState[]> {
 export function englishInLesson(whole: Lesson, results: readonly CellState[]): readonly string[] {
   const parts = [...withoutEvidence(whole).parts, ...evidenceOf(whole).filter(isClaim)]
   const lesson = { ...whole, parts, evidenceLine: undefined }
-  const notebook = newNotebook(lesson)
+  const notebook = newLessonRun(lesson)
   const states = notebook.record.states.map((state) => ({
     ...(results.find(({ cell }) => cell.id === state.cell.id) ?? { ...state, status: 'done' }),
     cell: state.cell,
@@ -82,7 +82,7 @@ export function englishInLesson(whole: Lesson, results: readonly CellState[]): r
   return [...new Set([...inTerminal, ...englishIn(onPage, names)])]
 }
 
-function figureSteps({ lesson, cells }: Notebook, id: string): Line[] {
+function figureSteps({ lesson, cells }: LessonRun, id: string): Line[] {
   const { cell, figure: run } = cells.find((one) => one.cell.id === id)
   const figure = describeFigure(lesson, cell)
   if (figure === null || run === undefined) return []

@@ -2,7 +2,7 @@
 
 import { marked } from 'marked'
 import { expect, test } from 'vitest'
-import { newNotebook } from '../../../cli/course/newSession.ts'
+import { newLessonRun } from '../../../cli/course/newSession.ts'
 import { readLessons } from '../../../cli/course/readLessons.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { lessonEntries } from '../../../src/lessons/search/entries.ts'
@@ -10,19 +10,19 @@ import { cheatSheetDocument, cheatSheetOf, cheatSheetPage } from '../../../src/t
 import { homeCardHtml } from '../../../src/teaching/export/homeCard.ts'
 import {
   exportHtml,
+  exportJupyter,
   exportMarkdown,
-  exportNotebook,
   withoutAnswers,
 } from '../../../src/teaching/export/index.ts'
 import { ALGORITHM_LESSON, FOLDED_LESSON } from '../algorithmLesson.ts'
 
 const lesson = parseLesson('09-votes.md', ALGORITHM_LESSON)
-const notebook = newNotebook(lesson)
+const notebook = newLessonRun(lesson)
 notebook.runAll()
 const input = { lesson, cells: notebook.cells }
 
 function notebookMarkdown(): string {
-  const { cells } = JSON.parse(exportNotebook(input)) as { cells: { cell_type: string; source: string[] }[] }
+  const { cells } = JSON.parse(exportJupyter(input)) as { cells: { cell_type: string; source: string[] }[] }
   return cells.flatMap((cell) => (cell.cell_type === 'markdown' ? cell.source.join('') : [])).join('\n\n')
 }
 
@@ -77,7 +77,7 @@ test('the home page has a card with the verdicts of both settings of its switch,
   expect(homeCardHtml([])).toEqual([])
 })
 
-test.each([exportMarkdown, exportNotebook, exportHtml])(
+test.each([exportMarkdown, exportJupyter, exportHtml])(
   'an export has a core, and the source to read first (%#)',
   (write) => {
     const text = write({ lesson: parseLesson('09-votes.md', FOLDED_LESSON), cells: notebook.cells })

@@ -8,17 +8,17 @@ import { readLessonSource } from '../../../src/lessons/format/lessonSource.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { setupOf } from '../../../src/lessons/format/setup.ts'
 import { runLesson } from '../../../src/lessons/notebook/kernel/runLesson.ts'
-import { Notebook } from '../../../src/lessons/notebook/notebook.ts'
+import { LessonRun } from '../../../src/lessons/notebook/lessonRun.ts'
 import { exportHtml } from '../../../src/teaching/export/exportHtml.ts'
+import { exportJupyter } from '../../../src/teaching/export/exportJupyter.ts'
 import { exportMarkdown } from '../../../src/teaching/export/exportMarkdown.ts'
-import { exportNotebook } from '../../../src/teaching/export/exportNotebook.ts'
 import { exportPictures } from '../../../src/teaching/export/exportPictures.ts'
 
 const FILE = '09-two-phase-commit.md'
 
 function runAll(file: string, source: string) {
   const lesson = parseLesson(file, source)
-  const notebook = new Notebook(lesson, SESSION_INPUT)
+  const notebook = new LessonRun(lesson, SESSION_INPUT)
   notebook.runAll()
   return { lesson, cells: notebook.cells }
 }
@@ -91,7 +91,7 @@ describe('Markdown export', () => {
     expect(exportMarkdown(input)).toMatch(
       /\*\*Figure 1\.1\*\* A crash\n.*\n1\. tm fails\.\n\n<details>.*> cluster/s,
     )
-    expect(JSON.parse(exportNotebook(input)).cells[1].source.join('')).toBe(
+    expect(JSON.parse(exportJupyter(input)).cells[1].source.join('')).toBe(
       '**Figure 1.1** A crash\n\n1. tm fails.',
     )
   })
@@ -125,7 +125,7 @@ test('exports each diagram under the name of its cell', () => {
 
 test('a cell that has not run is exported without output, and its claim as unproven', () => {
   const lesson = parseLesson(FILE, readLessonSource('lessons', FILE))
-  const idle = { lesson, cells: new Notebook(lesson, SESSION_INPUT).cells }
+  const idle = { lesson, cells: new LessonRun(lesson, SESSION_INPUT).cells }
   expect(exportPictures(idle).map(({ name }) => name)).toEqual([
     'two-databases.svg',
     'commit-point.svg',

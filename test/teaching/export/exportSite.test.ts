@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { alternatives, protocols } from '../../../src/core/protocols/index.ts'
 import { commands } from '../../../src/core/scenario/commands/index.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
-import { Notebook } from '../../../src/lessons/notebook/notebook.ts'
+import { LessonRun } from '../../../src/lessons/notebook/lessonRun.ts'
 import { exportLessonPage, exportSiteFrame } from '../../../src/teaching/export/exportSite.ts'
 import type { SiteCourse } from '../../../src/teaching/export/siteCourse.ts'
 
@@ -57,7 +57,7 @@ const course: SiteCourse = {
   terms: [{ term: 'lost update', chinese: '', says: 'A write that nobody sees.', lessons: ['locks'] }],
 }
 const pages = lessons.map((one) => {
-  const notebook = new Notebook(one, { protocols, alternatives, commands })
+  const notebook = new LessonRun(one, { protocols, alternatives, commands })
   notebook.runAll()
   return exportLessonPage({ lesson: one, cells: notebook.cells }, course)
 })

@@ -6,11 +6,11 @@ import { setPhrases } from '../../../src/core/base/language.ts'
 import { packageRoot } from '../../../src/host/files/packageRoot.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
 import { setTranslator } from '../../../src/lessons/format/translator.ts'
-import { Notebook } from '../../../src/lessons/notebook/notebook.ts'
+import { LessonRun } from '../../../src/lessons/notebook/lessonRun.ts'
 import { parseNotebook } from '../../../src/lessons/notebook/own/parseNotebook.ts'
 import { useLanguage } from '../../../src/lessons/translate/useLanguage.ts'
 import { cheatSheetDocument, cheatSheetOf } from '../../../src/teaching/export/cheatSheet.ts'
-import { type ExportInput, exportMarkdown, exportNotebook } from '../../../src/teaching/export/index.ts'
+import { type ExportInput, exportJupyter, exportMarkdown } from '../../../src/teaching/export/index.ts'
 import { cell, lessonOf } from '../../learner/review/lessons.ts'
 
 const lessonWith = (body: string): Lesson => lessonOf('42-small.md', 'Small', 'Tools', body)
@@ -19,7 +19,7 @@ const predict = (option: string, reason = 'Because.'): string =>
   cell('predict', `Which?\n- [x] ${option} :: ${reason}\n- [ ] Other :: No.`)
 
 function inputOf(lesson: Lesson): ExportInput {
-  const notebook = new Notebook(lesson, SESSION_INPUT)
+  const notebook = new LessonRun(lesson, SESSION_INPUT)
   notebook.runAll()
   return { lesson, cells: notebook.cells }
 }
@@ -29,7 +29,7 @@ function markdownHtml(lesson: Lesson): string {
 }
 
 function jupyterHtml(lesson: Lesson): string {
-  const cells: { cell_type: string; source: string[] }[] = JSON.parse(exportNotebook(inputOf(lesson))).cells
+  const cells: { cell_type: string; source: string[] }[] = JSON.parse(exportJupyter(inputOf(lesson))).cells
   return cells.flatMap((one) => (one.cell_type === 'markdown' ? render(one.source.join('')) : [])).join('')
 }
 
@@ -85,7 +85,7 @@ test('a cheat sheet links to no file, and cites no source that it lacks', () => 
 
 describe("a notebook's Jupyter export", () => {
   const source = `# Notes\n${cell('scenario', 'cluster two-phase-commit\ncrash tm\nshow timeline')}`
-  const exported = (): string => exportNotebook(inputOf(parseNotebook('/private/ann/my notes.md', source)))
+  const exported = (): string => exportJupyter(inputOf(parseNotebook('/private/ann/my notes.md', source)))
 
   test('says how to open the notebook, without its folder', () => {
     expect(exported()).toContain("`npx splitbrain notebook 'my notes.md'`")

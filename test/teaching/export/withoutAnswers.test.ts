@@ -8,11 +8,11 @@ import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { IDLE } from '../../../src/lessons/notebook/cellState.ts'
 import { exportHtml } from '../../../src/teaching/export/exportHtml.ts'
 import type { ExportInput } from '../../../src/teaching/export/exportInput.ts'
+import { exportJupyter } from '../../../src/teaching/export/exportJupyter.ts'
 import { exportMarkdown } from '../../../src/teaching/export/exportMarkdown.ts'
-import { exportNotebook } from '../../../src/teaching/export/exportNotebook.ts'
 import { beforeQuestions, withoutAnswers } from '../../../src/teaching/export/withoutAnswers.ts'
 
-const FORMATS = { html: exportHtml, md: exportMarkdown, ipynb: exportNotebook }
+const FORMATS = { html: exportHtml, md: exportMarkdown, ipynb: exportJupyter }
 
 /** Fakes a completed lesson in which every run has printed a unique marker. */
 function played(lesson: Lesson): ExportInput {

@@ -3,8 +3,8 @@ import fc from 'fast-check'
 import { marked } from 'marked'
 import { expect, test } from 'vitest'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
+import { exportJupyter } from '../../../src/teaching/export/exportJupyter.ts'
 import { exportMarkdown } from '../../../src/teaching/export/exportMarkdown.ts'
-import { exportNotebook } from '../../../src/teaching/export/exportNotebook.ts'
 import { safeMarkdown } from '../../../src/teaching/html/safeMarkdown.ts'
 
 const ACTIVE = /<script|<img[^>]* onerror=|(?:href|src)="(?:java|&#)/i
@@ -73,7 +73,7 @@ test('both exports sanitize the title, the prose and the sources', () => {
     lesson: parseLesson('01-a.md', `${front}\n[a](javascript:x) <<!-- -->script>\n`),
     cells: [],
   }
-  const cells = JSON.parse(exportNotebook(input)).cells.map((cell: { source: string[] }) =>
+  const cells = JSON.parse(exportJupyter(input)).cells.map((cell: { source: string[] }) =>
     cell.source.join(''),
   )
   for (const text of [exportMarkdown(input), cells.join('\n\n')]) {

@@ -1,12 +1,12 @@
 /** Caches the outputs of a notebook in the workspace, so that running a cell never touches the notebook's file. */
 import { createHash } from 'node:crypto'
 import { chainTo, type Lesson, type RunCell } from '../../../lessons/format/lesson.ts'
-import type { SavedNotebook } from '../../../lessons/notebook/savedNotebook.ts'
-import { NotebookFile, type NotebookStore } from '../notebookFile.ts'
+import type { SavedResults } from '../../../lessons/notebook/savedResults.ts'
+import { type ResultStore, ResultsFile } from '../resultsFile.ts'
 
 /** Losing the cache loses no work, so its problems aren't reported. */
-export function outputCache(workspace: string, path: string): NotebookStore {
-  const file = new NotebookFile(workspace, `.outputs/${hashOf(path)}`)
+export function outputCache(workspace: string, path: string): ResultStore {
+  const file = new ResultsFile(workspace, `.outputs/${hashOf(path)}`)
   return {
     problem: null,
     read: () => onlyOutputs(file.read()),
@@ -15,7 +15,7 @@ export function outputCache(workspace: string, path: string): NotebookStore {
 }
 
 /** The Markdown file alone says what the cells are. */
-function onlyOutputs(saved: SavedNotebook): SavedNotebook {
+function onlyOutputs(saved: SavedResults): SavedResults {
   return { ...saved, changed: [], scratch: [], older: [] }
 }
 

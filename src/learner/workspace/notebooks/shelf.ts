@@ -6,8 +6,8 @@ import { displayPath } from '../../../host/files/displayPath.ts'
 import { tryReadFolder, tryReadText } from '../../../host/files/tryRead.ts'
 import { figureNumbers } from '../../../lessons/format/figure/figureNumbers.ts'
 import type { Lesson } from '../../../lessons/format/lesson.ts'
-import { EMPTY_NOTEBOOK, readNotebook } from '../../../lessons/notebook/savedNotebook.ts'
-import { createMarkdown, NotebookProblem, readOwnNotebook } from './markdownFile.ts'
+import { NO_RESULTS, readResults } from '../../../lessons/notebook/savedResults.ts'
+import { createMarkdown, NotebookProblem, readDocument } from './markdownFile.ts'
 
 export interface ShelvedNotebook {
   readonly path: string
@@ -36,7 +36,7 @@ export function listNotebooks(workspace: string): ShelvedNotebook[] {
   )
   const notebooks = names.map((name): ShelvedNotebook => {
     const path = join(shelfOf(workspace), name)
-    const notebook = ignoreError(NotebookProblem, () => readOwnNotebook(path))
+    const notebook = ignoreError(NotebookProblem, () => readDocument(path))
     const figures = notebook === null ? 0 : figureNumbers(notebook).size
     return {
       path,
@@ -52,7 +52,7 @@ export function listNotebooks(workspace: string): ShelvedNotebook[] {
 export function listLessonNotes(workspace: string, lessons: readonly Lesson[]): LessonNotes[] {
   return lessons.flatMap((lesson) => {
     const path = join(shelfOf(workspace), `${lesson.id}.json`)
-    const { scratch, cells } = readNotebook(tryReadText(path) ?? '') ?? EMPTY_NOTEBOOK
+    const { scratch, cells } = readResults(tryReadText(path) ?? '') ?? NO_RESULTS
     const typed = cells.flatMap(({ id, typed }) => typed.map(({ line }) => ({ id, text: line })))
     const notes = [...scratch, ...typed.filter(({ text }) => text.startsWith('#'))]
     return notes.length === 0 ? [] : [{ lesson, notes, changedAt: changedAt(path) }]

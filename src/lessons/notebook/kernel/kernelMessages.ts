@@ -19,8 +19,8 @@ import type { Setting } from '../../format/figure/controls.ts'
 import type { Lesson } from '../../format/lesson.ts'
 import type { CellState, ChallengeState } from '../cellState.ts'
 import type { FigureVariants } from '../figure/recordFigure.ts'
-import type { CellBatch, Notebook, NotebookRecord } from '../notebook.ts'
-import type { SavedCell } from '../savedNotebook.ts'
+import type { CellBatch, LessonRun, RunRecord } from '../lessonRun.ts'
+import type { SavedCell } from '../savedResults.ts'
 
 /** A request to run one cell, all cells, or a line typed at the prompt. */
 export type KernelRequest =
@@ -28,14 +28,14 @@ export type KernelRequest =
   | { readonly kind: 'cell'; readonly id: string; readonly continues?: boolean }
   | { readonly kind: 'all' }
   | { readonly kind: 'next'; readonly batch: CellBatch }
-  /** Records a cell's figure under a setting of its controls, without changing the notebook. */
+  /** Records a cell's figure under a setting of its controls, without changing any cell. */
   | {
       readonly kind: 'figure'
       readonly id: string
       readonly setting: Setting
       readonly asWritten?: FigureRun
     }
-  /** Runs any lesson in full, with every setting of its controls, and likewise leaves the notebook alone. */
+  /** Runs any lesson in full, with every setting of its controls, and likewise changes no cell. */
   | { readonly kind: 'export'; readonly lesson: Lesson }
   /** Work that only the thread's entry point understands. It answers with a `product`. */
   | { readonly kind: 'job'; readonly job: unknown }
@@ -52,7 +52,7 @@ export interface LessonResults {
 export interface KernelStart<Edited = unknown> {
   readonly lesson: Lesson
   readonly flag: Int32Array<SharedArrayBuffer>
-  readonly record: NotebookRecord
+  readonly record: RunRecord
   readonly kept: SavedRun | null
   /** The queue whose workers execute random runs, or null to use local threads. */
   readonly queue: QueueAddress | null
@@ -86,11 +86,11 @@ export type KernelAnswer =
 
 export type FromKernelThread =
   | { readonly kind: 'seen'; readonly progress: Progress; readonly ms: number }
-  | { readonly kind: 'answer'; readonly answered: KernelAnswer; readonly change: NotebookChange | null }
+  | { readonly kind: 'answer'; readonly answered: KernelAnswer; readonly change: LessonRunChange | null }
 
-/** The changes that a request made to the notebook. */
-interface NotebookChange {
-  readonly record: NotebookRecord
+/** The changes that a request made to the `LessonRun`. */
+interface LessonRunChange {
+  readonly record: RunRecord
   readonly run: RunChange | null
 }
 
@@ -120,8 +120,12 @@ export function runChange(before: Run | null, now: Run | null): RunChange | null
   }
 }
 
-/** Applies the changes made on the kernel thread to the local notebook. */
-export function applyChange(notebook: Notebook, { record, run }: NotebookChange, input: SessionInput): void {
+/** Applies the changes made on the kernel thread to the local `LessonRun`. */
+export function applyChange(
+  notebook: LessonRun,
+  { record, run }: LessonRunChange,
+  input: SessionInput,
+): void {
   const before = notebook.session.run
   const session = new Session(input)
   if (run !== null) {

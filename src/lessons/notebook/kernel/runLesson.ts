@@ -5,13 +5,13 @@ import type { SessionInput } from '../../../core/scenario/session.ts'
 import { CourseFileProblem } from '../../../host/files/courseFiles.ts'
 import { shortage } from '../../../host/sandbox/machineProblem.ts'
 import type { Lesson } from '../../format/lesson.ts'
-import { type CellBatch, Notebook } from '../notebook.ts'
+import { type CellBatch, LessonRun } from '../lessonRun.ts'
 import { Kernel, type Outcome } from './kernel.ts'
 import type { KernelRequest } from './kernelMessages.ts'
 
 export interface LessonRunner {
   /** Holds the results of the cells that have run. */
-  readonly notebook: Notebook
+  readonly notebook: LessonRun
   runAll(): Promise<void>
   runNext(batch: CellBatch): Promise<void>
   close(): void
@@ -22,7 +22,7 @@ export interface LessonRunner {
  * thread, so such a lesson runs on a kernel thread loaded from the bundled module `entry`.
  */
 export function lessonRunner(lesson: Lesson, input: SessionInput, entry: PlatformUrl): LessonRunner {
-  const notebook = new Notebook(lesson, input)
+  const notebook = new LessonRun(lesson, input)
   if (!notebook.hasTypeScript)
     return {
       notebook,
@@ -40,7 +40,7 @@ export function lessonRunner(lesson: Lesson, input: SessionInput, entry: Platfor
 }
 
 /** Runs all cells of a lesson, on the thread that `lessonRunner` chooses. */
-export async function runLesson(lesson: Lesson, input: SessionInput, entry: PlatformUrl): Promise<Notebook> {
+export async function runLesson(lesson: Lesson, input: SessionInput, entry: PlatformUrl): Promise<LessonRun> {
   const runner = lessonRunner(lesson, input, entry)
   try {
     await runner.runAll()

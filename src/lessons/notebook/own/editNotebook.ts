@@ -6,7 +6,7 @@ import { t } from '../../../core/base/language.ts'
 import { lexBlocks } from '../../../core/draw/markdown/lexer.ts'
 import type { RunCell } from '../../format/lesson.ts'
 import { LessonProblem } from '../../format/parseLesson.ts'
-import { type OwnNotebook, parseNotebook, type SourceBlock } from './parseNotebook.ts'
+import { type NotebookDocument, parseNotebook, type SourceBlock } from './parseNotebook.ts'
 import { bareLines, spliceLines } from './spliceLines.ts'
 
 export interface NewBlock {
@@ -24,7 +24,7 @@ export type NotebookEdit =
 
 export interface EditedNotebook {
   readonly source: string
-  readonly notebook: OwnNotebook
+  readonly notebook: NotebookDocument
   /** The block that has the new text or, after a removal, the one above. */
   readonly block: SourceBlock
   /** Whether somebody else had changed the block, so that their version is still in the file. */
@@ -34,7 +34,7 @@ export interface EditedNotebook {
 /** A version of the file. */
 interface Version {
   readonly source: string
-  readonly notebook: OwnNotebook
+  readonly notebook: NotebookDocument
 }
 
 /** The new text of the file, and a line of the block that has changed. */
@@ -148,7 +148,7 @@ function blockMarkdown({ kind, text }: NewBlock, id: string): string {
   return `${fence}${kind} id=${id}\n${text}\n${fence}`
 }
 
-function freeId({ blocks }: OwnNotebook): string {
+function freeId({ blocks }: NotebookDocument): string {
   const numbers = blocks.map(({ id }) => Number(/^run-(\d{1,9})$/.exec(id ?? '')?.[1] ?? 0))
   return `run-${Math.max(0, ...numbers) + 1}`
 }

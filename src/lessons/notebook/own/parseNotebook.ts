@@ -10,7 +10,7 @@ import { plainHeading } from '../../format/headings.ts'
 import { type Cell, isNamed, isRun, type Lesson, type Part } from '../../format/lesson.ts'
 import { checkedText, checkNames, partsOf } from '../../format/parseLesson.ts'
 
-export interface OwnNotebook extends Lesson {
+export interface NotebookDocument extends Lesson {
   /** The title, followed by one block for each of the `parts`. */
   readonly blocks: readonly SourceBlock[]
 }
@@ -39,7 +39,7 @@ const LISTING = /^( {0,3}(?:```+|~~~+)ts)(?!.*\bid=) .*/gm
 const TOKEN = /(?<=^```scenario id=\S+\nreplay )[\w.-]+$/gm
 
 /** Throws `LessonProblem` if a cell is malformed. */
-export function parseNotebook(path: string, source: string): OwnNotebook {
+export function parseNotebook(path: string, source: string): NotebookDocument {
   const file = basename(path)
   const text = source.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n')
   checkedText(file, text.replace(TOKEN, ''))

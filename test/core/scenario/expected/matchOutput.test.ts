@@ -1,7 +1,7 @@
 /** Tests that expected output survives a change of wording, but no change of results. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { newNotebook, newSession } from '../../../../cli/course/newSession.ts'
+import { newLessonRun, newSession } from '../../../../cli/course/newSession.ts'
 import { matchOutput } from '../../../../src/compat/recordings/matchOutput.ts'
 import { sameReason } from '../../../../src/compat/recordings/sameFacts.ts'
 import { linesView, type View } from '../../../../src/core/base/view.ts'
@@ -197,12 +197,12 @@ describe('a cell', () => {
     ['violated  AC1', { matches: false }],
   ])('that expects %j is marked %j', (expected, state) => {
     const lesson = lessonWith(`scenario id=one\ncluster two-phase-commit\ncheck AC1\n----\n${expected}`)
-    expect(newNotebook(lesson).run('one')).toMatchObject(state)
+    expect(newLessonRun(lesson).run('one')).toMatchObject(state)
   })
 
   test('of TypeScript must match exactly', () => {
     const lesson = lessonWith('ts id=one\n1\n----\n3 states')
-    const { cell } = newNotebook(lesson).cells[0]!
+    const { cell } = newLessonRun(lesson).cells[0]!
     const summary: View = { kind: 'lines', prose: 'summary', lines: [[{ text: '3 worlds', tone: 'plain' }]] }
     expect(cell.kind === 'ts' && matchCell(lesson, cell, [summary], protocols)).toEqual({ matches: false })
   })

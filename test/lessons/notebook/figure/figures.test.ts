@@ -22,7 +22,7 @@ import {
 } from '../../../../src/lessons/notebook/figure/figureWords.ts'
 import { recordFigure } from '../../../../src/lessons/notebook/figure/recordFigure.ts'
 import { LessonPool } from '../../../../src/lessons/notebook/kernel/lessonPool.ts'
-import { Notebook } from '../../../../src/lessons/notebook/notebook.ts'
+import { LessonRun } from '../../../../src/lessons/notebook/lessonRun.ts'
 import { replaceLesson } from '../../../../src/lessons/translate/passages.ts'
 import { runHtml } from '../../../../src/teaching/export/figureHtml.ts'
 import { spaceTimeHtml } from '../../../../src/teaching/html/figure/spaceTimeHtml.ts'
@@ -40,7 +40,7 @@ function lessonOf(...cells: string[][]) {
 /** Runs the last of the cells. */
 function played(...cells: string[][]) {
   const lesson = lessonOf(...cells)
-  const state = new Notebook(lesson, INPUT).run(`c${cells.length - 1}`)
+  const state = new LessonRun(lesson, INPUT).run(`c${cells.length - 1}`)
   const { cell, figure } = state
   return {
     lesson,
@@ -245,10 +245,10 @@ describe('written narration', () => {
   })
 
   test("outdates neither a saved result nor a learner's edit when it is added", () => {
-    const old = new Notebook(lessonOf(DOUBT), INPUT).run('c0')
+    const old = new LessonRun(lessonOf(DOUBT), INPUT).run('c0')
     const lesson = lessonOf(['# Figure: New', ...DOUBT.toSpliced(2, 0, '#: New.')])
     const { source } = old.cell
-    const notebook = new Notebook(lesson, INPUT)
+    const notebook = new LessonRun(lesson, INPUT)
     notebook.revise(lesson, [{ ...old, id: 'c0', source, above: '', answer: null, goal: null, typed: [] }])
     expect(notebook.cells[0]).toMatchObject({ status: 'done', older: null })
     const changed = [{ id: 'c0', language: 'scenario', source, text: COMMIT[0] }]
@@ -360,7 +360,7 @@ test('lessons that run in parallel come back in order, with every setting', { ta
   const pool = new LessonPool(lessons, INPUT, kitFile('kernel.js'))
   const results = await Promise.all(lessons.map((lesson) => pool.run(lesson))).finally(() => pool.close())
   expect(results.map(({ cells }) => cells[0].figure)).toEqual(
-    lessons.map((lesson) => new Notebook(lesson, INPUT).run('c0').figure),
+    lessons.map((lesson) => new LessonRun(lesson, INPUT).run('c0').figure),
   )
   expect(Object.values(results[0].variants.get('c0')).map(({ verdicts }) => verdicts[0].kind)).toEqual([
     'held',
@@ -371,7 +371,7 @@ test('lessons that run in parallel come back in order, with every setting', { ta
 test('a search with show=levels grows by one level per step, and its counts are those of shorter searches', () => {
   const search = 'explore AC1 crashes=1 timeouts=0'
   const figureOf = (more: string) =>
-    new Notebook(lessonOf([UNFORCED[0]!, COMMIT[1]!, `${search} ${more}`]), INPUT).run('c0').figure!
+    new LessonRun(lessonOf([UNFORCED[0]!, COMMIT[1]!, `${search} ${more}`]), INPUT).run('c0').figure!
   const { picture, steps, scenes, views } = figureOf('show=levels')
   const levels = steps.map(({ scene }) => scenes[scene]!.levels!)
   expect([picture, views]).toEqual(['levels', []])

@@ -19,7 +19,7 @@ import {
 } from '../../../../src/lessons/notebook/figure/figureWords.ts'
 import { forkWords, withoutRepeatedStart } from '../../../../src/lessons/notebook/figure/forkWords.ts'
 import { recordFigure } from '../../../../src/lessons/notebook/figure/recordFigure.ts'
-import { Notebook } from '../../../../src/lessons/notebook/notebook.ts'
+import { LessonRun } from '../../../../src/lessons/notebook/lessonRun.ts'
 import { describeRun } from '../../../../src/teaching/figure/describeRun.ts'
 
 const INPUT = { protocols, alternatives, commands }
@@ -64,7 +64,7 @@ function played(source: string) {
     '07-t.md',
     `---\ntitle: T\nunit: U\n---\n\n\`\`\`scenario id=c\n${source}\n\`\`\`\n`,
   )
-  const state = new Notebook(lesson, INPUT).run('c')
+  const state = new LessonRun(lesson, INPUT).run('c')
   const cell = state.cell as ScenarioCell
   const figure = state.figure!
   return {

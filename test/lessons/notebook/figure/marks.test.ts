@@ -1,7 +1,7 @@
 /** Tests what all kinds of picture share in both front ends: their marks, their fixed layout, and no view of the future. */
 // @module-tag full
 import { describe, expect, test } from 'vitest'
-import { newNotebook } from '../../../../cli/course/newSession.ts'
+import { newLessonRun } from '../../../../cli/course/newSession.ts'
 import { describeFigure } from '../../../../cli/lines/figure/describeFigure.ts'
 import { pictureLines } from '../../../../cli/lines/figure/pictureLines.ts'
 import { printedLines } from '../../../../cli/lines/lesson/figureCell.ts'
@@ -18,7 +18,7 @@ function played(...lines: string[]) {
     '07-t.md',
     ['---', 'title: T', 'unit: U', '---', '```scenario id=c', ...lines, '```'].join('\n'),
   )
-  const { cell, figure, problem } = newNotebook(lesson).run('c')
+  const { cell, figure, problem } = newLessonRun(lesson).run('c')
   expect(problem).toBeNull()
   const textOf = (rows): string => rows.map(lineText).join('\n')
   return {
@@ -208,7 +208,7 @@ describe('the cause of a violation', () => {
     )
     const text = [...lines, 'judge ReadCommitted'].join('\n')
     const lesson = parseLesson('07-t.md', `---\ntitle: T\nunit: U\n---\n\`\`\`scenario id=c\n${text}\n\`\`\``)
-    const [{ rows }] = newNotebook(lesson).run('c').figure.views
+    const [{ rows }] = newLessonRun(lesson).run('c').figure.views
     expect(rows.map(({ what }) => what.text).join()).toMatch(order)
   })
 })

@@ -14,7 +14,7 @@ import { figureIssues } from '../../../../src/lessons/notebook/figure/auditFigur
 import { stepSentence } from '../../../../src/lessons/notebook/figure/figureWords.ts'
 import { withShownNames } from '../../../../src/lessons/notebook/figure/shownNames.ts'
 import { shownValues } from '../../../../src/lessons/notebook/figure/shownOutput.ts'
-import { Notebook } from '../../../../src/lessons/notebook/notebook.ts'
+import { LessonRun } from '../../../../src/lessons/notebook/lessonRun.ts'
 import { partsWithPicture } from '../../../../src/teaching/export/exportInput.ts'
 import { describeRun } from '../../../../src/teaching/figure/describeRun.ts'
 import { pictureHtml } from '../../../../src/teaching/figure/runHtml.ts'
@@ -37,7 +37,7 @@ const ZAB = [
 function played(show: string, lines: string[], before = '') {
   const block = ['```scenario id=c', show && `# Show: ${show}`, ...lines, '```'].join('\n')
   const lesson = parseLesson('07-t.md', `---\ntitle: T\nunit: U\n---\n\n${before}${block}\n`)
-  const state = new Notebook(lesson, INPUT).run('c')
+  const state = new LessonRun(lesson, INPUT).run('c')
   const { cell, figure, problem } = state
   expect(problem).toBeNull()
   return {

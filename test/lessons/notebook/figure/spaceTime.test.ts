@@ -12,7 +12,7 @@ import { commands } from '../../../../src/core/scenario/commands/index.ts'
 import { figureTexts } from '../../../../src/lessons/format/figure/figureSpec.ts'
 import { parseLesson } from '../../../../src/lessons/format/parseLesson.ts'
 import { figureIssues } from '../../../../src/lessons/notebook/figure/auditFigures.ts'
-import { Notebook } from '../../../../src/lessons/notebook/notebook.ts'
+import { LessonRun } from '../../../../src/lessons/notebook/lessonRun.ts'
 import { describeRun } from '../../../../src/teaching/figure/describeRun.ts'
 import { pictureHtml, pictureWords } from '../../../../src/teaching/figure/runHtml.ts'
 import { viewHtml } from '../../../../src/teaching/html/viewHtml.ts'
@@ -33,7 +33,7 @@ const PBFT = [
 function played(...lines: string[]) {
   const block = ['```scenario id=c', ...lines, '```'].join('\n')
   const lesson = parseLesson('07-t.md', `---\ntitle: T\nunit: U\n---\n\n${block}\n`)
-  const state = new Notebook(lesson, INPUT).run('c')
+  const state = new LessonRun(lesson, INPUT).run('c')
   const { cell, figure, problem } = state
   expect(problem).toBeNull()
   const last = figure.steps.length - 1

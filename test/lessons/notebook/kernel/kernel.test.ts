@@ -7,7 +7,7 @@ import { kitFile } from '../../../../src/host/files/kitFile.ts'
 import { parseLesson } from '../../../../src/lessons/format/parseLesson.ts'
 import { Kernel, type Outcome } from '../../../../src/lessons/notebook/kernel/kernel.ts'
 import type { KernelRequest } from '../../../../src/lessons/notebook/kernel/kernelMessages.ts'
-import { Notebook } from '../../../../src/lessons/notebook/notebook.ts'
+import { LessonRun } from '../../../../src/lessons/notebook/lessonRun.ts'
 
 const INPUT = { protocols, alternatives, commands }
 const HEAVY = 'explore LogMatching crashes=2 drops=2 timeouts=6 worlds=50000000'
@@ -81,7 +81,7 @@ const LINES = [
 
 test('matches a local notebook after every line', { tags: 'full' }, async () => {
   start()
-  const here = new Notebook(LESSON, INPUT)
+  const here = new LessonRun(LESSON, INPUT)
   for (const id of ['first', 'second', 'doubt']) {
     await ask({ kind: 'cell', id })
     here.run(id)

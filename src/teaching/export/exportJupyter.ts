@@ -43,7 +43,7 @@ type Output =
       readonly metadata: object
     }
 
-export function exportNotebook(input: ExportInput): string {
+export function exportJupyter(input: ExportInput): string {
   const { lesson } = input
   let runs = 0
   const cellOf = (part: Part, i: number): readonly (MarkdownCell | CodeCell)[] => {

@@ -15,7 +15,7 @@ import { cellsOf, chainTo, isRun, type RunCell } from '../../../src/lessons/form
 import type { CellState, ChallengeState } from '../../../src/lessons/notebook/cellState.ts'
 import type { KernelClient, Outcome } from '../../../src/lessons/notebook/kernel/kernel.ts'
 import { isNote } from '../../../src/lessons/notebook/own/notes.ts'
-import type { Exchange, SavedCell } from '../../../src/lessons/notebook/savedNotebook.ts'
+import type { Exchange, SavedCell } from '../../../src/lessons/notebook/savedResults.ts'
 import type { Course } from '../../course/course.ts'
 import { counterexamplesIn, type NamedWalk, sessionWalk } from '../../course/walk.ts'
 import { Store } from '../../hooks/store.ts'
@@ -40,7 +40,7 @@ interface Batch {
   readonly onFinished: () => void
 }
 
-export abstract class LessonRuns extends Store {
+export abstract class CellRuns extends Store {
   /** The message from the last action, shown until the next key press. */
   message: Line | null = null
   /** A counter that increases whenever cells need to be re-rendered. */

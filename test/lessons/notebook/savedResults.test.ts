@@ -5,19 +5,19 @@ import { alternatives, protocols } from '../../../src/core/protocols/index.ts'
 import { commands } from '../../../src/core/scenario/commands/index.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { applyEdits } from '../../../src/lessons/notebook/applyEdits.ts'
-import { migrateNotebook } from '../../../src/lessons/notebook/migrateNotebook.ts'
-import { Notebook } from '../../../src/lessons/notebook/notebook.ts'
+import { LessonRun } from '../../../src/lessons/notebook/lessonRun.ts'
+import { migrateResults } from '../../../src/lessons/notebook/migrateResults.ts'
 import {
-  EMPTY_NOTEBOOK,
-  notebookText,
-  readNotebook,
+  NO_RESULTS,
+  readResults,
+  resultsText,
   type SavedCell,
-  type SavedNotebook,
+  type SavedResults,
   withCell,
   withoutText,
   withScratch,
   withText,
-} from '../../../src/lessons/notebook/savedNotebook.ts'
+} from '../../../src/lessons/notebook/savedResults.ts'
 
 const INPUT = { protocols, alternatives, commands }
 
@@ -31,7 +31,7 @@ const CLUSTER = ['cluster two-phase-commit tm rm1 rm2', 'request client tm begin
 const QUESTION = '```predict id=guess\nWhich?\n- [x] this :: yes\n- [ ] that :: no\n```'
 const CLAIM = '```claim id=X-1 verdict=opinion numbers=first\nIt is so.\n```'
 
-function savedCellsOf(notebook: Notebook): SavedCell[] {
+function savedCellsOf(notebook: LessonRun): SavedCell[] {
   return notebook.cells.flatMap(({ cell, status, output, verdicts, problem, chosen }) => {
     if (cell.kind === 'claim' || status === 'idle') return []
     const answer = cell.kind === 'predict' && chosen !== null ? cell.answers[chosen]!.text : null
@@ -42,16 +42,16 @@ function savedCellsOf(notebook: Notebook): SavedCell[] {
 }
 
 /** Returns the saved notebook after running the whole lesson and answering its question. */
-function savedAfterRun(of: ReturnType<typeof lesson>): SavedNotebook {
-  const notebook = new Notebook(of, INPUT)
+function savedAfterRun(of: ReturnType<typeof lesson>): SavedResults {
+  const notebook = new LessonRun(of, INPUT)
   notebook.runAll()
   if (notebook.cells.some(({ cell }) => cell.id === 'guess')) notebook.predict('guess', 1)
-  return savedCellsOf(notebook).reduce(withCell, EMPTY_NOTEBOOK)
+  return savedCellsOf(notebook).reduce(withCell, NO_RESULTS)
 }
 
-function opened(of: ReturnType<typeof lesson>, kept: SavedNotebook) {
-  const now = migrateNotebook(kept, of)
-  const notebook = new Notebook(of, INPUT)
+function opened(of: ReturnType<typeof lesson>, kept: SavedResults) {
+  const now = migrateResults(kept, of)
+  const notebook = new LessonRun(of, INPUT)
   notebook.revise(applyEdits(of, now), now.cells)
   return { now, notebook, state: (id: string) => notebook.cells.find(({ cell }) => cell.id === id)! }
 }
@@ -62,7 +62,7 @@ const SECOND = run(' id=second', 'crash tm', 'show state')
 describe('an unchanged lesson', () => {
   test('restores every output, answer, verdict and proof', () => {
     const text = lesson(QUESTION, FIRST, SECOND, CLAIM)
-    const before = new Notebook(text, INPUT)
+    const before = new LessonRun(text, INPUT)
     before.runAll()
     before.predict('guess', 1)
     const { notebook, now } = opened(text, savedAfterRun(text))
@@ -73,9 +73,9 @@ describe('an unchanged lesson', () => {
 
   test('round-trips through the notebook file', () => {
     const kept = savedAfterRun(lesson(QUESTION, FIRST))
-    expect(readNotebook(notebookText(kept))).toEqual(kept)
+    expect(readResults(resultsText(kept))).toEqual(kept)
     for (const text of ['', '[]', 'null', '{ "schemaVersion": 2 }', '{ "schemaVersion": 1, "cells": [3] }'])
-      expect(readNotebook(text)).toBeNull()
+      expect(readResults(text)).toBeNull()
   })
 })
 
@@ -84,7 +84,7 @@ test('drops invalid views and terminal control characters from an untrusted file
   const [guess, first, second] = kept.cells
   const odd = { ...first!, output: { kind: 'timeline', lanes: ['a', null] } } as unknown as SavedCell
   const hostile = { ...second!, problem: 'a\u001b]52;c;AAAA\u0007b\u009b2J' }
-  expect(readNotebook(notebookText({ ...kept, cells: [guess!, odd, hostile] }))?.cells).toEqual([
+  expect(readResults(resultsText({ ...kept, cells: [guess!, odd, hostile] }))?.cells).toEqual([
     guess,
     { ...second!, problem: 'a]52;c;AAAAb2J' },
   ])
@@ -119,21 +119,21 @@ describe('a changed lesson', () => {
 
   test('sets aside the result of a deleted cell, and restores it if the cell returns', () => {
     const [all, less] = [lesson(FIRST, SECOND), lesson(FIRST)]
-    const without = migrateNotebook(savedAfterRun(all), less)
+    const without = migrateResults(savedAfterRun(all), less)
     expect(without.older.map(({ id }) => id)).toEqual(['second'])
-    expect(migrateNotebook(without, less)).toEqual(without)
+    expect(migrateResults(without, less)).toEqual(without)
     expect(opened(all, without).state('second').status).toBe('done')
   })
 
   test('turns an edit of a deleted cell into a scratch cell, and marks an edit of a changed cell as outdated', () => {
-    const changed = withText(EMPTY_NOTEBOOK, {
+    const changed = withText(NO_RESULTS, {
       language: 'scenario',
       id: 'second',
       text: 'crash rm1',
       source: 'crash tm\nshow state',
       seen: 'crash tm\nshow state',
     })
-    expect(migrateNotebook(changed, lesson(FIRST))).toMatchObject({
+    expect(migrateResults(changed, lesson(FIRST))).toMatchObject({
       changed: [],
       scratch: [{ id: 'mine-1', text: 'crash rm1' }],
     })
@@ -144,7 +144,7 @@ describe('a changed lesson', () => {
 
 describe('cells added or edited by the learner', () => {
   test("continue from the lesson's cells but do not affect them", () => {
-    const added = withScratch(EMPTY_NOTEBOOK, 'first', 'crash rm1', 'scenario').kept
+    const added = withScratch(NO_RESULTS, 'first', 'crash rm1', 'scenario').kept
     const { notebook, state } = opened(lesson(FIRST, SECOND), added)
     expect(notebook.cells.map(({ cell }) => cell.id)).toEqual(['first', 'mine-1', 'second'])
     notebook.run('mine-1')
@@ -156,7 +156,7 @@ describe('cells added or edited by the learner', () => {
 
   test('do not prove a claim, and neither do the cells that depend on them', () => {
     const claim = CLAIM.replace('numbers=first', 'numbers=second')
-    const changed = withText(EMPTY_NOTEBOOK, {
+    const changed = withText(NO_RESULTS, {
       language: 'scenario',
       id: 'first',
       text: `${CLUSTER.join('\n')}\nshow state`,
@@ -178,9 +178,9 @@ describe('cells added or edited by the learner', () => {
       source: 'crash tm',
       seen: 'crash tm',
     }
-    const changed = withText(EMPTY_NOTEBOOK, change)
-    expect(withText(changed, { ...change, text: 'crash tm', seen: 'crash rm1' })).toEqual(EMPTY_NOTEBOOK)
-    expect(withoutText(changed, 'second', 'crash rm1')).toEqual(EMPTY_NOTEBOOK)
+    const changed = withText(NO_RESULTS, change)
+    expect(withText(changed, { ...change, text: 'crash tm', seen: 'crash rm1' })).toEqual(NO_RESULTS)
+    expect(withoutText(changed, 'second', 'crash rm1')).toEqual(NO_RESULTS)
   })
 })
 
@@ -193,7 +193,7 @@ test('concurrent writers lose no text that was not knowingly replaced', () => {
   })
   fc.assert(
     fc.property(fc.array(action, { maxLength: 25 }), (actions) => {
-      let file = EMPTY_NOTEBOOK
+      let file = NO_RESULTS
       // Each writer's view of the notebook, which may be staler than the file.
       const seen = [file, file]
       const alive = new Set<string>()

@@ -5,8 +5,8 @@ import { expect, test } from 'vitest'
 import { alternatives, protocols } from '../../../src/core/protocols/index.ts'
 import { commands } from '../../../src/core/scenario/commands/index.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
-import { Notebook } from '../../../src/lessons/notebook/notebook.ts'
-import { exportNotebook } from '../../../src/teaching/export/exportNotebook.ts'
+import { LessonRun } from '../../../src/lessons/notebook/lessonRun.ts'
+import { exportJupyter } from '../../../src/teaching/export/exportJupyter.ts'
 
 /** The schema, from `nbformat.v4.5.schema.json`. `additionalProperties: false` maps to a strict object. */
 const lines = v.array(v.string())
@@ -67,9 +67,9 @@ How often?
 `,
 )
 
-const notebook = new Notebook(LESSON, { protocols, alternatives, commands })
+const notebook = new LessonRun(LESSON, { protocols, alternatives, commands })
 notebook.runAll()
-const text = exportNotebook({ lesson: LESSON, cells: notebook.cells })
+const text = exportJupyter({ lesson: LESSON, cells: notebook.cells })
 const { cells } = v.parse(NOTEBOOK, JSON.parse(text))
 
 test('every cell has a unique id', () => {

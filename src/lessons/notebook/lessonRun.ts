@@ -33,15 +33,15 @@ import { challengeProgress } from './challengeProgress.ts'
 import { figureOf } from './figure/figureOf.ts'
 import { playCell } from './figure/playCell.ts'
 import { type CellMatch, matchCell } from './matchCell.ts'
-import { runSteps, runStepsWith, type Steps, type TypeScriptRunner } from './notebookSteps.ts'
 import { withWarningViews } from './own/cellWarnings.ts'
 import { isOwnRun } from './own/editedFigures.ts'
 import { obeyTiming } from './puzzle/obeyTiming.ts'
-import type { SavedCell } from './savedNotebook.ts'
+import { runSteps, runStepsWith, type Steps, type TypeScriptRunner } from './runSteps.ts'
+import type { SavedCell } from './savedResults.ts'
 import { unprovenPart } from './unprovenPart.ts'
 
-/** A serializable snapshot of a notebook, excluding its current run. */
-export interface NotebookRecord {
+/** A serializable snapshot of a `LessonRun`, excluding its current run. */
+export interface RunRecord {
   readonly states: readonly CellState[]
   /** The id of the open challenge, or null. */
   readonly challenge: string | null
@@ -58,7 +58,7 @@ export interface CellBatch {
   readonly drawn: readonly string[]
 }
 
-export class Notebook {
+export class LessonRun {
   private states: Map<string, CellState>
   private onlooker: SearchObserver | null = null
   /** The cells that the last batch left in the session, and that the next one may continue. */
@@ -189,7 +189,7 @@ export class Notebook {
   }
 
   /** A serializable snapshot that can be sent to another thread. */
-  get record(): NotebookRecord {
+  get record(): RunRecord {
     const { session, challenge, stepsBefore } = this.active
     return {
       states: this.cells,
@@ -200,8 +200,8 @@ export class Notebook {
     }
   }
 
-  /** Takes over the state and session of another notebook for the same lesson. */
-  adopt(record: NotebookRecord, session: Session): void {
+  /** Takes over the state and session of another `LessonRun` for the same lesson. */
+  adopt(record: RunRecord, session: Session): void {
     // Predictions are answered on this thread, so a local answer may be newer than the snapshot.
     const local = this.states
     this.states = new Map(

@@ -1,38 +1,38 @@
-/** Stores a lesson's notebook in the workspace, where several processes may access it concurrently. */
+/** Stores a lesson's results in the workspace, where several processes may access them concurrently. */
 import { basename, join } from 'node:path'
 import { displayPath } from '../../host/files/displayPath.ts'
 import { newerFile, trySave } from '../../host/files/fileErrors.ts'
 import {
   type ChangedCell,
-  EMPTY_NOTEBOOK,
-  notebookText,
-  readStoredNotebook,
-  type SavedNotebook,
+  NO_RESULTS,
+  readStoredResults,
+  resultsText,
+  type SavedResults,
   type ScratchCell,
-} from '../../lessons/notebook/savedNotebook.ts'
+} from '../../lessons/notebook/savedResults.ts'
 import { readWorkspaceFile, updateFile } from './updateFile.ts'
 import { workspaceFolder } from './workspace.ts'
 
-/** Storage for one notebook. */
-export interface NotebookStore {
+/** Storage for the results of one lesson or notebook. */
+export interface ResultStore {
   /**
-   * A warning that the notebook is unsaved or that its file was corrupt, or null if all is well. Updated by
+   * A warning that the results are unsaved or that their file was corrupt, or null if all is well. Updated by
    * `read` and `change`.
    */
   readonly problem: string | null
-  read(): SavedNotebook
+  read(): SavedResults
   /** Applies a change to the latest version, whichever process wrote it, and returns the result. */
-  change(by: (notebook: SavedNotebook) => SavedNotebook): SavedNotebook
+  change(by: (notebook: SavedResults) => SavedResults): SavedResults
 }
 
-type Change = (notebook: SavedNotebook) => SavedNotebook
+type Change = (notebook: SavedResults) => SavedResults
 
 /**
- * A file-backed notebook. If the file is unusable, `problem` is set and changes are held in memory until a
+ * Results in a file. If the file is unusable, `problem` is set and changes are held in memory until a
  * later save succeeds.
  */
-export class NotebookFile implements NotebookStore {
-  #notebook: SavedNotebook = EMPTY_NOTEBOOK
+export class ResultsFile implements ResultStore {
+  #notebook: SavedResults = NO_RESULTS
   /** Changes that haven't been written to the file yet. */
   #unsaved: readonly Change[] = []
   #notSaved: string | null = null
@@ -52,16 +52,16 @@ export class NotebookFile implements NotebookStore {
     return this.#notSaved ?? this.#damage
   }
 
-  read(): SavedNotebook {
+  read(): SavedResults {
     this.#notSaved = trySave('notebook', () => {
       const text = readWorkspaceFile({ folder: this.#folder }, this.#name)
       this.#notebook = this.#applyChanges(text)
-      if (text !== null && readStoredNotebook(text).state === 'damaged') this.#save()
+      if (text !== null && readStoredResults(text).state === 'damaged') this.#save()
     })
     return this.#notebook
   }
 
-  change(by: Change): SavedNotebook {
+  change(by: Change): SavedResults {
     const changed = by(this.#notebook)
     const before = this.#notebook
     this.#unsaved = [...this.#unsaved, by]
@@ -80,9 +80,9 @@ export class NotebookFile implements NotebookStore {
   #save(): void {
     const write = (text: string | null): string => {
       this.#notebook = this.#applyChanges(text)
-      return notebookText(this.#notebook)
+      return resultsText(this.#notebook)
     }
-    const isIntact = (text: string): boolean => readStoredNotebook(text).state === 'whole'
+    const isIntact = (text: string): boolean => readStoredResults(text).state === 'whole'
     const backup = updateFile({ folder: this.#folder }, this.#name, write, new Date(), isIntact)
     this.#unsaved = []
     if (backup !== null)
@@ -90,10 +90,10 @@ export class NotebookFile implements NotebookStore {
   }
 
   /** Parses the file's text and applies the unsaved changes to it. */
-  #applyChanges(text: string | null): SavedNotebook {
-    const stored = text === null ? null : readStoredNotebook(text)
+  #applyChanges(text: string | null): SavedResults {
+    const stored = text === null ? null : readStoredResults(text)
     if (stored?.state === 'newer') throw newerFile(this.#path)
-    return this.#unsaved.reduce((notebook, by) => by(notebook), stored?.notebook ?? EMPTY_NOTEBOOK)
+    return this.#unsaved.reduce((notebook, by) => by(notebook), stored?.notebook ?? NO_RESULTS)
   }
 
   get #path(): string {

@@ -1,13 +1,13 @@
 /**
- * Matches a saved notebook's entries to the lesson's current cells, since the lesson may have changed after
- * the notebook was saved.
+ * Matches saved results to the lesson's current cells, since the lesson may have changed after
+ * they were saved.
  */
 
 import { currentId } from '../../compat/cells/fixedId.ts'
 import { AMBIGUOUS_CELL, type Release } from '../../compat/cells/releasedCells.ts'
 import { cellsOf, type Lesson } from '../format/lesson.ts'
 import { applyEdits } from './applyEdits.ts'
-import { type SavedNotebook, withScratch } from './savedNotebook.ts'
+import { type SavedResults, withScratch } from './savedResults.ts'
 
 /**
  * Assigns each entry to the cell with the same text, even if that cell was renamed. If no text matches, the
@@ -15,7 +15,7 @@ import { type SavedNotebook, withScratch } from './savedNotebook.ts'
  * `older`. If the learner edited a cell that no longer exists, the edit becomes a scratch cell.
  * Scratch cells follow the cell above them when it is renamed.
  */
-export function migrateNotebook(stored: SavedNotebook, lesson: Lesson): SavedNotebook {
+export function migrateResults(stored: SavedResults, lesson: Lesson): SavedResults {
   const saved = withFixedIds(stored, lesson)
   const changes = matchEntries(saved.changed, cellsOf(lesson))
   const rehomed = changes.rest.reduce(
@@ -42,7 +42,7 @@ export function migrateNotebook(stored: SavedNotebook, lesson: Lesson): SavedNot
  * Replaces the positional ids from earlier releases with fixed ids. If an id is ambiguous, the entry's source
  * text shows which release stored it.
  */
-function withFixedIds(saved: SavedNotebook, lesson: Lesson): SavedNotebook {
+function withFixedIds(saved: SavedResults, lesson: Lesson): SavedResults {
   const idOf = (id: string, source = ''): string => currentId(lesson, id, releaseOf(id, source))
   const rename = <T extends Entry>(entries: readonly T[]): T[] =>
     entries.map((entry) => ({ ...entry, id: idOf(entry.id, entry.source) }))

@@ -12,7 +12,7 @@ export interface TypeScriptRunner {
   type(source: string, session: Session): Promise<Played | LineProblem>
 }
 
-/** An operation that the notebook delegates to a `TypeScriptRunner`. */
+/** An operation that a `LessonRun` delegates to a `TypeScriptRunner`. */
 type Step =
   | { readonly kind: 'begin' }
   | { readonly kind: 'type'; readonly cell: TypeScriptCell; readonly session: Session }

@@ -1,9 +1,9 @@
 /**
- * Defines the notebook file format and the functions that read and update it.
+ * Defines the format of a results file, and the functions that read and update it.
  *
- * A notebook stores cell outputs, answers to predictions and lines typed at prompts, each with the source of
+ * The file stores cell outputs, answers to predictions and lines typed at prompts, each with the source of
  * its cell. It also stores the cells that the learner has edited or added. If the lesson has changed since
- * the notebook was saved, `migrateNotebook` matches each entry to its current cell. `applyEdits` merges the
+ * the file was saved, `migrateResults` matches each entry to its current cell. `applyEdits` merges the
  * learner's edits into the lesson.
  */
 
@@ -64,20 +64,20 @@ export interface ScratchCell {
   readonly text: string
 }
 
-export interface SavedNotebook {
+export interface SavedResults {
   readonly schemaVersion: 1
   readonly cells: readonly SavedCell[]
   readonly changed: readonly ChangedCell[]
   readonly scratch: readonly ScratchCell[]
   /** Results for cells that are no longer in the lesson. */
   readonly older: readonly SavedCell[]
-  /** In the cache of a learner's own notebook, the id of the piece that had the focus. */
+  /** In the cache of a notebook, the id of the piece that had the focus. */
   readonly focus?: string | undefined
   /** In that cache, the hashes of the cells that the learner has run at a prompt since the notebook was last opened. */
   readonly prompted?: readonly string[] | undefined
 }
 
-export const EMPTY_NOTEBOOK: SavedNotebook = {
+export const NO_RESULTS: SavedResults = {
   schemaVersion: 1,
   cells: [],
   changed: [],
@@ -86,16 +86,16 @@ export const EMPTY_NOTEBOOK: SavedNotebook = {
 }
 
 /**
- * Parses a notebook file. Returns null if the text is not a notebook or has an unsupported schema version.
+ * Parses a results file. Returns null if the text is not one, or has an unsupported schema version.
  */
-export function readNotebook(text: string): SavedNotebook | null {
-  return readStoredNotebook(text).notebook
+export function readResults(text: string): SavedResults | null {
+  return readStoredResults(text).notebook
 }
 
-/** The result of parsing a notebook file. */
-interface StoredNotebook {
+/** The result of parsing a results file. */
+interface StoredResults {
   /** The entries that could be parsed, or null if the file is unusable. */
-  readonly notebook: SavedNotebook | null
+  readonly notebook: SavedResults | null
   /**
    * The file's condition. It is `damaged` if any part is invalid, and `newer` if a later version of the
    * program wrote it.
@@ -103,7 +103,7 @@ interface StoredNotebook {
   readonly state: 'whole' | 'damaged' | 'newer'
 }
 
-export function readStoredNotebook(text: string): StoredNotebook {
+export function readStoredResults(text: string): StoredResults {
   const value = attempt((): unknown => JSON.parse(text, withoutControls), undefined)
   if (value === undefined) return { notebook: null, state: 'damaged' }
   if (v.is(NEWER, value)) return { notebook: null, state: 'newer' }
@@ -196,28 +196,28 @@ const SCRATCH: v.GenericSchema<unknown, ScratchCell> = v.looseObject({
   text,
 })
 
-export function notebookText(notebook: SavedNotebook): string {
+export function resultsText(notebook: SavedResults): string {
   return `${JSON.stringify(notebook, null, 1)}\n`
 }
 
 /** Stores the result of a cell. */
-export function withCell(notebook: SavedNotebook, cell: SavedCell): SavedNotebook {
+export function withCell(notebook: SavedResults, cell: SavedCell): SavedResults {
   const others = notebook.cells.filter((one) => one.id !== cell.id)
   return { ...notebook, cells: [...others, cell] }
 }
 
 /** Removes the result of a cell. */
-export function withoutCell(notebook: SavedNotebook, id: string): SavedNotebook {
+export function withoutCell(notebook: SavedResults, id: string): SavedResults {
   return { ...notebook, cells: notebook.cells.filter((one) => one.id !== id) }
 }
 
-/** Adds a scratch cell directly below the cell `below`. Returns the new notebook and the new cell's id. */
+/** Adds a scratch cell directly below the cell `below`. Returns the new results and the new cell's id. */
 export function withScratch(
-  notebook: SavedNotebook,
+  notebook: SavedResults,
   below: string,
   text: string,
   language: Language,
-): { readonly kept: SavedNotebook; readonly id: string } {
+): { readonly kept: SavedResults; readonly id: string } {
   const numbers = notebook.scratch.map((cell) => Number(/^mine-(\d+)$/.exec(cell.id)?.[1] ?? 0))
   const id = `mine-${Math.max(0, ...numbers) + 1}`
   return { kept: { ...notebook, scratch: [{ id, language, below, text }, ...notebook.scratch] }, id }
@@ -228,9 +228,9 @@ export function withScratch(
  * process has changed the cell in the meantime, that process's version is preserved as a scratch cell.
  */
 export function withText(
-  notebook: SavedNotebook,
+  notebook: SavedResults,
   { id, language, text, source, seen }: ChangedCell & { readonly seen: string },
-): SavedNotebook {
+): SavedResults {
   const scratchCell = notebook.scratch.find((one) => one.id === id)
   const stored = scratchCell?.text ?? notebook.changed.find((one) => one.id === id)?.text ?? null
   const safe =
@@ -247,7 +247,7 @@ export function withText(
  * Deletes a scratch cell, or reverts an edited cell to the lesson's text. Does nothing if the cell's text no
  * longer matches `seen`, which means that another process has changed it.
  */
-export function withoutText(notebook: SavedNotebook, id: string, seen: string): SavedNotebook {
+export function withoutText(notebook: SavedResults, id: string, seen: string): SavedResults {
   const stays = (one: ScratchCell | ChangedCell): boolean => one.id !== id || one.text !== seen
   const removed = notebook.scratch.find((one) => !stays(one))
   const scratch = notebook.scratch

@@ -1,15 +1,15 @@
-/** Merges an imported notebook into the learner's own. */
-import { readStoredNotebook, type SavedNotebook, withScratch } from './savedNotebook.ts'
+/** Merges imported results into the learner's own. */
+import { readStoredResults, type SavedResults, withScratch } from './savedResults.ts'
 
 /** Returns null unless this release understands all of the text, because a merge would drop the rest. */
-export function intactNotebook(text: string): SavedNotebook | null {
-  const { notebook, state } = readStoredNotebook(text)
+export function intactNotebook(text: string): SavedResults | null {
+  const { notebook, state } = readStoredResults(text)
   return state === 'whole' ? notebook : null
 }
 
 /** Where both have an entry for a cell, the imported one wins, and the learner's own text becomes a scratch cell. */
-export function mergeNotebooks(own: SavedNotebook, imported: SavedNotebook): SavedNotebook {
-  let merged: SavedNotebook = {
+export function mergeResults(own: SavedResults, imported: SavedResults): SavedResults {
+  let merged: SavedResults = {
     ...own,
     ...imported,
     cells: mergeById(own.cells, imported.cells),
@@ -24,8 +24,8 @@ export function mergeNotebooks(own: SavedNotebook, imported: SavedNotebook): Sav
 }
 
 /** Returns whether `merged` still has every result of `own`, including the lines typed at prompts. */
-export function keepsResults(own: SavedNotebook, merged: SavedNotebook): boolean {
-  const resultsOf = ({ cells, older }: SavedNotebook): string[] =>
+export function keepsResults(own: SavedResults, merged: SavedResults): boolean {
+  const resultsOf = ({ cells, older }: SavedResults): string[] =>
     [...cells, ...older].map((one) => JSON.stringify(one))
   const kept = new Set(resultsOf(merged))
   return resultsOf(own).every((one) => kept.has(one))
