@@ -28,17 +28,18 @@ import { progressLine } from '../../lines/progressLine.ts'
 import { type Binding, KEYS } from '../../terminal/keys.ts'
 import { aboveWords, notebookHint, notebookKeys, shownPath } from '../notebook/notebookFrame.ts'
 import { withCursor } from './cardCursor.ts'
+import type { DocumentModel } from './documentModel.ts'
 import { LessonMargin } from './LessonMargin.tsx'
 import { useLessonActions } from './lessonActions.tsx'
 import { cellsInView, lessonKeys, withFoldKey } from './lessonKeys.ts'
-import type { LessonModel } from './lessonModel.ts'
+import { LessonModel } from './lessonModel.ts'
 import { useLessonPage } from './lessonPage.ts'
 import { type Found, matchWords, type Search, useLessonSearch, withMatches } from './lessonSearch.ts'
 import { type LessonState, useLessonState } from './lessonState.ts'
 import { summaryOf } from './lessonSummary.ts'
 
 interface LessonProps {
-  readonly lesson: LessonModel
+  readonly lesson: DocumentModel
   readonly course: Course
 }
 
@@ -69,7 +70,7 @@ export function Lesson({ lesson, course }: LessonProps) {
     showsCommands: search?.isInCommands === true,
     end(room, id, pieces) {
       if (id === PLAN_END) return planEndLines(lesson.plan?.next ?? null, room)
-      if (!lesson.text.isNotebook) return lessonEnd(summaryOf(lesson, course, pieces), room)
+      if (lesson instanceof LessonModel) return lessonEnd(summaryOf(lesson, course, pieces), room)
       // In the editor, the keys that the ending lists would only be typed.
       return lesson.writing === null
         ? notebookEnd(lesson.text.parts.length === 0 && problem.length === 0, room)
@@ -105,7 +106,7 @@ export function Lesson({ lesson, course }: LessonProps) {
     >
       <Box height={height}>
         <Page lines={markedLines(state, found)} top={0} width={width} height={height} margin={0} />
-        {marginWidth >= MARGIN_WIDTH.min && state.notebook === null && (
+        {marginWidth >= MARGIN_WIDTH.min && lesson instanceof LessonModel && (
           <LessonMargin lesson={lesson} course={course} page={page} width={marginWidth} height={height} />
         )}
       </Box>
@@ -144,7 +145,7 @@ function statusWords(state: LessonState, columns: number): string {
 }
 
 function lessonProgress({ lesson, page }: LessonState, columns: number): Line {
-  if (lesson.text.isNotebook) return ruleLine(aboveWords(page), columns)
+  if (!(lesson instanceof LessonModel)) return ruleLine(aboveWords(page), columns)
   const { counted } = lesson
   const marks = counted.map((id) => (lesson.isDone(id) ? 'done' : 'open'))
   return progressLine(marks, Math.max(0, page.countedAt(counted)), columns)
@@ -175,9 +176,10 @@ function footerKeys(state: LessonState): readonly Binding[] {
 
 /** Chooses the one message that the screen has room for. */
 function urgentNotice(state: LessonState, notice: Line | null, hasFileProblem: boolean): Line | null {
-  const { lesson, course, confirming } = state
+  const { lesson, confirming } = state
   if (confirming !== null) return toned('warn', confirming)
   const message = notice ?? lesson.message
   if (message !== null) return message
-  return hasFileProblem || course.saveWarning === null ? null : toned('warn', course.saveWarning)
+  const { problem } = lesson.source.progress
+  return hasFileProblem || problem === null ? null : toned('warn', problem)
 }

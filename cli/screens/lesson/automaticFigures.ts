@@ -3,17 +3,17 @@ import { useLayoutEffect } from 'react'
 import type { Cell } from '../../../src/lessons/format/lesson.ts'
 import { innerWidth } from '../../lines/lesson/cells.ts'
 import { wholeLines } from '../../lines/lesson/figureCell.ts'
-import type { LessonModel } from './lessonModel.ts'
+import type { DocumentModel } from './documentModel.ts'
 import type { LessonPage } from './lessonPage.ts'
 
 /** Returns true if the cell has a recording, and the page has room for all of its steps. */
-export function isShownWhole(lesson: LessonModel, { cellWidth, height }: LessonPage, cell: Cell): boolean {
+export function isShownWhole(lesson: DocumentModel, { cellWidth, height }: LessonPage, cell: Cell): boolean {
   const model = lesson.figureOf(cell)
   return model !== null && wholeLines(model.figure, model.asWritten, innerWidth(cellWidth), height) !== null
 }
 
 /** Records the figures in view and the next one. A whole figure is done once its last line has been on the screen. */
-export function useAutomaticFigures(lesson: LessonModel, page: LessonPage, isActive: boolean): void {
+export function useAutomaticFigures(lesson: DocumentModel, page: LessonPage, isActive: boolean): void {
   useLayoutEffect(() => {
     if (!isActive) return
     const inView = page.pieces

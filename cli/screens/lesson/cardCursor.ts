@@ -15,7 +15,7 @@ import { LINE_LINK } from '../../lines/algorithm/algorithmLines.ts'
 import { PART_LINK } from '../../lines/algorithm/wholeCard.ts'
 import { partFolds } from '../../lines/lesson/pieces.ts'
 import type { CellCode } from './cellCode.tsx'
-import type { LessonModel } from './lessonModel.ts'
+import type { DocumentModel } from './documentModel.ts'
 import type { LessonPage } from './lessonPage.ts'
 
 export type Target = PartTarget | LineTarget
@@ -54,7 +54,7 @@ export interface CardCursor {
 }
 
 export function useCardCursor(
-  lesson: LessonModel,
+  lesson: DocumentModel,
   page: LessonPage,
   code: CellCode,
   notify: Notify,
@@ -101,7 +101,7 @@ export function useCardCursor(
   }
 }
 
-function targetsOn(lesson: LessonModel, page: LessonPage): Target[] {
+function targetsOn(lesson: DocumentModel, page: LessonPage): Target[] {
   return page.rows.flatMap(({ block, line: spans }, row): Target[] => {
     const link = spans.find(isTag)?.href
     if (link === undefined) return []

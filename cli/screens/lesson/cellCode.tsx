@@ -27,7 +27,7 @@ import { showNotebookPrompt } from '../notebook/notebookPrompt.tsx'
 import { Repl } from '../Repl.tsx'
 import { CellPrompt } from './cellPrompt.ts'
 import { challengeScreen } from './challengeScreen.tsx'
-import type { LessonModel } from './lessonModel.ts'
+import type { DocumentModel } from './documentModel.ts'
 
 /** Each action takes the id of a cell, and first runs that cell if necessary. */
 export interface CellCode {
@@ -48,7 +48,7 @@ const NO_CLUSTER = phrase('This history was written by hand. It has no steps to 
 
 /** What the screens that open on a cell need. */
 interface CellHost {
-  readonly model: LessonModel
+  readonly model: DocumentModel
   readonly course: Course
   readonly show: Navigation['show']
   /** Runs a cell if necessary, and then acts, unless the learner has left the lesson meanwhile. */
@@ -56,7 +56,7 @@ interface CellHost {
   readonly notify: Notify
 }
 
-export function useCellCode(model: LessonModel, course: Course, notify: Notify): CellCode {
+export function useCellCode(model: DocumentModel, course: Course, notify: Notify): CellCode {
   const { show } = useNavigation()
   const isFront = useIsFront()
   const editProtocol = useEditProtocol(notify)
@@ -177,7 +177,7 @@ function showFlaw({ model, show, notify }: CellHost, id: string): void {
   show(<Reading title={t('The bug in {cell}', { cell })} linesAt={(width) => renderView(view, { width })} />)
 }
 
-function titleOf(model: LessonModel, id: string): readonly [lesson: string, cell: string] {
+function titleOf(model: DocumentModel, id: string): readonly [lesson: string, cell: string] {
   const { lesson } = model
   const name = model.figureName(id) ?? nameOf(model.state(id).cell, t('run'))
   return [lesson.isNotebook ? lesson.title : `${lessonNumber(lesson)} ${lesson.title}`, name]

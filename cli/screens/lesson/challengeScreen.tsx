@@ -10,9 +10,9 @@ import { openPuzzle } from '../../../src/lessons/notebook/puzzle/openPuzzle.ts'
 import type { PuzzlePosition } from '../../../src/lessons/notebook/puzzle/puzzle.ts'
 import { newSession } from '../../course/newSession.ts'
 import { PuzzleScreen } from '../PuzzleScreen.tsx'
-import type { LessonModel } from './lessonModel.ts'
+import type { DocumentModel } from './documentModel.ts'
 
-type Notes = Pick<LessonModel, 'lesson' | 'typed' | 'reveal' | 'setMoves'>
+type Notes = Pick<DocumentModel, 'lesson' | 'typed' | 'reveal' | 'setMoves'>
 
 /** Throws `LineProblem` if the setup fails. With `types`, the prompt is open. */
 export function challengeScreen(model: Notes, cell: ChallengeCell, types: boolean): ReactElement {

@@ -1,13 +1,15 @@
 /** Tracks which of a lesson's claims the learner has judged. */
-import { type LessonProgress, withLesson } from '../../../src/learner/workspace/progress.ts'
-import { type Cell, cellsOf, chainTo, isRun, type Lesson } from '../../../src/lessons/format/lesson.ts'
+
+import type { LessonProgress } from '../../../src/learner/workspace/progress.ts'
+import { type Cell, cellsOf, chainTo, isRun } from '../../../src/lessons/format/lesson.ts'
 import { cellsOfProof } from '../../../src/lessons/notebook/claimWords.ts'
 import { JUDGMENTS, type Judgment, judgmentFor } from '../../../src/lessons/notebook/judgments.ts'
+import type { DocumentSource } from '../../course/documentSource.ts'
 import type { CellRuns } from './cellRuns.ts'
 
 /** The parts of an open lesson that its judgments need. */
-interface OpenLesson extends Pick<CellRuns, 'kernel' | 'course' | 'changed'> {
-  readonly lesson: Lesson
+interface OpenLesson extends Pick<CellRuns, 'kernel' | 'changed'> {
+  readonly source: DocumentSource
   readonly progress: LessonProgress
 }
 
@@ -40,9 +42,7 @@ export class ClaimJudgments {
   judge(id: string, option: number): boolean {
     const verdict = JUDGMENTS[option]?.id
     if (verdict === undefined) return false
-    const { course, lesson, progress } = this.model
-    const judged = { ...progress.judged, [id]: verdict }
-    course.record((p) => withLesson(p, lesson.id, { judged }))
+    this.model.source.progress.change(({ judged }) => ({ judged: { ...judged, [id]: verdict } }))
     this.model.changed()
     return true
   }

@@ -8,8 +8,8 @@ import { isBuiltInLesson } from '../../course/readLessons.ts'
 import type { Confirm } from '../../hooks/confirmation.ts'
 import { useNavigation } from '../../hooks/navigation.ts'
 import { NO_LABS } from '../../lines/lesson/labCell.ts'
+import type { DocumentModel } from './documentModel.ts'
 import { showLabPrompt } from './labPrompt.tsx'
-import type { LessonModel } from './lessonModel.ts'
 import type { LessonPage } from './lessonPage.ts'
 
 const QUESTION = phrase("This course's labs can run any program with your rights. Do you trust it?")
@@ -20,7 +20,7 @@ export interface LabActions {
 }
 
 export function useLabConsent(
-  model: LessonModel,
+  model: DocumentModel,
   page: LessonPage,
   course: Course,
   confirm: Confirm,

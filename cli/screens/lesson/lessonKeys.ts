@@ -9,8 +9,8 @@ import { canPlay } from '../../lines/lesson/figureCell.ts'
 import { PLAN_END } from '../../lines/lesson/planSection.ts'
 import { type Binding, relabelBindings, type Wording, withDigits } from '../../terminal/keys.ts'
 import type { CardCursor, Target } from './cardCursor.ts'
+import type { DocumentModel } from './documentModel.ts'
 import type { EnterAct } from './lessonEnter.ts'
-import type { LessonModel } from './lessonModel.ts'
 import type { LessonPage } from './lessonPage.ts'
 import { runBehind, surprisesIn } from './lessonSummary.ts'
 
@@ -31,7 +31,7 @@ export function termsInView({ rows }: LessonPage): string[] {
   return links.filter((href) => href.startsWith('#')).map((href) => href.slice(1))
 }
 
-export function numberedOn(lesson: LessonModel, page: LessonPage): Numbered | null {
+export function numberedOn(lesson: DocumentModel, page: LessonPage): Numbered | null {
   const seen = cellsInView(page)
   const isAnswerable = ({ id }: Cell): boolean => {
     const isInReach = id === page.current?.id || id === page.question?.id || page.isWhole(id)
@@ -53,7 +53,7 @@ export function numberedOn(lesson: LessonModel, page: LessonPage): Numbered | nu
 
 /** The first hint says what Enter does, unless the page waits for an answer. An empty label hides a hint. */
 export function lessonKeys(
-  lesson: LessonModel,
+  lesson: DocumentModel,
   page: LessonPage,
   enter: EnterAct,
   { selected }: CardCursor,
@@ -114,7 +114,7 @@ function digitsLabel({ kind }: Cell): string {
 }
 
 /** Returns the menu entries that differ from the key table's. An empty text leaves the entry out. */
-export function lessonMenu(lesson: LessonModel, page: LessonPage): Wording<'lesson'> {
+export function lessonMenu(lesson: DocumentModel, page: LessonPage): Wording<'lesson'> {
   const { cell } = page
   const run = cell !== null && isRun(cell) ? cell : null
   const hasCluster = run !== null && !isRecorded(run) && !lesson.isHistory(run.id)
@@ -142,7 +142,7 @@ function widestCode(markdown: string): number {
   return Math.max(0, ...codeBlocksIn(markdown).flatMap(({ text }) => text.split('\n').map(textWidth)))
 }
 
-function surpriseWords(lesson: LessonModel, cell: Cell | null): string {
+function surpriseWords(lesson: DocumentModel, cell: Cell | null): string {
   if (cell === null) return surprisesIn(lesson).length > 0 ? t('Go to your first miss') : ''
   const hasEvidence =
     runBehind(lesson, cell) !== null && !lesson.claims.isOpen(cell.id) && !lesson.isOpenQuestion(cell.id)

@@ -21,7 +21,7 @@ import {
 import { withPlanEnd } from '../../lines/lesson/planSection.ts'
 import { screenOrder } from '../../lines/lesson/readingOrder.ts'
 import { type Block, type LineCache, Pages, type Place, type Row, withPinned } from '../../lines/pages.ts'
-import type { LessonModel } from './lessonModel.ts'
+import type { DocumentModel } from './documentModel.ts'
 import { firstStopIn, foldsAround, headingPlace } from './openAtSection.ts'
 import { BEGINNING, closedFoldInReach, type PageMoves, type PageState, pageMoves } from './pageMoves.ts'
 import { sameStop, sameTarget } from './samePlace.ts'
@@ -89,7 +89,7 @@ interface PageOptions {
   readonly end: (width: number, id: string, pieces: readonly Piece[]) => readonly Line[]
 }
 
-export function useLessonPage(lesson: LessonModel, options: PageOptions): LessonPage {
+export function useLessonPage(lesson: DocumentModel, options: PageOptions): LessonPage {
   const { text, older } = lesson
   const draftBelow = lesson.writing?.below ?? null
   const pieces = useMemo(
@@ -176,14 +176,14 @@ export function useLessonPage(lesson: LessonModel, options: PageOptions): Lesson
   }
 }
 
-function arranged(pieces: readonly Piece[], { text, plan, start, course }: LessonModel): readonly Piece[] {
+function arranged(pieces: readonly Piece[], { text, plan, start, course }: DocumentModel): readonly Piece[] {
   if (plan === null) return screenOrder(text, pieces, course.progress.path)
   return withPlanEnd(screenOrder(text, pieces, 'crash-course'), start!.piece.id)
 }
 
 /** Gathers everything that determines how a piece is drawn. */
 function usePageLook(
-  lesson: LessonModel,
+  lesson: DocumentModel,
   pieces: readonly Piece[],
   openFolds: ReadonlySet<string>,
   { height, isWhole, showsCommands, end }: PageOptions,
@@ -211,7 +211,7 @@ function usePageLook(
 }
 
 /** Starts at the requested section or the saved place, and follows that text when the lesson changes. */
-function useReadingPlace(lesson: LessonModel, pieces: readonly Piece[], look: PageProps, width: number) {
+function useReadingPlace(lesson: DocumentModel, pieces: readonly Piece[], look: PageProps, width: number) {
   const { start, place } = lesson
   const [target, setTarget] = useState(() =>
     pageAt(start === null ? resumedPlace(place, pieces) : headingPlace(start, look, width)),

@@ -14,6 +14,7 @@ import { openingOf } from '../../lines/map/itemDetail.ts'
 import { isSameItem, type MapItem, mapItems, unitOf } from '../../lines/map/mapItems.ts'
 import { numberOf, titleOf, unitSummary } from '../../lines/map/mapLines.ts'
 import { INCIDENT_MINUTES, isDone, itemAfter } from '../../lines/map/mapProgress.ts'
+import type { DocumentModel } from './documentModel.ts'
 import type { LessonModel } from './lessonModel.ts'
 
 export function summaryOf(lesson: LessonModel, course: Course, pieces: readonly Piece[]): LessonSummary {
@@ -35,7 +36,7 @@ export function summaryOf(lesson: LessonModel, course: Course, pieces: readonly 
   }
 }
 
-function missingText(lesson: LessonModel, id: string, section: string): string {
+function missingText(lesson: DocumentModel, id: string, section: string): string {
   const { kind } = lesson.state(id).cell
   if (kind === 'predict') return t('the question in "{section}"', { section })
   if (kind === 'challenge') return t('the challenge in "{section}"', { section })
@@ -43,7 +44,7 @@ function missingText(lesson: LessonModel, id: string, section: string): string {
 }
 
 /** Returns null unless the cell is a challenge that the learner solved without seeing its solution. */
-function solvedText(lesson: LessonModel, cell: Cell, section: string): string | null {
+function solvedText(lesson: DocumentModel, cell: Cell, section: string): string | null {
   const goal = lesson.goal(cell.id)
   if (cell.kind !== 'challenge' || goal?.done !== true || lesson.isRevealed(cell.id)) return null
   return tn(
@@ -55,7 +56,7 @@ function solvedText(lesson: LessonModel, cell: Cell, section: string): string | 
 }
 
 /** Returns null unless the cell is a claim that the learner has judged, and whose verdict is in. */
-function isJudgedRight(lesson: LessonModel, cell: Cell): boolean | null {
+function isJudgedRight(lesson: DocumentModel, cell: Cell): boolean | null {
   const given = lesson.claims.verdictGiven(cell.id)
   if (cell.kind !== 'claim' || given === undefined || !lesson.isDone(cell.id)) return null
   return given.verdicts.includes(cell.verdict)
@@ -67,7 +68,7 @@ export function missingCells(lesson: LessonModel): readonly string[] {
 }
 
 /** Returns the ids of the predictions that the learner got wrong. */
-export function surprisesIn(lesson: LessonModel): readonly string[] {
+export function surprisesIn(lesson: DocumentModel): readonly string[] {
   return cellsOf(lesson.text).flatMap((cell) => {
     const { chosen } = lesson.state(cell.id)
     return cell.kind === 'predict' && chosen !== null && !cell.answers[chosen]!.right ? [cell.id] : []
@@ -79,7 +80,7 @@ export function surprisesIn(lesson: LessonModel): readonly string[] {
  * unfinished lesson or, if all lessons are done, the next unfinished exercise. If everything is done, it is
  * simply the following lesson. The next lesson of the learner's path comes before the exercises.
  */
-export function nextPlaces({ lesson: { id } }: LessonModel, course: Course): readonly NextPlace[] {
+export function nextPlaces({ lesson: { id } }: DocumentModel, course: Course): readonly NextPlace[] {
   const here = { kind: 'lesson', id } as const
   const items = mapItems(course)
   const exercises = items.filter(
@@ -97,7 +98,7 @@ export function nextPlaces({ lesson: { id } }: LessonModel, course: Course): rea
 }
 
 /** Returns the following lesson on the map, regardless of progress. */
-export function followingLesson({ lesson }: LessonModel, course: Course): Place | null {
+export function followingLesson({ lesson }: DocumentModel, course: Course): Place | null {
   const lessons = mapItems(course).filter(({ kind }) => kind === 'lesson')
   const following = lessons[lessons.findIndex(({ id }) => id === lesson.id) + 1]
   return following === undefined ? null : { kind: 'lesson', id: following.id }
@@ -138,7 +139,7 @@ function unitLines(id: string, course: Course): Line[] {
 }
 
 /** Returns the id of the run that demonstrates the answer to a question or supports a claim, or null. */
-export function runBehind({ text }: LessonModel, cell: Cell | null): string | null {
+export function runBehind({ text }: DocumentModel, cell: Cell | null): string | null {
   if (cell?.kind === 'claim') return citedEvidence(text, cell) ?? cell.proof[0]?.cell ?? null
   if (cell?.kind === 'predict') return cell.see ?? null
   if (cell?.kind !== 'question') return null

@@ -3,11 +3,11 @@ import { type PageProps, pieceBlock } from '../../lines/lesson/pageBlocks.ts'
 import { foldChain, type Piece } from '../../lines/lesson/pieces.ts'
 import type { SectionStart } from '../../lines/lesson/sectionStart.ts'
 import { Pages, type Place } from '../../lines/pages.ts'
-import type { LessonModel } from './lessonModel.ts'
+import type { DocumentModel } from './documentModel.ts'
 import { isEnterStop } from './shownPieces.ts'
 
 /** Returns the folds that must be open to show a section or a saved position. */
-export function foldsAround({ start, place }: LessonModel, pieces: readonly Piece[]): ReadonlySet<string> {
+export function foldsAround({ start, place }: DocumentModel, pieces: readonly Piece[]): ReadonlySet<string> {
   if (start?.piece.kind === 'fold') return new Set(foldChain(start.piece.id))
   const shown = pieces.filter(({ id }) => id === place?.block || id === place?.focus)
   return new Set(shown.flatMap(({ fold }) => foldChain(fold)))

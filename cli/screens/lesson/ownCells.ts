@@ -1,4 +1,5 @@
 /** A hook that lets the learner edit, add and remove cells in a lesson. */
+
 import { useRef } from 'react'
 import { phrase, t } from '../../../src/core/base/language.ts'
 import { toned } from '../../../src/core/base/view.ts'
@@ -9,9 +10,10 @@ import { useLend } from '../../hooks/keys.tsx'
 import type { Notify } from '../../hooks/notice.ts'
 import { DRAFT, OLDER } from '../../lines/lesson/pieces.ts'
 import { textBox } from '../../lines/lesson/textBox.ts'
+import type { DocumentModel } from './documentModel.ts'
 import { type CellEditor, useCellEditor } from './editing/cellEditor.ts'
 import { type Editable, isRunnable, openingBox, type SaveResult } from './editing/editable.ts'
-import type { LessonModel } from './lessonModel.ts'
+import { LessonModel } from './lessonModel.ts'
 import type { LessonPage } from './lessonPage.ts'
 
 export interface OwnCells extends CellEditor {
@@ -27,7 +29,7 @@ export interface OwnCells extends CellEditor {
 const NOT_EDITABLE = phrase('There are no commands here. Go to a figure with Tab.')
 
 export function useOwnCells(
-  lesson: LessonModel,
+  lesson: DocumentModel,
   page: LessonPage,
   course: Course,
   run: (id: string) => void,
@@ -88,18 +90,19 @@ export function useOwnCells(
   }
 }
 
-function redrawSaved(lesson: LessonModel, result: SaveResult): void {
-  if (result.kind === 'saved' && result.id !== null) lesson.redraw(result.id)
+function redrawSaved(lesson: DocumentModel, result: SaveResult): void {
+  // A notebook redraws its cells after every save of its file, whoever has made it.
+  if (lesson instanceof LessonModel && result.kind === 'saved' && result.id !== null) lesson.redraw(result.id)
 }
 
-function removalOf(lesson: LessonModel, target: Editable | null): Confirmation | null {
+function removalOf(lesson: DocumentModel, target: Editable | null): Confirmation | null {
   if (target === null || target.removal === null) return null
   return { question: target.removal, act: () => redrawSaved(lesson, lesson.store(target, '')) }
 }
 
 /** Returns the removal of what the lesson has stored at `current` besides text, or null if there is nothing. */
 function removalOfResults(
-  lesson: LessonModel,
+  lesson: DocumentModel,
   current: LessonPage['current'],
   run: (id: string) => void,
 ): Confirmation | null {

@@ -1,7 +1,7 @@
 /** Decides which pieces of a lesson are on its page: those in open folds, down to the first open question. */
 import { foldChain, type Piece } from '../../lines/lesson/pieces.ts'
 import { PLAN_END } from '../../lines/lesson/planSection.ts'
-import type { LessonModel } from './lessonModel.ts'
+import type { DocumentModel } from './documentModel.ts'
 import type { ScrollTarget } from './scrollTarget.ts'
 
 /** A piece that can receive focus. */
@@ -38,7 +38,7 @@ export function shownPieces(
  */
 export function openQuestion(
   pieces: readonly Piece[],
-  lesson: LessonModel,
+  lesson: DocumentModel,
   skipped: ReadonlySet<string>,
   openFolds: ReadonlySet<string>,
 ): CellPiece | null {
@@ -59,7 +59,7 @@ export function openQuestion(
 /** Returns the ids of the unfolded pieces above a position. Any questions among them count as skipped. */
 export function idsBefore(
   pieces: readonly Piece[],
-  place: LessonModel['place'],
+  place: DocumentModel['place'],
   openFolds: ReadonlySet<string>,
 ): ReadonlySet<string> {
   const top = pieces.findIndex(({ id }) => id === place?.block)
@@ -75,7 +75,7 @@ export function idsBefore(
 /** Returns only the section of the plan, unless the page has gone to a piece outside it. */
 export function withinPlan(
   pieces: readonly Piece[],
-  { plan, start }: LessonModel,
+  { plan, start }: DocumentModel,
   target: ScrollTarget,
 ): readonly Piece[] {
   if (plan === null) return pieces

@@ -57,7 +57,7 @@ export function showNotebook(
   path: string,
 ): void {
   const notebook = new NotebookModel(path, course, desk)
-  show(<Lesson lesson={notebook} course={notebook.course} />, () => notebook.close())
+  show(<Lesson lesson={notebook} course={course} />, () => notebook.close())
 }
 
 function entriesOn(desk: Desk, course: Course, navigation: Navigation): Entry[] {

@@ -1,4 +1,4 @@
-/** The state of an open notebook: a lesson whose text is the learner's own file. */
+/** The state of an open notebook, whose text is the learner's own file. */
 import { catchError, ignoreError } from '../../../src/core/base/errors.ts'
 import type { FigureRun } from '../../../src/core/base/figure.ts'
 import { t } from '../../../src/core/base/language.ts'
@@ -22,17 +22,17 @@ import { type AppliedEdit, applyEdit, revertEdit } from '../../../src/lessons/no
 import type { SavedCell } from '../../../src/lessons/notebook/savedResults.ts'
 import type { Course } from '../../course/course.ts'
 import type { Desk } from '../../course/desk.ts'
+import { notebookSource } from '../../course/documentSource.ts'
 import { edit } from '../../course/editor.ts'
-import { notebookCourse } from '../../course/notebookCourse.ts'
 import { END } from '../../lines/lesson/pieces.ts'
 import { failureWords, notSavedWords, returnWords } from '../../lines/notebookWords.ts'
+import { DocumentModel } from '../lesson/documentModel.ts'
 import type { Editable, SaveResult } from '../lesson/editing/editable.ts'
-import { LessonModel } from '../lesson/lessonModel.ts'
 import { blockOfPiece, pieceOfBlock } from './blockPieces.ts'
 
-const NO_CELLS: readonly SavedCell[] = []
-
-export class NotebookModel extends LessonModel {
+export class NotebookModel extends DocumentModel {
+  /** The file alone says what the cells are. */
+  readonly older: readonly SavedCell[] = []
   readonly #reload: () => void
   #isPrompting = false
   /** Whether a save reruns cells. It does once the learner has run one in this file, or is writing its first. */
@@ -47,10 +47,10 @@ export class NotebookModel extends LessonModel {
     course: Course,
     readonly desk: Desk,
   ) {
-    const own = notebookCourse(course, desk.workspace, path)
+    const source = notebookSource(course, desk.workspace, path)
     // A malformed file opens as an empty one, under the error that watching it reports.
-    super(ignoreError(NotebookProblem, () => readDocument(path)) ?? parseNotebook(path, ''), own)
-    this.#reload = own.reload
+    super(ignoreError(NotebookProblem, () => readDocument(path)) ?? parseNotebook(path, ''), source, course)
+    this.#reload = source.reload
     this.#isLive = this.waiting.length < this.runnable.length
     this.#shownText = JSON.stringify(this.lesson.blocks)
     this.startAtPiece(this.book.saved.focus ?? INTRO)
@@ -70,14 +70,6 @@ export class NotebookModel extends LessonModel {
     return this.book.lesson as NotebookDocument
   }
 
-  override get older(): readonly SavedCell[] {
-    return NO_CELLS
-  }
-
-  override get counted(): readonly string[] {
-    return []
-  }
-
   get runnable(): readonly RunCell[] {
     return cellsOf(this.text).filter(isRun)
   }
@@ -87,11 +79,11 @@ export class NotebookModel extends LessonModel {
     return this.runnable.filter(({ id }) => this.state(id).status === 'idle')
   }
 
-  override get completesUnasked(): boolean {
+  get completesUnasked(): boolean {
     return this.#isLive || this.#hasNoCode
   }
 
-  override get runsEdits(): boolean {
+  get runsEdits(): boolean {
     return this.completesUnasked
   }
 
@@ -99,12 +91,21 @@ export class NotebookModel extends LessonModel {
     return this.isFileValid && this.runnable.length === 0
   }
 
+  /** Nothing runs before the learner asks. */
+  isAutomatic(): boolean {
+    return false
+  }
+
+  protected isFinished(): boolean {
+    return false
+  }
+
   /** A preview would run a cell that nobody has asked for. */
-  override previewOf(cell: Cell): FigureRun | undefined {
+  previewOf(cell: Cell): FigureRun | undefined {
     return this.figures.of(this.state(cell.id))?.asWritten
   }
 
-  override editable(id: string): Editable | null {
+  editable(id: string): Editable | null {
     const block = blockOfPiece(this.lesson, id)
     if (block === null) return null
     const save = (text: string): SaveResult =>
@@ -119,7 +120,7 @@ export class NotebookModel extends LessonModel {
     }
   }
 
-  override newEditable(id: string, kind: NewBlock['kind']): Editable {
+  newEditable(id: string, kind: NewBlock['kind']): Editable {
     const below = blockOfPiece(this.lesson, id)
     return {
       kind,
@@ -217,9 +218,6 @@ export class NotebookModel extends LessonModel {
     this.book.file.change((saved) => ({ ...saved, focus }))
     this.desk.saved.add(returnWords(this.desk.workspace, this.path))
   }
-
-  /** Every save of the file redraws its cells, whoever has made it. */
-  override redraw(): void {}
 
   protected override reloaded(): void {
     const text = JSON.stringify(this.lesson.blocks)

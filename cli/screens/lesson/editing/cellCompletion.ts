@@ -8,11 +8,11 @@ import { cellsInEffect } from '../../../../src/lessons/notebook/own/cellsInEffec
 import { newSession, SESSION_INPUT } from '../../../course/newSession.ts'
 import { declaredIn } from '../../../lines/exchange.ts'
 import { cellsDownTo } from '../../../lines/lesson/pieces.ts'
-import type { LessonModel } from '../lessonModel.ts'
+import type { DocumentModel } from '../documentModel.ts'
 import { isRunnable, type Writing } from './editable.ts'
 
 /** Returns a function that lists the completions. No command runs until it is called. */
-export function useCellCompletion(lesson: LessonModel): (writing: Writing) => readonly string[] {
+export function useCellCompletion(lesson: DocumentModel): (writing: Writing) => readonly string[] {
   const cache = useRef<{ readonly key: string; readonly session: Session } | null>(null)
   return (writing) => {
     const { target, box } = writing

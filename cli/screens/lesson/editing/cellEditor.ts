@@ -9,7 +9,7 @@ import { completionAt } from '../../../lines/prompt.ts'
 import { autoIndent } from '../../../terminal/autoIndent.ts'
 import { type Binding, relabelBindings } from '../../../terminal/keys.ts'
 import { completionScreen, crowdedCompletions } from '../../repl/chooseCompletion.tsx'
-import type { LessonModel } from '../lessonModel.ts'
+import type { DocumentModel } from '../documentModel.ts'
 import type { LessonPage } from '../lessonPage.ts'
 import { useCellCompletion } from './cellCompletion.ts'
 import { isEdited, isRunnable, type Writing } from './editable.ts'
@@ -25,7 +25,7 @@ export interface CellEditor {
 
 /** `finish` closes the editor, and then `runs` its cell. */
 export function useCellEditor(
-  lesson: LessonModel,
+  lesson: DocumentModel,
   page: LessonPage,
   finish: (runs: boolean) => void,
 ): CellEditor {
@@ -84,12 +84,12 @@ function hasCode({ target, box }: Writing): boolean {
   return isRunnable(target) && box.text.trim() !== ''
 }
 
-function runsOnLeaving({ writing, runsEdits }: LessonModel): boolean {
+function runsOnLeaving({ writing, runsEdits }: DocumentModel): boolean {
   return runsEdits && writing !== null && hasCode(writing) && isEdited(writing)
 }
 
 /** The editor stays open, on the cell that now has its text. */
-function saveAndRun(lesson: LessonModel, writing: Writing): void {
+function saveAndRun(lesson: DocumentModel, writing: Writing): void {
   if (!isEdited(writing)) return lesson.rerun(writing.id)
   const result = lesson.finishWriting()
   if (result.kind === 'refused' || result.id === null) return
@@ -99,14 +99,14 @@ function saveAndRun(lesson: LessonModel, writing: Writing): void {
   lesson.rerun(result.id)
 }
 
-function cursorOn(page: LessonPage, { editor }: LessonModel): CellEditor['cursor'] {
+function cursorOn(page: LessonPage, { editor }: DocumentModel): CellEditor['cursor'] {
   if (editor === null) return null
   const { x, y } = editorCursor(editor, page.cellWidth, page.height)
   const row = page.rows.findIndex(({ block, offset }) => block === editor.id && offset === y)
   return row < 0 ? null : { x, y: row }
 }
 
-function editorKeys(lesson: LessonModel, hasOpenList: boolean): readonly Binding[] {
+function editorKeys(lesson: DocumentModel, hasOpenList: boolean): readonly Binding[] {
   const target = lesson.writing?.target
   return relabelBindings('edit', {
     ...(target && !isRunnable(target) && { runIt: '', complete: '' }),

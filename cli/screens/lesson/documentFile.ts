@@ -1,11 +1,13 @@
-/** Watches an open lesson's file, reloads it when the lesson is idle, and reports any parse error. */
+/** Watches the file of an open lesson or notebook, reloads it when nothing runs, and reports any parse error. */
+
 import { t } from '../../../src/core/base/language.ts'
 import { type Line, toned } from '../../../src/core/base/view.ts'
-import type { Course, LessonText } from '../../course/course.ts'
+import type { LessonText } from '../../course/course.ts'
+import type { DocumentSource } from '../../course/documentSource.ts'
 import { wrapAfter } from '../../lines/wrapAfter.ts'
 import type { LessonBook } from './lessonBook.ts'
 
-export class LessonFile {
+export class DocumentFile {
   /** The current parse error, or null. While it is set, the last valid version stays on screen. */
   #error: string | null = null
   /** A new version of the file that has not been applied yet. */
@@ -13,7 +15,7 @@ export class LessonFile {
   #unwatch = (): void => {}
 
   constructor(
-    readonly course: Course,
+    readonly source: DocumentSource,
     readonly book: LessonBook,
     /** Returns true while a cell is running or being edited. Reloads are deferred during that time. */
     readonly busy: () => boolean,
@@ -27,7 +29,7 @@ export class LessonFile {
   }
 
   watch(): void {
-    this.#unwatch = this.course.watch(this.book.lesson, (text) => {
+    this.#unwatch = this.source.watch((text) => {
       this.#pending = text
       this.settle()
       this.redraw()

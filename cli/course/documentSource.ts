@@ -1,0 +1,86 @@
+/** Says where the text of an open lesson or notebook comes from, and where the work on it is stored. */
+import { dirname } from 'node:path'
+import { catchError } from '../../src/core/base/errors.ts'
+import { NotebookProblem, readDocument } from '../../src/learner/workspace/notebooks/markdownFile.ts'
+import { outputCache } from '../../src/learner/workspace/notebooks/outputCache.ts'
+import { type LessonProgress, NOT_BEGUN, withLesson } from '../../src/learner/workspace/progress.ts'
+import type { ResultStore } from '../../src/learner/workspace/resultsFile.ts'
+import type { Lesson } from '../../src/lessons/format/lesson.ts'
+import type { KernelClient } from '../../src/lessons/notebook/kernel/kernel.ts'
+import type { Course, LessonText } from './course.ts'
+import { newKernel } from './newSession.ts'
+import { type SaveWatcher, watchFiles } from './watchSaves.ts'
+
+export interface DocumentSource {
+  readonly results: ResultStore
+  readonly progress: ProgressStore
+  kernel(lesson: Lesson): KernelClient
+  /** Calls `read` whenever the file changes. Returns a function that stops watching. */
+  watch(read: (text: LessonText) => void): () => void
+}
+
+export interface ProgressStore {
+  /** A warning that the progress isn't saved, or null. */
+  readonly problem: string | null
+  read(): LessonProgress
+  change(by: (before: LessonProgress) => Partial<LessonProgress>): void
+}
+
+export interface NotebookSource extends DocumentSource {
+  /** Reads the file now, rather than when the watcher notices that it has changed. */
+  reload(): void
+}
+
+export function lessonSource(course: Course, lesson: Lesson): DocumentSource {
+  const { id } = lesson
+  return {
+    results: course.results(lesson),
+    progress: {
+      get problem() {
+        return course.saveWarning
+      },
+      read: () => course.progress.lessons[id] ?? NOT_BEGUN,
+      change: (by) => course.record((all) => withLesson(all, id, by(all.lessons[id] ?? NOT_BEGUN))),
+    },
+    kernel: (text) => course.kernel(text, newKernel),
+    watch: (read) => course.watch(lesson, read),
+  }
+}
+
+/** A notebook may have questions too, but they don't count toward the course, so its progress lasts for one visit. */
+export function notebookSource(course: Course, workspace: string, path: string): NotebookSource {
+  let progress = NOT_BEGUN
+  let watching: { readonly saves: SaveWatcher; read(text: LessonText): void } | null = null
+  const reload = (): void => {
+    watching?.saves.seen()
+    watching?.read(textAt(path))
+  }
+  return {
+    results: outputCache(workspace, path),
+    progress: {
+      problem: null,
+      read: () => progress,
+      change(by) {
+        progress = { ...progress, ...by(progress) }
+      },
+    },
+    kernel: (text) => course.spareKernel(text, newKernel),
+    reload,
+    watch(read) {
+      const saves = watchFiles(dirname(path), () => [path], reload)
+      watching = { saves, read }
+      reload()
+      return () => {
+        saves.stop()
+        watching = null
+      }
+    },
+  }
+}
+
+function textAt(path: string): LessonText {
+  const lesson = catchError(NotebookProblem, () => readDocument(path))
+  return lesson instanceof NotebookProblem
+    ? { kind: 'problem', says: lesson.message }
+    : { kind: 'lesson', lesson }
+}
