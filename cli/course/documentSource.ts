@@ -1,8 +1,10 @@
 /** Says where the text of an open lesson or notebook comes from, and where the work on it is stored. */
+
 import { dirname } from 'node:path'
 import { catchError } from '../../src/core/base/errors.ts'
 import { NotebookProblem, readDocument } from '../../src/learner/workspace/notebooks/markdownFile.ts'
 import { outputCache } from '../../src/learner/workspace/notebooks/outputCache.ts'
+import { withStoredRuns } from '../../src/learner/workspace/notebooks/storedRuns.ts'
 import { type LessonProgress, NOT_BEGUN, withLesson } from '../../src/learner/workspace/progress.ts'
 import type { ResultStore } from '../../src/learner/workspace/resultsFile.ts'
 import type { Lesson } from '../../src/lessons/format/lesson.ts'
@@ -31,6 +33,9 @@ export interface NotebookSource extends DocumentSource {
   reload(): void
 }
 
+/** Some editors remove a file just before they write it. */
+const MISSING_MS = 1000
+
 export function lessonSource(course: Course, lesson: Lesson): DocumentSource {
   const { id } = lesson
   return {
@@ -53,7 +58,7 @@ export function notebookSource(course: Course, workspace: string, path: string):
   let watching: { readonly saves: SaveWatcher; read(text: LessonText): void } | null = null
   const reload = (): void => {
     watching?.saves.seen()
-    watching?.read(textAt(path))
+    watching?.read(textAt(path, workspace))
   }
   return {
     results: outputCache(workspace, path),
@@ -67,7 +72,7 @@ export function notebookSource(course: Course, workspace: string, path: string):
     kernel: (text) => course.spareKernel(text, newKernel),
     reload,
     watch(read) {
-      const saves = watchFiles(dirname(path), () => [path], reload)
+      const saves = watchFiles(dirname(path), () => [path], reload, MISSING_MS)
       watching = { saves, read }
       reload()
       return () => {
@@ -78,8 +83,8 @@ export function notebookSource(course: Course, workspace: string, path: string):
   }
 }
 
-function textAt(path: string): LessonText {
-  const lesson = catchError(NotebookProblem, () => readDocument(path))
+function textAt(path: string, workspace: string): LessonText {
+  const lesson = catchError(NotebookProblem, () => withStoredRuns(readDocument(path), workspace))
   return lesson instanceof NotebookProblem
     ? { kind: 'problem', says: lesson.message }
     : { kind: 'lesson', lesson }

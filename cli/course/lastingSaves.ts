@@ -1,11 +1,13 @@
 /** Stores the runs that `save` names as trace files, so that a later session can load them. */
+
 import { join } from 'node:path'
 import { ignoreError } from '../../src/core/base/errors.ts'
 import { say, t } from '../../src/core/base/language.ts'
 import { readStory, StoryProblem } from '../../src/core/run/trace/trace.ts'
 import { ScenarioProblem } from '../../src/core/scenario/problem.ts'
 import { replayRun } from '../../src/core/scenario/replayRun.ts'
-import type { SavedRun } from '../../src/core/scenario/session.ts'
+import type { SavedRun, Session } from '../../src/core/scenario/session.ts'
+import { oneOf, splitWords } from '../../src/core/scenario/words.ts'
 import { WorkspaceProblem } from '../../src/host/files/fileErrors.ts'
 import { tryReadFolder } from '../../src/host/files/tryRead.ts'
 import { readWorkspaceFile, updateFile } from '../../src/learner/workspace/updateFile.ts'
@@ -42,8 +44,19 @@ export class LastingSaves {
     }
   }
 
+  /**
+   * Replaces the `load` of an earlier session's run by its trace, and returns any other line as it is. Throws
+   * `ScenarioProblem` if there is no such run.
+   */
+  expand(line: string, { saved }: Session): string {
+    const name = /^\s*load\s+(\S+)\s*$/.exec(line)?.[1]
+    if (name === undefined || saved.has(name) || this.names.length === 0) return line
+    oneOf(splitWords(line)[1], [...new Set([...saved.keys(), ...this.names])], 'saved run')
+    return `replay ${this.tokenOf(name)}`
+  }
+
   /** Returns the token of a stored run. Throws `ScenarioProblem` if its file is unusable. */
-  tokenOf(name: string): string {
+  private tokenOf(name: string): string {
     try {
       const session = newSession()
       const text = readWorkspaceFile({ folder: this.desk.workspace }, fileOf(name))

@@ -1,14 +1,15 @@
 /** Makes the work at a prompt last: the lines that succeed go into a notebook, and saved runs into files. */
+
 import { catchError } from '../../src/core/base/errors.ts'
 import { t } from '../../src/core/base/language.ts'
 import { linesView } from '../../src/core/base/view.ts'
 import { ScenarioProblem } from '../../src/core/scenario/problem.ts'
 import { findCommand, NOTHING } from '../../src/core/scenario/session.ts'
-import { oneOf, splitWords } from '../../src/core/scenario/words.ts'
 import { NotebookWriter } from '../../src/learner/workspace/notebooks/notebookWriter.ts'
 import { createNotebook } from '../../src/learner/workspace/notebooks/shelf.ts'
 import type { KernelClient, Outcome, RequestCallbacks } from '../../src/lessons/notebook/kernel/kernel.ts'
 import type { KernelRequest } from '../../src/lessons/notebook/kernel/kernelMessages.ts'
+import { type SessionEntry, withEntry } from '../../src/lessons/notebook/own/falseStarts.ts'
 import { type TypedBlock, typedBlock } from '../../src/lessons/notebook/own/promptCells.ts'
 import { dateWords, notSavedWords, returnWords } from '../lines/notebookWords.ts'
 import type { Desk } from './desk.ts'
@@ -19,8 +20,7 @@ type Done = Extract<Outcome, { kind: 'done' }>
 export class RecordingKernel implements KernelClient {
   readonly notebook: KernelClient['notebook']
   readonly saves: LastingSaves
-  /** The lines that have succeeded, whether or not there is a writer. */
-  readonly blocks: TypedBlock[] = []
+  #entries: readonly SessionEntry[] = []
   #wasStopped = false
   /** Whether the last line was a bare `history`, which is often typed only in the hope of seeing earlier lines. */
   #startsHistory = false
@@ -35,15 +35,22 @@ export class RecordingKernel implements KernelClient {
     this.saves = new LastingSaves(desk)
   }
 
+  /** The lines that have succeeded, without the false starts, whether or not there is a writer. */
+  get blocks(): TypedBlock[] {
+    return this.#entries.flatMap(({ blocks }) => blocks)
+  }
+
   get busy(): boolean {
     return this.inner.busy
   }
 
   ask(request: KernelRequest, callbacks: RequestCallbacks): void {
     if (request.kind !== 'line') return this.inner.ask(request, callbacks)
-    const line = catchError(ScenarioProblem, () => this.#selfContained(request.line))
+    // A notebook that contains the trace needs no other file.
+    const line = catchError(ScenarioProblem, () => this.saves.expand(request.line, this.notebook.session))
     if (line instanceof ScenarioProblem) return callbacks.done({ kind: 'problem', problem: line })
     this.#wasStopped = false
+    const from = this.notebook.session.run?.moments.length ?? 0
     const done = (outcome: Outcome): void => {
       if (outcome.kind !== 'done') return callbacks.done(outcome)
       const result = outcome.result ?? NOTHING
@@ -51,7 +58,7 @@ export class RecordingKernel implements KernelClient {
       const shown = line === request.line ? outcome : { ...outcome, result: { ...result, view: null } }
       // A search that had to be stopped would never end when the notebook runs.
       const isCutShort = this.#wasStopped && result.verdicts.some(({ kind }) => kind === 'gaveUp')
-      if (!isCutShort) this.#record(line, shown)
+      if (!isCutShort) this.#record(line, shown, from)
       callbacks.done(this.#storeSavedRun(line, shown))
     }
     this.inner.ask({ kind: 'line', line, isInteractive: true }, { ...callbacks, done })
@@ -83,23 +90,16 @@ export class RecordingKernel implements KernelClient {
     if (writer.problem !== null) desk.unsaved.push(notSavedWords(writer.problem), writer.unwrittenText)
   }
 
-  /** Replaces the `load` of an earlier session's run by its trace, so that the notebook needs no other file. */
-  #selfContained(line: string): string {
-    const name = /^\s*load\s+(\S+)\s*$/.exec(line)?.[1]
-    if (name === undefined || this.notebook.session.saved.has(name)) return line
-    const stored = this.saves.names
-    if (stored.length === 0) return line
-    oneOf(splitWords(line)[1], [...new Set([...this.notebook.session.saved.keys(), ...stored])], 'saved run')
-    return `replay ${this.saves.tokenOf(name)}`
-  }
-
-  #record(line: string, { result }: Done): void {
-    const lines = this.#startsHistory && /^\s*history\b/.test(line) ? ['history', line] : [line]
+  #record(line: string, { result }: Done, from: number): void {
+    const typed = this.#startsHistory && /^\s*history\b/.test(line) ? ['history', line] : [line]
     this.#startsHistory = line.trim() === 'history'
     if (this.#startsHistory) return
-    const { commands } = this.notebook.session
-    const blocks = lines.flatMap((one) => typedBlock(one, Boolean(result?.view), commands) ?? [])
-    this.blocks.push(...blocks)
+    const { commands, run } = this.notebook.session
+    const lines = result?.commands ?? typed
+    const blocks = lines.flatMap(
+      (one, i) => typedBlock(one, i === lines.length - 1 && Boolean(result?.view), commands) ?? [],
+    )
+    this.#entries = withEntry(this.#entries, { blocks, from, to: run?.moments.length ?? 0 })
     this.writer?.add(blocks)
   }
 

@@ -30,9 +30,14 @@ export function watchAnswer(answer: string, saved: () => void): SaveWatcher {
 
 /**
  * Watches the files that `list` returns. It calls `list` again on every scan to pick up new files, and it
- * keeps working if a folder is recreated.
+ * keeps working if a folder is recreated. With `missingMs`, it also reports files that have been gone for that long.
  */
-export function watchFiles(folder: string, list: () => readonly string[], saved: () => void): SaveWatcher {
+export function watchFiles(
+  folder: string,
+  list: () => readonly string[],
+  saved: () => void,
+  missingMs?: number,
+): SaveWatcher {
   const subscriptions = new Map<string, () => void>()
   const scan = (): string => {
     const files = list()
@@ -43,10 +48,10 @@ export function watchFiles(folder: string, list: () => readonly string[], saved:
   let timer: NodeJS.Timeout | undefined
   const check = (): void => {
     const now = scan()
-    if (now === known || now === '') return
+    if (now === known || (now === '' && missingMs === undefined)) return
     known = now
     clearTimeout(timer)
-    timer = setTimeout(saved, SETTLE_MS)
+    timer = setTimeout(saved, now === '' ? missingMs : SETTLE_MS)
   }
   let known = scan()
   const poll = setInterval(check, POLL_MS)
@@ -80,12 +85,12 @@ function scenarioFiles(folder: string): string[] {
     .map((name) => join(folder, name))
 }
 
-/** Returns the paths, modification times and sizes of the files that exist. */
+/** Returns the paths, modification times, sizes and inodes of the files that exist. */
 export function fingerprint(files: readonly string[]): string {
   return files
     .flatMap((file) => {
       const stats = attempt(() => statSync(file), null)
-      return stats?.isFile() ? [`${file} ${stats.mtimeMs} ${stats.size}`] : []
+      return stats?.isFile() ? [`${file} ${stats.mtimeMs} ${stats.size} ${stats.ino}`] : []
     })
     .join('\n')
 }

@@ -22,7 +22,9 @@ const ADVICE: readonly (readonly [typed: RegExp, advice: string])[] = [
   ],
   [
     /^(?:_+\d*|Out|In)(?![\w$])|=\s*_+\d*;?$/,
-    phrase("Earlier results aren't stored. Name the one that you need: const last = nodes"),
+    phrase(
+      '_ is the last value, once a line has had one. Name any other that you need: const before = nodes',
+    ),
   ],
   [
     /\bawait\s/,

@@ -8,6 +8,7 @@ import { shellWord } from '../../src/host/files/shellWord.ts'
 import {
   type LessonNotes,
   notebookName,
+  otherShelves,
   type ShelvedNotebook,
 } from '../../src/learner/workspace/notebooks/shelf.ts'
 import { lessonNumber } from '../../src/lessons/format/currentCourse.ts'
@@ -34,6 +35,16 @@ export function returnWords(workspace: string, path: string): string {
     t('Your notebook is {file}', { file: displayPath(path) }),
     t('To open it: {command}', { command }),
   ].join('\n')
+}
+
+/** Says where the notebooks of the learner's other courses are, or returns null if there are none. */
+export function otherShelvesWords(workspace: string): string | null {
+  const folders = otherShelves(workspace).map((folder) => displayPath(folder))
+  if (folders.length === 0) return null
+  return t("Your other courses' notebooks are in {folders}. To open one: {command}", {
+    folders: andList(folders),
+    command: `${programName()} notebook FILE.md`,
+  })
 }
 
 export function notSavedWords({ message }: Error): string {

@@ -16,21 +16,25 @@ export type LineMistake = Pick<ScenarioProblem, 'column' | 'message' | 'suggesti
  * line takes up several rows, the row that contains the error is repeated above the caret.
  */
 export function problemLines(line: string, problem: LineMistake, width: number, indent = 0): Line[] {
-  const isOneRow = !line.includes('\n') && indent + textWidth(line) <= width
-  const label = isOneRow ? '' : `${t('here')}: `
+  const fits = isOneRow(line, width, indent)
+  const label = fits ? '' : `${t('here')}: `
   const { row, column } = rowAround(line, problem.column, width - indent - textWidth(label))
   const at = indent + textWidth(label) + column
   const advice =
     problem.suggestion === null ? [] : [t('Did you mean "{suggestion}"?', { suggestion: problem.suggestion })]
   const margin = ' '.repeat(at > width / 2 ? indent : at)
   return [
-    ...(isOneRow ? [] : [[...plain(' '.repeat(indent)), ...toned('dim', label), ...plain(row)]]),
+    ...(fits ? [] : [[...plain(' '.repeat(indent)), ...toned('dim', label), ...plain(row)]]),
     [...plain(' '.repeat(at)), ...toned('bad', '^')],
     ...[
       breakableJson(say({ text: problem.message, marking: problem.marking }), width / 2),
       ...advice,
     ].flatMap((text) => wrapAfter(margin, toned('bad', text), width)),
   ]
+}
+
+export function isOneRow(line: string, width: number, indent: number): boolean {
+  return !line.includes('\n') && indent + textWidth(line) <= width
 }
 
 /** Returns a one-row excerpt of the text around `offset`, and the column of that offset in the excerpt. */

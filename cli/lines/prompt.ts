@@ -1,10 +1,12 @@
 /** The state, key handling and rendering of a prompt with history and completion. */
+
 import type { Line } from '../../src/core/base/view.ts'
 import { textWidth } from '../../src/core/draw/wrap.ts'
 import { autoIndent } from '../terminal/autoIndent.ts'
 import { applyEdit, type Caret, edgeAfter, insertAt } from '../terminal/caret.ts'
 import type { KeyPress } from '../terminal/keyPresses.ts'
 import { actionFor } from '../terminal/keys.ts'
+import { continues, isUnfinished } from './statements.ts'
 
 export interface Prompt {
   readonly text: string
@@ -36,7 +38,9 @@ export function press(prompt: Prompt, key: KeyPress, complete: Complete): Prompt
   if (action === null) return typing(key.text === '' ? prompt : insert(...autoIndent(prompt, key.text)))
   switch (action) {
     case 'submit':
-      return submit(prompt, true)
+      return isUnfinished(prompt.text)
+        ? typing(insert(...autoIndent({ ...prompt, cursor: prompt.text.length }, '\n')))
+        : submit(prompt)
     case 'leave':
       return { prompt, submitted: null, left: true }
     case 'complete':
@@ -54,29 +58,25 @@ export function press(prompt: Prompt, key: KeyPress, complete: Complete): Prompt
 }
 
 /**
- * Inserts pasted text, removing any control characters. Each complete line is submitted unless a bracket is
- * still open. Text after the last line break stays in the prompt.
+ * Inserts pasted text, removing any control characters. Each complete statement is submitted, but the one that
+ * reaches past the last line break stays in the prompt.
  */
 export function insertedLines(
   prompt: Prompt,
   text: string,
 ): { readonly prompt: Prompt; readonly submitted: readonly string[] } {
-  const lines = text.split(/\r\n|[\r\n]/).map((line) => line.replace(/[\u0000-\u001f\u007f-\u009f]/g, ''))
+  const lines = text
+    .split(/\r\n|[\r\n]/)
+    .map((line) => line.replaceAll('\t', '  ').replace(/[\u0000-\u001f\u007f-\u009f]/g, ''))
   const submitted: string[] = []
   let now = insert(prompt, lines[0]!)
   for (const line of lines.slice(1)) {
-    const sent = submit(now, false)
+    const atEnd = { ...now, cursor: now.text.length }
+    const sent = continues(now.text, line) ? typing(insert(atEnd, '\n')) : submit(now)
     if (sent.submitted !== null) submitted.push(sent.submitted)
     now = insert(sent.prompt, line)
   }
   return { prompt: now, submitted }
-}
-
-/** Returns true if a bracket outside strings and comments is unclosed, which only happens in TypeScript. */
-function isUnclosed(text: string): boolean {
-  const bare = text.replace(/"[^"\n]*"|'[^'\n]*'|`[^`]*`|\/\/[^\n]*/g, '')
-  const count = (pattern: RegExp) => bare.match(pattern)?.length ?? 0
-  return count(/[([{]/g) > count(/[)\]}]/g)
 }
 
 /** Renders the prompt on one line, scrolled horizontally to keep the cursor visible. */
@@ -130,13 +130,9 @@ function typing(prompt: Prompt): Prompted {
   return { prompt, submitted: null, left: false }
 }
 
-/** Submits the line, or inserts a line break if a bracket is still open. */
-function submit(prompt: Prompt, indents: boolean): Prompted {
+function submit(prompt: Prompt): Prompted {
   const line = prompt.text.trim()
   if (line === '') return typing(prompt)
-  const atEnd = { ...prompt, cursor: prompt.text.length }
-  if (!line.startsWith('#') && isUnclosed(line))
-    return typing(indents ? insert(...autoIndent(atEnd, '\n')) : insert(atEnd, '\n'))
   const history = prompt.history.at(-1) === line ? prompt.history : [...prompt.history, line].slice(-500)
   return { prompt: { ...EMPTY_PROMPT, history }, submitted: line, left: false }
 }

@@ -1,4 +1,4 @@
-/** Answers `settings` on the prompt's screen, with the cluster's parameters and rules and their current values. */
+/** Answers `settings` at the prompt, with the cluster's parameters and rules and their current values. */
 import { attempt } from '../../src/core/base/errors.ts'
 import { say, t } from '../../src/core/base/language.ts'
 import { type Line, lineText, plain, toned } from '../../src/core/base/view.ts'
@@ -36,13 +36,7 @@ export function settingsLines({ run, alternatives }: Session, word: string, widt
     lines.map(lineText).join().toLowerCase().includes(word.toLowerCase()),
   )
   return [
-    ...wrap(
-      plain(
-        t('To change one: cluster {protocol} NAME=VALUE. To search: settings WORD', {
-          protocol: origin.program,
-        }),
-      ),
-    ),
+    ...wrap(plain(t('NAME=VALUE repeats this run with that setting. To search: settings WORD'))),
     ...(found.length === 0 ? [plain(t('Nothing matches.'))] : []),
     ...found.flatMap((lines) => lines.flatMap((line, i) => wrap(line, i === 0 ? '' : '  '))),
   ]

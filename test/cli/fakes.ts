@@ -221,6 +221,7 @@ function directKernel(lesson: Lesson): KernelClient {
       try {
         const result = ask.kind === 'line' ? notebook.prompt(ask.line) : null
         if (ask.kind === 'cell') notebook.run(ask.id)
+        if (ask.kind === 'next') notebook.runNext(ask.batch)
         const challenge = notebook.challengeState()
         if (ask.kind !== 'figure') return done({ kind: 'done', result, challenge })
         const cell = cellsOf(notebook.lesson).find(({ id }) => id === ask.id) as ScenarioCell

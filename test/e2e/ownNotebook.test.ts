@@ -1,6 +1,6 @@
 /** Takes notebooks through the real program: a killed prompt, printing, exporting and archives. */
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
@@ -61,7 +61,7 @@ test(
     expect(run('progress import work.zip --workspace other').status).toBe(0)
     expect(readdirSync(join(home, 'other/notebooks'))).toEqual([name])
     expect(readFileSync(join(home, 'other/notebooks', name), 'utf8')).toMatch(
-      /Finished\n.*crash tm.*```ts id=run-2\n6 \* 7/s,
+      /Finished\n.*crash tm.*```ts id=run-\w+\n6 \* 7/s,
     )
   },
 )
@@ -82,7 +82,7 @@ test(
     expect(run('notebook bad.md --plain')).toMatchObject({
       status: 2,
       stdout: picture,
-      stderr: "bad.md: Snippet 1 and Figure 2 couldn't run.\n",
+      stderr: "bad.md: Figure 2 and Figure 3 couldn't run.\n",
     })
     expect(run('export good.md -o good.md').status).toBe(2)
     expect(readFileSync(join(home, 'good.md'), 'utf8')).toBe(good)
@@ -105,4 +105,74 @@ test('a line that fails declares nothing, so the session runs again from the top
     status: 0,
     stdout: expect.stringMatching(/ 42$/m),
   })
+})
+
+const fence = (info: string, text: string): string => `\`\`\`${info}\n${text}\n\`\`\`\n\n`
+const SVG = '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"></svg>'
+
+test(
+  'printing and exporting name what they leave out, and only a cell that cannot run fails them',
+  SLOW,
+  () => {
+    const { home, run } = newHome()
+    const write = (name: string, text: string | Buffer) => writeFileSync(join(home, name), text)
+    const printed = `console.log('[n1] votes=a,b => leader [ok]')\nJSON.stringify({ term: 1, log: [1, 2] })`
+    write('here.svg', SVG)
+    write(
+      'fine.md',
+      `${fence('ts id=a', printed)}${fence('TypeScript id=a', '[1,2]')}${fence('ts', '3')}![a](here.svg) ![b](gone.png)`,
+    )
+    for (const words of ['notebook fine.md --plain', 'export fine.md --to md', 'export fine.md']) {
+      const { status, stdout, stderr } = run(words)
+      expect(status).toBe(0)
+      expect(stdout.replaceAll('&quot;', '"').replaceAll('&gt;', '>')).toMatch(
+        /votes=a,b => leader \[ok\]\s+(?:│ +)?\{"term":1,"log":\[1,2\]\}.*\[1, ?2\]/s,
+      )
+      expect(stderr).toContain('line 10 has no id')
+      if (words.startsWith('export'))
+        expect([stdout, stderr]).toEqual([
+          expect.stringContaining(btoa(SVG)),
+          expect.stringMatching(/^The image gone.png is left out/),
+        ])
+    }
+    write('malformed.md', `${fence('challenge property=AC1 steps=1', 'Go\n----\ncluster zab')}The rest`)
+    expect(run('notebook malformed.md --plain')).toMatchObject({
+      status: 2,
+      stdout: expect.stringMatching(/Line 1: a challenge needs a solution.*The rest/s),
+    })
+    write('gbk.md', Buffer.from('# Notes\n\n\xc1\xbd\xbd\xd7\xb6\xce\xcc\xe1\xbd\xbb\n', 'latin1'))
+    expect(run('export gbk.md')).toMatchObject({
+      status: 3,
+      stdout: '',
+      stderr: expect.stringMatching(/gbk.md:3: .*GBK/),
+    })
+  },
+)
+
+test('a pipe is split into statements, repeats a run with a setting, and loads a stored run', SLOW, () => {
+  const { home, shelf, run } = newHome()
+  const piped = (text: string) => run('repl raft-election', text)
+  expect(
+    piped('const up = ["a", "b"]\n  .map((s) => s.toUpperCase())\n  .join("+")\nup + `\n!`\n_.length\n')
+      .stdout,
+  ).toMatch(/^A\+B\n!\n5\n$/m)
+  expect(piped('run 1s\npreVote=true\nnow\nlet seed = 1\nseed=2\nsettings preVote\n').stdout).toMatch(
+    /part at step 1.\nBefore:.*RequestVote.*Now:.*PreVote.*^1000\n2\n.*^preVote=true/ms,
+  )
+  expect(piped('crsh n1\n').stderr).toMatch(/^> crsh n1\n {2}\^/)
+
+  const token = /sb1\.\S+/.exec(piped('run 700ms\ntoken\n').stdout.replaceAll('\n', ''))![0]
+  mkdirSync(join(shelf, '../stories'), { recursive: true })
+  expect(run(`story export ${token} -o workspace/stories/mine.story`).status).toBe(0)
+  expect(piped('load mine\nnow\n')).toMatchObject({ status: 0, stdout: expect.stringMatching(/^700$/m) })
+  writeFileSync(join(home, 'load.md'), fence('scenario', 'load mine') + fence('ts id=a', 'now + 1'))
+  expect(run('notebook load.md --plain')).toMatchObject({ status: 0, stdout: expect.stringContaining('701') })
+})
+
+test("the list says where another course's notebooks are", SLOW, () => {
+  const { shelf, run } = newHome()
+  const other = join(shelf, '../courses/mine/notebooks')
+  mkdirSync(other, { recursive: true })
+  writeFileSync(join(other, 'a.md'), '# A\n')
+  expect(run('notebook').stderr).toContain('courses/mine/notebooks')
 })

@@ -1,4 +1,5 @@
 /** Reads the notebook that a command line names, and reports how its run went. */
+
 import { existsSync, realpathSync } from 'node:fs'
 import { basename } from 'node:path'
 import { catchError, ignoreError } from '../../../src/core/base/errors.ts'
@@ -7,6 +8,7 @@ import { WorkspaceProblem } from '../../../src/host/files/fileErrors.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import { NotebookProblem, readDocument } from '../../../src/learner/workspace/notebooks/markdownFile.ts'
 import { findNotebook, isMarkdownName } from '../../../src/learner/workspace/notebooks/shelf.ts'
+import { withStoredRuns } from '../../../src/learner/workspace/notebooks/storedRuns.ts'
 import { workspaceFolder } from '../../../src/learner/workspace/workspace.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
 import type { CellState } from '../../../src/lessons/notebook/cellState.ts'
@@ -28,7 +30,7 @@ export function requireNotebook(
     )
   const notebook = catchError(NotebookProblem, () => readDocument(path))
   if (notebook instanceof NotebookProblem) throw new InvalidFiles([notebook.message])
-  return { path, notebook }
+  return { path, notebook: withStoredRuns(notebook, workspaceFolder(io.workspace)) }
 }
 
 /** Finds what `export` should write to `output`. A lesson wins a shared name, as it did before there were notebooks. */
@@ -49,10 +51,12 @@ export function lessonOrNotebook(io: Io, name: string, output: string | null): L
   return notebook
 }
 
-/** Names the cells of a notebook that couldn't run, and returns the exit code. A violated property is a result. */
+/** Names the parts of a notebook that didn't run, and returns the exit code. A violated property is a result. */
 export function exitForCells(io: Io, lesson: Lesson, cells: readonly CellState[]): number {
-  const failure = lesson.isNotebook ? failureWords(lesson, cells) : null
-  if (failure === null) return EXIT.good
-  io.err(`${lesson.file}: ${failure}\n`)
-  return EXIT.usage
+  if (lesson.notebook === undefined) return EXIT.good
+  const { problems, skipped } = lesson.notebook
+  const failure = failureWords(lesson, cells)
+  for (const { line, reason } of problems) io.err(`${lesson.file}:${line}: ${reason}\n`)
+  for (const note of [skipped, failure]) if (note !== null) io.err(`${lesson.file}: ${note}\n`)
+  return failure === null && problems.every(({ kind }) => kind === 'text') ? EXIT.good : EXIT.usage
 }

@@ -15,7 +15,7 @@ import {
 import { workspaceFolder } from '../../../src/learner/workspace/workspace.ts'
 import { readLessons } from '../../course/readLessons.ts'
 import { UsageProblem } from '../../errors.ts'
-import { notebookDetail, notesDetail, notesTitle } from '../../lines/notebookWords.ts'
+import { notebookDetail, notesDetail, notesTitle, otherShelvesWords } from '../../lines/notebookWords.ts'
 import { alignColumns, type CliCommand, EXIT, type Io, print } from '../command.ts'
 import { useCourse } from '../useCourse.ts'
 import { requireNotebook } from './givenNotebook.ts'
@@ -64,6 +64,8 @@ function printList(io: Io, workspace: string): number {
   ]
   const command = `${programName()} notebook NAME`
   if (rows.length === 0) io.err(`${t('You have no notebooks yet. To start one: {command}', { command })}\n`)
+  const others = otherShelvesWords(workspace)
+  if (others !== null) io.err(`${others}\n`)
   print(
     io,
     alignColumns(rows).map((row) => plain(row)),

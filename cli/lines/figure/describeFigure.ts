@@ -6,8 +6,8 @@ import { figureAlgorithm } from '../../../src/lessons/format/algorithm/figureAlg
 import type { Control } from '../../../src/lessons/format/figure/controls.ts'
 import { figureNumbers } from '../../../src/lessons/format/figure/figureNumbers.ts'
 import { figureSpecOf } from '../../../src/lessons/format/figure/figureSpec.ts'
-import { snippetIds } from '../../../src/lessons/format/figure/snippets.ts'
 import { type Cell, isRun, type Lesson, type RunCell } from '../../../src/lessons/format/lesson.ts'
+import { cellRemarks, type Remark } from '../../../src/lessons/notebook/own/cellRemarks.ts'
 import { isOwnRun } from '../../../src/lessons/notebook/own/editedFigures.ts'
 
 /** A cell as a figure of its lesson. Only a scenario has controls and a run to play. */
@@ -22,6 +22,7 @@ export interface Figure {
   readonly isOwn?: boolean
   /** Whether its commands appear above the picture, because no author has described them. */
   readonly listsCommands?: boolean
+  readonly remarks?: readonly Remark[]
 }
 
 export function describeFigure(lesson: Lesson, cell: Cell): Figure | null {
@@ -29,10 +30,17 @@ export function describeFigure(lesson: Lesson, cell: Cell): Figure | null {
   const { caption, controls } = figureSpecOf(cell)
   const number = figureNumbers(lesson).get(cell.id)
   const isOwn = isOwnRun(lesson, cell)
-  const snippet = snippetIds(lesson).indexOf(cell.id) + 1
-  const ownName = snippet > 0 ? t('Snippet {number}', { number: snippet }) : t('Your cell')
-  const unnumbered = isOwn ? ownName : null
+  const unnumbered = isOwn ? t('Your cell') : null
   const name = number === undefined ? unnumbered : t('Figure {number}', { number })
   const listsCommands = cell.own === 'scratch' || lesson.isNotebook === true
-  return { cell, name, caption, controls, algorithm: figureAlgorithm(lesson, cell), isOwn, listsCommands }
+  return {
+    cell,
+    name,
+    caption,
+    controls,
+    algorithm: figureAlgorithm(lesson, cell),
+    isOwn,
+    listsCommands,
+    remarks: cellRemarks(lesson, cell),
+  }
 }

@@ -3,7 +3,7 @@ import { say, t } from '../../../src/core/base/language.ts'
 import { type Line, plain, toned, type View } from '../../../src/core/base/view.ts'
 import { withBreakableJson } from '../../../src/core/draw/breakableJson.ts'
 import { foldRepeats } from '../../../src/core/draw/timeline/foldRepeats.ts'
-import { wrapSpans } from '../../../src/core/draw/wrap.ts'
+import { lineWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { type CellState, FAILED_ABOVE } from '../../../src/lessons/notebook/cellState.ts'
 import { withIndentedValues } from '../../../src/lessons/notebook/own/indentedValues.ts'
 import type { Exchange } from '../../../src/lessons/notebook/savedResults.ts'
@@ -56,10 +56,7 @@ export function problemText(problem: string, width: number): Line[] {
  * reading.
  */
 export function exchangeLines({ line, output, note, marking, problem }: Exchange, width: number): Passage {
-  const view =
-    output?.kind === 'timeline'
-      ? foldRepeats(output)
-      : output && withBreakableJson(withIndentedValues(output, width - 2), width - 2)
+  const view = output && tidied(output, width - 2)
   return passageOf(
     [
       plain(''),
@@ -67,8 +64,19 @@ export function exchangeLines({ line, output, note, marking, problem }: Exchange
       ...(problem === null ? [] : (ipythonAdvice(line, width) ?? problem)),
     ],
     view === null ? [] : indentView(view, width),
-    note === null ? [] : indent(wrapSpans(toned('dim', say({ text: note, marking })), width - 2)),
+    note === null ? [] : indent(wrapSpans(plain(say({ text: note, marking })), width - 2)),
   )
+}
+
+function tidied(view: View, width: number): View {
+  if (view.kind === 'timeline') return foldRepeats(view)
+  if (view.kind === 'stack')
+    return {
+      ...view,
+      views: view.views.map((part) => (part.kind === 'timeline' ? part : tidied(part, width))),
+    }
+  const isPrinted = view.kind === 'lines' && view.values !== undefined
+  return isPrinted ? withIndentedValues(view, width) : withBreakableJson(view, width)
 }
 
 function typedLines(typed: string, width: number): Line[] {
@@ -80,13 +88,17 @@ function typedLines(typed: string, width: number): Line[] {
 
 const SUMMARY_ROWS = 3
 
-/** Runs commands together, so that they leave room for their figure. */
+/** Runs commands together, so that they leave room for their figure. A row ends between two of them. */
 export function commandSummary(commands: readonly { readonly text: string }[], width: number): Line[] {
-  const spans = commands.flatMap(({ text }) => {
+  const rows: Line[] = []
+  for (const { text } of commands) {
     const [word = '', ...rest] = withShortToken(text).trim().split(' ')
-    return [...toned('code', word), ...plain(['', ...rest].join(' ')), ...toned('dim', ' · ')]
-  })
-  const lines = wrapAfter(toned('dim', '> '), spans.slice(0, -1), width)
+    const command = [...toned('code', word), ...plain(['', ...rest].join(' '))]
+    const joined = [...(rows.at(-1) ?? []), ...toned('dim', ' · '), ...command]
+    if (rows.length > 0 && lineWidth(joined) <= width - 2) rows[rows.length - 1] = joined
+    else rows.push(command)
+  }
+  const lines = rows.flatMap((row) => wrapAfter(toned('dim', '> '), row, width))
   if (lines.length <= SUMMARY_ROWS) return lines
   const rest = t('… c shows all {n} commands', { n: commands.length })
   return [...lines.slice(0, SUMMARY_ROWS - 1), toned('dim', `  ${rest}`)]

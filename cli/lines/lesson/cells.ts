@@ -130,6 +130,7 @@ function figureLines(figure: Figure, props: CellProps, width: number): CellLines
   const form = formOf(figure, props)
   const run = form.isScript ? undefined : recording
   const { cell, listsCommands } = figure
+  const remarks = (figure.remarks ?? []).flatMap(({ text, tone }) => wrapSpans(toned(tone, text), width))
   const summary = listsCommands && cell.kind === 'scenario' ? commandSummary(cell.commands, width) : []
   if (form.isBookStyle && run !== undefined && props.isAutomatic) {
     const whole = wholeLines(figure, run, width, props.height)
@@ -138,13 +139,14 @@ function figureLines(figure: Figure, props: CellProps, width: number): CellLines
   }
   if (form.isBookStyle && run !== undefined)
     return withExchanges(
-      pageLines(figure, run, [...statusLines(figure, props), ...summary], width, props.height),
+      pageLines(figure, run, [...statusLines(figure, props), ...remarks, ...summary], width, props.height),
       0,
       exchanges,
       width,
     )
   const head = [
     ...headingLines(figure, props, form, width),
+    ...remarks,
     ...(form.showsSource ? [] : situationLines(figure, width)),
     ...(isPlain ? [] : controlLines(panelAsWritten(figure), width)),
     ...(form.showsSource ? sourceLines(cell, isPlain, width) : summary),

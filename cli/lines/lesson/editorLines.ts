@@ -1,7 +1,9 @@
 /** Renders the editor that takes the place of a cell on the page. */
+
 import type { FigureRun } from '../../../src/core/base/figure.ts'
 import { phrase, t, tn } from '../../../src/core/base/language.ts'
-import { type Line, toned } from '../../../src/core/base/view.ts'
+import { type Line, plain, type Tone, toned } from '../../../src/core/base/view.ts'
+import { highlight } from '../../../src/core/draw/markdown/highlight.ts'
 import { indentBy, justify, textWidth } from '../../../src/core/draw/wrap.ts'
 import { panelAsWritten } from '../figure/figureLines.ts'
 import { figureScreenLines } from '../figure/figureScreenLines.ts'
@@ -37,7 +39,6 @@ const PLACEHOLDERS: { readonly [kind in TextKind]: string } = {
 }
 
 const MARGIN = 4
-const MIN_ROWS = 6
 
 /** The lines fit in `height`, so the page can always show the cursor. */
 export function editorLines(props: EditorProps, width: number, height: number): Line[] {
@@ -104,14 +105,29 @@ export function boxWidth(width: number): number {
 }
 
 /** Returns the rows around the cursor. The first and the last one count the rows that are out of view. */
-function visibleText({ box, cell }: EditorProps, width: number, height: number): BoxLines {
-  const { lines, cursor } = boxLines(box, boxWidth(width))
-  const wanted = cell !== null ? Math.max(MIN_ROWS, Math.floor(height / 3)) : height
-  const rows = Math.max(3, Math.min(wanted, height - 4))
+function visibleText({ box, kind }: EditorProps, width: number, height: number): BoxLines {
+  const { lines, cursor } = boxLines(box, boxWidth(width), syntaxTones(box.text, kind))
+  const rows = Math.max(3, height - 5)
   const above = Math.max(0, Math.min(cursor.y - Math.floor(rows / 2), lines.length - rows))
   const below = lines.length - above - rows
   const shown = lines.slice(above, above + rows)
   if (above > 0) shown[0] = toned('dim', `↑ ${tn(above + 1, '{n} line', '{n} lines')}`)
   if (below > 0) shown[rows - 1] = toned('dim', `↓ ${tn(below + 1, '{n} line', '{n} lines')}`)
   return { lines: shown, cursor: { x: cursor.x, y: cursor.y - above } }
+}
+
+/** Returns the tone of each code unit, in the colors that the cell has on the page. Text has none. */
+function syntaxTones(text: string, kind: TextKind): Tone[] {
+  if (kind === 'text' || kind === 'title') return []
+  const source = text.replaceAll('\t', ' ')
+  const lines = kind === 'ts' ? highlight(source, 'ts') : source.split('\n').map(commandTones)
+  return lines.flatMap((line) => [
+    ...line.flatMap((span) => Array<Tone>(span.text.length).fill(span.tone)),
+    'plain',
+  ])
+}
+
+function commandTones(line: string): Line {
+  const [, command = '', rest = '', comment = ''] = /^(\s*[^\s#]*)([^#]*)(.*)$/.exec(line) ?? []
+  return [...toned('code', command), ...plain(rest), ...toned('dim', comment)]
 }

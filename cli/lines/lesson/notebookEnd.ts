@@ -1,4 +1,4 @@
-/** Renders the end of a notebook's page, which says how to add to it. */
+/** Renders the end of a notebook's page, which says how to fill an empty one. */
 import { phrase, t } from '../../../src/core/base/language.ts'
 import { type Line, plain, toned } from '../../../src/core/base/view.ts'
 import { wrapAfter } from '../wrapAfter.ts'
@@ -11,10 +11,10 @@ const KEY_GUIDE = [
 ] as const
 
 export function notebookEnd(isEmpty: boolean, width: number): Line[] {
+  if (!isEmpty) return [toned('dim', ` ${t('End of the notebook: new cells go here')}`)]
   const guide = KEY_GUIDE.flatMap(([key, says]) =>
-    wrapAfter(toned('code', `   ${key}   `), toned(isEmpty ? 'plain' : 'dim', t(says)), width),
+    wrapAfter(toned('code', `   ${key}   `), plain(t(says)), width),
   )
-  if (!isEmpty) return guide
   const paragraph = (text: string): Line[] => wrapAfter(' ', plain(text), width)
   return [
     ...paragraph(t('This notebook is empty. It is a Markdown file, saved after every change.')),

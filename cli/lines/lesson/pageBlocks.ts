@@ -91,13 +91,17 @@ function drawPiece(piece: Piece, page: PageProps, isOpen: boolean, width: number
   const room = width - 2
   switch (piece.kind) {
     case 'intro':
-      if (piece.isOwn) return { lines: withRoomForBar(renderMarkdown(`# ${page.lesson.title}`, room - 1)) }
+      if (piece.isOwn) return { lines: withRoomForBar(notebookTitle(page.lesson, room - 1)) }
       return { lines: indentBy(1, introLines(page.lesson, room)) }
     case 'prose': {
       const markTerms = (tokens: Token[]): void => page.markTerms?.(tokens, piece.id)
       const options = { canOpenLinks: true, pan: page.pan ?? 0, markTerms }
       if (!piece.isOwn) return { lines: indentBy(1, renderMarkdown(piece.markdown, room, options)) }
-      const lines = renderMarkdown(piece.markdown, room - 1, { canOpenLinks: true, pan: options.pan })
+      const lines = renderMarkdown(
+        piece.markdown,
+        /^ *(?:\||```|~~~)/m.test(piece.markdown) ? room - 1 : Math.min(room - 1, PROSE_WIDTH),
+        { canOpenLinks: true, pan: options.pan },
+      )
       if (page.lesson.isNotebook) return { lines: withRoomForBar(lines) }
       return { lines: withBar([toned('you', t('Your note')), ...lines], width - 1) }
     }
@@ -129,6 +133,14 @@ function olderLines(saved: SavedCell, width: number): Line[] {
     ...(saved.answer === null ? [] : words('plain', t('You answered: {answer}', { answer: saved.answer }))),
     ...printed.flatMap((view) => [plain(''), ...indentBy(2, renderView(view, { width: width - 2 }))]),
   ]
+}
+
+/** Paragraphs stay this narrow on a wide page, unless their text has a table or a listing. */
+const PROSE_WIDTH = 77
+
+function notebookTitle({ title, notebook }: Lesson, width: number): Line[] {
+  const note = notebook?.skipped ? wrapSpans(toned('warn', notebook.skipped), width) : []
+  return [...renderMarkdown(`# ${title}`, width), ...note]
 }
 
 export function introLines(lesson: Lesson, width: number): Line[] {

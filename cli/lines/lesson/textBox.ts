@@ -1,7 +1,7 @@
 /** The state, key handling and rendering of a multiline text editor. */
 
-import { type Line, plain } from '../../../src/core/base/view.ts'
-import { graphemes, textWidth } from '../../../src/core/draw/wrap.ts'
+import { type Line, plain, type Tone } from '../../../src/core/base/view.ts'
+import { graphemes, mergeCells, textWidth } from '../../../src/core/draw/wrap.ts'
 import { applyEdit, type Caret, edgeAfter, insertAt } from '../../terminal/caret.ts'
 import type { KeyPress } from '../../terminal/keyPresses.ts'
 import { type ActionOf, actionFor } from '../../terminal/keys.ts'
@@ -99,10 +99,15 @@ function moveVertically(box: TextBox, by: 1 | -1, width: number): TextBox {
   return { ...withCaret(box, { text, cursor: row.start + offset }), goal }
 }
 
-/** Wraps the text within `width` columns, and returns the cursor's position. */
-export function boxLines({ text, cursor }: TextBox, width: number): BoxLines {
+/** Wraps the text within `width` columns, and returns the cursor's position. `tones` has one for each code unit. */
+export function boxLines({ text, cursor }: TextBox, width: number, tones: readonly Tone[] = []): BoxLines {
   const rows = rowsOf(text, width)
-  return { lines: rows.map((row) => plain(row.text)), cursor: positionIn(rows, cursor) }
+  const paint = (row: BoxRow): Line =>
+    mergeCells(row.text.split('').map((unit, i) => ({ text: unit, tone: tones[row.start + i] ?? 'plain' })))
+  return {
+    lines: rows.map((row) => (tones.length === 0 ? plain(row.text) : paint(row))),
+    cursor: positionIn(rows, cursor),
+  }
 }
 
 /** A row on the screen, and its offset in the whole text. */

@@ -72,7 +72,7 @@ export function useDebuggerActions(state: DebuggerState, body: DebuggerBody, opt
       pictures: pausing(playback, () => show(<Pictures where={where} walk={walk} at={at} left={open.go} />)),
       branches: () => chooseTrace(state, show),
       original: () => open.switchTo(0),
-      clip: pausing(playback, () => addToNotebook({ kind: 'trace', where, walk })),
+      clip: pausing(playback, () => addToNotebook({ kind: 'trace', walk })),
       save: pausing(playback, options.askName),
       copy: () => copyToken(walk.steps.length, t('the token of this trace')),
       copyHere: () => copyToken(at, t('the token of this trace up to step {at}', { at })),

@@ -25,6 +25,7 @@ import { notebookEnd } from '../../lines/lesson/notebookEnd.ts'
 import { PLAN_END, planEndLines } from '../../lines/lesson/planSection.ts'
 import { markSelected } from '../../lines/panes.ts'
 import { progressLine } from '../../lines/progressLine.ts'
+import { lastName } from '../../lines/promptHints.ts'
 import { type Binding, KEYS } from '../../terminal/keys.ts'
 import { aboveWords, notebookHint, notebookKeys, shownPath } from '../notebook/notebookFrame.ts'
 import { withCursor } from './cardCursor.ts'
@@ -45,6 +46,8 @@ interface LessonProps {
 
 /** The maximum width of the page, including its margins. */
 const PAGE_WIDTH = 80
+/** A notebook has no sidebar, so its figures and tables can use that room. */
+const NOTEBOOK_WIDTH = 120
 /** The sidebar appears if at least `min` columns are spare. */
 const MARGIN_WIDTH = { min: 30, max: 84 }
 /** A narrower terminal gets shorter labels. */
@@ -61,7 +64,7 @@ export function Lesson({ lesson, course }: LessonProps) {
 
   const problem = lesson.fileProblem(columns)
   const { height } = useRoom(problem.length + (isTypingQuery ? 1 : 0))
-  const width = Math.min(columns, PAGE_WIDTH)
+  const width = Math.min(columns, lesson instanceof LessonModel ? PAGE_WIDTH : NOTEBOOK_WIDTH)
   const marginWidth = Math.min(columns - width, MARGIN_WIDTH.max)
   const page = useLessonPage(lesson, {
     width,
@@ -154,7 +157,7 @@ function lessonProgress({ lesson, page }: LessonState, columns: number): Line {
 /** Returns the label for the bottom rule, which describes the current activity or the content below. */
 function belowWords({ lesson, notebook, page, card, own }: LessonState, columns: number): string {
   if (lesson.activity !== null) return lesson.activity
-  if (lesson.writing !== null) return own.completions.join('  ')
+  if (lesson.writing !== null) return own.completions.map(lastName).join('  ')
   if (card.isOpening) return t('running ...')
   const isCardCut = cellsInView(page).some(({ kind, id }) => kind === 'algorithm' && !page.isRead(id))
   if (isCardCut) return `↓ ${t('the card continues')}`

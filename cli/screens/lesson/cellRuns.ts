@@ -27,6 +27,7 @@ import {
   type Job,
   type NewLineJob,
   newLineJob,
+  nextCellJob,
   type RerunLineJob,
   rerunLineJob,
 } from './lessonJobs.ts'
@@ -40,6 +41,9 @@ interface Batch {
   readonly onFinished: () => void
 }
 
+/** Each save writes the results of all cells, so a batch of hundreds doesn't save after every one. */
+const MAX_SAVES = 20
+
 export abstract class CellRuns extends Store {
   /** The message from the last action, shown until the next key press. */
   message: Line | null = null
@@ -47,6 +51,8 @@ export abstract class CellRuns extends Store {
   revision = 0
   /** The width at which error messages for prompt lines are wrapped. */
   lineWidth = 74
+  /** Whether the learner has stopped a run, and hasn't started one since. */
+  protected wasStopped = false
   readonly #queue: KernelQueue<Job>
   readonly #typed = new Map<string, readonly Exchange[]>()
   readonly #goals = new Map<string, ChallengeState>()
@@ -67,7 +73,7 @@ export abstract class CellRuns extends Store {
     })
   }
 
-  /** Called after each job to persist the results. */
+  /** Persists the results. */
   protected abstract save(): void
 
   /** Called when the queue becomes empty. */
@@ -85,7 +91,7 @@ export abstract class CellRuns extends Store {
   }
 
   state(id: string): CellState {
-    return this.kernel.notebook.cells.find((one) => one.cell.id === id)!
+    return this.kernel.notebook.state(id)
   }
 
   /** Returns a name such as `Figure 9.4`, or null if the cell isn't a figure with a name. */
@@ -168,9 +174,15 @@ export abstract class CellRuns extends Store {
     const end = last === null ? cells.length : cells.findIndex(({ cell }) => cell.id === last) + 1
     const ids = cells.slice(0, end).flatMap(({ cell }) => (isRun(cell) && !isNote(cell) ? [cell.id] : []))
     if (ids.length === 0) return this.notify(toned('warn', t('Nothing runs up to here.')))
-    this.#run(ids.map(cellJob), () => {
-      this.message = this.verdict(ids)
-    })
+    const { lesson } = this.kernel.notebook
+    this.#run(
+      ids.map((id) =>
+        lesson.isNotebook ? nextCellJob(lesson, this.state(id).cell as RunCell) : cellJob(id),
+      ),
+      () => {
+        this.message = this.verdict(ids)
+      },
+    )
   }
 
   /** Runs cells, without repeating those that a later one runs anyway. `then` is called unless they are stopped. */
@@ -222,6 +234,7 @@ export abstract class CellRuns extends Store {
   /** Stops the running job and cancels the queued ones. Returns false if nothing is running. */
   stop(): boolean {
     if (!this.isRunning) return false
+    this.wasStopped = true
     this.#cancelQueued()
     this.kernel.stop()
     // The batch's own `onFinished` must not run. One that has shown its progress reports the stop instead.
@@ -236,6 +249,7 @@ export abstract class CellRuns extends Store {
   /** Frees the kernel at once, which it must be before the lesson's text can change. */
   protected abort(): void {
     if (!this.isRunning) return
+    this.save()
     this.#cancelQueued()
     this.#queue.abort()
     this.#batch = this.#loaded = null
@@ -275,6 +289,7 @@ export abstract class CellRuns extends Store {
   }
 
   #run(jobs: readonly Job[], onFinished: () => void = () => {}): void {
+    this.wasStopped = false
     this.#batch = { size: jobs.length, isStopped: false, onFinished }
     this.#queue.add(jobs)
   }
@@ -296,7 +311,7 @@ export abstract class CellRuns extends Store {
       if (job.kind === 'rerunLine') this.#recordRerunLine(job, outcome)
       this.#loaded = this.#isLoadedAfter(job) ? job.cell : null
     }
-    this.save()
+    if (this.#queue.waiting.length % Math.ceil((this.#batch?.size ?? 1) / MAX_SAVES) === 0) this.save()
     if (this.#queue.waiting.length === 0) this.#finishBatch()
   }
 
@@ -388,7 +403,8 @@ export abstract class CellRuns extends Store {
     const isEmpty = status === 'idle' && goal === null && typed.length === 0
     // A challenge's moves are replayed whenever it opens, so they outlast a change of its text.
     const isOutdated = older !== null && cell.kind !== 'challenge'
-    if (cell.kind === 'claim' || isOutdated || isEmpty) return null
+    const isMalformed = isRun(cell) && cell.problem !== undefined
+    if (cell.kind === 'claim' || isOutdated || isEmpty || isMalformed) return null
     const option = cell.kind === 'predict' && chosen !== null ? cell.answers[chosen] : undefined
     const answer = option?.original ?? option?.text ?? null
     const above = this.kernel.notebook.aboveOf(cell)

@@ -12,6 +12,7 @@ export class DocumentFile {
   #error: string | null = null
   /** A new version of the file that has not been applied yet. */
   #pending: LessonText | null = null
+  #hasValidVersion: boolean
   #unwatch = (): void => {}
 
   constructor(
@@ -22,7 +23,9 @@ export class DocumentFile {
     readonly redraw: () => void,
     /** Called after a new version has been applied. */
     readonly reloaded: () => void,
-  ) {}
+  ) {
+    this.#hasValidVersion = book.lesson.parts.length > 0
+  }
 
   get isValid(): boolean {
     return this.#error === null
@@ -47,6 +50,7 @@ export class DocumentFile {
     this.#pending = null
     this.#error = text.kind === 'problem' ? text.says : null
     if (text.kind === 'problem') return
+    this.#hasValidVersion = true
     this.book.reread(text.lesson)
     this.reloaded()
   }
@@ -55,7 +59,10 @@ export class DocumentFile {
   lines(width: number): Line[] {
     if (this.#error === null) return []
     const end = this.#error.endsWith('?') ? '' : '.'
-    const says = `${this.#error}${end} ${t('Showing the last valid version.')}`
+    const next = this.#hasValidVersion
+      ? t('Showing the last valid version.')
+      : t("The file can't be shown until then. v opens it in your editor.")
+    const says = `${this.#error}${end} ${next}`
     return wrapAfter(toned('bad', ' ✗ '), toned('bad', says), width - 1).slice(0, 4)
   }
 }

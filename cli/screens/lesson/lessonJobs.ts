@@ -1,4 +1,5 @@
 /** The jobs that a lesson queues for its kernel. Each belongs to the cell with the id `cell`. */
+import { chainTo, type Lesson, type RunCell } from '../../../src/lessons/format/lesson.ts'
 import type { KernelRequest } from '../../../src/lessons/notebook/kernel/kernelMessages.ts'
 import type { Exchange } from '../../../src/lessons/notebook/savedResults.ts'
 
@@ -40,4 +41,10 @@ export function newLineJob(cell: string, line: string, onResult: NewLineJob['onR
 
 export function rerunLineJob(cell: string, line: string, index: number): Job {
   return { kind: 'rerunLine', cell, request: { kind: 'line', line, isInteractive: true }, index }
+}
+
+/** Continues the session that the job before it has left, if that ran the cells above. */
+export function nextCellJob(lesson: Lesson, cell: RunCell): Job {
+  const batch = { ids: [cell.id], drawn: chainTo(lesson, cell).map(({ id }) => id) }
+  return { kind: 'cell', cell: cell.id, request: { kind: 'next', batch } }
 }

@@ -76,7 +76,7 @@ export function lessonKeys(
     firstStep: isPlayable ? t('step') : '',
     number: numbered === null ? '' : digitsLabel(numbered.cell),
     next: tabLabel(page, enter),
-    previous: page.closedFold === -1 ? t('optional parts') : '',
+    previous: page.closedFold === -1 ? t('optional parts') : hasFigureAbove(page) ? t('figure above') : '',
     break: selected === null || enter.kind === 'question' ? '' : cursorLabel(selected),
     ...(selected !== null && { up: t('select') }),
     prompt: hasPrompt ? t('prompt') : '',
@@ -87,6 +87,16 @@ export function lessonKeys(
     menu: hasEvidence ? t('evidence and more') : t('more'),
   })
   return withDigits(labeled, numbered?.count ?? 0)
+}
+
+/** Up only scrolls a lesson, so a learner who wants to edit that figure needs another key. */
+function hasFigureAbove({ pieces, cell, isWhole }: LessonPage): boolean {
+  if (cell === null || !isRun(cell)) return false
+  const above = pieces.slice(
+    0,
+    pieces.findIndex(({ id }) => id === cell.id),
+  )
+  return above.some((piece) => piece.kind === 'cell' && isRun(piece.cell) && isWhole(piece.id))
 }
 
 /** On a closed fold, the right arrow opens it instead of stepping through a figure. */

@@ -55,6 +55,7 @@ export function useOwnCells(
   }
   const askToRemove = (removal: Confirmation | null): void => {
     if (removal === null) notify(toned('warn', t('This cell is unchanged, so there is nothing to remove.')))
+    else if (removal.question === '') removal.act()
     else confirm(removal)
   }
   const removal = removalOf(lesson, focused) ?? removalOfResults(lesson, current, run)

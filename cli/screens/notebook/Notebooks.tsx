@@ -1,14 +1,16 @@
 /** The list of the learner's notebooks and of their notes in lessons. */
+
 import { basename } from 'node:path'
 import { use, useState } from 'react'
 import { t } from '../../../src/core/base/language.ts'
+import { plain } from '../../../src/core/base/view.ts'
 import { listLessonNotes, listNotebooks } from '../../../src/learner/workspace/notebooks/shelf.ts'
 import type { Course } from '../../course/course.ts'
 import type { Desk } from '../../course/desk.ts'
 import { useDesk } from '../../hooks/desk.ts'
 import { FrontContext, type Navigation, useNavigation } from '../../hooks/navigation.ts'
 import { useNotice } from '../../hooks/notice.ts'
-import { notebookDetail, notesDetail, notesTitle } from '../../lines/notebookWords.ts'
+import { notebookDetail, notesDetail, notesTitle, otherShelvesWords } from '../../lines/notebookWords.ts'
 import { Choose, matchesQuery } from '../Choose.tsx'
 import { Lesson } from '../lesson/Lesson.tsx'
 import { sessionScreen } from '../repl/sessionScreen.tsx'
@@ -33,6 +35,7 @@ function NotebookList({ course }: { readonly course: Course }) {
   const desk = useDesk()
   const navigation = useNavigation()
   const [notice, notify] = useNotice()
+  const [others] = useState(() => otherShelvesWords(desk.workspace))
   const [entries] = useState(() => entriesOn(desk, course, navigation))
   return (
     <Choose
@@ -42,7 +45,7 @@ function NotebookList({ course }: { readonly course: Course }) {
       details={entries.map(({ detail }) => detail)}
       keywords={entries.map(({ text }) => text)}
       label={t('open')}
-      notice={notice}
+      notice={notice ?? (others === null ? null : plain(others))}
       create={creationRow(desk, notify, (path) => showNotebook(navigation, course, desk, path))}
       choose={(index, query) => entries[index]?.open(query)}
       staysOpen

@@ -12,9 +12,10 @@ import { newSession, SESSION_INPUT } from '../../course/newSession.ts'
 import type { Walk } from '../../course/walk.ts'
 import type { Figure } from '../../lines/figure/describeFigure.ts'
 
-export type Clipping = { readonly where: readonly string[] } & (
+export type Clipping =
   | {
       readonly kind: 'figure'
+      readonly where: readonly string[]
       readonly lesson: Lesson
       readonly figure: Figure
       readonly setting: Setting
@@ -22,13 +23,12 @@ export type Clipping = { readonly where: readonly string[] } & (
     }
   | { readonly kind: 'trace'; readonly walk: Walk }
   | { readonly kind: 'session'; readonly blocks: readonly TypedBlock[] }
-)
 
-/** The cells follow a sentence that says where they come from. */
-export function clippedBlocks(clipping: Clipping): TypedBlock[] {
+/** A lesson's figure follows a sentence that says where it comes from. */
+export function clippedBlocks(clipping: Clipping): readonly TypedBlock[] {
+  if (clipping.kind === 'session') return clipping.blocks
+  if (clipping.kind === 'trace') return [traceBlock(clipping.walk)]
   const origin: TypedBlock = { kind: 'text', text: t('From {place}:', { place: clipping.where.join(' · ') }) }
-  if (clipping.kind === 'session') return [origin, ...clipping.blocks]
-  if (clipping.kind === 'trace') return [origin, traceBlock(clipping.walk)]
   const { lesson, figure, setting, typed } = clipping
   const { commands } = SESSION_INPUT
   const succeeded = typed.filter(({ problem }) => problem === null)

@@ -1,6 +1,6 @@
 /** Words the frame and the menu of the lesson screen for a notebook. */
 import { basename, relative } from 'node:path'
-import { phrase, t, tn } from '../../../src/core/base/language.ts'
+import { t, tn } from '../../../src/core/base/language.ts'
 import { isRun } from '../../../src/lessons/format/lesson.ts'
 import { INTRO } from '../../../src/lessons/notebook/applyEdits.ts'
 import { type Binding, relabelBindings, type Wording } from '../../terminal/keys.ts'
@@ -24,19 +24,16 @@ export function aboveWords({ pieces, top }: LessonPage): string {
 
 /** Returns the label of the bottom rule. */
 export function notebookHint({ waiting, isRunning, text }: NotebookModel, { current }: LessonPage): string {
-  if (current?.kind === 'prose' && /^```ts$/m.test(current.markdown))
-    return t('To run a listing, give it an id: ```ts id=NAME')
   if (waiting.length > 0 && !isRunning)
     return tn(
       waiting.length,
       '{n} cell has no current result · a runs all',
       '{n} cells have no current result · a runs all',
     )
-  if (text.parts.length === 0) return ''
-  if (current?.kind === 'end') return t('End of the notebook: new cells go here')
+  if (text.parts.length === 0 || current?.kind === 'end') return ''
   return current?.kind === 'cell' && current.cell.kind === 'scenario'
-    ? t('←→ step · Del deletes · : and # add below · ? to publish')
-    : t(': and # add below the selection · ? to delete or publish')
+    ? t('←→ step · J K move · Del deletes · ? to add or publish')
+    : t('J K move · Del deletes · ? to add or publish')
 }
 
 export function notebookKeys({ lesson, page, own, enter }: LessonState): readonly Binding[] {
@@ -68,11 +65,10 @@ export const NOT_IN_NOTEBOOKS: Wording<'lesson'> = {
   remove: '',
 }
 
-export const HOW_TO_REARRANGE = phrase(
-  'To move, split or merge cells, press v and edit the file. This page follows.',
-)
-
-type NotebookActs = Record<'prompt' | 'rerun' | 'runAll' | 'editor' | 'find' | 'publish', () => void>
+type NotebookActs = Record<
+  'prompt' | 'rerun' | 'runAll' | 'editor' | 'find' | 'publish' | 'addSwitch',
+  () => void
+>
 
 export function notebookMenu({ own, page, notebook, notify }: LessonState, acts: NotebookActs): MenuEntry[] {
   const [add, whole, here] = [t('Add below'), t('This notebook'), t('Here')]
@@ -86,7 +82,6 @@ export function notebookMenu({ own, page, notebook, notify }: LessonState, acts:
     { group: whole, says: t('Change the title'), run: () => own.change(INTRO) },
     { group: whole, says: t('Open it in your editor'), key: 'v', run: acts.editor },
     { group: whole, says: t('Undo your last edit'), key: 'z', run: () => notebook?.revert('undo') },
-    { group: whole, says: t('Move, split or merge cells'), run: () => notify(t(HOW_TO_REARRANGE)) },
     {
       group: whole,
       says: t('Rename the file'),
@@ -97,6 +92,14 @@ export function notebookMenu({ own, page, notebook, notify }: LessonState, acts:
   ]
   if (own.canChange) entries.push({ group: here, says: t('Edit this cell'), key: 'c', run: own.change })
   if (own.canRemove) entries.push({ group: here, says: t('Delete this cell'), key: 'Del', run: own.remove })
+  const move = (by: 1 | -1) => (): void => notebook?.move(page.current?.id ?? '', by)
+  if (own.canRemove)
+    entries.push(
+      { group: here, says: t('Move this cell up'), key: 'K', run: move(-1) },
+      { group: here, says: t('Move this cell down'), key: 'J', run: move(1) },
+    )
+  if (page.cell?.kind === 'scenario')
+    entries.push({ group: here, says: t('Add a switch'), run: acts.addSwitch })
   if (page.cell !== null && isRun(page.cell))
     entries.push({ group: here, says: t('Run this cell again'), run: acts.rerun })
   return entries

@@ -1,4 +1,6 @@
 /** The state of an open notebook, whose text is the learner's own file. */
+
+import { existsSync } from 'node:fs'
 import { catchError, ignoreError } from '../../../src/core/base/errors.ts'
 import type { FigureRun } from '../../../src/core/base/figure.ts'
 import { t } from '../../../src/core/base/language.ts'
@@ -9,6 +11,7 @@ import {
   readDocument,
 } from '../../../src/learner/workspace/notebooks/markdownFile.ts'
 import { cellHash } from '../../../src/learner/workspace/notebooks/outputCache.ts'
+import { withStoredRuns } from '../../../src/learner/workspace/notebooks/storedRuns.ts'
 import { type Cell, cellsOf, isNamed, isRun, type RunCell } from '../../../src/lessons/format/lesson.ts'
 import { INTRO } from '../../../src/lessons/notebook/applyEdits.ts'
 import {
@@ -29,11 +32,13 @@ import { failureWords, notSavedWords, returnWords } from '../../lines/notebookWo
 import { DocumentModel } from '../lesson/documentModel.ts'
 import type { Editable, SaveResult } from '../lesson/editing/editable.ts'
 import { blockOfPiece, pieceOfBlock } from './blockPieces.ts'
+import { DraftKeeper } from './draftKeeper.ts'
 
 export class NotebookModel extends DocumentModel {
   /** The file alone says what the cells are. */
   readonly older: readonly SavedCell[] = []
   readonly #reload: () => void
+  readonly #draft: DraftKeeper
   #isPrompting = false
   /** Whether a save reruns cells. It does once the learner has run one in this file, or is writing its first. */
   #isLive: boolean
@@ -48,12 +53,21 @@ export class NotebookModel extends DocumentModel {
     readonly desk: Desk,
   ) {
     const source = notebookSource(course, desk.workspace, path)
-    // A malformed file opens as an empty one, under the error that watching it reports.
-    super(ignoreError(NotebookProblem, () => readDocument(path)) ?? parseNotebook(path, ''), source, course)
+    // An unreadable file opens as an empty one, under the error that watching it reports.
+    const read = ignoreError(NotebookProblem, () => withStoredRuns(readDocument(path), desk.workspace))
+    super(read ?? parseNotebook(path, ''), source, course)
     this.#reload = source.reload
-    this.#isLive = this.waiting.length < this.runnable.length
+    this.#isLive = this.runnable.some(({ id, problem }) => !problem && this.state(id).status !== 'idle')
     this.#shownText = JSON.stringify(this.lesson.blocks)
     this.startAtPiece(this.book.saved.focus ?? INTRO)
+    this.#draft = new DraftKeeper(this, desk.workspace, path)
+    const recovered = this.#draft.recover()
+    if (recovered === null) return
+    this.write(recovered)
+    this.message = toned(
+      'warn',
+      t("You were writing this when the notebook last closed. It isn't saved yet."),
+    )
   }
 
   /** Draws the cells that the learner has already run at a prompt. */
@@ -111,13 +125,7 @@ export class NotebookModel extends DocumentModel {
     const save = (text: string): SaveResult =>
       this.#apply(text === '' ? { kind: 'remove', block } : { kind: 'replace', block, text })
     if (block.kind === 'title') return { kind: 'title', text: block.text, removal: null, save }
-    const name = this.figureName(id) ?? t('the selected text')
-    return {
-      kind: languageOfBlock(block),
-      text: block.text,
-      removal: t('Delete {name} from the notebook?', { name }),
-      save,
-    }
+    return { kind: languageOfBlock(block), text: block.text, removal: '', save }
   }
 
   newEditable(id: string, kind: NewBlock['kind']): Editable {
@@ -140,11 +148,22 @@ export class NotebookModel extends DocumentModel {
     this.#reload()
     const isDeleted = change.kind === 'remove' && !edited.isConflict
     if (edited.source !== edited.before) this.#edits.undo.push(edited)
+    if (change.kind === 'move') this.message = toned('plain', t('Moved. z undoes it.'))
     if (isDeleted) this.message = toned('plain', t('Deleted. z brings it back.'))
     const { notebook, block } = edited
     const selected = isDeleted ? (notebook.blocks[block.index + 1] ?? block) : block
     const warning = edited.isConflict ? conflictWords(change) : null
     return { kind: 'saved', id: pieceOfBlock(notebook, selected), warning }
+  }
+
+  /** Swaps a piece with the one above or below it. */
+  move(id: string, by: 1 | -1): void {
+    const block = blockOfPiece(this.lesson, id)
+    const neighbor = block && this.lesson.blocks[block.index + by]
+    if (!block || !neighbor || [block.kind, neighbor.kind].includes('title'))
+      return this.notify(toned('plain', t("This can't move any further.")))
+    const save = (): SaveResult => this.#apply({ kind: 'move', block, by })
+    this.store({ kind: 'text', text: block.text, removal: null, save }, block.text)
   }
 
   /** Reverts the latest edit, or the latest undo. A new edit doesn't discard what can be redone. */
@@ -212,11 +231,12 @@ export class NotebookModel extends DocumentModel {
       (edited.kind === 'saved' ? edited.id : null) ?? aboveDraft ?? this.place?.focus ?? this.place?.block
     this.#hasChanged = false
     super.close()
+    this.#draft.flush()
     // The editor is still open only if the file has refused its text.
     if (this.writing !== null)
       this.desk.unsaved.push(t("This text couldn't be saved:"), this.writing.box.text)
     this.book.file.change((saved) => ({ ...saved, focus }))
-    this.desk.saved.add(returnWords(this.desk.workspace, this.path))
+    if (existsSync(this.path)) this.desk.saved.add(returnWords(this.desk.workspace, this.path))
   }
 
   protected override reloaded(): void {
@@ -233,7 +253,8 @@ export class NotebookModel extends DocumentModel {
     super.settle()
     if (!this.#hasChanged || this.isRunning) return
     this.#hasChanged = false
-    if (this.#isLive) this.runCells(this.waiting.filter((cell) => this.isQuickToUpdate(cell)))
+    if (this.#isLive && !this.wasStopped)
+      this.runCells(this.waiting.filter((cell) => this.isQuickToUpdate(cell)))
   }
 
   protected override save(): void {

@@ -9,7 +9,7 @@ import { Choose } from '../Choose.tsx'
 
 const MAX_HINTS = 6
 
-/** Returns the completions to choose from, or none if they are few or Tab can still extend the word. */
+/** Returns the completions that a second Tab lists and explains, or none if they are few or Tab can extend the word. */
 export function crowdedCompletions(caret: Caret, words: readonly string[]): readonly string[] {
   const matching = words.filter((word) => word.startsWith(typedWord(caret)))
   return matching.length > MAX_HINTS && completionAt(caret, () => matching) === '' ? matching : []

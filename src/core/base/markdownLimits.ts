@@ -12,15 +12,17 @@ export function findExcess(text: string): { readonly line: number; readonly mess
       message: `the file has ${count(text.length)} characters; it may have ${count(MAX_CHARACTERS)}`,
     }
   for (const [i, line] of text.split('\n').entries()) {
-    if (line.length > MAX_LINE_LENGTH)
-      return {
-        line: i + 1,
-        message: `this line has ${count(line.length)} characters; it may have ${count(MAX_LINE_LENGTH)}`,
-      }
-    if (depthOf(line) > MAX_DEPTH)
-      return { line: i + 1, message: `quotes and lists are nested more than ${MAX_DEPTH} deep` }
+    const message = lineExcess(line)
+    if (message !== null) return { line: i + 1, message }
   }
   return null
+}
+
+/** Returns a message for the limit that one line exceeds, or null if there is none. */
+export function lineExcess(line: string): string | null {
+  if (line.length > MAX_LINE_LENGTH)
+    return `this line has ${count(line.length)} characters; it may have ${count(MAX_LINE_LENGTH)}`
+  return depthOf(line) > MAX_DEPTH ? `quotes and lists are nested more than ${MAX_DEPTH} deep` : null
 }
 
 /** Returns an upper bound on the nesting depth of a line. Each list level takes at least two columns. */

@@ -38,8 +38,8 @@ export function explainFileErrors<T>(place: string, work: () => T): T {
   }
 }
 
-/** The suffix of a lock file, which is stripped from reported paths. */
-const LOCK = /\.lock(?:\.removing)*$/
+/** The suffix of a file's lock, or the name of a folder's, which is stripped from reported paths. */
+const LOCK = /(?:[\\/]\.splitbrain)?\.lock(?:\.removing)*$/
 
 const REASONS: { readonly [code: string]: string } = {
   EACCES: 'is not writable',

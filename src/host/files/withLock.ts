@@ -1,5 +1,5 @@
 /** Implements an inter-process file lock that recovers from locks left behind by killed processes. */
-import { readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { lstatSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { hostname } from 'node:os'
 import process from 'node:process'
 
@@ -68,8 +68,10 @@ function removeLock(lock: string, id: string): void {
 /** Returns a lock file's contents and a unique id for it, or null if the file doesn't exist. */
 function read(lock: string): { readonly id: string; readonly text: string } | null {
   try {
-    const { ino, mtimeMs } = statSync(lock)
-    const text = readFileSync(lock, 'utf8')
+    const stats = lstatSync(lock)
+    const { ino, mtimeMs } = stats
+    // A dangling link keeps the lock from being created, and must not look like a lock that has just gone.
+    const text = stats.isSymbolicLink() ? '' : readFileSync(lock, 'utf8')
     return { id: `${ino} ${mtimeMs} ${text}`, text }
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return null

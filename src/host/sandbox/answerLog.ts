@@ -12,6 +12,8 @@ export interface LoggedLines {
   readonly lines: readonly string[]
   /** For each line, the effects that its handler had requested before it. */
   readonly after: readonly (readonly Effect[])[]
+  /** The indexes of the lines that have only values, and no string. */
+  readonly values: readonly number[]
   /** The number of additional lines that were dropped. */
   readonly dropped: number
 }
@@ -19,12 +21,15 @@ export interface LoggedLines {
 export class AnswerLog {
   private lines: string[] = []
   private after: (readonly Effect[])[] = []
+  private values: number[] = []
   private characters = 0
   private dropped = 0
 
   constructor(
     private readonly limits: Pick<Limits, 'logLines' | 'logChars'>,
     readonly format: (value: unknown) => string = textOf,
+    /** What the lines belong to, for the error. */
+    private readonly unit = 'check',
   ) {}
 
   /** Logs the values as one line. Throws once more than `MAX_DROPPED` lines have been dropped. */
@@ -32,12 +37,15 @@ export class AnswerLog {
     const { logLines, logChars } = this.limits
     if (this.lines.length >= logLines || this.characters >= logChars) {
       if (++this.dropped > MAX_DROPPED)
-        throw new RangeError(`console.log was called more than ${MAX_DROPPED} times in one check: log less`)
+        throw new RangeError(
+          `console.log was called more than ${MAX_DROPPED} times in one ${this.unit}: log less`,
+        )
       return
     }
     const text = parts.map(this.format).join(' ')
     const kept = text.slice(0, logChars - this.characters)
     this.characters += kept.length
+    if (!parts.some((part) => typeof part === 'string')) this.values.push(this.lines.length)
     this.lines.push(kept)
     this.after.push(effectsSoFar())
   }
@@ -49,11 +57,12 @@ export class AnswerLog {
 
   /** Returns the lines written since the last call and clears the log. */
   take(): LoggedLines {
-    const { lines, after, dropped } = this
+    const { lines, after, values, dropped } = this
     this.lines = []
     this.after = []
+    this.values = []
     this.characters = 0
     this.dropped = 0
-    return { lines, after, dropped }
+    return { lines, after, values, dropped }
   }
 }

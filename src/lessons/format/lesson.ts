@@ -25,6 +25,25 @@ export interface Lesson {
   readonly recordedProtocols?: readonly string[]
   /** Set on a learner's own file, which has no number, unit, minutes or ending, and doesn't count as progress. */
   readonly isNotebook?: boolean
+  /** What only a notebook has. */
+  readonly notebook?: NotebookFacts
+}
+
+export interface NotebookFacts {
+  readonly path: string
+  /** The parts that an error replaces, in order. */
+  readonly problems: readonly PartProblem[]
+  /** A sentence that names the blocks that look like cells but don't run, or null if there are none. */
+  readonly skipped: string | null
+  /** The `data:` addresses that are too long to parse, by the short address that replaces each in the text. */
+  readonly pastedImages: { readonly [address: string]: string }
+}
+
+export interface PartProblem {
+  readonly line: number
+  readonly reason: string
+  /** `text` is a line of prose that isn't shown. The others keep something from running. */
+  readonly kind: 'text' | 'block' | 'conflict'
 }
 
 /** A block of prose or a cell. `line` is the 1-based line on which it starts. */
@@ -35,6 +54,8 @@ export type Part =
       readonly line: number
       /** Set if the text stands in for a problem that has no recorded versions. */
       readonly family?: Family
+      /** In a notebook, why this block isn't the cell or drawing that it was meant to be. */
+      readonly problem?: PartProblem
     }
   | { readonly kind: 'cell'; readonly cell: Cell; readonly line: number }
 
@@ -59,6 +80,8 @@ interface RunCellBase extends CellBase {
   /** The translations of the texts in the cell's figure comments. */
   readonly figureSays?: { readonly [english: string]: string }
   readonly recording?: Recording
+  /** In a notebook, why the cell can't run. It is still a cell, so that those that continue it fail too. */
+  readonly problem?: PartProblem
 }
 
 /** The result of a cell whose protocol a handout lacks. */
@@ -249,7 +272,7 @@ export function isNamed(id: string): boolean {
   return !/^cell-\d+$/.test(id)
 }
 
-export function cellsOf(lesson: Lesson): readonly Cell[] {
+export function cellsOf(lesson: Pick<Lesson, 'parts'>): readonly Cell[] {
   return lesson.parts.flatMap((part) => (part.kind === 'cell' ? [part.cell] : []))
 }
 
@@ -271,6 +294,17 @@ export function isRun(cell: Cell): cell is RunCell {
  * learner are skipped so that they cannot break it.
  */
 export function chainTo(lesson: Lesson, cell: RunCell): readonly RunCell[] {
+  if (!lesson.isNotebook) return findChain(lesson, cell)
+  const chains = notebookChains.get(lesson.parts) ?? new Map<string, readonly RunCell[]>()
+  notebookChains.set(lesson.parts, chains)
+  if (!chains.has(cell.id)) chains.set(cell.id, findChain(lesson, cell))
+  return chains.get(cell.id)!
+}
+
+/** A notebook may have hundreds of cells, and each result that arrives asks for all of their chains. */
+const notebookChains = new WeakMap<Lesson['parts'], Map<string, readonly RunCell[]>>()
+
+function findChain(lesson: Lesson, cell: RunCell): readonly RunCell[] {
   const runs = cellsOf(lesson)
     .filter(isRun)
     .filter((c) => c.own !== 'scratch' || cell.own === 'scratch')
@@ -288,7 +322,8 @@ function notebookChain(runs: readonly RunCell[]): readonly RunCell[] {
   const earlier = code.filter((cell) => !own.includes(cell))
   const declared = new Set(earlier.flatMap(({ source }) => source.match(DECLARED) ?? []).flatMap(namesIn))
   const usesOne = own.some(
-    ({ kind, source }) => kind === 'ts' && namesIn(source).some((name) => declared.has(name)),
+    ({ kind, source }) =>
+      kind === 'ts' && (usesLastValue(source) || namesIn(source).some((name) => declared.has(name))),
   )
   return usesOne ? chainThrough(runs, code) : own
 }
@@ -296,6 +331,11 @@ function notebookChain(runs: readonly RunCell[]): readonly RunCell[] {
 /** Matches every name that code declares, and some others, which only make a chain longer. */
 const DECLARED =
   /(?<=\b(?:const|let|var|function|class|enum)\b)(?:\s*[[{][^;]*?[\]}]\s*[=:]|[^=(;\n]*)|,\s*[\p{L}\w$]+\s*=(?![=>])/gu
+
+/** A `_` that is a parameter, or a part of a pattern, isn't the last value. */
+function usesLastValue(code: string): boolean {
+  return namesIn(code).includes('_') && !/\b_\b[^()\n]*\)?\s*=>|[[(]_,/.test(code)
+}
 
 function namesIn(code: string): string[] {
   return code.match(/[\p{L}_$][\p{L}\w$]*/gu) ?? []

@@ -1,7 +1,7 @@
 /** Parses a lesson from Markdown. */
 
-import type { Tokens } from 'marked'
-import { attempt } from '../../core/base/errors.ts'
+import type { Token, Tokens } from 'marked'
+import { attempt, catchError } from '../../core/base/errors.ts'
 import { type FrontMatter, FrontMatterProblem, readFrontMatter } from '../../core/base/frontMatter.ts'
 import { lookalikeIn, lookalikeText } from '../../core/base/lookalike.ts'
 import { findExcess } from '../../core/base/markdownLimits.ts'
@@ -173,21 +173,32 @@ function entryText(entry: unknown): string {
   return attempt(() => String(entry), String({}))
 }
 
-export function partsOf(file: string, body: string, bodyLine: number): Part[] {
+/** How a document treats its fenced blocks. */
+interface Dialect {
+  /** Returns the info string that a fence is read with. */
+  infoOf(written: string): string
+  /** Returns the part that stands in for a malformed block, or throws. */
+  malformed(problem: LessonProblem, block: Token, line: number): Part
+}
+
+const LESSON: Dialect = {
+  infoOf: (written) => written,
+  malformed(problem) {
+    throw problem
+  },
+}
+
+export function partsOf(file: string, body: string, bodyLine: number, dialect: Dialect = LESSON): Part[] {
   const parts: Part[] = []
   let line = bodyLine
   let cells = 0
-  // In CommonMark, the text from a fold's tag to the next blank line is HTML, so it has no cells.
-  let isBelowTag = false
-  // Parse only the block structure here. Inline markup is parsed at render time.
-  for (const token of lexBlocks(body)) {
-    isBelowTag = isFoldTag(token) || (isBelowTag && token.type !== 'space')
-    if (isBelowTag) addProse(parts, token.raw, line)
-    else if (token.type === 'code' && isFamily(token.lang ?? '', token.text)) {
-      const family = parseAt(file, line, () => parseFamily(token.lang, token.text, line))
+  const add = (token: Token): void => {
+    const info = token.type === 'code' ? dialect.infoOf(token.lang ?? '') : ''
+    if (token.type === 'code' && isFamily(info, token.text)) {
+      const family = parseAt(file, line, () => parseFamily(info, token.text, line))
       parts.push({ kind: 'prose', markdown: token.raw, line, family })
-    } else if (token.type === 'code' && isCell(token.lang ?? '', token.text)) {
-      const cell = parseAt(file, line, () => readCell(token.lang, token.text, line, cells + 1))
+    } else if (token.type === 'code' && isCell(info, token.text)) {
+      const cell = parseAt(file, line, () => readCell(info, token.text, line, cells + 1))
       // Earlier releases displayed these as text, so they must not shift the generated ids below them.
       if (!['question', 'lab', 'algorithm'].includes(cell.kind)) cells++
       parts.push({ kind: 'cell', cell, line })
@@ -197,6 +208,16 @@ export function partsOf(file: string, body: string, bodyLine: number): Part[] {
       if (token.type === 'code') checkDrawing(file, line, token as Tokens.Code)
       addProse(parts, token.raw, line)
     }
+  }
+  // In CommonMark, the text from a fold's tag to the next blank line is HTML, so it has no cells.
+  let isBelowTag = false
+  // Parse only the block structure here. Inline markup is parsed at render time.
+  for (const token of lexBlocks(body)) {
+    isBelowTag = isFoldTag(token) || (isBelowTag && token.type !== 'space')
+    const problem = isBelowTag
+      ? addProse(parts, token.raw, line)
+      : catchError(LessonProblem, () => add(token))
+    if (problem instanceof LessonProblem) parts.push(dialect.malformed(problem, token, line))
     line += token.raw.split('\n').length - 1
   }
   return parts.filter((part) => part.kind === 'cell' || part.markdown.trim() !== '')
@@ -222,7 +243,7 @@ function checkDrawing(file: string, line: number, fence: Tokens.Code): void {
 
 function addProse(parts: Part[], raw: string, line: number): void {
   const last = parts.at(-1)
-  if (last?.kind === 'prose' && last.family === undefined)
+  if (last?.kind === 'prose' && last.family === undefined && last.problem === undefined)
     parts[parts.length - 1] = { ...last, markdown: last.markdown + raw }
   else parts.push({ kind: 'prose', markdown: raw, line })
 }

@@ -28,6 +28,8 @@ export interface CellState {
    * suggestion.
    */
   readonly problem: string | null
+  /** Set if the cell has failed because it exceeded the limit on time or memory. */
+  readonly isOverLimit?: boolean
   /** Replaces `problem` in a report, if its suggestion makes a long list of valid words unnecessary. */
   readonly shortProblem?: string | undefined
   /**

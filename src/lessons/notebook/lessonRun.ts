@@ -35,6 +35,7 @@ import { playCell } from './figure/playCell.ts'
 import { type CellMatch, matchCell } from './matchCell.ts'
 import { withWarningViews } from './own/cellWarnings.ts'
 import { isOwnRun } from './own/editedFigures.ts'
+import { problemWords } from './own/maskLines.ts'
 import { obeyTiming } from './puzzle/obeyTiming.ts'
 import { runSteps, runStepsWith, type Steps, type TypeScriptRunner } from './runSteps.ts'
 import type { SavedCell } from './savedResults.ts'
@@ -42,6 +43,7 @@ import { unprovenPart } from './unprovenPart.ts'
 
 /** A serializable snapshot of a `LessonRun`, excluding its current run. */
 export interface RunRecord {
+  /** A kernel's thread sends only those that have changed. */
   readonly states: readonly CellState[]
   /** The id of the open challenge, or null. */
   readonly challenge: string | null
@@ -49,6 +51,7 @@ export interface RunRecord {
   readonly saved: readonly (readonly [name: string, run: SavedRun])[]
   /** The history entered by hand, or null. */
   readonly written: readonly HistoryEvent[] | null
+  readonly script?: Session['script']
 }
 
 /** Some of the cells that `runAll` would run. */
@@ -60,6 +63,8 @@ export interface CellBatch {
 
 export class LessonRun {
   private states: Map<string, CellState>
+  /** Called with the id of each cell that is about to run. */
+  onCell: ((id: string) => void) | null = null
   private onlooker: SearchObserver | null = null
   /** The cells that the last batch left in the session, and that the next one may continue. */
   private ran: readonly RunCell[] = []
@@ -71,7 +76,7 @@ export class LessonRun {
     private text: Lesson,
     private readonly input: SessionInput,
   ) {
-    this.states = new Map(cellsOf(text).map((cell) => [cell.id, { cell, ...IDLE }]))
+    this.states = new Map(cellsOf(text).map((cell) => [cell.id, initialState(cell)]))
     this.active = { session: new Session(input), challenge: null, stepsBefore: 0 }
   }
 
@@ -197,22 +202,17 @@ export class LessonRun {
       stepsBefore,
       saved: [...session.saved],
       written: session.written,
+      script: session.script,
     }
   }
 
   /** Takes over the state and session of another `LessonRun` for the same lesson. */
   adopt(record: RunRecord, session: Session): void {
-    // Predictions are answered on this thread, so a local answer may be newer than the snapshot.
-    const local = this.states
-    this.states = new Map(
-      record.states.map((state) => {
-        const own = local.get(state.cell.id)
-        return [state.cell.id, own !== undefined && own.chosen !== null ? own : state]
-      }),
-    )
+    this.adoptStates(record.states)
     session.saved.clear()
     for (const [name, saved] of record.saved) session.saved.set(name, saved)
     session.written = record.written
+    session.script = record.script ?? []
     const challenge = record.challenge === null ? null : this.state(record.challenge).cell
     this.active = {
       session,
@@ -221,14 +221,30 @@ export class LessonRun {
     }
   }
 
+  adoptStates(states: readonly CellState[]): void {
+    // Predictions are answered on this thread, so a local answer may be newer than the snapshot.
+    for (const state of states)
+      if (this.states.get(state.cell.id)?.chosen === null) this.set(state.cell.id, state)
+  }
+
+  /** Fails a cell whose thread had to be ended. It runs again only if it is asked for itself. */
+  failOverLimit(id: string, problem: string): void {
+    this.set(id, { cell: this.state(id).cell, ...IDLE, status: 'failed', problem, isOverLimit: true })
+  }
+
   /** Replaces the lesson and the saved results of its cells. The session's current run is preserved. */
   revise(lesson: Lesson, saved: readonly SavedCell[]): void {
     this.text = lesson
+    this.ran = []
+    const byId = new Map(saved.toReversed().map((one) => [one.id, one]))
     const cells = cellsOf(lesson)
     this.states = new Map(
       cells.map((cell) => {
-        const own = saved.find((one) => one.id === cell.id)
-        return [cell.id, own === undefined ? { cell, ...IDLE } : this.restoreCell(cell, own)]
+        const [initial, own] = [initialState(cell), byId.get(cell.id)]
+        return [
+          cell.id,
+          own === undefined || initial.status === 'failed' ? initial : this.restoreCell(cell, own),
+        ]
       }),
     )
     const { challenge } = this.active
@@ -305,7 +321,8 @@ export class LessonRun {
     return session
   }
 
-  private state(id: string): CellState {
+  /** Throws `RangeError` if there is no such cell. */
+  state(id: string): CellState {
     const state = this.states.get(id)
     if (state === undefined) throw new RangeError(`no cell is called "${id}"`)
     return state
@@ -319,10 +336,12 @@ export class LessonRun {
   private *chainSteps(cell: RunCell): Steps<CellState> {
     const session = this.newSession()
     this.active = { session, challenge: null, stepsBefore: 0 }
+    this.ran = []
     yield { kind: 'begin' }
     const chain = chainTo(this.text, cell)
     for (const earlier of chain) {
-      if (yield* this.playSteps(session, earlier)) continue
+      const isHopeless = earlier.id !== cell.id && this.state(earlier.id).isOverLimit === true
+      if (!isHopeless && (yield* this.playSteps(session, earlier))) continue
       // A notebook runs only the last cell of a chain, so those in between would keep their old output.
       const between = this.text.isNotebook
         ? chain.filter((one) => chainTo(this.text, one).includes(earlier))
@@ -335,6 +354,8 @@ export class LessonRun {
   }
 
   private *playSteps(session: Session, cell: RunCell): Steps<boolean> {
+    if (cell.problem) return false
+    this.onCell?.(cell.id)
     if (cell.recording) return this.set(cell.id, { ...IDLE, ...cell.recording.state, cell }).status === 'done'
     const { played, figure } =
       cell.kind === 'ts'
@@ -376,7 +397,7 @@ export class LessonRun {
   }
 
   private failedBecauseOf(cell: RunCell, by: RunCell): CellState {
-    if (by.id === cell.id) return this.state(cell.id)
+    if (by.id === cell.id || cell.problem) return this.state(cell.id)
     return this.set(cell.id, {
       ...this.state(cell.id),
       ...IDLE,
@@ -431,6 +452,11 @@ export class LessonRun {
 /** Compares cells by id rather than identity, because the cells on a kernel thread are copies. */
 function isSameList(a: readonly RunCell[], b: readonly RunCell[]): boolean {
   return a.length === b.length && a.every(({ id }, i) => id === b[i]!.id)
+}
+
+function initialState(cell: Cell): CellState {
+  if (!isRun(cell) || cell.problem === undefined) return { cell, ...IDLE }
+  return { cell, ...IDLE, status: 'failed', problem: problemWords(cell.problem) }
 }
 
 function failedState(cell: Cell, { message, text, problem }: LineProblem): CellState {

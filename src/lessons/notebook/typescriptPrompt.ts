@@ -2,19 +2,21 @@
  * Evaluates TypeScript against a copy of a session's current state, and provides functions for drawing
  * charts.
  */
+
 import { type Value, ValueProblem } from '../../core/base/canonical.ts'
-import { linesView, type View } from '../../core/base/view.ts'
+import { type Line, linesView, plain, type View } from '../../core/base/view.ts'
+import { data } from '../../core/base/worded.ts'
 import { bars, curve, histogram, ring } from '../../core/draw/chart.ts'
 import { LineProblem, type Played } from '../../core/scenario/play.ts'
 import { ScenarioProblem } from '../../core/scenario/problem.ts'
 import type { Result, Session } from '../../core/scenario/session.ts'
-import { AnswerLog } from '../../host/sandbox/answerLog.ts'
+import { AnswerLog, type LoggedLines } from '../../host/sandbox/answerLog.ts'
 import { type LineMistake, type ReadyLine, readLine } from '../../host/sandbox/compile/readLine.ts'
 import { textOf } from '../../host/sandbox/copyData.ts'
 import { LANGUAGE, UNAVAILABLE } from '../../host/sandbox/globals.ts'
 import { inspectValue } from '../../host/sandbox/inspectValue.ts'
 import { DEFAULT_LIMITS } from '../../host/sandbox/limits.ts'
-import { Prompt } from '../../host/sandbox/prompt.ts'
+import { type LineOutcome, Prompt } from '../../host/sandbox/prompt.ts'
 import { type DRAW_NAMES, promptGlobals, TYPED_NAMES } from './completion.ts'
 
 /** The fuel limit per line. It is higher than a handler's, because a line may loop over thousands of keys. */
@@ -37,16 +39,20 @@ export class TypeScriptPrompt {
    * output only describes such values.
    */
   isInteractive = false
-  private readonly log = new AnswerLog(DEFAULT_LIMITS, (value) =>
-    this.isInteractive ? inspectValue(value) : textOf(value),
+  private readonly log = new AnswerLog(
+    DEFAULT_LIMITS,
+    (value) => (this.isInteractive ? inspectValue(value) : textOf(value)),
+    'cell or line',
   )
   private prompt = this.newPrompt()
   private readonly declared = new Set<string>()
+  private hasRun = false
   private charts: View[] = []
 
   /** Clears all declared names. */
   begin(): void {
-    if (this.declared.size === 0) return
+    if (!this.hasRun) return
+    this.hasRun = false
     this.declared.clear()
     this.prompt = this.newPrompt()
   }
@@ -90,7 +96,12 @@ export class TypeScriptPrompt {
   }
 
   private isDefined(name: string): boolean {
-    return TYPED_NAMES.has(name) || this.declared.has(name)
+    return TYPED_NAMES.has(name) || this.prompt.names.includes(name)
+  }
+
+  /** Returns whether a line of the learner's has declared the name. */
+  declares(name: string): boolean {
+    return this.declared.has(name)
   }
 
   /** Evaluates a TypeScript cell. An error is returned as a `LineProblem` rather than thrown. */
@@ -108,16 +119,31 @@ export class TypeScriptPrompt {
     const rollBack = this.prompt.checkpoint(line.declares)
     this.charts = []
     this.log.take()
+    this.hasRun = true
     const outcome = this.prompt.run(line)
     // A notebook doesn't keep a line that fails, so later lines must not come to depend on its names.
     if (outcome.kind === 'threw' && this.isInteractive) rollBack()
     else for (const name of line.declares) this.declared.add(name)
     if (outcome.kind === 'threw')
       return { kind: 'mistake', line: 1, column: 1, ...outcome.place, message: outcome.message }
-    const { lines, dropped } = this.log.take()
-    const printed = [...lines, ...(dropped > 0 ? [`... and ${dropped} more lines`] : [])]
-    if (outcome.kind === 'value') printed.push(...outcome.text.split('\n'))
-    return { kind: 'done', views: [...(printed.length > 0 ? [linesView(...printed)] : []), ...this.charts] }
+    if (!this.declared.has('_')) this.prompt.giveLastValue('_')
+    const printed = this.printedView(this.log.take(), outcome)
+    return { kind: 'done', views: [...(printed === null ? [] : [printed]), ...this.charts] }
+  }
+
+  /** Returns what a line has logged, followed by its value. */
+  private printedView({ lines, values, dropped }: LoggedLines, outcome: LineOutcome): View | null {
+    // A lesson's cells print sentences that its catalogs translate, but a learner's own text is data.
+    const printed = (text: string): Line => plain(this.isInteractive ? data(text) : text)
+    const logged = [...lines.map(printed), ...(dropped > 0 ? [plain(`... and ${dropped} more lines`)] : [])]
+    const result = outcome.kind === 'value' ? outcome.text.split('\n').map(printed) : []
+    if (logged.length + result.length === 0) return null
+    const isValue = outcome.kind === 'value' && typeof outcome.value !== 'string'
+    return {
+      kind: 'lines',
+      lines: [...logged, ...result],
+      values: isValue ? [...values, logged.length] : values,
+    }
   }
 }
 

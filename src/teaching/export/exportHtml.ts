@@ -1,6 +1,7 @@
 /** Exports a lesson as a single self-contained HTML file without scripts. */
 
 import { algorithmsOf } from '../../lessons/format/algorithm/lessonAlgorithms.ts'
+import { embedderOf } from '../../lessons/format/media/documentImages.ts'
 import ALGORITHM_STYLE from '../figure/algorithm.css' with { type: 'text' }
 import FIGURE_STYLE from '../figure/figure.css' with { type: 'text' }
 import { pageHtml } from '../html/pageHtml.ts'
@@ -15,6 +16,6 @@ export function exportHtml(input: ExportInput): string {
   return pageHtml({
     title: input.lesson.title,
     head: [`<style>\n${PAGE_STYLE}\n${VIEW_STYLE}\n${FIGURE_STYLE}\n${cards}</style>`],
-    body: ['<main>', ...lessonHtml(input, documentWriter()), '</main>'],
+    body: ['<main>', ...lessonHtml(input, documentWriter(embedderOf(input.lesson))), '</main>'],
   })
 }

@@ -13,6 +13,7 @@ import { viewText } from '../../core/draw/text.ts'
 import { shellText } from '../../host/files/shellWord.ts'
 import { withoutFigureComments } from '../../lessons/format/figure/figureComments.ts'
 import { isRun, type Lesson, type Part, type RunCell } from '../../lessons/format/lesson.ts'
+import { type Embed, embedderOf } from '../../lessons/format/media/documentImages.ts'
 import { shownParts } from '../../lessons/format/outline.ts'
 import { type ExportInput, partsWithPicture, stateOf } from './exportInput.ts'
 import { cellMarkdown, endMarkdown, figureMarkdown, partMarkdown, titleMarkdown } from './exportMarkdown.ts'
@@ -49,7 +50,7 @@ export function exportJupyter(input: ExportInput): string {
   const cellOf = (part: Part, i: number): readonly (MarkdownCell | CodeCell)[] => {
     // Cell ids are limited to 64 letters, digits, hyphens and underscores. The index makes them unique.
     const id = `${i + 1}-${part.kind === 'cell' ? part.cell.id : 'text'}`.replace(/[^\w-]/g, '_').slice(0, 64)
-    if (part.kind === 'prose') return markdownCell(id, partMarkdown(part.markdown))
+    if (part.kind === 'prose') return markdownCell(id, partMarkdown(part.markdown), embedderOf(lesson))
     if (!isRun(part.cell)) return markdownCell(id, cellMarkdown(part.cell, input))
     const hasRun = stateOf(input, part.cell.id).status !== 'idle'
     return [
@@ -79,8 +80,8 @@ function howToRead({ id, file, isNotebook }: Lesson): string {
   )
 }
 
-function markdownCell(id: string, text: string): readonly MarkdownCell[] {
-  const source = standaloneDocument(dropComments(text).trim(), 'jupyter')
+function markdownCell(id: string, text: string, embed?: Embed): readonly MarkdownCell[] {
+  const source = standaloneDocument(dropComments(text).trim(), 'jupyter', embed)
   return source === '' ? [] : [{ cell_type: 'markdown', id, metadata: {}, source: linesOf(source) }]
 }
 

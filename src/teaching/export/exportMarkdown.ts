@@ -34,6 +34,7 @@ import {
 } from '../../lessons/format/lesson.ts'
 import { lessonFacts, shownSources } from '../../lessons/format/lessonFacts.ts'
 import { closingQuestions } from '../../lessons/format/mainLine.ts'
+import { embedderOf } from '../../lessons/format/media/documentImages.ts'
 import { answerPointer, modelAnswer } from '../../lessons/format/modelAnswer.ts'
 import { shownOptions } from '../../lessons/format/optionOrder.ts'
 import { shownParts } from '../../lessons/format/outline.ts'
@@ -80,7 +81,7 @@ export function paintedMarkdown(input: ExportInput, paint?: FigurePainter): stri
     ...parts.slice(ending),
     ...sourcesMarkdown(lesson),
   ].filter((text) => text !== '')
-  return standaloneDocument(`${sections.join('\n\n')}\n`, 'lesson')
+  return standaloneDocument(`${sections.join('\n\n')}\n`, 'lesson', embedderOf(lesson))
 }
 
 export function titleMarkdown(lesson: Lesson): string {

@@ -24,17 +24,14 @@ import { outcomeWords } from '../../lessons/format/figure/settingWords.ts'
 import { cellsOf, isNamed, type PredictCell, type RunCell } from '../../lessons/format/lesson.ts'
 import { allVerdicts, verdictWords } from '../../lessons/notebook/figure/figureWords.ts'
 import { firstFrame, previewedCell } from '../../lessons/notebook/figure/firstFrame.ts'
-import { withIndentedValues } from '../../lessons/notebook/own/indentedValues.ts'
 import { figureAlgorithmHtml } from '../figure/algorithmHtml.ts'
 import { describeRun, recordingOf } from '../figure/describeRun.ts'
 import { pictureHtml, pictureWords, stepListHtml, VERDICT_CLASS, verdictsHtml } from '../figure/runHtml.ts'
 import { sentenceHtml } from '../figure/sentenceHtml.ts'
 import type { FigureData, ShownRun } from '../figure/shownRun.ts'
 import { controlsStandIn, gridStandIn, spacersHtml, standInHtml } from '../figure/standInHtml.ts'
-import { logKeyHtml } from '../html/figure/logGrid.ts'
 import { type ExportInput, isTask, stateOf, TRY_IT } from './exportInput.ts'
 
-const VALUE_COLUMNS = 72
 /** Beside a diagram, a card with no more lines than this leaves room for the narration below it. */
 const SHORT_CARD = 12
 
@@ -44,9 +41,7 @@ export function figureHtml(cell: RunCell, number: string | undefined, input: Exp
   // The evidence, which has no numbers, has most of a page's timelines and few readers.
   const isCompact = number === undefined
   const state = stateOf(input, cell.id)
-  const output =
-    input.lesson.isNotebook && state.output ? withIndentedValues(state.output, VALUE_COLUMNS) : state.output
-  const recording = recordingOf({ ...state, output })
+  const recording = recordingOf(state)
   const isLit = recording.algorithm !== undefined && recording.steps.length > 0
   const hasCard = isLit && (!isCompact || input.opening !== undefined || breaksAnyLine(input.lesson, cell))
   const card = hasCard ? figureAlgorithm(input.lesson, cell) : null
@@ -69,15 +64,14 @@ export function figureHtml(cell: RunCell, number: string | undefined, input: Exp
   const [caption, ...others] = [run, ...runs].map((one) => captionHtml(cell, number, input, one.caption))
   const spacers = spacersHtml(others)
   const captions = spacers === '' ? caption : `<div>${caption}</div>${spacers}`
-  const legend = input.lesson.isNotebook ? tileLegendHtml(run) : ''
   const isBare = picture === '' && views === '' && run.verdicts.length === 0
-  const showsSource = isBare || isCodeShown(cell) || input.lesson.isNotebook
+  const showsSource = isBare || isCodeShown(cell)
   return [
     `<figure class="fig" id="run-${escapeXml(cell.id)}">${captions && `<figcaption>${captions}</figcaption>`}`,
     data?.controls.length ? controlsStandIn(data, blocks) : '',
     `<div class="fig-run${hasShortCard ? ' has-short-card' : ''}">`,
     `<div class="fig-verdicts"><div>${verdictsHtml(run)}</div>${spacersHtml(runs.map(verdictsHtml))}</div>`,
-    `<div class="fig-paper">${data ? gridStandIn(data) : ''}<div class="fig-picture" role="img" aria-label="${words}">${picture}</div>${legend}</div>`,
+    `<div class="fig-paper">${data ? gridStandIn(data) : ''}<div class="fig-picture" role="img" aria-label="${words}">${picture}</div></div>`,
     data && run.steps.length > 1 ? standInHtml('fig-transport') : '',
     `<div class="fig-steps">${stepListHtml(run, run.rest)}</div>`,
     ...(card === null ? [] : [figureAlgorithmHtml(card.algorithm, blocks)]),
@@ -88,14 +82,6 @@ export function figureHtml(cell: RunCell, number: string | undefined, input: Exp
     fold('commands', cell.kind === 'ts' ? t('Code') : t('Commands'), commands, showsSource),
     `</div>${data ? dataHtml(data) : ''}</figure>`,
   ].join('\n')
-}
-
-/** Explains the log entries in the nodes' tiles, which a lesson does in its text. The other pictures have a legend. */
-function tileLegendHtml({ picture, spaceTime, scenes }: ShownRun): string {
-  const hasEntries = scenes.some(({ nodes }) => nodes.some(({ log }) => log?.some(Boolean)))
-  if (picture !== 'stage' || spaceTime || !hasEntries) return ''
-  const kinds = [true, false].map((committed) => ({ text: '', committed }))
-  return `<div class="logs">${logKeyHtml(kinds, '')}</div>`
 }
 
 /** Renders the first frame of the figure that a prediction hides, if it may be shown. */
@@ -129,14 +115,12 @@ function captionHtml(
     number === undefined ? '' : `<span>${escapeXml(t('Figure {number}', { number }))}</span>`,
     caption === null ? '' : sentenceHtml(caption),
     // Claims and questions cite a cell by its id.
-    caption === null && isNamed(cell.id) && !input.lesson.isNotebook
-      ? `<small>${escapeXml(cell.id)}</small>`
-      : '',
+    caption === null && isNamed(cell.id) ? `<small>${escapeXml(cell.id)}</small>` : '',
   ].filter((part) => part !== '')
   return parts.join(' ')
 }
 
-function fold(name: string, summary: string, html: string, isOpen = false): string {
+export function fold(name: string, summary: string, html: string, isOpen = false): string {
   const state = html === '' ? ' hidden' : isOpen ? ' open' : ''
   return `<details class="fig-${name}"${state}><summary>${escapeXml(summary)}</summary><div>${html}</div></details>`
 }

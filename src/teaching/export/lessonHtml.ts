@@ -43,6 +43,7 @@ import type { HtmlWriter } from '../html/htmlWriter.ts'
 import { type ExportInput, labCaption, partsOf, proofWords, stateOf, VERDICT_CHOICES } from './exportInput.ts'
 import { figureHtml, previewHtml } from './figureHtml.ts'
 import { foldAnswers, type RenderedPart } from './foldAnswers.ts'
+import { notebookCellHtml } from './notebookCellHtml.ts'
 
 interface LessonOptions {
   /** The links to what comes next. The takeaways' interview questions, the evidence and the sources follow them. */
@@ -130,6 +131,7 @@ function cellHtml(cell: Cell, input: ExportInput, writer: HtmlWriter, isFolded: 
   switch (cell.kind) {
     case 'scenario':
     case 'ts':
+      if (input.lesson.isNotebook) return notebookCellHtml(cell, input)
       return figureHtml(cell, figureNumbers(input.lesson).get(cell.id), input)
     case 'predict':
       return predictHtml(cell, input, writer, isFolded ? previewHtml(cell, input) : '')

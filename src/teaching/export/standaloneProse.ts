@@ -14,6 +14,7 @@ import {
   unlink,
 } from '../../core/draw/markdown/placeTokens.ts'
 import { anchorOf, percentDecode, plainHeading } from '../../lessons/format/headings.ts'
+import type { Embed } from '../../lessons/format/media/documentImages.ts'
 import { formerNames } from '../../lessons/format/outline.ts'
 import { portableMarkdown } from '../html/portableMarkdown.ts'
 import { summaryHtml, unmaskTags } from './summaryHtml.ts'
@@ -31,14 +32,14 @@ export function standaloneProse(markdown: string): string {
 }
 
 /** Finishes and sanitizes a whole document or Jupyter cell, so that no generated text is overlooked. */
-export function standaloneDocument(markdown: string, destination: Destination): string {
+export function standaloneDocument(markdown: string, destination: Destination, embed?: Embed): string {
   const text = withoutDeadLinks(markdown, destination)
   const marked = editTokens(text, ({ token, from, to }) => {
     if (!isFoldTag(token) || token.summary === undefined) return []
     const summary = summaryHtml(withoutDeadLinks(token.summary, destination))
     return [{ from, to, text: `<details><summary>${summary}</summary>` }]
   })
-  return unmaskTags(portableMarkdown(marked, destination === 'jupyter' ? 'jupyter' : 'any'))
+  return unmaskTags(portableMarkdown(marked, destination === 'jupyter' ? 'jupyter' : 'any', embed))
 }
 
 /** A link into the course becomes text that says where to look. A citation becomes its number. */

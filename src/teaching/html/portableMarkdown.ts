@@ -1,10 +1,12 @@
 /** Prepares Markdown for other programs: embeds its images, and keeps its formulas apart from other dollar signs. */
+
 import type { Token } from 'marked'
 import { IMAGE_TAG, taggedImage } from '../../core/draw/markdown/extensions.ts'
 import { standardLexer } from '../../core/draw/markdown/lexer.ts'
 import { FORMULA, formulaOf } from '../../core/draw/media/formulaSyntax.ts'
 import { typeset } from '../../core/draw/media/typeset.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
+import type { Embed } from '../../lessons/format/media/documentImages.ts'
 import { embeddedImage } from '../../lessons/format/media/findImage.ts'
 import { safeMarkdown, tokensOf } from './safeMarkdown.ts'
 
@@ -15,7 +17,11 @@ const MEDIA = new RegExp(String.raw`${IMAGE}|${IMAGE_TAG}|${FORMULA}|\\.|\$`, 'g
 const PLACEHOLDER = /\ufdd0(\d+)\ufdd1/g
 
 /** Returns sanitized Markdown. Jupyter takes any two dollar signs for a formula, even escaped ones. */
-export function portableMarkdown(markdown: string, viewer: 'any' | 'jupyter' = 'any'): string {
+export function portableMarkdown(
+  markdown: string,
+  viewer: 'any' | 'jupyter' = 'any',
+  embed: Embed = embeddedImage,
+): string {
   if (!/!\[|\$|<img|\\(?:[([]|begin)/.test(markdown)) return safeMarkdown(markdown)
   const aside: string[] = []
   const setAside = (text: string): string => `\ufdd0${aside.push(text) - 1}\ufdd1`
@@ -43,7 +49,7 @@ export function portableMarkdown(markdown: string, viewer: 'any' | 'jupyter' = '
     }
     const image = taggedImage(found) ?? lexer.inlineTokens(found)[0]
     if (image?.type !== 'image') return found.replace(/\\?\$/g, dollar)
-    const source = embeddedImage(restore(image['href']))
+    const source = embed(restore(image['href']))
     if (source === null) return image['text'].replace(/\\?\$/g, dollar)
     const alt = escapeXml(restore(image['text'])).replace(/[|`$\\[\n]/g, (one) => `&#${one.charCodeAt(0)};`)
     // Some viewers refuse an SVG in Markdown's own syntax. A tag alone on its line would start a block of HTML.

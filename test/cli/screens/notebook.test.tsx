@@ -384,13 +384,13 @@ deliver inquire
 deliver decision rm1
 check AC1`
 
-test('repairing a figure redraws it without the old narration, which returns with the old commands', async () => {
+test('repairing a figure redraws it with its switch but without the old narration, which returns with the old commands', async () => {
   const { screen } = await afterRunning(PRESUMED_COMMIT, '#: Half is applied.\ncrash rm1')
   await screen.type('c')
   expect(screen.text).not.toMatch(/# (Figure|Controls|Show|Draw|Setup)|#!/)
   await screen.type('<ctrl-w><ctrl-r><esc>a<home>')
-  expect(screen.text).toMatch(/rm1 +tm +rm2.*─abort─.*✓ Holds/s)
-  expect(screen.text).not.toMatch(/commits it|One yes vote|before deciding|Unknown transaction|Half is|c0/)
+  expect(screen.text).toMatch(/\[1\] Unknown transaction.*\(•\) abort.*rm1 +tm +rm2.*✓ Holds/s)
+  expect(screen.text).not.toMatch(/commits it|One yes vote|before deciding|Half is|c0/)
   await screen.type('crule.unknown=commit<esc>')
   expect(screen.text).toContain('and commits it.')
 })

@@ -1,5 +1,6 @@
 /** Tests notebooks and recorded prompts on the screen, with real files. */
 // @module-tag full
+
 import {
   chmodSync,
   existsSync,
@@ -9,12 +10,14 @@ import {
   readFileSync,
   rmSync,
   statSync,
+  symlinkSync,
   writeFileSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import { Desk } from '../../../cli/course/desk.ts'
+import { SESSION_INPUT } from '../../../cli/course/newSession.ts'
 import { CourseMap } from '../../../cli/screens/CourseMap.tsx'
 import { showNotebook } from '../../../cli/screens/notebook/Notebooks.tsx'
 import { placesOf } from '../../../cli/screens/places.ts'
@@ -22,6 +25,9 @@ import { changeMarkdown } from '../../../src/learner/workspace/notebooks/markdow
 import { listNotebooks } from '../../../src/learner/workspace/notebooks/shelf.ts'
 import { NO_PROGRESS } from '../../../src/learner/workspace/progress.ts'
 import { ResultsFile } from '../../../src/learner/workspace/resultsFile.ts'
+import { cellsOf } from '../../../src/lessons/format/lesson.ts'
+import { parseNotebook } from '../../../src/lessons/notebook/own/parseNotebook.ts'
+import { figureBlocks } from '../../../src/lessons/notebook/own/promptCells.ts'
 import { withScratch } from '../../../src/lessons/notebook/savedResults.ts'
 import { fakeCourse, LESSON } from '../fakes.ts'
 import { Mounted } from './mounted.tsx'
@@ -88,21 +94,19 @@ test('a notebook is created, written, renamed, found and published from the map,
   await screen.type('<enter>Why<enter>#A question.<esc>:')
   await screen.paste('cluster two-phase-commit\ncheck\nsave s\nhelp all\ncrash rm1\ncrsh\n')
   await screen.type('<esc>orest<tab><tab><ctrl-r> x<undo><undo><esc>?/title<enter> not<enter>')
-  expect(stored()).toBe(
-    `# Why not\n\nA question.\n${cell('run-1', 'cluster two-phase-commit\ncheck\nsave s')}${cell('run-2', 'crash rm1')}${cell('run-3', 'restart rm1')}`,
+  expect(stored().replace(/run-\w+/g, 'new')).toBe(
+    `# Why not\n\nA question.\n${cell('new', 'cluster two-phase-commit\ncheck\nsave s')}${cell('new', 'crash rm1')}${cell('new', 'restart rm1')}`,
   )
-  expect(screen.text).not.toMatch(/run-1|minutes|done yet|not run/)
+  expect(screen.text).not.toMatch(/run-|minutes|done yet|not run/)
   await screen.type('<esc>question<enter>?/publish<enter>y')
   await screen.sees('any browser')
   expect(readFileSync(path.replace('.md', '-not.html'), 'utf8')).toMatch(/A question.*Figure 3.*<svg/s)
   expect(course.progress).toEqual(NO_PROGRESS)
 })
 
-test('emptying a cell removes it after a question', async () => {
+test('emptying a cell removes it', async () => {
   const screen = await opened(SOURCE)
-  await screen.type('<tab>c<ctrl-u><esc>n')
-  expect(stored()).toBe(SOURCE)
-  await screen.type('c<ctrl-u><esc>y')
+  await screen.type('<tab>c<ctrl-u><esc>')
   expect(stored()).toBe(SOURCE.replace('\nA question.\n', ''))
 })
 
@@ -166,6 +170,28 @@ describe('no text is lost', () => {
     expect(stored()).toBe('theirs mine')
   })
 
+  test("to a file that has a lock's name, or to a dangling link in the lock's place", () => {
+    writeFileSync(path, 'old')
+    writeFileSync(`${path}.lock`, 'mine')
+    symlinkSync('nowhere', join(dirname(path), '.splitbrain.lock'))
+    changeMarkdown(path, () => ({ source: 'new' }))
+    expect([stored(), readFileSync(`${path}.lock`, 'utf8')]).toEqual(['new', 'mine'])
+  })
+
+  test('to a process that dies with its editor open', async () => {
+    const screen = await opened(SOURCE)
+    const drafts = join(dirname(path), '.drafts')
+    await screen.type('<tab>c Mine')
+    await vi.waitFor(
+      () => expect(readFileSync(join(drafts, readdirSync(drafts)[0]), 'utf8')).toContain('Mine'),
+      30_000,
+    )
+    const again = await opened(null)
+    expect(again.text).toMatch(/editing.*A question. Mine.*isn't saved yet/s)
+    await again.type('<esc>')
+    expect([stored(), readdirSync(drafts)]).toEqual([SOURCE.replace('question.', 'question. Mine'), []])
+  })
+
   test('to a second instance', async () => {
     const [one, other] = [await opened(SOURCE), await opened(null)]
     await one.type('<tab>c One')
@@ -193,7 +219,7 @@ describe('no text is lost', () => {
   test.each([
     ['is deleted', null],
     ['is not in UTF-8', Buffer.from('# Caf\xe9\n', 'latin1')],
-    ['is malformed', Buffer.from(SOURCE + cell('first', 'run'))],
+    ['has a merge conflict', Buffer.from(`${SOURCE}<<<<<<< HEAD\na\n=======\nb\n>>>>>>> other\n`)],
   ])('if the file %s: it is left alone, and the text is printed on exit', async (_, bytes) => {
     const screen = await opened(SOURCE)
     await screen.type('#Mine')
@@ -207,10 +233,30 @@ describe('no text is lost', () => {
 
 describe('a session at the prompt', () => {
   test('leaves no file without a successful command, or if that is turned off', async () => {
-    await (await atPrompt('protocols\nhistory\ncrsh\n')).type('<esc>')
+    await (await atPrompt('protocols\nhistory\ntable?\ncurve?\ncrsh\n')).type('<esc>')
     vi.stubEnv('SPLITBRAIN_SESSIONS', 'off')
     await (await atPrompt('cluster zab\n')).type('<esc>')
     expect(listNotebooks(desk.workspace)).toEqual([])
+  })
+
+  test.each(['~~~ second attempt ~~~', '<!-- why', '```'])(
+    'goes on being saved after the note %s',
+    async (note) => {
+      await atPrompt(`# ${note}\ncluster zab\n`)
+      expect(listNotebooks(desk.workspace)).toMatchObject([
+        { figures: 1, text: expect.stringContaining(note) },
+      ])
+    },
+  )
+
+  test('is added to a notebook without its false starts', async () => {
+    const screen = await atPrompt(
+      'cluster zab\ncluster raft-log\nrun 500ms\ncrash n2\nrun 1s\nback 5\ngoto 40\ncrash n3\n',
+    )
+    await screen.type('?/notebook<enter>Why<enter>')
+    expect(stored().replace(/run-\w+/, 'new')).toBe(
+      `# Why\n${cell('new', 'cluster raft-log\nrun 500ms\ncrash n3')}`,
+    )
   })
 
   test('saves runs for later sessions, whose notebooks contain them, and backs up a replaced one', async () => {
@@ -253,14 +299,16 @@ test('the list finds a note in a lesson, and opens the lesson there', async () =
 describe("Jupyter's habits", () => {
   test('a deletion takes one note, selects the next, and can be undone and redone like any edit', async () => {
     const screen = await opened(SOURCE)
-    await screen.type('#AAA<esc>#BBB<esc>c!<esc>dy')
+    await screen.type('#AAA<esc>#BBB<esc>c!<esc>d')
     expect(screen.text).toMatch(/AAA\s+┃ A question.*z brings it back/s)
     await screen.type('z')
     expect(screen.text).toContain('┃ BBB!')
     await screen.type('u<undo>z')
     expect(stored()).toBe(SOURCE)
-    await screen.type('<ctrl-y><alt-up>')
-    expect(screen.text).toMatch(/┃ AAA.*press v/s)
+    await screen.type('<ctrl-y>J')
+    expect(screen.text).toMatch(/A question.\s+┃ AAA/s)
+    await screen.type('Jzz<alt-up>')
+    expect(screen.text).toMatch(/┃ AAA\s+A question.*can't move/s)
   })
 
   test('a figure that is too tall for the rest of the page still starts on it', async () => {
@@ -272,7 +320,7 @@ describe("Jupyter's habits", () => {
 
   test('undo keeps outside edits', async () => {
     const screen = await opened(SOURCE)
-    await screen.type('<tab>c Mine<esc><tab>dy')
+    await screen.type('<tab>c Mine<esc><tab>d')
     writeFileSync(path, stored().replace('Mine', 'Theirs'))
     await screen.type('zz')
     expect(stored()).toMatch(/Theirs\s+A question\.\n.*cluster two-phase-commit.*crash tm/s)
@@ -325,7 +373,7 @@ describe("Jupyter's habits", () => {
 
   test.each([
     ['AC1?<enter>', 'AC1 · Agreement: everyone reaches the same decision'],
-    ['explore <tab>', 'AC1 · Agreement: everyone reaches the same decision'],
+    ['explore <tab><tab>', 'AC1 · Agreement: everyone reaches the same decision'],
     ['forceVote??<enter>', 'rule.forceVote=never'],
   ])('properties and rules explain themselves after %j', async (keys, shown) => {
     const screen = await atPrompt('cluster two-phase-commit\n')
@@ -349,15 +397,17 @@ describe("Jupyter's habits", () => {
     ['settings refusalCode<enter>', 'refusalCode is fixed in this protocol: 0'],
     ['cluster?<enter>', 'Starts a new cluster'],
     ['nodes?<enter>', '.commitIndex'],
-    ['_<enter>', 'const last'],
-    ['const before = _<enter>', 'const last'],
+    ['_<enter>', '_ is the last value'],
+    ['const before = _<enter>', '_ is the last value'],
     ['!ls<enter>', 'another terminal'],
     ['%time<enter>', 'no % magics'],
     ['await 1<enter>', 'leave out await'],
     ['f({<enter>a<enter>}<up>b', ' › f({\n ·   ab\n · }'],
     ['crash <tab><esc>1', '› crash n1'],
-    ['show <tab><ctrl-c>x', '› show x'],
-    ['show <tab>zz<ctrl-u><end><enter>', '› show flaw'],
+    ['nodes.n3.<tab>', '› nodes.n3.\n   '],
+    ['show <tab><tab><ctrl-c>x', '› show x'],
+    ['show <tab><tab>zz<ctrl-u><end><enter>', '› show flaw'],
+    ['heal<enter>', 'there was no partition'],
     ['a<ctrl-r><ctrl-c>b', '› ab'],
   ])('at the prompt, %j shows %j', async (keys, shown) => {
     const screen = await atPrompt('cluster raft-reads\n')
@@ -372,4 +422,42 @@ describe("Jupyter's habits", () => {
     await screen.resize(80, 24)
     await screen.sees(/leader T1.*╌╌╌/s)
   })
+})
+
+test('a switch can be added from the menu, and the published page has the code above both of its settings', async () => {
+  const screen = await opened(`# Why\n${cell('a', 'cluster raft-election\nrun 300ms')}`)
+  await screen.type('<tab>?/switch<enter>preVote<enter>')
+  expect(stored()).toContain('# Controls: preVote=false|true\ncluster raft-election preVote=false\n')
+  await screen.type('?/publish<enter>y')
+  await screen.sees('any browser')
+  expect(readFileSync(path.replace('.md', '.html'), 'utf8').replace(/.*<main>/s, '')).toMatch(
+    /run 300ms.*preVote: off.*RequestVote.*<details class="fig-all-steps">.*preVote: on.*PreVote/s,
+  )
+})
+
+test("a copy of a lesson's figure keeps its title and its switch", () => {
+  const lesson = parseNotebook(
+    'a.md',
+    cell(
+      'a',
+      '# Figure: Away\n# Controls: preVote=false|true "Pre-Vote"\n#: Starts.\ncluster raft-election preVote=false',
+    ),
+  )
+  const copy = (setting) => figureBlocks(lesson, cellsOf(lesson)[0], setting, SESSION_INPUT.commands)[0].text
+  expect(copy([])).toBe(
+    '# Figure: Away\n# Controls: preVote=false|true "Pre-Vote"\ncluster raft-election preVote=false',
+  )
+  expect(copy(['true'])).toBe('# Controls: preVote=false|true "Pre-Vote"\ncluster raft-election preVote=true')
+})
+
+test('the editor grows with its cell, and a deleted file gets a notice', async () => {
+  const screen = await opened(`# Why\n${cell('a', `cluster zab${'\nstep'.repeat(9)}\nheal`)}`)
+  await screen.resize(80, 24)
+  await screen.type('<tab>c')
+  expect(screen.text).toMatch(/cluster zab.*heal/s)
+  await screen.type('<esc>')
+  rmSync(path)
+  await screen.sees('no longer exists')
+  screen.close()
+  expect(desk.partingText).toBe('')
 })

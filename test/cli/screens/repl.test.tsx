@@ -91,13 +91,16 @@ describe('input', () => {
 })
 
 describe('output', () => {
-  test('the suggestions follow the cluster, which stays on top', async () => {
+  test('the suggestions follow the cluster, which stays on top, and later wait for Down', async () => {
     const host = await typing()
     await host.type('<down><enter>'.repeat(4))
-    expect(host.text).toMatch(/★ n1 leader T1 +\[1 x\].*> run 100ms.*request client n1 submit command=x2/s)
-    await host.type('<down><down><down><enter>')
+    expect(host.text).toMatch(/★ n1 leader T1 +\[1 x\].*> run 100ms/s)
+    expect(host.text).not.toContain('command=x2')
+    await host.type('<down>')
+    expect(host.text).toContain('request client n1 submit command=x2')
+    await host.type('<down><down><enter><down>')
     expect(host.text).toMatch(/n1 +down.*restart n1/s)
-    await host.type('<down><up><up>')
+    await host.type('<up><up>')
     expect(host.text).toContain(' › crash n1')
   })
 
@@ -131,7 +134,10 @@ describe('output', () => {
 
   test('long JSON wraps between its values', async () => {
     const keys = Array.from({ length: 12 }, (_, i) => `someLongField${i}`)
-    const view = linesView(JSON.stringify(Object.fromEntries(keys.map((key) => [key, 'a,b']))))
+    const view = {
+      ...linesView(JSON.stringify(Object.fromEntries(keys.map((key) => [key, 'a,b'])))),
+      values: [0],
+    }
     const host = await typing('nodes.n1', {
       ...fakeCourse().kernel(LESSON),
       ask: (_, { done }) =>
@@ -171,18 +177,20 @@ describe('the habits of IPython', () => {
   })
 
   test('each node has a line, and strings stay as they are', () => {
-    const view = withIndentedValues(linesView('{"n1":{"a":"x,}","b":1},"n2":{}}'), 26)
-    expect(viewText(view)).toBe('{\n  n1: {a: "x,}", b: 1},\n  n2: {},\n}')
+    const text = '{"n1":{"a":"x,}","b":1},"n2":{}}'
+    const view = withIndentedValues({ ...linesView(text, text), values: [0] }, 26)
+    expect(viewText(view)).toBe(`{\n  n1: {a: "x,}", b: 1},\n  n2: {},\n}\n${text}`)
   })
 })
 
 describe('exiting', () => {
-  test('Esc leaves at once, and Ctrl-C first clears the line', async () => {
+  test('Esc leaves at once, and Ctrl-C first clears the line and then asks again', async () => {
     const host = await typing()
     await host.type('<esc>')
     expect(host.stack.exitCode).toBe(0)
     const other = await typing()
-    await other.type('abc<ctrl-c>')
+    await other.type('abc<ctrl-c><ctrl-c>x<ctrl-c><ctrl-c>')
+    expect(other.text).toContain('Press Ctrl-C again')
     expect(other.stack.exitCode).toBeNull()
     await other.type('<ctrl-c>')
     expect(other.stack.exitCode).toBe(130)

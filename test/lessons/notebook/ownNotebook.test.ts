@@ -103,9 +103,8 @@ describe('after an outside edit', () => {
   })
 
   test('that removed the block, the text goes to the end', () => {
-    expect(apply('# Why\n', { kind: 'replace', block: scenario, text: 'run' }).source).toBe(
-      `# Why\n\n${cell('run-1', 'run')}`,
-    )
+    const { source, block } = apply('# Why\n', { kind: 'replace', block: scenario, text: 'run' })
+    expect(source).toBe(`# Why\n\n${cell(block.id, 'run')}`)
   })
 })
 
@@ -197,10 +196,10 @@ test.each([
   expect(chainTo(lesson, cellsOf(lesson).filter(isRun)[3]).map(({ id }) => id)).toEqual([...ids])
 })
 
-test('only runs and charts are numbered as figures', () => {
+test('all cells are numbered alike', () => {
   const source =
     cell('a', 'cluster zab') + cell('b', 'show code') + code('c', 'const x = 1') + code('d', 'table(wire)')
-  expect([...figureNumbers(parse(source)).keys()]).toEqual(['a', 'd'])
+  expect([...figureNumbers(parse(source)).keys()]).toEqual(['a', 'b', 'c', 'd'])
 })
 
 test("run until offers a client's reply, and stops at it", () => {

@@ -59,7 +59,7 @@ export function useCellEditor(
       complete() {
         if (writing === null) return
         const words = completionsIn(writing)
-        const crowded = crowdedCompletions(writing.box, words)
+        const crowded = hasOpenList ? crowdedCompletions(writing.box, words) : []
         if (crowded.length > 0)
           return show(completionScreen(writing.box, crowded, lesson.kernel.notebook.session, insert))
         const added = completionAt(writing.box, () => words)

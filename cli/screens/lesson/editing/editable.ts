@@ -6,7 +6,7 @@ export interface Editable {
   readonly kind: TextKind
   /** The text that the editor opens with. */
   readonly text: string
-  /** The question to ask before the text is removed, or null if there is nothing to remove. */
+  /** The question to ask before the text is removed. Empty if that can be undone, and null if there is nothing to remove. */
   readonly removal: string | null
   /** An empty text removes the cell, or restores the lesson's own. */
   save(text: string): SaveResult

@@ -104,14 +104,18 @@ function conditionsAt({ model, worlds }: RecordedRun, step: number): Condition[]
   const sides = [...Map.groupBy(nodes, ({ side }) => side).values()].map((side) =>
     side.map(({ name }) => name).join(' '),
   )
-  return [
-    ...own,
-    lasting(
-      'network',
-      'fault',
-      sides.length > 1 ? sentence`partition ${sides.join(' | ')}` : label(notes[0] ?? 'partition'),
-    ),
-  ]
+  const text = sides.length > 1 ? sentence`partition ${sides.join(' | ')}` : cutLinks(state.cut, notes[0])
+  return [...own, lasting('network', 'fault', text)]
+}
+
+/** Names the links of a partial partition. The cluster's own `note` describes only the first. */
+function cutLinks(cut: readonly string[], note = 'partition'): Worded {
+  const links = cut.flatMap((link) => {
+    const [from = '', to = ''] = link.split('>')
+    if (!cut.includes(`${to}>${from}`)) return link
+    return from < to ? `${from}–${to}` : []
+  })
+  return links.length > 1 ? sentence`links cut: ${links.join(', ')}` : label(note)
 }
 
 function deadlineOf(

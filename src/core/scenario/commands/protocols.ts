@@ -2,6 +2,7 @@
 
 import { linesView, toned, type View } from '../../base/view.ts'
 import { sentence } from '../../base/worded.ts'
+import type { Protocol } from '../../world/model.ts'
 import { ScenarioProblem } from '../problem.ts'
 import { type Command, NOTHING } from '../session.ts'
 import { nearest } from '../words.ts'
@@ -19,9 +20,15 @@ export const protocols: Command = {
       const advice = '"protocols WORD" describes the matching ones, and "cluster NAME" starts one.'
       return { ...NOTHING, view: linesView(toned('dim', advice), names.toSorted().join(', ')) }
     }
-    const rows = session.protocols
-      .filter(({ name, says = '' }) => `${name} ${says}`.toLowerCase().includes(word.text.toLowerCase()))
-      .map(({ name, says = '' }) => [{ text: name, tone: 'strong' as const }, { text: says }])
+    const wanted = word.text.toLowerCase()
+    const named = session.protocols.filter(({ name, says = '' }) =>
+      `${name} ${says}`.toLowerCase().includes(wanted),
+    )
+    const hasParameter = ({ params = {} }: Protocol): boolean =>
+      Object.keys(params).some((name) => name.toLowerCase() === wanted.replaceAll('-', ''))
+    const rows = (named.length > 0 ? named : session.protocols.filter(hasParameter)).map(
+      ({ name, says = '' }) => [{ text: name, tone: 'strong' as const }, { text: says }],
+    )
     if (rows.length === 0)
       throw new ScenarioProblem(
         word.column,

@@ -1,8 +1,8 @@
 /** Reads and changes a notebook's file, which an editor or another instance may be changing too. */
 import { isUtf8 } from 'node:buffer'
-import { accessSync, chmodSync, constants, statSync } from 'node:fs'
-import { dirname } from 'node:path'
-import { decodeText } from '../../../core/base/decodeText.ts'
+import { accessSync, chmodSync, chownSync, constants, statSync } from 'node:fs'
+import { basename, dirname, join } from 'node:path'
+import { decodeText, garbledLine } from '../../../core/base/decodeText.ts'
 import { attempt } from '../../../core/base/errors.ts'
 import { say, t } from '../../../core/base/language.ts'
 import { displayPath } from '../../../host/files/displayPath.ts'
@@ -20,7 +20,19 @@ export class NotebookProblem extends Error {
 
 /** Throws `NotebookProblem`. */
 export function readDocument(path: string): NotebookDocument {
-  return explainNotebookErrors(path, () => parseNotebook(path, decodeText(bytesOf(path))))
+  return explainNotebookErrors(path, () => {
+    const bytes = bytesOf(path)
+    const line = garbledLine(bytes)
+    if (line === null || isMostlyUtf8(bytes)) return parseNotebook(path, decodeText(bytes))
+    const reason = t("this text isn't in UTF-8, but in an encoding such as GBK. Save the file as UTF-8")
+    throw new LessonProblem(basename(path), line, reason)
+  })
+}
+
+/** A few damaged bytes spoil only their own characters, whereas another encoding spoils most that aren't ASCII. */
+function isMostlyUtf8(bytes: Buffer): boolean {
+  const special = bytes.toString().replace(/[\0-\x7f]+/g, '')
+  return special.replaceAll('\ufffd', '').length > special.length * 0.9
 }
 
 /**
@@ -38,16 +50,20 @@ export function changeMarkdown<T extends { readonly source: string }>(
         t("{file} is read-only here, because it isn't in UTF-8", { file: displayPath(path) }),
       )
     accessSync(path, constants.W_OK)
-    const { mode } = statSync(path)
+    const { mode, uid, gid } = statSync(path)
     const changed = change(bytes.toString())
     // An editor takes no lock, so it may have saved while the new text was being synced.
     if (!writeAtomically(path, changed.source, () => isHeld() && bytesOf(path).equals(bytes))) return null
+    attempt(() => chownSync(path, uid, gid), null)
     attempt(() => chmodSync(path, mode), null)
     return changed
   }
   return explainNotebookErrors(path, () => {
+    bytesOf(path)
+    // The new text is written beside the file first, so the folder has to be writable too.
+    accessSync(dirname(followLinks(path)), constants.W_OK)
     for (;;) {
-      const changed = withLock(`${followLinks(path)}.lock`, tryOnce)
+      const changed = withLock(lockOf(path), tryOnce)
       if (changed !== null) return changed
     }
   })
@@ -57,7 +73,7 @@ export function changeMarkdown<T extends { readonly source: string }>(
 export function createMarkdown(path: string, title: string): boolean {
   return explainNotebookErrors(path, () => {
     makeFolder(dirname(path))
-    return withLock(`${path}.lock`, () => !exists(path) && writeAtomically(path, `# ${title}\n`))
+    return withLock(lockOf(path), () => !exists(path) && writeAtomically(path, `# ${title}\n`))
   })
 }
 
@@ -69,6 +85,11 @@ export function explainNotebookErrors<T>(path: string, work: () => T): T {
     if (error instanceof WorkspaceProblem) throw new NotebookProblem(say(error.reason))
     throw error instanceof LessonProblem ? new NotebookProblem(error.message) : error
   }
+}
+
+/** The notebook may be in any folder, where `NAME.md.lock` could be the user's own file. */
+function lockOf(path: string): string {
+  return join(dirname(followLinks(path)), '.splitbrain.lock')
 }
 
 function bytesOf(path: string): Buffer {

@@ -24,6 +24,6 @@ export function cellHash(notebook: Lesson, cell: RunCell): string {
   return hashOf(JSON.stringify(chainTo(notebook, cell).map(({ source }) => source)))
 }
 
-function hashOf(text: string): string {
+export function hashOf(text: string): string {
   return createHash('sha256').update(text).digest('hex').slice(0, 24)
 }

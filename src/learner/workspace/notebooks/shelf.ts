@@ -29,7 +29,7 @@ export function isMarkdownName(word: string): boolean {
   return /\.(?:md|markdown)$/i.test(word)
 }
 
-/** Lists the most recently changed first. A file with a malformed cell is listed by its name. */
+/** Lists the most recently changed first. A file that can't be read is listed by its name. */
 export function listNotebooks(workspace: string): ShelvedNotebook[] {
   const names = tryReadFolder(shelfOf(workspace)).filter(
     (name) => isMarkdownName(name) && !name.startsWith('.'),
@@ -47,6 +47,14 @@ export function listNotebooks(workspace: string): ShelvedNotebook[] {
     }
   })
   return notebooks.sort((a, b) => b.changedAt.getTime() - a.changedAt.getTime())
+}
+
+/** Each course has a workspace of its own. Returns the folders of the others that have notebooks. */
+export function otherShelves(workspace: string): string[] {
+  const root = basename(dirname(workspace)) === 'courses' ? dirname(dirname(workspace)) : workspace
+  const courses = tryReadFolder(join(root, 'courses')).map((id) => join(root, 'courses', id))
+  const shelves = [root, ...courses].filter((one) => one !== workspace).map(shelfOf)
+  return shelves.filter((shelf) => tryReadFolder(shelf).some(isMarkdownName))
 }
 
 export function listLessonNotes(workspace: string, lessons: readonly Lesson[]): LessonNotes[] {

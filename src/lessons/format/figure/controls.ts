@@ -72,3 +72,11 @@ export function gridOf(controls: readonly Control[]): readonly [rows: number, co
   const [rows, columns] = controls.flatMap(({ kind }, i) => (kind === 'range' ? [i] : []))
   return rows === undefined || columns === undefined ? null : [rows, columns]
 }
+
+/** Returns a `# Controls:` line that names every value, so that it holds whichever of them the commands have. */
+export function controlLine({ name, label, kind, options, endsAtNodes }: Control): string {
+  const [values, labels] = [options.map(({ value }) => value), options.map((one) => one.label)]
+  const range = `${values[0]}..${endsAtNodes ? 'nodes' : values.at(-1)}`
+  const named = labels.join() === values.join() ? label : `${label}: ${labels.join('|')}`
+  return `# Controls: ${name}=${kind === 'range' ? range : values.join('|')} "${named}"`
+}

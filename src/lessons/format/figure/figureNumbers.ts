@@ -3,27 +3,27 @@ import { displayedNumber } from '../../../core/draw/markdown/lessonLinks.ts'
 import { withoutEvidence } from '../evidence.ts'
 import { isRun, type Lesson } from '../lesson.ts'
 import { drawingsOf, replaceDrawings } from './drawings.ts'
-import { snippetIds } from './snippets.ts'
 
 /** Every figure asks for its number, and finding the drawings means parsing the lesson's prose. */
-const idsByParts = new WeakMap<Lesson['parts'], readonly string[]>()
+const known = new WeakMap<
+  Lesson['parts'],
+  { readonly prefix: string; readonly numbers: ReadonlyMap<string, string> }
+>()
 
 /** Returns the numbers by the id of the cell or declared drawing. */
-export function figureNumbers(lesson: Lesson): Map<string, string> {
-  const chapter = displayedNumber(lesson).replace(/^0+(?=\d)/, '')
-  const ids = idsByParts.get(lesson.parts) ?? figureIds(lesson)
-  idsByParts.set(lesson.parts, ids)
-  const prefix = lesson.isNotebook ? '' : `${chapter}.`
-  return new Map(ids.map((id, i) => [id, `${prefix}${i + 1}`]))
+export function figureNumbers(lesson: Lesson): ReadonlyMap<string, string> {
+  const prefix = lesson.isNotebook ? '' : `${displayedNumber(lesson).replace(/^0+(?=\d)/, '')}.`
+  const found = known.get(lesson.parts)
+  if (found?.prefix === prefix) return found.numbers
+  const numbers = new Map(figureIds(lesson).map((id, i) => [id, `${prefix}${i + 1}`]))
+  known.set(lesson.parts, { prefix, numbers })
+  return numbers
 }
 
 function figureIds(lesson: Lesson): readonly string[] {
-  const snippets = snippetIds(lesson)
   return withoutEvidence(lesson).parts.flatMap((part) => {
     if (part.kind === 'prose') return drawingsOf(part).map(({ drawing }) => drawing.id)
-    return isRun(part.cell) && part.cell.own !== 'scratch' && !snippets.includes(part.cell.id)
-      ? [part.cell.id]
-      : []
+    return isRun(part.cell) && part.cell.own !== 'scratch' ? [part.cell.id] : []
   })
 }
 

@@ -24,6 +24,7 @@ export interface ImageProblem {
   /** The path in the course folder of a file that must not be published. */
   readonly path?: string
   readonly isMissing?: boolean
+  readonly isOutside?: boolean
 }
 
 /** The media type for each extension, and how such a file begins. */
@@ -38,19 +39,19 @@ const FORMATS: { readonly [extension: string]: readonly [type: string, signature
 
 const MAX_MEGABYTES = 20
 
-/** `href` is relative to `folder`, which defaults to the course's `lessons/`. */
+/** `href` is relative to `folder`, which defaults to the course's `lessons/`. The image must be within `root`. */
 export function findImage(
   href: string,
   folder = join(currentCourse().folder, 'lessons'),
+  root = folder.startsWith(currentCourse().folder + sep) ? currentCourse().folder : packageRoot(),
 ): Image | ImageProblem {
-  const own = currentCourse().folder
-  const root = folder.startsWith(own + sep) ? own : packageRoot()
   const base = relative(root, folder).replaceAll(sep, '/')
   const written = percentDecode(href.replace(/[?#].*/s, ''))
   if (/^(?:[a-z][a-z\d+.-]*:|\/)|\\/i.test(written))
     return {
       problem: `${written.slice(0, 80)} is not a relative path, and only the course's own images are shown`,
       remedy: `copy the image into ${base}/`,
+      isOutside: true,
     }
   // A file system may store an accent in either form, and Markdown may write "&" as an entity.
   const spellings = [written, written.replaceAll('&amp;', '&')].flatMap((one) => [
@@ -78,6 +79,14 @@ export function findImage(
   return { file: link.copy.from, path, address: link.address, type }
 }
 
+/** Returns whether a `data:` address holds an image of the type that it names, and one that is safe to publish. */
+export function isSafeDataImage(address: string): boolean {
+  const [, type, encoded = ''] = /^data:(image\/[\w+]+);base64,([\w+/=]+)$/.exec(address) ?? []
+  const [, signature] = Object.values(FORMATS).find(([one]) => one === type) ?? []
+  const contents = Buffer.from(encoded, 'base64').toString('latin1')
+  return signature?.test(contents) === true && (type !== 'image/svg+xml' || svgHazard(contents) === null)
+}
+
 /** Returns the image, or null if it can't be shown. */
 export function shownImage(href: string, folder?: string): Image | null {
   const image = findImage(href, folder)
@@ -87,5 +96,9 @@ export function shownImage(href: string, folder?: string): Image | null {
 /** Returns a lesson's image as a `data:` URL, for a document that has to be one file. */
 export function embeddedImage(href: string): string | null {
   const image = shownImage(href)
-  return image && `data:${image.type};base64,${readCourseFile(image.file).toString('base64')}`
+  return image && dataAddress(image)
+}
+
+export function dataAddress({ type, file }: Image): string {
+  return `data:${type};base64,${readCourseFile(file).toString('base64')}`
 }

@@ -5,7 +5,7 @@ import { attempt } from '../../../core/base/errors.ts'
 
 export type FileLink =
   | { readonly address: string; readonly copy: { readonly from: string; readonly to: string } }
-  | { readonly problem: string; readonly remedy: string }
+  | { readonly problem: string; readonly remedy: string; readonly isOutside?: boolean }
 
 /** Returns null if there is no such file. `path` and `home`, where the link is written, are relative to `folder`. */
 export function fileLink(
@@ -18,6 +18,7 @@ export function fileLink(
   const outside = {
     problem: `${written} is outside the course folder`,
     remedy: `copy the file into ${home}/`,
+    isOutside: true,
   }
   if (isOutside(path)) return outside
   const from = attempt(() => realpathSync(join(folder, path)), null)

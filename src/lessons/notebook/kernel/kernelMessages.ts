@@ -86,6 +86,8 @@ export type KernelAnswer =
 
 export type FromKernelThread =
   | { readonly kind: 'seen'; readonly progress: Progress; readonly ms: number }
+  /** A notebook's cell is about to run. The results so far come along, in case the thread has to be ended. */
+  | { readonly kind: 'cell'; readonly id: string; readonly states: readonly CellState[] }
   | { readonly kind: 'answer'; readonly answered: KernelAnswer; readonly change: LessonRunChange | null }
 
 /** The changes that a request made to the `LessonRun`. */

@@ -2,10 +2,11 @@
  * Applies one change to the current text of a notebook's file. The change may have started from an older version, so
  * it finds its block anew, and never overwrites or removes text that it hasn't seen.
  */
+import { createHash } from 'node:crypto'
 import { t } from '../../../core/base/language.ts'
-import { lexBlocks } from '../../../core/draw/markdown/lexer.ts'
 import type { RunCell } from '../../format/lesson.ts'
 import { LessonProblem } from '../../format/parseLesson.ts'
+import { fenced, isClosed } from './fences.ts'
 import { type NotebookDocument, parseNotebook, type SourceBlock } from './parseNotebook.ts'
 import { bareLines, spliceLines } from './spliceLines.ts'
 
@@ -21,6 +22,8 @@ export type NotebookEdit =
   | { readonly kind: 'extend'; readonly block: SourceBlock; readonly line: string }
   | { readonly kind: 'replace'; readonly block: SourceBlock; readonly text: string }
   | { readonly kind: 'remove'; readonly block: SourceBlock }
+  /** Swaps a block with the one above or below it. */
+  | { readonly kind: 'move'; readonly block: SourceBlock; readonly by: 1 | -1 }
 
 export interface EditedNotebook {
   readonly source: string
@@ -44,13 +47,13 @@ interface Spliced {
   readonly isConflict?: boolean
 }
 
-/** Throws `LessonProblem` if the file or the result is malformed. */
+/** Throws `LessonProblem` if the file has a merge conflict, or if the change would damage another block. */
 export function editNotebook(path: string, before: string, edit: NotebookEdit): EditedNotebook {
-  const {
-    source,
-    line,
-    isConflict = false,
-  } = applyTo({ source: before, notebook: parseNotebook(path, before) }, edit)
+  const file: Version = { source: before, notebook: parseNotebook(path, before) }
+  const conflict = file.notebook.notebook.problems.find(({ kind }) => kind === 'conflict')
+  if (conflict !== undefined)
+    throw new LessonProblem(file.notebook.file, conflict.line, t('resolve this merge conflict first'))
+  const { source, line, isConflict = false } = applyTo(file, edit)
   const notebook = parseNotebook(path, source)
   const block = notebook.blocks.findLast(({ from }) => from <= line) ?? notebook.blocks[0]!
   return { source, notebook, block, isConflict }
@@ -73,6 +76,8 @@ function applyTo(file: Version, edit: NotebookEdit): Spliced {
     case 'remove':
       if (isUnchanged) return remove(file, block)
       return { source: file.source, line: (block ?? edit.block).from, isConflict: block !== null }
+    case 'move':
+      return block === null ? { source: file.source, line: edit.block.from } : move(file, block, edit.by)
   }
 }
 
@@ -87,18 +92,16 @@ function findAgain({ notebook }: Version, { kind, id, text, index }: SourceBlock
   const alike = notebook.blocks
     .filter((block) => block.kind === kind && block.id === id)
     .sort((a, b) => distance(a) - distance(b))
-  return (
-    alike.find((block) => id !== null || block.text === text) ??
-    alike.find((block) => block.index === index) ??
-    null
-  )
+  // Several cells may have the same id.
+  const same = alike.find((block) => block.text === text)
+  return same ?? alike.find((block) => id !== null || block.index === index) ?? null
 }
 
 function insert(file: Version, below: SourceBlock | null, added: NewBlock): Spliced {
   const lines = bareLines(file.source)
   const at = Math.min(below?.to ?? lines.length, lines.length)
   const above = below ?? file.notebook.blocks.at(-1)!
-  const markdown = blockMarkdown(added, freeId(file.notebook)).split('\n')
+  const markdown = blockMarkdown(added, newId(file, at, added)).split('\n')
   requireClosed(file, above.from, lines.slice(above.from, at))
   requireClosed(file, at, markdown)
   const next = file.notebook.blocks[above.index + 1]
@@ -124,6 +127,40 @@ function remove({ source, notebook }: Version, { from, to, index }: SourceBlock)
   return { source: spliceLines(source, { from: start, to }, kept), line: start - 1 }
 }
 
+/** The lines between the two blocks stay between them. */
+function move(file: Version, block: SourceBlock, by: 1 | -1): Spliced {
+  const { blocks, notebook } = file.notebook
+  const other = blocks[block.index + by]
+  if (other === undefined || [block.kind, other.kind].includes('title'))
+    return { source: file.source, line: block.from }
+  const [upper, lower] = by < 0 ? [other, block] : [block, other]
+  const [above, next] = [blocks[upper.index - 1]!, blocks[lower.index + 1]]
+  const lines = bareLines(file.source)
+  const between = lines.slice(upper.to, lower.from)
+  const head = upper.from === 0 ? [] : gap(above, lower, blankRun(lines, upper.from - 1, -1))
+  const raised = [
+    ...head,
+    ...lines.slice(lower.from, lower.to),
+    ...gap(lower, upper, between.length),
+    ...between,
+  ]
+  const tail = next === undefined ? [] : gap(upper, next, blankRun(lines, lower.to, 1))
+  const range = { from: upper.from, to: Math.min(lower.to, lines.length) }
+  const source = spliceLines(file.source, range, [...raised, ...lines.slice(upper.from, upper.to), ...tail])
+
+  const expected = blocks.with(upper.index, lower).with(lower.index, upper)
+  const found = parseNotebook(notebook.path, source).blocks
+  const isSame = ({ kind, text }: SourceBlock, i: number): boolean =>
+    kind === expected[i]?.kind && (i === 0 || text === expected[i].text)
+  if (found.length !== blocks.length || !found.every(isSame))
+    throw new LessonProblem(
+      file.notebook.file,
+      block.from + 1,
+      t('this move would change a neighbor, so make it in your editor'),
+    )
+  return { source, line: upper.from + (by < 0 ? head : raised).length }
+}
+
 /** Returns the blank lines to add to those `present` between two blocks. Two texts need two to stay apart. */
 function gap(above: Pick<SourceBlock, 'kind'>, below: Pick<SourceBlock, 'kind'>, present: number): string[] {
   return (above.kind === 'text' && below.kind === 'text' ? ['', ''] : ['']).slice(present)
@@ -137,18 +174,18 @@ function blankRun(lines: readonly string[], from: number, by: 1 | -1): number {
 
 /** An unclosed fence would swallow everything that is written below it. */
 function requireClosed({ notebook }: Version, from: number, lines: readonly string[]): void {
-  if (lexBlocks(`${lines.join('\n')}\n\n# end`).at(-1)?.type === 'heading') return
+  if (isClosed(lines.join('\n'))) return
   throw new LessonProblem(notebook.file, from + 1, t("a code fence isn't closed"))
 }
 
 function blockMarkdown({ kind, text }: NewBlock, id: string): string {
-  if (kind === 'text') return text
-  const longest = Math.max(2, ...(text.match(/`+/g) ?? []).map(({ length }) => length))
-  const fence = '`'.repeat(longest + 1)
-  return `${fence}${kind} id=${id}\n${text}\n${fence}`
+  return kind === 'text' ? text : fenced(`${kind} id=${id}`, text)
 }
 
-function freeId({ blocks }: NotebookDocument): string {
-  const numbers = blocks.map(({ id }) => Number(/^run-(\d{1,9})$/.exec(id ?? '')?.[1] ?? 0))
-  return `run-${Math.max(0, ...numbers) + 1}`
+/** A counter would give the same id to the cells that two branches add. */
+function newId({ source }: Version, line: number, { text }: NewBlock): string {
+  return `run-${createHash('sha256')
+    .update(JSON.stringify([source, line, text]))
+    .digest('hex')
+    .slice(0, 6)}`
 }

@@ -1,5 +1,8 @@
 /** Separates the commands of a lesson's figure, which a learner edits, from what its author says about the run. */
+
+import { controlLine } from '../../format/figure/controls.ts'
 import { withoutFigureComments } from '../../format/figure/figureComments.ts'
+import { figureSpecOf } from '../../format/figure/figureSpec.ts'
 import {
   cellsOf,
   chainTo,
@@ -13,6 +16,7 @@ import { runCell } from '../../format/readCell.ts'
 
 const SETUP = /^(?:#|\/\/) Setup: /
 const LAYOUT = /^ *# (?:Show|Draw): /
+const CONTROLS = /^ *# Controls: /m
 
 /** Removes the directives that `text` shares with the `authored` source. Those that the learner typed stay. */
 export function withoutDirectives(text: string, authored = text): string {
@@ -31,7 +35,7 @@ export function layoutDirectives(source: string): string[] {
   return source.split('\n').filter((line) => LAYOUT.test(line))
 }
 
-/** Drops the caption, narration and controls of each edited cell, and of the cells that continue it. */
+/** Drops the caption and narration of each edited cell, and of the cells that continue it. */
 export function withoutStaleNarration(edited: Lesson, authored: Lesson): Lesson {
   if (edited === authored) return edited
   const originals = cellsOf(authored).filter(isRun)
@@ -42,7 +46,10 @@ export function withoutStaleNarration(edited: Lesson, authored: Lesson): Lesson 
     if (original === undefined || isRecorded(cell) || !isOwnRun(edited, cell)) return part
     const isSameCluster = clusterOf(edited, cell) === clusterOf(authored, original)
     const layout = isSameCluster ? layoutDirectives(original.source) : []
-    const source = [...layout, withoutDirectives(cell.source, original.source)].join('\n')
+    const commands = withoutDirectives(cell.source, original.source)
+    const keepsControls = isSameCluster && !CONTROLS.test(commands)
+    const controls = keepsControls ? figureSpecOf(original).controls.map(controlLine) : []
+    const source = [...controls, ...layout, commands].join('\n')
     const { own, expected } = cell
     return { ...part, cell: { ...runCell(cell.kind, cell.id, source, cell.line), own, expected } }
   })

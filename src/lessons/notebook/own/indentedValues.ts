@@ -7,7 +7,11 @@ export function withIndentedValues(view: View, width: number): View {
   if (view.kind === 'stack')
     return { ...view, views: view.views.map((part) => withIndentedValues(part, width)) }
   if (view.kind !== 'lines') return view
-  return { ...view, lines: view.lines.flatMap((line) => valueLines(line, width)) }
+  const { values = [], ...rest } = view
+  return {
+    ...rest,
+    lines: view.lines.flatMap((line, i) => (values.includes(i) ? valueLines(line, width) : [line])),
+  }
 }
 
 /** Matches an entry that ends in a collection: all up to its opening bracket, its contents, and its closing bracket. */

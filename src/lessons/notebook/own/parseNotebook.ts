@@ -1,4 +1,5 @@
 /** Reads any Markdown file as a lesson, and remembers the lines that each of its parts came from. */
+
 import { basename, extname } from 'node:path'
 import type { Tokens } from 'marked'
 import { ignoreError } from '../../../core/base/errors.ts'
@@ -7,10 +8,23 @@ import { stripControls } from '../../../core/draw/controlCharacters.ts'
 import { lexBlocks } from '../../../core/draw/markdown/lexer.ts'
 import { numberDrawings } from '../../format/figure/figureNumbers.ts'
 import { plainHeading } from '../../format/headings.ts'
-import { type Cell, isNamed, isRun, type Lesson, type Part } from '../../format/lesson.ts'
-import { checkedText, checkNames, partsOf } from '../../format/parseLesson.ts'
+import {
+  type Cell,
+  isRun,
+  type Lesson,
+  type NotebookFacts,
+  type Part,
+  type PartProblem,
+} from '../../format/lesson.ts'
+import { checkedText } from '../../format/parseLesson.ts'
+import { runCell } from '../../format/readCell.ts'
+import { fenced } from './fences.ts'
+import { maskLines, problemMarkdown, TOKEN } from './maskLines.ts'
+import { notebookParts, problemOf } from './notebookParts.ts'
+import { skippedFences } from './skippedFences.ts'
 
 export interface NotebookDocument extends Lesson {
+  readonly notebook: NotebookFacts
   /** The title, followed by one block for each of the `parts`. */
   readonly blocks: readonly SourceBlock[]
 }
@@ -33,23 +47,31 @@ export interface SourceBlock extends LineRange {
   readonly text: string
 }
 
-/** Matches a fence with another program's options, such as `ts twoslash`. Without an id, it is a listing. */
-const LISTING = /^( {0,3}(?:```+|~~~+)ts)(?!.*\bid=) .*/gm
-/** Matches the token of a trace, which may be longer than a line of prose can be. */
-const TOKEN = /(?<=^```scenario id=\S+\nreplay )[\w.-]+$/gm
+/** Pasted images don't count toward the usual limit, but a file of this size is refused before they are looked for. */
+const MAX_CHARACTERS = 30_000_000
 
-/** Throws `LessonProblem` if a cell is malformed. */
+/** Throws `LessonProblem` only if the file is too large. An error takes the place of any part that is malformed. */
 export function parseNotebook(path: string, source: string): NotebookDocument {
   const file = basename(path)
-  const text = source.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n')
+  if (source.length > MAX_CHARACTERS) checkedText(file, source)
+  const written = source.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n')
+  const { lines, problems, changed, pastedImages } = maskLines(written)
+  const text = lines.join('\n')
   checkedText(file, text.replace(TOKEN, ''))
-  const lines = text.split('\n')
   const { title, range } = titleOf(text, lines)
-  const body = lines.slice(range.to).join('\n').replace(LISTING, '$1')
-  const parts = partsOf(file, body, range.to + 1)
+  const parts = notebookParts(lines.slice(range.to).join('\n'), range.to + 1)
     .flatMap(splitTexts)
     .map(withoutRecordedOutput)
-  checkNames(file, parts)
+    .map((part) => withChangedLines(part, lines, changed))
+  const blocks = blocksOf(parts, lines, written.split('\n'))
+  const inBlocks = parts.flatMap((part) => problemOf(part) ?? [])
+  const inText = problems.filter(({ line }) => !inBlocks.some((one) => one.line === line))
+  const notebook: NotebookFacts = {
+    path,
+    problems: [...inBlocks, ...inText].sort((a, b) => a.line - b.line),
+    skipped: skippedFences(parts),
+    pastedImages,
+  }
   const lesson = numberDrawings({
     // No lesson's id has a colon.
     id: `notebook:${path}`,
@@ -61,7 +83,7 @@ export function parseNotebook(path: string, source: string): NotebookDocument {
     exercises: [],
     sources: [],
     file,
-    parts,
+    parts: parts.map((part, i) => withProblemShown(part, lines.slice(blocks[i]!.from, blocks[i]!.to))),
     isNotebook: true,
   })
   const titleBlock: SourceBlock = {
@@ -72,7 +94,25 @@ export function parseNotebook(path: string, source: string): NotebookDocument {
     body: range,
     text: lesson.title,
   }
-  return { ...lesson, blocks: [titleBlock, ...blocksOf(parts, lines)] }
+  return { ...lesson, notebook, blocks: [titleBlock, ...blocks] }
+}
+
+/** A cell must not run on anything but its text in the file. */
+function withChangedLines(part: Part, lines: readonly string[], changed: readonly PartProblem[]): Part {
+  if (part.kind === 'prose' || !isRun(part.cell) || changed.length === 0) return part
+  const { from, to } = fenceRange(part.cell, lines)
+  const found = changed.find(({ line }) => from < line && line <= to)
+  if (found === undefined) return part
+  const problem: PartProblem = found.kind === 'text' ? { ...found, kind: 'block' } : found
+  const isWritten = (text: string): boolean => text !== lines[found.line - 1]
+  const source = part.cell.source.split('\n').filter(isWritten).join('\n')
+  return { ...part, cell: { ...runCell(part.cell.kind, part.cell.id, source, part.line), problem } }
+}
+
+/** Shows a malformed block as a listing, below its error. */
+function withProblemShown(part: Part, lines: readonly string[]): Part {
+  if (part.kind === 'cell' || part.problem === undefined) return part
+  return { ...part, markdown: `${problemMarkdown(part.problem)}\n\n${fenced('text', lines.join('\n'))}\n` }
 }
 
 /** The title is a leading top-level heading, or else that of the front matter, or else the first heading. */
@@ -91,7 +131,7 @@ function titleOf(text: string, lines: readonly string[]): { title: string; range
 
 /** A new text begins after two blank lines, and with each section, so that a long document isn't edited in one piece. */
 function splitTexts(part: Part): Part[] {
-  if (part.kind === 'cell') return [part]
+  if (part.kind === 'cell' || part.problem !== undefined) return [part]
   let section = { ...part, markdown: '' }
   const sections = [section]
   for (const token of lexBlocks(part.markdown)) {
@@ -113,7 +153,12 @@ function withoutRecordedOutput(part: Part): Part {
   return part.kind === 'cell' && isRun(part.cell) ? { ...part, cell: { ...part.cell, expected: null } } : part
 }
 
-function blocksOf(parts: readonly Part[], lines: readonly string[]): SourceBlock[] {
+/** `lines` are masked, and `written` are as in the file. A malformed cell is edited as text, with its fences. */
+function blocksOf(
+  parts: readonly Part[],
+  lines: readonly string[],
+  written: readonly string[],
+): SourceBlock[] {
   const blocks: SourceBlock[] = []
   for (const [i, part] of parts.entries()) {
     // Prose begins with the line break of the fence above it.
@@ -121,25 +166,30 @@ function blocksOf(parts: readonly Part[], lines: readonly string[]): SourceBlock
     const to = (parts[i + 1]?.line ?? lines.length + 1) - 1
     const range = trimmed(lines, { from, to })
     const block =
-      part.kind === 'cell'
+      part.kind === 'cell' && problemOf(part) === undefined
         ? cellBlock(part.cell, lines)
         : { ...range, kind: 'text' as const, id: null, body: range }
-    blocks.push({ ...block, index: i + 1, text: lines.slice(block.body.from, block.body.to).join('\n') })
+    blocks.push({ ...block, index: i + 1, text: written.slice(block.body.from, block.body.to).join('\n') })
   }
   return blocks
 }
 
 function cellBlock(cell: Cell, lines: readonly string[]): Omit<SourceBlock, 'index' | 'text'> {
+  const range = fenceRange(cell, lines)
+  const [from, closing] = [range.from + 1, range.to - 1]
+  const output = lines.slice(from, closing).findIndex((line) => /^ {0,3}----\s*$/.test(line))
+  const body = isRun(cell) ? { from, to: output < 0 ? closing : from + output } : range
+  const id = /\sid=(\S+)/.exec(lines[range.from] ?? '')?.[1] ?? null
+  return { ...range, kind: cell.kind, id, body }
+}
+
+function fenceRange(cell: Cell, lines: readonly string[]): LineRange {
   const from = cell.line - 1
   const [fence = '```'] = /`{3,}|~{3,}/.exec(lines[from] ?? '') ?? []
-  const next = (pattern: RegExp): number => {
-    const at = lines.findIndex((line, i) => i > from && pattern.test(line))
-    return at < 0 ? lines.length : at
-  }
-  const closing = next(new RegExp(`^ {0,3}${fence}[~\`]* *$`))
-  const range = { from, to: closing + 1 }
-  const body = isRun(cell) ? { from: from + 1, to: Math.min(closing, next(/^ {0,3}----\s*$/)) } : range
-  return { ...range, kind: cell.kind, id: isNamed(cell.id) ? cell.id : null, body }
+  const pattern = new RegExp(`^ {0,3}${fence}[~\`]* *$`)
+  let closing = from + 1
+  while (closing < lines.length && !pattern.test(lines[closing]!)) closing++
+  return { from, to: closing + 1 }
 }
 
 function trimmed(lines: readonly string[], range: LineRange): LineRange {

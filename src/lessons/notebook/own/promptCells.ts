@@ -1,12 +1,16 @@
 /** Turns the lines that succeeded at a prompt, and the cells of lessons, into the cells of a notebook. */
 
+import { STARTS_RUN } from '../../../core/scenario/script.ts'
 import { type Command, changesRun, findCommand } from '../../../core/scenario/session.ts'
 import { commandsAt } from '../../format/figure/applySetting.ts'
-import type { Setting } from '../../format/figure/controls.ts'
-import { isLookup } from '../../format/figure/snippets.ts'
-import { chainTo, type Lesson, type RunCell } from '../../format/lesson.ts'
+import { controlLine, isInitial, type Setting } from '../../format/figure/controls.ts'
+import { figureSpecOf } from '../../format/figure/figureSpec.ts'
+import { cellsOf, chainTo, type Lesson, type RunCell } from '../../format/lesson.ts'
+import { isBuiltInFunction } from '../completion.ts'
 import { layoutDirectives, withoutDirectives } from './editedFigures.ts'
 import type { NewBlock } from './editNotebook.ts'
+import { closedNote } from './fences.ts'
+import { isNote, noteMarkdown } from './notes.ts'
 
 export interface TypedBlock extends NewBlock {
   /** Whether it is a command that may go into the cell above. */
@@ -17,7 +21,7 @@ export interface TypedBlock extends NewBlock {
   readonly isPostscript?: boolean
 }
 
-const STARTS_RUN = /^(?:(?:cluster|replay|load)\b|history$)/
+const SHOWS_CODE = /^show\s+(?:code|flaw|properties)\b/
 /** The commands that are about the program rather than about an experiment. */
 const LOOKUPS = ['help', 'protocols', 'token', 'edit']
 
@@ -25,14 +29,14 @@ const LOOKUPS = ['help', 'protocols', 'token', 'edit']
 export function typedBlock(typed: string, prints: boolean, commands: readonly Command[]): TypedBlock | null {
   const line = typed.trim()
   if (line === '' || line === '#') return null
-  if (line.startsWith('#')) return { kind: 'text', text: line.replace(/^#(?!#) */, '') }
+  if (line.startsWith('#')) return { kind: 'text', text: closedNote(line.replace(/^#(?!#) */, '')) }
   const command = findCommand(commands, line.split(/\s/, 1)[0]!)
-  if (command === undefined) return { kind: 'ts', text: line }
+  if (command === undefined) return isBuiltInFunction(line) ? null : { kind: 'ts', text: line }
   if (LOOKUPS.includes(command.name)) return null
   return {
     kind: 'scenario',
     text: line.replace(/\s*\n\s*/g, ' '),
-    continues: !STARTS_RUN.test(line) && !isLookup(line),
+    continues: !STARTS_RUN.test(line) && !SHOWS_CODE.test(line),
     isOpen: !prints,
     isPostscript: command.name === 'save',
   }
@@ -55,9 +59,21 @@ export function figureBlocks(
   setting: Setting,
   commands: readonly Command[],
 ): TypedBlock[] {
-  const above = chainTo({ ...lesson, isNotebook: true }, cell).slice(0, -1)
+  const above = chainTo({ ...lesson, parts: [...lesson.parts], isNotebook: true }, cell).slice(0, -1)
   const setup = setupBlocks(above, commands).flatMap(({ text }) => typedBlock(text, false, commands) ?? [])
-  if (cell.kind === 'ts') return [...setup, { kind: 'ts', text: withoutDirectives(cell.source) }]
-  const lines = [...commandsAt(cell, setting).map(({ text }) => text), ...layoutDirectives(cell.source)]
-  return [...setup, { kind: 'scenario', text: lines.join('\n') }]
+  const cells = cellsOf(lesson)
+  const below = cells.slice(cells.findIndex(({ id }) => id === cell.id) + 1)
+  const notes = below
+    .filter((_, i) => below.slice(0, i + 1).every(isNote))
+    .map(({ source }): TypedBlock => ({ kind: 'text', text: closedNote(noteMarkdown(source)) }))
+  if (cell.kind === 'ts') return [...setup, { kind: 'ts', text: withoutDirectives(cell.source) }, ...notes]
+  const { caption, controls } = figureSpecOf(cell)
+  // The sentences about single steps stay behind, because the first edit would make them false.
+  const lines = [
+    ...(caption !== null && isInitial(controls, setting) ? [`# Figure: ${caption}`] : []),
+    ...controls.map(controlLine),
+    ...layoutDirectives(cell.source),
+    ...commandsAt(cell, setting).map(({ text }) => text),
+  ]
+  return [...setup, { kind: 'scenario', text: lines.join('\n') }, ...notes]
 }

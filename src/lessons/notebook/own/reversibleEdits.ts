@@ -5,38 +5,41 @@ import { parseNotebook, type SourceBlock } from './parseNotebook.ts'
 export interface AppliedEdit extends EditedNotebook {
   /** The text of the file before the edit. */
   readonly before: string
+  readonly edit: NotebookEdit
   /** The edit that has the opposite effect. */
   readonly inverse: NotebookEdit
 }
 
 export function applyEdit(path: string, before: string, edit: NotebookEdit): AppliedEdit {
   const edited = editNotebook(path, before, edit)
-  return { ...edited, before, inverse: inverseOf(edit, edited.block, edited.isConflict) }
+  return { ...edited, before, edit, inverse: inverseOf(edit, edited) }
 }
 
 /** Restores the exact bytes if the file is as the edit left it. Reverting the result redoes the edit. */
 export function revertEdit(path: string, source: string, applied: AppliedEdit): AppliedEdit {
-  const reverted = applyEdit(path, source, applied.inverse)
-  if (source !== applied.source) return reverted
-  const notebook = parseNotebook(path, applied.before)
-  const block = notebook.blocks[reverted.block.index] ?? notebook.blocks[0]!
-  return {
-    ...reverted,
-    source: applied.before,
-    notebook,
-    block,
-    inverse: inverseOf(applied.inverse, block, false),
-  }
+  const { before, edit, inverse } = applied
+  if (source !== applied.source) return applyEdit(path, source, inverse)
+  const notebook = parseNotebook(path, before)
+  const origin: SourceBlock | null = edit.kind === 'insert' ? edit.below : edit.block
+  const block = notebook.blocks[origin?.index ?? -1] ?? notebook.blocks.at(-1)!
+  return { source: before, before: source, notebook, block, isConflict: false, edit: inverse, inverse: edit }
 }
 
-/** After a conflict, the edit's text is in a block of its own. */
-function inverseOf(edit: NotebookEdit, block: SourceBlock, isConflict: boolean): NotebookEdit {
-  if (edit.kind === 'remove')
-    return {
-      kind: 'insert',
-      below: block,
-      added: { kind: languageOfBlock(edit.block), text: edit.block.text },
-    }
-  if (edit.kind === 'insert' || isConflict) return { kind: 'remove', block }
-  return { kind: 'replace', block, text: edit.block.text }
+function inverseOf(edit: NotebookEdit, { block, isConflict }: EditedNotebook): NotebookEdit {
+  switch (edit.kind) {
+    case 'insert':
+      return { kind: 'remove', block }
+    case 'remove':
+      return {
+        kind: 'insert',
+        below: block,
+        added: { kind: languageOfBlock(edit.block), text: edit.block.text },
+      }
+    case 'move':
+      return { kind: 'move', block, by: edit.by < 0 ? 1 : -1 }
+    case 'extend':
+    case 'replace':
+      // After a conflict, the edit's text is in a block of its own.
+      return isConflict ? { kind: 'remove', block } : { kind: 'replace', block, text: edit.block.text }
+  }
 }
