@@ -1,8 +1,10 @@
 /** Answers `help` on the prompt's screen, with examples for the current cluster. */
+
 import { phrase, say, t } from '../../src/core/base/language.ts'
 import { type Line, plain, toned } from '../../src/core/base/view.ts'
 import { textWidth } from '../../src/core/draw/wrap.ts'
 import { examplesOf } from '../../src/core/scenario/examples.ts'
+import { isFunctionName } from '../../src/core/scenario/functionHelp.ts'
 import { findCommand, type Session } from '../../src/core/scenario/session.ts'
 import { completeTypeScript } from '../../src/lessons/notebook/completion.ts'
 import { settingsLines } from './settingsLines.ts'
@@ -31,6 +33,7 @@ export function withoutHelpSyntax(line: string, session: Session): string {
   const name = (/^([\w$.[\]-]+) ?\?\??$/.exec(line) ?? /^help\(([\w$.-]*)\)$/.exec(line))?.[1]
   if (name === undefined) return line
   if (name === '' || GLOBALS.has(name) || findCommand(session.commands, name)) return `help ${name}`.trim()
+  if (name === 'experiments' || isFunctionName(name)) return `help ${name}`
   if (propertyMeaning(name, session) !== null) return `help ${name}`
   const { rules, params } = session.run?.model.protocol ?? {}
   if (Object.hasOwn({ ...rules, ...params }, name.replace(/^rule\./, ''))) return `settings ${name}`
@@ -84,6 +87,7 @@ function overview(width: number): Line[] {
     [],
     ...wrapAfter('', plain(t('help request explains one command, and help all lists every one.')), width),
     ...wrapAfter('', plain(t('Any other line is TypeScript on a copy of the state, such as nodes.')), width),
+    ...wrapAfter('', plain(t('help experiments shows how to run many seeds, and plot the results.')), width),
   ]
 }
 

@@ -39,6 +39,7 @@ export function greetingLines(width: number, opening: string | null): Line[] {
     ...text(t('protocols lists the protocols that you can start.')),
     ...text(t('servers redis r starts a real server instead, if it is installed.')),
     ...text(t('Anything else is TypeScript on a copy of the state, such as nodes.n1.')),
+    ...text(t('help experiments shows how to run many seeds, and plot the results.')),
   ]
 }
 

@@ -9,7 +9,7 @@ const NOT_CODE = /^\s*(?:#|[\w$.[\]-]* ?\?\??\s*$|\p{L}[\p{L}\w-]*(?: +[^\s=+*/<
 const NEEDS_OPERAND = /^(?:[-+*/%=,.?:|&]|[-+*/%|&]=|[=!]==?|=>|\?\.|\?\?|&&|\|\||\*\*|else|do)$/
 const CONTINUES = /^\s*(?:\??\.(?![.\d])|[?:*+=] |\/[/ ]|&&|\|\||\?\?|(?:else|catch|finally)\b)|^\s+[-|&] /
 
-function isCode(text: string): boolean {
+export function isCode(text: string): boolean {
   return KEYWORD.test(text) || !NOT_CODE.test(text)
 }
 

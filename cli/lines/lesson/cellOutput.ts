@@ -1,7 +1,9 @@
 /** Renders commands and their results, for lesson cells and for the REPL. */
+
 import { say, t } from '../../../src/core/base/language.ts'
 import { type Line, plain, toned, type View } from '../../../src/core/base/view.ts'
 import { withBreakableJson } from '../../../src/core/draw/breakableJson.ts'
+import { highlight } from '../../../src/core/draw/markdown/highlight.ts'
 import { foldRepeats } from '../../../src/core/draw/timeline/foldRepeats.ts'
 import { lineWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { type CellState, FAILED_ABOVE } from '../../../src/lessons/notebook/cellState.ts'
@@ -10,6 +12,7 @@ import type { Exchange } from '../../../src/lessons/notebook/savedResults.ts'
 import { ipythonAdvice } from '../ipythonAdvice.ts'
 import { type Passage, passageOf, viewPassage } from '../passage.ts'
 import { rowAround } from '../problem.ts'
+import { isCode } from '../statements.ts'
 import { wrapAfter } from '../wrapAfter.ts'
 import { indent } from './cellParts.ts'
 
@@ -80,10 +83,14 @@ function tidied(view: View, width: number): View {
 }
 
 function typedLines(typed: string, width: number): Line[] {
-  const [first = '', ...rest] = typed.split('\n')
-  const continued = (text: string): Line[] =>
-    wrapAfter(toned('dim', `  · ${text.replace(/\S.*/, '')}`), plain(text.trim()), width)
-  return [...commandLines(first, width), ...rest.flatMap(continued)]
+  if (!isCode(typed) || /^[\w-]+$/.test(typed)) return commandLines(typed, width)
+  const indents = typed.split('\n').map((text) => text.replace(/\S.*/, ''))
+  return highlight(typed, 'ts').flatMap((line, i) =>
+    wrapSpans(line, width, {
+      first: toned('dim', `  ${i === 0 ? '>' : '·'} ${indents[i]}`),
+      rest: plain('      '),
+    }),
+  )
 }
 
 const SUMMARY_ROWS = 3

@@ -2,9 +2,11 @@
 
 import type { FigureRun } from '../../../src/core/base/figure.ts'
 import { phrase, t, tn } from '../../../src/core/base/language.ts'
-import { type Line, plain, type Tone, toned } from '../../../src/core/base/view.ts'
+import { type Line, linesView, plain, type Tone, toned } from '../../../src/core/base/view.ts'
 import { highlight } from '../../../src/core/draw/markdown/highlight.ts'
+import { renderView } from '../../../src/core/draw/text.ts'
 import { indentBy, justify, textWidth } from '../../../src/core/draw/wrap.ts'
+import { experimentLines } from '../../../src/core/scenario/functionHelp.ts'
 import { panelAsWritten } from '../figure/figureLines.ts'
 import { figureScreenLines } from '../figure/figureScreenLines.ts'
 import { dimLine } from '../figure/playing.ts'
@@ -33,7 +35,7 @@ const NAMES: { readonly [kind in TextKind]: string } = {
 
 const PLACEHOLDERS: { readonly [kind in TextKind]: string } = {
   scenario: phrase('One command per line, such as: cluster raft-log'),
-  ts: phrase('Code that reads the run above: nodes, wire, clients or now'),
+  ts: phrase('Read the run above with nodes, wire, clients or now. Or experiment:'),
   text: phrase('Write in Markdown. Esc saves it.'),
   title: phrase('Type a title, and press Enter.'),
 }
@@ -47,10 +49,22 @@ export function editorLines(props: EditorProps, width: number, height: number): 
   const name = toned('accent', cell?.figure?.name ?? t(NAMES[kind]))
   const title = justify(name, isChanged ? toned('warn', t('changed')) : [], inner)
   const text =
-    box.text === '' ? [toned('dim', t(PLACEHOLDERS[kind]))] : visibleText(props, width, height).lines
+    box.text === ''
+      ? placeholder(kind, inner - MARGIN).slice(0, height - 1)
+      : visibleText(props, width, height).lines
   const editor = [title, ...indentBy(MARGIN, text)]
   const result = cell === null ? [] : resultLines(cell, isChanged, inner, height - editor.length)
   return withBar([...editor, ...result], width)
+}
+
+function placeholder(kind: TextKind, width: number): Line[] {
+  const first = toned('dim', t(PLACEHOLDERS[kind]))
+  if (kind !== 'ts') return [first]
+  const [question = [], ...example] = renderView(linesView(...experimentLines().slice(0, -1)), {
+    width: width + 2,
+  })
+  const last = toned('dim', t('Run a name such as trial, table, bars, histogram or curve for its help.'))
+  return [first, question, ...example, last].map(dimLine)
 }
 
 /** Renders the cell's latest result under a rule. It is dimmed once the text has changed. */

@@ -44,6 +44,8 @@ interface Batch {
 /** Each save writes the results of all cells, so a batch of hundreds doesn't save after every one. */
 const MAX_SAVES = 20
 
+const RUNS_TRIALS = /\b(?:sweep|trial)\(/
+
 export abstract class CellRuns extends Store {
   /** The message from the last action, shown until the next key press. */
   message: Line | null = null
@@ -255,12 +257,14 @@ export abstract class CellRuns extends Store {
     this.#batch = this.#loaded = null
   }
 
-  /** Returns true if the cell has no current result, and gets one without a search, which could take minutes. */
+  /** Returns true if the cell has no current result, and gets one without a search or a sweep, which could take minutes. */
   isQuickToUpdate(cell: RunCell): boolean {
     const { lesson, session } = this.kernel.notebook
     const searches = (one: RunCell): boolean =>
-      one.kind === 'scenario' &&
-      one.commands.some(({ text }) => effectOf(text, session.commands) === 'searches')
+      one.kind === 'scenario'
+        ? one.commands.some(({ text }) => effectOf(text, session.commands) === 'searches')
+        : // The trials of a cell that has run are kept.
+          RUNS_TRIALS.test(one.source) && this.state(one.id).status !== 'done'
     return this.state(cell.id).status === 'idle' && !isNote(cell) && !chainTo(lesson, cell).some(searches)
   }
 

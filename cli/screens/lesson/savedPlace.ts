@@ -21,9 +21,12 @@ export function savedPlace(
 ): LessonProgress['at'] {
   const { at } = progress
   if (at === null) return null
-  const mayHaveMoved = at.layout === undefined && isBuiltInLesson(lesson)
   const current = (id: string): string =>
-    currentId(lesson, mayHaveMoved ? movedBlock(lesson.id, id) : id, releaseOf(progress, id))
+    currentId(
+      lesson,
+      isBuiltInLesson(lesson) ? movedBlock(lesson.id, id, at.layout) : id,
+      releaseOf(progress, id),
+    )
   const block = current(at.block)
   if (at.focus === null) return { ...at, block }
   const focus = current(at.focus)

@@ -1,11 +1,16 @@
-/** Maps the prose and folds of release 1.1.0, which a saved position names by number, to their numbers today. */
+/** Maps the prose and folds of earlier releases, which a saved position names by number, to their numbers today. */
 import { ownValue } from '../../core/base/ownValue.ts'
-import MOVED from './movedBlocks.json' with { type: 'json' }
+import SINCE_1_1 from './movedBlocks11.json' with { type: 'json' }
+import SINCE_1_2 from './movedBlocks12.json' with { type: 'json' }
 
-/** Is saved with a position. One without it refers to the order of blocks in 1.1.0. */
-export const LAYOUT = 2
+/** Is saved with a position. One without it refers to the order of blocks in 1.1.0, and 2 to that in 1.2.0. */
+export const LAYOUT = 3
 
-/** `lesson` is the id of a built-in lesson. Returns `id` itself if that block hasn't moved. */
-export function movedBlock(lesson: string, id: string): string {
-  return ownValue(ownValue<Record<string, string>>(MOVED, lesson) ?? {}, id) ?? id
+/** `lesson` is the id of a built-in lesson. Returns `id` itself if that block hasn't moved since `layout`. */
+export function movedBlock(lesson: string, id: string, layout: unknown): string {
+  const tables = layout === undefined ? [SINCE_1_1, SINCE_1_2] : layout === 2 ? [SINCE_1_2] : []
+  return tables.reduce(
+    (now, table) => ownValue(ownValue<Record<string, string>>(table, lesson) ?? {}, now) ?? now,
+    id,
+  )
 }

@@ -19,6 +19,8 @@ export interface LoggedLines {
 }
 
 export class AnswerLog {
+  /** Gets the argument of `console.table`, and returns false to have it logged as a line. */
+  onTable: ((value: unknown) => boolean) | null = null
   private lines: string[] = []
   private after: (readonly Effect[])[] = []
   private values: number[] = []

@@ -263,6 +263,9 @@ function makeConsole(log: AnswerLog): { readonly [name: string]: (...parts: unkn
   const write = (...parts: unknown[]): void => log.write(parts)
   return Object.freeze({
     ...Object.fromEntries(LOG_METHODS.map((name) => [name, write])),
+    table: (...parts: unknown[]): void => {
+      if (parts.length !== 1 || !log.onTable?.(parts[0])) write(...parts)
+    },
     assert: (holds: unknown, ...parts: unknown[]): void => {
       if (!holds) write('console.assert:', ...parts)
     },

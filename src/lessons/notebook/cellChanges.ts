@@ -20,7 +20,10 @@ export interface CellRun {
 
 /** Returns the protocols of the clusters that a cell starts. */
 export function clustersIn({ source }: { readonly source: string }): string[] {
-  return Array.from(source.matchAll(/^\s*cluster\s+(\S+)/gm), ([, name]) => name!)
+  return Array.from(
+    source.matchAll(/(?:^|\btrial\(\s*['"`])\s*cluster\s+([^\s;'"`]+)/gm),
+    ([, name]) => name!,
+  )
 }
 
 /** Returns the protocols that a cell runs: its own clusters, and the one that it continues. */

@@ -1,15 +1,12 @@
-/**
- * Evaluates TypeScript against a copy of a session's current state, and provides functions for drawing
- * charts.
- */
+/** Evaluates TypeScript against a copy of a session's current state. */
 
-import { type Value, ValueProblem } from '../../core/base/canonical.ts'
-import { type Line, linesView, plain, type View } from '../../core/base/view.ts'
-import { data } from '../../core/base/worded.ts'
-import { bars, curve, histogram, ring } from '../../core/draw/chart.ts'
+import { type Line, linesView, plain, toned, type View } from '../../core/base/view.ts'
+import { data, sentence } from '../../core/base/worded.ts'
+import { functionHelp, isFunctionName } from '../../core/scenario/functionHelp.ts'
 import { LineProblem, type Played } from '../../core/scenario/play.ts'
 import { ScenarioProblem } from '../../core/scenario/problem.ts'
-import type { Result, Session } from '../../core/scenario/session.ts'
+import { NOTHING, noted, type Result, type Session } from '../../core/scenario/session.ts'
+import { commandsIn } from '../../core/scenario/trial.ts'
 import { AnswerLog, type LoggedLines } from '../../host/sandbox/answerLog.ts'
 import { type LineMistake, type ReadyLine, readLine } from '../../host/sandbox/compile/readLine.ts'
 import { textOf } from '../../host/sandbox/copyData.ts'
@@ -17,18 +14,11 @@ import { LANGUAGE, UNAVAILABLE } from '../../host/sandbox/globals.ts'
 import { inspectValue } from '../../host/sandbox/inspectValue.ts'
 import { DEFAULT_LIMITS } from '../../host/sandbox/limits.ts'
 import { type LineOutcome, Prompt } from '../../host/sandbox/prompt.ts'
-import { type DRAW_NAMES, promptGlobals, TYPED_NAMES } from './completion.ts'
+import { promptGlobals, TYPED_NAMES } from './completion.ts'
+import { PromptFunctions } from './prompt/promptFunctions.ts'
 
 /** The fuel limit per line. It is higher than a handler's, because a line may loop over thousands of keys. */
 const FUEL = 20_000_000
-const MAX_CHARTS = 20
-const DRAWS: { readonly [name in (typeof DRAW_NAMES)[number]]: (...args: never[]) => View } = {
-  bars,
-  histogram,
-  curve,
-  ring,
-  table,
-}
 const STATEMENT =
   /^\s*(const|let|var|function|class|if|for|while|do|throw|new|typeof|switch|try|type|interface)\b/
 
@@ -44,10 +34,14 @@ export class TypeScriptPrompt {
     (value) => (this.isInteractive ? inspectValue(value) : textOf(value)),
     'cell or line',
   )
+  private readonly functions = new PromptFunctions()
   private prompt = this.newPrompt()
   private readonly declared = new Set<string>()
   private hasRun = false
-  private charts: View[] = []
+
+  constructor() {
+    this.log.onTable = (value) => this.functions.tabulate(value, true)
+  }
 
   /** Clears all declared names. */
   begin(): void {
@@ -59,18 +53,12 @@ export class TypeScriptPrompt {
 
   private newPrompt(): Prompt {
     const prompt = new Prompt({ ...DEFAULT_LIMITS, fuel: FUEL }, this.log)
-    for (const [name, draw] of Object.entries(DRAWS))
-      prompt.give(name, (...args) => {
-        if (this.charts.length === MAX_CHARTS)
-          throw new ValueProblem(name, 'one picture too many', `one line draws at most ${MAX_CHARTS}`)
-        this.charts.push(checkLabels(name, draw(...(args as never[]))))
-        return undefined
-      })
+    this.functions.giveTo(prompt)
     return prompt
   }
 
   /**
-   * Evaluates a line that is not a command, without modifying the session. Returns null if the line looks
+   * Evaluates a line that is not a command. Only `open` modifies the session. Returns null if the line looks
    * like a mistyped command. Throws `ScenarioProblem` with the position of any error.
    */
   async run(source: string, session: Session): Promise<Result | null> {
@@ -83,13 +71,18 @@ export class TypeScriptPrompt {
       const advice = UNAVAILABLE[word]
       if (advice !== undefined)
         throw new ScenarioProblem(source.indexOf(word), `${word} is not available here: ${advice}`)
+      if (isFunctionName(word)) return { ...NOTHING, view: functionHelp(word) }
       if (LANGUAGE.includes(word) || word === 'Math' || word === 'console')
         return { view: linesView(`${word}: a JavaScript built-in`), note: null, verdicts: [] }
     }
     const line = await readLine(source, [...this.prompt.names])
     if (line.kind === 'mistake' && /^\s*[\p{L}-]+\s+\S/u.test(source) && !STATEMENT.test(source)) return null
     const done = line.kind === 'mistake' ? line : this.execute(line, session)
-    if (done.kind !== 'mistake') return { view: stackViews(done.views), note: null, verdicts: [] }
+    const { opened } = this.functions
+    if (done.kind !== 'mistake')
+      return opened === null
+        ? { ...NOTHING, view: stackViews(done.views) }
+        : openRun(session, opened, done.views)
     const above = source.split('\n').slice(0, done.line - 1)
     const start = above.reduce((sum, line) => sum + line.length + 1, 0)
     throw new ScenarioProblem(start + done.column - 1, done.message)
@@ -106,9 +99,14 @@ export class TypeScriptPrompt {
 
   /** Evaluates a TypeScript cell. An error is returned as a `LineProblem` rather than thrown. */
   async type(source: string, session: Session): Promise<Played | LineProblem> {
+    const [, asked = ''] = /^\s*(?:help[ (])?(\w+)[?)]?\s*$/.exec(source) ?? []
+    const help = this.declared.has(asked) ? null : functionHelp(asked)
+    if (help !== null) return { views: [help], verdicts: [] }
     const line = await readLine(source, [...this.prompt.names])
     const done = line.kind === 'mistake' ? line : this.execute(line, session)
-    if (done.kind !== 'mistake') return { views: done.views, verdicts: [] }
+    const { opened } = this.functions
+    if (done.kind !== 'mistake')
+      return { views: [...done.views, ...(opened === null ? [] : [offer(opened)])], verdicts: [] }
     const text = source.split('\n')[done.line - 1] ?? ''
     return new LineProblem(done.line, text, new ScenarioProblem(done.column - 1, done.message))
   }
@@ -117,7 +115,8 @@ export class TypeScriptPrompt {
     for (const [name, value] of Object.entries(promptGlobals(session)))
       if (!this.declared.has(name)) this.prompt.give(name, value)
     const rollBack = this.prompt.checkpoint(line.declares)
-    this.charts = []
+    this.functions.showsTables = this.isInteractive
+    this.functions.begin(session)
     this.log.take()
     this.hasRun = true
     const outcome = this.prompt.run(line)
@@ -127,8 +126,9 @@ export class TypeScriptPrompt {
     if (outcome.kind === 'threw')
       return { kind: 'mistake', line: 1, column: 1, ...outcome.place, message: outcome.message }
     if (!this.declared.has('_')) this.prompt.giveLastValue('_')
-    const printed = this.printedView(this.log.take(), outcome)
-    return { kind: 'done', views: [...(printed === null ? [] : [printed]), ...this.charts] }
+    const isTable = outcome.kind === 'value' && this.functions.tabulate(this.prompt.lastValue, false)
+    const printed = this.printedView(this.log.take(), isTable ? { kind: 'nothing' } : outcome)
+    return { kind: 'done', views: [...(printed === null ? [] : [printed]), ...this.functions.views] }
   }
 
   /** Returns what a line has logged, followed by its value. */
@@ -158,35 +158,29 @@ function stackViews(views: readonly View[]): View | null {
   return views.length > 1 ? { kind: 'stack', views } : (views[0] ?? null)
 }
 
-/** Builds a table from a list of records. The first record determines the column order. */
-function table(rows: readonly { readonly [column: string]: Value }[]): View {
-  if (!Array.isArray(rows) || rows.length === 0)
-    throw new RangeError('table needs a list of records, one for each row')
-  const columns = Object.keys(rows[0]!)
+/** Makes a trial's run the current one. */
+function openRun(session: Session, script: string, views: readonly View[]): Result {
+  const commands = commandsIn(script)
+  const [, ...others] = commands.map((command) => session.execute(command))
+  const { moments, worlds } = session.current
+  const note = sentence`at step ${moments.length}, ${worlds.at(-1)!.timeUs / 1000} ms`
   return {
-    kind: 'table',
-    columns,
-    rows: rows.map((row) => columns.map((column) => ({ text: textOf(row[column] ?? '') }))),
+    ...NOTHING,
+    ...noted(note),
+    view: stackViews([...views, commandsView(script), ...others.flatMap(({ view }) => view ?? [])]),
+    commands,
   }
 }
 
-/** Throws if any chart label is not a string, because the renderer assumes that labels are strings. */
-function checkLabels(name: string, view: View): View {
-  const wrong = labelsOf(view).filter((word) => typeof word !== 'string')
-  if (wrong.length > 0)
-    throw new RangeError(`${name}: titles, names and labels must be strings, not ${textOf(wrong[0])}`)
-  return view
+/** A cell must not change the run that the cells below it continue, so it only offers the other one. */
+function offer(script: string): View {
+  return {
+    kind: 'stack',
+    views: [commandsView(script)],
+    runs: [{ label: script.split('\n', 1)[0]!, commands: script }],
+  }
 }
 
-function labelsOf(view: View): readonly unknown[] {
-  switch (view.kind) {
-    case 'bars':
-      return [view.title, view.unit, ...view.bars.flatMap(({ label, note = '' }) => [label, note])]
-    case 'curve':
-      return [view.title, view.x.name, view.y.name]
-    case 'ring':
-      return [view.title, ...view.points.map((p) => p.owner), ...view.keys.map((key) => key.name)]
-    default:
-      return []
-  }
+function commandsView(script: string): View {
+  return linesView(...commandsIn(script).map((command) => toned('code', data(command))))
 }

@@ -188,3 +188,13 @@ test('a position that 1.1.0 saved follows its block, and a later one is not move
     savedPlace(lesson, { ...NOT_BEGUN, at: { block: '#prose-33', focus: null, layout: 2 } }, []).block,
   ).toBe('#prose-33')
 })
+
+test("a position that 1.2.0 saved below a lesson's new experiment follows its block", () => {
+  const lesson = originalLesson({ file: '17-gossip.md' })
+  const { block } = savedPlace(
+    lesson,
+    { ...NOT_BEGUN, at: { block: '#prose-37', offset: 0, focus: null, layout: 2 } },
+    [],
+  )
+  expect(piecesOf(lesson).find(({ id }) => id === block).heading).toBe('Takeaways')
+})

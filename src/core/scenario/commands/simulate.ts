@@ -33,6 +33,7 @@ export const simulate: Command = {
   run(session, words) {
     const options = readOptions(session, words)
     const [ed25519, before] = [usesEd25519(session), keep(session)!]
+    const untested = surprises(session, words, options)
     reseed(session, options.seed, ed25519)
     const run = simulateModel(session.current.model, { ...options, from: session.world })
     if (ed25519 && !session.current.model.signatures.used) {
@@ -59,7 +60,12 @@ export const simulate: Command = {
       ),
     )
     const view: View = result.view === null ? counts : { kind: 'stack', views: [counts, result.view] }
-    return { ...result, view, ...noted(sentence`seed ${options.seed}`) }
+    return {
+      ...result,
+      view,
+      untested: [...untested, ...(result.untested ?? [])],
+      ...noted(sentence`seed ${options.seed}`),
+    }
   },
   complete: () => [
     'seed=1',
@@ -74,6 +80,27 @@ export const simulate: Command = {
     'drift=0.01',
     'may-crash=',
   ],
+}
+
+/** Warns of the defaults that recorded output depends on, but that would spoil an experiment. */
+function surprises(session: Session, words: readonly Word[], { requests = [] }: SimulateOptions): Worded[] {
+  const { model, origin, moments } = session.current
+  const hasOwnSeed = words.some((word) => setting(word)?.name === 'seed')
+  const ignoresSeed = !hasOwnSeed && (origin.options.seed ?? 1) !== 1
+  const hasClients = Object.keys({ ...model.clients, ...session.world.clients }).length > 0
+  const isIdle =
+    requests.length === 0 &&
+    !hasClients &&
+    moments.length > 0 &&
+    randomRequests(model, 1, DEFAULT_UNTIL_MS).length > 0
+  return [
+    ...(ignoresSeed ? [sentence`simulate ignores the cluster's seed and uses 1, so give it seed= too`] : []),
+    ...(isIdle
+      ? [
+          sentence`no client sends a request, because simulate adds its workload only to a run that is at its start or at rest`,
+        ]
+      : []),
+  ]
 }
 
 /**

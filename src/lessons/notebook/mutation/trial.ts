@@ -123,7 +123,7 @@ class WorkMeter implements HandlerObserver {
       maxBytes: 2 ** 30,
       seen: (progress) => {
         if (progress.kind === 'explore') this.states = progress.worlds
-        else if (stopsAtViolation && progress.broken > 0) return false
+        else if (stopsAtViolation && progress.kind === 'fuzz' && progress.broken > 0) return false
         return this.work <= this.limit
       },
     }

@@ -1,12 +1,12 @@
 /** Turns the lines that succeeded at a prompt, and the cells of lessons, into the cells of a notebook. */
 
+import { isFunctionName } from '../../../core/scenario/functionHelp.ts'
 import { STARTS_RUN } from '../../../core/scenario/script.ts'
 import { type Command, changesRun, findCommand } from '../../../core/scenario/session.ts'
 import { commandsAt } from '../../format/figure/applySetting.ts'
 import { controlLine, isInitial, type Setting } from '../../format/figure/controls.ts'
 import { figureSpecOf } from '../../format/figure/figureSpec.ts'
 import { cellsOf, chainTo, type Lesson, type RunCell } from '../../format/lesson.ts'
-import { isBuiltInFunction } from '../completion.ts'
 import { layoutDirectives, withoutDirectives } from './editedFigures.ts'
 import type { NewBlock } from './editNotebook.ts'
 import { closedNote } from './fences.ts'
@@ -31,7 +31,7 @@ export function typedBlock(typed: string, prints: boolean, commands: readonly Co
   if (line === '' || line === '#') return null
   if (line.startsWith('#')) return { kind: 'text', text: closedNote(line.replace(/^#(?!#) */, '')) }
   const command = findCommand(commands, line.split(/\s/, 1)[0]!)
-  if (command === undefined) return isBuiltInFunction(line) ? null : { kind: 'ts', text: line }
+  if (command === undefined) return isFunctionName(line) ? null : { kind: 'ts', text: line }
   if (LOOKUPS.includes(command.name)) return null
   return {
     kind: 'scenario',

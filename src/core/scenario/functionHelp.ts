@@ -1,0 +1,150 @@
+/** Explains the functions that TypeScript has at the prompt and in cells, each with an example that works as it is. */
+import { type Line, linesView, plain, toned, type View } from '../base/view.ts'
+import { data, sentence, type Worded } from '../base/worded.ts'
+
+interface FunctionHelp {
+  readonly usage: string
+  /** The first sentence fits one row beside the name. */
+  readonly says: readonly [Worded, ...Worded[]]
+  /** The code that the example needs. */
+  readonly setup?: string
+  readonly example: string
+}
+
+const ROWS = `const rows = sweep({ delay: [1, 20], seed: 30 }, ({ delay, seed }) => {
+  const t = trial(\`cluster raft-election delay=\${delay} seed=\${seed}
+    run 1s\`)
+  return { firstMs: t.outputs.find((o) => o.type === 'elected')?.atMs }
+})`
+
+export const FUNCTIONS = {
+  trial: {
+    usage: 'trial(commands)',
+    says: [
+      sentence`runs commands on a new cluster, and returns the outcome`,
+      sentence`Separate the commands with semicolons or line breaks. For random faults, use simulate with its own seed=N. It injects them only in the first half of its time.`,
+      sentence`It returns the last nodes and now, outputs (atMs, node, type, body), requests (client, sentMs, latencyMs, outcome, reply), messages, sent (a count for each type), verdicts and timedOut.`,
+    ],
+    example: "trial('cluster raft-election; simulate seed=3 until=4s loss=0.3').outputs",
+  },
+  sweep: {
+    usage: 'sweep(lists, f)',
+    says: [
+      sentence`calls f for each combination; seed: 30 means 1 to 30`,
+      sentence`f returns a record, or a list of them. Each becomes a row, with its settings and its number. Return null in a field that a run has no value for.`,
+      sentence`A cell or line runs at most 10,000 trials and 5,000,000 steps. Finished trials are kept, so repeating a sweep is fast.`,
+    ],
+    example: ROWS,
+  },
+  periods: {
+    usage: 'periods(t, test)',
+    says: [
+      sentence`lists when test(nodes) held: fromMs, toMs, ms, ended`,
+      sentence`A crashed node is null. The second argument of test lists the nodes that a partition cuts off from a majority, since such a leader still has its role.`,
+    ],
+    setup: "const t = trial('cluster raft-election; run 1s; partition leader; run 1s')",
+    example: `periods(t, (nodes, cutOff) => !Object.keys(nodes).some((name) =>
+  nodes[name]?.role === 'leader' && !cutOff.includes(name)))`,
+  },
+  plot: {
+    usage: 'plot(rows, names)',
+    says: [
+      sentence`draws the median and range of y for each x`,
+      sentence`Add by: 'NAME' for a second setting. If y is true or false, it draws the percentage that is true. Rows without a value are counted, but not drawn.`,
+    ],
+    example: "plot(rows, { x: 'delay', y: 'firstMs' })",
+    setup: ROWS,
+  },
+  open: {
+    usage: 'open(rows, 7)',
+    says: [
+      sentence`makes row 7 the current run; in a notebook, press Enter`,
+      sentence`It also takes a trial, or any one row, such as the highest. Then Ctrl-T steps through the run.`,
+    ],
+    example: 'open(rows.toSorted((a, b) => b.firstMs - a.firstMs)[0])',
+    setup: ROWS,
+  },
+  table: {
+    usage: 'table(rows)',
+    says: [sentence`shows every record of a list as a row`],
+    example: 'table([{ quorum: 2, ms: 12 }, { quorum: 3, ms: 31 }])',
+  },
+  bars: {
+    usage: 'bars(title, values, unit?)',
+    says: [sentence`draws one bar for each value`],
+    example: "bars('Messages', { raft: 120, paxos: 180 })",
+  },
+  histogram: {
+    usage: 'histogram(title, numbers, bins?, unit?)',
+    says: [sentence`draws how numbers are distributed`],
+    example: "histogram('Latency', [3, 4, 4, 5, 9], 4)",
+  },
+  curve: {
+    usage: 'curve(title, x, y, series)',
+    says: [sentence`draws a line through the points of each series`],
+    example: "curve('Terms', 'seconds', 'term', { raft: [[1, 6], [2, 11], [4, 19]] })",
+  },
+  ring: {
+    usage: 'ring(title, points, keys?)',
+    says: [sentence`draws a hash ring, with positions from 0 to 1`],
+    example: "ring('Ring', [{ at: 0.2, owner: 'a' }, { at: 0.7, owner: 'b' }])",
+  },
+} as const satisfies { readonly [name: string]: FunctionHelp }
+
+export type FunctionName = keyof typeof FUNCTIONS
+
+export const FUNCTION_NAMES = Object.keys(FUNCTIONS) as FunctionName[]
+
+export function isFunctionName(word: string): word is FunctionName {
+  return Object.hasOwn(FUNCTIONS, word)
+}
+
+const EXPERIMENT = `const rows = sweep({ delay: [1, 20], seed: 30 }, ({ delay, seed }) => {
+  const t = trial(\`cluster raft-election delay=\${delay} seed=\${seed}
+    run 1s; crash leader; run 1s\`)
+  const gaps = periods(t, (nodes) =>
+    !Object.values(nodes).some((n) => n?.role === 'leader'))
+  const later = gaps.filter((p) => p.fromMs >= 1000) // skip the start
+  return { gapMs: later.reduce((sum, p) => sum + p.ms, 0) }
+})
+plot(rows, { x: 'delay', y: 'gapMs' })`
+
+/** Fits a screen of 80 by 24. */
+export function experimentLines(): Line[] {
+  const summaries = FUNCTION_NAMES.slice(0, 5).map((name) => [
+    ...toned('code', data(FUNCTIONS[name].usage.padEnd(18))),
+    ...plain(FUNCTIONS[name].says[0]),
+  ])
+  return [
+    plain(sentence`How long is Raft without a leader after a crash?`),
+    ...codeLines(EXPERIMENT),
+    ...summaries,
+    plain(sentence`help trial says more. There are also table, bars, histogram and curve.`),
+  ]
+}
+
+/** Returns null unless `word` is `experiments` or the name of a function. */
+export function functionHelp(word: string): View | null {
+  if (word === 'experiments') return linesView(...experimentLines())
+  if (!isFunctionName(word)) return null
+  const {
+    usage,
+    says: [summary, ...details],
+  }: FunctionHelp = FUNCTIONS[word]
+  return linesView(
+    [...toned('strong', data(usage)), ...plain(data(' · ')), ...plain(summary)],
+    ...details.map(plain),
+    toned('dim', sentence`For example:`),
+    ...codeLines(exampleOf(word)),
+  )
+}
+
+/** Returns code that shows how to call the function. */
+export function exampleOf(name: FunctionName): string {
+  const { setup, example }: FunctionHelp = FUNCTIONS[name]
+  return setup === undefined ? example : `${setup}\n${example}`
+}
+
+function codeLines(code: string): Line[] {
+  return code.split('\n').map((line) => toned('code', data(`  ${line}`)))
+}

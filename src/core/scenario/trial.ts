@@ -1,0 +1,173 @@
+/** Runs commands on a cluster of their own, and returns what happened as plain data. */
+import type { Json, Value } from '../base/canonical.ts'
+import { catchError } from '../base/errors.ts'
+import type { Outcome } from '../base/operation.ts'
+import type { StepRecord } from '../world/draft.ts'
+import type { World } from '../world/world.ts'
+import { firstBoot } from './firstBoot.ts'
+import { ScenarioProblem } from './problem.ts'
+import {
+  effectOf,
+  type Result,
+  type Run,
+  type SearchObserver,
+  Session,
+  type SessionInput,
+} from './session.ts'
+
+export type Trial = {
+  /** Typing these repeats the run. */
+  readonly commands: string
+  readonly now: number
+  readonly steps: number
+  /** The last state of each node, which is null while it is down. */
+  readonly nodes: { readonly [name: string]: Value }
+  readonly outputs: readonly {
+    readonly atMs: number
+    readonly node: string
+    readonly type: string
+    readonly body: Json
+  }[]
+  readonly requests: readonly TrialRequest[]
+  readonly messages: number
+  /** The number of messages of each type. */
+  readonly sent: { readonly [type: string]: number }
+  readonly verdicts: { readonly [property: string]: string }
+  /** Whether a `run until` reached its limit, so that `now` is no result. */
+  readonly timedOut: boolean
+}
+
+type TrialRequest = {
+  readonly client: string
+  readonly to: string
+  readonly outcome: Outcome
+  readonly sentMs: number
+  /** Null if no reply came. */
+  readonly latencyMs: number | null
+  readonly request: Json
+  readonly reply: Json
+}
+
+export interface PlayedTrial {
+  readonly trial: Trial
+  readonly run: Run
+  /** Why the trial's numbers may not mean what they seem to. Trials that share a cause share its words. */
+  readonly warnings: readonly string[]
+}
+
+/** Commands are separated by line breaks, or by semicolons outside quotes. */
+export function commandsIn(script: string): string[] {
+  const lines = script.split('\n').map((line) => line.replace(/(^|\s)#[^"]*$/, ''))
+  return lines.flatMap((line) => line.match(/(?:"[^"]*"|[^;])+/g) ?? []).flatMap((one) => one.trim() || [])
+}
+
+/** A session that reports each step, so that a long command can be stopped. */
+class TrialSession extends Session {
+  onStep = (): void => {}
+
+  override push(state: World, step: StepRecord): void {
+    this.onStep()
+    super.push(state, step)
+  }
+}
+
+/** Throws `RangeError` for an invalid command. `onStep` may throw to stop the trial. */
+export function playTrial(
+  input: SessionInput,
+  commands: readonly string[],
+  onlooker: SearchObserver | null,
+  onStep: () => void,
+): PlayedTrial {
+  const session = new TrialSession(input)
+  session.onStep = onStep
+  session.onlooker = onlooker
+  const verdicts: Record<string, string> = {}
+  const warnings = new Set<string>()
+  let timedOut = false
+  session.batch(() => {
+    // A `show` draws nothing here, but it chooses the picture of the opened run.
+    for (const line of commands.filter((one) => !/^show\b/.test(one))) {
+      const from = session.run?.moments.length ?? 0
+      const result = execute(session, line)
+      for (const { property, kind } of result.verdicts)
+        if (verdicts[property] !== 'broken') verdicts[property] = kind
+      const isLate = (message: string): boolean => message.startsWith('no output ')
+      const messages = result.warnings?.map(({ message }) => message) ?? []
+      timedOut ||= messages.some(isLate)
+      for (const message of messages) warnings.add(isLate(message) ? lateWarning(line) : message)
+      for (const message of stepWarnings(line, session.run?.moments.slice(from) ?? [])) warnings.add(message)
+    }
+  })
+  const { run } = session
+  if (run === null) throw new RangeError('the commands must start a cluster')
+  return {
+    trial: { commands: commands.join('\n'), ...measure(run), verdicts, timedOut },
+    run,
+    warnings: [...warnings],
+  }
+}
+
+function execute(session: Session, line: string): Result {
+  if (effectOf(line, session.commands) === 'observes' || /^(?:watch|edit)\b/.test(line))
+    throw new RangeError(`a trial only computes, so leave out "${line}"`)
+  const result = catchError(ScenarioProblem, () => session.execute(line))
+  if (!(result instanceof ScenarioProblem)) return result
+  const advice = result.suggestion === null ? '' : `. Did you mean "${result.suggestion}"?`
+  throw new RangeError(`"${line}": ${result.message}${advice}`)
+}
+
+function lateWarning(line: string): string {
+  return `"${line.split(/\s+/, 3).join(' ')}" reached its time limit, which is no result; return null if timedOut`
+}
+
+function stepWarnings(line: string, steps: readonly StepRecord[]): string[] {
+  const errors = steps.flatMap(({ threw }) => threw?.message ?? [])
+  const isBiased =
+    /^(?:run|step)\b/.test(line) &&
+    !line.includes('pick=random') &&
+    steps.some(({ arities }) => arities.some((n) => n > 1))
+  return isBiased
+    ? [...errors, 'every random choice of a node took its first option; add pick=random to run']
+    : errors
+}
+
+function measure(run: Run): Omit<Trial, 'commands' | 'verdicts' | 'timedOut'> {
+  const { model, worlds, moments } = run
+  const last = worlds.at(-1)!
+  const envelopes = [...worlds[0]!.wire, ...moments.flatMap((step) => step.sent)]
+  const byType = Map.groupBy(envelopes, ({ body }) => body.type)
+  return {
+    now: last.timeUs / 1000,
+    steps: moments.length,
+    nodes: statesOf(last),
+    outputs: [...firstBoot(model).moments, ...moments].flatMap(({ timeUs, outputs }) =>
+      outputs.map(({ node, body }) => ({ atMs: timeUs / 1000, node, type: body.type, body })),
+    ),
+    requests: requestsOf(run, envelopes),
+    messages: envelopes.length,
+    sent: Object.fromEntries([...byType].map(([type, { length }]) => [type, length])),
+  }
+}
+
+/** A request's latency runs from its first message to its first reply. */
+function requestsOf({ model, worlds, moments }: Run, envelopes: World['wire']): TrialRequest[] {
+  const isClient = (name: string): boolean => !model.cluster.names.includes(name)
+  const [sentUs, repliedUs] = [new Map<string, number>(), new Map<string, number>()]
+  for (const { from, op, sentUs: at } of envelopes.toReversed())
+    if (op !== null && isClient(from)) sentUs.set(`${op.client} ${op.n}`, at)
+  for (const { choice, envelope, timeUs } of moments.toReversed())
+    if (choice.kind === 'deliver' && envelope?.op && isClient(envelope.to))
+      repliedUs.set(`${envelope.op.client} ${envelope.op.n}`, timeUs)
+  return Object.values(worlds.at(-1)!.clients)
+    .flat()
+    .map(({ client, n, to, outcome, request, answer }): TrialRequest => {
+      const [sent = 0, replied] = [sentUs.get(`${client} ${n}`), repliedUs.get(`${client} ${n}`)]
+      const latencyMs = answer === null || replied === undefined ? null : (replied - sent) / 1000
+      return { client, to, outcome, sentMs: sent / 1000, latencyMs, request, reply: answer }
+    })
+    .sort((a, b) => a.sentMs - b.sentMs)
+}
+
+export function statesOf({ nodes }: World): Trial['nodes'] {
+  return Object.fromEntries(Object.entries(nodes).map(([name, slot]) => [name, slot.state]))
+}

@@ -1,0 +1,130 @@
+/** Runs the trials of one cell or line at a time, within limits, and keeps their results for the next. */
+import { grouped } from '../../../core/base/worded.ts'
+import { type Changes, changesOf } from '../../../core/scenario/periods.ts'
+import type { Run, Session } from '../../../core/scenario/session.ts'
+import { commandsIn, playTrial, type Trial } from '../../../core/scenario/trial.ts'
+import { untimed } from '../../../host/sandbox/watchdog.ts'
+
+/** The limits count kept trials too, so that a cell gives the same result every time. */
+export const MAX_TRIALS = 10_000
+const MAX_STEPS = 5_000_000
+/** The cache holds about this many outputs, requests and states. */
+const MAX_WEIGHT = 500_000
+const STEPS_PER_POLL = 32
+
+interface Kept {
+  readonly trial: Trial
+  readonly warnings: readonly string[]
+  /** Computed once `periods` asks for them. */
+  readonly changes?: Changes
+}
+
+/** Thrown for a limit or a stop, which no example of a call would help with. */
+export class TrialsEnded extends RangeError {}
+
+export class Trials {
+  /** The commands of each trial since `begin`. */
+  played: string[] = []
+  /** How far the outermost sweep has come, or null outside any. */
+  progress: { runs: number; readonly total: number } | null = null
+  readonly #kept = new Map<string, Kept>()
+  #weight = 0
+  #session: Session | null = null
+  #steps = 0
+  #warnings = new Map<string, number>()
+  #used = new Set<string>()
+  #latest: { readonly commands: string; readonly run: Run; readonly kept: Kept } | null = null
+
+  /** Trials use the protocols of `session`, and report to its observer. */
+  begin(session: Session): void {
+    this.#session = session
+    this.#steps = 0
+    this.#warnings = new Map()
+    this.#used = new Set()
+    this.#latest = null
+    this.played = []
+    this.progress = null
+  }
+
+  /** Each warning since `begin`, with the number of trials that it concerns. */
+  get warnings(): ReadonlyMap<string, number> {
+    return this.#warnings
+  }
+
+  warn(text: string): void {
+    this.#warnings.set(text, (this.#warnings.get(text) ?? 0) + 1)
+  }
+
+  run(script: string): Trial {
+    const commands = commandsIn(script).join('\n')
+    this.poll()
+    if (this.played.push(commands) > MAX_TRIALS || this.#steps > MAX_STEPS)
+      throw new TrialsEnded(
+        `a cell or line runs at most ${grouped(MAX_TRIALS)} trials and ${grouped(MAX_STEPS)} steps; use fewer seeds or shorter runs, or divide the sweep`,
+      )
+    const { trial, warnings } = this.#kept.get(commands) ?? this.#play(commands).kept
+    this.#used.add(commands)
+    this.#steps += trial.steps
+    for (const text of warnings) this.warn(text)
+    return trial
+  }
+
+  /** Returns a trial with the changes of its nodes. The trial counts toward the limits unless it has just run. */
+  withChanges(commands: string): Required<Kept> {
+    if (!this.#used.has(commands)) this.run(commands)
+    const known = this.#kept.get(commands)
+    if (known?.changes !== undefined) return { ...known, changes: known.changes }
+    const { run, kept } = this.#latest?.commands === commands ? this.#latest : this.#play(commands)
+    const whole = { ...kept, changes: untimed(() => changesOf(run)) }
+    this.#keep(commands, whole)
+    return whole
+  }
+
+  /** Throws if the learner has asked to stop. */
+  poll(): void {
+    if (!this.#isWanted())
+      throw new TrialsEnded('stopped; the finished trials are kept, so running it again resumes')
+  }
+
+  #isWanted(): boolean {
+    const { runs, total } = this.progress ?? { runs: this.played.length, total: null }
+    return this.#session?.onlooker?.seen({ kind: 'trials', runs, total }) !== false
+  }
+
+  #play(commands: string): { readonly run: Run; readonly kept: Kept } {
+    const session = this.#session!
+    // A search stays on this thread, and reports the sweep's progress instead of its own.
+    const onlooker = session.onlooker && { maxBytes: session.onlooker.maxBytes, seen: () => this.#isWanted() }
+    let steps = 0
+    const onStep = (): void => {
+      if (++steps % STEPS_PER_POLL === 0) this.poll()
+    }
+    const { run, ...kept } = untimed(() => playTrial(session, commandsIn(commands), onlooker, onStep))
+    // A search that was stopped says that it gave up, which must not become data.
+    this.poll()
+    this.#keep(commands, kept)
+    this.#latest = { commands, run, kept }
+    return this.#latest
+  }
+
+  /** Makes room only at the expense of earlier cells, because a sweep that evicted its own start would keep nothing. */
+  #keep(commands: string, kept: Kept): void {
+    if (Object.values(kept.trial.verdicts).includes('gaveUp')) return
+    this.#forget(commands)
+    for (const old of this.#weight + weightOf(kept) > MAX_WEIGHT ? this.#kept.keys() : [])
+      if (!this.#used.has(old)) this.#forget(old)
+    if (this.#weight + weightOf(kept) > MAX_WEIGHT) return
+    this.#kept.set(commands, kept)
+    this.#weight += weightOf(kept)
+  }
+
+  #forget(commands: string): void {
+    const kept = this.#kept.get(commands)
+    if (kept !== undefined) this.#weight -= weightOf(kept)
+    this.#kept.delete(commands)
+  }
+}
+
+function weightOf({ trial, changes }: Kept): number {
+  return 20 + trial.outputs.length + trial.requests.length + (changes?.changes.length ?? 0)
+}
