@@ -2,9 +2,11 @@
  * The benchmark's rows, by name. Unless a label says otherwise, times are CPU times, which vary least on a
  * busy machine.
  */
+
 import { browserCheckRows } from './browserCheck.ts'
 import { checkRows } from './check.ts'
 import { controlCostRows } from './controlCost.ts'
+import { experimentRows } from './experiments.ts'
 import { exploreRows } from './explore.ts'
 import { exportRows } from './exportSite.ts'
 import { figureControlRows } from './figureControls.ts'
@@ -34,6 +36,7 @@ const rows: { readonly [name: string]: () => Figures | Promise<Figures> } = {
   ...fuzzRows,
   ...historyRows,
   ...scenarioRows,
+  ...experimentRows,
   ...lessonRows,
   ...liveLessonRows,
   ...exportRows,

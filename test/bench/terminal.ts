@@ -81,6 +81,15 @@ export const terminalRows: { readonly [name: string]: () => Promise<Figures> } =
     }
   },
 
+  async 'terminal: a long notebook'() {
+    const [few, many] = [await msPerCell(50), await msPerCell(500)]
+    return {
+      '50 cells, CPU ms each': few,
+      '500 cells, CPU ms each': many,
+      'times those of 50 [<= 1.5]': many / few,
+    }
+  },
+
   async 'terminal: a lesson'() {
     const plain = await barePressed()
     const seat = await Seat.open([PROGRAM, 'learn', '09'], ' more')
@@ -412,9 +421,10 @@ class Seat {
   }
 
   /** Waits until the program writes the text again. */
-  async wrote(text: string): Promise<void> {
+  async wrote(text: string, ms?: number): Promise<void> {
     const from = this.written.length
-    if (!(await this.when(() => this.written.includes(text, from)))) throw new Error(`never saw "${text}"`)
+    if (!(await this.when(() => this.written.includes(text, from), ms)))
+      throw new Error(`never saw "${text}"`)
   }
 
   /** The program's CPU time so far. It needs Linux. */
@@ -548,4 +558,22 @@ function lessonOf(cells: number): { readonly lines: number; readonly ms: number 
     ms.push(performance.now() - began)
   }
   return { lines, ms: quantile(ms, 0.5) }
+}
+
+/** Runs every cell of a notebook in which each has a note above it. */
+async function msPerCell(cells: number): Promise<number> {
+  const folder = mkdtempSync(join(tmpdir(), 'splitbrain-'))
+  const cell = (n: number): string =>
+    `Note ${n}.\n\n\`\`\`scenario id=c${n}\ncluster two-phase-commit\nrequest ann tm begin tx=t${n}\ndeliver all\ncheck AC1\n\`\`\`\n\n`
+  writeFileSync(join(folder, 'many.md'), Array.from({ length: cells }, (_, i) => cell(i)).join(''))
+  const seat = await Seat.open([PROGRAM, 'notebook', join(folder, 'many.md')], ' more')
+  try {
+    const before = seat.cpuSeconds
+    seat.pty.write('a')
+    await seat.wrote('Every cell has run', 600_000)
+    return (1000 * (seat.cpuSeconds - before)) / cells
+  } finally {
+    seat.close()
+    rmSync(folder, { recursive: true })
+  }
 }

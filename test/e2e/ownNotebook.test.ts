@@ -176,3 +176,39 @@ test("the list says where another course's notebooks are", SLOW, () => {
   writeFileSync(join(other, 'a.md'), '# A\n')
   expect(run('notebook').stderr).toContain('courses/mine/notebooks')
 })
+
+test(
+  "an experiment runs a course's protocol, and Enter opens its highest run below the cells that use it",
+  SLOW,
+  async () => {
+    const { home, run, open } = newHome()
+    const sweep =
+      "const rows = sweep({ seed: 3 }, ({ seed }) => ({ ms: trial('cluster votes; run ' + seed + 's').now }))"
+    const [path, chart] = [join(home, 'lab.md'), "plot(rows, { y: 'ms' })"]
+    const cells = [
+      fence('ts id=a', `${sweep}\n${chart}`),
+      fence('ts id=b', 'rows.length * 14'),
+      fence('scenario', 'cluster zab'),
+    ]
+    writeFileSync(path, cells.join(''))
+    const course = join(import.meta.dirname, '../compatible/eighth/course')
+    expect(run(`--course ${course} notebook lab.md --plain`)).toMatchObject({
+      status: 0,
+      stdout: expect.stringContaining('1,000–3,000'),
+    })
+
+    writeFileSync(path, cells.join('').replace('votes', 'raft-election'))
+    const notebook = open('notebook', path)
+    await notebook.sees('not run yet')
+    notebook.type('a')
+    await notebook.sees('Every cell has run')
+    notebook.type('\t')
+    await notebook.sees('open a run')
+    notebook.type('\r')
+    await notebook.sees('below Figure 2')
+    notebook.type('\r')
+    await notebook.sees(/Figure 3 +ms=3000 seed=3.*heartbeat/s)
+    expect(notebook.text()).not.toContain('no current result')
+    expect(readFileSync(path, 'utf8')).toMatch(/\* 14.*cluster raft-election\nrun 3s.*cluster zab/s)
+  },
+)
