@@ -14,6 +14,7 @@ const TOPICS: readonly (readonly [topic: string, commands: string])[] = [
   [phrase('Clients'), 'request'],
   [phrase('Advance'), 'run  step  deliver  fire  watch'],
   [phrase('Faults'), 'crash  partition  drop  dup  delay  pause  clock'],
+  [phrase('Random faults'), 'simulate loss=10% crashes=1'],
   [phrase('Repairs'), 'restart  heal  resume'],
   [phrase('Inspect'), 'show cluster  show timeline  show network  show code'],
   [phrase('Rewind'), 'back  goto  save  load'],

@@ -1,8 +1,10 @@
 /** Answers `settings` at the prompt, with the cluster's parameters and rules and their current values. */
+
 import { attempt } from '../../src/core/base/errors.ts'
 import { say, t } from '../../src/core/base/language.ts'
 import { type Line, lineText, plain, toned } from '../../src/core/base/view.ts'
 import { wrapSpans } from '../../src/core/draw/wrap.ts'
+import { findFaultSetting } from '../../src/core/scenario/commands/faultSettings.ts'
 import type { Run, Session } from '../../src/core/scenario/session.ts'
 
 /** Lists those that mention `word`, which may be empty. */
@@ -37,7 +39,11 @@ export function settingsLines({ run, alternatives }: Session, word: string, widt
   )
   return [
     ...wrap(plain(t('NAME=VALUE repeats this run with that setting. To search: settings WORD'))),
-    ...(found.length === 0 ? [plain(t('Nothing matches.'))] : []),
+    ...(findFaultSetting(word) !== null
+      ? wrap(plain(t('{name} is a setting of simulate. Type: help simulate', { name: word })))
+      : found.length === 0
+        ? [plain(t('Nothing matches.'))]
+        : []),
     ...found.flatMap((lines) => lines.flatMap((line, i) => wrap(line, i === 0 ? '' : '  '))),
   ]
 }

@@ -216,6 +216,24 @@ export abstract class CellRuns extends Store {
     })
   }
 
+  /** Lends the idle kernel, without its run and its names, so that no trial runs twice. Closing returns it. */
+  protected lendKernel(): KernelClient {
+    const { kernel } = this
+    this.#loaded = null
+    kernel.restart(true)
+    return {
+      notebook: kernel.notebook,
+      get busy() {
+        return kernel.busy
+      },
+      ask: (request, callbacks) => kernel.ask(request, callbacks),
+      revise: (lesson, kept) => kernel.revise(lesson, kept),
+      restart: () => kernel.restart(),
+      stop: (timeoutMs) => kernel.stop(timeoutMs),
+      close: () => kernel.restart(true),
+    }
+  }
+
   isLoaded(id: string): boolean {
     return this.#loaded === id
   }

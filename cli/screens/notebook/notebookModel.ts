@@ -14,6 +14,7 @@ import { cellHash } from '../../../src/learner/workspace/notebooks/outputCache.t
 import { withStoredRuns } from '../../../src/learner/workspace/notebooks/storedRuns.ts'
 import { type Cell, cellsOf, isNamed, isRun, type RunCell } from '../../../src/lessons/format/lesson.ts'
 import { INTRO } from '../../../src/lessons/notebook/applyEdits.ts'
+import type { KernelClient } from '../../../src/lessons/notebook/kernel/kernel.ts'
 import {
   type EditedNotebook,
   languageOfBlock,
@@ -27,6 +28,7 @@ import type { Course } from '../../course/course.ts'
 import type { Desk } from '../../course/desk.ts'
 import { notebookSource } from '../../course/documentSource.ts'
 import { edit } from '../../course/editor.ts'
+import { NO_LESSON, newKernel } from '../../course/newSession.ts'
 import { END } from '../../lines/lesson/pieces.ts'
 import { failureWords, notSavedWords, returnWords } from '../../lines/notebookWords.ts'
 import { DocumentModel } from '../lesson/documentModel.ts'
@@ -204,8 +206,9 @@ export class NotebookModel extends DocumentModel {
   }
 
   /** While a prompt writes to the file, the page doesn't follow it. */
-  beginPrompt(): void {
+  beginPrompt(): KernelClient {
     this.#isPrompting = true
+    return this.isRunning ? this.course.spareKernel(NO_LESSON, newKernel) : this.lendKernel()
   }
 
   /** Draws the cells that the prompt has added, and moves to the `last` of them. */

@@ -1,9 +1,8 @@
-/** Opens a prompt whose lines become cells of a notebook. It has a kernel of its own, which can't start labs. */
+/** Opens a prompt whose lines become cells of a notebook. Its kernel can't start labs. */
 import { t } from '../../../src/core/base/language.ts'
 import { NotebookWriter } from '../../../src/learner/workspace/notebooks/notebookWriter.ts'
 import { cellsInEffect } from '../../../src/lessons/notebook/own/cellsInEffect.ts'
 import { setupBlocks } from '../../../src/lessons/notebook/own/promptCells.ts'
-import { NO_LESSON, newKernel } from '../../course/newSession.ts'
 import { RecordingKernel } from '../../course/recordingKernel.ts'
 import type { Navigation } from '../../hooks/navigation.ts'
 import { cellsDownTo } from '../../lines/lesson/pieces.ts'
@@ -19,7 +18,7 @@ export function showNotebookPrompt(
   below: string,
 ): void {
   const { course, desk, lesson, path } = notebook
-  const kernel = course.spareKernel(NO_LESSON, newKernel)
+  const kernel = notebook.beginPrompt()
   const writer = new NotebookWriter(() => path, blockOfPiece(lesson, below))
   const recorder = new RecordingKernel(kernel, desk, writer)
   const repl = new ReplModel(recorder, course)
@@ -43,7 +42,6 @@ export function showNotebookPrompt(
     t('The lines that work become cells. Esc returns to the notebook.'),
     place,
   ].flat()
-  notebook.beginPrompt()
   show(
     <Repl title={lesson.title} repl={repl} recorder={recorder} intro={intro} saveStory={course.saveStory} />,
     () => {

@@ -20,10 +20,18 @@ export function bars(
     throw new RangeError(
       `a bar chart of ${list.length} bars cannot be read: ${MAX_BARS} at most, or a histogram`,
     )
-  for (const { label, value } of list)
+  for (const { label, value, range } of list as readonly Bar[]) {
     if (!Number.isFinite(value) || value < 0)
       throw new RangeError(`the bar "${label}" is ${value}: a bar must be a non-negative number`)
+    if (range !== undefined && !(range.length === 2 && range.every(Number.isFinite)))
+      throw new RangeError(`the range of the bar "${label}" must be two numbers`)
+  }
   return { kind: 'bars', title, unit, bars: list }
+}
+
+/** Returns the value that gets the full width of a bar chart. */
+export function longestBar(view: BarsView): number {
+  return Math.max(...view.bars.map(({ value, range }) => Math.max(value, range?.[1] ?? 0)))
 }
 
 function isList(values: readonly Bar[] | { readonly [label: string]: number }): values is readonly Bar[] {

@@ -22,10 +22,11 @@ export const FUNCTIONS = {
     usage: 'trial(commands)',
     says: [
       sentence`runs commands on a new cluster, and returns the outcome`,
-      sentence`Separate the commands with semicolons or line breaks. For random faults, use simulate with its own seed=N. It injects them only in the first half of its time.`,
-      sentence`It returns the last nodes and now, outputs (atMs, node, type, body), requests (client, sentMs, latencyMs, outcome, reply), messages, sent (a count for each type), verdicts and timedOut.`,
+      sentence`Separate the commands with semicolons or line breaks. For random faults, such as lost messages, use simulate with its own seed=N. It injects them for the time that faults= gives.`,
+      sentence`It returns the last nodes and now, outputs (atMs, node, type, body), requests (client, sentMs, latencyMs, outcome, reply), verdicts and timedOut. messages counts all messages, and sent counts each type.`,
     ],
-    example: "trial('cluster raft-election; simulate seed=3 until=4s loss=0.3').outputs",
+    example: `trial(\`cluster raft-election
+  simulate seed=3 until=4s faults=4s loss=30%\`).outputs`,
   },
   sweep: {
     usage: 'sweep(lists, f)',
@@ -119,7 +120,7 @@ export function experimentLines(): Line[] {
     plain(sentence`How long is Raft without a leader after a crash?`),
     ...codeLines(EXPERIMENT),
     ...summaries,
-    plain(sentence`help trial says more. There are also table, bars, histogram and curve.`),
+    plain(sentence`help trial covers random faults. Also see table, bars, histogram, curve.`),
   ]
 }
 

@@ -1,7 +1,9 @@
 /** Runs commands on a cluster of their own, and returns what happened as plain data. */
+
 import type { Json, Value } from '../base/canonical.ts'
 import { catchError } from '../base/errors.ts'
 import type { Outcome } from '../base/operation.ts'
+import { leadersOf } from '../draw/clusterView.ts'
 import type { StepRecord } from '../world/draft.ts'
 import type { World } from '../world/world.ts'
 import { firstBoot } from './firstBoot.ts'
@@ -53,6 +55,15 @@ export interface PlayedTrial {
   readonly run: Run
   /** Why the trial's numbers may not mean what they seem to. Trials that share a cause share its words. */
   readonly warnings: readonly string[]
+  /** The `show` command that sums the run up, or null if its usual picture does. */
+  readonly picture: string | null
+}
+
+/** A run with more steps than this is too long to read message by message. */
+const LONG_RUN_STEPS = 100
+
+export function isShow(command: string): boolean {
+  return /^show\b/.test(command)
 }
 
 /** Commands are separated by line breaks, or by semicolons outside quotes. */
@@ -85,8 +96,7 @@ export function playTrial(
   const warnings = new Set<string>()
   let timedOut = false
   session.batch(() => {
-    // A `show` draws nothing here, but it chooses the picture of the opened run.
-    for (const line of commands.filter((one) => !/^show\b/.test(one))) {
+    for (const line of commands) {
       const from = session.run?.moments.length ?? 0
       const result = execute(session, line)
       for (const { property, kind } of result.verdicts)
@@ -100,11 +110,11 @@ export function playTrial(
   })
   const { run } = session
   if (run === null) throw new RangeError('the commands must start a cluster')
-  return {
-    trial: { commands: commands.join('\n'), ...measure(run), verdicts, timedOut },
-    run,
-    warnings: [...warnings],
-  }
+  const trial = { commands: commands.join('\n'), ...measure(run), verdicts, timedOut }
+  const hasSpans = (): boolean =>
+    trial.requests.length > 0 || run.worlds.some((world) => leadersOf(run.model, world).length > 0)
+  const picture = trial.steps > LONG_RUN_STEPS && hasSpans() ? 'show spans' : null
+  return { trial, run, warnings: [...warnings], picture }
 }
 
 function execute(session: Session, line: string): Result {
@@ -126,9 +136,14 @@ function stepWarnings(line: string, steps: readonly StepRecord[]): string[] {
     /^(?:run|step)\b/.test(line) &&
     !line.includes('pick=random') &&
     steps.some(({ arities }) => arities.some((n) => n > 1))
-  return isBiased
-    ? [...errors, 'every random choice of a node took its first option; add pick=random to run']
-    : errors
+  const isHalfQuiet = /^simulate\b.*\b(?:loss|dups|copies)=/.test(line) && !/\bfaults=/.test(line)
+  return [
+    ...errors,
+    ...(isBiased ? ['every random choice of a node took its first option; add pick=random to run'] : []),
+    ...(isHalfQuiet
+      ? ['simulate disturbs messages only in the first half of its time; set faults=TIME to choose how long']
+      : []),
+  ]
 }
 
 function measure(run: Run): Omit<Trial, 'commands' | 'verdicts' | 'timedOut'> {

@@ -103,7 +103,7 @@ export function probabilityOf(word: Word): number {
     throw new ScenarioProblem(
       word.column,
       sentence`expected a chance such as 0.1 or 10%, found "${word.text}"`,
-      '0.1',
+      chance > 1 && chance <= 100 && match?.[2] === undefined ? `${word.text}%` : '0.1',
     )
   return chance
 }

@@ -1,6 +1,6 @@
 /** Renders a cell of a notebook for a page without scripts: its code, and below that its result under each setting. */
 import type { FigureRun } from '../../core/base/figure.ts'
-import { t, tn } from '../../core/base/language.ts'
+import { t } from '../../core/base/language.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
 import {
   type Control,
@@ -75,7 +75,7 @@ function resultHtml(run: ShownRun, recording: FigureRun): string {
   const steps = stepListHtml(run, run.rest)
   const isFolded = run.steps.length > 1 && !isNarrated(recording)
   const folds = [
-    isFolded ? fold('all-steps', tn(run.steps.length - 1, '{n} step', '{n} steps'), steps) : '',
+    isFolded ? fold('all-steps', t('Step by step'), steps) : '',
     run.panels.timeline && fold('timeline', t('Timeline'), run.panels.timeline),
   ].join('')
   const picture = pictureHtml(run, run.rest)

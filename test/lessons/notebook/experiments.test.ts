@@ -65,10 +65,10 @@ test('a plot gives medians with their spread, offers the highest run first, and 
   })`)
   const { result } = await ask("plot(rows, { x: 'g', y: 'y' })")
   expect(viewText(result.view)).toMatch(
-    /g=a .* 2.5 +\(1–4, mean 2.5, n=4\)\ng=b .* 6.5 +\(1–16, mean 7.5, n=4\)\n\ng=c: no bar, because 3 of 4/,
+    /g=a +█+─+┤ +2.5 +\(1–4, mean 2.5, n=4\)\ng=b +█+─+┤ 6.5 +\(1–16, mean 7.5, n=4\)\n\ng=c: no bar, because 3 of 4/,
   )
   expect(runsIn(result.view)[0]).toEqual({
-    label: 'g=b y=16 seed=4 row=7',
+    label: 'g=b y=16 seed=4',
     rank: 'highest',
     commands: 'cluster zab seed=4\nrun 98ms',
   })
@@ -104,6 +104,18 @@ test.each([
     "sweep({ ms: [5] }, ({ ms }) => trial('cluster zab; crsh n1'))",
     /"crsh n1".*Did you mean "crash".*with ms=5/,
   ],
+  ["trial('cluster zab; simulate loss=0.1').now", 'only in the first half'],
+  ["trial('cluster zab; simulate until=6').now", 'for seconds, write until=6s'],
+  ['simulate until=1s faults=2s', "at most the run's 1000 ms"],
+  ['cluster zab loss=0.1', 'then type: simulate loss=0.1'],
+  [
+    "plot(sweep({ a: [1, 2], b: [1, 2] }, ({ a, b }) => ({ y: a + b })), { x: 'a', y: 'y' })",
+    "mixes several values of b; add by: 'b'",
+  ],
+  [
+    "plot(sweep({ seed: 2 }, ({ seed }) => ({ y: trial('cluster raft-election seed=' + seed + '; run 1s').outputs.filter((o) => o.type === 'election').length })), { y: 'y' })",
+    /y is 0 in every row.*outputs of type elected, and its nodes have .*role/s,
+  ],
   ['sweep({ ms: [5] }, () => ({ ms: 6 }))', 'already has a column "ms"'],
   ['sweep({ ms: 5 }, () => ({}))', 'only seed may be a count'],
   ['sweep({ seed: 10001 }, () => ({}))', 'at most 10,000 combinations'],
@@ -119,7 +131,7 @@ test.each([
 
 test('a sound experiment gets no warning', async () => {
   expect(await type(experimentLines().slice(1, 10).map(lineText).join('\n'))).toMatch(
-    /^gapMs: median[^!]*n=30\)$/,
+    /^gapMs: the median[^!]*n=30\)$/,
   )
 })
 
@@ -153,6 +165,15 @@ describe('on a kernel of its own', () => {
     expect(await type('plot + trial + _ + open() + sweep({ seed: 2 }, () => ({})).length', { on })).toBe('20')
   })
 
+  test('a restart that keeps the trials still forgets the run and the names', async () => {
+    const on = own()
+    await type('cluster zab', { on })
+    await type('const earlier = 1', { on })
+    on.restart(true)
+    expect(await type('typeof earlier', { on })).toContain('undefined')
+    expect(await type('step', { on })).toMatch(/^error: .*cluster/)
+  })
+
   test("a sweep outlasts the cell's clock, reports its progress, and stops without losing variables", async () => {
     const on = own({ cellMs: 1000 })
     await type('const kept = 42', { on })
@@ -162,6 +183,23 @@ describe('on a kernel of its own', () => {
     expect(await type(line, { on, seen })).toContain('stopped; the finished trials are kept')
     expect(await type('kept', { on })).toBe('42')
   })
+})
+
+test('faults= sets how long simulate loses messages', () => {
+  const lastLossMs = (settings) =>
+    byHand(`cluster raft-election; simulate until=4s loss=30% ${settings}`).current.moments.findLast(
+      ({ choice }) => choice.kind === 'drop',
+    ).timeUs / 1000
+  expect(['faults=1s', '', 'faults=4s'].map((one) => Math.ceil(lastLossMs(one) / 1000))).toEqual([1, 2, 4])
+})
+
+test('a long run opens with its spans, unless it names a picture', async () => {
+  const lastOf = (end) => value(`trial('cluster raft-election; ${end}').commands.split('\\n').at(-1)`)
+  expect([await lastOf('run 200ms'), await lastOf('run 3s'), await lastOf('run 3s; show votes')]).toEqual([
+    'run 200ms',
+    'show spans',
+    'show votes',
+  ])
 })
 
 test('faults can name a follower, and one side of a partition', () => {

@@ -16,8 +16,15 @@ interface Group {
   readonly missing: readonly Row[]
 }
 
+/** What the latest experiment was, so that a plot can tell when it misleads. */
+export interface Experiment {
+  readonly settings: readonly string[]
+  readonly outputTypes: readonly string[]
+  readonly nodeFields: readonly string[]
+}
+
 /** Booleans give the percentage that is true. Throws `RangeError` for a wrong call. */
-export function plot(rows: Value, names: Value): View {
+export function plot(rows: Value, names: Value, experiment: Experiment | null): View {
   if (Array.isArray(rows) && rows.length === 0) throw new RangeError('the list has no rows')
   if (!isRows(rows)) throw new RangeError('the first argument must be a list of records')
   const { y, keys } = readNames(rows, names)
@@ -26,9 +33,16 @@ export function plot(rows: Value, names: Value): View {
   // The median of a few finished runs says nothing about the many that didn't finish.
   const hasBar = ({ known, missing }: Group): boolean => known.length > missing.length
   const drawn = groups.filter(hasBar)
-  const title = isShare ? `${y}: percent of rows that are true` : `${y}: median (range, mean, rows)`
-  const warnings = groups.flatMap((group) => missingLine(group, y, hasBar(group)))
-  const columns = [...new Set([...keys, y, 'seed', 'row'])].filter((name) => columnsOf(rows).includes(name))
+  const title = isShare
+    ? `${y}: percent of rows that are true`
+    : `${y}: the median, and a line to the highest`
+  const warnings = [
+    ...groups.flatMap((group) => missingLine(group, y, hasBar(group))),
+    ...(experiment === null
+      ? []
+      : [...mixedLines(groups, y, experiment), ...constantLine(rows, y, experiment)]),
+  ]
+  const columns = [...new Set([...keys, y, 'seed'])].filter((name) => columnsOf(rows).includes(name))
   // The run that a reader wants first is the most extreme one.
   const byHighest = groups.toSorted((a, b) => (b.values.at(-1) ?? 0) - (a.values.at(-1) ?? 0))
   const runs = byHighest.flatMap((group) => runsOf(group, columns, isShare))
@@ -95,7 +109,12 @@ function medianBar({ label, values }: Group): BarsView['bars'][number] {
   const [low, high, average] = [values[0]!, values.at(-1)!, mean].map((value) =>
     shortNumber(Number(value.toPrecision(value < 10 ? 3 : 4))),
   )
-  return { label, value: median, note: `(${low}–${high}, mean ${average}, n=${length})` }
+  return {
+    label,
+    value: median,
+    range: [values[0]!, values.at(-1)!],
+    note: `(${low}–${high}, mean ${average}, n=${length})`,
+  }
 }
 
 function shareBar({ label, values }: Group): BarsView['bars'][number] {
@@ -110,6 +129,34 @@ function missingLine({ label, known, missing }: Group, y: string, hasBar: boolea
     ? sentence`${name}: the bar leaves out ${missing.length} of ${all} rows, which have no ${y}`
     : sentence`${name}: no bar, because ${missing.length} of ${all} rows have no ${y}`
   return [toned('warn', text)]
+}
+
+/** Warns of each setting, other than the seed, that has several values within one bar. */
+function mixedLines(groups: readonly Group[], y: string, { settings }: Experiment): Line[] {
+  const isMixed = (name: string): boolean =>
+    groups.some(({ known }) => new Set(known.map((row) => cellText(row[name]))).size > 1)
+  return settings
+    .filter((name) => name !== 'seed' && name !== y && isMixed(name))
+    .map((name) =>
+      toned(
+        'warn',
+        sentence`! each bar mixes several values of ${data(name)}; add by: '${data(name)}' or filter the rows`,
+      ),
+    )
+}
+
+/** A misspelled name matches nothing, and so gives the same number in every run. */
+function constantLine(rows: readonly Row[], y: string, { outputTypes, nodeFields }: Experiment): Line[] {
+  const values = new Set(rows.map((row) => cellText(row[y])))
+  if (rows.length < 2 || values.size > 1) return []
+  const [types, fields] = [outputTypes, nodeFields].map((names) => data(names.join(', ') || '-'))
+  return [
+    toned(
+      'warn',
+      sentence`! ${data(y)} is ${data([...values][0]!)} in every row, so check the names that you measure`,
+    ),
+    toned('dim', sentence`The last trial has outputs of type ${types!}, and its nodes have ${fields!}.`),
+  ]
 }
 
 function runsOf(

@@ -18,6 +18,7 @@ import {
   setting,
 } from '../words.ts'
 import { BUDGET_WORDS, readBudget } from './budgets.ts'
+import { findFaultSetting } from './faultSettings.ts'
 
 /** The built-in settings of `cluster`. A protocol parameter must not use any of these names. */
 export const CLUSTER_WORDS: readonly string[] = [
@@ -257,6 +258,11 @@ function checkNotReserved({ name: protocol }: Protocol, name: string, word: Word
 }
 
 function unknownSetting(protocol: Protocol, name: string, word: Word): ScenarioProblem {
+  if (findFaultSetting(name) !== null)
+    return new ScenarioProblem(
+      word.column,
+      sentence`${data(name)} is a setting of simulate; start the cluster, and then type: simulate ${data(word.text)}`,
+    )
   const known = [...Object.keys(protocol.params ?? {}), ...CLUSTER_WORDS, 'timing']
   const near = nearest(name, known)
   return new ScenarioProblem(

@@ -1,7 +1,7 @@
 /** The `simulate` command, which executes one seeded random run and advances the session to its end. */
 
 import { plain, summaryView, type View } from '../../base/view.ts'
-import { counted, grouped, joined, prose, sentence, type Worded } from '../../base/worded.ts'
+import { counted, data, grouped, joined, prose, sentence, type Worded } from '../../base/worded.ts'
 import { dueInOrder } from '../../run/due.ts'
 import { randomRequests } from '../../run/fuzz/swarm.ts'
 import { simulate as simulateModel } from '../../run/simulate/simulate.ts'
@@ -15,7 +15,7 @@ import { checkByzantineSettings } from './budgets.ts'
 import { resultOf } from './checkAndExplore.ts'
 import { FAULT_SETTINGS, type Faults, findFaultSetting, readFault } from './faultSettings.ts'
 
-const SETTINGS = ['seed', 'until', ...FAULT_SETTINGS] as const
+const SETTINGS = ['seed', 'until', 'faults', ...FAULT_SETTINGS] as const
 
 const DEFAULT_UNTIL_MS = 2_000
 /**
@@ -30,6 +30,7 @@ export const simulate: Command = {
     'simulate [seed=N] [until=TIME] [loss=CHANCE] [dups=CHANCE] [inside=CHANCE] [crashes=N] [partitions=N] [pauses=N] [byzantine=N|NODE,...] [lies=CHANCE] [drift=CHANCE] [may-crash=NODE,...]',
   says: 'Advances the cluster by one random run, which the seed determines. Faults occur in the first half and are then repaired. If nothing is in progress, clients send the default workload, and signatures use Ed25519 unless the cluster sets another scheme.',
   example: 'simulate seed=7 until=5s loss=0.1 crashes=2',
+  shorthands: '"simulate until=5s faults=5s loss=30%" loses messages for the whole five seconds.',
   run(session, words) {
     const options = readOptions(session, words)
     const [ed25519, before] = [usesEd25519(session), keep(session)!]
@@ -70,6 +71,7 @@ export const simulate: Command = {
   complete: () => [
     'seed=1',
     'until=2s',
+    'faults=1s',
     'loss=0.1',
     'dups=0.1',
     'crashes=1',
@@ -93,7 +95,11 @@ function surprises(session: Session, words: readonly Word[], { requests = [] }: 
     !hasClients &&
     moments.length > 0 &&
     randomRequests(model, 1, DEFAULT_UNTIL_MS).length > 0
+  const unitless = words.filter(({ text }) => /^(?:until|faults)=\d\d?$/.test(text))
   return [
+    ...unitless.map(
+      ({ text }) => sentence`${data(text)} counts milliseconds; for seconds, write ${data(`${text}s`)}`,
+    ),
     ...(ignoresSeed ? [sentence`simulate ignores the cluster's seed and uses 1, so give it seed= too`] : []),
     ...(isIdle
       ? [
@@ -156,6 +162,7 @@ function readOptions(session: Session, words: readonly Word[]): SimulateOptions 
   const { model, moments } = session.current
   const faults: Faults = {}
   let [seed, untilMs] = [1, DEFAULT_UNTIL_MS]
+  let faultsWord: Word | null = null
   for (const word of words) {
     const set = setting(word)
     if (set === null)
@@ -168,6 +175,7 @@ function readOptions(session: Session, words: readonly Word[]): SimulateOptions 
     const fault = findFaultSetting(set.name)
     if (fault !== null) readFault(session, fault, value, faults)
     else if (set.name === 'seed') seed = countOf(value)
+    else if (set.name === 'faults') faultsWord = value
     else if (set.name === 'until') {
       untilMs = millisOf(value)
       if (untilMs === 0) throw new ScenarioProblem(endOf([value]), 'the duration must be more than 0', '2s')
@@ -179,7 +187,12 @@ function readOptions(session: Session, words: readonly Word[]): SimulateOptions 
       )
   }
   checkByzantineSettings(session, words, faults)
-  const faultsMs = untilMs / 2
+  const faultsMs = faultsWord === null ? untilMs / 2 : millisOf(faultsWord)
+  if (faultsWord !== null && !(faultsMs > 0 && faultsMs <= untilMs))
+    throw new ScenarioProblem(
+      faultsWord.column,
+      sentence`faults must last more than 0 and at most the run's ${untilMs} ms`,
+    )
   const maxFaultMs = Math.max(1, Math.floor(faultsMs / FAULT_DURATION_DIVISOR))
   const needsWorkload =
     Object.keys(model.clients).length === 0 &&

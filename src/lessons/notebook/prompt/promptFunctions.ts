@@ -4,7 +4,7 @@ import { ignoreError } from '../../../core/base/errors.ts'
 import { linesView, toned, type View } from '../../../core/base/view.ts'
 import { data, grouped, prose, sentence } from '../../../core/base/worded.ts'
 import { bars, curve, histogram, ring } from '../../../core/draw/chart.ts'
-import { plot } from '../../../core/draw/records/plot.ts'
+import { type Experiment, plot } from '../../../core/draw/records/plot.ts'
 import {
   commandsOf,
   isRecord,
@@ -27,7 +27,6 @@ const CHARTS: { readonly [name in FunctionName]?: (...args: never[]) => View } =
   histogram,
   curve,
   ring,
-  plot,
 }
 
 export class PromptFunctions {
@@ -37,6 +36,8 @@ export class PromptFunctions {
   opened: string | null = null
   readonly #trials = new Trials()
   #charts: View[] = []
+  /** The latest sweep. */
+  #experiment: Experiment | null = null
 
   /** Begins a cell or a line. */
   begin(session: Session): void {
@@ -55,10 +56,12 @@ export class PromptFunctions {
   }
 
   giveTo(prompt: Prompt): void {
+    this.#experiment = null
     const give = (name: FunctionName, call: (...args: Value[]) => Value | undefined): void =>
       prompt.give(name, (...args) => explained(name, () => call(...args)))
     for (const [name, draw] of Object.entries(CHARTS))
       give(name as FunctionName, (...args) => this.#draw(name, checkLabels(draw(...(args as never[])))))
+    give('plot', (rows, names) => this.#draw('plot', plot(rows, names, this.#experiment)))
     give('table', (rows) => this.#draw('table', this.#table(rows)))
     give('open', (rows, number) => this.#open(rows, number))
     give('trial', (commands) => {
@@ -66,7 +69,7 @@ export class PromptFunctions {
       return this.#trials.run(commands)
     })
     prompt.giveHigherOrder('sweep', (settings, measure) =>
-      explained('sweep', (guard) => sweep(this.#trials, settings, guard(measure))),
+      explained('sweep', (guard) => this.#sweep(settings, guard(measure))),
     )
     prompt.giveHigherOrder('periods', (trial, test) =>
       explained('periods', (guard) => this.#periods(trial, guard(test))),
@@ -98,6 +101,17 @@ export class PromptFunctions {
       this.showsTables ? data(textOf(value ?? '')) : { text: textOf(value ?? '') }
     const cells = rows.map((row: Row) => columns.map((column) => cellOf(row[column])))
     return { kind: 'table', columns, rows: cells, ...(this.showsTables && { isData: true }) }
+  }
+
+  #sweep(settings: Value, measure: GuestFunction | null): Row[] {
+    const rows = sweep(this.#trials, settings, measure)
+    const { outputs = [], nodes = {} } = this.#trials.last ?? {}
+    this.#experiment = {
+      settings: Object.keys(settings as Row),
+      outputTypes: [...new Set(outputs.map(({ type }) => type))],
+      nodeFields: [...new Set(Object.values(nodes).filter(isRecord).flatMap(Object.keys))],
+    }
+    return rows
   }
 
   #open(rows: Value, number: Value | undefined): undefined {

@@ -28,10 +28,11 @@ export function sweep(trials: Trials, settings: Value, measure: GuestFunction | 
       if (twin === undefined) earlier.set(played.join('\n'), setting)
       else if (played.length > 0) trials.warn(unusedSetting(twin, setting))
       progress.runs++
+      const commands = trials.last?.commands ?? ''
       return records.map((record) => ({
         ...setting,
         ...record,
-        ...(played.length > 0 && { commands: played.at(-1)! }),
+        ...(played.length > 0 && { commands }),
       }))
     })
     return rows.map((row, i) => ({ row: i, ...row }))

@@ -2,7 +2,7 @@
 import { grouped } from '../../../core/base/worded.ts'
 import { type Changes, changesOf } from '../../../core/scenario/periods.ts'
 import type { Run, Session } from '../../../core/scenario/session.ts'
-import { commandsIn, playTrial, type Trial } from '../../../core/scenario/trial.ts'
+import { commandsIn, isShow, playTrial, type Trial } from '../../../core/scenario/trial.ts'
 import { untimed } from '../../../host/sandbox/watchdog.ts'
 
 /** The limits count kept trials too, so that a cell gives the same result every time. */
@@ -15,6 +15,7 @@ const STEPS_PER_POLL = 32
 interface Kept {
   readonly trial: Trial
   readonly warnings: readonly string[]
+  readonly picture: string | null
   /** Computed once `periods` asks for them. */
   readonly changes?: Changes
 }
@@ -25,6 +26,8 @@ export class TrialsEnded extends RangeError {}
 export class Trials {
   /** The commands of each trial since `begin`. */
   played: string[] = []
+  /** The last trial since `begin`. */
+  last: Trial | null = null
   /** How far the outermost sweep has come, or null outside any. */
   progress: { runs: number; readonly total: number } | null = null
   readonly #kept = new Map<string, Kept>()
@@ -43,6 +46,7 @@ export class Trials {
     this.#used = new Set()
     this.#latest = null
     this.played = []
+    this.last = null
     this.progress = null
   }
 
@@ -56,21 +60,28 @@ export class Trials {
   }
 
   run(script: string): Trial {
-    const commands = commandsIn(script).join('\n')
+    const commands = withoutShows(script)
     this.poll()
     if (this.played.push(commands) > MAX_TRIALS || this.#steps > MAX_STEPS)
       throw new TrialsEnded(
         `a cell or line runs at most ${grouped(MAX_TRIALS)} trials and ${grouped(MAX_STEPS)} steps; use fewer seeds or shorter runs, or divide the sweep`,
       )
-    const { trial, warnings } = this.#kept.get(commands) ?? this.#play(commands).kept
+    const { trial, warnings, picture } = this.#kept.get(commands) ?? this.#play(commands).kept
     this.#used.add(commands)
     this.#steps += trial.steps
     for (const text of warnings) this.warn(text)
-    return trial
+    // A `show` draws nothing in a trial, but it chooses the picture of the opened run.
+    const typed = commandsIn(script)
+    this.last = {
+      ...trial,
+      commands: [...typed, ...(picture === null || typed.some(isShow) ? [] : [picture])].join('\n'),
+    }
+    return this.last
   }
 
   /** Returns a trial with the changes of its nodes. The trial counts toward the limits unless it has just run. */
-  withChanges(commands: string): Required<Kept> {
+  withChanges(script: string): Required<Kept> {
+    const commands = withoutShows(script)
     if (!this.#used.has(commands)) this.run(commands)
     const known = this.#kept.get(commands)
     if (known?.changes !== undefined) return { ...known, changes: known.changes }
@@ -123,6 +134,12 @@ export class Trials {
     if (kept !== undefined) this.#weight -= weightOf(kept)
     this.#kept.delete(commands)
   }
+}
+
+function withoutShows(script: string): string {
+  return commandsIn(script)
+    .filter((command) => !isShow(command))
+    .join('\n')
 }
 
 function weightOf({ trial, changes }: Kept): number {
