@@ -14,7 +14,17 @@ export interface TemplateSource extends Extraction {
 /** The prompt shows a `RangeError` as a mistake in the command. */
 const AT_PROMPT = {
   internalErrors: ['Error', 'TypeError'],
-  skipped: ['usage', 'example', 'SVG_STYLE', 'DIAGRAM_STYLE', 'plural', 'details'],
+  skipped: [
+    'usage',
+    'example',
+    'exampleSetup',
+    'EXAMPLE_ROWS',
+    'EXAMPLE_EXPERIMENT',
+    'SVG_STYLE',
+    'DIAGRAM_STYLE',
+    'plural',
+    'details',
+  ],
 }
 
 export const OWN_PROTOCOLS: TemplateSource = {
@@ -73,6 +83,7 @@ export function runSources(families: readonly string[]): readonly TemplateSource
         'notebook/unprovenPart.ts',
         'notebook/challengeHints.ts',
         'notebook/kernel/kernel.ts',
+        'notebook/prompt',
         'incident/mystery.ts',
         'problem/historyWitness.ts',
         'problem/witnessView.ts',

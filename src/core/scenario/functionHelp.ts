@@ -7,11 +7,11 @@ interface FunctionHelp {
   /** The first sentence fits one row beside the name. */
   readonly says: readonly [Worded, ...Worded[]]
   /** The code that the example needs. */
-  readonly setup?: string
+  readonly exampleSetup?: string
   readonly example: string
 }
 
-const ROWS = `const rows = sweep({ delay: [1, 20], seed: 30 }, ({ delay, seed }) => {
+const EXAMPLE_ROWS = `const rows = sweep({ delay: [1, 20], seed: 30 }, ({ delay, seed }) => {
   const t = trial(\`cluster raft-election delay=\${delay} seed=\${seed}
     run 1s\`)
   return { firstMs: t.outputs.find((o) => o.type === 'elected')?.atMs }
@@ -35,7 +35,7 @@ export const FUNCTIONS = {
       sentence`f returns a record, or a list of them. Each becomes a row, with its settings and its number. Return null in a field that a run has no value for.`,
       sentence`A cell or line runs at most 10,000 trials and 5,000,000 steps. Finished trials are kept, so repeating a sweep is fast.`,
     ],
-    example: ROWS,
+    example: EXAMPLE_ROWS,
   },
   periods: {
     usage: 'periods(t, test)',
@@ -43,7 +43,7 @@ export const FUNCTIONS = {
       sentence`lists when test(nodes) held: fromMs, toMs, ms, ended`,
       sentence`A crashed node is null. The second argument of test lists the nodes that a partition cuts off from a majority, since such a leader still has its role.`,
     ],
-    setup: "const t = trial('cluster raft-election; run 1s; partition leader; run 1s')",
+    exampleSetup: "const t = trial('cluster raft-election; run 1s; partition leader; run 1s')",
     example: `periods(t, (nodes, cutOff) => !Object.keys(nodes).some((name) =>
   nodes[name]?.role === 'leader' && !cutOff.includes(name)))`,
   },
@@ -54,7 +54,7 @@ export const FUNCTIONS = {
       sentence`Add by: 'NAME' for a second setting. If y is true or false, it draws the percentage that is true. Rows without a value are counted, but not drawn.`,
     ],
     example: "plot(rows, { x: 'delay', y: 'firstMs' })",
-    setup: ROWS,
+    exampleSetup: EXAMPLE_ROWS,
   },
   open: {
     usage: 'open(rows, 7)',
@@ -63,7 +63,7 @@ export const FUNCTIONS = {
       sentence`It also takes a trial, or any one row, such as the highest. Then Ctrl-T steps through the run.`,
     ],
     example: 'open(rows.toSorted((a, b) => b.firstMs - a.firstMs)[0])',
-    setup: ROWS,
+    exampleSetup: EXAMPLE_ROWS,
   },
   table: {
     usage: 'table(rows)',
@@ -100,7 +100,7 @@ export function isFunctionName(word: string): word is FunctionName {
   return Object.hasOwn(FUNCTIONS, word)
 }
 
-const EXPERIMENT = `const rows = sweep({ delay: [1, 20], seed: 30 }, ({ delay, seed }) => {
+const EXAMPLE_EXPERIMENT = `const rows = sweep({ delay: [1, 20], seed: 30 }, ({ delay, seed }) => {
   const t = trial(\`cluster raft-election delay=\${delay} seed=\${seed}
     run 1s; crash leader; run 1s\`)
   const gaps = periods(t, (nodes) =>
@@ -118,7 +118,7 @@ export function experimentLines(): Line[] {
   ])
   return [
     plain(sentence`How long is Raft without a leader after a crash?`),
-    ...codeLines(EXPERIMENT),
+    ...codeLines(EXAMPLE_EXPERIMENT),
     ...summaries,
     plain(sentence`help trial covers random faults. Also see table, bars, histogram, curve.`),
   ]
@@ -142,8 +142,8 @@ export function functionHelp(word: string): View | null {
 
 /** Returns code that shows how to call the function. */
 export function exampleOf(name: FunctionName): string {
-  const { setup, example }: FunctionHelp = FUNCTIONS[name]
-  return setup === undefined ? example : `${setup}\n${example}`
+  const { exampleSetup, example }: FunctionHelp = FUNCTIONS[name]
+  return exampleSetup === undefined ? example : `${exampleSetup}\n${example}`
 }
 
 function codeLines(code: string): Line[] {
