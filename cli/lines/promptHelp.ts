@@ -11,7 +11,7 @@ import { settingsLines } from './settingsLines.ts'
 import { wrapAfter } from './wrapAfter.ts'
 
 const TOPICS: readonly (readonly [topic: string, commands: string])[] = [
-  [phrase('Clients'), 'request'],
+  [phrase('Clients'), 'request  client  show history'],
   [phrase('Advance'), 'run  step  deliver  fire  watch'],
   [phrase('Faults'), 'crash  partition  drop  dup  delay  pause  clock'],
   [phrase('Random faults'), 'simulate loss=10% crashes=1'],

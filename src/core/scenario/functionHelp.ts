@@ -24,6 +24,7 @@ export const FUNCTIONS = {
       sentence`runs commands on a new cluster, and returns the outcome`,
       sentence`Separate the commands with semicolons or line breaks. For random faults, such as lost messages, use simulate with its own seed=N. It injects them for the time that faults= gives.`,
       sentence`It returns the last nodes and now, outputs (atMs, node, type, body), requests (client, sentMs, latencyMs, outcome, reply), verdicts and timedOut. messages counts all messages, and sent counts each type.`,
+      sentence`A request's outcome is ok, fail (refused) or unknown (no definite reply). Only an ok one has latencyMs. simulate sends a few requests to random nodes, and no client ever retries.`,
     ],
     example: `trial(\`cluster raft-election
   simulate seed=3 until=4s faults=4s loss=30%\`).outputs`,
@@ -51,7 +52,7 @@ export const FUNCTIONS = {
     usage: 'plot(rows, names)',
     says: [
       sentence`draws the median and range of y for each x`,
-      sentence`Add by: 'NAME' for a second setting. If y is true or false, it draws the percentage that is true. Rows without a value are counted, but not drawn.`,
+      sentence`The mean stands beside each bar. Add by: 'NAME' for a second setting. If y is true or false, it draws the percentage that is true. Rows without a value are counted, but not drawn.`,
     ],
     example: "plot(rows, { x: 'delay', y: 'firstMs' })",
     exampleSetup: EXAMPLE_ROWS,

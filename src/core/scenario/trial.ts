@@ -2,7 +2,6 @@
 
 import type { Json, Value } from '../base/canonical.ts'
 import { catchError } from '../base/errors.ts'
-import type { Outcome } from '../base/operation.ts'
 import { leadersOf } from '../draw/clusterView.ts'
 import type { StepRecord } from '../world/draft.ts'
 import type { World } from '../world/world.ts'
@@ -42,10 +41,11 @@ export type Trial = {
 type TrialRequest = {
   readonly client: string
   readonly to: string
-  readonly outcome: Outcome
+  /** Whether it took effect. A client can't tell a late reply from a lost one, so both are `unknown`. */
+  readonly outcome: 'ok' | 'fail' | 'unknown'
   readonly sentMs: number
-  /** Null if no reply came. */
-  readonly latencyMs: number | null
+  /** Only if it is `ok`, since a quick refusal would pass for a fast reply, and a null would add up as 0. */
+  readonly latencyMs?: number
   readonly request: Json
   readonly reply: Json
 }
@@ -177,8 +177,16 @@ function requestsOf({ model, worlds, moments }: Run, envelopes: World['wire']): 
     .flat()
     .map(({ client, n, to, outcome, request, answer }): TrialRequest => {
       const [sent = 0, replied] = [sentUs.get(`${client} ${n}`), repliedUs.get(`${client} ${n}`)]
-      const latencyMs = answer === null || replied === undefined ? null : (replied - sent) / 1000
-      return { client, to, outcome, sentMs: sent / 1000, latencyMs, request, reply: answer }
+      const isTimed = outcome === 'ok' && replied !== undefined
+      return {
+        client,
+        to,
+        outcome: outcome === 'ok' || outcome === 'fail' ? outcome : 'unknown',
+        sentMs: sent / 1000,
+        ...(isTimed && { latencyMs: (replied - sent) / 1000 }),
+        request,
+        reply: answer,
+      }
     })
     .sort((a, b) => a.sentMs - b.sentMs)
 }

@@ -482,7 +482,7 @@ describe('an error shows the column, the expected input and a suggestion, and le
     [
       'an invalid probability',
       [cluster, 'fuzz AC1 loss=7'],
-      '              ^ expected a chance such as 0.1 or 10%, found "7". Try: 0.1',
+      '              ^ expected a chance such as 0.1 or 10%, found "7". Try: 7%',
     ],
     ['an invalid shrink setting', [cluster, 'fuzz AC1 shrink=flase'], 'Try: false'],
     ['zero seeds', [cluster, 'fuzz AC1 seeds=0'], 'expected at least one run'],
@@ -544,7 +544,7 @@ describe('completion', () => {
     ['check AC', ['AC1', 'AC2', 'AC3', 'AC4', 'AC5']],
     ['show tim', ['timeline']],
     ['request bob rm1 ', ['read']],
-    ['help ex', ['expect', 'explore']],
+    ['help ex', ['expect', 'explore', 'experiments']],
     ['fuzz AC1 se', ['seeds=500']],
   ])('"%s"', (line, options) => {
     expect(begun().complete(line)).toEqual(options)

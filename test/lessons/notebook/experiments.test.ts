@@ -193,6 +193,20 @@ test('faults= sets how long simulate loses messages', () => {
   expect(['faults=1s', '', 'faults=4s'].map((one) => Math.ceil(lastLossMs(one) / 1000))).toEqual([1, 2, 4])
 })
 
+test('faults that last to the end of a run leave its progress without a verdict', () => {
+  const result = byHand('cluster raft-log').execute('simulate seed=10 until=5s faults=5s loss=40%')
+  expect(result.verdicts.filter(({ kind }) => kind === 'broken')).toEqual([])
+  expect(result.warnings.map(({ message }) => message).join()).toContain('Progress has no verdict')
+})
+
+test('a request has one of three outcomes, and a latency only if it succeeded', async () => {
+  const requests = await value(
+    "trial('cluster raft-log; simulate seed=3 until=5s faults=5s loss=30%').requests",
+  )
+  const kinds = new Set(requests.map(({ outcome, latencyMs }) => `${outcome} ${typeof latencyMs}`))
+  expect([...kinds].sort()).toEqual(['fail undefined', 'ok number', 'unknown undefined'])
+})
+
 test('a long run opens with its spans, unless it names a picture', async () => {
   const lastOf = (end) => value(`trial('cluster raft-election; ${end}').commands.split('\\n').at(-1)`)
   expect([await lastOf('run 200ms'), await lastOf('run 3s'), await lastOf('run 3s; show votes')]).toEqual([

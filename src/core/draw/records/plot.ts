@@ -21,6 +21,7 @@ export interface Experiment {
   readonly settings: readonly string[]
   readonly outputTypes: readonly string[]
   readonly nodeFields: readonly string[]
+  readonly hasRequests: boolean
 }
 
 /** Booleans give the percentage that is true. Throws `RangeError` for a wrong call. */
@@ -146,7 +147,11 @@ function mixedLines(groups: readonly Group[], y: string, { settings }: Experimen
 }
 
 /** A misspelled name matches nothing, and so gives the same number in every run. */
-function constantLine(rows: readonly Row[], y: string, { outputTypes, nodeFields }: Experiment): Line[] {
+function constantLine(
+  rows: readonly Row[],
+  y: string,
+  { outputTypes, nodeFields, hasRequests }: Experiment,
+): Line[] {
   const values = new Set(rows.map((row) => cellText(row[y])))
   if (rows.length < 2 || values.size > 1) return []
   const [types, fields] = [outputTypes, nodeFields].map((names) => data(names.join(', ') || '-'))
@@ -156,6 +161,9 @@ function constantLine(rows: readonly Row[], y: string, { outputTypes, nodeFields
       sentence`! ${data(y)} is ${data([...values][0]!)} in every row, so check the names that you measure`,
     ),
     toned('dim', sentence`The last trial has outputs of type ${types!}, and its nodes have ${fields!}.`),
+    ...(hasRequests
+      ? [toned('dim', sentence`help trial lists the fields and outcomes of its requests.`)]
+      : []),
   ]
 }
 

@@ -27,7 +27,7 @@ export const simulate: Command = {
   name: 'simulate',
   effect: 'simulates',
   usage:
-    'simulate [seed=N] [until=TIME] [loss=CHANCE] [dups=CHANCE] [inside=CHANCE] [crashes=N] [partitions=N] [pauses=N] [byzantine=N|NODE,...] [lies=CHANCE] [drift=CHANCE] [may-crash=NODE,...]',
+    'simulate [seed=N] [until=TIME] [faults=TIME] [loss=CHANCE] [dups=CHANCE] [inside=CHANCE] [crashes=N] [partitions=N] [pauses=N] [byzantine=N|NODE,...] [lies=CHANCE] [drift=CHANCE] [may-crash=NODE,...]',
   says: 'Advances the cluster by one random run, which the seed determines. Faults occur in the first half and are then repaired. If nothing is in progress, clients send the default workload, and signatures use Ed25519 unless the cluster sets another scheme.',
   example: 'simulate seed=7 until=5s loss=0.1 crashes=2',
   shorthands: '"simulate until=5s faults=5s loss=30%" loses messages for the whole five seconds.',
@@ -47,7 +47,17 @@ export const simulate: Command = {
     // current state.
     const quiet = session.current.model.properties.filter((one) => one.quiet).map(({ name }) => name)
     const listed = run.verdicts.filter(({ kind, property }) => kind === 'broken' || !quiet.includes(property))
-    const result = resultOf(session, listed)
+    const unjudged = unjudgeable(session, options)
+    const result = resultOf(
+      session,
+      listed.filter(({ kind, property }) => kind !== 'broken' || !unjudged.includes(property)),
+    )
+    const tooLate = listed
+      .filter(({ kind, property }) => kind === 'broken' && unjudged.includes(property))
+      .map(
+        ({ property }) =>
+          sentence`${data(property)} has no verdict, because the faults left the nodes too little time to recover`,
+      )
     const isAtStart = session.current.moments.length === 0
     for (const choice of run.trace) session.take(choice)
     const counts = summaryView(
@@ -64,7 +74,7 @@ export const simulate: Command = {
     return {
       ...result,
       view,
-      untested: [...untested, ...(result.untested ?? [])],
+      untested: [...untested, ...tooLate, ...(result.untested ?? [])],
       ...noted(sentence`seed ${options.seed}`),
     }
   },
@@ -82,6 +92,14 @@ export const simulate: Command = {
     'drift=0.01',
     'may-crash=',
   ],
+}
+
+/** A promise of progress can fail only if the second half of the run is free of faults. */
+function unjudgeable(session: Session, { untilMs = 0, faults }: SimulateOptions): string[] {
+  if ((faults?.untilMs ?? 0) <= untilMs / 2) return []
+  return session.current.model.properties
+    .filter(({ judge }) => judge.kind === 'afterRepair' || judge.kind === 'eventually')
+    .map(({ name }) => name)
 }
 
 /** Warns of the defaults that recorded output depends on, but that would spoil an experiment. */

@@ -105,9 +105,10 @@ export class PromptFunctions {
 
   #sweep(settings: Value, measure: GuestFunction | null): Row[] {
     const rows = sweep(this.#trials, settings, measure)
-    const { outputs = [], nodes = {} } = this.#trials.last ?? {}
+    const { outputs = [], nodes = {}, requests = [] } = this.#trials.last ?? {}
     this.#experiment = {
       settings: Object.keys(settings as Row),
+      hasRequests: requests.length > 0,
       outputTypes: [...new Set(outputs.map(({ type }) => type))],
       nodeFields: [...new Set(Object.values(nodes).filter(isRecord).flatMap(Object.keys))],
     }
