@@ -1,4 +1,5 @@
 /** Checks the notes in `lessons/bugs`, and tests a fixed sample of the generated bugs. */
+// @module-tag long
 // @module-tag full
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { staleNotes } from '../../cli/commands/lesson/mutateClaims.ts'

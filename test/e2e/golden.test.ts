@@ -1,4 +1,5 @@
 /** Compares screens with the images shown in the docs. `npm run test:all -- golden --update` redraws them. */
+// @module-tag long
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -50,7 +51,7 @@ test('the map of a small course', async () => {
   await golden('map', terminal)
 })
 
-test('the welcome screen crashes a Raft leader with one key', async () => {
+test('the welcome screen crashes a Raft leader with one key', { tags: 'ci' }, async () => {
   terminal = new Terminal({ columns: 80, rows: 24, workspace })
   await terminal.sees('[Enter] crash n1')
   terminal.type(KEYS.enter)
@@ -65,7 +66,7 @@ test('the map of the real course opens', async () => {
   await terminal.sees('01 Faults and retries')
 })
 
-test('a lesson with a run', async () => {
+test('a lesson with a run', { tags: 'ci' }, async () => {
   terminal = new Terminal({ columns: 80, rows: 30, workspace, words: ['learn', '09'] })
   await terminal.sees('? more')
   await terminal.toFirstPicture()

@@ -1,4 +1,5 @@
 /** Tests a clone that lacks the parts which are built on first use, and in which the user can't write. */
+// @module-tag long
 import { execFileSync } from 'node:child_process'
 import { chmodSync, cpSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,4 +1,5 @@
 /** Signals during a search: the program and its children exit immediately, and it reports why. */
+// @module-tag long
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -79,7 +80,7 @@ describe('an interrupted search command reports its progress', { timeout: 60_000
     )
   })
 
-  test('its JSON output is complete', async () => {
+  test('its JSON output is complete', { tags: 'ci' }, async () => {
     const { out, exit } = await signalled([...FUZZ, '--workers', '2', '--json'], 'SIGINT')
     expect(exit).toBe(130)
     expect(JSON.parse(out)).toMatchObject({ verdicts: [{ property: 'LogMatching', kind: 'gaveUp' }] })

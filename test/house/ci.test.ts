@@ -8,7 +8,7 @@ import { packageRoot } from '../../src/host/files/packageRoot.ts'
 import { scratch } from '../systems/runtime/scratch.ts'
 import { readText } from './source.ts'
 
-const MAX_SECONDS = 40
+const MAX_SECONDS = 28
 
 test(`.ci/run only samples a file that takes over ${MAX_SECONDS} s`, () => {
   const slow = Object.entries<number>(JSON.parse(readText('.ci/seconds.json')))

@@ -1,4 +1,5 @@
 /** Tests a stage's deep check, and what a pass says about its own limits. */
+// @module-tag long
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { reportLines } from '../../cli/lines/exercise/report.ts'
@@ -17,7 +18,7 @@ describe('a deep check', { timeout: 300_000 }, () => {
   const breakStore = (file: string) => () =>
     writeFileSync(file, readFileSync(file, 'utf8').replaceAll('ctx.disk.sync()', ''))
 
-  test('adds up the runs of all its workers', async () => {
+  test('adds up the runs of all its workers', { tags: 'ci' }, async () => {
     const seen: number[] = []
     const report = (await check(() => ({ workers: 2, onProgress: (_done, _all, runs) => seen.push(runs) })))!
     expect([report.verdict, report.deep, seen.length]).toEqual(['passed', 'finished', 2])

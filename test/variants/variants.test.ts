@@ -2,6 +2,7 @@
  * Makes sure that CI runs every faulty variant. A lesson or a protocol's own test covers most of them, so only
  * the others are searched for here. `npm run bench -- --bugs` searches for them all.
  */
+// @module-tag long
 // @module-tag full
 import { join } from 'node:path'
 import { expect, test } from 'vitest'

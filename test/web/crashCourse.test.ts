@@ -1,5 +1,6 @@
 // isolated: switches the language
 /** Reads the crash course in Chromium. Its sections don't depend on the results of the cells, so no lesson is run. */
+// @module-tag long
 // @module-tag full
 import { expect, onTestFinished, test } from 'vitest'
 import { contentsOf, readEdition } from '../../cli/commands/lesson/siteEdition.ts'

@@ -1,4 +1,5 @@
 /** Edits a course while `preview` serves it, and compares what it serves with the export. */
+// @module-tag long
 import { execFileSync } from 'node:child_process'
 import { once } from 'node:events'
 import { readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'

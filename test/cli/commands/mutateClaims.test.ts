@@ -1,4 +1,5 @@
 /** Tests `claims --mutate` as an instructor uses it, on a course with its own protocol. */
+// @module-tag long
 import { spawnSync } from 'node:child_process'
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -73,7 +74,7 @@ test('a proof with a crash notices every bug, and a bad note is an error at its 
   expect(status).toBe(3)
 })
 
-test('an entry without a reason is rejected before anything runs', SLOW, () => {
+test('an entry without a reason is rejected before anything runs', { ...SLOW, tags: 'ci' }, () => {
   const { status, stderr } = run({ notes: 'harmless:\n  - bugs: [one]\n' }, '--mutate')
   expect(stderr).toMatch(/bugs\/tickets\.yaml:2: .*reason/)
   expect(status).toBe(3)

@@ -1,4 +1,5 @@
 /** Follows the tutorial in lessons/WRITING.md: writes its files, runs its commands and compares their output. */
+// @module-tag long
 // @module-tag full
 import { spawnSync } from 'node:child_process'
 import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
