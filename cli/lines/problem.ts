@@ -22,14 +22,15 @@ export function problemLines(line: string, problem: LineMistake, width: number, 
   const at = indent + textWidth(label) + column
   const advice =
     problem.suggestion === null ? [] : [t('Did you mean "{suggestion}"?', { suggestion: problem.suggestion })]
-  const margin = ' '.repeat(at > width / 2 ? indent : at)
+  const message = say({ text: problem.message, marking: problem.marking })
+  const isCramped = at > width / 2 || textWidth(message) > 3 * (width - at)
+  const margin = ' '.repeat(isCramped ? indent : at)
   return [
     ...(fits ? [] : [[...plain(' '.repeat(indent)), ...toned('dim', label), ...plain(row)]]),
     [...plain(' '.repeat(at)), ...toned('bad', '^')],
-    ...[
-      breakableJson(say({ text: problem.message, marking: problem.marking }), width / 2),
-      ...advice,
-    ].flatMap((text) => wrapAfter(margin, toned('bad', text), width)),
+    ...[breakableJson(message, width / 2), ...advice].flatMap((text) =>
+      wrapAfter(margin, toned('bad', text), width),
+    ),
   ]
 }
 

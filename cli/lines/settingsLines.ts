@@ -11,7 +11,11 @@ import type { Run, Session } from '../../src/core/scenario/session.ts'
 export function settingsLines({ run, alternatives }: Session, word: string, width: number): Line[] {
   const wrap = (line: Line, margin = ''): Line[] =>
     wrapSpans(line, width, { first: plain(margin), rest: plain('      ') })
-  if (run === null) return wrap(plain(t('There is no cluster yet. Type: cluster two-phase-commit')))
+  if (run === null)
+    return [
+      t("This lists a cluster's parameters and rules, which you set with NAME=VALUE."),
+      t('There is no cluster yet. Type: cluster two-phase-commit'),
+    ].flatMap((text) => wrap(plain(text)))
   const { model, origin } = run
   const entry = (setting: string, says: string): Line => [
     ...toned('code', setting),

@@ -212,3 +212,22 @@ test(
     expect(readFileSync(path, 'utf8')).toMatch(/\* 14.*cluster raft-election\nrun 3s.*cluster zab/s)
   },
 )
+
+test('the prompt says how to open the highest run of a plot', SLOW, async () => {
+  const prompt = newHome().open('repl', 'zab')
+  await prompt.sees('zab:')
+  prompt.type(
+    "const rows = sweep({ seed: 3 }, ({ seed }) => ({ y: trial('cluster zab; run ' + seed + 's').now }))\r",
+  )
+  prompt.type("plot(rows, { y: 'y' })\r")
+  await prompt.sees('open(rows, 2) opens the run with the highest value.')
+})
+
+test('a published cell that asks for the timeline shows it outside any fold', SLOW, () => {
+  const { home, run } = newHome()
+  const isFolded = (last: string): boolean => {
+    writeFileSync(join(home, 'a.md'), fence('scenario id=a', `cluster raft-election\nrun 1s\n${last}`))
+    return /<summary>Timeline/.test(run('export a.md').stdout)
+  }
+  expect([isFolded('run 1s'), isFolded('show timeline')]).toEqual([true, false])
+})

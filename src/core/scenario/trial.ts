@@ -111,9 +111,10 @@ export function playTrial(
   const { run } = session
   if (run === null) throw new RangeError('the commands must start a cluster')
   const trial = { commands: commands.join('\n'), ...measure(run), verdicts, timedOut }
+  const isEventful = trial.requests.length > 0 || trial.outputs.length > 1
   const hasSpans = (): boolean =>
     trial.requests.length > 0 || run.worlds.some((world) => leadersOf(run.model, world).length > 0)
-  const picture = trial.steps > LONG_RUN_STEPS && hasSpans() ? 'show spans' : null
+  const picture = trial.steps > LONG_RUN_STEPS && isEventful && hasSpans() ? 'show spans' : null
   return { trial, run, warnings: [...warnings], picture }
 }
 

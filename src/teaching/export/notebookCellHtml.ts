@@ -48,7 +48,7 @@ export function notebookCellHtml(cell: RunCell, input: ExportInput): string {
       ? recording
       : (variants![settingKey(setting)] ??
         recordingOf({ output: null, problem: t("This setting couldn't run.") }))
-    const html = resultHtml(isWritten ? written : describeRun(cell, run, { title, setting }), run)
+    const html = resultHtml(cell, isWritten ? written : describeRun(cell, run, { title, setting }), run)
     const open = isWritten || settings.length <= MAX_OPEN ? ' open' : ''
     return `<details class="fig-setting"${open}><summary>${escapeXml(settingName(controls, setting))}</summary>${html}</details>`
   })
@@ -56,7 +56,7 @@ export function notebookCellHtml(cell: RunCell, input: ExportInput): string {
     `<figure class="fig" id="run-${escapeXml(cell.id)}">`,
     `<figcaption>${[`<span>${escapeXml(name)}</span>`, sentenceHtml(caption ?? ''), ...remarks].filter(Boolean).join(' ')}</figcaption>`,
     `<div class="fig-source">${written.panels.commands}</div>`,
-    ...(results.length > 0 ? results : [resultHtml(written, recording)]),
+    ...(results.length > 0 ? results : [resultHtml(cell, written, recording)]),
     '</figure>',
   ].join('\n')
 }
@@ -71,17 +71,21 @@ function settingName(controls: readonly Control[], setting: Setting): string {
 }
 
 /** Generated sentences would bury the author's own, so they are folded. */
-function resultHtml(run: ShownRun, recording: FigureRun): string {
+function resultHtml(cell: RunCell, run: ShownRun, recording: FigureRun): string {
   const steps = stepListHtml(run, run.rest)
   const isFolded = run.steps.length > 1 && !isNarrated(recording)
+  const { timeline } = run.panels
+  const isTimeline = timeline !== '' && !run.spaceTime && /^\s*show timeline\b/m.test(cell.source)
   const folds = [
     isFolded ? fold('all-steps', t('Step by step'), steps) : '',
-    run.panels.timeline && fold('timeline', t('Timeline'), run.panels.timeline),
+    timeline && !isTimeline ? fold('timeline', t('Timeline'), timeline) : '',
   ].join('')
   const picture = pictureHtml(run, run.rest)
   return [
     `<div class="fig-run"><div class="fig-verdicts"><div>${verdictsHtml(run)}</div></div>`,
-    `<div class="fig-paper"><div class="fig-picture" role="img" aria-label="${escapeXml(pictureWords(run, run.rest))}">${picture}</div>${tileLegendHtml(run)}</div>`,
+    isTimeline
+      ? `<div class="fig-paper">${timeline}</div>`
+      : `<div class="fig-paper"><div class="fig-picture" role="img" aria-label="${escapeXml(pictureWords(run, run.rest))}">${picture}</div>${tileLegendHtml(run)}</div>`,
     `<div class="fig-steps">${isFolded ? '' : steps}</div><div class="fig-views">${run.panels.views}</div></div>`,
     folds && `<div class="fig-folds">${folds}</div>`,
   ].join('')

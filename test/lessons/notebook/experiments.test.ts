@@ -69,6 +69,7 @@ test('a plot gives medians with their spread, offers the highest run first, and 
   )
   expect(runsIn(result.view)[0]).toEqual({
     label: 'g=b y=16 seed=4',
+    row: 7,
     rank: 'highest',
     commands: 'cluster zab seed=4\nrun 98ms',
   })
@@ -107,6 +108,9 @@ test.each([
   ["trial('cluster zab; simulate loss=0.1').now", 'only in the first half'],
   ["trial('cluster zab; simulate until=6').now", 'for seconds, write until=6s'],
   ['simulate until=1s faults=2s', "at most the run's 1000 ms"],
+  ["trial('cluster raft-election n1 n2 n3 preVote').now", 'preVote was read as the name of a node'],
+  ['cluster zab nodes=5', 'list the names of its nodes'],
+  ['cluster zab 5', 'list the names of its nodes'],
   ['cluster zab loss=0.1', 'then type: simulate loss=0.1'],
   [
     "plot(sweep({ a: [1, 2], b: [1, 2] }, ({ a, b }) => ({ y: a + b })), { x: 'a', y: 'y' })",
@@ -207,13 +211,13 @@ test('a request has one of three outcomes, and a latency only if it succeeded', 
   expect([...kinds].sort()).toEqual(['fail undefined', 'ok number', 'unknown undefined'])
 })
 
-test('a long run opens with its spans, unless it names a picture', async () => {
+test('a long run with several leaders opens with its spans, unless it names a picture', async () => {
   const lastOf = (end) => value(`trial('cluster raft-election; ${end}').commands.split('\\n').at(-1)`)
-  expect([await lastOf('run 200ms'), await lastOf('run 3s'), await lastOf('run 3s; show votes')]).toEqual([
-    'run 200ms',
-    'show spans',
-    'show votes',
-  ])
+  expect([
+    await lastOf('run 3s'),
+    await lastOf('run 2s; crash leader; run 1s'),
+    await lastOf('run 2s; crash leader; run 1s; show votes'),
+  ]).toEqual(['run 3s', 'show spans', 'show votes'])
 })
 
 test('faults can name a follower, and one side of a partition', () => {

@@ -59,7 +59,17 @@ export function recordTable(rows: readonly Row[], isWhole = false): View {
 /** Returns no run if the row has no commands. */
 export function offeredRun(row: Row, columns: readonly string[], rank?: OfferedRun['rank']): OfferedRun[] {
   const commands = commandsOf(row)
-  return commands === null ? [] : [{ label: rowLabel(row, columns), commands, ...(rank && { rank }) }]
+  const { row: number } = row
+  return commands === null
+    ? []
+    : [
+        {
+          label: rowLabel(row, columns),
+          commands,
+          ...(typeof number === 'number' && { row: number }),
+          ...(rank && { rank }),
+        },
+      ]
 }
 
 export function rowLabel(row: Row, columns: readonly string[]): string {

@@ -83,9 +83,16 @@ export const cluster: Command = {
         column: word.column,
         message: `${word.text} was read as ${node}.${field}=${text}, because a setting can only be replaced as a whole`,
       }))
+    const misread = words
+      .slice(1)
+      .filter(({ text }) => Object.hasOwn(protocol.params ?? {}, text))
+      .map(({ column, text }) => ({
+        column,
+        message: `${text} was read as the name of a node; to set the parameter, write ${text}=VALUE`,
+      }))
     return {
       ...NOTHING,
-      warnings,
+      warnings: [...warnings, ...misread],
       ...noted(data(`${model.protocol.name}: ${model.cluster.names.join(' ')}`)),
     }
   },
@@ -179,9 +186,17 @@ function parameter(name: string, defaultValue: Json, text: string, word: Word): 
 
 function nodeName(word: Word): string {
   if (/^[A-Za-z][A-Za-z0-9_-]*$/.test(word.text)) return word.text
+  if (/^\d+$/.test(word.text)) throw sizeProblem(word)
   throw new ScenarioProblem(
     word.column,
     sentence`a node name consists of letters, digits, "-" and "_", such as n1; found "${word.text}"`,
+  )
+}
+
+function sizeProblem({ column }: Word): ScenarioProblem {
+  return new ScenarioProblem(
+    column,
+    sentence`to choose the cluster's size, list the names of its nodes, such as n1 n2 n3 n4 n5`,
   )
 }
 
@@ -258,6 +273,7 @@ function checkNotReserved({ name: protocol }: Protocol, name: string, word: Word
 }
 
 function unknownSetting(protocol: Protocol, name: string, word: Word): ScenarioProblem {
+  if (['nodes', 'size'].includes(name)) return sizeProblem(word)
   if (findFaultSetting(name) !== null)
     return new ScenarioProblem(
       word.column,
