@@ -43,10 +43,12 @@ describe.each([
   })
 })
 
-test('the first Ctrl-C stops the search, and the second exits', async () => {
+test('the first Ctrl-C stops the search, and two more exit', async () => {
   const t = await searching()
   t.type(KEYS.ctrlC)
   await t.sees(STOPPED)
+  t.type(KEYS.ctrlC)
+  await t.sees('Press Ctrl-C again to quit.')
   t.type(KEYS.ctrlC)
   expect(await t.ended()).toBe(130)
   expect(t.text()).not.toContain('Splitbrain')

@@ -7,6 +7,7 @@ import { randomStream } from '../../src/core/base/random.ts'
 import type { Tone } from '../../src/core/base/view.ts'
 import { bars } from '../../src/core/draw/chart.ts'
 import { flashcardsOf } from '../../src/learner/review/flashcards.ts'
+import { embeddedImage } from '../../src/lessons/format/media/findImage.ts'
 import { parseLesson } from '../../src/lessons/format/parseLesson.ts'
 import { LessonRun } from '../../src/lessons/notebook/lessonRun.ts'
 import { cheatSheetDocument, cheatSheetOf, cheatSheetPage } from '../../src/teaching/export/cheatSheet.ts'
@@ -266,7 +267,7 @@ test('no export of a course holds anything but allowed elements, attributes and 
 test('no export of a lesson has an image from another host', () => {
   const texts = seeds(SEEDS * 30).flatMap((seed) => {
     const text = markup(seed).block()
-    return [documentWriter().prose(text), render(portableMarkdown(text))]
+    return [documentWriter(embeddedImage).prose(text), render(portableMarkdown(text))]
   })
   expect(texts.filter((html) => /<img src="(?!data:image\/svg)/.test(html))).toEqual([])
   for (const start of ['<img src="data:', '<math>'])

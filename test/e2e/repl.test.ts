@@ -33,6 +33,8 @@ test('runs commands and TypeScript, completes, stops a search, and recalls earli
     t.type(`\u001b[200~function twice(x) {\n  return 2 * x\n}\ntwice(21)\n\u001b[201~`)
     await t.sees(/^ {3}42$/m)
     t.type(KEYS.ctrlC)
+    await t.sees('Press Ctrl-C again to quit.')
+    t.type(KEYS.ctrlC)
 
     expect(await t.ended()).toBe(130)
     expect(t.written).toContain('\u001b[?1049l')
@@ -88,6 +90,8 @@ test('the plain prompt shares its history with the full-screen prompt', async ()
     await onScreen.sees('› cluster two-phase-commit')
     onScreen.type(`\u0015help drop${KEYS.enter}`)
     await onScreen.sees('> help drop')
+    onScreen.type(KEYS.ctrlC)
+    await onScreen.sees('Press Ctrl-C again to quit.')
     onScreen.type(KEYS.ctrlC)
 
     await onScreen.ended()

@@ -60,6 +60,7 @@ They starve for the same reason.
 ## Logs
 
 \`\`\`scenario id=logs
+# Figure: Heartbeats
 cluster raft-log n1 n2 n3
 run 400ms
 show cluster

@@ -272,7 +272,7 @@ export function isNamed(id: string): boolean {
   return !/^cell-\d+$/.test(id)
 }
 
-export function cellsOf(lesson: Pick<Lesson, 'parts'>): readonly Cell[] {
+export function cellsOf(lesson: Lesson): readonly Cell[] {
   return lesson.parts.flatMap((part) => (part.kind === 'cell' ? [part.cell] : []))
 }
 

@@ -173,12 +173,20 @@ function entryText(entry: unknown): string {
   return attempt(() => String(entry), String({}))
 }
 
+/** The fields of a token that a dialect needs. Our declarations can't name marked's types, because it is bundled. */
+export interface RawBlock {
+  readonly type: string
+  readonly raw: string
+  readonly lang?: string | undefined
+  readonly text?: string
+}
+
 /** How a document treats its fenced blocks. */
 interface Dialect {
   /** Returns the info string that a fence is read with. */
   infoOf(written: string): string
   /** Returns the part that stands in for a malformed block, or throws. */
-  malformed(problem: LessonProblem, block: Token, line: number): Part
+  malformed(problem: LessonProblem, block: RawBlock, line: number): Part
 }
 
 const LESSON: Dialect = {

@@ -1,10 +1,9 @@
 /** Splits a notebook into parts. Unlike in a lesson, a mistake affects only the block that has it. */
-import type { Token } from 'marked'
 import { catchError } from '../../../core/base/errors.ts'
 import { say, t } from '../../../core/base/language.ts'
 import { replaceDrawings } from '../../format/figure/drawings.ts'
-import { cellsOf, isRun, type Part, type PartProblem } from '../../format/lesson.ts'
-import { checkNames, LessonProblem, partsOf } from '../../format/parseLesson.ts'
+import { isRun, type Part, type PartProblem } from '../../format/lesson.ts'
+import { checkNames, LessonProblem, partsOf, type RawBlock } from '../../format/parseLesson.ts'
 import { CELL_KINDS, runCell, swallowedKind } from '../../format/readCell.ts'
 
 /** A part with a `problem` still has its own Markdown, or none if it was a cell. */
@@ -31,12 +30,12 @@ export function fenceInfo(written: string): string {
   return CELL_KINDS.includes(language) ? language + options : written
 }
 
-function malformed(cause: LessonProblem, block: Token, line: number): Part {
+function malformed(cause: LessonProblem, block: RawBlock, line: number): Part {
   const problem = blockProblem(cause)
   const [kind] = block.type === 'code' ? fenceInfo(block.lang ?? '').split(/\s/) : []
   if (block.type !== 'code' || (kind !== 'scenario' && kind !== 'ts'))
     return { kind: 'prose', markdown: block.raw, line, problem }
-  return { kind: 'cell', cell: { ...runCell(kind, `line-${line}`, block.text, line), problem }, line }
+  return { kind: 'cell', cell: { ...runCell(kind, `line-${line}`, block.text ?? '', line), problem }, line }
 }
 
 function blockProblem({ line, reason }: LessonProblem): PartProblem {
@@ -52,7 +51,7 @@ function withOpenFence(part: Part): Part {
 
 /** Copying a cell or merging two branches repeats an id. The first cell keeps it, and the others get a suffix. */
 function withDistinctIds(parts: readonly Part[]): Part[] {
-  const written = new Set(cellsOf({ parts }).map(({ id }) => id))
+  const written = new Set(parts.flatMap((part) => (part.kind === 'cell' ? [part.cell.id] : [])))
   const given = new Set<string>()
   const distinct = (id: string): string => {
     let free = id
