@@ -160,11 +160,11 @@ describe('the habits of IPython', () => {
     expect(host.text).toMatch(/press\s+Ctrl-R/)
   })
 
-  test('a command wins completion, and Tab lists what the hints have no room for', async () => {
+  test('a command wins completion, and a second Tab lists what the hints have no room for', async () => {
     const host = await typing()
     await host.type('par<tab>')
     expect(host.text).toContain(' › partition')
-    await host.type('<ctrl-u>cluster raft-log <tab>=no-op<enter>')
+    await host.type('<ctrl-u>cluster raft-log <tab><tab>=no-op<enter>')
     expect(host.text).toContain(' › cluster raft-log rule.firstEntry=no-op')
   })
 
