@@ -52,7 +52,7 @@ export const FUNCTIONS = {
     usage: 'plot(rows, names)',
     says: [
       sentence`draws the median and range of y for each x`,
-      sentence`The mean stands beside each bar. Add by: 'NAME' for a second setting. If y is true or false, it draws the percentage that is true. Rows without a value are counted, but not drawn.`,
+      sentence`Each bar is labeled with its mean. Add by: 'NAME' for a second setting. If y is true or false, it draws the percentage that is true. Rows without a value are counted, but not drawn.`,
     ],
     example: "plot(rows, { x: 'delay', y: 'firstMs' })",
     exampleSetup: EXAMPLE_ROWS,

@@ -16,7 +16,7 @@ interface Group {
   readonly missing: readonly Row[]
 }
 
-/** What the latest experiment was, so that a plot can tell when it misleads. */
+/** Describes the latest sweep, so that `plot` can warn of a misleading chart. */
 export interface Experiment {
   readonly settings: readonly string[]
   readonly outputTypes: readonly string[]
