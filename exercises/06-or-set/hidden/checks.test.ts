@@ -290,12 +290,15 @@ describe('one scenario', () => {
     // b merges a remove, and has weeks in which to compact its disk. Its own add must be there at every point.
     const shared = ask(ask(start({ properties: [] }), 'b', 'add', 'eggs'), 'a', 'add').wait(1001)
     const merge = (one: HandRun) => skipWeeks(ask(one, 'a', 'remove').wait(1001)).wait(1)
+    const inOneSync = {
+      ...rules.durable,
+      hint: 'Replace what is on the disk in one sync, also when you merge or compact. A crash can come between two syncs.',
+    }
+    // If eggs survived, the disk is intact, and the fault is in the remove after the restart.
+    const why = (listed: readonly string[]) => (listed.includes('eggs') ? rules.absent : inOneSync)
     unlessCatchingUp(() => {
       for (const one of everyCrash(shared, 'b', merge))
-        expectList(ask(one, 'b', 'remove'), 'b', ['eggs'], {
-          ...rules.durable,
-          hint: 'Replace what is on the disk in one sync, also when you merge or compact. A crash can come between two syncs.',
-        })
+        expectList(ask(one, 'b', 'remove'), 'b', ['eggs'], why)
     })
     syncsARedundantRemove()
   })

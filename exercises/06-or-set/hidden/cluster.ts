@@ -169,12 +169,12 @@ export function ask(run: HandRun, to: string, type: string, element = 'milk'): H
 
 export const start = (options: ClusterOptions = {}) => byHand(cluster(options))
 
-/** Fails the check unless a client that asks `at` now is told exactly these elements. */
+/** Fails the check unless a client that asks `at` now is told exactly these elements. `why` may depend on its list. */
 export function expectList(
   run: HandRun,
   at: string,
   elements: readonly string[],
-  why: string | TaskRule,
+  why: string | TaskRule | ((listed: readonly string[]) => TaskRule),
 ): void {
   ask(run, at, 'get')
   const answered = run.sent.filter(({ from, body }) => from === at && body.type === 'get_ok').at(-1)
@@ -182,5 +182,7 @@ export function expectList(
   if (!Array.isArray(told))
     run.fail(`${at} did not reply to get with get_ok and a list of elements`, rules.reply)
   const [said, right] = [told as readonly string[], elements].map((list) => listText(list, ', '))
-  if (said !== right) run.fail(`${at} lists ${said}, but should list ${right}`, why)
+  if (said === right) return
+  const reason = typeof why === 'function' ? why(told as readonly string[]) : why
+  run.fail(`${at} lists ${said}, but should list ${right}`, reason)
 }

@@ -51,7 +51,7 @@ export const EXCEPTIONS: { readonly [reason: string]: string } = {
     kafka-follower/trusts-the-same-broker key-slot/ignores-an-overtaken-moved lease-server/deferred-grants-not-recorded
     lease-server/same-value-skips-recovery multi-paxos/chosen-drops-all-clients
     multi-paxos/chosen-settles-earlier-slots or-set/drops-foreign-tombstones-at-restart
-    or-set/index-of-own-tags-after-restart paxos/outgrows-its-reserved-ballots pbft/entering-drops-later-commits
+    paxos/outgrows-its-reserved-ballots pbft/entering-drops-later-commits
     pbft/silent-once-executed percolator/misreads-a-relocked-primary percolator/relies-on-a-helper
     primary-backup/deposed-by-a-log primary-backup/forgets-its-first-log primary-backup/rebuilds-the-queue-of-spares
     primary-backup/stale-acks-postpone-the-retry primary-backup/stores-the-old-synced-flag
