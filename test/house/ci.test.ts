@@ -8,12 +8,13 @@ import { packageRoot } from '../../src/host/files/packageRoot.ts'
 import { scratch } from '../systems/runtime/scratch.ts'
 import { readText } from './source.ts'
 
-const MAX_SECONDS = 28
+/** The limit is a share of the full run, because the recorded seconds depend on the machine that recorded them. */
+const MAX_PERCENT = 0.5
 
-test(`.ci/run only samples a file that takes over ${MAX_SECONDS} s`, () => {
-  const slow = Object.entries<number>(JSON.parse(readText('.ci/seconds.json')))
-    .filter(([, seconds]) => seconds > MAX_SECONDS)
-    .map(([file]) => file)
+test(`.ci/run only samples a file that takes over ${MAX_PERCENT}% of the full run`, () => {
+  const durations = Object.entries<number>(JSON.parse(readText('.ci/seconds.json')))
+  const total = durations.reduce((sum, [, seconds]) => sum + seconds, 0)
+  const slow = durations.filter(([, seconds]) => (100 * seconds) / total > MAX_PERCENT).map(([file]) => file)
   const whole = slow.filter((file) => !/^\/\/ @module-tag long$/m.test(readText(file)))
   expect(whole, 'add the line "// @module-tag long", and tag a few of its tests ci').toEqual([])
 })

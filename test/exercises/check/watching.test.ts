@@ -1,5 +1,6 @@
 /** Tests that a watching checker reuses its fork, and still reports what a cold check reports. */
 // @module-tag full
+// @module-tag long
 import { afterAll, expect, test } from 'vitest'
 import { Checker, checkExercise } from '../../../src/exercises/check/checker.ts'
 import type { CheckReport } from '../../../src/exercises/format/exercise.ts'
@@ -33,6 +34,7 @@ export const echo = defineNode({
 
 const OPTIONS = { types: false, scenarios: true }
 const SLOW = { timeout: 240_000 }
+const IN_CI = { ...SLOW, tags: 'ci' }
 
 const forks = () =>
   descendants(process.pid)
@@ -56,7 +58,7 @@ async function watching(body: (checker: Checker, folder: string) => Promise<void
 const save = (code = '') => files.write('answer/start.ts', answerWith(code))
 const timeless = (report: CheckReport) => ({ ...report, ms: 0 })
 
-test('passing and failing answers share one fork, unlike those of an ordinary checker', SLOW, () =>
+test('passing and failing answers share one fork, unlike those of an ordinary checker', IN_CI, () =>
   watching(async (checker, folder) => {
     const first = forks()
     for (const [code, verdict] of [
@@ -78,7 +80,7 @@ const TAMPERING = `for (const shared of [Object.prototype, Array.prototype, Math
   ctx.config, ctx.refuse(), Object.getPrototypeOf(ctx), Object.getPrototypeOf(ctx.disk), message.body])
   try { console.log(shared.mark); shared.mark = 'left behind' } catch {}`
 
-test('a runaway or tampering answer, and the one after it, get the reports of a cold check', SLOW, () =>
+test('a runaway or tampering answer, and the one after it, get the reports of a cold check', IN_CI, () =>
   watching(async (checker, folder) => {
     const cold = async (file: string) => timeless(await checkExercise(loadExercise(folder), file, OPTIONS))
     const passed = await cold(save())
@@ -126,7 +128,7 @@ test('the report follows the checks on disk when they are renamed, broken and re
   }),
 )
 
-test('an abort kills a reused fork in the middle of a check', SLOW, () =>
+test('an abort kills a reused fork in the middle of a check', IN_CI, () =>
   watching(async (checker) => {
     const waits = `test('waits', ${META}, () => (globalThis.isReused ? new Promise(() => {}) : void (globalThis.isReused = true)))`
     files.write('01-echo/hidden/checks.test.ts', checksWith(waits))
