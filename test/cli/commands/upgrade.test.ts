@@ -18,6 +18,8 @@ function workspace(name: string, starter: string) {
   const run = (...words: string[]) =>
     spawnSync(process.execPath, [PROGRAM, '--workspace', `${home.folder}/${name}`, ...words], {
       encoding: 'utf8',
+      // `init` remembers the workspace in the home folder, where other test files would find it.
+      env: { ...process.env, HOME: home.folder },
     }).stdout
   const status = () => JSON.parse(run('status', '--json')).exercises.find(({ id }) => id === 'token-bucket')
   return { file, run, status }
