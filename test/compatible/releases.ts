@@ -12,6 +12,7 @@ export const RELEASES = [
   'badf1a5f',
   '2c23e90d',
   '94f74abd',
+  '7f77237c',
 ]
 
 const git = (...words: string[]) =>

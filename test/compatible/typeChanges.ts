@@ -2,8 +2,8 @@
 import type { Call, Shape, TypeShapes } from './typeShapes.ts'
 
 /** The compiler takes the first overload that fits, so the one for a node without type arguments has to come first. */
-function newOverloads(path: string): number {
-  return /^\w+: typeof defineNode$/.test(path) ? 1 : 0
+function hasNewOverloadsFirst(path: string): boolean {
+  return /^\w+: typeof defineNode$/.test(path)
 }
 
 interface Pair {
@@ -41,8 +41,8 @@ export function typeChanges(released: TypeShapes, current: TypeShapes): string[]
     if (before.kind !== 'object' || now.kind !== 'object') return
     for (const [name, member] of Object.entries(before.members))
       follow(`${path}.${name}`, member, Object.hasOwn(now.members, name) ? now.members[name] : undefined)
-    for (const [i, call] of before.calls.entries())
-      compareCalls(path, call, now.calls[i + newOverloads(path)])
+    const added = hasNewOverloadsFirst(path) ? now.calls.length - before.calls.length : 0
+    for (const [i, call] of before.calls.entries()) compareCalls(path, call, now.calls[i + added])
   }
 
   for (const [name, index] of Object.entries(released.exports)) follow(name, index, current.exports[name])
@@ -52,8 +52,9 @@ export function typeChanges(released: TypeShapes, current: TypeShapes): string[]
       changes.push(`${path} was ${namesOf(were)}, and is ${namesOf(are)}`)
       continue
     }
-    for (const option of were) {
-      const match = counterpart(option, are)
+    for (const [i, option] of were.entries()) {
+      // Among equally similar options, the one in the same position wins.
+      const match = counterpart(option, [...are.slice(i), ...are.slice(0, i)])
       if (match === undefined)
         changes.push(`${path} can't be ${[...option.tags].join(' ') || `any ${option.name}`} any more`)
       else if (option.index === before && match.index === now) compareParts(path, option.shape, match.shape)

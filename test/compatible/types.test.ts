@@ -25,6 +25,7 @@ const ACCEPTED = {
   badf1a5f: ['index: typeof noteLessons(2) was object, and is object | string', STEP_PATTERN],
   '2c23e90d': [STEP_PATTERN],
   '94f74abd': [],
+  '7f77237c': [],
 }
 
 test('no exported member has gone or changed its type', () => {

@@ -97,6 +97,7 @@ const RELEASED: { readonly [file: string]: readonly string[] } = {
     '41c380712e0cc402',
     'f3ff91eccb75c67d',
   ],
+  'spanner/start.ts': ['dfad89bf71303c9e'],
   'swim/start.ts': ['8cc5c8e7d33bad4e', 'c74bb6df79933611'],
   'tcc/start.ts': ['d9d6bd9a3f984793', 'c809de71b5152aa9', 'f8d20ba56902b9d9', '02e7d7e9215ae7b0'],
   'three-phase-commit/start.ts': [
@@ -106,6 +107,7 @@ const RELEASED: { readonly [file: string]: readonly string[] } = {
     '153ec4e41e7c32b6',
   ],
   'token-bucket/start.ts': ['898d9e9c6a8bb6aa', '2b158446be24a189', 'ae664a281a0c9228'],
+  'total-order/start.ts': ['fc2e53533ce9e341'],
   'two-phase-commit/start.ts': [
     '4491c77a51400378',
     '246cf3786d6a05e7',

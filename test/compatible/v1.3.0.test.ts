@@ -1,0 +1,108 @@
+/** Runs what was written for release 1.3.0 (7f77237c), or recorded by it. The files in `v1.3.0/` never change. */
+// @module-tag full
+import { cpSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { beforeEach, describe, expect, test } from 'vitest'
+import { quotedLine } from '../../src/exercises/check/reportWords.ts'
+import { checksVersion } from '../../src/exercises/format/checksVersion.ts'
+import { loadExercises } from '../../src/exercises/format/loadExercise.ts'
+import { Drafts } from '../../src/learner/workspace/notebooks/drafts.ts'
+import { hashOf, outputCache } from '../../src/learner/workspace/notebooks/outputCache.ts'
+import { exerciseStatusOf } from '../../src/learner/workspace/progress.ts'
+import { cardQuotations } from '../../src/lessons/format/algorithm/lessonAlgorithms.ts'
+import { currentLessons } from '../../src/lessons/format/course.ts'
+import { runCli } from '../e2e/runCli.ts'
+import { readText } from '../house/source.ts'
+import { scratch } from '../systems/runtime/scratch.ts'
+
+const SLOW = { timeout: 300_000 }
+const readReleased = (path: string): string => readText(`test/compatible/v1.3.0/${path}`)
+const readStored = (path: string) => JSON.parse(readReleased(path))
+
+let cwd: string
+beforeEach(() => {
+  cwd = scratch()
+  cpSync(join(import.meta.dirname, 'v1.3.0'), cwd, { recursive: true })
+})
+
+/** Runs a command that must succeed, in a copy of the released files. */
+function run(line: string, input = ''): string {
+  const { status, stdout, stderr } = runCli([...line.split(' '), '--workspace', 'workspace'], { cwd, input })
+  expect(status, stdout + stderr).toBe(0)
+  return stdout
+}
+
+describe('a design with invariants', () => {
+  test('has the same verdicts and counts', () => {
+    const counts = run('run notebooks/seats.md').match(/\d+ (?:steps|states)/g)
+    expect(counts).toEqual(['8 steps', '27 states', '5 states'])
+  })
+
+  test('replays its token to the violation', () => {
+    const input = `replay ${readReleased('seats.token')}console.log('free is', nodes.db.free)\n`
+    expect(run('repl notebooks/seats.md', input)).toContain('free is -1')
+  })
+
+  test('keeps its draft and its cached outputs', () => {
+    const notebook = join(cwd, 'notebooks/seats.md')
+    cpSync(join(cwd, 'draft.json'), join(cwd, `notebooks/.drafts/${hashOf(notebook)}-${process.pid}.json`))
+    cpSync(join(cwd, 'outputs.json'), join(cwd, `notebooks/.outputs/${hashOf(notebook)}.json`))
+    expect(new Drafts(cwd, notebook).recover()).toEqual(readStored('draft.json'))
+    expect(outputCache(cwd, notebook).read()).toMatchObject(readStored('outputs.json'))
+  })
+})
+
+test('a notebook can call its own variables db, redis, sleep and oneOf', () => {
+  expect(run('run notebooks/own-names.md')).toContain('7 states')
+  expect(run('notebook notebooks/own-names.md --plain')).toContain('total 225')
+})
+
+test.each(['help', 'fuzz'])('the recording of %s still matches', (name) => {
+  run(`run recordings/${name}.scenario`)
+})
+
+describe('a strict course with its own lessons 43 to 45', () => {
+  test('passes its audit, with its recorded experiments and charts', SLOW, () => {
+    expect(JSON.parse(run('audit --json --course course'))).toMatchObject({
+      lessons: ['races', 'experiments', 'charts'].map((id) => ({ id, ok: true })),
+      exercises: [{ ok: true }],
+    })
+  })
+
+  test('keeps its numbers and its exercise', () => {
+    const { lessons } = JSON.parse(run('lessons --json --course course'))
+    const { exercises } = JSON.parse(run('exercises --json --course course'))
+    expect(lessons.map(({ number, id }) => `${number}-${id}`)).toEqual([
+      '01-first-faults',
+      '43-races',
+      '44-experiments',
+      '45-charts',
+    ])
+    expect(exercises).toMatchObject([{ id: 'last-unit', title: 'Last unit' }])
+  })
+})
+
+test('a copy of the semester course passes its audit, and gives the same marks', SLOW, () => {
+  run('audit --course semester')
+  run('grade class --course semester --assignment week2 -o marks')
+  const totals = readFileSync(join(cwd, 'marks/totals.csv'), 'utf8')
+  expect(totals.split(/\r?\n/)).toEqual(readReleased('totals.csv').split(/\r?\n/))
+})
+
+test('a pass of any exercise is still a pass', () => {
+  const pass = JSON.parse(readText('test/compatible/eighth/workspace/progress.json')).exercises['book-once']
+  const exercises = loadExercises()
+  for (const [id, edition] of Object.entries(readStored('versions.json'))) {
+    const version = checksVersion(exercises.find((one) => one.id === id))
+    const status = exerciseStatusOf({ ...pass, edition, passedEditions: [edition] }, version, true)
+    expect.soft(status, id).toBe('passed')
+  }
+})
+
+test('a check can still quote every line of every card', () => {
+  const lost = Object.entries(readStored('cardLines.json')).flatMap(([id, lines]) => {
+    const quotations = cardQuotations(currentLessons().find((lesson) => lesson.id === id))
+    return lines.filter((card) => quotedLine({ card }, quotations) === null).map((card) => `${id}: ${card}`)
+  })
+  expect(lost).toEqual([])
+})
