@@ -1,5 +1,4 @@
 /** Opens the workspace and the course that the eighth release (1.2.0, 94f74abd) wrote into `eighth/`, so those files never change. */
-import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { cpSync, readFileSync, renameSync } from 'node:fs'
 import { join } from 'node:path'
@@ -14,7 +13,8 @@ import { ResultsFile } from '../../src/learner/workspace/resultsFile.ts'
 import { ReviewFile } from '../../src/learner/workspace/reviewFile.ts'
 import { cardQuotations } from '../../src/lessons/format/algorithm/lessonAlgorithms.ts'
 import { currentLessons } from '../../src/lessons/format/course.ts'
-import { KEYS, PROGRAM, Terminal } from '../e2e/terminal.ts'
+import { runCli } from '../e2e/runCli.ts'
+import { KEYS, Terminal } from '../e2e/terminal.ts'
 import { readText } from '../house/source.ts'
 import { scratch } from '../systems/runtime/scratch.ts'
 import { STRICTER_SINCE_1_2 } from './corrections.ts'
@@ -47,11 +47,7 @@ function open(words: readonly string[], workspace = workspaceCopy()): Terminal {
 }
 
 function run(words: readonly string[]): string {
-  const { status, stdout, stderr } = spawnSync(
-    process.execPath,
-    [PROGRAM, '--workspace', workspaceCopy(), ...words],
-    { encoding: 'utf8' },
-  )
+  const { status, stdout, stderr } = runCli(['--workspace', workspaceCopy(), ...words])
   expect(status, stdout + stderr).toBe(0)
   return stdout
 }

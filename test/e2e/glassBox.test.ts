@@ -5,6 +5,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
+import { runCli } from './runCli.ts'
 import { KEYS, PROGRAM, type Start, Terminal } from './terminal.ts'
 
 const SLOW = { timeout: 120_000 }
@@ -90,10 +91,7 @@ test('without a terminal, edit compares once and reports through its exit code',
 }, () => {
   const workspace = mkdtempSync(join(tmpdir(), 'splitbrain-'))
   onTestFinished(() => rmSync(workspace, { recursive: true }))
-  const edit = (...more: string[]) =>
-    spawnSync(process.execPath, [PROGRAM, 'edit', 'two-phase-commit', '--workspace', workspace, ...more], {
-      encoding: 'utf8',
-    })
+  const edit = (...more: string[]) => runCli(['edit', 'two-phase-commit', '--workspace', workspace, ...more])
   expect(edit()).toMatchObject({ status: 0, stdout: expect.stringContaining('still unchanged') })
   change(workspace, 'rule.forceVote(ctx.disk)', 'const = 1')
   expect(edit()).toMatchObject({

@@ -3,13 +3,14 @@ import { spawnSync } from 'node:child_process'
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { runCli } from '../e2e/runCli.ts'
 import { PROGRAM } from '../e2e/terminal.ts'
 import { scratch } from '../systems/runtime/scratch.ts'
 
 test('an exercise that is generated with --after passes its audit', { timeout: 600_000 }, () => {
   const folder = scratch()
   const run = (...words) => {
-    const result = spawnSync(process.execPath, [PROGRAM, ...words], { cwd: folder, encoding: 'utf8' })
+    const result = runCli(words, { cwd: folder })
     expect(result.status, result.stdout + result.stderr).toBe(0)
   }
   run('new', 'course', 'c')
@@ -77,10 +78,7 @@ test.each([
     const cwd = scratch()
     const fixture = (one) => join(import.meta.dirname, `../exercises/generate/${one}.ts`)
     const run = (words, code = 0) => {
-      const result = spawnSync(process.execPath, [PROGRAM, ...words, '--workspace', 'w'], {
-        cwd,
-        encoding: 'utf8',
-      })
+      const result = runCli([...words, '--workspace', 'w'], { cwd })
       expect(result.status, result.stdout + result.stderr).toBe(code)
     }
     run(['new', 'course', 'c'])

@@ -1,8 +1,7 @@
 /** Checks that the default faults for real processes find the bugs that they are meant for. Needs an idle machine. */
-import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { PROGRAM } from '../e2e/terminal.ts'
+import { runCli } from '../e2e/runCli.ts'
 import { plantedBugs } from '../project/stores.ts'
 import { scratch } from '../systems/runtime/scratch.ts'
 import { copyStore } from '../systems/runtime/stores.ts'
@@ -11,7 +10,7 @@ const RUNS = 10
 const LONG = { timeout: 1_800_000 }
 
 function json(...words: string[]) {
-  return JSON.parse(spawnSync(process.execPath, [PROGRAM, ...words, '--json'], { encoding: 'utf8' }).stdout)
+  return JSON.parse(runCli([...words, '--json']).stdout)
 }
 
 /** Returns the verdicts of default runs on the Raft store, with `files` replaced. */

@@ -1,7 +1,7 @@
 /** A notebook with a protocol of its own, and the means to export it as a live page. */
-import { type SpawnSyncReturns, spawnSync } from 'node:child_process'
+import type { SpawnSyncReturns } from 'node:child_process'
 import { join } from 'node:path'
-import { PROGRAM } from '../e2e/terminal.ts'
+import { runCli } from '../e2e/runCli.ts'
 
 export const fence = (info: string, text: string): string => `\n\`\`\`${info}\n${text}\n\`\`\`\n`
 
@@ -52,10 +52,9 @@ export const SEATS = [
 
 /** Runs the real program in `folder`, which also gets its workspace. */
 export function runIn(folder: string, ...words: readonly string[]): SpawnSyncReturns<string> {
-  return spawnSync(process.execPath, [PROGRAM, ...words], {
+  return runCli(words, {
     cwd: folder,
-    env: { ...process.env, SPLITBRAIN_WORKSPACE: join(folder, 'workspace') },
-    encoding: 'utf8',
+    env: { SPLITBRAIN_WORKSPACE: join(folder, 'workspace') },
     maxBuffer: 20_000_000,
   })
 }

@@ -59,8 +59,6 @@ function run(...words: string[]) {
   const { status, stdout, stderr } = spawnSync(process.execPath, [PROGRAM, ...flags, ...words], {
     cwd: root,
     encoding: 'utf8',
-    // `init` remembers the workspace in the home folder, where other test files would find this course.
-    env: { ...process.env, HOME: root },
   })
   return { status, stdout, all: (stdout + stderr).replace(/\s+/g, ' ') }
 }

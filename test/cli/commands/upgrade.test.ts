@@ -1,9 +1,8 @@
 /** Tests what a learner sees after an upgrade has changed an exercise's starter or its checks. */
-import { spawnSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { afterAll, expect, test } from 'vitest'
 import { NO_PROGRESS, progressText, withExercise } from '../../../src/learner/workspace/progress.ts'
-import { PROGRAM } from '../../e2e/terminal.ts'
+import { runCli } from '../../e2e/runCli.ts'
 import { AnswerFolder } from '../../exercises/answers.ts'
 import { readText } from '../../house/source.ts'
 
@@ -15,12 +14,7 @@ const CURRENT = readText('exercises/07-token-bucket/start.ts')
 
 function workspace(name: string, starter: string) {
   const file = home.write(`${name}/answers/token-bucket/start.ts`, starter)
-  const run = (...words: string[]) =>
-    spawnSync(process.execPath, [PROGRAM, '--workspace', `${home.folder}/${name}`, ...words], {
-      encoding: 'utf8',
-      // `init` remembers the workspace in the home folder, where other test files would find it.
-      env: { ...process.env, HOME: home.folder },
-    }).stdout
+  const run = (...words: string[]) => runCli(['--workspace', `${home.folder}/${name}`, ...words]).stdout
   const status = () => JSON.parse(run('status', '--json')).exercises.find(({ id }) => id === 'token-bucket')
   return { file, run, status }
 }

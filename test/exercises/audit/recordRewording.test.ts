@@ -1,5 +1,4 @@
 /** Tests that an instructor can reword an exercise without invalidating stored results or old check names. */
-import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
@@ -12,7 +11,7 @@ import { loadExercise } from '../../../src/exercises/format/loadExercise.ts'
 import { currentCheckName, readRenames, renamesFile } from '../../../src/exercises/format/renames.ts'
 import { NO_PROGRESS, withExercise } from '../../../src/learner/workspace/progress.ts'
 import { withCurrentChecks } from '../../../src/learner/workspace/withCurrentChecks.ts'
-import { PROGRAM } from '../../e2e/terminal.ts'
+import { runCli } from '../../e2e/runCli.ts'
 import { AnswerFolder } from '../answers.ts'
 
 let home: AnswerFolder
@@ -129,10 +128,9 @@ test('a new handout keeps the version of the old one, and names no private check
   timeout: 300_000,
 }, () => {
   const run = (...words: string[]) => {
-    const { status, stdout, stderr } = spawnSync(process.execPath, [PROGRAM, ...words], {
+    const { status, stdout, stderr } = runCli(words, {
       cwd: home.folder,
-      encoding: 'utf8',
-      env: { ...process.env, HOME: home.folder, SPLITBRAIN_WORKSPACE: join(home.folder, 'workspace') },
+      env: { HOME: home.folder, SPLITBRAIN_WORKSPACE: join(home.folder, 'workspace') },
     })
     expect(status, stdout + stderr).toBe(0)
     return stdout

@@ -1,11 +1,10 @@
 /** Tests the lies that a course's protocol declares, and how the generators add them to its file. */
 // @module-tag full
-import { spawnSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { withField } from '../../../cli/commands/new/source/copyDefinition.ts'
-import { PROGRAM } from '../../e2e/terminal.ts'
+import { runCli } from '../../e2e/runCli.ts'
 import { scratch } from '../../systems/runtime/scratch.ts'
 
 const naive = (lies) => `import { defineNode, defineProtocol, property } from 'splitbrain'
@@ -39,10 +38,7 @@ test.each([
     writeFileSync(join(cwd, 'course.yaml'), 'title: T\nlessons: [cap]\n')
     writeFileSync(join(cwd, 'protocols/naive.ts'), naive(lies))
     const words = 'explore naive OnlyA --byzantine n1 --lies 1 --course . --workspace w'.split(' ')
-    const { status, stdout, stderr } = spawnSync(process.execPath, [PROGRAM, ...words], {
-      cwd,
-      encoding: 'utf8',
-    })
+    const { status, stdout, stderr } = runCli(words, { cwd })
     expect((stdout + stderr).replace(/\s+/g, ' ')).toMatch(text)
     expect(status).toBe(code)
   },
