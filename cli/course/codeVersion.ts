@@ -7,7 +7,7 @@ import { tryReadText } from '../../src/host/files/tryRead.ts'
 import type { OwnFile } from '../../src/host/protocolLoader/compileOwnFile.ts'
 import { hashOf } from '../../src/learner/workspace/notebooks/outputCache.ts'
 import { currentCourse } from '../../src/lessons/format/currentCourse.ts'
-import { withoutLayout } from '../../src/lessons/notebook/own/protocolBlocks.ts'
+import { withoutLayout } from '../../src/lessons/notebook/protocolBlocks.ts'
 import { importedFiles } from './importedFiles.ts'
 import { fingerprint } from './watchSaves.ts'
 

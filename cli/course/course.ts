@@ -8,7 +8,7 @@ import type { ResultStore } from '../../src/learner/workspace/resultsFile.ts'
 import type { ReviewStore } from '../../src/learner/workspace/reviewFile.ts'
 import type { Incident } from '../../src/lessons/format/incident/incident.ts'
 import type { Lesson } from '../../src/lessons/format/lesson.ts'
-import type { KernelClient } from '../../src/lessons/notebook/kernel/kernel.ts'
+import type { KernelClient } from '../../src/lessons/run/kernel/kernel.ts'
 
 export interface Course {
   readonly lessons: readonly Lesson[]

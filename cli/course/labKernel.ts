@@ -1,8 +1,8 @@
 /** Adds labs to a prompt. From a `servers` line up to the next `cluster` line, input goes to real servers. */
 
 import { ScenarioProblem } from '../../src/core/scenario/problem.ts'
-import type { KernelClient, Outcome, RequestCallbacks } from '../../src/lessons/notebook/kernel/kernel.ts'
-import type { KernelRequest } from '../../src/lessons/notebook/kernel/kernelMessages.ts'
+import type { KernelClient, Outcome, RequestCallbacks } from '../../src/lessons/run/kernel/kernel.ts'
+import type { KernelRequest } from '../../src/lessons/run/kernel/kernelMessages.ts'
 import type { LabRunner } from '../../src/systems/lab/index.ts'
 import { completeLabLine, type Names, startsServers } from '../../src/systems/lab/labScript.ts'
 

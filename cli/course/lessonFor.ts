@@ -1,6 +1,6 @@
 /** Chooses the cells that run on the learner's version of a protocol. */
 import type { Lesson, Part } from '../../src/lessons/format/lesson.ts'
-import { cellsUsing } from '../../src/lessons/notebook/cellChanges.ts'
+import { cellsUsing } from '../../src/lessons/run/cellChanges.ts'
 import { NO_LESSON } from './newSession.ts'
 import { readLessons } from './readLessons.ts'
 

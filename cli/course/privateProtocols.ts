@@ -8,7 +8,7 @@ import { currentCourse } from '../../src/lessons/format/currentCourse.ts'
 import type { Incident } from '../../src/lessons/format/incident/incident.ts'
 import { type Cell, cellsOf, chainTo, isRun, type Lesson } from '../../src/lessons/format/lesson.ts'
 import type { Access } from '../../src/lessons/format/parseProtocolAccess.ts'
-import { clustersIn } from '../../src/lessons/notebook/cellChanges.ts'
+import { clustersIn } from '../../src/lessons/run/cellChanges.ts'
 import { bundledFiles } from './bundledFiles.ts'
 
 const bundled = new Map<string, readonly string[]>()

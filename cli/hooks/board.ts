@@ -5,7 +5,7 @@ import type { LiveNode } from '../../src/core/base/liveView.ts'
 import { type Line, toned } from '../../src/core/base/view.ts'
 import { POWER_VERBS } from '../../src/core/draw/live/paintTiles.ts'
 import { textWidth } from '../../src/core/draw/wrap.ts'
-import type { Offer } from '../../src/lessons/notebook/puzzle/puzzle.ts'
+import type { Offer } from '../../src/lessons/run/puzzle/puzzle.ts'
 import type { CrashSlider } from '../lines/board/crashPane.ts'
 import {
   type BoardMove,

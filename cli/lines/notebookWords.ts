@@ -14,7 +14,7 @@ import {
 } from '../../src/learner/workspace/notebooks/shelf.ts'
 import { lessonNumber } from '../../src/lessons/format/currentCourse.ts'
 import type { Lesson } from '../../src/lessons/format/lesson.ts'
-import type { CellState } from '../../src/lessons/notebook/cellState.ts'
+import type { CellState } from '../../src/lessons/run/cellState.ts'
 import { describeFigure } from './figure/describeFigure.ts'
 
 export function notebookDetail({ figures, changedAt }: ShelvedNotebook): string {

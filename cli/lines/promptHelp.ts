@@ -6,7 +6,7 @@ import { textWidth } from '../../src/core/draw/wrap.ts'
 import { examplesOf } from '../../src/core/scenario/examples.ts'
 import { isFunctionName } from '../../src/core/scenario/functionHelp.ts'
 import { findCommand, type Session } from '../../src/core/scenario/session.ts'
-import { completeTypeScript } from '../../src/lessons/notebook/completion.ts'
+import { completeTypeScript } from '../../src/lessons/run/completion.ts'
 import { settingsLines } from './settingsLines.ts'
 import { wrapAfter } from './wrapAfter.ts'
 

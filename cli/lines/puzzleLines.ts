@@ -2,8 +2,8 @@
 import { t } from '../../src/core/base/language.ts'
 import { type Line, plain, toned } from '../../src/core/base/view.ts'
 import { cutLine, wrapSpans } from '../../src/core/draw/wrap.ts'
-import type { PuzzlePosition } from '../../src/lessons/notebook/puzzle/puzzle.ts'
-import { solvedWords, verdictWords } from '../../src/lessons/notebook/puzzle/solvedWords.ts'
+import type { PuzzlePosition } from '../../src/lessons/run/puzzle/puzzle.ts'
+import { solvedWords, verdictWords } from '../../src/lessons/run/puzzle/solvedWords.ts'
 import { networkLines, nodeLines } from './figure/sceneLines.ts'
 import { wrapAfter } from './wrapAfter.ts'
 

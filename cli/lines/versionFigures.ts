@@ -10,7 +10,7 @@ import {
   stepSentence,
   verdictLine,
   verdictWords,
-} from '../../src/lessons/notebook/figure/figureWords.ts'
+} from '../../src/lessons/run/figure/figureWords.ts'
 import { describeFigure } from './figure/describeFigure.ts'
 import { inlineMarkdown } from './lesson/cellParts.ts'
 import { CHANGE_SIGNS, type ComparedCell } from './versionReport.ts'

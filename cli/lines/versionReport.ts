@@ -6,8 +6,8 @@ import { renderView } from '../../src/core/draw/text.ts'
 import { padLine, wrapSpans } from '../../src/core/draw/wrap.ts'
 import { displayPath } from '../../src/host/files/displayPath.ts'
 import { isNamed, type ScenarioCell } from '../../src/lessons/format/lesson.ts'
-import type { CellChange, CellRun } from '../../src/lessons/notebook/cellChanges.ts'
-import type { FirstEdit } from '../../src/lessons/notebook/firstEdits.ts'
+import type { CellChange, CellRun } from '../../src/lessons/run/cellChanges.ts'
+import type { FirstEdit } from '../../src/lessons/run/firstEdits.ts'
 import { wrapAfter } from './wrapAfter.ts'
 
 export interface ComparedCell extends CellChange {

@@ -1,6 +1,6 @@
 /** A queue that runs cells and prompt lines on a kernel one at a time and tracks their progress. */
-import type { KernelClient, Outcome } from '../../src/lessons/notebook/kernel/kernel.ts'
-import type { KernelRequest } from '../../src/lessons/notebook/kernel/kernelMessages.ts'
+import type { KernelClient, Outcome } from '../../src/lessons/run/kernel/kernel.ts'
+import type { KernelRequest } from '../../src/lessons/run/kernel/kernelMessages.ts'
 import { Store } from '../hooks/store.ts'
 import { progressText } from '../lines/searchProgress.ts'
 

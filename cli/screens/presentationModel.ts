@@ -3,9 +3,9 @@
  */
 import { t } from '../../src/core/base/language.ts'
 import { isRun } from '../../src/lessons/format/lesson.ts'
-import type { CellState } from '../../src/lessons/notebook/cellState.ts'
-import type { KernelClient } from '../../src/lessons/notebook/kernel/kernel.ts'
-import type { KernelRequest } from '../../src/lessons/notebook/kernel/kernelMessages.ts'
+import type { CellState } from '../../src/lessons/run/cellState.ts'
+import type { KernelClient } from '../../src/lessons/run/kernel/kernel.ts'
+import type { KernelRequest } from '../../src/lessons/run/kernel/kernelMessages.ts'
 import { Store } from '../hooks/store.ts'
 import { type Slide, slidesOf } from '../lines/lesson/slides.ts'
 import type { FigureModel } from './figure/figureModel.ts'

@@ -1,7 +1,7 @@
 /** A hook for the moves that have been played in a puzzle, and those that have been undone. */
 import { useState } from 'react'
 import { renderView } from '../../src/core/draw/text.ts'
-import type { PuzzlePosition } from '../../src/lessons/notebook/puzzle/puzzle.ts'
+import type { PuzzlePosition } from '../../src/lessons/run/puzzle/puzzle.ts'
 import { Reading } from '../components/Reading.tsx'
 import { useNavigation } from '../hooks/navigation.ts'
 

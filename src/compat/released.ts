@@ -341,20 +341,20 @@ export { GLOSSARY } from './releasedAdapters.ts'
 
 // Internal to the course, but still available. See `splitbrain export LESSON`.
 
-export { applyEdits as ownLesson } from '../lessons/notebook/applyEdits.ts'
-export type { CellState, ChallengeState } from '../lessons/notebook/cellState.ts'
-export { completeLine } from '../lessons/notebook/completion.ts'
+export { applyEdits as ownLesson } from '../lessons/run/applyEdits.ts'
+export type { CellState, ChallengeState } from '../lessons/run/cellState.ts'
+export { completeLine } from '../lessons/run/completion.ts'
 export {
   Kernel,
   type KernelClient as Computing,
   type Outcome,
   type RequestCallbacks as Asker,
-} from '../lessons/notebook/kernel/kernel.ts'
-export type { KernelRequest as Ask } from '../lessons/notebook/kernel/kernelMessages.ts'
-export { runLesson as takeLesson } from '../lessons/notebook/kernel/runLesson.ts'
-export { LessonRun as Notebook } from '../lessons/notebook/lessonRun.ts'
-export { migrateResults as settled } from '../lessons/notebook/migrateResults.ts'
-export { rewrite } from '../lessons/notebook/rewrite.ts'
+} from '../lessons/run/kernel/kernel.ts'
+export type { KernelRequest as Ask } from '../lessons/run/kernel/kernelMessages.ts'
+export { runLesson as takeLesson } from '../lessons/run/kernel/runLesson.ts'
+export { LessonRun as Notebook } from '../lessons/run/lessonRun.ts'
+export { migrateResults as settled } from '../lessons/run/migrateResults.ts'
+export { rewrite } from '../lessons/run/rewrite.ts'
 export {
   type Exchange,
   type Language,
@@ -368,11 +368,11 @@ export {
   withoutText,
   withScratch,
   withText,
-} from '../lessons/notebook/savedResults.ts'
+} from '../lessons/run/savedResults.ts'
 export {
   MAX_CHARACTERS as MOST_CHARACTERS,
   truncateCell as shortened,
-} from '../lessons/notebook/truncateCell.ts'
+} from '../lessons/run/truncateCell.ts'
 export { exportHtml } from '../teaching/export/exportHtml.ts'
 export type { ExportInput as TakenLesson } from '../teaching/export/exportInput.ts'
 export { exportMarkdown } from '../teaching/export/exportMarkdown.ts'

@@ -6,8 +6,8 @@ import { panelAsWritten } from '../../cli/lines/figure/figureLines.ts'
 import { figureScreenLines } from '../../cli/lines/figure/figureScreenLines.ts'
 import { settingsOf } from '../../src/lessons/format/figure/controls.ts'
 import { cellsOf } from '../../src/lessons/format/lesson.ts'
-import type { Outcome } from '../../src/lessons/notebook/kernel/kernel.ts'
-import type { KernelRequest } from '../../src/lessons/notebook/kernel/kernelMessages.ts'
+import type { Outcome } from '../../src/lessons/run/kernel/kernel.ts'
+import type { KernelRequest } from '../../src/lessons/run/kernel/kernelMessages.ts'
 import { type Figures, quantile } from './measure.ts'
 
 export const figureControlRows: { readonly [name: string]: () => Promise<Figures> } = {

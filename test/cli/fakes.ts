@@ -14,14 +14,14 @@ import type { ReviewStore } from '../../src/learner/workspace/reviewFile.ts'
 import { mergeReviews, NO_REVIEWS } from '../../src/learner/workspace/reviews.ts'
 import { cellsOf, type Lesson, type ScenarioCell } from '../../src/lessons/format/lesson.ts'
 import { parseLesson } from '../../src/lessons/format/parseLesson.ts'
-import { recordFigure } from '../../src/lessons/notebook/figure/recordFigure.ts'
-import type { KernelClient } from '../../src/lessons/notebook/kernel/kernel.ts'
+import { recordFigure } from '../../src/lessons/run/figure/recordFigure.ts'
+import type { KernelClient } from '../../src/lessons/run/kernel/kernel.ts'
 import {
   NO_RESULTS,
   readResults,
   resultsText,
   type SavedResults,
-} from '../../src/lessons/notebook/savedResults.ts'
+} from '../../src/lessons/run/savedResults.ts'
 import type { ScenarioResult } from '../../src/library/kit/checkFacts.ts'
 import type { StoryWalk } from '../../src/library/kit/trace.ts'
 import { LOST_COORDINATOR, sessionAfter } from './lostCoordinator.ts'

@@ -13,7 +13,7 @@ import { changesRun, effectOf } from '../../src/core/scenario/session.ts'
 import { readCheckMessage } from '../../src/exercises/check/readCheckMessage.ts'
 import { shownIn } from '../../src/exercises/check/reportWords.ts'
 import type { NamedCode } from '../../src/lessons/code/codeIndex.ts'
-import { firstEdits } from '../../src/lessons/notebook/firstEdits.ts'
+import { firstEdits } from '../../src/lessons/run/firstEdits.ts'
 import type { CheckOutcome } from '../../src/library/kit/checkMessages.ts'
 import { LESSON, reportOf, SCENARIO } from './fakes.ts'
 

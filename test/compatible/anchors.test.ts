@@ -11,7 +11,7 @@ import { expect, test } from 'vitest'
 import { readEdition, siteLanguages } from '../../cli/commands/lesson/siteEdition.ts'
 import { setLanguage } from '../../cli/course/chooseLanguage.ts'
 import { cellsOf } from '../../src/lessons/format/lesson.ts'
-import { IDLE } from '../../src/lessons/notebook/cellState.ts'
+import { IDLE } from '../../src/lessons/run/cellState.ts'
 
 const RELEASED: { readonly [page: string]: readonly string[] } = JSON.parse(
   gunzipSync(readFileSync(join(import.meta.dirname, 'anchors.json.gz'))).toString(),

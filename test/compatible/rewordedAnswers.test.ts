@@ -3,8 +3,8 @@ import { expect, test } from 'vitest'
 import { originalLesson } from '../../src/lessons/format/course.ts'
 import { cellsOf, type Lesson } from '../../src/lessons/format/lesson.ts'
 import { parseLesson } from '../../src/lessons/format/parseLesson.ts'
-import { migrateResults } from '../../src/lessons/notebook/migrateResults.ts'
-import { NO_RESULTS, type SavedCell } from '../../src/lessons/notebook/savedResults.ts'
+import { migrateResults } from '../../src/lessons/run/migrateResults.ts'
+import { NO_RESULTS, type SavedCell } from '../../src/lessons/run/savedResults.ts'
 
 const FILE = '09-two-phase-commit.md'
 const RELEASED_SOURCE = `Two 2PC participants, \`rm1\` and \`rm2\`, have voted yes, and then the coordinator crashes. \`rm1\` has heard

@@ -2,8 +2,8 @@
 import { newSession } from '../../cli/course/newSession.ts'
 import { readLessons } from '../../cli/course/readLessons.ts'
 import { type ChallengeCell, cellsOf } from '../../src/lessons/format/lesson.ts'
-import { challengeJudge, challengePuzzle } from '../../src/lessons/notebook/puzzle/challengePuzzle.ts'
-import { openPuzzle } from '../../src/lessons/notebook/puzzle/openPuzzle.ts'
+import { challengeJudge, challengePuzzle } from '../../src/lessons/run/puzzle/challengePuzzle.ts'
+import { openPuzzle } from '../../src/lessons/run/puzzle/openPuzzle.ts'
 
 const { lessons } = readLessons()
 

@@ -11,7 +11,7 @@ import { blocksAt, hasRun } from '../../src/core/draw/algorithm/algorithmAtStep.
 import { stepAt } from '../../src/core/draw/spaceTime/events.ts'
 import { figureNumbers } from '../../src/lessons/format/figure/figureNumbers.ts'
 import { cellsOf, type Lesson } from '../../src/lessons/format/lesson.ts'
-import { recordVariants } from '../../src/lessons/notebook/figure/recordFigure.ts'
+import { recordVariants } from '../../src/lessons/run/figure/recordFigure.ts'
 
 /** The room for a figure on a terminal of 80 by 24. */
 const [WIDTH, HEIGHT] = [78, 20]

@@ -6,7 +6,7 @@ import { claimRows } from '../../cli/commands/lesson/claims.ts'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
 import { loadCourse } from '../../src/lessons/format/course.ts'
 import { type ClaimCell, cellsOf } from '../../src/lessons/format/lesson.ts'
-import type { RunOneCell } from '../../src/lessons/notebook/claims/proveClaim.ts'
+import type { RunOneCell } from '../../src/lessons/run/claims/proveClaim.ts'
 
 /**
  * The last released claim of each series. Workspaces and lessons refer to claims by id, so a released claim

@@ -12,7 +12,7 @@ import { readLessonSource } from '../../src/lessons/format/lessonSource.ts'
 import { mainLineOf } from '../../src/lessons/format/mainLine.ts'
 import { parseLesson } from '../../src/lessons/format/parseLesson.ts'
 import { courseIssues } from '../../src/lessons/format/rules/courseRules.ts'
-import { LessonRun } from '../../src/lessons/notebook/lessonRun.ts'
+import { LessonRun } from '../../src/lessons/run/lessonRun.ts'
 import { sampleLesson } from './sampleLesson.ts'
 
 const input = SESSION_INPUT

@@ -3,8 +3,8 @@
 // @module-tag full
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { staleNotes } from '../../cli/commands/lesson/mutateClaims.ts'
-import { testDetector } from '../../src/lessons/notebook/mutation/detectors.ts'
-import type { Mutation } from '../../src/lessons/notebook/mutation/openMutation.ts'
+import { testDetector } from '../../src/lessons/run/mutation/detectors.ts'
+import type { Mutation } from '../../src/lessons/run/mutation/openMutation.ts'
 import { findings, invalidNotes, lessons, notes, open } from './mutation.ts'
 
 /** The sample: in each of these lessons, the bugs whose id contains the text. */

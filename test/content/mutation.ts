@@ -4,11 +4,11 @@ import { kitFile } from '../../src/host/files/kitFile.ts'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
 import { loadCourse } from '../../src/lessons/format/course.ts'
 import type { Lesson } from '../../src/lessons/format/lesson.ts'
-import type { Bug } from '../../src/lessons/notebook/mutation/bugCatalog.ts'
-import { readBugNotes } from '../../src/lessons/notebook/mutation/bugNotes.ts'
-import { mutateLesson } from '../../src/lessons/notebook/mutation/mutateLesson.ts'
-import type { Mutation } from '../../src/lessons/notebook/mutation/openMutation.ts'
-import { openMutation } from '../../src/lessons/notebook/mutation/openMutation.ts'
+import type { Bug } from '../../src/lessons/run/mutation/bugCatalog.ts'
+import { readBugNotes } from '../../src/lessons/run/mutation/bugNotes.ts'
+import { mutateLesson } from '../../src/lessons/run/mutation/mutateLesson.ts'
+import type { Mutation } from '../../src/lessons/run/mutation/openMutation.ts'
+import { openMutation } from '../../src/lessons/run/mutation/openMutation.ts'
 
 const folder = join(packageRoot(), 'lessons')
 export const { lessons } = loadCourse(folder)

@@ -6,9 +6,9 @@ import { legendLines } from '../../cli/lines/figure/pictureLines.ts'
 import { printedPicture } from '../../cli/lines/lesson/figureCell.ts'
 import { lineText } from '../../src/core/base/view.ts'
 import { cellsOf } from '../../src/lessons/format/lesson.ts'
-import { figureOf } from '../../src/lessons/notebook/figure/figureOf.ts'
-import { forkWords } from '../../src/lessons/notebook/figure/forkWords.ts'
-import { playCell } from '../../src/lessons/notebook/figure/playCell.ts'
+import { figureOf } from '../../src/lessons/run/figure/figureOf.ts'
+import { forkWords } from '../../src/lessons/run/figure/forkWords.ts'
+import { playCell } from '../../src/lessons/run/figure/playCell.ts'
 import { lessons } from './problems/builtInFamilies.ts'
 
 const lessonOf = (id: string) => lessons.find((lesson) => lesson.id === id)!

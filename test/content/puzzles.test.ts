@@ -11,8 +11,8 @@ import type { Session } from '../../src/core/scenario/session.ts'
 import { practiceIncidents } from '../../src/lessons/format/incident/loadIncidents.ts'
 import type { Move } from '../../src/lessons/format/lesson.ts'
 import { reproductionJudge, reproductionPuzzle } from '../../src/lessons/incident/reproduction.ts'
-import { openPuzzle } from '../../src/lessons/notebook/puzzle/openPuzzle.ts'
-import type { PuzzlePosition } from '../../src/lessons/notebook/puzzle/puzzle.ts'
+import { openPuzzle } from '../../src/lessons/run/puzzle/openPuzzle.ts'
+import type { PuzzlePosition } from '../../src/lessons/run/puzzle/puzzle.ts'
 import { CHALLENGES, opened } from './challenges.ts'
 
 const ROOM = { width: 80, height: 20 }

@@ -18,9 +18,9 @@ import {
 import { sameReason } from '../../src/compat/recordings/sameFacts.ts'
 import { Session } from '../../src/core/scenario/session.ts'
 import { parseLesson } from '../../src/lessons/format/parseLesson.ts'
-import { figureIssues } from '../../src/lessons/notebook/figure/auditFigures.ts'
-import { verdictLine } from '../../src/lessons/notebook/figure/figureWords.ts'
-import { LessonRun } from '../../src/lessons/notebook/lessonRun.ts'
+import { figureIssues } from '../../src/lessons/run/figure/auditFigures.ts'
+import { verdictLine } from '../../src/lessons/run/figure/figureWords.ts'
+import { LessonRun } from '../../src/lessons/run/lessonRun.ts'
 import { explore, fuzz, simulate } from '../../src/library/drivers.ts'
 
 /** A node whose timer fires `ticks` times, and which never replies. */

@@ -4,9 +4,9 @@ import { SESSION_INPUT } from '../../cli/course/newSession.ts'
 import { defineNode, defineProtocol, explored, makeModel, property, simulated } from '../../src/checks.ts'
 import { Session } from '../../src/core/scenario/session.ts'
 import { parseLesson } from '../../src/lessons/format/parseLesson.ts'
-import { figureIssues } from '../../src/lessons/notebook/figure/auditFigures.ts'
-import { verdictLine, verdictWords } from '../../src/lessons/notebook/figure/figureWords.ts'
-import { LessonRun } from '../../src/lessons/notebook/lessonRun.ts'
+import { figureIssues } from '../../src/lessons/run/figure/auditFigures.ts'
+import { verdictLine, verdictWords } from '../../src/lessons/run/figure/figureWords.ts'
+import { LessonRun } from '../../src/lessons/run/lessonRun.ts'
 import { explore, fuzz } from '../../src/library/drivers.ts'
 
 /** n1 broadcasts `fields`, unless they are null. The property holds whatever happens. */

@@ -10,7 +10,7 @@ import { alternatives } from '../../src/core/protocols/index.ts'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
 import { loadCourse } from '../../src/lessons/format/course.ts'
 import { cellsOf, type Lesson } from '../../src/lessons/format/lesson.ts'
-import { clusterOf } from '../../src/lessons/notebook/claims/claimFlaws.ts'
+import { clusterOf } from '../../src/lessons/run/claims/claimFlaws.ts'
 import { codeFiles, readText } from '../house/source.ts'
 import { rowOf } from './bugRows.ts'
 

@@ -7,7 +7,7 @@ import { contentsOf, readEdition } from '../../cli/commands/lesson/siteEdition.t
 import { setLanguage } from '../../cli/course/chooseLanguage.ts'
 import { topicSections } from '../../src/lessons/format/digest/topicSections.ts'
 import { cellsOf } from '../../src/lessons/format/lesson.ts'
-import { IDLE } from '../../src/lessons/notebook/cellState.ts'
+import { IDLE } from '../../src/lessons/run/cellState.ts'
 import { builtFiles } from '../../src/teaching/export/siteScripts.ts'
 import { launchChromium } from '../e2e/launchChromium.ts'
 

@@ -2,8 +2,8 @@
 import { toPool } from '../../../src/core/base/pool.ts'
 import { cellsOf, isRun, type Lesson } from '../../../src/lessons/format/lesson.ts'
 import { type Recordings, recordingsPath, recordingsText } from '../../../src/lessons/format/recordings.ts'
-import { clustersIn } from '../../../src/lessons/notebook/cellChanges.ts'
-import { lessonVariants } from '../../../src/lessons/notebook/figure/recordFigure.ts'
+import { clustersIn } from '../../../src/lessons/run/cellChanges.ts'
+import { lessonVariants } from '../../../src/lessons/run/figure/recordFigure.ts'
 import { runAllCells, SESSION_INPUT } from '../../course/newSession.ts'
 import {
   needsProtocols,

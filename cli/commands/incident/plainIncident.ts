@@ -9,7 +9,7 @@ import type { PlayedFigure } from '../../../src/lessons/incident/experiments.ts'
 import type { Feedback, Investigation } from '../../../src/lessons/incident/investigation.ts'
 import { MAX_SEED } from '../../../src/lessons/incident/mystery.ts'
 import type { Workbench } from '../../../src/lessons/incident/workbench.ts'
-import type { PuzzlePosition } from '../../../src/lessons/notebook/puzzle/puzzle.ts'
+import type { PuzzlePosition } from '../../../src/lessons/run/puzzle/puzzle.ts'
 import type { OpenIncident } from '../../course/openIncident.ts'
 import { stepLines, verdictLines } from '../../lines/figure/figureLines.ts'
 import {

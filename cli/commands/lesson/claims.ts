@@ -14,17 +14,17 @@ import {
   type Lesson,
 } from '../../../src/lessons/format/lesson.ts'
 import { namesClaim } from '../../../src/lessons/format/links.ts'
-import { CellCache } from '../../../src/lessons/notebook/claims/cellCache.ts'
-import { CellRunner } from '../../../src/lessons/notebook/claims/cellRunner.ts'
-import { describeFlaw } from '../../../src/lessons/notebook/claims/describeFlaw.ts'
+import { CellCache } from '../../../src/lessons/run/claims/cellCache.ts'
+import { CellRunner } from '../../../src/lessons/run/claims/cellRunner.ts'
+import { describeFlaw } from '../../../src/lessons/run/claims/describeFlaw.ts'
 import {
   type ClaimProof,
   isDetected,
   isRecordedClaim,
   proveClaim,
   type RunOneCell,
-} from '../../../src/lessons/notebook/claims/proveClaim.ts'
-import { VERDICT_TONES, VERDICT_WORDS } from '../../../src/lessons/notebook/claimWords.ts'
+} from '../../../src/lessons/run/claims/proveClaim.ts'
+import { VERDICT_TONES, VERDICT_WORDS } from '../../../src/lessons/run/claimWords.ts'
 import { findByName } from '../../course/findByName.ts'
 import { newKernel } from '../../course/newSession.ts'
 import { isBuiltInLesson, readLessons } from '../../course/readLessons.ts'

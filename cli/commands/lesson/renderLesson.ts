@@ -1,7 +1,7 @@
 /** Renders a lesson's page from the results of its cells, on any thread. */
 
 import { cellsOf, type Lesson } from '../../../src/lessons/format/lesson.ts'
-import type { LessonResults } from '../../../src/lessons/notebook/kernel/kernelMessages.ts'
+import type { LessonResults } from '../../../src/lessons/run/kernel/kernelMessages.ts'
 import {
   exportLessonPage,
   type LessonPage,

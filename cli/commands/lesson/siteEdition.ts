@@ -13,7 +13,7 @@ import { languagesIn } from '../../../src/lessons/format/languages.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
 import { lessonPageName } from '../../../src/lessons/format/pages/siteNames.ts'
 import { galleryOf } from '../../../src/lessons/gallery/galleryOf.ts'
-import type { LessonResults } from '../../../src/lessons/notebook/kernel/kernelMessages.ts'
+import type { LessonResults } from '../../../src/lessons/run/kernel/kernelMessages.ts'
 import { runPhrases } from '../../../src/lessons/translate/useLanguage.ts'
 import {
   dataScript,

@@ -10,8 +10,8 @@ import { programName } from '../../../src/host/files/programName.ts'
 import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
 import { HOME_PAGE, lessonPageName } from '../../../src/lessons/format/pages/siteNames.ts'
-import type { LessonResults } from '../../../src/lessons/notebook/kernel/kernelMessages.ts'
-import { LessonPool, locksThread } from '../../../src/lessons/notebook/kernel/lessonPool.ts'
+import type { LessonResults } from '../../../src/lessons/run/kernel/kernelMessages.ts'
+import { LessonPool, locksThread } from '../../../src/lessons/run/kernel/lessonPool.ts'
 import {
   beforeQuestions,
   builtFiles,

@@ -13,10 +13,10 @@ import {
   type Part,
   type RunCell,
 } from '../../../src/lessons/format/lesson.ts'
-import { type CellState, IDLE } from '../../../src/lessons/notebook/cellState.ts'
-import type { FigureVariants } from '../../../src/lessons/notebook/figure/recordFigure.ts'
-import type { LessonResults } from '../../../src/lessons/notebook/kernel/kernelMessages.ts'
-import { askKernel } from '../../../src/lessons/notebook/kernel/runLesson.ts'
+import { type CellState, IDLE } from '../../../src/lessons/run/cellState.ts'
+import type { FigureVariants } from '../../../src/lessons/run/figure/recordFigure.ts'
+import type { LessonResults } from '../../../src/lessons/run/kernel/kernelMessages.ts'
+import { askKernel } from '../../../src/lessons/run/kernel/runLesson.ts'
 import { NO_LESSON, newKernel, newLessonRun } from '../../course/newSession.ts'
 
 interface CellResult {

@@ -7,7 +7,7 @@ import { programName } from '../../../src/host/files/programName.ts'
 import type { Flashcard } from '../../../src/learner/review/flashcards.ts'
 import { ReviewSession } from '../../../src/learner/review/reviewSession.ts'
 import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
-import type { Outcome } from '../../../src/lessons/notebook/kernel/kernel.ts'
+import type { Outcome } from '../../../src/lessons/run/kernel/kernel.ts'
 import { newKernel } from '../../course/newSession.ts'
 import {
   answerLines,

@@ -1,7 +1,7 @@
 /** Runs scenario lines one at a time outside any lesson and displays their progress. */
 
 import type { QueueAddress } from '../../../src/host/queue/queueAddress.ts'
-import type { KernelClient, Outcome } from '../../../src/lessons/notebook/kernel/kernel.ts'
+import type { KernelClient, Outcome } from '../../../src/lessons/run/kernel/kernel.ts'
 import { NO_LESSON, newKernel } from '../../course/newSession.ts'
 import { progressText } from '../../lines/searchProgress.ts'
 import type { Io } from '../command.ts'

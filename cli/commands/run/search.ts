@@ -16,8 +16,8 @@ import { makeModel } from '../../../src/core/world/protocol.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import type { QueueAddress } from '../../../src/host/queue/queueAddress.ts'
 import { WorkQueue } from '../../../src/host/queue/workQueue.ts'
-import type { Outcome } from '../../../src/lessons/notebook/kernel/kernel.ts'
-import { OUR_BUG } from '../../../src/lessons/notebook/kernel/kernel.ts'
+import type { Outcome } from '../../../src/lessons/run/kernel/kernel.ts'
+import { OUR_BUG } from '../../../src/lessons/run/kernel/kernel.ts'
 import { InvalidFiles, NoVerdict, UsageProblem } from '../../errors.ts'
 import {
   type CliCommand,

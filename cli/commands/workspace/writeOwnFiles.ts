@@ -12,8 +12,8 @@ import type { WorkFiles } from '../../../src/learner/archive/workArchive.ts'
 import { answerPath } from '../../../src/learner/archive/workPaths.ts'
 import { updateFile } from '../../../src/learner/workspace/updateFile.ts'
 import { openAnswer, openWorkspace, workspaceFolder } from '../../../src/learner/workspace/workspace.ts'
-import { intactNotebook, keepsResults, mergeResults } from '../../../src/lessons/notebook/mergeResults.ts'
-import { readResults, resultsText } from '../../../src/lessons/notebook/savedResults.ts'
+import { intactNotebook, keepsResults, mergeResults } from '../../../src/lessons/run/mergeResults.ts'
+import { readResults, resultsText } from '../../../src/lessons/run/savedResults.ts'
 import {
   namesProgram,
   SETTINGS_FILE,

@@ -8,8 +8,8 @@ import type { Control } from '../../../src/lessons/format/figure/controls.ts'
 import { figureNumbers } from '../../../src/lessons/format/figure/figureNumbers.ts'
 import { figureSpecOf } from '../../../src/lessons/format/figure/figureSpec.ts'
 import { type Cell, isRun, type Lesson, type RunCell } from '../../../src/lessons/format/lesson.ts'
-import { cellRemarks, type Remark } from '../../../src/lessons/notebook/own/cellRemarks.ts'
-import { isOwnRun } from '../../../src/lessons/notebook/own/editedFigures.ts'
+import { cellRemarks, type Remark } from '../../../src/lessons/notebook/cellRemarks.ts'
+import { isOwnRun } from '../../../src/lessons/run/editedFigures.ts'
 
 /** A cell as a figure of its lesson. Only a scenario has controls and a run to play. */
 export interface Figure {

@@ -1,7 +1,7 @@
 /** Lays out a figure on a screen, with its algorithm card beside it if the screen is wide enough. */
 import { type Line, plain, toned } from '../../../src/core/base/view.ts'
 import { padLine } from '../../../src/core/draw/wrap.ts'
-import { isWarningView } from '../../../src/lessons/notebook/own/cellWarnings.ts'
+import { isWarningView } from '../../../src/lessons/run/cellWarnings.ts'
 import type { PlayedCard } from '../algorithm/cardWindow.ts'
 import { cardOf, columnLines, columnWidth, playedCard } from '../algorithm/figureCard.ts'
 import { type Passage, passageOf, viewPassage } from '../passage.ts'

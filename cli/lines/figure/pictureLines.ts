@@ -13,7 +13,7 @@ import { saySpaceTime } from '../../../src/core/draw/spaceTime/spaceTimeWords.ts
 import { peakInFlight } from '../../../src/core/draw/spaceTime/text/timelineRows.ts'
 import { bareDiagram } from '../../../src/core/draw/spaceTime/timelineDiagram.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
-import { isNarrated } from '../../../src/lessons/notebook/figure/figureWords.ts'
+import { isNarrated } from '../../../src/lessons/run/figure/figureWords.ts'
 import { arrowsAhead, heightsAt, timelineHeight, timelineLines } from './figureTimeline.ts'
 import { logLegend, networkLines, roundLines } from './sceneLines.ts'
 import { ideaLines, looseMarkLines, type StepPainter, showsVariables, statePainter } from './statePainter.ts'

@@ -5,8 +5,8 @@ import { goldenText } from '../../../src/core/scenario/play.ts'
 import { algorithmMarkdown } from '../../../src/lessons/format/algorithm/algorithmMarkdown.ts'
 import { modelAnswer } from '../../../src/lessons/format/modelAnswer.ts'
 import { shownOptions } from '../../../src/lessons/format/optionOrder.ts'
-import type { CellState } from '../../../src/lessons/notebook/cellState.ts'
-import type { Exchange } from '../../../src/lessons/notebook/savedResults.ts'
+import type { CellState } from '../../../src/lessons/run/cellState.ts'
+import type { Exchange } from '../../../src/lessons/run/savedResults.ts'
 
 /**
  * Returns the cell's text. A runnable cell is exported as a scenario that includes the prompt lines entered

@@ -6,8 +6,8 @@ import { type Line, plain, toned } from '../../../src/core/base/view.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import { justify, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import type { ClaimCell } from '../../../src/lessons/format/lesson.ts'
-import { claimWords, VERDICT_WORDS } from '../../../src/lessons/notebook/claimWords.ts'
-import { JUDGMENTS } from '../../../src/lessons/notebook/judgments.ts'
+import { claimWords, VERDICT_WORDS } from '../../../src/lessons/run/claimWords.ts'
+import { JUDGMENTS } from '../../../src/lessons/run/judgments.ts'
 import { type CellProps, gradeLine, INDENTED, indent } from './cellParts.ts'
 
 export function claimLines(cell: ClaimCell, props: CellProps, width: number): Line[] {

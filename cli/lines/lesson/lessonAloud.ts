@@ -29,9 +29,9 @@ import { answerPointer, modelAnswer } from '../../../src/lessons/format/modelAns
 import { shownOptions } from '../../../src/lessons/format/optionOrder.ts'
 import { feedbackOn } from '../../../src/lessons/format/problem/feedback.ts'
 import { setupOf, shownCommands, shownSource } from '../../../src/lessons/format/setup.ts'
-import type { CellState } from '../../../src/lessons/notebook/cellState.ts'
-import { claimWords, VERDICT_WORDS } from '../../../src/lessons/notebook/claimWords.ts'
-import { flatViews } from '../../../src/lessons/notebook/figure/figureSubject.ts'
+import type { CellState } from '../../../src/lessons/run/cellState.ts'
+import { claimWords, VERDICT_WORDS } from '../../../src/lessons/run/claimWords.ts'
+import { flatViews } from '../../../src/lessons/run/figure/figureSubject.ts'
 import {
   allVerdicts,
   exampleWords,
@@ -39,10 +39,10 @@ import {
   stepSentence,
   verdictLine,
   verdictWords,
-} from '../../../src/lessons/notebook/figure/figureWords.ts'
-import { shownValues } from '../../../src/lessons/notebook/figure/shownOutput.ts'
-import { recordedOutput, recordedWords } from '../../../src/lessons/notebook/labOutput.ts'
-import { type LessonRun, viewsOf } from '../../../src/lessons/notebook/lessonRun.ts'
+} from '../../../src/lessons/run/figure/figureWords.ts'
+import { shownValues } from '../../../src/lessons/run/figure/shownOutput.ts'
+import { recordedOutput, recordedWords } from '../../../src/lessons/run/labOutput.ts'
+import { type LessonRun, viewsOf } from '../../../src/lessons/run/lessonRun.ts'
 import { algorithmAloud } from '../algorithm/algorithmAloud.ts'
 import { brokenRulesOf } from '../algorithm/figureCard.ts'
 import { describeFigure, type Figure } from '../figure/describeFigure.ts'

@@ -13,7 +13,7 @@ import type { CodeProblem } from '../../../src/host/protocolLoader/compileOwnFil
 import { type Cell, isNamed, type Lesson } from '../../../src/lessons/format/lesson.ts'
 import { lessonFacts, shownSources } from '../../../src/lessons/format/lessonFacts.ts'
 import type { Segment } from '../../../src/lessons/format/outline.ts'
-import type { SavedCell } from '../../../src/lessons/notebook/savedResults.ts'
+import type { SavedCell } from '../../../src/lessons/run/savedResults.ts'
 import type { TermMarker } from '../../../src/lessons/search/termLinks.ts'
 import type { Block, Display, DrawnBlock } from '../pages.ts'
 import { wrapAfter } from '../wrapAfter.ts'

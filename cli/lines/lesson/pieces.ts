@@ -20,8 +20,8 @@ import {
   outlineOf,
   type Segment,
 } from '../../../src/lessons/format/outline.ts'
-import { isNote, noteMarkdown } from '../../../src/lessons/notebook/own/notes.ts'
-import type { SavedCell } from '../../../src/lessons/notebook/savedResults.ts'
+import { isNote, noteMarkdown } from '../../../src/lessons/notebook/notes.ts'
+import type { SavedCell } from '../../../src/lessons/run/savedResults.ts'
 
 export type Piece =
   | { readonly kind: 'intro'; readonly id: string; readonly fold: null; readonly isOwn?: boolean }

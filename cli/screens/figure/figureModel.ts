@@ -9,7 +9,7 @@ import {
   type Setting,
   settingKey,
 } from '../../../src/lessons/format/figure/controls.ts'
-import type { KernelClient, Outcome } from '../../../src/lessons/notebook/kernel/kernel.ts'
+import type { KernelClient, Outcome } from '../../../src/lessons/run/kernel/kernel.ts'
 import { Store } from '../../hooks/store.ts'
 import type { Figure } from '../../lines/figure/describeFigure.ts'
 import { progressText } from '../../lines/searchProgress.ts'

@@ -2,9 +2,9 @@
 import type { FigureRun } from '../../../src/core/base/figure.ts'
 import { initialSetting } from '../../../src/lessons/format/figure/controls.ts'
 import type { Cell } from '../../../src/lessons/format/lesson.ts'
-import type { CellState } from '../../../src/lessons/notebook/cellState.ts'
-import type { KernelClient } from '../../../src/lessons/notebook/kernel/kernel.ts'
-import { isNote } from '../../../src/lessons/notebook/own/notes.ts'
+import { isNote } from '../../../src/lessons/notebook/notes.ts'
+import type { CellState } from '../../../src/lessons/run/cellState.ts'
+import type { KernelClient } from '../../../src/lessons/run/kernel/kernel.ts'
 import { describeFigure, type Figure } from '../../lines/figure/describeFigure.ts'
 import { FigureModel } from './figureModel.ts'
 

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react'
 import { keptStep } from '../../../src/core/draw/figure/keptStep.ts'
 import { readingMs } from '../../../src/core/draw/figure/pace.ts'
-import { stepSentence } from '../../../src/lessons/notebook/figure/figureWords.ts'
+import { stepSentence } from '../../../src/lessons/run/figure/figureWords.ts'
 import { hasMotion } from '../debugger/playback.ts'
 import type { FigureModel } from './figureModel.ts'
 

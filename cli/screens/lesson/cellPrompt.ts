@@ -1,5 +1,5 @@
 /** The state of the prompt on a lesson's cell. The cell keeps the lines that succeed, and only the prompt shows the rest. */
-import type { Exchange } from '../../../src/lessons/notebook/savedResults.ts'
+import type { Exchange } from '../../../src/lessons/run/savedResults.ts'
 import { Store } from '../../hooks/store.ts'
 import type { PromptModel } from '../replModel.ts'
 import type { CellRuns } from './cellRuns.ts'

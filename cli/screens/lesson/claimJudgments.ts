@@ -2,8 +2,8 @@
 
 import type { LessonProgress } from '../../../src/learner/workspace/progress.ts'
 import { type Cell, cellsOf, chainTo, isRun } from '../../../src/lessons/format/lesson.ts'
-import { cellsOfProof } from '../../../src/lessons/notebook/claimWords.ts'
-import { JUDGMENTS, type Judgment, judgmentFor } from '../../../src/lessons/notebook/judgments.ts'
+import { cellsOfProof } from '../../../src/lessons/run/claimWords.ts'
+import { JUDGMENTS, type Judgment, judgmentFor } from '../../../src/lessons/run/judgments.ts'
 import type { DocumentSource } from '../../course/documentSource.ts'
 import type { CellRuns } from './cellRuns.ts'
 

@@ -5,10 +5,10 @@
 
 import type { ResultStore } from '../../../src/learner/workspace/resultsFile.ts'
 import { cellsOf, isRun, type Lesson, type RunCell } from '../../../src/lessons/format/lesson.ts'
-import { applyEdits } from '../../../src/lessons/notebook/applyEdits.ts'
-import type { KernelClient } from '../../../src/lessons/notebook/kernel/kernel.ts'
-import { migrateResults } from '../../../src/lessons/notebook/migrateResults.ts'
-import { withoutDirectives, withoutStaleNarration } from '../../../src/lessons/notebook/own/editedFigures.ts'
+import { applyEdits } from '../../../src/lessons/run/applyEdits.ts'
+import { withoutDirectives, withoutStaleNarration } from '../../../src/lessons/run/editedFigures.ts'
+import type { KernelClient } from '../../../src/lessons/run/kernel/kernel.ts'
+import { migrateResults } from '../../../src/lessons/run/migrateResults.ts'
 import {
   type Language,
   NO_RESULTS,
@@ -18,8 +18,8 @@ import {
   withoutText,
   withScratch,
   withText,
-} from '../../../src/lessons/notebook/savedResults.ts'
-import { truncateCell } from '../../../src/lessons/notebook/truncateCell.ts'
+} from '../../../src/lessons/run/savedResults.ts'
+import { truncateCell } from '../../../src/lessons/run/truncateCell.ts'
 
 export class LessonBook {
   saved: SavedResults = NO_RESULTS

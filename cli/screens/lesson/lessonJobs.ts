@@ -1,7 +1,7 @@
 /** The jobs that a lesson queues for its kernel. Each belongs to the cell with the id `cell`. */
 import { chainTo, type Lesson, type RunCell } from '../../../src/lessons/format/lesson.ts'
-import type { KernelRequest } from '../../../src/lessons/notebook/kernel/kernelMessages.ts'
-import type { Exchange } from '../../../src/lessons/notebook/savedResults.ts'
+import type { KernelRequest } from '../../../src/lessons/run/kernel/kernelMessages.ts'
+import type { Exchange } from '../../../src/lessons/run/savedResults.ts'
 
 export type Job = CellJob | NewLineJob | RerunLineJob
 

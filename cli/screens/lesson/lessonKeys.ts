@@ -10,7 +10,7 @@ import {
   isRecorded,
   isRun,
 } from '../../../src/lessons/format/lesson.ts'
-import { JUDGMENTS } from '../../../src/lessons/notebook/judgments.ts'
+import { JUDGMENTS } from '../../../src/lessons/run/judgments.ts'
 import { canPlay } from '../../lines/lesson/figureCell.ts'
 import { partFolds } from '../../lines/lesson/pieces.ts'
 import { type Binding, relabelBindings, type Wording, withDigits } from '../../terminal/keys.ts'

@@ -6,7 +6,7 @@ import { useLayoutEffect, useMemo, useState } from 'react'
 import type { Line } from '../../../src/core/base/view.ts'
 import { glossaryOf } from '../../../src/lessons/format/glossary.ts'
 import { type Cell, isRun } from '../../../src/lessons/format/lesson.ts'
-import { INTRO } from '../../../src/lessons/notebook/applyEdits.ts'
+import { INTRO } from '../../../src/lessons/run/applyEdits.ts'
 import { termMarker } from '../../../src/lessons/search/termLinks.ts'
 import { inReadingOrder, type PageProps, pieceBlock } from '../../lines/lesson/pageBlocks.ts'
 import {

@@ -3,7 +3,7 @@
 import { t } from '../../../src/core/base/language.ts'
 import { LineProblem } from '../../../src/core/scenario/play.ts'
 import type { LabCell } from '../../../src/lessons/format/lesson.ts'
-import { labMatch } from '../../../src/lessons/notebook/labOutput.ts'
+import { labMatch } from '../../../src/lessons/run/labOutput.ts'
 import type { LabRunner } from '../../../src/systems/lab/index.ts'
 import { newLabRunner } from '../../course/newLabRunner.ts'
 import type { LiveLab } from '../../lines/lesson/cellParts.ts'

@@ -3,7 +3,7 @@
 import { useRef } from 'react'
 import { phrase, t } from '../../../src/core/base/language.ts'
 import { toned } from '../../../src/core/base/view.ts'
-import type { NewBlock } from '../../../src/lessons/notebook/own/editNotebook.ts'
+import type { NewBlock } from '../../../src/lessons/notebook/editNotebook.ts'
 import type { Course } from '../../course/course.ts'
 import type { Confirm, Confirmation } from '../../hooks/confirmation.ts'
 import { useLend } from '../../hooks/keys.tsx'

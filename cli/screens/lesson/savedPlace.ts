@@ -5,7 +5,7 @@ import { releaseOf } from '../../../src/compat/cells/migrateProgress.ts'
 import { movedBlock } from '../../../src/compat/cells/movedBlocks.ts'
 import type { LessonProgress } from '../../../src/learner/workspace/progress.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
-import type { SavedCell } from '../../../src/lessons/notebook/savedResults.ts'
+import type { SavedCell } from '../../../src/lessons/run/savedResults.ts'
 import { isBuiltInLesson } from '../../course/readLessons.ts'
 import { piecesOf } from '../../lines/lesson/pieces.ts'
 

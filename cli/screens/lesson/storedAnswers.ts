@@ -1,9 +1,9 @@
 /** Copies the answers to a lesson's predictions between its notebook and the progress file. */
 import type { LessonProgress } from '../../../src/learner/workspace/progress.ts'
 import { isNamed } from '../../../src/lessons/format/lesson.ts'
-import type { CellState } from '../../../src/lessons/notebook/cellState.ts'
-import type { LessonRun } from '../../../src/lessons/notebook/lessonRun.ts'
-import type { SavedCell } from '../../../src/lessons/notebook/savedResults.ts'
+import type { CellState } from '../../../src/lessons/run/cellState.ts'
+import type { LessonRun } from '../../../src/lessons/run/lessonRun.ts'
+import type { SavedCell } from '../../../src/lessons/run/savedResults.ts'
 
 /** The index of the chosen option, by the id of the prediction. */
 type Answers = LessonProgress['chosen']

@@ -1,5 +1,5 @@
 /** Relates the pieces of a notebook's page to the blocks of its file. */
-import type { NotebookDocument, SourceBlock } from '../../../src/lessons/notebook/own/parseNotebook.ts'
+import type { NotebookDocument, SourceBlock } from '../../../src/lessons/notebook/parseNotebook.ts'
 import { type Piece, piecesOf } from '../../lines/lesson/pieces.ts'
 
 export function blockOfPiece(notebook: NotebookDocument, id: string): SourceBlock | null {

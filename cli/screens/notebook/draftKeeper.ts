@@ -1,6 +1,6 @@
 /** Copies the open editor of a notebook to the workspace, and opens it again after a crash. */
 import { type Draft, Drafts } from '../../../src/learner/workspace/notebooks/drafts.ts'
-import { INTRO } from '../../../src/lessons/notebook/applyEdits.ts'
+import { INTRO } from '../../../src/lessons/run/applyEdits.ts'
 import { DRAFT, piecesOf } from '../../lines/lesson/pieces.ts'
 import { textBox } from '../../lines/lesson/textBox.ts'
 import type { DocumentModel } from '../lesson/documentModel.ts'

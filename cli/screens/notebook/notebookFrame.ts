@@ -2,7 +2,7 @@
 import { basename, relative } from 'node:path'
 import { t, tn } from '../../../src/core/base/language.ts'
 import { isRun } from '../../../src/lessons/format/lesson.ts'
-import { INTRO } from '../../../src/lessons/notebook/applyEdits.ts'
+import { INTRO } from '../../../src/lessons/run/applyEdits.ts'
 import { type Binding, relabelBindings, type Wording } from '../../terminal/keys.ts'
 import type { MenuEntry } from '../../terminal/menu.ts'
 import { READ_ON } from '../lesson/lessonEnter.ts'

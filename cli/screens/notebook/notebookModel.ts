@@ -12,17 +12,17 @@ import { cellHash } from '../../../src/learner/workspace/notebooks/outputCache.t
 import { shelfOf } from '../../../src/learner/workspace/notebooks/shelf.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
 import { type Cell, cellsOf, isNamed, isRun, type RunCell } from '../../../src/lessons/format/lesson.ts'
-import { INTRO } from '../../../src/lessons/notebook/applyEdits.ts'
-import type { KernelClient } from '../../../src/lessons/notebook/kernel/kernel.ts'
 import {
   type EditedNotebook,
   languageOfBlock,
   type NewBlock,
   type NotebookEdit,
-} from '../../../src/lessons/notebook/own/editNotebook.ts'
-import { type NotebookDocument, parseNotebook } from '../../../src/lessons/notebook/own/parseNotebook.ts'
-import { type AppliedEdit, applyEdit, revertEdit } from '../../../src/lessons/notebook/own/reversibleEdits.ts'
-import type { SavedCell } from '../../../src/lessons/notebook/savedResults.ts'
+} from '../../../src/lessons/notebook/editNotebook.ts'
+import { type NotebookDocument, parseNotebook } from '../../../src/lessons/notebook/parseNotebook.ts'
+import { type AppliedEdit, applyEdit, revertEdit } from '../../../src/lessons/notebook/reversibleEdits.ts'
+import { INTRO } from '../../../src/lessons/run/applyEdits.ts'
+import type { KernelClient } from '../../../src/lessons/run/kernel/kernel.ts'
+import type { SavedCell } from '../../../src/lessons/run/savedResults.ts'
 import type { Course } from '../../course/course.ts'
 import type { Desk } from '../../course/desk.ts'
 import { notebookSource, openDocument } from '../../course/documentSource.ts'

@@ -1,8 +1,8 @@
 /** Opens a prompt whose lines become cells of a notebook. Its kernel can't start labs. */
 import { t } from '../../../src/core/base/language.ts'
 import { NotebookWriter } from '../../../src/learner/workspace/notebooks/notebookWriter.ts'
-import { cellsInEffect } from '../../../src/lessons/notebook/own/cellsInEffect.ts'
-import { setupBlocks } from '../../../src/lessons/notebook/own/promptCells.ts'
+import { cellsInEffect } from '../../../src/lessons/notebook/cellsInEffect.ts'
+import { setupBlocks } from '../../../src/lessons/notebook/promptCells.ts'
 import { RecordingKernel } from '../../course/recordingKernel.ts'
 import type { Navigation } from '../../hooks/navigation.ts'
 import { cellsDownTo } from '../../lines/lesson/pieces.ts'

@@ -3,7 +3,7 @@ import { useCallback, useEffect, useState } from 'react'
 import { t } from '../../../src/core/base/language.ts'
 import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
 import type { RunCell } from '../../../src/lessons/format/lesson.ts'
-import type { KernelClient, Outcome } from '../../../src/lessons/notebook/kernel/kernel.ts'
+import type { KernelClient, Outcome } from '../../../src/lessons/run/kernel/kernel.ts'
 import { Reading } from '../../components/Reading.tsx'
 import { runLines } from '../../lines/review/runLines.ts'
 

@@ -18,9 +18,9 @@ import {
   cellsUsing,
   changeOf,
   runCells,
-} from '../../../src/lessons/notebook/cellChanges.ts'
-import type { Kernel } from '../../../src/lessons/notebook/kernel/kernel.ts'
-import { withoutNarration } from '../../../src/lessons/notebook/own/editedFigures.ts'
+} from '../../../src/lessons/run/cellChanges.ts'
+import { withoutNarration } from '../../../src/lessons/run/editedFigures.ts'
+import type { Kernel } from '../../../src/lessons/run/kernel/kernel.ts'
 import { newEditedKernel, newKernel, SESSION_INPUT } from '../../course/newSession.ts'
 import { type SaveWatcher, watchFiles } from '../../course/watchSaves.ts'
 import { Store } from '../../hooks/store.ts'

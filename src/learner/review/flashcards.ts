@@ -15,8 +15,8 @@ import { type ShownOption, shownOptions, shuffleOptions } from '../../lessons/fo
 import { isHeading, outlineOf } from '../../lessons/format/outline.ts'
 import type { Generated } from '../../lessons/format/problem/family.ts'
 import { versionsOf } from '../../lessons/format/problem/versionCells.ts'
-import { VERDICT_WORDS } from '../../lessons/notebook/claimWords.ts'
-import { JUDGMENTS, judgmentFor } from '../../lessons/notebook/judgments.ts'
+import { VERDICT_WORDS } from '../../lessons/run/claimWords.ts'
+import { JUDGMENTS, judgmentFor } from '../../lessons/run/judgments.ts'
 
 /** A self-contained question. All of its texts are Markdown. */
 export interface Flashcard {

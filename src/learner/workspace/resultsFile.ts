@@ -9,7 +9,7 @@ import {
   resultsText,
   type SavedResults,
   type ScratchCell,
-} from '../../lessons/notebook/savedResults.ts'
+} from '../../lessons/run/savedResults.ts'
 import { readWorkspaceFile, updateFile } from './updateFile.ts'
 import { workspaceFolder } from './workspace.ts'
 

@@ -15,7 +15,7 @@ import {
 import type { Lesson } from '../format/lesson.ts'
 import { outlineOf } from '../format/outline.ts'
 import { lessonPageName } from '../format/pages/siteNames.ts'
-import { protocolsOf } from '../notebook/cellChanges.ts'
+import { protocolsOf } from '../run/cellChanges.ts'
 import { type Exhibit, hasTour, type Section, type TourStep } from './exhibit.ts'
 import { type GalleryFile, galleryFile } from './galleryFile.ts'
 

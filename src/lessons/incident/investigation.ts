@@ -1,6 +1,6 @@
 /** Tracks a learner's work on one incident, and words every response. Both front ends only display it. */
 import { phrase, sayLabel, t, tn } from '../../core/base/language.ts'
-import type { PuzzlePosition } from '../notebook/puzzle/puzzle.ts'
+import type { PuzzlePosition } from '../run/puzzle/puzzle.ts'
 import { type Alibis, type IncidentWork, NEW_WORK, nightsOf, overrules } from './incidentWork.ts'
 import {
   type Evidence,

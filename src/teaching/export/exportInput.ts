@@ -5,11 +5,11 @@ import { andList, sentences } from '../../core/base/phrasing.ts'
 import type { View } from '../../core/base/view.ts'
 import { isWrittenAsFigure } from '../../lessons/format/figure/figureSpec.ts'
 import type { LabCell, Lesson } from '../../lessons/format/lesson.ts'
-import type { CellState } from '../../lessons/notebook/cellState.ts'
-import { cellsOfProof, claimWords } from '../../lessons/notebook/claimWords.ts'
-import type { FigureVariants } from '../../lessons/notebook/figure/recordFigure.ts'
-import { shownOutput } from '../../lessons/notebook/figure/shownOutput.ts'
-import { recordedWords } from '../../lessons/notebook/labOutput.ts'
+import type { CellState } from '../../lessons/run/cellState.ts'
+import { cellsOfProof, claimWords } from '../../lessons/run/claimWords.ts'
+import type { FigureVariants } from '../../lessons/run/figure/recordFigure.ts'
+import { shownOutput } from '../../lessons/run/figure/shownOutput.ts'
+import { recordedWords } from '../../lessons/run/labOutput.ts'
 
 /**
  * A lesson and the results of its cells. A cell that has not run has no output and cannot support a claim.

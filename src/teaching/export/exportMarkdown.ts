@@ -40,9 +40,9 @@ import { shownOptions } from '../../lessons/format/optionOrder.ts'
 import { shownParts } from '../../lessons/format/outline.ts'
 import { feedbackOn } from '../../lessons/format/problem/feedback.ts'
 import { setupOf, shownCommands } from '../../lessons/format/setup.ts'
-import { VERDICT_WORDS } from '../../lessons/notebook/claimWords.ts'
-import { allVerdicts, stepSentence, verdictLine } from '../../lessons/notebook/figure/figureWords.ts'
-import { withShownNames } from '../../lessons/notebook/figure/shownNames.ts'
+import { VERDICT_WORDS } from '../../lessons/run/claimWords.ts'
+import { allVerdicts, stepSentence, verdictLine } from '../../lessons/run/figure/figureWords.ts'
+import { withShownNames } from '../../lessons/run/figure/shownNames.ts'
 import {
   type ExportInput,
   isTask,

@@ -8,8 +8,8 @@ import { initialSetting, settingKey } from '../../lessons/format/figure/controls
 import { figureSpecOf } from '../../lessons/format/figure/figureSpec.ts'
 import { CORRECT, wordsOf } from '../../lessons/format/figure/parseControls.ts'
 import type { Lesson, ScenarioCell } from '../../lessons/format/lesson.ts'
-import type { CellState } from '../../lessons/notebook/cellState.ts'
-import { cellsWithControls, recordVariants } from '../../lessons/notebook/figure/recordFigure.ts'
+import type { CellState } from '../../lessons/run/cellState.ts'
+import { cellsWithControls, recordVariants } from '../../lessons/run/figure/recordFigure.ts'
 import { fill } from '../html/fillHtml.ts'
 import { figureHtml } from './figureHtml.ts'
 

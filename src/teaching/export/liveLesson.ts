@@ -12,10 +12,10 @@ import {
   type RunCell,
 } from '../../lessons/format/lesson.ts'
 import { mainLineOf } from '../../lessons/format/mainLine.ts'
-import { clustersIn, protocolsOf } from '../../lessons/notebook/cellChanges.ts'
-import { hintsOf } from '../../lessons/notebook/challengeHints.ts'
-import { challengePuzzle } from '../../lessons/notebook/puzzle/challengePuzzle.ts'
-import type { Puzzle } from '../../lessons/notebook/puzzle/puzzle.ts'
+import { clustersIn, protocolsOf } from '../../lessons/run/cellChanges.ts'
+import { hintsOf } from '../../lessons/run/challengeHints.ts'
+import { challengePuzzle } from '../../lessons/run/puzzle/challengePuzzle.ts'
+import type { Puzzle } from '../../lessons/run/puzzle/puzzle.ts'
 import type { HtmlWriter } from '../html/htmlWriter.ts'
 import type { ExportInput } from './exportInput.ts'
 

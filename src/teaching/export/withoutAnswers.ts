@@ -15,7 +15,7 @@ import {
   type ScenarioCell,
 } from '../../lessons/format/lesson.ts'
 import { isBlank, markdownOf, outlineOf } from '../../lessons/format/outline.ts'
-import { IDLE } from '../../lessons/notebook/cellState.ts'
+import { IDLE } from '../../lessons/run/cellState.ts'
 import type { ExportInput } from './exportInput.ts'
 
 export function withoutAnswers({ lesson, cells }: ExportInput): ExportInput {

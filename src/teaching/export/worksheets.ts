@@ -6,7 +6,7 @@ import { modelAnswer } from '../../lessons/format/modelAnswer.ts'
 import { shownOptions } from '../../lessons/format/optionOrder.ts'
 import { feedbackOn } from '../../lessons/format/problem/feedback.ts'
 import { versionCell, versionsOf } from '../../lessons/format/problem/versionCells.ts'
-import { VERDICT_WORDS } from '../../lessons/notebook/claimWords.ts'
+import { VERDICT_WORDS } from '../../lessons/run/claimWords.ts'
 import type { ExportInput } from './exportInput.ts'
 
 /** Returns the number of sheets that share no version of a problem. */

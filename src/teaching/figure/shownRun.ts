@@ -3,7 +3,7 @@
 import type { FigureRun, FigureStep, FigureVerdict } from '../../core/base/figure.ts'
 import type { FigureAlgorithm } from '../../core/draw/algorithm/algorithmAtStep.ts'
 import type { Control } from '../../lessons/format/figure/controls.ts'
-import type { ForkWords } from '../../lessons/notebook/figure/forkWords.ts'
+import type { ForkWords } from '../../lessons/run/figure/forkWords.ts'
 
 /** The data inside a figure of the website. */
 export interface FigureData {

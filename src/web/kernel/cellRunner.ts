@@ -1,11 +1,11 @@
 /** Runs a lesson's cells in any order, and continues the previous run where it can. */
 import type { SearchObserver, SessionInput } from '../../core/scenario/session.ts'
 import { cellsOf, chainTo, isRun, type Lesson } from '../../lessons/format/lesson.ts'
-import { applyEdits } from '../../lessons/notebook/applyEdits.ts'
-import { recordFigure } from '../../lessons/notebook/figure/recordFigure.ts'
-import { LessonRun } from '../../lessons/notebook/lessonRun.ts'
-import type { TypeScriptRunner } from '../../lessons/notebook/runSteps.ts'
-import type { TypeScriptPrompt } from '../../lessons/notebook/typescriptPrompt.ts'
+import { applyEdits } from '../../lessons/run/applyEdits.ts'
+import { recordFigure } from '../../lessons/run/figure/recordFigure.ts'
+import { LessonRun } from '../../lessons/run/lessonRun.ts'
+import type { TypeScriptRunner } from '../../lessons/run/runSteps.ts'
+import type { TypeScriptPrompt } from '../../lessons/run/typescriptPrompt.ts'
 import { recordingOf } from '../../teaching/figure/describeRun.ts'
 import type { CellRequest, CellResult } from './messages.ts'
 
@@ -19,7 +19,7 @@ export class CellRunner {
   private readonly typescript: TypeScriptRunner = {
     begin: () => this.prompt?.begin(),
     type: async (source, session) => {
-      this.prompt ??= new (await import('../../lessons/notebook/typescriptPrompt.ts')).TypeScriptPrompt()
+      this.prompt ??= new (await import('../../lessons/run/typescriptPrompt.ts')).TypeScriptPrompt()
       return this.prompt.type(source, session)
     },
   }

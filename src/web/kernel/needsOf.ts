@@ -1,6 +1,6 @@
 /** Describes what a kernel needs in order to run a cell. */
 import { cellsOf, chainTo, isRun, type Lesson } from '../../lessons/format/lesson.ts'
-import { applyEdits } from '../../lessons/notebook/applyEdits.ts'
+import { applyEdits } from '../../lessons/run/applyEdits.ts'
 import { type JobOptions, quotesSource } from './kernel.ts'
 import type { CellRequest } from './messages.ts'
 

@@ -3,7 +3,7 @@
 import { figureAlgorithm } from '../../lessons/format/algorithm/figureAlgorithm.ts'
 import { commandsAt } from '../../lessons/format/figure/applySetting.ts'
 import { cellsOf, isRun, type Lesson, type RunCell } from '../../lessons/format/lesson.ts'
-import { applyEdits } from '../../lessons/notebook/applyEdits.ts'
+import { applyEdits } from '../../lessons/run/applyEdits.ts'
 import { describeRun } from '../../teaching/figure/describeRun.ts'
 import type { Editor } from '../editor/createEditor.ts'
 import { connectKernel } from '../kernel/connectKernel.ts'

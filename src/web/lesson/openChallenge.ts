@@ -1,6 +1,6 @@
 /** Opens a lesson's challenge as a puzzle, and saves the reader's moves. */
 import type { Lesson } from '../../lessons/format/lesson.ts'
-import type { PuzzlePosition } from '../../lessons/notebook/puzzle/puzzle.ts'
+import type { PuzzlePosition } from '../../lessons/run/puzzle/puzzle.ts'
 import type { LiveChallenge } from '../../teaching/export/index.ts'
 import { Kernel, quotesSource } from '../kernel/kernel.ts'
 import { EMBEDDED } from '../lecture/embedding.ts'

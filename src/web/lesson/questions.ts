@@ -1,6 +1,6 @@
 /** Turns the folds of a prediction or a claim into buttons. The answers are read from the page. */
 import { t } from '../../core/base/language.ts'
-import { JUDGMENTS, type Judgment, judgmentFor } from '../../lessons/notebook/judgments.ts'
+import { JUDGMENTS, type Judgment, judgmentFor } from '../../lessons/run/judgments.ts'
 import { button, el } from '../page/element.ts'
 import type { LessonRecord } from './lessonRecord.ts'
 import { liftVeil } from './veils.ts'

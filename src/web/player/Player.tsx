@@ -3,7 +3,7 @@
 import { type ReactNode, useId, useState } from 'react'
 import { withCurlyQuotes } from '../../core/base/phrasing.ts'
 import type { Exhibit } from '../../lessons/gallery/exhibit.ts'
-import { propertyWords } from '../../lessons/notebook/figure/propertyWords.ts'
+import { propertyWords } from '../../lessons/run/figure/propertyWords.ts'
 import { type Controller, usePlayerState } from './controller.ts'
 import { IdeaPicture } from './IdeaPicture.tsx'
 import { LiveStage } from './LiveStage.tsx'

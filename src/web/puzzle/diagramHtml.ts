@@ -1,7 +1,7 @@
 /** Draws a puzzle's run as a space-time diagram, whose lifelines lead down to the tiles and their moves. */
 import { layOutDown } from '../../core/draw/spaceTime/sheet/layOutDown.ts'
 import { sheetSvg } from '../../core/draw/spaceTime/sheet/sheetSvg.ts'
-import type { PuzzlePosition } from '../../lessons/notebook/puzzle/puzzle.ts'
+import type { PuzzlePosition } from '../../lessons/run/puzzle/puzzle.ts'
 
 /** During a game the height is fixed and the run scrolls, so that the moves below stay where they are. */
 const HEIGHT = 230

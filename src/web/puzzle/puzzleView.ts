@@ -1,9 +1,9 @@
 /** The board of a puzzle in a page: the cluster with its moves, what the last one did, and the learner's tools. */
 import { messageOf } from '../../core/base/errors.ts'
 import { t } from '../../core/base/language.ts'
-import { followSolution } from '../../lessons/notebook/puzzle/followSolution.ts'
-import type { PuzzlePosition } from '../../lessons/notebook/puzzle/puzzle.ts'
-import { solvedWords, verdictWords } from '../../lessons/notebook/puzzle/solvedWords.ts'
+import { followSolution } from '../../lessons/run/puzzle/followSolution.ts'
+import type { PuzzlePosition } from '../../lessons/run/puzzle/puzzle.ts'
+import { solvedWords, verdictWords } from '../../lessons/run/puzzle/solvedWords.ts'
 import { SPACE_TIME_WIDTHS } from '../../teaching/html/figure/spaceTimeHtml.ts'
 import { type Survey, surveyScenes } from '../../teaching/html/figure/stage/survey.ts'
 import { Lecture } from '../lecture/lecture.ts'

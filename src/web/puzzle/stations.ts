@@ -1,7 +1,7 @@
 /** Draws a puzzle's cluster: the stage's tile for each node and client, above the moves that wait there. */
 
 import type { Move } from '../../lessons/format/lesson.ts'
-import type { Offer, PuzzlePosition } from '../../lessons/notebook/puzzle/puzzle.ts'
+import type { Offer, PuzzlePosition } from '../../lessons/run/puzzle/puzzle.ts'
 import type { Survey } from '../../teaching/html/figure/stage/survey.ts'
 import { clientHtml, nodeTile } from '../../teaching/html/figure/stage/tileHtml.ts'
 import { tileShape } from '../../teaching/html/figure/stage/tileShape.ts'

@@ -6,8 +6,8 @@ import { decodeText } from '../../core/base/decodeText.ts'
 import { objectOf } from '../../core/base/schema.ts'
 import type { WorkFiles } from '../../learner/archive/workArchive.ts'
 import { datedPath } from '../../learner/archive/workPaths.ts'
-import { intactNotebook } from '../../lessons/notebook/mergeResults.ts'
-import type { SavedResults } from '../../lessons/notebook/savedResults.ts'
+import { intactNotebook } from '../../lessons/run/mergeResults.ts'
+import type { SavedResults } from '../../lessons/run/savedResults.ts'
 import type { LessonWork } from './lessonWork.ts'
 
 /** The part of a lesson's work that the terminal's notebook has no field for. */

@@ -2,7 +2,7 @@
 import type { AnswerTexts } from '../../host/sandbox/answerFolder.ts'
 import type { Work } from '../../learner/archive/workArchive.ts'
 import { progressText } from '../../learner/workspace/progress.ts'
-import { NO_RESULTS, resultsText } from '../../lessons/notebook/savedResults.ts'
+import { NO_RESULTS, resultsText } from '../../lessons/run/savedResults.ts'
 import { extrasFile, extrasPath, notebookIn, notebookPath, putBackup, putFile, utf8 } from './archiveFiles.ts'
 import type { CourseStorage } from './courseStorage.ts'
 import type { LessonWork } from './lessonWork.ts'

@@ -5,8 +5,8 @@ import type { ImportedWork } from '../../learner/archive/workArchive.ts'
 import { answerPath, backupPath, isCode, timeOf } from '../../learner/archive/workPaths.ts'
 import { mergeProgress, type Progress, readStoredProgress } from '../../learner/workspace/progress.ts'
 import { mergeReviews, storedReviews } from '../../learner/workspace/reviews.ts'
-import { keepsResults, mergeResults } from '../../lessons/notebook/mergeResults.ts'
-import { NO_RESULTS, resultsText, type SavedResults } from '../../lessons/notebook/savedResults.ts'
+import { keepsResults, mergeResults } from '../../lessons/run/mergeResults.ts'
+import { NO_RESULTS, resultsText, type SavedResults } from '../../lessons/run/savedResults.ts'
 import {
   type Extras,
   extrasFile,

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest'
 import { claimRows } from '../../../cli/commands/lesson/claims.ts'
 import { newKernel } from '../../../cli/course/newSession.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
-import { CellRunner } from '../../../src/lessons/notebook/claims/cellRunner.ts'
+import { CellRunner } from '../../../src/lessons/run/claims/cellRunner.ts'
 
 const PROGRAM = fileURLToPath(new URL('../../../cli/splitbrain.cjs', import.meta.url))
 

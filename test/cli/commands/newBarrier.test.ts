@@ -15,7 +15,7 @@ import { probeProtocol } from '../../../src/exercises/generate/probeProtocol.ts'
 import { parseIncident } from '../../../src/lessons/format/incident/parseIncident.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { auditIncident } from '../../../src/lessons/incident/auditIncident.ts'
-import { cellIssues } from '../../../src/lessons/notebook/auditLesson.ts'
+import { cellIssues } from '../../../src/lessons/run/auditLesson.ts'
 import { barrier, flaws } from './barrier.ts'
 
 addProtocols([barrier], flaws.map((flaw) => ({ ...flaw, protocol: 'barrier' })) as never)

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest'
 import { CellResults } from '../../../cli/commands/preview/cellResults.ts'
 import { SESSION_INPUT } from '../../../cli/course/newSession.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
-import { lessonVariants } from '../../../src/lessons/notebook/figure/recordFigure.ts'
-import { LessonRun } from '../../../src/lessons/notebook/lessonRun.ts'
+import { lessonVariants } from '../../../src/lessons/run/figure/recordFigure.ts'
+import { LessonRun } from '../../../src/lessons/run/lessonRun.ts'
 
 const SOURCE = `---
 title: Commit

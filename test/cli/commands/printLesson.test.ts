@@ -7,7 +7,7 @@ import { PLAIN } from '../../../cli/terminal/theme.ts'
 import { joinSource, withoutEvidence } from '../../../src/lessons/format/evidence.ts'
 import { cellsOf } from '../../../src/lessons/format/lesson.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
-import { CellSchedule } from '../../../src/lessons/notebook/cellSchedule.ts'
+import { CellSchedule } from '../../../src/lessons/run/cellSchedule.ts'
 import { lessonAloud, linearLesson } from '../printedLesson.ts'
 
 const START = 'cluster two-phase-commit tm rm1 rm2\nrequest client tm begin tx=t1'

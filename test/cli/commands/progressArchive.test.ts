@@ -21,7 +21,7 @@ import { ProtocolCopy } from '../../../src/learner/workspace/protocolCopy.ts'
 import { ResultsFile } from '../../../src/learner/workspace/resultsFile.ts'
 import { startProgram } from '../../../src/learner/workspace/startProgram.ts'
 import { openAnswer, openWorkspace } from '../../../src/learner/workspace/workspace.ts'
-import { withScratch } from '../../../src/lessons/notebook/savedResults.ts'
+import { withScratch } from '../../../src/lessons/run/savedResults.ts'
 import { quietIo } from '../quietIo.ts'
 
 let home: string

@@ -9,7 +9,7 @@ import { useCourse } from '../../../cli/commands/useCourse.ts'
 import { packageRoot } from '../../../src/host/files/packageRoot.ts'
 import { withExercise } from '../../../src/learner/workspace/progress.ts'
 import { ProgressFile } from '../../../src/learner/workspace/progressFile.ts'
-import { withScratch } from '../../../src/lessons/notebook/savedResults.ts'
+import { withScratch } from '../../../src/lessons/run/savedResults.ts'
 
 const PROGRAM = join(packageRoot(), 'cli', 'splitbrain.cjs')
 const home = mkdtempSync(join(tmpdir(), 'splitbrain-saving-'))

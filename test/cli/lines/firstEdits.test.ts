@@ -7,7 +7,7 @@ import { fallbackEditor } from '../../../cli/course/editor.ts'
 import { protocols } from '../../../src/core/protocols/index.ts'
 import type { NamedCode } from '../../../src/lessons/code/codeIndex.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
-import { firstEdits, placeToEdit } from '../../../src/lessons/notebook/firstEdits.ts'
+import { firstEdits, placeToEdit } from '../../../src/lessons/run/firstEdits.ts'
 
 const lesson = parseLesson(
   '01-first.md',

@@ -6,7 +6,7 @@ import { challengeScreen } from '../../../cli/screens/lesson/challengeScreen.tsx
 import { LessonModel } from '../../../cli/screens/lesson/lessonModel.ts'
 import { type ChallengeCell, cellsOf } from '../../../src/lessons/format/lesson.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
-import { hintsOf } from '../../../src/lessons/notebook/challengeHints.ts'
+import { hintsOf } from '../../../src/lessons/run/challengeHints.ts'
 import { fakeCourse } from '../fakes.ts'
 import { inLesson } from './inLesson.tsx'
 import { Mounted } from './mounted.tsx'

@@ -26,9 +26,9 @@ import { listNotebooks } from '../../../src/learner/workspace/notebooks/shelf.ts
 import { NO_PROGRESS } from '../../../src/learner/workspace/progress.ts'
 import { ResultsFile } from '../../../src/learner/workspace/resultsFile.ts'
 import { cellsOf } from '../../../src/lessons/format/lesson.ts'
-import { parseNotebook } from '../../../src/lessons/notebook/own/parseNotebook.ts'
-import { figureBlocks } from '../../../src/lessons/notebook/own/promptCells.ts'
-import { withScratch } from '../../../src/lessons/notebook/savedResults.ts'
+import { parseNotebook } from '../../../src/lessons/notebook/parseNotebook.ts'
+import { figureBlocks } from '../../../src/lessons/notebook/promptCells.ts'
+import { withScratch } from '../../../src/lessons/run/savedResults.ts'
 import { fakeCourse, LESSON } from '../fakes.ts'
 import { Mounted } from './mounted.tsx'
 

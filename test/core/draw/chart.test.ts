@@ -9,7 +9,7 @@ import { svgFile } from '../../../src/core/draw/svg/svg.ts'
 import { renderView, viewText } from '../../../src/core/draw/text.ts'
 import { lineWidth } from '../../../src/core/draw/wrap.ts'
 import type { Lesson, RunCell } from '../../../src/lessons/format/lesson.ts'
-import { matchCell } from '../../../src/lessons/notebook/matchCell.ts'
+import { matchCell } from '../../../src/lessons/run/matchCell.ts'
 
 const name = fc
   .string({ minLength: 1, maxLength: 30, unit: 'grapheme' })

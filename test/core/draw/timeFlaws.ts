@@ -14,9 +14,9 @@ import { foldRepeats } from '../../../src/core/draw/timeline/foldRepeats.ts'
 import { textWidth } from '../../../src/core/draw/wrap.ts'
 import { figureNumbers } from '../../../src/lessons/format/figure/figureNumbers.ts'
 import { cellsOf, type Lesson } from '../../../src/lessons/format/lesson.ts'
-import type { CellState } from '../../../src/lessons/notebook/cellState.ts'
-import type { FigureVariants } from '../../../src/lessons/notebook/figure/recordFigure.ts'
-import { withShownNames } from '../../../src/lessons/notebook/figure/shownNames.ts'
+import type { CellState } from '../../../src/lessons/run/cellState.ts'
+import type { FigureVariants } from '../../../src/lessons/run/figure/recordFigure.ts'
+import { withShownNames } from '../../../src/lessons/run/figure/shownNames.ts'
 import { isDiagram, SPACE_TIME_WIDTHS } from '../../../src/teaching/html/figure/spaceTimeHtml.ts'
 
 /** What happens at one time on a lane, in order. */

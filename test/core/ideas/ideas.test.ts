@@ -13,7 +13,7 @@ import { paintPicture } from '../../../src/core/draw/pictures/paintPicture.ts'
 import { viewText } from '../../../src/core/draw/text.ts'
 import { ideaOf } from '../../../src/core/ideas/ideaOf.ts'
 import type { Run } from '../../../src/core/scenario/session.ts'
-import { flatViews } from '../../../src/lessons/notebook/figure/figureSubject.ts'
+import { flatViews } from '../../../src/lessons/run/figure/figureSubject.ts'
 
 function runOf(...lines: string[]): Run {
   const session = newSession()

@@ -11,8 +11,8 @@ import { property } from '../../../src/core/world/property.ts'
 import { defineProtocol, makeModel } from '../../../src/core/world/protocol.ts'
 import { parseIncident } from '../../../src/lessons/format/incident/parseIncident.ts'
 import { reproductionJudge, reproductionPuzzle } from '../../../src/lessons/incident/reproduction.ts'
-import { boundWords } from '../../../src/lessons/notebook/figure/boundWords.ts'
-import { openPuzzle } from '../../../src/lessons/notebook/puzzle/openPuzzle.ts'
+import { boundWords } from '../../../src/lessons/run/figure/boundWords.ts'
+import { openPuzzle } from '../../../src/lessons/run/puzzle/openPuzzle.ts'
 
 const trusts = property<boolean>({
   name: 'Trusts',

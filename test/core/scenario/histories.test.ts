@@ -11,7 +11,7 @@ import { ScenarioProblem } from '../../../src/core/scenario/problem.ts'
 import { keep, replayRun } from '../../../src/core/scenario/replayRun.ts'
 import { Session } from '../../../src/core/scenario/session.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
-import { LessonRun } from '../../../src/lessons/notebook/lessonRun.ts'
+import { LessonRun } from '../../../src/lessons/run/lessonRun.ts'
 
 const input = { protocols, alternatives, commands }
 

@@ -14,9 +14,9 @@ import {
 import { originalLesson } from '../../../src/lessons/format/course.ts'
 import { cellsOf, type Lesson } from '../../../src/lessons/format/lesson.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
-import { applyEdits } from '../../../src/lessons/notebook/applyEdits.ts'
-import { migrateResults } from '../../../src/lessons/notebook/migrateResults.ts'
-import { NO_RESULTS, type SavedCell } from '../../../src/lessons/notebook/savedResults.ts'
+import { applyEdits } from '../../../src/lessons/run/applyEdits.ts'
+import { migrateResults } from '../../../src/lessons/run/migrateResults.ts'
+import { NO_RESULTS, type SavedCell } from '../../../src/lessons/run/savedResults.ts'
 import { countAnswers, countUnmatchedAnswers } from '../../../src/teaching/grade/reports/countStruggles.ts'
 
 const question = (info: string): string =>

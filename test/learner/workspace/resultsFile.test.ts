@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { ResultsFile } from '../../../src/learner/workspace/resultsFile.ts'
-import { NO_RESULTS, resultsText, withScratch } from '../../../src/lessons/notebook/savedResults.ts'
+import { NO_RESULTS, resultsText, withScratch } from '../../../src/lessons/run/savedResults.ts'
 
 let folder: string
 

@@ -4,8 +4,8 @@ import { alternatives, protocols } from '../../../src/core/protocols/index.ts'
 import { commands } from '../../../src/core/scenario/commands/index.ts'
 import { cellsOf } from '../../../src/lessons/format/lesson.ts'
 import { LessonProblem, parseLesson } from '../../../src/lessons/format/parseLesson.ts'
-import { LessonRun } from '../../../src/lessons/notebook/lessonRun.ts'
-import { rewrite } from '../../../src/lessons/notebook/rewrite.ts'
+import { LessonRun } from '../../../src/lessons/run/lessonRun.ts'
+import { rewrite } from '../../../src/lessons/run/rewrite.ts'
 
 const front = '---\ntitle: A title\nunit: A unit\nminutes: 5\n---\n'
 const scenario =

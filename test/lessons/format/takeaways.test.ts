@@ -8,7 +8,7 @@ import { currentHeading, headingsOf } from '../../../src/lessons/format/headings
 import { cellsOf } from '../../../src/lessons/format/lesson.ts'
 import { takeawaysOf } from '../../../src/lessons/format/mainLine.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
-import { LessonRun } from '../../../src/lessons/notebook/lessonRun.ts'
+import { LessonRun } from '../../../src/lessons/run/lessonRun.ts'
 import { exportHtml } from '../../../src/teaching/export/exportHtml.ts'
 import { exportJupyter } from '../../../src/teaching/export/exportJupyter.ts'
 import { exportMarkdown } from '../../../src/teaching/export/exportMarkdown.ts'

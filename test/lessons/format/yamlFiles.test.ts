@@ -6,7 +6,7 @@ import { expect, test } from 'vitest'
 import { readFrontMatter } from '../../../src/core/base/frontMatter.ts'
 import { readCourseFolder } from '../../../src/lessons/format/courseFolder.ts'
 import { ownTerms } from '../../../src/lessons/format/glossary.ts'
-import { readBugNotes } from '../../../src/lessons/notebook/mutation/bugNotes.ts'
+import { readBugNotes } from '../../../src/lessons/run/mutation/bugNotes.ts'
 import { scratch } from '../../systems/runtime/scratch.ts'
 import { NESTED_ALIASES } from './nestedAliases.ts'
 

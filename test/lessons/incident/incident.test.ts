@@ -20,7 +20,7 @@ import { Investigation } from '../../../src/lessons/incident/investigation.ts'
 import { isAlibi, isCure, LETTERS, type Mystery } from '../../../src/lessons/incident/mystery.ts'
 import { reproductionJudge, reproductionPuzzle } from '../../../src/lessons/incident/reproduction.ts'
 import { Workbench } from '../../../src/lessons/incident/workbench.ts'
-import { openPuzzle } from '../../../src/lessons/notebook/puzzle/openPuzzle.ts'
+import { openPuzzle } from '../../../src/lessons/run/puzzle/openPuzzle.ts'
 import { incidentsHtml } from '../../../src/teaching/export/incidentPage.ts'
 
 const { incidents, problems } = loadIncidents()

@@ -9,10 +9,10 @@ import { lineText } from '../../../src/core/base/view.ts'
 import { cellsOf } from '../../../src/lessons/format/lesson.ts'
 import { embedderOf } from '../../../src/lessons/format/media/documentImages.ts'
 import { LessonProblem } from '../../../src/lessons/format/parseLesson.ts'
-import { cellRemarks } from '../../../src/lessons/notebook/own/cellRemarks.ts'
-import { editNotebook } from '../../../src/lessons/notebook/own/editNotebook.ts'
-import { parseNotebook } from '../../../src/lessons/notebook/own/parseNotebook.ts'
-import { applyEdit, revertEdit } from '../../../src/lessons/notebook/own/reversibleEdits.ts'
+import { cellRemarks } from '../../../src/lessons/notebook/cellRemarks.ts'
+import { editNotebook } from '../../../src/lessons/notebook/editNotebook.ts'
+import { parseNotebook } from '../../../src/lessons/notebook/parseNotebook.ts'
+import { applyEdit, revertEdit } from '../../../src/lessons/notebook/reversibleEdits.ts'
 
 const fence = (info, text) => `\`\`\`${info}\n${text}\n\`\`\`\n`
 const parse = (source) => parseNotebook('notes.md', source)

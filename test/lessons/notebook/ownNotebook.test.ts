@@ -6,8 +6,8 @@ import { newLessonRun, newSession } from '../../../cli/course/newSession.ts'
 import { withExplicitReply } from '../../../src/core/scenario/awaitable.ts'
 import { figureNumbers } from '../../../src/lessons/format/figure/figureNumbers.ts'
 import { cellsOf, chainTo, isRun } from '../../../src/lessons/format/lesson.ts'
-import { editNotebook, type NotebookEdit } from '../../../src/lessons/notebook/own/editNotebook.ts'
-import { parseNotebook, type SourceBlock } from '../../../src/lessons/notebook/own/parseNotebook.ts'
+import { editNotebook, type NotebookEdit } from '../../../src/lessons/notebook/editNotebook.ts'
+import { parseNotebook, type SourceBlock } from '../../../src/lessons/notebook/parseNotebook.ts'
 
 const cell = (id: string, text: string): string => `\`\`\`scenario id=${id}\n${text}\n\`\`\`\n`
 const parse = (source: string) => parseNotebook('notes.md', source)

@@ -2,9 +2,9 @@
 import { describe, expect, test } from 'vitest'
 import { newSession } from '../../../cli/course/newSession.ts'
 import { cellsOf } from '../../../src/lessons/format/lesson.ts'
-import { editNotebook } from '../../../src/lessons/notebook/own/editNotebook.ts'
-import { parseNotebook } from '../../../src/lessons/notebook/own/parseNotebook.ts'
-import { testCell } from '../../../src/lessons/notebook/own/testCell.ts'
+import { editNotebook } from '../../../src/lessons/notebook/editNotebook.ts'
+import { parseNotebook } from '../../../src/lessons/notebook/parseNotebook.ts'
+import { testCell } from '../../../src/lessons/notebook/testCell.ts'
 
 const fence = (info: string, text: string) => `\`\`\`${info}\n${text}\n\`\`\`\n`
 

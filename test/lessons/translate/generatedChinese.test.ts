@@ -10,7 +10,7 @@ import { viewText } from '../../../src/core/draw/text.ts'
 import { translateView } from '../../../src/core/draw/translate/translateView.ts'
 import { untriedNotes } from '../../../src/core/run/untriedFaults.ts'
 import { happenedText } from '../../../src/exercises/check/reportWords.ts'
-import { verdictLine, verdictWords } from '../../../src/lessons/notebook/figure/figureWords.ts'
+import { verdictLine, verdictWords } from '../../../src/lessons/run/figure/figureWords.ts'
 import { FAMILIES } from '../../content/problems/builtInFamilies.ts'
 
 beforeAll(() => setLanguage('zh-CN'))

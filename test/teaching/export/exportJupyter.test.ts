@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import { alternatives, protocols } from '../../../src/core/protocols/index.ts'
 import { commands } from '../../../src/core/scenario/commands/index.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
-import { LessonRun } from '../../../src/lessons/notebook/lessonRun.ts'
+import { LessonRun } from '../../../src/lessons/run/lessonRun.ts'
 import { exportJupyter } from '../../../src/teaching/export/exportJupyter.ts'
 
 /** The schema, from `nbformat.v4.5.schema.json`. `additionalProperties: false` maps to a strict object. */

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { alternatives, protocols } from '../../../src/core/protocols/index.ts'
 import { commands } from '../../../src/core/scenario/commands/index.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
-import { LessonRun } from '../../../src/lessons/notebook/lessonRun.ts'
+import { LessonRun } from '../../../src/lessons/run/lessonRun.ts'
 import { exportLessonPage, exportSiteFrame } from '../../../src/teaching/export/exportSite.ts'
 import type { SiteCourse } from '../../../src/teaching/export/siteCourse.ts'
 

@@ -4,7 +4,7 @@ import { readExercises } from '../../../cli/course/readExercises.ts'
 import { readLessons } from '../../../cli/course/readLessons.ts'
 import { readSite } from '../../../cli/course/readSite.ts'
 import { cellsOf } from '../../../src/lessons/format/lesson.ts'
-import { IDLE } from '../../../src/lessons/notebook/cellState.ts'
+import { IDLE } from '../../../src/lessons/run/cellState.ts'
 import { exportLessonPage, exportSiteFrame } from '../../../src/teaching/export/exportSite.ts'
 import { withoutAnswers } from '../../../src/teaching/export/withoutAnswers.ts'
 

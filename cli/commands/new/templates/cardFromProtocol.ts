@@ -9,9 +9,9 @@ import {
   callsRule,
   type HandlerCall,
   repeatCall,
-} from '../../../../src/lessons/notebook/algorithm/handlerCalls.ts'
-import { contentOf, valueAt, verbOf } from '../../../../src/lessons/notebook/algorithm/matchEvidence.ts'
-import { callsAlong, randomCalls } from '../../../../src/lessons/notebook/algorithm/sampleCalls.ts'
+} from '../../../../src/lessons/run/algorithm/handlerCalls.ts'
+import { contentOf, valueAt, verbOf } from '../../../../src/lessons/run/algorithm/matchEvidence.ts'
+import { callsAlong, randomCalls } from '../../../../src/lessons/run/algorithm/sampleCalls.ts'
 import { newSession } from '../../../course/newSession.ts'
 
 /** `audit` tries the same seeds, so it lights every line. */

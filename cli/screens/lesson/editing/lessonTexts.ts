@@ -1,8 +1,8 @@
 /** Makes the figures of a lesson, and the cells and notes that a learner adds to it, editable. */
 import { t } from '../../../../src/core/base/language.ts'
 import { isRecorded } from '../../../../src/lessons/format/lesson.ts'
-import { withoutDirectives } from '../../../../src/lessons/notebook/own/editedFigures.ts'
-import { isNote, noteMarkdown, noteSource } from '../../../../src/lessons/notebook/own/notes.ts'
+import { isNote, noteMarkdown, noteSource } from '../../../../src/lessons/notebook/notes.ts'
+import { withoutDirectives } from '../../../../src/lessons/run/editedFigures.ts'
 import type { TextKind } from '../../../lines/lesson/editorLines.ts'
 import type { LessonBook } from '../lessonBook.ts'
 import type { Editable, SaveResult } from './editable.ts'

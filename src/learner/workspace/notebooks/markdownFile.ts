@@ -11,7 +11,7 @@ import { explainFileErrors, WorkspaceProblem } from '../../../host/files/fileErr
 import { withLock } from '../../../host/files/withLock.ts'
 import { followLinks, makeFolder, writeAtomically } from '../../../host/files/writeAtomically.ts'
 import { LessonProblem } from '../../../lessons/format/parseLesson.ts'
-import { type NotebookDocument, parseNotebook } from '../../../lessons/notebook/own/parseNotebook.ts'
+import { type NotebookDocument, parseNotebook } from '../../../lessons/notebook/parseNotebook.ts'
 
 /** Says why a notebook can't be read or changed, in the learner's language. */
 export class NotebookProblem extends Error {

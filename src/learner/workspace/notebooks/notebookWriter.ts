@@ -5,9 +5,9 @@ import {
   type EditedNotebook,
   editNotebook,
   type NotebookEdit,
-} from '../../../lessons/notebook/own/editNotebook.ts'
-import type { SourceBlock } from '../../../lessons/notebook/own/parseNotebook.ts'
-import type { TypedBlock } from '../../../lessons/notebook/own/promptCells.ts'
+} from '../../../lessons/notebook/editNotebook.ts'
+import type { SourceBlock } from '../../../lessons/notebook/parseNotebook.ts'
+import type { TypedBlock } from '../../../lessons/notebook/promptCells.ts'
 import { changeMarkdown, explainNotebookErrors, NotebookProblem } from './markdownFile.ts'
 import { cellHash, outputCache } from './outputCache.ts'
 

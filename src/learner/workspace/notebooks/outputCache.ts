@@ -1,7 +1,7 @@
 /** Caches the outputs of a notebook in the workspace, so that running a cell never touches the notebook's file. */
 import { createHash } from 'node:crypto'
 import { chainTo, type Lesson, type RunCell } from '../../../lessons/format/lesson.ts'
-import type { SavedResults } from '../../../lessons/notebook/savedResults.ts'
+import type { SavedResults } from '../../../lessons/run/savedResults.ts'
 import { type ResultStore, ResultsFile } from '../resultsFile.ts'
 
 /** Losing the cache loses no work, so its problems aren't reported. */

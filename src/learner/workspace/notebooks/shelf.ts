@@ -6,7 +6,7 @@ import { displayPath } from '../../../host/files/displayPath.ts'
 import { tryReadFolder, tryReadText } from '../../../host/files/tryRead.ts'
 import { figureNumbers } from '../../../lessons/format/figure/figureNumbers.ts'
 import type { Lesson } from '../../../lessons/format/lesson.ts'
-import { NO_RESULTS, readResults } from '../../../lessons/notebook/savedResults.ts'
+import { NO_RESULTS, readResults } from '../../../lessons/run/savedResults.ts'
 import { createMarkdown, NotebookProblem, readDocument } from './markdownFile.ts'
 
 export interface ShelvedNotebook {

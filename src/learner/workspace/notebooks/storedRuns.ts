@@ -6,7 +6,7 @@ import { readStory } from '../../../core/run/trace/trace.ts'
 import { tryReadText } from '../../../host/files/tryRead.ts'
 import type { Part } from '../../../lessons/format/lesson.ts'
 import { runCell } from '../../../lessons/format/readCell.ts'
-import type { NotebookDocument } from '../../../lessons/notebook/own/parseNotebook.ts'
+import type { NotebookDocument } from '../../../lessons/notebook/parseNotebook.ts'
 
 /** Replaces each such `load` by a `replay`, so that the cell's result is out of date once the run is replaced. */
 export function withStoredRuns(notebook: NotebookDocument, workspace: string): NotebookDocument {

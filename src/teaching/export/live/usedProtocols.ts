@@ -2,7 +2,7 @@
 import { ignoreError } from '../../../core/base/errors.ts'
 import { storyOf, TokenProblem } from '../../../core/run/trace/token.ts'
 import { type Cell, chainTo, isRun, type Lesson } from '../../../lessons/format/lesson.ts'
-import { clustersIn } from '../../../lessons/notebook/cellChanges.ts'
+import { clustersIn } from '../../../lessons/run/cellChanges.ts'
 
 const REPLAY = /\breplay\s+([^\s;'"`]+)/g
 

@@ -8,7 +8,7 @@ import { linesView, type View } from '../../../../src/core/base/view.ts'
 import { protocols } from '../../../../src/core/protocols/index.ts'
 import { goldenText, parseScenario, play, withExpected } from '../../../../src/core/scenario/play.ts'
 import { parseLesson } from '../../../../src/lessons/format/parseLesson.ts'
-import { matchCell } from '../../../../src/lessons/notebook/matchCell.ts'
+import { matchCell } from '../../../../src/lessons/run/matchCell.ts'
 
 const scenario = parseScenario(readFileSync(new URL('released.scenario', import.meta.url), 'utf8'))
 const RELEASED = scenario.expected!

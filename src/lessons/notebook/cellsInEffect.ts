@@ -1,0 +1,17 @@
+/** Finds the cells that determine the state in which a line, typed at some place of a page, would run. */
+import { type Command, findCommand } from '../../core/scenario/session.ts'
+import { chainTo, type Lesson, type RunCell } from '../format/lesson.ts'
+
+/** Returns those of the cells `above` that belong to the current run or to a saved one, or may declare names, in order. */
+export function cellsInEffect(
+  lesson: Lesson,
+  above: readonly RunCell[],
+  commands: readonly Command[],
+): RunCell[] {
+  const savesRun = (cell: RunCell): boolean =>
+    cell.kind === 'scenario' &&
+    cell.commands.some(({ text }) => findCommand(commands, text.trim().split(/\s/, 1)[0]!)?.savesRun)
+  const ends = [...above.filter((cell) => cell.kind === 'ts' || savesRun(cell)), ...above.slice(-1)]
+  const needed = new Set(ends.flatMap((cell) => chainTo(lesson, cell)).map(({ id }) => id))
+  return above.filter(({ id }) => needed.has(id))
+}

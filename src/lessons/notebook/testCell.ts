@@ -1,0 +1,142 @@
+/** Runs a scenario cell as a test, and compares its verdicts with those that it expects. */
+
+import { say, t } from '../../core/base/language.ts'
+import { NO_THROW } from '../../core/run/judgeRun.ts'
+import { LineProblem } from '../../core/scenario/play.ts'
+import { ProblemInProtocol } from '../../core/scenario/problem.ts'
+import { effectOf, type Session } from '../../core/scenario/session.ts'
+import { commandsAt } from '../format/figure/applySetting.ts'
+import { isInitial } from '../format/figure/controls.ts'
+import { strayComments } from '../format/figure/figureComments.ts'
+import { figureSpecOf } from '../format/figure/figureSpec.ts'
+import { chainTo, type Lesson, type ScenarioCell } from '../format/lesson.ts'
+import { cellWarnings, NOTHING_CHECKED } from '../run/cellWarnings.ts'
+import { type Expectation, expectationsOf } from '../run/expectations.ts'
+import { verdictViews } from '../run/figure/figureSubject.ts'
+import { type PlayedCommand, playCell } from '../run/figure/playCell.ts'
+
+export interface TestResult {
+  /** `mistake` is a command that can't run, and `invalid` one that the protocol is to blame for. */
+  readonly outcome: 'passed' | 'failed' | 'gaveUp' | 'mistake' | 'invalid' | 'unchecked'
+  readonly line: number
+  /** The values of the cell's controls, such as `fenced=true`. */
+  readonly setting: string
+  /** Empty for a cell that checks nothing. */
+  readonly says: readonly string[]
+  /** The warnings of its commands, such as a handler that never ran. */
+  readonly warnings: readonly string[]
+}
+
+interface Judged {
+  readonly kind: 'held' | 'violated' | 'gaveUp' | 'threw'
+  readonly text: string
+}
+
+/** Yields one result for each setting that the cell states a verdict for, as soon as that has run. */
+export function* testCell(
+  lesson: Lesson,
+  cell: ScenarioCell,
+  newSession: () => Session,
+): Generator<TestResult> {
+  const { controls, problems } = figureSpecOf(cell)
+  const expectations = expectationsOf(cell)
+  const flaws = problems.map(({ message, remedy }) => `${say(message)}: ${say(remedy)}`)
+  const unrun = { line: cell.line, setting: '', warnings: [] }
+  if (flaws.length > 0) return yield { ...unrun, outcome: 'mistake', says: flaws }
+  if (typeof expectations === 'string')
+    return yield { ...unrun, outcome: 'failed', says: [say(expectations)] }
+  const remarks = strayComments(cell.source).map(({ text, form }) =>
+    t('"{text}" is only a comment; write {form}', { text, form }),
+  )
+  for (const expectation of expectations) {
+    const session = newSession()
+    const above = chainTo(lesson, cell).slice(0, -1)
+    // A cell above that can't run has its own result.
+    if (!above.every((one) => one.kind === 'ts' || canContinue(session, one))) return
+    const result = testSetting(session, cell, expectation)
+    const setting = controls.map(({ name }, i) => `${name}=${expectation.setting[i]}`).join(' ')
+    yield { ...result, setting, warnings: [...result.warnings, ...remarks.splice(0)] }
+  }
+}
+
+/** A search leaves the run as it is, so it isn't repeated for the cells below. */
+function canContinue(session: Session, cell: ScenarioCell): boolean {
+  const steps = cell.commands.filter(({ text }) => effectOf(text, session.commands) !== 'searches')
+  return cell.problem === undefined && !(playCell(session, steps).played instanceof LineProblem)
+}
+
+function testSetting(
+  session: Session,
+  cell: ScenarioCell,
+  { setting, verdict: stated }: Expectation,
+): Omit<TestResult, 'setting'> {
+  const { played, commands } = playCell(session, commandsAt(cell, setting))
+  const warnings = cellWarnings({ cell, setting, commands }).map((text) => say(text))
+  const result = (outcome: TestResult['outcome'], says: readonly string[], line = cell.line) => ({
+    outcome,
+    line,
+    says,
+    warnings,
+  })
+  if (played instanceof LineProblem) {
+    const outcome = played.problem instanceof ProblemInProtocol ? 'invalid' : 'mistake'
+    const { message, marking, suggestion } = played.problem
+    const advice = suggestion === null ? [] : [t('did you mean {suggestion}?', { suggestion })]
+    return result(outcome, [[say({ text: message, marking }), ...advice].join('; ')], played.line)
+  }
+  const isAssertion = ({ words }: PlayedCommand): boolean =>
+    effectOf(words[0]!, session.commands) === 'asserts'
+  // An `expect` describes the run that the cell is written with.
+  const assertions = isInitial(figureSpecOf(cell).controls, setting) ? commands.filter(isAssertion) : []
+  const asserted = assertions.flatMap(judgedBy)
+  const checked = commands.filter((one) => !isAssertion(one)).flatMap(judgedBy)
+  const all = [...thrownIn(session), ...asserted, ...checked]
+  const textsOf = (list: readonly Judged[], kind: Judged['kind']): string[] =>
+    list.flatMap((one) => (one.kind === kind ? one.text : []))
+
+  // An exception never counts as the violation that a cell expects.
+  const errors = [...textsOf(all, 'threw').slice(0, 1), ...textsOf(asserted, 'violated')]
+  if (errors.length > 0) return result('failed', errors)
+  const violations = textsOf(checked, 'violated')
+  if (violations.length > 0 && stated !== 'violated') return result('failed', expecting('held', violations))
+  const undecided = textsOf(violations.length > 0 ? asserted : all, 'gaveUp')
+  if (undecided.length > 0) return result('gaveUp', undecided)
+  if (violations.length > 0) return result('passed', violations)
+  if (stated !== null && checked.length === 0) return result('failed', [say(NOTHING_CHECKED)])
+  if (stated === 'violated') return result('failed', expecting(stated, textsOf(checked, 'held')))
+  return result(all.length === 0 ? 'unchecked' : 'passed', textsOf(all, 'held'))
+}
+
+function expecting(verdict: string, found: readonly string[]): string[] {
+  return found.map((text, i) => (i === 0 ? t('expected {verdict}, but {text}', { verdict, text }) : text))
+}
+
+function judgedBy({ words, result }: PlayedCommand): Judged[] {
+  const views = verdictViews(result.view)
+  return result.verdicts.map(({ property, kind }) => {
+    const view = views.find((one) => one.property === property)
+    const ownKind = kind === 'broken' ? 'violated' : kind
+    const headline = view && say({ text: view.headline, marking: view.markings?.headline })
+    const why = view?.why ? say({ text: view.why, marking: view.markings?.why }) : null
+    const text = view
+      ? [`${property} ${headline}`, why ?? []].flat().join(': ')
+      : [
+          words.join(' '),
+          say({ text: result.note ?? `${property} ${ownKind}`, marking: result.marking }),
+        ].join(': ')
+    return { kind: property === NO_THROW && kind === 'broken' ? 'threw' : ownKind, text }
+  })
+}
+
+/** A handler may also throw in a step that a command took by hand, such as a request. */
+function thrownIn({ run }: Session): Judged[] {
+  const threw = run?.moments.find((step) => step.threw)?.threw
+  return threw
+    ? [
+        {
+          kind: 'threw',
+          text: t('{handler} threw: {message}', { handler: threw.handler, message: threw.message }),
+        },
+      ]
+    : []
+}

@@ -1,0 +1,477 @@
+/** Runs the cells of a lesson, stores their results, and evaluates claims and challenges. */
+
+import { catchError } from '../../core/base/errors.ts'
+import type { FigureRun } from '../../core/base/figure.ts'
+import type { View } from '../../core/base/view.ts'
+import type { HistoryEvent } from '../../core/history/read.ts'
+import { CHALLENGE_HELP } from '../../core/scenario/commands/challengeHelp.ts'
+import { LineProblem, type Played, play } from '../../core/scenario/play.ts'
+import {
+  NOTHING,
+  type Result,
+  type SavedRun,
+  type SearchObserver,
+  Session,
+  type SessionInput,
+} from '../../core/scenario/session.ts'
+import { algorithmFor } from '../format/algorithm/lessonAlgorithms.ts'
+import { initialSetting } from '../format/figure/controls.ts'
+import { isSameSource } from '../format/figure/figureComments.ts'
+import { figureSpecOf } from '../format/figure/figureSpec.ts'
+import {
+  type Cell,
+  type ChallengeCell,
+  type ClaimCell,
+  cellsOf,
+  chainTo,
+  isRun,
+  type Lesson,
+  type Proof,
+  type RunCell,
+  type ScenarioCell,
+} from '../format/lesson.ts'
+import { type CellState, type ChallengeState, FAILED_ABOVE, IDLE } from './cellState.ts'
+import { withWarningViews } from './cellWarnings.ts'
+import { challengeProgress } from './challengeProgress.ts'
+import { isOwnRun } from './editedFigures.ts'
+import { figureOf } from './figure/figureOf.ts'
+import { playCell } from './figure/playCell.ts'
+import { type CellMatch, matchCell } from './matchCell.ts'
+import { problemWords } from './problemWords.ts'
+import { obeyTiming } from './puzzle/obeyTiming.ts'
+import { runSteps, runStepsWith, type Steps, type TypeScriptRunner } from './runSteps.ts'
+import type { SavedCell } from './savedResults.ts'
+import { unprovenPart } from './unprovenPart.ts'
+
+/** A serializable snapshot of a `LessonRun`, excluding its current run. */
+export interface RunRecord {
+  /** A kernel's thread sends only those that have changed. */
+  readonly states: readonly CellState[]
+  /** The id of the open challenge, or null. */
+  readonly challenge: string | null
+  readonly stepsBefore: number
+  readonly saved: readonly (readonly [name: string, run: SavedRun])[]
+  /** The history entered by hand, or null. */
+  readonly written: readonly HistoryEvent[] | null
+  readonly script?: Session['script']
+}
+
+/** Some of the cells that `runAll` would run. */
+export interface CellBatch {
+  readonly ids: readonly string[]
+  /** The cells whose figures are wanted. The others run only for their verdicts. */
+  readonly drawn: readonly string[]
+}
+
+export class LessonRun {
+  private states: Map<string, CellState>
+  /** Called with the id of each cell that is about to run. */
+  onCell: ((id: string) => void) | null = null
+  private onlooker: SearchObserver | null = null
+  /** The cells that the last batch left in the session, and that the next one may continue. */
+  private ran: readonly RunCell[] = []
+  /** The `drawn` of the running batch, or null if every figure is wanted. */
+  private drawn: readonly string[] | null = null
+  private active: { session: Session; challenge: ChallengeCell | null; stepsBefore: number }
+
+  constructor(
+    private text: Lesson,
+    private readonly input: SessionInput,
+  ) {
+    this.states = new Map(cellsOf(text).map((cell) => [cell.id, initialState(cell)]))
+    this.active = { session: new Session(input), challenge: null, stepsBefore: 0 }
+  }
+
+  get lesson(): Lesson {
+    return this.text
+  }
+
+  get cells(): readonly CellState[] {
+    return [...this.states.values()]
+  }
+
+  /** The session used by the prompt. It holds the state left by the most recently run cell. */
+  get session(): Session {
+    return this.active.session
+  }
+
+  /**
+   * Runs a cell. For a scenario, this first runs all cells since the nearest `cluster` or `history` command.
+   * For a claim, it runs the cells in the proof. Throws `RangeError` if any of these cells contains
+   * TypeScript, in which case you must use `runWith`.
+   */
+  run(id: string): CellState {
+    return runSteps(this.cellSteps(id))
+  }
+
+  /**
+   * Runs a cell like `run`, using `runner` to execute TypeScript. If the cell `continues` the current session,
+   * the cells above it don't run again.
+   */
+  async runWith(runner: TypeScriptRunner, id: string, continues = false): Promise<CellState> {
+    const { cell } = this.state(id)
+    if (!continues || !isRun(cell)) return runStepsWith(runner, this.cellSteps(id))
+    await runStepsWith(runner, this.playSteps(this.session, cell))
+    return this.state(id)
+  }
+
+  runAll(): void {
+    runSteps(this.allSteps())
+  }
+
+  runAllWith(runner: TypeScriptRunner): Promise<void> {
+    return runStepsWith(runner, this.allSteps())
+  }
+
+  /** Runs a batch of cells, and evaluates the claims. Nothing else may use the session between two batches. */
+  runNext(batch: CellBatch): void {
+    runSteps(this.batchSteps(batch))
+  }
+
+  runNextWith(runner: TypeScriptRunner, batch: CellBatch): Promise<void> {
+    return runStepsWith(runner, this.batchSteps(batch))
+  }
+
+  get hasTypeScript(): boolean {
+    return cellsOf(this.text).some((cell) => cell.kind === 'ts')
+  }
+
+  private *cellSteps(id: string): Steps<CellState> {
+    const { cell } = this.state(id)
+    switch (cell.kind) {
+      case 'scenario':
+      case 'ts':
+        return yield* this.chainSteps(cell)
+      case 'claim':
+        for (const { cell: part } of cell.proof) yield* this.cellSteps(part)
+        return this.judge(cell)
+      case 'challenge':
+        return this.openChallenge(cell)
+      case 'predict':
+      case 'question':
+      case 'lab':
+      case 'algorithm':
+        return this.state(id)
+    }
+  }
+
+  private allSteps(): Steps<void> {
+    this.ran = []
+    const ids = [...this.states.keys()]
+    return this.batchSteps({ ids, drawn: ids })
+  }
+
+  private *batchSteps({ ids, drawn }: CellBatch): Steps<void> {
+    this.drawn = drawn
+    try {
+      for (const { cell } of this.cells) if (isRun(cell) && ids.includes(cell.id)) yield* this.nextSteps(cell)
+    } finally {
+      this.drawn = null
+    }
+    for (const { cell } of this.cells) if (cell.kind === 'claim') this.judge(cell)
+  }
+
+  /** Runs a cell. If it continues from the cells that have just run, it reuses their session. */
+  private *nextSteps(cell: RunCell): Steps<void> {
+    const { ran } = this
+    const above = chainTo(this.text, cell).slice(0, -1)
+    // TypeScript cells have no effects that a scenario could observe, so they can be ignored here.
+    const visible = cell.kind === 'ts' ? ran : ran.filter(({ kind }) => kind === 'scenario')
+    if (above.length > 0 && isSameList(above, visible))
+      this.ran = (yield* this.playSteps(this.session, cell)) ? [...ran, cell] : []
+    else this.ran = (yield* this.cellSteps(cell.id)).status === 'done' ? [...above, cell] : []
+  }
+
+  predict(id: string, answer: number): CellState {
+    const state = this.state(id)
+    if (state.cell.kind !== 'predict' || state.cell.answers[answer] === undefined)
+      throw new RangeError(`no answer ${answer + 1} in ${id}`)
+    return this.set(id, { ...state, status: 'done', chosen: answer, older: null })
+  }
+
+  /** Executes a line typed by the learner. An invalid line throws `ScenarioProblem` and changes nothing. */
+  prompt(line: string): Result {
+    if (this.active.challenge !== null && line.trim() === 'help') return { ...NOTHING, view: CHALLENGE_HELP }
+    return this.session.execute(line)
+  }
+
+  /** A serializable snapshot that can be sent to another thread. */
+  get record(): RunRecord {
+    const { session, challenge, stepsBefore } = this.active
+    return {
+      states: this.cells,
+      challenge: challenge?.id ?? null,
+      stepsBefore,
+      saved: [...session.saved],
+      written: session.written,
+      script: session.script,
+    }
+  }
+
+  /** Takes over the state and session of another `LessonRun` for the same lesson. */
+  adopt(record: RunRecord, session: Session): void {
+    this.adoptStates(record.states)
+    session.saved.clear()
+    for (const [name, saved] of record.saved) session.saved.set(name, saved)
+    session.written = record.written
+    session.script = record.script ?? []
+    const challenge = record.challenge === null ? null : this.state(record.challenge).cell
+    this.active = {
+      session,
+      challenge: challenge?.kind === 'challenge' ? challenge : null,
+      stepsBefore: record.stepsBefore,
+    }
+  }
+
+  adoptStates(states: readonly CellState[]): void {
+    // Predictions are answered on this thread, so a local answer may be newer than the snapshot.
+    for (const state of states)
+      if (this.states.get(state.cell.id)?.chosen === null) this.set(state.cell.id, state)
+  }
+
+  /** Fails a cell whose thread had to be ended. It runs again only if it is asked for itself. */
+  failOverLimit(id: string, problem: string): void {
+    this.set(id, { cell: this.state(id).cell, ...IDLE, status: 'failed', problem, isOverLimit: true })
+  }
+
+  /** Replaces the lesson and the saved results of its cells. The session's current run is preserved. */
+  revise(lesson: Lesson, saved: readonly SavedCell[]): void {
+    this.text = lesson
+    this.ran = []
+    const byId = new Map(saved.toReversed().map((one) => [one.id, one]))
+    const cells = cellsOf(lesson)
+    this.states = new Map(
+      cells.map((cell) => {
+        const [initial, own] = [initialState(cell), byId.get(cell.id)]
+        return [
+          cell.id,
+          own === undefined || initial.status === 'failed' ? initial : this.restoreCell(cell, own),
+        ]
+      }),
+    )
+    const { challenge } = this.active
+    if (
+      challenge !== null &&
+      !cells.some((cell) => cell.id === challenge.id && cell.source === challenge.source)
+    )
+      this.active = { ...this.active, challenge: null }
+    this.judgeFinishedClaims()
+  }
+
+  /** Discards the current run, saved runs and declared names. Cell outputs remain visible. */
+  restart(): void {
+    this.active = { session: new Session(this.input), challenge: null, stepsBefore: 0 }
+  }
+
+  /** Identifies the cells that run before `cell`, and the protocols' code. Empty if the cell is not runnable. */
+  aboveOf(cell: Cell): string {
+    if (!isRun(cell)) return ''
+    return chainTo(this.text, cell)
+      .slice(0, -1)
+      .map((one) => one.source)
+      .concat(this.text.notebook?.codeHash ?? [])
+      .join('\n')
+  }
+
+  private restoreCell(cell: Cell, saved: SavedCell): CellState {
+    const same = isSameSource(saved.source, cell.source)
+    switch (cell.kind) {
+      case 'claim':
+      case 'question':
+      case 'lab':
+      case 'algorithm':
+        return { cell, ...IDLE }
+      case 'predict': {
+        const chosen = same
+          ? cell.answers.findIndex(({ text, original = text }) => original === saved.answer)
+          : -1
+        if (chosen >= 0) return { cell, ...IDLE, status: 'done', chosen }
+        return { cell, ...IDLE, older: saved.answer === null ? null : { answer: saved.answer } }
+      }
+      case 'challenge':
+      case 'ts':
+      case 'scenario': {
+        const { status, output, verdicts, problem } = saved
+        if (isRun(cell) && !saved.above.endsWith(this.text.notebook?.codeHash ?? '')) return { cell, ...IDLE }
+        if (!same || !isSameSource(saved.above, this.aboveOf(cell)))
+          return { cell, ...IDLE, output, older: { answer: null } }
+        const match = isRun(cell) && status === 'done' ? this.matchOf(cell, viewsOf(output)) : {}
+        return { cell, ...IDLE, status, output, ...match, verdicts, problem }
+      }
+    }
+  }
+
+  /** Registers an observer for search progress in the current session and all later ones. */
+  watch(onlooker: SearchObserver | null): void {
+    this.onlooker = onlooker
+    this.active.session.onlooker = onlooker
+  }
+
+  /** Returns the progress of the open challenge, or null if none is open. */
+  challengeState(): ChallengeState | null {
+    const { challenge, session, stepsBefore } = this.active
+    if (challenge === null || session.run === null) return null
+    const progress = challengeProgress(challenge, session, stepsBefore)
+    if (progress.done) this.set(challenge.id, { ...this.state(challenge.id), status: 'done' })
+    return progress
+  }
+
+  private newSession(): Session {
+    const session = new Session(this.input)
+    session.onlooker = this.onlooker
+    // A notebook's cell saves again whatever it loads, so its result doesn't depend on what ran before.
+    if (this.text.isNotebook) return session
+    for (const [name, saved] of this.session.saved) session.saved.set(name, saved)
+    return session
+  }
+
+  /** Throws `RangeError` if there is no such cell. */
+  state(id: string): CellState {
+    const state = this.states.get(id)
+    if (state === undefined) throw new RangeError(`no cell is called "${id}"`)
+    return state
+  }
+
+  private set(id: string, state: CellState): CellState {
+    this.states.set(id, state)
+    return state
+  }
+
+  private *chainSteps(cell: RunCell): Steps<CellState> {
+    const session = this.newSession()
+    this.active = { session, challenge: null, stepsBefore: 0 }
+    this.ran = []
+    yield { kind: 'begin' }
+    const chain = chainTo(this.text, cell)
+    for (const earlier of chain) {
+      const isHopeless = earlier.id !== cell.id && this.state(earlier.id).isOverLimit === true
+      if (!isHopeless && (yield* this.playSteps(session, earlier))) continue
+      // A notebook runs only the last cell of a chain, so those in between would keep their old output.
+      const between = this.text.isNotebook
+        ? chain.filter((one) => chainTo(this.text, one).includes(earlier))
+        : []
+      for (const one of between) this.failedBecauseOf(one, earlier)
+      return this.failedBecauseOf(cell, earlier)
+    }
+    this.judgeFinishedClaims()
+    return this.state(cell.id)
+  }
+
+  private *playSteps(session: Session, cell: RunCell): Steps<boolean> {
+    if (cell.problem) return false
+    this.onCell?.(cell.id)
+    if (cell.recording) return this.set(cell.id, { ...IDLE, ...cell.recording.state, cell }).status === 'done'
+    const { played, figure } =
+      cell.kind === 'ts'
+        ? { played: yield { kind: 'type', cell, session } }
+        : this.playScenario(session, cell)
+    if (played instanceof LineProblem) {
+      this.set(cell.id, failedState(cell, played))
+      return false
+    }
+    const { views, verdicts } = played ?? { views: [], verdicts: [] }
+    const output: View | null =
+      views.length === 0 ? null : views.length === 1 ? views[0]! : { kind: 'stack', views }
+    const result = {
+      output,
+      ...this.matchOf(cell, views),
+      verdicts,
+      ...(played?.absent && { absent: played.absent }),
+      ...(figure && { figure }),
+    }
+    this.set(cell.id, { cell, ...IDLE, status: 'done', ...result })
+    return true
+  }
+
+  private playScenario(
+    session: Session,
+    cell: ScenarioCell,
+  ): { played: Played | LineProblem; figure?: FigureRun } {
+    const all = playCell(session, cell.commands, cell.occurs)
+    if (all.played instanceof LineProblem || this.drawn?.includes(cell.id) === false) return all
+    const figure = figureOf(cell, algorithmFor(this.text, cell), session, all)
+    const asWritten = { ...all, cell, setting: initialSetting(figureSpecOf(cell).controls) }
+    return {
+      played: withWarningViews(all.played, this.text, asWritten),
+      figure: withWarningViews(figure, this.text, asWritten),
+    }
+  }
+
+  private matchOf(cell: RunCell, views: readonly View[]): CellMatch {
+    return matchCell(this.text, cell, views, this.input.protocols)
+  }
+
+  private failedBecauseOf(cell: RunCell, by: RunCell): CellState {
+    if (by.id === cell.id || cell.problem) return this.state(cell.id)
+    return this.set(cell.id, {
+      ...this.state(cell.id),
+      ...IDLE,
+      status: 'failed',
+      problem: isOwnRun(this.text, cell) ? FAILED_ABOVE : `it continues the cell "${by.id}", which failed`,
+    })
+  }
+
+  /** Evaluates every claim whose cells have all run. */
+  private judgeFinishedClaims(): void {
+    for (const { cell } of this.cells)
+      if (cell.kind === 'claim' && cell.proof.every((proof) => this.state(proof.cell).status === 'done'))
+        this.judge(cell)
+  }
+
+  /** Evaluates a claim. It remains unproven if any of its cells has not run. */
+  private judge(cell: ClaimCell): CellState {
+    const unproven = cell.proof.flatMap(
+      (proof) => this.changedCellOf(proof) ?? unprovenPart(proof, this.state(proof.cell)) ?? [],
+    )
+    return this.set(cell.id, {
+      ...this.state(cell.id),
+      status: unproven.length === 0 ? 'done' : 'failed',
+      unproven,
+    })
+  }
+
+  /**
+   * Returns an explanation if the learner has edited a cell that this proof part depends on, and null
+   * otherwise. An edited cell proves nothing about the lesson.
+   */
+  private changedCellOf({ part, cell: id }: Proof): string | null {
+    const { cell } = this.state(id)
+    const changed = isRun(cell) ? chainTo(this.text, cell).find((one) => one.own !== null) : undefined
+    return changed === undefined ? null : `${part}: you have changed the cell ${changed.id}`
+  }
+
+  private openChallenge(cell: ChallengeCell): CellState {
+    const session = this.newSession()
+    const played = catchError(LineProblem, () => play(session, cell.commands))
+    if (played instanceof LineProblem) return this.set(cell.id, failedState(cell, played))
+    if (session.run !== null) obeyTiming(session, cell.solution)
+    this.active = { session, challenge: cell, stepsBefore: session.run?.moments.length ?? 0 }
+    return this.set(cell.id, {
+      cell,
+      ...IDLE,
+      output: session.run === null ? null : session.timelineView(),
+    })
+  }
+}
+
+/** Compares cells by id rather than identity, because the cells on a kernel thread are copies. */
+function isSameList(a: readonly RunCell[], b: readonly RunCell[]): boolean {
+  return a.length === b.length && a.every(({ id }, i) => id === b[i]!.id)
+}
+
+function initialState(cell: Cell): CellState {
+  if (!isRun(cell) || cell.problem === undefined) return { cell, ...IDLE }
+  return { cell, ...IDLE, status: 'failed', problem: problemWords(cell.problem) }
+}
+
+function failedState(cell: Cell, { message, text, problem }: LineProblem): CellState {
+  const { headline, suggestion } = problem
+  const isShort = headline !== null && suggestion !== null
+  const shortProblem = isShort ? `${text}: ${headline}; did you mean ${suggestion}?` : undefined
+  return { cell, ...IDLE, status: 'failed', problem: message, shortProblem }
+}
+
+export function viewsOf(output: View | null): readonly View[] {
+  if (output === null) return []
+  return output.kind === 'stack' ? output.views : [output]
+}
