@@ -1,7 +1,7 @@
 /** Finds the files that a protocol or a checks file needs in order to run. */
 import { basename, dirname, resolve } from 'node:path'
 import { attempt } from '../../src/core/base/errors.ts'
-import { esbuild } from '../../src/host/sandbox/compile/esbuild.ts'
+import { esbuild } from '../../src/host/compiler/esbuild.ts'
 import { importedFiles } from './importedFiles.ts'
 
 /**

@@ -4,7 +4,7 @@ import { readFileSync, statSync } from 'node:fs'
 import { dirname, resolve, sep } from 'node:path'
 import { decodeText } from '../../src/core/base/decodeText.ts'
 import { isProgramEntry } from '../../src/exercises/format/programStore.ts'
-import { importCandidates } from '../../src/host/sandbox/compile/importCandidates.ts'
+import { importCandidates } from '../../src/host/compiler/importCandidates.ts'
 import { MAX_SOURCE_BYTES } from '../../src/host/sandbox/limits.ts'
 import { sourceFiles } from '../../src/systems/runtime/standalone/lockstep/settings.ts'
 

@@ -3,7 +3,8 @@
 import { basename, dirname } from 'node:path'
 import { ignoreError } from '../../src/core/base/errors.ts'
 import { tryReadText } from '../../src/host/files/tryRead.ts'
-import type { CodeProblem, OwnFile } from '../../src/host/protocolLoader/compileOwnFile.ts'
+import type { OwnFile } from '../../src/host/protocolLoader/compileOwnFile.ts'
+import type { LoadProblem } from '../../src/host/protocolLoader/loadedProtocols.ts'
 import { NotebookProblem, readDocument } from '../../src/learner/workspace/notebooks/markdownFile.ts'
 import type { Lesson } from '../../src/lessons/format/lesson.ts'
 import type { LiveCode } from '../../src/lessons/run/kernel/kernel.ts'
@@ -21,7 +22,7 @@ export class LiveProtocols implements LiveCode {
   constructor(private readonly path: string | null) {}
 
   /** Why the code didn't load, unless it has been saved since. */
-  get problem(): CodeProblem | null {
+  get problem(): LoadProblem | null {
     const { problem, version } = this.#loaded
     return problem !== null && version.exact === codeVersion(this.#read()).exact ? problem : null
   }

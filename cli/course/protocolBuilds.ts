@@ -5,14 +5,15 @@
  */
 
 import { existsSync } from 'node:fs'
+import { basename } from 'node:path'
 import { say } from '../../src/core/base/language.ts'
 import { resetProtocols } from '../../src/core/protocols/index.ts'
-import type { CodeProblem, OwnFile } from '../../src/host/protocolLoader/compileOwnFile.ts'
+import type { OwnFile } from '../../src/host/protocolLoader/compileOwnFile.ts'
 import {
   type CompiledProtocols,
   compileUnlessCached,
 } from '../../src/host/protocolLoader/compileUnlessCached.ts'
-import { forgetLoaded } from '../../src/host/protocolLoader/loadedProtocols.ts'
+import { forgetLoaded, type LoadProblem } from '../../src/host/protocolLoader/loadedProtocols.ts'
 import { ownProtocols, shareProtocols } from '../../src/host/protocolLoader/ownProtocols.ts'
 import type { ProtocolCode } from '../../src/host/protocolLoader/sourcePlatform.ts'
 import { type CodeVersion, codeVersion, protocolsFolder } from './codeVersion.ts'
@@ -21,7 +22,7 @@ export interface ProtocolBuild {
   readonly version: CodeVersion
   readonly codes: readonly ProtocolCode[]
   /** A build with a problem must not run. */
-  readonly problem: CodeProblem | null
+  readonly problem: LoadProblem | null
 }
 
 type AddProtocols = typeof import('../../src/host/protocolLoader/addCourseProtocols.ts').addCourseProtocols
@@ -75,7 +76,7 @@ export function install(build: ProtocolBuild): readonly string[] {
   return problems
 }
 
-export function problemText({ file, line, reason }: CodeProblem): string {
+export function problemText({ file, line, reason }: LoadProblem): string {
   return `${file}${line === null ? '' : `:${line}`}: ${say(reason)}`
 }
 
@@ -96,10 +97,12 @@ async function build(version: CodeVersion, own: OwnFile | null): Promise<Protoco
   return tried({ version, codes: [...base.codes, ...codes], problem: null }, [], definition || lastLine)
 }
 
-async function compile(own: OwnFile): Promise<CompiledProtocols<CodeProblem>> {
+async function compile(own: OwnFile): Promise<CompiledProtocols<LoadProblem>> {
   const { compileOwnFile } = await import('../../src/host/protocolLoader/compileOwnFile.ts')
   const code = await compileOwnFile(own)
-  return 'reason' in code ? { codes: [], problems: [code] } : { codes: [code], problems: [] }
+  if ('compiled' in code) return { codes: [code], problems: [] }
+  const { file, line } = code.place ?? { file: basename(own.path), line: null }
+  return { codes: [], problems: [{ file, line, reason: `${code.message}; ${code.next}` }] }
 }
 
 async function rebuildCourse(hash: string): Promise<ProtocolBuild> {

@@ -4,9 +4,8 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, onTestFinished, test } from 'vitest'
+import { compileAnswer } from '../../src/host/compiler/compileAnswer.ts'
 import type { ProtocolCode } from '../../src/host/protocolLoader/sourcePlatform.ts'
-import { compileAnswer } from '../../src/host/sandbox/compile/compileAnswer.ts'
-import { placesOf } from '../../src/host/sandbox/compile/placesOf.ts'
 import { parseLesson } from '../../src/lessons/format/parseLesson.ts'
 import { launchChromium } from '../e2e/launchChromium.ts'
 import { DNS } from '../host/protocolLoader/designs.ts'
@@ -17,7 +16,7 @@ async function compiled(file: string, source: string): Promise<ProtocolCode> {
   writeFileSync(file, source)
   const result = await compileAnswer(file)
   if (result.kind !== 'compiled') throw new Error(result.problem.message)
-  return { file, code: result.program.code, places: placesOf(result.program) }
+  return { file, compiled: result.program, isDesign: false }
 }
 
 const cell = (cluster: string, id: number): string => `~~~scenario id=race-${id}

@@ -1,7 +1,7 @@
 /** Checks answers in a page of an exported site without going through its editor, for the slow suite and the benchmark. */
 import type { Page } from 'playwright-core'
 import type { CheckReport } from '../../src/exercises/format/exercise.ts'
-import type { AnswerTexts } from '../../src/host/sandbox/answerFolder.ts'
+import type { AnswerTexts } from '../../src/host/compiler/answerFolder.ts'
 
 /** Returns the files of a course that assigns these built-in exercises, and has no lesson to run. */
 export function courseWith(ids: readonly string[]): Record<string, string> {

@@ -12,7 +12,13 @@ export const COMMAND_SOURCES: readonly TemplateSource[] = [
   },
   {
     name: 'checks/reports',
-    paths: ['src/exercises/check', 'src/exercises/live', 'src/host/sandbox', 'cli/lines/exercise'],
+    paths: [
+      'src/exercises/check',
+      'src/exercises/live',
+      'src/host/sandbox',
+      'src/host/compiler',
+      'cli/lines/exercise',
+    ],
     except: /warm|mutation|share\.ts/i,
     labels: ['partition'],
   },

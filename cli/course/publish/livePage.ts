@@ -34,7 +34,7 @@ export function livePage(input: ExportInput, source: Buffer): LivePage {
     lesson,
     used.filter((name) => !secret.includes(name)),
   )
-  const protocols = [...course.published, ...ownProtocols().filter(({ sources }) => sources !== undefined)]
+  const protocols = [...course.published, ...ownProtocols().filter(({ isDesign }) => isDesign)]
   const html = exportLiveHtml(input, source, { protocols, withheld, runPhrases: phrasesFor(protocols) })
   const notes = [
     t('The page includes all of {file}, even its comments, for anyone to download.', { file: lesson.file }),
@@ -81,7 +81,7 @@ function publicProtocolsNamed(
   names: readonly string[],
 ): Pick<PublicProtocols, 'published' | 'publishedFiles' | 'notes'> {
   const ofCourse = ownProtocols()
-    .filter(({ sources }) => sources === undefined)
+    .filter(({ isDesign }) => !isDesign)
     .flatMap(namesIn)
   const parts = names
     .filter((name) => ofCourse.includes(name))

@@ -38,10 +38,10 @@ export function publicProtocols(
   const { folder, assignments, protocols: access = {} } = currentCourse()
   const own = exercises.filter((one) => dirname(one.folder) === join(folder, 'exercises'))
   // An open notebook's protocols are loaded too.
-  const codes = sourcePlatform.ownProtocols().filter(({ sources }) => sources === undefined)
+  const codes = sourcePlatform.ownProtocols().filter(({ isDesign }) => !isDesign)
   const all = codes.map((code) => {
     const file = basename(code.file)
-    const sources = Object.entries(sourcePlatform.sourcesOf(code)).map(([name, text]) => ({ name, text }))
+    const sources = Object.entries(code.compiled.sources).map(([name, text]) => ({ name, text }))
     const answers = [sources, ...sources.map((source) => [source])]
     return {
       code,

@@ -1,7 +1,6 @@
 /** Selects the translations of a course's own runs that may be published. */
 import type { Phrases } from '../../../src/core/base/language.ts'
 import { packageRoot } from '../../../src/host/files/packageRoot.ts'
-import { sourcePlatform } from '../../../src/host/protocolLoader/nodeSourcePlatform.ts'
 import type { ProtocolCode } from '../../../src/host/protocolLoader/sourcePlatform.ts'
 import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
 import type { Incident } from '../../../src/lessons/format/incident/incident.ts'
@@ -23,7 +22,7 @@ export function publicRunPhrases(
   if (folder === packageRoot()) return {}
   const publicText = lettersOf(
     [
-      ...protocols.flatMap((code) => Object.values(sourcePlatform.sourcesOf(code))),
+      ...protocols.flatMap((code) => Object.values(code.compiled.sources)),
       ...lessons.flatMap(cellsOf).map((cell) => (cell.kind === 'ts' ? cell.source : '')),
       ...incidents.flatMap(({ logs }) => logs.map(({ text }) => text)),
       ...recordings,

@@ -9,7 +9,7 @@ import { lex, lexInline } from '../../../src/core/draw/markdown/lexer.ts'
 import { type RenderedBlock, renderBlocks, renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import { renderView } from '../../../src/core/draw/text.ts'
 import { indentBy, wrapSpans } from '../../../src/core/draw/wrap.ts'
-import type { CodeProblem } from '../../../src/host/protocolLoader/compileOwnFile.ts'
+import type { LoadProblem } from '../../../src/host/protocolLoader/loadedProtocols.ts'
 import { type Cell, isNamed, type Lesson } from '../../../src/lessons/format/lesson.ts'
 import { lessonFacts, shownSources } from '../../../src/lessons/format/lessonFacts.ts'
 import type { Segment } from '../../../src/lessons/format/outline.ts'
@@ -39,7 +39,7 @@ export interface PageProps {
   /** The open editor, and the id of the piece that it replaces. */
   readonly editor?: (EditorProps & { readonly id: string }) | null
   /** Why the protocols of a notebook didn't load. */
-  readonly codeProblem?: CodeProblem | null
+  readonly codeProblem?: LoadProblem | null
   look(cell: Cell): CellProps
   end(width: number, id: string): readonly Line[]
 }

@@ -4,7 +4,7 @@ import type { FigureRun } from '../../../src/core/base/figure.ts'
 import { t } from '../../../src/core/base/language.ts'
 import { sentences } from '../../../src/core/base/phrasing.ts'
 import { type Line, toned } from '../../../src/core/base/view.ts'
-import type { CodeProblem } from '../../../src/host/protocolLoader/compileOwnFile.ts'
+import type { LoadProblem } from '../../../src/host/protocolLoader/loadedProtocols.ts'
 import { hasOpened, type LessonProgress, withOpened } from '../../../src/learner/workspace/progress.ts'
 import {
   type BreakingFigure,
@@ -122,7 +122,7 @@ export abstract class DocumentModel extends CellRuns {
   protected noticeSave(_lesson: Lesson): void {}
 
   /** Why the protocols of a notebook didn't load, or null. */
-  get codeProblem(): CodeProblem | null {
+  get codeProblem(): LoadProblem | null {
     return null
   }
 

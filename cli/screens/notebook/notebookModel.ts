@@ -6,7 +6,7 @@ import { catchError, ignoreError } from '../../../src/core/base/errors.ts'
 import type { FigureRun } from '../../../src/core/base/figure.ts'
 import { t } from '../../../src/core/base/language.ts'
 import { type Line, toned } from '../../../src/core/base/view.ts'
-import type { CodeProblem } from '../../../src/host/protocolLoader/compileOwnFile.ts'
+import type { LoadProblem } from '../../../src/host/protocolLoader/loadedProtocols.ts'
 import { changeMarkdown, NotebookProblem } from '../../../src/learner/workspace/notebooks/markdownFile.ts'
 import { cellHash } from '../../../src/learner/workspace/notebooks/outputCache.ts'
 import { shelfOf } from '../../../src/learner/workspace/notebooks/shelf.ts'
@@ -269,7 +269,7 @@ export class NotebookModel extends DocumentModel {
     if (existsSync(this.path)) this.desk.saved.add(returnWords(this.desk.workspace, this.path))
   }
 
-  override get codeProblem(): CodeProblem | null {
+  override get codeProblem(): LoadProblem | null {
     return this.#code.problem
   }
 

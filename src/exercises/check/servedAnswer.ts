@@ -1,7 +1,8 @@
 /** Runs an answer's node in a sandboxed fork for the `serve` command. */
 import { basename } from 'node:path'
+import { compileAnswer } from '../../host/compiler/compileAnswer.ts'
+import { type CompiledCode, placeText } from '../../host/compiler/compiledCode.ts'
 import { kitFile } from '../../host/files/kitFile.ts'
-import { type CompiledAnswer, compileAnswer, placeText } from '../../host/sandbox/compile/compileAnswer.ts'
 import type { Ending } from '../../host/sandbox/ending.ts'
 import { type Fork, ForkSupply } from '../../host/sandbox/fork.ts'
 import { DEFAULT_LIMITS, type Limits } from '../../host/sandbox/limits.ts'
@@ -67,7 +68,7 @@ export class ServedAnswer {
   keeps = false
 
   private constructor(
-    private readonly program: CompiledAnswer,
+    private readonly program: CompiledCode,
     private readonly file: string,
     input: ServeInput,
   ) {
@@ -220,7 +221,7 @@ export class ServedAnswer {
 
   /** Returns the location at which the answer ran out of fuel, or null if it didn't. */
   private placeOfFuelStop(): string | null {
-    const place = this.fuelStop === null ? null : this.program.placeOfSite(this.fuelStop.site)
+    const place = this.fuelStop === null ? null : (this.program.sites[this.fuelStop.site] ?? null)
     return place === null ? null : placeText(place)
   }
 

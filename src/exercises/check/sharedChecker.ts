@@ -2,7 +2,7 @@
  * Checks many of the course's own answers in one fork. An answer that kills the fork is rerun in isolation.
  */
 import { basename } from 'node:path'
-import { compileWithProbes } from '../../host/sandbox/compile/compileAnswer.ts'
+import { compileWithProbes } from '../../host/compiler/compileAnswer.ts'
 import {
   DEFAULT_LIMITS,
   type Limits,

@@ -1,6 +1,8 @@
 /** Runs an answer through a failure's trace or a learner's scenario, and records every step for the debugger. */
+
+import type { CompiledCode } from '../../host/compiler/compiledCode.ts'
 import { programName } from '../../host/files/programName.ts'
-import type { CompiledAnswer } from '../../host/sandbox/compile/compileAnswer.ts'
+import { describeSource } from '../../host/sandbox/answerSource.ts'
 import type { Ending } from '../../host/sandbox/ending.ts'
 import type { ScenarioFile, ScenarioResult } from '../../library/kit/checkFacts.ts'
 import type { CheckMessage, RunRequest } from '../../library/kit/checkMessages.ts'
@@ -13,7 +15,7 @@ import { Results } from './results.ts'
 export interface WalkedAnswer {
   readonly exercise: Exercise
   readonly fileName: string
-  readonly program: CompiledAnswer
+  readonly program: CompiledCode
   /** Runs one request in a fork. `problem` is set if the checks couldn't be loaded. */
   run(
     request: Partial<RunRequest>,
@@ -44,7 +46,8 @@ export async function walkScenario(answer: WalkedAnswer, scenario: ScenarioFile)
   const results = new Results([], program, fileName, undefined)
   let walked: StoryWalk | null = null
   const { ending, problem } = await run({ only: NO_CHECK, scenarios: [scenario], walk: true }, (message) => {
-    if (message.kind === 'walked') walked = message.walked && { ...message.walked, source: program.source() }
+    if (message.kind === 'walked')
+      walked = message.walked && { ...message.walked, source: describeSource(program) }
     results.receive(message)
   })
   results.unplayedScenarios([scenario], ending)
@@ -59,7 +62,7 @@ export async function walkTrace(answer: WalkedAnswer, trace: string): Promise<St
   let walked: StoryWalk | null = null
   const { ending } = await run({ story: withCurrentCheck(exercise, trace) }, (message, fork) => {
     if (message.kind !== 'walked') return
-    walked = message.walked && { ...message.walked, source: program.source() }
+    walked = message.walked && { ...message.walked, source: describeSource(program) }
     fork.kill()
   })
   if (walked !== null) return { kind: 'walked', walked }

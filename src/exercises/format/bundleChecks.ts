@@ -1,6 +1,6 @@
 /** Bundles a checks file and its local imports into a single JavaScript module. */
 import { basename, dirname } from 'node:path'
-import { esbuild } from '../../host/sandbox/compile/esbuild.ts'
+import { esbuild } from '../../host/compiler/esbuild.ts'
 
 export interface ChecksBundle {
   readonly code: string

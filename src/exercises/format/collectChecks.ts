@@ -2,7 +2,7 @@
 
 import { basename } from 'node:path'
 import { compileFunction } from 'node:vm'
-import { readSourceMap } from '../../host/sandbox/compile/readSourceMap.ts'
+import { readSourceMap } from '../../host/compiler/readSourceMap.ts'
 import { bundleChecks } from './bundleChecks.ts'
 import type { CheckInfo, ReferenceCost } from './exercise.ts'
 import { PRIVATE_CHECKS } from './privateChecks.ts'

@@ -1,11 +1,9 @@
 /** Compiles an answer, with its exercise's checks and picture, to plain data that any thread can load. */
 
-import { readFileSync } from 'node:fs'
-import { basename, dirname, join } from 'node:path'
-import { decodeText } from '../../core/base/decodeText.ts'
-import { attempt } from '../../core/base/errors.ts'
-import type { Sources } from '../../host/protocolLoader/compiledModule.ts'
-import { type CompileResult, compileAnswer, placeText } from '../../host/sandbox/compile/compileAnswer.ts'
+import { basename, dirname } from 'node:path'
+import { compileAnswer } from '../../host/compiler/compileAnswer.ts'
+import { placeText } from '../../host/compiler/compiledCode.ts'
+import type { CompileResult } from '../../host/compiler/diagnostic.ts'
 import { type BuiltProgram, compileProgramStore } from '../../systems/lockstep/index.ts'
 import { withInheritedFiles } from '../check/withInheritedFiles.ts'
 import { bundleChecks } from '../format/bundleChecks.ts'
@@ -18,7 +16,6 @@ import { AnswerMistake, type PortableProgram, portableProgram } from './portable
 export interface AnswerProgram extends PortableProgram {
   /** The exercise's folder. */
   readonly folder: string
-  readonly sources: Sources
   /** Set for a store in another language, which has no `code`. */
   readonly built?: BuiltProgram | undefined
 }
@@ -39,18 +36,6 @@ export function compileProgram(exercise: Exercise, entry: string): Promise<Answe
       picture: bundlePicture(exercise)?.code ?? null,
     }
     const program = portableProgram(exercise, basename(file), compiled.program, bundles)
-    return {
-      ...program,
-      folder: exercise.folder,
-      sources: sourcesAt(dirname(file), program.places),
-      built: compiled.built,
-    }
+    return { ...program, folder: exercise.folder, built: compiled.built }
   })
-}
-
-function sourcesAt(folder: string, places: AnswerProgram['places']): Sources {
-  const names = new Set(places.flatMap((place) => /^(.+\.[jt]s):\d+$/.exec(place ?? '')?.[1] ?? []))
-  const read = (name: string): string => decodeText(readFileSync(join(folder, name)))
-  // If a file was removed after it was compiled, another reload follows.
-  return Object.fromEntries([...names].flatMap((name) => attempt(() => [[name, read(name)]], [])))
 }

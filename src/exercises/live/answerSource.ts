@@ -1,38 +1,36 @@
 /** Finds an answer's handlers in its source, for `show code` and the debugger's code view. */
-import type { Sources } from '../../host/protocolLoader/compiledModule.ts'
+
+import type { Protocol } from '../../core/world/model.ts'
+import { makeModel } from '../../core/world/protocol.ts'
+import type { CompiledCode } from '../../host/compiler/compiledCode.ts'
 import { parseModule } from '../../host/protocolLoader/parseModule.ts'
+import { findGuestNode } from '../../host/sandbox/guestNode.ts'
 import { outlineOf, type SourceFunction } from '../../lessons/code/outline.ts'
-import { type ProtocolSource, SourceLibrary } from '../../lessons/code/protocolSource.ts'
+import { linkGuestSource, type ProtocolSource, SourceLibrary } from '../../lessons/code/protocolSource.ts'
 
 export class AnswerSource extends SourceLibrary {
-  private source: ProtocolSource | undefined
-
-  constructor(private readonly files: Sources) {
+  constructor(
+    private readonly compiled: CompiledCode,
+    private readonly protocols: readonly Protocol[],
+  ) {
     super()
   }
 
-  override of(): ProtocolSource {
-    this.source ??= sourceOf(this.files)
-    return this.source
+  protected override open(name: string): ProtocolSource {
+    const functions = Object.entries(this.compiled.sources).flatMap(([file, text]) => functionsIn(file, text))
+    // A store in another language has no marks, and starting its node would start its process.
+    const protocol =
+      this.compiled.functions.length === 0 ? undefined : this.protocols.find((one) => one.name === name)
+    return linkGuestSource(this.compiled, functions, protocol && unwrapRoles(protocol))
   }
 }
 
-/** The code runs only in the sandbox, so handlers are found by name. */
-function sourceOf(files: Sources): ProtocolSource {
-  const functions = Object.entries(files).flatMap(([file, text]) => functionsIn(file, text))
-  return {
-    files,
-    functions,
-    handler(role, path) {
-      const all = functions.filter((one) => !one.isAnonymous && `.${one.name}`.endsWith(`.${path}`))
-      // A `start` that is named after another role may well belong to one of the exercise's own nodes.
-      const isUnique = all.length === 1 && path !== 'start'
-      return all.find((one) => one.name.split('.').includes(role)) ?? (isUnique ? all[0]! : null)
-    },
-    rule: () => null,
-    trace: () => null,
-    loaded: null,
-  }
+function unwrapRoles(protocol: Protocol): Protocol {
+  const { assignment, nodes } = makeModel(protocol)
+  const roles = { ...protocol.roles(protocol.rules) }
+  for (const [self, { role, peers, config }] of Object.entries(assignment))
+    roles[role] = findGuestNode(nodes[self]!, { self, peers, config }) ?? roles[role]!
+  return { ...protocol, roles: () => roles }
 }
 
 function functionsIn(file: string, text: string): readonly SourceFunction[] {

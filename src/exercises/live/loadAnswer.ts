@@ -25,7 +25,7 @@ interface Platform {
   /** Evaluates a bundle of the course's own, trusted code, and returns its exports. */
   evaluate(code: string, vitest: unknown): { readonly [name: string]: unknown }
   pictureProblem(why: string): Error
-  readonly code?: NonNullable<SessionInput['code']>
+  viewCode?(protocols: readonly Protocol[]): NonNullable<SessionInput['code']>
   /** Starts a store in another language. */
   readonly store?: (() => LockstepStore) | undefined
 }
@@ -79,7 +79,7 @@ export function loadAnswer(
       protocols,
       alternatives: [],
       commands: answerCommands(picture?.faults ?? '', threw),
-      ...(platform.code && { code: platform.code }),
+      ...(platform.viewCode && { code: platform.viewCode(protocols) }),
     },
     cluster: `cluster ${originals[0]!.name} ${picture?.cluster ?? ''}`.trim(),
     tip: picture?.tip ?? null,

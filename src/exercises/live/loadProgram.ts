@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { compileFunction } from 'node:vm'
 import * as kit from '../../checks.ts'
 import type { Context } from '../../core/node/node.ts'
+import type { Protocol } from '../../core/world/model.ts'
 import { kitFile } from '../../host/files/kitFile.ts'
 import { SourceViewer } from '../../lessons/code/codeViews.ts'
 import { LockstepStore } from '../../systems/lockstep/index.ts'
@@ -18,13 +19,13 @@ export type { LoadedAnswer }
 
 /** See `loadAnswer`. Throws `AnswerMistake` or `ExerciseProblem` if there is no cluster to run. */
 export function loadProgram(program: AnswerProgram, threw?: (message: string) => void): LoadedAnswer {
-  const { built, folder, sources } = program
+  const { built, folder, compiled } = program
   const print = (line: string, ctx: Context): void => ctx.log(line)
   const platform = {
     evaluate,
     pictureProblem: (why: string) =>
       new ExerciseProblem(folder, `${PICTURE_FILE} ${why}`, 'write: export const picture = { ... }'),
-    code: new SourceViewer(new AnswerSource(sources)),
+    viewCode: (protocols: readonly Protocol[]) => new SourceViewer(new AnswerSource(compiled, protocols)),
     store: built && (() => new LockstepStore(built, { purpose: 'live', print })),
   }
   return loadAnswer(program, platform, threw)

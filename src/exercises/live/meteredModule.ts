@@ -3,6 +3,8 @@
  * `watch` runs handlers on the screen's thread, so here every limit must become an ordinary error.
  */
 import { grouped } from '../../core/base/worded.ts'
+import type { CompiledCode } from '../../host/compiler/compiledCode.ts'
+import { locateLine } from '../../host/compiler/locate.ts'
 import type { AnswerLog } from '../../host/sandbox/answerLog.ts'
 import { GuestModule, guestKit } from '../../host/sandbox/guestModule.ts'
 import { isHeapFull } from '../../host/sandbox/isHeapFull.ts'
@@ -37,11 +39,11 @@ const EXCESSES = {
   ],
 } as const
 
-export function meteredModule({ code, places, sites, file }: PortableProgram, log: AnswerLog): GuestModule {
-  const meter = new Meter(sites)
+export function meteredModule({ compiled, file }: PortableProgram, log: AnswerLog): GuestModule {
+  const meter = new Meter(compiled.sites)
   // Without fuel, the code calls `stop` at every loop iteration and call, and continues if it returns.
   const module = new GuestModule(
-    `((scope)=>(${code}\n)({...scope,stop:scope.require('splitbrain').$tick}))`,
+    `((scope)=>(${compiled.code}\n)({...scope,stop:scope.require('splitbrain').$tick}))`,
     { ...DEFAULT_LIMITS, fuel: 0 },
     log,
     guestKit(
@@ -51,7 +53,7 @@ export function meteredModule({ code, places, sites, file }: PortableProgram, lo
   )
   const { realm } = module
   realm.isReused = true
-  realm.places = places
+  realm.locateLine = (line) => locateLine(compiled, line)
   realm.file = labelNumber(file)
   const enter = realm.enter.bind(realm)
   realm.enter = (label, run) => enter(label, () => meter.call(label, run))
@@ -69,7 +71,7 @@ class Meter {
   /** The handlers that ran out of time or memory. They fail at once from then on, because finding out is slow. */
   private readonly stopped = new Map<number, string>()
 
-  constructor(private readonly sites: PortableProgram['sites']) {}
+  constructor(private readonly sites: CompiledCode['sites']) {}
 
   call<T>(label: number, run: () => T): T {
     this.label = label
@@ -94,7 +96,8 @@ class Meter {
 
   private exceed(limit: keyof typeof EXCESSES): string {
     if (this.excess !== null) return this.excess
-    const [[why, advice], place] = [EXCESSES[limit], this.sites[this.site]]
+    const [[why, advice], site] = [EXCESSES[limit], this.sites[this.site]]
+    const place = site && `${site.file}:${site.line}`
     this.excess = `it was stopped ${why}${place ? ` (${place})` : ''}. ${advice}`
     if (limit !== 'fuel') this.stopped.set(this.label, this.excess)
     return this.excess

@@ -1,17 +1,13 @@
 /** Describes a compiled answer, with its exercise's checks and picture, as plain data that a browser can load too. */
-import type { CompiledAnswer } from '../../host/sandbox/compile/compileFolder.ts'
-import { placesOf } from '../../host/sandbox/compile/placesOf.ts'
+
+import type { CompiledCode } from '../../host/compiler/compiledCode.ts'
 import type { Exercise } from '../format/exercise.ts'
 
 export interface PortableProgram {
   readonly exercise: Pick<Exercise, 'id' | 'noScenarios'>
   /** The name of the answer's entry file. */
   readonly file: string
-  readonly code: string
-  /** The source location of each line of `code`, such as `start.ts:16`. */
-  readonly places: readonly (string | null)[]
-  /** The source location of each loop and function, by the number that `code` reports for it. */
-  readonly sites: readonly (string | null)[]
+  readonly compiled: CompiledCode
   /** The bundled checks, which define the cluster. */
   readonly checks: string
   readonly picture: string | null
@@ -28,23 +24,8 @@ export class NoCluster extends AnswerMistake {}
 export function portableProgram(
   { id, noScenarios }: PortableProgram['exercise'],
   file: string,
-  compiled: CompiledAnswer,
+  compiled: CompiledCode,
   bundles: Pick<PortableProgram, 'checks' | 'picture'>,
 ): PortableProgram {
-  return {
-    exercise: { id, noScenarios },
-    file,
-    code: compiled.code,
-    places: placesOf(compiled, ''),
-    sites: sitesOf(compiled),
-    ...bundles,
-  }
-}
-
-function sitesOf({ code, placeOfSite }: CompiledAnswer): PortableProgram['sites'] {
-  // Every site decrements the fuel, so there are no more sites than decrements.
-  return code.split('if(--').map((_, site) => {
-    const place = placeOfSite(site)
-    return place && `${place.file}:${place.line}`
-  })
+  return { exercise: { id, noScenarios }, file, compiled, ...bundles }
 }

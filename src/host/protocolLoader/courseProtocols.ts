@@ -4,8 +4,8 @@
  */
 
 import { join } from 'node:path'
+import { type CompiledCode, placeText } from '../compiler/compiledCode.ts'
 import { courseFileNames } from '../files/courseFiles.ts'
-import { placesOf } from '../sandbox/compile/placesOf.ts'
 import { addCourseProtocols } from './addCourseProtocols.ts'
 import { compilerInputHash } from './compilerInputHash.ts'
 import { type CompiledProtocols, compileUnlessCached } from './compileUnlessCached.ts'
@@ -34,7 +34,7 @@ export function compileProtocols(folder: string): Promise<CompiledProtocols> {
 }
 
 async function compileFiles(folder: string): Promise<CompiledProtocols> {
-  const { compileAnswer, placeText } = await import('../sandbox/compile/compileAnswer.ts')
+  const { compileAnswer } = await import('../compiler/compileAnswer.ts')
   const files = courseFileNames(folder).filter(
     (name) => name.endsWith('.ts') && !/\.(?:d|test)\.ts$/.test(name),
   )
@@ -42,16 +42,19 @@ async function compileFiles(folder: string): Promise<CompiledProtocols> {
   const codes: ProtocolCode[] = []
   for (const name of files) {
     const compiled = await compileAnswer(join(folder, name))
-    if (compiled.kind === 'compiled')
-      codes.push({
-        file: join(folder, name),
-        code: compiled.program.code,
-        places: placesOf(compiled.program),
-      })
+    if (compiled.kind === 'compiled') codes.push(describeCourseFile(join(folder, name), compiled.program))
     else {
       const { message, place, next } = compiled.problem
       problems.push(`protocols/${place === null ? name : placeText(place)}: ${message}; ${next}`)
     }
   }
   return { codes, problems }
+}
+
+/** The sources are published with the protocol, so they omit imported data, of which it may use only a part. */
+function describeCourseFile(file: string, compiled: CompiledCode): ProtocolCode {
+  const sources = Object.fromEntries(
+    Object.entries(compiled.sources).filter(([name]) => name.endsWith('.ts')),
+  )
+  return { file, compiled: { ...compiled, sources }, isDesign: false }
 }

@@ -33,6 +33,7 @@ import { exposeToGuest } from '../sandbox/exposeToGuest.ts'
 import { type GuestModule, guestKit } from '../sandbox/guestModule.ts'
 import { dataProperty, nodeIn } from '../sandbox/guestNode.ts'
 import { labelNumber } from '../sandbox/watchdog.ts'
+import { markHandlers, readHandlerMark, shareMark } from '../source/marks.ts'
 import { checkedJudge, requiring } from './checkedJudge.ts'
 import { checkedPicture } from './checkedPicture.ts'
 import { CHECKED_PICTURES } from './checkedPictures.ts'
@@ -261,8 +262,11 @@ class ProtocolReader {
         const node = this.node(role, value, () => value)
         if (!this.isShort) return [role, node]
         requireKnownFields(`the role ${role}`, fieldsOf(this.module, value), NODE_FIELDS)
-        const withOwnHandlers: AnyNode['withOwnHandlers'] = (adapt) =>
-          this.node(role, value, () => adapt(value as AnyNode))
+        const withOwnHandlers: AnyNode['withOwnHandlers'] = (adapt) => {
+          const adapted = this.node(role, value, () => adapt(value as AnyNode))
+          markHandlers(adapted, (path) => readHandlerMark(node, path))
+          return adapted
+        }
         return [role, { ...node, withOwnHandlers }]
       }),
     )
@@ -439,6 +443,7 @@ function ruleOf(rule: unknown): Rule {
     throw new Error('a rule of a protocol of a course runs only in its own nodes')
   }
   guestRules.set(outside, rule)
+  shareMark(outside, rule)
   return outside
 }
 

@@ -2,7 +2,7 @@
 import type { AnyNode, Identifier } from 'acorn'
 import MagicString from 'magic-string'
 import { sourcePlatform } from '#sourcePlatform'
-import { joinPath } from '../sandbox/answerFolder.ts'
+import { joinPath } from '../compiler/answerFolder.ts'
 import type { CompiledModule } from './compiledModule.ts'
 import { type ParsedModule, parseModule, SourceProblem } from './parseModule.ts'
 import type { Stripped } from './sourcePlatform.ts'

@@ -1,13 +1,11 @@
 /** Reads, strips and evaluates the source of protocols in Node. */
 import { readFileSync } from 'node:fs'
 import module from 'node:module'
-import { dirname, join } from 'node:path'
+import { join } from 'node:path'
 import process from 'node:process'
 import { runInThisContext } from 'node:vm'
-import { decodeText } from '../../core/base/decodeText.ts'
-import { readCourseFile } from '../files/courseFiles.ts'
+import { esbuild } from '../compiler/esbuild.ts'
 import { packageRoot } from '../files/packageRoot.ts'
-import { esbuild } from '../sandbox/compile/esbuild.ts'
 import type { Sources } from './compiledModule.ts'
 import { ownProtocols } from './ownProtocols.ts'
 import type { SourcePlatform, Stripped } from './sourcePlatform.ts'
@@ -23,12 +21,6 @@ export const sourcePlatform: SourcePlatform = {
     return shipped
   },
   ownProtocols,
-  sourcesOf({ file, places }) {
-    const names = new Set(places.flatMap((place) => /^protocols\/(.+\.ts):\d+$/.exec(place ?? '')?.[1] ?? []))
-    return Object.fromEntries(
-      [...names].map((own) => [own, decodeText(readCourseFile(join(dirname(file), own)))]),
-    )
-  },
   stripTypes,
   evaluate: (code, filename) => runInThisContext(code, { filename }),
 }

@@ -2,16 +2,16 @@
  * What loading a protocol from source needs from the platform. `#sourcePlatform` is `nodeSourcePlatform.ts` in
  * Node, and `src/web/kernel/browserSourcePlatform.ts` on the website.
  */
+
+import type { CompiledCode } from '../compiler/compiledCode.ts'
 import type { Sources } from './compiledModule.ts'
 
-/** The compiled code of one protocol file of an instructor's course, or of a notebook's blocks. */
+/** One protocol file of an instructor's course, or a notebook's blocks. */
 export interface ProtocolCode {
   readonly file: string
-  readonly code: string
-  /** The source location of each line of `code`, such as `protocols/seats.ts:16`. */
-  readonly places: readonly (string | null)[]
-  /** Set if the code isn't the course's, but a notebook's or that of `repl FILE`. `file` then has no folder. */
-  readonly sources?: Sources
+  readonly compiled: CompiledCode
+  /** Whether the code isn't the course's, but a notebook's or that of `repl FILE`. `file` then has no folder. */
+  readonly isDesign: boolean
 }
 
 export interface Stripped {
@@ -25,8 +25,6 @@ export interface SourcePlatform {
   builtInSources(): Sources
   /** Returns the compiled protocols of the instructor's course, or an empty list for the built-in course. */
   ownProtocols(): readonly ProtocolCode[]
-  /** Returns the files that went into a compiled protocol, by their path in the course's `protocols/`. */
-  sourcesOf(code: ProtocolCode): Sources
   stripTypes(source: string): Stripped
   /** Evaluates an expression outside the sandbox. Stack traces call it `filename`. */
   evaluate(code: string, filename: string): unknown

@@ -1,5 +1,5 @@
 /** Strips the types from a module with esbuild, whose source map then gives the original lines. */
-import { readSourceMap } from '../sandbox/compile/readSourceMap.ts'
+import { readSourceMap } from '../compiler/readSourceMap.ts'
 import type { Stripped } from './sourcePlatform.ts'
 
 export const STRIP_OPTIONS = {

@@ -14,11 +14,14 @@ export class GuestError extends LocatedError {
   }
 }
 
+/** Maps a line of compiled code to the source. */
+export type LocateLine = (line: number) => SourceLine | null
+
 /**
- * Converts a value thrown by guest code into a host error with a helpful message. If `places` maps the code's
- * lines to source locations, the message ends with the location.
+ * Converts a value thrown by guest code into a host error with a helpful message. With `locateLine`, the message
+ * ends with the location.
  */
-export function translateError(error: unknown, places: readonly (string | null)[] = []): Error {
+export function translateError(error: unknown, locateLine?: LocateLine): Error {
   const original = typeof error === 'object' && error !== null ? originalProblem(error) : null
   if (original !== null) return original
   if (ValueProblem.is(error)) return error
@@ -34,14 +37,7 @@ export function translateError(error: unknown, places: readonly (string | null)[
     ? recursiveFrame(stack)
     : stack
   const frame = firstFrame(frames)
-  const place = frame && places[frame.line - 1]
-  return new GuestError(explainError(message), frames, place ? splitPlace(place) : null)
-}
-
-/** Splits an entry of `places`, which has the form `FILE:LINE`. */
-function splitPlace(place: string): SourceLine {
-  const colon = place.lastIndexOf(':')
-  return { file: place.slice(0, colon), line: Number(place.slice(colon + 1)) }
+  return new GuestError(explainError(message), frames, frame && locateLine?.(frame.line))
 }
 
 /**

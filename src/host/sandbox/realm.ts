@@ -5,7 +5,7 @@ import type { AnswerLog } from './answerLog.ts'
 import type { Execution } from './answerSource.ts'
 import { MAX_PARTS, ValueTooLarge } from './copyData.ts'
 import { EVAL_ADVICE, LANGUAGE, LOG_METHODS, RANDOM_ADVICE, UNAVAILABLE } from './globals.ts'
-import { translateError } from './guestError.ts'
+import { type LocateLine, translateError } from './guestError.ts'
 import type { Limits } from './limits.ts'
 import { lockRealm } from './lockRealm.ts'
 import { limitTypedArrays, typedArrays } from './typedArrays.ts'
@@ -13,7 +13,7 @@ import { GuestProxy } from './valueKinds.ts'
 import { labelText, NO_FILE, runTimed } from './watchdog.ts'
 import { WEB_GLOBALS } from './webGlobals.ts'
 
-/** Runs code instrumented by `addFuel`. */
+/** Runs a `CompiledCode`. */
 export interface Engine {
   /** Resets the fuel and the call depth limit before the host calls into guest code. */
   fill(fuel: number, depth: number): void
@@ -26,7 +26,7 @@ export interface Engine {
 export interface FuelStop {
   /** The label that the host passed to `enter` when it called the guest code. */
   readonly label: string
-  /** The site index for `CompiledAnswer.placeOfSite`, or -1 if no particular line was running. */
+  /** An index into `CompiledCode.sites`, or -1 if no particular line was running. */
   readonly site: number
   /**
    * The exceeded limit: loop iterations and calls (`turns`), call depth, or the number of values in a state.
@@ -66,8 +66,8 @@ export class Realm {
    * code.
    */
   isReused = false
-  /** The source location of each line of the code. If set, error messages end with the location. */
-  places: readonly (string | null)[] = []
+  /** If set, error messages end with their location in the source. */
+  locateLine: LocateLine | undefined
   /** The label number of the course protocol file that runs in this realm, or `NO_FILE`. */
   file: number = NO_FILE
   /** The global object. It contains only an `eval` that throws and whatever the caller adds. */
@@ -100,7 +100,7 @@ export class Realm {
   }
 
   /**
-   * Evaluates code instrumented by `addFuel` without running it. The code can access the allowed built-ins
+   * Evaluates compiled code without running it. The code can access the allowed built-ins
    * and the names in `more`. Throws `GuestError` if evaluation fails.
    */
   add(code: string, file: string, more: { readonly [name: string]: unknown }): Engine {
@@ -139,7 +139,7 @@ export class Realm {
               limit: 'values',
               max: MAX_PARTS,
             })
-          throw this.outOfFuel ?? translateError(error, this.places)
+          throw this.outOfFuel ?? translateError(error, this.locateLine)
         }
         if (this.outOfFuel !== null) throw this.outOfFuel
         return result

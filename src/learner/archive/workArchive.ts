@@ -1,6 +1,6 @@
 /** Reads and writes the archive that moves a learner's progress and files between browsers and terminals. */
 import { decodeText } from '../../core/base/decodeText.ts'
-import type { AnswerTexts } from '../../host/sandbox/answerFolder.ts'
+import type { AnswerTexts } from '../../host/compiler/answerFolder.ts'
 import { NO_PROGRESS, readStoredProgress } from '../../learner/workspace/progress.ts'
 import { readZip, type ZipEntry, ZipProblem } from './readZip.ts'
 import { answerPath, backupPath, isCode, isGenerated, isWorkFile } from './workPaths.ts'

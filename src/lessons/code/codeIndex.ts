@@ -37,7 +37,11 @@ export function codeIndex(
     ...main.map(({ code }) => code),
     ...[...variants.keys()].map((rule) => source.rule(rule)),
   ])
-  const others = source.functions.filter((code) => !code.isAnonymous && !listed.has(code))
+  // A user's file may keep an unused node that is named like a role. Listings of built-in protocols are recorded.
+  const isHidden = ({ name }: SourceFunction): boolean =>
+    source.loaded === null &&
+    main.some((one) => one.name === name && !one.code.text.join('').includes(`${name}(`))
+  const others = source.functions.filter((code) => !code.isAnonymous && !listed.has(code) && !isHidden(code))
   return [...main, ...others.flatMap((code) => entry(code.name, 'function', code))]
 }
 

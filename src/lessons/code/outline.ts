@@ -2,6 +2,7 @@
 import type { AnyNode } from 'acorn'
 import type MagicString from 'magic-string'
 import type { ParsedModule } from '../../host/protocolLoader/parseModule.ts'
+import { formatMark } from '../../host/source/marks.ts'
 import { isFunction, placeOf, type Syntax, walk } from '../../host/source/scopes.ts'
 import { type Tree, variablesIn } from './inline/tree.ts'
 
@@ -41,7 +42,7 @@ export interface Outline {
   readonly functions: readonly SourceFunction[]
   /**
    * Makes every statement call `$probe` with the number that `statementId` returns, and marks every function
-   * so that `markOf` finds the number that `functionId` returns. While `$probe.isInspecting` is set, a
+   * so that `readMark` finds the number that `functionId` returns. While `$probe.isInspecting` is set, a
    * function does nothing but return its `Closure`.
    */
   instrument(
@@ -114,18 +115,10 @@ export function outlineOf(module: ParsedModule): Outline {
         const { body } = node as Tree
         if (body.type === 'BlockStatement')
           text.appendLeft(body.start + 1, `if($probe.isInspecting)return ${closureText(body)};`)
-        text.prependRight(body.start, `/*@${functionId(one)}*/`)
+        text.prependRight(body.start, formatMark(functionId(one)))
       }
     },
   }
-}
-
-/** Returns the number that `instrument` gave a function, or null if the function comes from elsewhere. */
-export function markOf(value: unknown): number | null {
-  const text = typeof value === 'function' ? Function.prototype.toString.call(value) : ''
-  // A function in a parameter's default value is marked earlier in the text, but has a higher number.
-  const marks = [...text.matchAll(/\/\*@(\d+)\*\//g)].map(([, mark]) => Number(mark))
-  return marks.length === 0 || /^class\b/.test(text) ? null : Math.min(...marks)
 }
 
 function closureText(body: Syntax): string {

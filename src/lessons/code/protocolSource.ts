@@ -3,16 +3,18 @@ import { sourcePlatform } from '#sourcePlatform'
 import type { StepInput } from '../../core/node/input.ts'
 import type { AnyNode } from '../../core/node/node.ts'
 import { handlersOf, step } from '../../core/node/step.ts'
-import { folderOf } from '../../core/protocols/index.ts'
+import { alternatives, folderOf } from '../../core/protocols/index.ts'
 import type { Figure } from '../../core/protocols/shared/figure.ts'
 import type { Origin } from '../../core/scenario/session.ts'
-import type { AnyRules, RuleOverride } from '../../core/world/model.ts'
+import type { AnyRules, Protocol, RuleOverride } from '../../core/world/model.ts'
+import type { CompiledCode } from '../../host/compiler/compiledCode.ts'
 import type { Sources } from '../../host/protocolLoader/compiledModule.ts'
 import { linkModule } from '../../host/protocolLoader/linkModule.ts'
 import { courseProtocols } from '../../host/protocolLoader/loadedProtocols.ts'
 import { parseModule } from '../../host/protocolLoader/parseModule.ts'
 import { ProtocolLoader } from '../../host/protocolLoader/protocolLoader.ts'
-import { type Closure, markOf, outlineOf, type SourceFunction, type Statement } from './outline.ts'
+import { readHandlerMark, readMark } from '../../host/source/marks.ts'
+import { type Closure, outlineOf, type SourceFunction, type Statement } from './outline.ts'
 
 /** The source of one protocol, with the faulty variants that a cluster has selected. */
 export interface ProtocolSource {
@@ -66,10 +68,13 @@ export class SourceLibrary {
 
   of({ program, rules }: Pick<Origin, 'program' | 'rules'>): ProtocolSource {
     const key = [program, ...rules].join(' ')
-    const folder = folderOf(program)
-    if (!this.found.has(key))
-      this.found.set(key, folder === null ? courseSource(program) : this.load(folder, program, rules))
+    if (!this.found.has(key)) this.found.set(key, this.open(program, rules))
     return this.found.get(key)!
+  }
+
+  protected open(name: string, variants: readonly string[]): ProtocolSource {
+    const folder = folderOf(name)
+    return folder === null ? courseSource(name, variants) : this.load(folder, name, variants)
   }
 
   private load(folder: string, name: string, variants: readonly string[]): ProtocolSource {
@@ -91,21 +96,15 @@ export class SourceLibrary {
     const family = this.loader.loadFamily(folder, this.probe)
     const protocol = family.protocols.find((one) => one.name === name)!
     const flaws = family.flaws.filter((one) => one.protocol === name)
-    const chosen = flaws.filter((one) => variants.includes(`${one.rule}=${one.name}`))
-    const rules = { ...protocol.rules, ...Object.fromEntries(chosen.map(({ rule, is }) => [rule, is])) }
+    const { chosen, rules } = selectRules(protocol, flaws, variants)
     const roles = protocol.roles(rules)
     const files = this.loader.filesOf(protocol)
-    const locate = (value: unknown): SourceFunction | null => this.functions[markOf(value) ?? -1] ?? null
+    const locate = (value: unknown): SourceFunction | null => this.functions[readMark(value) ?? -1] ?? null
     return {
       files: Object.fromEntries(files.map((file) => [file, sources[file]!])),
       functions: files.flatMap((file) => this.functions.filter((one) => one.file === file)),
       handler: (role, path) => locate(new Map(handlersOf(roles[role]!)).get(path)),
-      rule: (rule, variant) =>
-        locate(
-          variant === undefined
-            ? protocol.rules[rule]
-            : flaws.find((one) => one.rule === rule && one.name === variant)?.is,
-        ),
+      rule: (rule, variant) => locate(findRule(protocol, flaws, rule, variant)),
       trace: (role, input) => {
         const hits = new Set<Statement>()
         this.hits = hits
@@ -140,38 +139,72 @@ export class SourceLibrary {
 /** The loop limit in a file that the learner has edited. It is low enough that a loop can't fill the memory. */
 export const EDITED_ITERATIONS = 1_000_000
 
-/** Returns the source of an instructor's protocol. It runs only in the sandbox, so it is searched by name. */
-function courseSource(name: string): ProtocolSource {
+/** Returns the source of a course's protocol or a design. */
+function courseSource(name: string, variants: readonly string[]): ProtocolSource {
   const own = courseProtocols().find(({ protocol }) => protocol.name === name)
-  const codes = sourcePlatform.ownProtocols().filter(({ file }) => file === own?.file)
-  const files = Object.fromEntries(
-    codes.flatMap((code) => Object.entries(code.sources ?? sourcePlatform.sourcesOf(code))),
-  )
-  const functions = Object.entries(files).flatMap(
+  const compiled = sourcePlatform.ownProtocols().find(({ file }) => file === own?.file)?.compiled ?? NO_CODE
+  const functions = Object.entries(compiled.sources).flatMap(
     ([file, text]) => outlineOf(parseModule(file, text)).functions,
   )
-  const named = (end: string): SourceFunction[] =>
-    functions.filter((one) => !one.isAnonymous && `.${one.name}`.endsWith(`.${end}`))
+  return linkGuestSource(compiled, functions, own?.protocol, variants)
+}
+
+/** A protocol from the library has no source that we could show. */
+const NO_CODE: MarkedCode = { sources: {}, functions: [] }
+
+type MarkedCode = Pick<CompiledCode, 'sources' | 'functions'>
+
+/** Connects the handlers and rules of a sandboxed protocol with the `functions` of its source, by their marks. */
+export function linkGuestSource(
+  compiled: MarkedCode,
+  functions: readonly SourceFunction[],
+  protocol: Protocol | undefined,
+  variants: readonly string[] = [],
+): ProtocolSource {
+  const flaws = alternatives.filter((one) => one.protocol === protocol?.name)
+  const roles = protocol?.roles(selectRules(protocol, flaws, variants).rules)
+  const locate = (mark: number | null): SourceFunction | null => {
+    const place = mark === null ? null : compiled.functions[mark]
+    if (!place) return null
+    // Several functions can begin on one line. Count from its end, because the bundler may add some at its start.
+    const fromEnd = compiled.functions
+      .slice(mark!)
+      .filter((one) => one?.file === place.file && one.line === place.line)
+    return (
+      functions
+        .filter(({ file, first }) => file === place.file && first === place.line)
+        .at(-fromEnd.length) ?? null
+    )
+  }
   return {
-    files,
+    files: compiled.sources,
     functions,
-    handler(role, path) {
-      const all = named(path)
-      return all.find((one) => one.name.split('.').includes(role)) ?? (all.length === 1 ? all[0]! : null)
-    },
-    rule(rule, variant) {
-      if (variant === undefined) return named(`rules.${rule}`)[0] ?? named(rule)[0] ?? null
-      const has = (text: string, field: string, value: string): boolean =>
-        [`'`, `"`].some((quote) => text.includes(`${field}: ${quote}${value}${quote}`))
-      // A variant is an object literal, so its other fields are between the previous variant and its function.
-      const isVariant = (one: SourceFunction, i: number, all: readonly SourceFunction[]): boolean => {
-        const from = all[i - 1]?.file === one.file ? all[i - 1]!.last : 0
-        const text = files[one.file]!.split('\n').slice(from, one.first).join('\n')
-        return has(text, 'rule', rule) && has(text, 'name', variant)
-      }
-      return named('is').find(isVariant) ?? null
-    },
+    handler: (role, path) => locate(readHandlerMark(roles?.[role] ?? {}, path)),
+    rule: (rule, variant) => locate(readMark(protocol && findRule(protocol, flaws, rule, variant))),
     trace: () => null,
     loaded: null,
   }
+}
+
+/** Each of the `variants` has the form `RULE=NAME`. */
+function selectRules(
+  protocol: Protocol,
+  flaws: readonly RuleOverride[],
+  variants: readonly string[],
+): { readonly chosen: readonly RuleOverride[]; readonly rules: AnyRules } {
+  const chosen = flaws.filter((one) => variants.includes(`${one.rule}=${one.name}`))
+  return {
+    chosen,
+    rules: { ...protocol.rules, ...Object.fromEntries(chosen.map(({ rule, is }) => [rule, is])) },
+  }
+}
+
+function findRule(
+  protocol: Protocol,
+  flaws: readonly RuleOverride[],
+  rule: string,
+  variant?: string,
+): unknown {
+  if (variant === undefined) return protocol.rules[rule]
+  return flaws.find((one) => one.rule === rule && one.name === variant)?.is
 }

@@ -7,8 +7,10 @@ import { LineProblem, type Played } from '../../core/scenario/play.ts'
 import { ScenarioProblem } from '../../core/scenario/problem.ts'
 import { NOTHING, noted, type Result, type Session } from '../../core/scenario/session.ts'
 import { commandsIn } from '../../core/scenario/trial.ts'
+import { compileCell } from '../../host/compiler/compileCell.ts'
+import type { CompiledCode, Place } from '../../host/compiler/compiledCode.ts'
+import type { Diagnostic } from '../../host/compiler/diagnostic.ts'
 import { AnswerLog, type LoggedLines } from '../../host/sandbox/answerLog.ts'
-import { type LineMistake, type ReadyLine, readLine } from '../../host/sandbox/compile/readLine.ts'
 import { textOf } from '../../host/sandbox/copyData.ts'
 import { LANGUAGE, UNAVAILABLE } from '../../host/sandbox/globals.ts'
 import { inspectValue } from '../../host/sandbox/inspectValue.ts'
@@ -75,9 +77,9 @@ export class TypeScriptPrompt {
       if (LANGUAGE.includes(word) || word === 'Math' || word === 'console')
         return { view: linesView(`${word}: a JavaScript built-in`), note: null, verdicts: [] }
     }
-    const line = await readLine(source, [...this.prompt.names])
-    if (line.kind === 'mistake' && /^\s*[\p{L}-]+\s+\S/u.test(source) && !STATEMENT.test(source)) return null
-    const done = line.kind === 'mistake' ? line : this.execute(line, session)
+    const line = await compileCell(source, [...this.prompt.names])
+    if (line.kind === 'problem' && /^\s*[\p{L}-]+\s+\S/u.test(source) && !STATEMENT.test(source)) return null
+    const done = line.kind === 'problem' ? placeMistake(line.problem) : this.execute(line.program, session)
     const { opened } = this.functions
     if (done.kind !== 'mistake')
       return opened === null
@@ -102,8 +104,8 @@ export class TypeScriptPrompt {
     const [, asked = ''] = /^\s*(?:help[ (])?(\w+)[?)]?\s*$/.exec(source) ?? []
     const help = this.declared.has(asked) ? null : functionHelp(asked)
     if (help !== null) return { views: [help], verdicts: [] }
-    const line = await readLine(source, [...this.prompt.names])
-    const done = line.kind === 'mistake' ? line : this.execute(line, session)
+    const line = await compileCell(source, [...this.prompt.names])
+    const done = line.kind === 'problem' ? placeMistake(line.problem) : this.execute(line.program, session)
     const { opened } = this.functions
     if (done.kind !== 'mistake')
       return { views: [...done.views, ...(opened === null ? [] : [offer(opened)])], verdicts: [] }
@@ -111,10 +113,11 @@ export class TypeScriptPrompt {
     return new LineProblem(done.line, text, new ScenarioProblem(done.column - 1, done.message))
   }
 
-  private execute(line: ReadyLine, session: Session): LineResult | Mistake {
+  private execute(line: CompiledCode, session: Session): LineResult | Mistake {
     for (const [name, value] of Object.entries(promptGlobals(session)))
       if (!this.declared.has(name)) this.prompt.give(name, value)
-    const rollBack = this.prompt.checkpoint(line.declares)
+    const declares = Object.keys(line.declarations)
+    const rollBack = this.prompt.checkpoint(declares)
     this.functions.showsTables = this.isInteractive
     this.functions.begin(session)
     this.log.take()
@@ -122,9 +125,8 @@ export class TypeScriptPrompt {
     const outcome = this.prompt.run(line)
     // A notebook doesn't keep a line that fails, so later lines must not come to depend on its names.
     if (outcome.kind === 'threw' && this.isInteractive) rollBack()
-    else for (const name of line.declares) this.declared.add(name)
-    if (outcome.kind === 'threw')
-      return { kind: 'mistake', line: 1, column: 1, ...outcome.place, message: outcome.message }
+    else for (const name of declares) this.declared.add(name)
+    if (outcome.kind === 'threw') return placeMistake(outcome)
     if (!this.declared.has('_')) this.prompt.giveLastValue('_')
     const isTable = outcome.kind === 'value' && this.functions.tabulate(this.prompt.lastValue, false)
     const printed = this.printedView(this.log.take(), isTable ? { kind: 'nothing' } : outcome)
@@ -152,7 +154,12 @@ interface LineResult {
   readonly views: readonly View[]
 }
 
-type Mistake = Pick<LineMistake, 'kind' | 'line' | 'column' | 'message'>
+type Mistake = Pick<Place, 'line' | 'column'> & { readonly kind: 'mistake'; readonly message: string }
+
+/** An error without a place is reported at the start of the text. */
+function placeMistake({ message, place }: Pick<Diagnostic, 'message' | 'place'>): Mistake {
+  return { kind: 'mistake', line: 1, column: 1, ...place, message }
+}
 
 function stackViews(views: readonly View[]): View | null {
   return views.length > 1 ? { kind: 'stack', views } : (views[0] ?? null)

@@ -3,9 +3,10 @@ import { randomUUID } from 'node:crypto'
 import { readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import type { PlatformAbortSignal } from '../../core/base/platformTypes.ts'
+import type { CompiledCode } from '../../host/compiler/compiledCode.ts'
+import type { Diagnostic } from '../../host/compiler/diagnostic.ts'
 import { setDeadline } from '../../host/processes/processClock.ts'
 import type { AnswerSource } from '../../host/sandbox/answerSource.ts'
-import type { CompiledAnswer, CompileProblem } from '../../host/sandbox/compile/compileAnswer.ts'
 import { MAX_SOURCE_BYTES } from '../../host/sandbox/limits.ts'
 import { BuildProblem, buildProgram } from '../runtime/standalone/lockstep/buildProgram.ts'
 import { programEnvironment, SETTINGS_FILE } from '../runtime/standalone/lockstep/settings.ts'
@@ -14,8 +15,8 @@ import type { BuiltProgram } from './builtProgram.ts'
 import { probesOf } from './probesOf.ts'
 
 export type ProgramResult =
-  | { readonly kind: 'compiled'; readonly program: CompiledAnswer; readonly built: BuiltProgram }
-  | { readonly kind: 'problem'; readonly problem: CompileProblem }
+  | { readonly kind: 'compiled'; readonly program: CompiledCode; readonly built: BuiltProgram }
+  | { readonly kind: 'problem'; readonly problem: Diagnostic }
 
 /** Runs the store's build command, outside the sandbox. */
 export async function compileProgramStore(
@@ -51,13 +52,14 @@ function textsOf(folder: string, files: readonly string[]): AnswerSource['files'
   )
 }
 
-/** A program has no bundle, so the column of a stack frame is the number of its file. See `LockstepStore`. */
-function asAnswer({ files, source }: BuiltProgram): CompiledAnswer {
+function asAnswer({ files, source }: BuiltProgram): CompiledCode {
   return {
     code: '',
-    placeOf: (line, column) => (column in files ? { file: files[column]!, line, column: 1 } : null),
-    placeOfSite: () => null,
-    placeOfName: () => null,
-    source: () => source,
+    map: { files, mappings: null },
+    sources: source.files,
+    sites: [],
+    functions: [],
+    probes: source.probes,
+    declarations: {},
   }
 }

@@ -1,5 +1,7 @@
 /** Finds the functions in Python, Go and Rust by their indentation, so that a failure can show the ones that ran. */
-import type { AnswerSource, SourceProbe } from '../../host/sandbox/answerSource.ts'
+
+import type { SourceProbe } from '../../host/compiler/compiledCode.ts'
+import type { AnswerSource } from '../../host/sandbox/answerSource.ts'
 
 const FUNCTION = /^\s*(?:def|func(?: \([^)]*\))?|(?:pub )?fn) (\w+)/
 

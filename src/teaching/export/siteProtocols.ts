@@ -29,9 +29,7 @@ export function protocolScripts(
 ): readonly SiteFile[] {
   const sources: SiteSources = {
     builtIn: withScripts(builtIn),
-    own: Object.fromEntries(
-      published.map((one) => [basename(one.file), withScripts(one.sources ?? sourcePlatform.sourcesOf(one))]),
-    ),
+    own: Object.fromEntries(published.map((one) => [basename(one.file), withScripts(one.compiled.sources)])),
   }
   const codes = published.map((one): ProtocolCode => ({ ...one, file: basename(one.file) }))
   return [dataScript('protocols', codes), dataScript('sources', sources)]

@@ -1,7 +1,7 @@
 /** Defines the data that the website's exercise pages load. It has no solution, known answer or private check. */
 import type { Exercise } from '../../exercises/format/exercise.ts'
+import type { AnswerTexts } from '../../host/compiler/answerFolder.ts'
 import type { PrivatePart } from '../../host/files/handoutFile.ts'
-import type { AnswerTexts } from '../../host/sandbox/answerFolder.ts'
 import type { Assignment } from '../../lessons/format/assignments.ts'
 
 /** The script `exercises/ID`. */

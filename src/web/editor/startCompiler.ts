@@ -1,6 +1,6 @@
 /** Starts esbuild-wasm in a worker, so that the sandbox compiles code there exactly as it does in the terminal. */
 import * as library from 'esbuild-wasm'
-import { provideEsbuild } from '../../host/sandbox/compile/esbuild.ts'
+import { provideEsbuild } from '../../host/compiler/esbuild.ts'
 
 /** `packed` comes from the bundle `compilerData`. Call this once, before the worker is locked down. */
 export async function startCompiler(packed: string): Promise<void> {

@@ -1,5 +1,5 @@
 /** Gives the editors of an answer completion and type errors. TypeScript loads with the first question. */
-import type { AnswerTexts } from '../../host/sandbox/answerFolder.ts'
+import type { AnswerTexts } from '../../host/compiler/answerFolder.ts'
 import type { Declarations } from '../../teaching/export/index.ts'
 import { loadBundle } from '../page/loadBundle.ts'
 import { AskedWorker } from './askWorker.ts'

@@ -2,7 +2,7 @@
 
 import libraries from 'type-libraries'
 import ts from 'typescript-5'
-import type { AnswerTexts } from '../../host/sandbox/answerFolder.ts'
+import type { AnswerTexts } from '../../host/compiler/answerFolder.ts'
 import type { Declarations } from '../../teaching/export/index.ts'
 import { answerQuestions } from './askWorker.ts'
 import type { Description, Mistake, Suggestion } from './assistant.ts'

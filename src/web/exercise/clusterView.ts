@@ -1,7 +1,7 @@
 /** Opens the learner's own cluster in the player. */
 import { problemOf } from '../../exercises/check/results.ts'
 import { portableProgram } from '../../exercises/live/portableProgram.ts'
-import type { AnswerTexts } from '../../host/sandbox/answerFolder.ts'
+import type { AnswerTexts } from '../../host/compiler/answerFolder.ts'
 import type { WebExercise } from '../../teaching/export/index.ts'
 import { AskedWorker } from '../editor/askWorker.ts'
 import { el, fill } from '../page/element.ts'

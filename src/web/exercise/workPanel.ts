@@ -1,6 +1,6 @@
 /** Lets the learner hand in an assignment, download or import all their work, and restore an earlier version. */
 
-import type { AnswerTexts } from '../../host/sandbox/answerFolder.ts'
+import type { AnswerTexts } from '../../host/compiler/answerFolder.ts'
 import { readWork, writeWork } from '../../learner/archive/workArchive.ts'
 import { writeZip } from '../../learner/archive/writeZip.ts'
 import type { Progress } from '../../learner/workspace/progress.ts'

@@ -2,9 +2,10 @@
  * Supplies the source of protocols in a worker. The export has stripped their types, so that `show code` needs no
  * compiler, and an edited file is stripped in advance, because the compiler here is asynchronous.
  */
+
+import { esbuild } from '../../host/compiler/esbuild.ts'
 import type { ProtocolCode, SourcePlatform, Stripped } from '../../host/protocolLoader/sourcePlatform.ts'
 import { STRIP_OPTIONS, strippedByEsbuild } from '../../host/protocolLoader/strippedByEsbuild.ts'
-import { esbuild } from '../../host/sandbox/compile/esbuild.ts'
 import type { SiteSources, SourceFiles } from '../../teaching/export/index.ts'
 
 /** The sandbox replaces the global `eval` with a confined one when it first loads. */
@@ -47,7 +48,6 @@ function textsOf(files: SourceFiles | undefined): { readonly [file: string]: str
 export const sourcePlatform: SourcePlatform = {
   builtInSources: () => textsOf(sources?.builtIn),
   ownProtocols: () => own,
-  sourcesOf: ({ file }) => textsOf(sources?.own[file]),
   stripTypes(source) {
     const strip = strippers.get(source)
     if (strip === undefined) throw new RangeError('an edited file can be quoted only where it was edited')

@@ -1,6 +1,6 @@
 /** Hands what was typed last to the next page. A closing page can't wait for IndexedDB, but localStorage writes at once. */
 import { attempt } from '../../core/base/errors.ts'
-import type { AnswerTexts } from '../../host/sandbox/answerFolder.ts'
+import type { AnswerTexts } from '../../host/compiler/answerFolder.ts'
 import type { LessonEdit } from './lessonWork.ts'
 import type { Backup } from './storedAnswer.ts'
 

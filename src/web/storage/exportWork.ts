@@ -1,5 +1,5 @@
 /** Gathers everything that the browser stores of a learner's work, for "Download my work". */
-import type { AnswerTexts } from '../../host/sandbox/answerFolder.ts'
+import type { AnswerTexts } from '../../host/compiler/answerFolder.ts'
 import type { Work } from '../../learner/archive/workArchive.ts'
 import { progressText } from '../../learner/workspace/progress.ts'
 import { NO_RESULTS, resultsText } from '../../lessons/run/savedResults.ts'

@@ -1,6 +1,6 @@
 /** Stores an imported archive in the browser. What no page shows is kept for the next download. */
 import { decodeText } from '../../core/base/decodeText.ts'
-import type { AnswerTexts } from '../../host/sandbox/answerFolder.ts'
+import type { AnswerTexts } from '../../host/compiler/answerFolder.ts'
 import type { ImportedWork } from '../../learner/archive/workArchive.ts'
 import { answerPath, backupPath, isCode, timeOf } from '../../learner/archive/workPaths.ts'
 import { mergeProgress, type Progress, readStoredProgress } from '../../learner/workspace/progress.ts'

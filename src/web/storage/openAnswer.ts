@@ -1,5 +1,5 @@
 /** Keeps the answer in one tab's editor and the stored answer in step. */
-import type { AnswerTexts } from '../../host/sandbox/answerFolder.ts'
+import type { AnswerTexts } from '../../host/compiler/answerFolder.ts'
 import type { CourseStorage } from './courseStorage.ts'
 import { type Backup, backupOf, isSameAnswer, NO_ANSWER, withReplaced, withTyped } from './storedAnswer.ts'
 

@@ -1,5 +1,5 @@
 /** Defines an answer as the browser stores it, and the changes to it, none of which discards any work. */
-import type { AnswerTexts } from '../../host/sandbox/answerFolder.ts'
+import type { AnswerTexts } from '../../host/compiler/answerFolder.ts'
 
 export interface StoredAnswer {
   /** Null until the learner has changed the starter. */

@@ -8,7 +8,7 @@ import { checkExercise } from '../../../src/exercises/check/checker.ts'
 import { requireVitest } from '../../../src/exercises/check/requireVitest.ts'
 import { exerciseFolders } from '../../../src/exercises/format/exerciseFolders.ts'
 import { loadExercise } from '../../../src/exercises/format/loadExercise.ts'
-import { compileAnswer } from '../../../src/host/sandbox/compile/compileAnswer.ts'
+import { compileAnswer } from '../../../src/host/compiler/compileAnswer.ts'
 import { machineEnding } from '../../../src/host/sandbox/machineProblem.ts'
 import { parseMemoryLimits, requireMemory } from '../../../src/host/sandbox/memoryLimits.ts'
 

@@ -12,10 +12,11 @@ import {
   markedLines,
   splitListings,
 } from '../../../src/exercises/excerpt/functionListings.ts'
+import { type AnswerTexts, memoryFolder } from '../../../src/host/compiler/answerFolder.ts'
+import { compileFolder } from '../../../src/host/compiler/compile.ts'
 import { packageRoot } from '../../../src/host/files/packageRoot.ts'
-import { type AnswerTexts, memoryFolder } from '../../../src/host/sandbox/answerFolder.ts'
 import type { AnswerSource } from '../../../src/host/sandbox/answerSource.ts'
-import { compileFolder } from '../../../src/host/sandbox/compile/compileFolder.ts'
+import { describeSource } from '../../../src/host/sandbox/answerSource.ts'
 import { answerCode } from '../../../src/lessons/code/answerCode.ts'
 import { probesOf } from '../../../src/systems/lockstep/probesOf.ts'
 import { storeSource } from '../../project/stores.ts'
@@ -27,7 +28,7 @@ async function sourceOf(files: AnswerTexts): Promise<AnswerSource> {
   if (!('start.ts' in files)) return { files, probes: probesOf(files) }
   const compiled = await compileFolder(memoryFolder(files), true)
   if (compiled.kind === 'problem') throw new Error(compiled.problem.message)
-  return compiled.program.source()
+  return describeSource(compiled.program)
 }
 
 function handlerOf(source: AnswerSource, probes: number[]): ShownHandler {

@@ -11,7 +11,7 @@ vi.mock('../../../src/host/files/scriptCache.ts', () => {
   return { scriptCache: { protocolsEntry } }
 })
 
-const codes = [{ file: '锁.ts', code: 'code', places: ['锁.ts:1', null], sources: { '锁.ts': 'text' } }]
+const codes = [{ file: '锁.ts', compiled: { code: 'code', sources: { '锁.ts': 'text' } }, isDesign: true }]
 
 /** Asks twice, and returns how often the compiler ran. */
 async function compilations(

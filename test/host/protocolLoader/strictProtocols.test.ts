@@ -14,9 +14,8 @@ import { replayRun } from '../../../src/core/scenario/replayRun.ts'
 import { type Result, Session } from '../../../src/core/scenario/session.ts'
 import type { Protocol } from '../../../src/core/world/model.ts'
 import { defineProtocol, makeModel } from '../../../src/core/world/protocol.ts'
+import { compileAnswer } from '../../../src/host/compiler/compileAnswer.ts'
 import { loadInSandbox } from '../../../src/host/protocolLoader/addCourseProtocols.ts'
-import { compileAnswer } from '../../../src/host/sandbox/compile/compileAnswer.ts'
-import { placesOf } from '../../../src/host/sandbox/compile/placesOf.ts'
 import { scratch } from '../../systems/runtime/scratch.ts'
 import { DNS, S3_LEADER, WIRE } from './designs.ts'
 
@@ -26,7 +25,7 @@ async function inSandbox(source: string): Promise<Protocol> {
   const compiled = await compileAnswer(file)
   if (compiled.kind !== 'compiled') throw new Error(compiled.problem.message)
   const { program } = compiled
-  return loadInSandbox({ file, code: program.code, places: placesOf(program) }).protocols[0]!.protocol
+  return loadInSandbox({ file, compiled: program, isDesign: false }).protocols[0]!.protocol
 }
 
 async function inLibrary(source: string): Promise<Protocol> {

@@ -2,8 +2,8 @@
 // @module-tag full
 // isolated: it locks down the process
 import { beforeEach, expect, test } from 'vitest'
+import { compileCell } from '../../../src/host/compiler/compileCell.ts'
 import { AnswerLog } from '../../../src/host/sandbox/answerLog.ts'
-import { readLine } from '../../../src/host/sandbox/compile/readLine.ts'
 import { DEFAULT_LIMITS } from '../../../src/host/sandbox/limits.ts'
 import { type LineOutcome, Prompt } from '../../../src/host/sandbox/prompt.ts'
 import { BUILT_IN_FACTS } from '../../exercises/check/ordinaryCode.ts'
@@ -17,9 +17,9 @@ beforeEach(() => {
 })
 
 async function type(source: string): Promise<LineOutcome> {
-  const line = await readLine(source, prompt.names)
-  if (line.kind === 'mistake') throw new Error(`${line.line}:${line.column} ${line.message}`)
-  return prompt.run(line)
+  const line = await compileCell(source, prompt.names)
+  if (line.kind === 'problem') throw new Error(line.problem.message)
+  return prompt.run(line.program)
 }
 
 const value = (of: LineOutcome) => (of.kind === 'value' ? of.value : of)
@@ -86,12 +86,12 @@ test('an error and an infinite loop are reported with their positions', async ()
   expect(await type("const n = 1\nif (n) throw new Error('no')")).toEqual({
     kind: 'threw',
     message: 'no',
-    place: { line: 2, column: 14 },
+    place: { file: 'cell', line: 2, column: 14 },
   })
   expect(await type('let i = 0; while (true) i++')).toEqual({
     kind: 'threw',
     message: 'it had not returned after 1,000,000 loop iterations and calls',
-    place: { line: 1, column: 12 },
+    place: { file: 'cell', line: 1, column: 12 },
   })
   expect(await type('i')).toMatchObject({ kind: 'value' })
   expect(await last('function deep(): number { return deep() }', 'deep()')).toMatchObject({
@@ -107,18 +107,14 @@ test('the caller gets the lines of console.log', async () => {
 })
 
 test('a compile error is reported with its position', async () => {
-  expect(await readLine('const = 3')).toMatchObject({ kind: 'mistake', line: 1, column: 7 })
-  expect(await readLine('{ a: }')).toMatchObject({ kind: 'mistake', line: 1, column: 6 })
-  expect(await readLine('1\nawait later()')).toMatchObject({
-    kind: 'mistake',
-    line: 2,
-    column: 1,
-    message: /cannot wait/,
+  const diagnose = async (source: string) => (await compileCell(source)).problem
+  expect(await diagnose('const = 3')).toMatchObject({ place: { line: 1, column: 7 } })
+  expect(await diagnose('{ a: }')).toMatchObject({ place: { line: 1, column: 6 } })
+  expect(await diagnose('1\nawait later()')).toMatchObject({
+    place: { line: 2, column: 1 },
+    message: expect.stringContaining('cannot wait'),
   })
-  expect(await readLine("import 'fs'")).toMatchObject({
-    kind: 'mistake',
-    message: /not available at the prompt/,
-  })
+  expect((await diagnose("import 'fs'")).message).toContain('not available at the prompt')
 })
 
 test.each(BUILT_IN_FACTS)('%s', async (fact) => {

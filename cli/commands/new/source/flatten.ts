@@ -2,7 +2,7 @@
 
 import { posix } from 'node:path'
 import { capitalize } from '../../../../src/core/base/text.ts'
-import { importCandidates } from '../../../../src/host/sandbox/compile/importCandidates.ts'
+import { importCandidates } from '../../../../src/host/compiler/importCandidates.ts'
 import type { FreeName } from './freeNames.ts'
 import { type Link, SourceModule, type Statement } from './sourceModule.ts'
 import { STAND_INS } from './standIns.ts'

@@ -17,7 +17,7 @@ export class CellCache extends ResultCache {
 
   /** Returns a memoized version of `run`. Failed results are not saved, so they are retried next time. */
   cached(run: RunOneCell): RunOneCell {
-    const codes = ownProtocols().map(({ code }) => code)
+    const codes = ownProtocols().map(({ compiled }) => compiled.code)
     return (lesson, cell) => {
       // Include every cell in the key, because a cell may load a run that another cell saved.
       const texts = cellsOf(lesson)

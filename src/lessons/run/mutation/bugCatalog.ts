@@ -2,13 +2,12 @@
 import { dirname, join } from 'node:path'
 import { decodeText } from '../../../core/base/decodeText.ts'
 import type { RuleOverride } from '../../../core/world/model.ts'
+import { compileAnswer } from '../../../host/compiler/compileAnswer.ts'
 import { readCourseFile } from '../../../host/files/courseFiles.ts'
 import type { Sources } from '../../../host/protocolLoader/compiledModule.ts'
 import { courseProtocols } from '../../../host/protocolLoader/loadedProtocols.ts'
 import { ownProtocols } from '../../../host/protocolLoader/ownProtocols.ts'
 import type { ProtocolCode } from '../../../host/protocolLoader/sourcePlatform.ts'
-import { compileAnswer } from '../../../host/sandbox/compile/compileAnswer.ts'
-import { placesOf } from '../../../host/sandbox/compile/placesOf.ts'
 import { BUG_KINDS, type BugKind } from './bugEdits.ts'
 import { type MutationStart, type Patch, ruleProbe } from './mutationJob.ts'
 import { probedSource, type SourceBug, sourceBugs } from './sourceBugs.ts'
@@ -79,7 +78,7 @@ function describe({ id, edit, place, line, diff }: SourceBug, file: string) {
 
 /** Returns the bugs in an instructor's protocols. A bug's patch is compiled for the sandbox, like the original. */
 function guestBugs(guests: readonly ProtocolCode[]): readonly Bug[] {
-  const filesOf = ({ places }: ProtocolCode) => places.flatMap((place) => place?.replace(/:\d+$/, '') ?? [])
+  const filesOf = ({ compiled }: ProtocolCode) => compiled.map.files.map((file) => `protocols/${file}`)
   return [...new Set(guests.flatMap(filesOf))].flatMap((file) => {
     const users = guests.filter((guest) => filesOf(guest).includes(file))
     const path = join(dirname(users[0]!.file), file.slice('protocols/'.length))
@@ -101,5 +100,5 @@ async function recompile({ file }: ProtocolCode, path: string, bug: SourceBug): 
   const compiled = await compileAnswer(file, { [path]: bug.text })
   if (compiled.kind === 'problem')
     throw new Error(`the bug ${bug.id} does not compile: ${compiled.problem.message}`)
-  return { file, code: compiled.program.code, places: placesOf(compiled.program) }
+  return { file, compiled: compiled.program, isDesign: false }
 }

@@ -2,7 +2,7 @@
 import { createRequire } from 'node:module'
 import { compileFunction } from 'node:vm'
 import { ScenarioProblem } from '../../../core/scenario/problem.ts'
-import { esbuild } from '../../../host/sandbox/compile/esbuild.ts'
+import { esbuild } from '../../../host/compiler/esbuild.ts'
 import type { CourseKinds } from '../labMessages.ts'
 import type { ServerKind } from '../serverKind.ts'
 import { mysql } from './mysql.ts'

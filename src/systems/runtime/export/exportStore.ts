@@ -11,10 +11,10 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { dirname, join, sep } from 'node:path'
+import { esbuild } from '../../../host/compiler/esbuild.ts'
 import { displayPath } from '../../../host/files/displayPath.ts'
 import { kitFile } from '../../../host/files/kitFile.ts'
 import { packageRoot } from '../../../host/files/packageRoot.ts'
-import { esbuild } from '../../../host/sandbox/compile/esbuild.ts'
 import { storeModule, storeProgram } from '../compileStore.ts'
 import { bundleRepository } from '../standalone/bundle.mjs'
 import { hasProgram, type ProgramSettings } from '../standalone/lockstep/settings.ts'

@@ -1,7 +1,7 @@
 /** Collects the files of one answer, and follows its imports to determine which of them it uses. */
 
 import type { SourceFile } from '../../../exercises/format/solution.ts'
-import { joinPath } from '../../../host/sandbox/answerFolder.ts'
+import { joinPath } from '../../../host/compiler/answerFolder.ts'
 import { folderOf, nameOf, stem } from './fileNames.ts'
 import type { SubmittedFile } from './submittedFile.ts'
 

@@ -1,6 +1,6 @@
 /** Decides what a student hands in for an assignment, both in `submit` and on the website. */
 import type { SourceFile } from '../../../exercises/format/solution.ts'
-import type { AnswerTexts } from '../../../host/sandbox/answerFolder.ts'
+import type { AnswerTexts } from '../../../host/compiler/answerFolder.ts'
 import { assembleAnswer } from './assembleAnswer.ts'
 
 /** Returns `start.ts` and the files that it imports. */

@@ -2,12 +2,10 @@
 import { inBetterOrder, inOneOrder, type Pass } from '../../../exercises/check/inBetterOrder.ts'
 import { problemOf, Results, skippedResult } from '../../../exercises/check/results.ts'
 import type { CheckReport, CheckResult } from '../../../exercises/format/exercise.ts'
-import { type AnswerTexts, memoryFolder } from '../../../host/sandbox/answerFolder.ts'
-import {
-  type BundleResult,
-  type CompileResult,
-  fuelBundle,
-} from '../../../host/sandbox/compile/compileFolder.ts'
+import { type AnswerTexts, memoryFolder } from '../../../host/compiler/answerFolder.ts'
+import type { BundleResult } from '../../../host/compiler/bundle.ts'
+import { compileBundle } from '../../../host/compiler/compile.ts'
+import type { CompileResult } from '../../../host/compiler/diagnostic.ts'
 import { DEFAULT_LIMITS, retestLimits, STAGE_LIMITS } from '../../../host/sandbox/limits.ts'
 import { DEFAULT_REQUEST } from '../../../library/kit/checkMessages.ts'
 import type { WebChecks, WebExercise } from '../../../teaching/export/index.ts'
@@ -36,7 +34,7 @@ export class BrowserChecker {
   }
 
   async compile(texts: AnswerTexts): Promise<CompileResult> {
-    return fuelBundle(await this.compiler.ask({ texts }), memoryFolder(texts), true)
+    return compileBundle(await this.compiler.ask({ texts }), memoryFolder(texts), true)
   }
 
   code(): Promise<WebChecks> {

@@ -2,21 +2,14 @@
 import { readFileSync, realpathSync, statSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { basename, dirname, join, relative, resolve, sep } from 'node:path'
-import { decodeText } from '../../../core/base/decodeText.ts'
-import { attempt } from '../../../core/base/errors.ts'
-import type { AnswerFolder } from '../answerFolder.ts'
-import { MAX_SOURCE_BYTES } from '../limits.ts'
-import { type CompileProblem, type CompileResult, compileFolder } from './compileFolder.ts'
+import { decodeText } from '../../core/base/decodeText.ts'
+import { attempt } from '../../core/base/errors.ts'
+import { MAX_SOURCE_BYTES } from '../sandbox/limits.ts'
+import type { AnswerFolder } from './answerFolder.ts'
+import { compileFolder } from './compile.ts'
+import { type CompileResult, type Diagnostic, reject } from './diagnostic.ts'
 import { importCandidates } from './importCandidates.ts'
 import { hasForeignExtension, otherLanguage } from './otherLanguage.ts'
-
-export {
-  type CompiledAnswer,
-  type CompileProblem,
-  type CompileResult,
-  type Place,
-  placeText,
-} from './compileFolder.ts'
 
 /** Texts to compile instead of the files on disk, keyed by absolute path. */
 export type ChangedFiles = { readonly [path: string]: string }
@@ -37,9 +30,7 @@ export function compileWithProbes(file: string): Promise<CompileResult> {
 async function compile(file: string, changed: ChangedFiles, hasProbes: boolean): Promise<CompileResult> {
   const entry = resolve(file)
   const problem = findFileProblem(entry)
-  return problem === null
-    ? compileFolder(diskFolder(entry, changed), hasProbes)
-    : { kind: 'problem', problem }
+  return problem === null ? compileFolder(diskFolder(entry, changed), hasProbes) : reject(problem)
 }
 
 /** `entry` is an absolute path. */
@@ -66,7 +57,7 @@ export function readAnswerFile(entry: string, name: string): string | undefined 
   return attempt(() => decodeText(readFileSync(join(dirname(entry), name))), undefined)
 }
 
-function findFileProblem(file: string): CompileProblem | null {
+function findFileProblem(file: string): Diagnostic | null {
   const place = null
   const stats = statSync(file, { throwIfNoEntry: false })
   if (stats === undefined)

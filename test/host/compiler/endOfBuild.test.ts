@@ -2,7 +2,7 @@
 // @module-tag full
 // isolated: it must be the first to load esbuild
 import { expect, test } from 'vitest'
-import { esbuild } from '../../../src/host/sandbox/compile/esbuild.ts'
+import { esbuild } from '../../../src/host/compiler/esbuild.ts'
 
 test('esbuild is stopped exactly once when the program exits', () => {
   const before = process.listeners('exit')

@@ -1,8 +1,8 @@
 /** Provides the esbuild plugin that restricts what an answer may import. */
 
 import type { OnResolveArgs, PartialMessage, Plugin } from 'esbuild'
-import { type AnswerFolder, baseName } from '../answerFolder.ts'
-import { MAX_SOURCE_BYTES } from '../limits.ts'
+import { MAX_SOURCE_BYTES } from '../sandbox/limits.ts'
+import { type AnswerFolder, baseName } from './answerFolder.ts'
 import { placeOfOffset } from './readSourceMap.ts'
 
 /** Returns a plugin that allows an answer to import only `splitbrain` and files in its own folder. */

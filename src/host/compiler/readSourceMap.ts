@@ -1,5 +1,6 @@
 /** Maps positions in compiled code back to the source, using 1-based lines and columns. */
 import { decodedMappings, TraceMap } from '@jridgewell/trace-mapping'
+import { lowerBound } from '../../core/base/collections.ts'
 
 interface Original {
   readonly source: string
@@ -24,10 +25,10 @@ export function readSourceMap(mapText: string): (line: number, column: number) =
   return (line, column) => {
     map ??= new TraceMap(mapText)
     const lines = decodedMappings(map)
+    const own = lines[line - 1] ?? []
+    let segment = own[lowerBound(own, ([start]) => start < column) - 1]
     // A position without a mapping of its own belongs to the nearest one before it, even on an earlier line.
-    const segment =
-      lines[line - 1]?.findLast(([start]) => start < column) ??
-      lines.findLast((segments, i) => i < line - 1 && segments.length > 0)?.at(-1)
+    for (let above = line - 2; segment === undefined && above >= 0; above--) segment = lines[above]?.at(-1)
     if (segment === undefined || segment.length === 1) return null
     // Sources are URLs, so esbuild escapes characters such as `#` in a file's name.
     return {

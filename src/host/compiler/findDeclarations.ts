@@ -1,5 +1,5 @@
 /** Finds the positions of an answer's top-level declarations and exports. */
-import { nameOf, type Syntax } from '../../source/scopes.ts'
+import { nameOf, type Syntax } from '../source/scopes.ts'
 
 /**
  * Maps each top-level or exported name in esbuild's output to the offset of its declaration. Handlers are

@@ -1,5 +1,5 @@
 /** Loads esbuild on first use, so that standalone protocol tests don't need it. */
-import { nodeModule } from '../nodeModule.ts'
+import { nodeModule } from '../sandbox/nodeModule.ts'
 
 type Esbuild = typeof import('esbuild')
 

@@ -1,5 +1,5 @@
 /** Defines how the compiler reads an answer's files, and provides a folder that exists only in memory. */
-import { importCandidates } from './compile/importCandidates.ts'
+import { importCandidates } from './importCandidates.ts'
 
 /** All paths are absolute. */
 export interface AnswerFolder {

@@ -5,7 +5,11 @@ import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { compileAnswer } from '../../../src/host/sandbox/compile/compileAnswer.ts'
+import { memoryFolder } from '../../../src/host/compiler/answerFolder.ts'
+import { compileFolder } from '../../../src/host/compiler/compile.ts'
+import { compileAnswer } from '../../../src/host/compiler/compileAnswer.ts'
+import { locate } from '../../../src/host/compiler/locate.ts'
+import { placeOfOffset } from '../../../src/host/compiler/readSourceMap.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'splitbrain-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -99,4 +103,26 @@ test('Python in a comment does not hide a syntax error', async () => {
   expect(await problemOf('/*\ndef vote():\n*/\nconst = 1\n')).toMatchObject({
     next: 'correct this line and save',
   })
+})
+
+test('compiled code is plain data, whose copy still locates its statements and loops', async () => {
+  const files = {
+    'start.ts': "import { spin } from './spin.ts'\nspin()",
+    'spin.ts': 'type Unused = 1\nexport function spin(): void {\n  for (;;) turn()\n}',
+  }
+  const { program } = await compileFolder(memoryFolder(files), true)
+  const copy = JSON.parse(JSON.stringify(program))
+  expect(copy).toStrictEqual(program)
+  const { line, column } = placeOfOffset(copy.code, copy.code.indexOf('turn()'))
+  expect(locate(copy, line, column)).toEqual({ file: 'spin.ts', line: 3, column: 12 })
+  expect(copy.sites).toContainEqual({ file: 'spin.ts', line: 3, column: 3 })
+  expect(copy.sources).toEqual(files)
+})
+
+test('a file that contributes no code is not among the sources, which a course publishes', async () => {
+  const files = {
+    'start.ts': "import { key } from './key.ts'\nexport const a = 1",
+    'key.ts': 'export const key = 7',
+  }
+  expect(Object.keys((await compileFolder(memoryFolder(files), false)).program.sources)).toEqual(['start.ts'])
 })

@@ -1,5 +1,5 @@
 /** Recognizes an answer that isn't written in TypeScript, and says what other languages can do. */
-import { baseName } from '../answerFolder.ts'
+import { baseName } from './answerFolder.ts'
 
 /** Lines that are typical of Python, Go, Rust, C, Java, C#, Ruby, Elixir, Clojure and scripts. */
 const FOREIGN_LINES = [

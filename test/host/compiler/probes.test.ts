@@ -1,7 +1,7 @@
 /** Tests that the probes for executed lines leave the behavior of the code unchanged. */
 import { expect, test } from 'vitest'
-import { addFuel } from '../../../src/host/sandbox/compile/addFuel.ts'
 import type { Engine } from '../../../src/host/sandbox/realm.ts'
+import { instrumentText } from './instrumentText.ts'
 
 const CODE = `function f(n) {
   let out = "";
@@ -15,13 +15,13 @@ const CODE = `function f(n) {
 result.push(f(1));`
 
 test('every kind of statement still works, and is reported only to a watcher', () => {
-  const { code, probes } = addFuel(CODE, ['result'], undefined, true)
+  const { code, probes } = instrumentText(CODE, ['result'], true)
   const result: string[] = []
   const engine: Engine = new Function(`return ${code}`)()({ result })
   const ran = new Set<string>()
   engine.fill(1000, 10)
   engine.run()
-  engine.watch((id) => ran.add(CODE.slice(probes[id]!.start, probes[id]!.end)))
+  engine.watch((id) => ran.add(CODE.slice(probes[id]!.first, probes[id]!.last + 1)))
   engine.run()
   expect(result).toEqual(['0nn22done!1', '0nn22done!1'])
   expect([...ran]).toEqual(expect.arrayContaining(['continue outer;', 'out += "one";', '(m) => out + m']))

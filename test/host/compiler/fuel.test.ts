@@ -1,8 +1,8 @@
 /** Tests that instrumented code behaves as before and is stopped if it doesn't terminate. */
 import { runInNewContext } from 'node:vm'
 import { describe, expect, test } from 'vitest'
-import { addFuel, CodeProblem } from '../../../src/host/sandbox/compile/addFuel.ts'
 import type { Engine } from '../../../src/host/sandbox/realm.ts'
+import { instrumentText } from './instrumentText.ts'
 
 interface Stopped {
   readonly site: number
@@ -11,7 +11,7 @@ interface Stopped {
 
 /** Runs `code`, which stores its result in `out.value`. `stop` throws, as it does in a realm. */
 function fueled(code: string, fuel = 100_000, depth = 200) {
-  const { code: text, sites } = addFuel(code, ['out'])
+  const { code: text, sites } = instrumentText(code, ['out'])
   const out: { value?: unknown } = {}
   const stops: Stopped[] = []
   const stop = (site: number, deep: boolean) => {
@@ -26,7 +26,7 @@ function fueled(code: string, fuel = 100_000, depth = 200) {
   } catch (error) {
     threw = error
   }
-  return { value: out.value, stops, threw, at: (n: number) => code.slice(sites[stops[n]!.site]) }
+  return { value: out.value, stops, threw, at: (n: number) => code.slice(sites[stops[n]!.site]!.line) }
 }
 
 function plainly(code: string): unknown {
@@ -108,6 +108,5 @@ test.each([
   ["import('x')", /import\(\) is not available/],
   ["eval('1')", /eval is not available/],
 ])('%s is rejected', (code, says) => {
-  expect(() => addFuel(code, [])).toThrow(CodeProblem)
-  expect(() => addFuel(code, [])).toThrow(says)
+  expect(() => instrumentText(code, [])).toThrow(says)
 })

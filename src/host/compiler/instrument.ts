@@ -1,0 +1,74 @@
+/** Runs the passes that make JavaScript fit for the sandbox. */
+import { parse } from 'acorn'
+import MagicString from 'magic-string'
+import type { Syntax } from '../source/scopes.ts'
+import type { Place } from './compiledCode.ts'
+import { CORRECT_LINE, type CompileResult, type Diagnostic, reject } from './diagnostic.ts'
+import { findDeclarations } from './findDeclarations.ts'
+import { rewriteTopLevel } from './passes/cellScope.ts'
+import { chooseOwnNames, wrapInEngine } from './passes/engine.ts'
+import { findForbidden } from './passes/forbidden.ts'
+import { addFuel } from './passes/fuel.ts'
+import { addMark } from './passes/marks.ts'
+import { listVisits, type Unit } from './passes/pass.ts'
+import { addProbe, locateProbe, type Probe } from './passes/probes.ts'
+import { adaptToRealm } from './passes/realmSyntax.ts'
+import { composeMap, indexOffsets, type Script } from './script.ts'
+
+interface Options {
+  readonly kind: 'module' | 'cell'
+  /** The only globals that the code may use. */
+  readonly globals: readonly string[]
+  readonly hasProbes: boolean
+}
+
+const TOO_DEEP: Diagnostic = {
+  message: 'the file is nested too deeply to be read: brackets within brackets within brackets',
+  place: null,
+  next: 'build the value in a loop, or name its parts',
+}
+
+export function instrument(script: Script, options: Options): CompileResult {
+  try {
+    return runPasses(script, options)
+  } catch (error) {
+    if (error instanceof RangeError || /stack space/.test(String(error))) return reject(TOO_DEEP)
+    if (!(error instanceof SyntaxError && 'pos' in error)) throw error
+    const place = indexOffsets(script)(Number(error.pos))
+    return reject({ message: error.message.replace(/ \(\d+:\d+\)$/, ''), place, next: CORRECT_LINE })
+  }
+}
+
+function runPasses(script: Script, { kind, globals, hasProbes }: Options): CompileResult {
+  const tree: Syntax = { ...parse(script.code, { ecmaVersion: 2024, sourceType: 'module' }) }
+  const visits = listVisits(tree)
+  const text = new MagicString(script.code)
+  const unit: Unit = { text, locate: indexOffsets(script), own: chooseOwnNames(visits, globals) }
+  const sites: (Place | null)[] = []
+  const functions: (Place | null)[] = []
+  const probes: Probe[] = []
+  // The passes take turns on each node, so that the text that they insert nests as the nodes do.
+  for (const visit of visits) {
+    const forbidden = findForbidden(unit, visit)
+    if (forbidden !== null) return reject(forbidden)
+    addFuel(unit, visit, sites)
+    if (hasProbes) addProbe(unit, visit, probes)
+    if (kind === 'module') addMark(unit, visit, functions)
+    adaptToRealm(unit, visit)
+  }
+  const declared = kind === 'cell' ? rewriteTopLevel(unit, tree) : findDeclarations(tree)
+  // A cell's names are properties of the global object, which a parameter of the engine would shadow.
+  wrapInEngine(unit, kind === 'cell' ? globals.filter((name) => !declared.has(name)) : globals)
+  return {
+    kind: 'compiled',
+    program: {
+      code: text.toString(),
+      map: composeMap(text, script),
+      sources: script.sources,
+      sites,
+      functions,
+      probes: probes.map((probe) => locateProbe(unit, probe)),
+      declarations: Object.fromEntries([...declared].map(([name, offset]) => [name, unit.locate(offset)])),
+    },
+  }
+}

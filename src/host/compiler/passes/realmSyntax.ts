@@ -1,0 +1,45 @@
+/** Rewrites the harmless syntax that a realm would otherwise refuse. */
+import type MagicString from 'magic-string'
+import type { Syntax } from '../../source/scopes.ts'
+import type { Unit, Visit } from './pass.ts'
+
+export function adaptToRealm({ text }: Unit, { node }: Visit): void {
+  if (isTypeOfName(node))
+    text.appendRight(node.start, '(()=>{try{return ').prependLeft(node.end, '}catch{return"undefined"}})()')
+  else if (node.type === 'Literal' || node.type === 'TemplateElement') escapeForSes(text, node)
+  else if (node.type === 'Identifier' && (node['name'] === 'import' || node['name'] === 'eval'))
+    escapeName(text, node)
+}
+
+/**
+ * Matches `typeof name`. This expression must not throw for an unknown name, even though the realm throws on
+ * any other use of one.
+ */
+function isTypeOfName(node: Syntax): boolean {
+  return (
+    node.type === 'UnaryExpression' &&
+    node['operator'] === 'typeof' &&
+    (node['argument'] as Syntax).type === 'Identifier'
+  )
+}
+
+/**
+ * Escapes one character of each `import(`, `eval(` or HTML comment marker in a literal, because SES rejects
+ * these even inside strings. Comments need no escaping, since esbuild has removed them.
+ */
+function escapeForSes(text: MagicString, node: Syntax): void {
+  const source = text.original.slice(node.start, node.end)
+  const hidden = source
+    .replace(/\bimport(?=\s*[(/])/g, 'impor\\x74')
+    .replace(/\beval(?=\s*\()/g, 'eva\\x6c')
+    .replace(/(?<!\\|\(\?)<(?=!--)/g, '\\x3c')
+    .replace(/--(?=>)/g, '-\\x2d')
+  if (hidden !== source) text.update(node.start, node.end, hidden)
+}
+
+/** Rewrites the first letter of an identifier such as `import` as an equivalent Unicode escape. */
+function escapeName(text: MagicString, node: Syntax): void {
+  const name = String(node['name'])
+  if (text.original.slice(node.start, node.end) === name)
+    text.update(node.start, node.end, `\\u{${name.codePointAt(0)!.toString(16)}}${name.slice(1)}`)
+}
