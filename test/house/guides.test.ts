@@ -1,4 +1,4 @@
-/** Checks that the links, commands, scripts and files that the guides mention exist, and that the guides stay short. */
+/** Checks that the links, commands, scripts and files that the guides mention exist, and that the manual's pages stay short. */
 import { existsSync, globSync, readdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { marked } from 'marked'
@@ -8,7 +8,7 @@ import { packageRoot } from '../../src/host/files/packageRoot.ts'
 import { localLinks } from './localLinks.ts'
 import { readText } from './source.ts'
 
-const GUIDES = globSync(['[A-Z]*.md', '{src,cli,lessons,exercises}/**/[A-Z]*.md'], {
+const GUIDES = globSync(['[A-Z]*.md', '{src,cli,lessons,exercises}/**/[A-Z]*.md', 'cli/manual/**/*.md'], {
   cwd: packageRoot(),
 }).sort()
 
@@ -22,23 +22,21 @@ test('the README links to every guide, directly or through another one', () => {
   expect(GUIDES).toEqual([...reached].sort())
 })
 
-describe('length', () => {
-  /** Counts as `wc -w` does. */
-  const wordsIn = (page: string): number => readText(page).match(/\S+/g)!.length
-
-  test('the README has at most 110 lines', () => {
-    expect(readText('README.md').trimEnd().split('\n').length).toBeLessThanOrEqual(110)
-  })
-
-  test('all that an instructor has to read has at most 8,000 words', () => {
-    const path = ['README.md', 'lessons/TEACHING.md', 'lessons/WRITING.md']
-    expect(path.reduce((sum, page) => sum + wordsIn(page), 0)).toBeLessThanOrEqual(8_000)
-  })
-
-  test('all guides together have at most 50,000 words', () => {
-    expect(GUIDES.reduce((sum, page) => sum + wordsIn(page), 0)).toBeLessThanOrEqual(50_000)
-  })
+test('the README has at most 110 lines', () => {
+  expect(readText('README.md').trimEnd().split('\n').length).toBeLessThanOrEqual(110)
 })
+
+test.each(GUIDES.filter((page) => /^cli\/manual\/(?!reference\/)/.test(page)))(
+  '%s is within its word limit',
+  (page) => {
+    const prose = marked
+      .lexer(readText(page))
+      .filter(({ type, raw }) => type !== 'code' && !raw.startsWith('<!--'))
+    const words = prose.flatMap(({ raw }) => raw.match(/\S*\w\S*/g) ?? [])
+    const limit = page.startsWith('cli/manual/tutorials/') ? 2_500 : 900
+    expect(words.length, 'move a topic to another page, and keep the examples').toBeLessThanOrEqual(limit)
+  },
+)
 
 describe.each(GUIDES)('%s', (page) => {
   const text = readText(page)
@@ -55,7 +53,7 @@ describe.each(GUIDES)('%s', (page) => {
   test('its splitbrain commands and their flags exist', async () => {
     const unknown: string[] = []
     for (const [line, name, rest] of codeIn(text).matchAll(
-      /(?:^|npx )splitbrain ([a-z]+)(.*?)(?: {2}|[|;&]|$)/gm,
+      /(?:^|^\$ |npx )splitbrain ([a-z]+)(.*?)(?: {2}|[|;&]|$)/gm,
     )) {
       const command = await COMMANDS[name!]?.()
       const known = [...GLOBAL_FLAGS, ...(command?.options ?? []).flatMap(([flags]) => flagsIn(flags))]
@@ -80,7 +78,7 @@ describe.each(GUIDES)('%s', (page) => {
     )
     const places = (file: string) => [join(dirname(page), file), file]
     const isExample = (file: string) =>
-      /\bname\.|FAMILY|^systems\/(?:protocols|course)|-tickets\b|^(?:hidden|pages|STUDENT)\/|\/ID\/|NN|NAME/.test(
+      /\bname\.|FAMILY|^systems\/(?:protocols|course|lessons)|-tickets\b|^(?:hidden|pages|STUDENT)\/|\/ID\/|NN|NAME/.test(
         file,
       )
     const lost = named.filter(

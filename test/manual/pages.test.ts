@@ -1,0 +1,11 @@
+/** Runs the examples of every page of the manual. */
+// @module-tag full
+import { test } from 'vitest'
+import { filesUnder } from '../house/source.ts'
+import { checkPage } from './checkPage.ts'
+
+const PAGES = filesUnder('cli/manual').filter((file) => file.endsWith('.md'))
+
+test.each(PAGES)('%s works as written', { timeout: 600_000 }, (page) => {
+  checkPage(page)
+})
