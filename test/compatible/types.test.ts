@@ -25,7 +25,8 @@ const ACCEPTED = {
   badf1a5f: ['index: typeof noteLessons(2) was object, and is object | string', STEP_PATTERN],
   '2c23e90d': [STEP_PATTERN],
   '94f74abd': [],
-  '7f77237c': [],
+  // This argument only accepts more.
+  '7f77237c': ['index: typeof defineNode(1).on was object, and is object | undefined'],
 }
 
 test('no exported member has gone or changed its type', () => {

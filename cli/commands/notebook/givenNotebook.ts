@@ -76,10 +76,20 @@ export async function requireProtocols(own: OwnFile | null): Promise<void> {
 /** Names the parts of a notebook that didn't run, and returns the exit code. A violated property is a result. */
 export function exitForCells(io: Io, lesson: Lesson, cells: readonly CellState[]): number {
   if (lesson.notebook === undefined) return EXIT.good
-  const { problems, skipped } = lesson.notebook
   const failure = failureWords(lesson, cells)
-  for (const { line, reason } of problems) io.err(`${lesson.file}:${line}: ${reason}\n`)
-  for (const note of [skipped, uncheckedProperties(lesson, protocols), failure])
-    if (note !== null) io.err(`${lesson.file}: ${note}\n`)
-  return failure === null && problems.every(({ kind }) => kind === 'text') ? EXIT.good : EXIT.usage
+  for (const omission of listOmissions(lesson)) io.err(`${omission}\n`)
+  if (failure !== null) io.err(`${lesson.file}: ${failure}\n`)
+  return failure === null && lesson.notebook.problems.every(({ kind }) => kind === 'text')
+    ? EXIT.good
+    : EXIT.usage
+}
+
+/** Returns a warning for the blocks that are malformed or skipped, and for the properties that no cell checks. */
+export function listOmissions(lesson: Lesson): string[] {
+  const { problems = [], skipped = null } = lesson.notebook ?? {}
+  const notes = [skipped, uncheckedProperties(lesson, protocols)].filter((note) => note !== null)
+  return [
+    ...problems.map(({ line, reason }) => `${lesson.file}:${line}: ${reason}`),
+    ...notes.map((note) => `${lesson.file}: ${note}`),
+  ]
 }

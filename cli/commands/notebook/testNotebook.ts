@@ -1,14 +1,16 @@
 /** Runs a notebook as a test, for `run NOTE.md`. */
-import { t } from '../../../src/core/base/language.ts'
+import { say, t } from '../../../src/core/base/language.ts'
 import { type Tone, toned } from '../../../src/core/base/view.ts'
 import { safeLine } from '../../../src/core/draw/wrap.ts'
 import { cellsOf, type Lesson } from '../../../src/lessons/format/lesson.ts'
-import { type TestResult, testCell } from '../../../src/lessons/notebook/testCell.ts'
+import { compareRecording, type TestResult, testCell } from '../../../src/lessons/notebook/testCell.ts'
+import type { CellState } from '../../../src/lessons/run/cellState.ts'
 import { ownFileOf } from '../../course/liveProtocols.ts'
 import { newLessonRunner, newSession } from '../../course/newSession.ts'
 import { paint } from '../../terminal/theme.ts'
 import { EXIT, type Io } from '../command.ts'
-import { exitForCells, requireNotebook, requireProtocols } from './givenNotebook.ts'
+import { failOnWarning } from '../options/failOnWarning.ts'
+import { exitForCells, listOmissions, requireNotebook, requireProtocols } from './givenNotebook.ts'
 
 const OUTCOMES: { readonly [outcome in TestResult['outcome']]: { mark: string; tone: Tone; code: number } } =
   {
@@ -20,30 +22,39 @@ const OUTCOMES: { readonly [outcome in TestResult['outcome']]: { mark: string; t
     gaveUp: { mark: '?', tone: 'warn', code: EXIT.gaveUp },
   }
 
-export async function testNotebook(io: Io, file: string): Promise<number> {
+export async function testNotebook(io: Io, file: string, failsOnWarning: boolean): Promise<number> {
   const { notebook } = requireNotebook(io, file)
   await requireProtocols(ownFileOf(notebook))
-  const outcomes: TestResult['outcome'][] = []
+  const results: TestResult[] = []
+  const report = (result: TestResult): void => {
+    results.push(result)
+    printResult(io, file, result)
+  }
   for (const cell of cellsOf(notebook)) {
     if (cell.kind !== 'scenario' || cell.problem !== undefined) continue
     io.compute(() => {
-      for (const result of testCell(notebook, cell, newSession)) {
-        outcomes.push(result.outcome)
-        printResult(io, file, result)
-      }
+      for (const result of testCell(notebook, cell, newSession)) report(result)
     })
   }
-  const codes = [...outcomes.map((one) => OUTCOMES[one].code), await runTypeScript(io, file, notebook)]
+  const typed = await runTypeScript(notebook)
+  for (const result of typed.flatMap((state) => judgeTypeScript(notebook, state))) report(result)
+  const codes = [...results.map(({ outcome }) => OUTCOMES[outcome].code), exitForCells(io, notebook, typed)]
+  const hasWarned = results.some(({ warnings }) => warnings.length > 0) || listOmissions(notebook).length > 0
+  if (failsOnWarning && hasWarned) codes.push(failOnWarning(io))
   // The codes are in the order of their precedence, so a wrong verdict is never reported as inconclusive.
   const failures = codes.filter((code) => code !== EXIT.good)
   if (failures.length > 0) return Math.min(...failures)
-  if (outcomes.includes('passed')) return EXIT.good
+  if (results.some(({ outcome }) => outcome === 'passed')) return EXIT.good
   io.err(`${t('{file} checks nothing: none of its cells has an explore, fuzz, check or expect', { file })}\n`)
   return EXIT.failed
 }
 
 /** A result stays on one line, so that an editor or a CI service can link to its place. */
-function printResult(io: Io, file: string, { outcome, line, setting, says, warnings }: TestResult): void {
+function printResult(
+  io: Io,
+  file: string,
+  { outcome, line, setting, says, warnings, assumptions = [] }: TestResult,
+): void {
   const { mark, tone } = OUTCOMES[outcome]
   const place = [`${file}:${line}`, setting].filter(Boolean).join(' ')
   const [first = t('no verdict'), ...more] = says.map(safeLine)
@@ -51,12 +62,12 @@ function printResult(io: Io, file: string, { outcome, line, setting, says, warni
     [...toned(tone, `${io.ascii ? outcome : mark} `), ...toned('plain', `${place}: ${first}`)],
     ...more.map((text) => toned('plain', `  ${text}`)),
     ...warnings.map((text) => toned('warn', `  ! ${safeLine(text)}`)),
+    ...assumptions.map((text) => toned('dim', `  - ${safeLine(text)}`)),
   ]
   for (const one of lines) io.out(`${paint(one, io.theme)}\n`)
 }
 
-/** Such a cell has no verdict, but it must run. Also reports the blocks that are malformed or skipped. */
-async function runTypeScript(io: Io, file: string, notebook: Lesson): Promise<number> {
+async function runTypeScript(notebook: Lesson): Promise<CellState[]> {
   const ids = cellsOf(notebook).flatMap(({ kind, id }) => (kind === 'ts' ? id : []))
   const runner = newLessonRunner(notebook)
   try {
@@ -64,15 +75,16 @@ async function runTypeScript(io: Io, file: string, notebook: Lesson): Promise<nu
   } finally {
     runner.close()
   }
-  const states = runner.notebook.cells.filter(({ cell }) => ids.includes(cell.id))
-  for (const { cell, problem } of states)
-    if (problem !== null)
-      printResult(io, file, {
-        outcome: 'mistake',
-        line: cell.line,
-        setting: '',
-        says: problem.split('\n'),
-        warnings: [],
-      })
-  return exitForCells(io, notebook, states)
+  return runner.notebook.cells.filter(({ cell }) => ids.includes(cell.id))
+}
+
+/** Such a cell has no verdict, so it has a result only if something is wrong with it. */
+function judgeTypeScript(notebook: Lesson, { cell, problem, findings, output }: CellState): TestResult[] {
+  const warnings = (findings?.warnings ?? []).map((text) => say(text))
+  if (cell.kind === 'ts' && problem === null)
+    warnings.push(...compareRecording(notebook, cell, output === null ? [] : [output]))
+  const result = { line: cell.line, setting: '', warnings }
+  if (problem !== null) return [{ ...result, outcome: 'mistake', says: problem.split('\n') }]
+  if (findings?.failedAssertion) return [{ ...result, outcome: 'failed', says: [findings.failedAssertion] }]
+  return warnings.length === 0 ? [] : [{ ...result, outcome: 'unchecked', says: [] }]
 }

@@ -94,3 +94,8 @@ export function withoutAdditions(
     return view
   })
 }
+
+/** Removes the warnings about a TypeScript cell's trials from its output, because each release may add some. */
+export function omitTrialWarnings(output: string): string {
+  return output.replace(/(?:^|\n\n)! [\d,]+ of [\d,]+ trials: .*(?:\n.+)*/, '')
+}

@@ -85,6 +85,12 @@ export type Occurrence =
   | { readonly kind: 'read' | 'changed'; readonly property: string }
   /** The invariant read a node that was down. */
   | { readonly kind: 'skipped'; readonly property: string; readonly node: string }
+  /** A timer couldn't fire, because the search had spent its timeouts. */
+  | { readonly kind: 'outOfTimeouts' }
+  /** A design changed a variable outside its nodes. */
+  | { readonly kind: 'mutated'; readonly name: string }
+  /** The result of a design's handler or invariant depended on the order of a collection. */
+  | { readonly kind: 'orderDependent'; readonly name: string }
 
 /** `states` and `memory` mean that the search outgrew the checker. */
 export type GiveUpReason = 'states' | 'memory' | 'depth' | 'interrupted' | 'threw' | 'undecided'

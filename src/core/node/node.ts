@@ -254,7 +254,7 @@ interface UntypedNode<State>
   extends Omit<NodeDefinition<NoInfer<State>, never, Untyped>, 'start' | 'on' | 'timers'> {
   /** Returns the initial state, on the first boot and on every restart. Default: an empty state. */
   start?(ctx: Context<Untyped>): State
-  readonly on: {
+  readonly on?: {
     readonly [type: string]: (
       state: NoInfer<State>,
       message: Message<Untyped>,
@@ -312,11 +312,11 @@ export function defineNode<State, Messages extends { type: string }, Config = An
   definition: NodeDefinition<State, Messages, Config, NoInfer<Timers>>,
 ): NodeDefinition<State, Messages, Config, Timers>
 export function defineNode(definition: Partial<AnyNode>): Partial<AnyNode> {
-  if (typeof definition !== 'object' || definition === null || 'start' in definition)
+  if (typeof definition !== 'object' || definition === null || ('start' in definition && 'on' in definition))
     return checkedNode(definition)
-  // A misspelled `start` must not pass for a node without state.
+  // A misspelled `start` or `on` must not pass for a node without state or handlers.
   requireKnownFields('defineNode: the node', definition, NODE_FIELDS)
-  return checkedNode({ ...definition, start: () => ({}) })
+  return checkedNode({ start: () => ({}), on: {}, ...definition })
 }
 
 /** Returns the definition, or throws `TypeError` if it lacks `start` or a handler isn't a function. */

@@ -4,16 +4,32 @@ import type { Occurrence, Verdict } from '../base/verdict.ts'
 import type { Choice } from '../world/choice.ts'
 import { type Mirror, readName, valueAt } from '../world/invariants/mirror.ts'
 import type { Model } from '../world/model.ts'
+import { listOrderDependent, testPropertyOrder } from '../world/orderDependence.ts'
 import type { AnyProperty } from '../world/property.ts'
 import { Interner } from './intern.ts'
 
 /** Only such models pay for the bookkeeping. */
 export function tracksOccurrences({ protocol, properties }: Model): boolean {
-  return protocol.strict === true || properties.some(({ readState }) => readState !== undefined)
+  return (
+    protocol.strict === true ||
+    protocol.inNotebook === true ||
+    properties.some(({ readState }) => readState !== undefined)
+  )
 }
 
 export function occurrencesIn(verdicts: readonly Verdict[]): readonly Occurrence[] {
   return verdicts.flatMap((verdict) => (verdict.kind === 'held' && verdict.occurred) || [])
+}
+
+/** Returns the slips that a design has made on this thread. */
+export function listSlips(model: Model): Occurrence[] {
+  return [
+    ...Array.from(
+      model.protocol.slips?.changedVariables ?? [],
+      (name) => ({ kind: 'mutated', name }) as const,
+    ),
+    ...Array.from(listOrderDependent(model), (name) => ({ kind: 'orderDependent', name }) as const),
+  ]
 }
 
 /** A set of occurrences. The sets of several threads or runs can be merged, if they start in the same state. */
@@ -34,6 +50,12 @@ export class Occurrences {
 
   add(...occurrences: readonly Occurrence[]): void {
     for (const one of occurrences) this.interned.id(one)
+    if (this.model.protocol.inNotebook) this.addSlips()
+  }
+
+  /** Each thread has its own copy of a design, so this is how the others learn what it has found. */
+  private addSlips(): void {
+    for (const slip of listSlips(this.model)) this.interned.id(slip)
   }
 
   addChoice(choice: Choice): void {
@@ -51,7 +73,12 @@ export class Occurrences {
         this.addReading(property, folds[this.model.properties.indexOf(property)] as Mirror)
   }
 
-  addReading({ name: property, readState, judge }: AnyProperty, mirror: Mirror): void {
+  addReading(judged: AnyProperty, mirror: Mirror): void {
+    const { name: property, readState, judge } = judged
+    if (this.model.protocol.inNotebook) {
+      testPropertyOrder(this.model, judged, mirror)
+      this.addSlips()
+    }
     const { down, reads } = readState!(mirror, this.model.cluster)
     if (down !== null && judge.kind === 'always') this.add({ kind: 'skipped', property, node: down })
     if (down !== null || this.firstValues.get(property) === null) return

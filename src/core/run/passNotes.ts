@@ -7,12 +7,21 @@ import type { Model } from '../world/model.ts'
 import type { AnyProperty } from '../world/property.ts'
 import { Occurrences, occurrencesIn } from './occurrences.ts'
 
+/** A note is a warning, which the user can remove by improving their file, unless it states an assumption. */
+export interface Note extends Worded {
+  readonly isAssumption?: true
+}
+
+export function markAssumption(note: Worded): Note {
+  return { ...note, isAssumption: true }
+}
+
 /** `earlier` is the trace that led to the state in which the search or the runs started. */
 export function passNotes(
   model: Model,
   verdicts: readonly Verdict[],
   earlier: readonly Choice[] = [],
-): Worded[] {
+): Note[] {
   const passes = verdicts.filter((one) => one.kind === 'held' && one.occurred !== undefined)
   if (passes[0] === undefined) return []
   const { bound } = passes[0]
@@ -29,10 +38,7 @@ export function passNotes(
   ]
 }
 
-function handlerNotes(
-  { cluster: { names, roleOf }, nodes }: Model,
-  occurred: readonly Occurrence[],
-): Worded[] {
+function handlerNotes({ cluster: { names, roleOf }, nodes }: Model, occurred: readonly Occurrence[]): Note[] {
   const calls = occurred.filter((one) => one.kind === 'ran')
   const events = calls.filter(({ handler }) => handler !== 'start')
   const hasRun = (role: string, path: string): boolean =>
@@ -52,7 +58,7 @@ function handlerNotes(
       occurred.some((one) => one.kind === 'wrote' && one.node === name) &&
       !calls.some(({ node, handler }) => node === name && handler === 'start'),
   )
-  const notes: Worded[] = []
+  const notes: Note[] = []
   if (unused.length > 0)
     notes.push(sentence`these handlers never ran, so they are untested: ${listed([...new Set(unused)])}`)
   if (idle.length > 0)
@@ -69,22 +75,26 @@ export function propertyNotes(
   properties: readonly AnyProperty[],
   occurred: readonly Occurrence[],
   driver: Bound['driver'],
-): Worded[] {
+): Note[] {
   return properties
     .filter(({ readState }) => readState !== undefined)
     .flatMap(({ name, judge }) => [
       ...readingNotes(name, occurred),
-      ...(judge.kind === 'afterRepair' ? [limitOfEventually(name, driver)] : []),
+      ...(judge.kind === 'afterRepair' ? [markAssumption(limitOfEventually(name, driver))] : []),
     ])
 }
 
-function readingNotes(name: string, occurred: readonly Occurrence[]): Worded[] {
+function readingNotes(name: string, occurred: readonly Occurrence[]): Note[] {
   const own = occurred.filter((one) => 'property' in one && one.property === name)
   const has = (kind: Occurrence['kind']): boolean => own.some((one) => one.kind === kind)
   const down = own.flatMap((one) => (one.kind === 'skipped' ? [one.node] : []))
-  const notes: Worded[] = []
+  const notes: Note[] = []
   if (down.length > 0)
-    notes.push(sentence`${data(name)} was skipped while a node that it reads was down: ${listed(down)}`)
+    notes.push(
+      markAssumption(
+        sentence`${data(name)} was skipped while a node that it reads was down: ${listed(down)}`,
+      ),
+    )
   if (has('read') && !has('changed')) notes.push(unchangedNote(name))
   if (!has('read') && down.length === 0)
     notes.push(sentence`${data(name)} reads no field of any node, so it tests nothing`)

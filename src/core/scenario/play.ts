@@ -23,6 +23,15 @@ export interface Played {
   readonly verdicts: Result['verdicts']
   /** Set by `playRequiring` if a required event didn't occur. */
   readonly absent?: AbsentEvents
+  /** Set by a TypeScript cell that has any. */
+  readonly findings?: CellFindings
+}
+
+/** What a TypeScript cell has printed that a test must not overlook. */
+export interface CellFindings {
+  /** The first `console.assert` that failed. */
+  readonly failedAssertion: string | null
+  readonly warnings: readonly string[]
 }
 
 /** The required events that didn't occur, and the types of those that did. */

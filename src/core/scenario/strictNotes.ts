@@ -11,6 +11,7 @@ import type { Budgets } from '../world/budgets.ts'
 import type { Choice } from '../world/choice.ts'
 import type { Model } from '../world/model.ts'
 import type { NodeSlot, World } from '../world/world.ts'
+import { describeOmissions, describeSlips } from './designNotes.ts'
 import type { RunVerdict } from './judgeSoFar.ts'
 import type { Run } from './session.ts'
 
@@ -18,7 +19,12 @@ import type { Run } from './session.ts'
 export function notesOfPasses(run: Run, verdicts: readonly Verdict[]): Worded[] {
   const { model, moments } = run
   const earlier = model.protocol.strict ? moments.map(({ choice }) => choice) : []
-  return [...earlierError(run), ...passNotes(model, verdicts, earlier)]
+  return [
+    ...earlierError(run),
+    ...describeSlips(model, verdicts),
+    ...passNotes(model, verdicts, earlier),
+    ...describeOmissions(run, verdicts),
+  ]
 }
 
 /** Returns the notes on the properties that hold in the run so far. */
@@ -28,10 +34,11 @@ export function notesOfChecks(run: Run, verdicts: readonly RunVerdict[]): Worded
     ({ name, readState }) =>
       readState && verdicts.some(({ property, kind }) => property === name && kind === 'held'),
   )
-  if (held.length === 0) return earlierError(run)
+  const ofRun = [...earlierError(run), ...describeSlips(model)]
+  if (held.length === 0) return ofRun
   const occurrences = new Occurrences(model)
   for (const { folds } of worlds) occurrences.addFolds(folds, held)
-  return [...earlierError(run), ...propertyNotes(held, occurrences.field.occurred ?? [], 'by hand')]
+  return [...ofRun, ...propertyNotes(held, occurrences.field.occurred ?? [], 'by hand')]
 }
 
 /** A handler that throws changes nothing, so the properties hold afterward. */

@@ -100,9 +100,11 @@ export function playTrial(
       const from = session.run?.moments.length ?? 0
       const result = execute(session, line)
       for (const { property, kind } of result.verdicts)
-        if (verdicts[property] !== 'broken') verdicts[property] = kind
+        if (kind === 'broken' || (verdicts[property] ?? 'held') === 'held') verdicts[property] = kind
+      for (const message of describeVerdicts(session, line, result)) warnings.add(message)
       const isLate = (message: string): boolean => message.startsWith('no output ')
-      const messages = result.warnings?.map(({ message }) => message) ?? []
+      const messages =
+        result.warnings?.flatMap(({ message, isAssumption }) => (isAssumption ? [] : message)) ?? []
       timedOut ||= messages.some(isLate)
       for (const message of messages) warnings.add(isLate(message) ? lateWarning(line) : message)
       for (const message of stepWarnings(line, session.run?.moments.slice(from) ?? [])) warnings.add(message)
@@ -125,6 +127,17 @@ function execute(session: Session, line: string): Result {
   if (!(result instanceof ScenarioProblem)) return result
   const advice = result.suggestion === null ? '' : `. Did you mean "${result.suggestion}"?`
   throw new RangeError(`"${line}": ${result.message}${advice}`)
+}
+
+/** A violation is a result that a sweep may count, but these outcomes would pass for its absence. */
+function describeVerdicts(session: Session, line: string, { verdicts }: Result): string[] {
+  return verdicts.flatMap(({ property, kind }) => {
+    if (kind === 'gaveUp')
+      return `${property} was not decided, so its verdict is gaveUp rather than held or broken`
+    return kind === 'broken' && effectOf(line, session.commands) === 'asserts'
+      ? `the assertion "${line}" failed`
+      : []
+  })
 }
 
 function lateWarning(line: string): string {

@@ -6,6 +6,7 @@
 import type { Verdict } from '../base/verdict.ts'
 import { joined, type Marking, prose, type Worded } from '../base/worded.ts'
 import { neverAtRestNotes } from '../run/neverAtRest.ts'
+import type { Note } from '../run/passNotes.ts'
 import { untriedIn, untriedNotes } from '../run/untriedFaults.ts'
 import type { Word } from './problem.ts'
 import { setting } from './words.ts'
@@ -13,6 +14,8 @@ import { setting } from './words.ts'
 export interface Warning {
   readonly column: number
   readonly message: string
+  /** See `Note`. */
+  readonly isAssumption?: true
 }
 
 /** Describes which arguments a command uses. */
@@ -63,7 +66,7 @@ export function withWarnings<T extends Noted>(result: T, grammar: Grammar, words
 /** Adds a warning for each property that held without being judged, each untried fault, and all else that is untested. */
 export function withRestWarnings<T extends Noted>(result: T, ofSteps: readonly Worded[]): T {
   const { found = [], untested = [] } = result
-  const notes = [
+  const notes: Note[] = [
     ...ofSteps,
     ...untested,
     ...neverAtRestNotes(found),
@@ -72,7 +75,12 @@ export function withRestWarnings<T extends Noted>(result: T, ofSteps: readonly W
   if (notes.length === 0) return result
   const earlier = result.note === null ? [] : [{ text: result.note, marking: result.marking }]
   const { text, marking } = joined([...earlier, ...notes], '; ')
-  const warnings = [...(result.warnings ?? []), ...notes.map((note) => ({ column: 0, message: note.text }))]
+  const added = notes.map(({ text: message, isAssumption }) => ({
+    column: 0,
+    message,
+    ...(isAssumption && { isAssumption }),
+  }))
+  const warnings = [...(result.warnings ?? []), ...added]
   return { ...result, warnings, note: text, marking, releasedNote: result.note }
 }
 

@@ -1,11 +1,12 @@
 /** Computes the effect of one event on a single node, including its timers and disk. */
 
-import type { Identity } from '../node/input.ts'
+import type { Identity, StepInput } from '../node/input.ts'
 import type { Body, Effect, Event } from '../node/node.ts'
 import { type HandlerError, handlerName, type StepResult, type stepTwice } from '../node/step.ts'
 import type { HandlerPath, Parcel } from './choice.ts'
 import { isDiskEffect, survivor, writeAll } from './disk.ts'
 import type { Assignment, Model } from './model.ts'
+import { testHandlerOrder } from './orderDependence.ts'
 import { type Arm, changeTimers, withoutFired } from './timers.ts'
 import { downNode, type NodeSlot, slotText } from './world.ts'
 
@@ -54,7 +55,7 @@ export function runHandler(
   picks: readonly number[],
   step: typeof stepTwice,
 ): StepResult {
-  const result = step({
+  const input: StepInput = {
     node: model.nodes[name]!,
     identity: identityOf(name, model.assignment[name]!),
     state: slot.state,
@@ -63,7 +64,9 @@ export function runHandler(
     nowMs,
     signatures: model.signatures,
     picks,
-  })
+  }
+  const result = step(input)
+  if (model.protocol.inNotebook) testHandlerOrder(model, input, result)
   return checkReceivers(model, result, event)
 }
 

@@ -181,6 +181,8 @@ export interface Protocol<_Rules = AnyRules> extends ProtocolDefinition {
   readonly rules: AnyRules
   /** Set if a notebook, or the file of `repl FILE`, defines it. Its name is then unique only within that file. */
   readonly inNotebook?: boolean
+  /** Set along with `inNotebook`. */
+  readonly slips?: DesignSlips
   assign: NonNullable<ProtocolDefinition['assign']>
   lies?(said: Body | null, liar: Liar): readonly Body[]
 }
@@ -334,4 +336,13 @@ export interface ModelInput {
   readonly clients?: Model['clients']
   /** The properties to track. Default: all of the protocol's properties. */
   readonly properties?: readonly AnyProperty[]
+}
+
+/** What the sandbox has noticed in a design's code that can make its verdicts wrong. */
+export interface DesignSlips {
+  /** `place` has the form `FILE:LINE`. */
+  readonly repeatedKeys: readonly { readonly key: string; readonly place: string }[]
+  /** The variables outside the nodes that have changed on this thread. It may lag behind until `refresh` is called. */
+  readonly changedVariables: ReadonlySet<string>
+  refresh(): void
 }

@@ -3,19 +3,24 @@ import { NAMES } from '../sandbox/globals.ts'
 import type { AnswerFolder } from './answerFolder.ts'
 import { type BundleResult, bundleFolder } from './bundle.ts'
 import type { CompileResult } from './diagnostic.ts'
-import { instrument } from './instrument.ts'
+import { instrument, type ModuleKind } from './instrument.ts'
 import { readSourceMap } from './readSourceMap.ts'
 import type { Script } from './script.ts'
 
 /** Compiles the entry file and its imports. With `hasProbes`, the code can report the lines that it runs. */
-export async function compileFolder(folder: AnswerFolder, hasProbes: boolean): Promise<CompileResult> {
-  return compileBundle(await bundleFolder(folder), folder, hasProbes)
+export async function compileFolder(
+  folder: AnswerFolder,
+  hasProbes: boolean,
+  kind: ModuleKind = 'module',
+): Promise<CompileResult> {
+  return compileBundle(await bundleFolder(folder), folder, hasProbes, kind)
 }
 
 export function compileBundle(
   bundled: BundleResult,
   folder: AnswerFolder,
   hasProbes: boolean,
+  kind: ModuleKind = 'module',
 ): CompileResult {
   if (bundled.kind === 'problem') return bundled
   const { sources, sourcesContent } = JSON.parse(bundled.map) as {
@@ -33,5 +38,5 @@ export function compileBundle(
       return found && { file: names.get(found.source)!, line: found.line, column: found.column }
     },
   }
-  return instrument(script, { kind: 'module', globals: NAMES, hasProbes })
+  return instrument(script, { kind, globals: NAMES, hasProbes })
 }

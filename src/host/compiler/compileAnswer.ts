@@ -9,6 +9,7 @@ import type { AnswerFolder } from './answerFolder.ts'
 import { compileFolder } from './compile.ts'
 import { type CompileResult, type Diagnostic, reject } from './diagnostic.ts'
 import { importCandidates } from './importCandidates.ts'
+import type { ModuleKind } from './instrument.ts'
 import { hasForeignExtension, otherLanguage } from './otherLanguage.ts'
 
 /** Texts to compile instead of the files on disk, keyed by absolute path. */
@@ -18,8 +19,12 @@ export type ChangedFiles = { readonly [path: string]: string }
  * Compiles a file and the files it imports from its own folder. The only other allowed import is
  * `splitbrain`.
  */
-export function compileAnswer(file: string, changed: ChangedFiles = {}): Promise<CompileResult> {
-  return compile(file, changed, false)
+export function compileAnswer(
+  file: string,
+  changed: ChangedFiles = {},
+  kind?: ModuleKind,
+): Promise<CompileResult> {
+  return compile(file, changed, false, kind)
 }
 
 /** Like `compileAnswer`, but the code can also report the lines that it runs. See `Realm.record`. */
@@ -27,10 +32,15 @@ export function compileWithProbes(file: string): Promise<CompileResult> {
   return compile(file, {}, true)
 }
 
-async function compile(file: string, changed: ChangedFiles, hasProbes: boolean): Promise<CompileResult> {
+async function compile(
+  file: string,
+  changed: ChangedFiles,
+  hasProbes: boolean,
+  kind?: ModuleKind,
+): Promise<CompileResult> {
   const entry = resolve(file)
   const problem = findFileProblem(entry)
-  return problem === null ? compileFolder(diskFolder(entry, changed), hasProbes) : reject(problem)
+  return problem === null ? compileFolder(diskFolder(entry, changed), hasProbes, kind) : reject(problem)
 }
 
 /** `entry` is an absolute path. */

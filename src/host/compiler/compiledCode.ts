@@ -33,6 +33,13 @@ export interface CodeMap {
   readonly mappings: string | null
 }
 
+export interface RepeatedKey {
+  readonly key: string
+  readonly place: Place | null
+  /** Whether it names an entry of `invariants` or `eventually`. */
+  readonly isProperty: boolean
+}
+
 /** Wherever a location is null, the bundler has added that code. */
 export interface CompiledCode {
   /** A function expression that takes the globals visible to the code, and returns an `Engine`. */
@@ -49,6 +56,8 @@ export interface CompiledCode {
   readonly probes: readonly (SourceProbe | null)[]
   /** The top-level names. For a module, see `findDeclarations`. */
   readonly declarations: { readonly [name: string]: Place | null }
+  /** Only a design has this field. */
+  readonly repeatedKeys?: readonly RepeatedKey[]
 }
 
 /** Formats a location, such as `start.ts:31:5`. */

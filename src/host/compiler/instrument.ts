@@ -13,10 +13,15 @@ import { addMark } from './passes/marks.ts'
 import { listVisits, type Unit } from './passes/pass.ts'
 import { addProbe, locateProbe, type Probe } from './passes/probes.ts'
 import { adaptToRealm } from './passes/realmSyntax.ts'
+import { findRepeatedKeys } from './passes/repeatedKeys.ts'
+import { exposeVariables } from './passes/variables.ts'
 import { composeMap, indexOffsets, type Script } from './script.ts'
 
+/** A design is a module that is also inspected for the slips that would make its verdicts wrong. */
+export type ModuleKind = 'module' | 'design'
+
 interface Options {
-  readonly kind: 'module' | 'cell'
+  readonly kind: ModuleKind | 'cell'
   /** The only globals that the code may use. */
   readonly globals: readonly string[]
   readonly hasProbes: boolean
@@ -53,9 +58,11 @@ function runPasses(script: Script, { kind, globals, hasProbes }: Options): Compi
     if (forbidden !== null) return reject(forbidden)
     addFuel(unit, visit, sites)
     if (hasProbes) addProbe(unit, visit, probes)
-    if (kind === 'module') addMark(unit, visit, functions)
+    if (kind !== 'cell') addMark(unit, visit, functions)
+    if (kind === 'design') exposeVariables(unit, visit.node)
     adaptToRealm(unit, visit)
   }
+  if (kind === 'design') exposeVariables(unit, tree)
   const declared = kind === 'cell' ? rewriteTopLevel(unit, tree) : findDeclarations(tree)
   // A cell's names are properties of the global object, which a parameter of the engine would shadow.
   wrapInEngine(unit, kind === 'cell' ? globals.filter((name) => !declared.has(name)) : globals)
@@ -69,6 +76,7 @@ function runPasses(script: Script, { kind, globals, hasProbes }: Options): Compi
       functions,
       probes: probes.map((probe) => locateProbe(unit, probe)),
       declarations: Object.fromEntries([...declared].map(([name, offset]) => [name, unit.locate(offset)])),
+      ...(kind === 'design' && { repeatedKeys: findRepeatedKeys(unit, visits) }),
     },
   }
 }

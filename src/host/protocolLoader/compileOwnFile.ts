@@ -24,8 +24,8 @@ export async function compileOwnFile({ path, text }: OwnFile): Promise<ProtocolC
   const module = importsFor(text) + text
   const folder = memoryFolder({ [entry]: module }, entry)
   const result = isTypeScript
-    ? await compileAnswer(path, { [resolve(path)]: module })
-    : await compileFolder({ ...folder, nameOf: () => file }, false)
+    ? await compileAnswer(path, { [resolve(path)]: module }, 'design')
+    : await compileFolder({ ...folder, nameOf: () => file }, false, 'design')
   if (result.kind === 'problem') {
     const { message, place, next } = result.problem
     return {
@@ -34,6 +34,13 @@ export async function compileOwnFile({ path, text }: OwnFile): Promise<ProtocolC
       next: named(next),
     }
   }
+  const repeated = result.program.repeatedKeys?.find(({ isProperty }) => isProperty)
+  if (repeated !== undefined)
+    return {
+      message: `two properties are called ${repeated.key}, so the first would never be checked`,
+      place: repeated.place,
+      next: 'rename one of them',
+    }
   const { [file]: _, ...imported } = result.program.sources
   return { file, compiled: { ...result.program, sources: { [file]: text, ...imported } }, isDesign: true }
 }

@@ -32,6 +32,7 @@ import { copyData } from '../sandbox/copyData.ts'
 import { exposeToGuest } from '../sandbox/exposeToGuest.ts'
 import { type GuestModule, guestKit } from '../sandbox/guestModule.ts'
 import { dataProperty, nodeIn } from '../sandbox/guestNode.ts'
+import type { VariableWatch } from '../sandbox/variableWatch.ts'
 import { labelNumber } from '../sandbox/watchdog.ts'
 import { markHandlers, readHandlerMark, shareMark } from '../source/marks.ts'
 import { checkedJudge, requiring } from './checkedJudge.ts'
@@ -60,7 +61,7 @@ function placeholderFor(one: AnyProperty): object {
 /** The `splitbrain` module as seen by the protocols of an instructor's course. */
 export const PROTOCOL_KIT = guestKit(
   {
-    // Unlike an answer's, this one lets a node leave out `start`.
+    // Unlike an answer's, this one lets a node leave out `start` and `on`.
     defineNode: exposeToGuest(defineNode),
     defineProtocol: exposeToGuest((definition: unknown) => {
       if (typeof definition === 'object' && definition !== null) definitions.add(definition)
@@ -197,6 +198,7 @@ class ProtocolReader {
     return (...args) =>
       this.enter(label, () => {
         const result: unknown = Reflect.apply(value, undefined, args.map(argumentOf))
+        this.module.topLevel?.noteCall()
         return result === undefined ? undefined : copyData(result, `the result of ${label}`)
       })
   }
@@ -253,17 +255,20 @@ class ProtocolReader {
     if (typeof roles !== 'function')
       throw new RangeError(`${this.protocolName}: "roles" is not a function that returns nodes`)
     const guests = guestsOf(rules)
-    return this.nodes(this.enter('roles', (): unknown => Reflect.apply(roles, undefined, [guests])))
+    const { result, watch } = this.enter('roles', () =>
+      this.module.watchVariables((): unknown => Reflect.apply(roles, undefined, [guests])),
+    )
+    return this.nodes(result, watch)
   }
 
-  private nodes(roles: unknown): { readonly [role: string]: AnyNode } {
+  private nodes(roles: unknown, watch?: VariableWatch): { readonly [role: string]: AnyNode } {
     return Object.fromEntries(
       Object.entries(fieldsOf(this.module, roles)).map(([role, value]) => {
-        const node = this.node(role, value, () => value)
+        const node = this.node(role, value, () => value, watch)
         if (!this.isShort) return [role, node]
         requireKnownFields(`the role ${role}`, fieldsOf(this.module, value), NODE_FIELDS)
         const withOwnHandlers: AnyNode['withOwnHandlers'] = (adapt) => {
-          const adapted = this.node(role, value, () => adapt(value as AnyNode))
+          const adapted = this.node(role, value, () => adapt(value as AnyNode), watch)
           markHandlers(adapted, (path) => readHandlerMark(node, path))
           return adapted
         }
@@ -273,8 +278,8 @@ class ProtocolReader {
   }
 
   /** `handlers` runs inside the realm, and returns the object whose handlers the node gets. */
-  private node(role: string, value: unknown, handlers: () => unknown): AnyNode {
-    const node = nodeIn(this.module, role, handlers)
+  private node(role: string, value: unknown, handlers: () => unknown, watch?: VariableWatch): AnyNode {
+    const node = nodeIn(this.module, role, handlers, watch)
     if ('kind' in node)
       throw new RangeError(
         `${this.protocolName}: the role "${role}" is not a node: write defineNode({ ... })`,

@@ -21,6 +21,8 @@ export interface LoggedLines {
 export class AnswerLog {
   /** Gets the argument of `console.table`, and returns false to have it logged as a line. */
   onTable: ((value: unknown) => boolean) | null = null
+  /** Gets the text of a `console.assert` that fails, even if the log is full. */
+  onFailedAssertion: ((text: string) => void) | null = null
   private lines: string[] = []
   private after: (readonly Effect[])[] = []
   private values: number[] = []

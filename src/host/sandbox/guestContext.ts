@@ -4,6 +4,7 @@ import type { Json } from '../../core/base/canonical.ts'
 import { deepCopy } from '../../core/base/structuralSharing.ts'
 import { grouped } from '../../core/base/worded.ts'
 import type { Body, Context, OperationId, Refusal } from '../../core/node/node.ts'
+import { presentInput } from '../../core/node/reorder.ts'
 import { copyData, textOf } from './copyData.ts'
 import { exposeToGuest } from './exposeToGuest.ts'
 import { types } from './valueKinds.ts'
@@ -73,7 +74,7 @@ class GuestContext implements Context {
   }
 
   get config() {
-    return this.#ctx.config
+    return presentInput(this.#ctx.config)
   }
 
   get boot() {
@@ -172,7 +173,9 @@ class GuestDisk {
 
   get read() {
     const [disk, own] = [this.#disk, this.#own]
-    return exposeToGuest((key: string) => own(disk.read(asName(key)))) as Context['disk']['read']
+    return exposeToGuest((key: string) =>
+      presentInput(own(disk.read(asName(key)))),
+    ) as Context['disk']['read']
   }
 
   get write() {
@@ -199,7 +202,9 @@ class GuestDisk {
 
   get records() {
     const [disk, own] = [this.#disk, this.#own]
-    return exposeToGuest((log: string) => own(disk.records(asName(log)))) as Context['disk']['records']
+    return exposeToGuest((log: string) =>
+      presentInput(own(disk.records(asName(log)))),
+    ) as Context['disk']['records']
   }
 
   get torn() {

@@ -17,8 +17,10 @@ import { WEB_GLOBALS } from './webGlobals.ts'
 export interface Engine {
   /** Resets the fuel and the call depth limit before the host calls into guest code. */
   fill(fuel: number, depth: number): void
-  /** Sets the function that the code's probes call. Guest code has no access to it. */
-  watch(watcher: ((probe: number, depth: number) => void) | null): void
+  /** Sets the function that the code's probes call, or that gets a design's variables. Guest code has no access to it. */
+  watch(
+    watcher: ((probe: number, depth: number) => void) | ((name: string, read: () => unknown) => void) | null,
+  ): void
   run(): unknown
 }
 
@@ -267,7 +269,9 @@ function makeConsole(log: AnswerLog): { readonly [name: string]: (...parts: unkn
       if (parts.length !== 1 || !log.onTable?.(parts[0])) write(...parts)
     },
     assert: (holds: unknown, ...parts: unknown[]): void => {
-      if (!holds) write('console.assert:', ...parts)
+      if (holds) return
+      log.onFailedAssertion?.(['console.assert:', ...parts].map(log.format).join(' '))
+      write('console.assert:', ...parts)
     },
   })
 }

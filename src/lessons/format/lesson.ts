@@ -35,6 +35,8 @@ export interface NotebookFacts {
   readonly problems: readonly PartProblem[]
   /** A sentence that names the blocks that look like cells but don't run, or null if there are none. */
   readonly skipped: string | null
+  /** The output below `----`, by the line of its cell. Only `run` compares it, so the cells themselves have none. */
+  readonly recordings?: { readonly [line: number]: string | null }
   /** The `data:` addresses that are too long to parse, by the short address that replaces each in the text. */
   readonly pastedImages: { readonly [address: string]: string }
   /** The `ts protocol` blocks as one module, in which every line has its number in the file. Null if there are none. */

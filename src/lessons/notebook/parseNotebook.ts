@@ -60,7 +60,9 @@ export function parseNotebook(path: string, source: string): NotebookDocument {
   const text = lines.join('\n')
   checkedText(file, text.replace(TOKEN, ''))
   const { title, range } = titleOf(text, lines)
-  const parts = notebookParts(lines.slice(range.to).join('\n'), range.to + 1)
+  const parsed = notebookParts(lines.slice(range.to).join('\n'), range.to + 1)
+  const runs = parsed.flatMap((part) => (part.kind === 'cell' && isRun(part.cell) ? part.cell : []))
+  const parts = parsed
     .flatMap(splitTexts)
     .map(withoutRecordedOutput)
     .map((part) => withChangedLines(part, lines, changed))
@@ -71,6 +73,7 @@ export function parseNotebook(path: string, source: string): NotebookDocument {
     path,
     problems: [...inBlocks, ...inText].sort((a, b) => a.line - b.line),
     skipped: skippedFences(parts),
+    recordings: Object.fromEntries(runs.map(({ line, expected }) => [line, expected])),
     pastedImages,
     protocol: protocolModule(parts),
   }

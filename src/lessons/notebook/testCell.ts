@@ -1,6 +1,8 @@
 /** Runs a scenario cell as a test, and compares its verdicts with those that it expects. */
 
 import { say, t } from '../../core/base/language.ts'
+import type { View } from '../../core/base/view.ts'
+import { protocols } from '../../core/protocols/index.ts'
 import { NO_THROW } from '../../core/run/judgeRun.ts'
 import { LineProblem } from '../../core/scenario/play.ts'
 import { ProblemInProtocol } from '../../core/scenario/problem.ts'
@@ -9,11 +11,12 @@ import { commandsAt } from '../format/figure/applySetting.ts'
 import { isInitial } from '../format/figure/controls.ts'
 import { strayComments } from '../format/figure/figureComments.ts'
 import { figureSpecOf } from '../format/figure/figureSpec.ts'
-import { chainTo, type Lesson, type ScenarioCell } from '../format/lesson.ts'
+import { chainTo, type Lesson, type RunCell, type ScenarioCell } from '../format/lesson.ts'
 import { cellWarnings, NOTHING_CHECKED } from '../run/cellWarnings.ts'
 import { type Expectation, expectationsOf } from '../run/expectations.ts'
 import { verdictViews } from '../run/figure/figureSubject.ts'
 import { type PlayedCommand, playCell } from '../run/figure/playCell.ts'
+import { matchCell } from '../run/matchCell.ts'
 
 export interface TestResult {
   /** `mistake` is a command that can't run, and `invalid` one that the protocol is to blame for. */
@@ -25,6 +28,8 @@ export interface TestResult {
   readonly says: readonly string[]
   /** The warnings of its commands, such as a handler that never ran. */
   readonly warnings: readonly string[]
+  /** What a pass takes for granted. Unlike a warning, it is nothing that the file should correct. */
+  readonly assumptions?: readonly string[]
 }
 
 interface Judged {
@@ -53,7 +58,7 @@ export function* testCell(
     const above = chainTo(lesson, cell).slice(0, -1)
     // A cell above that can't run has its own result.
     if (!above.every((one) => one.kind === 'ts' || canContinue(session, one))) return
-    const result = testSetting(session, cell, expectation)
+    const result = testSetting(lesson, session, cell, expectation)
     const setting = controls.map(({ name }, i) => `${name}=${expectation.setting[i]}`).join(' ')
     yield { ...result, setting, warnings: [...result.warnings, ...remarks.splice(0)] }
   }
@@ -66,17 +71,25 @@ function canContinue(session: Session, cell: ScenarioCell): boolean {
 }
 
 function testSetting(
+  lesson: Lesson,
   session: Session,
   cell: ScenarioCell,
   { setting, verdict: stated }: Expectation,
 ): Omit<TestResult, 'setting'> {
   const { played, commands } = playCell(session, commandsAt(cell, setting))
-  const warnings = cellWarnings({ cell, setting, commands }).map((text) => say(text))
+  const assumed = commands
+    .flatMap(({ result }) => result.warnings ?? [])
+    .flatMap(({ message, isAssumption }) => (isAssumption ? message : []))
+  const warnings = cellWarnings({ cell, setting, commands }).flatMap((text) =>
+    assumed.includes(text) ? [] : say(text),
+  )
+  const assumptions = [...new Set(assumed)].map((text) => say(text))
   const result = (outcome: TestResult['outcome'], says: readonly string[], line = cell.line) => ({
     outcome,
     line,
     says,
     warnings,
+    assumptions,
   })
   if (played instanceof LineProblem) {
     const outcome = played.problem instanceof ProblemInProtocol ? 'invalid' : 'mistake'
@@ -86,8 +99,10 @@ function testSetting(
   }
   const isAssertion = ({ words }: PlayedCommand): boolean =>
     effectOf(words[0]!, session.commands) === 'asserts'
-  // An `expect` describes the run that the cell is written with.
-  const assertions = isInitial(figureSpecOf(cell).controls, setting) ? commands.filter(isAssertion) : []
+  // An `expect` and a recording describe the run that the cell is written with.
+  const isAsWritten = isInitial(figureSpecOf(cell).controls, setting)
+  if (isAsWritten) warnings.push(...compareRecording(lesson, cell, played.views))
+  const assertions = isAsWritten ? commands.filter(isAssertion) : []
   const asserted = assertions.flatMap(judgedBy)
   const checked = commands.filter((one) => !isAssertion(one)).flatMap(judgedBy)
   const all = [...thrownIn(session), ...asserted, ...checked]
@@ -96,15 +111,26 @@ function testSetting(
 
   // An exception never counts as the violation that a cell expects.
   const errors = [...textsOf(all, 'threw').slice(0, 1), ...textsOf(asserted, 'violated')]
-  if (errors.length > 0) return result('failed', errors)
-  const violations = textsOf(checked, 'violated')
-  if (violations.length > 0 && stated !== 'violated') return result('failed', expecting('held', violations))
-  const undecided = textsOf(violations.length > 0 ? asserted : all, 'gaveUp')
-  if (undecided.length > 0) return result('gaveUp', undecided)
-  if (violations.length > 0) return result('passed', violations)
+  const [violations, undecided] = [textsOf(checked, 'violated'), textsOf(all, 'gaveUp')]
+  const held = textsOf(checked, 'held')
+  // The verdicts that decide the outcome come first. After an exception, the search gives up on the others.
+  if (errors.length > 0) return result('failed', [...errors, ...violations, ...held])
+  if (violations.length > 0 && stated !== 'violated')
+    return result('failed', expecting('held', [...violations, ...undecided, ...held]))
+  if (undecided.length > 0) return result('gaveUp', [...undecided, ...violations, ...held])
+  if (violations.length > 0) return result('passed', [...violations, ...held])
   if (stated !== null && checked.length === 0) return result('failed', [say(NOTHING_CHECKED)])
-  if (stated === 'violated') return result('failed', expecting(stated, textsOf(checked, 'held')))
+  if (stated === 'violated') return result('failed', expecting(stated, held))
   return result(all.length === 0 ? 'unchecked' : 'passed', textsOf(all, 'held'))
+}
+
+/** Returns a warning if the notebook records another output for the cell. */
+export function compareRecording(lesson: Lesson, cell: RunCell, views: readonly View[]): string[] {
+  const expected = lesson.notebook?.recordings?.[cell.line] ?? null
+  const { matches } = matchCell(lesson, { ...cell, expected }, views, protocols)
+  return matches === false
+    ? [t('the output differs from the recording below ----; correct or remove that')]
+    : []
 }
 
 function expecting(verdict: string, found: readonly string[]): string[] {
@@ -114,15 +140,18 @@ function expecting(verdict: string, found: readonly string[]): string[] {
 function judgedBy({ words, result }: PlayedCommand): Judged[] {
   const views = verdictViews(result.view)
   return result.verdicts.map(({ property, kind }) => {
-    const view = views.find((one) => one.property === property)
+    // Properties with the same verdict share a view.
+    const view = views.find((one) => one.property.split(' ').includes(property) || one.property === property)
     const ownKind = kind === 'broken' ? 'violated' : kind
     const headline = view && say({ text: view.headline, marking: view.markings?.headline })
     const why = view?.why ? say({ text: view.why, marking: view.markings?.why }) : null
+    // A note that consists only of warnings says nothing about the verdict.
+    const hasOwnNote = result.note !== null && result.releasedNote !== null
     const text = view
       ? [`${property} ${headline}`, why ?? []].flat().join(': ')
       : [
           words.join(' '),
-          say({ text: result.note ?? `${property} ${ownKind}`, marking: result.marking }),
+          say(hasOwnNote ? { text: result.note, marking: result.marking } : `${property} ${ownKind}`),
         ].join(': ')
     return { kind: property === NO_THROW && kind === 'broken' ? 'threw' : ownKind, text }
   })

@@ -2,7 +2,7 @@
 import type { FigureRun } from '../../core/base/figure.ts'
 import { phrase } from '../../core/base/language.ts'
 import type { View } from '../../core/base/view.ts'
-import type { AbsentEvents } from '../../core/scenario/play.ts'
+import type { AbsentEvents, CellFindings } from '../../core/scenario/play.ts'
 import type { Result } from '../../core/scenario/session.ts'
 import type { Cell } from '../format/lesson.ts'
 
@@ -19,6 +19,7 @@ export interface CellState {
   readonly verdicts: Result['verdicts']
   /** Set if events that the cell names in `occurs=` didn't occur. */
   readonly absent?: AbsentEvents
+  readonly findings?: CellFindings
   /** For a prediction, the index of the chosen answer. */
   readonly chosen: number | null
   /** For a claim that has run, the gaps in its proof. Empty if the claim is proven. */

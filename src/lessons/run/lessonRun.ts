@@ -376,6 +376,7 @@ export class LessonRun {
       output,
       ...this.matchOf(cell, views),
       verdicts,
+      ...(played?.findings && { findings: played.findings }),
       ...(played?.absent && { absent: played.absent }),
       ...(figure && { figure }),
     }

@@ -1,5 +1,6 @@
 /** Compares a cell's output with the expected output in its lesson. */
 
+import { omitTrialWarnings } from '../../compat/recordings/additions.ts'
 import { matchOutput } from '../../compat/recordings/matchOutput.ts'
 import type { View } from '../../core/base/view.ts'
 import { goldenText } from '../../core/scenario/play.ts'
@@ -20,7 +21,9 @@ export function matchCell(
   // A TypeScript cell's output comes entirely from the author's code, so it must match exactly.
   if (kind === 'ts') {
     if (goldenText(views) === expected) return { matches: true }
-    return goldenText(views.map(overprintCharts)) === expected
+    return [views, views.map(overprintCharts)].some(
+      (all) => omitTrialWarnings(goldenText(all)) === omitTrialWarnings(expected),
+    )
       ? { matches: true, isReworded: true }
       : { matches: false }
   }

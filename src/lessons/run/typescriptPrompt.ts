@@ -40,9 +40,13 @@ export class TypeScriptPrompt {
   private prompt = this.newPrompt()
   private readonly declared = new Set<string>()
   private hasRun = false
+  private failedAssertion: string | null = null
 
   constructor() {
     this.log.onTable = (value) => this.functions.tabulate(value, true)
+    this.log.onFailedAssertion = (text) => {
+      this.failedAssertion ??= text
+    }
   }
 
   /** Clears all declared names. */
@@ -108,9 +112,21 @@ export class TypeScriptPrompt {
     const done = line.kind === 'problem' ? placeMistake(line.problem) : this.execute(line.program, session)
     const { opened } = this.functions
     if (done.kind !== 'mistake')
-      return { views: [...done.views, ...(opened === null ? [] : [offer(opened)])], verdicts: [] }
+      return {
+        views: [...done.views, ...(opened === null ? [] : [offer(opened)])],
+        verdicts: [],
+        ...this.collectFindings(),
+      }
     const text = source.split('\n')[done.line - 1] ?? ''
     return new LineProblem(done.line, text, new ScenarioProblem(done.column - 1, done.message))
+  }
+
+  private collectFindings(): Pick<Played, 'findings'> {
+    const { failedAssertion } = this
+    const { warnings } = this.functions
+    return failedAssertion === null && warnings.length === 0
+      ? {}
+      : { findings: { failedAssertion, warnings } }
   }
 
   private execute(line: CompiledCode, session: Session): LineResult | Mistake {
@@ -122,6 +138,7 @@ export class TypeScriptPrompt {
     this.functions.begin(session)
     this.log.take()
     this.hasRun = true
+    this.failedAssertion = null
     const outcome = this.prompt.run(line)
     // A notebook doesn't keep a line that fails, so later lines must not come to depend on its names.
     if (outcome.kind === 'threw' && this.isInteractive) rollBack()

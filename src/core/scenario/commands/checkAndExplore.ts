@@ -18,6 +18,7 @@ import type { Choice } from '../../world/choice.ts'
 import type { AnyProperty } from '../../world/property.ts'
 import { defaultProperties } from '../../world/protocol.ts'
 import { checkCautions, defaultSearchCautions, namedSearchCautions } from '../cautions.ts'
+import { describeSpentTimeouts } from '../designNotes.ts'
 import { verdictSoFar } from '../judgeSoFar.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import { keep } from '../replayRun.ts'
@@ -134,6 +135,7 @@ export const explore: Command = {
         ...(hasPassed ? notesOfTime(model, space!, options.budgets) : []),
         ...(hasPassed && model.protocol.strict ? notesOfBudgets(space!.budgets) : []),
         ...(found.untested ?? []),
+        ...describeSpentTimeouts(verdicts, space!.budgets.timeouts, options.budgets?.timeouts !== undefined),
       ]
       const levels =
         totals && [...new Set([...totals, distinct])].map((total, i, all) => total - (all[i - 1] ?? 0))

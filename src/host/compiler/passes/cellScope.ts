@@ -36,7 +36,8 @@ export function rewriteTopLevel({ text }: Unit, tree: Syntax): ReadonlyMap<strin
   return names
 }
 
-function namesIn(pattern: Syntax | null): string[] {
+/** Returns the variables that a pattern declares. */
+export function namesIn(pattern: Syntax | null): string[] {
   switch (pattern?.type) {
     case 'Identifier':
       return [String(pattern['name'])]

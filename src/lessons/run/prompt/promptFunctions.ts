@@ -55,6 +55,11 @@ export class PromptFunctions {
     return [...this.#charts, ...(lines.length > 0 ? [linesView(...lines)] : [])]
   }
 
+  /** The warnings about the trials since `begin`. */
+  get warnings(): string[] {
+    return [...this.#trials.warnings.keys()]
+  }
+
   giveTo(prompt: Prompt): void {
     this.#experiment = null
     const give = (name: FunctionName, call: (...args: Value[]) => Value | undefined): void =>

@@ -1,0 +1,67 @@
+/** Words the reasons why a verdict on a design may not carry over to the system that it models. */
+import type { Verdict } from '../base/verdict.ts'
+import { data, listed, sentence } from '../base/worded.ts'
+import { listSlips, occurrencesIn } from '../run/occurrences.ts'
+import { markAssumption, type Note } from '../run/passNotes.ts'
+import type { Model } from '../world/model.ts'
+import { firstBoot } from './firstBoot.ts'
+import type { Run } from './session.ts'
+
+/** These slips can cause a false counterexample as well as a false pass. */
+export function describeSlips(model: Model, verdicts: readonly Verdict[] = []): Note[] {
+  const { slips } = model.protocol
+  if (slips === undefined) return []
+  slips.refresh()
+  const occurred = [...listSlips(model), ...occurrencesIn(verdicts)]
+  const listNames = (kind: 'mutated' | 'orderDependent'): string[] =>
+    [...new Set(occurred.flatMap((one) => (one.kind === kind ? one.name : [])))].sort()
+  return [
+    ...listNames('mutated').map(
+      (name) =>
+        sentence`the variable "${data(name)}" changed outside any node's state, so it leaks between schedules and the verdict may be wrong; move it into a node's state`,
+    ),
+    ...listNames('orderDependent').map(
+      (name) =>
+        sentence`${data(name)} depends on the order of a Map, a Set or an object's keys, which is sorted here but not in JavaScript, so the verdict may be wrong; use an array, or sort explicitly`,
+    ),
+    ...slips.repeatedKeys.map(
+      ({ key, place }) =>
+        sentence`the key "${data(key)}" is repeated at ${data(place)}, so its earlier value is ignored`,
+    ),
+  ]
+}
+
+/** Says what the passes among `verdicts` have left out, whatever their budgets. */
+export function describeOmissions({ model, worlds }: Run, verdicts: readonly Verdict[]): Note[] {
+  if (!verdicts.some((one) => one.kind === 'held' && one.occurred !== undefined)) return []
+  const { moments } = firstBoot(model)
+  const picking = model.cluster.names.filter((_, i) => moments[i]!.arities.some((options) => options > 1))
+  const hasRestarted = occurrencesIn(verdicts).some((one) => one.kind === 'ran' && one.handler === 'start')
+  const hasRequests = Object.keys({ ...model.protocol.requests, ...worlds.at(-1)!.clients }).length > 0
+  const notes: Note[] = []
+  if (picking.length > 0)
+    notes.push(
+      sentence`ctx.pick took only its first option at the first start of ${listed(picking)}; to try every option, pick in the handler of a request`,
+    )
+  if (hasRestarted && hasRequests)
+    notes.push(
+      markAssumption(
+        sentence`a request that a crash interrupts is never sent again, so a client's retries are untested`,
+      ),
+    )
+  return notes
+}
+
+/** `isChosen` says whether the user has set the `budget`. */
+export function describeSpentTimeouts(
+  verdicts: readonly Verdict[],
+  budget: number,
+  isChosen: boolean,
+): Note[] {
+  if (!occurrencesIn(verdicts).some(({ kind }) => kind === 'outOfTimeouts')) return []
+  return isChosen
+    ? [markAssumption(sentence`the search stopped at timeouts=${budget} with a timer still set`)]
+    : [
+        sentence`the search stopped at the default timeouts=${budget} with a timer still set; raise that budget, or state it to accept the limit`,
+      ]
+}

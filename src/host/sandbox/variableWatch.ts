@@ -1,0 +1,84 @@
+/**
+ * Detects changes to the variables that outlive a handler. They aren't part of the global state, so a search never
+ * restores them when it tries another schedule.
+ */
+import { attempt } from '../../core/base/errors.ts'
+import { types } from './valueKinds.ts'
+
+/** The compiler generates `read`, which only returns the variable's value. */
+export interface Variable {
+  readonly name: string
+  read(): unknown
+}
+
+/** A variable, or an object that can be reached from one, with what it held at first. */
+interface Watched {
+  readonly name: string
+  readonly first: readonly unknown[]
+  list(): readonly unknown[]
+}
+
+/** The average number of values to compare after a call. A design with more is compared less often. */
+const VALUES_PER_CALL = 40
+/** A short search is compared after each of its calls, however large the design is. */
+const FREE_VALUES = 500_000
+
+export class VariableWatch {
+  private readonly watched: Watched[] = []
+  private size = 0
+  private allowance = FREE_VALUES
+
+  /** The names of the variables that change are added to `changed`. No guest code runs here. */
+  constructor(
+    variables: readonly Variable[],
+    private readonly changed: Set<string>,
+  ) {
+    // A variable can't be read if its scope ended before its declaration.
+    for (const { name, read } of variables) this.add(name, () => [attempt(read, null)])
+    const seen = new Set<unknown>()
+    // The list grows as it is traversed, so each object is named after the nearest variable.
+    for (const { name, first } of this.watched)
+      for (const value of first) {
+        if (seen.has(value) || !isInspectable(value)) continue
+        seen.add(value)
+        this.add(name, () => listContents(value))
+      }
+  }
+
+  noteCall(): void {
+    this.allowance += VALUES_PER_CALL
+    if (this.allowance < this.size) return
+    this.allowance -= this.size
+    this.compare()
+  }
+
+  compare(): void {
+    for (const { name, first, list } of this.watched) {
+      if (this.changed.has(name)) continue
+      const now = list()
+      if (now.length !== first.length || now.some((value, i) => !Object.is(value, first[i])))
+        this.changed.add(name)
+    }
+  }
+
+  private add(name: string, list: Watched['list']): void {
+    const first = list()
+    this.size += first.length + 1
+    this.watched.push({ name, first, list })
+  }
+}
+
+/** The built-in functions are frozen, and lead only to other frozen objects. */
+function isInspectable(value: unknown): value is object {
+  if (Object(value) !== value || types.isProxy(value)) return false
+  return typeof value !== 'function' || !Object.isFrozen(value)
+}
+
+function listContents(value: object): unknown[] {
+  const contents: unknown[] = []
+  for (const key of Reflect.ownKeys(value))
+    contents.push(key, Object.getOwnPropertyDescriptor(value, key)!.value)
+  if (types.isMap(value)) Map.prototype.forEach.call(value, (item, key) => contents.push(key, item))
+  if (types.isSet(value)) Set.prototype.forEach.call(value, (item) => contents.push(item))
+  return contents
+}
