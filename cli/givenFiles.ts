@@ -1,18 +1,10 @@
 /** Reads and writes the files named on the command line, with readable error messages. */
 
-import {
-  accessSync,
-  constants,
-  existsSync,
-  readFileSync,
-  readSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs'
+import { accessSync, constants, existsSync, readSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { decodeText } from '../src/core/base/decodeText.ts'
+import { readAtMost } from '../src/host/files/readAtMost.ts'
 import { followLinks, makeFolder, writeAtomically } from '../src/host/files/writeAtomically.ts'
 import type { Io } from './commands/command.ts'
 import { UsageProblem } from './errors.ts'
@@ -45,8 +37,8 @@ const WRITE_ERRORS: { readonly [code: string]: string } = {
 
 export function readFile(file: string): ReturnType<Io['readFile']> {
   try {
-    if (statSync(file).size > MAX_BYTES) return { problem: `${file}: ${TOO_LARGE}` }
-    return { text: textOf(readFileSync(file)) }
+    const bytes = readAtMost(file, MAX_BYTES)
+    return bytes === null ? { problem: `${file}: ${TOO_LARGE}` } : { text: textOf(bytes) }
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
     return {
@@ -64,11 +56,12 @@ export function readFile(file: string): ReturnType<Io['readFile']> {
 function inputBytes(): Buffer {
   const chunks: Buffer[] = []
   const buffer = Buffer.alloc(65_536)
-  for (;;) {
+  for (let total = 0; total <= MAX_BYTES; ) {
     try {
       const length = readSync(0, buffer)
       if (length === 0) return Buffer.concat(chunks)
       chunks.push(Buffer.from(buffer.subarray(0, length)))
+      total += length
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException
       // Windows reports the end of a pipe as an error.
@@ -77,6 +70,7 @@ function inputBytes(): Buffer {
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 5)
     }
   }
+  throw new UsageProblem(`standard input: ${TOO_LARGE}`)
 }
 
 export function readInput(): string {

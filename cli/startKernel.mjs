@@ -3,4 +3,5 @@ import { fileURLToPath } from 'node:url'
 import runScript from './runScript.cjs'
 
 const script = fileURLToPath(new URL('./kernel.cjs', import.meta.url))
-await runScript(script, process.env['NODE_COMPILE_CACHE'] || null)
+const { NODE_COMPILE_CACHE, NODE_DISABLE_COMPILE_CACHE } = process.env
+await runScript(script, NODE_DISABLE_COMPILE_CACHE ? null : NODE_COMPILE_CACHE || null)

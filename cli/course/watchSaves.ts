@@ -85,12 +85,12 @@ function scenarioFiles(folder: string): string[] {
     .map((name) => join(folder, name))
 }
 
-/** Returns the paths, modification times, sizes and inodes of the files that exist. */
+/** Describes the files that exist. The change time reveals an edit whose modification time was set back. */
 export function fingerprint(files: readonly string[]): string {
   return files
     .flatMap((file) => {
       const stats = attempt(() => statSync(file), null)
-      return stats?.isFile() ? [`${file} ${stats.mtimeMs} ${stats.size} ${stats.ino}`] : []
+      return stats?.isFile() ? [`${file} ${stats.mtimeMs} ${stats.ctimeMs} ${stats.size} ${stats.ino}`] : []
     })
     .join('\n')
 }

@@ -3,6 +3,7 @@
 import { execFileSync, spawnSync } from 'node:child_process'
 import {
   copyFileSync,
+  cpSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -196,6 +197,7 @@ describe('as a library', () => {
     const again = `import { byHand } from 'splitbrain/checks'
 import { test } from 'vitest'
 import { lock as model } from './lock.ts'
+import { scratch } from '../systems/runtime/scratch.ts'
 test('a crash does not free the lock', () => { ${call} })
 `
     writeFileSync(join(folder, 'lock.test.ts'), again)
@@ -272,3 +274,15 @@ function npx(cwd: string, words: readonly string[]) {
   const run = spawnSync('npx', words, { cwd, encoding: 'utf8', env, stdio: ['ignore', 'pipe', 'pipe'] })
   return { status: run.status, stdout: run.stdout, stderr: run.stderr }
 }
+
+test("the manual's workflow installs the tarball, and checks a design", {
+  tags: 'ci',
+  timeout: 300_000,
+}, () => {
+  const cwd = scratch()
+  cpSync(tarball, join(cwd, 'tools/splitbrain.tgz'))
+  cpSync(join(packageRoot(), 'lessons/notebooks/example-design.md'), join(cwd, 'design.md'))
+  const commands = readText('cli/manual/design/ci.md').match(/(?<=- run: ).*/g)
+  const output = execFileSync('sh', ['-ec', commands.join('\n')], { cwd, encoding: 'utf8', env: plainEnv() })
+  expect(output.match(/design\.md:\d+/g)).toHaveLength(4)
+})

@@ -6,6 +6,7 @@ import { promisify } from 'node:util'
 import { beforeEach, expect, test } from 'vitest'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
 import { scratch } from '../systems/runtime/scratch.ts'
+import { runCli } from './runCli.ts'
 import { PROGRAM } from './terminal.ts'
 
 const protocolWith = (limit: string): string => `
@@ -102,4 +103,10 @@ test('the compiler still loads after cached protocols have locked the thread dow
   const solution = join(packageRoot(), 'exercises/09-two-phase-commit/hidden/solution.ts')
   const { stdout } = await splitbrain(['check', 'two-phase-commit', solution, '--json'])
   expect(JSON.parse(stdout)).toMatchObject({ verdict: 'passed' })
+})
+
+test("Node's switch turns the cache off", () => {
+  const env = { NODE_COMPILE_CACHE: cache, NODE_DISABLE_COMPILE_CACHE: '1' }
+  expect(runCli(['--course', home, 'explore', 'counting'], { env }).status).toBe(0)
+  expect(readdirSync(home)).not.toContain('cache')
 })

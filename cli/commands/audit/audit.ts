@@ -6,6 +6,7 @@
 
 import { dirname, join } from 'node:path'
 import { catchError } from '../../../src/core/base/errors.ts'
+import { t } from '../../../src/core/base/language.ts'
 import { type Line, plain, toned } from '../../../src/core/base/view.ts'
 import { cutLine } from '../../../src/core/draw/wrap.ts'
 import { suggest } from '../../../src/core/scenario/words.ts'
@@ -105,6 +106,10 @@ export const audit: CliCommand = {
         ...(id === undefined ? [] : wrongLines(audits[0]!, io)),
         ...tableLines(audits, io),
       ])
+    else if (audited.length === 0 && !onlyLessons)
+      io.out(
+        `${t('Checked course.yaml. The course has no lessons or exercises of its own; to audit a built-in one, name it.')}\n`,
+      )
     const mistakes = audited.flatMap(({ issues }) => issues.filter((issue) => fails(issue, isStrict)))
     if (mistakes.some(({ rule, isAdvice }) => rule === 'format' && !isAdvice)) return EXIT.invalid
     return mistakes.length === 0 && audits.every(isGood) ? EXIT.good : EXIT.failed

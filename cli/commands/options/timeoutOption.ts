@@ -5,7 +5,7 @@ import { numberOf } from './numberOption.ts'
 
 export const TIMEOUT_OPTION = [
   '--timeout <seconds>',
-  `how long a check may take, not counting waits for the CPU; default: ${DEFAULT_LIMITS.totalMs / 1000}`,
+  `how long all checks together may take, not counting waits for the CPU; default: ${DEFAULT_LIMITS.totalMs / 1000}`,
 ] as const
 
 export function applyTimeout(options: Options): void {

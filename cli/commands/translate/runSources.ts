@@ -66,7 +66,6 @@ export function runSources(families: readonly string[]): readonly TemplateSource
         ...inCore('node', 'world/short'),
         'src/host/sandbox/guestContext.ts',
         'src/host/protocolLoader/addCourseProtocols.ts',
-        'src/host/protocolLoader/compileOwnFile.ts',
       ],
       internalErrors: [],
     },

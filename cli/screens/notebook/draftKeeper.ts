@@ -40,6 +40,12 @@ export class DraftKeeper {
     if (draft === null) return null
     const { model } = this
     const { piece, kind, original, text } = draft
+    // The process may have died after it saved the text, but before it removed the draft.
+    const isSaved = piecesOf(model.text).some(({ id }) => model.editable(id)?.text.trim() === text.trim())
+    if (isSaved && text.trim() !== '') {
+      this.#drafts.store(null)
+      return null
+    }
     const [box, target] = [textBox(text), model.editable(piece)]
     const below = piecesOf(model.text).some(({ id }) => id === piece) ? piece : INTRO
     this.#stored =

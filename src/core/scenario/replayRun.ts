@@ -52,6 +52,8 @@ export function changedSince(session: Session, trace: Story): string | null {
   const { worlds, moments } = session.current
   const isAdapted = moments.some(({ choice }, i) => choice !== trace.trace[i])
   if (!isAdapted && !hasDiverged(trace, worlds)) return null
+  if (trace.inNotebook)
+    return `${trace.program} has changed since this trace was recorded, or the trace is from another file's protocol of the same name. The same choices now lead to another state`
   return `${trace.program} has changed since this trace was recorded. The same choices now lead to another state`
 }
 

@@ -13,7 +13,7 @@ import { addMark } from './passes/marks.ts'
 import { listVisits, type Unit } from './passes/pass.ts'
 import { addProbe, locateProbe, type Probe } from './passes/probes.ts'
 import { adaptToRealm } from './passes/realmSyntax.ts'
-import { findRepeatedKeys } from './passes/repeatedKeys.ts'
+import { diagnoseLostProperty, findRepeatedKeys } from './passes/repeatedKeys.ts'
 import { exposeVariables } from './passes/variables.ts'
 import { composeMap, indexOffsets, type Script } from './script.ts'
 
@@ -63,6 +63,9 @@ function runPasses(script: Script, { kind, globals, hasProbes }: Options): Compi
     adaptToRealm(unit, visit)
   }
   if (kind === 'design') exposeVariables(unit, tree)
+  const repeatedKeys = kind === 'design' ? findRepeatedKeys(unit, visits) : []
+  const lostProperty = repeatedKeys.find(({ isProperty }) => isProperty)
+  if (lostProperty !== undefined) return reject(diagnoseLostProperty(lostProperty))
   const declared = kind === 'cell' ? rewriteTopLevel(unit, tree) : findDeclarations(tree)
   // A cell's names are properties of the global object, which a parameter of the engine would shadow.
   wrapInEngine(unit, kind === 'cell' ? globals.filter((name) => !declared.has(name)) : globals)
@@ -76,7 +79,7 @@ function runPasses(script: Script, { kind, globals, hasProbes }: Options): Compi
       functions,
       probes: probes.map((probe) => locateProbe(unit, probe)),
       declarations: Object.fromEntries([...declared].map(([name, offset]) => [name, unit.locate(offset)])),
-      ...(kind === 'design' && { repeatedKeys: findRepeatedKeys(unit, visits) }),
+      ...(kind === 'design' && { repeatedKeys }),
     },
   }
 }

@@ -11,7 +11,7 @@ export function readIfExists(file: string): Buffer | null {
   return unlessMissing(() => readFileSync(file))
 }
 
-function unlessMissing<T>(read: () => T): T | null {
+export function unlessMissing<T>(read: () => T): T | null {
   try {
     return read()
   } catch (error) {

@@ -34,13 +34,6 @@ export async function compileOwnFile({ path, text }: OwnFile): Promise<ProtocolC
       next: named(next),
     }
   }
-  const repeated = result.program.repeatedKeys?.find(({ isProperty }) => isProperty)
-  if (repeated !== undefined)
-    return {
-      message: `two properties are called ${repeated.key}, so the first would never be checked`,
-      place: repeated.place,
-      next: 'rename one of them',
-    }
   const { [file]: _, ...imported } = result.program.sources
   return { file, compiled: { ...result.program, sources: { [file]: text, ...imported } }, isDesign: true }
 }

@@ -140,6 +140,8 @@ export function challengeIssues(lesson: Lesson, notebook: LessonRun): readonly L
     const { problem, shortProblem } = notebook.run(cell.id)
     if (problem !== null)
       return issue(`it cannot begin: ${oneLine(shortProblem ?? problem)}`, 'correct the commands below ----')
+    if (notebook.challengeState() === null)
+      return issue('it has no setup', 'put ---- below the task, and then a cluster command')
     if (notebook.challengeState()?.done !== false)
       return issue('its setup already reaches the goal', 'begin with fewer commands')
     try {

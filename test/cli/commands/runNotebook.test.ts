@@ -1,5 +1,5 @@
 /** Tests that `run NOTE.md` reports every check that failed, gave up or didn't run. */
-import { writeFileSync } from 'node:fs'
+import { symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { runCli } from '../../e2e/runCli.ts'
@@ -84,4 +84,13 @@ test('a scenario fails on its warnings too', () => {
 test.each(['example-design', 'example-tour'])('%s has no warning', (name) => {
   const { status, stdout, stderr } = runCli(['run', `lessons/notebooks/${name}.md`, '--fail-on-warning'])
   expect(status, stdout + stderr).toBe(0)
+})
+
+test('a file without an end is refused', () => {
+  const cwd = scratch()
+  symlinkSync('/dev/zero', join(cwd, 'zero.md'))
+  expect(runCli(['run', 'zero.md'], { cwd })).toMatchObject({
+    status: 3,
+    stderr: expect.stringContaining('60 MB'),
+  })
 })

@@ -21,6 +21,7 @@ import { SESSION_INPUT } from '../../../cli/course/newSession.ts'
 import { CourseMap } from '../../../cli/screens/CourseMap.tsx'
 import { showNotebook } from '../../../cli/screens/notebook/Notebooks.tsx'
 import { placesOf } from '../../../cli/screens/places.ts'
+import { Drafts } from '../../../src/learner/workspace/notebooks/drafts.ts'
 import { changeMarkdown } from '../../../src/learner/workspace/notebooks/markdownFile.ts'
 import { listNotebooks } from '../../../src/learner/workspace/notebooks/shelf.ts'
 import { NO_PROGRESS } from '../../../src/learner/workspace/progress.ts'
@@ -213,6 +214,13 @@ describe('no text is lost', () => {
     expect(again.text).toMatch(/editing.*A question. Mine.*isn't saved yet/s)
     await again.type('<esc>')
     expect([stored(), readdirSync(drafts)]).toEqual([SOURCE.replace('question.', 'question. Mine'), []])
+  })
+
+  test('nor repeated, if the process dies just after a save', async () => {
+    const drafts = new Drafts(dirname(dirname(path)), path)
+    drafts.store({ piece: '#intro', kind: 'text', original: null, text: 'Mine' })
+    expect((await opened('# Notes\n\nMine\n')).text).not.toContain('editing')
+    expect(drafts.recover()).toBeNull()
   })
 
   test('to a second instance', async () => {

@@ -1,6 +1,7 @@
 /** Finds the keys that an object literal has twice. JavaScript keeps the last, and a design has no type checker. */
 import { isSyntax, nameOf, nodesIn, type Syntax } from '../../source/scopes.ts'
 import type { RepeatedKey } from '../compiledCode.ts'
+import type { Diagnostic } from '../diagnostic.ts'
 import type { Unit, Visit } from './pass.ts'
 
 export function findRepeatedKeys({ locate }: Unit, visits: readonly Visit[]): RepeatedKey[] {
@@ -20,6 +21,14 @@ export function findRepeatedKeys({ locate }: Unit, visits: readonly Visit[]): Re
         isProperty: listsProperties(visit),
       })),
     )
+}
+
+export function diagnoseLostProperty({ key, place }: RepeatedKey): Diagnostic {
+  return {
+    message: `two properties are called ${key}, so the first would never be checked`,
+    place,
+    next: 'rename one of them',
+  }
 }
 
 function listRepeats(object: Syntax): { readonly key: string; readonly start: number }[] {

@@ -6,8 +6,9 @@ import { decodeText, garbledLine } from '../../../core/base/decodeText.ts'
 import { attempt } from '../../../core/base/errors.ts'
 import { say, t } from '../../../core/base/language.ts'
 import { displayPath } from '../../../host/files/displayPath.ts'
-import { exists, readIfExists } from '../../../host/files/exists.ts'
+import { exists, unlessMissing } from '../../../host/files/exists.ts'
 import { explainFileErrors, WorkspaceProblem } from '../../../host/files/fileErrors.ts'
+import { readAtMost } from '../../../host/files/readAtMost.ts'
 import { withLock } from '../../../host/files/withLock.ts'
 import { followLinks, makeFolder, writeAtomically } from '../../../host/files/writeAtomically.ts'
 import { LessonProblem } from '../../../lessons/format/parseLesson.ts'
@@ -97,8 +98,16 @@ function lockOf(path: string): string {
   return join(dirname(followLinks(path)), '.splitbrain.lock')
 }
 
+/** The longest notebook that the parser accepts fits in this, even in UTF-16. */
+const MAX_MEGABYTES = 60
+
 function bytesOf(path: string): Buffer {
-  const bytes = readIfExists(path)
-  if (bytes === null) throw new NotebookProblem(t('{file} no longer exists', { file: displayPath(path) }))
+  const file = displayPath(path)
+  const bytes = unlessMissing(() => readAtMost(path, MAX_MEGABYTES * 1024 ** 2) ?? 'tooLarge')
+  if (bytes === null) throw new NotebookProblem(t('{file} no longer exists', { file }))
+  if (bytes === 'tooLarge')
+    throw new NotebookProblem(
+      t('{file} is larger than {size} MB, which is too large for a notebook', { file, size: MAX_MEGABYTES }),
+    )
   return bytes
 }
