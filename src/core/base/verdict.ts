@@ -87,10 +87,18 @@ export type Occurrence =
   | { readonly kind: 'skipped'; readonly property: string; readonly node: string }
   /** A timer couldn't fire, because the search had spent its timeouts. */
   | { readonly kind: 'outOfTimeouts' }
-  /** A design changed a variable outside its nodes. */
-  | { readonly kind: 'mutated'; readonly name: string }
-  /** The result of a design's handler or invariant depended on the order of a collection. */
-  | { readonly kind: 'orderDependent'; readonly name: string }
+  | Slip
+
+/**
+ * A way in which a design behaves differently here than in plain JavaScript. `name` is one of:
+ * - `mutated`, `weak`: a variable outside the nodes that has changed, or that holds a `WeakMap` or `WeakSet`.
+ * - `orderDependent`: a handler or invariant whose result depended on the order of a collection.
+ * - `shared`, `undefined`: a field of a state that held an object with another reference to it, or `undefined`.
+ */
+export type Slip = {
+  readonly kind: 'mutated' | 'weak' | 'orderDependent' | 'shared' | 'undefined'
+  readonly name: string
+}
 
 /** `states` and `memory` mean that the search outgrew the checker. */
 export type GiveUpReason = 'states' | 'memory' | 'depth' | 'interrupted' | 'threw' | 'undecided'

@@ -24,10 +24,7 @@ export function occurrencesIn(verdicts: readonly Verdict[]): readonly Occurrence
 /** Returns the slips that a design has made on this thread. */
 export function listSlips(model: Model): Occurrence[] {
   return [
-    ...Array.from(
-      model.protocol.slips?.changedVariables ?? [],
-      (name) => ({ kind: 'mutated', name }) as const,
-    ),
+    ...(model.protocol.slips?.found ?? []),
     ...Array.from(listOrderDependent(model), (name) => ({ kind: 'orderDependent', name }) as const),
   ]
 }

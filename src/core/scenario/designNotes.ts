@@ -1,5 +1,5 @@
 /** Words the reasons why a verdict on a design may not carry over to the system that it models. */
-import type { Verdict } from '../base/verdict.ts'
+import type { Slip, Verdict } from '../base/verdict.ts'
 import { data, listed, sentence } from '../base/worded.ts'
 import { listSlips, occurrencesIn } from '../run/occurrences.ts'
 import { markAssumption, type Note } from '../run/passNotes.ts'
@@ -7,23 +7,29 @@ import type { Model } from '../world/model.ts'
 import { firstBoot } from './firstBoot.ts'
 import type { Run } from './session.ts'
 
+const SLIP_NOTES: { readonly [kind in Slip['kind']]: (name: string) => Note } = {
+  mutated: (name) =>
+    sentence`the variable "${data(name)}" changed outside any node's state, so it leaks between schedules and the verdict may be wrong; move it into a node's state`,
+  weak: (name) =>
+    sentence`the variable "${data(name)}" holds a WeakMap or WeakSet, but each handler gets new copies of its objects, so the verdict may be wrong; keep their ids in a node's state`,
+  orderDependent: (name) =>
+    sentence`${data(name)} depends on the order of a Map, a Set or an object's keys, which is sorted here but not in JavaScript, so the verdict may be wrong; use an array, or sort explicitly`,
+  shared: (name) =>
+    sentence`${data(name)} holds an object that is also referenced elsewhere, but later handlers get a separate copy, so the verdict may be wrong; store a copy or an id`,
+  undefined: (name) =>
+    sentence`${data(name)} contains undefined, which is dropped between handlers, so the verdict may be wrong; use null`,
+}
+
 /** These slips can cause a false counterexample as well as a false pass. */
 export function describeSlips(model: Model, verdicts: readonly Verdict[] = []): Note[] {
   const { slips } = model.protocol
   if (slips === undefined) return []
   slips.refresh()
   const occurred = [...listSlips(model), ...occurrencesIn(verdicts)]
-  const listNames = (kind: 'mutated' | 'orderDependent'): string[] =>
-    [...new Set(occurred.flatMap((one) => (one.kind === kind ? one.name : [])))].sort()
+  const notes = occurred.flatMap((one) => ('name' in one ? SLIP_NOTES[one.kind](one.name) : []))
   return [
-    ...listNames('mutated').map(
-      (name) =>
-        sentence`the variable "${data(name)}" changed outside any node's state, so it leaks between schedules and the verdict may be wrong; move it into a node's state`,
-    ),
-    ...listNames('orderDependent').map(
-      (name) =>
-        sentence`${data(name)} depends on the order of a Map, a Set or an object's keys, which is sorted here but not in JavaScript, so the verdict may be wrong; use an array, or sort explicitly`,
-    ),
+    // The order in which threads find them varies.
+    ...notes.sort((a, b) => (a.text < b.text ? -1 : 1)),
     ...slips.repeatedKeys.map(
       ({ key, place }) =>
         sentence`the key "${data(key)}" is repeated at ${data(place)}, so its earlier value is ignored`,

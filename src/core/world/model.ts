@@ -4,6 +4,7 @@
 
 import type { Json, Value } from '../base/canonical.ts'
 import type { RandomStream } from '../base/random.ts'
+import type { Slip } from '../base/verdict.ts'
 import type { AnyNode, Body, StateView } from '../node/node.ts'
 import type { Signatures } from '../node/signatures.ts'
 import type { Choice } from './choice.ts'
@@ -342,7 +343,7 @@ export interface ModelInput {
 export interface DesignSlips {
   /** `place` has the form `FILE:LINE`. */
   readonly repeatedKeys: readonly { readonly key: string; readonly place: string }[]
-  /** The variables outside the nodes that have changed on this thread. It may lag behind until `refresh` is called. */
-  readonly changedVariables: ReadonlySet<string>
+  /** What has happened on this thread. It may lag behind until `refresh` is called. */
+  readonly found: readonly Slip[]
   refresh(): void
 }

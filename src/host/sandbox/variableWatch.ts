@@ -3,6 +3,7 @@
  * restores them when it tries another schedule.
  */
 import { attempt } from '../../core/base/errors.ts'
+import type { SlipLog } from './slipLog.ts'
 import { types } from './valueKinds.ts'
 
 /** The compiler generates `read`, which only returns the variable's value. */
@@ -28,10 +29,10 @@ export class VariableWatch {
   private size = 0
   private allowance = FREE_VALUES
 
-  /** The names of the variables that change are added to `changed`. No guest code runs here. */
+  /** The variables that change are added to `log`. No guest code runs here. */
   constructor(
     variables: readonly Variable[],
-    private readonly changed: Set<string>,
+    private readonly log: SlipLog,
   ) {
     // A variable can't be read if its scope ended before its declaration.
     for (const { name, read } of variables) this.add(name, () => [attempt(read, null)])
@@ -41,6 +42,10 @@ export class VariableWatch {
       for (const value of first) {
         if (seen.has(value) || !isInspectable(value)) continue
         seen.add(value)
+        log.outside.add(value)
+        // Its entries can't be listed, so a change would go unnoticed.
+        if ([WeakMap.prototype, WeakSet.prototype].includes(Object.getPrototypeOf(value)))
+          log.add('weak', name)
         this.add(name, () => listContents(value))
       }
   }
@@ -54,10 +59,10 @@ export class VariableWatch {
 
   compare(): void {
     for (const { name, first, list } of this.watched) {
-      if (this.changed.has(name)) continue
+      if (this.log.has('mutated', name)) continue
       const now = list()
       if (now.length !== first.length || now.some((value, i) => !Object.is(value, first[i])))
-        this.changed.add(name)
+        this.log.add('mutated', name)
     }
   }
 

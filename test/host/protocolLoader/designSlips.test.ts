@@ -68,6 +68,11 @@ describe.each(['explore Fine', 'fuzz Fine seeds=5 crashes=0'])('%s', (command) =
       },
     ],
     ['Fine depends', { holds: "Object.keys(db.votes)[0] === 'a'" }],
+    ['state.result', { handler: 'state.result = Array(2).fill([])' }],
+    ['state.result', { top: 'const OPEN = Object.freeze({})', handler: 'state.result = OPEN' }],
+    ['state.result', { top: 'const USER = { roles: [] }', handler: 'state.result = { ...USER }' }],
+    ['undefined', { handler: 'state.result = { limit: undefined }' }],
+    ['"paid"', { top: 'const paid = new WeakSet()', handler: 'paid.add(state.votes)' }],
     ['ctx.pick', { start: 'ctx.pick([1, 2])' }],
   ])('names %s in %j', async (named, design) => {
     expect(await listNotes({ ...design, command })).toEqual([warning(named)])
@@ -81,6 +86,7 @@ describe.each(['explore Fine', 'fuzz Fine seeds=5 crashes=0'])('%s', (command) =
     { top: 'const pair = { get a() { return 1 }, set a(_) {} }', handler: 'state.result = pair.a' },
     { handler: 'let sum = 0; state.bids.forEach((bid) => { sum += bid }); state.result = sum' },
     { handler: 'state.result = [...state.bids].sort()' },
+    { handler: 'state.result ??= [[], [], {}, {}, { a: 1 }, { a: 1 }]' },
     { handler: 'state.result = ctx.pick([...state.bids])' },
     { handler: "for (const bid of state.bids) ctx.send('db', { type: 'ignore', bid })" },
   ])('accepts %j', async (design) => {

@@ -87,7 +87,7 @@ describe.each([
       `cluster wire resend=X; ${WIRES}; explore Conserved crashes=1 may-crash=alice`,
       'the state of alice has {balance: 2}; the state of bob has {balance: 2}',
       157,
-      [LIVELOCK],
+      [LIVELOCK, expect.stringContaining('crash')],
     ],
   ])(
     'design %# has its bug, and its fix holds without noise',
