@@ -46,7 +46,7 @@ test.each([
   ['python', 'recover in __init__, see {{ this }}'],
 ] as const)('the result of a check is filled in for %s', (language, expected) => {
   const checks = stage(1).checks.slice(0, 1)
-  const results = new Results(checks, { placeOfName: () => null } as never, 'start.ts', undefined, language)
+  const results = new Results(checks, { declarations: {} } as never, 'start.ts', undefined, language)
   const rest = { hint: null, fuelStop: null, stack: null, names: [], log: [], bounds: [], dropped: 0 }
   const outcome = { ...rest, name: checks[0]!.name, expected: 'recover in {{ start }}, see {{ this }}' }
   results.receive({ kind: 'checkEnded', outcome: { ...outcome, verdict: 'failed' } as never })

@@ -47,7 +47,7 @@ test("a surrounding project's PostCSS configuration is not executed", async () =
 
 test("a location keeps the special characters of a file's name", async () => {
   const compiled = await compileAnswer(write('a#%20.ts', 'export const node = 1'))
-  expect(compiled.kind === 'compiled' && compiled.program.placeOfName('node')?.file).toBe('a#%20.ts')
+  expect(compiled.kind === 'compiled' && compiled.program.declarations.node?.file).toBe('a#%20.ts')
 })
 
 test('a missing temporary folder is reported', async () => {

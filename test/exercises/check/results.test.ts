@@ -11,7 +11,7 @@ test('an answer that fails the first check earns nothing, even if a later check 
     section: null,
     reference: null,
   }))
-  const results = new Results(checks, { placeOfName: () => null } as never, 'start.ts', undefined)
+  const results = new Results(checks, { declarations: {} } as never, 'start.ts', undefined)
   const outcome = { hint: null, fuelStop: null, stack: null, names: [], log: [], bounds: [], dropped: 0 }
   for (const [name, verdict] of [
     ['a', 'failed'],
