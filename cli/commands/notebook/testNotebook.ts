@@ -56,7 +56,7 @@ function printResult(
   { outcome, line, setting, says, warnings, assumptions = [] }: TestResult,
 ): void {
   const { mark, tone } = OUTCOMES[outcome]
-  const place = [`${file}:${line}`, setting].filter(Boolean).join(' ')
+  const place = safeLine([`${file}:${line}`, setting].filter(Boolean).join(' '))
   const [first = t('no verdict'), ...more] = says.map(safeLine)
   const lines = [
     [...toned(tone, `${io.ascii ? outcome : mark} `), ...toned('plain', `${place}: ${first}`)],
@@ -64,7 +64,7 @@ function printResult(
     ...warnings.map((text) => toned('warn', `  ! ${safeLine(text)}`)),
     ...assumptions.map((text) => toned('dim', `  - ${safeLine(text)}`)),
   ]
-  for (const one of lines) io.out(`${paint(one, io.theme)}\n`)
+  for (const one of lines) io.out(`${paint(one, io.theme)}\n`, 'verbatim')
 }
 
 async function runTypeScript(notebook: Lesson): Promise<CellState[]> {

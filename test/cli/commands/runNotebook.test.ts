@@ -94,3 +94,11 @@ test('a file without an end is refused', () => {
     stderr: expect.stringContaining('60 MB'),
   })
 })
+
+test("the results keep their colors, but a file's name can't send escape codes", () => {
+  const [cwd, name] = [scratch(), 'a\x1b[2J.md']
+  writeFileSync(join(cwd, name), DESIGN + search())
+  const { stdout } = runCli(['run', name], { cwd, env: { FORCE_COLOR: '1', NO_COLOR: undefined } })
+  expect(stdout).toMatch(/^\x1b\[[\d;]+m✓/)
+  expect(stdout).not.toContain('\x1b[2J')
+})
