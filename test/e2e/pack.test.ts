@@ -17,6 +17,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
 import { localLinks } from '../house/localLinks.ts'
 import { filesUnder, readText } from '../house/source.ts'
+import { scratch } from '../systems/runtime/scratch.ts'
 import { courseWith } from '../web/pageChecker.ts'
 import { checkInPage } from './checkInPage.ts'
 import { packCopy } from './packCopy.ts'
@@ -197,7 +198,6 @@ describe('as a library', () => {
     const again = `import { byHand } from 'splitbrain/checks'
 import { test } from 'vitest'
 import { lock as model } from './lock.ts'
-import { scratch } from '../systems/runtime/scratch.ts'
 test('a crash does not free the lock', () => { ${call} })
 `
     writeFileSync(join(folder, 'lock.test.ts'), again)
