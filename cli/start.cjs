@@ -38,5 +38,8 @@ async function open() {
   const isClone = existsSync(join(root, 'src', 'index.ts'))
   if (isClone && require('./build/isStale.cjs').isStale(root))
     await (await import('./build/build.mjs')).freshen()
-  await runScript(join(root, '.build', 'cli.cjs'), process.env['NODE_DISABLE_COMPILE_CACHE'] ? null : compiled)
+  await runScript(
+    join(root, '.build', 'cli.cjs'),
+    process.env['NODE_DISABLE_COMPILE_CACHE'] ? null : compiled,
+  )
 }
