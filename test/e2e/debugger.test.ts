@@ -71,8 +71,7 @@ test('branching in the debugger leaves the lesson unchanged', {
   t.type(`${KEYS.down}x`)
   await t.sees('branch 1, from step 6')
   t.type('q')
-  await t.sees('p play')
-  await t.quiet()
+  await t.sees(before)
   expect(t.text()).toBe(before)
 })
 
