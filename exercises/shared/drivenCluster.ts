@@ -82,7 +82,7 @@ export class DrivenCluster {
     /** The source of the current move's random choices. */
     public random: Random,
   ) {
-    this.run = byHand(model)
+    this.run = byHand(model).pickAtStart((options) => random.integer(0, options - 1))
   }
 
   get names(): readonly string[] {
@@ -96,13 +96,13 @@ export class DrivenCluster {
 
   /** Reports the first boot of every node to the monitor. */
   begin(): void {
-    const boots = this.run.moments
-    for (const [i, node] of this.names.entries())
+    const { wire } = this.run.world
+    for (const node of this.names)
       this.report({
         node,
         cause: 'start',
         input: null,
-        sent: boots[i]!.sent,
+        sent: wire.filter(({ from }) => from === node),
         crashed: false,
         hasChanged: true,
       })

@@ -1,10 +1,9 @@
 /** Words the reasons why a verdict on a design may not carry over to the system that it models. */
 import type { Slip, Verdict } from '../base/verdict.ts'
-import { data, listed, sentence } from '../base/worded.ts'
+import { data, sentence } from '../base/worded.ts'
 import { listSlips, occurrencesIn } from '../run/occurrences.ts'
 import { markAssumption, type Note } from '../run/passNotes.ts'
 import type { Model } from '../world/model.ts'
-import { firstBoot } from './firstBoot.ts'
 import type { Run } from './session.ts'
 
 const SLIP_NOTES: { readonly [kind in Slip['kind']]: (name: string) => Note } = {
@@ -39,15 +38,13 @@ export function describeSlips(model: Model, verdicts: readonly Verdict[] = []): 
 
 /** Says what the passes among `verdicts` have left out, whatever their budgets. */
 export function describeOmissions({ model, worlds }: Run, verdicts: readonly Verdict[]): Note[] {
-  if (!verdicts.some((one) => one.kind === 'held' && one.occurred !== undefined)) return []
-  const { moments } = firstBoot(model)
-  const picking = model.cluster.names.filter((_, i) => moments[i]!.arities.some((options) => options > 1))
+  if (!verdicts.some(({ kind }) => kind === 'held')) return []
   const hasRestarted = occurrencesIn(verdicts).some((one) => one.kind === 'ran' && one.handler === 'start')
   const hasRequests = Object.keys({ ...model.protocol.requests, ...worlds.at(-1)!.clients }).length > 0
   const notes: Note[] = []
-  if (picking.length > 0)
+  if (worlds[0]!.hasOpenPicks && !worlds.at(-1)!.hasOpenPicks)
     notes.push(
-      sentence`ctx.pick took only its first option at the first start of ${listed(picking)}; to try every option, pick in the handler of a request`,
+      sentence`the earlier steps fixed the options of ctx.pick in start; to try every option, send only requests before this command`,
     )
   if (hasRestarted && hasRequests)
     notes.push(

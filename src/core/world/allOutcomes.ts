@@ -54,19 +54,19 @@ function armAt(nowUs: number): Arm {
   return ([earliestMs]) => ({ dueUs: 0, fromUs: nowUs + minDelayUs(earliestMs), order: 0 })
 }
 
-/** Runs the handler once for every combination of `ctx.pick` results. `onRun` may throw if there are too many. */
+/** Runs the handler once for every combination of `ctx.pick` results. `onRun` may throw if there are too many, or return false to stop. */
 export function allPicks(
   model: Model,
   name: string,
   slot: Pick<NodeSlot, 'state' | 'disk'>,
   event: Event,
   nowUs: number | null,
-  onRun?: () => void,
+  onRun?: () => unknown,
 ): Picked[] {
   const all: Picked[] = []
   let picks: number[] = []
   for (;;) {
-    onRun?.()
+    if (onRun?.() === false) return all
     const nowMs = nowUs === null ? Number.NaN : nowUs / 1000
     const result = runHandler(model, name, slot, event, nowMs, picks, stepTwice)
     const { arities } = result

@@ -1,5 +1,5 @@
 /** Creates the initial state of a model and computes successor states. */
-import type { Choice } from './choice.ts'
+import type { Choice, PicksByNode } from './choice.ts'
 import { EMPTY_DISK } from './disk.ts'
 import { Draft, type StepRecord } from './draft.ts'
 import type { Model } from './model.ts'
@@ -11,7 +11,10 @@ export type Applied =
   | { readonly kind: 'refused'; readonly why: string }
 
 /** Returns the initial state and the startup steps that produced it. The nodes start in cluster order. */
-export function begin(model: Model): { readonly world: World; readonly moments: readonly StepRecord[] } {
+export function begin(
+  model: Model,
+  picksByNode?: PicksByNode,
+): { readonly world: World; readonly moments: readonly StepRecord[] } {
   const draft = new Draft(model, {
     timeUs: 0,
     next: 1,
@@ -27,10 +30,12 @@ export function begin(model: Model): { readonly world: World; readonly moments: 
   })
   const steps: StepRecord[] = []
   for (const name of model.cluster.names) {
-    draft.run(name, { kind: 'start', boot: 'first' }, {})
+    draft.run(name, { kind: 'start', boot: 'first' }, { picks: picksByNode?.[name] ?? [] })
     steps.push(draft.moment({ kind: 'restart', node: name }, null))
   }
   for (const client of Object.keys(model.clients)) draft.next(client)
+  if (picksByNode === undefined && steps.some(({ arities }) => arities.some((options) => options > 1)))
+    draft.world.hasOpenPicks = true
   return { world: draft.finish(), moments: steps }
 }
 

@@ -58,6 +58,12 @@ export function choiceFact(choice: Choice, name: (body: Body) => Worded = bodyDa
       return choice.disk === 'cache'
         ? fact(choice.node, 'processCrashes')
         : fact(choice.node, 'crashes', { detail: diskImage(choice.disk) })
+    case 'boot': {
+      const picks = Object.entries(choice.picksByNode).map(
+        ([node, indexes]) => sentence`${node} picks option ${indexes.map((index) => index + 1).join(', ')}`,
+      )
+      return fact('', 'boots', { detail: joined(picks, '; ') })
+    }
     case 'restart':
       return fact(choice.node, 'restarts')
     case 'pause':

@@ -104,6 +104,8 @@ export interface World {
   readonly spent: Spent
   /** The number of values drawn from each named random stream. */
   readonly draws: { readonly [stream: string]: number }
+  /** Set while a `boot` is enabled: a node's first `start` has called `ctx.pick`, and only requests have followed. */
+  readonly hasOpenPicks?: true
 }
 
 export const NOTHING_SPENT: Spent = {

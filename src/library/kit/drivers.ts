@@ -13,6 +13,7 @@ import { isUntimedClockRead } from '../../core/world/allOutcomes.ts'
 import type { Choice } from '../../core/world/choice.ts'
 import type { StepRecord } from '../../core/world/draft.ts'
 import type { Model } from '../../core/world/model.ts'
+import type { World } from '../../core/world/world.ts'
 import { SEARCH_LIMITS } from '../../host/sandbox/limits.ts'
 import { startWorkClock } from '../../host/sandbox/watchdog.ts'
 import { type CheckRun, currentRun, RETEST_FACTOR } from './checkRun.ts'
@@ -23,6 +24,7 @@ import { type RandomFailure, shrinkRandomRun } from './shrinkRandomRun.ts'
 
 /** The maximum number of states that the second search of a deep check may visit. */
 const MAX_DEEP_STATES = 1_000_000
+const MAX_STATES_WITH_PICKS = 30_000
 /** The factor by which a deep check multiplies the number of random runs. */
 const DEEP_RUNS = 40
 
@@ -66,11 +68,23 @@ export function searchLimits(): Pick<ExploreOptions, 'maxBytes' | 'maxCachedByte
   return currentRun().isHosted ? SEARCH_LIMITS : {}
 }
 
+/**
+ * Picks in an answer's `start` multiply its states. The first options therefore get the check's whole budget, and a
+ * second search of all options gets a small one, so that a correct answer doesn't run out of time.
+ */
 function search(start: ScriptedRun, options: SearchOptions): DriverResult {
+  const { hasOpenPicks, ...withFirstPicks } = start.world
+  if (!hasOpenPicks || !currentRun().isHosted) return searchFrom(start, start.world, options)
+  const first = searchFrom(start, withFirstPicks, options)
+  if (first.verdicts.some(({ kind }) => kind !== 'held')) return first
+  return searchFrom(start, start.world, { ...options, maxWorlds: MAX_STATES_WITH_PICKS })
+}
+
+function searchFrom(start: ScriptedRun, from: World, options: SearchOptions): DriverResult {
   // Fail early, because an ever-growing number of messages would keep the search busy until it times out.
   if (followAll(start.model, start.world)?.grows) failForMessageLoop(start)
   const searchWith = (budgets: NonNullable<ExploreOptions['budgets']>) =>
-    explore(start.model, { ...searchLimits(), ...options, budgets, from: start.world })
+    explore(start.model, { ...searchLimits(), ...options, budgets, from })
   let { verdicts } = searchWith(options.budgets ?? {})
   if (verdicts.some((verdict) => verdict.kind === 'broken' && isUntimedClockRead(verdict.why)))
     verdicts = searchWith({ ...options.budgets, ...CLOCK }).verdicts

@@ -3,6 +3,7 @@
 import { canonicalText, type Json } from '../../core/base/canonical.ts'
 import { lastFew } from '../../core/base/verdict.ts'
 import type { Body } from '../../core/node/node.ts'
+import { drawBoot } from '../../core/run/bootChoices.ts'
 import { storyOf } from '../../core/run/trace/token.ts'
 import { apply, begin } from '../../core/world/apply.ts'
 import { bodyText, type Choice, type HandlerPath, linksBetween, parcelOf } from '../../core/world/choice.ts'
@@ -64,6 +65,12 @@ export class ScriptedRun {
     const first = begin(model)
     this.world = first.world
     for (const step of first.moments) this.note(step)
+  }
+
+  /** Repeats the nodes' first start, in which `draw` now chooses the index of each `ctx.pick`. Call it first. */
+  pickAtStart(draw: (options: number) => number): this {
+    const boot = drawBoot(this.model, this.world, draw)
+    return boot === null ? this : this.take(boot)
   }
 
   /** Returns a copy of this run that can continue independently. */

@@ -58,6 +58,11 @@ test('every released kind of choice is encoded as in a released token', () => {
   expect(storyOf(EVERY_CHOICE)).toStrictEqual(story)
 })
 
+test('a token keeps the picks of a boot', () => {
+  const trace = [{ kind: 'boot', picksByNode: { a: [0, 2] } }]
+  expect(storyOf(tokenOf({ ...story, trace })).trace).toStrictEqual(trace)
+})
+
 test('a fault has a name for `tolerates` if and only if it has a limit in random runs', () => {
   for (const { tolerance, limits } of FAULTS) expect(tolerance !== null).toBe(limits.length > 0)
 })

@@ -14,6 +14,7 @@ async function listNotes({
   start = '',
   handler = '',
   holds = 'true',
+  before = [],
   command = 'explore Fine',
 }) {
   const text = `${top}
@@ -33,7 +34,8 @@ async function listNotes({
     })`
   const { protocols } = loadInSandbox(await compileOwnFile({ path: 'own.md', text }))
   const session = new Session({ ...SESSION_INPUT, protocols: [protocols[0].protocol] })
-  for (const line of ['cluster own', 'request ann db go', 'request bob db go']) session.execute(line)
+  for (const line of ['cluster own', 'request ann db go', 'request bob db go', ...before])
+    session.execute(line)
   const { warnings = [], verdicts } = session.execute(command)
   expect(verdicts.map(({ property }) => property)).toEqual(['Fine'])
   return warnings.filter(({ message }) => !message.includes('so they are untested'))
@@ -73,7 +75,6 @@ describe.each(['explore Fine', 'fuzz Fine seeds=5 crashes=0'])('%s', (command) =
     ['state.result', { top: 'const USER = { roles: [] }', handler: 'state.result = { ...USER }' }],
     ['undefined', { handler: 'state.result = { limit: undefined }' }],
     ['"paid"', { top: 'const paid = new WeakSet()', handler: 'paid.add(state.votes)' }],
-    ['ctx.pick', { start: 'ctx.pick([1, 2])' }],
   ])('names %s in %j', async (named, design) => {
     expect(await listNotes({ ...design, command })).toEqual([warning(named)])
   })
@@ -92,6 +93,12 @@ describe.each(['explore Fine', 'fuzz Fine seeds=5 crashes=0'])('%s', (command) =
   ])('accepts %j', async (design) => {
     expect(await listNotes({ ...design, command })).toEqual([])
   })
+})
+
+test('a search warns of a pick in start only if earlier steps have fixed it', async () => {
+  const start = 'ctx.pick([1, 2])'
+  expect(await listNotes({ start })).toEqual([])
+  expect(await listNotes({ start, before: ['run 5ms'] })).toEqual([warning('ctx.pick')])
 })
 
 test('a search that runs out of timeouts warns, unless its command sets that budget', async () => {

@@ -46,6 +46,7 @@ const PHRASES: { readonly [verb in Verb]: string } = {
   partitionsOneWay: phrase('A one-way partition blocks the messages from {from} to {to}.'),
   heals: phrase('The partition heals.'),
   repairs: phrase('From here on, every node runs and no more faults occur.'),
+  boots: phrase('The nodes make their random choices at startup.'),
   jumps: phrase('The clock of {node} jumps by {ms} ms.'),
   drifts: phrase('The clock of {node} starts to drift.'),
   waits: phrase('Time passes until {ms} ms.'),

@@ -8,6 +8,7 @@ import { ownValue } from '../../base/ownValue.ts'
 import type { NodePicture } from '../../node/picture.ts'
 import { actorOf } from '../../world/actors.ts'
 import { begin } from '../../world/apply.ts'
+import type { PicksByNode } from '../../world/choice.ts'
 import type { StepRecord } from '../../world/draft.ts'
 import type { Model, Protocol } from '../../world/model.ts'
 import { localUs, type World } from '../../world/world.ts'
@@ -61,15 +62,19 @@ export function followRun(
 export function tilesIn(model: Model, state: World): DrawnTiles {
   const known = knownTiles.get(state) ?? knownTiles.get(state.nodes) ?? firstTiles.get(model)
   if (known !== undefined) return known
+  const tiles = drawFirstTiles(model)
+  firstTiles.set(model, tiles)
+  return tiles
+}
+
+function drawFirstTiles(model: Model, picksByNode?: PicksByNode): DrawnTiles {
   const observer = observerOf(model)!
   const blank: Tile = { values: {}, memory: observer.picture.memory ?? {} }
-  const boot = begin(model)
-  const tiles = boot.moments.reduce(
+  const boot = begin(model, picksByNode)
+  return boot.moments.reduce(
     (before: DrawnTiles, step) => tilesAfter(model, observer, before, step, boot.world),
     Object.fromEntries(model.cluster.names.map((name) => [name, blank])),
   )
-  firstTiles.set(model, tiles)
-  return tiles
 }
 
 export function tilePicture({ memory: _, values, ...fields }: Tile): NodePicture {
@@ -89,6 +94,7 @@ function tilesAfter(
   step: StepRecord,
   state: World,
 ): DrawnTiles {
+  if (step.choice.kind === 'boot') return drawFirstTiles(model, step.choice.picksByNode)
   let after = tiles
   for (const self of step.threw === null ? actorsOf(step, model) : []) {
     const { problem, ...before } = tiles[self]!

@@ -9,8 +9,8 @@ import type { Aftermath } from './space.ts'
 
 /** Describes how the rows of a search were reached. */
 export interface Origins {
-  /** The choices that select the Byzantine nodes, keyed by initial state. */
-  readonly traitorChoices: ReadonlyMap<number, readonly Choice[]>
+  /** The choices that lead to each initial state. */
+  readonly rootChoices: ReadonlyMap<number, readonly Choice[]>
   /** The number of rows reached by ordinary choices. Any later rows were reached through an `Aftermath`. */
   readonly mainRows: number
 }
@@ -18,14 +18,14 @@ export interface Origins {
 /** Returns the trace and the reason for a finding. Only the message losses that matter are included. */
 export function counterexampleOf(
   search: FinishedSearch,
-  { traitorChoices, mainRows }: Origins,
+  { rootChoices, mainRows }: Origins,
   property: string,
   { index, last, why }: Finding,
 ): { readonly why: string; readonly trace: readonly Choice[] } {
   const { space, rows } = search
   const path = pathTo(rows, index)
   const mainPath = path.filter((at) => at < mainRows)
-  const trace = [...(traitorChoices.get(path[0]!) ?? []), ...choicesAlong(space, rows, mainPath)]
+  const trace = [...(rootChoices.get(path[0]!) ?? []), ...choicesAlong(space, rows, mainPath)]
   const ending = last === undefined ? [] : [last]
   if (mainPath.length === path.length) return { why, trace: [...trace, ...ending] }
   const faultFreePath = path.slice(mainPath.length)

@@ -30,7 +30,8 @@ export function everyState(
   const budgets = budgetsOf(bare, options.budgets)
   const space = new Space(bare, budgets, from)
   const rows = new RowSet(false)
-  for (const { world } of rootsOf(bare, from, budgets)) rows.add(space.rowOf(world), -1)
+  const { roots, isComplete } = rootsOf(bare, from, budgets)
+  for (const { world } of roots) rows.add(space.rowOf(world), -1)
   const row = new Row(space.fixed)
   for (let index = 0; index < rows.size; index++) {
     if (rows.size > maxWorlds) return { worlds: index, whole: false }
@@ -38,5 +39,5 @@ export function everyState(
     visit(space.worldOf(row))
     space.successors(row, (next) => void rows.add(next, index))
   }
-  return { worlds: rows.size, whole: true }
+  return { worlds: rows.size, whole: isComplete }
 }

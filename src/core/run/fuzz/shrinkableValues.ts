@@ -51,6 +51,7 @@ export function shrinkableValues(model: Model, choice: Choice, nowUs: number): r
     case 'pause':
     case 'resume':
     case 'repair':
+    case 'boot':
       return []
   }
 }

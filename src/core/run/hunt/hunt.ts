@@ -3,6 +3,7 @@ import { type RandomStream, randomStream } from '../../base/random.ts'
 import type { StepRecord } from '../../world/draft.ts'
 import type { Model } from '../../world/model.ts'
 import { layoutOf } from '../../world/shards.ts'
+import { drawBoot } from '../bootChoices.ts'
 import { AimedFaults } from './aimedFaults.ts'
 import { awaitResults, deadlineAfterBackoff, type Stall } from './availability.ts'
 import { closingTour, confirmStall, shardTour } from './closingTour.ts'
@@ -38,7 +39,10 @@ export function hunt(
   patience = Number.POSITIVE_INFINITY,
 ): Hunt {
   const random = randomStream(model.options.seed, 'hunt')
-  const recorder = new Recorder(model, inPlace, (arity) => random.integer(0, arity - 1))
+  const draw = (arity: number): number => random.integer(0, arity - 1)
+  const recorder = new Recorder(model, inPlace, draw)
+  const boot = drawBoot(model, recorder.world, draw)
+  if (boot !== null) recorder.take(boot)
   const clients = new RetryingClients(new LiveCluster(recorder), service.deduplicates ?? true)
   clients.patience = patience
   const workload = service.workload(randomStream(model.options.seed, 'workload'))

@@ -33,6 +33,8 @@ export function playPlan(recorder: Recorder, plan: Plan, duplicates: boolean): v
     if (recorder.take(choice, message?.origin, step.id) === null) continue
     if (recorder.violation !== null) return
     if (message !== undefined) undelivered.delete(message)
+    // A boot takes back the messages of the start that it replaces.
+    if (choice.kind === 'boot') undelivered.clear()
     sentBy.set(step.id, recorder.sent)
     for (const sent of recorder.sent) {
       undelivered.add(sent)

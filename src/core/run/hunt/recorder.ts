@@ -73,7 +73,7 @@ export class Recorder {
     readonly model: Model,
     inPlace: boolean,
     draw: (arity: number) => number,
-    isEager = false,
+    private readonly isEager = false,
   ) {
     const twins = inPlace ? withTwins(model) : null
     this.isInPlace = twins !== null
@@ -95,19 +95,25 @@ export class Recorder {
     this.#folds = world.folds
     this.sent = withOrigins(world.wire, BOOT)
     for (const step of moments) this.#judge(step)
-    const { groups, owners } = layoutOf(model)
+    const { owners } = layoutOf(model)
     this.ownership = model.isInspected && owners.length > 0 ? new Ownership(model, () => this.world) : null
-    if (model.isInspected)
-      this.#inspect(() => {
-        const inspected = { model, nodes: (twins ?? model).nodes, isEager, world: () => this.world }
-        this.#inspectors = groups.map((group) => new Inspector(inspected, group, this.ownership))
-        for (const [i, name] of model.cluster.names.entries())
-          for (const inspector of this.#inspectors)
-            inspector.see(moments[i]!, world.nodes[name]!.state, BOOT, null)
-      })
+    if (model.isInspected) this.#inspectBoot({ world, moments })
   }
 
-  get world(): Pick<World, 'timeUs' | 'nodes' | 'clients'> {
+  #inspectBoot({ world, moments }: ReturnType<typeof begin>): void {
+    const { model, isEager } = this
+    this.#inspect(() => {
+      const inspected = { model, nodes: this.#world.model.nodes, isEager, world: () => this.world }
+      this.#inspectors = layoutOf(model).groups.map(
+        (group) => new Inspector(inspected, group, this.ownership),
+      )
+      for (const [i, name] of model.cluster.names.entries())
+        for (const inspector of this.#inspectors)
+          inspector.see(moments[i]!, world.nodes[name]!.state, BOOT, null)
+    })
+  }
+
+  get world(): Pick<World, 'timeUs' | 'nodes' | 'clients' | 'hasOpenPicks'> {
     return this.#world.world
   }
 
@@ -123,6 +129,10 @@ export class Recorder {
     this.plan.push({ id, choice: recorded, origin, isEventful: isEventful(step) })
     this.sent = withOrigins(step.sent, id)
     this.#judge(step)
+    if (taken.kind === 'boot') {
+      if (this.model.isInspected) this.#inspectBoot(begin(this.#world.model, taken.picksByNode))
+      return step
+    }
     for (const inspector of this.#inspectors)
       this.#inspect(() => inspector.see(step, this.#handled, id, origin))
     if (this.ownership !== null) this.#inspect(() => this.ownership!.checkResult(step))

@@ -12,6 +12,7 @@ import type { Model } from '../../world/model.ts'
 import type { AnyProperty } from '../../world/property.ts'
 import { STRATEGIES, strategyReplacements } from '../../world/strategies.ts'
 import { localUs, type World } from '../../world/world.ts'
+import { drawBoot } from '../bootChoices.ts'
 import type { Due } from '../due.ts'
 import { NO_THROW } from '../judgeRun.ts'
 import { Occurrences, tracksOccurrences } from '../occurrences.ts'
@@ -121,6 +122,8 @@ export class Simulator {
   private duplicated: Parcel[] = []
   /** The number of messages and timers processed so far that count toward `crashAfter`. */
   private processed = 0
+  /** The first state, with the picks that this run has drawn for `start`. */
+  private booted: World
 
   constructor(
     model: Model,
@@ -145,6 +148,7 @@ export class Simulator {
     const threw = boot.moments.find((step) => step.threw !== null)?.threw
     if (threw) this.broken.set(NO_THROW, { why: threw.message, steps: 0 })
     this.first = boot.world
+    this.booted = boot.world
     this.startUs = this.first.timeUs
     this.backend = makeBackend(this.model, this.first, (arity) => this.random.pick.integer(0, arity - 1))
     const { timed, inRounds } = divideWork(options, options.untilMs ?? DEFAULT_UNTIL_MS)
@@ -161,6 +165,8 @@ export class Simulator {
     const { untilMs = DEFAULT_UNTIL_MS, maxSteps = 10_000 } = this.options
     const endUs = this.startUs + untilMs * 1000
     this.judge()
+    const boot = drawBoot(this.model, this.first, (arity) => this.random.pick.integer(0, arity - 1))
+    if (boot !== null && this.take(boot)) this.booted = this.backend.finish()
     const hasEnded = this.playRounds(endUs, maxSteps)
     const react = this.reaction()
     let reacted = 0
@@ -205,7 +211,7 @@ export class Simulator {
     const { attack = false, lateMs = 0, untilMs = 0 } = this.options.faults ?? {}
     if (!attack && lateMs === 0) return null
     const attacker = attack
-      ? new Attack(this.model, this.first, this.backend, (choice) => this.take(choice))
+      ? new Attack(this.model, this.booted, this.backend, (choice) => this.take(choice))
       : null
     const delaysOf = lateMessages(this.model, lateMs)
     return (step) => {

@@ -45,6 +45,7 @@ const FIELDS: { readonly [type in FieldType]: v.GenericSchema } = {
   messageOrNull: v.nullable(message),
   rateOrNull: v.nullable(rate),
   optionalRates: v.optional(objectOf(rate)),
+  picksByNode: objectOf(v.array(count)),
 }
 
 const SCHEMAS = new Map(

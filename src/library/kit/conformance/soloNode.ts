@@ -34,7 +34,7 @@ const { step } = sharedStateStepping()
 
 /** A handler call. For a restart, `before` is the node as it was before the crash. */
 export interface HandlerStep {
-  /** The call's step in the trace, counted from 1. It is 0 for the first boot. */
+  /** The call's step in the trace, counted from 1. It is 0 for a first boot that picks only first options. */
   readonly step: number
   readonly event: Event
   readonly before: NodeSlot
@@ -85,10 +85,9 @@ export class SoloNode {
   handle(event: Event, random: RandomStream, crashes: Crashes): Handled {
     const { model, name, slot } = this
     const picks: number[] = []
-    // A trace can't record the picks of the first boot, so the engine always takes the first option there.
     const isFirstBoot = event.kind === 'start' && event.boot === 'first'
     const draw = (arity: number): number => {
-      picks.push(isFirstBoot ? 0 : random.integer(0, arity - 1))
+      picks.push(random.integer(0, arity - 1))
       return picks.at(-1)!
     }
     const result = runHandler(model, name, slot, event, this.clockUs / 1000, picks, (input) =>
@@ -106,6 +105,8 @@ export class SoloNode {
       return { effects: [], isCutShort: false, threw: null, risks: [] }
     }
     if (!isFirstBoot) this.trace.push(this.choiceOf(event, path))
+    else if (picks.some((index) => index > 0))
+      this.trace.push({ kind: 'boot', picksByNode: { [name]: picks } })
     const before = slot.up ? slot : this.lastUp
     this.slot =
       this.amend?.({

@@ -32,6 +32,7 @@ export function soloTimeline(model: Model, solo: Solo, steps: readonly StepRecor
   const rows: TimelineRow[] = []
   let shownUs = -1
   for (const [i, record] of [boot, ...steps].entries()) {
+    if (i === 0 && steps[0]?.choice.kind === 'boot') continue
     const flag = i === steps.length ? solo.flag : null
     const cause: What[] = i === 0 ? [mark(solo, 'resume', 'start')] : causeOf(model, solo, record.choice)
     const own: Row[] = [...cause.map((what) => ({ what })), ...effectsOf(model, { ...solo, flag }, record)]
@@ -57,6 +58,7 @@ function causeOf(model: Model, solo: Solo, choice: Choice): What[] {
       return [mark(solo, 'pause', 'paused')]
     case 'resume':
       return [mark(solo, 'resume', 'resumed')]
+    case 'boot':
     case 'clock':
       return [{ kind: 'note', ...choiceSentence(choice) }]
     default:

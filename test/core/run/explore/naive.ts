@@ -33,7 +33,7 @@ export function exploreNaively(
 ): NaiveExploration {
   const budgets = budgetsOf(model, partial)
   const textOf = (state: World) => worldText(state, model.options.wire === 'fifo', budgets.ticks > 0)
-  const roots = rootsOf(model, from ?? begin(model).world, budgets)
+  const { roots } = rootsOf(model, from ?? begin(model).world, budgets)
   const traces = new Map<string, readonly Choice[]>()
   const broken = new Map<string, { why: string; trace: readonly Choice[] }>()
   const first = roots.map(({ world, trace }) => {
@@ -114,7 +114,7 @@ export function judgeNaively(
 ): ReadonlyMap<string, 'held' | 'broken' | 'gaveUp'> | null {
   const budgets = budgetsOf(model, partial)
   const found = new PlainGraph(model, budgets, maxStates)
-  for (const { world } of rootsOf(model, begin(model).world, budgets)) found.add(world)
+  for (const { world } of rootsOf(model, begin(model).world, budgets).roots) found.add(world)
   if (!found.close((state) => choices(model, state, budgets))) return null
   const verdicts = new Map<string, 'held' | 'broken' | 'gaveUp'>()
   for (const [p, { name, judge }] of model.properties.entries()) {
