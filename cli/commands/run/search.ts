@@ -70,6 +70,7 @@ export const fuzz: CliCommand = searchCommand({
     ['--byzantine <n>', 'the maximum number of Byzantine nodes, or their names, such as n1,n2'],
     ['--traitors <n>', 'the same as --byzantine'],
     ['--lies <chance>', 'the probability that a message from a Byzantine node is a lie; default: 1'],
+    ['--tolerated', 'test only the faults and properties that the protocol declares'],
     ['--strategy <name>', 'swarm, or rounds for bugs that need several leader changes; default: swarm'],
     ['--workers <n>', 'the number of threads, which does not affect the result; default: 1'],
   ],

@@ -44,7 +44,7 @@ const trace: readonly Choice[] = [
 const story = { program: 'ping', rules: [], names: ['a', 'b'], params: {}, options: {}, trace }
 
 /** An example of each kind that is newer than `EVERY_CHOICE`. */
-const NEWER_CHOICES: readonly Choice[] = []
+const NEWER_CHOICES: readonly Choice[] = [{ kind: 'boot', picksByNode: { a: [0, 2] } }]
 
 test('every kind of choice survives a token', () => {
   const whole = { ...story, trace: [...trace, ...NEWER_CHOICES] }
@@ -56,11 +56,6 @@ test('every kind of choice survives a token', () => {
 test('every released kind of choice is encoded as in a released token', () => {
   expect(tokenOf(story)).toBe(EVERY_CHOICE)
   expect(storyOf(EVERY_CHOICE)).toStrictEqual(story)
-})
-
-test('a token keeps the picks of a boot', () => {
-  const trace = [{ kind: 'boot', picksByNode: { a: [0, 2] } }]
-  expect(storyOf(tokenOf({ ...story, trace })).trace).toStrictEqual(trace)
 })
 
 test('a fault has a name for `tolerates` if and only if it has a limit in random runs', () => {

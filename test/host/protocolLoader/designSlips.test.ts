@@ -98,7 +98,7 @@ describe.each(['explore Fine', 'fuzz Fine seeds=5 crashes=0'])('%s', (command) =
 test('a search warns of a pick in start only if earlier steps have fixed it', async () => {
   const start = 'ctx.pick([1, 2])'
   expect(await listNotes({ start })).toEqual([])
-  expect(await listNotes({ start, before: ['run 5ms'] })).toEqual([warning('ctx.pick')])
+  expect(await listNotes({ start, before: ['run 5ms', 'request ann db go'] })).toEqual([warning('ctx.pick')])
 })
 
 test('a search that runs out of timeouts warns, unless its command sets that budget', async () => {

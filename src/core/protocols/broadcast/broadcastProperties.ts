@@ -11,6 +11,7 @@ import {
   type Observation,
   property,
 } from '../../world/property.ts'
+import { requireDistinctTexts } from '../clocks/distinctPosts.ts'
 
 type Event = { readonly node: string; readonly text: string }
 
@@ -152,7 +153,7 @@ type Authored = {
 }
 
 /** Complements `CausalOrder`, which counts only the posts that an author had delivered as causes. */
-export const fifoOrder: AnyProperty = property<Authored>({
+const authorOrder: AnyProperty = property<Authored>({
   name: 'FifoOrder',
   says: "FIFO order: every node delivers each author's posts in the order written",
   first: { written: {}, delivered: {} },
@@ -173,3 +174,7 @@ export const fifoOrder: AnyProperty = property<Authored>({
     },
   },
 })
+
+export const fifoOrder = requireDistinctTexts<Authored>(authorOrder, ({ written }) =>
+  Object.values(written).flat(),
+)

@@ -5,7 +5,8 @@
  */
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
-import { causalOrder, deliveredOnce } from '../clocks/causalOrder.ts'
+import { causalInvariants } from '../clocks/causalOrder.ts'
+import { drawPosts } from '../clocks/distinctPosts.ts'
 import { fifoOrder, totalOrder, validityAtRest } from './broadcastProperties.ts'
 import { chatLabel, MEMBERS, WRITES, type Write } from './groupChat.ts'
 
@@ -113,7 +114,8 @@ export const totalOrderBroadcast = defineProtocol({
   rules,
   roles: (rule) => ({ member: member(rule) }),
   requests: { write: { to: 'member', fields: { text: 'hello' }, says: 'broadcasts a post' } },
-  properties: [totalOrder, fifoOrder, causalOrder, deliveredOnce, validityAtRest],
+  load: drawPosts,
+  properties: [totalOrder, fifoOrder, ...causalInvariants, validityAtRest],
   tolerates: [{ faults: ['pause', 'drift', 'delay'], requests: WRITES }],
   label(body) {
     if (body.type === 'post') return `${body['text']} t=${body['stamp']}`

@@ -6,7 +6,8 @@ import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { allFaultsExcept } from '../../world/tolerance.ts'
 import { mapCells } from '../basics/pictureCells.ts'
-import { causalOrder, deliveredOnce, nothingHeldBack } from './causalOrder.ts'
+import { causalInvariants, nothingHeldBack } from './causalOrder.ts'
+import { drawPosts } from './distinctPosts.ts'
 import type { VectorStamp } from './logicalClocks.ts'
 
 /** A broadcast message. `stamp` is the sender's vector clock, already incremented for this post. */
@@ -92,7 +93,8 @@ export const causalBroadcast = defineProtocol({
   rules,
   roles: (rule) => ({ process: process(rule) }),
   requests: { write: { to: 'process', fields: { text: 'hello' }, says: 'broadcasts a post' } },
-  properties: [causalOrder, deliveredOnce, nothingHeldBack],
+  load: drawPosts,
+  properties: [...causalInvariants, nothingHeldBack],
   // A node keeps its clock in memory only, so it doesn't survive a crash. The texts must be distinct.
   tolerates: [
     {

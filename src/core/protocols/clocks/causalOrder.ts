@@ -8,6 +8,7 @@
 import { ownValue } from '../../base/ownValue.ts'
 import { excusesProgress } from '../../world/choiceKinds.ts'
 import { type AnyProperty, type Observation, property } from '../../world/property.ts'
+import { requireDistinctTexts } from './distinctPosts.ts'
 
 type Fold = {
   /** The causal predecessors of each text: the texts that its sender had already delivered. */
@@ -30,7 +31,7 @@ function see(fold: Fold, seen: Observation): Fold {
   return fold
 }
 
-export const causalOrder: AnyProperty = property<Fold>({
+const causalOrder: AnyProperty = property<Fold>({
   name: 'CausalOrder',
   says: 'Causal order: no node delivers a post before the posts that its author had seen',
   first: FIRST,
@@ -67,6 +68,11 @@ export const deliveredOnce: AnyProperty = property<Fold>({
     },
   },
 })
+
+/** The invariants of a protocol for which two posts with one text are still two posts. */
+export const causalInvariants: readonly AnyProperty[] = [causalOrder, deliveredOnce].map((invariant) =>
+  requireDistinctTexts<Fold>(invariant, ({ past }) => Object.keys(past)),
+)
 
 /** Requires every node to deliver every text, but only in runs without message loss or crashes. */
 export const nothingHeldBack: AnyProperty = property<Fold>({

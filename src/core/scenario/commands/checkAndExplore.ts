@@ -274,7 +274,9 @@ export function requestedProperties(session: Session, words: readonly Word[]): r
   const known = propertyNames(session)
   throw new ScenarioProblem(
     endOf(words),
-    sentence`expected a property: ${known.join(', ')}`,
+    known.length === 0 && session.run !== null
+      ? sentence`${session.run.model.protocol.name} has no properties to check; use simulate or run to watch it`
+      : sentence`expected a property: ${known.join(', ')}`,
     known[0] ?? null,
   )
 }

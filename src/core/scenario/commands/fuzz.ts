@@ -9,6 +9,7 @@ import type { LostRun } from '../../run/fuzz/fuzzRuns.ts'
 import type { SwarmLimits } from '../../run/fuzz/swarm.ts'
 import { FUZZ_STRATEGIES, type FuzzStrategy } from '../../run/simulate/faultPlan.ts'
 import type { Choice } from '../../world/choice.ts'
+import { describeExceptions, explainViolations, findTolerance, restrictOptions } from '../faultModel.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import { keep } from '../replayRun.ts'
 import { type Command, noted, type Session } from '../session.ts'
@@ -28,6 +29,7 @@ const SETTINGS = [
   'strategy',
   'shrink',
   'workers',
+  'tolerated',
 ] as const
 
 export const fuzz: Command = {
@@ -35,6 +37,7 @@ export const fuzz: Command = {
   effect: 'searches',
   usage:
     'fuzz PROPERTY... [seeds=N] [seed=N] [loss=CHANCE] [dups=CHANCE] [inside=CHANCE] [crashes=N] [partitions=N] [pauses=N] [byzantine=N|NODE,...] [lies=CHANCE] [drift=CHANCE] [delay=TIME] [calm=TIME] [may-crash=NODE,...] [strategy=swarm|rounds] [shrink=true|false|faults] [workers=N]',
+  newerUsage: '[tolerated=yes]',
   says: 'Simulates many random runs from the current state, each with its own faults up to these limits (0 disables a fault; inside is the probability of a crash inside a handler). After the last fault, the nodes get 5 s to recover, or the time in calm. A counterexample is shrunk before it is shown, unless shrink=false; shrink=faults removes only faults, which suits a protocol that needs accurate timeouts. With strategy=rounds, each run isolates one leader after another, which finds bugs that need several leader changes. Workers run seeds in parallel and do not affect the result.',
   example: 'fuzz AC1 seeds=500 loss=0.1',
   run(session, words) {
@@ -44,7 +47,9 @@ export const fuzz: Command = {
     const watched = onlooker !== null && {
       onProgress: (seen: { runs: number; broken: number }) => onlooker.seen({ kind: 'fuzz', ...seen }),
     }
-    const options = { ...optionsOf(session, words), properties }
+    const tolerance = findTolerance(model)
+    const { isTolerated, ...given } = { ...optionsOf(session, words), properties }
+    const options = isTolerated && tolerance ? restrictOptions(model, tolerance, given) : given
     const crew = pooledRuns(session, options, workersOf(words))
     const { verdicts, findings, lost, unhandled } = fuzzModel(model, { ...options, ...watched, ...crew })
     const views = verdicts.map((verdict) => viewOf(session, verdict, findings))
@@ -57,6 +62,15 @@ export const fuzz: Command = {
       ...findings.flatMap((one) => notesOfRestarts(one.model, one.from, one, options.limits?.mayCrash)),
       ...notesOfPasses(session.current, verdicts),
     ]
+    if (tolerance !== null) {
+      const omitted = properties.filter((name) => !options.properties?.includes(name))
+      // A declaration says nothing about a variant with other rules.
+      const violated = session.current.origin.rules.length > 0 ? [] : findings.map(({ property }) => property)
+      untested.push(
+        ...describeExceptions(model, tolerance, omitted),
+        ...explainViolations(model, tolerance, options, violated),
+      )
+    }
     return {
       ...resultOfViews(views),
       found: verdicts,
@@ -81,6 +95,7 @@ export const fuzz: Command = {
     'may-crash=',
     'strategy=rounds',
     'workers=2',
+    'tolerated=yes',
   ],
 }
 
@@ -147,6 +162,7 @@ interface Runs {
   strategy?: FuzzStrategy
   shrink?: boolean
   onlyFaults?: boolean
+  isTolerated?: boolean
 }
 
 function strategyOf({ text, column }: Word): FuzzStrategy {
@@ -156,7 +172,7 @@ function strategyOf({ text, column }: Word): FuzzStrategy {
   throw new ScenarioProblem(column, message, nearest(text, FUZZ_STRATEGIES) ?? 'rounds')
 }
 
-function optionsOf(session: Session, words: readonly Word[]): FuzzOptions {
+function optionsOf(session: Session, words: readonly Word[]): FuzzOptions & Runs {
   const { moments, budgets, origin } = session.current
   const limits: { -readonly [K in keyof SwarmLimits]?: SwarmLimits[K] } = {
     ...(budgets.crashes === 0 && { crashes: 0, crashInside: 0 }),
@@ -201,6 +217,16 @@ function readSetting(
       return
     case 'workers':
       return
+    case 'tolerated': {
+      const { name, tolerates } = session.current.model.protocol
+      runs.isTolerated = oneOf(value, ['yes', 'no'], 'yes or no') === 'yes'
+      if (!runs.isTolerated || tolerates !== undefined) return
+      throw new ScenarioProblem(
+        value.column,
+        sentence`${name} declares no fault model; add tolerates to its definition`,
+        null,
+      )
+    }
     case 'seed':
       runs.firstSeed = countOf(value)
       return
