@@ -140,6 +140,6 @@ export function skipsOverdueEvent(model: Model, state: World, timeUs: number): b
   return applyNextDue(model, state, timeUs - MAX_LATE_MS * 1000) !== null
 }
 
-function needsRepair(state: World): boolean {
+export function needsRepair(state: World): boolean {
   return state.cut.length > 0 || Object.values(state.nodes).some((slot) => !slot.up || slot.paused)
 }

@@ -163,8 +163,11 @@ function shownVerdicts(verdicts: readonly FigureVerdict[], { plan }: Planned): F
 }
 
 /** The hash in a token costs a replay, and only a player reads the token of another setting, so that one has none. */
-function tokenFor({ subject: { session, counterexample }, variation }: FigureSource): string | null {
-  if (counterexample?.token) return counterexample.token
+function tokenFor({
+  subject: { session, counterexample, isContinued },
+  variation,
+}: FigureSource): string | null {
+  if (counterexample?.token && !isContinued) return counterexample.token
   if (session.current.moments.length > MAX_TOKEN_STEPS) return null
   return variation === null ? session.token() : tokenOf(keep(session)!)
 }

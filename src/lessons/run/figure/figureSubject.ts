@@ -5,6 +5,7 @@ import { storyOf } from '../../../core/run/trace/token.ts'
 import { replayRun } from '../../../core/scenario/replayRun.ts'
 import { effectOf, Session } from '../../../core/scenario/session.ts'
 import { type ExampleOptions, playExample } from './exampleRun.ts'
+import { continueToGoal } from './goalRun.ts'
 import type { PlayedCommand, Point } from './playCell.ts'
 
 export interface Subject extends Pick<FigureRun, 'example'> {
@@ -13,6 +14,8 @@ export interface Subject extends Pick<FigureRun, 'example'> {
   /** The search whose counterexample or example ends the run. */
   readonly search: PlayedCommand | null
   readonly counterexample: VerdictView | null
+  /** Whether the run goes on after the counterexample. */
+  readonly isContinued?: boolean
   /** Returns whether a point of the cell lies on this run. */
   includes(point: Point): boolean
 }
@@ -31,15 +34,18 @@ export function subjectOf(
     const counterexample = verdictViews(search.result.view).find(({ token }) => token !== null)
     if (counterexample === undefined) continue
     replayRun(copy, storyOf(counterexample.token!))
+    const isContinued = !options.isFixed && continueToGoal(copy, [counterexample.property])
     const isBefore = (point: Point): boolean =>
       point.model === search.model && point.steps <= search.steps && (includes(point) || !includes(search))
-    return { session: copy, search, counterexample, example: null, includes: isBefore }
+    return { session: copy, search, counterexample, isContinued, example: null, includes: isBefore }
   }
   const search = searches.findLast((one) => includes(one) && one.steps === moments.length)
   const own = { session, search: null, counterexample: null, example: null, includes }
   if (search === undefined || !search.result.verdicts.every(({ kind }) => kind === 'held')) return own
   copy.run = session.run
-  const example = playExample(copy, search, options)
+  const played = playExample(copy, search, options)
+  const properties = search.result.verdicts.map(({ property }) => property)
+  const example = !options.isFixed && continueToGoal(copy, properties) ? 'continued' : played
   if (copy.current.moments.length === moments.length) return own
   return { ...own, session: copy, search, example }
 }

@@ -55,7 +55,7 @@ function wholeTimeline(
   const { search, counterexample } = subject
   const { drawn } = outputs
   const { from, to } = rangeOf(steps)
-  if (search !== null && counterexample?.picture && from >= search.steps)
+  if (search !== null && counterexample?.picture && !subject.isContinued && from >= search.steps)
     return shifted(counterexample.picture, search.steps)
   if (search === null && drawn?.view.kind === 'timeline' && drawn.command.steps >= to) return drawn.view
   if (from === to) return null

@@ -190,6 +190,9 @@ function usualRest({ subject, outputs: { drawn } }: FigureSource, violations: re
 function endOf({ session, search, example }: Subject): number {
   const { model, moments } = session.current
   if (example === null || search === null) return moments.length
+  // A goal over states may become true long after the last reply.
+  if (model.properties.some(({ readState, judge }) => readState && judge.kind === 'afterRepair'))
+    return moments.length
 
   const isNode = (name: string): boolean => model.cluster.names.includes(name)
   const isReply = ({ choice }: StepRecord): boolean => choice.kind === 'deliver' && !isNode(choice.parcel.to)

@@ -71,3 +71,37 @@ test('the crash of the counterexample also occurs if the fix sends other message
   const variants = recordVariants(notebook, cellsOf(notebook)[0], { ...SESSION_INPUT, protocols: [moves] })
   expect(variants.true.steps.map(({ facts }) => narrate(facts)).join()).toContain('crashes')
 })
+
+test('the figure of a goal goes on until the damage shows, or until the goal is true', () => {
+  const outbox = defineNode({
+    start(ctx) {
+      ctx.arm('poll', 100)
+      return { queued: 0, asked: 0, polls: 0 }
+    },
+    on: {
+      order(state, request, ctx) {
+        state.asked = 9
+        state.queued = ctx.config.isFixed ? 9 : 8
+        ctx.reply(request, { type: 'ok' })
+      },
+    },
+    timers: {
+      poll(state, ctx) {
+        if (state.polls < state.queued) state.polls++
+        ctx.arm('poll', 100)
+      },
+    },
+  })
+  const relay = defineProtocol({
+    name: 'relay',
+    roles: { outbox },
+    params: { isFixed: false },
+    requests: { order: { to: 'outbox' } },
+    eventually: { AllSent: ({ outbox }) => outbox.polls === outbox.asked },
+  })
+  const commands = 'cluster relay isFixed=false\nrequest ann outbox order\nexplore AllSent timeouts=any'
+  const notebook = parseNotebook('n.md', `\`\`\`scenario\n# Controls: isFixed\n${commands}\n\`\`\`\n`)
+  const variants = recordVariants(notebook, cellsOf(notebook)[0], { ...SESSION_INPUT, protocols: [relay] })
+  const countPolls = ({ token }) => storyOf(token).trace.filter(({ kind }) => kind === 'fire').length
+  expect([countPolls(variants.false), countPolls(variants.true)]).toEqual([8, 9])
+})
