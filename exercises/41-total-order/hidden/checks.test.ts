@@ -79,6 +79,7 @@ describe('concurrent posts', () => {
       points: 2,
       section: 'Total order broadcast',
       covers: [RULES.order],
+      insertionOrder: true,
       expected: 'two or three members post at the same instant, and everyone delivers in one order',
       why: 'the posts reach the members in different orders, and their timestamps may be equal',
       hints: [

@@ -14,12 +14,19 @@ export function dependsOnOrder(run: CheckRun): boolean {
   if (module === null || module.keepsOrder || run.fuelStop !== null || failure?.isInPlace) return false
   const failed = failure?.story ?? run.onlyRun
   if (failed === null || isAboutFuture(failed, failure?.property)) return true
+  return differsBetweenOrders(run, failed)
+}
+
+export function differsBetweenOrders(run: CheckRun, failed: Trace): boolean {
+  const { module } = run
+  if (module === null) return false
+  const original = module.keepsOrder
   const effectsIn = (keepsOrder: boolean): string => {
     module.keepsOrder = keepsOrder
     return effectsOf(failed)
   }
   const differs = attempt(() => effectsIn(true) !== effectsIn(false), true)
-  module.keepsOrder = false
+  module.keepsOrder = original
   run.refuel()
   run.takeLog()
   return differs

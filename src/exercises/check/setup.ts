@@ -1,9 +1,10 @@
 /** The fork's Vitest setup file, which registers the matchers, awaits a response and reports each check. */
-import { afterAll, afterEach, beforeAll, beforeEach, expect, type TestError } from 'vitest'
+import { afterAll, afterEach, beforeAll, beforeEach, expect, type TestError, TestRunner } from 'vitest'
 import { currentRun } from '../../library/kit/checkRun.ts'
 import { matchers } from '../../library/kit/matchers.ts'
 import { type Declared, reportCheck, startCheck } from './reportCheck.ts'
 import { warmUpUntil } from './warmUp.ts'
+import { warnOfSorting } from './warnOfSorting.ts'
 
 const run = currentRun()
 const declared = new Map<string, Declared>()
@@ -29,10 +30,14 @@ class ErrorsWithPlaces extends Array<TestError> {
 beforeEach(({ task }) => {
   if (task.result) task.result.errors = new ErrorsWithPlaces()
   declared.set(task.name, task.meta)
-  startCheck(run, task.name)
+  startCheck(run, task.name, task.meta.insertionOrder)
 })
 
-afterEach(({ task }) => reportCheck(run, task.name, task.meta, task.result?.errors?.[0] ?? null))
+afterEach(async ({ task }) => {
+  const thrown = task.result?.errors?.[0] ?? null
+  if (thrown === null) await warnOfSorting(run, TestRunner.getTestFn(task))
+  reportCheck(run, task.name, task.meta, thrown)
+})
 
 // `afterAll` hooks run in reverse order, so this one runs after the checks' own cleanup. If that cleanup
 // throws, `finished` is not sent.

@@ -184,6 +184,8 @@ declare module 'vitest' {
     points?: number
     /** Whether a failure of this check is shown before those of the checks without this flag. */
     happyPath?: boolean
+    /** Makes the check see the answer's state in JavaScript's own order only, so that sorting can't break a tie. */
+    insertionOrder?: true
     /** Whether `new exercise` wrote the check. If so, `audit` doesn't ask for a wrong answer that fails it. */
     generated?: boolean
     /** A one-sentence description of what a correct answer does. */

@@ -50,8 +50,12 @@ test('it also passes in the fork that an audit shares', FULL, async () => {
   expect(failures(await shared.check(file, { types: false, only: RULES }))).toEqual([])
 })
 
-test('an answer that relies on sorting still passes', { ...FULL, tags: 'ci' }, async () => {
-  expect(failures(await check(withCanary(LEASE_SERVER, '!isSorted')))).toEqual([])
+test('an answer that relies on sorting still passes, with one warning', { ...FULL, tags: 'ci' }, async () => {
+  const report = await check(withCanary(LEASE_SERVER, '!isSorted'), { illustrates: true })
+  expect(failures(report)).toEqual([])
+  expect(report.checks.flatMap(({ warning }) => warning?.conditions ?? [])).toEqual([
+    expect.stringContaining("JavaScript's own order"),
+  ])
 })
 
 test('a failure that has nothing to do with the order is not checked again', FULL, async () => {
