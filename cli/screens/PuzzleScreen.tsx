@@ -5,6 +5,7 @@ import { t } from '../../src/core/base/language.ts'
 import { type Line, toned } from '../../src/core/base/view.ts'
 import { renderMarkdown } from '../../src/core/draw/markdown/markdown.ts'
 import type { Session } from '../../src/core/scenario/session.ts'
+import { SHARED_PROGRAM } from '../../src/lessons/format/pages/sharedProgram.ts'
 import { followSolution } from '../../src/lessons/run/puzzle/followSolution.ts'
 import type { PuzzlePosition } from '../../src/lessons/run/puzzle/puzzle.ts'
 import { Frame, Lines } from '../components/Frame.tsx'
@@ -181,7 +182,7 @@ function usePuzzleKeys(state: PuzzleState, options: KeyOptions): void {
       task: () =>
         show(<Reading title={state.where.at(-1) ?? ''} linesAt={(width) => taskLines(state, width)} />),
       copy: () =>
-        notify(copy(`npx splitbrain replay ${position.token}`, t('the command that replays your run'))),
+        notify(copy(`${SHARED_PROGRAM} replay ${position.token}`, t('the command that replays your run'))),
       prompt: options.openPrompt,
       back,
       fullScreen: () => setFull(true),

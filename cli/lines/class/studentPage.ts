@@ -3,6 +3,7 @@
 import { type Line, plain, toned } from '../../../src/core/base/view.ts'
 import { escapeXml } from '../../../src/core/draw/svg/svgParts.ts'
 import { safeText, wrapSpans } from '../../../src/core/draw/wrap.ts'
+import { SHARED_PROGRAM } from '../../../src/lessons/format/pages/sharedProgram.ts'
 import {
   deductionWords,
   firstFailure,
@@ -122,7 +123,7 @@ function traceLines(answer: GradedAnswer): readonly Line[] {
     return [toned('dim', 'This happened in a run that `check` does not include.')]
   return [
     toned('dim', 'Step through the same trace with your own answer:'),
-    plain(`npx splitbrain debug ${failed.trace.token}`),
+    plain(`${SHARED_PROGRAM} debug ${failed.trace.token}`),
   ]
 }
 

@@ -4,6 +4,7 @@
 
 import { type Line, lineText, plain } from '../../../src/core/base/view.ts'
 import type { CheckReport, Exercise } from '../../../src/exercises/format/exercise.ts'
+import { SHARED_PROGRAM } from '../../../src/lessons/format/pages/sharedProgram.ts'
 import { firstFailure, reportLines } from './report.ts'
 import type { ReportOptions } from './reportOptions.ts'
 
@@ -32,7 +33,7 @@ export function shareText(report: CheckReport, exercise: Exercise, versions: str
     plain(versions),
     ...(token === undefined
       ? []
-      : [plain('Replay the same trace with your own answer:'), plain(`npx splitbrain debug ${token}`)]),
+      : [plain('Replay the same trace with your own answer:'), plain(`${SHARED_PROGRAM} debug ${token}`)]),
   ]
   const lines = reportLines(
     { ...report, scenarios: [] },

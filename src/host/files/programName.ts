@@ -1,7 +1,7 @@
 /** Determines how the learner invokes this program, so that printed commands work when pasted. */
 
 import { existsSync } from 'node:fs'
-import { delimiter, dirname, join, resolve } from 'node:path'
+import { delimiter, dirname, join, resolve, sep } from 'node:path'
 import { displayPath } from './displayPath.ts'
 import { shellWord } from './shellWord.ts'
 import { tryReadJson } from './tryRead.ts'
@@ -21,11 +21,19 @@ export function setProgramName(found: string): void {
   name = found
 }
 
-/** Returns the command that runs the installation at `root` from a shell with the environment `env`. */
-export function findProgramName(env: { readonly [name: string]: string | undefined }, root: string): string {
+/** Returns the command that runs the installation at `root` from a shell with the environment `env`, in `cwd`. */
+export function findProgramName(
+  env: { readonly [name: string]: string | undefined },
+  root: string,
+  cwd: string,
+): string {
   // Ignore `PATH` under npm and npx, because they add folders that aren't on the `PATH` in the learner's
   // shell.
   if (env['npm_execpath'] === undefined && isOnPath(env['PATH'] ?? '')) return 'splitbrain'
+  // Anywhere else, npx would download whatever has our name in the registry.
+  const [project] = root.split(`${sep}node_modules${sep}`)
+  if (env['npm_execpath'] === undefined && !`${cwd}${sep}`.startsWith(`${project}${sep}`))
+    return ['node', shellWord(displayPath(join(root, 'cli', 'splitbrain.cjs')))].join(' ')
   const tarball = tarballOf(root)
   return tarball === null ? 'npx splitbrain' : `npx --yes ${tarball}`
 }

@@ -10,6 +10,7 @@ import { algorithmsOf } from '../../lessons/format/algorithm/lessonAlgorithms.ts
 import { assignmentsWith } from '../../lessons/format/assignments.ts'
 import { lessonOf } from '../../lessons/format/exerciseOrder.ts'
 import type { Lesson } from '../../lessons/format/lesson.ts'
+import { SHARED_PROGRAM } from '../../lessons/format/pages/sharedProgram.ts'
 import { exercisePageName, lessonPageName, PROJECT_PAGE } from '../../lessons/format/pages/siteNames.ts'
 import { algorithmAnchor } from '../figure/wholeAlgorithmHtml.ts'
 import { fill } from '../html/fillHtml.ts'
@@ -40,7 +41,7 @@ export function exerciseHtml(exercise: SiteExercise, course: SiteCourse): SiteFi
     ),
     `<a href="#ctx">${fill(t('Reference for ctx'))}</a>`,
     fill(isLive ? t('Or check your answer in a terminal: {command}') : t('Check your answer: {command}'), {
-      command: `<code>npx splitbrain check ${escapeXml(id)}</code>`,
+      command: `<code>${SHARED_PROGRAM} check ${escapeXml(id)}</code>`,
     }),
   ]
   const sections = [

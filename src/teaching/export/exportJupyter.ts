@@ -15,6 +15,7 @@ import { withoutFigureComments } from '../../lessons/format/figure/figureComment
 import { isRun, type Lesson, type Part, type RunCell } from '../../lessons/format/lesson.ts'
 import { type Embed, embedderOf } from '../../lessons/format/media/documentImages.ts'
 import { shownParts } from '../../lessons/format/outline.ts'
+import { SHARED_PROGRAM } from '../../lessons/format/pages/sharedProgram.ts'
 import { type ExportInput, partsWithPicture, stateOf } from './exportInput.ts'
 import { cellMarkdown, endMarkdown, figureMarkdown, partMarkdown, titleMarkdown } from './exportMarkdown.ts'
 import { portableView } from './portableView.ts'
@@ -73,7 +74,9 @@ export function exportJupyter(input: ExportInput): string {
 
 /** A notebook's id contains its folder, which doesn't belong in a file that is shared. */
 function howToRead({ id, file, isNotebook }: Lesson): string {
-  const command = isNotebook ? `npx splitbrain notebook ${shellText(file)}` : `npx splitbrain learn ${id}`
+  const command = isNotebook
+    ? `${SHARED_PROGRAM} notebook ${shellText(file)}`
+    : `${SHARED_PROGRAM} learn ${id}`
   return t(
     'The cells are commands of Splitbrain, and no kernel runs them here: if you are asked for one, choose none. To run and change them: `{command}`.',
     { command },

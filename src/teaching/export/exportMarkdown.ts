@@ -38,6 +38,7 @@ import { embedderOf } from '../../lessons/format/media/documentImages.ts'
 import { answerPointer, modelAnswer } from '../../lessons/format/modelAnswer.ts'
 import { shownOptions } from '../../lessons/format/optionOrder.ts'
 import { shownParts } from '../../lessons/format/outline.ts'
+import { SHARED_PROGRAM } from '../../lessons/format/pages/sharedProgram.ts'
 import { feedbackOn } from '../../lessons/format/problem/feedback.ts'
 import { setupOf, shownCommands } from '../../lessons/format/setup.ts'
 import { VERDICT_WORDS } from '../../lessons/run/claimWords.ts'
@@ -100,7 +101,7 @@ function exercisesMarkdown({ exercises }: Lesson): string[] {
   if (exercises.length === 0) return []
   return [
     tn(exercises.length, 'Next, start the exercise:', 'Next, start the exercises:'),
-    fenceCode(exercises.map((id) => `npx splitbrain check ${id}`).join('\n')),
+    fenceCode(exercises.map((id) => `${SHARED_PROGRAM} check ${id}`).join('\n')),
   ]
 }
 

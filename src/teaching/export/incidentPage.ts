@@ -3,6 +3,7 @@ import { t } from '../../core/base/language.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
 import { currentCourse } from '../../lessons/format/currentCourse.ts'
 import { type Incident, ticketQuote } from '../../lessons/format/incident/incident.ts'
+import { SHARED_PROGRAM } from '../../lessons/format/pages/sharedProgram.ts'
 import { incidentPageName } from '../../lessons/format/pages/siteNames.ts'
 import { fill } from '../html/fillHtml.ts'
 import { linkToLesson, type SiteCourse, siteWriter } from './siteCourse.ts'
@@ -27,7 +28,7 @@ export function incidentFiles(
   const lessonLink =
     lesson === undefined ? [] : [fill(t('Lesson: {lesson}'), { lesson: linkToLesson(lesson) })]
   const command = fill(t('In a terminal: {command}'), {
-    command: `<code>npx splitbrain incident ${id}</code>`,
+    command: `<code>${SHARED_PROGRAM} incident ${id}</code>`,
   })
   const report = source === null ? [] : [`<a href="${escapeXml(source)}">${fill(t('The real report'))}</a>`]
   const main = [

@@ -5,6 +5,7 @@ import { replaceTitle } from '../../core/draw/markdown/findTitle.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
 import { lessonNumber } from '../../lessons/format/currentCourse.ts'
 import type { CoursePage } from '../../lessons/format/pages/coursePages.ts'
+import { SHARED_PROGRAM } from '../../lessons/format/pages/sharedProgram.ts'
 import { exercisePageName, PROJECT_PAGE, START_PAGE } from '../../lessons/format/pages/siteNames.ts'
 import { fill } from '../html/fillHtml.ts'
 import { linkToLesson, type SiteCourse, siteWriter, stagesOf } from './siteCourse.ts'
@@ -42,7 +43,7 @@ export function projectHtml(course: SiteCourse): readonly string[] {
     '<ol class="stages">',
     ...items,
     '</ol>',
-    `<p>${fill(inTerminal, { terminal: `<a href="${START_PAGE}">${fill(t('terminal'))}</a>`, command: '<code>npx splitbrain project run</code>' })}</p>`,
+    `<p>${fill(inTerminal, { terminal: `<a href="${START_PAGE}">${fill(t('terminal'))}</a>`, command: `<code>${SHARED_PROGRAM} project run</code>` })}</p>`,
   ]
 }
 

@@ -6,6 +6,7 @@ import { escapeXml } from '../../core/draw/svg/svgParts.ts'
 import { type Assignment, INCIDENT_POINTS } from '../../lessons/format/assignments.ts'
 import { lessonOf } from '../../lessons/format/exerciseOrder.ts'
 import type { Lesson } from '../../lessons/format/lesson.ts'
+import { SHARED_PROGRAM } from '../../lessons/format/pages/sharedProgram.ts'
 import { incidentPageName, LIST_PAGES, PROJECT_PAGE, termId } from '../../lessons/format/pages/siteNames.ts'
 import type { Week } from '../../lessons/format/parsePaths.ts'
 import { type Path, weekTitle } from '../../lessons/format/paths.ts'
@@ -38,7 +39,7 @@ function table(headings: readonly string[], rows: readonly (readonly string[])[]
 const listHtml = (items: readonly string[]): string =>
   items.length === 0 ? '' : items.reduce((list, item) => fill(t('{list}, {item}'), { list, item }))
 
-const command = (words: string): string => `<code>npx splitbrain ${escapeXml(words)}</code>`
+const command = (words: string): string => `<code>${SHARED_PROGRAM} ${escapeXml(words)}</code>`
 
 function dueHtml({ due, latePenalty }: Assignment): string {
   const date =

@@ -16,6 +16,7 @@ import {
 import { anchorOf, percentDecode, plainHeading } from '../../lessons/format/headings.ts'
 import type { Embed } from '../../lessons/format/media/documentImages.ts'
 import { formerNames } from '../../lessons/format/outline.ts'
+import { SHARED_PROGRAM } from '../../lessons/format/pages/sharedProgram.ts'
 import { portableMarkdown } from '../html/portableMarkdown.ts'
 import { summaryHtml, unmaskTags } from './summaryHtml.ts'
 
@@ -53,7 +54,7 @@ function withoutDeadLinks(markdown: string, destination: Destination): string {
     const [source, lesson, exercise] = [citedSource(href), lessonLabel(href), linkedExercise(href)]
     if (source !== null && destination !== 'cheatSheet') return unlink(markdown, placed, ` \\[${source}\\]`)
     if (lesson !== null) return unlink(markdown, placed, ` (${lesson})`)
-    if (exercise !== null) return unlink(markdown, placed, ` (\`npx splitbrain check ${exercise}\`)`)
+    if (exercise !== null) return unlink(markdown, placed, ` (\`${SHARED_PROGRAM} check ${exercise}\`)`)
     const isDead = href.startsWith('#') && !anchors.includes(anchorOf(percentDecode(href)))
     return isDead ? unlink(markdown, placed) : []
   })

@@ -15,6 +15,7 @@ import {
   type ScenarioCell,
 } from '../../lessons/format/lesson.ts'
 import { isBlank, markdownOf, outlineOf } from '../../lessons/format/outline.ts'
+import { SHARED_PROGRAM } from '../../lessons/format/pages/sharedProgram.ts'
 import { IDLE } from '../../lessons/run/cellState.ts'
 import type { ExportInput } from './exportInput.ts'
 
@@ -54,7 +55,7 @@ function intro({ id }: Lesson): Part {
     `## ${t('Your tasks')}`,
     t(
       'What follows in the lesson tells the answers, so it is not on this sheet. Work with the lesson open: {command}.',
-      { command: `\`npx splitbrain learn ${id}\`` },
+      { command: `\`${SHARED_PROGRAM} learn ${id}\`` },
     ),
   ].join('\n\n')
   return { kind: 'prose', markdown, line: 0 }

@@ -8,6 +8,7 @@ import { costsOf, shownIn, undecidedIn } from '../../exercises/check/reportWords
 import { problemSource } from '../../exercises/excerpt/problemSource.ts'
 import type { CheckReport, CheckResult } from '../../exercises/format/exercise.ts'
 import { pointsIn } from '../../exercises/format/privateChecks.ts'
+import { SHARED_PROGRAM } from '../../lessons/format/pages/sharedProgram.ts'
 import type { WebExercise } from '../../teaching/export/index.ts'
 import { el, list } from '../page/element.ts'
 import type { AnswerEditor } from './answerEditor.ts'
@@ -54,7 +55,7 @@ export function checksView(checks: readonly CheckResult[], open: (check: CheckRe
 
 export function passedView(report: CheckReport, exercise: WebExercise): HTMLElement {
   const { stage, privatePart } = exercise
-  const deepCommand = WORDS.fromTerminal(`npx splitbrain project check --stage ${stage} --deep`)
+  const deepCommand = WORDS.fromTerminal(`${SHARED_PROGRAM} project check --stage ${stage} --deep`)
   const warnings = report.checks.flatMap(({ warning }) =>
     warning ? [warningText(warning), warning.happened] : [],
   )

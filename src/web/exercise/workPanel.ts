@@ -5,6 +5,7 @@ import { readWork, writeWork } from '../../learner/archive/workArchive.ts'
 import { writeZip } from '../../learner/archive/writeZip.ts'
 import type { Progress } from '../../learner/workspace/progress.ts'
 import { type Assignment, assignmentsWith, isOverdue } from '../../lessons/format/assignments.ts'
+import { SHARED_PROGRAM } from '../../lessons/format/pages/sharedProgram.ts'
 import type { Coursework, WebExercise } from '../../teaching/export/index.ts'
 import { submissionEntries, usedFiles } from '../../teaching/grade/submissions/submission.ts'
 import { button, el, fill, list } from '../page/element.ts'
@@ -97,7 +98,7 @@ export async function showWork(
     el(
       'pre',
       'wraps',
-      ['import', 'export'].map((what) => `npx splitbrain progress ${what} ${WORK_FILE}`).join('\n'),
+      ['import', 'export'].map((what) => `${SHARED_PROGRAM} progress ${what} ${WORK_FILE}`).join('\n'),
     ),
     versions,
   )

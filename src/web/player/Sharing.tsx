@@ -1,5 +1,6 @@
 /** Offers the run up to the playhead as a link and as a command for the terminal, or else for a notebook's cell. */
 import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { SHARED_PROGRAM } from '../../lessons/format/pages/sharedProgram.ts'
 import { PLAYGROUND_PAGE } from '../../lessons/format/pages/siteNames.ts'
 import { closeOnBack } from '../page/closeOnBack.ts'
 import { isOneFile } from '../page/oneFile.ts'
@@ -17,7 +18,7 @@ export function Sharing({ token, isInPlayground, onClose }: SharingProps): React
   const isForCell = isOneFile()
   const hasLink = isInPlayground && !isForCell
   const link = new URL(`${PLAYGROUND_PAGE}#${token}`, location.href).href
-  const command = isForCell ? `replay ${token}` : `npx splitbrain replay ${token}`
+  const command = isForCell ? `replay ${token}` : `${SHARED_PROGRAM} replay ${token}`
   const [status, setStatus] = useState('')
   const dialog = useRef<HTMLDialogElement>(null)
   useEffect(() => {

@@ -22,7 +22,7 @@ test('a shared failure includes its trace, token, seed and versions', () => {
   ])
     expect(text).toContain(part)
   const { trace } = report.checks.find((check) => check.trace !== null)!
-  expect(text).toContain(`\nnpx splitbrain debug ${trace!.token}\n`)
+  expect(text).toContain(`\nnpx --no-install splitbrain debug ${trace!.token}\n`)
   expect(text).not.toContain('Your scenarios')
   expect(text).not.toContain('\u001b')
 })
@@ -30,7 +30,8 @@ test('a shared failure includes its trace, token, seed and versions', () => {
 test('no line is wider than 72 columns except the replay command', () => {
   for (const passed of [true, false])
     for (const line of shareText(reportOf(passed), EXERCISE, VERSIONS).split('\n'))
-      if (!line.startsWith('npx splitbrain debug')) expect(textWidth(line)).toBeLessThanOrEqual(SHARE_WIDTH)
+      if (!line.startsWith('npx --no-install splitbrain debug'))
+        expect(textWidth(line)).toBeLessThanOrEqual(SHARE_WIDTH)
 })
 
 test('a pass lists what was not shown and compares the cost with the reference', () => {

@@ -51,7 +51,7 @@ describe.each([
 
   test('names the command for an exercise instead of linking to its file', () => {
     expect(htmlOf(lessonWith('In [**or-set**](../exercises/06-or-set/task.md) you merge.'))).toContain(
-      'In <strong>or-set</strong> (<code>npx splitbrain check or-set</code>) you merge.',
+      'In <strong>or-set</strong> (<code>npx --no-install splitbrain check or-set</code>) you merge.',
     )
   })
 
@@ -88,7 +88,7 @@ describe("a notebook's Jupyter export", () => {
   const exported = (): string => exportJupyter(inputOf(parseNotebook('/private/ann/my notes.md', source)))
 
   test('says how to open the notebook, without its folder', () => {
-    expect(exported()).toContain("`npx splitbrain notebook 'my notes.md'`")
+    expect(exported()).toContain("`npx --no-install splitbrain notebook 'my notes.md'`")
     expect(exported()).not.toContain('/private/ann')
   })
 

@@ -129,7 +129,7 @@ printed-by-first.
 
 ## Your tasks
 
-What follows in the lesson tells the answers, so it is not on this sheet. Work with the lesson open: \`npx splitbrain learn small\`.
+What follows in the lesson tells the answers, so it is not on this sheet. Work with the lesson open: \`npx --no-install splitbrain learn small\`.
 
 ### Task 1
 

@@ -6,6 +6,7 @@ import { withInvolvedLanes } from '../../../core/draw/timeline/involvedLanes.ts'
 import { foldedUpTo } from '../../../core/draw/timeline/lateSteps.ts'
 import { safeText } from '../../../core/draw/wrap.ts'
 import type { CheckResult } from '../../../exercises/format/exercise.ts'
+import { SHARED_PROGRAM } from '../../../lessons/format/pages/sharedProgram.ts'
 
 /** More lanes than this leave no room for their names and messages in 80 columns. */
 const MAX_LANES = 12
@@ -26,7 +27,7 @@ export function explainCheck(check: CheckResult, withToken: boolean): string {
     trace === null ? null : `\n${pictureText(trace)}`,
     trace === null || !withToken
       ? null
-      : `\nReplay the same trace with your own answer:\nnpx splitbrain debug ${trace.token}`,
+      : `\nReplay the same trace with your own answer:\n${SHARED_PROGRAM} debug ${trace.token}`,
   ]
   return safeText(lines.filter((line) => line !== null).join('\n'))
 }
