@@ -17,6 +17,8 @@ export const RELEASE_1_1 = '2c23e90d' satisfies (typeof RELEASES)[number]
 
 export const RELEASE_1_2 = '94f74abd' satisfies (typeof RELEASES)[number]
 
+export const RELEASE_1_3 = '7f77237c' satisfies (typeof RELEASES)[number]
+
 /** The parts of a release that its build and its program read. */
 export const PARTS = [
   'cli',

@@ -2,12 +2,13 @@
  * Measures how long a learner waits for a verdict: after a save in watch mode, and from a cold start beside
  * an empty Vitest run.
  */
-import { spawnSync } from 'node:child_process'
+import { execFileSync, spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
 import { setTimeout as pause } from 'node:timers/promises'
 import { SETTLE_MS } from '../../cli/course/watchSaves.ts'
+import { besideRelease, RELEASE_1_3 } from './besideRelease.ts'
 import { type Figures, quantile } from './measure.ts'
 
 const SAVES = 30
@@ -22,6 +23,9 @@ const BUILD = import.meta.dirname
 const ROOT = join(BUILD, '..')
 
 export const checkRows: { readonly [name: string]: () => Promise<Figures> } = {
+  'beside 1.3.0: a pass of raft-log': () => comparePass('24-raft-log'),
+  'beside 1.3.0: a pass of paxos': () => comparePass('20-paxos'),
+
   async 'check: save to verdict, warm'() {
     const { Checker, loadExercises } = (await import(
       `${BUILD}/index.js`
@@ -121,6 +125,32 @@ export const checkRows: { readonly [name: string]: () => Promise<Figures> } = {
       'splitbrain check / vitest run [<= 1.4]': quantile(cold, 0.5) / quantile(bare, 0.5),
     }
   },
+}
+
+/** The shell's `times` includes the sandbox, which the program's own resource usage leaves out. */
+async function comparePass(exercise: string): Promise<Figures> {
+  const workspace = mkdtempSync(join(BUILD, 'bench-'))
+  const words = [
+    '--workspace',
+    workspace,
+    'check',
+    exercise,
+    join(ROOT, 'exercises', exercise, 'hidden/solution.ts'),
+  ]
+  try {
+    return await besideRelease({ name: RELEASE_1_3, target: 0.8 }, (root) => {
+      const program = [process.execPath, join(root, 'cli/splitbrain.cjs'), ...words]
+      const times = execFileSync('sh', ['-c', '"$@" >/dev/null && times', 'sh', ...program], {
+        encoding: 'utf8',
+      })
+      return [...times.matchAll(/(\d+)m([\d.]+)s/g)].reduce(
+        (sum, [, min, s]) => sum + 60 * Number(min) + Number(s),
+        0,
+      )
+    })
+  } finally {
+    rmSync(workspace, { recursive: true, force: true })
+  }
 }
 
 /** Returns the CPU time of this process's descendants, or 0 outside Linux. */

@@ -4,12 +4,14 @@ import type { CheckRun } from '../../library/kit/checkRun.ts'
 import { programOf, storyOf } from '../../library/kit/trace.ts'
 import { differsBetweenOrders } from './dependsOnOrder.ts'
 
+/** Repeating the few longer checks too would add a fifth to a pass of `raft-log`. */
+const MAX_STEPS = 500
 const CONDITIONS = "in JavaScript's own order of Maps, Sets and keys, which the simulator sorts"
 
 /** `play` is the body of the check that has just passed. Grading skips this, because a warning costs no points. */
 export async function warnOfSorting(run: CheckRun, play: () => unknown): Promise<void> {
   const { check, request, module, failure } = run
-  const isScripted = run.latestRun !== null && run.bounds.length === 0
+  const isScripted = run.latestRun !== null && run.bounds.length === 0 && run.scriptedSteps <= MAX_STEPS
   if (check === null || !isScripted || module === null || module.keepsOrder) return
   if (!request.illustrates || run.isReplay || run.hasFailedCheck || run.hasWarned || failure !== null) return
   const restore = run.repeatInInsertionOrder()
