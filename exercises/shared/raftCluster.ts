@@ -49,6 +49,8 @@ export class RaftCluster {
   era = 0
   /** The time of the last crash or request for votes. */
   disturbedAt = 0
+  /** The latest term in which a server has asked for votes. */
+  private campaignTerm = 0
   private played = 0
   private inFlight: Packet[] = []
   private readonly operations = new Map<string, number>()
@@ -75,7 +77,10 @@ export class RaftCluster {
 
   sent(packet: Packet): void {
     const { from, to, body } = packet
-    if (body.type === 'RequestVote') this.disturbedAt = this.trial.now
+    if (body.type === 'RequestVote') {
+      this.disturbedAt = this.trial.now
+      this.campaignTerm = Math.max(this.campaignTerm, Number(body['term']))
+    }
     const isDeposed = !isOwn(packet) && from === this.leader && Number(body['term']) > this.era
     if (isDeposed) this.leader = null
     if (this.names.includes(to)) {
@@ -97,6 +102,14 @@ export class RaftCluster {
     this.disturbedAt = this.trial.now
     if (this.leader === server) this.leader = null
     this.observer.crashed?.(server)
+  }
+
+  /**
+   * Whether the latest term of any server has a leader. An election that nobody won is a disturbance until the next
+   * one succeeds, however long ago it began, because any message may carry its term to the old leader.
+   */
+  get hasStableLeader(): boolean {
+    return this.leader !== null && this.campaignTerm <= this.era
   }
 
   /** Returns the operation that the next request of this client will have. */

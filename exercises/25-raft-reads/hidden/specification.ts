@@ -369,7 +369,7 @@ export function specification(): Specification {
         cluster.run(names, 120)
         if (
           calmMs(since) < 120 ||
-          cluster.leader === null ||
+          !cluster.hasStableLeader ||
           cluster.history.slice(from).some(({ body }) => body['success'] === false)
         )
           return
