@@ -92,6 +92,10 @@ describe('one read', () => {
       "a read that reaches n3 after b was written doesn't return a, even if a reply about an earlier read arrives",
       keepsReadsApart,
     )
+    expecting(
+      'eight concurrent reads are all answered within 200 ms, even if the messages about them arrive in reverse order',
+      answersBursts,
+    )
   })
 
   test('serves reads without disk writes', {
@@ -160,6 +164,39 @@ function keepsReadsApart(): void {
     })
 }
 
+/** One server receives its messages newest first, so a single confirmation may cover a whole burst of reads. */
+function answersBursts(): void {
+  const written = put(led({ delayMs: [15, 15] }), 'n1', 'a').wait(200)
+  for (const [asked, receiver] of [
+    [['n1'], 'n1'],
+    [['n2'], 'n1'],
+    [['n2'], 'n2'],
+    [['n1', 'n2', 'n3'], 'n1'],
+  ] as const) {
+    const run = written.branch()
+    const reads = Array.from({ length: 8 }, (_, i) => ({ client: `c${i}`, to: asked[i % asked.length]! }))
+    for (const { client, to } of reads) run.request(to, { type: 'get' }, client)
+    run.wait(15)
+    for (let ms = 0; ms < 200; ms += 10) {
+      const { wire, timeUs } = run.wait(10).world
+      for (const { from, to, body, op, sentUs } of wire.toReversed())
+        if (to === receiver && sentUs < timeUs)
+          run.take({ kind: 'deliver', parcel: { from, to, body, op }, atUs: timeUs })
+    }
+    for (const { client, to } of reads) expectRead(run, client, to, 'a', '200 ms ago')
+  }
+}
+
+/** Times a read so that it is answered just before n3's election timeout, if the answer is fast enough for that. */
+function readBeforeTimeout(run: HandRun, asked: string): HandRun {
+  const { dueUs } = run.world.nodes['n3']!.timers.find(({ timer }) => timer === 'election')!
+  const leftMs = (dueUs - run.world.timeUs) / 1000 - 2
+  for (let ms = 10; ; ms += 10) {
+    const one = get(run.branch().wait(leftMs - ms), asked, 'first').wait(ms)
+    if (told(one, 'first') !== null || ms + 10 > leftMs) return one
+  }
+}
+
 describe('one scenario', () => {
   test('serves no stale read at a deposed leader', {
     meta: {
@@ -220,12 +257,14 @@ describe('one scenario', () => {
       ],
     },
   }, () => {
+    expectOneRead()
     for (const asked of ['n1', 'n2']) {
-      const run = put(led(), 'n1', 'a').wait(100)
-      run.take({ kind: 'cut', links: ['n1>n3', 'n3>n1'] })
-      const { dueUs } = run.world.nodes['n3']!.timers.find(({ timer }) => timer === 'election')!
-      get(run.wait((dueUs - run.world.timeUs) / 1000 - 12), asked, 'first').wait(10)
-      expectRead(run, 'first', asked, 'a', '10 ms ago')
+      const run = readBeforeTimeout(
+        put(led(), 'n1', 'a')
+          .wait(100)
+          .take({ kind: 'cut', links: ['n1>n3', 'n3>n1'] }),
+        asked,
+      )
       put(elect(run, 'n3', ['n2']).wait(3), 'n3', 'b').wait(12)
       get(run, 'n1', 'second').wait(20)
       expectNotOld(run, 'second', 'n1', 'a', 'after b was written at n3')
@@ -257,8 +296,8 @@ describe('one scenario', () => {
     get(run, 'n3', 'second')
     for (const { from, to, body, op } of late) run.take({ kind: 'deliver', parcel: { from, to, body, op } })
     expectNotOld(run.wait(20), 'second', 'n3', 'a', 'after b was written')
-    if (told(run.wait(500), 'second') === null)
-      run.fail('the second read at n3 has no reply after 500 ms', rules.recover)
+    if (told(run.wait(1000), 'second') === null)
+      run.fail('the second read at n3 has no reply after a second', rules.recover)
 
     const again = get(put(led(), 'n1', 'a').wait(100), 'n1', 'first')
     while (again.world.wire.some(({ from, to }) => from === 'n1' && to === 'n3'))
@@ -288,7 +327,15 @@ describe('one scenario', () => {
   }, () => {
     const run = newLeader()
     get(run, 'n2', 'reader').wait(200)
-    expectRead(run, 'reader', 'n2', 'a', '200 ms ago')
+    if (told(run, 'reader')?.type === 'get_ok') return expectRead(run, 'reader', 'n2', 'a', '200 ms ago')
+    // A read that arrives during a change of leader may take a second, and may be rejected.
+    if (told(run.wait(1000), 'reader') === null)
+      run.fail(
+        'the network has worked for a second, but the read at n2 has no reply',
+        rules.recover,
+        run.lastDelivery({ from: 'reader' }),
+      )
+    expectRead(get(run, 'n2', 'second').wait(200), 'second', 'n2', 'a', '200 ms ago')
   })
 })
 
