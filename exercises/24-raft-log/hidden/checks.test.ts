@@ -43,6 +43,7 @@ import {
   standing,
   submit,
   told,
+  voteSent,
 } from './cluster.ts'
 import { rules } from './rules.ts'
 import { specification } from './specification.ts'
@@ -98,6 +99,33 @@ function votesByItsTruncatedLog(): void {
       'n2 refused to vote for n3, although both logs end at index 1 of term 2 since its truncation',
       rules.vote,
     )
+}
+
+/** The ways in which the follower n2 moves to term 3: a granted vote, a refused one, a new leader and a timeout. */
+const TERM_CHANGES: readonly ((run: HandRun) => unknown)[] = [
+  (run) => vote(run, 'n2', 'n3', 3, 2, 1),
+  (run) => vote(run, 'n2', 'n1', 3, 0, 0),
+  (run) => append(run, 'n2', { term: 3, prev: '2a', words: '', from: 'n3' }),
+  (run) => run.wait(2 * ELECTION_MS),
+]
+
+/**
+ * n2 votes for n1, gets an entry from another leader in the same term or the next, and crashes at each point of its
+ * move to term 3. A torn write shows only if n1, whose name may still be on the disk, then asks with a stale log.
+ */
+function comparesLogsAfterEveryCrash(): void {
+  for (const term of [1, 2]) {
+    const voter = aloneUp(fresh({ servers: 5 }), 'n2')
+    vote(voter, 'n2', 'n1', term, 0, 0)
+    append(voter, 'n2', { term: 2, prev: '', words: '2a', from: 'n3' })
+    for (const action of TERM_CHANGES)
+      for (const run of everyCrash(voter, 'n2', action))
+        if (vote(run, 'n2', 'n1', 3, 0, 0))
+          run.fail('n2 crashed while moving to term 3, and then voted for n1, whose log lacks a', {
+            says: rules.vote.says,
+            hint: 'Store the term and the vote in one sync. A crash between two syncs can pair the new term with the vote of an older one.',
+          })
+  }
 }
 
 /** A voter crashes while it moves to the next term. */
@@ -430,24 +458,7 @@ describe('one message', () => {
     ask('n11', 6, [3, 1], false, 'LOG is shorter than its own')
     ask('n11', 6, [4, 1], true, 'LOG ends in a later term than its own')
     ask('n1', 3, [9, 9], false, 'it was already in term 6')
-    // n2 votes for n1, gets an entry from another leader, and crashes while it stores its vote for term 3.
-    const voter = aloneUp(fresh(), 'n2')
-    vote(voter, 'n2', 'n1', 1, 0, 0)
-    append(voter, 'n2', { term: 2, prev: '', words: '2a', from: 'n3' })
-    const votes = [
-      (one: HandRun) => vote(one, 'n2', 'n3', 3, 2, 1),
-      (one: HandRun) => one.wait(2 * ELECTION_MS),
-    ]
-    for (const action of votes)
-      for (const one of everyCrash(voter, 'n2', action))
-        if (vote(one, 'n2', 'n1', 3, 0, 0))
-          one.fail(
-            'n2 crashed while it stored its vote for term 3, and then voted for n1, whose log lacks a',
-            {
-              says: rules.vote.says,
-              hint: 'Store the term and the vote in one sync. A crash between two syncs can pair the new term with the vote of an older one.',
-            },
-          )
+    comparesLogsAfterEveryCrash()
     expecting(
       "a conflict shortens n2's log, and n2 then votes for a candidate with the same log",
       votesByItsTruncatedLog,
@@ -488,7 +499,7 @@ function vote(
   lastLogIndex: number,
 ): boolean {
   const before = run.sent.length
-  run.receive(to, from, { type: 'RequestVote', term, lastLogTerm, lastLogIndex })
+  voteSent(run.receive(to, from, { type: 'RequestVote', term, lastLogTerm, lastLogIndex }), to)
   const answer = run.sent.slice(before).find((m) => m.to === from && m.body.type === 'RequestVoteResult')
   if (answer === undefined) return run.fail(`${to} did not reply to the RequestVote of ${from}`, rules.reply)
   return answer.body['voteGranted'] === true

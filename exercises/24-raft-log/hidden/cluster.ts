@@ -173,6 +173,12 @@ export function settled(run: HandRun, node: string): HandRun {
   return run
 }
 
+/** Lets a server that has just received a `RequestVote` reply from a timer, unless its handler has replied. */
+export function voteSent(run: HandRun, node: string): HandRun {
+  const hasReplied = run.moments.at(-1)!.sent.some(({ body }) => body.type === 'RequestVoteResult')
+  return hasReplied ? run : settled(run, node)
+}
+
 /** A server hears AppendEntries: the entries `words`, after a log that is `prev`. Says what it answered. */
 export function append(run: HandRun, to: string, { term, prev, words, commit = 0, from }: Append) {
   const before = entries(prev)
@@ -254,10 +260,10 @@ export function standing(run: HandRun, node = 'n1'): HandRun {
 export function leading(run: HandRun, node = 'n1', voters: readonly string[] = ['n2']): HandRun {
   standing(run, node)
   const term = candidacy(run, node)
-  for (const voter of voters)
-    run
-      .deliver({ from: node, to: voter, type: 'RequestVote', term })
-      .deliver({ from: voter, to: node, type: 'RequestVoteResult', term })
+  for (const voter of voters) {
+    voteSent(run.deliver({ from: node, to: voter, type: 'RequestVote', term }), voter)
+    run.deliver({ from: voter, to: node, type: 'RequestVoteResult', term })
+  }
   expectElected(run, node, term)
   for (const type of ['RequestVote', 'RequestVoteResult', 'AppendEntries']) run.drop({ type })
   return run
