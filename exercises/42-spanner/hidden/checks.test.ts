@@ -22,6 +22,7 @@ const X = { s1: ['x'] }
 const Y = { s2: ['y'] }
 const BOTH = { ...X, ...Y }
 const TRANSFER = { s1: { x: 1 }, s2: { y: 2 } }
+const DELETE = { s1: { x: null }, s2: { y: null } }
 
 describe('one transaction', () => {
   test('acknowledges a write once its timestamp has passed', {
@@ -72,6 +73,11 @@ describe('one transaction', () => {
         .wait(3 * epsilonMs)
       driver.write('s1', TRANSFER).settle().release().settle().read(BOTH).settle()
     }
+    // A null hides the earlier value from new reads, but not from an old one, and that value can be written again.
+    const deleted = new Driver({}).write('s1', TRANSFER).settle()
+    deleted.hold({ type: 'get', tx: 'r1' }).read(BOTH).settle().wait(20)
+    for (const writes of [DELETE, TRANSFER]) deleted.read(BOTH).settle().wait(20).write('s1', writes).settle()
+    deleted.release().settle().read(BOTH).settle()
     // After many writes to one key, an old read needs its first version, and a new one the other key.
     const busy = new Driver({}).write('s1', { s1: { x: 0, z: 0 } }).settle()
     busy.hold({ type: 'get', tx: 'r1' }).read(X).settle().wait(20)

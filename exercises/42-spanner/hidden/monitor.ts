@@ -241,14 +241,22 @@ export class Monitor {
       this.judge.must(holds, rule, happened, step)
     const answered = `${shard} answered a read at ${at} with ${key}=${value}`
     const writers = [...this.writes.values()].filter(({ writes }) => writes[shard]?.[key] !== undefined)
-    const source = writers.find(({ writes }) => writes[shard]![key] === value)
-    must(value === null || source !== undefined, rules.snapshot, `${answered}, which nobody wrote`)
-    if (source !== undefined) {
-      // The answer is judged again when the coordinator reveals the timestamp.
-      if (source.at === null) return
-      must(source.at <= at, rules.snapshot, `${answered}, which ${source.tx} committed only at ${source.at}`)
+    const valueIn = (write?: Write): number | null => write?.writes[shard]?.[key] ?? null
+    const sources = writers.filter((write) => valueIn(write) === value)
+    must(value === null || sources.length > 0, rules.snapshot, `${answered}, which nobody wrote`)
+    // The answer is judged again when the coordinator reveals the timestamp.
+    if (sources.some((write) => write.at === null)) return
+    const versions = writers
+      .filter((write) => write.at !== null && write.at <= at)
+      .sort((a, b) => a.at! - b.at!)
+    const source = versions.findLast((write) => sources.includes(write))
+    if (source === undefined) {
+      const [later] = sources
+      must(value === null, rules.snapshot, `${answered}, which ${later?.tx} committed only at ${later?.at}`)
+    } else {
+      // A read can't reveal a write that left the value as it was.
       must(
-        sentMs > source.at,
+        sentMs > source.at! || valueIn(versions[versions.indexOf(source) - 1]) === value,
         rules.hidden,
         `${answered} at true time ${sentMs}, before its timestamp ${source.at} had passed`,
       )

@@ -44,7 +44,7 @@ export const rules = {
   },
   snapshot: {
     says: SNAPSHOT,
-    hint: 'Keep every version under its commit timestamp, and choose by timestamp, including one that equals at. Versions can arrive out of order, and a value can be 0.',
+    hint: 'Keep every version under its commit timestamp, and choose by timestamp, including one that equals at. Versions can arrive out of order, and a value can be 0 or null.',
     section: 'Commit wait',
   },
   safeTime: {

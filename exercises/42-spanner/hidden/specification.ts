@@ -64,7 +64,8 @@ export const specification: Specification<In, Out, never> = {
       skew()
       const n = monitor.writes.size
       const keys = draw.chance(0.2) ? freeKeys() : [key]
-      return { tx: `t${n + 1}`, values: Object.fromEntries(keys.map((one) => [one, n])) }
+      const value = draw.chance(0.15) ? null : n
+      return { tx: `t${n + 1}`, values: Object.fromEntries(keys.map((one) => [one, value])) }
     }
 
     function get(at: number, keys: readonly string[]): void {
@@ -94,7 +95,7 @@ export const specification: Specification<In, Out, never> = {
             trial.deliver(to, {
               type: 'prepared',
               tx,
-              at: draw.choose([1, horizon() + 1, horizon() - epsilonMs]),
+              at: draw.choose([1, horizon(), horizon() - epsilonMs]),
             })
           },
         ),
