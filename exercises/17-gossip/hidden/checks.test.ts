@@ -287,6 +287,32 @@ function keepsVersionsOfOneValue(): void {
     expectNews(write(run.branch().crash(node).restart(node), node, 'B'), other, 'B', rules.lostVersion)
 }
 
+/** A restart must not change the winner of a tie, whichever names the two writers and the restarted node have. */
+function keepsTheWinner(): void {
+  for (const order of ['abc', 'acb', 'bac', 'bca', 'cab', 'cba'])
+    for (const value of [null, 'B']) {
+      // By hand, ctx.pick gives the first of the list: the writers ask each other, and the witness asks the first.
+      const names = [...order] as [string, string, string]
+      const [first, second, witness] = names
+      const run = start({ names, properties: [] }).cut([first, witness], [second])
+      const waitUntil = (isSo: () => boolean): boolean => {
+        for (let ms = 0; ms < REPAIR_MS && !isSo(); ms += 350) run.wait(350)
+        return isSo()
+      }
+      write(write(run, first, 'A'), second, value)
+      waitUntil(() => toldAt(run, witness) === 'A')
+      const old = run.sent.filter(({ from, to }) => from === first && to === witness)
+      run.heal()
+      // Other checks judge how fast the nodes converge.
+      if (!waitUntil(() => new Set(names.map((at) => toldAt(run, at))).size === 1)) continue
+      const winner = toldAt(run, witness)
+      run.crash(witness).restart(witness)
+      const step = run.trace.length
+      for (const { body } of old) run.receive(witness, first, body)
+      expectValue(run, witness, winner, rules.changedVersion, 'x', { step })
+    }
+}
+
 describe('one scenario', () => {
   test('resolves concurrent writes the same way on every node', {
     meta: {
@@ -488,6 +514,10 @@ describe('one scenario', () => {
     expecting(
       'a puts A three times. After either node restarts, its put of B wins on both',
       keepsVersionsOfOneValue,
+    )
+    expecting(
+      'a node hears of two concurrent changes and restarts. When old messages arrive again, it keeps the same winner',
+      keepsTheWinner,
     )
   })
 })

@@ -78,6 +78,12 @@ export const rules = {
     section: 'Anti-entropy',
     card: 'store each row that beats the local version',
   },
+  changedVersion: {
+    says: stated.durable.says,
+    hint: 'This node chose a different winner after its restart. Restore every version exactly as it was, including the name that breaks ties, and also for tombstones.',
+    section: 'Anti-entropy',
+    card: 'store the row, fsync',
+  },
   tombstone: {
     says: stated.resurrection.says,
     hint: 'Keep a tombstone with a version for each deleted key, and let only a higher version replace it.',
