@@ -125,6 +125,20 @@ function separatesNameAndCount(): void {
   )
 }
 
+/** One element has every separator, and must come through a restart and a merge unchanged. */
+function keepsAnElementWhole(): void {
+  const element = ' a:/,|.-_#@b '
+  const run = ask(start({ properties: [] }), 'a', 'add', element)
+    .crash('a')
+    .restart('a')
+    .wait(1010)
+  const rule = {
+    says: rules.present.says,
+    hint: 'An element can contain any separator, even at its start or end, so never split or trim it.',
+  }
+  for (const at of ['a', 'b']) expectList(run, at, [element], rule)
+}
+
 /** The state with the remove overtakes the state with the add. */
 function keepsAnEarlyRemove(): void {
   const run = start({ properties: [] }).pause('b')
@@ -495,6 +509,7 @@ describe('chaos', () => {
       for (const stage of ['faults', 'long silence'] as const)
         expect(conformingCluster(specification(stage), protocol().label)).toHold()
     })
+    keepsAnElementWhole()
   })
 
   test('converges in random runs', {
