@@ -1,13 +1,15 @@
 /**
  * Finds the change of state behind a violation that shows only later, by replaying the run with one change
  * undone at a time. A change is to blame if the run then passes, and no other continuation needs that change.
+ * If undoing it alters more than the one wrong message, the run may merely have avoided the bug, so the change
+ * is then blamed only if its handler never needs to make it.
  */
 
 import { canonicalText, sameCanonical, type Value } from '../../../core/base/canonical.ts'
 import { attempt } from '../../../core/base/errors.ts'
 import { randomStream } from '../../../core/base/random.ts'
 import { withoutHiddenFields } from '../../../core/node/hiddenField.ts'
-import type { Event } from '../../../core/node/node.ts'
+import type { Body, Event } from '../../../core/node/node.ts'
 import { sharedStateStepping } from '../../../core/node/stepStrategies.ts'
 import { withoutFired } from '../../../core/world/timers.ts'
 import type { NodeSlot } from '../../../core/world/world.ts'
@@ -28,6 +30,8 @@ export interface EarlierChange {
 /** A change, with the node as it would be without it. */
 type Suspect = EarlierChange & { readonly undone: NodeSlot }
 type Call = HandlerStep & { readonly moves: number }
+/** Returns the node as it should be after a handler call. */
+type Amendment = (call: HandlerStep) => NodeSlot
 type Fields = { readonly [field: string]: Value }
 
 /** The number of handler calls after which the search gives up, so that a failure is reported quickly. */
@@ -46,7 +50,7 @@ export function findEarlierChange(campaign: Campaign, found: Counterexample): Ea
     for (let i = 0; i < CONTINUATIONS && campaign.work < lastCall; i++) {
       const original = play(campaign, start, null, i)
       if (!original.passes) continue
-      const undone = play(campaign, start, suspect, i)
+      const undone = play(campaign, start, undoOnce(suspect), i)
       if (!undone.passes) return false
       witnesses++
       if (messagesOf(undone.calls) !== messagesOf(original.calls)) differences++
@@ -56,32 +60,59 @@ export function findEarlierChange(campaign: Campaign, found: Counterexample): Ea
     // A change that often affects correct runs has a purpose, whereas whatever a restart loses is suspect.
     return suspect.event.kind === 'start' || (isCompared && 4 * differences <= witnesses)
   }
+  const isNeverNeeded = (suspect: Suspect): boolean => {
+    const start = { ...found, steps: [] }
+    for (let i = 0; i < CONTINUATIONS; i++) {
+      if (campaign.work > lastCall) return false
+      if (!play(campaign, start, undoEverywhere(suspect), i).passes && play(campaign, start, null, i).passes)
+        return false
+    }
+    return true
+  }
   const earlier = calls.filter(({ step }) => step > 0 && step < found.trial.node.trace.length).reverse()
   // Whatever a restart forgets explains the changes after it, so restarts come first.
   for (const call of new Set([...earlier.filter(({ event }) => event.kind === 'start'), ...earlier]))
     for (const suspect of suspectsIn(call)) {
       if (campaign.work > lastCall) return null
-      const run = play(campaign, found, suspect)
+      const run = play(campaign, found, undoOnce(suspect))
       if (reordersTimers(calls, run.calls)) continue
       // A run proves nothing if it passes only because its later inputs are no longer legal.
-      if (run.passes && inputsOf(run.calls) >= inputsOf(calls) && isUnneeded(suspect, call.moves))
+      if (!run.passes || inputsOf(run.calls) < inputsOf(calls) || !isUnneeded(suspect, call.moves)) continue
+      if (call.event.kind === 'start' || alteredMessages(calls, run.calls) <= 1 || isNeverNeeded(suspect))
         return suspect
     }
   return null
 }
 
-/** Replays a run without the suspect's change. With a `continuation`, random steps follow. */
+function undoOnce({ step, undone }: Suspect): Amendment {
+  return (call) => (call.step === step ? undone : call.after)
+}
+
+/** Undoes the same part of the change in every call of the suspect's handler. */
+function undoEverywhere({ event, cause }: Suspect): Amendment {
+  return (call) => {
+    if (handlerOf(call.event) !== handlerOf(event)) return call.after
+    return suspectsIn(call).find((one) => one.cause === cause)?.undone ?? call.after
+  }
+}
+
+function handlerOf(event: Event): string {
+  if (event.kind === 'start') return 'start'
+  return event.kind === 'timer' ? `timers.${event.timer}` : `on.${event.body.type}`
+}
+
+/** Replays a run, with an amendment or as it was. With a `continuation`, random steps follow. */
 function play(
   campaign: Campaign,
   { seed, steps }: Counterexample,
-  suspect: Suspect | null,
+  amendment: Amendment | null,
   continuation?: number,
 ): { readonly passes: boolean; readonly calls: readonly Call[] } {
   const calls: Call[] = []
   const errors = campaign.errors.length
   campaign.amend = (call, moves) => {
     calls.push({ ...call, moves })
-    return call.step === suspect?.step ? suspect.undone : call.after
+    return amendment?.(call) ?? call.after
   }
   const next =
     continuation === undefined
@@ -103,10 +134,21 @@ function reordersTimers(original: readonly Call[], amended: readonly Call[]): bo
   return a.filter((one) => b.includes(one)).join() !== b.filter((one) => a.includes(one)).join()
 }
 
+/** Counts the messages that the amended run no longer sends. A broadcast counts once. */
+function alteredMessages(original: readonly Call[], amended: readonly Call[]): number {
+  const missing = new Set(sentIn(original).map((body) => canonicalText(body)))
+  for (const body of sentIn(amended)) missing.delete(canonicalText(body))
+  return missing.size
+}
+
 function messagesOf(calls: readonly Call[]): string {
-  return calls
-    .flatMap(({ effects }) => effects.flatMap((one) => (one.kind === 'send' ? one.body.type : [])))
+  return sentIn(calls)
+    .map(({ type }) => type)
     .join()
+}
+
+function sentIn(calls: readonly Call[]): Body[] {
+  return calls.flatMap(({ effects }) => effects.flatMap((one) => (one.kind === 'send' ? [one.body] : [])))
 }
 
 /** Lists the parts of a step's change, and then the whole of it. */
