@@ -80,7 +80,7 @@ export const rules = {
   },
   changedVersion: {
     says: stated.durable.says,
-    hint: 'This node chose a different winner after its restart. Restore every version exactly as it was, including the name that breaks ties, and also for tombstones.',
+    hint: 'This node chose a different winner after its restart. Restore every version exactly as it was, including the name that breaks ties, and also for tombstones. Compare versions whenever a row arrives.',
     section: 'Anti-entropy',
     card: 'store the row, fsync',
   },
