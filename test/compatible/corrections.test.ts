@@ -9,6 +9,7 @@ import {
   STRICTER_SINCE_1_0,
   STRICTER_SINCE_1_1,
   STRICTER_SINCE_1_2,
+  STRICTER_SINCE_1_3,
 } from './corrections.ts'
 
 const manual = readFileSync(join(packageRoot(), 'cli/UPGRADING.md'), 'utf8')
@@ -50,4 +51,8 @@ test('the manual lists exactly the exercises that have become stricter since 1.1
 
 test('the manual lists exactly the exercises that have become stricter since 1.2.0', () => {
   expect(listedUnder('Exercises that are stricter than in 1.2.0')).toEqual(new Set(STRICTER_SINCE_1_2))
+})
+
+test('the manual lists exactly the exercises that have become stricter since 1.3.0', () => {
+  expect(namesUnder('Exercises that are stricter than in 1.3.0').sort()).toEqual(STRICTER_SINCE_1_3)
 })

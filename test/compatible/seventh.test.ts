@@ -14,7 +14,7 @@ import { currentLessons } from '../../src/lessons/format/course.ts'
 import { KEYS, Terminal } from '../e2e/terminal.ts'
 import { readText } from '../house/source.ts'
 import { scratch } from '../systems/runtime/scratch.ts'
-import { STRICTER_SINCE_1_1, STRICTER_SINCE_1_2 } from './corrections.ts'
+import { STRICTER_SINCE_1_1, STRICTER_SINCE_1_2, STRICTER_SINCE_1_3 } from './corrections.ts'
 
 const FULL = { tags: 'full' }
 const stored = (path: string) => JSON.parse(readText(`test/compatible/seventh/${path}`))
@@ -72,7 +72,11 @@ test('a pass is marked as an earlier one only where the checks have become stric
     const status = exerciseStatusOf({ ...pass, edition, passedEditions: [edition] }, version, true)
     expect
       .soft(status, id)
-      .toBe([...STRICTER_SINCE_1_1, ...STRICTER_SINCE_1_2].includes(id) ? 'stale' : 'passed')
+      .toBe(
+        [...STRICTER_SINCE_1_1, ...STRICTER_SINCE_1_2, ...STRICTER_SINCE_1_3].includes(id)
+          ? 'stale'
+          : 'passed',
+      )
   }
 })
 

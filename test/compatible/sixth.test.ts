@@ -16,7 +16,12 @@ import { ReviewFile } from '../../src/learner/workspace/reviewFile.ts'
 import { PROGRAM, Terminal } from '../e2e/terminal.ts'
 import { readText } from '../house/source.ts'
 import { scratch } from '../systems/runtime/scratch.ts'
-import { STRICTER_SINCE_1_0, STRICTER_SINCE_1_1, STRICTER_SINCE_1_2 } from './corrections.ts'
+import {
+  STRICTER_SINCE_1_0,
+  STRICTER_SINCE_1_1,
+  STRICTER_SINCE_1_2,
+  STRICTER_SINCE_1_3,
+} from './corrections.ts'
 
 const FULL = { tags: 'full' }
 const released = (path: string): string => join(import.meta.dirname, 'sixth', path)
@@ -66,7 +71,9 @@ test('a pass is marked as an earlier one only where the checks have become stric
   })
   const expected = Object.keys(versions).map((id) => [
     id,
-    [...STRICTER_SINCE_1_0, ...STRICTER_SINCE_1_1, ...STRICTER_SINCE_1_2].includes(id) ? 'stale' : 'passed',
+    [...STRICTER_SINCE_1_0, ...STRICTER_SINCE_1_1, ...STRICTER_SINCE_1_2, ...STRICTER_SINCE_1_3].includes(id)
+      ? 'stale'
+      : 'passed',
   ])
   expect(statuses).toEqual(expected)
 })

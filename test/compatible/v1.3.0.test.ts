@@ -14,6 +14,7 @@ import { currentLessons } from '../../src/lessons/format/course.ts'
 import { runCli } from '../e2e/runCli.ts'
 import { readText } from '../house/source.ts'
 import { scratch } from '../systems/runtime/scratch.ts'
+import { STRICTER_SINCE_1_3 } from './corrections.ts'
 
 const SLOW = { timeout: 300_000 }
 const readReleased = (path: string): string => readText(`test/compatible/v1.3.0/${path}`)
@@ -89,13 +90,13 @@ test('a copy of the semester course passes its audit, and gives the same marks',
   expect(totals.split(/\r?\n/)).toEqual(readReleased('totals.csv').split(/\r?\n/))
 })
 
-test('a pass of any exercise is still a pass', () => {
+test('a pass is marked as an earlier one only where the checks have become stricter', () => {
   const pass = JSON.parse(readText('test/compatible/eighth/workspace/progress.json')).exercises['book-once']
   const exercises = loadExercises()
   for (const [id, edition] of Object.entries(readStored('versions.json'))) {
     const version = checksVersion(exercises.find((one) => one.id === id))
     const status = exerciseStatusOf({ ...pass, edition, passedEditions: [edition] }, version, true)
-    expect.soft(status, id).toBe('passed')
+    expect.soft(status, id).toBe(STRICTER_SINCE_1_3.includes(id) ? 'stale' : 'passed')
   }
 })
 

@@ -7,6 +7,7 @@ import { type Context, defineNode, type OperationId } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { mapCells, storedUnder } from '../basics/pictureCells.ts'
 import { effectOnce } from '../shared/effectOnce.ts'
+import { spacedRequests } from '../shared/spacedRequests.ts'
 import { agreement, commitLabel, stability } from './atomicCommit.ts'
 
 type ToOrders =
@@ -125,8 +126,16 @@ export const dualWrite = defineProtocol({
       says: 'places an order, which deducts one item from the stock',
     },
   },
-  // Any crash can separate the two writes, which is what this protocol demonstrates.
-  tolerates: [],
+  // Any crash can separate the two writes, which is what this protocol demonstrates. It doesn't deduplicate orders either.
+  tolerates: [
+    {
+      faults: [],
+      requests: spacedRequests(
+        100,
+        ['t1', 't2'].map((tx) => ['orders', { type: 'place', tx }]),
+      ),
+    },
+  ],
   properties: [agreement, stability, effectOnce],
   label: (body) => commitLabel(body) ?? (body.type === 'place_ok' ? String(body['decision']) : body.type),
 })

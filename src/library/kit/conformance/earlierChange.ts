@@ -10,6 +10,7 @@ import { attempt } from '../../../core/base/errors.ts'
 import { randomStream } from '../../../core/base/random.ts'
 import { withoutHiddenFields } from '../../../core/node/hiddenField.ts'
 import type { Body, Event } from '../../../core/node/node.ts'
+import { handlerName } from '../../../core/node/step.ts'
 import { sharedStateStepping } from '../../../core/node/stepStrategies.ts'
 import { withoutFired } from '../../../core/world/timers.ts'
 import type { NodeSlot } from '../../../core/world/world.ts'
@@ -91,14 +92,9 @@ function undoOnce({ step, undone }: Suspect): Amendment {
 /** Undoes the same part of the change in every call of the suspect's handler. */
 function undoEverywhere({ event, cause }: Suspect): Amendment {
   return (call) => {
-    if (handlerOf(call.event) !== handlerOf(event)) return call.after
+    if (handlerName(call.event) !== handlerName(event)) return call.after
     return suspectsIn(call).find((one) => one.cause === cause)?.undone ?? call.after
   }
-}
-
-function handlerOf(event: Event): string {
-  if (event.kind === 'start') return 'start'
-  return event.kind === 'timer' ? `timers.${event.timer}` : `on.${event.body.type}`
 }
 
 /** Replays a run, with an amendment or as it was. With a `continuation`, random steps follow. */
