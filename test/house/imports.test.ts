@@ -11,6 +11,8 @@ const BELOW: { readonly [folder: string]: readonly string[] } = {
   'src/core/base': [],
   'src/core/node': ['src/core/base'],
   'src/core/history': ['src/core/base'],
+  'src/core/app': ['src/core/base'],
+  'src/host/sqlParser': ['src/core/app'],
   'src/core/world': ['src/core/node', 'src/core/history'],
   'src/core/run': ['src/core/world'],
   'src/core/protocols': ['src/core/world'],

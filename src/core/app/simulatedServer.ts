@@ -1,0 +1,80 @@
+/**
+ * Defines a simulated server: a set of pure functions over plain data. Its states are canonical, so that
+ * `JSON.stringify(state)` identifies one, and an idle connection leaves no trace in them.
+ */
+import type { Json } from '../base/canonical.ts'
+import type { Choose } from './choices.ts'
+
+/** What a step takes from outside the server. */
+export interface StepContext {
+  /** The time in whole milliseconds since 1970. It never goes back, and many steps may share one value. */
+  readonly now: number
+  readonly choose: Choose
+}
+
+/** An error that the real server would send, in its own words. */
+export interface Failure {
+  readonly code: string
+  readonly message: string
+  readonly constraint?: string
+}
+
+export type Answer<Result> = { readonly ok: Result } | { readonly error: Failure }
+
+/** `to` names a connection. */
+export type Reply<Result> = { readonly to: string } & Answer<Result>
+
+export interface Stepped<State, Result> {
+  readonly state: State
+  /** Each command gets one reply, which may come in a later step. */
+  readonly replies: readonly Reply<Result>[]
+  /** The later times at which this step might have gone differently, because it compared something with the clock. */
+  readonly deadlines?: readonly number[]
+}
+
+/** Something that a server does by itself. A fault may never happen, whereas any other action eventually does. */
+export interface Action {
+  readonly kind: 'continue' | 'lockTimeout' | 'expire' | 'redeliver'
+  /** The connection, key or message. */
+  readonly target: string
+  readonly isFault: boolean
+}
+
+/** The work in progress, for the picture of a race. */
+export interface Activity {
+  /** `before` is null for an insert, and `after` for a delete. */
+  readonly uncommitted: readonly {
+    readonly connection: string
+    readonly table: string
+    readonly before: Json
+    readonly after: Json
+  }[]
+  readonly waits: readonly { readonly connection: string; readonly blockedBy: string }[]
+}
+
+/** Any function may throw a `Refusal`. None of them changes its arguments. */
+export interface SimulatedServer<State, Command, Result, View> {
+  start(now: number): State
+  /** A connection is any string, and needs no opening. It must wait for each reply before it sends again. */
+  step(state: State, connection: string, command: Command, context: StepContext): Stepped<State, Result>
+  /** Closes a connection, whose name may then be used again. */
+  disconnect(state: State, connection: string, context: StepContext): Stepped<State, Result>
+  listActions(state: State, now: number): readonly Action[]
+  act(state: State, action: Action, context: StepContext): Stepped<State, Result>
+  /** Returns the times after `now` at which something expires or falls due, in ascending order. */
+  listDeadlines(state: State, now: number): readonly number[]
+  /** Returns the committed data, for invariants. */
+  view(state: State, now: number): View
+  /** Returns the ordinary answer that a command would get if it ran alone on the committed data. */
+  ask(state: State, command: Command, now: number): Answer<Result>
+  inspect(state: State): Activity
+}
+
+/** Carries a `Failure` to the end of a command. It isn't an `Error`, because stack traces are slow. */
+export class ServerError {
+  constructor(readonly failure: Failure) {}
+}
+
+export function fail(code: string, message: string, constraint?: string): never {
+  throw new ServerError(constraint === undefined ? { code, message } : { code, message, constraint })
+}
