@@ -1,0 +1,12 @@
+/** Caches what has been parsed or compiled from a text. */
+
+/** An application that pastes values into its SQL may send any number of different texts. */
+const MAX_TEXTS = 2000
+
+export function memoize<Result extends object>(compute: (text: string) => Result): (text: string) => Result {
+  const results = new Map<string, Result>()
+  return (text) => {
+    if (results.size > MAX_TEXTS) results.clear()
+    return results.get(text) ?? results.set(text, compute(text)).get(text)!
+  }
+}

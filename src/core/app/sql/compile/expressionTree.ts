@@ -1,0 +1,96 @@
+/** Builds and inspects compiled expressions. */
+import type { Environment, Expression } from '../plan.ts'
+import { BOOLEAN, type Present, type SqlType, type Value } from '../values/types.ts'
+
+export function makeExpression(
+  operator: string,
+  type: SqlType,
+  operands: readonly Expression[],
+  evaluate: Expression['evaluate'],
+): Expression {
+  return { operator, type, operands, evaluate, isConstant: operands.every(({ isConstant }) => isConstant) }
+}
+
+/** Makes an expression whose value comes from a row or from the server. */
+export function makeVariable(operator: string, type: SqlType, evaluate: Expression['evaluate']): Expression {
+  return { operator, type, operands: [], evaluate, isConstant: false }
+}
+
+export function makeConstant(value: Value, type: SqlType): Expression {
+  return makeExpression(JSON.stringify(value), type, [], () => value)
+}
+
+export function makeColumn(slot: number, column: number, name: string, type: SqlType): Expression {
+  const read = makeVariable(`#${slot}.${column}`, type, ({ tuples }) => tuples[slot]?.[column] ?? null)
+  return { ...read, place: { slot, column, name } }
+}
+
+/** The result is NULL if the operand is. */
+export function makeUnary(
+  operator: string,
+  type: SqlType,
+  operand: Expression,
+  apply: (value: Present) => Value,
+): Expression {
+  return makeExpression(operator, type, [operand], (environment) => {
+    const value = operand.evaluate(environment)
+    return value === null ? null : apply(value)
+  })
+}
+
+/** The result is NULL if either operand is. */
+export function makeBinary(
+  operator: string,
+  type: SqlType,
+  [left, right]: readonly [Expression, Expression],
+  apply: (a: Present, b: Present, environment: Environment) => Value,
+): Expression {
+  return makeExpression(operator, type, [left, right], (environment) => {
+    const a = left.evaluate(environment)
+    const b = right.evaluate(environment)
+    return a === null || b === null ? null : apply(a, b, environment)
+  })
+}
+
+export function makeNot(operand: Expression): Expression {
+  return makeUnary('NOT', BOOLEAN, operand, (value) => !value)
+}
+
+export function makeJunction(operator: 'AND' | 'OR', operands: readonly Expression[]): Expression {
+  if (operands.length === 1) return operands[0]!
+  const decisive = operator === 'OR'
+  return makeExpression(operator, BOOLEAN, operands, (environment) => {
+    let result: Value = !decisive
+    for (const operand of operands) {
+      const value = operand.evaluate(environment)
+      if (value === decisive) return value
+      if (value === null) result = null
+    }
+    return result
+  })
+}
+
+export function isSameExpression(a: Expression, b: Expression): boolean {
+  if (a.operator !== b.operator || a.type !== b.type || a.query !== b.query) return false
+  return (
+    a.operands.length === b.operands.length &&
+    a.operands.every((one, i) => isSameExpression(one, b.operands[i]!))
+  )
+}
+
+/** Lists an expression and everything in it, without entering subqueries. */
+export function listParts(expression: Expression | null): Expression[] {
+  return expression === null ? [] : [expression, ...expression.operands.flatMap(listParts)]
+}
+
+/** Splits a condition at each AND. */
+export function listConjuncts(condition: Expression | null): Expression[] {
+  if (condition === null) return []
+  return condition.operator === 'AND' ? condition.operands.flatMap(listConjuncts) : [condition]
+}
+
+export function isVolatile(expression: Expression): boolean {
+  return listParts(expression).some(
+    ({ operator }) => operator === 'nextval' || operator === 'gen_random_uuid',
+  )
+}

@@ -1,0 +1,60 @@
+/** Reads and writes timestamps and intervals. The server and its clients are in UTC, so every day has 24 hours. */
+import { refuse } from '../../refusal.ts'
+import { type SqlType, TIMESTAMPTZ } from './types.ts'
+
+const ISO_TIME =
+  /^([1-9]\d{3}-\d\d-\d\d)(?:[T ](\d\d:\d\d)(:\d\d(?:\.\d{1,3}0*)?)? ?(?:Z|UTC|([-+](?:0\d|1[0-5]))(?::?([0-5]\d))?)?)?$/
+
+/** Months and years have no fixed length, so they are missing. */
+const UNITS: readonly (readonly [names: RegExp, ms: number])[] = [
+  [/^(?:ms|msecs?|milliseconds?)$/, 1],
+  [/^(?:s|secs?|seconds?)$/, 1000],
+  [/^(?:m|mins?|minutes?)$/, 60_000],
+  [/^(?:h|hrs?|hours?)$/, 3_600_000],
+  [/^(?:d|days?)$/, 86_400_000],
+  [/^(?:w|weeks?)$/, 604_800_000],
+]
+
+/** PostgreSQL counts from the year 2000, and rounds half away from it. */
+const EPOCH_MS = 946_684_800_000
+const MAX_INTERVAL_MS = 1e13
+
+/** A plain `timestamp` ignores an offset in its input. */
+export function parseTime(text: string, type: SqlType): number {
+  const [, day, minute = '00:00', second = '', hours = '+00', minutes = '00'] = ISO_TIME.exec(text) ?? []
+  const local = `${day}T${minute}${second}`
+  const ms = Date.parse(`${local}Z`)
+  if (Number.isNaN(ms) || !formatTime(ms).startsWith(`${day}T`)) refuse(`${type.name} '${text}'`)
+  return type === TIMESTAMPTZ ? Date.parse(`${local}${hours}:${minutes}`) : ms
+}
+
+/** Drops the microseconds, as a JavaScript Date does. */
+export function formatTime(ms: number): string {
+  return new Date(Math.floor(ms)).toISOString()
+}
+
+export function roundTime(ms: number, places: number): number {
+  if (places > 3) return ms
+  const unit = 10 ** (3 - places)
+  return EPOCH_MS + Math.sign(ms - EPOCH_MS) * Math.round(Math.abs(ms - EPOCH_MS) / unit) * unit
+}
+
+export function parseInterval(text: string): number {
+  const units = new Set(UNITS)
+  let total = 0
+  const rest = text
+    .toLowerCase()
+    .replace(/([-+]?\d+(?:\.\d+)?) *([a-z]+)(?: +|$)/gy, (field, count, name) => {
+      const unit = UNITS.find(([names]) => names.test(name))
+      if (unit === undefined || !units.delete(unit)) return field
+      total += Number(count) * unit[1]
+      return ''
+    })
+  return rest === '' && text !== '' ? fitInterval(total) : refuse(`interval '${text}'`)
+}
+
+/** Only the clock has fractions of a millisecond. */
+export function fitInterval(ms: number): number {
+  const whole = Math.round(ms) + 0
+  return Math.abs(ms - whole) < 1e-4 && Math.abs(ms) < MAX_INTERVAL_MS ? whole : refuse(`interval '${ms} ms'`)
+}
