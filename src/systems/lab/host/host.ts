@@ -44,6 +44,12 @@ export class Host implements Omit<Tools, 'link'> {
     handOver(this.folder)
   }
 
+  /** Lets the guard clean up now, instead of when this process ends. */
+  async close(): Promise<void> {
+    this.#guard.stdin!.end()
+    await once(this.#guard, 'exit')
+  }
+
   newFolder(): string {
     return fs.mkdtempSync(join(this.folder, 's'))
   }

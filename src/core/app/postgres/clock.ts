@@ -1,0 +1,58 @@
+/**
+ * Gives each transaction its `now()`, which is the time at which it began.
+ *
+ * Many steps share one millisecond of the simulation, but a real clock keeps running. So timestamps increase in the
+ * order in which transactions begin, and have a fraction that a JavaScript Date loses. How far apart they are is a
+ * choice, made once: a fast clock gives each transaction its own millisecond and runs ahead of the application's clock,
+ * whereas a slow one keeps them within a millisecond and lags behind.
+ */
+import type { Clock, PostgresState, Session } from './state.ts'
+import { findSession, type Step } from './workingCopy.ts'
+
+/** About a microsecond. A power of two keeps sums exact. */
+const TICK_MS = 2 ** -10
+const LAG_MS = 1
+
+const PACES = {
+  fast: { stepMs: 1 + TICK_MS, lagMs: 0 },
+  slow: { stepMs: TICK_MS, lagMs: LAG_MS },
+}
+
+/** The schema's rows get the timestamp `latest`, which precedes all others at either pace. */
+export function startClock(now: number): Clock {
+  return { pace: null, latest: now - LAG_MS - 1 + TICK_MS, begun: [] }
+}
+
+export function readClock({ state, choose }: Step, session: Session): number {
+  if (session.timestamp !== null) return session.timestamp
+  if (state.clock.pace === null)
+    state.clock = { ...state.clock, pace: choose?.(2, 'clockPace') ? 'slow' : 'fast' }
+  return predictTimestamp(state.clock, session)
+}
+
+export function predictTimestamp(
+  { pace, latest, begun }: Clock,
+  { owner, beganAt, timestamp }: Session,
+): number {
+  const { stepMs, lagMs } = PACES[pace ?? 'fast']
+  return timestamp ?? Math.max(beganAt - lagMs, latest) + stepMs * Math.max(1, begun.indexOf(owner) + 1)
+}
+
+/**
+ * Fixes the timestamps of this transaction and of those that began earlier. A statement that only compares with the
+ * clock doesn't call this, so polling for expired leases leaves the state as it was.
+ */
+export function fixTimestamp(state: PostgresState, session: Session): void {
+  if (session.timestamp !== null) return
+  const { clock } = state
+  const count = clock.begun.indexOf(session.owner) + 1
+  const earlier = clock.begun.slice(0, count).map((owner) => findSession(state, owner)!)
+  for (const one of earlier) one.timestamp = predictTimestamp(clock, one)
+  session.timestamp = predictTimestamp(clock, session)
+  state.clock = { ...clock, latest: session.timestamp, begun: clock.begun.slice(count) }
+}
+
+/** Returns the first time of the simulation at which even a slow clock has passed a timestamp. */
+export function computeDeadline(timestamp: number): number {
+  return Math.ceil(timestamp) + LAG_MS
+}

@@ -1,0 +1,67 @@
+/** Reports on a state, for the search, its invariants and the picture of a race. */
+import type { Action, Activity } from '../simulatedServer.ts'
+import type { Catalog } from '../sql/plan.ts'
+import { formatRow } from '../sql/values/convert.ts'
+import { computeDeadline } from './clock.ts'
+import { findBlocker } from './deadlocks.ts'
+import type { PostgresState } from './state.ts'
+import { compareRows, type QueryResult } from './workingCopy.ts'
+
+export interface Tables {
+  readonly [table: string]: QueryResult['rows']
+}
+
+export function listActions({ sessions }: PostgresState, now: number): Action[] {
+  return sessions.flatMap(({ owner: target, running }): Action[] => {
+    if (running === null) return []
+    if (running.wait === null) return [{ kind: 'continue', target, isFault: false }]
+    return now >= (running.wait.timesOutAt ?? Infinity)
+      ? [{ kind: 'lockTimeout', target, isFault: false }]
+      : []
+  })
+}
+
+export function sortDeadlines(times: readonly number[], now: number): number[] {
+  return [...new Set(times)].filter((time) => time > now).sort((a, b) => a - b)
+}
+
+/** Any stored time in the future may be the end of a lease. */
+export function listDeadlines({ tables }: Catalog, state: PostgresState, now: number): number[] {
+  const stored = [...tables.values()].flatMap(({ id, columns }) =>
+    state.tables[id]!.flatMap(({ committed, drafts }) => [committed, drafts.at(-1)?.tuple]).flatMap(
+      (tuple) => tuple?.filter((_, i) => columns[i]!.type.category === 'time') ?? [],
+    ),
+  )
+  const future = stored.map(Number).filter((time) => time > state.clock.latest)
+  const timeouts = state.sessions.flatMap(({ running }) => running?.wait?.timesOutAt ?? [])
+  return sortDeadlines([...future.map(computeDeadline), ...timeouts], now)
+}
+
+export function viewTables({ tables }: Catalog, state: PostgresState): Tables {
+  return Object.fromEntries(
+    [...tables.values()].map(({ id, name, columns }) => [
+      name,
+      state.tables[id]!.toSorted(compareRows).flatMap(({ committed }) =>
+        committed ? [formatRow(columns, committed)] : [],
+      ),
+    ]),
+  )
+}
+
+export function inspectActivity({ tables }: Catalog, state: PostgresState): Activity {
+  const uncommitted = [...tables.values()].flatMap(({ id, name, columns }) =>
+    state.tables[id]!.filter(({ drafts }) => drafts.length > 0).map(({ committed, drafts }) => {
+      const { owner, tuple } = drafts.at(-1)!
+      return {
+        connection: owner,
+        table: name,
+        before: committed && formatRow(columns, committed),
+        after: tuple && formatRow(columns, tuple),
+      }
+    }),
+  )
+  return {
+    uncommitted,
+    waits: state.waiting.map((connection) => ({ connection, blockedBy: findBlocker(state, connection)! })),
+  }
+}

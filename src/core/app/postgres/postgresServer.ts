@@ -1,0 +1,150 @@
+/**
+ * The simulated PostgreSQL. To see how it isolates transactions, read `snapshots.ts`, `rowLocks.ts`, `deadlocks.ts` and
+ * `serializability.ts`, in that order.
+ */
+import type { Node } from '@pgsql/types'
+import { sentence } from '../../base/worded.ts'
+import { memoize } from '../memoize.ts'
+import { refuse, reject, requireKnown } from '../refusal.ts'
+import { type Answer, ServerError, type SimulatedServer, type Stepped } from '../simulatedServer.ts'
+import { planStatement } from '../sql/compile/statement.ts'
+import { MAX_SCHEMA_LENGTH, MAX_STATEMENT_LENGTH } from '../sql/limits.ts'
+import { type ParseSql, parseStatements } from '../sql/parseTree.ts'
+import { defineSchema } from '../sql/schema/schema.ts'
+import { startClock } from './clock.ts'
+import { attempt, disconnect, resume, settleWaits, submit, timeOut } from './connections.ts'
+import {
+  inspectActivity,
+  listActions,
+  listDeadlines,
+  sortDeadlines,
+  type Tables,
+  viewTables,
+} from './observe.ts'
+import { type IsolationLevel, type PostgresState, SESSION_DEPTH } from './state.ts'
+import { type SqlCommand, startStatement } from './statements.ts'
+import { beginTransaction, endTransaction } from './transactions.ts'
+import {
+  canonicalize,
+  copyState,
+  type Database,
+  findSession,
+  type Pauses,
+  type QueryResult,
+  type Step,
+} from './workingCopy.ts'
+
+export interface PostgresOptions {
+  /** The statements that define the tables and fill them. */
+  readonly schema?: string
+  /** The level of a transaction that states none. Default: `read committed`. */
+  readonly isolation?: IsolationLevel
+  /** Default: `observable`. */
+  readonly pauses?: Pauses
+}
+
+export type PostgresServer = SimulatedServer<PostgresState, SqlCommand, QueryResult, Tables>
+
+export function createPostgresServer(parse: ParseSql, options: PostgresOptions = {}): PostgresServer {
+  const { schema = '', isolation = 'read committed', pauses = 'observable' } = options
+  for (const name of Object.keys(options)) requireKnown(name, ['schema', 'isolation', 'pauses'])
+  requireKnown(isolation, ['read committed', 'repeatable read', 'serializable'])
+  requireKnown(pauses, ['always', 'observable', 'unprobed'])
+  const { catalog, others } = readSchema(parse, schema)
+  const read = memoize((text) => {
+    const [node, ...more] = parseStatements(parse, text, MAX_STATEMENT_LENGTH)
+    return node !== undefined && more.length === 0
+      ? node
+      : refuse(sentence`a query that isn't exactly one statement`)
+  })
+  const database: Database = {
+    catalog,
+    isolation,
+    pauses,
+    hasTimestamps: [...catalog.tables.values()].some(({ columns }) =>
+      columns.some(({ type }) => type.category === 'time'),
+    ),
+    plan: memoize((text) => planStatement(read(text), catalog)),
+  }
+  return {
+    start: (now) => fillTables(database, others, now),
+    step: (state, connection, command, context) =>
+      change(database, state, context, (step) => submit(step, connection, command, read(command.text))),
+    disconnect: (state, connection, context) =>
+      change(database, state, context, (step) => disconnect(step, connection)),
+    listActions,
+    act: (state, { kind, target }, context) =>
+      change(database, state, context, (step) =>
+        (kind === 'continue' ? resume : timeOut)(step, findSession(step.state, target)!),
+      ),
+    listDeadlines: (state, now) => listDeadlines(catalog, state, now),
+    view: (state) => viewTables(catalog, state),
+    ask: (state, command, now) =>
+      askAlone(database, state, now, (step) => submit(step, '', command, read(command.text))),
+    inspect: (state) => inspectActivity(catalog, state),
+  }
+}
+
+function readSchema(parse: ParseSql, schema: string): ReturnType<typeof defineSchema> {
+  try {
+    return defineSchema(parseStatements(parse, schema, MAX_SCHEMA_LENGTH))
+  } catch (thrown) {
+    if (thrown instanceof ServerError) reject(thrown.failure.message)
+    throw thrown
+  }
+}
+
+function change(
+  database: Database,
+  state: PostgresState,
+  { now, choose }: Pick<Step, 'now' | 'choose'>,
+  work: (step: Step) => void,
+): Stepped<PostgresState, QueryResult> {
+  const step: Step = { database, state: copyState(state), now, choose, replies: [], deadlines: [] }
+  work(step)
+  settleWaits(step)
+  const stepped = { state: canonicalize(step.state), replies: step.replies }
+  return step.deadlines.length === 0 ? stepped : { ...stepped, deadlines: sortDeadlines(step.deadlines, now) }
+}
+
+function fillTables(database: Database, statements: readonly Node[], now: number): PostgresState {
+  const { catalog } = database
+  const empty: PostgresState = {
+    tables: [...catalog.tables].map(() => []),
+    sessions: [],
+    waiting: [],
+    advisoryLocks: [],
+    serializable: [],
+    sequences: Object.fromEntries([...catalog.sequences.keys()].map((name) => [name, 0])),
+    uuids: { generated: 0, ranked: [] },
+    clock: startClock(now),
+  }
+  return change(database, empty, { now, choose: null }, (step) => {
+    for (const node of statements) {
+      const session = beginTransaction(step, '')
+      session.timestamp = empty.clock.latest
+      attempt(step, session, () =>
+        startStatement(step, session, { text: '' }, () => planStatement(node, catalog)),
+      )
+      const reply = step.replies.pop()!
+      if ('error' in reply) reject(reply.error.message)
+    }
+    disconnect(step, '')
+  }).state
+}
+
+function askAlone(
+  database: Database,
+  state: PostgresState,
+  now: number,
+  send: (step: Step) => void,
+): Answer<QueryResult> {
+  const { replies } = change(database, state, { now, choose: null }, (step) => {
+    for (const { owner } of [...state.sessions, ...state.advisoryLocks])
+      endTransaction(step.state, owner, SESSION_DEPTH)
+    step.state.waiting = []
+    send(step)
+  })
+  const { to: _, ...answer } = replies[0]!
+  return answer
+}

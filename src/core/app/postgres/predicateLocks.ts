@@ -1,0 +1,98 @@
+/**
+ * Detects the read-write dependencies of serializable transactions. PostgreSQL marks the rows, index pages or tables that
+ * a query has read with predicate locks, which block nobody. Their size depends on the plan. So a write that would have
+ * changed a query's result always counts here, and whether any other write to its tables counts is a choice.
+ */
+import type { Table } from '../sql/plan.ts'
+import type { Tuple } from '../sql/values/types.ts'
+import { changesResult } from './changesResult.ts'
+import { predictTimestamp } from './clock.ts'
+import type { Execution } from './execution.ts'
+import {
+  addDependency,
+  failSerialization,
+  findSerializable,
+  hasMissed,
+  listConcurrent,
+} from './serializability.ts'
+import type { Read, SerializableTransaction } from './state.ts'
+
+/** Records the statement's reads. One that may stop halfway is recorded when it starts, and again when it has finished. */
+export function trackQuery(execution: Execution, isFinished: boolean): void {
+  const { plan, session, running, state } = execution
+  if (session.isolation !== 'serializable' || plan.scans.length === 0) return
+  const tables = [...new Set(plan.scans)]
+  const snapshot = tables.map((table) => execution.scan(table).filter((tuple) => tuple !== null))
+  const query = {
+    text: running.text,
+    parameters: running.parameters,
+    timestamp: predictTimestamp(state.clock, session),
+    snapshot,
+  }
+  trackRead(execution, { tables: tables.map(({ id }) => id), query, isFinished })
+}
+
+export function trackLookup(execution: Execution, { id }: Table): void {
+  if (execution.session.isolation === 'serializable')
+    trackRead(execution, { tables: [id], query: null, isFinished: true })
+}
+
+function trackRead(execution: Execution, read: Read): void {
+  const { state, owner } = execution
+  const own = findSerializable(state, owner)!
+  // A doomed transaction fails at its next row, and the plan decides whether this read meets one.
+  if (own.isDoomed && chooseConflict(execution, true)) failSerialization()
+  const identify = ({ tables, query }: Read): string => JSON.stringify([tables, query])
+  const key = identify(read)
+  const same = own.reads.findIndex((other) => identify(other) === key)
+  if (same < 0) own.reads = [...own.reads, read]
+  else if (read.isFinished) own.reads = own.reads.with(same, read)
+  for (const writer of listConcurrent(state, own)) {
+    const touchesTable = writer.writes.some(({ table }) => read.tables.includes(table))
+    if (touchesTable) detectDependency(execution, own, [read], writer, true)
+  }
+}
+
+export function trackWrite(
+  execution: Execution,
+  { id }: Table,
+  before: Tuple | null,
+  after: Tuple | null,
+): void {
+  const own = findSerializable(execution.state, execution.owner)
+  if (own === undefined) return
+  own.hasWritten = true
+  own.writes = [...own.writes, { table: id, before, after, depth: execution.depth }]
+  meetPredicateLocks(execution, false)
+}
+
+/** A write meets the locks on its table first, and those on an index only when it enters that index. */
+export function meetPredicateLocks(execution: Execution, isIndexed: boolean): void {
+  const own = findSerializable(execution.state, execution.owner)
+  if (own === undefined) return
+  if (own.isDoomed) failSerialization()
+  const { table } = own.writes.at(-1)!
+  for (const reader of listConcurrent(execution.state, own)) {
+    const reads = reader.reads.filter(({ tables }) => tables.includes(table))
+    if (reads.length > 0) detectDependency(execution, reader, reads, own, isIndexed)
+  }
+}
+
+function detectDependency(
+  execution: Execution,
+  reader: SerializableTransaction,
+  reads: readonly Read[],
+  writer: SerializableTransaction,
+  isIndexed: boolean,
+): void {
+  const { state, step, owner } = execution
+  if (hasMissed(state, reader, writer)) return
+  const changed = reads.filter((read) => changesResult(step.database, read, writer.writes))
+  const isCertain = isIndexed && changed.some(({ isFinished }) => isFinished)
+  if (isCertain || chooseConflict(execution, changed.length > 0))
+    addDependency(state, reader.owner === owner ? reader : writer, reader, writer)
+}
+
+function chooseConflict({ choose }: Execution, isLikely: boolean): boolean {
+  return choose?.(2, 'predicateLock') === 1 ? !isLikely : isLikely
+}

@@ -1,0 +1,29 @@
+/** Compares the simulated PostgreSQL with a real one. `RUNS` and `FIRST_SEED` choose the runs, and `RECORD=1` stores them. */
+import { writeFileSync } from 'node:fs'
+import { gzipSync } from 'node:zlib'
+import { afterAll, expect, test } from 'vitest'
+import { postgres } from '../../src/systems/lab/servers/postgres.ts'
+import { judgeRecording, KINDS, locateRecording } from '../core/app/postgres/recordings.ts'
+import { RealPostgres } from './realPostgres.ts'
+import { record } from './recordPostgres.ts'
+import { startServer } from './startServer.ts'
+
+const { RUNS, FIRST_SEED = '1', RECORD } = process.env
+const SIZES = RECORD
+  ? { schedules: 300, races: 100, values: 600 }
+  : { schedules: 100, races: 40, values: 300 }
+
+const { address, version, stop } = await startServer(postgres)
+const real = new RealPostgres(address)
+afterAll(async () => {
+  await real.close()
+  await stop()
+})
+
+test.each(KINDS)('the simulation allows real %s', { timeout: 3_600_000 }, async (kind) => {
+  const runs = await record(real, kind, Number(FIRST_SEED), Number(RUNS ?? SIZES[kind]))
+  if (RECORD) writeFileSync(locateRecording(kind), gzipSync(JSON.stringify(runs), { level: 9 }))
+  const { mismatches, ...counts } = judgeRecording(kind, runs)
+  console.log(version, kind, counts)
+  expect(mismatches.join('\n\n')).toBe('')
+})
