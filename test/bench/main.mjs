@@ -23,7 +23,7 @@ await build({
   bundle: true,
   platform: 'node',
   format: 'esm',
-  external: [...EXTERNAL, '@lydell/node-pty', '@xterm/headless', 'playwright-core'],
+  external: [...EXTERNAL, '@lydell/node-pty', '@xterm/headless', 'playwright-core', 'libpg-query'],
   banner: {
     js: "import { createRequire as createRequire_ } from 'node:module'; const require = createRequire_(import.meta.url);",
   },

@@ -24,6 +24,7 @@ import { playerRows } from './player.ts'
 import { previewRows } from './preview.ts'
 import { projectRows } from './project.ts'
 import { scenarioRows } from './scenario.ts'
+import { serverRows } from './servers.ts'
 import { simulateRows } from './simulate.ts'
 import { storeRows } from './store.ts'
 import { terminalRows } from './terminal.ts'
@@ -48,6 +49,7 @@ const rows: { readonly [name: string]: () => Figures | Promise<Figures> } = {
   ...browserCheckRows,
   ...projectRows,
   ...languageRows,
+  ...serverRows,
   ...storeRows,
   ...waitRows,
   ...watchRows,

@@ -2,6 +2,7 @@
 
 export type ChoiceLabel =
   | 'rowOrder'
+  | 'evaluationOrder'
   | 'deadlockVictim'
   | 'predicateLock'
   | 'lateFailure'
@@ -10,7 +11,6 @@ export type ChoiceLabel =
   | 'serverVersion'
   | 'memberOrder'
   | 'messageOrder'
-  | 'consumer'
 
 /** Returns an index below `count`, where 0 is the most ordinary option. */
 export type Choose = (count: number, label: ChoiceLabel) => number

@@ -13,6 +13,8 @@ export interface Extraction {
   readonly skipped?: readonly string[]
   /** Whether to include the comments that summarize an algorithm, which `show code` and the debugger display. */
   readonly hasSummaries?: boolean
+  /** Whether only the templates tagged `sentence` count, because all other text is data. */
+  readonly onlySentences?: boolean
 }
 
 /** One text that an expression can have. */
@@ -60,7 +62,8 @@ export function templatesIn(file: string, source: string, options: Extraction = 
   const texts = new Expressions(source, tree)
   let found: readonly Found[] = []
   const rewordings: Rewording[] = []
-  const add = (text: string, isLabel: boolean): void => {
+  const add = (text: string, isLabel: boolean, isSentence = false): void => {
+    if (options.onlySentences && !isSentence) return
     found = found.concat(text.split(/\n\s*/).map((line) => ({ text: line, isLabel })))
   }
   const visitCall = (call: Syntax, name: string): void => {
@@ -80,6 +83,7 @@ export function templatesIn(file: string, source: string, options: Extraction = 
     const literals = children(literal, 'quasis').map((one) => (one['value'] as { cooked: string }).cooked)
     add(
       literals.reduce((text, next, i) => text + MARK + texts.sourceOf(slots[i - 1]!) + MARK + next),
+      true,
       true,
     )
     for (const slot of slots) visit(slot, false)

@@ -69,5 +69,5 @@ function describeResult({ statement, scans }: Plan, environment: Environment): s
       values.map((value) => value.evaluate(environment)),
     ])
   }
-  return (query === null ? [[]] : selectMatches(query, environment, false)).map(describeRow).sort().join()
+  return (query === null ? [[]] : selectMatches(query, environment)).map(describeRow).sort().join()
 }

@@ -13,14 +13,15 @@ import { findSession, type Step } from './workingCopy.ts'
 const TICK_MS = 2 ** -10
 const LAG_MS = 1
 
+/** A `timestamp(3)` rounds the fraction up at one pace, and down at the other. */
 const PACES = {
-  fast: { stepMs: 1 + TICK_MS, lagMs: 0 },
-  slow: { stepMs: TICK_MS, lagMs: LAG_MS },
+  fast: { stepMs: 1 + TICK_MS, offsetMs: 0.5 },
+  slow: { stepMs: TICK_MS, offsetMs: -LAG_MS },
 }
 
 /** The schema's rows get the timestamp `latest`, which precedes all others at either pace. */
 export function startClock(now: number): Clock {
-  return { pace: null, latest: now - LAG_MS - 1 + TICK_MS, begun: [] }
+  return { pace: null, latest: now - LAG_MS - 1 + TICK_MS, readings: 0, begun: [] }
 }
 
 export function readClock({ state, choose }: Step, session: Session): number {
@@ -31,11 +32,11 @@ export function readClock({ state, choose }: Step, session: Session): number {
 }
 
 export function predictTimestamp(
-  { pace, latest, begun }: Clock,
+  { pace, readings, begun }: Clock,
   { owner, beganAt, timestamp }: Session,
 ): number {
-  const { stepMs, lagMs } = PACES[pace ?? 'fast']
-  return timestamp ?? Math.max(beganAt - lagMs, latest) + stepMs * Math.max(1, begun.indexOf(owner) + 1)
+  const { stepMs, offsetMs } = PACES[pace ?? 'fast']
+  return timestamp ?? beganAt + offsetMs + stepMs * (readings + Math.max(1, begun.indexOf(owner) + 1))
 }
 
 /**
@@ -49,7 +50,12 @@ export function fixTimestamp(state: PostgresState, session: Session): void {
   const earlier = clock.begun.slice(0, count).map((owner) => findSession(state, owner)!)
   for (const one of earlier) one.timestamp = predictTimestamp(clock, one)
   session.timestamp = predictTimestamp(clock, session)
-  state.clock = { ...clock, latest: session.timestamp, begun: clock.begun.slice(count) }
+  state.clock = {
+    ...clock,
+    latest: session.timestamp,
+    readings: clock.readings + Math.max(1, count),
+    begun: clock.begun.slice(count),
+  }
 }
 
 /** Returns the first time of the simulation at which even a slow clock has passed a timestamp. */

@@ -1,5 +1,6 @@
 /** Runs SELECT ... FOR UPDATE and its weaker forms. It sorts first and locks afterward, so a changed row keeps its place. */
-import { computeWindow, project, rankMatches } from '../sql/evaluate.ts'
+import { computeWindow, project, type Ranking, rankMatches } from '../sql/evaluate.ts'
+import { requireSuccess } from '../sql/evaluationOrder.ts'
 import type { Query } from '../sql/plan.ts'
 import type { Tuple } from '../sql/values/types.ts'
 import { recheck, visitMatches } from './cursor.ts'
@@ -13,9 +14,10 @@ export function runLockingSelect(execution: Execution, query: Query): readonly T
   const { mode, policy, targets } = query.locking!
   const { start, end } = computeWindow(query, environment)
   if (start === end) return []
+  const rank = (): Ranking => rankMatches(query, environment)
   visitMatches(
     execution,
-    () => rankMatches(query, environment),
+    () => (end === Infinity ? rank() : requireSuccess(rank)),
     end,
     (seen) => {
       let newest = seen

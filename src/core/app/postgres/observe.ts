@@ -32,7 +32,7 @@ export function listDeadlines({ tables }: Catalog, state: PostgresState, now: nu
       (tuple) => tuple?.filter((_, i) => columns[i]!.type.category === 'time') ?? [],
     ),
   )
-  const future = stored.map(Number).filter((time) => time > state.clock.latest)
+  const future = stored.map(Number).filter((time) => time > Math.ceil(state.clock.latest))
   const timeouts = state.sessions.flatMap(({ running }) => running?.wait?.timesOutAt ?? [])
   return sortDeadlines([...future.map(computeDeadline), ...timeouts], now)
 }

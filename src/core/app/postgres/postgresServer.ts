@@ -8,6 +8,7 @@ import { memoize } from '../memoize.ts'
 import { refuse, reject, requireKnown } from '../refusal.ts'
 import { type Answer, ServerError, type SimulatedServer, type Stepped } from '../simulatedServer.ts'
 import { planStatement } from '../sql/compile/statement.ts'
+import { catchFailure } from '../sql/evaluationOrder.ts'
 import { MAX_SCHEMA_LENGTH, MAX_STATEMENT_LENGTH } from '../sql/limits.ts'
 import { type ParseSql, parseStatements } from '../sql/parseTree.ts'
 import { defineSchema } from '../sql/schema/schema.ts'
@@ -86,12 +87,8 @@ export function createPostgresServer(parse: ParseSql, options: PostgresOptions =
 }
 
 function readSchema(parse: ParseSql, schema: string): ReturnType<typeof defineSchema> {
-  try {
-    return defineSchema(parseStatements(parse, schema, MAX_SCHEMA_LENGTH))
-  } catch (thrown) {
-    if (thrown instanceof ServerError) reject(thrown.failure.message)
-    throw thrown
-  }
+  const defined = catchFailure(() => defineSchema(parseStatements(parse, schema, MAX_SCHEMA_LENGTH)))
+  return defined instanceof ServerError ? reject(defined.failure.message) : defined
 }
 
 function change(

@@ -78,7 +78,12 @@ export interface Session {
   isOrphan: boolean
   /** 0 means no timeout. */
   lockTimeoutMs: number
-  savepoints: readonly { readonly name: string; readonly lockTimeoutMs: number }[]
+  /** Each has the settings from before it. */
+  savepoints: readonly {
+    readonly name: string
+    readonly lockTimeoutMs: number
+    readonly isReadOnly: boolean
+  }[]
   readonly beganAt: number
   /** The value of `now()`, once something depends on it. */
   timestamp: number | null
@@ -132,6 +137,8 @@ export interface Clock {
   readonly pace: 'fast' | 'slow' | null
   /** The latest timestamp that anything depends on. */
   readonly latest: number
+  /** The number of timestamps so far. Each has moved the clock on. */
+  readonly readings: number
   /** The transactions that have no timestamp yet, in the order in which they began. */
   readonly begun: readonly string[]
 }

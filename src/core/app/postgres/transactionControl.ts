@@ -35,16 +35,21 @@ export function runTransactionCommand(
     case 'TRANS_STMT_SAVEPOINT':
       requireHealthy(session)
       requireExplicit(session)
-      session.savepoints = [...session.savepoints, { name, lockTimeoutMs: session.lockTimeoutMs }]
+      session.savepoints = [
+        ...session.savepoints,
+        { name, lockTimeoutMs: session.lockTimeoutMs, isReadOnly: session.isReadOnly },
+      ]
       return 'SAVEPOINT'
     case 'TRANS_STMT_RELEASE':
       requireHealthy(session)
+      session.isReadOnly = session.savepoints[findSavepoint(session, name)]!.isReadOnly
       session.savepoints = session.savepoints.slice(0, findSavepoint(session, name))
       mergeSavepoints(state, session.owner, session.savepoints.length)
       return 'RELEASE'
     case 'TRANS_STMT_ROLLBACK_TO':
       session.savepoints = session.savepoints.slice(0, findSavepoint(session, name) + 1)
       session.lockTimeoutMs = session.savepoints.at(-1)!.lockTimeoutMs
+      session.isReadOnly = session.savepoints.at(-1)!.isReadOnly
       session.hasFailed = false
       release(state, session.owner, session.savepoints.length)
       return 'ROLLBACK'
@@ -64,19 +69,19 @@ function findSavepoint(session: Session, name: string): number {
 }
 
 function setModes(session: Session, options: readonly Node[] = []): void {
-  const isNested = session.savepoints.length > 0
+  const isTooLate = session.hasQueried || session.savepoints.length > 0
   for (const { defname, arg } of options.map((node) => unwrap(node, 'DefElem'))) {
     if (defname === 'transaction_isolation') {
       const isolation = unwrap(arg, 'A_Const').sval!.sval!.replace(
         'uncommitted',
         'committed',
       ) as IsolationLevel
-      if (isolation !== session.isolation && (session.hasQueried || isNested))
+      if (isolation !== session.isolation && isTooLate)
         fail('25001', 'SET TRANSACTION ISOLATION LEVEL must be called before any query')
       session.isolation = isolation
-    } else if (defname === 'transaction_read_only' && !isNested) {
+    } else if (defname === 'transaction_read_only') {
       const isReadOnly = readInteger(arg!) === 1
-      if (session.isReadOnly && !isReadOnly && session.hasQueried)
+      if (session.isReadOnly && !isReadOnly && isTooLate)
         fail('25001', 'transaction read-write mode must be set before any query')
       session.isReadOnly = isReadOnly
     } else refuse(`SET ${defname}`)

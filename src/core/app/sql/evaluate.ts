@@ -2,6 +2,8 @@
 import { sentence } from '../../base/worded.ts'
 import { exceedLimit } from '../refusal.ts'
 import { fail } from '../simulatedServer.ts'
+import { isVolatile, listConjuncts, listParts } from './compile/expressionTree.ts'
+import { requireSuccess, tryNeedless } from './evaluationOrder.ts'
 import { MAX_JOINED_ROWS, MAX_ROW_ORDERS } from './limits.ts'
 import type { Environment, Expression, Grouping, Output, Query, SortKey, Source } from './plan.ts'
 import { compareValues, isSame } from './values/compare.ts'
@@ -12,6 +14,12 @@ export type Match = readonly { readonly slot: number; readonly id: number; reado
 
 /** Matches in the order of ORDER BY. Each inner list holds those that tie. */
 export type Ranking = readonly (readonly Match[])[]
+
+/** The positions of the rows that OFFSET and LIMIT keep. */
+interface Window {
+  readonly start: number
+  readonly end: number
+}
 
 export function isTrue(condition: Expression | null, environment: Environment): boolean {
   return condition === null || condition.evaluate(environment) === true
@@ -36,17 +44,35 @@ export function runSubquery(query: Query, environment: Environment): readonly Tu
 
 /** Rows that tie come in any order if `isOrdered`, or if a limit keeps only some of them. */
 export function runQuery(query: Query, environment: Environment, isOrdered: boolean): readonly Tuple[] {
-  return selectMatches(query, environment, isOrdered).map((match) =>
-    project(query.outputs, enter(match, environment)),
-  )
+  const window = computeWindow(query, environment)
+  // The rows that OFFSET skips are computed too, and may fail or draw from a sequence.
+  return takeMatches(query, environment, isOrdered, window)
+    .map((match) => project(query.outputs, enter(match, environment)))
+    .slice(window.start)
 }
 
-export function selectMatches(query: Query, environment: Environment, isOrdered: boolean): readonly Match[] {
-  const { start, end } = computeWindow(query, environment)
+/** Like `runSubquery`, without computing the outputs. */
+export function selectMatches(query: Query, environment: Environment): readonly Match[] {
+  const window = computeWindow(query, environment)
+  return takeMatches(query, environment, false, window).slice(window.start)
+}
+
+function takeMatches(
+  query: Query,
+  environment: Environment,
+  isOrdered: boolean,
+  { start, end }: Window,
+): readonly Match[] {
   if (start === end) return []
-  let ranking = rankMatches(query, environment)
+  const rank = (): Ranking => rankMatches(query, environment)
+  // With a LIMIT, an index scan stops early, whereas a sort first computes the outputs of every row.
+  let ranking = end === Infinity ? rank() : requireSuccess(rank)
   const all = ranking.flat()
-  if (all.length < 2 || (!isOrdered && start === 0 && all.length <= end)) return all.slice(start)
+  if (all.length > end && query.order?.length) {
+    const early = query.outputs.filter(({ value }) => !isVolatile(value) && value.query === undefined)
+    tryNeedless(environment, () => all.map((match) => project(early, enter(match, environment))))
+  }
+  if (all.length < 2 || (!isOrdered && start === 0 && all.length <= end)) return all
   limitOrders(ranking, end, environment)
   const matches: Match[] = []
   while (matches.length < end && ranking.length > 0) {
@@ -54,13 +80,10 @@ export function selectMatches(query: Query, environment: Environment, isOrdered:
     matches.push(match)
     ranking = rest
   }
-  return matches.slice(start)
+  return matches
 }
 
-export function computeWindow(
-  query: Query,
-  environment: Environment,
-): { readonly start: number; readonly end: number } {
+export function computeWindow(query: Query, environment: Environment): Window {
   const start = Number(query.offset?.evaluate(environment) ?? 0)
   if (start < 0) fail('2201X', 'OFFSET must not be negative')
   const limit = Number(query.limit?.evaluate(environment) ?? Infinity)
@@ -87,8 +110,11 @@ export function limitOrders(ranking: Ranking, count: number, { backend }: Enviro
 }
 
 export function rankMatches(query: Query, environment: Environment): Ranking {
+  // The planner may merge a subquery in FROM into its parent, and compute only the rows and columns that it needs.
   let matches = joinSources(query, environment, ({ relation }) =>
-    'sources' in relation ? runSubquery(relation, environment) : environment.backend.scan(relation),
+    'sources' in relation
+      ? requireSuccess(() => runSubquery(relation, environment))
+      : environment.backend.scan(relation),
   )
   if (query.grouping) matches = aggregateGroups(matches, query.grouping, environment)
   if (query.isDistinct) {
@@ -111,6 +137,7 @@ export function joinSources(
     const tuples = read(source)
     if (matches.length * tuples.length > MAX_JOINED_ROWS)
       exceedLimit(sentence`${MAX_JOINED_ROWS} combinations of rows in a join`)
+    if (sources.length > 1) tryPushedDown(where, source, tuples, environment)
     const joined: Match[] = []
     for (const match of matches) {
       const before = joined.length
@@ -124,6 +151,21 @@ export function joinSources(
     matches = joined
   }
   return matches.filter((match) => isTrue(where, enter(match, environment)))
+}
+
+/** A plan tests the conditions on one table while it scans that table, and so also on rows that join with nothing. */
+function tryPushedDown(
+  where: Expression | null,
+  { slot }: Source,
+  tuples: readonly (Tuple | null)[],
+  environment: Environment,
+): void {
+  for (const condition of listConjuncts(where)) {
+    if (listParts(condition).some(({ place }) => place !== undefined && place.slot !== slot)) continue
+    tryNeedless(environment, () =>
+      tuples.map((tuple, id) => tuple && isTrue(condition, enter([{ slot, id, tuple }], environment))),
+    )
+  }
 }
 
 function partition(

@@ -102,6 +102,13 @@ const TEMPLATES = {
     'delete from t where WHERE «¦returning id, v»',
     'INSERT on conflict «do nothing¦(id) do nothing¦on constraint t_pkey do update set v = t.v + excluded.v¦(id) do update set k = excluded.k where t.v < 2» returning *',
   ],
+  BRIEF: [
+    'update t set «v = v + 1¦v = 0¦k = 4¦id = 4» where «id¦id¦k» = 1 «¦and v = 1» returning *',
+    'select * from t where id = 1 «¦and v = 1» «¦MODE¦MODE POLICY»',
+    'delete from t where id = 1 «¦and v = 1»',
+    'insert into t values («1¦4», «1¦4», 1) «¦on conflict do nothing¦on conflict (id) do update set v = t.v + 1»',
+    'insert into c values (2, «1¦4»)',
+  ],
   ADVISORY: [
     'select pg_«advisory_xact_lock¦advisory_xact_lock¦try_advisory_xact_lock¦advisory_lock¦try_advisory_lock¦advisory_unlock»(«?1¦?1¦hashtext(NAME)¦0, 1»)',
   ],
@@ -124,14 +131,14 @@ export function expand(random, templates, template) {
 }
 
 /** Returns what two or three connections will send. In a third of the runs, most statements lock rows 1 and 2. */
-export function drawSchedule(seed, maxStatements = 4) {
+export function drawSchedule(seed) {
   const random = randomStream(seed, 'schedule')
   const [isHot, isMixed] = [random.chance(0.3), random.chance(0.2)]
   const draw = (template) => expand(random, TEMPLATES, template)
   const drawStatement = () => draw(isHot ? '«HOT¦HOT¦HOT¦ANY»' : 'ANY')
   const drawTransaction = () => {
-    if (random.chance(1 / maxStatements)) return [drawStatement()]
-    const body = Array.from({ length: random.integer(maxStatements / 2, maxStatements) }, drawStatement)
+    if (random.chance(0.25)) return [drawStatement()]
+    const body = Array.from({ length: random.integer(2, 4) }, drawStatement)
     if (random.chance(0.12)) {
       body.splice(random.integer(0, 1), 0, draw('savepoint s'))
       body.splice(random.integer(3, 4), 0, draw('«rollback to¦rollback to¦release» s'))
@@ -170,6 +177,31 @@ export function drawRace(seed) {
   return {
     schema: SCHEMAS[seed % SCHEMAS.length],
     isolation: random.choose([LEVELS[0], LEVELS[0], ...LEVELS]),
+    connections,
+  }
+}
+
+/** Returns four statements, mostly on row 1, which are few enough to try in every order. */
+export function drawContention(seed) {
+  const random = randomStream(seed, 'contention')
+  const connections = random
+    .choose([
+      [2, 2],
+      [2, 2],
+      [3, 1],
+      [2, 1, 1],
+    ])
+    .map((length, i) => {
+      const commands = Array.from({ length }, () => expand(random, TEMPLATES, '«BRIEF¦BRIEF¦ANY»'))
+      const isExplicit = length > 1 && random.chance(0.5)
+      return {
+        name: 'abc'[i],
+        commands: isExplicit ? [{ text: 'begin' }, ...commands, { text: 'commit' }] : commands,
+      }
+    })
+  return {
+    schema: SCHEMAS[seed % SCHEMAS.length],
+    isolation: random.chance(0.8) ? LEVELS[0] : LEVELS[1],
     connections,
   }
 }

@@ -1,4 +1,7 @@
 /** Builds and inspects compiled expressions. */
+
+import { ServerError } from '../../simulatedServer.ts'
+import { catchFailure, takesOtherOrder, tryNeedless } from '../evaluationOrder.ts'
 import type { Environment, Expression } from '../plan.ts'
 import { BOOLEAN, type Present, type SqlType, type Value } from '../values/types.ts'
 
@@ -38,7 +41,7 @@ export function makeUnary(
   })
 }
 
-/** The result is NULL if either operand is. */
+/** The result is NULL if either operand is. If that one is constant, the planner drops the other. */
 export function makeBinary(
   operator: string,
   type: SqlType,
@@ -46,8 +49,11 @@ export function makeBinary(
   apply: (a: Present, b: Present, environment: Environment) => Value,
 ): Expression {
   return makeExpression(operator, type, [left, right], (environment) => {
+    const folded = right.isConstant && !left.isConstant ? right.evaluate(environment) : undefined
+    if (folded === null) return null
     const a = left.evaluate(environment)
-    const b = right.evaluate(environment)
+    if (a === null && left.isConstant && !right.isConstant) return null
+    const b = folded ?? right.evaluate(environment)
     return a === null || b === null ? null : apply(a, b, environment)
   })
 }
@@ -59,13 +65,21 @@ export function makeNot(operand: Expression): Expression {
 export function makeJunction(operator: 'AND' | 'OR', operands: readonly Expression[]): Expression {
   if (operands.length === 1) return operands[0]!
   const decisive = operator === 'OR'
+  const mayReorder = operator === 'AND' && !operands.some(isVolatile)
   return makeExpression(operator, BOOLEAN, operands, (environment) => {
     let result: Value = !decisive
+    let error: ServerError | null = null
     for (const operand of operands) {
-      const value = operand.evaluate(environment)
-      if (value === decisive) return value
-      if (value === null) result = null
+      const evaluate = (): Value => operand.evaluate(environment)
+      if (result !== decisive) {
+        const value = catchFailure(evaluate)
+        if (value instanceof ServerError) error ??= value
+        else if (value !== !decisive) result = value
+      } else if (mayReorder) tryNeedless(environment, evaluate)
     }
+    // In WHERE, a NULL rules a row out too.
+    const isAvoidable = result === decisive || (result === null && mayReorder)
+    if (error !== null && !(isAvoidable && takesOtherOrder(environment))) throw error
     return result
   })
 }

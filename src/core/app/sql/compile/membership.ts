@@ -3,6 +3,7 @@ import type { A_Expr, Node, SubLink } from '@pgsql/types'
 import { refuse, reject } from '../../refusal.ts'
 import { fail } from '../../simulatedServer.ts'
 import { runSubquery, selectMatches } from '../evaluate.ts'
+import { requireSuccess } from '../evaluationOrder.ts'
 import { unwrap } from '../parseTree.ts'
 import type { Expression } from '../plan.ts'
 import { isSame } from '../values/compare.ts'
@@ -104,7 +105,7 @@ export function compileSubLink({ subLinkType, testexpr, subselect }: SubLink, sc
     const exists = makeVariable(
       'EXISTS',
       BOOLEAN,
-      (environment) => selectMatches(query, environment, false).length > 0,
+      (environment) => requireSuccess(() => selectMatches(query, environment)).length > 0,
     )
     return { ...exists, operands, query }
   }
@@ -120,7 +121,11 @@ export function compileSubLink({ subLinkType, testexpr, subselect }: SubLink, sc
   }
   const [left] = matchOperands('=', [compile(testexpr, scope), value])
   const among = makeVariable('IN', BOOLEAN, (environment) =>
-    isAmong(left.evaluate(environment), runSubquery(query, environment).flat(), left.type),
+    isAmong(
+      left.evaluate(environment),
+      requireSuccess(() => runSubquery(query, environment)).flat(),
+      left.type,
+    ),
   )
   return { ...among, operands: [left, ...operands], query }
 }

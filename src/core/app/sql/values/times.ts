@@ -1,5 +1,6 @@
 /** Reads and writes timestamps and intervals. The server and its clients are in UTC, so every day has 24 hours. */
 import { refuse } from '../../refusal.ts'
+import { fail } from '../../simulatedServer.ts'
 import { type SqlType, TIMESTAMPTZ } from './types.ts'
 
 const ISO_TIME =
@@ -24,7 +25,10 @@ export function parseTime(text: string, type: SqlType): number {
   const [, day, minute = '00:00', second = '', hours = '+00', minutes = '00'] = ISO_TIME.exec(text) ?? []
   const local = `${day}T${minute}${second}`
   const ms = Date.parse(`${local}Z`)
-  if (Number.isNaN(ms) || !formatTime(ms).startsWith(`${day}T`)) refuse(`${type.name} '${text}'`)
+  const midnight = Date.parse(`${day}T00:00Z`)
+  if (day !== undefined && (Number.isNaN(midnight) || !formatTime(midnight).startsWith(day)))
+    fail('22008', `date/time field value out of range: "${text}"`)
+  if (day === undefined || Number.isNaN(ms)) refuse(`${type.name} '${text}'`)
   return type === TIMESTAMPTZ ? Date.parse(`${local}${hours}:${minutes}`) : ms
 }
 
@@ -33,7 +37,9 @@ export function formatTime(ms: number): string {
   return new Date(Math.floor(ms)).toISOString()
 }
 
+/** Only a reading of the clock has a fraction, and only the direction in which it rounds to a millisecond is a choice. */
 export function roundTime(ms: number, places: number): number {
+  if (!Number.isInteger(ms) && places !== 3 && places < 6) refuse(`now()::timestamp(${places})`)
   if (places > 3) return ms
   const unit = 10 ** (3 - places)
   return EPOCH_MS + Math.sign(ms - EPOCH_MS) * Math.round(Math.abs(ms - EPOCH_MS) / unit) * unit
