@@ -1,0 +1,25 @@
+/** The environment of a running script. */
+import type { RawReply } from '../commandTable.ts'
+import { enforceLimit } from '../limits.ts'
+import type { LuaValue } from './values.ts'
+
+export interface ScriptHost {
+  call(command: readonly string[]): RawReply
+  chooseByVersion(current: string, old: string): string
+}
+
+export interface Frame {
+  readonly host: ScriptHost
+  /** The values of the variables, at the positions that their names have in the `Scope`. */
+  readonly slots: LuaValue[]
+  steps: number
+}
+
+/** The visible variables, in the order of their declaration. */
+export type Scope = readonly string[]
+
+export const GLOBALS: Scope = ['KEYS', 'ARGV']
+
+export function countStep(frame: Frame): void {
+  enforceLimit('steps', ++frame.steps)
+}

@@ -1,0 +1,14 @@
+/** Validates options, which may come from code that was never type-checked. */
+import { data, sentence } from '../base/worded.ts'
+import { reject, requireKnown } from './refusal.ts'
+
+export function requireOptions(options: object, known: readonly string[]): void {
+  const isRecord = typeof options === 'object' && options !== null && !Array.isArray(options)
+  requireValid(isRecord, 'options', `{ ${known.join(', ')} }`)
+  for (const name of Object.keys(options)) requireKnown(name, known)
+}
+
+/** `example` is a valid value, as it would be written in code. */
+export function requireValid(isValid: boolean, name: string, example: string): asserts isValid {
+  if (!isValid) reject(sentence`the value of "${data(name)}" is invalid; use one like ${data(example)}`)
+}
