@@ -20,7 +20,7 @@ export function parseWords(command: readonly Json[]): Words {
     // UTF-8 can't represent half of a surrogate pair.
     return /\p{Surrogate}/u.test(text) ? refuseValue(JSON.stringify(text)) : text
   })
-  return [name.toUpperCase(), ...args]
+  return [name.replace(/[a-z]+/g, (ascii) => ascii.toUpperCase()), ...args]
 }
 
 export function parseInteger(text: string, problem = 'value is not an integer or out of range'): number {

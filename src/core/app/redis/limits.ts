@@ -12,6 +12,7 @@ const LIMITS = {
   // These are the orders of five members.
   orders: [120, 'possible order of a reply', 'possible orders of a reply'],
   steps: [10_000, 'step in a script', 'steps in a script'],
+  variables: [50, 'variable in a script', 'variables in a script'],
   nesting: [50, 'level of nesting in a script', 'levels of nesting in a script'],
 } as const
 

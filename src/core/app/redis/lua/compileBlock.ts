@@ -6,6 +6,7 @@ import type {
   IfStatement,
   Statement,
 } from 'luaparse'
+import { enforceLimit } from '../limits.ts'
 import { compileExpression, compileKey, compileList, nameFunction } from './compileExpression.ts'
 import { countStep, type Frame, GLOBALS, type Scope } from './frame.ts'
 import { failArgument } from './library.ts'
@@ -22,6 +23,7 @@ export function compileBlock(nodes: readonly Statement[], outer: Scope): Execute
     if (node.type === 'BreakStatement' && node !== nodes.at(-1)) refuseLua('break; ...')
     const execute = compileStatement(node, scope)
     if (node.type === 'LocalStatement') scope = [...scope, ...node.variables.map(({ name }) => name)]
+    enforceLimit('variables', scope.length - GLOBALS.length)
     return execute
   })
   return (frame) => {

@@ -7,6 +7,7 @@ import { refuseLua } from './values.ts'
 export function parseScript(source: string): Statement[] {
   // The parser would skip this line, whose flags change how Redis runs the script.
   if (source.startsWith('#!')) refuseLua('#!')
+  limitParentheses(source)
   const bytes = Array.from(new TextEncoder().encode(source), (byte) => String.fromCharCode(byte)).join('')
   try {
     const { body } = luaparse.parse(bytes, { luaVersion: '5.1', encodingMode: 'pseudo-latin1' })
@@ -28,6 +29,15 @@ export function decodeLiteral({ value, raw }: StringLiteral): string {
     return decodeURIComponent(value.replace(/[%\x80-\xff]/g, (byte) => `%${byte.charCodeAt(0).toString(16)}`))
   } catch {
     refuseLua(raw)
+  }
+}
+
+/** Parentheses leave no node in the tree, but Lua limits their depth too. */
+function limitParentheses(source: string): void {
+  let depth = 0
+  for (const character of source) {
+    if (character === '(') enforceLimit('nesting', ++depth)
+    if (character === ')' && depth > 0) depth--
   }
 }
 
