@@ -8,6 +8,9 @@ import { judgeQueue, type QueueCall, RECORDING } from '../core/app/queue/judgeQu
 import { collectRuns } from '../core/app/recordedRuns.ts'
 import { startServer } from './startServer.ts'
 
+/** A consumer with this many jobs acknowledges one instead of receiving more, to stay within the limits. */
+const MAX_HELD = 5
+
 test('the simulation allows every run of BullMQ', { timeout: 1_800_000 }, async () => {
   const { address, version, stop } = await startServer(redis)
   const client = new Redis({ ...address, maxRetriesPerRequest: null })
@@ -58,7 +61,7 @@ async function recordRun(bull: Bull, seed: number): Promise<QueueCall[]> {
       received.delete(connection)
       return { event: { op: kind }, reply: null }
     }
-    if (kind === 'receive' || job === undefined) {
+    if ((kind === 'receive' && jobs.size < MAX_HELD) || job === undefined) {
       const next = await worker.getNextJob(connection, { block: false })
       if (!next) return { event: { op: 'receive' }, reply: null }
       received.set(connection, jobs.set(next.id!, next))
@@ -70,13 +73,14 @@ async function recordRun(bull: Bull, seed: number): Promise<QueueCall[]> {
       }
       return { event: { op: 'receive' }, reply }
     }
-    const event = { op: kind, id: nameJob(job) }
-    if (kind === 'stall') {
+    const op = kind === 'receive' ? 'ack' : kind
+    const event = { op, id: nameJob(job) }
+    if (op === 'stall') {
       await stall(bull, job.id!)
       return { event, reply: null }
     }
     jobs.delete(job.id!)
-    return { event, reply: await settle(job, connection, kind) }
+    return { event, reply: await settle(job, connection, op) }
   }
 
   await client.flushdb()

@@ -46,6 +46,8 @@ export type Delivery = {
 
 const MAX_MESSAGES = 100
 const MAX_CHARACTERS = 10_000
+/** An ordered queue tries every order in which a crashed consumer's messages could return. */
+const MAX_LOST = 5
 
 export class Broker {
   readonly waiting: Set<string>
@@ -102,9 +104,18 @@ export class Broker {
     return true
   }
 
-  /** Takes messages back from a consumer that has crashed or stalled. */
+  /** Takes messages back, in any order, from a consumer that has crashed or stalled. */
   reclaim(isLost: (message: Message) => boolean): void {
-    for (const message of this.#pending.filter(isLost)) this.#requeue(message, message.failures, 0)
+    const { ordered } = this.policy
+    const lost = this.#pending.filter(isLost)
+    if (ordered && lost.length > MAX_LOST)
+      exceedLimit(
+        counted(MAX_LOST, 'unacknowledged message per consumer', 'unacknowledged messages per consumer'),
+      )
+    while (lost.length > 0) {
+      const next = ordered && lost.length > 1 ? this.choose(lost.length, 'messageOrder') : 0
+      for (const message of lost.splice(next, 1)) this.#requeue(message, message.failures, 0)
+    }
   }
 
   save(): QueueState {

@@ -41,6 +41,16 @@ test('even an ordered queue may retry a message after a later one', () => {
   expect(outcomes.map(({ result }) => server.view(result.state, 0).pending.join(''))).toEqual(['ab', 'ba'])
 })
 
+test('up to five messages of a crashed consumer return in any order', () => {
+  const server = createQueueServer({ ordered: true, setup: [...'abcdef'] })
+  const crashHolding = (count: number) => {
+    const state = run(server, ...Array(count).fill(RECEIVE))
+    return listOutcomes((choose) => server.disconnect(state, 'ann', { now: 0, choose }))
+  }
+  expect(crashHolding(3)).toHaveLength(6)
+  expect(() => crashHolding(6)).toThrow('at most 5 unacknowledged messages')
+})
+
 test('by default, the third nack makes a dead letter', () => {
   const server = createQueueServer({ setup: ['a'] })
   const commands = [RECEIVE, NACK, RECEIVE, NACK, RECEIVE]
