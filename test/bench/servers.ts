@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { listOutcomes } from '../../src/core/app/choices.ts'
-import { createPostgresServer } from '../../src/core/app/postgres/postgresServer.ts'
+import { createPostgresServer } from '../../src/core/app/postgres/createPostgresServer.ts'
 import { loadSqlParser } from '../../src/host/sqlParser/loadInNode.ts'
 import { launchChromium } from '../e2e/launchChromium.ts'
 import { openSqlPage } from '../web/sqlPage.ts'

@@ -1,4 +1,4 @@
-/** A page that runs the simulated PostgreSQL in a locked-down worker, under the policy of a live export. */
+/** A page that runs the simulated PostgreSQL and a Lua script in a locked-down worker, under the policy of a live export. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { build } from 'esbuild'
@@ -6,7 +6,8 @@ import { packageRoot } from '../../src/host/files/packageRoot.ts'
 import { oneFilePolicy } from '../../src/teaching/export/contentPolicy.ts'
 
 const WORKER = `
-  import { createPostgresServer } from './src/core/app/postgres/postgresServer.ts'
+  import { createPostgresServer } from './src/core/app/postgres/createPostgresServer.ts'
+  import { createRedisServer } from './src/core/app/redis/createRedisServer.ts'
   import { lockRealm } from './src/host/sandbox/lockRealm.ts'
   import { loadSqlParserFrom } from './src/host/sqlParser/loadInPage.ts'
   addEventListener('securitypolicyviolation', (event) => postMessage(event.violatedDirective))
@@ -16,8 +17,10 @@ const WORKER = `
     const schema = 'create table t (id int primary key, v int); insert into t values (1, 0)'
     const server = createPostgresServer(await loadSqlParserFrom(wasm), { schema })
     const state = server.start(0)
+    const redis = createRedisServer()
+    const last = redis.ask(redis.start(0), ['EVAL', 'return tonumber(ARGV[1])', 0, count], 0).ok
     let answer
-    for (let i = 1; i <= count; i++)
+    for (let i = 1; i <= last; i++)
       answer = server.ask(state, { text: 'update t set v = v + ' + i + ' where id = 1 and v >= 0 returning v' }, 0)
     postMessage(answer)
   }`

@@ -78,3 +78,7 @@ export class ServerError {
 export function fail(code: string, message: string, constraint?: string): never {
   throw new ServerError(constraint === undefined ? { code, message } : { code, message, constraint })
 }
+
+export function sortDeadlines(times: Iterable<number>, now: number): number[] {
+  return [...new Set(times)].filter((time) => time > now).sort((a, b) => a - b)
+}

@@ -31,6 +31,7 @@ export function visitMatches(
     running.current = null
     running.proposed = null
     running.writtenId = null
+    running.isSpeculative = false
     running.hasPaused = false
   }
 }

@@ -1,5 +1,5 @@
 /** Reports on a state, for the search, its invariants and the picture of a race. */
-import type { Action, Activity } from '../simulatedServer.ts'
+import { type Action, type Activity, sortDeadlines } from '../simulatedServer.ts'
 import type { Catalog } from '../sql/plan.ts'
 import { formatRow } from '../sql/values/convert.ts'
 import { computeDeadline } from './clock.ts'
@@ -19,10 +19,6 @@ export function listActions({ sessions }: PostgresState, now: number): Action[] 
       ? [{ kind: 'lockTimeout', target, isFault: false }]
       : []
   })
-}
-
-export function sortDeadlines(times: readonly number[], now: number): number[] {
-  return [...new Set(times)].filter((time) => time > now).sort((a, b) => a - b)
 }
 
 /** Any stored time in the future may be the end of a lease. */

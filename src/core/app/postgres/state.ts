@@ -101,6 +101,8 @@ export interface RunningStatement {
   current: Match | null
   proposed: Tuple | null
   writtenId: number | null
+  /** Whether ON CONFLICT has found the key of the row in hand free. */
+  isSpeculative: boolean
   output: readonly Tuple[]
   foreignKeyChecks: readonly ForeignKeyCheck[]
   /** Whether only its automatic commit is left. */

@@ -40,6 +40,7 @@ export function startStatement(
     current: null,
     proposed: null,
     writtenId: null,
+    isSpeculative: false,
     output: [],
     foreignKeyChecks: [],
     isFinished: false,

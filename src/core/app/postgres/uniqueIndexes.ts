@@ -4,7 +4,7 @@
  */
 import { fail } from '../simulatedServer.ts'
 import { isTrue } from '../sql/evaluate.ts'
-import type { Table, UniqueIndex } from '../sql/plan.ts'
+import type { Insert, Table, UniqueIndex } from '../sql/plan.ts'
 import { isSame } from '../sql/values/compare.ts'
 import type { Tuple } from '../sql/values/types.ts'
 import type { Execution } from './execution.ts'
@@ -23,19 +23,28 @@ function computeKey(
   return key.includes(null) ? null : key
 }
 
+/** Returns a test for the versions that have the same key as `tuple`. */
+function matchKey(execution: Execution, index: UniqueIndex, tuple: Tuple): (other: Tuple | null) => boolean {
+  const key = computeKey(execution, index, tuple)
+  return (other) =>
+    key !== null &&
+    computeKey(execution, index, other)?.every((value, i) => isSame(value, key[i]!, index.keys[i]!.type)) ===
+      true
+}
+
+function failDuplicate({ name }: UniqueIndex): never {
+  return fail('23505', `duplicate key value violates unique constraint "${name}"`, name)
+}
+
 /** Returns the id of another row with the same key, or -1. It first waits for anyone who is writing such a row. */
-export function findDuplicate(
+function findDuplicate(
   execution: Execution,
   table: Table,
   index: UniqueIndex,
   tuple: Tuple,
   ownId = -1,
 ): number {
-  const key = computeKey(execution, index, tuple)
-  if (key === null) return -1
-  const hasKey = (other: Tuple | null): boolean =>
-    computeKey(execution, index, other)?.every((value, i) => isSame(value, key[i]!, index.keys[i]!.type)) ??
-    false
+  const hasKey = matchKey(execution, index, tuple)
   return execution.listRows(table).findIndex((row, id) => {
     if (id === ownId) return false
     if (row.drafts.length === 0 || isWrittenBy(row, execution.owner))
@@ -55,9 +64,36 @@ export function enterIndexes(execution: Execution, table: Table, id: number): vo
     const draft = row.drafts.at(-1)!
     if (draft.tuple !== null && findDuplicate(execution, table, index, draft.tuple, id) >= 0) {
       meetPredicateLocks(execution, false)
-      fail('23505', `duplicate key value violates unique constraint "${index.name}"`, index.name)
+      failDuplicate(index)
     }
     row.drafts = row.drafts.with(-1, { ...draft, indexed: draft.indexed + 1 })
   }
   meetPredicateLocks(execution, true)
+}
+
+/**
+ * Returns the id of the row that ON CONFLICT must resolve, or -1. PostgreSQL looks first, and then inserts speculatively.
+ * If someone takes the key in between, it tries again, but only after the row has met the table's other unique indexes.
+ * So two identical inserts can still violate an index that ON CONFLICT doesn't name.
+ */
+export function findConflict(execution: Execution, { table, arbiters }: Insert, tuple: Tuple): number {
+  if (arbiters.length === 0) return -1
+  const { running, owner } = execution
+  const others = table.uniqueIndexes.filter((index) => !arbiters.includes(index))
+  const isTaken = (index: UniqueIndex): boolean =>
+    execution
+      .listRows(table)
+      .flatMap((row) => [readLatest(row, owner), row.drafts.at(-1)?.tuple ?? null])
+      .some(matchKey(execution, index, tuple))
+  if (running.isSpeculative && arbiters.some(isTaken)) {
+    for (const index of others) if (findDuplicate(execution, table, index, tuple) >= 0) failDuplicate(index)
+    running.isSpeculative = false
+  }
+  for (const index of arbiters) {
+    const id = findDuplicate(execution, table, index, tuple)
+    if (id >= 0) return id
+  }
+  if (running.isSpeculative || others.length === 0 || execution.choose === null) return -1
+  running.isSpeculative = true
+  return execution.suspend()
 }

@@ -14,7 +14,7 @@ import { trackLookup, trackWrite } from './predicateLocks.ts'
 import { failConcurrentUpdate, lockLatest, lockVisible } from './rowLocks.ts'
 import { findStale, isWrittenBy, keepsSnapshot, readLatest } from './snapshots.ts'
 import type { Row } from './state.ts'
-import { enterIndexes, findDuplicate } from './uniqueIndexes.ts'
+import { enterIndexes, findConflict } from './uniqueIndexes.ts'
 
 /** Returns a tuple for each row that was written, which is empty without RETURNING. */
 export function runWrite(execution: Execution, statement: Insert | Modification): readonly Tuple[] {
@@ -72,17 +72,15 @@ function modifyRow(execution: Execution, statement: Modification, seen: Match): 
 
 function insertRow(execution: Execution, statement: Insert, [input]: Match): number | null {
   const { running, environment } = execution
-  const { table, rows, arbiters } = statement
+  const { table, rows } = statement
   running.proposed ??= checkRow(
     execution,
     table,
     rows[input!.id]!.map((value) => value.evaluate(environment)),
   )
   pauseBeforeRow(execution)
-  for (const index of arbiters) {
-    const id = findDuplicate(execution, table, index, running.proposed)
-    if (id >= 0) return resolveConflict(execution, statement, id)
-  }
+  const conflict = findConflict(execution, statement, running.proposed)
+  if (conflict >= 0) return resolveConflict(execution, statement, conflict)
   const count = execution.listRows(table).push({ committed: null, older: [], drafts: [], locks: [] })
   if (count > MAX_ROWS) exceedLimit(sentence`${MAX_ROWS} rows in a table`)
   return addDraft(execution, table, count - 1, running.proposed)

@@ -1,6 +1,6 @@
 /** A working copy of a queue for one step, with the rules by which its messages move. */
 import { byText, type Json } from '../../base/canonical.ts'
-import { counted } from '../../base/worded.ts'
+import { sentence } from '../../base/worded.ts'
 import type { Choose } from '../choices.ts'
 import { exceedLimit } from '../refusal.ts'
 import { requireValid } from '../requireOptions.ts'
@@ -71,11 +71,10 @@ export class Broker {
     const json = serialize(body)
     requireValid(json !== undefined, 'body', '{ orderId: 7 }')
     if (json.length + id.length > MAX_CHARACTERS)
-      exceedLimit(counted(MAX_CHARACTERS, 'character in a message', 'characters in a message'))
+      exceedLimit(sentence`${MAX_CHARACTERS} characters in a message`)
     const known = [...this.#pending, ...this.#deadLetters]
     if (known.some((message) => message.id === id)) return id
-    if (known.length >= MAX_MESSAGES)
-      exceedLimit(counted(MAX_MESSAGES, 'message in a queue', 'messages in a queue'))
+    if (known.length >= MAX_MESSAGES) exceedLimit(sentence`${MAX_MESSAGES} messages in a queue`)
     this.#pending.push({ id, json, holder: null, failures: 0, redelivered: false })
     return id
   }
@@ -109,9 +108,7 @@ export class Broker {
     const { ordered } = this.policy
     const lost = this.#pending.filter(isLost)
     if (ordered && lost.length > MAX_LOST)
-      exceedLimit(
-        counted(MAX_LOST, 'unacknowledged message per consumer', 'unacknowledged messages per consumer'),
-      )
+      exceedLimit(sentence`${MAX_LOST} unacknowledged messages per consumer`)
     while (lost.length > 0) {
       const next = ordered && lost.length > 1 ? this.choose(lost.length, 'messageOrder') : 0
       for (const message of lost.splice(next, 1)) this.#requeue(message, message.failures, 0)

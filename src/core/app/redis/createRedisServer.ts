@@ -5,7 +5,7 @@
 import type { Json } from '../../base/canonical.ts'
 import { reject } from '../refusal.ts'
 import { requireOptions, requireValid } from '../requireOptions.ts'
-import type { Reply, SimulatedServer, Stepped } from '../simulatedServer.ts'
+import { type Reply, type SimulatedServer, type Stepped, sortDeadlines } from '../simulatedServer.ts'
 import { answerCommand, TRANSACTION_COMMANDS } from './answerCommand.ts'
 import { parseWords } from './arguments.ts'
 import { Keyspace } from './keyspace.ts'
@@ -81,10 +81,6 @@ function runSetup(setup: readonly RedisCommand[], now: number): RedisState {
 
 function finishStep(db: Keyspace, replies: readonly Reply<Json>[]): Stepped<RedisState, Json> {
   return { state: db.save(), replies, deadlines: sortDeadlines(db.deadlines, db.now) }
-}
-
-function sortDeadlines(times: ReadonlySet<number>, now: number): number[] {
-  return [...times].filter((time) => time > now).sort((a, b) => a - b)
 }
 
 function viewKeys(state: RedisState, now: number): RedisView {

@@ -1,6 +1,7 @@
 /** Compares a server that omits pauses with one that always pauses, on every interleaving of random transactions. */
+
+import { createPostgresServer } from '../../../../src/core/app/postgres/createPostgresServer.ts'
 import { LockProbed } from '../../../../src/core/app/postgres/pauses.ts'
-import { createPostgresServer } from '../../../../src/core/app/postgres/postgresServer.ts'
 import { loadSqlParser } from '../../../../src/host/sqlParser/loadInNode.ts'
 import { listEnds } from './judge.ts'
 import { drawContention, ROWS } from './randomStatements.ts'

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import { judgeRecording, readRecording } from './recordings.ts'
 
 const { outputFiles } = await build({
-  entryPoints: ['src/core/app/postgres/postgresServer.ts'],
+  entryPoints: ['src/core/app/postgres/createPostgresServer.ts'],
   bundle: true,
   globalName: 'bundle',
   write: false,

@@ -1,7 +1,7 @@
 /** Tests what a comparison with a real server can't show: refusals, choices, deadlines, and what must never happen. */
 import { describe, expect, test } from 'vitest'
 import { chooseOrdinary } from '../../../../src/core/app/choices.ts'
-import { createPostgresServer } from '../../../../src/core/app/postgres/postgresServer.ts'
+import { createPostgresServer } from '../../../../src/core/app/postgres/createPostgresServer.ts'
 import { canonicalJson } from '../../../../src/core/base/canonical.ts'
 import { loadSqlParser } from '../../../../src/host/sqlParser/loadInNode.ts'
 import { listEnds, NOW, settle } from './judge.ts'
@@ -56,6 +56,7 @@ describe('refusals', () => {
       ],
       ['with unused as (select id from t for update) select 1', 'unsupported', 'nested FOR UPDATE'],
       ['select id from (select id, 1 / (v - 1) from t) s', 'unsupported', 'division by zero'],
+      ["select now() + '1.5 s 20 ms'", 'unsupported', 'interval'],
       ['select now()::text', 'unsupported', 'CAST'],
       ["select gen_random_uuid()::text like 'a%'", 'unsupported', 'digits of a generated UUID'],
       ['select * from t a, t b, t c', 'limit', '120 possible orders'],
@@ -211,4 +212,22 @@ test('independent statements reach the same state in either order', () => {
   expect(JSON.stringify(play(...inserts)[0].state)).toBe(
     JSON.stringify(play(...inserts.toReversed())[0].state),
   )
+})
+
+test("two identical inserts can violate an index that ON CONFLICT doesn't name", () => {
+  const users = createPostgresServer(parse, {
+    schema: 'create table u (id int primary key, email text unique)',
+  })
+  const canFail = (target) => {
+    const commands = [{ text: `insert into u values (1, 'a') on conflict ${target} do nothing` }]
+    return [
+      ...listEnds(
+        users,
+        ['a', 'b'].map((name) => ({ name, commands })),
+      ).ends,
+    ]
+      .join()
+      .includes('23505')
+  }
+  expect(['(id)', ''].map(canFail)).toEqual([true, false])
 })

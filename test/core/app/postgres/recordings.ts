@@ -1,7 +1,7 @@
 /** Judges recordings of a real PostgreSQL. `RECORD=1 npm run test:labs -- postgres` renews the stored ones. */
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
-import { createPostgresServer } from '../../../../src/core/app/postgres/postgresServer.ts'
+import { createPostgresServer } from '../../../../src/core/app/postgres/createPostgresServer.ts'
 import { loadSqlParser } from '../../../../src/host/sqlParser/loadInNode.ts'
 import { judgeRun, judgeStatement, listEnds } from './judge.ts'
 

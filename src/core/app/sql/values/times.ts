@@ -53,6 +53,8 @@ export function parseInterval(text: string): number {
     .replace(/([-+]?\d+(?:\.\d+)?) *([a-z]+)(?: +|$)/gy, (field, count, name) => {
       const unit = UNITS.find(([names]) => names.test(name))
       if (unit === undefined || !units.delete(unit)) return field
+      // A fraction of a second uses up the milliseconds as well.
+      if (unit[1] === 1000 && count.includes('.') && !units.delete(UNITS[0]!)) return field
       total += Number(count) * unit[1]
       return ''
     })

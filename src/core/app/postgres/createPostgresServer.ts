@@ -6,7 +6,14 @@ import type { Node } from '@pgsql/types'
 import { sentence } from '../../base/worded.ts'
 import { memoize } from '../memoize.ts'
 import { refuse, reject, requireKnown } from '../refusal.ts'
-import { type Answer, ServerError, type SimulatedServer, type Stepped } from '../simulatedServer.ts'
+import { requireOptions, requireValid } from '../requireOptions.ts'
+import {
+  type Answer,
+  ServerError,
+  type SimulatedServer,
+  type Stepped,
+  sortDeadlines,
+} from '../simulatedServer.ts'
 import { planStatement } from '../sql/compile/statement.ts'
 import { catchFailure } from '../sql/evaluationOrder.ts'
 import { MAX_SCHEMA_LENGTH, MAX_STATEMENT_LENGTH } from '../sql/limits.ts'
@@ -14,14 +21,7 @@ import { type ParseSql, parseStatements } from '../sql/parseTree.ts'
 import { defineSchema } from '../sql/schema/schema.ts'
 import { startClock } from './clock.ts'
 import { attempt, disconnect, resume, settleWaits, submit, timeOut } from './connections.ts'
-import {
-  inspectActivity,
-  listActions,
-  listDeadlines,
-  sortDeadlines,
-  type Tables,
-  viewTables,
-} from './observe.ts'
+import { inspectActivity, listActions, listDeadlines, type Tables, viewTables } from './observe.ts'
 import { type IsolationLevel, type PostgresState, SESSION_DEPTH } from './state.ts'
 import { type SqlCommand, startStatement } from './statements.ts'
 import { beginTransaction, endTransaction } from './transactions.ts'
@@ -47,10 +47,11 @@ export interface PostgresOptions {
 export type PostgresServer = SimulatedServer<PostgresState, SqlCommand, QueryResult, Tables>
 
 export function createPostgresServer(parse: ParseSql, options: PostgresOptions = {}): PostgresServer {
+  requireOptions(options, ['schema', 'isolation', 'pauses'])
   const { schema = '', isolation = 'read committed', pauses = 'observable' } = options
-  for (const name of Object.keys(options)) requireKnown(name, ['schema', 'isolation', 'pauses'])
-  requireKnown(isolation, ['read committed', 'repeatable read', 'serializable'])
-  requireKnown(pauses, ['always', 'observable', 'unprobed'])
+  requireValid(typeof schema === 'string', 'schema', "'CREATE TABLE seats (id int)'")
+  requireKnown(String(isolation), ['read committed', 'repeatable read', 'serializable'])
+  requireKnown(String(pauses), ['always', 'observable', 'unprobed'])
   const { catalog, others } = readSchema(parse, schema)
   const read = memoize((text) => {
     const [node, ...more] = parseStatements(parse, text, MAX_STATEMENT_LENGTH)
