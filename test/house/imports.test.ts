@@ -291,6 +291,8 @@ describe('the analysis detects', () => {
     ["import { getHeapStatistics } from 'node:v8'", 'process'],
     ['// Date.now()\nconst s = "Date.now()"', 'nothing'],
     ['function crash(process: string) { return process }', 'nothing'],
+    ['const t = new Date(Date.parse(text))', 'nothing'],
+    ['const t = new Date(Date.now())', 'clock'],
     ['const x: Date | null = null', 'nothing'],
     ['const x = { process: 1 }.process', 'nothing'],
   ])('%s touches %s', (text, state) => {

@@ -204,7 +204,14 @@ function touchOf(node: Syntax, parent: Syntax | null, key: string, own: Readonly
     return random ? { world: 'dice' as const, what: 'Math.random' } : null
   }
   if (node.type !== 'Identifier' || node.name === undefined || own.has(node.name)) return null
+  if (node.name === 'Date' && parent !== null && convertsGivenTime(parent)) return null
   const named = parent !== null && parent['computed'] !== true && (key === 'property' || key === 'key')
   const state = Object.hasOwn(GLOBALS, node.name) && !named ? GLOBALS[node.name] : undefined
   return state === undefined ? null : { world: state, what: node.name }
+}
+
+/** `Date.parse`, `instanceof Date` and `new Date(time)` don't read the clock. */
+function convertsGivenTime(use: Syntax): boolean {
+  if (use.type === 'NewExpression') return (use['arguments'] as Syntax[]).length === 1
+  return use['operator'] === 'instanceof' || (use['property'] as Syntax | undefined)?.name === 'parse'
 }

@@ -59,7 +59,7 @@ export async function collectRuns<Call>(
   return runs
 }
 
-function freeze<Value>(value: Value): Value {
+export function freeze<Value>(value: Value): Value {
   if (typeof value === 'object' && value !== null && !Object.isFrozen(value))
     Object.values(value).forEach(freeze)
   return Object.freeze(value)

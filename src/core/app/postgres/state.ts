@@ -145,7 +145,7 @@ export interface Clock {
   readonly begun: readonly string[]
 }
 
-/** It is remembered after its commit, for as long as any serializable transaction is open. */
+/** It is remembered after its commit, until no serializable transaction is open. */
 export interface SerializableTransaction {
   /** Null once it has ended. */
   owner: string | null

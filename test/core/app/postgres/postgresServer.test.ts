@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest'
 import { chooseOrdinary } from '../../../../src/core/app/choices.ts'
 import { createPostgresServer } from '../../../../src/core/app/postgres/createPostgresServer.ts'
-import { canonicalJson } from '../../../../src/core/base/canonical.ts'
 import { loadSqlParser } from '../../../../src/host/sqlParser/loadInNode.ts'
+import { freeze } from '../recordedRuns.ts'
 import { listEnds, NOW, settle } from './judge.ts'
 
 const parse = await loadSqlParser()
@@ -19,7 +19,7 @@ function play(...lines) {
     (ends, line) =>
       settle(
         server,
-        ends.map(({ state }) => canonicalJson(state)),
+        ends.map(({ state }) => freeze(state)),
         line[0],
         { text: line.slice(3) },
       ),

@@ -122,5 +122,5 @@ test.each([
 
 test('the number and the size of messages are limited', () => {
   expect(() => run(createQueueServer({ setup: Array(101).fill(1) }))).toThrow('at most 100 messages')
-  expect(() => run(createQueueServer({ setup: ['x'.repeat(10_000)] }))).toThrow('at most 10,000 characters')
+  expect(() => run(createQueueServer({ setup: ['x'.repeat(10_000)] }))).toThrow('at most 10000 characters')
 })
