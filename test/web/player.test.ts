@@ -45,7 +45,9 @@ test('a visitor breaks two-phase commit and shares the run, which a friend and t
   await button(page, 'Share this run').click()
   await page.getByText('The link is on your clipboard.').waitFor()
   const link = await page.evaluate<string>('navigator.clipboard.readText()')
-  const [, , ...words] = (await page.getByRole('textbox', { name: 'In a terminal' }).inputValue()).split(' ')
+  const [, , , ...words] = (await page.getByRole('textbox', { name: 'In a terminal' }).inputValue()).split(
+    ' ',
+  )
   expect(execFileSync(process.execPath, ['cli/splitbrain.cjs', ...words], { encoding: 'utf8' })).toMatch(
     /crash/,
   )
