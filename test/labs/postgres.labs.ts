@@ -20,7 +20,7 @@ afterAll(async () => {
   await stop()
 })
 
-test.each(KINDS)('the simulation allows real %s', { timeout: 3_600_000 }, async (kind) => {
+test.each(KINDS)('the simulation allows real %s', { timeout: RUNS ? 3_600_000 : 300_000 }, async (kind) => {
   const runs = await record(real, kind, Number(FIRST_SEED), Number(RUNS ?? SIZES[kind]))
   if (RECORD) writeFileSync(locateRecording(kind), gzipSync(JSON.stringify(runs), { level: 9 }))
   const { mismatches, ...counts } = judgeRecording(kind, runs)

@@ -83,8 +83,9 @@ export class RealPostgres {
     const { connection, processID } = this.#clients.get(name)
     connection.stream.destroy()
     this.#clients.delete(name)
-    const remains =
-      'select from pg_stat_activity where pid = $1 union all select from pg_locks where pid = $1'
+    // Predicate locks outlive their connection, and block nobody.
+    const remains = `select from pg_stat_activity where pid = $1
+      union all select from pg_locks where pid = $1 and mode <> 'SIReadLock'`
     while ((await this.run('monitor', remains, [processID])).rowCount > 0) await sleep(1)
   }
 
