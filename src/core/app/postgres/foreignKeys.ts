@@ -8,6 +8,7 @@ import type { ForeignKey, Table } from '../sql/plan.ts'
 import { isSame } from '../sql/values/compare.ts'
 import type { Tuple } from '../sql/values/types.ts'
 import type { Execution } from './execution.ts'
+import { pause } from './pauses.ts'
 import { trackLookup } from './predicateLocks.ts'
 import { failConcurrentUpdate, lockLatest, lockVisible } from './rowLocks.ts'
 import { findStale, isWrittenBy, keepsSnapshot, readLatest, readVisible } from './snapshots.ts'
@@ -39,6 +40,7 @@ export function checkForeignKeys(execution: Execution, table: Table): void {
     const { end, side, action } = running.foreignKeyChecks[0]!
     const { foreignKey, role } = table.foreignKeyEnds[end]!
     const { name, child } = foreignKey
+    pause(execution)
     const isFound = lockKey(execution, foreignKey[side], role === 'child')
     if (role === 'child' && !isFound)
       fail(
@@ -56,7 +58,10 @@ export function checkForeignKeys(execution: Execution, table: Table): void {
       )
     }
     if (side === 'parent' && !isFound) updateCheck(execution, { side: 'child', candidates: null })
-    else running.foreignKeyChecks = running.foreignKeyChecks.slice(1)
+    else {
+      running.foreignKeyChecks = running.foreignKeyChecks.slice(1)
+      running.hasPaused = false
+    }
   }
 }
 

@@ -60,6 +60,7 @@ export function pauseBeforeCommit(execution: Execution): void {
     pause(execution)
 }
 
-function pause(execution: Execution): void {
+/** Within a row, the callers decide: pausing shows only if the statement holds one thing and is about to need another. */
+export function pause(execution: Execution): void {
   if (!execution.running.hasPaused && execution.choose !== null) execution.suspend()
 }

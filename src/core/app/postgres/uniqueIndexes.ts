@@ -3,13 +3,16 @@
  * answer depends on an open transaction. That is why a unique index stops a race that a SELECT can't.
  */
 import { fail } from '../simulatedServer.ts'
+import { isVolatile } from '../sql/compile/expressionTree.ts'
 import { isTrue } from '../sql/evaluate.ts'
-import type { Insert, Table, UniqueIndex } from '../sql/plan.ts'
+import type { Insert, Modification, Table, UniqueIndex } from '../sql/plan.ts'
 import { isSame } from '../sql/values/compare.ts'
 import type { Tuple } from '../sql/values/types.ts'
 import type { Execution } from './execution.ts'
+import { pause } from './pauses.ts'
 import { meetPredicateLocks } from './predicateLocks.ts'
 import { isWrittenBy, readLatest } from './snapshots.ts'
+import type { Row } from './state.ts'
 
 /** Returns null for a row that the index leaves out, or whose key has a NULL and so equals no other. */
 function computeKey(
@@ -57,16 +60,37 @@ function findDuplicate(
   })
 }
 
+/** Returns whether the row needs a new key in this index, while someone could be waiting for its lock or an earlier key. */
+function canDeadlock(
+  execution: Execution,
+  statement: Insert | Modification,
+  { drafts, committed }: Row,
+  index: UniqueIndex,
+): boolean {
+  const { tuple, indexed } = drafts.at(-1)!
+  const before = drafts.at(-2)?.tuple ?? committed
+  if (tuple === null || computeKey(execution, index, tuple) === null) return false
+  if (before !== null) return !matchKey(execution, index, tuple)(before)
+  // A speculative insert has had its pause, and nobody else uses a key that has just been generated.
+  if (statement.command !== 'INSERT' || statement.arbiters.length > 0) return false
+  const isGenerated = (column: number): boolean =>
+    statement.rows.every((values) => isVolatile(values[column]!))
+  return statement.table.uniqueIndexes.slice(0, indexed).some(({ columns }) => !columns?.some(isGenerated))
+}
+
 /** Enters the version that has just been written into each unique index in turn. */
-export function enterIndexes(execution: Execution, table: Table, id: number): void {
+export function enterIndexes(execution: Execution, statement: Insert | Modification, id: number): void {
+  const { table } = statement
   const row = execution.listRows(table)[id]!
   for (const index of table.uniqueIndexes.slice(row.drafts.at(-1)!.indexed)) {
     const draft = row.drafts.at(-1)!
+    if (canDeadlock(execution, statement, row, index)) pause(execution)
     if (draft.tuple !== null && findDuplicate(execution, table, index, draft.tuple, id) >= 0) {
       meetPredicateLocks(execution, false)
       failDuplicate(index)
     }
     row.drafts = row.drafts.with(-1, { ...draft, indexed: draft.indexed + 1 })
+    execution.running.hasPaused = false
   }
   meetPredicateLocks(execution, true)
 }

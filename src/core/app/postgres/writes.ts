@@ -28,7 +28,7 @@ export function runWrite(execution: Execution, statement: Insert | Modification)
       ? insertRow(execution, statement, match)
       : modifyRow(execution, statement, match)
     if (running.writtenId === null) return
-    enterIndexes(execution, table, running.writtenId)
+    enterIndexes(execution, statement, running.writtenId)
     const { drafts, committed } = execution.listRows(table)[running.writtenId]!
     environment.tuples[slot] = drafts.at(-1)!.tuple ?? drafts.at(-2)?.tuple ?? committed
     running.output = [...running.output, project(outputs, environment)]
@@ -151,5 +151,6 @@ function addDraft(execution: Execution, table: Table, id: number, tuple: Tuple |
   queueForeignKeyChecks(execution, table, row, tuple)
   const isRekeyed = row.locks.some(({ mode }) => mode === 'update')
   row.drafts = [...row.drafts, { owner, depth, tuple, isRekeyed, indexed: 0, isFresh: true }]
+  execution.running.hasPaused = false
   return id
 }

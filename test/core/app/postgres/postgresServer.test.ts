@@ -231,3 +231,11 @@ test("two identical inserts can violate an index that ON CONFLICT doesn't name",
   }
   expect(['(id)', ''].map(canFail)).toEqual([true, false])
 })
+
+test("two updates that each take the other's key can deadlock", () => {
+  const connections = [1, 2].map((id) => ({
+    name: `c${id}`,
+    commands: [{ text: `update t set id = 3 - id where id = ${id}` }],
+  }))
+  expect([...listEnds(server, connections).ends].join()).toContain('40P01')
+})
