@@ -5,7 +5,7 @@ export type ChoiceLabel =
   | 'evaluationOrder'
   | 'deadlockVictim'
   | 'predicateLock'
-  | 'lateFailure'
+  | 'extraWait'
   | 'clockPace'
   | 'uuidOrder'
   | 'serverVersion'

@@ -6,7 +6,7 @@ import { fail } from '../simulatedServer.ts'
 import type { LockMode, Table, WaitPolicy } from '../sql/plan.ts'
 import type { Execution } from './execution.ts'
 import { findStale, keepsSnapshot, readLatest } from './snapshots.ts'
-import type { Row, RowLock } from './state.ts'
+import type { Owned, Row, RowLock } from './state.ts'
 
 /** A foreign key takes `keyShare` on its parent, so that it blocks a delete or a new key, but no other update. */
 const CONFLICTS: { readonly [mode in LockMode]: readonly LockMode[] } = {
@@ -30,6 +30,12 @@ function findHolder({ locks }: Row, owner: string, mode: LockMode): RowLock | un
   return locks.find((lock) => lock.owner !== owner && CONFLICTS[mode].includes(lock.mode))
 }
 
+/** On its way from a conflicting version to the newest, even FOR KEY SHARE waits for a writer that it meets. */
+function findWriterAhead({ owner, choose }: Execution, row: Row, mode: LockMode): Owned | undefined {
+  const draft = row.drafts.find((one) => one.owner !== owner)
+  return draft && isOvertaken(row, owner, mode) && choose?.(2, 'extraWait') === 1 ? draft : undefined
+}
+
 /**
  * Locks a row that the statement has found in its snapshot. If someone has changed it since, the first updater wins:
  * a transaction that keeps its snapshot fails, whereas READ COMMITTED moves on to the newest version.
@@ -45,7 +51,7 @@ export function lockVisible(
   const row = execution.listRows(table)[id]!
   if (keepsSnapshot(session) && isOvertaken(row, owner, mode)) {
     // It may first wait for someone who has locked the old version as well.
-    const waitsFirst = findHolder(row, owner, mode) !== undefined && choose?.(2, 'lateFailure') === 1
+    const waitsFirst = findHolder(row, owner, mode) !== undefined && choose?.(2, 'extraWait') === 1
     if (!waitsFirst) failConcurrentUpdate()
   }
   // While it follows a row to a newer version, FOR KEY SHARE ignores NOWAIT and SKIP LOCKED.
@@ -64,7 +70,7 @@ export function lockLatest(
   const { owner, depth } = execution
   const row = execution.listRows(table)[id]!
   if (readLatest(row, owner) === null) return false
-  const holder = findHolder(row, owner, mode)
+  const holder = findHolder(row, owner, mode) ?? findWriterAhead(execution, row, mode)
   if (holder !== undefined) {
     if (policy === 'skipLocked') return false
     if (policy === 'nowait') fail('55P03', `could not obtain lock on row in relation "${table.name}"`)

@@ -239,3 +239,12 @@ test("two updates that each take the other's key can deadlock", () => {
   }))
   expect([...listEnds(server, connections).ends].join()).toContain('40P01')
 })
+
+test('FOR KEY SHARE may wait for a second writer on its way to the newest version', () => {
+  const ends = play(
+    ...['b: begin', 'c: begin', 'c: select v from t where id = 1 for update'],
+    ...['a: select v from t where id = 1 for key share', 'b: update t set v = 3 where id = 1'],
+    ...['c: update t set v = 2 where id = 1', 'c: commit'],
+  )
+  expect(new Set(ends.map(({ state }) => state.waiting.join()))).toEqual(new Set(['', 'a']))
+})
