@@ -42,7 +42,10 @@ export function shorterEnding(
     maxDepth,
   })
   const verdict = verdicts.find((one) => one.property === property)
-  return verdict?.kind === 'broken' ? [...requests, ...verdict.trace] : null
+  // A search's depth doesn't count the choice of a boot.
+  return verdict?.kind === 'broken' && verdict.trace.length <= maxDepth
+    ? [...requests, ...verdict.trace]
+    : null
 }
 
 /** Returns the budgets that these choices consume. Budgets that an untimed search can't use are left out. */
