@@ -29,7 +29,7 @@ export const EXCEPTIONS: { readonly [reason: string]: string } = {
   'The rule about names has no check of its own, but its scenario in the catch-all has its own hint.': `
     two-phase-commit/loses-a-trailing-colon cooperative-termination/loses-a-trailing-colon
     outbox/loses-a-trailing-colon gossip/loses-a-trailing-slash hash-ring/loses-a-trailing-colon
-    shard-handoff/name-ends-at-a-slash`,
+    shard-handoff/name-ends-at-a-slash or-set/splits-its-tags`,
   'The bug needs a crash between two effects of one handler. The specification tries those, and quotes the rule.': `
     two-phase-commit/commit-before-sync two-phase-commit/announced-first cooperative-termination/no-announced-first
     cooperative-termination/recovers-only-commits tcc/reports-before-sync saga/end-before-note
@@ -37,7 +37,8 @@ export const EXCEPTIONS: { readonly [reason: string]: string } = {
   "The run that shows the bug depends on the answer's own messages, timers or limits, so it has to be generated.": `
     gossip/syncs-only-changing-puts gossip/merges-version-vectors swim/impatient swim/gives-up-the-dead-if-others-live
     percolator/commit-timestamp-too-early percolator/refuses-after-the-commit
-    id-generator/overflows-past-the-limit id-generator/uses-the-limit-itself`,
+    id-generator/overflows-past-the-limit id-generator/uses-the-limit-itself total-order/draws-its-tie-break
+    total-order/echoes-the-timestamp`,
   'The bug takes several rules together, and the specification quotes the one that breaks.': `
     two-phase-commit/deletes-finished-transactions zk-lock/ignores-only-empty-lists pbft/stalls-after-catching-up
     primary-backup/keeps-rejected-requests`,
@@ -68,7 +69,7 @@ export const EXCEPTIONS: { readonly [reason: string]: string } = {
     vector-clock/released-text-gets-the-clock xa-recovery/duplicate-votes-extend-the-timeout
     xa-recovery/forgets-once-after-damage xa-recovery/never-confirms-a-forgotten-branch
     zab-recovery/promise-lowers-highest zk-lock/no-pings-after-an-expiry zk-lock/queued-put-watches-the-holder
-    zk-lock/second-attempt-keeps-the-lock`,
+    zk-lock/second-attempt-keeps-the-lock spanner/one-pending-per-key`,
   'A scenario for the bug would also catch the only answer that shows that a later check can fail.': `
     fast-paxos/classic-ballots-mixed raft-log/truncates-at-the-request zk-lock/one-session
     zk-lock/one-session-for-the-queue cache-leases/boot-not-synced`,
