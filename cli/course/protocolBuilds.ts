@@ -53,6 +53,11 @@ export async function loadOwnProtocols(limitThread?: () => Promise<void>): Promi
   return knownProblems
 }
 
+/** Call this before any other code runs in this thread's sandbox. */
+export async function limitMainThread(): Promise<void> {
+  await guard?.()
+}
+
 export function courseBuild(): ProtocolBuild {
   return course
 }

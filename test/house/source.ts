@@ -210,8 +210,11 @@ function touchOf(node: Syntax, parent: Syntax | null, key: string, own: Readonly
   return state === undefined ? null : { world: state, what: node.name }
 }
 
-/** `Date.parse`, `instanceof Date` and `new Date(time)` don't read the clock. */
+/** `Date.parse`, `Date.UTC`, `instanceof Date` and `new Date(time)` don't read the clock. */
 function convertsGivenTime(use: Syntax): boolean {
   if (use.type === 'NewExpression') return (use['arguments'] as Syntax[]).length === 1
-  return use['operator'] === 'instanceof' || (use['property'] as Syntax | undefined)?.name === 'parse'
+  return (
+    use['operator'] === 'instanceof' ||
+    /^(?:parse|UTC)$/.test((use['property'] as Syntax | undefined)?.name ?? '')
+  )
 }

@@ -10,6 +10,8 @@ export interface StepContext {
   /** The time in whole milliseconds since 1970. It never goes back, and many steps may share one value. */
   readonly now: number
   readonly choose: Choose
+  /** Set if no other connection exists and any order of rows will do, so that a statement need not pause. */
+  readonly isAlone?: boolean
 }
 
 /** An error that the real server would send, in its own words. */
@@ -59,6 +61,10 @@ export interface SimulatedServer<State, Command, Result, View> {
   step(state: State, connection: string, command: Command, context: StepContext): Stepped<State, Result>
   /** Closes a connection, whose name may then be used again. */
   disconnect(state: State, connection: string, context: StepContext): Stepped<State, Result>
+  /** Returns the connections that have left something in this state, such as an open transaction. */
+  listConnections(state: State): readonly string[]
+  /** Returns only what is committed, as if no connection were open. */
+  dropConnections(state: State, now: number): State
   listActions(state: State, now: number): readonly Action[]
   act(state: State, action: Action, context: StepContext): Stepped<State, Result>
   /** Returns the times after `now` at which something expires or falls due, in ascending order. */

@@ -14,10 +14,11 @@ export type BundleResult =
   | { readonly kind: 'bundled'; readonly code: string; readonly map: string }
   | Rejected
 
-export async function bundleFolder(folder: AnswerFolder): Promise<BundleResult> {
+/** `changes` replaces options that suit only an answer. */
+export async function bundleFolder(folder: AnswerFolder, changes: BuildOptions = {}): Promise<BundleResult> {
   const { entry } = folder
   try {
-    return { kind: 'bundled', ...(await bundle(folder)) }
+    return { kind: 'bundled', ...(await bundle(folder, changes)) }
   } catch (error) {
     const first = firstError(error)
     if (first === null) throw error
@@ -30,14 +31,13 @@ export async function bundleFolder(folder: AnswerFolder): Promise<BundleResult> 
   }
 }
 
-async function bundle(folder: AnswerFolder): Promise<{ code: string; map: string }> {
+async function bundle(folder: AnswerFolder, changes: BuildOptions): Promise<{ code: string; map: string }> {
   const options = {
     absWorkingDir: folder.path,
     // A placeholder that the plugin resolves, because esbuild would treat a `*` in the real path as a glob.
     entryPoints: ['answer'],
     outfile: 'answer.cjs',
     bundle: true,
-    write: false,
     format: 'cjs',
     platform: 'neutral',
     target: 'es2023',
@@ -46,6 +46,8 @@ async function bundle(folder: AnswerFolder): Promise<{ code: string; map: string
     logLevel: 'silent',
     tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } },
     plugins: [onlyOwnFiles(folder)],
+    ...changes,
+    write: false,
   } satisfies BuildOptions
   const { outputFiles } = await esbuild()
     .build(options)

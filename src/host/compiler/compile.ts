@@ -23,6 +23,10 @@ export function compileBundle(
   kind: ModuleKind = 'module',
 ): CompileResult {
   if (bundled.kind === 'problem') return bundled
+  return instrument(readBundle(bundled, folder), { kind, globals: NAMES, hasProbes })
+}
+
+export function readBundle(bundled: BundleResult & { kind: 'bundled' }, folder: AnswerFolder): Script {
   const { sources, sourcesContent } = JSON.parse(bundled.map) as {
     sources: string[]
     sourcesContent: string[]
@@ -30,7 +34,7 @@ export function compileBundle(
   const paths = sources.map(decodeURIComponent)
   const names = new Map(paths.map((path) => [path, folder.nameOf(path)]))
   const findOriginal = readSourceMap(bundled.map)
-  const script: Script = {
+  return {
     code: bundled.code,
     sources: Object.fromEntries(paths.map((path, i) => [names.get(path), sourcesContent[i]])),
     locate(line, column) {
@@ -38,5 +42,4 @@ export function compileBundle(
       return found && { file: names.get(found.source)!, line: found.line, column: found.column }
     },
   }
-  return instrument(script, { kind, globals: NAMES, hasProbes })
 }

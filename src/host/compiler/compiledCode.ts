@@ -1,4 +1,5 @@
 /** Defines the compiler's output. It is plain data, so that it can cross a thread, be cached, and be part of a page. */
+import type { AppSite } from '../../core/base/app/appSite.ts'
 
 /** A location in the source. `file` is relative to the entry file's folder, and `line` and `column` are 1-based. */
 export interface Place {
@@ -58,6 +59,8 @@ export interface CompiledCode {
   readonly declarations: { readonly [name: string]: Place | null }
   /** Only a design has this field. */
   readonly repeatedKeys?: readonly RepeatedKey[]
+  /** Only an application has this field: its statements and calls, by the number that they report. */
+  readonly appSites?: readonly AppSite[]
 }
 
 /** Formats a location, such as `start.ts:31:5`. */

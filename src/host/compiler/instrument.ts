@@ -5,6 +5,9 @@ import type { Syntax } from '../source/scopes.ts'
 import type { Place } from './compiledCode.ts'
 import { CORRECT_LINE, type CompileResult, type Diagnostic, reject } from './diagnostic.ts'
 import { findDeclarations } from './findDeclarations.ts'
+import { exposeMemory } from './passes/appMemory.ts'
+import { addAppSites } from './passes/appSites.ts'
+import { makeAppUnit } from './passes/appUnit.ts'
 import { rewriteTopLevel } from './passes/cellScope.ts'
 import { chooseOwnNames, wrapInEngine } from './passes/engine.ts'
 import { findForbidden } from './passes/forbidden.ts'
@@ -13,7 +16,7 @@ import { addMark } from './passes/marks.ts'
 import { listVisits, type Unit } from './passes/pass.ts'
 import { addProbe, locateProbe, type Probe } from './passes/probes.ts'
 import { adaptToRealm } from './passes/realmSyntax.ts'
-import { diagnoseLostProperty, findRepeatedKeys } from './passes/repeatedKeys.ts'
+import { diagnoseLostKey, diagnoseLostProperty, findRepeatedKeys } from './passes/repeatedKeys.ts'
 import { exposeVariables } from './passes/variables.ts'
 import { composeMap, indexOffsets, type Script } from './script.ts'
 
@@ -21,7 +24,7 @@ import { composeMap, indexOffsets, type Script } from './script.ts'
 export type ModuleKind = 'module' | 'design'
 
 interface Options {
-  readonly kind: ModuleKind | 'cell'
+  readonly kind: ModuleKind | 'cell' | 'app'
   /** The only globals that the code may use. */
   readonly globals: readonly string[]
   readonly hasProbes: boolean
@@ -52,13 +55,18 @@ function runPasses(script: Script, { kind, globals, hasProbes }: Options): Compi
   const sites: (Place | null)[] = []
   const functions: (Place | null)[] = []
   const probes: Probe[] = []
+  const app = kind === 'app' ? makeAppUnit(unit, visits) : null
   // The passes take turns on each node, so that the text that they insert nests as the nodes do.
   for (const visit of visits) {
     const forbidden = findForbidden(unit, visit)
     if (forbidden !== null) return reject(forbidden)
     addFuel(unit, visit, sites)
     if (hasProbes) addProbe(unit, visit, probes)
-    if (kind !== 'cell') addMark(unit, visit, functions)
+    if (app !== null && !app.isInAsyncHelper(visit.node)) {
+      addAppSites(app, visit)
+      exposeMemory(app, visit)
+    }
+    if (kind === 'module' || kind === 'design') addMark(unit, visit, functions)
     if (kind === 'design') exposeVariables(unit, visit.node)
     adaptToRealm(unit, visit)
   }
@@ -66,6 +74,14 @@ function runPasses(script: Script, { kind, globals, hasProbes }: Options): Compi
   const repeatedKeys = kind === 'design' ? findRepeatedKeys(unit, visits) : []
   const lostProperty = repeatedKeys.find(({ isProperty }) => isProperty)
   if (lostProperty !== undefined) return reject(diagnoseLostProperty(lostProperty))
+  const [lostKey] =
+    app === null
+      ? []
+      : findRepeatedKeys(
+          unit,
+          visits.filter(({ node }) => node.type === 'ObjectExpression' && app.isOwnCode(node)),
+        )
+  if (lostKey !== undefined) return reject(diagnoseLostKey(lostKey))
   const declared = kind === 'cell' ? rewriteTopLevel(unit, tree) : findDeclarations(tree)
   // A cell's names are properties of the global object, which a parameter of the engine would shadow.
   wrapInEngine(unit, kind === 'cell' ? globals.filter((name) => !declared.has(name)) : globals)
@@ -80,6 +96,7 @@ function runPasses(script: Script, { kind, globals, hasProbes }: Options): Compi
       probes: probes.map((probe) => locateProbe(unit, probe)),
       declarations: Object.fromEntries([...declared].map(([name, offset]) => [name, unit.locate(offset)])),
       ...(kind === 'design' && { repeatedKeys }),
+      ...(app !== null && { appSites: app.sites }),
     },
   }
 }

@@ -21,6 +21,8 @@ export interface Engine {
   watch(
     watcher: ((probe: number, depth: number) => void) | ((name: string, read: () => unknown) => void) | null,
   ): void
+  /** Sets the hooks that an application calls. */
+  watch(hooks: { readonly [name: string]: unknown }): void
   run(): unknown
 }
 

@@ -1,4 +1,5 @@
 /** Loads the SQL parser in Node. Only application checks need it. */
+import { createRequire } from 'node:module'
 import { setFlagsFromString } from 'node:v8'
 import type { ParseSql } from '../../core/app/sql/parseTree.ts'
 import { once } from '../../core/base/once.ts'
@@ -8,7 +9,8 @@ export const loadSqlParser = once(async (): Promise<ParseSql> => {
   // Optimizing the grammar, which is one enormous function, takes V8 about half a gigabyte.
   setFlagsFromString('--no-wasm-dynamic-tiering')
   setFlagsFromString('--no-wasm-tier-up')
-  const { loadModule, parseSync } = await import('libpg-query')
+  const library = import.meta.url.endsWith('.ts') ? 'libpg-query' : './sqlParser.cjs'
+  const { loadModule, parseSync }: typeof import('libpg-query') = createRequire(import.meta.url)(library)
   await loadModule()
   return wrapParser(parseSync)
 })

@@ -70,10 +70,14 @@ export function createPostgresServer(parse: ParseSql, options: PostgresOptions =
   }
   return {
     start: (now) => fillTables(database, others, now),
-    step: (state, connection, command, context) =>
-      change(database, state, context, (step) => submit(step, connection, command, read(command.text))),
+    step: (state, connection, command, { now, choose, isAlone }) =>
+      change(database, state, { now, choose: isAlone ? null : choose }, (step) =>
+        submit(step, connection, command, read(command.text)),
+      ),
     disconnect: (state, connection, context) =>
       change(database, state, context, (step) => disconnect(step, connection)),
+    listConnections,
+    dropConnections: (state, now) => change(database, state, { now, choose: null }, dropConnections).state,
     listActions,
     act: (state, { kind, target }, context) =>
       change(database, state, context, (step) =>
@@ -131,6 +135,15 @@ function fillTables(database: Database, statements: readonly Node[], now: number
   }).state
 }
 
+function listConnections({ sessions, advisoryLocks }: PostgresState): string[] {
+  return [...new Set([...sessions, ...advisoryLocks].map(({ owner }) => owner))]
+}
+
+function dropConnections({ state }: Step): void {
+  for (const owner of listConnections(state)) endTransaction(state, owner, SESSION_DEPTH)
+  state.waiting = []
+}
+
 function askAlone(
   database: Database,
   state: PostgresState,
@@ -138,9 +151,7 @@ function askAlone(
   send: (step: Step) => void,
 ): Answer<QueryResult> {
   const { replies } = change(database, state, { now, choose: null }, (step) => {
-    for (const { owner } of [...state.sessions, ...state.advisoryLocks])
-      endTransaction(step.state, owner, SESSION_DEPTH)
-    step.state.waiting = []
+    dropConnections(step)
     send(step)
   })
   const { to: _, ...answer } = replies[0]!

@@ -57,6 +57,11 @@ export function createQueueServer(options: QueueOptions = {}): QueueServer {
       broker.reclaim(({ holder }) => holder === connection)
       return { state: broker.save(), replies: [] }
     },
+    listConnections: ({ pending }) => [...new Set(pending.flatMap(({ holder }) => holder ?? []))],
+    dropConnections: (state) => ({
+      ...state,
+      pending: state.pending.map((message) => ({ ...message, holder: null })),
+    }),
     listActions,
     act(state, { kind, target }, { choose }) {
       const broker = open(state, choose)

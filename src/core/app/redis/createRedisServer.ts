@@ -47,6 +47,8 @@ export function createRedisServer(options: RedisOptions = {}): RedisServer {
       db.transactions.delete(connection)
       return finishStep(db, [])
     },
+    listConnections: ({ transactions }) => transactions.map(([connection]) => connection),
+    dropConnections: ({ entries }) => ({ entries, transactions: [] }),
     listActions: ({ entries }, now) =>
       entries
         .filter(([, { expiresAt }]) => expiresAt === now)

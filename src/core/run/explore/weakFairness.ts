@@ -45,7 +45,7 @@ function isTrap(graph: Graph, component: readonly number[]): boolean {
  * Yields the strongly connected components of the states that don't satisfy the goal. Uses an iterative
  * version of Tarjan's algorithm (1972).
  */
-function* components(graph: Graph, missesGoal: (at: number) => boolean): Generator<number[]> {
+export function* components(graph: Graph, missesGoal: (at: number) => boolean): Generator<number[]> {
   const number = new Int32Array(graph.size).fill(-1)
   const low = new Int32Array(graph.size)
   const onStack = new Uint8Array(graph.size)

@@ -15,6 +15,7 @@ export function chooseOwnNames(visits: readonly Visit[], globals: readonly strin
     maxDepth: fresh('most'),
     stop: fresh('stop'),
     watcher: fresh('watcher'),
+    loop: fresh('loop'),
   }
 }
 

@@ -8,7 +8,7 @@ export interface Unit {
   readonly text: MagicString
   readonly locate: LocateOffset
   /** The names of the engine's variables, which don't occur in the script. */
-  readonly own: { readonly [name in 'fuel' | 'depth' | 'maxDepth' | 'stop' | 'watcher']: string }
+  readonly own: { readonly [name in 'fuel' | 'depth' | 'maxDepth' | 'stop' | 'watcher' | 'loop']: string }
 }
 
 /** A syntax node and its parent. */

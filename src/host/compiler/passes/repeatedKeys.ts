@@ -31,6 +31,14 @@ export function diagnoseLostProperty({ key, place }: RepeatedKey): Diagnostic {
   }
 }
 
+export function diagnoseLostKey({ key, place }: RepeatedKey): Diagnostic {
+  return {
+    message: `this object has two keys called ${key}, so the first would be ignored`,
+    place,
+    next: 'rename one of them',
+  }
+}
+
 function listRepeats(object: Syntax): { readonly key: string; readonly start: number }[] {
   const seen = new Set<string>()
   return nodesIn(object['properties']).flatMap(({ key: written, computed, kind, start }) => {

@@ -34,7 +34,7 @@ function listDeclared(block: Syntax): string[] {
     .flatMap(({ id }) => nodesIn(id).flatMap(namesIn))
 }
 
-function listPrivateFields(body: Syntax, isStatic: boolean): string[] {
+export function listPrivateFields(body: Syntax, isStatic: boolean): string[] {
   return nodesIn(body['body'])
     .filter((member) => member.type === 'PropertyDefinition' && member['static'] === isStatic)
     .flatMap(({ key }) => ((key as Syntax).type === 'PrivateIdentifier' ? `#${nameOf(key)}` : []))

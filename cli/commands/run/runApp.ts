@@ -1,0 +1,98 @@
+/** Runs the application checks of a TypeScript file, for `run FILE.ts`. */
+import { realpathSync } from 'node:fs'
+import { basename } from 'node:path'
+import { getHeapStatistics } from 'node:v8'
+import type { App } from '../../../src/core/app/model/appModel.ts'
+import { runCheck } from '../../../src/core/app/search/runCheck.ts'
+import { type AppResult, isExpected } from '../../../src/core/base/app/appResult.ts'
+import { t } from '../../../src/core/base/language.ts'
+import { lineText, plain, type View } from '../../../src/core/base/view.ts'
+import { showError, showResult } from '../../../src/core/draw/race/resultView.ts'
+import { renderView } from '../../../src/core/draw/text.ts'
+import { cutLine } from '../../../src/core/draw/wrap.ts'
+import { compileAppFile } from '../../../src/host/app/compileAppFile.ts'
+import { openApp } from '../../../src/host/app/openApp.ts'
+import { loadSqlParser } from '../../../src/host/sqlParser/loadInNode.ts'
+import { limitMainThread } from '../../course/protocolBuilds.ts'
+import { UsageProblem } from '../../errors.ts'
+import { progressText } from '../../lines/searchProgress.ts'
+import { EXIT, type Io, print } from '../command.ts'
+import { failOnWarning } from '../options/failOnWarning.ts'
+import { YOUNG_GENERATION_BYTES } from './isMemoryFull.ts'
+
+interface RunOptions {
+  readonly only: string | null
+  readonly failsOnWarning: boolean
+}
+
+const SHOW_EVERY_MS = 500
+const CLEAR_LINE = '\r\u001b[K'
+
+export async function runApp(
+  io: Io,
+  file: string,
+  text: string,
+  { only, failsOnWarning }: RunOptions,
+): Promise<number> {
+  const show = (views: readonly View[]): void =>
+    print(
+      io,
+      views.flatMap((view) => renderView(view, { width: io.columns, ascii: io.ascii, sentences: io.aloud })),
+    )
+  const [compiled] = await Promise.all([compileAppFile(file, text), limitMainThread()])
+  const opened = await openApp(compiled, basename(realpathSync(file)), loadSqlParser)
+  if (opened.kind === 'error') {
+    show([showError(opened)])
+    return EXIT.invalid
+  }
+  if (opened.app.checks.length === 0) {
+    io.err(`${t('{file} checks nothing: it never calls checkApp', { file })}\n`)
+    return EXIT.failed
+  }
+  const results = selectChecks(opened.app, only).map((check, i) => {
+    const result = io.compute(() => runWithProgress(io, opened.app, check))
+    if (i > 0) io.out('\n')
+    show(showResult(result))
+    return result
+  })
+  // The codes are in the order of their precedence, so a wrong verdict is never reported as inconclusive.
+  const failures = results.map(chooseExitCode).filter((code) => code !== EXIT.good)
+  if (failures.length > 0) return Math.min(...failures)
+  const hasWarned = results.some(({ verdict }) => verdict.kind === 'held' && verdict.warnings.length > 0)
+  return failsOnWarning && hasWarned ? failOnWarning(io) : EXIT.good
+}
+
+function selectChecks({ checks }: App, only: string | null): App['checks'] {
+  const selected = checks.filter(({ name }) => only === null || name === only)
+  if (selected.length > 0) return selected
+  const names = checks.map(({ name }) => `"${name}"`).join(', ')
+  throw new UsageProblem(
+    t('there is no check "{name}"', { name: only! }),
+    t('the checks are {names}', { names }),
+  )
+}
+
+function runWithProgress(io: Io, app: App, check: App['checks'][number]): AppResult {
+  const began = performance.now()
+  let shownAt = began
+  const result = runCheck(app, check, {
+    // The search only estimates its memory.
+    maxBytes: (getHeapStatistics().heap_size_limit - YOUNG_GENERATION_BYTES) / 2,
+    onProgress(seen) {
+      if (!io.interactive || performance.now() - shownAt < SHOW_EVERY_MS) return true
+      shownAt = performance.now()
+      const text = progressText({ kind: 'explore', ...seen }, shownAt - began, t('Ctrl-C stops'))
+      io.err(CLEAR_LINE + lineText(cutLine(plain(text), io.columns - 1)), 'verbatim')
+      return true
+    },
+  })
+  if (shownAt > began) io.err(CLEAR_LINE, 'verbatim')
+  return result
+}
+
+function chooseExitCode(result: AppResult): number {
+  if (isExpected(result)) return EXIT.good
+  return { held: EXIT.failed, violated: EXIT.failed, error: EXIT.invalid, gaveUp: EXIT.gaveUp }[
+    result.verdict.kind
+  ]
+}

@@ -1,0 +1,33 @@
+/** Names the faults and the unusual choices that a run needs. */
+import { counted, sentence, type Worded } from '../../base/worded.ts'
+import type { ChoiceLabel } from '../choices.ts'
+import { FAULT_KINDS, type FaultKind } from './checkOptions.ts'
+
+const COUNTS: { readonly [kind in FaultKind]: (count: number) => Worded } = {
+  crashes: (count) => counted(count, 'crash', 'crashes'),
+  timeouts: (count) => counted(count, 'timeout'),
+  pauses: (count) => counted(count, 'pause'),
+  duplicates: (count) => counted(count, 'duplicate'),
+}
+
+const UNUSUAL: { readonly [label in ChoiceLabel | 'sameMillisecond']: Worded } = {
+  rowOrder: sentence`rows in another order, which only ORDER BY prevents`,
+  evaluationOrder: sentence`conditions that are evaluated in another order`,
+  deadlockVictim: sentence`another victim of a deadlock`,
+  predicateLock: sentence`a serialization failure without a real conflict`,
+  extraWait: sentence`an extra wait for a lock`,
+  clockPace: sentence`transactions that begin in the same millisecond`,
+  sameMillisecond: sentence`readings of the clock in the same millisecond`,
+  uuidOrder: sentence`UUIDs that sort in another order than they were made`,
+  serverVersion: sentence`another version of the server`,
+  memberOrder: sentence`the members of a set in another order`,
+  messageOrder: sentence`messages that are delivered out of order`,
+}
+
+export function countFaults(counts: { readonly [kind in FaultKind]?: number }): Worded[] {
+  return FAULT_KINDS.flatMap((kind) => (counts[kind] ? COUNTS[kind](counts[kind]) : []))
+}
+
+export function describeUnusual(label: keyof typeof UNUSUAL): Worded {
+  return UNUSUAL[label]
+}

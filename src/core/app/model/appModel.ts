@@ -1,0 +1,145 @@
+/** One check of an application, with everything that has been computed about it. */
+import { sum } from '../../base/collections.ts'
+import { estimateBytes } from '../../run/intern.ts'
+import { type Check, SETUP } from '../check/readCheck.ts'
+import type { Outline } from '../process/liveProcess.ts'
+import { AppProblem, type Call, EPOCH, type Program } from '../process/program.ts'
+import { Refusal, requireKnown } from '../refusal.ts'
+import type { ParseSql } from '../sql/parseTree.ts'
+import { createBackend } from './backends.ts'
+import { CachedServer } from './cachedServer.ts'
+import { Ledger } from './ledger.ts'
+import { Snapshots } from './snapshots.ts'
+import { type Abandoned, type AppState, findRootActor, findService } from './state.ts'
+
+export interface App extends Outline {
+  readonly program: Program
+  readonly parseSql: ParseSql
+}
+
+/**
+ * What the code can observe. Each multiplies the states, so a search leaves it out until the code uses it: the `clock`,
+ * `locks` that are held only briefly, and the moment at which `results` appear.
+ */
+export type Sense = 'clock' | 'locks' | 'results'
+
+/** Tells a search to start again, because the model has gained a sense. */
+export class SenseGained extends Error {}
+
+/** The home of all requests under `processes: 'one'`. */
+export const SHARED_SERVER = '#'
+
+export class AppModel {
+  readonly snapshots: Snapshots
+  readonly servers: readonly CachedServer[]
+  /** The state before anything has started. */
+  readonly empty: AppState
+  readonly requests: readonly string[]
+  readonly workers: readonly string[]
+  readonly senses: Set<Sense>
+  readonly times = new Map<number, number>()
+  private readonly abandoned = new Map<string, Abandoned>()
+  private readonly loneCalls = new Map<Call, Abandoned>()
+
+  constructor(
+    readonly app: App,
+    readonly check: Check & { readonly site: number },
+    senses: readonly Sense[] = [],
+  ) {
+    this.senses = new Set(senses)
+    this.snapshots = new Snapshots(app.program, check.name)
+    this.requests = [...check.requests, ...check.afterwards.requests]
+    this.workers = [...check.workers, ...check.afterwards.workers]
+    const pauses = this.senses.has('locks') ? 'observable' : 'unprobed'
+    this.servers = app.servers.map((declaration) =>
+      locateRefusal(
+        declaration.site,
+        () => new CachedServer(declaration, createBackend(declaration, app.parseSql, pauses)),
+      ),
+    )
+    const servers = this.servers.map((cached) =>
+      locateRefusal(cached.declaration.site, () => cached.intern(cached.backend.server.start(EPOCH))),
+    )
+    this.empty = { servers, processes: [], abandoned: [], ledger: new Ledger(), now: 0, problem: null }
+    locateRefusal(check.site, () => this.requireFaultTargets())
+  }
+
+  get isTimed(): boolean {
+    return this.senses.has('clock')
+  }
+
+  get bytes(): number {
+    const ledgers = this.empty.ledger.distinct * 3 * estimateBytes('')
+    return ledgers + this.snapshots.bytes + sum(this.servers.map(({ bytes }) => bytes))
+  }
+
+  requireSense(sense: Sense): void {
+    if (this.senses.has(sense)) return
+    this.senses.add(sense)
+    if (sense === 'locks')
+      for (const server of this.servers)
+        server.replaceBackend(createBackend(server.declaration, this.app.parseSql, 'observable'))
+    throw new SenseGained()
+  }
+
+  /** Returns where an actor runs. The name of a shared home begins with `#`. */
+  findHome(actor: string): string {
+    if (this.check.processes !== 'one' || this.workers.includes(actor)) return actor
+    return SHARED_SERVER + (findService(actor) ?? '')
+  }
+
+  /** Processes are ordered as the check lists them, which is also the order in which a search tries them. */
+  rankHome(home: string): number {
+    return [SETUP, ...this.requests, ...this.workers].indexOf(findRootActor(home))
+  }
+
+  internAbandoned(server: number, channel: string, calls: readonly Call[]): Abandoned {
+    const lone = calls.length === 1 ? calls[0]! : null
+    const known = lone && this.loneCalls.get(lone)
+    if (known) return known
+    const key = JSON.stringify([server, channel, calls])
+    const abandoned = this.abandoned.get(key) ?? { id: this.abandoned.size, server, channel, calls }
+    this.abandoned.set(key, abandoned)
+    if (lone !== null) this.loneCalls.set(lone, abandoned)
+    return abandoned
+  }
+
+  listIds({ servers, processes, abandoned, ledger, now }: AppState): number[] {
+    if (!this.times.has(now)) this.times.set(now, this.times.size)
+    const ids = [ledger.id, this.times.get(now)!, processes.length]
+    for (const { id } of servers) ids.push(id)
+    for (const { id } of processes) ids.push(id)
+    for (const { id } of abandoned) ids.push(id)
+    return ids
+  }
+
+  private requireFaultTargets(): void {
+    const { servers } = this.app
+    const services = servers.filter(({ kind }) => kind === 'service').map(({ name }) => name)
+    for (const name of this.check.mayCrash ?? [])
+      requireKnown(name, [...this.requests, ...this.workers, ...services])
+    for (const name of this.check.mayTimeOut ?? [])
+      requireKnown(
+        name,
+        servers.map((server) => server.name),
+      )
+  }
+}
+
+function locateRefusal<Result>(site: number, work: () => Result): Result {
+  try {
+    return work()
+  } catch (error) {
+    throw error instanceof Refusal ? new AppProblem(error.kind, error.worded, site) : error
+  }
+}
+
+/** Repeats some work until the model has all the senses that it needs. */
+export function retryWithSenses<Result>(work: () => Result): Result {
+  for (;;)
+    try {
+      return work()
+    } catch (error) {
+      if (!(error instanceof SenseGained)) throw error
+    }
+}

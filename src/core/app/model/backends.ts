@@ -1,0 +1,89 @@
+/** Translates between the clients' commands and those of the simulated servers. */
+import type { Json } from '../../base/canonical.ts'
+import { createPostgresServer } from '../postgres/createPostgresServer.ts'
+import type { Pauses, QueryResult } from '../postgres/workingCopy.ts'
+import type { Command, ServerDeclaration } from '../process/program.ts'
+import { decode, fulfill, rejectWith, type Settlement } from '../process/values.ts'
+import { createQueueServer } from '../queue/createQueueServer.ts'
+import { createRedisServer } from '../redis/createRedisServer.ts'
+import type { Answer, Failure, SimulatedServer } from '../simulatedServer.ts'
+import type { ParseSql } from '../sql/parseTree.ts'
+
+export type AnyServer = SimulatedServer<unknown, unknown, unknown, object>
+
+export interface Backend {
+  readonly server: AnyServer
+  /** Several commands run as one step, and only the last one's reply counts. */
+  translate(command: Command): readonly unknown[]
+  settle(answer: Answer<never>, command?: Command): Settlement
+}
+
+/** A `fakeApi` runs the application's own code, so its server only stores the encoded fields. */
+export function createBackend(
+  { kind, settings }: ServerDeclaration,
+  parse: ParseSql,
+  pauses: Pauses,
+): Backend {
+  const options = decode<object>(settings)
+  switch (kind) {
+    case 'postgres':
+      return {
+        server: createPostgresServer(parse, { ...options, pauses }),
+        translate: ([, text, values]) => [{ text, values }],
+        settle: settleQuery,
+      }
+    case 'redis':
+      return {
+        server: createRedisServer(options),
+        translate: (command) =>
+          command[0] === 'multi' ? [['MULTI'], ...command.slice(1), ['EXEC']] : [command],
+        settle: settleCommand,
+      }
+    case 'queue':
+      return { server: createQueueServer(options), translate: translateForQueue, settle: settleCommand }
+    default:
+      return { server: createFieldStore(settings), translate: () => [], settle: settleCommand }
+  }
+}
+
+function settleQuery(answer: Answer<QueryResult>): Settlement {
+  if ('error' in answer) return rejectWith(answer.error, 'DatabaseError')
+  const { dates = [], rows, ...rest } = answer.ok
+  const convert = ([column, value]: [string, Json]) => [
+    column,
+    dates.includes(column) && value !== null ? new Date(value as string) : value,
+  ]
+  return fulfill({ ...rest, rows: rows.map((row) => Object.fromEntries(Object.entries(row).map(convert))) })
+}
+
+function settleCommand(answer: Answer<Json>, command?: Command): Settlement {
+  if ('error' in answer) return rejectWith({ message: answer.error.message })
+  if (command?.[0] !== 'multi' || !Array.isArray(answer.ok)) return fulfill(answer.ok)
+  return fulfill(
+    answer.ok.map(([failure, result]: [Failure | null, Json]) =>
+      failure ? [new Error(failure.message)] : [null, result],
+    ),
+  )
+}
+
+function translateForQueue([op, first, options]: Command): unknown[] {
+  if (op === 'publish') return [{ op, body: first, ...(options as object) }]
+  return [op === 'receive' ? { op } : { op, id: first }]
+}
+
+function createFieldStore(fields: string): AnyServer {
+  const stay = (state: unknown) => ({ state, replies: [] })
+  return {
+    start: () => fields,
+    step: stay,
+    act: stay,
+    disconnect: stay,
+    dropConnections: (state) => state,
+    listConnections: () => [],
+    listActions: () => [],
+    listDeadlines: () => [],
+    view: (state) => decode(state as string),
+    ask: () => ({ ok: null }),
+    inspect: () => ({ uncommitted: [], waits: [] }),
+  }
+}

@@ -1,0 +1,150 @@
+/**
+ * Finds the times that are worth moving the clock to. A server knows its own, such as a TTL. The code may compare times in
+ * any way, so we run each actor alone at later times, and bisect to the moment at which it behaves differently.
+ */
+
+import { findHost } from './actors.ts'
+import { applyMove } from './applyMove.ts'
+import type { AppModel } from './appModel.ts'
+import { Draft } from './draft.ts'
+import { identifySolo, listSoloMoves } from './processMoves.ts'
+import type { AppState, Move, Observer } from './state.ts'
+
+/** Deadlines are rounded up to a multiple of this. So little time may also pass in the middle of a request. */
+export const GRAIN_MS = 50
+
+const HOUR_MS = 3_600_000
+/** A condition may hold only for a while, so we try several distances. */
+const DISTANCES_MS = [2150, 95_150, 2.3 * HOUR_MS, 9613 * HOUR_MS]
+const MAX_DEADLINES = 8
+const MAX_STEPS = 60
+const MAX_SLEEPS = 2
+const USES_CLOCK = /now\s*\(|current_timestamp|\bP?(?:TTL|EXPIREAT)\b|"\$":"date"/i
+
+interface Trial {
+  /** The lines that ran, the results of comparisons, and the replies without their numbers. */
+  behavior: string
+  usesClock: boolean
+  hints: number[]
+}
+
+export class DeadlineFinder {
+  readonly known = new Map<string, readonly number[]>()
+  /** Set if some deadlines were left out. */
+  isPartial = false
+  /** Most deadlines have been found before, from another state. */
+  private readonly found = new Set<number>()
+
+  constructor(private readonly model: AppModel) {}
+
+  /** Returns the first time after each deadline, in ascending order. */
+  list(state: AppState): number[] {
+    const { model } = this
+    if (!model.isTimed) return []
+    const draft = new Draft({ model, observer: {}, isTrial: true }, state)
+    const deadlines = [
+      ...state.servers.flatMap((server, i) =>
+        model.servers[i]!.getMoment(server, state.now).deadlines.map(roundUp),
+      ),
+      ...state.processes.flatMap(({ snapshot }) => this.listOwn(state, snapshot.name, null)),
+      ...state.ledger.waiting.flatMap((request) =>
+        this.listOwn(state, findHost(draft, request).snapshot.name, request),
+      ),
+    ]
+    return sortTimes(deadlines)
+  }
+
+  private listOwn(state: AppState, name: string, request: string | null): readonly number[] {
+    const key = `${request} ${identifySolo(state, name)}`
+    if (!this.known.has(key))
+      this.known.set(
+        key,
+        this.search(state.now, (time) => runTrial(this.model, state, name, request, time)),
+      )
+    return this.known.get(key)!
+  }
+
+  private search(now: number, tryAt: (time: number) => Trial): number[] {
+    const { behavior, usesClock, hints } = tryAt(now)
+    const deadlines: number[] = []
+    let earlier = { time: now, behavior }
+    for (const later of usesClock
+      ? sortTimes([...hints, ...DISTANCES_MS.map((ms) => now + ms)].map(roundUp))
+      : []) {
+      for (const last = tryAt(later).behavior; earlier.behavior !== last; ) {
+        this.isPartial ||= deadlines.length === MAX_DEADLINES
+        if (deadlines.length === MAX_DEADLINES) return deadlines
+        const time = this.bisect(earlier.time, later, (middle) => tryAt(middle).behavior === earlier.behavior)
+        deadlines.push(time)
+        earlier = { time, behavior: tryAt(time).behavior }
+      }
+      earlier.time = later
+    }
+    return deadlines
+  }
+
+  private bisect(from: number, to: number, isBefore: (time: number) => boolean): number {
+    let [low, high] = [roundUp(from) - GRAIN_MS, to]
+    const likely = sortTimes([...this.found].flatMap((time) => [time - GRAIN_MS, time]))
+    while (high - low > GRAIN_MS) {
+      const between = likely.filter((time) => low < time && time < high)
+      const middle = between[between.length >> 1] ?? roundUp((low + high) / 2) - GRAIN_MS
+      if (isBefore(middle)) low = middle
+      else high = middle
+    }
+    this.found.add(high)
+    return high
+  }
+}
+
+function runTrial(
+  model: AppModel,
+  from: AppState,
+  name: string,
+  request: string | null,
+  time: number,
+): Trial {
+  const trial: Trial = { behavior: '', usesClock: false, hints: [] }
+  const observer: Observer = {
+    sent({ command }) {
+      trial.usesClock ||= USES_CLOCK.test(command)
+    },
+    stepped(_server, _before, _after, hints) {
+      trial.hints.push(...hints)
+    },
+    answered(_channel, reply) {
+      trial.usesClock ||= USES_CLOCK.test(reply)
+      trial.behavior += blurNumbers(reply)
+    },
+    ran({ effects }) {
+      trial.usesClock ||= effects.now !== null
+      trial.behavior += `${[...effects.sites]} ${effects.comparisons};`
+    },
+    finished({ result }) {
+      trial.behavior += blurNumbers(result)
+    },
+  }
+  const surroundings = { model, observer, isTrial: true }
+  let state = applyMove(surroundings, from, { kind: 'wait', at: time })
+  let move: Move | undefined =
+    request === null ? listSoloMoves(model, state, name)[0] : { kind: 'start', request }
+  for (let steps = 0, sleeps = 0; move !== undefined && steps < MAX_STEPS && sleeps <= MAX_SLEEPS; steps++) {
+    state = applyMove(surroundings, state, move)
+    move = state.problem === null ? listSoloMoves(model, state, name)[0] : undefined
+    if (move?.kind === 'fire') sleeps++
+  }
+  return trial
+}
+
+/** A timestamp or a hash of one differs at every moment, whereas a count of 0 or 1 tells what has happened. */
+function blurNumbers(text: string): string {
+  return text.replace(/[\w.:-]{2,}|[2-9]/g, (word) => (/\d/.test(word) && !/^:[01]$/.test(word) ? '#' : word))
+}
+
+function roundUp(time: number): number {
+  return (Math.floor(time / GRAIN_MS) + 1) * GRAIN_MS
+}
+
+function sortTimes(times: readonly number[]): number[] {
+  return [...new Set(times)].sort((a, b) => a - b)
+}

@@ -1,0 +1,46 @@
+/** Simulates `Date` on a machine whose time zone is UTC. */
+import { getLoop } from './eventLoop.ts'
+
+const UNITS = ['FullYear', 'Month', 'Date', 'Day', 'Hours', 'Minutes', 'Seconds', 'Milliseconds']
+const TEXTS = ['toString', 'toLocaleString']
+
+/** It doesn't extend the real class, which would hand the application the real clock. */
+export function makeDateClass(): { readonly prototype: object } {
+  const real: Record<string, unknown> = Object.getPrototypeOf(new Date(0))
+  function SimulatedDate(...args: [number?, ...number[]]): Date | string {
+    const date = new Date(readTime(args))
+    return new.target ? Object.setPrototypeOf(date, new.target.prototype) : date.toUTCString()
+  }
+  const local = UNITS.flatMap((unit) =>
+    ['get', 'set'].map((verb) => [verb + unit, real[`${verb}UTC${unit}`]]),
+  )
+  const methods = {
+    ...Object.fromEntries([...local, ...TEXTS.map((name) => [name, real['toUTCString']])]),
+    constructor: SimulatedDate,
+    getTimezoneOffset: () => 0,
+    toDateString: formatDay,
+    toLocaleDateString: formatDay,
+  }
+  const hidden = Object.entries(methods).map(([name, value]) => [name, { value }])
+  SimulatedDate.prototype = Object.create(real, Object.fromEntries(hidden))
+  Object.defineProperty(SimulatedDate, Symbol.hasInstance, {
+    value: (value: unknown) => value instanceof Date,
+  })
+  return Object.assign(SimulatedDate, { now: () => getLoop().readClock(), parse: parseTime, UTC: Date.UTC })
+}
+
+function readTime(args: readonly unknown[]): number {
+  if (args.length === 0) return getLoop().readClock()
+  if (args.length > 1) return Date.UTC(...(args as [number]))
+  return typeof args[0] === 'string' ? parseTime(args[0]) : Number(args[0])
+}
+
+function parseTime(text: string): number {
+  const hasZone = /^[\d-]+$|Z$|GMT|UTC|:[\d.]+ ?[+-]\d/.test(text)
+  return Date.parse(hasZone ? text : `${text}Z`)
+}
+
+function formatDay(this: Date): string {
+  const [weekday, day, month, year] = this.toUTCString().split(/,? /)
+  return `${weekday} ${month} ${day} ${year}`
+}

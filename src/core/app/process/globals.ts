@@ -1,0 +1,112 @@
+/** The globals and the modules that an application sees. All processes share them, so the sandbox must freeze them. */
+import { once } from '../../base/once.ts'
+import { sentence } from '../../base/worded.ts'
+import { refuse } from '../refusal.ts'
+import { createRedis, Redis } from './clients/ioredis.ts'
+import { Client, createPostgres, Pool } from './clients/pg.ts'
+import { createQueue } from './clients/queue.ts'
+import { fakeApi, oneOf, ownService } from './clients/remote.ts'
+import { isProbed } from './clients/sendCall.ts'
+import { makeDateClass } from './date.ts'
+import { checkApp } from './declarations.ts'
+import { getLoop } from './eventLoop.ts'
+import { formatValue } from './formatValue.ts'
+import { createHash, drawFraction, randomBytes, randomUUID } from './random.ts'
+import { SyncPromise } from './syncPromise.ts'
+import { clearTimer, sleep, startTimer, Timeout } from './timers.ts'
+
+type Callback = (...args: unknown[]) => void
+
+const API = { checkApp, createPostgres, createRedis, createQueue, fakeApi, ownService, oneOf, sleep }
+
+/** The classes of decoded values. */
+export const getClasses = once((): ReadonlyMap<string, { readonly prototype: object }> => {
+  // It doesn't extend the real class, through which the application could read the host's stack.
+  function DatabaseError(): void {}
+  Object.setPrototypeOf(DatabaseError.prototype, Error.prototype)
+  return new Map([
+    ['Date', makeDateClass()],
+    ['DatabaseError', DatabaseError],
+  ])
+})
+
+export const getModules = once((): { readonly [name: string]: object } => {
+  const crypto = refuseOthers('crypto', { randomUUID, randomBytes, createHash })
+  const timers = refuseOthers('timers', {
+    setTimeout: sleep,
+    setImmediate: (value: unknown) => sleep(0, value),
+  })
+  const types = refuseOthers('pg.types', { builtins: {} })
+  return {
+    'splitbrain/app': refuseOthers('splitbrain/app', API),
+    pg: { Pool, Client, DatabaseError: getClasses().get('DatabaseError'), types },
+    ioredis: Object.assign(Redis, { Redis }),
+    uuid: refuseOthers('uuid', { v4: randomUUID }),
+    crypto,
+    'node:crypto': crypto,
+    'timers/promises': timers,
+    'node:timers/promises': timers,
+  }
+})
+
+export const getGlobals = once((): { readonly [name: string]: unknown } => {
+  const math = Object.getOwnPropertyDescriptors(Math)
+  const readClock = (): number => getLoop().readClock()
+  const globals = {
+    ...API,
+    require: (name: string) =>
+      Object.hasOwn(getModules(), name) ? getModules()[name] : refuseUse(`require('${name}')`),
+    Promise: SyncPromise,
+    Date: getClasses().get('Date'),
+    Math: Object.defineProperties({}, { ...math, random: { value: drawFraction } }),
+    performance: { now: readClock },
+    crypto: getModules()['crypto'],
+    console: { log, info: log, warn: log, error: log, debug: log, assert },
+    process: { env: {}, nextTick: (run: Callback, ...args: unknown[]) => defer('ticks', () => run(...args)) },
+    queueMicrotask: (run: Callback) => defer('jobs', () => run()),
+    setTimeout: (run: Callback, ...args: unknown[]) => startTimer('timeout', run, ...args),
+    setInterval: (run: Callback, ...args: unknown[]) => startTimer('interval', run, ...args),
+    setImmediate: (run: Callback, ...args: unknown[]) => startTimer('timeout', run, 0, ...args),
+    clearTimeout: clearTimer,
+    clearInterval: clearTimer,
+    clearImmediate: clearTimer,
+    fetch: () =>
+      getLoop().guard(() => refuse(sentence`fetch; describe the other side with a fakeApi, and call that`)),
+  }
+  return { ...globals, globalThis: globals }
+})
+
+/** Lists everything that two processes have in common. */
+export function listShared(): unknown[] {
+  return [getGlobals(), getModules(), Timeout]
+}
+
+function log(...parts: unknown[]): void {
+  getLoop().addAside(
+    'log',
+    parts.map((part) => (typeof part === 'string' ? part : formatValue(part))).join(' '),
+  )
+}
+
+function assert(holds: unknown): void {
+  if (!holds) getLoop().warn(sentence`this console.assert can fail`)
+}
+
+function defer(queue: 'jobs' | 'ticks', run: () => void): void {
+  getLoop()[queue].push(getLoop().makeJob(run))
+}
+
+function refuseOthers(owner: string, members: object): object {
+  const fallback = new Proxy(
+    {},
+    {
+      get: (target, name) =>
+        name in target || isProbed(name) ? Reflect.get(target, name) : refuseUse(`${owner}.${name}`),
+    },
+  )
+  return Object.setPrototypeOf({ ...members }, fallback)
+}
+
+function refuseUse(name: string): never {
+  return getLoop().guard(() => refuse(name))
+}

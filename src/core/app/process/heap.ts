@@ -1,0 +1,104 @@
+/**
+ * Describes the memory of a process as text, to tell whether it has changed. JavaScript hides a closure's variables and
+ * an object's private fields, so the compiled code reports how to read them.
+ */
+
+export interface Variable {
+  /** Empty for a library's variable. */
+  readonly name: string
+  read(): unknown
+}
+
+export interface HeapImage {
+  /** The value of each variable, and the contents of each object. `#3` refers to `objects[3]`. */
+  readonly values: readonly string[]
+  readonly contents: readonly string[]
+  readonly objects: readonly object[]
+  /** Whether some state may be missing, as that of an iterator or of a function that the earlier image lacked. */
+  readonly isPartial: boolean
+}
+
+const UNREADABLE = /(?:Generator|Iterator|Iterator Helper|ArrayBuffer|DataView)\]$/
+
+export class Heap {
+  /** All variables that can outlive a synchronous call, oldest first. */
+  readonly variables: Variable[] = []
+  private readonly hidden = new WeakMap<object, (() => unknown)[]>()
+  private readonly clients = new WeakSet<object>()
+
+  reveal(object: object, read: () => unknown): void {
+    this.hidden.set(object, [...(this.hidden.get(object) ?? []), read])
+  }
+
+  /** The state of our own clients is not the application's memory, although it must repeat for a loop to repeat. */
+  revealClient(client: object, read: () => unknown): void {
+    this.clients.add(client)
+    this.reveal(client, read)
+  }
+
+  /** The objects of an `earlier` image keep their numbers, and are described even if no variable leads to them. */
+  takeImage(variables: readonly Variable[], earlier: HeapImage | null, hasClients: boolean): HeapImage {
+    const objects = [...(earlier?.objects ?? [])]
+    const numbers = new Map(objects.map((object, i) => [object, i]))
+    let isPartial = false
+    const refer = (value: unknown): string => {
+      if (typeof value === 'string') return JSON.stringify(value).replaceAll('#', '\\x23')
+      if (!isObject(value)) return `${typeof value} ${Object.is(value, -0) ? '-0' : String(value)}`
+      if (!numbers.has(value)) {
+        numbers.set(value, objects.push(value) - 1)
+        isPartial ||= typeof value === 'function' && earlier !== null
+      }
+      return `#${numbers.get(value)}`
+    }
+    const values = variables.map(({ read }) => refer(tryToRead(read)))
+    const contents: string[] = []
+    while (contents.length < objects.length) {
+      // Describing an object may add others.
+      for (let i = contents.length; i < objects.length; i++) {
+        const object = objects[i]!
+        isPartial ||= UNREADABLE.test(Object.prototype.toString.call(object))
+        contents.push(!hasClients && this.clients.has(object) ? '' : this.listParts(object).map(refer).join())
+      }
+      for (const [i, weak] of objects.slice(0, contents.length).entries())
+        if (weak instanceof WeakMap || weak instanceof WeakSet)
+          contents[i] = listEntries(weak, objects).map(refer).join()
+    }
+    return { values, contents, objects, isPartial }
+  }
+
+  private listParts(object: object): unknown[] {
+    if (typeof object === 'function' && Object.isFrozen(object)) return []
+    const prototype: object | null = Object.getPrototypeOf(object)
+    const parts: unknown[] = [Object.isFrozen(prototype) ? prototype?.constructor?.name : prototype]
+    for (const key of Reflect.ownKeys(object)) {
+      if (key === 'stack' && object instanceof Error) continue
+      const { value, get } = Object.getOwnPropertyDescriptor(object, key) ?? {}
+      parts.push(key, get ?? value)
+    }
+    const builtIn = tryToRead(() => listBuiltInParts(object))
+    return parts.concat(builtIn, ...(this.hidden.get(object) ?? []).map(tryToRead))
+  }
+}
+
+function listBuiltInParts(object: object): unknown[] {
+  if (object instanceof Map || object instanceof Set) return [...object.entries()].flat()
+  if (object instanceof Date) return [object.getTime()]
+  return object instanceof RegExp ? [String(object)] : []
+}
+
+function listEntries(weak: WeakMap<object, unknown> | WeakSet<object>, keys: readonly object[]): unknown[] {
+  return keys.filter((key) => weak.has(key)).flatMap((key) => [key, weak instanceof WeakMap && weak.get(key)])
+}
+
+/** Reading fails before a variable or a field is initialized. */
+export function tryToRead(read: () => unknown): unknown {
+  try {
+    return read()
+  } catch {
+    return undefined
+  }
+}
+
+export function isObject(value: unknown): value is object {
+  return Object(value) === value
+}

@@ -1,0 +1,207 @@
+/**
+ * One live copy of an application's modules: a simulated Node process. It can't be copied, so a search stores the events
+ * that it has handled, and feeds them to a fresh process when it needs another step from there.
+ */
+import { data, sentence } from '../../base/worded.ts'
+import type { Check } from '../check/readCheck.ts'
+import { reportWorkerError } from './clients/queue.ts'
+import { selectFields } from './clients/remote.ts'
+import { makeStrict } from './clients/sendCall.ts'
+import { type Declarations, getDeclarations } from './declarations.ts'
+import { EventLoop } from './eventLoop.ts'
+import { formatValue } from './formatValue.ts'
+import { getClasses } from './globals.ts'
+import { Loop } from './loop.ts'
+import { type ChangedVariable, ModuleMemory } from './moduleMemory.ts'
+import {
+  type Command,
+  type Effects,
+  NO_SITE,
+  type ProcessEvent,
+  type Program,
+  type ReadInput,
+  type Remark,
+  type ServerDeclaration,
+} from './program.ts'
+import { SyncPromise } from './syncPromise.ts'
+import { startTimer } from './timers.ts'
+import { decode, encode, fulfill, type Settlement } from './values.ts'
+
+/** What an application declares at its top level. */
+export interface Outline {
+  readonly servers: readonly ServerDeclaration[]
+  readonly checks: readonly (Check & { readonly site: number })[]
+  readonly limitedPoolAt: number | null
+  readonly warnings: readonly Remark[]
+}
+
+export class LiveProcess {
+  readonly loop: EventLoop
+  /** The actors that have started here and not finished. */
+  readonly actors = new Set<string>()
+  private readonly declarations: Declarations
+  private memory!: ModuleMemory
+  /** A process that has nothing to do consists only of its memory, like a loop at its head. */
+  private readonly rests: Loop
+  private worker: string | null = null
+
+  /** Throws an `AppProblem` if the top level fails. */
+  constructor(
+    program: Program,
+    name: string,
+    private readonly checkName = '',
+    isShared = false,
+  ) {
+    const loop = new EventLoop(program, name, isShared)
+    this.loop = loop
+    this.declarations = getDeclarations(loop)
+    this.rests = new Loop(loop, null)
+    loop.findPrototype = (type) => this.findPrototype(type)
+    loop.run(() => program.evaluate())
+    loop.run(() => {
+      this.memory = new ModuleMemory(loop.heap)
+    })
+    if (loop.effects.problem !== null) throw loop.effects.problem
+  }
+
+  outline(): Outline {
+    const { servers, checks, limitedPoolAt } = this.declarations
+    const named: ServerDeclaration[] = []
+    this.loop.run(() => {
+      for (const { kind, site, settings, client } of servers) {
+        const name = this.memory.findVariable((value) => value === client)?.name ?? kind
+        const isTaken = named.some((other) => other.name === name)
+        named.push({ kind, site, settings, name: isTaken ? `${name}${named.length + 1}` : name })
+      }
+    })
+    const { warnings } = this.loop.effects
+    return {
+      servers: named,
+      checks: checks.map(({ check, site }) => ({ ...check, site })),
+      limitedPoolAt,
+      warnings,
+    }
+  }
+
+  handle(event: ProcessEvent, readInput: ReadInput): Effects {
+    const { loop } = this
+    loop.beginEvent(JSON.stringify(event), readInput)
+    loop.run(() => this.dispatch(event))
+    if (event.kind === 'api') loop.run(() => this.saveFields(event.server))
+    const isAtRest = loop.pending.length === 0 && this.actors.size === 0
+    if (isAtRest && (loop.isShared || this.worker !== null)) loop.run(() => this.rest())
+    return loop.effects
+  }
+
+  listChanges(): readonly ChangedVariable[] {
+    let changes: readonly ChangedVariable[] = []
+    this.loop.run(() => {
+      changes = this.memory.listChanges()
+    })
+    return changes
+  }
+
+  private dispatch(event: ProcessEvent): void {
+    const { loop } = this
+    if (event.kind === 'settle') {
+      const { operation, settle } = loop.pending.splice(event.index, 1)[0]!
+      loop.switchTo(operation)
+      return settle(event.reply)
+    }
+    loop.role = event.kind === 'invariant' || event.kind === 'api' ? event.kind : 'application'
+    loop.switchTo({ actor: 'actor' in event ? event.actor : '', site: NO_SITE })
+    // A newcomer disturbs the loops of other actors, as waking the oldest promise would.
+    loop.touched.push(-1)
+    switch (event.kind) {
+      case 'worker':
+        this.worker = event.actor
+        return
+      case 'request':
+        return this.launch(() => this.callCheck(event.actor))
+      case 'invariant':
+        return this.launch(() => this.callCheck(event.actor, this.exposeResults()))
+      default: {
+        const server = this.declarations.servers[event.server]!
+        if (event.kind === 'api')
+          server.target = { ...server.target, ...decode<object>(event.fields, loop.findPrototype) }
+        const [method, ...args] = decode<Command>(event.command, loop.findPrototype)
+        return this.launch(() => Reflect.apply(server.target[method] as () => unknown, server.target, args))
+      }
+    }
+  }
+
+  private get declared(): Declarations['checks'][number] {
+    return this.declarations.checks.find(({ check }) => check.name === this.checkName)!
+  }
+
+  private callCheck(name: string, ...args: unknown[]): unknown {
+    return this.declared.functions.get(name)!(...args)
+  }
+
+  private launch(run: () => unknown): void {
+    const { loop } = this
+    const { actor } = loop
+    const finish = (settle: () => Settlement): void => {
+      this.actors.delete(actor)
+      loop.effects.finished.push({ actor, site: loop.site, result: loop.guard(settle) })
+    }
+    this.actors.add(actor)
+    SyncPromise.try(run).then(
+      (value) => {
+        this.warnIfUnawaited(actor)
+        finish(() => fulfill(value))
+      },
+      (error: unknown) =>
+        finish(() => `-${encode(error instanceof Error ? error : new Error(formatValue(error)))}`),
+    )
+  }
+
+  /** A worker's next round waits for everything that the last one has started. */
+  private rest(): void {
+    const { loop, worker } = this
+    this.rests.passHead()
+    if (worker === null) return
+    loop.switchTo({ actor: worker, site: NO_SITE })
+    startTimer('round', () => {
+      this.actors.add(worker)
+      SyncPromise.try(() => this.callCheck(worker))
+        .catch(reportWorkerError)
+        .then(() => this.actors.delete(worker))
+    })
+  }
+
+  private warnIfUnawaited(actor: string): void {
+    const { loop } = this
+    const call = loop.pending.find(({ operation }) => operation.actor === actor && operation.kind === 'call')
+    if (call === undefined) return
+    const text = sentence`${data(actor)} can return before this call has finished; is an await missing?`
+    if (loop.role === 'invariant') loop.refuse(text)
+    loop.warn(text, call.operation.site)
+  }
+
+  private saveFields(server: number): void {
+    const { loop } = this
+    if (this.actors.size > 0)
+      loop.refuse(sentence`a method of a fakeApi is one step, so it can't wait; use ownService for that`)
+    loop.effects.fields = loop.guard(() => encode(selectFields(this.declarations.servers[server]!.target)))
+  }
+
+  /** Each result is read on demand, so that the search knows what an invariant depends on. */
+  private exposeResults(): object {
+    const { loop } = this
+    const { requests, afterwards } = this.declared.check
+    const results = {}
+    for (const request of [...requests, ...afterwards.requests]) {
+      const get = (): unknown => decode(String(loop.read({ kind: 'result', request })), loop.findPrototype)
+      Object.defineProperty(results, request, { get, enumerable: true })
+    }
+    return makeStrict(results)
+  }
+
+  private findPrototype(type: string): object | undefined {
+    if (type === 'Error') return undefined
+    const isClass = (value: unknown): boolean => typeof value === 'function' && value.name === type
+    const found = this.memory.findVariable(isClass)?.read() ?? getClasses().get(type)
+    return (found as { prototype?: object } | undefined)?.prototype
+  }
+}

@@ -1,0 +1,121 @@
+/** The boundary between the checker and an application's code. Only text and numbers cross it. */
+import type { AppSite } from '../../base/app/appSite.ts'
+import type { Worded } from '../../base/worded.ts'
+import type { Refusal } from '../refusal.ts'
+import type { Settlement } from './values.ts'
+
+/** An application that the sandbox has loaded. */
+export interface Program {
+  readonly file: string
+  readonly sites: readonly AppSite[]
+  /** Evaluates all of its modules afresh. Call it inside `enter`. */
+  evaluate(): void
+  /** Runs code that touches the application's values. Throws if that runs out of fuel. */
+  enter(run: () => void): void
+}
+
+/** The simulation begins at midnight on 1 January 2030, UTC. */
+export const EPOCH = 1_893_456_000_000
+export const NO_SITE = -1
+
+/** Who is running, and where. An actor is a request, a worker, or one call of an `ownService`. */
+export interface Context {
+  readonly actor: string
+  readonly site: number
+}
+
+export interface Call extends Context {
+  readonly kind: 'call'
+  readonly server: number
+  /** Calls on one connection stay in order. It is empty for a call that needs none. */
+  readonly connection: string
+  /** An encoded `Command`. */
+  readonly command: string
+  /** Whether it is known to have no effect. */
+  readonly isRead: boolean
+  readonly mayResend: boolean
+}
+
+export interface Timer extends Context {
+  /** A `round` is the gap between two runs of a worker. */
+  readonly kind: 'timeout' | 'interval' | 'round'
+  readonly ms: number
+}
+
+/** Something that a process waits for. */
+export type Operation = Call | Timer
+
+/** A method and its arguments, such as `['query', 'SELECT 1', []]` or `['GET', 'stock']`. */
+export type Command = readonly [method: string, ...args: unknown[]]
+
+export type ProcessEvent =
+  | { readonly kind: 'request' | 'worker' | 'invariant'; readonly actor: string }
+  | { readonly kind: 'service'; readonly actor: string; readonly server: number; readonly command: string }
+  | { readonly kind: 'api'; readonly server: number; readonly command: string; readonly fields: string }
+  | { readonly kind: 'settle'; readonly index: number; readonly reply: Settlement }
+
+/** What a process may read while it handles an event, besides the event itself. */
+export type Input =
+  | { readonly kind: 'clock' | 'draws' }
+  | { readonly kind: 'oneOf'; readonly count: number }
+  | { readonly kind: 'result'; readonly request: string }
+  | { readonly kind: 'field'; readonly server: number; readonly name: string }
+
+export type ReadInput = (input: Input) => string | number
+
+export type ServerKind = 'postgres' | 'redis' | 'queue' | 'api' | 'service'
+
+export interface ServerDeclaration {
+  readonly kind: ServerKind
+  /** The name of its variable. */
+  readonly name: string
+  readonly site: number
+  /** The encoded options of a simulated server, or the fields of a `fakeApi`. */
+  readonly settings: string
+}
+
+export interface Remark {
+  readonly text: Worded
+  readonly site: number
+}
+
+/** Stops a check. A `thrown` error depends on the schedule, which is therefore shown with it. */
+export class AppProblem extends Error implements Remark {
+  constructor(
+    readonly kind: Refusal['kind'] | 'thrown' | 'endless',
+    readonly text: Worded,
+    readonly site: number,
+  ) {
+    super(text.text)
+  }
+}
+
+/** Something that the picture shows, but that is no call. */
+export interface Aside extends Context {
+  readonly kind: 'log' | 'throw' | 'poolWait'
+  readonly text: string
+}
+
+/** What a process did while it handled one event. */
+export class Effects {
+  readonly finished: (Context & { readonly result: Settlement })[] = []
+  readonly closed: { readonly server: number; readonly connection: string }[] = []
+  readonly asides: Aside[] = []
+  readonly warnings: Remark[] = []
+  readonly sites = new Set<number>()
+  /** A digit for the result of each comparison. */
+  comparisons = ''
+  /** For each comparison in an invariant, an example of operands with different types, or null if they matched. */
+  readonly mismatches = new Map<number, string | null>()
+  /** Identifies the state at the last head of a loop that was passed. */
+  loopHead: string | null = null
+  /** The time, and the number of earlier random values, if the process has asked for them. */
+  now: number | null = null
+  earlierDraws: number | null = null
+  draws = 0
+  /** The site of a call of `Math.random`. */
+  randomAt: number | null = null
+  /** The encoded fields of a `fakeApi` after its method. */
+  fields = ''
+  problem: AppProblem | null = null
+}

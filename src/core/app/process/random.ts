@@ -1,0 +1,43 @@
+/** Simulates the parts of `node:crypto` that make identifiers. Each random value is arbitrary, but unique. */
+import { primitives } from '#primitives'
+import { refuse } from '../refusal.ts'
+import { getLoop } from './eventLoop.ts'
+
+export function randomUUID(): string {
+  return getLoop()
+    .draw()
+    .replace(/(.{8})(.{4})(.{3})(.{3})(.{12}).*/, '$1-$2-4$3-8$4-$5')
+}
+
+/** In any encoding, the text consists of hexadecimal digits. */
+export function randomBytes(size: number): object {
+  const digits = ''.padEnd(2 * size, getLoop().draw())
+  return { toString: () => digits }
+}
+
+export function drawFraction(): number {
+  const loop = getLoop()
+  loop.effects.randomAt = loop.site
+  return Number.parseInt(loop.draw().slice(0, 13), 16) / 16 ** 13
+}
+
+export function createHash(algorithm: string): object {
+  const loop = getLoop()
+  const requireForm = (isSupported: boolean, form: string): unknown =>
+    isSupported || loop.guard(() => refuse(form))
+  requireForm(algorithm === 'sha256', `createHash('${algorithm}')`)
+  let text = ''
+  const hash = {
+    update(more: unknown): object {
+      requireForm(typeof more === 'string', `update(${typeof more})`)
+      text += more
+      return hash
+    },
+    digest(encoding: string): string {
+      requireForm(encoding === 'hex', `digest('${encoding}')`)
+      return primitives.sha256After('')(text)
+    },
+  }
+  loop.heap.reveal(hash, () => text)
+  return hash
+}

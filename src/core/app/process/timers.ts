@@ -1,0 +1,63 @@
+/** Simulates Node's timers. The search decides when each one fires. */
+import { refuse } from '../refusal.ts'
+import { requireValid } from '../requireOptions.ts'
+import { getLoop, type Pending } from './eventLoop.ts'
+import { isObject } from './heap.ts'
+import { Loop } from './loop.ts'
+import type { Timer } from './program.ts'
+import { SyncPromise } from './syncPromise.ts'
+
+type Callback = (...args: unknown[]) => void
+
+/** Node fires a longer timer at once. */
+const MAX_DELAY_MS = 2 ** 31 - 1
+
+const armed = new WeakMap<object, Pending>()
+
+export class Timeout {
+  ref(): this {
+    return this
+  }
+
+  unref(): this {
+    return this
+  }
+}
+
+export function startTimer(
+  kind: Timer['kind'],
+  callback: Callback,
+  delay: unknown = 0,
+  ...args: unknown[]
+): Timeout {
+  const loop = getLoop()
+  loop.guard(() => requireValid(typeof callback === 'function', 'callback', '() => ...'))
+  const wanted = Math.trunc(Number(delay))
+  const ms = wanted > 0 && wanted <= MAX_DELAY_MS ? wanted : 0
+  const timer: Timer = { kind, ms, actor: loop.actor, site: loop.site }
+  const handle = new Timeout()
+  const repeats = new Loop(loop)
+  const fire = (): void => {
+    if (kind === 'interval') {
+      repeats.passHead(() => args)
+      arm()
+    }
+    callback(...args)
+  }
+  const arm = (): void => void armed.set(handle, loop.wait(timer, fire))
+  arm()
+  return handle
+}
+
+export function clearTimer(handle: unknown): void {
+  const loop = getLoop()
+  if (isObject(handle)) loop.pending = loop.pending.filter((pending) => pending !== armed.get(handle))
+}
+
+export function sleep(ms = 0, value?: unknown, options?: { readonly signal?: unknown }): SyncPromise {
+  getLoop().guard(() => {
+    requireValid(typeof ms === 'number' && ms <= MAX_DELAY_MS, 'ms', '1000')
+    if (options?.signal) refuse('AbortSignal')
+  })
+  return new SyncPromise((resolve) => startTimer('timeout', resolve, ms, value))
+}

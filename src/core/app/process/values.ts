@@ -1,0 +1,100 @@
+/** Encodes the values that leave a process as text, which can be compared, cached and decoded any number of times. */
+import { sentence } from '../../base/worded.ts'
+import { refuse, reject } from '../refusal.ts'
+
+/** An encoded value after `+`, or an encoded error after `-`. */
+export type Settlement = `${'+' | '-'}${string}`
+
+/** Returns the prototype of the application's class with this name. */
+export type FindPrototype = (name: string) => object | undefined
+
+const MAX_DEPTH = 40
+
+export function encode(value: unknown): string {
+  return JSON.stringify(addTags(value, 0))
+}
+
+export function decode<Value = unknown>(text: string, findPrototype?: FindPrototype): Value {
+  const parsed: unknown = JSON.parse(text)
+  return (text.includes('"$"') ? removeTags(parsed, findPrototype) : parsed) as Value
+}
+
+export function fulfill(value: unknown): Settlement {
+  return `+${encode(value)}`
+}
+
+export function rejectWith(
+  fields: { readonly message: string; readonly code?: string },
+  type = 'Error',
+): Settlement {
+  return `-${JSON.stringify({ $: 'error', type, value: Object.entries(fields) })}`
+}
+
+export function isRejection(settlement: string): boolean {
+  return settlement[0] === '-'
+}
+
+export function readSettlement<Value = unknown>(settlement: string, findPrototype?: FindPrototype): Value {
+  return decode(settlement.slice(1), findPrototype)
+}
+
+/** Whatever JSON lacks becomes an object whose field `$` names its type. */
+function addTags(value: unknown, depth: number): unknown {
+  if (value === undefined) return { $: 'undefined' }
+  if (typeof value === 'bigint' || (typeof value === 'number' && !Number.isFinite(value)))
+    return { $: typeof value, value: String(value) }
+  if (typeof value === 'function' || typeof value === 'symbol')
+    reject(sentence`a function or a symbol can't be a result or an argument here; was it meant to be called?`)
+  if (typeof value !== 'object' || value === null) return value
+  if (depth > MAX_DEPTH) refuse(sentence`sending a value that is circular or deeply nested`)
+  if (ArrayBuffer.isView(value)) refuse(sentence`sending binary data`)
+
+  const tag = (inner: unknown): unknown => addTags(inner, depth + 1)
+  const { then, toJSON } = value as { then?: unknown; toJSON?: unknown }
+  if (typeof then === 'function') reject(sentence`a promise is used as a value; is an await missing?`)
+  if (Array.isArray(value)) return Array.from(value, tag)
+  if (value instanceof Date) return { $: 'date', value: tag(value.getTime()) }
+  if (value instanceof Map) return { $: 'map', value: tag([...value]) }
+  if (value instanceof Set) return { $: 'set', value: tag([...value]) }
+  if (value instanceof Error) {
+    const fields = Object.entries({ ...value, message: value.message })
+    return { $: 'error', type: String(value.constructor.name), value: tag(fields) }
+  }
+  if (typeof toJSON === 'function') return tag(toJSON.call(value))
+  const fields = Object.entries(value).map(([key, field]) => [key, tag(field)] as const)
+  return fields.some(([key]) => key === '$') ? { $: 'object', value: fields } : Object.fromEntries(fields)
+}
+
+function removeTags(tagged: unknown, findPrototype: FindPrototype | undefined): unknown {
+  if (typeof tagged !== 'object' || tagged === null) return tagged
+  const fields = tagged as Record<string, unknown>
+  for (const key of Object.keys(fields)) fields[key] = removeTags(fields[key], findPrototype)
+  const { $, type, value } = tagged as { $?: string; type: string; value: never }
+  const adopt = (object: object, name: string): object =>
+    Object.setPrototypeOf(object, findPrototype?.(name) ?? Object.getPrototypeOf(object))
+  switch ($) {
+    case 'undefined':
+      return undefined
+    case 'bigint':
+      return BigInt(value)
+    case 'number':
+      return Number(value)
+    case 'date':
+      return adopt(new Date(value), 'Date')
+    case 'map':
+      return new Map(value)
+    case 'set':
+      return new Set(value)
+    case 'object':
+      return Object.fromEntries(value)
+    case 'error': {
+      const { message, ...others } = Object.fromEntries(value)
+      return adopt(
+        Object.defineProperties(new Error(message), Object.getOwnPropertyDescriptors(others)),
+        type,
+      )
+    }
+    default:
+      return tagged
+  }
+}

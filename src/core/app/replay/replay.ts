@@ -1,0 +1,111 @@
+/** Replays a path through the states of a check, and records it. */
+import type { Race, RaceEvent, Reading } from '../../base/app/race.ts'
+import { countFaults, describeUnusual } from '../check/faultWords.ts'
+import { NEVER_STUCK } from '../check/readCheck.ts'
+import { listSuccessors } from '../model/applyMove.ts'
+import { type AppModel, retryWithSenses, SHARED_SERVER } from '../model/appModel.ts'
+import type { Draft } from '../model/draft.ts'
+import { Scheduler } from '../model/scheduler.ts'
+import type { AppState, Move, Unusual } from '../model/state.ts'
+import type { Call } from '../process/program.ts'
+import { decode } from '../process/values.ts'
+import { Judge, listStuck } from '../search/invariants.ts'
+import { isRacing } from '../search/searchApp.ts'
+import { describeCall, describeResult, locateSite, quoteValue } from './describeCall.ts'
+import { Recorder } from './recorder.ts'
+
+export interface Successor {
+  readonly move: Move
+  readonly state: Draft
+}
+
+export class Replay {
+  /** The state before the first step, and after each one. */
+  readonly states: AppState[]
+  readonly recorder: Recorder
+  private readonly scheduler: Scheduler
+  private readonly unusual = new Set<Unusual>()
+
+  constructor(
+    readonly model: AppModel,
+    path: readonly number[],
+  ) {
+    this.states = [model.empty]
+    this.recorder = new Recorder(model)
+    this.scheduler = new Scheduler(model)
+    for (const choice of path) this.take(this.listSuccessors()[choice]!)
+  }
+
+  get state(): AppState {
+    return this.states.at(-1)!
+  }
+
+  /** A path consists of indexes into these lists. */
+  listSuccessors(): Successor[] {
+    const surroundings = { model: this.model, observer: {}, isTrial: false }
+    return retryWithSenses(() =>
+      this.scheduler
+        .schedule(this.state)
+        .moves.flatMap((move) =>
+          listSuccessors(surroundings, this.state, move).map((state) => ({ move, state })),
+        ),
+    )
+  }
+
+  /** The setup is left out of the record. */
+  take({ move, state }: Successor): void {
+    if (isRacing(this.state) || !this.model.check.hasSetup)
+      this.recorder.apply(this.state, move, state.picks, this.states.length)
+    for (const label of state.unusual) this.unusual.add(label)
+    this.states.push(state)
+  }
+
+  /** `invariant` is the one that fails in the last state, if any. */
+  record(invariant: string | null): Race {
+    const { model, state } = this
+    const { program } = model.app
+    const stuck = (invariant === NEVER_STUCK ? listStuck(model, state) : []).map(
+      ({ actor, site }): RaceEvent => ({
+        kind: 'stuck',
+        step: this.states.length - 1,
+        actor,
+        place: locateSite(program, site),
+      }),
+    )
+    return {
+      file: program.file,
+      events: [...this.recorder.events, ...stuck],
+      needs: [...countFaults(state.ledger.facts), ...[...this.unusual].map(describeUnusual)],
+      violation:
+        invariant === null
+          ? null
+          : { invariant, readings: invariant === NEVER_STUCK ? [] : this.listReadings(invariant) },
+    }
+  }
+
+  private listReadings(invariant: string): Reading[] {
+    const { servers } = this.model.app
+    const readings = new Map<string, Reading>()
+    const add = (reading: Reading): void => void readings.set(JSON.stringify(reading), reading)
+    const asked = new Map<string, Call>()
+    const judge = new Judge(this.model)
+    // The first evaluation finds out whose memory the invariant needs.
+    judge.evaluate(this.state, invariant, {})
+    judge.evaluate(this.state, invariant, {
+      readResult: (name, value) => add({ kind: 'result', name, value: quoteValue(decode(value)) }),
+      readField: (server, name, value) =>
+        add({ kind: 'field', name: `${servers[server]!.name}.${name}`, value: quoteValue(decode(value)) }),
+      sent: (call, channel) => void asked.set(channel, call),
+      answered(channel, reply) {
+        const sent = asked.get(channel)!
+        const call = describeCall(servers[sent.server]!, sent)
+        if (call.role === undefined) add({ kind: 'call', call, result: describeResult(call, reply) })
+      },
+    })
+    const { variables } = judge.reads.get(invariant)!
+    for (const { snapshot } of this.state.processes)
+      for (const { name, value } of snapshot.home === SHARED_SERVER ? snapshot.changes : [])
+        if (variables.has(name) && value !== null) add({ kind: 'field', name, value })
+    return [...readings.values()]
+  }
+}

@@ -1,0 +1,82 @@
+/** Gathers what a search has seen, from which a pass gets its results and its warnings. */
+import type { FaultKind } from '../check/checkOptions.ts'
+import { SETUP } from '../check/readCheck.ts'
+import type { AppModel } from '../model/appModel.ts'
+import type { ServerState } from '../model/cachedServer.ts'
+import type { Ledger } from '../model/ledger.ts'
+import type { Edge } from '../model/snapshots.ts'
+import type { AppState, Observer, Unusual } from '../model/state.ts'
+import type { Call } from '../process/program.ts'
+import type { Settlement } from '../process/values.ts'
+
+/** What one invariant has looked at. */
+export interface Inspection {
+  readonly edges: Map<Edge, Reply | null>
+  /** The values of each result and field. */
+  readonly results: Map<string, Set<string>>
+  readonly fields: Map<string, Set<string>>
+}
+
+export interface Reply {
+  readonly call: Call
+  readonly reply: Settlement
+}
+
+export class Evidence {
+  /** Each stretch of the application's code that has run, with the reply that resumed it. */
+  readonly edges = new Map<Edge, Reply | null>()
+  readonly inspections = new Map<string, Inspection>()
+  readonly faults = new Set<FaultKind>()
+  readonly choices = new Set<Unusual>()
+  readonly endings = new Set<Ledger>()
+  /** For each server, its states after the setup, and those in which a run has ended. */
+  readonly serverStates: Set<ServerState>[]
+  readonly lastStates: Set<ServerState>[]
+  hasBranched = false
+  readonly observer: Observer = trackEdges(this.edges)
+
+  constructor({ servers }: AppModel) {
+    this.serverStates = servers.map(() => new Set())
+    this.lastStates = servers.map(() => new Set())
+  }
+
+  addState({ servers, ledger }: AppState, isSettled: boolean): void {
+    if (isSettled) this.endings.add(ledger)
+    for (const [i, state] of servers.entries()) {
+      this.serverStates[i]!.add(state)
+      if (isSettled) this.lastStates[i]!.add(state)
+    }
+  }
+
+  observeInvariant(name: string): Observer {
+    if (!this.inspections.has(name))
+      this.inspections.set(name, { edges: new Map(), results: new Map(), fields: new Map() })
+    const { edges, results, fields } = this.inspections.get(name)!
+    return {
+      ...trackEdges(edges),
+      readResult: (request, value) => addTo(results, request, value),
+      readField: (server, field, value) => addTo(fields, `${server} ${field}`, value),
+    }
+  }
+
+  listResults(request: string): Settlement[] {
+    return [...new Set([...this.endings].flatMap((ledger) => ledger.getResult(request) ?? []))]
+  }
+
+  /** Lists the edges after the setup. */
+  listRaceEdges(): Edge[] {
+    return [...this.edges.keys()].filter(({ to }) => to.home !== SETUP)
+  }
+}
+
+function trackEdges(edges: Map<Edge, Reply | null>): Observer {
+  return {
+    ran(edge, call, reply) {
+      if (!edges.has(edge)) edges.set(edge, call?.kind === 'call' ? { call, reply: reply! } : null)
+    },
+  }
+}
+
+function addTo(sets: Map<string, Set<string>>, key: string, value: string): void {
+  sets.set(key, (sets.get(key) ?? new Set<string>()).add(value))
+}

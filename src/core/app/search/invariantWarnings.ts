@@ -1,0 +1,202 @@
+/** Finds the signs that an invariant could never have failed, such as a misspelled key or result. */
+import { data, sentence } from '../../base/worded.ts'
+import { SHARED_SERVER } from '../model/appModel.ts'
+import { isFaultReply } from '../process/clients/sendCall.ts'
+import type { ChangedVariable } from '../process/moduleMemory.ts'
+import { AppProblem, type Remark } from '../process/program.ts'
+import { encode } from '../process/values.ts'
+import { listTargets } from '../replay/describeCall.ts'
+import type { Inspection, Reply } from './evidence.ts'
+import type { AppSearch } from './searchApp.ts'
+
+const UNDEFINED = encode(undefined)
+const TYPE_NAMES = ['string', 'number', 'boolean', 'object', 'undefined', 'bigint']
+
+export function listInvariantWarnings(search: AppSearch): Remark[] {
+  const contents = listData(search)
+  return [...search.evidence.inspections].flatMap(([name, inspection]) => {
+    const sites = [...search.judge.reads.get(name)!.sites]
+    const subject: Subject = {
+      search,
+      name,
+      inspection,
+      sites,
+      site: sites[0] ?? search.model.check.site,
+      contents,
+    }
+    const edges = [...inspection.edges.keys()]
+    const precise = [
+      ...edges.flatMap(({ effects }) => effects.warnings),
+      ...findUndefinedResults(subject),
+      ...findMissingKeys(subject),
+      ...findUnknownWords(subject),
+      ...findForeignMemory(search, name).map((variable) => warnOfForeignMemory(subject, variable.name)),
+    ]
+    return precise.length > 0 ? precise : [...findMismatches(subject), ...findBlindness(subject)]
+  })
+}
+
+interface Subject {
+  readonly search: AppSearch
+  readonly name: string
+  readonly inspection: Inspection
+  readonly sites: readonly number[]
+  readonly site: number
+  readonly contents: readonly Contents[]
+}
+
+/** For each table, key or field of a server, the values that it has had. */
+type Contents = Map<string, Set<string>>
+
+function listData({ model, evidence }: AppSearch): Contents[] {
+  return model.servers.map((server, i) => {
+    const states = new Set([...evidence.serverStates[i]!].map((state) => server.getCommitted(state)))
+    const contents: Contents = new Map()
+    const counts = new Map<string, number>()
+    for (const state of states) {
+      const view = server.view(state, 0)
+      for (const [name, value] of Object.entries(
+        server.declaration.kind === 'redis' ? view['keys']! : view,
+      )) {
+        contents.set(name, (contents.get(name) ?? new Set<string>()).add(encode(value)))
+        counts.set(name, (counts.get(name) ?? 0) + 1)
+      }
+    }
+    for (const [name, count] of counts) if (count < states.size) contents.get(name)!.add('')
+    return contents
+  })
+}
+
+function findUndefinedResults({ search, name, inspection, site }: Subject): Remark[] {
+  return [...inspection.results.keys()].flatMap((request) => {
+    const results = search.evidence.listResults(request)
+    if (!results.every((result) => result.slice(1) === UNDEFINED || isFaultReply(result))) return []
+    const asksForErrors = [...search.judge.reads.get(name)!.variables].includes('Error')
+    return asksForErrors
+      ? []
+      : {
+          site,
+          text: sentence`${data(name)} reads the result of ${data(request)}, which is always undefined; is a return missing?`,
+        }
+  })
+}
+
+function findMissingKeys({ search, name, inspection, contents }: Subject): Remark[] {
+  return listReplies(inspection).flatMap(({ call }) => {
+    const server = search.model.app.servers[call.server]!
+    const [missing] =
+      server.kind === 'redis' && call.isRead
+        ? listTargets(server, call).filter((key) => !contents[call.server]!.has(key))
+        : []
+    return missing === undefined
+      ? []
+      : {
+          site: call.site,
+          text: sentence`${data(name)} reads the key ${data(`'${missing}'`)}, which never exists`,
+        }
+  })
+}
+
+/** A word that only an invariant mentions is probably misspelled. */
+function findUnknownWords({ search, name, sites, contents }: Subject): Remark[] {
+  const { model, evidence, judge } = search
+  const all = model.app.program.sites
+  const ran = new Set([...evidence.edges.keys()].flatMap(({ effects }) => [...effects.sites]))
+  const judging = new Set(
+    [...judge.reads.values()].flatMap((reads) => [...reads.sites]).filter((site) => !ran.has(site)),
+  )
+  const lines = new Set([...judging].map((site) => `${all[site]!.file}:${all[site]!.line}`))
+  const isElsewhere = (site: number): boolean =>
+    ran.has(site) || !lines.has(`${all[site]!.file}:${all[site]!.line}`)
+  const known = [
+    ...all.flatMap(({ strings }, site) => (isElsewhere(site) ? strings : [])),
+    ...contents.flatMap((content) => [...content].flatMap(([key, values]) => [key, ...values])),
+    ...model.requests.flatMap((request) => [request, ...evidence.listResults(request)]),
+    ...TYPE_NAMES,
+  ].join('\n')
+  const words = new Set(known.match(/[a-z]+/gi))
+  return sites
+    .filter((site) => judging.has(site))
+    .flatMap((site) => {
+      const quoted = all[site]!.strings.flatMap((text) =>
+        /^\s*(?:SELECT|WITH)\s/i.test(text)
+          ? Array.from(text.replace(/interval '.*?'/gi, '').matchAll(/'([^']*)'/g), ([, inner]) => inner!)
+          : [text],
+      )
+      const isKnown = (text: string): boolean =>
+        known.includes(text) && text.match(/[a-z]+/gi)!.every((word) => words.has(word))
+      const unknown = quoted.find((text) => /^[a-z][\w :-]*$/i.test(text) && !isKnown(text))
+      return unknown === undefined
+        ? []
+        : {
+            site,
+            text: sentence`${data(name)} mentions ${data(`'${unknown}'`)}, which occurs in no other code, data or result`,
+          }
+    })
+}
+
+function findMismatches({ inspection, search }: Subject): Remark[] {
+  const examples = new Map<number, string | null>()
+  for (const { effects } of inspection.edges.keys())
+    for (const [site, example] of effects.mismatches)
+      if (examples.get(site) !== null) examples.set(site, example)
+  return [...examples].flatMap(([site, example]) =>
+    example === null || search.model.app.program.sites[site]!.testsPresence
+      ? []
+      : {
+          site,
+          text: sentence`the two sides of this comparison never have the same type, as in ${data(example)}`,
+        },
+  )
+}
+
+function findBlindness({ search, name, inspection, site, contents }: Subject): Remark[] {
+  const { model } = search
+  const changes = (server: number, target: string): boolean => (contents[server]!.get(target)?.size ?? 0) > 1
+  const seesChange = ({ call }: Reply): boolean => {
+    const server = model.app.servers[call.server]!
+    const targets = server.kind === 'api' ? [...contents[call.server]!.keys()] : listTargets(server, call)
+    return targets.some((target) => changes(call.server, target))
+  }
+  const { variables } = search.judge.reads.get(name)!
+  const sees =
+    inspection.results.size > 0 ||
+    listReplies(inspection).some(seesChange) ||
+    [...inspection.fields.keys()].some((field) =>
+      changes(Number.parseInt(field, 10), field.replace(/^\d+ /, '')),
+    ) ||
+    search.evidence.edges.keys().some(({ to }) => to.changes.some((variable) => variables.has(variable.name)))
+  return sees ? [] : [{ site, text: sentence`${data(name)} reads nothing that ever changes` }]
+}
+
+function listReplies({ edges }: Inspection): Reply[] {
+  return [...edges.values()].filter((reply) => reply !== null)
+}
+
+/** Returns the variables that an invariant mentions, and that have changed in a process whose memory it can't see. */
+function findForeignMemory({ evidence, judge }: AppSearch, invariant: string): ChangedVariable[] {
+  const { variables } = judge.reads.get(invariant)!
+  return [...evidence.edges.keys()].flatMap(({ to }) =>
+    to.home === SHARED_SERVER ? [] : to.changes.filter(({ name }) => variables.has(name)),
+  )
+}
+
+function warnOfForeignMemory({ name, site }: Pick<Subject, 'name' | 'site'>, variable: string): Remark {
+  return {
+    site,
+    text: sentence`${data(name)} sees only the initial value of "${data(variable)}", because each process has its own copy; record effects in a fakeApi`,
+  }
+}
+
+/** Either verdict is meaningless if the invariant's own code, and not a handler that it calls, reads such a variable. */
+export function requireOwnMemory(search: AppSearch): void {
+  const ran = new Set([...search.evidence.edges.keys()].flatMap(({ effects }) => [...effects.sites]))
+  for (const [name, { sites }] of search.judge.reads)
+    for (const variable of findForeignMemory(search, name).filter(({ value }) => value !== null)) {
+      const site = [...sites].find(
+        (one) => !ran.has(one) && search.model.app.program.sites[one]!.names.includes(variable.name),
+      )
+      if (site !== undefined)
+        throw new AppProblem('invalid', warnOfForeignMemory({ name, site }, variable.name).text, site)
+    }
+}

@@ -1,0 +1,123 @@
+/** Runs one check, and reports its result as plain data. */
+import type { AppResult, AppVerdict, PlacedText } from '../../base/app/appResult.ts'
+import { counted, data, sentence, type Worded } from '../../base/worded.ts'
+import type { SearchLimit } from '../../run/explore/searchLimit.ts'
+import { NEVER_STUCK } from '../check/readCheck.ts'
+import { type App, AppModel, retryWithSenses } from '../model/appModel.ts'
+import { findRootActor } from '../model/state.ts'
+import { formatValue } from '../process/formatValue.ts'
+import { AppProblem, type Program, type Remark } from '../process/program.ts'
+import { isRejection, readSettlement } from '../process/values.ts'
+import { locateSite } from '../replay/describeCall.ts'
+import { Replay } from '../replay/replay.ts'
+import { listStuck } from './invariants.ts'
+import { listInvariantWarnings, requireOwnMemory } from './invariantWarnings.ts'
+import { listRunWarnings } from './runWarnings.ts'
+import { describeResults, describeTried, explainSize, listAssumptions } from './scope.ts'
+import { AppSearch, type AppSearchOptions, type Finding } from './searchApp.ts'
+
+export function runCheck(app: App, check: App['checks'][number], options: AppSearchOptions = {}): AppResult {
+  const heading = { name: check.name, place: locateSite(app.program, check.site), expect: check.expect }
+  try {
+    const model = new AppModel(app, check)
+    return retryWithSenses(() => {
+      const search = new AppSearch(model, options)
+      const finding = search.run()
+      if (finding.kind !== 'problem') requireOwnMemory(search)
+      const verdict = conclude(search, finding)
+      const trail = { senses: [...model.senses], path: 'path' in finding ? finding.path : [] }
+      return { ...heading, states: search.states, verdict, trail }
+    })
+  } catch (error) {
+    if (!(error instanceof AppProblem)) throw error
+    return {
+      ...heading,
+      states: 0,
+      verdict: reportProblem(app.program, error),
+      trail: { senses: [], path: [] },
+    }
+  }
+}
+
+export function reportProblem(program: Program, problem: AppProblem): AppVerdict & { kind: 'error' } {
+  const isUnsupported = problem.kind === 'unsupported' || problem.kind === 'limit'
+  return { kind: 'error', isUnsupported, ...placeRemark(program, problem), race: null }
+}
+
+function conclude(search: AppSearch, finding: Finding): AppVerdict {
+  const { model } = search
+  if (finding.kind === 'held') return reportPass(search)
+  if (finding.kind === 'limit') return reportLimit(search, finding.limit)
+  if (finding.kind === 'problem' && finding.problem.kind === 'endless')
+    return { kind: 'gaveUp', reason: finding.problem.text, advice: explainSize(search), race: null }
+  if (finding.kind === 'problem' && finding.problem.kind !== 'thrown')
+    return reportProblem(model.app.program, finding.problem)
+
+  const replay = new Replay(model, finding.path)
+  if (finding.kind === 'violated')
+    return { kind: 'violated', invariant: finding.invariant, race: replay.record(finding.invariant) }
+  if (finding.kind === 'problem') {
+    const race = replay.record(null)
+    const isOrderRelevant = race.needs.length > 0 || new Set(race.events.map(({ actor }) => actor)).size > 1
+    return { ...reportProblem(model.app.program, finding.problem), race: isOrderRelevant ? race : null }
+  }
+  if (listStuck(model, replay.state).some(({ actor }) => model.requests.includes(findRootActor(actor))))
+    return { kind: 'violated', invariant: NEVER_STUCK, race: replay.record(NEVER_STUCK) }
+  const advice = [sentence`a worker must eventually stop changing data, or atEnd can't be judged`]
+  return {
+    kind: 'gaveUp',
+    reason: sentence`after these steps, the run never settles`,
+    advice,
+    race: replay.record(null),
+  }
+}
+
+function reportPass(search: AppSearch): AppVerdict {
+  const { app, check, requests } = search.model
+  const results = requests.flatMap((request) => search.evidence.listResults(request))
+  if (results.every(isRejection))
+    throw new AppProblem(
+      'invalid',
+      sentence`every request throws in every run, as in ${data(formatValue(readSettlement(results[0]!)))}`,
+      check.site,
+    )
+  const remarks = [...listInvariantWarnings(search), ...listRunWarnings(search)]
+  // A line gets one warning, except for that of the check itself.
+  const byLine = Map.groupBy(remarks, ({ site, text }) =>
+    site === check.site ? text.text : JSON.stringify(locateSite(app.program, site)),
+  )
+  return {
+    kind: 'held',
+    invariants: [...check.always, ...check.atEnd],
+    tried: describeTried(search),
+    results: describeResults(search),
+    assumptions: listAssumptions(search),
+    warnings: [...byLine.values()].map(([first]) => placeRemark(app.program, first!)),
+  }
+}
+
+function reportLimit(search: AppSearch, { reason }: SearchLimit): AppVerdict {
+  const { maxStates } = search.model.check
+  const giveUp = (why: Worded, ...advice: Worded[]): AppVerdict => ({
+    kind: 'gaveUp',
+    reason: why,
+    advice,
+    race: null,
+  })
+  if (reason === 'interrupted') return giveUp(sentence`it was stopped by hand`)
+  if (reason === 'memory')
+    return giveUp(
+      sentence`it ran out of memory after ${counted(search.states, 'state')}`,
+      ...explainSize(search),
+      sentence`"run" uses more memory with ${data('NODE_OPTIONS=--max-old-space-size=16000')}`,
+    )
+  return giveUp(
+    sentence`it reached the limit of ${counted(maxStates, 'state')}`,
+    ...explainSize(search),
+    sentence`to raise the limit, add ${data(`maxStates: ${4 * maxStates}`)} to the check`,
+  )
+}
+
+function placeRemark(program: Program, { text, site }: Remark): PlacedText {
+  return { text, place: locateSite(program, site) }
+}

@@ -1,0 +1,132 @@
+/** Finds the signs that a check hasn't exercised the code that it was meant to. */
+import { data, sentence, type Worded } from '../../base/worded.ts'
+import { FAULT_KINDS } from '../check/checkOptions.ts'
+import { SETUP } from '../check/readCheck.ts'
+import type { QueryResult } from '../postgres/workingCopy.ts'
+import { isFaultReply } from '../process/clients/sendCall.ts'
+import { formatValue } from '../process/formatValue.ts'
+import type { Remark } from '../process/program.ts'
+import { isRejection, readSettlement, type Settlement } from '../process/values.ts'
+import type { QueueState } from '../queue/broker.ts'
+import type { AppSearch } from './searchApp.ts'
+
+export function listRunWarnings(search: AppSearch): Remark[] {
+  const { app, check } = search.model
+  return [
+    ...app.warnings,
+    ...[...search.evidence.edges.keys()].flatMap(({ effects }) => effects.warnings),
+    ...findSkippedAwaits(search),
+    ...findFutileCalls(search),
+    ...findRandomBranches(search),
+    ...findUnconsumed(search),
+    ...listCheckWarnings(search).map((text) => ({ text, site: check.site })),
+  ]
+}
+
+function listCheckWarnings({ model, evidence, scheduler }: AppSearch): Worded[] {
+  const { check, app } = model
+  const warnings: Worded[] = []
+  for (const request of model.requests) {
+    const results = evidence.listResults(request)
+    if (results.every(isRejection))
+      warnings.push(sentence`${data(request)} throws in every run, as in ${quote(results[0]!)}`)
+  }
+  const callers = new Set(
+    [...evidence.edges.keys()].flatMap(({ to }) =>
+      to.operations.flatMap(({ kind, actor }) => (kind === 'call' ? actor : [])),
+    ),
+  )
+  for (const actor of check.processes === 'one' ? model.workers : [...model.requests, ...model.workers])
+    if (!callers.has(actor)) warnings.push(sentence`${data(actor)} never calls a server`)
+  for (const kind of FAULT_KINDS)
+    if (check.faults[kind] > 0 && !evidence.faults.has(kind))
+      warnings.push(
+        sentence`${data(`${kind}: ${check.faults[kind]}`)} has no effect, because no such fault could happen`,
+      )
+  const hasRetried = [...evidence.endings].some((ledger) =>
+    model.requests.some((request) => ledger.count(`retries ${request}`) > 0),
+  )
+  if (check.clientRetries > 0 && !hasRetried)
+    warnings.push(sentence`clientRetries has no effect, because no request ever throws or crashes`)
+  if (!evidence.hasBranched)
+    warnings.push(sentence`there was only one order to try; add a second request or a fault`)
+  if (app.limitedPoolAt !== null && check.processes === null)
+    warnings.push(
+      sentence`the requests never compete for the pool, because each has its own; add ${data("processes: 'one'")}`,
+    )
+  if (scheduler.deadlines.isPartial)
+    warnings.push(
+      sentence`the code depends on the time at so many moments that only the first few were tried`,
+    )
+  const [lost] = [...evidence.edges.keys()].flatMap(({ to }) =>
+    to.home === SETUP ? to.changes.filter(({ value }) => value !== null) : [],
+  )
+  if (lost !== undefined)
+    warnings.push(
+      sentence`setup changes "${data(lost.name)}", but no request sees that, because each process has its own copy`,
+    )
+  return warnings
+}
+
+/** Reports the first skipped await of each function that ran. Giving up a transaction is nothing that needs testing. */
+function findSkippedAwaits({ model, evidence }: AppSearch): Remark[] {
+  const ran = new Set(evidence.listRaceEdges().flatMap(({ effects }) => [...effects.sites]))
+  const ranAnywhere = new Set([...evidence.edges.keys()].flatMap(({ effects }) => [...effects.sites]))
+  const reported = new Set<number>()
+  return model.app.program.sites.flatMap(({ awaitsIn = -1, strings }, site) => {
+    if (
+      !ran.has(awaitsIn) ||
+      ranAnywhere.has(site) ||
+      reported.has(awaitsIn) ||
+      /^rollback$/i.test(strings.join())
+    )
+      return []
+    reported.add(awaitsIn)
+    return { site, text: sentence`this await never ran` }
+  })
+}
+
+function findFutileCalls({ model, evidence }: AppSearch): Remark[] {
+  const replies = [...evidence.edges.values()]
+    .filter((one) => one !== null)
+    .filter(({ reply }) => !isFaultReply(reply))
+  return [...Map.groupBy(replies, ({ call }) => call.site)].flatMap(([site, all]): Remark | [] => {
+    if (all.every(({ reply }) => isRejection(reply)))
+      return { site, text: sentence`this call fails in every run, with ${quote(all[0]!.reply)}` }
+    const changesNothing = all.every(({ call, reply }) => {
+      const { command, rowCount } =
+        model.app.servers[call.server]!.kind === 'postgres' ? readSettlement<Partial<QueryResult>>(reply) : {}
+      return command !== 'SELECT' && rowCount === 0
+    })
+    return changesNothing ? { site, text: sentence`this statement never changes a row` } : []
+  })
+}
+
+/** A random delay is harmless, because a sleep may end at any time anyway. */
+function findRandomBranches({ evidence }: AppSearch): Remark[] {
+  return [...evidence.edges.keys()].flatMap(({ to, effects: { randomAt } }) =>
+    randomAt === null || to.operations.some(({ kind }) => kind === 'timeout')
+      ? []
+      : {
+          site: randomAt,
+          text: sentence`Math.random() returns one arbitrary value, so other branches weren't tried; use oneOf or randomUUID`,
+        },
+  )
+}
+
+function findUnconsumed({ model, evidence }: AppSearch): Remark[] {
+  const isRead = (server: number): boolean =>
+    evidence.inspections.values().some(({ fields }) => fields.has(`${server} pending`))
+  return model.app.servers.flatMap(({ kind, name, site }, i) => {
+    const isLeft =
+      kind === 'queue' &&
+      evidence.lastStates[i]!.values().some((state) => (state.data as QueueState).pending.length > 0)
+    return isLeft && !isRead(i)
+      ? { site, text: sentence`messages in ${data(name)} are never consumed; is a worker missing?` }
+      : []
+  })
+}
+
+function quote(settlement: Settlement): Worded {
+  return data(formatValue(readSettlement(settlement)))
+}

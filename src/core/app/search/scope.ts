@@ -1,0 +1,108 @@
+/** Says what a search covered and assumed, or why it was too large. */
+import { sum } from '../../base/collections.ts'
+import { ellipsize } from '../../base/text.ts'
+import { counted, data, grouped, joined, listed, sentence, type Worded } from '../../base/worded.ts'
+import { FAULT_KINDS, type FaultKind } from '../check/checkOptions.ts'
+import { countFaults, describeUnusual } from '../check/faultWords.ts'
+import { CRASHED, isFaultReply } from '../process/clients/sendCall.ts'
+import { readSettlement, type Settlement } from '../process/values.ts'
+import { quoteValue } from '../replay/describeCall.ts'
+import type { AppSearch } from './searchApp.ts'
+
+const MAX_RESULTS = 5
+
+export function describeTried({ model }: AppSearch): Worded {
+  const { faults, clientRetries } = model.check
+  const actors = listed([...model.requests, ...model.workers])
+  const allowed = [
+    ...countFaults(faults),
+    ...(clientRetries > 0 ? [counted(clientRetries, 'client retry', 'client retries')] : []),
+  ]
+  return allowed.length === 0
+    ? sentence`every order of ${actors}`
+    : sentence`every order of ${actors}, with up to ${joined(allowed)}`
+}
+
+/** Requests with the same possible results share an entry. */
+export function describeResults({ model, evidence }: AppSearch): Worded[] {
+  const describe = (request: string): Worded => {
+    const all = new Map(
+      evidence
+        .listResults(request)
+        .sort()
+        .map(describeResult)
+        .map((one) => [one.text, one]),
+    )
+    return joined([...all.values().take(MAX_RESULTS), ...(all.size > MAX_RESULTS ? ['…'] : [])], ' | ')
+  }
+  const groups = Map.groupBy(model.requests, (request) => describe(request).text)
+  return [...groups.values()].map((requests) => joined([listed(requests), describe(requests[0]!)], ': '))
+}
+
+function describeResult(result: Settlement): Worded {
+  if (isFaultReply(result)) return result === CRASHED ? sentence`a crash` : sentence`a timeout`
+  return data(ellipsize(quoteValue(readSettlement(result)), 60))
+}
+
+export function listAssumptions({ model, scheduler, evidence }: AppSearch): Worded[] {
+  const { check, app, isTimed } = model
+  const hasQueue = app.servers.some(({ kind }, i) => kind === 'queue' && evidence.serverStates[i]!.size > 1)
+  const absent: { [kind in FaultKind]: Worded | false } = {
+    crashes: sentence`no crashes`,
+    timeouts: sentence`no timeouts`,
+    pauses: isTimed && sentence`no pauses`,
+    duplicates: hasQueue && sentence`no duplicates`,
+  }
+  return [
+    ...FAULT_KINDS.map((kind) => check.faults[kind] === 0 && absent[kind]),
+    check.faults.crashes + check.faults.timeouts > 0 &&
+      check.clientRetries === 0 &&
+      sentence`no client retries`,
+    check.mayCrash !== null && sentence`only ${listed(check.mayCrash)} can crash`,
+    check.mayTimeOut !== null && sentence`only ${listed(check.mayTimeOut)} can time out`,
+    check.processes === 'one'
+      ? sentence`all requests go to one process`
+      : model.requests.length > 1 && sentence`a process for each request`,
+    check.fastCalls && sentence`a sleep ends only when nothing else can run, or in a pause`,
+    check.startWithinMs !== null && sentence`requests start within ${grouped(check.startWithinMs)} ms`,
+    scheduler.bounded.size > 0 && sentence`at most one spare round of ${listed([...scheduler.bounded])}`,
+  ].filter((assumption) => assumption !== false)
+}
+
+/** Lists what has multiplied the states, each with its remedy. */
+export function explainSize({ model, evidence, statesByFaults }: AppSearch): Worded[] {
+  const { app, check, times } = model
+  const snapshots = [...new Set([...evidence.edges.keys()].map(({ to }) => to))].filter(
+    ({ operations }) => operations.length > 0,
+  )
+  const sizes = [
+    ...[...Map.groupBy(snapshots, ({ operations }) => operations[0]!.actor)].map(
+      ([actor, own]) => [actor, own.length] as const,
+    ),
+    ...app.servers.map(({ name }, i) => [name, evidence.serverStates[i]!.size] as const),
+  ]
+    .filter(([, size]) => size > 1)
+    .sort(([, a], [, b]) => b - a)
+  const deepest = snapshots.reduce((a, b) => (b.depth > a.depth ? b : a), snapshots[0]!)
+  const loop =
+    deepest?.isLooping && deepest.depth > LONG_RUN && app.program.sites[deepest.operations[0]!.site]
+  const finished = statesByFaults.slice(0, -1)
+  return [
+    sizes.length > 0 &&
+      sentence`the states of each part multiply: ${listed(sizes.slice(0, 6).map(([name, size]) => `${name} ${grouped(size)}`))}`,
+    finished.length > 0 &&
+      sentence`all runs with up to ${counted(finished.length - 1, 'fault')} took ${counted(sum(finished), 'state')}; allow one kind of fault in each check`,
+    loop &&
+      sentence`the loop at ${data(`${loop.file}:${loop.line}`)} keeps reaching new states; give it a small limit`,
+    !check.fastCalls &&
+      snapshots.some(({ operations }) => operations[0]!.kind === 'timeout') &&
+      sentence`a sleep may end at any moment; ${data('fastCalls: true')} assumes that it waits for other calls`,
+    times.size > MANY_TIMES && sentence`the clock has had ${grouped(times.size)} values`,
+    check.processes === 'one' && sentence`in one process, each order of replies is a state of its own`,
+    evidence.choices.size > 0 &&
+      sentence`the servers have choices: ${joined([...evidence.choices].map(describeUnusual), '; ')}`,
+  ].filter((reason) => typeof reason === 'object')
+}
+
+const LONG_RUN = 20
+const MANY_TIMES = 20

@@ -1,0 +1,129 @@
+/** Searches the states of one check for a violation, with the fewest faults and unusual choices first. */
+import { CheapestFirst } from '../../run/explore/cheapestFirst.ts'
+import type { ExploreOptions } from '../../run/explore/exploration.ts'
+import { INTERRUPTED, memoryLimit, type SearchLimit, stateLimit } from '../../run/explore/searchLimit.ts'
+import { NEVER_STUCK } from '../check/readCheck.ts'
+import { listSuccessors } from '../model/applyMove.ts'
+import type { AppModel } from '../model/appModel.ts'
+import { Scheduler } from '../model/scheduler.ts'
+import { type AppState, FAULT_OF_MOVE } from '../model/state.ts'
+import { AppProblem } from '../process/program.ts'
+import { Evidence } from './evidence.ts'
+import { Judge, listStuck } from './invariants.ts'
+
+export type AppSearchOptions = Pick<ExploreOptions, 'maxBytes' | 'onProgress'>
+
+/** A path has the index of each step among the successors of its state. */
+export type Finding =
+  | { readonly kind: 'held' }
+  | { readonly kind: 'violated'; readonly invariant: string; readonly path: readonly number[] }
+  | { readonly kind: 'problem'; readonly problem: AppProblem; readonly path: readonly number[] }
+  /** From the end of the path on, the run can never settle. */
+  | { readonly kind: 'trap'; readonly path: readonly number[] }
+  | { readonly kind: 'limit'; readonly limit: SearchLimit }
+
+/** A fault outweighs any number of unusual choices. */
+const FAULT_COST = 1024
+const PROGRESS_INTERVAL = 16
+
+export class AppSearch {
+  readonly evidence: Evidence
+  readonly scheduler: Scheduler
+  readonly judge: Judge
+  /** The number of states that needed no fault, one fault, and so on. */
+  readonly statesByFaults: number[] = []
+  private readonly frontier: CheapestFirst<AppState>
+
+  constructor(
+    readonly model: AppModel,
+    private readonly options: AppSearchOptions,
+  ) {
+    this.evidence = new Evidence(model)
+    this.scheduler = new Scheduler(model)
+    this.judge = new Judge(model, (name) => this.evidence.observeInvariant(name))
+    this.frontier = new CheapestFirst(model.empty, (state) => model.listIds(state))
+  }
+
+  get states(): number {
+    return this.frontier.visited
+  }
+
+  run(): Finding {
+    const { frontier, model } = this
+    // A violation of another invariant than the expected one doesn't end the search.
+    let other: Finding | null = null
+    for (const state of frontier.visit()) {
+      const limit = this.findLimit()
+      if (limit !== null) return other ?? { kind: 'limit', limit }
+      try {
+        const invariant = this.visit(state)
+        if (invariant === undefined) continue
+        const finding: Finding = { kind: 'violated', invariant, path: frontier.tracePath() }
+        if (['held', 'violated', invariant].includes(model.check.expect)) return finding
+        other ??= finding
+      } catch (problem) {
+        if (!(problem instanceof AppProblem)) throw problem
+        return { kind: 'problem', problem, path: frontier.tracePath() }
+      }
+    }
+    const path = this.evidence.edges.keys().some(({ to }) => to.isLooping) ? frontier.findTrap() : null
+    return other ?? (path === null ? { kind: 'held' } : { kind: 'trap', path })
+  }
+
+  private visit(state: AppState): string | undefined {
+    const { frontier, model, evidence } = this
+    if (state.problem !== null) throw state.problem
+    const faults = Math.floor(frontier.cost / FAULT_COST)
+    this.statesByFaults[faults] = (this.statesByFaults[faults] ?? 0) + 1
+    const { moves, isSettled } = this.scheduler.schedule(state)
+    const surroundings = { model, observer: evidence.observer, isTrial: false }
+    let choice = 0
+    for (const move of moves) {
+      const fault = FAULT_OF_MOVE[move.kind]
+      if (fault !== undefined) evidence.faults.add(fault)
+      for (const next of listSuccessors(surroundings, state, move)) {
+        for (const label of next.unusual) evidence.choices.add(label)
+        frontier.add(
+          next,
+          choice++,
+          (fault ? FAULT_COST : 0) + next.unusual.length,
+          !fault && move.kind !== 'arrive',
+        )
+      }
+    }
+    if (isSettled) frontier.markGoal()
+    if (isRacing(state)) evidence.addState(state, isSettled)
+    evidence.hasBranched ||= moves.length > 1
+    return findViolation(model, this.judge, state, isSettled)
+  }
+
+  private findLimit(): SearchLimit | null {
+    const { frontier, model } = this
+    const { maxBytes = Infinity, onProgress } = this.options
+    if (frontier.visited > model.check.maxStates) return stateLimit(model.check.maxStates)
+    if (frontier.visited % PROGRESS_INTERVAL !== 0) return null
+    if (frontier.bytes + model.bytes + this.scheduler.bytes > maxBytes) return memoryLimit(maxBytes)
+    return onProgress?.({ worlds: frontier.visited, depth: frontier.depth }) === false ? INTERRUPTED : null
+  }
+}
+
+export function isRacing({ ledger }: AppState): boolean {
+  return (ledger.facts.phase ?? 'setup') !== 'setup'
+}
+
+/** Returns an invariant that is false in this state: the expected one, if there are several. */
+export function findViolation(
+  model: AppModel,
+  judge: Judge,
+  state: AppState,
+  isSettled: boolean,
+): string | undefined {
+  const { always, atEnd, expect } = model.check
+  const isStuck = isSettled && listStuck(model, state).length > 0
+  if (!isRacing(state) || (isStuck && expect === NEVER_STUCK)) return isStuck ? NEVER_STUCK : undefined
+  const due = isSettled && !isStuck ? [...always, ...atEnd] : always
+  return (
+    judge.findViolated(state, due.includes(expect) ? [expect, ...due] : due) ??
+    (isStuck ? NEVER_STUCK : undefined)
+  )
+}

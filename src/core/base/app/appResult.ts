@@ -1,0 +1,51 @@
+/** The result of an application check, as plain data. */
+
+import type { SourceLine } from '../sourceLine.ts'
+import type { Worded } from '../worded.ts'
+import type { Race } from './race.ts'
+
+export interface PlacedText {
+  readonly text: Worded
+  readonly place: SourceLine | null
+}
+
+export type AppVerdict =
+  | {
+      readonly kind: 'held'
+      readonly invariants: readonly string[]
+      readonly tried: Worded
+      readonly results: readonly Worded[]
+      readonly assumptions: readonly Worded[]
+      readonly warnings: readonly PlacedText[]
+    }
+  | { readonly kind: 'violated'; readonly invariant: string; readonly race: Race }
+  | {
+      readonly kind: 'gaveUp'
+      readonly reason: Worded
+      readonly advice: readonly Worded[]
+      readonly race: Race | null
+    }
+  /** It has a race only if the order may matter. */
+  | (PlacedText & { readonly kind: 'error'; readonly isUnsupported: boolean; readonly race: Race | null })
+
+/** What it takes to replay a run: the model's senses, and the index of each step among the possible ones. */
+export interface Trail {
+  readonly senses: readonly ('clock' | 'locks' | 'results')[]
+  readonly path: readonly number[]
+}
+
+export interface AppResult {
+  readonly name: string
+  readonly place: SourceLine | null
+  /** `held`, `violated`, or the name of an invariant. */
+  readonly expect: string
+  readonly states: number
+  readonly verdict: AppVerdict
+  readonly trail: Trail
+}
+
+export function isExpected({ expect, verdict }: AppResult): boolean {
+  return verdict.kind === 'violated'
+    ? [verdict.kind, verdict.invariant].includes(expect)
+    : verdict.kind === 'held' && expect === 'held'
+}

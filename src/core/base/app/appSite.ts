@@ -1,0 +1,12 @@
+/** What the compiler tells the checker about a statement or a call in an application's own code. */
+import type { SourceLine } from '../sourceLine.ts'
+
+export interface AppSite extends SourceLine {
+  /** The variables and the strings that it mentions, outside any nested statement or function. */
+  readonly names: readonly string[]
+  readonly strings: readonly string[]
+  /** Set for a statement that awaits, outside a `catch`: the first site of its function. */
+  readonly awaitsIn?: number
+  /** Set for a comparison with a literal `undefined`. */
+  readonly testsPresence?: boolean
+}

@@ -1,0 +1,89 @@
+/** The record of one run of an application, from which its picture is drawn. Its strings are data, and never translated. */
+import type { SourceLine } from '../sourceLine.ts'
+import type { Worded } from '../worded.ts'
+
+export interface Race {
+  /** The file of the checks. */
+  readonly file: string
+  readonly events: readonly RaceEvent[]
+  /** The faults and the unusual choices that the run has. */
+  readonly needs: readonly Worded[]
+  /** The invariant that fails at the end, and what it has read. */
+  readonly violation: { readonly invariant: string; readonly readings: readonly Reading[] } | null
+}
+
+export type Reading =
+  | { readonly kind: 'result' | 'field'; readonly name: string; readonly value: string }
+  | { readonly kind: 'call'; readonly call: RaceCall; readonly result: CallResult }
+
+export interface RaceCall {
+  readonly server: string
+  readonly isSql: boolean
+  /** Such as `UPDATE`, `GET` or `bank.charge`. */
+  readonly verb: string
+  /** The whole call on one line, with its values filled in. */
+  readonly text: string
+  /** The tables or keys that it names. */
+  readonly targets: readonly string[]
+  /** Set for a call that manages a transaction or a message. */
+  readonly role?: 'begin' | 'commit' | 'rollback' | 'receive' | 'ack' | 'nack'
+}
+
+export type CallResult =
+  | {
+      readonly kind: 'rows'
+      readonly rows: readonly (readonly (readonly [column: string, value: string])[])[]
+    }
+  | { readonly kind: 'count'; readonly count: number }
+  | { readonly kind: 'value' | 'error'; readonly text: string }
+  /** A COMMIT of a failed transaction is `rolledBack`, and a message whose id is taken is `deduplicated`. */
+  | { readonly kind: 'done' | 'rolledBack' | 'deduplicated' }
+
+export type RaceEvent = {
+  /** The number of moves up to and including the one in which it happens. One move may have several events. */
+  readonly step: number
+  /** A request or a worker, or `ann›stock` for a service that `ann` has called. Null for time and for a server. */
+  readonly actor: string | null
+  readonly place: SourceLine | null
+} & Happening
+
+/** A field named `sent` or `by` is the index of another event. */
+export type Happening =
+  /** A call reaches its server. It is late if its sender has timed out or crashed. A `callee` serves it. */
+  | {
+      readonly kind: 'send'
+      readonly call: RaceCall
+      readonly connection: string
+      readonly isLate: boolean
+      readonly callee?: string
+      readonly missed?: MissedWrite
+    }
+  /** The call has changed data. Only a `committed` change is visible to others. */
+  | { readonly kind: 'write'; readonly sent: number; readonly isCommitted: boolean }
+  | { readonly kind: 'block'; readonly sent: number; readonly holder: string }
+  /** The server has finished the call. */
+  | { readonly kind: 'answer'; readonly sent: number; readonly result: CallResult }
+  /** The sender gets that answer only now. Without this event, it has got it at once, if at all. */
+  | { readonly kind: 'receive'; readonly sent: number }
+  /** `sent` is null if the call hasn't arrived. It still may. */
+  | { readonly kind: 'timeout'; readonly call: RaceCall; readonly sent: number | null }
+  /** The connection to Redis drops, and the client will send this call again. */
+  | { readonly kind: 'resend'; readonly call: RaceCall }
+  /** `call` is the one that the actor was about to make, or has sent. It may still arrive. */
+  | { readonly kind: 'crash'; readonly call: RaceCall | null }
+  /** The server has noticed that a client with an open transaction is gone, and has rolled it back. */
+  | { readonly kind: 'disconnect'; readonly connection: string }
+  | { readonly kind: 'return' | 'throw' | 'log'; readonly text: string }
+  /** A `start` is recorded only if its moment matters. A worker begins a `round` each time that it runs. */
+  | { readonly kind: 'start' | 'round' | 'retry' | 'poolWait' | 'stuck' | 'afterwards' }
+  | { readonly kind: 'wake'; readonly ms: number }
+  | { readonly kind: 'time'; readonly ms: number; readonly isPause: boolean }
+  | { readonly kind: 'expire'; readonly server: string; readonly keys: readonly string[] }
+  | { readonly kind: 'redeliver'; readonly server: string }
+
+/** The first committed write of another actor, or expiry, after which a read would have got another answer. */
+export interface MissedWrite {
+  readonly by: number
+  readonly before: CallResult
+  readonly after: CallResult
+}

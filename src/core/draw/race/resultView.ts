@@ -1,0 +1,86 @@
+/** Shows the result of an application check. */
+import { type AppResult, type AppVerdict, isExpected, type PlacedText } from '../../base/app/appResult.ts'
+import type { Race } from '../../base/app/race.ts'
+import { linesView, type TableCell, type Tone, toned, type View } from '../../base/view.ts'
+import { counted, data, joined, label, listed, sentence, type Worded } from '../../base/worded.ts'
+
+/** Returns views that follow each other without a gap. */
+export function showResult(result: AppResult): View[] {
+  const { verdict } = result
+  const [mark, tone]: [string, Tone] = isExpected(result)
+    ? ['✓', 'good']
+    : verdict.kind === 'gaveUp'
+      ? ['?', 'warn']
+      : ['✗', 'bad']
+  const headline = linesView(toned(tone, joined([`${mark} ${result.name}`, describeVerdict(result)], ': ')))
+  switch (verdict.kind) {
+    case 'held':
+      return [headline, showPass(verdict)]
+    case 'violated':
+      return [headline, ...showRace(verdict.race)]
+    case 'gaveUp':
+      return [
+        headline,
+        tabulate(verdict.advice.map((advice) => [data(' '), advice])),
+        ...showRace(verdict.race),
+      ]
+    case 'error':
+      return [headline, ...showRace(verdict.race), showError(verdict)]
+  }
+}
+
+export function showError(error: PlacedText): View {
+  return linesView(toned('plain', prefixPlace(error)))
+}
+
+export function describeVerdict(result: AppResult): Worded {
+  const { verdict, expect, states } = result
+  switch (verdict.kind) {
+    case 'held': {
+      const held = sentence`${listed(verdict.invariants)} held in all ${counted(states, 'state')}`
+      if (!isExpected(result)) return sentence`${held}, but a violation was expected`
+      return verdict.warnings.length === 0
+        ? held
+        : joined([held, counted(verdict.warnings.length, 'warning')], '; ')
+    }
+    case 'violated': {
+      const invariant = data(verdict.invariant)
+      if (isExpected(result)) return sentence`${invariant} is violated, as expected`
+      return expect === 'held'
+        ? sentence`${invariant} is violated`
+        : sentence`${invariant} is violated, but ${data(expect)} was expected to be`
+    }
+    case 'gaveUp':
+      return sentence`the search gave up, because ${verdict.reason}`
+    case 'error':
+      return verdict.isUnsupported
+        ? sentence`this code is beyond the simulation`
+        : sentence`there is an error in the code`
+  }
+}
+
+function showPass({ tried, results, assumptions, warnings }: AppVerdict & { kind: 'held' }): View {
+  const addRows = (mark: string, heading: Worded, tone: Tone, texts: readonly Worded[]): TableCell[][] =>
+    texts.map((text, i) => [
+      { ...(i === 0 || tone === 'warn' ? joined([mark, heading], ' ') : data('')), tone },
+      text,
+    ])
+  return tabulate([
+    ...addRows(' ', label('tried'), 'dim', [tried]),
+    ...addRows(' ', label('results'), 'dim', results),
+    ...addRows(' ', label('assumed'), 'dim', assumptions.length === 0 ? [] : [joined(assumptions, '; ')]),
+    ...addRows('!', label('warning'), 'warn', warnings.map(prefixPlace)),
+  ])
+}
+
+function showRace(race: Race | null): View[] {
+  return race === null ? [] : [linesView(...race.events.map((event) => JSON.stringify(event)))]
+}
+
+function tabulate(rows: readonly (readonly TableCell[])[]): View {
+  return { kind: 'table', columns: ['', ''], rows }
+}
+
+function prefixPlace({ text, place }: PlacedText): Worded {
+  return place === null ? text : joined([`${place.file}:${place.line}`, text], ': ')
+}
