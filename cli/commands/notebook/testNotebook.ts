@@ -2,7 +2,7 @@
 import { say, t } from '../../../src/core/base/language.ts'
 import { type Tone, toned } from '../../../src/core/base/view.ts'
 import { safeLine } from '../../../src/core/draw/wrap.ts'
-import { cellsOf, type Lesson } from '../../../src/lessons/format/lesson.ts'
+import { cellsOf, isAppCell, type Lesson } from '../../../src/lessons/format/lesson.ts'
 import { compareRecording, type TestResult, testCell } from '../../../src/lessons/notebook/testCell.ts'
 import type { CellState } from '../../../src/lessons/run/cellState.ts'
 import { ownFileOf } from '../../course/liveProtocols.ts'
@@ -37,8 +37,9 @@ export async function testNotebook(io: Io, file: string, failsOnWarning: boolean
     })
   }
   const typed = await runTypeScript(notebook)
-  for (const result of typed.flatMap((state) => judgeTypeScript(notebook, state))) report(result)
-  const codes = [...results.map(({ outcome }) => OUTCOMES[outcome].code), exitForCells(io, notebook, typed)]
+  for (const state of typed) (await judgeTypeScript(notebook, state)).forEach(report)
+  const plain = typed.filter(({ cell }) => !isAppCell(cell))
+  const codes = [...results.map(({ outcome }) => OUTCOMES[outcome].code), exitForCells(io, notebook, plain)]
   const hasWarned = results.some(({ warnings }) => warnings.length > 0) || listOmissions(notebook).length > 0
   if (failsOnWarning && hasWarned) codes.push(failOnWarning(io))
   // The codes are in the order of their precedence, so a wrong verdict is never reported as inconclusive.
@@ -78,8 +79,11 @@ async function runTypeScript(notebook: Lesson): Promise<CellState[]> {
   return runner.notebook.cells.filter(({ cell }) => ids.includes(cell.id))
 }
 
-/** Such a cell has no verdict, so it has a result only if something is wrong with it. */
-function judgeTypeScript(notebook: Lesson, { cell, problem, findings, output }: CellState): TestResult[] {
+/** Only a `ts app` block has verdicts, so another cell has a result only if something is wrong with it. */
+async function judgeTypeScript(notebook: Lesson, state: CellState): Promise<TestResult[]> {
+  const { cell, problem, findings, output } = state
+  if (isAppCell(cell))
+    return (await import('../../../src/lessons/notebook/testAppCell.ts')).testAppCell(notebook, cell, state)
   const warnings = (findings?.warnings ?? []).map((text) => say(text))
   if (cell.kind === 'ts' && problem === null)
     warnings.push(...compareRecording(notebook, cell, output === null ? [] : [output]))

@@ -1,4 +1,5 @@
 /** Parses and runs scenarios and collects their output. */
+import type { AppResult } from '../base/app/appResult.ts'
 import { inEnglish } from '../base/language.ts'
 import type { View } from '../base/view.ts'
 import { viewText } from '../draw/text.ts'
@@ -25,6 +26,8 @@ export interface Played {
   readonly absent?: AbsentEvents
   /** Set by a TypeScript cell that has any. */
   readonly findings?: CellFindings
+  /** Set by a `ts app` block. */
+  readonly checks?: readonly AppResult[]
 }
 
 /** What a TypeScript cell has printed that a test must not overlook. */

@@ -113,6 +113,8 @@ export interface ScenarioCell extends RunCellBase {
 /** A TypeScript cell. It can read, but not modify, the state produced by the cells above it. */
 export interface TypeScriptCell extends RunCellBase {
   readonly kind: 'ts'
+  /** Set on a `ts app` block, which is a program of its own: it shares no names and no run with other cells. */
+  readonly isApp?: true
   readonly expected: string | null
   readonly own: CellOrigin
 }
@@ -296,6 +298,10 @@ export function isRun(cell: Cell): cell is RunCell {
   return cell.kind === 'scenario' || cell.kind === 'ts'
 }
 
+export function isAppCell(cell: Cell | null): cell is TypeScriptCell & { readonly isApp: true } {
+  return cell?.kind === 'ts' && cell.isApp === true
+}
+
 /**
  * Returns the cells that must be executed to run `cell`. The list begins at the nearest cell that starts with
  * `cluster` or `history`, and ends with `cell` itself. If `cell` belongs to the lesson, cells added by the
@@ -313,8 +319,10 @@ export function chainTo(lesson: Lesson, cell: RunCell): readonly RunCell[] {
 const notebookChains = new WeakMap<Lesson['parts'], Map<string, readonly RunCell[]>>()
 
 function findChain(lesson: Lesson, cell: RunCell): readonly RunCell[] {
+  if (isAppCell(cell)) return [cell]
   const runs = cellsOf(lesson)
     .filter(isRun)
+    .filter((c) => !isAppCell(c))
     .filter((c) => c.own !== 'scratch' || cell.own === 'scratch')
     .filter((c) => c.kind === 'scenario' || cell.kind === 'ts')
   const end = runs.findIndex((c) => c.id === cell.id)

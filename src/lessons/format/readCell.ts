@@ -19,7 +19,9 @@ import type {
   QuestionCell,
   RunCell,
   ScenarioCell,
+  TypeScriptCell,
 } from './lesson.ts'
+import { isAppCell } from './lesson.ts'
 
 export const CELL_KINDS: readonly string[] = [
   'scenario',
@@ -46,14 +48,17 @@ const REQUIRED_PARTS: { readonly [verdict in ClaimVerdict]: readonly ProofPart[]
 /** The line that separates a cell's commands from its output. */
 const SEPARATOR = /^----\s*$/m
 
+/** Matches the info string of a block of application code. */
+export const APP_FENCE = /^ts\s+app(?=\s|$)/
+
 /**
  * Returns true if a fenced block is a cell. A `ts` block with no id and no output is display-only, and so are
- * a `question` or `lab` block with no id, a `lab` block that starts no servers and an `algorithm` block with
+ * a `ts app`, `question` or `lab` block with no id, a `lab` block that starts no servers and an `algorithm` block with
  * no protocol, as in earlier releases.
  */
 export function isCell(lang: string, text: string): boolean {
   const kind = lang.split(/\s/)[0]!
-  if (kind === 'question') return /\sid=/.test(lang)
+  if (kind === 'question' || APP_FENCE.test(lang)) return /\sid=/.test(lang)
   if (kind === 'algorithm') return /\sprotocol=/.test(lang)
   if (kind === 'lab') return /\sid=/.test(lang) && startsServers(parseScenario(text).commands[0]?.text)
   return CELL_KINDS.includes(kind) && (lang.trim() !== 'ts' || SEPARATOR.test(text))
@@ -78,6 +83,11 @@ export function swallowedKind(cell: Cell): string | null {
  * the first error.
  */
 export function readCell(lang: string, text: string, line: number, position: number): Cell {
+  if (APP_FENCE.test(lang))
+    return {
+      ...(readCell(lang.replace(APP_FENCE, 'ts'), text, line, position) as TypeScriptCell),
+      isApp: true,
+    }
   const [kind, ...words] = lang.trim().split(/^lab\s/.test(lang) ? OUTSIDE_QUOTES : /\s+/)
   const info = infoOf(words)
   const id = info.get('id') ?? `cell-${position}`
@@ -116,6 +126,12 @@ export function runCell(kind: RunCell['kind'], id: string, text: string, line: n
   return kind === 'ts'
     ? { kind, ...run }
     : { kind, ...run, commands: commands.map((c) => ({ ...c, line: c.line + line })) }
+}
+
+/** Builds a cell of the same kind, id and place from another text. */
+export function rebuildCell(cell: RunCell, text: string): RunCell {
+  const rebuilt = runCell(cell.kind, cell.id, text, cell.line)
+  return rebuilt.kind === 'ts' && isAppCell(cell) ? { ...rebuilt, isApp: true } : rebuilt
 }
 
 function algorithmOf(info: ReadonlyMap<string, string>, text: string): Omit<AlgorithmCell, 'line'> {

@@ -44,3 +44,18 @@ export function shownCommands(cell: ScenarioCell): ScenarioCell['commands'] {
 export function shownSource(cell: RunCell): string {
   return setupOf(cell)?.rest ?? withoutFigureComments(cell.source)
 }
+
+/** Returns the lines of `shownSource`, each with its number in the whole source. */
+export function numberShownLines(cell: RunCell): { readonly number: number; readonly text: string }[] {
+  const all = cell.source.split('\n')
+  let index = all.length
+  // The hidden lines are at the top, apart from comments, so matching from the bottom can't mistake one for another.
+  return shownSource(cell)
+    .split('\n')
+    .toReversed()
+    .map((text) => {
+      index = all.lastIndexOf(text, index - 1)
+      return { number: index + 1, text }
+    })
+    .toReversed()
+}

@@ -5,7 +5,7 @@ import { say, t } from '../../core/base/language.ts'
 import { replaceDrawings } from '../format/figure/drawings.ts'
 import { isRun, type Part, type PartProblem } from '../format/lesson.ts'
 import { checkNames, LessonProblem, partsOf, type RawBlock } from '../format/parseLesson.ts'
-import { CELL_KINDS, runCell, swallowedKind } from '../format/readCell.ts'
+import { APP_FENCE, CELL_KINDS, runCell, swallowedKind } from '../format/readCell.ts'
 import { isTypoOf } from '../format/typos.ts'
 import { definesProtocol } from './protocolBlocks.ts'
 
@@ -32,7 +32,7 @@ export function fenceInfo(written: string): string {
   // As a listing, such a cell would drop out of `run` without failing it.
   if (isTypoOf(language, 'scenario')) return `scenario${options}`
   if (language === 'typescript' && hasId) return `ts${options}`
-  if (language === 'ts' && !hasId) return word
+  if (language === 'ts' && !hasId && !APP_FENCE.test(`ts${options}`)) return word
   return CELL_KINDS.includes(language) ? language + options : written
 }
 

@@ -17,7 +17,7 @@ import {
   type PartProblem,
 } from '../format/lesson.ts'
 import { checkedText } from '../format/parseLesson.ts'
-import { runCell } from '../format/readCell.ts'
+import { rebuildCell } from '../format/readCell.ts'
 import { fenced } from './fences.ts'
 import { maskLines, problemMarkdown, TOKEN } from './maskLines.ts'
 import { notebookParts, problemOf } from './notebookParts.ts'
@@ -111,7 +111,7 @@ function withChangedLines(part: Part, lines: readonly string[], changed: readonl
   const problem: PartProblem = found.kind === 'text' ? { ...found, kind: 'block' } : found
   const isWritten = (text: string): boolean => text !== lines[found.line - 1]
   const source = part.cell.source.split('\n').filter(isWritten).join('\n')
-  return { ...part, cell: { ...runCell(part.cell.kind, part.cell.id, source, part.line), problem } }
+  return { ...part, cell: { ...rebuildCell(part.cell, source), problem } }
 }
 
 /** Shows a malformed block as a listing, below its error. */

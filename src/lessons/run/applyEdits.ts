@@ -2,7 +2,7 @@
 
 import { isSameSource } from '../format/figure/figureComments.ts'
 import { type Cell, isRun, type Lesson, type Part } from '../format/lesson.ts'
-import { runCell } from '../format/readCell.ts'
+import { rebuildCell, runCell } from '../format/readCell.ts'
 import type { SavedResults } from './savedResults.ts'
 
 /** The anchor of a cell that comes before all of the lesson's own. Earlier releases show such a cell last. */
@@ -33,7 +33,7 @@ function editCell(cell: Cell, changed: SavedResults['changed']): Cell {
   const own = changed.find((one) => one.id === cell.id)
   if (own === undefined || !isRun(cell)) return cell
   return {
-    ...runCell(cell.kind, cell.id, own.text, cell.line),
+    ...rebuildCell(cell, own.text),
     expected: null,
     own: isSameSource(own.source, cell.source) ? 'changed' : 'outdated',
   }

@@ -1,4 +1,5 @@
 /** Describes the latest result of a cell. */
+import type { AppResult } from '../../core/base/app/appResult.ts'
 import type { FigureRun } from '../../core/base/figure.ts'
 import { phrase } from '../../core/base/language.ts'
 import type { View } from '../../core/base/view.ts'
@@ -20,6 +21,8 @@ export interface CellState {
   /** Set if events that the cell names in `occurs=` didn't occur. */
   readonly absent?: AbsentEvents
   readonly findings?: CellFindings
+  /** The results of a `ts app` block's checks. They aren't saved, so a restored cell has none. */
+  readonly checks?: readonly AppResult[]
   /** For a prediction, the index of the chosen answer. */
   readonly chosen: number | null
   /** For a claim that has run, the gaps in its proof. Empty if the claim is proven. */
@@ -29,6 +32,8 @@ export interface CellState {
    * suggestion.
    */
   readonly problem: string | null
+  /** The line of a `ts app` block that the problem is on, counting from its first. */
+  readonly problemLine?: number
   /** Set if the cell has failed because it exceeded the limit on time or memory. */
   readonly isOverLimit?: boolean
   /** Replaces `problem` in a report, if its suggestion makes a long list of valid words unnecessary. */

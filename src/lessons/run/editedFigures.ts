@@ -12,7 +12,7 @@ import {
   type Part,
   type RunCell,
 } from '../format/lesson.ts'
-import { runCell } from '../format/readCell.ts'
+import { rebuildCell } from '../format/readCell.ts'
 
 const SETUP = /^(?:#|\/\/) Setup: /
 const LAYOUT = /^ *# (?:Show|Draw): /
@@ -51,7 +51,7 @@ export function withoutStaleNarration(edited: Lesson, authored: Lesson): Lesson 
     const controls = keepsControls ? figureSpecOf(original).controls.map(controlLine) : []
     const source = [...controls, ...layout, commands].join('\n')
     const { own, expected } = cell
-    return { ...part, cell: { ...runCell(cell.kind, cell.id, source, cell.line), own, expected } }
+    return { ...part, cell: { ...rebuildCell(cell, source), own, expected } }
   })
   return { ...edited, parts }
 }

@@ -3,6 +3,7 @@
 import { catchError } from '../../core/base/errors.ts'
 import type { FigureRun } from '../../core/base/figure.ts'
 import type { View } from '../../core/base/view.ts'
+import { data, sentence } from '../../core/base/worded.ts'
 import type { HistoryEvent } from '../../core/history/read.ts'
 import { CHALLENGE_HELP } from '../../core/scenario/commands/challengeHelp.ts'
 import { LineProblem, type Played, play } from '../../core/scenario/play.ts'
@@ -24,6 +25,7 @@ import {
   type ClaimCell,
   cellsOf,
   chainTo,
+  isAppCell,
   isRun,
   type Lesson,
   type Proof,
@@ -378,7 +380,14 @@ export class LessonRun {
       verdicts,
       ...(played?.findings && { findings: played.findings }),
       ...(played?.absent && { absent: played.absent }),
+      ...(played?.checks && { checks: played.checks }),
       ...(figure && { figure }),
+    }
+    const faulty = played?.checks?.find(({ verdict }) => verdict.kind === 'error')
+    if (faulty !== undefined) {
+      const problem = sentence`the check "${data(faulty.name)}" has no verdict`.text
+      this.set(cell.id, { cell, ...IDLE, status: 'failed', ...result, problem })
+      return false
     }
     this.set(cell.id, { cell, ...IDLE, status: 'done', ...result })
     return true
@@ -465,7 +474,16 @@ function initialState(cell: Cell): CellState {
   return { cell, ...IDLE, status: 'failed', problem: problemWords(cell.problem) }
 }
 
-function failedState(cell: Cell, { message, text, problem }: LineProblem): CellState {
+function failedState(cell: Cell, { message, line, text, problem }: LineProblem): CellState {
+  if (isAppCell(cell))
+    return {
+      cell,
+      ...IDLE,
+      status: 'failed',
+      problem: message,
+      shortProblem: problem.message,
+      problemLine: line,
+    }
   const { headline, suggestion } = problem
   const isShort = headline !== null && suggestion !== null
   const shortProblem = isShort ? `${text}: ${headline}; did you mean ${suggestion}?` : undefined

@@ -1,7 +1,7 @@
 /** Drives cell execution as a generator, so that TypeScript cells can be delegated to the kernel thread. */
 
 import type { LineProblem, Played } from '../../core/scenario/play.ts'
-import type { Session } from '../../core/scenario/session.ts'
+import type { SearchObserver, Session } from '../../core/scenario/session.ts'
 import type { TypeScriptCell } from '../format/lesson.ts'
 
 /** Executes TypeScript cells. */
@@ -10,6 +10,8 @@ export interface TypeScriptRunner {
   begin(): void
   /** Runs a cell against the session's current state. */
   type(source: string, session: Session): Promise<Played | LineProblem>
+  /** Runs the checks of a `ts app` block. */
+  check(cell: TypeScriptCell, observer: SearchObserver | null): Promise<Played | LineProblem>
 }
 
 /** An operation that a `LessonRun` delegates to a `TypeScriptRunner`. */
@@ -36,7 +38,15 @@ export async function runStepsWith<T>(runner: TypeScriptRunner, work: Steps<T>):
   while (!next.done) {
     const { value: step } = next
     if (step.kind === 'begin') runner.begin()
-    next = work.next(step.kind === 'type' ? await runner.type(step.cell.source, step.session) : null)
+    next = work.next(step.kind === 'type' ? await runTypeScript(runner, step.cell, step.session) : null)
   }
   return next.value
+}
+
+function runTypeScript(
+  runner: TypeScriptRunner,
+  cell: TypeScriptCell,
+  session: Session,
+): Promise<Played | LineProblem> {
+  return cell.isApp ? runner.check(cell, session.onlooker) : runner.type(cell.source, session)
 }

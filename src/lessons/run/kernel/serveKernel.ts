@@ -5,6 +5,7 @@ import { totalmem } from 'node:os'
 import process from 'node:process'
 import { parentPort, workerData } from 'node:worker_threads'
 import type { FigureRun } from '../../../core/base/figure.ts'
+import { once } from '../../../core/base/once.ts'
 import { replayRun } from '../../../core/scenario/replayRun.ts'
 import type { Result, SearchObserver, SessionInput } from '../../../core/scenario/session.ts'
 import { Session } from '../../../core/scenario/session.ts'
@@ -12,6 +13,7 @@ import { fuzzPool } from '../../../host/parallel/fuzzPool.ts'
 import { searchThreads } from '../../../host/parallel/searchThreads.ts'
 import { spareMemoryMb } from '../../../host/sandbox/memoryLimits.ts'
 import { cellsOf, type Lesson } from '../../format/lesson.ts'
+import type { AppRunner } from '../app/appRunner.ts'
 import type { CellState } from '../cellState.ts'
 import { lessonVariants, recordFigure } from '../figure/recordFigure.ts'
 import { LessonRun } from '../lessonRun.ts'
@@ -46,6 +48,14 @@ const PROGRESS_INTERVAL_MS = 100
  */
 const WHOLE_LESSON = { joinAfter: 250_000 }
 
+const loadAppRunner = once(async (): Promise<AppRunner> => {
+  const [{ AppRunner }, { loadSqlParser }] = await Promise.all([
+    import('../app/appRunner.ts'),
+    import('../../../host/sqlParser/loadInNode.ts'),
+  ])
+  return new AppRunner(loadSqlParser)
+})
+
 /** Answers the kernel's requests. `inputOf` loads the protocols, which report their errors to `threw`. */
 export function serveKernel<Edited>(
   inputOf: (edited: Edited | null, threw: (message: string) => void) => SessionInput,
@@ -67,6 +77,7 @@ export function serveKernel<Edited>(
   const runner: TypeScriptRunner = {
     begin: () => typescript?.begin(),
     type: async (source, session) => (await typescriptPrompt()).type(source, session),
+    check: async (cell, onlooker) => (await loadAppRunner()).check(cell, onlooker),
   }
   let isWholeLesson = false
   let isInteractive = false
