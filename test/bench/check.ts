@@ -127,27 +127,27 @@ export const checkRows: { readonly [name: string]: () => Promise<Figures> } = {
   },
 }
 
-/** The shell's `times` includes the sandbox, which the program's own resource usage leaves out. */
-async function comparePass(exercise: string): Promise<Figures> {
+function comparePass(exercise: string): Promise<Figures> {
+  return besideRelease({ name: RELEASE_1_3, target: 0.8 }, (root) => measurePass(root, exercise))
+}
+
+/** Returns CPU seconds. The shell's `times` includes the sandbox, which the program's own resource usage leaves out. */
+export function measurePass(root: string, exercise: string): number {
   const workspace = mkdtempSync(join(BUILD, 'bench-'))
-  const words = [
-    '--workspace',
-    workspace,
-    'check',
-    exercise,
-    join(ROOT, 'exercises', exercise, 'hidden/solution.ts'),
-  ]
+  const solution = join(ROOT, 'exercises', exercise, 'hidden/solution.ts')
+  const program = [process.execPath, join(root, 'cli/splitbrain.cjs'), '--workspace', workspace]
   try {
-    return await besideRelease({ name: RELEASE_1_3, target: 0.8 }, (root) => {
-      const program = [process.execPath, join(root, 'cli/splitbrain.cjs'), ...words]
-      const times = execFileSync('sh', ['-c', '"$@" >/dev/null && times', 'sh', ...program], {
+    const times = execFileSync(
+      'sh',
+      ['-c', '"$@" >/dev/null && times', 'sh', ...program, 'check', exercise, solution],
+      {
         encoding: 'utf8',
-      })
-      return [...times.matchAll(/(\d+)m([\d.]+)s/g)].reduce(
-        (sum, [, min, s]) => sum + 60 * Number(min) + Number(s),
-        0,
-      )
-    })
+      },
+    )
+    return [...times.matchAll(/(\d+)m([\d.]+)s/g)].reduce(
+      (sum, [, min, s]) => sum + 60 * Number(min) + Number(s),
+      0,
+    )
   } finally {
     rmSync(workspace, { recursive: true, force: true })
   }

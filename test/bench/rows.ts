@@ -3,6 +3,7 @@
  * busy machine.
  */
 
+import { appRows } from './app.ts'
 import { browserCheckRows } from './browserCheck.ts'
 import { checkRows } from './check.ts'
 import { controlCostRows } from './controlCost.ts'
@@ -50,6 +51,7 @@ const rows: { readonly [name: string]: () => Figures | Promise<Figures> } = {
   ...projectRows,
   ...languageRows,
   ...serverRows,
+  ...appRows,
   ...storeRows,
   ...waitRows,
   ...watchRows,

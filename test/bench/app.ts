@@ -1,0 +1,61 @@
+/** Measures application checks beside a hand-written protocol, an exercise's checks and a notebook. */
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { explore, makeModel } from '../../src/index.ts'
+import { checkoutProtocol, SHOPS } from './app/checkoutProtocol.ts'
+import { besideRelease, RELEASE_1_3 } from './besideRelease.ts'
+import { measurePass } from './check.ts'
+import { type Figures, quantile, timed } from './measure.ts'
+import { programCost } from './programCost.ts'
+
+/** The bench runs as `.build/bench.mjs`. */
+const ROOT = join(import.meta.dirname, '..')
+const PAIRS = 7
+
+const measureRun = (name, exitCode = 0) => programCost(['run', join(ROOT, name)], '', ROOT, exitCode).seconds
+
+export const appRows = {
+  /** The protocol's figure is for its search alone, so the command's start is subtracted from ours. */
+  'application checks: three requests of eight awaits'(): Figures {
+    const budgets = { crashes: 1, timeouts: 1, mayCrash: SHOPS }
+    const byHand = timed(() =>
+      explore(makeModel(checkoutProtocol), { budgets, maxWorlds: 2_000_000 }),
+    ).seconds
+    const measureMedian = (run) => quantile([run(), run(), run()], 0.5)
+    const whole = measureMedian(() => measureRun('test/bench/app/checkout.ts'))
+    const start = measureMedian(() => programCost(['--version']).seconds)
+    return {
+      'the command, CPU s': whole,
+      'the hand-written protocol, CPU s': byHand,
+      'times the protocol, without starting Node [<= 2]': (whole - start) / byHand,
+    }
+  },
+
+  'application checks: a table of intents, beside raft-log in 1.3.0': () =>
+    besideRelease({ name: RELEASE_1_3, target: 0.5 }, (root, isRelease) =>
+      isRelease ? measurePass(root, '24-raft-log') : measureRun('test/bench/app/intentTable.ts'),
+    ),
+
+  'application checks: the seat race, beside a notebook'(): Figures {
+    const [, notebook] = /example: seats.md -->\n````md\n(.*?)````/s.exec(
+      readFileSync(join(ROOT, 'README.md'), 'utf8'),
+    )
+    writeFileSync(join(ROOT, '.build/seats.md'), notebook)
+    const pairs = Array.from({ length: PAIRS }, () => [
+      measureRun('test/bench/app/seats.ts'),
+      measureRun('.build/seats.md', 1),
+    ])
+    const findMedian = (select) => quantile(pairs.map(select), 0.5)
+    return {
+      'seats.ts, CPU s': findMedian(([app]) => app),
+      'seats.md, CPU s': findMedian(([, design]) => design),
+      'times the notebook [<= 1.5]': findMedian(([app, design]) => app / design),
+    }
+  },
+
+  'beside 1.3.0: the start of other commands': () =>
+    besideRelease(
+      { name: RELEASE_1_3, pairs: PAIRS, target: 1.05 },
+      (root) => programCost(['run', '-'], 'cluster deposit shop bank\n', root).seconds,
+    ),
+}
