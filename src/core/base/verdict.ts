@@ -91,12 +91,12 @@ export type Occurrence =
 
 /**
  * A way in which a design behaves differently here than in plain JavaScript. `name` is one of:
- * - `mutated`, `weak`: a variable outside the nodes that has changed, or that holds a `WeakMap` or `WeakSet`.
+ * - `mutated`, `weak`, `iterator`: a variable outside the nodes that has changed, or that holds something whose changes we can't see.
  * - `orderDependent`: a handler or invariant whose result depended on the order of a collection.
  * - `shared`, `undefined`: a field of a state that held an object with another reference to it, or `undefined`.
  */
 export type Slip = {
-  readonly kind: 'mutated' | 'weak' | 'orderDependent' | 'shared' | 'undefined'
+  readonly kind: 'mutated' | 'weak' | 'iterator' | 'orderDependent' | 'shared' | 'undefined'
   readonly name: string
 }
 

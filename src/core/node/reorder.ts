@@ -4,8 +4,26 @@ export type Permute = <Item>(items: Item[]) => Item[]
 
 /** Changes which of any two entries comes first. */
 export const reverse: Permute = (items) => items.reverse()
-/** Changes the entry at every position, even the middle one. */
-export const rotate: Permute = (items) => [...items.slice(1), ...items.slice(0, 1)]
+
+/** Beyond this size, a collection gets only some of its rotations. */
+const MAX_ROTATED = 6
+
+/**
+ * Lists the rotations of a collection of this size, forward and backward. They put each entry at each position, and are all
+ * the other orders of three entries.
+ */
+export function listPermutations(size: number): Permute[] {
+  const permutations = [reverse, rotateBy(1)]
+  for (let by = 1; size > 2 && by < Math.min(size, MAX_ROTATED); by++) {
+    if (by > 1) permutations.push(rotateBy(by))
+    permutations.push((items) => rotateBy(by)(items).reverse())
+  }
+  return permutations
+}
+
+function rotateBy(by: number): Permute {
+  return (items) => items.map((_, i) => items[(i + by) % items.length]!)
+}
 
 /** Returns a deep copy. Arrays keep their order. */
 export function reorder<T>(value: T, permute: Permute): T {
@@ -17,11 +35,14 @@ export function reorder<T>(value: T, permute: Permute): T {
   return Object.fromEntries(permute(copy(Object.entries(value)))) as T
 }
 
-/** Returns whether `reorder` can change a value. */
-export function canReorder(value: unknown): boolean {
-  if (typeof value !== 'object' || value === null) return false
+/** Returns the most entries that `reorder` would permute at once. */
+export function countEntries(value: unknown): number {
+  if (typeof value !== 'object' || value === null) return 0
   const parts = value instanceof Map || value instanceof Set ? [...value] : Object.values(value)
-  return (parts.length > 1 && !Array.isArray(value)) || parts.some(canReorder)
+  return parts.reduce(
+    (most, part) => Math.max(most, countEntries(part)),
+    Array.isArray(value) ? 0 : parts.length,
+  )
 }
 
 let ofInputs: Permute | null = null

@@ -11,6 +11,8 @@ const SLIP_NOTES: { readonly [kind in Slip['kind']]: (name: string) => Note } = 
     sentence`the variable "${data(name)}" changed outside any node's state, so it leaks between schedules and the verdict may be wrong; move it into a node's state`,
   weak: (name) =>
     sentence`the variable "${data(name)}" holds a WeakMap or WeakSet, but each handler gets new copies of its objects, so the verdict may be wrong; keep their ids in a node's state`,
+  iterator: (name) =>
+    sentence`the variable "${data(name)}" holds a generator or an iterator, whose position leaks between schedules, so the verdict may be wrong; keep an index in a node's state`,
   orderDependent: (name) =>
     sentence`${data(name)} depends on the order of a Map, a Set or an object's keys, which is sorted here but not in JavaScript, so the verdict may be wrong; use an array, or sort explicitly`,
   shared: (name) =>
@@ -25,7 +27,11 @@ export function describeSlips(model: Model, verdicts: readonly Verdict[] = []): 
   if (slips === undefined) return []
   slips.refresh()
   const occurred = [...listSlips(model), ...occurrencesIn(verdicts)]
-  const notes = occurred.flatMap((one) => ('name' in one ? SLIP_NOTES[one.kind](one.name) : []))
+  // A handler whose variables leak may give another result each time, whatever the order.
+  const hasLeak = occurred.some(({ kind }) => kind === 'mutated' || kind === 'iterator')
+  const notes = occurred
+    .filter(({ kind }) => !(hasLeak && kind === 'orderDependent'))
+    .flatMap((one) => ('name' in one ? SLIP_NOTES[one.kind](one.name) : []))
   return [
     // The order in which threads find them varies.
     ...notes.sort((a, b) => (a.text < b.text ? -1 : 1)),

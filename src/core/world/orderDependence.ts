@@ -6,17 +6,18 @@ import { canonical, canonicalText, sameCanonical } from '../base/canonical.ts'
 import { attempt } from '../base/errors.ts'
 import type { StepInput } from '../node/input.ts'
 import type { Effect } from '../node/node.ts'
-import { canReorder, type Permute, reorder, reorderInputs, reverse, rotate } from '../node/reorder.ts'
+import {
+  countEntries,
+  listPermutations,
+  type Permute,
+  reorder,
+  reorderInputs,
+  reverse,
+} from '../node/reorder.ts'
 import { commitResult, handlerName, run, type StepResult } from '../node/step.ts'
 import { type Mirror, valueAt } from './invariants/mirror.ts'
 import type { Model } from './model.ts'
 import type { AnyProperty } from './property.ts'
-
-/** The first order changes only the state, because two values that are reordered alike still print alike. */
-const ORDERS: readonly (readonly [ofState: Permute, ofInputs: Permute | null])[] = [
-  [reverse, null],
-  [rotate, rotate],
-]
 
 /** Searches and random runs copy their model, but the copies share its nodes. */
 const found = new WeakMap<Model['nodes'], Set<string>>()
@@ -32,7 +33,7 @@ export function testHandlerOrder(model: Model, input: StepInput, result: StepRes
   const name = `${model.cluster.roleOf[input.identity.self]}.${handlerName(input.event)}`
   if (result.kind === 'threw' || listOrderDependent(model).has(name)) return
   const isFifo = model.options.wire === 'fifo'
-  const isIndependent = ORDERS.every(([ofState, ofInputs]) =>
+  const isIndependent = listOrders(input).every(([ofState, ofInputs]) =>
     varyPicks(input.picks, result.arities).some((picks) => {
       const raw = reorderInputs(ofInputs, () => run({ ...input, picks }, (state) => reorder(state, ofState)))
       return isEquivalent(
@@ -45,17 +46,36 @@ export function testHandlerOrder(model: Model, input: StepInput, result: StepRes
   if (!isIndependent) listOrderDependent(model).add(name)
 }
 
+/** The first order changes only the state, because two values that are reordered alike still print alike. */
+function listOrders({
+  state,
+  event,
+  disk,
+  identity,
+}: StepInput): [ofState: Permute, ofInputs: Permute | null][] {
+  const payload = 'body' in event ? event.body : 'arg' in event ? event.arg : null
+  // Code seldom iterates over the fields of these records themselves, so their number adds no orders.
+  const fields = [state, payload, disk.keys, disk.logs, identity.config].flatMap((record) =>
+    record instanceof Map ? [record] : Object.values(record ?? {}),
+  )
+  return [
+    [reverse, null],
+    ...listPermutations(countEntries(fields)).map((permute): [Permute, Permute] => [permute, permute]),
+  ]
+}
+
 /** Evaluates a property with one node reordered at a time, and notes it if that changes its result. */
 export function testPropertyOrder(model: Model, { name, readState }: AnyProperty, mirror: Mirror): void {
   const { holds, down, reads } = readState!(mirror, model.cluster)
   if (down !== null || listOrderDependent(model).has(name)) return
-  const nodes = reads.filter((read) => canReorder(valueAt(read, mirror[read.node]!))).map(({ node }) => node)
-  for (const node of new Set(nodes))
-    for (const [permute] of ORDERS) {
+  for (const [node, own] of Map.groupBy(reads, (read) => read.node)) {
+    const size = countEntries(own.map((read) => valueAt(read, mirror[node]!)))
+    for (const permute of size > 1 ? listPermutations(size) : []) {
       const reordered = { ...mirror, [node]: reorder(mirror[node]!, permute) }
       if (attempt(() => readState!(reordered, model.cluster).holds, null) !== holds)
         listOrderDependent(model).add(name)
     }
+  }
 }
 
 /** A pick among the members of a set finds the same member at another index, so each index is tried in turn. */

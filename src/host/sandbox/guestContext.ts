@@ -7,6 +7,7 @@ import type { Body, Context, OperationId, Refusal } from '../../core/node/node.t
 import { presentInput } from '../../core/node/reorder.ts'
 import { copyData, textOf } from './copyData.ts'
 import { exposeToGuest } from './exposeToGuest.ts'
+import type { SlipLog } from './slipLog.ts'
 import { types } from './valueKinds.ts'
 
 /**
@@ -24,10 +25,10 @@ const MAX_PICKS = 10_000
  * Returns an immutable wrapper around `ctx` that copies every value that guest code passes in. A state that is
  * changed `inPlace` is never copied, so it gets mutable copies from the disk, and can't refuse an event.
  */
-export function guestContext(ctx: Context, inPlace = false): Context {
+export function guestContext(ctx: Context, inPlace = false, slipLog?: SlipLog): Context {
   if (!Object.isFrozen(GuestContext.prototype))
     for (const guestClass of [GuestContext, GuestDisk]) hardenClass(guestClass)
-  return new GuestContext(ctx, inPlace)
+  return new GuestContext(ctx, inPlace, slipLog)
 }
 
 /** Secures a prototype that guest code can reach, by removing its link to the constructor and freezing it. */
@@ -57,11 +58,13 @@ class EffectCounter {
 class GuestContext implements Context {
   readonly #ctx: Context
   readonly #inPlace: boolean
+  readonly #slipLog: SlipLog | undefined
   readonly #effects = new EffectCounter()
 
-  constructor(ctx: Context, inPlace: boolean) {
+  constructor(ctx: Context, inPlace: boolean, slipLog: SlipLog | undefined) {
     this.#ctx = ctx
     this.#inPlace = inPlace
+    this.#slipLog = slipLog
     Object.freeze(this)
   }
 
@@ -103,10 +106,11 @@ class GuestContext implements Context {
   }
 
   get arm() {
-    const ctx = this.#ctx
-    return this.#effects.expose((timer: string, delay: unknown, arg?: Json) =>
-      ctx.arm(asName(timer), copyData(delay, 'the delay') as number, argument(arg)),
-    )
+    const [ctx, slipLog] = [this.#ctx, this.#slipLog]
+    return this.#effects.expose((timer: string, delay: unknown, arg?: Json) => {
+      ctx.arm(asName(timer), copyData(delay, 'the delay') as number, argument(arg))
+      slipLog?.noteTimerArgument(arg)
+    })
   }
 
   get disarm() {

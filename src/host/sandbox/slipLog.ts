@@ -3,7 +3,7 @@ import type { Slip } from '../../core/base/verdict.ts'
 
 export class SlipLog {
   readonly slips: Slip[] = []
-  /** The objects that can be reached from a variable outside the nodes. */
+  /** The objects that can be reached from a variable outside the nodes, or from a timer's argument. */
   readonly outside = new WeakSet<object>()
 
   has(kind: Slip['kind'], name: string): boolean {
@@ -12,6 +12,13 @@ export class SlipLog {
 
   add(kind: Slip['kind'], name: string): void {
     if (!this.has(kind, name)) this.slips.push({ kind, name })
+  }
+
+  /** Call it inside the realm, once `copyData` has accepted the argument. */
+  noteTimerArgument(value: unknown): void {
+    if (typeof value !== 'object' || value === null) return
+    this.outside.add(value)
+    for (const part of Object.values(value)) this.noteTimerArgument(part)
   }
 
   /** Looks for shared objects and undefined values. Call it inside the realm, once `copyState` has accepted the state. */

@@ -37,6 +37,8 @@ export class VariableWatch {
     // A variable can't be read if its scope ended before its declaration.
     for (const { name, read } of variables) this.add(name, () => [attempt(read, null)])
     const seen = new Set<unknown>()
+    // A generator function's prototype looks like a generator.
+    const prototypes = new Set<unknown>()
     // The list grows as it is traversed, so each object is named after the nearest variable.
     for (const { name, first } of this.watched)
       for (const value of first) {
@@ -46,6 +48,9 @@ export class VariableWatch {
         // Its entries can't be listed, so a change would go unnoticed.
         if ([WeakMap.prototype, WeakSet.prototype].includes(Object.getPrototypeOf(value)))
           log.add('weak', name)
+        if (typeof value === 'function')
+          prototypes.add(Object.getOwnPropertyDescriptor(value, 'prototype')?.value)
+        if (isIterator(value) && !prototypes.has(value)) log.add('iterator', name)
         this.add(name, () => listContents(value))
       }
   }
@@ -77,6 +82,11 @@ export class VariableWatch {
 function isInspectable(value: unknown): value is object {
   if (Object(value) !== value || types.isProxy(value)) return false
   return typeof value !== 'function' || !Object.isFrozen(value)
+}
+
+function isIterator(value: object): boolean {
+  const prototype: object | null = Object.getPrototypeOf(value)
+  return prototype === Iterator.prototype || (isInspectable(prototype) && isIterator(prototype))
 }
 
 function listContents(value: object): unknown[] {

@@ -74,6 +74,28 @@ describe.each(['explore Fine', 'fuzz Fine seeds=5 crashes=0'])('%s', (command) =
     ['state.result', { top: 'const OPEN = Object.freeze({})', handler: 'state.result = OPEN' }],
     ['state.result', { top: 'const USER = { roles: [] }', handler: 'state.result = { ...USER }' }],
     ['undefined', { handler: 'state.result = { limit: undefined }' }],
+    [
+      '"turns"',
+      { top: 'const turns = (function* () { for (let n = 0; ; n++) yield n })()', handler: 'turns.next()' },
+    ],
+    ['"sizes"', { top: 'const sizes = [1, 2].values()', handler: 'sizes.next()' }],
+    [
+      'state.result',
+      {
+        handler:
+          "state.result = [{ id: 1 }]; ctx.arm('tick', 10, { of: state.result[0] }); ctx.disarm('tick', { of: { id: 1 } })",
+      },
+    ],
+    // Only the order 2, 1, 3 has this result.
+    ['db.on.go', { handler: "state.result = [...state.bids].join() === '2,1,3'" }],
+    ['Fine depends', { holds: "[...db.bids].join() !== '1,3,2'" }],
+    [
+      'db.on.go',
+      {
+        start: "ctx.disk.write('k', { c: 1, b: 1, a: 1 })",
+        handler: "state.result = Object.keys(ctx.disk.read('k'))[0] === 'c'",
+      },
+    ],
     ['"paid"', { top: 'const paid = new WeakSet()', handler: 'paid.add(state.votes)' }],
   ])('names %s in %j', async (named, design) => {
     expect(await listNotes({ ...design, command })).toEqual([warning(named)])
@@ -86,6 +108,7 @@ describe.each(['explore Fine', 'fuzz Fine seeds=5 crashes=0'])('%s', (command) =
     },
     { top: 'const pair = { get a() { return 1 }, set a(_) {} }', handler: 'state.result = pair.a' },
     { handler: 'let sum = 0; state.bids.forEach((bid) => { sum += bid }); state.result = sum' },
+    { top: 'function* count() { yield 1 }', handler: 'state.result = [...count()]' },
     { handler: 'state.result = [...state.bids].sort()' },
     { handler: 'state.result ??= [[], [], {}, {}, { a: 1 }, { a: 1 }]' },
     { handler: 'state.result = ctx.pick([...state.bids])' },
