@@ -46,7 +46,9 @@ export async function templateCatalogs(
   }
   const cells = ownLessons(currentCourse(), readLessons().lessons).flatMap((lesson) =>
     cellsOf(withoutEvidence(lesson)).flatMap((cell) =>
-      cell.kind === 'ts' ? [extract(`${lesson.id}.ts`, cell.source, {}), labels(tableHeadings(cell))] : [],
+      cell.kind === 'ts' && !cell.isApp
+        ? [extract(`${lesson.id}.ts`, cell.source, {}), labels(tableHeadings(cell))]
+        : [],
     ),
   )
   found.set('runs/cells', (await Promise.all(cells)).flat())

@@ -3,13 +3,11 @@
 import { phrase, t, tn } from '../../../src/core/base/language.ts'
 import { commaList } from '../../../src/core/base/phrasing.ts'
 import { type Line, plain, type Span, type Tone, toned } from '../../../src/core/base/view.ts'
-import { highlight } from '../../../src/core/draw/markdown/highlight.ts'
-import { wrapCode } from '../../../src/core/draw/markdown/markdown.ts'
 import { cutLine, lineWidth, textWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { splitWords, textsOf } from '../../../src/core/scenario/words.ts'
 import { isCodeShown, isWrittenAsFigure } from '../../../src/lessons/format/figure/figureSpec.ts'
 import { type Cell, isNamed, type RunCell } from '../../../src/lessons/format/lesson.ts'
-import { setupOf, shownCommands, shownSource } from '../../../src/lessons/format/setup.ts'
+import { setupOf, shownCommands } from '../../../src/lessons/format/setup.ts'
 import type { CellState } from '../../../src/lessons/run/cellState.ts'
 import { markedProperties } from '../../../src/lessons/run/figure/figureMarks.ts'
 import type { Exchange } from '../../../src/lessons/run/savedResults.ts'
@@ -30,6 +28,7 @@ import {
 import { type CellLines, type CellProps, inlineMarkdown, nameOf, titleLine } from './cellParts.ts'
 import { challengeLines } from './challengeCell.ts'
 import { claimLines } from './claimCell.ts'
+import { listCode } from './codeListing.ts'
 import {
   narrationLines,
   outcomeList,
@@ -247,8 +246,7 @@ function sourceLines(cell: RunCell, isPlain: boolean, width: number): Line[] {
         commandLines(isPlain ? text : withShortToken(text), width),
       ),
     ]
-  const code = highlight(shownSource(cell), 'ts')
-  return [...setup, ...code.flatMap((line) => wrapCode(line, width, '    '))]
+  return [...setup, ...listCode(cell, width)]
 }
 
 function setupLines(cell: RunCell, isPlain: boolean, width: number): Line[] {

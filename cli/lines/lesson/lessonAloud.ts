@@ -28,7 +28,7 @@ import { lessonFacts, shownSources } from '../../../src/lessons/format/lessonFac
 import { answerPointer, modelAnswer } from '../../../src/lessons/format/modelAnswer.ts'
 import { shownOptions } from '../../../src/lessons/format/optionOrder.ts'
 import { feedbackOn } from '../../../src/lessons/format/problem/feedback.ts'
-import { setupOf, shownCommands, shownSource } from '../../../src/lessons/format/setup.ts'
+import { numberShownLines, setupOf, shownCommands } from '../../../src/lessons/format/setup.ts'
 import type { CellState } from '../../../src/lessons/run/cellState.ts'
 import { claimWords, VERDICT_WORDS } from '../../../src/lessons/run/claimWords.ts'
 import { flatViews } from '../../../src/lessons/run/figure/figureSubject.ts'
@@ -232,9 +232,9 @@ function runAloud(cell: RunCell, width: number, isScript: boolean): Line[] {
     : [
         plain(`TypeScript${name}:`),
         ...setup,
-        ...shownSource(cell)
-          .split('\n')
-          .flatMap((line) => wrapForSpeech(line, width)),
+        ...numberShownLines(cell).flatMap(({ number, text }) =>
+          wrapForSpeech(cell.isApp && text !== '' ? `${number}: ${text}` : text, width),
+        ),
       ]
 }
 

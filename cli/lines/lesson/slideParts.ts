@@ -22,6 +22,7 @@ import type { Figure } from '../figure/describeFigure.ts'
 import { captionLines, panelAsWritten, situationLines } from '../figure/figureLines.ts'
 import { blockLetters } from './blockLetters.ts'
 import { inlineMarkdown } from './cellParts.ts'
+import { listCode } from './codeListing.ts'
 
 /** The preferred text width. Longer lines are hard to read from a distance. */
 export const TEXT_WIDTH = 60
@@ -85,7 +86,11 @@ export function sourceBlocks(cell: Cell, width: number): readonly Block[] {
     case 'ts':
       return [
         ...setupBlocks(cell, width),
-        { lines: highlight(shownSource(cell), 'ts').flatMap((line) => hanging(line, width)) },
+        {
+          lines: cell.isApp
+            ? listCode(cell, width)
+            : highlight(shownSource(cell), 'ts').flatMap((line) => hanging(line, width)),
+        },
       ]
     case 'predict':
       return [

@@ -15,6 +15,8 @@ import { bareLines, spliceLines } from './spliceLines.ts'
 export interface NewBlock {
   readonly kind: 'text' | 'protocol' | RunCell['kind']
   readonly text: string
+  /** Makes a `ts` block a `ts app` block. */
+  readonly isApp?: boolean
 }
 
 export type NotebookEdit =
@@ -72,7 +74,11 @@ function applyTo(file: Version, edit: NotebookEdit): Spliced {
     case 'replace':
       if (block !== null && (isUnchanged || block.text === edit.text)) return replace(file, block, edit.text)
       return {
-        ...insert(file, block, { kind: languageOfBlock(edit.block), text: edit.text }),
+        ...insert(file, block, {
+          kind: languageOfBlock(edit.block),
+          text: edit.text,
+          isApp: edit.block.isApp === true,
+        }),
         isConflict: true,
       }
     case 'remove':
@@ -180,9 +186,9 @@ function requireClosed({ notebook }: Version, from: number, lines: readonly stri
   throw new LessonProblem(notebook.file, from + 1, t("a code fence isn't closed"))
 }
 
-function blockMarkdown({ kind, text }: NewBlock, id: string): string {
+function blockMarkdown({ kind, text, isApp }: NewBlock, id: string): string {
   if (kind === 'text') return text
-  return fenced(kind === 'protocol' ? PROTOCOL_FENCE : `${kind} id=${id}`, text)
+  return fenced(kind === 'protocol' ? PROTOCOL_FENCE : `${isApp ? 'ts app' : kind} id=${id}`, text)
 }
 
 /** A counter would give the same id to the cells that two branches add. */

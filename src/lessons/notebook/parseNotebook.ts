@@ -10,6 +10,7 @@ import { numberDrawings } from '../format/figure/figureNumbers.ts'
 import { plainHeading } from '../format/headings.ts'
 import {
   type Cell,
+  isAppCell,
   isRun,
   type Lesson,
   type NotebookFacts,
@@ -43,6 +44,7 @@ export interface SourceBlock extends LineRange {
   readonly index: number
   /** The id that is written on a cell's fence, or null. */
   readonly id: string | null
+  readonly isApp?: true
   /** The lines that a learner edits, which exclude the fences and the recorded output of a runnable cell. */
   readonly body: LineRange
   readonly text: string
@@ -191,7 +193,7 @@ function cellBlock(cell: Cell, lines: readonly string[]): PlacedBlock {
   const output = lines.slice(from, closing).findIndex((line) => /^ {0,3}----\s*$/.test(line))
   const body = isRun(cell) ? { from, to: output < 0 ? closing : from + output } : range
   const id = /\sid=(\S+)/.exec(lines[range.from] ?? '')?.[1] ?? null
-  return { ...range, kind: cell.kind, id, body }
+  return { ...range, kind: cell.kind, id, body, ...(isAppCell(cell) && { isApp: true }) }
 }
 
 function fenceRange(line: number, lines: readonly string[]): LineRange {

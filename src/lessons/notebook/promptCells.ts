@@ -6,7 +6,7 @@ import { type Command, changesRun, findCommand } from '../../core/scenario/sessi
 import { commandsAt } from '../format/figure/applySetting.ts'
 import { controlLine, isInitial, type Setting } from '../format/figure/controls.ts'
 import { figureSpecOf } from '../format/figure/figureSpec.ts'
-import { cellsOf, chainTo, type Lesson, type RunCell } from '../format/lesson.ts'
+import { cellsOf, chainTo, isAppCell, type Lesson, type RunCell } from '../format/lesson.ts'
 import { layoutDirectives, withoutDirectives } from '../run/editedFigures.ts'
 import type { NewBlock } from './editNotebook.ts'
 import { closedNote } from './fences.ts'
@@ -66,6 +66,7 @@ export function figureBlocks(
   const notes = below
     .filter((_, i) => below.slice(0, i + 1).every(isNote))
     .map(({ source }): TypedBlock => ({ kind: 'text', text: closedNote(noteMarkdown(source)) }))
+  if (isAppCell(cell)) return [{ kind: 'ts', text: cell.source, isApp: true }, ...notes]
   if (cell.kind === 'ts') return [...setup, { kind: 'ts', text: withoutDirectives(cell.source) }, ...notes]
   const { caption, controls } = figureSpecOf(cell)
   // The sentences about single steps stay behind, because the first edit would make them false.

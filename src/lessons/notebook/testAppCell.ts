@@ -8,12 +8,13 @@ import type { CellState } from '../run/cellState.ts'
 import { viewsOf } from '../run/lessonRun.ts'
 import { compareRecording, type TestResult } from './testCell.ts'
 
-/** Returns one result for each check, or a single one if the block didn't get as far as its checks. */
+/** Returns one result for each check, or a single one if the block has run none. */
 export function testAppCell(notebook: Lesson, cell: TypeScriptCell, state: CellState): TestResult[] {
   const { checks, output, problem, shortProblem, problemLine = 0 } = state
-  if (checks === undefined) {
+  if (checks === undefined || checks.length === 0) {
     const says = [say(shortProblem ?? problem ?? '')]
-    return [{ outcome: 'invalid', line: cell.line + problemLine, setting: '', says, warnings: [] }]
+    const outcome = checks === undefined ? 'invalid' : 'failed'
+    return [{ outcome, line: cell.line + problemLine, setting: '', says, warnings: [] }]
   }
   const results = checks.map((check) => testCheck(notebook, cell, check))
   const last = results.at(-1)!

@@ -1,10 +1,12 @@
 /** Runs a lesson and reports the cells, claims and challenges that do not behave as written. */
 
+import { type AppResult, isExpected } from '../../core/base/app/appResult.ts'
 import type { PlatformUrl } from '../../core/base/platformTypes.ts'
+import type { SourceLine } from '../../core/base/sourceLine.ts'
 import { absenceText } from '../../core/scenario/requiredEvents.ts'
 import type { SessionInput } from '../../core/scenario/session.ts'
 import { algorithmsOf } from '../format/algorithm/lessonAlgorithms.ts'
-import { type Cell, cellsOf, isRun, type Lesson } from '../format/lesson.ts'
+import { type Cell, cellsOf, isAppCell, isRun, type Lesson } from '../format/lesson.ts'
 import { IssueReporter, type LessonIssue } from '../format/rules/lessonIssue.ts'
 import { auditAlgorithm } from './algorithm/auditAlgorithm.ts'
 import type { CellState } from './cellState.ts'
@@ -93,7 +95,18 @@ export function proofIssues(lesson: Lesson, { id, line }: Cell, gaps: readonly s
 
 export function cellIssues(
   lesson: Lesson,
-  { cell, status, problem, shortProblem, matches, isReworded, absent, verdicts }: CellState,
+  {
+    cell,
+    status,
+    problem,
+    shortProblem,
+    matches,
+    isReworded,
+    absent,
+    verdicts,
+    checks = [],
+    problemLine = 0,
+  }: CellState,
   updates: boolean,
   allowsRewording: boolean,
 ): LessonIssue[] {
@@ -101,8 +114,13 @@ export function cellIssues(
   const report = new IssueReporter(lesson.file)
   const issue = (rule: 'run' | 'output', what: string, remedy: string): LessonIssue =>
     report.issue(cell.line, rule, `the cell ${cell.id} ${what}`, remedy)
-  if (status === 'failed' || problem !== null)
-    return [issue('run', `cannot run: ${oneLine(shortProblem ?? problem ?? '')}`, 'correct its commands')]
+  const checkIssues = checks.flatMap((check) => auditCheck(report, cell, check))
+  if (checkIssues.length > 0) return checkIssues
+  if (status === 'failed' || problem !== null) {
+    const what = `cannot run: ${oneLine(shortProblem ?? problem ?? '')}`
+    const remedy = isAppCell(cell) ? 'correct its code' : 'correct its commands'
+    return [{ ...issue('run', what, remedy), line: cell.line + problemLine }]
+  }
   if (absent !== undefined && !verdicts.some(({ kind }) => kind === 'held')) {
     const remedy = 'make a check or search in it hold, or remove occurs='
     return [issue('run', 'has occurs=, which needs a property that holds, but none does', remedy)]
@@ -124,6 +142,34 @@ export function cellIssues(
   return matches === null && cell.expected === null && cell.kind === 'ts'
     ? []
     : [issue('output', what, `"audit ${lesson.id} --update" records the new output`)]
+}
+
+/** A recording of the wrong verdict would match, so each check of a `ts app` block must also end as it expects. */
+function auditCheck(report: IssueReporter, cell: Cell, check: AppResult): LessonIssue[] {
+  if (isExpected(check)) return []
+  const { name, place, verdict } = check
+  const issue = (at: SourceLine | null, what: string, remedy: string): LessonIssue[] => [
+    report.issue(
+      cell.line + (at?.line ?? 0),
+      'run',
+      `the check "${name}" of the cell ${cell.id} ${what}`,
+      remedy,
+    ),
+  ]
+  switch (verdict.kind) {
+    case 'error':
+      return issue(verdict.place ?? place, `cannot run: ${verdict.text.text}`, 'correct its code')
+    case 'gaveUp':
+      return issue(place, `gave up, because ${verdict.reason.text}`, 'allow fewer requests or faults')
+    case 'held':
+      return issue(place, 'holds, but expects a violation', 'correct its code, or remove expect')
+    case 'violated':
+      return issue(
+        place,
+        `violates ${verdict.invariant}`,
+        `correct its code, or write expect: '${verdict.invariant}'`,
+      )
+  }
 }
 
 /** Flattens a scenario error, which has a caret under the offending line, into one line. */

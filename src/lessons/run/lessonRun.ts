@@ -3,7 +3,6 @@
 import { catchError } from '../../core/base/errors.ts'
 import type { FigureRun } from '../../core/base/figure.ts'
 import type { View } from '../../core/base/view.ts'
-import { data, sentence } from '../../core/base/worded.ts'
 import type { HistoryEvent } from '../../core/history/read.ts'
 import { CHALLENGE_HELP } from '../../core/scenario/commands/challengeHelp.ts'
 import { LineProblem, type Played, play } from '../../core/scenario/play.ts'
@@ -32,6 +31,7 @@ import {
   type RunCell,
   type ScenarioCell,
 } from '../format/lesson.ts'
+import { findCheckProblem } from './app/findCheckProblem.ts'
 import { type CellState, type ChallengeState, FAILED_ABOVE, IDLE } from './cellState.ts'
 import { withWarningViews } from './cellWarnings.ts'
 import { challengeProgress } from './challengeProgress.ts'
@@ -383,14 +383,9 @@ export class LessonRun {
       ...(played?.checks && { checks: played.checks }),
       ...(figure && { figure }),
     }
-    const faulty = played?.checks?.find(({ verdict }) => verdict.kind === 'error')
-    if (faulty !== undefined) {
-      const problem = sentence`the check "${data(faulty.name)}" has no verdict`.text
-      this.set(cell.id, { cell, ...IDLE, status: 'failed', ...result, problem })
-      return false
-    }
-    this.set(cell.id, { cell, ...IDLE, status: 'done', ...result })
-    return true
+    const problem = played?.checks ? findCheckProblem(played.checks) : null
+    this.set(cell.id, { cell, ...IDLE, status: problem === null ? 'done' : 'failed', ...result, problem })
+    return problem === null
   }
 
   private playScenario(

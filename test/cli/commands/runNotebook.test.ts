@@ -81,7 +81,7 @@ test('a scenario fails on its warnings too', () => {
   expect(runCli(['run', '-', '--fail-on-warning'], { input }).status).toBe(1)
 })
 
-test.each(['example-design', 'example-tour'])('%s has no warning', (name) => {
+test.each(['example-app', 'example-design', 'example-tour'])('%s has no warning', (name) => {
   const { status, stdout, stderr } = runCli(['run', `lessons/notebooks/${name}.md`, '--fail-on-warning'])
   expect(status, stdout + stderr).toBe(0)
 })

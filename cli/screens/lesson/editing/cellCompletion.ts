@@ -35,7 +35,7 @@ export function useCellCompletion(lesson: DocumentModel): (writing: Writing) => 
 }
 
 function namesAbove(lesson: Lesson, { id, below }: Writing): string[] {
-  const code = cellsDownTo(lesson, below ?? id).filter(({ kind }) => kind === 'ts')
+  const code = cellsDownTo(lesson, below ?? id).filter((cell) => cell.kind === 'ts' && !cell.isApp)
   return declaredIn(code.map(({ source }) => ({ line: source, problem: null })))
 }
 

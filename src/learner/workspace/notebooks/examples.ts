@@ -13,7 +13,7 @@ export interface Example {
   readonly text: string
 }
 
-const NAMES = ['example-tour', 'example-experiment', 'example-design']
+const NAMES = ['example-tour', 'example-experiment', 'example-design', 'example-app']
 
 /** Returns those that the workspace has no copy of, in the current language if they have been translated. */
 export function listExamples(workspace: string): Example[] {

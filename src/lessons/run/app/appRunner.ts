@@ -2,7 +2,6 @@
 import { runCheck } from '../../../core/app/search/runCheck.ts'
 import type { ParseSql } from '../../../core/app/sql/parseTree.ts'
 import type { AppResult, PlacedText } from '../../../core/base/app/appResult.ts'
-import { sentence } from '../../../core/base/worded.ts'
 import { showResult } from '../../../core/draw/race/resultView.ts'
 import { LineProblem, type Played } from '../../../core/scenario/play.ts'
 import { ScenarioProblem } from '../../../core/scenario/problem.ts'
@@ -22,8 +21,6 @@ export class AppRunner {
     const opened = await this.open(cell)
     if (opened.kind === 'error') return placeProblem(cell, opened)
     const { app } = opened
-    if (app.checks.length === 0)
-      return placeProblem(cell, { text: sentence`this block never calls checkApp`, place: null })
     const checks = app.checks.map((check) =>
       runCheck(app, check, {
         ...(observer && { maxBytes: observer.maxBytes }),
