@@ -3,6 +3,7 @@ import { type AppResult, type AppVerdict, isExpected, type PlacedText } from '..
 import type { Race } from '../../base/app/race.ts'
 import { linesView, type TableCell, type Tone, toned, type View } from '../../base/view.ts'
 import { counted, data, joined, label, listed, sentence, type Worded } from '../../base/worded.ts'
+import { drawRace } from './drawRace.ts'
 
 /** Returns views that follow each other without a gap. */
 export function showResult(result: AppResult): View[] {
@@ -74,7 +75,7 @@ function showPass({ tried, results, assumptions, warnings }: AppVerdict & { kind
 }
 
 function showRace(race: Race | null): View[] {
-  return race === null ? [] : [linesView(...race.events.map((event) => JSON.stringify(event)))]
+  return race === null ? [] : [drawRace(race)]
 }
 
 function tabulate(rows: readonly (readonly TableCell[])[]): View {

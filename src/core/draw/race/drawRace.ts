@@ -1,0 +1,123 @@
+/** Draws the picture of a race from its record. */
+import type { Race, RaceEvent, Reading } from '../../base/app/race.ts'
+import type { RaceView } from '../../base/app/raceView.ts'
+import { type Line, toned } from '../../base/view.ts'
+import { data, joined, label, sentence, type Worded } from '../../base/worded.ts'
+import { assignLanes } from './assignLanes.ts'
+import { condenseRows } from './condenseRows.ts'
+import { type DraftRow, listRows, nameActor } from './listRows.ts'
+import { hasWritten, listStaleReads, type Send, type StaleRead } from './missedWrites.ts'
+import { wordDifference, wordResult } from './resultText.ts'
+
+const MAX_LABEL = 24
+const MAX_ANSWER = 48
+const MAX_READING = 400
+
+export function drawRace(race: Race): RaceView {
+  const { events } = race
+  const drafts = listRows(race)
+  const stale = listStaleReads(events)
+  const bracketed = stale.filter(({ by }) => by === stale[0]!.by)
+  labelBracket(events, drafts, bracketed)
+  for (const { read, before, after } of stale.filter((one) => !bracketed.includes(one))) {
+    const later = sentence`(later ${wordDifference(after, before, MAX_LABEL)})`
+    const { parts } = findAnswerRow(events, drafts, read)
+    parts.splice(parts.findLastIndex(({ role }) => role !== 'aside') + 1, 0, { ...later, role: 'later' })
+  }
+  const rows = assignLanes(events, condenseRows(events, drafts))
+  const sentences = new Map(bracketed.map((one) => explain(events, one)).map((one) => [one.text, one]))
+  return {
+    kind: 'race',
+    files: listFiles(events),
+    actors: [...new Set(rows.flatMap(({ actor }) => actor ?? []))],
+    rows,
+    explanation: Array.from(sentences.values(), (text) => toned('warn', text)),
+    conclusion: conclude(race),
+  }
+}
+
+function labelBracket(events: readonly RaceEvent[], rows: DraftRow[], reads: readonly StaleRead[]): void {
+  const [first] = reads
+  if (first === undefined) return
+  const setLabel = (row: DraftRow, text: Worded): void => {
+    row.label ??= text
+  }
+  const findRow = (index: number): DraftRow => rows.find((row) => row.events.includes(index))!
+  for (const { read } of reads) {
+    const isPlainRead = !hasWritten(events, read) && (events[read] as Send).call.verb !== 'UPDATE'
+    setLabel(findRow(read), label(isPlainRead ? 'reads' : 'looks'))
+  }
+
+  const change = events[first.by]!
+  const changeRow = change.kind === 'write' ? findAnswerRow(events, rows, change.sent) : findRow(first.by)
+  const answers = reads.map(({ before, after }) => wordDifference(after, before, MAX_LABEL))
+  const isUnanimous = answers.every(({ text }) => text === answers[0]!.text)
+  setLabel(changeRow, isUnanimous ? sentence`makes it ${answers[0]!}` : sentence`changes these answers`)
+  if (first.uncommitted !== undefined) {
+    const row = findAnswerRow(events, rows, first.uncommitted)
+    if (rows.indexOf(row) < rows.indexOf(changeRow) - 1) setLabel(row, label('uncommitted'))
+  }
+  if (first.action !== undefined) {
+    const { call, callee } = events[first.action] as Send
+    const verb = call.role === 'commit' ? label('commits') : label('writes')
+    if (callee === undefined) setLabel(findAnswerRow(events, rows, first.action), verb)
+    else setLabel(findRow(first.action), sentence`goes on`)
+  }
+}
+
+/** Returns the row in which a call finishes, or else the one in which it starts. */
+function findAnswerRow(events: readonly RaceEvent[], rows: readonly DraftRow[], sent: number): DraftRow {
+  const answer = events.findIndex((event) => event.kind === 'answer' && event.sent === sent)
+  return rows.findLast((row) => row.events.includes(answer) || row.events.includes(sent))!
+}
+
+/** States both answers, but claims no cause, because a stale read may be harmless. */
+function explain(events: readonly RaceEvent[], { read, by, before, after }: StaleRead): Worded {
+  const change = events[by]!
+  const reader = nameCall(events[read] as Send)
+  const [was, is] = [wordDifference(before, after, MAX_ANSWER), wordDifference(after, before, MAX_ANSWER)]
+  if (change.kind !== 'write') return sentence`${reader} got ${was}. After the expiry, the answer was ${is}.`
+  return sentence`${reader} got ${was}. After ${nameCall(events[change.sent] as Send)}, the answer was ${is}.`
+}
+
+function nameCall({ actor, call, place }: Send): Worded {
+  const name = data(nameActor(actor!))
+  if (place === null || call.role === 'commit') return sentence`${name}'s ${data(call.verb)}`
+  return sentence`${name}'s ${data(call.verb)} on line ${place.line}`
+}
+
+function conclude({ needs, violation, events }: Race): Line[] {
+  if (violation === null) return []
+  const stuck = events.flatMap(({ kind, actor }) =>
+    kind === 'stuck' ? [sentence`${data(nameActor(actor!))} never finishes`] : [],
+  )
+  const facts = [...stuck, ...violation.readings.map(wordReading)]
+  const saw: Line = [
+    ...toned('bad', sentence`${data(violation.invariant)} saw:`),
+    ...facts.flatMap((fact, i) => [...toned('plain', data(i === 0 ? ' ' : '; ')), ...toned('plain', fact)]),
+  ]
+  return [
+    ...(needs.length === 0 ? [] : [toned('plain', sentence`This run needs ${joined(needs, '; ')}.`)]),
+    ...(facts.length === 0 ? [] : [saw]),
+  ]
+}
+
+function wordReading(reading: Reading): Worded {
+  switch (reading.kind) {
+    case 'result':
+      return sentence`${data(reading.name)} got ${data(reading.value)}`
+    case 'field':
+      return data(`${reading.name} = ${reading.value}`)
+    case 'call':
+      return joined([reading.call.text, wordResult(reading.result, MAX_READING) ?? 'undefined'], ' → ')
+  }
+}
+
+/** The file with the most calls comes first. A helper that only manages transactions doesn't count. */
+function listFiles(events: readonly RaceEvent[]): string[] {
+  const countCalls = (file: string): number =>
+    events.filter((one) => one.kind === 'send' && one.call.role === undefined && one.place?.file === file)
+      .length
+  const files = new Set(events.flatMap(({ place }) => place?.file ?? []))
+  return [...files].sort((a, b) => countCalls(b) - countCalls(a))
+}

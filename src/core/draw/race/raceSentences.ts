@@ -1,0 +1,29 @@
+/** Describes the picture of a race for a screen reader. */
+import type { RaceRow, RaceView, RowPart } from '../../base/app/raceView.ts'
+import { say } from '../../base/language.ts'
+import { lineText } from '../../base/view.ts'
+import { data, joined, sentence, type Worded } from '../../base/worded.ts'
+
+export function raceSentences({ rows, files, current, explanation, conclusion }: RaceView): string[] {
+  const spoken = rows.map((row, i) => {
+    const text = spellRow(row, files.indexOf(row.place?.file ?? '') > 0)
+    return i === current ? say(sentence`Current step: ${data(text)}`) : text
+  })
+  return [
+    ...(rows.length === 0 ? [say('Nothing has happened yet.')] : spoken),
+    ...[...explanation, ...conclusion].map((line) => lineText(line).replaceAll(' → ', ': ')),
+  ]
+}
+
+export function spellRow({ actor, place, sign, parts, label }: RaceRow, namesFile = false): string {
+  const where = place && (namesFile ? data(`${place.file}:${place.line}`) : sentence`line ${place.line}`)
+  const context = [actor, where, sign === 'within' ? sentence`in its transaction` : null]
+  const what = joined(parts.map(wordPart), ', ')
+  const event = actor === null ? what : joined([joined(context.flatMap((one) => one ?? [])), what], ': ')
+  return say(label === undefined ? sentence`${event}.` : sentence`${event}. Marked: ${label}.`)
+}
+
+function wordPart({ role, text, marking }: RowPart): Worded {
+  if (role === 'result') return sentence`which gives ${{ text, marking }}`
+  return marking === 'data' ? data(text.replace(/^…|;$/g, '')) : { text, marking }
+}

@@ -1,0 +1,76 @@
+/** Words the result of a call, so that clipping never hides how two results differ. */
+import type { CallResult } from '../../base/app/race.ts'
+import { counted, data, joined, label, sentence, type Worded } from '../../base/worded.ts'
+import { graphemes } from '../wrap.ts'
+
+type Rows = (CallResult & { kind: 'rows' })['rows']
+
+/** The number of characters that stay before a difference. */
+const CONTEXT = 10
+
+/** Returns null if there is nothing to say. */
+export function wordResult(result: CallResult, maxLength: number): Worded | null {
+  switch (result.kind) {
+    case 'rows': {
+      const { rows } = result
+      if (rows.length === 0) return label('no rows')
+      const text = spellRows(rows)
+      if (text === '') return counted(rows.length, 'row')
+      const clipped = data(clip(text, maxLength))
+      return rows.length === 1 ? clipped : joined([counted(rows.length, 'row'), clipped], ': ')
+    }
+    case 'count':
+      return counted(result.count, 'row')
+    case 'value':
+      return data(clip(result.text, maxLength))
+    case 'error':
+      return sentence`error: ${data(result.text)}`
+    case 'rolledBack':
+      return sentence`rolled back, after an earlier error`
+    case 'deduplicated':
+      return sentence`dropped: a message with this id exists`
+    case 'done':
+      return null
+  }
+}
+
+/** Words the part of a result in which it differs from another. */
+export function wordDifference(result: CallResult, other: CallResult, maxLength: number): Worded {
+  if (result.kind === 'value' && other.kind === 'value')
+    return data(clipAround(result.text, other.text, maxLength))
+  if (result.kind === 'rows' && other.kind === 'rows' && result.rows.length === other.rows.length) {
+    const text = spellRows(keepDifferences(result.rows, other.rows))
+    const otherText = spellRows(keepDifferences(other.rows, result.rows))
+    if (text !== '') return data(clipAround(text, otherText, maxLength))
+  }
+  return wordResult(result, maxLength) ?? data('undefined')
+}
+
+/** Removes the middle, because values that are built by appending differ at their ends. */
+export function clip(text: string, maxLength: number): string {
+  const characters = graphemes(text)
+  if (characters.length <= maxLength) return text
+  const tail = Math.floor(maxLength / 3)
+  return [...characters.slice(0, maxLength - tail - 1), '…', ...characters.slice(-tail)].join('')
+}
+
+function clipAround(text: string, other: string, maxLength: number): string {
+  const [characters, others] = [graphemes(text), graphemes(other)]
+  if (Math.max(characters.length, others.length) <= maxLength) return text
+  const difference = characters.findIndex((character, i) => character !== others[i])
+  const start = Math.max(0, (difference < 0 ? characters.length : difference) - CONTEXT)
+  const end = start + maxLength
+  return `${start > 0 ? '…' : ''}${characters.slice(start, end).join('')}${end < characters.length ? '…' : ''}`
+}
+
+function keepDifferences(rows: Rows, others: Rows): Rows {
+  return rows
+    .map((row, i) => row.filter(([, value], column) => value !== others[i]![column]?.[1]))
+    .filter((row) => row.length > 0)
+}
+
+/** The constant of `SELECT 1` says nothing, so its rows are only counted. */
+function spellRows(rows: Rows): string {
+  if (rows.every((row) => row.every(([column, value]) => column === '?column?' && value === '1'))) return ''
+  return rows.map((row) => row.map(([column, value]) => `${column}=${value}`).join(' ')).join(', ')
+}

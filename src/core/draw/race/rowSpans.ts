@@ -1,0 +1,65 @@
+/** The signs and tones of a race's rows, which the terminal and HTML share. */
+import type { RaceRow, RaceView, RowPart } from '../../base/app/raceView.ts'
+import { say } from '../../base/language.ts'
+import type { Span, Tone } from '../../base/view.ts'
+import { data, joined, listed, sentence } from '../../base/worded.ts'
+
+export const SIGN_GLYPHS: { readonly [sign in RaceRow['sign']]: string } = {
+  call: '●',
+  begin: '┏',
+  within: '┣',
+  end: '┗',
+  fault: '✗',
+  retry: '↻',
+  timer: '○',
+  wait: '‖',
+  resume: '▷',
+  log: '»',
+  fold: '⋮',
+}
+
+const STYLES: { readonly [role in RowPart['role']]: readonly [prefix: string, tone: Tone] } = {
+  call: ['', 'plain'],
+  event: ['', 'plain'],
+  quiet: ['', 'dim'],
+  result: ['→ ', 'accent'],
+  error: ['→ ', 'fault'],
+  later: ['', 'warn'],
+  wait: ['‖ ', 'warn'],
+  fault: ['✗ ', 'bad'],
+  aside: ['· ', 'dim'],
+}
+
+/** Returns a span for each part. A row without a lane begins with its sign. */
+export function listSpans({ parts, label, lane, sign }: RaceRow): Span[] {
+  return parts.map(({ role, text }, i) => {
+    const [prefix, tone] = STYLES[role]
+    if (i === 0) return { text: lane === null ? `${SIGN_GLYPHS[sign]} ${text}` : text, tone: emphasize(tone) }
+    return { text: prefix + text, tone: emphasize(tone) }
+  })
+
+  function emphasize(tone: Tone): Tone {
+    return tone === 'plain' && label !== undefined ? 'strong' : tone
+  }
+}
+
+export function chooseLaneTone(lane: number): Tone {
+  return (['term0', 'term2', 'term1'] as const)[lane % 3]!
+}
+
+/** An actor is named when it takes over, and in the bracket. */
+export function showsActor({ rows, current }: RaceView, index: number): boolean {
+  const { actor, label } = rows[index]!
+  return actor !== rows[index - 1]?.actor || label !== undefined || index === current
+}
+
+export function spellPlace({ files }: RaceView, { place }: RaceRow): string {
+  if (place === null) return ''
+  return `${place.line}${files.indexOf(place.file) > 0 ? '†' : ''}`
+}
+
+export function spellCaption({ files: [main, ...others] }: RaceView): string {
+  if (main === undefined) return ''
+  const caption = sentence`lines of ${data(main)}`
+  return say(others.length === 0 ? caption : joined([caption, listed(others)], '; † '))
+}
