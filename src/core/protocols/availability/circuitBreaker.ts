@@ -41,7 +41,7 @@ type Config = {
   readonly patienceMs: number
   readonly pages: number
   readonly refreshMs: number
-  readonly extraWaits?: true
+  readonly lateFailures?: true
 }
 
 type ToShop =
@@ -101,7 +101,7 @@ function shop(rule: BreakerRules) {
     for (const client of [call.client, ...(call.others ?? [])])
       respond(order, client, isSuccess ? 'all' : 'without suggestions', ctx)
     // 2. Ignore the outcome if the breaker has changed state since the call was sent.
-    if (ctx.config.extraWaits && !isSuccess) call = { ...call, isCurrent: true }
+    if (ctx.config.lateFailures && !isSuccess) call = { ...call, isCurrent: true }
     if (!rule.counts(call.isCurrent) || !(isSuccess || rule.isFailure(state.breaker))) return
     // 3. Add the outcome to the sliding window.
     const windowSize = state.breaker === 'closed' ? ctx.config.calls : ctx.config.probes
@@ -195,14 +195,14 @@ export const circuitBreaker = defineProtocol({
     patienceMs: { default: 50, says: 'how long the shop waits for suggestions' },
     pages: { default: 0, says: 'the number of pages that periodically refresh their suggestions' },
     refreshMs: { default: 100, says: 'how often a page refreshes' },
-    extraWaits: { default: false, says: 'whether a failure counts even if the breaker has changed state' },
+    lateFailures: { default: false, says: 'whether a failure counts even if the breaker has changed state' },
   },
-  assign([own, other, ...more], { extraWaits = false, ...usual }) {
+  assign([own, other, ...more], { lateFailures = false, ...usual }) {
     if (own === undefined || other === undefined || more.length > 0)
       throw new RangeError('circuit-breaker needs two nodes, such as: shop advice')
-    if (typeof extraWaits !== 'boolean')
-      throw new RangeError(`extraWaits must be true or false, not ${String(extraWaits)}`)
-    const config = extraWaits ? { ...usual, extraWaits } : usual
+    if (typeof lateFailures !== 'boolean')
+      throw new RangeError(`lateFailures must be true or false, not ${String(lateFailures)}`)
+    const config = lateFailures ? { ...usual, lateFailures } : usual
     return {
       [own]: { role: 'shop', peers: [other], config },
       [other]: { role: 'advice', peers: [own], config: {} },
