@@ -171,6 +171,44 @@ describe('the installed course', () => {
   })
 })
 
+describe("the manual's check of a project", { tags: 'ci' }, () => {
+  const [handler, checks, asserting] =
+    readText('cli/manual/app/project.md').match(/(?<=^```ts\n).*?(?=^```)/gms)
+  const write = (name: string, text: string) => writeFileSync(join(folder, name), text)
+
+  test('passes in node:test, and fails once the handler has a bug', () => {
+    const runTest = () =>
+      spawnSync(process.execPath, ['--test', 'stock.node.mts'], {
+        cwd: folder,
+        encoding: 'utf8',
+        env: plainEnv(),
+      })
+    write('stock.check.ts', checks)
+    write('stock.node.mts', asserting)
+    write('stock.ts', handler)
+    expect(runTest()).toMatchObject({ status: 0 })
+    write('stock.ts', handler.replace(' AND free > 0', ''))
+    expect(runTest()).toMatchObject({ status: 1, stdout: expect.stringContaining('OneWinner') })
+  })
+
+  test('has types that catch a misspelled request, option or command', () => {
+    write(
+      'typed.ts',
+      `import { checkApp, createRedis, fakeApi } from 'splitbrain/app'
+      const redis = createRedis()
+      const bank = fakeApi({ total: 0, add(n: number) { this.total += n } })
+      const requests = { ann: () => redis.incr('n'), bob: () => bank.add(1) }
+      checkApp('right', { requests, atEnd: { One: ({ ann }) => ann === bank.total }, faults: { crashes: 1 } })
+      checkApp('request', { requests, atEnd: { One: ({ anne }) => anne === 1 } })
+      checkApp('option', { requests, atEnd: {}, faults: { crashs: 1 } })
+      redis.inrc('n')`,
+    )
+    const flags = ['--noEmit', '--strict', '--module', 'nodenext', '--pretty', 'false']
+    const { stdout } = npx(folder, ['--no-install', 'tsc', ...flags, 'typed.ts'])
+    expect(stdout.match(/^\S+\(\d+/gm)).toEqual(['typed.ts(6', 'typed.ts(7', 'typed.ts(8'])
+  })
+})
+
 describe('as a library', () => {
   const project = join(packageRoot(), 'test', 'library', 'project')
   const lock = readFileSync(join(project, 'lock.ts'), 'utf8')

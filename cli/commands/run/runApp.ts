@@ -49,12 +49,16 @@ export async function runApp(
     io.err(`${t('{file} checks nothing: it never calls checkApp', { file })}\n`)
     return EXIT.failed
   }
-  const results = selectChecks(opened.app, only).map((check, i) => {
-    const result = io.compute(() => runWithProgress(io, opened.app, check))
-    if (i > 0) io.out('\n')
-    show(showResult(result))
-    return result
-  })
+  const checks = selectChecks(opened.app, only)
+  // A signal would be lost if its handler came back between two searches.
+  const results = io.compute(() =>
+    checks.map((check, i) => {
+      const result = runWithProgress(io, opened.app, check)
+      if (i > 0) io.out('\n')
+      show(showResult(result))
+      return result
+    }),
+  )
   // The codes are in the order of their precedence, so a wrong verdict is never reported as inconclusive.
   const failures = results.map(chooseExitCode).filter((code) => code !== EXIT.good)
   if (failures.length > 0) return Math.min(...failures)

@@ -29,13 +29,11 @@ export function assertApp(file: string | URL, options: AssertOptions = {}): void
     [join(packageRoot(), 'cli', 'splitbrain.cjs'), 'run', path, ...flags],
     {
       encoding: 'utf8',
-      env: { ...process.env, FORCE_COLOR: undefined, NO_COLOR: '1' },
+      env: { ...process.env, FORCE_COLOR: undefined, NO_COLOR: '1', SPLITBRAIN_RUN_APP: '1' },
       maxBuffer: Infinity,
     },
   )
   if (error !== undefined) throw error
   if (status !== 0) throw new Error(`the checks of ${file} failed\n\n${stdout}${stderr}`)
-  // A file without any code is a valid scenario, which prints nothing.
-  if (stdout.trim() === '') throw new Error(`${file} checks nothing`)
   if (/^!/m.test(stdout)) console.warn(stdout)
 }

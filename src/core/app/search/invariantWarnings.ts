@@ -3,8 +3,8 @@ import { data, sentence } from '../../base/worded.ts'
 import { SHARED_SERVER } from '../model/appModel.ts'
 import { isFaultReply } from '../process/clients/sendCall.ts'
 import type { ChangedVariable } from '../process/moduleMemory.ts'
-import { AppProblem, type Remark } from '../process/program.ts'
-import { encode } from '../process/values.ts'
+import { AppProblem, type Command, type Remark } from '../process/program.ts'
+import { decode, encode } from '../process/values.ts'
 import { listTargets } from '../replay/describeCall.ts'
 import type { Inspection, Reply } from './evidence.ts'
 import type { AppSearch } from './searchApp.ts'
@@ -112,6 +112,7 @@ function findUnknownWords({ search, name, sites, contents }: Subject): Remark[] 
     ...all.flatMap(({ strings }, site) => (isElsewhere(site) ? strings : [])),
     ...contents.flatMap((content) => [...content].flatMap(([key, values]) => [key, ...values])),
     ...model.requests.flatMap((request) => [request, ...evidence.listResults(request)]),
+    ...listStatements(search),
     ...TYPE_NAMES,
   ].join('\n')
   const words = new Set(known.match(/[a-z]+/gi))
@@ -133,6 +134,14 @@ function findUnknownWords({ search, name, sites, contents }: Subject): Remark[] 
             text: sentence`${data(name)} mentions ${data(`'${unknown}'`)}, which occurs in no other code, data or result`,
           }
     })
+}
+
+/** A piece of SQL that an invariant passes to a helper is no word. The server has checked all of it but its literals. */
+function listStatements({ model, evidence }: AppSearch): string[] {
+  return [...evidence.inspections.values()]
+    .flatMap(listReplies)
+    .filter(({ call }) => model.app.servers[call.server]!.kind === 'postgres')
+    .map(({ call }) => String(decode<Command>(call.command)[1]).replace(/'[^']*'/g, ''))
 }
 
 function findMismatches({ inspection, search }: Subject): Remark[] {

@@ -6,6 +6,7 @@ import type { Node } from '@pgsql/types'
 import { ownValue } from '../../base/ownValue.ts'
 import { sentence } from '../../base/worded.ts'
 import { exceedLimit, refuse, reject } from '../refusal.ts'
+import { nameConstruct } from './constructNames.ts'
 import { MAX_NESTING } from './limits.ts'
 
 /** The host provides this, because the parser is WebAssembly. */
@@ -111,11 +112,11 @@ function checkWrapped(node: object, depth: number): void {
 
 function checkNode(type: string, fields: object, depth: number): void {
   if (depth > MAX_NESTING) exceedLimit(sentence`${MAX_NESTING} levels of nesting`)
-  const rules = (ownValue(HANDLED, type) ?? refuse(type)).split(/\s+/).map((rule) => rule.split(/[=|]/))
+  const rules = (ownValue(HANDLED, type) ?? refusePart(type)).split(/\s+/).map((rule) => rule.split(/[=|]/))
   for (const [field, value] of Object.entries(fields)) {
     if (POSITION.test(field)) continue
-    const [, ...allowed] = rules.find(([name]) => name === field) ?? refuse(`${type}.${field}`)
-    if (allowed.length > 0 && !allowed.includes(value)) refuse(`${type}.${field} = ${value}`)
+    const [, ...allowed] = rules.find(([name]) => name === field) ?? refusePart(`${type}.${field}`)
+    if (allowed.length > 0 && !allowed.includes(value)) refusePart(`${type}.${field} = ${value}`)
     if (Array.isArray(value)) for (const item of value) checkWrapped(item, depth + 1)
     else if (typeof value === 'object')
       checkWrapped(field in UNWRAPPED ? { [UNWRAPPED[field]!]: value } : value, depth + 1)
@@ -131,7 +132,11 @@ export function unwrap<Type extends NodeType>(node: Node | undefined, type: Type
 }
 
 export function refuseNode(node: Node): never {
-  return refuse(Object.keys(node)[0]!)
+  return refusePart(Object.keys(node)[0]!)
+}
+
+function refusePart(part: string): never {
+  return refuse(nameConstruct(part))
 }
 
 export function readNames(nodes: readonly Node[] = []): string[] {
