@@ -94,9 +94,10 @@ export type Occurrence =
  * - `mutated`, `weak`, `iterator`: a variable outside the nodes that has changed, or that holds something whose changes we can't see.
  * - `orderDependent`: a handler or invariant whose result depended on the order of a collection.
  * - `shared`, `undefined`: a field of a state that held an object with another reference to it, or `undefined`.
+ * - `unusual`: a field of a state that held something else that a copy loses, such as a frozen object.
  */
 export type Slip = {
-  readonly kind: 'mutated' | 'weak' | 'iterator' | 'orderDependent' | 'shared' | 'undefined'
+  readonly kind: 'mutated' | 'weak' | 'iterator' | 'orderDependent' | 'shared' | 'undefined' | 'unusual'
   readonly name: string
 }
 

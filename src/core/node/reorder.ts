@@ -1,6 +1,7 @@
 /** Presents the entries of maps, sets and objects in another order than the sorted one in which the engine stores them. */
 
-export type Permute = <Item>(items: Item[]) => Item[]
+/** `index` counts the collections of one value that have several entries. */
+export type Permute = <Item>(items: Item[], index: number) => Item[]
 
 /** Changes which of any two entries comes first. */
 export const reverse: Permute = (items) => items.reverse()
@@ -16,7 +17,7 @@ export function listPermutations(size: number): Permute[] {
   const permutations = [reverse, rotateBy(1)]
   for (let by = 1; size > 2 && by < Math.min(size, MAX_ROTATED); by++) {
     if (by > 1) permutations.push(rotateBy(by))
-    permutations.push((items) => rotateBy(by)(items).reverse())
+    permutations.push((items, index) => rotateBy(by)(items, index).reverse())
   }
   return permutations
 }
@@ -25,14 +26,38 @@ function rotateBy(by: number): Permute {
   return (items) => items.map((_, i) => items[(i + by) % items.length]!)
 }
 
+/**
+ * Lists ways to reverse only some of a value's collections, so that any two of them differ in one of these. Two
+ * collections that are reordered alike would still print alike.
+ */
+export function listSplits(value: unknown): Permute[] {
+  let collections = 0
+  reorder(value, (items) => {
+    collections++
+    return items
+  })
+  const splits: Permute[] = []
+  for (let bit = 1; bit < collections; bit *= 2)
+    splits.push((items, index) => (index & bit ? items.reverse() : items))
+  return splits
+}
+
 /** Returns a deep copy. Arrays keep their order. */
-export function reorder<T>(value: T, permute: Permute): T {
-  if (typeof value !== 'object' || value === null) return value
-  const copy = <Item>(items: Iterable<Item>): Item[] => Array.from(items, (item) => reorder(item, permute))
-  if (Array.isArray(value)) return copy(value) as T
-  if (value instanceof Map) return new Map(permute(copy(value))) as T
-  if (value instanceof Set) return new Set(permute(copy(value))) as T
-  return Object.fromEntries(permute(copy(Object.entries(value)))) as T
+export function reorder<T>(whole: T, permute: Permute): T {
+  let index = 0
+  const copyItems = <Item>(items: Iterable<Item>): Item[] => Array.from(items, copy)
+  const copyEntries = <Item>(entries: Iterable<Item>): Item[] => {
+    const copied = copyItems(entries)
+    return copied.length > 1 ? permute(copied, index++) : copied
+  }
+  function copy<Part>(value: Part): Part {
+    if (typeof value !== 'object' || value === null) return value
+    if (Array.isArray(value)) return copyItems(value) as Part
+    if (value instanceof Map) return new Map(copyEntries(value)) as Part
+    if (value instanceof Set) return new Set(copyEntries(value)) as Part
+    return Object.fromEntries(copyEntries(Object.entries(value))) as Part
+  }
+  return copy(whole)
 }
 
 /** Returns the most entries that `reorder` would permute at once. */

@@ -17,6 +17,8 @@ const SLIP_NOTES: { readonly [kind in Slip['kind']]: (name: string) => Note } = 
     sentence`${data(name)} depends on the order of a Map, a Set or an object's keys, which is sorted here but not in JavaScript, so the verdict may be wrong; use an array, or sort explicitly`,
   shared: (name) =>
     sentence`${data(name)} holds an object that is also referenced elsewhere, but later handlers get a separate copy, so the verdict may be wrong; store a copy or an id`,
+  unusual: (name) =>
+    sentence`${data(name)} holds more than plain data, such as a frozen object, a hidden or extra property, a null prototype or -0, which is lost between handlers, so the verdict may be wrong`,
   undefined: (name) =>
     sentence`${data(name)} contains undefined, which is dropped between handlers, so the verdict may be wrong; use null`,
 }

@@ -9,6 +9,7 @@ import type { Effect } from '../node/node.ts'
 import {
   countEntries,
   listPermutations,
+  listSplits,
   type Permute,
   reorder,
   reorderInputs,
@@ -18,6 +19,8 @@ import { commitResult, handlerName, run, type StepResult } from '../node/step.ts
 import { type Mirror, valueAt } from './invariants/mirror.ts'
 import type { Model } from './model.ts'
 import type { AnyProperty } from './property.ts'
+
+type Order = readonly [ofState: Permute, ofInputs: Permute | null]
 
 /** Searches and random runs copy their model, but the copies share its nodes. */
 const found = new WeakMap<Model['nodes'], Set<string>>()
@@ -46,21 +49,18 @@ export function testHandlerOrder(model: Model, input: StepInput, result: StepRes
   if (!isIndependent) listOrderDependent(model).add(name)
 }
 
-/** The first order changes only the state, because two values that are reordered alike still print alike. */
-function listOrders({
-  state,
-  event,
-  disk,
-  identity,
-}: StepInput): [ofState: Permute, ofInputs: Permute | null][] {
+/** Some orders change only the state, because two values that are reordered alike still print alike. */
+function listOrders({ state, event, disk, identity }: StepInput): Order[] {
   const payload = 'body' in event ? event.body : 'arg' in event ? event.arg : null
   // Code seldom iterates over the fields of these records themselves, so their number adds no orders.
   const fields = [state, payload, disk.keys, disk.logs, identity.config].flatMap((record) =>
     record instanceof Map ? [record] : Object.values(record ?? {}),
   )
+  const alike = listPermutations(countEntries(fields))
   return [
-    [reverse, null],
-    ...listPermutations(countEntries(fields)).map((permute): [Permute, Permute] => [permute, permute]),
+    ...[reverse, ...listSplits(state)].map((permute): Order => [permute, null]),
+    ...alike.map((permute): Order => [permute, permute]),
+    ...listSplits(payload).map((permute): Order => [reverse, permute]),
   ]
 }
 
@@ -70,7 +70,7 @@ export function testPropertyOrder(model: Model, { name, readState }: AnyProperty
   if (down !== null || listOrderDependent(model).has(name)) return
   for (const [node, own] of Map.groupBy(reads, (read) => read.node)) {
     const size = countEntries(own.map((read) => valueAt(read, mirror[node]!)))
-    for (const permute of size > 1 ? listPermutations(size) : []) {
+    for (const permute of size > 1 ? [...listPermutations(size), ...listSplits(mirror[node])] : []) {
       const reordered = { ...mirror, [node]: reorder(mirror[node]!, permute) }
       if (attempt(() => readState!(reordered, model.cluster).holds, null) !== holds)
         listOrderDependent(model).add(name)

@@ -96,6 +96,19 @@ describe.each(['explore Fine', 'fuzz Fine seeds=5 crashes=0'])('%s', (command) =
         handler: "state.result = Object.keys(ctx.disk.read('k'))[0] === 'c'",
       },
     ],
+    [
+      'db.on.go',
+      {
+        handler:
+          'if (state.calls === 1) state.result = new Set([3, 2, 1]); else state.result = [...state.bids].join() === [...state.result].join()',
+      },
+    ],
+    ['plain data', { handler: 'state.result = Object.freeze({ v: 1 })' }],
+    ['plain data', { handler: "state.result = /(?<b>b)/.exec('ab')" }],
+    ['plain data', { handler: 'state.result = Object.create(null)' }],
+    ['plain data', { handler: "state.result = Object.defineProperty({}, 'v', { value: 1 })" }],
+    ['plain data', { handler: 'state.result = Math.round(-0.2)' }],
+    ['"bind(...)"', { top: "const next = Array.prototype.shift.bind(['1A'])", handler: 'next()' }],
     ['"paid"', { top: 'const paid = new WeakSet()', handler: 'paid.add(state.votes)' }],
   ])('names %s in %j', async (named, design) => {
     expect(await listNotes({ ...design, command })).toEqual([warning(named)])
@@ -109,6 +122,8 @@ describe.each(['explore Fine', 'fuzz Fine seeds=5 crashes=0'])('%s', (command) =
     { top: 'const pair = { get a() { return 1 }, set a(_) {} }', handler: 'state.result = pair.a' },
     { handler: 'let sum = 0; state.bids.forEach((bid) => { sum += bid }); state.result = sum' },
     { top: 'function* count() { yield 1 }', handler: 'state.result = [...count()]' },
+    { top: 'const LIMITS = Object.freeze({ n: 1 })', handler: 'state.result = body' },
+    { top: 'const larger = Math.max.bind(null, 0)', handler: 'state.result = larger(1)' },
     { handler: 'state.result = [...state.bids].sort()' },
     { handler: 'state.result ??= [[], [], {}, {}, { a: 1 }, { a: 1 }]' },
     { handler: 'state.result = ctx.pick([...state.bids])' },

@@ -13,7 +13,13 @@ export function exposeVariables(unit: Unit, node: Syntax): void {
   else if (node.type === 'BlockStatement') text.appendLeft(node.start + 1, exposeAll(listDeclared(node)))
   else if (isFunction(node))
     text.appendLeft(findBodyStart(unit, node), exposeAll(nodesIn(node['params']).flatMap(namesIn)))
-  else if (node.type === 'ClassBody') {
+  else if (node.type === 'CallExpression' && nameOf((node['callee'] as Syntax)['property']) === 'bind') {
+    // A bound function hides its receiver and its arguments.
+    for (const { start, end } of nodesIn(node['arguments']).filter(({ type }) => type !== 'SpreadElement'))
+      text
+        .appendRight(start, `((value)=>{${expose('bind(...)', 'value')}return value})(`)
+        .prependLeft(end, ')')
+  } else if (node.type === 'ClassBody') {
     // Only code inside the class can read its private fields.
     const exposePrivate = (isStatic: boolean): string =>
       listPrivateFields(node, isStatic)

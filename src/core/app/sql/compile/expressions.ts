@@ -1,5 +1,6 @@
 /** Turns an expression of the parse tree into a typed closure. */
 import type { A_Const, A_Expr, BoolExpr, BooleanTest, CaseExpr, MinMaxExpr, Node } from '@pgsql/types'
+import { data, sentence } from '../../../base/worded.ts'
 import { refuse } from '../../refusal.ts'
 import { isTrue } from '../evaluate.ts'
 import { readName, readNames, refuseNode, unwrap } from '../parseTree.ts'
@@ -20,7 +21,9 @@ export function compileExpression(node: Node, scope: Scope): Expression {
   if ('ParamRef' in node) return parameters.refer(node.ParamRef.number ?? 0)
   if ('ColumnRef' in node) {
     const path = readNames(node.ColumnRef.fields)
-    return path.includes('*') ? refuse(`ColumnRef ${path.join('.')}`) : findColumns(path, scope)[0]!.value
+    return path.includes('*')
+      ? refuse(sentence`${data(path.join('.'))} as a value; name the table's own columns`)
+      : findColumns(path, scope)[0]!.value
   }
   if ('TypeCast' in node)
     return castTo(compile(node.TypeCast.arg, scope), readType(node.TypeCast.typeName!, catalog), true)

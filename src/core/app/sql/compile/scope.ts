@@ -1,5 +1,6 @@
 /** Resolves the names of tables and columns. */
 import type { Node, RangeVar } from '@pgsql/types'
+import { data, sentence } from '../../../base/worded.ts'
 import { refuse, reject } from '../../refusal.ts'
 import type { Aggregate, Catalog, Expression, Output, Query, Source, Table } from '../plan.ts'
 import { BOOLEAN } from '../values/types.ts'
@@ -89,7 +90,8 @@ export function findColumns(path: readonly string[], scope: Scope): readonly Out
   if (found.length > 0) return found
 
   const isWholeRow = alias === undefined && scope.sources.some((one) => one.alias === name)
-  if (isWholeRow || SYSTEM_COLUMNS.includes(name!)) refuse(`ColumnRef ${name}`)
+  if (isWholeRow || SYSTEM_COLUMNS.includes(name!))
+    refuse(sentence`${data(name!)} as a value; name the table's own columns`)
   if (source !== undefined || scope.outer === null || path[0] === '*')
     return reject(`column "${path.join('.')}" does not exist`)
   const outside = findColumns(path, scope.outer)
