@@ -100,7 +100,7 @@ describe.each(['explore Fine', 'fuzz Fine seeds=5 crashes=0'])('%s', (command) =
       'db.on.go',
       {
         handler:
-          'if (state.calls === 1) state.result = new Set([3, 2, 1]); else state.result = [...state.bids].join() === [...state.result].join()',
+          'if (state.calls === 1) state.result = new Set([3, 2, 1]); else if (state.calls === 2) state.result = [...state.bids].join() === [...state.result].join()',
       },
     ],
     ['plain data', { handler: 'state.result = Object.freeze({ v: 1 })' }],
