@@ -14,6 +14,7 @@ import { isDiagram, timelineHtml } from './figure/spaceTimeHtml.ts'
 import { type HtmlCell, tableHtml } from './figure/tableHtml.ts'
 import { fill } from './fillHtml.ts'
 import { linesHtml } from './htmlWriter.ts'
+import { raceHtml } from './raceHtml.ts'
 
 /** A picture is laid out for each of these widths, in pixels: a phone, a column of text, and a large window. */
 const WIDTHS = [370, 760, 1250]
@@ -30,6 +31,7 @@ export const BREAKS = Array.from({ length: breakFor(Math.max(...WIDTHS)) / BREAK
 export function viewHtml(original: View, title: string): string {
   const view = sayView(original)
   if (view.kind === 'table') return resultHtml(view)
+  if (view.kind === 'race') return raceHtml(view)
   if (view.kind === 'verdict')
     return verdictHtml(view) + (view.picture === null ? '' : `\n${viewHtml(view.picture, title)}`)
   if (!isPicture(view)) return textHtml(view)

@@ -57,6 +57,8 @@ export function describeResult({ isSql, role }: RaceCall, reply: Settlement): Ca
 }
 
 function describeQueryResult({ command, rowCount, rows }: QueryResult, isCommit: boolean): CallResult {
+  const isVoid = ([column, value]: [string, unknown]): boolean => column.startsWith('pg_') && value === ''
+  if (rows.length === 1 && Object.entries(rows[0]!).every(isVoid)) return { kind: 'done' }
   if (command === 'SELECT' || rows.length > 0)
     return {
       kind: 'rows',
@@ -89,7 +91,8 @@ function fillInSql(sql: string, values: readonly unknown[]): string {
 /** A script is shown by the commands that it contains. */
 function spellRedis([name, ...args]: Command): string {
   if (name === 'multi') return `MULTI ${(args as Command[]).map(spellRedis).join('; ')}`
-  if (name !== 'EVAL') return [name, ...args.map((word) => (word === '' ? "''" : word))].join(' ')
+  if (name !== 'EVAL')
+    return [name, ...args.map((word) => (/^$|\s/.test(String(word)) ? formatValue(word) : word))].join(' ')
   const called = Array.from(String(args[0]).matchAll(/call\(\s*['"](\w+)/g), ([, inner]) =>
     inner!.toUpperCase(),
   )

@@ -1,14 +1,22 @@
 /** Applies moves, and records their events for the picture of a race. */
-import type { Happening, RaceCall, RaceEvent } from '../../base/app/race.ts'
+import type { CallResult, Happening, RaceCall, RaceEvent } from '../../base/app/race.ts'
 import { applyMove } from '../model/applyMove.ts'
 import type { AppModel } from '../model/appModel.ts'
 import type { ServerState } from '../model/cachedServer.ts'
 import type { Draft } from '../model/draft.ts'
 import { isReceive } from '../model/processMoves.ts'
-import type { Edge, Process } from '../model/snapshots.ts'
+import type { Edge, Process, Snapshot } from '../model/snapshots.ts'
 import type { AppState, Move, Observer } from '../model/state.ts'
-import { type Call, type Context, type Effects, NO_SITE, type Timer } from '../process/program.ts'
+import {
+  type Call,
+  type Context,
+  type Effects,
+  NO_SITE,
+  type Operation,
+  type Timer,
+} from '../process/program.ts'
 import { encode, fulfill, isRejection, readSettlement, type Settlement } from '../process/values.ts'
+import type { QueueState } from '../queue/broker.ts'
 import { ask } from './askAgain.ts'
 import { describeCall, describeResult, locateSite, quoteValue } from './describeCall.ts'
 
@@ -22,15 +30,27 @@ interface Sent {
   reply: Settlement | null
   hasWritten: boolean
   holder: string | null
+  /** What a queue has done, which its reply doesn't say. */
+  outcome?: CallResult
   /** Whether it has read something that hasn't changed since. */
   isCurrent: boolean
+}
+
+/** A change of the committed data. `by` is the index of its event. */
+interface Change {
+  readonly by: number
+  readonly server: number
+  readonly states: readonly [before: ServerState, after: ServerState]
 }
 
 export class Recorder implements Observer {
   readonly events: RaceEvent[] = []
   private readonly calls: Sent[] = []
-  /** The channels that have an explicit transaction open. */
-  private readonly transactions = new Set<string>()
+  private readonly changes: Change[] = []
+  /** The index of the BEGIN of each channel that has a transaction open. */
+  private readonly transactions = new Map<string, number>()
+  /** The latest snapshot of each process that has run in this move. */
+  private readonly snapshots = new Map<string, Snapshot>()
   private state: AppState
   private move: Move = { kind: 'begin' }
   private step = 0
@@ -46,6 +66,7 @@ export class Recorder implements Observer {
     this.move = move
     this.step = step
     this.running = move.kind === 'act' ? this.findLatest(move.action.target) : undefined
+    this.snapshots.clear()
     this.announce(move)
     const next = applyMove({ model: this.model, observer: this, isTrial: false }, state, move, picks)
     if (move.kind === 'resend') this.addFault('resend', move.process, move.index)
@@ -72,6 +93,11 @@ export class Recorder implements Observer {
       call: described,
       connection: channel,
       isLate,
+      isWrite:
+        (kind === 'postgres' || kind === 'redis') &&
+        !call.isRead &&
+        described.verb !== 'SELECT' &&
+        described.role === undefined,
       ...(kind === 'service' && { callee: channel }),
     })
     const isCurrent = described.role === undefined && kind !== 'service' && kind !== 'queue' && !isLate
@@ -86,7 +112,7 @@ export class Recorder implements Observer {
       isCurrent,
     }
     this.calls.push(this.running)
-    if (described.role === 'begin') this.transactions.add(channel)
+    if (described.role === 'begin') this.transactions.set(channel, index)
     if (described.role === 'commit' || described.role === 'rollback') this.transactions.delete(channel)
   }
 
@@ -95,6 +121,9 @@ export class Recorder implements Observer {
     const cached = model.servers[server]!
     if (move.kind === 'act' && move.action.kind === 'expire') return this.recordExpiry(server, before, after)
     if (running?.call.server !== server || running.reply !== null) return
+    const countDead = ({ data }: ServerState): number => (data as QueueState).deadLetters.length
+    if (running.described.role === 'nack' && countDead(after) > countDead(before))
+      running.outcome = { kind: 'deadLetter' }
     const isCommitted =
       encode(cached.view(before, this.state.now)) !== encode(cached.view(after, this.state.now))
     const [earlier, later] = [before, after].map(({ data }) =>
@@ -107,7 +136,7 @@ export class Recorder implements Observer {
       return
     running.hasWritten = true
     const index = this.add(running.call, { kind: 'write', sent: running.index, isCommitted })
-    if (isCommitted) this.findMissed(index, server, before, after)
+    if (isCommitted) this.recordChange({ by: index, server, states: [before, after] })
   }
 
   answered(channel: string, reply: Settlement): void {
@@ -115,24 +144,36 @@ export class Recorder implements Observer {
     if (sent === undefined) return
     sent.reply = reply
     const { kind } = this.model.app.servers[sent.call.server]!
-    let result = describeResult(sent.described, reply)
+    let result = sent.outcome ?? describeResult(sent.described, reply)
     if (kind === 'queue' && sent.described.role === undefined)
       result = { kind: sent.hasWritten ? 'done' : 'deduplicated' }
     this.add(sent.call, { kind: 'answer', sent: sent.index, result })
+    if (sent.isCurrent) this.explainOldAnswer(sent)
     if (sent.hasWritten || isRejection(reply)) sent.isCurrent = false
   }
 
-  ran({ effects }: Edge): void {
+  ran({ to, kept, effects }: Edge, settled?: Operation): void {
+    const started = to.operations.filter((_, i) => kept[i]! < 0)
+    const actor = settled?.actor ?? started[0]?.actor ?? effects.finished[0]?.actor ?? to.home
+    const last = this.events.at(-1)
+    if (last?.kind === 'start' && last.step === this.step) {
+      const matters = to.isShared || effects.now !== null || started.some(({ kind }) => kind !== 'call')
+      this.events[this.events.length - 1] = { ...last, matters }
+    }
+    this.recordAssignments(to, actor)
     for (const { kind, text, actor, site } of effects.asides)
       this.add(
-        { actor: actor || this.running!.call.actor, site },
+        { actor: actor || this.running!.call.actor, site: kind === 'throw' ? NO_SITE : site },
         kind === 'poolWait' ? { kind } : { kind, text },
       )
+    for (const { kind, actor } of started)
+      if (kind === 'round') this.add({ actor, site: NO_SITE }, { kind: 'rest' })
   }
 
-  finished({ actor, site, result }: Effects['finished'][number]): void {
+  /** Only awaits and calls have sites, so the line of a `return` or a `throw` is unknown. */
+  finished({ actor, result }: Effects['finished'][number]): void {
     this.add(
-      { actor, site },
+      { actor, site: NO_SITE },
       { kind: isRejection(result) ? 'throw' : 'return', text: quoteValue(readSettlement(result)) },
     )
   }
@@ -144,7 +185,7 @@ export class Recorder implements Observer {
   private announce(move: Move): void {
     switch (move.kind) {
       case 'start':
-        return void this.add({ actor: move.request, site: NO_SITE }, { kind: 'start' })
+        return void this.add({ actor: move.request, site: NO_SITE }, { kind: 'start', matters: false })
       case 'afterwards':
         return void this.add(null, { kind: 'afterwards' })
       case 'duplicate':
@@ -156,10 +197,7 @@ export class Recorder implements Observer {
       case 'fire': {
         const timer = move.process.snapshot.operations[move.index] as Timer
         if (this.model.isTimed) this.recordExpiriesUntil(move.at)
-        return void this.add(
-          timer,
-          timer.kind === 'round' ? { kind: 'round' } : { kind: 'wake', ms: timer.ms },
-        )
+        return void (timer.kind !== 'round' && this.add(timer, { kind: 'wake', ms: timer.ms }))
       }
       case 'receive': {
         const call = move.process.snapshot.operations[move.index] as Call
@@ -194,6 +232,19 @@ export class Recorder implements Observer {
     }
   }
 
+  private recordAssignments(to: Snapshot, actor: string): void {
+    const from =
+      this.snapshots.get(to.name) ??
+      this.state.processes.find(({ snapshot }) => snapshot.name === to.name)?.snapshot
+    this.snapshots.set(to.name, to)
+    const [earlier, later] = [from?.changes ?? [], to.changes].map(
+      (changes) => new Map(changes.flatMap(({ name, value }) => (name && value ? [[name, value]] : []))),
+    )
+    for (const name of new Set([...earlier!.keys(), ...later!.keys()]))
+      if (earlier!.get(name) !== later!.get(name))
+        this.add({ actor, site: NO_SITE }, { kind: 'assign', name, value: later!.get(name) ?? null })
+  }
+
   /** Records the statements that now wait for a lock, and whatever has ended because its client is gone. */
   private recordConnections({ servers }: AppState): void {
     const waits = this.model.servers.flatMap(
@@ -211,7 +262,7 @@ export class Recorder implements Observer {
     for (const sent of this.calls)
       if (sent.reply === null && sent.described.isSql && !open.includes(sent.channel))
         this.answered(sent.channel, NO_ANSWER)
-    for (const connection of this.transactions) {
+    for (const connection of this.transactions.keys()) {
       if (open.includes(connection)) continue
       this.transactions.delete(connection)
       this.add({ actor: this.findOwner(connection), site: NO_SITE }, { kind: 'disconnect', connection })
@@ -233,31 +284,52 @@ export class Recorder implements Observer {
       Object.keys(cached.view(state, this.state.now)['keys']!),
     )
     const keys = earlier!.filter((key) => !later!.includes(key))
-    if (keys.length > 0)
-      this.findMissed(
-        this.add(null, { kind: 'expire', server: cached.declaration.name, keys }),
-        server,
-        before,
-        after,
-      )
+    if (keys.length === 0) return
+    const by = this.add(null, { kind: 'expire', server: cached.declaration.name, keys })
+    this.recordChange({ by, server, states: [before, after] })
   }
 
-  /** Asks each earlier read again, before and after a change of the committed data. */
-  private findMissed(by: number, server: number, ...states: [ServerState, ServerState]): void {
-    for (const read of this.calls.filter(({ isCurrent, call }) => isCurrent && call.server === server)) {
-      const [before, after] = states.map((state) => ask(this.model, this.state, state, read.call))
-      if (before === after || !before || !after || read === this.running) continue
-      read.isCurrent = false
-      if (this.events[by]!.actor === read.call.actor) continue
+  private recordChange(change: Change): void {
+    this.changes.push(change)
+    for (const read of this.calls)
+      if (read.isCurrent && read.reply !== null && this.compareAnswers(read, change)) read.isCurrent = false
+  }
+
+  /** Looks for a write that a statement has missed while it ran, or since its transaction began. */
+  private explainOldAnswer(read: Sent): void {
+    const since = this.transactions.get(read.channel) ?? read.index
+    const seesOwnRows = this.calls.some(
+      ({ channel, index, hasWritten, described }) =>
+        channel === read.channel &&
+        index > since &&
+        index < read.index &&
+        hasWritten &&
+        described.targets.some((target) => read.described.targets.includes(target)),
+    )
+    if (seesOwnRows) return
+    const changes = this.changes.filter(({ by }) => by > since && this.events[by]!.actor !== read.call.actor)
+    const latest = changes.findLast(({ server }) => server === read.call.server)
+    if (latest === undefined || ask(this.model, this.state, latest.states[1], read.call) === read.reply)
+      return
+    for (const change of changes) this.compareAnswers(read, change)
+    if ('missed' in this.events[read.index]!) read.isCurrent = false
+  }
+
+  /** Asks a read again, before and after a change. Returns whether the answers differ. */
+  private compareAnswers(read: Sent, { by, server, states }: Change): boolean {
+    if (read.call.server !== server) return false
+    const [before, after] = states.map((state) => ask(this.model, this.state, state, read.call))
+    if (before === after || !before || !after) return false
+    // Any other answer came from the reader's own rows, or from another snapshot.
+    if (read.reply === before && this.events[by]!.actor !== read.call.actor) {
       const missed = {
         by,
         before: describeResult(read.described, before),
         after: describeResult(read.described, after),
       }
-      // An answer that the committed data doesn't explain came from the reader's own rows, or from an older snapshot.
-      if (read.reply === null || read.reply === before)
-        this.events[read.index] = Object.assign({}, this.events[read.index], { missed })
+      this.events[read.index] = Object.assign({}, this.events[read.index], { missed })
     }
+    return true
   }
 
   private findLatest(channel: string): Sent | undefined {

@@ -36,8 +36,11 @@ export type CallResult =
     }
   | { readonly kind: 'count'; readonly count: number }
   | { readonly kind: 'value' | 'error'; readonly text: string }
-  /** A COMMIT of a failed transaction is `rolledBack`, and a message whose id is taken is `deduplicated`. */
-  | { readonly kind: 'done' | 'rolledBack' | 'deduplicated' }
+  /**
+   * A COMMIT of a failed transaction is `rolledBack`, a message whose id is taken is `deduplicated`, and one that is
+   * given back after its last attempt is a `deadLetter`.
+   */
+  | { readonly kind: 'done' | 'rolledBack' | 'deduplicated' | 'deadLetter' }
 
 export type RaceEvent = {
   /** The number of moves up to and including the one in which it happens. One move may have several events. */
@@ -55,6 +58,8 @@ export type Happening =
       readonly call: RaceCall
       readonly connection: string
       readonly isLate: boolean
+      /** Whether it is a command that writes, even if it changes nothing this time. */
+      readonly isWrite: boolean
       readonly callee?: string
       readonly missed?: MissedWrite
     }
@@ -74,14 +79,21 @@ export type Happening =
   /** The server has noticed that a client with an open transaction is gone, and has rolled it back. */
   | { readonly kind: 'disconnect'; readonly connection: string }
   | { readonly kind: 'return' | 'throw' | 'log'; readonly text: string }
-  /** A `start` is recorded only if its moment matters. A worker begins a `round` each time that it runs. */
-  | { readonly kind: 'start' | 'round' | 'retry' | 'poolWait' | 'stuck' | 'afterwards' }
+  /** A start matters if the code before the first call reads the clock, sets a timer or may share memory. */
+  | { readonly kind: 'start'; readonly matters: boolean }
+  /** A top-level variable has changed. Null is its initial value. */
+  | { readonly kind: 'assign'; readonly name: string; readonly value: string | null }
+  /** A worker has a `rest` after each round of its work. */
+  | { readonly kind: 'rest' | 'retry' | 'poolWait' | 'stuck' | 'afterwards' }
   | { readonly kind: 'wake'; readonly ms: number }
   | { readonly kind: 'time'; readonly ms: number; readonly isPause: boolean }
   | { readonly kind: 'expire'; readonly server: string; readonly keys: readonly string[] }
   | { readonly kind: 'redeliver'; readonly server: string }
 
-/** The first committed write of another actor, or expiry, after which a read would have got another answer. */
+/**
+ * The first committed write of another actor, or expiry, after which a read would have got another answer. It
+ * precedes a read that has used an older snapshot.
+ */
 export interface MissedWrite {
   readonly by: number
   readonly before: CallResult

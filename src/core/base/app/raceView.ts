@@ -57,15 +57,16 @@ export interface RowPart extends Worded {
   readonly role: (typeof PART_ROLES)[number]
 }
 
-/** A `later` part is the answer that a read would have got after a write. An `aside` shares another event's row. */
+/** A `note` is in parentheses, such as the answer that a read would have got later. An `aside` shares another event's row. */
 export const PART_ROLES = [
   'call',
   'event',
   'quiet',
   'result',
   'error',
-  'later',
+  'note',
   'wait',
+  'expiry',
   'fault',
   'aside',
 ] as const

@@ -1,7 +1,11 @@
 /** Gives each row its lane, its sign, the rails below it and its place in the bracket. */
 import type { RaceEvent } from '../../base/app/race.ts'
-import type { RaceRow } from '../../base/app/raceView.ts'
+import type { RaceRow, RowPart } from '../../base/app/raceView.ts'
+import { sentence } from '../../base/worded.ts'
 import { type DraftRow, nameActor } from './listRows.ts'
+import type { Send } from './missedWrites.ts'
+
+const OUTSIDE: RowPart = { ...sentence`(outside its transaction)`, role: 'note' }
 
 type Rail = RaceRow['rails'][number]
 
@@ -20,10 +24,19 @@ export function assignLanes(events: readonly RaceEvent[], drafts: readonly Draft
   const transactions = new Map<string, string>()
   const isInTransaction = (actor: string | null): boolean => [...transactions.values()].includes(actor!)
   const running = new Set<string>()
+  let step = 0
 
   const rows = drafts.map((draft, i): RaceRow => {
-    const { step, actor, place, parts, label, link } = draft
+    step = Math.max(step, draft.step)
+    const { actor, place, parts, label, link } = draft
     const was = isInTransaction(actor)
+    const send = findSend(events, draft)
+    const isOutside = was && send !== undefined && !transactions.has(send.connection)
+    const hasOtherConnection =
+      isOutside &&
+      send.call.isSql &&
+      send.call.role === undefined &&
+      draft.events.some((index) => events[index] === send)
     for (const index of draft.events) trackTransactions(transactions, events, index)
     const is = isInTransaction(actor)
     const lane = actor === null ? null : findLane(actor)
@@ -40,15 +53,23 @@ export function assignLanes(events: readonly RaceEvent[], drafts: readonly Draft
       actor: actor && nameActor(actor),
       lane,
       place,
-      sign: draft.sign ?? chooseSign(was, is),
+      sign: draft.sign ?? (isOutside || (was && is && send === undefined) ? 'call' : chooseSign(was, is)),
       link: linked,
       rails: lanes.map(getRail),
-      parts,
+      parts: hasOtherConnection ? parts.toSpliced(1, 0, OUTSIDE) : parts,
       bracket: placeInBracket(drafts, i),
       label,
     }
   })
   return rows.map((row) => ({ ...row, rails: lanes.map((_, lane) => row.rails[lane] ?? 'idle') }))
+}
+
+/** Returns the call that a row starts or finishes. */
+function findSend(events: readonly RaceEvent[], row: DraftRow): Send | undefined {
+  return row.events
+    .map((index) => events[index]!)
+    .map((event) => (event.kind === 'answer' ? events[event.sent]! : event))
+    .find((event) => event.kind === 'send')
 }
 
 function trackTransactions(open: Map<string, string>, events: readonly RaceEvent[], index: number): void {

@@ -36,7 +36,10 @@ function foldRepeats(original: readonly DraftRow[]): DraftRow[] {
       const times = countRepeats(rows, start, size)
       if (times * size < 3) continue
       const repeats = rows.slice(start + size, start + size * (times + 1))
-      const text = sentence`repeats the last ${counted(size, 'row')} ${counted(times, 'more time')}`
+      const text =
+        times === 1
+          ? sentence`repeats the last ${size} rows once`
+          : sentence`repeats the last ${counted(size, 'row')} ${times} times`
       rows.splice(start + size, repeats.length, {
         step: repeats.at(-1)!.step,
         actor: repeats[0]!.actor,

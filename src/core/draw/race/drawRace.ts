@@ -6,7 +6,7 @@ import { data, joined, label, sentence, type Worded } from '../../base/worded.ts
 import { assignLanes } from './assignLanes.ts'
 import { condenseRows } from './condenseRows.ts'
 import { type DraftRow, listRows, nameActor } from './listRows.ts'
-import { hasWritten, listStaleReads, type Send, type StaleRead } from './missedWrites.ts'
+import { listStaleReads, type Send, type StaleRead } from './missedWrites.ts'
 import { wordDifference, wordResult } from './resultText.ts'
 
 const MAX_LABEL = 24
@@ -19,16 +19,17 @@ export function drawRace(race: Race): RaceView {
   const stale = listStaleReads(events)
   const bracketed = stale.filter(({ by }) => by === stale[0]!.by)
   labelBracket(events, drafts, bracketed)
-  for (const { read, before, after } of stale.filter((one) => !bracketed.includes(one))) {
-    const later = sentence`(later ${wordDifference(after, before, MAX_LABEL)})`
+  for (const { read, by, before, after } of stale.filter((one) => !bracketed.includes(one))) {
+    const answer = wordDifference(after, before, MAX_LABEL)
+    const later = by < read ? sentence`(already ${answer})` : sentence`(later ${answer})`
     const { parts } = findAnswerRow(events, drafts, read)
-    parts.splice(parts.findLastIndex(({ role }) => role !== 'aside') + 1, 0, { ...later, role: 'later' })
+    parts.splice(parts.findLastIndex(({ role }) => role !== 'aside') + 1, 0, { ...later, role: 'note' })
   }
   const rows = assignLanes(events, condenseRows(events, drafts))
   const sentences = new Map(bracketed.map((one) => explain(events, one)).map((one) => [one.text, one]))
   return {
     kind: 'race',
-    files: listFiles(events),
+    files: listFiles(race),
     actors: [...new Set(rows.flatMap(({ actor }) => actor ?? []))],
     rows,
     explanation: Array.from(sentences.values(), (text) => toned('warn', text)),
@@ -43,9 +44,9 @@ function labelBracket(events: readonly RaceEvent[], rows: DraftRow[], reads: rea
     row.label ??= text
   }
   const findRow = (index: number): DraftRow => rows.find((row) => row.events.includes(index))!
-  for (const { read } of reads) {
-    const isPlainRead = !hasWritten(events, read) && (events[read] as Send).call.verb !== 'UPDATE'
-    setLabel(findRow(read), label(isPlainRead ? 'reads' : 'looks'))
+  for (const { read, by } of reads) {
+    const verb = (events[read] as Send).isWrite ? label('looks') : label('reads')
+    setLabel(findRow(read), by < read ? sentence`misses it` : verb)
   }
 
   const change = events[first.by]!
@@ -76,14 +77,14 @@ function explain(events: readonly RaceEvent[], { read, by, before, after }: Stal
   const change = events[by]!
   const reader = nameCall(events[read] as Send)
   const [was, is] = [wordDifference(before, after, MAX_ANSWER), wordDifference(after, before, MAX_ANSWER)]
-  if (change.kind !== 'write') return sentence`${reader} got ${was}. After the expiry, the answer was ${is}.`
-  return sentence`${reader} got ${was}. After ${nameCall(events[change.sent] as Send)}, the answer was ${is}.`
+  const cause = change.kind === 'write' ? nameCall(events[change.sent] as Send) : sentence`the expiry`
+  return by < read
+    ? sentence`${reader} got ${was} from an older snapshot. Since ${cause}, the answer was ${is}.`
+    : sentence`${reader} got ${was}. After ${cause}, the answer was ${is}.`
 }
 
-function nameCall({ actor, call, place }: Send): Worded {
-  const name = data(nameActor(actor!))
-  if (place === null || call.role === 'commit') return sentence`${name}'s ${data(call.verb)}`
-  return sentence`${name}'s ${data(call.verb)} on line ${place.line}`
+function nameCall({ actor, call }: Send): Worded {
+  return sentence`${data(nameActor(actor!))}'s ${data(call.verb)}`
 }
 
 function conclude({ needs, violation, events }: Race): Line[] {
@@ -114,10 +115,10 @@ function wordReading(reading: Reading): Worded {
 }
 
 /** The file with the most calls comes first. A helper that only manages transactions doesn't count. */
-function listFiles(events: readonly RaceEvent[]): string[] {
+function listFiles({ events, file: main }: Race): string[] {
   const countCalls = (file: string): number =>
     events.filter((one) => one.kind === 'send' && one.call.role === undefined && one.place?.file === file)
       .length
   const files = new Set(events.flatMap(({ place }) => place?.file ?? []))
-  return [...files].sort((a, b) => countCalls(b) - countCalls(a))
+  return [...files].sort((a, b) => countCalls(b) - countCalls(a) || Number(b === main) - Number(a === main))
 }

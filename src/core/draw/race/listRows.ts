@@ -3,7 +3,7 @@ import type { Race, RaceCall, RaceEvent } from '../../base/app/race.ts'
 import type { RaceRow, RowPart } from '../../base/app/raceView.ts'
 import type { SourceLine } from '../../base/sourceLine.ts'
 import { data, label, listed, sentence, type Worded } from '../../base/worded.ts'
-import type { Send } from './missedWrites.ts'
+import { findLoss, type Send } from './missedWrites.ts'
 import { clip, wordDifference, wordResult } from './resultText.ts'
 
 /** A row that has no lane yet. */
@@ -27,6 +27,13 @@ export interface DraftRow {
 type EventOf<Kind> = RaceEvent & { readonly kind: Kind }
 
 const MAX_RESULT = 56
+/** A longer result of a request is left out, unless the invariant has read it. */
+const MAX_UNREAD_RESULT = 24
+const UNITS = [
+  [3_600_000, 'h'],
+  [60_000, 'min'],
+  [1000, 's'],
+] as const
 const STARTS: RowPart = { ...label('starts…'), role: 'quiet' }
 
 export function listRows(race: Race): DraftRow[] {
@@ -43,9 +50,18 @@ class RowList {
   readonly rows: DraftRow[] = []
   /** The calls that were sent, but whose senders have timed out or crashed. */
   private readonly abandoned = new Set<number>()
+  /** The late calls that share the row of their timeout or crash. */
+  private readonly merged = new Map<number, DraftRow>()
+  /** The timeouts and crashes whose calls arrive later. */
+  private readonly overtaken: ReadonlySet<number>
   private index = 0
 
-  constructor(private readonly race: Race) {}
+  constructor(private readonly race: Race) {
+    const { events } = race
+    this.overtaken = new Set(
+      events.flatMap((event, i) => (event.kind === 'send' && event.isLate ? findLoss(events, i) : [])),
+    )
+  }
 
   take(index: number): void {
     this.index = index
@@ -72,16 +88,17 @@ class RowList {
       case 'return':
         return this.takeReturn(event)
       case 'throw':
-        return this.add([part('event', sentence`throws ${data(event.text)}`)], { isLast: true })
+        return this.takeThrow(event)
       case 'log':
         return this.add([part('quiet', data(event.text))], { sign: 'log' })
       case 'retry':
         if (this.own?.sign !== 'fault' && this.own !== undefined) this.own.sign = 'retry'
         return this.addAside(sentence`the client retries`, { sign: 'retry' })
       case 'start':
-        if (this.race.events[index + 1]?.actor !== event.actor) this.add([part('quiet', label('starts'))])
-        return
-      case 'round':
+        return this.takeStart(event)
+      case 'assign':
+        return this.takeAssignment(event)
+      case 'rest':
         return this.endRound()
       case 'poolWait':
         return this.add([part('wait', sentence`waits for a free connection`)], { sign: 'wait' })
@@ -90,11 +107,7 @@ class RowList {
       case 'wake':
         return this.add([part('quiet', sentence`wakes after ${wordDuration(event.ms)}`)], { sign: 'timer' })
       case 'time':
-        return event.isPause
-          ? this.add([part('fault', sentence`everything pauses for ${wordDuration(event.ms)}`)], {
-              sign: 'fault',
-            })
-          : this.add([part('wait', sentence`${wordDuration(event.ms)} later`)], { sign: 'timer' })
+        return this.takeTime(event)
       case 'expire':
         return this.takeExpiry(event)
       case 'redeliver':
@@ -147,58 +160,64 @@ class RowList {
   }
 
   private takeCall({ call, callee }: Send): void {
-    if (call.role === 'receive') this.endRound()
-    if (call.role === 'ack') {
-      this.addAside(sentence`acks the message`)
+    if (call.role === 'ack' || call.role === 'nack') {
+      this.addAside(call.role === 'ack' ? label('acks') : sentence`gives the message back`)
       return this.endRound()
     }
-    if (call.role === 'nack')
-      return this.add([part('quiet', sentence`gives the message back`)], { isLast: true })
     if (callee !== undefined) return this.add([quote(call)], { link: { kind: 'call', actor: callee } })
     this.add([quote(call), STARTS])
   }
 
-  private takeLateCall({ call, callee }: Send): void {
+  /** A call that takes effect before anything else happens shares the row of its timeout or crash. */
+  private takeLateCall({ call, callee, actor }: Send): void {
+    const { events } = this.race
     this.abandoned.add(this.index)
     const link = callee === undefined ? {} : { link: { kind: 'call', actor: callee } as const }
-    const text = this.hasCommitted(this.index)
-      ? sentence`arrives anyway, and takes effect`
-      : sentence`arrives anyway`
-    const isFresh =
-      this.rows.findLast((row) => !row.isLast || row.sign === 'fault')?.actor === this.event.actor
-    const name =
-      isFresh && this.findLoss(call) === this.rows.findLast(isAboutCall) ? recall(call) : quote(call)
-    this.add([name, part('fault', text)], { sign: 'fault', isAbandoned: true, ...link })
+    const loss = findLoss(events, this.index)
+    const row = this.rows.findLast(
+      (one) => one.actor !== actor || one.parts.some(({ role }) => role === 'call'),
+    )
+    const isNext = row?.events.includes(loss) === true
+    const hasEffect = this.hasCommitted(this.index, this.event.step)
+    if (isNext && hasEffect) {
+      const text =
+        events[loss]!.kind === 'crash'
+          ? sentence`takes effect, but ${data(nameActor(actor!))} crashes before the reply`
+          : sentence`times out, but takes effect`
+      row.parts = [quote(call), part('fault', text), ...row.parts.filter(({ role }) => role === 'aside')]
+      this.merged.set(this.index, row)
+      return this.extend(row, [])
+    }
+    const text = hasEffect ? sentence`arrives late, and takes effect` : sentence`arrives late`
+    this.add([isNext ? recall(call) : quote(call), part('fault', text)], {
+      sign: 'fault',
+      isAbandoned: true,
+      ...link,
+    })
   }
 
-  /** Returns the row in which the current actor gave up on a call. */
-  private findLoss(call: RaceCall): DraftRow | undefined {
-    return this.rows.findLast(({ actor, events }) =>
-      events.some((i) => {
-        const event = this.race.events[i]!
-        const isLoss = event.kind === 'timeout' || event.kind === 'crash'
-        return isLoss && actor === this.event.actor && event.call?.text === call.text
-      }),
+  private hasCommitted(sent: number, step: number): boolean {
+    return this.race.events.some(
+      (event) => event.kind === 'write' && event.sent === sent && event.isCommitted && event.step === step,
     )
   }
 
-  private hasCommitted(sent: number): boolean {
-    const { events } = this.race
-    return events.some(
-      (event) =>
-        event.kind === 'write' && event.sent === sent && event.isCommitted && event.step === this.event.step,
+  private takeWait({ sent, holder, actor }: EventOf<'block'>): void {
+    const waits = part(
+      'wait',
+      holder === actor
+        ? sentence`waits for its own lock, which another connection holds`
+        : sentence`waits for ${data(nameActor(holder))}'s lock`,
     )
-  }
-
-  private takeWait({ sent, holder }: EventOf<'block'>): void {
-    const waits = part('wait', sentence`waits for ${data(nameActor(holder))}'s lock`)
     const row = this.reopen(sent)
     if (row === undefined) this.add([recall(this.getSend(sent).call), waits], { sign: 'wait' })
     else this.extend(row, [waits], { sign: 'wait' })
   }
 
-  private takeAnswer({ sent, result }: EventOf<'answer'>): void {
+  private takeAnswer({ sent, result, step }: EventOf<'answer'>): void {
     const { call, callee, missed } = this.getSend(sent)
+    if (this.merged.has(sent)) return this.extend(this.merged.get(sent)!, [])
+    if (result.kind === 'deadLetter') return this.extend(this.own!, [part('error', wordResult(result, 0)!)])
     if (call.role === 'ack' || call.role === 'nack') return
     const isAbandoned = this.abandoned.has(sent)
     if (callee !== undefined) {
@@ -207,15 +226,23 @@ class RowList {
         this.extend(last, [], { link: { kind: 'return', actor: this.event.actor! } })
       return
     }
-    const isClipped = wordResult(result, MAX_RESULT)?.text !== wordResult(result, Infinity)?.text
-    const text =
-      missed && isClipped ? wordDifference(result, missed.after, MAX_RESULT) : wordResult(result, MAX_RESULT)
+    const text = wordResult(result, MAX_RESULT)
+    const isAmbiguous = missed !== undefined && text?.text === wordResult(missed.after, MAX_RESULT)?.text
     const isError = ['error', 'rolledBack', 'deduplicated'].includes(result.kind)
-    const parts = text === null ? [] : [part(isError ? 'error' : 'result', text)]
+    const parts =
+      text === null
+        ? []
+        : [
+            part(
+              isError ? 'error' : 'result',
+              isAmbiguous ? wordDifference(result, missed.after, MAX_RESULT) : text,
+            ),
+          ]
     const row = this.reopen(sent)
     if (row !== undefined) return this.extend(row, parts)
     const hasWaited = this.race.events.some((event) => event.kind === 'block' && event.sent === sent)
     const how = part('event', hasWaited ? sentence`stops waiting` : label('finishes'))
+    if (isAbandoned && this.hasCommitted(sent, step)) parts.push(part('fault', sentence`takes effect anyway`))
     this.add([recall(call), how, ...parts], { isAbandoned, sign: hasWaited ? 'resume' : undefined })
   }
 
@@ -224,18 +251,13 @@ class RowList {
     const { call } = this.getSend(sent)
     if (this.own !== undefined || last?.link?.actor === this.event.actor) return this.extend(last!, [])
     const next = this.race.events[this.index + 1]
-    if (call.role === 'ack' || (next?.actor === this.event.actor && next.kind === 'return')) return
+    if (call.role !== undefined || (next?.actor === this.event.actor && next.kind === 'return')) return
     this.add([part('quiet', sentence`gets the reply to ${data(call.verb)}`)])
   }
 
-  private takeTimeout({ call, sent, actor }: EventOf<'timeout'>): void {
+  private takeTimeout({ call, sent }: EventOf<'timeout'>): void {
     if (sent === null) {
-      const arrives = this.race.events
-        .slice(this.index)
-        .some(
-          (one) => one.kind === 'send' && one.isLate && one.actor === actor && one.call.text === call.text,
-        )
-      const isLost = !arrives && this.race.violation !== null
+      const isLost = !this.overtaken.has(this.index) && this.race.violation !== null
       const text = isLost ? sentence`times out, and has no effect` : sentence`times out`
       return this.add([quote(call), part('fault', text)], { sign: 'fault' })
     }
@@ -254,16 +276,18 @@ class RowList {
   private takeCrash({ call, actor }: EventOf<'crash'>): void {
     for (const [i, event] of this.race.events.slice(0, this.index).entries())
       if (event.kind === 'send' && event.actor === actor) this.abandoned.add(i)
-    const arrives = this.race.events
-      .slice(this.index)
-      .some((one) => one.kind === 'send' && one.isLate && one.actor === actor && one.call.text === call?.text)
-    const crashes = arrives ? sentence`crashes just after sending` : sentence`crashes before`
+    const crashes = this.overtaken.has(this.index)
+      ? sentence`crashes just after sending`
+      : sentence`crashes before`
     const parts = call === null ? [part('fault', label('crashes'))] : [part('fault', crashes), quote(call)]
     this.add(parts, { sign: 'fault', isLast: true })
   }
 
-  private takeReturn({ text, actor }: EventOf<'return'>): void {
-    const isSilent = text === 'undefined'
+  private takeReturn({ text, actor }: EventOf<'return' | 'throw' | 'log'>): void {
+    const { violation } = this.race
+    const isUnread = violation?.readings.every((one) => one.kind !== 'result' || one.name !== actor) ?? false
+    const isSilent =
+      text === 'undefined' || (isUnread && !actor!.includes('›') && text.length > MAX_UNREAD_RESULT)
     const returns = isSilent ? label('returns') : sentence`returns ${data(clip(text, MAX_RESULT))}`
     if (this.own !== undefined && this.own.link === undefined)
       this.extend(this.own, isSilent ? [] : [part('aside', returns)], { isLast: true })
@@ -272,16 +296,41 @@ class RowList {
     else this.add([part('event', returns)], { isLast: true })
   }
 
-  private takeStuck(): void {
-    const row = this.rows.findLast(({ actor }) => actor === this.event.actor)
-    const forever = label('forever')
-    if (row?.sign === 'wait') row.parts.push(part('fault', forever))
-    else this.add([part('fault', sentence`never finishes`)], { sign: 'wait' })
+  private takeThrow({ text, actor }: EventOf<'return' | 'throw' | 'log'>): void {
+    const next = this.race.events.find((event, i) => i > this.index && event.actor === actor)
+    const isGivenBack = next?.kind === 'send' && next.call.role === 'nack'
+    this.add([part('event', sentence`throws ${data(text)}`)], { isLast: !isGivenBack })
   }
 
-  private takeExpiry({ keys, server, step }: EventOf<'expire'>): void {
-    const text = part('wait', sentence`${listed(keys)} expires in ${data(server)}`)
-    if (this.own?.step === step) this.extend(this.own, [{ ...text, role: 'aside' }])
+  private takeStart({ matters, actor }: EventOf<'start'>): void {
+    const next = this.race.events[this.index + 1]
+    if (next === undefined || (matters && next.actor !== actor)) this.add([part('quiet', label('starts'))])
+  }
+
+  private takeAssignment({ name, value }: EventOf<'assign'>): void {
+    this.addAside(
+      value === null
+        ? sentence`restores ${data(name)}`
+        : sentence`sets ${data(name)} to ${data(clip(value, MAX_RESULT))}`,
+    )
+  }
+
+  private takeStuck(): void {
+    const row = this.rows.findLast(({ actor }) => actor === this.event.actor)
+    const never = part('fault', sentence`never finishes`)
+    if (row?.sign === 'wait') row.parts.push(never)
+    else this.add([never], { sign: 'wait' })
+  }
+
+  private takeTime({ ms, isPause }: EventOf<'time'>): void {
+    if (isPause) this.add([part('fault', sentence`a pause of ${wordDuration(ms)}`)], { sign: 'fault' })
+    else this.add([part('wait', sentence`${wordDuration(ms)} later`)], { sign: 'timer' })
+  }
+
+  private takeExpiry({ keys, server }: EventOf<'expire'>): void {
+    const text = part('expiry', sentence`${listed(keys)} expires in ${data(server)}`)
+    const isAfterTime = this.own?.events.some((i) => this.race.events[i]!.kind === 'time')
+    if (isAfterTime) this.extend(this.own!, [text])
     else this.add([text], { sign: 'timer' })
   }
 
@@ -304,16 +353,7 @@ function recall({ verb }: RaceCall): RowPart {
   return part('call', data(`…${verb}`))
 }
 
-function isAboutCall({ parts }: DraftRow): boolean {
-  return parts.some(({ role }) => role === 'call')
-}
-
 function wordDuration(ms: number): Worded {
-  const units = [
-    [3_600_000, 'h'],
-    [60_000, 'min'],
-    [1000, 's'],
-  ] as const
-  const [size, unit] = units.find(([one]) => ms >= one && (ms % one === 0 || one === 1000)) ?? [1, 'ms']
-  return data(`${ms / size} ${unit}`)
+  const [size, unit] = UNITS.find(([one]) => ms >= one) ?? [1, 'ms']
+  return data(`${Number((ms / size).toFixed(size === 1000 ? 3 : 1))} ${unit}`)
 }

@@ -10,15 +10,17 @@ export interface StaleRead extends MissedWrite {
   readonly uncommitted: number | undefined
   /** The call in which the reader acts on its answer. */
   readonly action: number | undefined
-  /** Whether that call writes a table or a key that was read. */
-  readonly writesBack: boolean
 }
 
 /** The first read is the one to bracket, with every other that has missed the same write. */
 export function listStaleReads(events: readonly RaceEvent[]): StaleRead[] {
-  const rank = ({ writesBack, action }: StaleRead): number => (writesBack ? 0 : action === undefined ? 2 : 1)
-  return [...events.keys()]
-    .flatMap((read) => examineRead(events, read) ?? [])
+  const rank = ({ action }: StaleRead): number => (action === undefined ? 1 : 0)
+  const reads = [...events.keys()].flatMap((read) => examineRead(events, read) ?? [])
+  // A read that is retried in vain is marked once.
+  const spell = ({ read, by }: StaleRead): string =>
+    JSON.stringify([by, events[read]!.actor, (events[read] as Send).call.text])
+  return [...Map.groupBy(reads, spell).values()]
+    .map((same) => same.find(({ action }) => action !== undefined) ?? same[0]!)
     .sort((a, b) => rank(a) - rank(b) || (a.uncommitted ?? a.by) - (b.uncommitted ?? b.by))
 }
 
@@ -29,17 +31,39 @@ function examineRead(events: readonly RaceEvent[], read: number): StaleRead | nu
   const change = events[by]!
   const uncommitted = findUncommitted(events, by, send)
   const { calls, end } = followReader(events, read)
-  if ((uncommitted ?? (change.kind === 'write' ? change.sent : by)) > end) return null
+  if ((change.kind === 'write' ? findOrigin(events, uncommitted ?? change.sent) : by) > end) return null
 
   const getSend = (i: number): Send => events[i] as Send
-  const writes = [read, ...calls].filter((i) => hasWritten(events, i) || getSend(i).callee !== undefined)
+  const writes = hasWritten(events, read)
+    ? [read]
+    : calls.filter((i) => getSend(i).isWrite || getSend(i).callee !== undefined || hasWritten(events, i))
   const repeat = calls.find((i) => getSend(i).call.text === send.call.text)
-  if (repeat !== undefined && repeat < (writes[0] ?? Infinity)) return null
+  if (repeat !== undefined && repeat <= (writes[0] ?? Infinity)) return null
 
   const related = writes.filter((i) => sharesTarget(getSend(i), send))
   const choose = (among: readonly number[]): number | undefined => among.find((i) => i > by) ?? among.at(-1)
-  const action = writes[0] === read ? read : (choose(related) ?? choose(writes))
-  return { ...send.missed, read, uncommitted, action, writesBack: related.length > 0 }
+  return { ...send.missed, read, uncommitted, action: choose(related) ?? choose(writes) }
+}
+
+/** Returns the event that set a call on its way: its sender's timeout or crash, or the call to its service. */
+function findOrigin(events: readonly RaceEvent[], sent: number): number {
+  const { actor, isLate } = events[sent] as Send
+  const caller = events.findLastIndex((one, i) => i < sent && one.kind === 'send' && one.callee === actor)
+  if (caller >= 0) return findOrigin(events, caller)
+  return isLate ? findLoss(events, sent) : sent
+}
+
+/** Returns the event in which the sender of a late call gave up on it, or else the call itself. */
+export function findLoss(events: readonly RaceEvent[], late: number): number {
+  const { actor, call } = events[late] as Send
+  const loss = events.findLastIndex(
+    (one, i) =>
+      i < late &&
+      one.actor === actor &&
+      (one.kind === 'timeout' || one.kind === 'crash') &&
+      one.call?.text === call.text,
+  )
+  return loss < 0 ? late : loss
 }
 
 /** Returns the reader's later calls, and its last event before it returns or begins another round. */
@@ -49,7 +73,7 @@ function followReader(events: readonly RaceEvent[], read: number): { calls: numb
   for (const [i, event] of events.entries()) {
     if (i <= read || event.actor !== events[read]!.actor) continue
     if (event.kind === 'return' || event.kind === 'throw' || event.kind === 'crash') return { calls, end: i }
-    if (event.kind === 'round' || (event.kind === 'send' && event.call.role === 'receive'))
+    if (event.kind === 'rest' || (event.kind === 'send' && event.call.role === 'receive'))
       return { calls, end: last }
     if (event.kind === 'send' && event.call.role !== 'ack' && event.call.role !== 'nack') calls.push(i)
     last = i

@@ -10,16 +10,16 @@ const CORNERS = { top: '╮', inside: '┤', bottom: '╯' } as const
 
 /** The terminal's own table would draw a transaction like any other rail, and comes too late for the layout. */
 const ASCII: { readonly [glyph: string]: string } = {
-  ...{ '●': '*', '┏': '#', '┣': '#', '┗': '#', '┃': '#', '│': '|', '╎': ':', '‖': '=', '▷': '>', '○': 'o' },
-  ...{ '✗': 'x', '↻': '@', '»': '"', '⋮': ':', '─': '-', '╮': '+', '╭': '+', '┤': '+', '╯': '+', '╰': '`' },
-  ...{ '◀': '<', '▶': '>', '▸': '>', '→': '->', '…': '...', '·': '-', '›': '>', '†': '+' },
+  ...{ '●': 'o', '┏': '#', '┣': '#', '┗': '#', '┃': '#', '│': '|', '╎': ':', '‖': '=', '▷': '>', '○': '@' },
+  ...{ '✗': 'x', '↻': '^', '»': '>', '⋮': ':', '─': '-', '╮': '+', '╭': '+', '┤': '+', '╯': '+', '╰': '+' },
+  ...{ '◀': '<', '▶': '>', '▸': '>', '→': '->', '…': '...', '·': '.', '›': '>', '†': '+' },
 }
 
 /** With fewer columns for a call, its actor and line number go above it. */
 const MIN_ROOM = 30
 /** A wider bracket would separate the labels from their calls. */
 const MAX_WIDTH = 100
-const CLAUSE = / (?=(?:WHERE|AND|OR|VALUES|ON CONFLICT|DO|RETURNING|ORDER BY|FOR UPDATE|FROM)\b|\(SELECT\b)/i
+const CLAUSE = / (?=(?:WHERE|AND|OR|VALUES|ON CONFLICT|DO|RETURNING|ORDER BY|FOR UPDATE|FROM)\b|\(SELECT\b)/
 
 export function paintRace(view: RaceView, width: number, ascii: boolean): Line[] {
   const painter = new RacePainter(view, Math.min(width, MAX_WIDTH), ascii)

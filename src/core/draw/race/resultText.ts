@@ -5,9 +5,6 @@ import { graphemes } from '../wrap.ts'
 
 type Rows = (CallResult & { kind: 'rows' })['rows']
 
-/** The number of characters that stay before a difference. */
-const CONTEXT = 10
-
 /** Returns null if there is nothing to say. */
 export function wordResult(result: CallResult, maxLength: number): Worded | null {
   switch (result.kind) {
@@ -29,6 +26,8 @@ export function wordResult(result: CallResult, maxLength: number): Worded | null
       return sentence`rolled back, after an earlier error`
     case 'deduplicated':
       return sentence`dropped: a message with this id exists`
+    case 'deadLetter':
+      return sentence`a dead letter, because no attempts are left`
     case 'done':
       return null
   }
@@ -58,7 +57,8 @@ function clipAround(text: string, other: string, maxLength: number): string {
   const [characters, others] = [graphemes(text), graphemes(other)]
   if (Math.max(characters.length, others.length) <= maxLength) return text
   const difference = characters.findIndex((character, i) => character !== others[i])
-  const start = Math.max(0, (difference < 0 ? characters.length : difference) - CONTEXT)
+  const centered = (difference < 0 ? characters.length : difference) - Math.floor(maxLength / 2)
+  const start = Math.max(0, Math.min(centered, Math.max(characters.length, others.length) - maxLength))
   const end = start + maxLength
   return `${start > 0 ? '…' : ''}${characters.slice(start, end).join('')}${end < characters.length ? '…' : ''}`
 }

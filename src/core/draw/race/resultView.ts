@@ -19,12 +19,10 @@ export function showResult(result: AppResult): View[] {
       return [headline, showPass(verdict)]
     case 'violated':
       return [headline, ...showRace(verdict.race)]
-    case 'gaveUp':
-      return [
-        headline,
-        tabulate(verdict.advice.map((advice) => [data(' '), advice])),
-        ...showRace(verdict.race),
-      ]
+    case 'gaveUp': {
+      const advice = listUnder(' ', label('advice'), 'dim', verdict.advice)
+      return [headline, ...showRace(verdict.race), ...(advice.length === 0 ? [] : [tabulate(advice)])]
+    }
     case 'error':
       return [headline, ...showRace(verdict.race), showError(verdict)]
   }
@@ -42,7 +40,7 @@ export function describeVerdict(result: AppResult): Worded {
       if (!isExpected(result)) return sentence`${held}, but a violation was expected`
       return verdict.warnings.length === 0
         ? held
-        : joined([held, counted(verdict.warnings.length, 'warning')], '; ')
+        : sentence`${held}, with ${counted(verdict.warnings.length, 'warning')}`
     }
     case 'violated': {
       const invariant = data(verdict.invariant)
@@ -61,16 +59,19 @@ export function describeVerdict(result: AppResult): Worded {
 }
 
 function showPass({ tried, results, assumptions, warnings }: AppVerdict & { kind: 'held' }): View {
-  const addRows = (mark: string, heading: Worded, tone: Tone, texts: readonly Worded[]): TableCell[][] =>
-    texts.map((text, i) => [
-      { ...(i === 0 || tone === 'warn' ? joined([mark, heading], ' ') : data('')), tone },
-      text,
-    ])
   return tabulate([
-    ...addRows(' ', label('tried'), 'dim', [tried]),
-    ...addRows(' ', label('results'), 'dim', results),
-    ...addRows(' ', label('assumed'), 'dim', assumptions.length === 0 ? [] : [joined(assumptions, '; ')]),
-    ...addRows('!', label('warning'), 'warn', warnings.map(prefixPlace)),
+    ...listUnder(' ', label('tried'), 'dim', [tried]),
+    ...listUnder(' ', label('results'), 'dim', results),
+    ...listUnder(' ', label('assumed'), 'dim', assumptions.length === 0 ? [] : [joined(assumptions, '; ')]),
+    ...listUnder('!', label('warning'), 'warn', warnings.map(prefixPlace)),
+  ])
+}
+
+/** Only a warning repeats its heading, so that each one stands out. */
+function listUnder(mark: string, heading: Worded, tone: Tone, texts: readonly Worded[]): TableCell[][] {
+  return texts.map((text, i) => [
+    { ...(i === 0 || tone === 'warn' ? joined([mark, heading], ' ') : data('')), tone },
+    text,
   ])
 }
 

@@ -24,8 +24,9 @@ const STYLES: { readonly [role in RowPart['role']]: readonly [prefix: string, to
   quiet: ['', 'dim'],
   result: ['→ ', 'accent'],
   error: ['→ ', 'fault'],
-  later: ['', 'warn'],
+  note: ['', 'warn'],
   wait: ['‖ ', 'warn'],
+  expiry: ['· ', 'warn'],
   fault: ['✗ ', 'bad'],
   aside: ['· ', 'dim'],
 }

@@ -13,6 +13,7 @@ import levels from './levels.css' with { type: 'text' }
 import logs from './logs.css' with { type: 'text' }
 import marks from './marks.css' with { type: 'text' }
 import quorums from './quorums.css' with { type: 'text' }
+import race from './race.css' with { type: 'text' }
 import spaceTime from './spaceTime.css' with { type: 'text' }
 import stage from './stage.css' with { type: 'text' }
 import variables from './variables.css' with { type: 'text' }
@@ -26,7 +27,7 @@ function alternate(narrow: string, wide: string, pixels: number): string {
 export const VIEW_STYLE = [
   SVG_STYLE,
   PALETTE_STYLE,
-  ...[marks, stage, spaceTime, lanes, flow, ideas, logs, levels, quorums, variables, views],
+  ...[marks, stage, spaceTime, lanes, flow, ideas, logs, levels, quorums, race, variables, views],
   alternate('.st-narrow', '.st-wide', STAGE_WIDTHS.wide),
   alternate('.sd>.sd-narrow', '.sd>.sd-wide', SPACE_TIME_WIDTHS.wide),
   alternate('.lanes>.lanes-narrow', '.lanes>.lanes-wide', LANES_WIDTHS.wide),
