@@ -1,5 +1,5 @@
 /** Runs the passes that make JavaScript fit for the sandbox. */
-import { parse } from 'acorn'
+import { type Comment, parse } from 'acorn'
 import MagicString from 'magic-string'
 import type { Syntax } from '../source/scopes.ts'
 import type { Place } from './compiledCode.ts'
@@ -15,7 +15,7 @@ import { addFuel } from './passes/fuel.ts'
 import { addMark } from './passes/marks.ts'
 import { listVisits, type Unit } from './passes/pass.ts'
 import { addProbe, locateProbe, type Probe } from './passes/probes.ts'
-import { adaptToRealm } from './passes/realmSyntax.ts'
+import { adaptToRealm, escapeForSes } from './passes/realmSyntax.ts'
 import { diagnoseLostKey, diagnoseLostProperty, findRepeatedKeys } from './passes/repeatedKeys.ts'
 import { exposeVariables } from './passes/variables.ts'
 import { composeMap, indexOffsets, type Script } from './script.ts'
@@ -48,7 +48,10 @@ export function instrument(script: Script, options: Options): CompileResult {
 }
 
 function runPasses(script: Script, { kind, globals, hasProbes }: Options): CompileResult {
-  const tree: Syntax = { ...parse(script.code, { ecmaVersion: 2024, sourceType: 'module' }) }
+  const comments: Comment[] = []
+  const tree: Syntax = {
+    ...parse(script.code, { ecmaVersion: 2024, sourceType: 'module', onComment: comments }),
+  }
   const visits = listVisits(tree)
   const text = new MagicString(script.code)
   const unit: Unit = { text, locate: indexOffsets(script), own: chooseOwnNames(visits, globals) }
@@ -70,6 +73,7 @@ function runPasses(script: Script, { kind, globals, hasProbes }: Options): Compi
     if (kind === 'design') exposeVariables(unit, visit.node)
     adaptToRealm(unit, visit)
   }
+  for (const comment of comments) escapeForSes(text, comment)
   if (kind === 'design') exposeVariables(unit, tree)
   const repeatedKeys = kind === 'design' ? findRepeatedKeys(unit, visits) : []
   const lostProperty = repeatedKeys.find(({ isProperty }) => isProperty)

@@ -63,6 +63,7 @@ test.each([
     "'0'",
   ],
   ['return bank.decline().catch(({ message, code }) => [message, code])', "['no', 402]"],
+  ['return new (class {\n/** <!-- As in import("a"). --> */\nget n() { return 1 } })().n', '1'],
   ['return bank.answer()', '1 | 2'],
 ])('%s', async (body, results) => {
   expect(await listResults(body, "processes: 'many'")).toBe(results)

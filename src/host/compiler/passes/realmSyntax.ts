@@ -24,10 +24,10 @@ function isTypeOfName(node: Syntax): boolean {
 }
 
 /**
- * Escapes one character of each `import(`, `eval(` or HTML comment marker in a literal, because SES rejects
- * these even inside strings. Comments need no escaping, since esbuild has removed them.
+ * Escapes one character of each `import(`, `eval(` or HTML comment marker in a literal or a comment, because SES
+ * rejects these even there. esbuild keeps some comments, such as those of a class's members.
  */
-function escapeForSes(text: MagicString, node: Syntax): void {
+export function escapeForSes(text: MagicString, node: Pick<Syntax, 'start' | 'end'>): void {
   const source = text.original.slice(node.start, node.end)
   const hidden = source
     .replace(/\bimport(?=\s*[(/])/g, 'impor\\x74')
