@@ -40,6 +40,11 @@ export class Replay {
     return this.states.at(-1)!
   }
 
+  /** Whether the run may end here. */
+  get isSettled(): boolean {
+    return retryWithSenses(() => this.scheduler.schedule(this.state).isSettled)
+  }
+
   /** A path consists of indexes into these lists. */
   listSuccessors(): Successor[] {
     const surroundings = { model: this.model, observer: {}, isTrial: false }

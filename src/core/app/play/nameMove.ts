@@ -1,0 +1,132 @@
+/** Names a move in the terms of the application's own code. It says what is attempted, and never what will come of it. */
+import type { RaceCall } from '../../base/app/race.ts'
+import type { SourceLine } from '../../base/sourceLine.ts'
+import { data, grouped, listed, sentence, type Worded } from '../../base/worded.ts'
+import { findSender } from '../model/actors.ts'
+import type { AppModel } from '../model/appModel.ts'
+import type { Process } from '../model/snapshots.ts'
+import { type AppState, findRootActor, type Move } from '../model/state.ts'
+import type { Call, Context, Timer } from '../process/program.ts'
+import { describeCall, locateSite } from '../replay/describeCall.ts'
+
+export interface MoveName {
+  readonly text: Worded
+  /** The request or worker. */
+  readonly actor: string | null
+  readonly place: SourceLine | null
+  readonly call?: RaceCall
+}
+
+export function nameMove(model: AppModel, state: AppState, move: Move): MoveName {
+  switch (move.kind) {
+    case 'begin':
+      return nameGlobal(sentence`the requests begin`)
+    case 'afterwards':
+      return nameGlobal(sentence`the requests in "afterwards" begin`)
+    case 'start':
+      return { text: sentence`${move.request} starts`, actor: move.request, place: null }
+    case 'send':
+    case 'receive':
+    case 'timeOut':
+    case 'resend':
+      return nameCall(model, move.kind, move.process.snapshot.operations[move.index] as Call)
+    case 'arrive':
+      return nameCall(model, move.kind, move.abandoned.calls[0]!)
+    case 'close': {
+      const actor = findOwner(state, move.abandoned.channel)
+      const server = model.app.servers[move.abandoned.server]!.name
+      const text = sentence`${server} closes the connection that ${actor} has left`
+      return { text, actor: findRootActor(actor), place: null }
+    }
+    case 'fire':
+      return nameTimer(model, move.process.snapshot.operations[move.index] as Timer)
+    case 'crash':
+      return nameCrash(move.process)
+    case 'wait':
+      return nameGlobal(sentence`${formatDuration(move.at - state.now)} pass`)
+    case 'pause':
+      return nameGlobal(sentence`everything pauses for ${formatDuration(move.at - state.now)}`)
+    case 'act':
+    case 'duplicate':
+      return nameAction(model, state, move)
+  }
+}
+
+/** Returns the actor that uses a connection. Under `processes: 'one'`, the connection's name doesn't reveal it. */
+export function findOwner({ processes }: AppState, channel: string): string {
+  const user = processes
+    .flatMap(({ snapshot: { name, operations } }) =>
+      operations.filter((call) => call.kind === 'call' && `${name}/${call.connection}` === channel),
+    )
+    .at(0)
+  return user?.actor ?? channel.split('~')[0]!
+}
+
+export function formatDuration(ms: number): string {
+  return ms >= 1000 && ms % 100 === 0 ? `${grouped(ms / 1000)} s` : `${grouped(ms)} ms`
+}
+
+type CallMove = 'send' | 'receive' | 'timeOut' | 'resend' | 'arrive' | 'continue' | 'lockTimeout'
+
+function nameCall(model: AppModel, kind: CallMove, sent: Call): MoveName {
+  const call = describeCall(model.app.servers[sent.server]!, sent)
+  const context = locate(model, sent)
+  const { actor } = sent
+  const text = data(call.text)
+  const texts: { readonly [kind in CallMove]: Worded } = {
+    send:
+      context.place === null
+        ? sentence`${actor} runs ${text}`
+        : sentence`${actor} runs line ${context.place.line}: ${text}`,
+    receive: sentence`${actor} gets the reply to ${text}`,
+    continue: sentence`${actor}'s call continues: ${text}`,
+    timeOut: sentence`${actor}'s call times out: ${text}`,
+    lockTimeout: sentence`${actor}'s wait for a lock times out: ${text}`,
+    resend: sentence`${actor} loses the reply, and will resend ${text}`,
+    arrive: sentence`${actor}'s abandoned call arrives: ${text}`,
+  }
+  return { ...context, text: texts[kind], call }
+}
+
+function nameTimer(model: AppModel, timer: Timer): MoveName {
+  const text =
+    timer.kind === 'round'
+      ? sentence`${timer.actor} begins another round`
+      : sentence`${timer.actor}'s timer of ${formatDuration(timer.ms)} fires`
+  return { ...locate(model, timer), text }
+}
+
+function nameCrash({ snapshot: { actors, home, isShared } }: Process): MoveName {
+  if (!isShared) return { text: sentence`${home} crashes`, actor: findRootActor(home), place: null }
+  return nameGlobal(
+    actors.length === 0 ? sentence`the server crashes` : sentence`the server of ${listed(actors)} crashes`,
+  )
+}
+
+function nameAction(
+  model: AppModel,
+  state: AppState,
+  { server, action }: Move & { kind: 'act' | 'duplicate' },
+): MoveName {
+  const { name } = model.app.servers[server]!
+  if (action.kind === 'expire') return nameGlobal(sentence`the key ${action.target} expires`)
+  if (action.kind === 'redeliver')
+    return nameGlobal(sentence`${name} delivers the message ${action.target} again`)
+  const sender = findSender(state.processes, server, action.target)
+  if (sender !== null)
+    return nameCall(model, action.kind, sender.process.snapshot.operations[sender.index] as Call)
+  const actor = findOwner(state, action.target)
+  const text =
+    action.kind === 'continue'
+      ? sentence`${actor}'s abandoned statement continues`
+      : sentence`${actor}'s abandoned statement times out`
+  return { text, actor: findRootActor(actor), place: null }
+}
+
+function locate(model: AppModel, { actor, site }: Context): Omit<MoveName, 'text'> {
+  return { actor: findRootActor(actor), place: locateSite(model.app.program, site) }
+}
+
+function nameGlobal(text: Worded): MoveName {
+  return { text, actor: null, place: null }
+}

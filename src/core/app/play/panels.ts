@@ -1,0 +1,161 @@
+/** Shows the data of a state as tables, with what has changed since an earlier state and what is uncommitted. */
+import type { Panel } from '../../base/app/playback.ts'
+import { linesView, type TableCell, toned, type View } from '../../base/view.ts'
+import { data, label, sentence, type Worded } from '../../base/worded.ts'
+import { type AppModel, SHARED_SERVER } from '../model/appModel.ts'
+import type { AppState } from '../model/state.ts'
+import type { Tables } from '../postgres/observe.ts'
+import type { QueueState } from '../queue/broker.ts'
+import type { RedisView } from '../redis/createRedisServer.ts'
+import { quoteValue } from '../replay/describeCall.ts'
+import { formatDuration } from './nameMove.ts'
+
+/** Returns the actor that has last used a connection. */
+export type FindOwner = (connection: string) => string
+
+interface Sheet {
+  readonly title: Worded
+  readonly columns: readonly string[]
+  /** Whether the columns are the application's own. */
+  readonly isData: boolean
+  /** What everyone can read. */
+  readonly rows: readonly Row[]
+  readonly uncommitted: readonly Row[]
+}
+
+interface Row {
+  readonly cells: readonly string[]
+  readonly remark?: Worded
+}
+
+export type Sheets = readonly Sheet[]
+
+/** Every state of one model has the same sheets, in the same order. */
+export function readSheets(model: AppModel, state: AppState, findOwner: FindOwner): Sheets {
+  const sheets = model.servers.flatMap((cached, i): Sheet[] => {
+    const server = state.servers[i]!
+    const { kind, name } = cached.declaration
+    const view: unknown = cached.view(server, state.now)
+    switch (kind) {
+      case 'postgres':
+        return readTables(model, state, i, findOwner)
+      case 'redis':
+        return [readKeys(name, view as RedisView)]
+      case 'queue':
+        return [readMessages(name, server.data as QueueState, findOwner)]
+      case 'api': {
+        const fields = Object.entries(view as object)
+        const rows = fields.map(([field, value]) => ({ cells: [field, quoteValue(value)] }))
+        return [createSheet(data(name), ['field', 'value'], rows)]
+      }
+      case 'service':
+        return []
+    }
+  })
+  return model.check.processes === 'one' ? [...sheets, readVariables(state)] : sheets
+}
+
+export function showPanels(sheets: Sheets, earlier: Sheets): Panel[] {
+  return sheets.map((sheet, i) => ({
+    title: sheet.title,
+    view: showSheet(sheet, earlier[i]!),
+    hasChanged: JSON.stringify(sheet) !== JSON.stringify(earlier[i]),
+  }))
+}
+
+function readTables(model: AppModel, state: AppState, server: number, findOwner: FindOwner): Sheet[] {
+  const cached = model.servers[server]!
+  const { uncommitted } = cached.backend.server.inspect(state.servers[server]!.data)
+  const hasSeveral = model.app.servers.filter(({ kind }) => kind === 'postgres').length > 1
+  const toCells = (row: unknown): string[] =>
+    Object.values(row as object).map((value) => (value === null ? 'NULL' : quoteValue(value)))
+  return Object.entries(cached.view(state.servers[server]!, state.now) as Tables).map(([name, rows]) => {
+    const drafts = uncommitted.filter(({ table, before, after }) => table === name && (before ?? after))
+    return {
+      title: sentence`table ${hasSeveral ? `${cached.declaration.name}.${name}` : name}`,
+      columns: Object.keys(rows[0] ?? drafts[0]?.after ?? {}),
+      isData: true,
+      rows: rows.map((row) => ({ cells: toCells(row) })),
+      uncommitted: drafts.map(({ connection, before, after }) => ({
+        cells: toCells(after ?? before),
+        remark:
+          after === null
+            ? sentence`uncommitted: ${findOwner(connection)} deletes it`
+            : sentence`uncommitted: only ${findOwner(connection)} sees it`,
+      })),
+    }
+  })
+}
+
+function readKeys(name: string, { keys, ttl }: RedisView): Sheet {
+  const rows = Object.entries(keys).map(([key, value]) => ({
+    cells: [key, quoteValue(value)],
+    ...(Object.hasOwn(ttl, key) && { remark: sentence`expires in ${formatDuration(ttl[key]!)}` }),
+  }))
+  return createSheet(data(name), ['key', 'value'], rows)
+}
+
+function readMessages(name: string, { pending, deadLetters }: QueueState, findOwner: FindOwner): Sheet {
+  const toCells = ({ id, json }: QueueState['deadLetters'][number]) => [id, quoteValue(JSON.parse(json))]
+  const rows = [
+    ...pending.map((message) => ({
+      cells: toCells(message),
+      ...(message.holder !== null && { remark: sentence`delivered to ${findOwner(message.holder)}` }),
+    })),
+    ...deadLetters.map((message) => ({ cells: toCells(message), remark: sentence`dead letter` })),
+  ]
+  return createSheet(sentence`queue ${name}`, ['id', 'message'], rows)
+}
+
+function readVariables({ processes }: AppState): Sheet {
+  const rows = processes
+    .flatMap(({ snapshot }) => (snapshot.home === SHARED_SERVER ? snapshot.changes : []))
+    .flatMap(({ name, value }) => (value === null ? [] : { cells: [name, value] }))
+  return createSheet(sentence`changed variables`, ['variable', 'value'], rows)
+}
+
+function createSheet(title: Worded, columns: readonly string[], rows: readonly Row[]): Sheet {
+  return { title, columns, isData: false, rows, uncommitted: [] }
+}
+
+/** A row counts as changed if one that has gone had the same first cell, which is usually its key. */
+function showSheet(sheet: Sheet, earlier: Sheet): View {
+  const gone = subtract(earlier.rows, sheet.rows)
+  const fresh = subtract(sheet.rows, earlier.rows)
+  const rows = sheet.rows.map((row): TableCell[] => {
+    if (!fresh.includes(row)) return showRow(row, 'plain', row.remark)
+    const index = gone.findIndex(({ cells }) => cells[0] === row.cells[0])
+    if (index < 0) return showRow(row, 'accent', row.remark ?? label('new'))
+    const [{ cells: before }] = gone.splice(index, 1) as [Row]
+    const replaced = before.filter((text, i) => text !== row.cells[i]).join(', ')
+    return showRow(row, 'accent', row.remark ?? sentence`was ${replaced}`)
+  })
+  rows.push(
+    ...gone.map((row) => showRow(row, 'dim', label('removed'))),
+    ...sheet.uncommitted.map((row) => showRow(row, 'warn', row.remark)),
+  )
+  if (rows.length === 0) return linesView(toned('dim', label('empty')))
+  const columns = sheet.columns.length > 0 ? sheet.columns : earlier.columns
+  const hasRemarks = rows.some((cells) => cells.length > columns.length)
+  return {
+    kind: 'table',
+    isData: sheet.isData,
+    columns: hasRemarks ? [...columns, ''] : columns,
+    rows: rows.map((cells) => (hasRemarks && cells.length === columns.length ? [...cells, data('')] : cells)),
+  }
+}
+
+function showRow({ cells }: Row, tone: NonNullable<TableCell['tone']>, remark?: Worded): TableCell[] {
+  const values = cells.map((text) => ({ ...data(text), tone }))
+  return remark === undefined ? values : [...values, { ...remark, tone: tone === 'plain' ? 'dim' : tone }]
+}
+
+/** A table without a key may have equal rows, so each of the `others` cancels only one. */
+function subtract(rows: readonly Row[], others: readonly Row[]): Row[] {
+  const unmatched = others.map(({ cells }) => JSON.stringify(cells))
+  return rows.filter(({ cells }) => {
+    const index = unmatched.indexOf(JSON.stringify(cells))
+    if (index >= 0) unmatched.splice(index, 1)
+    return index < 0
+  })
+}

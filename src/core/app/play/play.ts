@@ -1,0 +1,146 @@
+/** Plays the runs of a check. Both entry points take and return plain data, and remember nothing between calls. */
+import type { AppResult, Trail } from '../../base/app/appResult.ts'
+import type { NamedMove, Outcome, Playback } from '../../base/app/playback.ts'
+import { joined, listed, sentence, type Worded } from '../../base/worded.ts'
+import { FAULT_KINDS } from '../check/checkOptions.ts'
+import { countFaults, describeUnusual } from '../check/faultWords.ts'
+import { type App, AppModel, retryWithSenses } from '../model/appModel.ts'
+import { AppProblem } from '../process/program.ts'
+import { Judge } from '../search/invariants.ts'
+import { findViolation } from '../search/searchApp.ts'
+import { walkExample } from './example.ts'
+import { type Option, Walk } from './walk.ts'
+
+interface Judgment {
+  readonly outcome: Outcome
+  readonly invariant: string | null
+}
+
+/**
+ * Returns the run to show for the check at `index`: its counterexample, or an example if it holds. An example follows
+ * the nearest counterexample among the `results`, which are those of all checks. Returns null if there is no run.
+ */
+export function showRun(app: App, results: readonly AppResult[], index: number): Playback | null {
+  const { verdict, trail } = results[index]!
+  if (verdict.kind !== 'held') {
+    if (verdict.race === null) return null
+    const playback = { ...playTrail(app, index, trail), race: verdict.race }
+    // Only a search can tell that a request spins forever.
+    return verdict.kind === 'violated'
+      ? { ...playback, outcome: reportViolation(verdict.invariant).outcome }
+      : playback
+  }
+  const bugs = results.flatMap((result, i) => (result.verdict.kind === 'violated' ? i : []))
+  const bug = bugs.findLast((i) => i < index) ?? bugs[0]
+  const guide = bug === undefined ? null : follow(app, bug, results[bug]!.trail)
+  const walk = new Walk(new AppModel(app, app.checks[index]!, trail.senses))
+  walkExample(walk, guide?.taken.slice(guide.frames[0]?.step) ?? [])
+  return playTrail(app, index, walk.trail)
+}
+
+/**
+ * Returns the run along a trail of the check at `index`, with the moves that may follow. The result's trail may differ
+ * from the given one, so continue from that.
+ */
+export function playTrail(app: App, index: number, trail: Trail): Playback {
+  let walk = follow(app, index, trail)
+  let { length: senses } = trail.senses
+  for (;;) {
+    const { outcome, invariant } = judge(walk)
+    const options = outcome.kind === 'open' || outcome.kind === 'ended' ? walk.listOptions() : []
+    if (walk.model.senses.size === senses)
+      return {
+        trail: walk.trail,
+        race: walk.replay.record(invariant),
+        frames: walk.frames,
+        outcome,
+        ...groupMoves(walk, options),
+      }
+    senses = walk.model.senses.size
+    walk = repeatWithSenses(walk)
+  }
+}
+
+function follow(app: App, index: number, { senses, path }: Trail): Walk {
+  const walk = new Walk(new AppModel(app, app.checks[index]!, senses))
+  for (const choice of path) walk.take(walk.listOptions()[choice]!)
+  walk.finishSetup()
+  return walk
+}
+
+/**
+ * A search that stopped at a violation may not have reached the code that reads the clock, say. A model that gains
+ * such a sense has more moves, so the run is made again by name, as far as it is still possible.
+ */
+function repeatWithSenses({ model, taken, frames }: Walk): Walk {
+  const walk = new Walk(new AppModel(model.app, model.check, [...model.senses]))
+  walk.finishSetup()
+  for (const { text, actor, state } of taken.slice(frames[0]?.step))
+    for (;;) {
+      const own = walk.listOptions().filter((option) => option.actor === actor)
+      const same = own.filter((option) => option.text.text === text.text)
+      const match = same.find((option) => option.state.picks.join() === state.picks.join()) ?? same[0]
+      const option = match ?? own.find(({ move }) => move.kind === 'start' || move.kind === 'act')
+      if (option === undefined) return walk
+      walk.take(option)
+      if (option === match) break
+    }
+  return walk
+}
+
+function judge({ model, replay }: Walk): Judgment {
+  try {
+    if (replay.state.problem !== null) throw replay.state.problem
+    const { isSettled } = replay
+    const invariant = retryWithSenses(() => findViolation(model, new Judge(model), replay.state, isSettled))
+    if (invariant !== undefined) return reportViolation(invariant)
+    if (!isSettled) return { outcome: { kind: 'open' }, invariant: null }
+    const held = listed([...model.check.always, ...model.check.atEnd])
+    const text = held.text === '' ? sentence`this run has ended` : sentence`${held} held in this run`
+    return { outcome: { kind: 'ended', text }, invariant: null }
+  } catch (problem) {
+    if (!(problem instanceof AppProblem)) throw problem
+    return { outcome: { kind: 'error', text: problem.text }, invariant: null }
+  }
+}
+
+function reportViolation(invariant: string): Judgment {
+  return { outcome: { kind: 'violated', text: sentence`${invariant} is violated` }, invariant }
+}
+
+function groupMoves(
+  walk: Walk,
+  options: readonly Option[],
+): Pick<Playback, 'moves' | 'faults' | 'faultsLeft'> {
+  const { trail, model, replay } = walk
+  const toMove = (option: Option): NamedMove => ({
+    text: option.text,
+    note: annotate(walk, option, options),
+    actor: option.actor,
+    place: option.place,
+    trail: { ...trail, path: [...trail.path, option.choice] },
+  })
+  const rank = ({ actor }: Option): number => (actor === null ? Infinity : model.rankHome(actor))
+  const sorted = options.toSorted((a, b) => (rank(a) === rank(b) ? 0 : rank(a) - rank(b)))
+  const faults = Map.groupBy(sorted.filter(({ isFault }) => isFault).map(toMove), ({ actor }) => actor)
+  const left = FAULT_KINDS.map((kind) => [kind, model.check.faults[kind] - replay.state.ledger.count(kind)])
+  return {
+    moves: sorted.filter(({ isFault }) => !isFault).map(toMove),
+    faults: Array.from(faults, ([actor, moves]) => ({ actor, moves })),
+    faultsLeft: countFaults(Object.fromEntries(left)),
+  }
+}
+
+/** Warns of a lock, and distinguishes the options that have the same text. */
+function annotate(walk: Walk, option: Option, options: readonly Option[]): Worded | null {
+  const waiting = walk.listWaits(walk.replay.state).map(({ connection }) => connection)
+  const wait = walk.listWaits(option.state).find(({ connection }) => !waiting.includes(connection))
+  const alike = options.filter(({ text }) => text.text === option.text.text)
+  const notes = [
+    ...(wait === undefined || option.isFault ? [] : [sentence`will wait for ${wait.holder}`]),
+    ...[...new Set(option.state.unusual)].map(describeUnusual),
+  ]
+  if (alike.filter(({ state }) => state.unusual.join() === option.state.unusual.join()).length > 1)
+    notes.push(sentence`variant ${alike.indexOf(option) + 1} of ${alike.length}`)
+  return notes.length === 0 ? null : joined(notes, '; ')
+}

@@ -1,0 +1,92 @@
+/** Walks through the states of a check one named move at a time, and notes what a player shows of each. */
+import type { Trail } from '../../base/app/appResult.ts'
+import type { Frame } from '../../base/app/playback.ts'
+import { sentence } from '../../base/worded.ts'
+import type { AppModel } from '../model/appModel.ts'
+import { type AppState, FAULT_OF_MOVE } from '../model/state.ts'
+import { Replay, type Successor } from '../replay/replay.ts'
+import { isRacing } from '../search/searchApp.ts'
+import { type MoveName, nameMove } from './nameMove.ts'
+import { readSheets, type Sheets, showPanels } from './panels.ts'
+
+export interface Option extends Successor, MoveName {
+  /** Its index in a path. */
+  readonly choice: number
+  readonly isFault: boolean
+}
+
+export class Walk {
+  readonly replay: Replay
+  readonly taken: Option[] = []
+  readonly frames: Frame[] = []
+  private sheets: Sheets | null = null
+
+  constructor(readonly model: AppModel) {
+    this.replay = new Replay(model, [])
+  }
+
+  get trail(): Trail {
+    return { senses: [...this.model.senses], path: this.taken.map(({ choice }) => choice) }
+  }
+
+  listOptions(): Option[] {
+    const { model, replay } = this
+    if (replay.state.problem !== null) return []
+    return replay.listSuccessors().map((successor, choice) => ({
+      ...successor,
+      ...nameMove(model, replay.state, successor.move),
+      choice,
+      isFault: successor.move.kind in FAULT_OF_MOVE,
+    }))
+  }
+
+  take(option: Option): void {
+    this.replay.take(option)
+    this.taken.push(option)
+    if (isRacing(option.state)) this.addFrame(option)
+  }
+
+  /** The setup's moves aren't the player's to choose. */
+  finishSetup(): void {
+    while (!isRacing(this.replay.state)) {
+      const options = this.listOptions()
+      // A worker may poll forever, so take turns.
+      const option = findLeastRecent(options, this.taken)
+      if (option === undefined) return
+      this.take(option)
+    }
+  }
+
+  /** Returns the statements that wait for a lock, each with the lock's holder. */
+  listWaits({ servers }: AppState): { readonly connection: string; readonly holder: string }[] {
+    return this.model.servers
+      .flatMap(({ backend }, i) => backend.server.inspect(servers[i]!.data).waits)
+      .map(({ connection, blockedBy }) => ({ connection, holder: this.findOwner(blockedBy) }))
+  }
+
+  private findOwner(connection: string): string {
+    return this.replay.recorder.findOwner(connection)
+  }
+
+  private addFrame({ state, text, actor, place }: Option): void {
+    const sheets = readSheets(this.model, state, (connection) => this.findOwner(connection))
+    this.frames.push({
+      step: this.taken.length,
+      ...(this.sheets === null
+        ? { caption: sentence`before the first step`, actor: null, place: null }
+        : { caption: text, actor, place }),
+      panels: showPanels(sheets, this.sheets ?? sheets),
+      waits: this.listWaits(state).map(
+        ({ connection, holder }) =>
+          sentence`${this.findOwner(connection)} waits for a lock that ${holder} holds`,
+      ),
+    })
+    this.sheets = sheets
+  }
+}
+
+/** Returns the first option of whoever has gone longest without a move. */
+export function findLeastRecent(options: readonly Option[], taken: readonly Option[]): Option | undefined {
+  const findTurn = ({ actor }: Option): number => taken.findLastIndex((option) => option.actor === actor)
+  return options.toSorted((a, b) => findTurn(a) - findTurn(b))[0]
+}

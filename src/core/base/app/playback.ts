@@ -1,0 +1,61 @@
+/** One run of an application check as a player needs it: the servers after each step, and what may happen next. */
+import type { SourceLine } from '../sourceLine.ts'
+import type { View } from '../view.ts'
+import type { Worded } from '../worded.ts'
+import type { Trail } from './appResult.ts'
+import type { Race } from './race.ts'
+
+export interface Playback {
+  readonly trail: Trail
+  readonly race: Race
+  /** The first frame is the state in which the requests begin, and the last is the end of the trail. */
+  readonly frames: readonly Frame[]
+  readonly outcome: Outcome
+  /** The moves after the last frame that need no fault. */
+  readonly moves: readonly NamedMove[]
+  /** The faults that may strike instead, by the request or worker that they hit. Those that hit none come last. */
+  readonly faults: readonly { readonly actor: string | null; readonly moves: readonly NamedMove[] }[]
+  /** Such as `1 crash`. */
+  readonly faultsLeft: readonly Worded[]
+}
+
+export interface Frame {
+  /** The number of moves so far. The race's events up to this `step` have happened. */
+  readonly step: number
+  /** The move that has led here, such as `ann runs line 9: COMMIT`. */
+  readonly caption: Worded
+  readonly actor: string | null
+  readonly place: SourceLine | null
+  readonly panels: readonly Panel[]
+  /** Such as `bob waits for a lock that ann holds`. */
+  readonly waits: readonly Worded[]
+}
+
+/** A table, the keys of a Redis, a queue, the fields of a `fakeApi`, or shared variables. */
+export interface Panel {
+  readonly title: Worded
+  readonly view: View
+  /** Whether it differs from the previous frame. */
+  readonly hasChanged: boolean
+}
+
+export interface NamedMove {
+  readonly text: Worded
+  /** What the text doesn't reveal, such as `will wait for ann`. */
+  readonly note: Worded | null
+  /** The request or worker. It is null for time and for a server. */
+  readonly actor: string | null
+  readonly place: SourceLine | null
+  /** Play this trail to make the move. */
+  readonly trail: Trail
+}
+
+/** A run that has `ended` may still have moves, such as the late arrival of a call. */
+export type Outcome =
+  | { readonly kind: 'open' }
+  | { readonly kind: 'ended' | 'violated' | 'error'; readonly text: Worded }
+
+/** Returns the trail that ends at one of a run's frames. */
+export function cutTrail({ trail, frames }: Playback, frame: number): Trail {
+  return { ...trail, path: trail.path.slice(0, frames[frame]!.step) }
+}
