@@ -3,6 +3,7 @@
  * process doesn't keep a run from ending, and its sleeps don't move the clock.
  */
 import { isSameList } from '../../base/collections.ts'
+import { SETUP } from '../check/readCheck.ts'
 import { applyMove, listSuccessors } from './applyMove.ts'
 import type { AppModel } from './appModel.ts'
 import { findNextTimer, identifySolo, listFamily, listSoloMoves } from './processMoves.ts'
@@ -55,7 +56,7 @@ function findCycles(model: AppModel, start: AppState, name: string): Polling | n
     observer: {
       ran({ effects }) {
         polling.isEndless ||= effects.draws > 0 || effects.now !== null
-        hasEffect ||= effects.finished.some(({ actor }) => !actor.includes('›'))
+        hasEffect ||= effects.finished.some(({ actor }) => actor === SETUP || model.requests.includes(actor))
       },
     } satisfies Observer,
   }

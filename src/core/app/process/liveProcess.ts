@@ -135,6 +135,8 @@ export class LiveProcess {
   }
 
   private callCheck(name: string, ...args: unknown[]): unknown {
+    // An error in the function's parameters precedes its first line.
+    this.loop.site = this.declared.site
     return this.declared.functions.get(name)!(...args)
   }
 
