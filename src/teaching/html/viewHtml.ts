@@ -78,9 +78,11 @@ function verdictHtml(view: VerdictView): string {
 }
 
 function resultHtml({ columns, rows, prose }: View & { readonly kind: 'table' }): string {
+  // Such a heading is indented, or has a mark, and would otherwise wrap there.
+  const isRowHeading = (text: string): boolean => columns[0] === '' && /^[ !] \S+$/.test(text)
   const cell = ({ text, tone = 'plain' }: TableCell): HtmlCell => ({
     html: linesHtml([[{ text, tone }]]),
-    look: isAligned(text) ? 'drawn' : undefined,
+    look: isAligned(text) || isRowHeading(text) ? 'drawn' : undefined,
   })
   const headings = columns.map((text) => ({ html: escapeXml(text) }))
   return tableHtml(

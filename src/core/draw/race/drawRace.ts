@@ -13,7 +13,8 @@ const MAX_LABEL = 24
 const MAX_ANSWER = 48
 const MAX_READING = 400
 
-export function drawRace(race: Race): RaceView {
+/** A run that isn't over has no conclusion. */
+export function drawRace(race: Race, isOver = race.violation !== null): RaceView {
   const { events } = race
   const drafts = listRows(race)
   const stale = listStaleReads(events)
@@ -33,7 +34,7 @@ export function drawRace(race: Race): RaceView {
     actors: [...new Set(rows.flatMap(({ actor }) => actor ?? []))],
     rows,
     explanation: Array.from(sentences.values(), (text) => toned('warn', text)),
-    conclusion: conclude(race),
+    conclusion: isOver ? [...listNeeds(race), ...listValues(race)] : [],
   }
 }
 
@@ -75,19 +76,25 @@ function findAnswerRow(events: readonly RaceEvent[], rows: readonly DraftRow[], 
 /** States both answers, but claims no cause, because a stale read may be harmless. */
 function explain(events: readonly RaceEvent[], { read, by, before, after }: StaleRead): Worded {
   const change = events[by]!
-  const reader = nameCall(events[read] as Send)
+  const [reader, call] = nameCall(events[read] as Send)
   const [was, is] = [wordDifference(before, after, MAX_ANSWER), wordDifference(after, before, MAX_ANSWER)]
-  const cause = change.kind === 'write' ? nameCall(events[change.sent] as Send) : sentence`the expiry`
+  if (change.kind !== 'write')
+    return sentence`${reader}'s ${call} got ${was}. After the expiry, the answer was ${is}.`
+  const [writer, write] = nameCall(events[change.sent] as Send)
   return by < read
-    ? sentence`${reader} got ${was} from an older snapshot. Since ${cause}, the answer was ${is}.`
-    : sentence`${reader} got ${was}. After ${cause}, the answer was ${is}.`
+    ? sentence`${reader}'s ${call} got ${was} from an older snapshot. Since ${writer}'s ${write}, the answer was ${is}.`
+    : sentence`${reader}'s ${call} got ${was}. After ${writer}'s ${write}, the answer was ${is}.`
 }
 
-function nameCall({ actor, call }: Send): Worded {
-  return sentence`${data(nameActor(actor!))}'s ${data(call.verb)}`
+function nameCall({ actor, call }: Send): [actor: Worded, verb: Worded] {
+  return [data(nameActor(actor!)), data(call.verb)]
 }
 
-function conclude({ needs, violation, events }: Race): Line[] {
+function listNeeds({ needs }: Race): Line[] {
+  return needs.length === 0 ? [] : [toned('plain', sentence`This run needs ${joined(needs, '; ')}.`)]
+}
+
+function listValues({ violation, events }: Race): Line[] {
   if (violation === null) return []
   const stuck = events.flatMap(({ kind, actor }) =>
     kind === 'stuck' ? [sentence`${data(nameActor(actor!))} never finishes`] : [],
@@ -97,10 +104,7 @@ function conclude({ needs, violation, events }: Race): Line[] {
     ...toned('bad', sentence`${data(violation.invariant)} saw:`),
     ...facts.flatMap((fact, i) => [...toned('plain', data(i === 0 ? ' ' : '; ')), ...toned('plain', fact)]),
   ]
-  return [
-    ...(needs.length === 0 ? [] : [toned('plain', sentence`This run needs ${joined(needs, '; ')}.`)]),
-    ...(facts.length === 0 ? [] : [saw]),
-  ]
+  return facts.length === 0 ? [] : [saw]
 }
 
 function wordReading(reading: Reading): Worded {

@@ -34,7 +34,6 @@ const UNITS = [
   [60_000, 'min'],
   [1000, 's'],
 ] as const
-const STARTS: RowPart = { ...label('starts…'), role: 'quiet' }
 
 export function listRows(race: Race): DraftRow[] {
   const list = new RowList(race)
@@ -155,7 +154,7 @@ class RowList {
   private reopen(sent: number): DraftRow | undefined {
     const row = this.rows.at(-1)
     if (!row?.events.includes(sent) || row.sign === 'wait') return undefined
-    row.parts = row.parts.filter((one) => one !== STARTS)
+    row.parts = row.parts.filter(({ role }) => role !== 'unfinished')
     return row
   }
 
@@ -165,7 +164,7 @@ class RowList {
       return this.endRound()
     }
     if (callee !== undefined) return this.add([quote(call)], { link: { kind: 'call', actor: callee } })
-    this.add([quote(call), STARTS])
+    this.add([quote(call), part('unfinished', label('starts'))])
   }
 
   /** A call that takes effect before anything else happens shares the row of its timeout or crash. */
@@ -234,7 +233,7 @@ class RowList {
         ? []
         : [
             part(
-              isError ? 'error' : 'result',
+              isError ? 'error' : 'answer',
               isAmbiguous ? wordDifference(result, missed.after, MAX_RESULT) : text,
             ),
           ]

@@ -18,12 +18,18 @@ export function raceSentences({ rows, files, current, explanation, conclusion }:
 export function spellRow({ actor, place, sign, parts, label }: RaceRow, namesFile = false): string {
   const where = place && (namesFile ? data(`${place.file}:${place.line}`) : sentence`line ${place.line}`)
   const context = [actor, where, sign === 'within' ? sentence`in its transaction` : null]
-  const what = joined(parts.map(wordPart), ', ')
+  const what = parts.slice(1).reduce((text, part, i) => {
+    const continues =
+      part.role === 'event' ||
+      part.role === 'unfinished' ||
+      (parts[i]!.role === 'fault' && part.role === 'call')
+    return joined([text, wordPart(part)], continues ? ' ' : ', ')
+  }, wordPart(parts[0]!))
   const event = actor === null ? what : joined([joined(context.flatMap((one) => one ?? [])), what], ': ')
   return say(label === undefined ? sentence`${event}.` : sentence`${event}. Marked: ${label}.`)
 }
 
 function wordPart({ role, text, marking }: RowPart): Worded {
-  if (role === 'result') return sentence`which gives ${{ text, marking }}`
+  if (role === 'answer') return sentence`which gives ${{ text, marking }}`
   return marking === 'data' ? data(text.replace(/^…|;$/g, '')) : { text, marking }
 }

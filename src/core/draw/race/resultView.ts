@@ -38,9 +38,9 @@ export function describeVerdict(result: AppResult): Worded {
     case 'held': {
       const held = sentence`${listed(verdict.invariants)} held in all ${counted(states, 'state')}`
       if (!isExpected(result)) return sentence`${held}, but a violation was expected`
-      return verdict.warnings.length === 0
-        ? held
-        : sentence`${held}, with ${counted(verdict.warnings.length, 'warning')}`
+      const { length } = verdict.warnings
+      if (length === 0) return held
+      return length === 1 ? sentence`${held}, with 1 warning` : sentence`${held}, with ${length} warnings`
     }
     case 'violated': {
       const invariant = data(verdict.invariant)
@@ -76,7 +76,7 @@ function listUnder(mark: string, heading: Worded, tone: Tone, texts: readonly Wo
 }
 
 function showRace(race: Race | null): View[] {
-  return race === null ? [] : [drawRace(race)]
+  return race === null ? [] : [drawRace(race, true)]
 }
 
 function tabulate(rows: readonly (readonly TableCell[])[]): View {

@@ -22,7 +22,8 @@ const STYLES: { readonly [role in RowPart['role']]: readonly [prefix: string, to
   call: ['', 'plain'],
   event: ['', 'plain'],
   quiet: ['', 'dim'],
-  result: ['→ ', 'accent'],
+  unfinished: ['', 'dim'],
+  answer: ['→ ', 'accent'],
   error: ['→ ', 'fault'],
   note: ['', 'warn'],
   wait: ['‖ ', 'warn'],
@@ -35,13 +36,12 @@ const STYLES: { readonly [role in RowPart['role']]: readonly [prefix: string, to
 export function listSpans({ parts, label, lane, sign }: RaceRow): Span[] {
   return parts.map(({ role, text }, i) => {
     const [prefix, tone] = STYLES[role]
-    if (i === 0) return { text: lane === null ? `${SIGN_GLYPHS[sign]} ${text}` : text, tone: emphasize(tone) }
-    return { text: prefix + text, tone: emphasize(tone) }
+    const lead = lane === null ? `${SIGN_GLYPHS[sign]} ` : ''
+    return {
+      text: `${i === 0 ? lead : prefix}${text}${role === 'unfinished' ? '…' : ''}`,
+      tone: tone === 'plain' && label !== undefined ? 'strong' : tone,
+    }
   })
-
-  function emphasize(tone: Tone): Tone {
-    return tone === 'plain' && label !== undefined ? 'strong' : tone
-  }
 }
 
 export function chooseLaneTone(lane: number): Tone {

@@ -75,8 +75,14 @@ checkApp('waits for itself', {
   atEnd: { Conserved: async () => (await sum(db)) === 18 },
 })
 
-checkApp('gives up while blocked', {
-  requests: { ann: () => add(db, 1, 5), bob: () => move(1, 2) },
-  atEnd: { FailsCleanly: async ({ ann }) => !(ann instanceof Error) || (await sum(db)) === 18 },
-  faults: { timeouts: 1 },
+checkApp('a subquery beside a row that is read again', {
+  requests: { ann: emptyAccount, bob: emptyAccount },
+  atEnd: { Consistent: ({ ann, bob }) => ann === 0 && bob === 0 },
 })
+
+async function emptyAccount() {
+  const { rows } = await db.query(
+    'UPDATE accounts SET balance = balance - (SELECT min(balance) FROM accounts) WHERE id = 1 RETURNING balance',
+  )
+  return rows[0].balance
+}
