@@ -46,11 +46,12 @@ export function listTargets({ kind, name }: ServerDeclaration, call: Pick<Call, 
   return [...new Set(Array.from(tables, ([, quoted, bare]) => quoted ?? bare!.toLowerCase()))]
 }
 
-export function describeResult({ isSql, role }: RaceCall, reply: Settlement): CallResult {
+export function describeResult({ isSql, role, verb }: RaceCall, reply: Settlement): CallResult {
   if (isRejection(reply))
     return { kind: 'error', text: abbreviate(String(readSettlement<Error>(reply).message)) }
   if (isSql) return describeQueryResult(readSettlement(reply), role === 'commit')
   const value = role === 'receive' ? readSettlement<Delivery>(reply).body : readSettlement(reply)
+  if (verb === 'MULTI' && value === null) return { kind: 'aborted' }
   return value === undefined || role === 'ack' || role === 'nack'
     ? { kind: 'done' }
     : { kind: 'value', text: quoteValue(value) }

@@ -195,9 +195,18 @@ export class Recorder implements Observer {
         this.add(null, { kind: 'time', ms: move.at - this.state.now, isPause: move.kind === 'pause' })
         return this.recordExpiriesUntil(move.at)
       case 'fire': {
-        const timer = move.process.snapshot.operations[move.index] as Timer
+        const { operations } = move.process.snapshot
+        const timer = operations[move.index] as Timer
         if (this.model.isTimed) this.recordExpiriesUntil(move.at)
-        return void (timer.kind !== 'round' && this.add(timer, { kind: 'wake', ms: timer.ms }))
+        if (timer.kind === 'round') return
+        const call = operations.find(
+          (one): one is Call => one.kind === 'call' && one.actor === timer.actor && !isReceive(one),
+        )
+        return void this.add(timer, {
+          kind: 'wake',
+          ms: timer.ms,
+          pending: call ? this.describe(call) : null,
+        })
       }
       case 'receive': {
         const call = move.process.snapshot.operations[move.index] as Call

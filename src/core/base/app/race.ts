@@ -38,9 +38,9 @@ export type CallResult =
   | { readonly kind: 'value' | 'error'; readonly text: string }
   /**
    * A COMMIT of a failed transaction is `rolledBack`, a message whose id is taken is `deduplicated`, and one that is
-   * given back after its last attempt is a `deadLetter`.
+   * given back after its last attempt is a `deadLetter`. A MULTI is `aborted` by a WATCH.
    */
-  | { readonly kind: 'done' | 'rolledBack' | 'deduplicated' | 'deadLetter' }
+  | { readonly kind: 'done' | 'rolledBack' | 'deduplicated' | 'deadLetter' | 'aborted' }
 
 export type RaceEvent = {
   /** The number of moves up to and including the one in which it happens. One move may have several events. */
@@ -85,7 +85,8 @@ export type Happening =
   | { readonly kind: 'assign'; readonly name: string; readonly value: string | null }
   /** A worker has a `rest` after each round of its work. */
   | { readonly kind: 'rest' | 'retry' | 'poolWait' | 'stuck' | 'afterwards' }
-  | { readonly kind: 'wake'; readonly ms: number }
+  /** `pending` is a call whose reply the actor still awaits. */
+  | { readonly kind: 'wake'; readonly ms: number; readonly pending: RaceCall | null }
   | { readonly kind: 'time'; readonly ms: number; readonly isPause: boolean }
   | { readonly kind: 'expire'; readonly server: string; readonly keys: readonly string[] }
   | { readonly kind: 'redeliver'; readonly server: string }

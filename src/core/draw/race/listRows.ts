@@ -104,7 +104,7 @@ class RowList {
       case 'stuck':
         return this.takeStuck()
       case 'wake':
-        return this.add([part('quiet', sentence`wakes after ${wordDuration(event.ms)}`)], { sign: 'timer' })
+        return this.takeWake(event)
       case 'time':
         return this.takeTime(event)
       case 'expire':
@@ -227,7 +227,7 @@ class RowList {
     }
     const text = wordResult(result, MAX_RESULT)
     const isAmbiguous = missed !== undefined && text?.text === wordResult(missed.after, MAX_RESULT)?.text
-    const isError = ['error', 'rolledBack', 'deduplicated'].includes(result.kind)
+    const isError = ['error', 'rolledBack', 'deduplicated', 'aborted'].includes(result.kind)
     const parts =
       text === null
         ? []
@@ -319,6 +319,11 @@ class RowList {
     const never = part('fault', sentence`never finishes`)
     if (row?.sign === 'wait') row.parts.push(never)
     else this.add([never], { sign: 'wait' })
+  }
+
+  private takeWake({ ms, pending }: EventOf<'wake'>): void {
+    const note = pending === null ? [] : [part('note', sentence`(no reply to ${data(pending.verb)} yet)`)]
+    this.add([part('quiet', sentence`wakes after ${wordDuration(ms)}`), ...note], { sign: 'timer' })
   }
 
   private takeTime({ ms, isPause }: EventOf<'time'>): void {

@@ -28,6 +28,8 @@ export function wordResult(result: CallResult, maxLength: number): Worded | null
       return sentence`dropped: a message with this id exists`
     case 'deadLetter':
       return sentence`a dead letter, because no attempts are left`
+    case 'aborted':
+      return sentence`null: aborted, because a watched key has changed`
     case 'done':
       return null
   }

@@ -41,3 +41,24 @@ checkApp('a dead letter', {
   workers: { worker: () => jobs.consume(refuse) },
   atEnd: { NoneLost: () => jobs.deadLetters.length === 0 },
 })
+
+checkApp('an impatient client', {
+  ...counting,
+  requests: {
+    async ann() {
+      if (!(await Promise.race([count(), sleep(500)]))) await count()
+    },
+    bob: count,
+  },
+})
+
+async function countOptimistically() {
+  await redis.watch('hits')
+  const hits = Number(await redis.get('hits')) + 1
+  await redis.multi().set('hits', hits).exec()
+}
+
+checkApp('an ignored abort', {
+  ...counting,
+  requests: { ann: countOptimistically, bob: countOptimistically },
+})
