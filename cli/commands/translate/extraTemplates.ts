@@ -18,7 +18,8 @@ const LABELS =
 /** Counts whose nouns come from tables. */
 const COUNTS =
   `{n} loss, {n} losses, {n} duplicate, {n} duplicates, {n} corruption, {n} corruptions, {n} election,
-  {n} elections, {n} process crash, {n} process crashes, worth {n} point, worth {n} points`.split(/,\s+/)
+  {n} elections, {n} process crash, {n} process crashes, {n} client retry, {n} client retries, {n} fault, {n} faults,
+  worth {n} point, worth {n} points`.split(/,\s+/)
 
 /** Texts that are built from several templates, whose separate translations don't add up to the right meaning. */
 const COMBINATIONS = [
