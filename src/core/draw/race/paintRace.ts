@@ -9,11 +9,27 @@ const RAIL_GLYPHS = { idle: ' ', running: '│', transaction: '┃', waiting: '�
 const CORNERS = { top: '╮', inside: '┤', bottom: '╯' } as const
 
 /** The terminal's own table would draw a transaction like any other rail, and comes too late for the layout. */
-const ASCII: { readonly [glyph: string]: string } = {
-  ...{ '●': 'o', '┏': '/', '┣': '[', '┗': '\\', '┃': '#', '│': '|', '╎': ':', '‖': '=', '▷': '>', '○': '@' },
-  ...{ '✗': 'x', '↻': '^', '»': '>', '⋮': ':', '─': '-', '╮': '+', '╭': '+', '┤': '+', '╯': '+', '╰': '+' },
-  ...{ '◀': '<', '▶': '>', '▸': '>', '→': '->', '…': '...', '·': '.', '›': '>', '†': '+' },
-}
+const STAND_INS = [
+  ['●', 'o'],
+  ['○', '@'],
+  ['┏', '/'],
+  ['┣', '['],
+  ['┗', '\\'],
+  ['┃', '#'],
+  ['│', '|'],
+  ['╎⋮', ':'],
+  ['‖', '='],
+  ['✗', 'x'],
+  ['↻', '^'],
+  ['─', '-'],
+  ['╮╭┤╯╰†', '+'],
+  ['◀', '<'],
+  ['▷▶▸»›', '>'],
+  ['→', '->'],
+  ['…', '...'],
+  ['·', '.'],
+] as const
+const ASCII = new Map(STAND_INS.flatMap(([glyphs, ascii]) => Array.from(glyphs, (glyph) => [glyph, ascii])))
 
 /** With fewer columns for a call, its actor and line number go above it. */
 const MIN_ROOM = 30
@@ -58,7 +74,7 @@ class RacePainter {
   }
 
   spell(line: Line): Span[] {
-    const convert = (text: string): string => text.replace(/[^ -~]/g, (glyph) => ASCII[glyph] ?? glyph)
+    const convert = (text: string): string => text.replace(/[^ -~]/g, (glyph) => ASCII.get(glyph) ?? glyph)
     return line.map(({ text, tone }) => ({ text: safeLine(this.ascii ? convert(text) : text), tone }))
   }
 
@@ -174,7 +190,7 @@ function flow(pieces: readonly Span[], width: number): Span[][] {
 }
 
 function dropColumns(sql: string, ascii: boolean): string {
-  const ellipsis = ascii ? ASCII['…'] : '…'
+  const ellipsis = ascii ? '...' : '…'
   return sql
     .replace(/^(INSERT INTO \S+) ?\([\w\s,"]{24,}\)/i, `$1 (${ellipsis})`)
     .replace(/^SELECT (?!DISTINCT)[\w."]+(?:, [\w."]+){2,} FROM/i, `SELECT ${ellipsis} FROM`)
