@@ -1,6 +1,5 @@
 /** The picture of a race: lanes at the left, one row for each call, and a bracket at the right. */
 import type { SourceLine } from '../sourceLine.ts'
-import type { Line } from '../view.ts'
 import type { Worded } from '../worded.ts'
 
 export interface RaceView {
@@ -13,10 +12,13 @@ export interface RaceView {
   /** The index of the row that a player has reached. */
   readonly current?: number | undefined
   /** The two answers of each read in the bracket. */
-  readonly explanation: readonly Line[]
+  readonly explanation: readonly NoteLine[]
   /** What the run needs, and the values that broke the invariant. */
-  readonly conclusion: readonly Line[]
+  readonly conclusion: readonly NoteLine[]
 }
+
+/** A `Line` with few tones, since the file that defines those imports this one. */
+export type NoteLine = readonly (Worded & { readonly tone: 'plain' | 'warn' | 'bad' })[]
 
 export interface RaceRow {
   /** The last move that the row shows. */

@@ -1,7 +1,6 @@
 /** Draws the picture of a race from its record. */
 import type { Race, RaceEvent, Reading } from '../../base/app/race.ts'
-import type { RaceView } from '../../base/app/raceView.ts'
-import { type Line, toned } from '../../base/view.ts'
+import type { NoteLine, RaceView } from '../../base/app/raceView.ts'
 import { data, joined, label, sentence, type Worded } from '../../base/worded.ts'
 import { assignLanes } from './assignLanes.ts'
 import { condenseRows } from './condenseRows.ts'
@@ -33,7 +32,7 @@ export function drawRace(race: Race, isOver = race.violation !== null): RaceView
     files: listFiles(race),
     actors: [...new Set(rows.flatMap(({ actor }) => actor ?? []))],
     rows,
-    explanation: Array.from(sentences.values(), (text) => toned('warn', text)),
+    explanation: Array.from(sentences.values(), (text): NoteLine => [{ ...text, tone: 'warn' }]),
     conclusion: isOver ? [...listNeeds(race), ...listValues(race)] : [],
   }
 }
@@ -90,19 +89,21 @@ function nameCall({ actor, call }: Send): [actor: Worded, verb: Worded] {
   return [data(nameActor(actor!)), data(call.verb)]
 }
 
-function listNeeds({ needs }: Race): Line[] {
-  return needs.length === 0 ? [] : [toned('plain', sentence`This run needs ${joined(needs, '; ')}.`)]
+function listNeeds({ needs }: Race): NoteLine[] {
+  return needs.length === 0 ? [] : [[{ ...sentence`This run needs ${joined(needs, '; ')}.`, tone: 'plain' }]]
 }
 
-function listValues({ violation, events }: Race): Line[] {
+function listValues({ violation, events }: Race): NoteLine[] {
   if (violation === null) return []
   const stuck = events.flatMap(({ kind, actor }) =>
     kind === 'stuck' ? [sentence`${data(nameActor(actor!))} never finishes`] : [],
   )
   const facts = [...stuck, ...violation.readings.map(wordReading)]
-  const saw: Line = [
-    ...toned('bad', sentence`${data(violation.invariant)} saw:`),
-    ...facts.flatMap((fact, i) => [...toned('plain', data(i === 0 ? ' ' : '; ')), ...toned('plain', fact)]),
+  const saw: NoteLine = [
+    { ...sentence`${data(violation.invariant)} saw:`, tone: 'bad' },
+    ...facts
+      .flatMap((fact, i) => [data(i === 0 ? ' ' : '; '), fact])
+      .map((text) => ({ ...text, tone: 'plain' as const })),
   ]
   return facts.length === 0 ? [] : [saw]
 }
