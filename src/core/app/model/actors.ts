@@ -113,12 +113,14 @@ export function resume(draft: Draft, process: Process, index: number, reply: Set
 function takeEdge(draft: Draft, from: Process, edge: Edge, settled?: Operation, reply?: Settlement): void {
   const { to, kept, effects } = edge
   draft.observer.ran?.(edge, settled, reply)
+  const isTimer = settled !== undefined && settled.kind !== 'call'
+  const statuses = isTimer ? from.statuses : chooseDelay(draft, from, edge)
   if (to.operations.length + to.actors.length === 0 && !to.isShared) draft.removeProcess(to)
   else
     draft.setProcess(
       to,
       to.operations.map((operation, i) =>
-        kept[i]! < 0 ? startOperation(draft, from, operation) : from.statuses[kept[i]!]!,
+        kept[i]! < 0 ? startOperation(draft, from, operation) : statuses[kept[i]!]!,
       ),
     )
   draft.consume(edge)
@@ -128,6 +130,25 @@ function takeEdge(draft: Draft, from: Process, edge: Edge, settled?: Operation, 
     draft.observer.finished?.(ending)
     finishActor(draft, ending.actor, ending.result, ending.site)
   }
+}
+
+/**
+ * A reply or a request may come at any time before the process's next timer is due. That decides whether the timers that
+ * it starts fire before the older ones. Returns the statuses after such a delay.
+ */
+function chooseDelay(draft: Draft, { statuses }: Process, { to, kept }: Edge): readonly Status[] {
+  if (draft.model.isTimed || statuses.every((status) => typeof status !== 'number')) return statuses
+  const dues = kept.map((i) => statuses[i]).filter((due) => typeof due === 'number')
+  const lengths = to.operations.flatMap((one, i) => (one.kind !== 'call' && kept[i]! < 0 ? one.ms : []))
+  if (dues.length === 0 || lengths.length === 0) return statuses
+  const longest = Math.min(...dues)
+  const ties = dues.flatMap((due) => lengths.map((ms) => due - ms)).filter((ms) => ms > 0 && ms < longest)
+  const delays = [...new Set([0, ...ties, longest])]
+  return shortenTimers(statuses, delays[draft.pick(delays.length)]!)
+}
+
+export function shortenTimers(statuses: readonly Status[], ms: number): Status[] {
+  return statuses.map((due) => (typeof due === 'number' ? due - ms : due))
 }
 
 function startOperation(

@@ -14,6 +14,7 @@ import {
   finishActor,
   leaveInFlight,
   resume,
+  shortenTimers,
   startActor,
 } from './actors.ts'
 import { Draft, type Surroundings } from './draft.ts'
@@ -149,11 +150,7 @@ function nameCallee(draft: Draft, { actor, server, site }: Call): string | null 
 function fire(draft: Draft, process: Process, index: number, at: number): void {
   const { snapshot, statuses } = process
   if (draft.model.isTimed) draft.advance(at)
-  else
-    draft.setProcess(
-      snapshot,
-      statuses.map((due) => (typeof due === 'number' ? due - Number(statuses[index]) : due)),
-    )
+  else draft.setProcess(snapshot, shortenTimers(statuses, Number(statuses[index])))
   resume(draft, draft.findProcess(snapshot.name)!, index, NOTHING)
 }
 

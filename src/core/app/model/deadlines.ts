@@ -3,6 +3,7 @@
  * any way, so we run each actor alone at later times, and bisect to the moment at which it behaves differently.
  */
 
+import { isSameList } from '../../base/collections.ts'
 import { findHost } from './actors.ts'
 import { applyMove } from './applyMove.ts'
 import type { AppModel } from './appModel.ts'
@@ -16,20 +17,33 @@ export const GRAIN_MS = 50
 const HOUR_MS = 3_600_000
 /** A condition may hold only for a while, so we try several distances. */
 const DISTANCES_MS = [2150, 95_150, 2.3 * HOUR_MS, 9613 * HOUR_MS]
+const DISTANT_MS = 400 * 24 * HOUR_MS
 const MAX_DEADLINES = 8
 const MAX_STEPS = 60
 const MAX_SLEEPS = 2
 const USES_CLOCK = /now\s*\(|current_timestamp|\bP?(?:TTL|EXPIREAT)\b|"\$":"date"/i
+/** Finds a time among a server's initial data. */
+const HAS_DEADLINE = /\binterval\b|\d{10}|\d{4}-\d\d-\d\d/i
 
 interface Trial {
   /** The lines that ran, the results of comparisons, and the replies without their numbers. */
   behavior: string
   usesClock: boolean
   hints: number[]
+  /** How long after its start each sleep ends. A loop's sleeps are all alike, so they are left out. */
+  wakesAfterMs: number[]
+}
+
+/** How one actor's future depends on the time. */
+interface Outlook {
+  readonly deadlines: readonly number[]
+  /** It reads the clock, but has no deadline. An invariant may still compare the times that it stores. */
+  readonly isOpenEnded: boolean
+  readonly wakesAfterMs: readonly number[]
 }
 
 export class DeadlineFinder {
-  readonly known = new Map<string, readonly number[]>()
+  readonly known = new Map<string, Outlook>()
   /** Set if some deadlines were left out. */
   isPartial = false
   /** Most deadlines have been found before, from another state. */
@@ -41,36 +55,68 @@ export class DeadlineFinder {
   list(state: AppState): number[] {
     const { model } = this
     if (!model.isTimed) return []
-    const draft = new Draft({ model, observer: {}, isTrial: true }, state)
-    const deadlines = [
+    return sortTimes([
       ...state.servers.flatMap((server, i) =>
         model.servers[i]!.getMoment(server, state.now).deadlines.map(roundUp),
       ),
-      ...state.processes.flatMap(({ snapshot }) => this.listOwn(state, snapshot.name, null)),
-      ...state.ledger.waiting.flatMap((request) =>
-        this.listOwn(state, findHost(draft, request).snapshot.name, request),
-      ),
-    ]
-    return sortTimes(deadlines)
+      ...this.listOutlooks(state).flatMap(({ deadlines }) => deadlines),
+    ])
   }
 
-  private listOwn(state: AppState, name: string, request: string | null): readonly number[] {
+  listPauseEnds(state: AppState): number[] {
+    const dues = state.processes.flatMap(({ statuses }) => statuses.filter((due) => typeof due === 'number'))
+    const distant = this.listOutlooks(state).some(({ isOpenEnded }) => isOpenEnded)
+      ? [DISTANT_MS * (Math.floor(state.now / DISTANT_MS) + 1)]
+      : []
+    return [...new Set([...this.list(state), ...dues, ...distant])].filter((time) => time > state.now)
+  }
+
+  /** Returns the next time, apart from a deadline, at which a request might fare differently if it started then. */
+  findNextStart(state: AppState, deadlines: readonly number[]): number {
+    // Until a time has been stored somewhere, one moment is as good as another.
+    const isTimeless =
+      isSameList(state.servers, this.model.empty.servers) &&
+      !this.model.app.servers.some(({ settings }) => HAS_DEADLINE.test(settings))
+    const times = this.listWaiting(state).flatMap(({ wakesAfterMs, isOpenEnded }) => [
+      ...deadlines.flatMap((deadline) => wakesAfterMs.map((ms) => deadline - ms)),
+      ...(isOpenEnded && !isTimeless ? [DISTANT_MS] : []),
+    ])
+    return Math.min(...times.filter((time) => time > state.now))
+  }
+
+  private listOutlooks(state: AppState): Outlook[] {
+    const running = state.processes.map(({ snapshot }) => this.getOutlook(state, snapshot.name, null))
+    return [...running, ...this.listWaiting(state)]
+  }
+
+  private listWaiting(state: AppState): Outlook[] {
+    const draft = new Draft({ model: this.model, observer: {}, isTrial: true }, state)
+    return state.ledger.waiting.map((request) =>
+      this.getOutlook(state, findHost(draft, request).snapshot.name, request),
+    )
+  }
+
+  private getOutlook(state: AppState, name: string, request: string | null): Outlook {
     const key = `${request} ${identifySolo(state, name)}`
-    if (!this.known.has(key))
-      this.known.set(
-        key,
-        this.search(state.now, (time) => runTrial(this.model, state, name, request, time)),
-      )
-    return this.known.get(key)!
+    let outlook = this.known.get(key)
+    if (outlook === undefined) {
+      const tryAt = (time: number): Trial => runTrial(this.model, state, name, request, time)
+      const trial = tryAt(state.now)
+      const deadlines = trial.usesClock ? this.search(state.now, trial, tryAt) : []
+      outlook = {
+        deadlines,
+        isOpenEnded: trial.usesClock && deadlines.length === 0,
+        wakesAfterMs: trial.wakesAfterMs,
+      }
+      this.known.set(key, outlook)
+    }
+    return outlook
   }
 
-  private search(now: number, tryAt: (time: number) => Trial): number[] {
-    const { behavior, usesClock, hints } = tryAt(now)
+  private search(now: number, { behavior, hints }: Trial, tryAt: (time: number) => Trial): number[] {
     const deadlines: number[] = []
     let earlier = { time: now, behavior }
-    for (const later of usesClock
-      ? sortTimes([...hints, ...DISTANCES_MS.map((ms) => now + ms)].map(roundUp))
-      : []) {
+    for (const later of sortTimes([...hints, ...DISTANCES_MS.map((ms) => now + ms)].map(roundUp))) {
       for (const last = tryAt(later).behavior; earlier.behavior !== last; ) {
         this.isPartial ||= deadlines.length === MAX_DEADLINES
         if (deadlines.length === MAX_DEADLINES) return deadlines
@@ -104,7 +150,7 @@ function runTrial(
   request: string | null,
   time: number,
 ): Trial {
-  const trial: Trial = { behavior: '', usesClock: false, hints: [] }
+  const trial: Trial = { behavior: '', usesClock: false, hints: [], wakesAfterMs: [] }
   const observer: Observer = {
     sent({ command }) {
       trial.usesClock ||= USES_CLOCK.test(command)
@@ -116,7 +162,9 @@ function runTrial(
       trial.usesClock ||= USES_CLOCK.test(reply)
       trial.behavior += blurNumbers(reply)
     },
-    ran({ effects }) {
+    ran({ to, effects }, settled) {
+      if (settled?.kind === 'timeout' && !to.isLooping)
+        trial.wakesAfterMs.push((trial.wakesAfterMs.at(-1) ?? 0) + settled.ms)
       trial.usesClock ||= effects.now !== null
       trial.behavior += `${[...effects.sites]} ${effects.comparisons};`
     },

@@ -38,6 +38,8 @@ export class Scheduler {
   readonly deadlines: DeadlineFinder
   /** The actors whose spare rounds have run out in some state. */
   readonly bounded = new Set<string>()
+  /** For the site of each timer that runs beside a call of its actor, whether it could ever fire before the reply. */
+  readonly timerRaces = new Map<number, boolean>()
   private readonly polling: PollingDetector
 
   constructor(private readonly model: AppModel) {
@@ -136,6 +138,7 @@ export class Scheduler {
     const soonest = Math.min(...timers.map(({ at }) => at))
     const maySlowDown = !check.fastCalls && ledger.facts.phase !== 'setup'
     const moves = timers.flatMap((timer): Move[] => {
+      if (maySlowDown) this.noteRace(timer, timer.at <= stop)
       if (timer.at > Math.min(stop, limit)) return []
       if (isQuiet && timer.at === soonest) return [timer]
       if (!maySlowDown || (timer.at === stop && !isNear)) return []
@@ -147,7 +150,17 @@ export class Scheduler {
       ledger.waiting.length + timers.length > 0 || deadlines.some((at) => this.wakesAnyone(state, at))
     if (stop < soonest && stop <= limit && (isQuiet ? isAwaited() : isNear))
       moves.push({ kind: 'wait', at: stop })
+    const start =
+      isQuiet && ledger.waiting.length > 0 ? this.deadlines.findNextStart(state, deadlines) : Infinity
+    if (start < Math.min(stop, soonest) && start <= limit) moves.push({ kind: 'wait', at: start })
     return moves
+  }
+
+  private noteRace({ process, index }: Firing, mayWin: boolean): void {
+    const { operations } = process.snapshot
+    const { actor, site } = operations[index]!
+    if (operations.some((other) => other.kind === 'call' && other.actor === actor))
+      this.timerRaces.set(site, mayWin || this.timerRaces.get(site) === true)
   }
 
   private wakesAnyone(state: AppState, at: number): boolean {
@@ -163,13 +176,8 @@ export class Scheduler {
         if (canCrash(model, process)) moves.push({ kind: 'crash', process })
     if (hasLeft('timeouts'))
       for (const process of state.processes) moves.push(...listTimeouts(model, state, process))
-    if (hasLeft('pauses') && model.isTimed && mayPause) {
-      const dues = state.processes.flatMap(({ statuses }) =>
-        statuses.filter((due) => typeof due === 'number'),
-      )
-      for (const at of new Set([...this.deadlines.list(state), ...dues]))
-        if (at > state.now) moves.push({ kind: 'pause', at })
-    }
+    if (hasLeft('pauses') && model.isTimed && mayPause)
+      for (const at of this.deadlines.listPauseEnds(state)) moves.push({ kind: 'pause', at })
     if (hasLeft('duplicates'))
       for (const [server, cached] of model.servers.entries())
         for (const action of cached.getMoment(state.servers[server]!, state.now).actions)

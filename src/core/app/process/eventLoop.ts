@@ -29,7 +29,7 @@ export interface Job extends Context {
 
 const hash = primitives.sha256After('')
 /** A cycle of built-in callbacks would use no fuel. */
-const MAX_JOBS = 1_000_000
+const MAX_JOBS = 100_000
 
 let running: EventLoop | null = null
 
@@ -85,7 +85,7 @@ export class EventLoop implements Context {
         this.drain()
       })
     } catch (error) {
-      this.report('invalid', { text: (error as Error).message })
+      this.report('invalid', error instanceof Refusal ? error.worded : { text: (error as Error).message })
     } finally {
       running = null
     }

@@ -56,7 +56,7 @@ export class Heap {
       // Describing an object may add others.
       for (let i = contents.length; i < objects.length; i++) {
         const object = objects[i]!
-        isPartial ||= UNREADABLE.test(Object.prototype.toString.call(object))
+        isPartial ||= UNREADABLE.test(getTag(object))
         contents.push(!hasClients && this.clients.has(object) ? '' : this.listParts(object).map(refer).join())
       }
       for (const [i, weak] of objects.slice(0, contents.length).entries())
@@ -72,12 +72,18 @@ export class Heap {
     const parts: unknown[] = [Object.isFrozen(prototype) ? prototype?.constructor?.name : prototype]
     for (const key of Reflect.ownKeys(object)) {
       if (key === 'stack' && object instanceof Error) continue
+      // It would pass for a generator that is running.
+      if (key === 'prototype' && getTag(object) === '[object GeneratorFunction]') continue
       const { value, get } = Object.getOwnPropertyDescriptor(object, key) ?? {}
       parts.push(key, get ?? value)
     }
     const builtIn = tryToRead(() => listBuiltInParts(object))
     return parts.concat(builtIn, ...(this.hidden.get(object) ?? []).map(tryToRead))
   }
+}
+
+function getTag(object: object): string {
+  return Object.prototype.toString.call(object)
 }
 
 function listBuiltInParts(object: object): unknown[] {

@@ -23,41 +23,41 @@ export class Loop {
 
   /** While `firstEvent` lasts, the loop's callers may not have suspended yet. It is null for a process at rest. */
   constructor(
-    private readonly process: EventLoop,
-    private readonly firstEvent: Effects | null = process.effects,
+    private readonly events: EventLoop,
+    private readonly firstEvent: Effects | null = events.effects,
   ) {}
 
   /** `readCounters` returns the variables of a `for` loop, of which each iteration has a copy. */
   passHead(readCounters?: () => unknown): void {
-    const { process } = this
-    const { heap, effects } = process
-    if (effects === this.firstEvent || process.jobs.length + process.ticks.length > 0) return
+    const { events } = this
+    const { heap, effects } = events
+    if (effects === this.firstEvent || events.jobs.length + events.ticks.length > 0) return
     const counters = readCounters ? [{ name: '', read: readCounters }] : []
     const takeImage = ({ variables, image }: Base): HeapImage =>
       heap.takeImage([...variables, ...counters], image, true)
     let image = this.base !== null && this.hasRunAlone(this.base) ? takeImage(this.base) : null
     if (image === null || image.isPartial) {
       this.base = {
-        id: process.id,
+        id: events.id,
         image: heap.takeImage([...heap.variables, ...counters], null, true),
         variables: [...heap.variables],
-        pending: [...process.pending],
-        promises: process.promises,
-        touched: process.touched.length,
+        pending: [...events.pending],
+        promises: events.promises,
+        touched: events.touched.length,
       }
       image = takeImage(this.base)
     }
-    process.id = this.base!.id
-    process.remember(`${image.values} ${image.contents.join('\n')} ${[...process.connections].sort()}`)
-    effects.loopHead = process.id
+    events.id = this.base!.id
+    events.remember(`${image.values} ${image.contents.join('\n')} ${[...events.connections].sort()}`)
+    effects.loopHead = events.id
   }
 
   private hasRunAlone({ pending, promises, touched }: Base): boolean {
-    const { process } = this
+    const { events } = this
     if (this.firstEvent === null) return true
     return (
-      isSameList(pending, process.pending) &&
-      process.touched.slice(touched).every((number) => number >= promises)
+      isSameList(pending, events.pending) &&
+      events.touched.slice(touched).every((number) => number >= promises)
     )
   }
 }

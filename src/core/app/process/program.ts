@@ -113,8 +113,9 @@ export class Effects {
   now: number | null = null
   earlierDraws: number | null = null
   draws = 0
-  /** The site of a call of `Math.random`. */
+  /** The site of a call of `Math.random`, unless a timer has taken the value for its delay. */
   randomAt: number | null = null
+  comparisonsAtRandom: string | null = null
   /** The encoded fields of a `fakeApi` after its method. */
   fields = ''
   problem: AppProblem | null = null

@@ -18,6 +18,7 @@ export function randomBytes(size: number): object {
 export function drawFraction(): number {
   const loop = getLoop()
   loop.effects.randomAt = loop.site
+  loop.effects.comparisonsAtRandom ??= loop.effects.comparisons
   return Number.parseInt(loop.draw().slice(0, 13), 16) / 16 ** 13
 }
 

@@ -4,7 +4,7 @@ import { requireValid } from '../requireOptions.ts'
 import { getLoop, type Pending } from './eventLoop.ts'
 import { isObject } from './heap.ts'
 import { Loop } from './loop.ts'
-import type { Timer } from './program.ts'
+import type { Effects, Timer } from './program.ts'
 import { SyncPromise } from './syncPromise.ts'
 
 type Callback = (...args: unknown[]) => void
@@ -35,6 +35,7 @@ export function startTimer(
   const wanted = Math.trunc(Number(delay))
   const ms = wanted > 0 && wanted <= MAX_DELAY_MS ? wanted : 0
   const timer: Timer = { kind, ms, actor: loop.actor, site: loop.site }
+  if (kind !== 'round') excuseJitter(loop.effects)
   const handle = new Timeout()
   const repeats = new Loop(loop)
   const fire = (): void => {
@@ -47,6 +48,13 @@ export function startTimer(
   const arm = (): void => void armed.set(handle, loop.wait(timer, fire))
   arm()
   return handle
+}
+
+/** A random delay is harmless, because a sleep may end at any time anyway. But the value must not have chosen a branch. */
+function excuseJitter(effects: Effects): void {
+  if (effects.comparisonsAtRandom !== effects.comparisons) return
+  effects.randomAt = null
+  effects.comparisonsAtRandom = null
 }
 
 export function clearTimer(handle: unknown): void {

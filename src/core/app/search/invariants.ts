@@ -119,11 +119,12 @@ interface Ending extends Context {
   readonly result: Settlement
 }
 
-/** Returns the shared server, if the invariant mentions a variable that has changed there. */
+/** Returns the shared server, if the invariant mentions a variable that has changed there, or might use a package's. */
 function findMemory({ processes }: AppState, { variables }: Reads): Process | undefined {
   return processes.find(
     ({ snapshot }) =>
-      snapshot.home === SHARED_SERVER && snapshot.changes.some(({ name }) => variables.has(name)),
+      snapshot.home === SHARED_SERVER &&
+      snapshot.changes.some(({ name }) => name === '' || variables.has(name)),
   )
 }
 

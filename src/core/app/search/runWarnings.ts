@@ -18,6 +18,7 @@ export function listRunWarnings(search: AppSearch): Remark[] {
     ...findSkippedAwaits(search),
     ...findFutileCalls(search),
     ...findRandomBranches(search),
+    ...findOutrunTimers(search),
     ...findUnconsumed(search),
     ...listCheckWarnings(search).map((text) => ({ text, site: check.site })),
   ]
@@ -102,15 +103,21 @@ function findFutileCalls({ model, evidence }: AppSearch): Remark[] {
   })
 }
 
-/** A random delay is harmless, because a sleep may end at any time anyway. */
 function findRandomBranches({ evidence }: AppSearch): Remark[] {
-  return [...evidence.edges.keys()].flatMap(({ to, effects: { randomAt } }) =>
-    randomAt === null || to.operations.some(({ kind }) => kind === 'timeout')
+  return [...evidence.edges.keys()].flatMap(({ effects: { randomAt } }) =>
+    randomAt === null
       ? []
       : {
           site: randomAt,
           text: sentence`Math.random() returns one arbitrary value, so other branches weren't tried; use oneOf or randomUUID`,
         },
+  )
+}
+
+function findOutrunTimers({ model, scheduler }: AppSearch): Remark[] {
+  const text = sentence`no call was slow enough for this timer to fire first, because a TTL or a deadline comes sooner; add ${data('pauses: 1')}`
+  return [...scheduler.timerRaces].flatMap(([site, mayWin]) =>
+    mayWin || model.check.faults.pauses > 0 ? [] : { site, text },
   )
 }
 
