@@ -1,0 +1,17 @@
+// isolated: the sandbox locks down the process
+// @module-tag full
+/** Compares the checker with brute force on a few random programs. `test/slow/appOracle.slow.ts` tries thousands. */
+import { expect, test } from 'vitest'
+import { compareOutcomes, isDisagreement } from './compareOutcomes.ts'
+import { PLANTED_BUGS } from './plantedBugs.ts'
+
+const SEEDS = Array.from({ length: 20 }, (_, i) => i + 1)
+
+test.each(SEEDS)('the checker agrees with brute force on program %i', async (seed) => {
+  expect(await compareOutcomes(seed)).toMatchObject({ missed: [], invented: [] })
+})
+
+test.each(Object.entries(PLANTED_BUGS))('brute force notices if %s', async (_, { alterMoves, seed }) => {
+  expect(isDisagreement(await compareOutcomes(seed))).toBe(false)
+  expect(isDisagreement(await compareOutcomes(seed, alterMoves))).toBe(true)
+})

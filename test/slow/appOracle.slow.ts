@@ -1,0 +1,14 @@
+/** Compares application checks with brute force on native promises, on many more programs than CI tries. */
+import { expect, test } from 'vitest'
+import { type Comparison, compareOutcomes, isDisagreement } from '../core/app/oracle/compareOutcomes.ts'
+import { chooseSeeds } from './seeds.ts'
+
+test('the checker agrees with brute force', { timeout: 3_600_000 }, async () => {
+  const comparisons: Comparison[] = []
+  for (const seed of chooseSeeds(2000)) comparisons.push(await compareOutcomes(seed))
+  const disagreements = comparisons.filter(isDisagreement)
+  const outcomes = comparisons.reduce((total, one) => total + one.outcomes, 0)
+
+  console.log(`${comparisons.length} programs, ${outcomes} outcomes, ${disagreements.length} disagreements`)
+  expect(disagreements).toEqual([])
+})
