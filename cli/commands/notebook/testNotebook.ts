@@ -10,6 +10,7 @@ import { newLessonRunner, newSession } from '../../course/newSession.ts'
 import { paint } from '../../terminal/theme.ts'
 import { EXIT, type Io } from '../command.ts'
 import { failOnWarning } from '../options/failOnWarning.ts'
+import { ProgressMeter } from '../run/progressMeter.ts'
 import { exitForCells, listOmissions, requireNotebook, requireProtocols } from './givenNotebook.ts'
 
 const OUTCOMES: { readonly [outcome in TestResult['outcome']]: { mark: string; tone: Tone; code: number } } =
@@ -36,7 +37,7 @@ export async function testNotebook(io: Io, file: string, failsOnWarning: boolean
       for (const result of testCell(notebook, cell, newSession)) report(result)
     })
   }
-  const typed = await runTypeScript(notebook)
+  const typed = await runTypeScript(io, notebook)
   for (const state of typed) (await judgeTypeScript(notebook, state)).forEach(report)
   const plain = typed.filter(({ cell }) => !isAppCell(cell))
   const codes = [...results.map(({ outcome }) => OUTCOMES[outcome].code), exitForCells(io, notebook, plain)]
@@ -68,12 +69,14 @@ function printResult(
   for (const one of lines) io.out(`${paint(one, io.theme)}\n`, 'verbatim')
 }
 
-async function runTypeScript(notebook: Lesson): Promise<CellState[]> {
+async function runTypeScript(io: Io, notebook: Lesson): Promise<CellState[]> {
   const ids = cellsOf(notebook).flatMap(({ kind, id }) => (kind === 'ts' ? id : []))
   const runner = newLessonRunner(notebook)
+  const meter = new ProgressMeter(io)
   try {
-    await runner.runNext({ ids, drawn: [] })
+    await runner.runNext({ ids, drawn: [] }, (progress) => meter.show(progress))
   } finally {
+    meter.clear()
     runner.close()
   }
   return runner.notebook.cells.filter(({ cell }) => ids.includes(cell.id))

@@ -6,6 +6,7 @@ import { withCurlyQuotes } from '../../../src/core/base/phrasing.ts'
 import { type Line, lineText, plain, toned } from '../../../src/core/base/view.ts'
 import { stackBlocks } from '../../../src/core/draw/pictures/cells.ts'
 import { otherSettings } from '../../../src/lessons/format/figure/settingWords.ts'
+import { isAppCell } from '../../../src/lessons/format/lesson.ts'
 import { setupOf } from '../../../src/lessons/format/setup.ts'
 import { isWarningView } from '../../../src/lessons/run/cellWarnings.ts'
 import { isNarrated, stepSentence } from '../../../src/lessons/run/figure/figureWords.ts'
@@ -140,6 +141,7 @@ export function outcomeList({ cell }: Figure, width: number): Line[] {
 
 /** A cell from an earlier visit can be played too, because it is recorded on demand. */
 export function canPlay({ state, figure, recording }: CellProps): boolean {
+  if (isAppCell(state.cell)) return state.output !== null
   if (state.cell.kind !== 'scenario' || (state.status !== 'done' && recording === undefined)) return false
   return recording === undefined || recording.steps.length > 1 || Boolean(figure?.controls.length)
 }

@@ -2,7 +2,9 @@
 
 import { useState } from 'react'
 import { isSameList } from '../../../src/core/base/collections.ts'
+import { keptStep } from '../../../src/core/draw/figure/keptStep.ts'
 import type { Setting } from '../../../src/lessons/format/figure/controls.ts'
+import { stepSentence } from '../../../src/lessons/run/figure/figureWords.ts'
 import type { Notify } from '../../hooks/notice.ts'
 import { type Room, useRoom } from '../../hooks/room.ts'
 import { useStore } from '../../hooks/store.ts'
@@ -56,7 +58,15 @@ export function useFigureState(props: FigureProps, notify: Notify): FigureState 
   const { model, plays = false, stepsBack = false, startsFull = false } = props
   const { figure, run, setting, runAt } = useStore(model)
   const step = props.step ?? (stepsBack ? Math.max(0, run.rest - 1) : run.rest)
-  const transport = useTransport(model, { index: plays || startsFull ? 0 : step, plays })
+  const transport = useTransport(
+    {
+      run,
+      count: run.steps.length,
+      sentenceAt: (index) => stepSentence(figure.cell, run, index),
+      keep: (before, index) => keptStep(before, index, run),
+    },
+    { index: plays || startsFull ? 0 : step, plays },
+  )
   const [selected, select] = useState<number | null>(null)
   const [showsCommands, setShowsCommands] = useState(false)
   const [isFull, setFull] = useState(startsFull)

@@ -1,10 +1,7 @@
 /** A hook that tracks which step of a figure is on the screen, and plays the steps at reading pace. */
 import { useEffect, useState } from 'react'
-import { keptStep } from '../../../src/core/draw/figure/keptStep.ts'
 import { readingMs } from '../../../src/core/draw/figure/pace.ts'
-import { stepSentence } from '../../../src/lessons/run/figure/figureWords.ts'
 import { hasMotion } from '../debugger/playback.ts'
-import type { FigureModel } from './figureModel.ts'
 
 export interface Transport {
   readonly index: number
@@ -17,25 +14,33 @@ export interface Transport {
   toggle(): void
 }
 
+interface Steps<Run> {
+  readonly run: Run
+  readonly count: number
+  sentenceAt(index: number): string
+  /** Returns the step that corresponds to one of the previous run. */
+  keep(before: Run, index: number): number
+}
+
 interface Start {
   readonly index: number
   readonly plays: boolean
 }
 
 /** When a control changes the run, the new one starts paused, at the corresponding step. */
-export function useTransport({ run, figure }: FigureModel, start: Start): Transport {
+export function useTransport<Run>({ run, count, sentenceAt, keep }: Steps<Run>, start: Start): Transport {
   const [place, setPlace] = useState({ run, index: start.index, isPlaying: start.plays && hasMotion() })
-  if (place.run !== run) setPlace({ run, index: keptStep(place.run, place.index, run), isPlaying: false })
-  const last = Math.max(0, run.steps.length - 1)
+  if (place.run !== run) setPlace({ run, index: keep(place.run, place.index), isPlaying: false })
+  const last = Math.max(0, count - 1)
   const index = Math.min(place.index, last)
   const isPlaying = place.isPlaying && index < last
+  const ms = isPlaying ? readingMs(sentenceAt(index)) : 0
 
   useEffect(() => {
     if (!isPlaying) return
-    const ms = readingMs(stepSentence(figure.cell, run, index))
     const timer = setTimeout(() => setPlace({ run, index: index + 1, isPlaying }), ms)
     return () => clearTimeout(timer)
-  }, [figure, run, index, isPlaying])
+  }, [ms, run, index, isPlaying])
 
   const go = (to: number): void => setPlace({ run, index: Math.max(0, Math.min(last, to)), isPlaying: false })
   const toggle = (): void => {

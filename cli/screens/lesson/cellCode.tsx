@@ -9,7 +9,7 @@ import { renderView } from '../../../src/core/draw/text.ts'
 import type { BreakingFigure } from '../../../src/lessons/format/algorithm/breakingFigures.ts'
 import { withSwitches } from '../../../src/lessons/format/algorithm/figureAlgorithm.ts'
 import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
-import { type ChallengeCell, isRecorded } from '../../../src/lessons/format/lesson.ts'
+import { type ChallengeCell, isAppCell, isRecorded } from '../../../src/lessons/format/lesson.ts'
 import { Reading } from '../../components/Reading.tsx'
 import type { Course } from '../../course/course.ts'
 import { useEditProtocol } from '../../hooks/editProtocol.ts'
@@ -59,6 +59,7 @@ interface CellHost {
   readonly show: Navigation['show']
   /** Runs a cell if necessary, and then acts, unless the learner has left the lesson meanwhile. */
   whenRun(id: string, act: () => void): void
+  isFront(): boolean
   readonly notify: Notify
 }
 
@@ -67,13 +68,16 @@ export function useCellCode(model: DocumentModel, course: Course, notify: Notify
   const isFront = useIsFront()
   const editProtocol = useEditProtocol(notify)
   const whenRun = (id: string, act: () => void): void => model.load(id, () => isFront() && act())
-  const host: CellHost = { model, course, show, whenRun, notify }
+  const host: CellHost = { model, course, show, whenRun, isFront, notify }
   const editProtocolOf = (cell: string): void => {
     const protocol = model.kernel.notebook.session.run?.origin.program ?? ''
     editProtocol({ protocol, lesson: model.lesson, cell })
   }
   return {
-    walk: (id, watches) => whenRun(id, () => openDebugger(host, id, watches)),
+    walk: (id, watches) =>
+      isAppCell(model.state(id).cell)
+        ? openAppFigure(host, id, watches ? 'byHand' : {})
+        : whenRun(id, () => openDebugger(host, id, watches)),
     openFigure: (id, opening) => openFigure(host, id, opening),
     openBrokenLine: (...what) => openBrokenLine(host, ...what),
     openChallenge: (id, types = false) => openChallenge(host, id, types),
@@ -104,11 +108,26 @@ function openDebugger(host: CellHost, id: string, watches: boolean): void {
 function openFigure(host: CellHost, id: string, opening: Opening): void {
   const { kind } = host.model.state(id).cell
   if (kind === 'challenge') return openChallenge(host, id, false)
+  if (isAppCell(host.model.state(id).cell)) return openAppFigure(host, id, opening)
   if (kind !== 'scenario') return host.notify(t(NO_FIGURE))
   if (showRecording(host, id, opening)) return
   host.whenRun(id, () => {
     if (!showRecording(host, id, opening)) host.notify(t(NO_FIGURE))
   })
+}
+
+/** The results of a block's checks aren't saved, so a block from an earlier visit runs again first. */
+function openAppFigure(host: CellHost, id: string, opening: Opening | 'byHand'): void {
+  const { model, show, isFront, notify } = host
+  const open = async (): Promise<void> => {
+    const { cell, checks = [] } = model.state(id)
+    if (!isAppCell(cell) || checks.length === 0) return notify(t(NO_FIGURE))
+    const { showAppFigure } = await import('../app/showAppFigure.tsx')
+    const request = { kernel: model.kernel, cell, checks, where: titleOf(model, id), opening }
+    await showAppFigure((screen) => isFront() && show(screen), request)
+  }
+  if (model.state(id).checks === undefined) model.rerun(id, () => isFront() && open())
+  else void open()
 }
 
 /** Returns false if the cell has no recording yet. */

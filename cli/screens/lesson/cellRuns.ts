@@ -165,9 +165,9 @@ export abstract class CellRuns extends Store {
     this.#run([cellJob(id)])
   }
 
-  /** Reruns a cell and the lines entered under it. */
-  rerun(id: string): void {
-    this.#run(this.#prepareRerun(id))
+  /** Reruns a cell and the lines entered under it. `then` is called unless they are stopped. */
+  rerun(id: string, then?: () => void): void {
+    this.#run(this.#prepareRerun(id), then)
   }
 
   /** Runs all cells from the top. If `last` is given, stops after that cell. */

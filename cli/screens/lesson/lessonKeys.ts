@@ -7,6 +7,7 @@ import {
   type AlgorithmCell,
   type Cell,
   chainTo,
+  isAppCell,
   isRecorded,
   isRun,
 } from '../../../src/lessons/format/lesson.ts'
@@ -29,6 +30,11 @@ export interface Numbered {
 /** Returns the cells on the screen, starting with the focused one. */
 export function cellsInView({ current, pieces, isSeen }: LessonPage): Cell[] {
   return [current, ...pieces].flatMap((one) => (one?.kind === 'cell' && isSeen(one.id) ? [one.cell] : []))
+}
+
+/** Returns true if the arrow keys open the cell on a screen of its own. */
+export function hasSteps(cell: Cell): boolean {
+  return cell.kind === 'scenario' || cell.kind === 'challenge' || isAppCell(cell)
 }
 
 /** Returns the last card that is on the screen, or above it outside the optional parts. */
@@ -84,7 +90,7 @@ export function lessonKeys(
     isRun(cell) &&
     (lesson.state(cell.id).status === 'done' || (lesson.isAutomatic(cell) && lesson.isDone(cell.id)))
   const isPlayable = hasRun && !enter.isQuestion && canPlay(lesson.look(cell))
-  const hasPrompt = hasRun && !lesson.isHistory(cell.id) && !isRecorded(cell)
+  const hasPrompt = hasRun && !lesson.isHistory(cell.id) && !isRecorded(cell) && !isAppCell(cell)
   const isOwn = page.current?.kind === 'prose' || (cell !== null && isRun(cell) && cell.own !== null)
   const hasEvidence = cell !== null && cell.kind !== 'question' && surpriseWords(lesson, cell) !== ''
   const numbered = numberedOn(lesson, page)
@@ -127,7 +133,7 @@ function hasFigureAbove({ pieces, cell, isWhole }: LessonPage): boolean {
 export function foldInReach(page: LessonPage): { readonly label: string; open(): void } | null {
   const { closedFold, current, cell } = page
   if (closedFold === 0) return { label: t('open this optional part'), open: () => page.open(current!.id) }
-  if (cell?.kind === 'scenario' || cell?.kind === 'challenge') return null
+  if (cell !== null && hasSteps(cell)) return null
   const card = cellsInView(page).find((one) => one.kind === 'algorithm' && !isOpenOn(page, one))
   return card === undefined ? null : { label: t('expand'), open: () => page.openCard(card) }
 }
@@ -153,7 +159,7 @@ function digitsLabel({ kind }: Cell): string {
 export function lessonMenu(lesson: DocumentModel, page: LessonPage): Wording<'lesson'> {
   const { cell } = page
   const run = cell !== null && isRun(cell) ? cell : null
-  const hasCluster = run !== null && !isRecorded(run) && !lesson.isHistory(run.id)
+  const hasCluster = run !== null && !isRecorded(run) && !lesson.isHistory(run.id) && !isAppCell(run)
   const isFaulty = hasCluster && chainTo(lesson.text, run).some(({ source }) => /\srule\.\w+=/.test(source))
   const hasWideDrawing = page.pieces.some(
     (piece) =>
@@ -165,6 +171,7 @@ export function lessonMenu(lesson: DocumentModel, page: LessonPage): Wording<'le
     ...((card === null || isOpenOn(page, card)) && { wholeCard: '' }),
     ...(run?.kind !== 'scenario' && { play: '', fullScreen: '' }),
     ...(!hasCluster && { timeline: '', watch: '', edit: '' }),
+    ...(isAppCell(run) && { play: t('Play the figure'), watch: t('Run the requests by hand') }),
     ...(!isFaulty && { flaw: '' }),
     ...(run === null && { commands: '', clip: '', editor: '', rerun: '' }),
     ...(page.current?.kind === 'prose' && { commands: t('Edit your note') }),

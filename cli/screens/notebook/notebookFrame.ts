@@ -1,7 +1,7 @@
 /** Words the frame and the menu of the lesson screen for a notebook. */
 import { basename, relative } from 'node:path'
 import { t, tn } from '../../../src/core/base/language.ts'
-import { isRun } from '../../../src/lessons/format/lesson.ts'
+import { isAppCell, isRun } from '../../../src/lessons/format/lesson.ts'
 import { INTRO } from '../../../src/lessons/run/applyEdits.ts'
 import { type Binding, relabelBindings, type Wording } from '../../terminal/keys.ts'
 import type { MenuEntry } from '../../terminal/menu.ts'
@@ -31,7 +31,7 @@ export function notebookHint({ waiting, isRunning, text }: NotebookModel, { curr
       '{n} cells have no current result · a runs all',
     )
   if (text.parts.length === 0 || current?.kind === 'end') return ''
-  return current?.kind === 'cell' && current.cell.kind === 'scenario'
+  return current?.kind === 'cell' && (current.cell.kind === 'scenario' || isAppCell(current.cell))
     ? t('←→ step · J K move · Del deletes · ? to add or publish')
     : t('J K move · Del deletes · ? to add or publish')
 }

@@ -3,15 +3,15 @@
 export const fence = (info: string, text: string): string => `\`\`\`${info}\n${text}\n\`\`\`\n\n`
 
 /** Its queries are on lines 3, 5 and 9, and a check that follows it is on line 14. */
-export const SEATS = `const db = createPostgres('CREATE TABLE seats (id int, owner text); INSERT INTO seats VALUES (7, NULL)')
+export const SEATS = `const db = createPostgres('CREATE TABLE seats (id int PRIMARY KEY, owner text); INSERT INTO seats VALUES (7, NULL)')
 async function unsafe(user: string) {
-  const { rows } = await db.query('SELECT owner FROM seats')
+  const { rows } = await db.query('SELECT owner FROM seats WHERE id = 7')
   if (rows[0].owner) return 'taken'
-  await db.query('UPDATE seats SET owner = $1', [user])
+  await db.query('UPDATE seats SET owner = $1 WHERE id = 7', [user])
   return 'booked'
 }
 const safe = async (user: string) =>
-  (await db.query('UPDATE seats SET owner = $1 WHERE owner IS NULL', [user])).rowCount ? 'booked' : 'taken'
+  (await db.query('UPDATE seats SET owner = $1 WHERE id = 7 AND owner IS NULL', [user])).rowCount ? 'booked' : 'taken'
 const race = (book) => ({
   requests: { ann: () => book('ann'), bob: () => book('bob') },
   atEnd: { OneWinner: ({ ann, bob }) => ann !== bob },

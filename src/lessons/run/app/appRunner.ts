@@ -1,7 +1,9 @@
 /** Runs the checks of `ts app` blocks. It needs nothing from Node, so a browser's kernel uses it too. */
+import { playTrail, showRun } from '../../../core/app/play/play.ts'
 import { runCheck } from '../../../core/app/search/runCheck.ts'
 import type { ParseSql } from '../../../core/app/sql/parseTree.ts'
 import type { AppResult, PlacedText } from '../../../core/base/app/appResult.ts'
+import type { Playback } from '../../../core/base/app/playback.ts'
 import { showResult } from '../../../core/draw/race/resultView.ts'
 import { LineProblem, type Played } from '../../../core/scenario/play.ts'
 import { ScenarioProblem } from '../../../core/scenario/problem.ts'
@@ -9,6 +11,7 @@ import type { SearchObserver } from '../../../core/scenario/session.ts'
 import { compileAppText } from '../../../host/app/compileApp.ts'
 import { type OpenedApp, openApp } from '../../../host/app/openApp.ts'
 import type { TypeScriptCell } from '../../format/lesson.ts'
+import type { KernelRequest } from '../kernel/kernelMessages.ts'
 
 export class AppRunner {
   private latest: { readonly cell: TypeScriptCell; readonly opened: OpenedApp } | null = null
@@ -28,6 +31,13 @@ export class AppRunner {
       }),
     )
     return { views: checks.flatMap(showResult), verdicts: checks.flatMap(listVerdicts), checks }
+  }
+
+  /** Returns null if the check has no run to show. */
+  async play({ cell, checks, index, trail }: KernelRequest & { kind: 'app' }): Promise<Playback | null> {
+    const opened = await this.open(cell)
+    if (opened.kind === 'error') return null
+    return trail === null ? showRun(opened.app, checks, index) : playTrail(opened.app, index, trail)
   }
 
   /**

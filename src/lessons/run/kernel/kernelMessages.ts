@@ -1,5 +1,7 @@
 /** The messages between a kernel and its thread. They are plain data, so protocols are referenced by name. */
 
+import type { AppResult, Trail } from '../../../core/base/app/appResult.ts'
+import type { Playback } from '../../../core/base/app/playback.ts'
 import type { FigureRun } from '../../../core/base/figure.ts'
 import type { Marking } from '../../../core/base/worded.ts'
 import { followRun } from '../../../core/draw/observed/observedTiles.ts'
@@ -16,7 +18,7 @@ import {
 } from '../../../core/scenario/session.ts'
 import type { QueueAddress } from '../../../host/queue/queueAddress.ts'
 import type { Setting } from '../../format/figure/controls.ts'
-import type { Lesson } from '../../format/lesson.ts'
+import type { Lesson, TypeScriptCell } from '../../format/lesson.ts'
 import type { CellState, ChallengeState } from '../cellState.ts'
 import type { FigureVariants } from '../figure/recordFigure.ts'
 import type { CellBatch, LessonRun, RunRecord } from '../lessonRun.ts'
@@ -34,6 +36,14 @@ export type KernelRequest =
       readonly id: string
       readonly setting: Setting
       readonly asWritten?: FigureRun
+    }
+  /** Plays one check of a `ts app` block: along a trail, or else the run that its figure shows. It changes no cell. */
+  | {
+      readonly kind: 'app'
+      readonly cell: TypeScriptCell
+      readonly checks: readonly AppResult[]
+      readonly index: number
+      readonly trail: Trail | null
     }
   /** Runs any lesson in full, with every setting of its controls, and likewise changes no cell. */
   | { readonly kind: 'export'; readonly lesson: Lesson }
@@ -73,6 +83,7 @@ export type KernelAnswer =
       /** The first error that the learner's code threw. */
       readonly thrown?: string
       readonly figure?: FigureRun
+      readonly playback?: Playback | null
       readonly results?: LessonResults
       readonly product?: unknown
     }

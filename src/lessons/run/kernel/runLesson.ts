@@ -1,7 +1,7 @@
 /** Runs the cells of a lesson, for printing, exporting or testing. */
 
 import type { PlatformUrl } from '../../../core/base/platformTypes.ts'
-import type { SessionInput } from '../../../core/scenario/session.ts'
+import type { Progress, SessionInput } from '../../../core/scenario/session.ts'
 import { CourseFileProblem } from '../../../host/files/courseFiles.ts'
 import { shortage } from '../../../host/sandbox/machineProblem.ts'
 import type { Lesson } from '../../format/lesson.ts'
@@ -13,7 +13,8 @@ export interface LessonRunner {
   /** Holds the results of the cells that have run. */
   readonly notebook: LessonRun
   runAll(): Promise<void>
-  runNext(batch: CellBatch): Promise<void>
+  /** `seen` gets the progress of a search, if the lesson runs on a kernel. */
+  runNext(batch: CellBatch, seen?: (progress: Progress) => void): Promise<void>
   close(): void
 }
 
@@ -34,7 +35,7 @@ export function lessonRunner(lesson: Lesson, input: SessionInput, entry: Platfor
   return {
     notebook: kernel.notebook,
     runAll: async () => void (await askKernel(kernel, lesson, { kind: 'all' })),
-    runNext: async (batch) => void (await askKernel(kernel, lesson, { kind: 'next', batch })),
+    runNext: async (batch, seen) => void (await askKernel(kernel, lesson, { kind: 'next', batch }, seen)),
     close: () => kernel.close(),
   }
 }
@@ -55,8 +56,9 @@ export async function askKernel(
   kernel: Kernel,
   lesson: Lesson,
   request: KernelRequest,
+  seen: (progress: Progress) => void = () => {},
 ): Promise<Extract<Outcome, { kind: 'done' }>> {
-  const outcome = await new Promise<Outcome>((done) => kernel.ask(request, { done }))
+  const outcome = await new Promise<Outcome>((done) => kernel.ask(request, { done, seen }))
   if (outcome.kind === 'ended') throw errorOf(lesson, outcome)
   if (outcome.kind === 'problem') throw outcome.problem
   return outcome

@@ -3,6 +3,7 @@
 import { flushCompileCache } from 'node:module'
 import { totalmem } from 'node:os'
 import process from 'node:process'
+import { getHeapStatistics } from 'node:v8'
 import { parentPort, workerData } from 'node:worker_threads'
 import type { FigureRun } from '../../../core/base/figure.ts'
 import { once } from '../../../core/base/once.ts'
@@ -77,7 +78,11 @@ export function serveKernel<Edited>(
   const runner: TypeScriptRunner = {
     begin: () => typescript?.begin(),
     type: async (source, session) => (await typescriptPrompt()).type(source, session),
-    check: async (cell, onlooker) => (await loadAppRunner()).check(cell, onlooker),
+    async check(cell) {
+      // Unlike a protocol's states, an application's are on the heap, and their size is only an estimate.
+      const maxBytes = Math.min(SEARCH_BYTES, getHeapStatistics().heap_size_limit / 4)
+      return (await loadAppRunner()).check(cell, { maxBytes, seen: observer.seen })
+    },
   }
   let isWholeLesson = false
   let isInteractive = false
@@ -149,7 +154,7 @@ export function serveKernel<Edited>(
       kind: 'answer',
       answered,
       change:
-        answered.kind === 'problem' || ['figure', 'export', 'job'].includes(ask.kind)
+        answered.kind === 'problem' || ['figure', 'app', 'export', 'job'].includes(ask.kind)
           ? null
           : { record: { ...notebook.record, states: changedStates() }, run },
     })
@@ -166,6 +171,7 @@ export function serveKernel<Edited>(
         result,
         challenge: notebook.challengeState(),
         ...(ask.kind === 'figure' && { figure: figureAt(ask) }),
+        ...(ask.kind === 'app' && { playback: await (await loadAppRunner()).play(ask) }),
         ...(ask.kind === 'export' && { results: await resultsOf(ask.lesson) }),
         ...(ask.kind === 'job' && { product: await runJob?.(ask.job) }),
         ...(thrown !== null && { thrown }),
