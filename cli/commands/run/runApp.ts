@@ -6,7 +6,7 @@ import type { App } from '../../../src/core/app/model/appModel.ts'
 import { runCheck } from '../../../src/core/app/search/runCheck.ts'
 import { type AppResult, isExpected } from '../../../src/core/base/app/appResult.ts'
 import { t } from '../../../src/core/base/language.ts'
-import { lineText, plain, type View } from '../../../src/core/base/view.ts'
+import { linesView, lineText, plain, toned, type View } from '../../../src/core/base/view.ts'
 import { showError, showResult } from '../../../src/core/draw/race/resultView.ts'
 import { renderView } from '../../../src/core/draw/text.ts'
 import { cutLine } from '../../../src/core/draw/wrap.ts'
@@ -62,8 +62,16 @@ export async function runApp(
   // The codes are in the order of their precedence, so a wrong verdict is never reported as inconclusive.
   const failures = results.map(chooseExitCode).filter((code) => code !== EXIT.good)
   if (failures.length > 0) return Math.min(...failures)
-  const hasWarned = results.some(({ verdict }) => verdict.kind === 'held' && verdict.warnings.length > 0)
+  // No search can tell that an invariant is too weak, unless it also gets code that should violate it.
+  const isUntested = opened.app.checks.every(({ expect }) => expect === 'held')
+  if (isUntested) show([linesView('', toned('warn', `! ${describeUntested()}`))])
+  const hasWarned =
+    isUntested || results.some(({ verdict }) => verdict.kind === 'held' && verdict.warnings.length > 0)
   return failsOnWarning && hasWarned ? failOnWarning(io) : EXIT.good
+}
+
+function describeUntested(): string {
+  return t("no check shows that an invariant can fail; add one with expect: 'violated'")
 }
 
 function selectChecks({ checks }: App, only: string | null): App['checks'] {

@@ -18,7 +18,8 @@ const race = (run) => ({ requests: { ann: run, bob: run }, atEnd: { Two: async (
 const HOLDS = "checkApp('holds', race(fixed))\n"
 const FAILS = "checkApp('fails', race(broken))\n"
 const GIVES_UP = "checkApp('large', { ...race(fixed), maxStates: 2 })\n"
-const WARNS = "checkApp('warns', { ...race(fixed), clientRetries: 1 })\n"
+const BUG = "checkApp('bug', { ...race(broken), expect: 'Two' })\n"
+const WARNS = `${BUG}checkApp('warns', { ...race(fixed), clientRetries: 1 })\n`
 
 function writeFiles(files) {
   const cwd = scratch()
@@ -36,7 +37,8 @@ function run(cwd, ...words) {
 
 test.each([
   ['a pass', HOLDS, [], 0],
-  ['an expected violation', "checkApp('bug', { ...race(broken), expect: 'Two' })", [], 0],
+  ['an expected violation', BUG + HOLDS, ['--fail-on-warning'], 0],
+  ['a pass without a broken version beside it', HOLDS, ['--fail-on-warning'], 1],
   ['a violation that does not come', "checkApp('bug', { ...race(fixed), expect: 'Two' })", [], 1],
   ['a violation beside a search that gave up', FAILS + GIVES_UP, [], 1],
   ['one check of two', FAILS + HOLDS, ['--only', 'holds'], 0],

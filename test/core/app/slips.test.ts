@@ -106,6 +106,13 @@ const WARNINGS = {
     check(async () => { await redis.incr(key) }, { atEnd: { One: async () => Number(await redis.get(key)) <= 1 } })`,
   'a worker that always throws': `check(() => redis.incr('n').then(() => 'lost'),
     { workers: { insert: () => db.query('INSERT INTO t VALUES (1, 0)') } })`,
+  'a comparison with NULL': `check(async () => { await race(); await db.query('UPDATE t SET n = NULL') },
+    { atEnd: { NoNulls: async () => (await db.query('SELECT 1 FROM t WHERE n = NULL')).rowCount === 0 } })`,
+  'a cache that is written under another key': `check(async () => {
+      await redis.set('lists:a', 1)
+      return (await redis.get('list:a')) ? 'won' : 'lost'
+    })`,
+  'a constraint that nothing catches': `check(async () => { await db.query('INSERT INTO t VALUES (2, 0)'); return race() })`,
   'a single request': `check(null, { requests: { ann: () => race() }, atEnd: { Won: ({ ann }) => ann === 'won' } })`,
 }
 

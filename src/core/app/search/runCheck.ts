@@ -15,6 +15,7 @@ import { listInvariantWarnings, requireOwnMemory } from './invariantWarnings.ts'
 import { listRunWarnings } from './runWarnings.ts'
 import { describeResults, describeTried, explainSize, listAssumptions } from './scope.ts'
 import { AppSearch, type AppSearchOptions, type Finding } from './searchApp.ts'
+import { listSlipWarnings } from './slipWarnings.ts'
 
 export function runCheck(app: App, check: App['checks'][number], options: AppSearchOptions = {}): AppResult {
   const heading = { name: check.name, place: locateSite(app.program, check.site), expect: check.expect }
@@ -81,7 +82,7 @@ function reportPass(search: AppSearch): AppVerdict {
       sentence`every request throws in every run, as in ${data(formatValue(readSettlement(results[0]!)))}`,
       check.site,
     )
-  const remarks = [...listInvariantWarnings(search), ...listRunWarnings(search)]
+  const remarks = [...listInvariantWarnings(search), ...listSlipWarnings(search), ...listRunWarnings(search)]
   // A line gets one warning, except for that of the check itself.
   const byLine = Map.groupBy(remarks, ({ site, text }) =>
     site === check.site ? text.text : JSON.stringify(locateSite(app.program, site)),

@@ -1,0 +1,82 @@
+/** Finds slips in the statements, keys and schema that keep a bug from showing. */
+import { nearest } from '../../base/text.ts'
+import { data, sentence } from '../../base/worded.ts'
+import type { Call, Command, Remark } from '../process/program.ts'
+import { decode, isRejection, readSettlement } from '../process/values.ts'
+import { listTargets, quoteValue } from '../replay/describeCall.ts'
+import type { AppSearch } from './searchApp.ts'
+
+export function listSlipWarnings(search: AppSearch): Remark[] {
+  const { edges, inspections } = search.evidence
+  const calls = [edges, ...inspections.values().map((inspection) => inspection.edges)].flatMap((all) =>
+    [...all.values()].flatMap((reply) => reply?.call ?? []),
+  )
+  return [
+    ...findNullComparisons(search, calls),
+    ...findMismatchedKeys(search, calls),
+    ...findUncaughtErrors(search),
+  ]
+}
+
+function findNullComparisons({ model }: AppSearch, calls: readonly Call[]): Remark[] {
+  return calls.flatMap(({ server, command, site }) => {
+    if (model.app.servers[server]!.kind !== 'postgres') return []
+    const sql = String(decode<Command>(command)[1]).replace(/'[^']*'/g, '')
+    // Only an assignment follows SET or a comma.
+    const [, comparison] =
+      /\b(?:WHERE|AND|OR|ON|HAVING)[\s(]+([\w."]+\s*(?:!?=|<>)\s*NULL)\b/i.exec(sql) ?? []
+    return comparison === undefined
+      ? []
+      : { site, text: sentence`${data(comparison)} is never true; use IS NULL or IS NOT NULL` }
+  })
+}
+
+function findMismatchedKeys({ model, evidence }: AppSearch, calls: readonly Call[]): Remark[] {
+  return model.servers.flatMap((server, i) => {
+    if (server.declaration.kind !== 'redis') return []
+    const stored = new Set(
+      [...evidence.serverStates[i]!].flatMap((state) => Object.keys(server.view(state, 0)['keys']!)),
+    )
+    const reads = calls
+      .filter((call) => call.server === i && call.isRead)
+      .flatMap((call) => listTargets(server.declaration, call).map((key) => ({ key, site: call.site })))
+    const unread = [...stored].filter((key) => !reads.some((read) => read.key === key))
+    return reads.flatMap(({ key, site }) => {
+      // Keys that differ only in an id, such as two users' keys, belong to different things.
+      const meant = stored.has(key)
+        ? null
+        : nearest(
+            key,
+            unread.filter((other) => stripId(other) !== stripId(key)),
+          )
+      return meant === null
+        ? []
+        : {
+            site,
+            text: sentence`the key ${data(`'${key}'`)} never exists, and ${data(`'${meant}'`)} is never read`,
+          }
+    })
+  })
+}
+
+function stripId(key: string): string {
+  return key.replace(/:[^:]*$/, '')
+}
+
+/** A constraint that the handler doesn't expect may be all that stops the race. */
+function findUncaughtErrors({ model, evidence, judge }: AppSearch): Remark[] {
+  if (judge.reads.values().some(({ variables }) => variables.has('Error'))) return []
+  return model.requests.flatMap((request) => {
+    const violation = evidence
+      .listResults(request)
+      .filter(isRejection)
+      .map((result) => readSettlement<{ constraint?: string }>(result))
+      .find(({ constraint }) => constraint !== undefined)
+    return violation === undefined
+      ? []
+      : {
+          site: model.check.site,
+          text: sentence`a request can fail with ${data(quoteValue(violation))}, which nothing catches`,
+        }
+  })
+}
