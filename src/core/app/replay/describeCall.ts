@@ -60,13 +60,16 @@ export function describeResult({ isSql, role, verb }: RaceCall, reply: Settlemen
 function describeQueryResult({ command, rowCount, rows }: QueryResult, isCommit: boolean): CallResult {
   const isVoid = ([column, value]: [string, unknown]): boolean => column.startsWith('pg_') && value === ''
   if (rows.length === 1 && Object.entries(rows[0]!).every(isVoid)) return { kind: 'done' }
-  if (command === 'SELECT' || rows.length > 0)
-    return {
-      kind: 'rows',
-      rows: rows.map((row) => Object.entries(row).map(([column, value]) => [column, quoteValue(value)])),
-    }
+  if (command === 'SELECT' || rows.length > 0) return describeRows(rows)
   if (rowCount !== null) return { kind: 'count', count: rowCount }
   return { kind: isCommit && command === 'ROLLBACK' ? 'rolledBack' : 'done' }
+}
+
+export function describeRows(rows: readonly object[]): CallResult {
+  return {
+    kind: 'rows',
+    rows: rows.map((row) => Object.entries(row).map(([column, value]) => [column, quoteValue(value)])),
+  }
 }
 
 export function quoteValue(value: unknown): string {

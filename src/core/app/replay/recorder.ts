@@ -18,7 +18,7 @@ import {
 import { encode, fulfill, isRejection, readSettlement, type Settlement } from '../process/values.ts'
 import type { QueueState } from '../queue/broker.ts'
 import { ask } from './askAgain.ts'
-import { describeCall, describeResult, locateSite, quoteValue } from './describeCall.ts'
+import { describeCall, describeResult, describeRows, locateSite, quoteValue } from './describeCall.ts'
 
 /** A call that has reached its server. */
 interface Sent {
@@ -256,14 +256,24 @@ export class Recorder implements Observer {
 
   /** Records the statements that now wait for a lock, and whatever has ended because its client is gone. */
   private recordConnections({ servers }: AppState): void {
-    const waits = this.model.servers.flatMap(
-      ({ backend }, i) => backend.server.inspect(servers[i]!.data).waits,
-    )
+    const inspections = this.model.servers.map(({ backend }, i) => backend.server.inspect(servers[i]!.data))
+    const waits = inspections.flatMap((one) => one.waits)
     for (const { connection, blockedBy } of waits) {
       const sent = this.findLatest(connection)
       if (sent === undefined || sent.holder === this.findOwner(blockedBy)) continue
       sent.holder = this.findOwner(blockedBy)
-      this.add(sent.call, { kind: 'block', sent: sent.index, holder: sent.holder })
+      const written = [connection, blockedBy].flatMap((owner) => {
+        const own = inspections[sent.call.server]!.uncommitted.filter((row) => row.connection === owner)
+        return Array.from(
+          Map.groupBy(own, ({ table }) => table),
+          ([table, rows]) => ({
+            actor: this.findOwner(owner),
+            table,
+            rows: describeRows(rows.map(({ before, after }) => (after ?? before) as object)),
+          }),
+        )
+      })
+      this.add(sent.call, { kind: 'block', sent: sent.index, holder: sent.holder, written })
     }
     const open = servers
       .flatMap(({ connections }) => connections)

@@ -65,7 +65,13 @@ export type Happening =
     }
   /** The call has changed data. Only a `committed` change is visible to others. */
   | { readonly kind: 'write'; readonly sent: number; readonly isCommitted: boolean }
-  | { readonly kind: 'block'; readonly sent: number; readonly holder: string }
+  /** `written` has the uncommitted rows of the sender and of the holder. */
+  | {
+      readonly kind: 'block'
+      readonly sent: number
+      readonly holder: string
+      readonly written: readonly WrittenRows[]
+    }
   /** The server has finished the call. */
   | { readonly kind: 'answer'; readonly sent: number; readonly result: CallResult }
   /** The sender gets that answer only now. Without this event, it has got it at once, if at all. */
@@ -90,6 +96,12 @@ export type Happening =
   | { readonly kind: 'time'; readonly ms: number; readonly isPause: boolean }
   | { readonly kind: 'expire'; readonly server: string; readonly keys: readonly string[] }
   | { readonly kind: 'redeliver'; readonly server: string }
+
+export interface WrittenRows {
+  readonly actor: string
+  readonly table: string
+  readonly rows: CallResult
+}
 
 /**
  * The first committed write of another actor, or expiry, after which a read would have got another answer. It

@@ -11,7 +11,7 @@ export interface RaceView {
   readonly rows: readonly RaceRow[]
   /** The index of the row that a player has reached. */
   readonly current?: number | undefined
-  /** The two answers of each read in the bracket. */
+  /** The two answers of each read in the bracket, or the rows behind a deadlock. */
   readonly explanation: readonly NoteLine[]
   /** What the run needs, and the values that broke the invariant. */
   readonly conclusion: readonly NoteLine[]

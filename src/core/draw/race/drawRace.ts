@@ -4,12 +4,13 @@ import type { NoteLine, RaceView } from '../../base/app/raceView.ts'
 import { data, joined, label, sentence, type Worded } from '../../base/worded.ts'
 import { assignLanes } from './assignLanes.ts'
 import { condenseRows } from './condenseRows.ts'
+import { explainDeadlock } from './explainDeadlock.ts'
 import { type DraftRow, listRows, nameActor } from './listRows.ts'
 import { listStaleReads, type Send, type StaleRead } from './missedWrites.ts'
 import { wordDifference, wordResult } from './resultText.ts'
 
 const MAX_LABEL = 24
-const MAX_ANSWER = 48
+const MAX_ANSWER = 60
 const MAX_READING = 400
 
 /** A run that isn't over has no conclusion. */
@@ -26,7 +27,8 @@ export function drawRace(race: Race, isOver = race.violation !== null): RaceView
     parts.splice(parts.findLastIndex(({ role }) => role !== 'aside') + 1, 0, { ...later, role: 'note' })
   }
   const rows = assignLanes(events, condenseRows(events, drafts))
-  const sentences = new Map(bracketed.map((one) => explain(events, one)).map((one) => [one.text, one]))
+  const reasons = [...bracketed.map((one) => explain(events, one)), ...explainDeadlock(events)]
+  const sentences = new Map(reasons.map((one) => [one.text, one]))
   return {
     kind: 'race',
     files: listFiles(race),

@@ -6,12 +6,13 @@ import { renderView, type TextOptions } from '../text.ts'
 /** Leaves out the later rows, and whatever is said about them. */
 export function showUpTo(view: RaceView, current: number): RaceView {
   const { rows } = view
-  const hasBracket = rows.findLastIndex(({ bracket }) => bracket !== undefined) <= current
+  const bottom = rows.findLastIndex(({ bracket }) => bracket !== undefined)
+  const isExplained = current >= (bottom < 0 ? rows.length - 1 : bottom)
   return {
     ...view,
     rows: rows.slice(0, current + 1),
     current,
-    explanation: hasBracket ? view.explanation : [],
+    explanation: isExplained ? view.explanation : [],
     conclusion: current >= rows.length - 1 ? view.conclusion : [],
   }
 }

@@ -1,6 +1,7 @@
 /** Groups the events of a race into rows, and words them. */
 import type { Race, RaceCall, RaceEvent } from '../../base/app/race.ts'
 import type { RaceRow, RowPart } from '../../base/app/raceView.ts'
+import { sum } from '../../base/collections.ts'
 import type { SourceLine } from '../../base/sourceLine.ts'
 import { data, label, listed, sentence, type Worded } from '../../base/worded.ts'
 import { findLoss, type Send } from './missedWrites.ts'
@@ -29,6 +30,8 @@ type EventOf<Kind> = RaceEvent & { readonly kind: Kind }
 const MAX_RESULT = 56
 /** A longer result of a request is left out, unless the invariant has read it. */
 const MAX_UNREAD_RESULT = 24
+/** A longer call is spelled out only once. */
+const MAX_REPEATED_CALL = 160
 const UNITS = [
   [3_600_000, 'h'],
   [60_000, 'min'],
@@ -164,7 +167,13 @@ class RowList {
       return this.endRound()
     }
     if (callee !== undefined) return this.add([quote(call)], { link: { kind: 'call', actor: callee } })
-    this.add([quote(call), part('unfinished', label('starts'))])
+    this.add([this.quoteOnce(call), part('unfinished', label('starts'))])
+  }
+
+  private quoteOnce(call: RaceCall): RowPart {
+    const first = this.rows.find(({ parts }) => parts[0]!.text === call.text)
+    if (first === undefined || call.text.length <= MAX_REPEATED_CALL) return quote(call)
+    return part('event', sentence`the same ${data(call.verb)} as ${data(nameActor(first.actor!))}'s above`)
   }
 
   /** A call that takes effect before anything else happens shares the row of its timeout or crash. */
@@ -249,9 +258,11 @@ class RowList {
     const last = this.rows.at(-1)
     const { call } = this.getSend(sent)
     if (this.own !== undefined || last?.link?.actor === this.event.actor) return this.extend(last!, [])
-    const next = this.race.events[this.index + 1]
-    if (call.role !== undefined || (next?.actor === this.event.actor && next.kind === 'return')) return
-    this.add([part('quiet', sentence`gets the reply to ${data(call.verb)}`)])
+    // The delay matters only if time has passed, or memory has changed. A player also shows the last move.
+    const { events } = this.race
+    const matters = events.slice(sent, this.index).some(({ kind }) => kind === 'time' || kind === 'assign')
+    if (call.role === undefined && (matters || this.index === events.length - 1))
+      this.add([part('quiet', sentence`gets the reply to ${data(call.verb)}`)])
   }
 
   private takeTimeout({ call, sent }: EventOf<'timeout'>): void {
@@ -327,8 +338,13 @@ class RowList {
   }
 
   private takeTime({ ms, isPause }: EventOf<'time'>): void {
-    if (isPause) this.add([part('fault', sentence`a pause of ${wordDuration(ms)}`)], { sign: 'fault' })
-    else this.add([part('wait', sentence`${wordDuration(ms)} later`)], { sign: 'timer' })
+    if (isPause) return this.add([part('fault', sentence`a pause of ${wordDuration(ms)}`)], { sign: 'fault' })
+    const earlier = this.own?.events.map((i) => this.race.events[i]!) ?? []
+    const waits = earlier.flatMap((event) => (event.kind === 'time' && !event.isPause ? event.ms : []))
+    const continues = waits.length > 0 && waits.length === earlier.length
+    const parts = [part('wait', sentence`${wordDuration(continues ? sum(waits) + ms : ms)} later`)]
+    if (continues) this.extend(this.own!, [], { parts })
+    else this.add(parts, { sign: 'timer' })
   }
 
   private takeExpiry({ keys, server }: EventOf<'expire'>): void {
@@ -359,5 +375,5 @@ function recall({ verb }: RaceCall): RowPart {
 
 function wordDuration(ms: number): Worded {
   const [size, unit] = UNITS.find(([one]) => ms >= one) ?? [1, 'ms']
-  return data(`${Number((ms / size).toFixed(size === 1000 ? 3 : 1))} ${unit}`)
+  return data(`${Number((ms / size).toFixed(size === 1000 ? 2 : 1))} ${unit}`)
 }

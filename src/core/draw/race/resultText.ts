@@ -11,10 +11,12 @@ export function wordResult(result: CallResult, maxLength: number): Worded | null
     case 'rows': {
       const { rows } = result
       if (rows.length === 0) return label('no rows')
-      const text = spellRows(rows)
-      if (text === '') return counted(rows.length, 'row')
-      const clipped = data(clip(text, maxLength))
-      return rows.length === 1 ? clipped : joined([counted(rows.length, 'row'), clipped], ': ')
+      if (rows.every(isConstant)) return counted(rows.length, 'row')
+      const clipped = rows.map((row) =>
+        row.map(([column, value]) => [column, clip(value, maxLength)] as const),
+      )
+      const text = data(spellRows(clipped, 2 * maxLength))
+      return rows.length === 1 ? text : joined([counted(rows.length, 'row'), text], ': ')
     }
     case 'count':
       return counted(result.count, 'row')
@@ -40,9 +42,8 @@ export function wordDifference(result: CallResult, other: CallResult, maxLength:
   if (result.kind === 'value' && other.kind === 'value')
     return data(clipAround(result.text, other.text, maxLength))
   if (result.kind === 'rows' && other.kind === 'rows' && result.rows.length === other.rows.length) {
-    const text = spellRows(keepDifferences(result.rows, other.rows))
-    const otherText = spellRows(keepDifferences(other.rows, result.rows))
-    if (text !== '') return data(clipAround(text, otherText, maxLength))
+    const differences = keepDifferences(result.rows, other.rows, maxLength)
+    if (differences.length > 0) return data(spellRows(differences, maxLength))
   }
   return wordResult(result, maxLength) ?? data('undefined')
 }
@@ -65,14 +66,31 @@ function clipAround(text: string, other: string, maxLength: number): string {
   return `${start > 0 ? '…' : ''}${characters.slice(start, end).join('')}${end < characters.length ? '…' : ''}`
 }
 
-function keepDifferences(rows: Rows, others: Rows): Rows {
+function keepDifferences(rows: Rows, others: Rows, maxLength: number): Rows {
   return rows
-    .map((row, i) => row.filter(([, value], column) => value !== others[i]![column]?.[1]))
+    .map((row, i) =>
+      row.flatMap(([column, value], at) => {
+        const other = others[i]![at]?.[1] ?? ''
+        return value === other ? [] : [[column, clipAround(value, other, maxLength)] as const]
+      }),
+    )
     .filter((row) => row.length > 0)
 }
 
 /** The constant of `SELECT 1` says nothing, so its rows are only counted. */
-function spellRows(rows: Rows): string {
-  if (rows.every((row) => row.every(([column, value]) => column === '?column?' && value === '1'))) return ''
-  return rows.map((row) => row.map(([column, value]) => `${column}=${value}`).join(' ')).join(', ')
+function isConstant(row: Rows[number]): boolean {
+  return row.every(([column, value]) => column === '?column?' && value === '1')
+}
+
+/** Leaves out whole columns at the end, but never the first. */
+function spellRows(rows: Rows, maxLength: number): string {
+  let text = ''
+  for (const row of rows)
+    for (const [i, [column, value]] of row.entries()) {
+      const field = `${column}=${value}`
+      if (text === '') text = field
+      else if (text.length + field.length >= maxLength) return `${text} …`
+      else text += `${i === 0 ? ', ' : ' '}${field}`
+    }
+  return text
 }

@@ -214,3 +214,17 @@ test("HTML has an item and a sentence for each row, and escapes the user's text"
   expect(html.match(/data-row="\d+"(?=[^>]*aria-current)/g)).toEqual(['data-row="2"'])
   expect(html).not.toContain('<img>')
 })
+
+test('consecutive waits share a row, and a long statement is spelled out once', () => {
+  const race = races.get('counter')
+  const send = race.events.find(({ kind }) => kind === 'send')
+  const call = { ...send.call, text: `SELECT ${'1 + '.repeat(50)}1` }
+  const wait = (ms) => ({ kind: 'time', step: 1, actor: null, place: null, ms, isPause: false })
+  const events = [{ ...send, call }, wait(59_950), wait(50), { ...send, call, actor: 'bob' }]
+  const { rows } = drawRace({ ...race, events, violation: null })
+  expect(rows.map(({ parts }) => parts[0].text)).toEqual([
+    call.text,
+    '1 min later',
+    "the same SELECT as ann's above",
+  ])
+})

@@ -1,0 +1,31 @@
+/** Explains a deadlock, which has no stale read for a bracket to mark. */
+import type { RaceEvent } from '../../base/app/race.ts'
+import { data, sentence, type Worded } from '../../base/worded.ts'
+import { nameActor } from './listRows.ts'
+import { wordResult } from './resultText.ts'
+
+const POSTGRES_MESSAGE = 'deadlock detected'
+const MAX_ROWS_LENGTH = 60
+
+/** Returns nothing unless PostgreSQL has reported one. */
+export function explainDeadlock(events: readonly RaceEvent[]): Worded[] {
+  const at = events.findIndex(
+    (event) =>
+      event.kind === 'answer' && event.result.kind === 'error' && event.result.text === POSTGRES_MESSAGE,
+  )
+  if (at < 0) return []
+  const earlier = events.slice(0, at)
+  const answered = new Set(earlier.flatMap((event) => (event.kind === 'answer' ? event.sent : [])))
+  const written = earlier.flatMap((event) =>
+    event.kind === 'block' && !answered.has(event.sent) ? event.written : [],
+  )
+  const latest = new Map(written.map((one) => [`${one.actor} ${one.table}`, one]))
+  return [
+    sentence`In this deadlock, each transaction waited for a lock that another held.`,
+    ...Array.from(
+      latest.values(),
+      ({ actor, table, rows }) =>
+        sentence`${data(nameActor(actor))} had written to ${data(table)}: ${wordResult(rows, MAX_ROWS_LENGTH)!}`,
+    ),
+  ]
+}
