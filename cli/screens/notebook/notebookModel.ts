@@ -57,6 +57,8 @@ export class NotebookModel extends DocumentModel {
   /** The page doesn't follow the file during a prompt, whose own lines are saves too. */
   #noticedHash: string | undefined
   #shownText: string
+  /** The latest summary of the cells' results. */
+  #summary: Line | null = null
   readonly #edits: Record<'undo' | 'redo', AppliedEdit[]> = { undo: [], redo: [] }
 
   constructor(
@@ -304,6 +306,8 @@ export class NotebookModel extends DocumentModel {
     if (!this.#hasChanged || this.isRunning) return
     const runsSearches = this.#isDesignChanged
     this.#hasChanged = this.#isDesignChanged = false
+    // It describes the earlier text, and would hide the progress of a search.
+    if (this.message === this.#summary) this.message = null
     if (!this.#isLive || this.wasStopped) return
     const report = (): void => {
       if (runsSearches && this.codeProblem === null && this.runnable.length > 0) this.message = this.verdict()
@@ -323,6 +327,11 @@ export class NotebookModel extends DocumentModel {
   }
 
   protected override verdict(): Line {
+    this.#summary = this.#summarize()
+    return this.#summary
+  }
+
+  #summarize(): Line {
     const failure = failureWords(this.text, this.kernel.notebook.cells)
     if (failure !== null) return toned('bad', failure)
     if (this.lesson.notebook.protocol === null) return toned('good', t('Every cell has run.'))
