@@ -86,6 +86,7 @@ export function runSources(families: readonly string[]): readonly TemplateSource
         'code',
         'run/unprovenPart.ts',
         'run/challengeHints.ts',
+        'run/app/findCheckProblem.ts',
         'run/kernel/kernel.ts',
         'run/cellWarnings.ts',
         'run/expectations.ts',
