@@ -1,9 +1,10 @@
 // isolated: the sandbox locks down the process
 // @module-tag full
 /** Bugs that a checker could easily pass, and right code that it could easily fail. Each check says what it expects. */
-import { readdirSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { checkText, openFile, runChecks, summarize } from './checkText.ts'
 
 const FOLDER = join(import.meta.dirname, 'cases')
@@ -42,6 +43,7 @@ test.each([
   ['const ms = Math.random() * 100; await sleep(ms)', false],
   ['await sleep(Math.min(Math.random() * 100, 50)); await sleep(10)', false],
   ['const isLucky = Math.random() < 0.5; await sleep(10)', true],
+  ['if (Math.random() < 1e-9) await redis.del("hits")', true],
   ['sleep(1000); await redis.set("shard", Math.floor(Math.random() * 2))', true],
 ])('Math.random() gets a warning unless it only sets a delay: %s', async (code, isWarned) => {
   const [{ verdict }] = await checkText(`const redis = createRedis()
@@ -51,7 +53,9 @@ test.each([
     }
     checkApp('hits', { requests: { ann: hit, bob: hit }, atEnd: { Apart: ({ ann, bob }) => ann !== bob } })`)
 
-  expect(verdict.warnings.map(({ place }) => place.line)).toEqual(isWarned ? [3] : [])
+  expect(verdict.warnings.map(({ place, text }) => [place.line, text.text])).toEqual(
+    isWarned ? [[3, expect.stringContaining('Math.random')]] : [],
+  )
 })
 
 test.each([
@@ -75,6 +79,30 @@ test.each([
     expect([verdict.kind, verdict.warnings?.map(({ place }) => place.line) ?? []]).toEqual([kind, lines])
   },
 )
+
+test('an invariant sees what a package has cached in the shared process', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'splitbrain-package-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  mkdirSync(join(folder, 'node_modules/once'), { recursive: true })
+  writeFileSync(
+    join(folder, 'node_modules/once/index.js'),
+    'export function once(load) { let cached; return async () => (cached ??= await load()) }',
+  )
+  writeFileSync(
+    join(folder, 'app.ts'),
+    `import { checkApp, createRedis } from 'splitbrain/app'
+    import { once } from 'once'
+    const redis = createRedis({ price: '1' })
+    const getPrice = once(() => redis.get('price'))
+    checkApp('price', {
+      requests: { ann: () => getPrice(), bob: () => redis.set('price', '2') },
+      atEnd: { Fresh: async () => (await getPrice()) === '2' },
+      processes: 'one',
+    })`,
+  )
+
+  expect(runChecks(await openFile(join(folder, 'app.ts'))).map(summarize)).toEqual(['Fresh'])
+})
 
 test("an error in an invariant's parameters is reported at the check", async () => {
   const [{ verdict }] = await checkText(`const redis = createRedis()

@@ -56,8 +56,10 @@ export class Execution implements Backend, Owned {
   }
 
   suspend(): never {
+    const { proposed, output, results } = this.running
     this.running.hasPaused = true
-    this.keepTimestamp()
+    // A poll that has only compared with the clock must leave no trace, or no two of its rounds would be alike.
+    if (proposed !== null || output.length + Object.keys(results).length > 0) this.keepTimestamp()
     throw SUSPEND
   }
 

@@ -15,9 +15,9 @@ export function listRunWarnings(search: AppSearch): Remark[] {
   return [
     ...app.warnings,
     ...[...search.evidence.edges.keys()].flatMap(({ effects }) => effects.warnings),
+    ...findRandomBranches(search),
     ...findSkippedAwaits(search),
     ...findFutileCalls(search),
-    ...findRandomBranches(search),
     ...findOutrunTimers(search),
     ...findUnconsumed(search),
     ...listCheckWarnings(search).map((text) => ({ text, site: check.site })),
@@ -109,7 +109,7 @@ function findRandomBranches({ evidence }: AppSearch): Remark[] {
       ? []
       : {
           site: randomAt,
-          text: sentence`Math.random() returns one arbitrary value, so other branches weren't tried; use oneOf or randomUUID`,
+          text: sentence`Math.random() returns one arbitrary value, so other branches weren't tried; choose with oneOf in a fakeApi, or make an id with randomUUID`,
         },
   )
 }

@@ -91,6 +91,7 @@ export function explainSize({ model, evidence, statesByFaults }: AppSearch): Wor
     sizes.length > 0 &&
       sentence`the states of each part multiply: ${listed(sizes.slice(0, 6).map(([name, size]) => `${name} ${grouped(size)}`))}`,
     finished.length > 0 &&
+      countFaults(check.faults).length > 1 &&
       sentence`all runs with up to ${counted(finished.length - 1, 'fault')} took ${counted(sum(finished), 'state')}; allow one kind of fault in each check`,
     loop &&
       sentence`the loop at ${data(`${loop.file}:${loop.line}`)} keeps reaching new states; give it a small limit`,

@@ -77,3 +77,15 @@ checkApp('one that comes afterwards waits for the workers', {
   atEnd,
 })
 checkApp('a worker may start afterwards', { ...shipOne, afterwards: { workers: { relay } } })
+
+async function isSteady() {
+  const before = await warehouse.count()
+  return before === (await warehouse.count())
+}
+
+checkApp('no call of the race arrives afterwards', {
+  requests: { ann: () => warehouse.ship(1) },
+  afterwards: { requests: { audit: isSteady } },
+  atEnd: { Steady: ({ audit }) => audit !== false },
+  faults: { crashes: 1 },
+})
