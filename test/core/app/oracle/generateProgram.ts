@@ -111,6 +111,8 @@ export function generateProgram(seed: number, attempt: number): Program {
     timeouts: Number(random.chance(0.35)),
     pauses: Number(hasDeadlines && random.chance(0.5)),
   }
+  // Under `fastCalls` we check with `startWithinMs: 0`, which promises nothing about a retry that starts later.
+  const mayRetry = faults.crashes + faults.timeouts > 0 && family !== 'fastCalls'
   return {
     family,
     code: lines.join('\n').replace(/CALL|SLEEP|LOCK|LIMIT|GOAL/g, (blank) => random.choose(BLANKS[blank]!)),
@@ -118,7 +120,7 @@ export function generateProgram(seed: number, attempt: number): Program {
     isShared: !hasDeadlines && !isEachPolling && random.chance(0.4),
     isWatched: random.chance(0.3),
     faults,
-    clientRetries: Number(faults.crashes + faults.timeouts > 0 && random.chance(0.5)),
+    clientRetries: Number(mayRetry && random.chance(0.5)),
   }
 }
 
