@@ -76,7 +76,7 @@ export function AppFigureScreen({ model, where, opening }: AppFigureProps) {
     number: (key) => (key.name === '1' ? switchCheck(1) : notify(t('No control has this number.'))),
     nextCheck: () => switchCheck(1),
     previousCheck: () => switchCheck(-1),
-    takeOver: () => void takeOver(),
+    break: () => void takeOver(),
     code: () => setShowsCode(!showsCode),
     up: () => scroll(-1),
     down: () => scroll(1),
@@ -90,7 +90,7 @@ export function AppFigureScreen({ model, where, opening }: AppFigureProps) {
     number: checks.length > 1 ? t('next check') : '',
     ...(transport.isPlaying && { play: t('pause') }),
     ...(showsCode && { code: t('figure') }),
-    ...(run === null && { play: '', next: '', takeOver: '' }),
+    ...(run === null && { play: '', next: '', break: '' }),
   })
   const isViolated = run?.outcome.kind === 'violated'
   const marks = steps.map((_, i) => (i === last && isViolated ? 'broken' : i <= index ? 'done' : 'open'))
