@@ -6,7 +6,10 @@ import { LONGEST_DEADLINE_MS, type Program, TICK_MS } from './generateProgram.ts
 import { type Event, NativeProcesses, type Wait } from './nativeProcess.ts'
 import { EMPTY_STORE, execute, type Store } from './store.ts'
 
-/** What can take time without a pause: only a sleep, a call as well, or even a timer that is due. */
+/**
+ * What can take time without a pause: only a sleep, a call as well, or even a timer that is due. With `calls` there is no
+ * common clock, so each process keeps its own pace.
+ */
 export type Delays = 'sleeps' | 'calls' | 'anything'
 
 interface Process {
@@ -181,17 +184,16 @@ class Rules {
   }
 
   private passTime(world: World): World[] {
-    const isTimerDue = world.processes.some(({ timers }) => timers[0]?.leftMs === 0)
-    const isCalling = world.processes.some(({ unsent, replies }) => unsent.length + replies.length > 0)
+    const isDue = ({ timers }: Process) => timers[0]?.leftMs === 0
+    if (this.delays === 'calls')
+      return world.processes.flatMap((process) => (isDue(process) ? [] : replace(world, ageTimers(process))))
+
+    const isBusy = (process: Process) => isDue(process) || process.unsent.length + process.replies.length > 0
     const mustStart = this.program.family === 'fastCalls' && listWaiting(world).length > 0
-    const mayPass = {
-      sleeps: !isTimerDue && !isCalling && !mustStart && world.isWorkerCurrent,
-      calls: !isTimerDue,
-      anything: true,
-    }
+    const isQuiet = world.isWorkerCurrent && !mustStart && !world.processes.some(isBusy)
     const later: World[] = []
     for (let next = this.tick(world); next !== null; next = this.tick(next)) later.push(next)
-    if (mayPass[this.delays]) return later.slice(0, 1)
+    if (isQuiet || this.delays === 'anything') return later.slice(0, 1)
     return world.faults.pauses > 0 ? later.map((one) => spend(one, 'pauses')) : []
   }
 
@@ -200,13 +202,9 @@ class Rules {
     const { store, processes, now, clockMattersMs } = world
     const isSleeping = processes.some(({ timers }) => timers.some(({ leftMs }) => leftMs > 0))
     if (!isSleeping && store.lockMs + clockMattersMs === 0) return null
-    const shorten = (ms: number) => Math.max(0, ms - TICK_MS)
     return {
       ...this.replaceStore(world, { ...store, lockMs: shorten(store.lockMs) }),
-      processes: processes.map((process) => ({
-        ...process,
-        timers: process.timers.map(({ id, leftMs }) => ({ id, leftMs: shorten(leftMs) })),
-      })),
+      processes: processes.map(ageTimers),
       now: clockMattersMs > 0 ? now + TICK_MS : now,
       clockMattersMs: shorten(clockMattersMs),
     }
@@ -251,6 +249,14 @@ class Rules {
     const request: Request = isRetried ? { result: 'waiting', retries: retries + 1 } : { result, retries }
     return { ...world, requests: { ...world.requests, [actor]: request } }
   }
+}
+
+function ageTimers(process: Process): Process {
+  return { ...process, timers: process.timers.map(({ id, leftMs }) => ({ id, leftMs: shorten(leftMs) })) }
+}
+
+function shorten(ms: number): number {
+  return Math.max(0, ms - TICK_MS)
 }
 
 function listWaiting({ requests }: World): string[] {

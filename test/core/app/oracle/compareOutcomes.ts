@@ -82,7 +82,7 @@ checkApp('generated', {
   always: { ${isWatched ? "Meanwhile: report('meanwhile')" : ''} },
   atEnd: { Finally: report('finally') },
   expect: 'Finally',
-  maxStates: 5000,
+  maxStates: 100_000,
   ...${JSON.stringify(options)},
 })`
 }

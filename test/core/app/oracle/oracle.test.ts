@@ -5,7 +5,8 @@ import { expect, test } from 'vitest'
 import { compareOutcomes, isDisagreement } from './compareOutcomes.ts'
 import { PLANTED_BUGS } from './plantedBugs.ts'
 
-const SEEDS = Array.from({ length: 20 }, (_, i) => i + 1)
+/** In the last program, a timer fires later than a longer one of another process. */
+const SEEDS = [...Array.from({ length: 15 }, (_, i) => i + 1), 701_681]
 
 test.each(SEEDS)('the checker agrees with brute force on program %i', async (seed) => {
   expect(await compareOutcomes(seed)).toMatchObject({ missed: [], invented: [] })
