@@ -56,6 +56,14 @@ const BUNDLES = {
   cells: { entry: 'src/web/lesson/lessonCells.ts', runsIn: 'page' },
   incident: { entry: 'src/web/incident/main.ts', runsIn: 'page' },
   kernel: { entry: 'src/web/kernel/kernelWorker.ts', runsIn: 'worker' },
+  app: { entry: 'src/web/app/mountBlock.ts', runsIn: 'page' },
+  appCells: { entry: 'src/web/app/liveBlock.ts', runsIn: 'page' },
+  appWorker: {
+    entry: 'src/web/app/appWorker.ts',
+    runsIn: 'worker',
+    // The SQL parser imports these modules only in Node.
+    options: { plugins: [packedWasm], external: ['node:*', 'fs', 'path', 'crypto'] },
+  },
   editor: { entry: 'src/web/editor/createEditor.ts', runsIn: 'page' },
   compilerData: {
     entry: 'src/web/editor/compilerData.ts',

@@ -103,7 +103,12 @@ export function runSources(families: readonly string[]): readonly TemplateSource
       paths: ['src/systems/lab'],
       except: /\/host\/|\/servers\/|sql\/(?!judgeSql|readAnomalies)/,
     },
-    { name: 'runs/servers', paths: [...inCore('app'), 'src/host/app'], onlySentences: true },
+    {
+      name: 'runs/servers',
+      paths: [...inCore('app'), 'src/host/app'],
+      onlySentences: true,
+      labels: ['new', 'variable'],
+    },
   ]
   const protocols = families.map(
     (name): TemplateSource => ({

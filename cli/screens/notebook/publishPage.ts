@@ -58,10 +58,12 @@ async function publish(notebook: NotebookModel, page: string, kind: PageKind): P
 async function writePage(notebook: NotebookModel, page: string, kind: PageKind): Promise<void> {
   const document = notebook.lesson
   const { lesson, cells } = notebook.kernel.notebook
-  const input = { lesson, cells, variants: await recordSwitches(notebook, cells) }
+  const recorded = { lesson, cells, variants: await recordSwitches(notebook, cells) }
   if (kind === 'live') notebook.notify(toned('plain', t('Writing the page ...')))
   const { exportHtml } = await import('../../../src/teaching/export/index.ts')
   const { livePage } = await import('../../course/publish/livePage.ts')
+  const { withAppRuns } = await import('../../course/publish/withAppRuns.ts')
+  const input = kind === 'live' ? await withAppRuns(recorded) : recorded
   const build = await buildProtocols(ownFileOf(document))
   const source = explainNotebookErrors(notebook.path, () => readFileSync(notebook.path))
   if (!isUnchanged(document, source, build))

@@ -1,5 +1,6 @@
 /** Describes the latest result of a cell. */
 import type { AppResult } from '../../core/base/app/appResult.ts'
+import type { Playback } from '../../core/base/app/playback.ts'
 import type { FigureRun } from '../../core/base/figure.ts'
 import { phrase } from '../../core/base/language.ts'
 import type { View } from '../../core/base/view.ts'
@@ -23,6 +24,8 @@ export interface CellState {
   readonly findings?: CellFindings
   /** The results of a `ts app` block's checks. They aren't saved, so a restored cell has none. */
   readonly checks?: readonly AppResult[]
+  /** The run that each of those checks shows on a live page. Only an export records them. */
+  readonly playbacks?: readonly (Playback | null)[]
   /** For a prediction, the index of the chosen answer. */
   readonly chosen: number | null
   /** For a claim that has run, the gaps in its proof. Empty if the claim is proven. */

@@ -11,13 +11,19 @@ import { isPicture } from '../../core/draw/svg/svg.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
 import { viewText } from '../../core/draw/text.ts'
 import { shellText } from '../../host/files/shellWord.ts'
-import { withoutFigureComments } from '../../lessons/format/figure/figureComments.ts'
 import { isRun, type Lesson, type Part, type RunCell } from '../../lessons/format/lesson.ts'
 import { type Embed, embedderOf } from '../../lessons/format/media/documentImages.ts'
 import { shownParts } from '../../lessons/format/outline.ts'
 import { SHARED_PROGRAM } from '../../lessons/format/pages/sharedProgram.ts'
 import { type ExportInput, partsWithPicture, stateOf } from './exportInput.ts'
-import { cellMarkdown, endMarkdown, figureMarkdown, partMarkdown, titleMarkdown } from './exportMarkdown.ts'
+import {
+  cellMarkdown,
+  endMarkdown,
+  figureMarkdown,
+  listedSource,
+  partMarkdown,
+  titleMarkdown,
+} from './exportMarkdown.ts'
 import { portableView } from './portableView.ts'
 import { dropComments, standaloneDocument } from './standaloneProse.ts'
 
@@ -91,8 +97,7 @@ function markdownCell(id: string, text: string, embed?: Embed): readonly Markdow
 function codeCell(id: string, cell: RunCell, input: ExportInput, count: number | null): CodeCell {
   const state = stateOf(input, cell.id)
   const { problem } = state
-  const source =
-    cell.kind === 'ts' ? withoutFigureComments(cell.source) : cell.commands.map(({ text }) => text).join('\n')
+  const source = cell.kind === 'ts' ? listedSource(cell) : cell.commands.map(({ text }) => text).join('\n')
   return {
     cell_type: 'code',
     id,

@@ -31,6 +31,7 @@ import {
   type QuestionCell,
   type RunCell,
   type ScenarioCell,
+  type TypeScriptCell,
 } from '../../lessons/format/lesson.ts'
 import { lessonFacts, shownSources } from '../../lessons/format/lessonFacts.ts'
 import { closingQuestions } from '../../lessons/format/mainLine.ts'
@@ -138,7 +139,7 @@ export function cellMarkdown(cell: Cell, input: ExportInput, paint?: FigurePaint
     }
     case 'ts': {
       const output = outputOf(cell.id, input)
-      const code = fenceCode(withoutFigureComments(cell.source), 'ts')
+      const code = fenceCode(listedSource(cell), cell.isApp ? `ts app id=${cell.id}` : 'ts')
       const blocks = [code, ...(output.length > 0 ? [fenceCode(output.join('\n\n'))] : [])]
       return `${figureMarkdown(cell, input)}${nameOf(cell.id, input)}${blocks.join('\n\n')}`
     }
@@ -157,6 +158,11 @@ export function cellMarkdown(cell: Cell, input: ExportInput, paint?: FigurePaint
       return `${labCaption(cell, input)}\n\n${fenceCode(cell.expected ? `${commands}\n\n${cell.expected}` : commands)}`
     }
   }
+}
+
+/** A `ts app` block keeps its comments, because its results cite its lines by number. */
+export function listedSource(cell: TypeScriptCell): string {
+  return cell.isApp ? cell.source : withoutFigureComments(cell.source)
 }
 
 /** Tells a figure's run once, and folds its commands and their output away. */

@@ -109,7 +109,7 @@ export function runHtml(cell: RunCell, figure: FigureRun, title: string): string
   return figureHtml(cell, undefined, input as unknown as ExportInput)
 }
 
-function captionHtml(
+export function captionHtml(
   cell: RunCell,
   number: string | undefined,
   input: ExportInput,
@@ -205,7 +205,7 @@ function shownPart({ algorithm, switches }: FigureAlgorithm, controls: readonly 
 }
 
 /** The data is inert: it has no `<` that could end the element, and no control characters. */
-function dataHtml(data: FigureData): string {
+export function dataHtml(data: object): string {
   const json = JSON.stringify(
     withSharedKeys(toPool(data)).map((one) => (typeof one === 'string' ? stripControls(one) : one)),
   )

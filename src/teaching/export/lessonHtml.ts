@@ -18,6 +18,7 @@ import {
   type ChallengeCell,
   type ClaimCell,
   cellsOf,
+  isAppCell,
   isProblemCell,
   isRun,
   type LabCell,
@@ -42,6 +43,7 @@ import { algorithmAnchor, wholeAlgorithmHtml } from '../figure/wholeAlgorithmHtm
 import { boardHtml } from '../html/figure/boardHtml.ts'
 import { fill } from '../html/fillHtml.ts'
 import type { HtmlWriter } from '../html/htmlWriter.ts'
+import { appBlockHtml } from './app/appBlockHtml.ts'
 import { type ExportInput, labCaption, partsOf, proofWords, stateOf, VERDICT_CHOICES } from './exportInput.ts'
 import { figureHtml, previewHtml } from './figureHtml.ts'
 import { foldAnswers, type RenderedPart } from './foldAnswers.ts'
@@ -133,6 +135,7 @@ function cellHtml(cell: Cell, input: ExportInput, writer: HtmlWriter, isFolded: 
   switch (cell.kind) {
     case 'scenario':
     case 'ts':
+      if (isAppCell(cell)) return appBlockHtml(cell, input)
       if (input.lesson.isNotebook) return notebookCellHtml(cell, input) + liveCopyHtml(cell, input)
       return figureHtml(cell, figureNumbers(input.lesson).get(cell.id), input)
     case 'predict':

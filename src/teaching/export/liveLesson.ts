@@ -101,7 +101,16 @@ function bareCell(cell: Cell): Cell | null {
   const { id, line, source } = cell
   switch (cell.kind) {
     case 'ts':
-      return { kind: 'ts', id, line, source, expected: null, own: null, ...translationsOf(cell) }
+      return {
+        kind: 'ts',
+        id,
+        line,
+        source,
+        expected: null,
+        own: null,
+        ...(cell.isApp && { isApp: true }),
+        ...translationsOf(cell),
+      }
     case 'scenario':
       return {
         kind: 'scenario',

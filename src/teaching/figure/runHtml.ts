@@ -117,7 +117,7 @@ export function sceneBefore({ steps }: ShownRun, index: number): number {
   return steps[Math.max(0, index - 1)]!.scene
 }
 
-export function stepLabel({ steps }: ShownRun, index: number): string {
+export function stepLabel({ steps }: { readonly steps: readonly unknown[] }, index: number): string {
   return index === 0
     ? t('Before the first step')
     : t('Step {step} of {steps}', { step: index, steps: steps.length - 1 })

@@ -5,6 +5,10 @@ import type { ShownRun } from '../../teaching/figure/shownRun.ts'
 import { button, el } from '../page/element.ts'
 import { WORDS } from './words.ts'
 
+type Steps = Pick<ShownRun, 'rest' | 'fork' | 'forkWords' | 'violatedAt'> & {
+  readonly steps: readonly { readonly sentence: string }[]
+}
+
 export class Transport {
   /** The index of the current step. */
   index: number
@@ -19,7 +23,7 @@ export class Transport {
   private readonly slider = el('div', { className: 'fig-segments', role: 'slider', tabIndex: 0 })
 
   constructor(
-    private readonly run: ShownRun,
+    private readonly run: Steps,
     private readonly showStep: (index: number, previous: number) => void,
     index = run.rest,
   ) {

@@ -1,6 +1,6 @@
 /** Runs a lesson's cells in any order, and continues the previous run where it can. */
 import type { SearchObserver, SessionInput } from '../../core/scenario/session.ts'
-import { cellsOf, chainTo, isRun, type Lesson } from '../../lessons/format/lesson.ts'
+import { cellsOf, chainTo, isAppCell, isRun, type Lesson } from '../../lessons/format/lesson.ts'
 import { applyEdits } from '../../lessons/run/applyEdits.ts'
 import { recordFigure } from '../../lessons/run/figure/recordFigure.ts'
 import { LessonRun } from '../../lessons/run/lessonRun.ts'
@@ -22,6 +22,7 @@ export class CellRunner {
       this.prompt ??= new (await import('../../lessons/run/typescriptPrompt.ts')).TypeScriptPrompt()
       return this.prompt.type(source, session)
     },
+    check: ({ id }) => Promise.reject(new RangeError(`the block "${id}" runs in its own worker`)),
   }
 
   constructor(
@@ -51,7 +52,7 @@ export class CellRunner {
     this.finished = null
     // A cell can refer to a run that any cell above it has saved.
     const savers = chain.some(({ source }) => /^\s*(?:load|compare)\b/m.test(source))
-      ? cells.slice(0, at).filter(({ source }) => /^\s*save\b/m.test(source))
+      ? cells.slice(0, at).filter((one) => !isAppCell(one) && /^\s*save\b/m.test(one.source))
       : []
     for (const saver of savers) await notebook.runWith(this.typescript, saver.id)
     const isScenario = chain.every(({ kind }) => kind === 'scenario')

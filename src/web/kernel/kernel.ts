@@ -5,7 +5,7 @@ import type { ProtocolCode } from '../../host/protocolLoader/sourcePlatform.ts'
 import type { Lesson } from '../../lessons/format/lesson.ts'
 import { loadBundle } from '../page/loadBundle.ts'
 import { type PageWorker, startWorker } from '../page/startWorker.ts'
-import type { FromKernel, Jobs, Setup, ToKernel } from './messages.ts'
+import type { FromKernel, Jobs, JobsOf, Setup, ToKernel } from './messages.ts'
 
 export interface JobOptions {
   /** Whether the job compiles TypeScript. */
@@ -29,23 +29,25 @@ interface Started {
   hasSources: boolean
 }
 
-export class Kernel {
+export class Kernel<All extends JobsOf<All> = Jobs> {
   private started: Started | null = null
   private listener: ((message: FromKernel) => void) | null = null
   private queue: Promise<unknown> = Promise.resolve()
   private stopper = new AbortController()
 
+  /** `bundle` is the worker's script. */
   constructor(
     private readonly lesson: Lesson | null,
     private readonly edited: EditedProtocol | null = null,
+    private readonly bundle = 'kernel',
   ) {}
 
   /** Jobs run in order. One that fails rejects with a message for the reader. */
-  ask<Job extends keyof Jobs>(
+  ask<Job extends keyof All & string>(
     job: Job,
-    argument: Parameters<Jobs[Job]>[0],
+    argument: Parameters<All[Job]>[0],
     options: JobOptions = {},
-  ): Promise<Awaited<ReturnType<Jobs[Job]>>> {
+  ): Promise<Awaited<ReturnType<All[Job]>>> {
     const { signal } = this.stopper
     const work = this.queue.then(async () => {
       await this.prepare(options, signal)
@@ -91,9 +93,9 @@ export class Kernel {
     const [protocols, data] = await Promise.all([
       loadBundle<readonly ProtocolCode[]>('protocols'),
       hasCompiler ? loadBundle<typeof import('../editor/compilerData.ts')>('compilerData') : null,
-      loadBundle('kernel'),
+      loadBundle(this.bundle),
     ])
-    const worker = await startWorker<ToKernel, FromKernel>('kernel', {
+    const worker = await startWorker<ToKernel, FromKernel>(this.bundle, {
       onMessage: (message) => this.listener?.(message),
       onError: (message) => {
         this.discardWorker()

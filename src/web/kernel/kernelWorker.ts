@@ -1,10 +1,8 @@
 /** The worker that runs a lesson's cells, challenges and edited protocols, and the player's engine for their runs. */
-import { messageOf } from '../../core/base/errors.ts'
-import { sourceLineOf } from '../../core/base/sourceLine.ts'
 import { enableTrust } from '../../core/node/trustedHandlers.ts'
 import { alternatives, protocols } from '../../core/protocols/index.ts'
 import { commands } from '../../core/scenario/commands/index.ts'
-import { type SearchObserver, Session, type SessionInput } from '../../core/scenario/session.ts'
+import { Session, type SessionInput } from '../../core/scenario/session.ts'
 import type { EditedProtocol } from '../../host/protocolLoader/compiledModule.ts'
 import { codeIndex } from '../../lessons/code/codeIndex.ts'
 import { SourceViewer } from '../../lessons/code/codeViews.ts'
@@ -18,10 +16,8 @@ import { startCompiler } from '../editor/startCompiler.ts'
 import { PlayerEngine } from '../player/engine/playerEngine.ts'
 import { prepareSource, provideProtocols, provideSources } from './browserSourcePlatform.ts'
 import { CellRunner } from './cellRunner.ts'
-import type { FromKernel, Jobs, ToKernel } from './messages.ts'
-
-const SEARCH_BYTES = 1024 ** 3
-const PROGRESS_INTERVAL_MS = 100
+import type { Jobs } from './messages.ts'
+import { observer, serveJobs } from './serveJobs.ts'
 
 const viewer = new SourceViewer()
 const original: SessionInput = { protocols, alternatives, commands, code: viewer }
@@ -32,20 +28,6 @@ let workbench: Workbench | null = null
 let player: PlayerEngine | null = null
 /** The first error that an edited protocol has thrown since its cell began. */
 let thrown: string | null = null
-let reportedAt = 0
-
-/** A page has no memory to share with its worker, so it stops a search by terminating the worker. */
-const observer: SearchObserver = {
-  maxBytes: SEARCH_BYTES,
-  seen(progress) {
-    const now = performance.now()
-    if (now - reportedAt >= PROGRESS_INTERVAL_MS) {
-      reportedAt = now
-      post({ kind: 'progress', progress })
-    }
-    return true
-  },
-}
 
 function use(edited: EditedProtocol | null): void {
   input = edited === null ? original : withEdits(original, edited, (message) => (thrown ??= message))
@@ -69,7 +51,6 @@ const jobs: Jobs = {
   async cell(request) {
     thrown = null
     const began = performance.now()
-    reportedAt = began
     const result = await runner.run(request)
     return { ...result, thrown, run: null, ms: performance.now() - began }
   },
@@ -103,17 +84,4 @@ const jobs: Jobs = {
   },
 }
 
-function post(message: FromKernel): void {
-  postMessage(message)
-}
-
-let queue = Promise.resolve()
-self.onmessage = ({ data: { job, argument } }: MessageEvent<ToKernel>) => {
-  queue = queue.then(async () => {
-    try {
-      post({ kind: 'answer', value: await jobs[job](argument as never) })
-    } catch (error) {
-      post({ kind: 'failure', message: messageOf(error), sourceLine: sourceLineOf(error) })
-    }
-  })
-}
+serveJobs(jobs)

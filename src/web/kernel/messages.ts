@@ -35,7 +35,10 @@ export interface CellRequest {
   readonly setting?: Setting | undefined
 }
 
-/** The jobs of a kernel. Each takes one argument. */
+/** Each job takes one argument. */
+export type JobsOf<All> = { [Job in keyof All]: (argument: never) => unknown }
+
+/** The jobs of the ordinary kernel. */
 export interface Jobs {
   setup(setup: Setup): Promise<void>
   sources(sources: SiteSources): void
@@ -81,7 +84,7 @@ export interface CellResult extends CellRun {
 }
 
 export interface ToKernel {
-  readonly job: keyof Jobs
+  readonly job: string
   readonly argument: unknown
 }
 

@@ -1,7 +1,8 @@
 /** Names a move in the terms of the application's own code. It says what is attempted, and never what will come of it. */
 import type { RaceCall } from '../../base/app/race.ts'
+import { wordDuration } from '../../base/app/wordDuration.ts'
 import type { SourceLine } from '../../base/sourceLine.ts'
-import { data, grouped, listed, sentence, type Worded } from '../../base/worded.ts'
+import { data, listed, sentence, type Worded } from '../../base/worded.ts'
 import { findSender } from '../model/actors.ts'
 import type { AppModel } from '../model/appModel.ts'
 import type { Process } from '../model/snapshots.ts'
@@ -43,9 +44,9 @@ export function nameMove(model: AppModel, state: AppState, move: Move): MoveName
     case 'crash':
       return nameCrash(move.process)
     case 'wait':
-      return nameGlobal(sentence`${formatDuration(move.at - state.now)} pass`)
+      return nameGlobal(sentence`${wordDuration(move.at - state.now)} pass`)
     case 'pause':
-      return nameGlobal(sentence`everything pauses for ${formatDuration(move.at - state.now)}`)
+      return nameGlobal(sentence`everything pauses for ${wordDuration(move.at - state.now)}`)
     case 'act':
     case 'duplicate':
       return nameAction(model, state, move)
@@ -53,17 +54,13 @@ export function nameMove(model: AppModel, state: AppState, move: Move): MoveName
 }
 
 /** Returns the actor that uses a connection. Under `processes: 'one'`, the connection's name doesn't reveal it. */
-export function findOwner({ processes }: AppState, channel: string): string {
+function findOwner({ processes }: AppState, channel: string): string {
   const user = processes
     .flatMap(({ snapshot: { name, operations } }) =>
       operations.filter((call) => call.kind === 'call' && `${name}/${call.connection}` === channel),
     )
     .at(0)
   return user?.actor ?? channel.split('~')[0]!
-}
-
-export function formatDuration(ms: number): string {
-  return ms >= 1000 && ms % 100 === 0 ? `${grouped(ms / 1000)} s` : `${grouped(ms)} ms`
 }
 
 type CallMove = 'send' | 'receive' | 'timeOut' | 'resend' | 'arrive' | 'continue' | 'lockTimeout'
@@ -92,7 +89,7 @@ function nameTimer(model: AppModel, timer: Timer): MoveName {
   const text =
     timer.kind === 'round'
       ? sentence`${timer.actor} begins another round`
-      : sentence`${timer.actor}'s timer of ${formatDuration(timer.ms)} fires`
+      : sentence`${timer.actor}'s timer of ${wordDuration(timer.ms)} fires`
   return { ...locate(model, timer), text }
 }
 

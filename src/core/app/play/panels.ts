@@ -1,5 +1,6 @@
 /** Shows the data of a state as tables, with what has changed since an earlier state and what is uncommitted. */
 import type { Panel } from '../../base/app/playback.ts'
+import { wordDuration } from '../../base/app/wordDuration.ts'
 import { linesView, type TableCell, toned, type View } from '../../base/view.ts'
 import { data, label, sentence, type Worded } from '../../base/worded.ts'
 import { type AppModel, SHARED_SERVER } from '../model/appModel.ts'
@@ -8,7 +9,6 @@ import type { Tables } from '../postgres/observe.ts'
 import type { QueueState } from '../queue/broker.ts'
 import type { RedisView } from '../redis/createRedisServer.ts'
 import { quoteValue } from '../replay/describeCall.ts'
-import { formatDuration } from './nameMove.ts'
 
 /** Returns the actor that has last used a connection. */
 export type FindOwner = (connection: string) => string
@@ -90,7 +90,7 @@ function readTables(model: AppModel, state: AppState, server: number, findOwner:
 function readKeys(name: string, { keys, ttl }: RedisView): Sheet {
   const rows = Object.entries(keys).map(([key, value]) => ({
     cells: [key, quoteValue(value)],
-    ...(Object.hasOwn(ttl, key) && { remark: sentence`expires in ${formatDuration(ttl[key]!)}` }),
+    ...(Object.hasOwn(ttl, key) && { remark: sentence`expires in ${wordDuration(ttl[key]!)}` }),
   }))
   return createSheet(data(name), ['key', 'value'], rows)
 }

@@ -1,6 +1,7 @@
 /** Groups the events of a race into rows, and words them. */
 import type { Race, RaceCall, RaceEvent } from '../../base/app/race.ts'
 import type { RaceRow, RowPart } from '../../base/app/raceView.ts'
+import { wordDuration } from '../../base/app/wordDuration.ts'
 import { sum } from '../../base/collections.ts'
 import type { SourceLine } from '../../base/sourceLine.ts'
 import { data, label, listed, sentence, type Worded } from '../../base/worded.ts'
@@ -32,11 +33,6 @@ const MAX_RESULT = 56
 const MAX_UNREAD_RESULT = 24
 /** A longer call is spelled out only once. */
 const MAX_REPEATED_CALL = 160
-const UNITS = [
-  [3_600_000, 'h'],
-  [60_000, 'min'],
-  [1000, 's'],
-] as const
 
 export function listRows(race: Race): DraftRow[] {
   const list = new RowList(race)
@@ -371,9 +367,4 @@ function quote({ text }: RaceCall): RowPart {
 /** Refers to a call that an earlier row has spelled out. */
 function recall({ verb }: RaceCall): RowPart {
   return part('call', data(`…${verb}`))
-}
-
-function wordDuration(ms: number): Worded {
-  const [size, unit] = UNITS.find(([one]) => ms >= one) ?? [1, 'ms']
-  return data(`${Number((ms / size).toFixed(size === 1000 ? 2 : 1))} ${unit}`)
 }

@@ -15,6 +15,7 @@ import { searchThreads } from '../../../host/parallel/searchThreads.ts'
 import { spareMemoryMb } from '../../../host/sandbox/memoryLimits.ts'
 import { cellsOf, type Lesson } from '../../format/lesson.ts'
 import type { AppRunner } from '../app/appRunner.ts'
+import { withPlaybacks } from '../app/withPlaybacks.ts'
 import type { CellState } from '../cellState.ts'
 import { lessonVariants, recordFigure } from '../figure/recordFigure.ts'
 import { LessonRun } from '../lessonRun.ts'
@@ -187,7 +188,8 @@ export function serveKernel<Edited>(
     const whole = new LessonRun(exported, input)
     whole.watch(alone)
     await whole.runAllWith(runner)
-    return { cells: whole.cells, variants: lessonVariants(exported, input, alone) }
+    const cells = await withPlaybacks(whole.cells, async (request) => (await loadAppRunner()).play(request))
+    return { cells, variants: lessonVariants(exported, input, alone) }
   }
 
   function figureAt({ id, setting, asWritten }: KernelRequest & { kind: 'figure' }): FigureRun {

@@ -6,7 +6,7 @@ import type { Sources } from '../../../host/protocolLoader/compiledModule.ts'
 import { linkModule } from '../../../host/protocolLoader/linkModule.ts'
 import { sourcePlatform } from '../../../host/protocolLoader/nodeSourcePlatform.ts'
 import type { ProtocolCode } from '../../../host/protocolLoader/sourcePlatform.ts'
-import { type Cell, cellsOf, chainTo, type Lesson } from '../../../lessons/format/lesson.ts'
+import { type Cell, cellsOf, chainTo, isAppCell, type Lesson } from '../../../lessons/format/lesson.ts'
 import type { HtmlWriter } from '../../html/htmlWriter.ts'
 import type { ExportInput } from '../exportInput.ts'
 import { type LiveLesson, liveLesson } from '../liveLesson.ts'
@@ -24,8 +24,9 @@ export interface LiveCode {
   readonly runPhrases: Phrases
 }
 
-/** The compiler isn't among them, because it is several times the size of the page. */
 const BUNDLES = ['lesson', 'cells', 'editor', 'player', 'kernel']
+/** The compiler is several times the size of the rest, so only a page with a `ts app` block gets it. */
+const APP_BUNDLES = ['app', 'appCells', 'appWorker', 'compilerData']
 
 export function packedBundles(
   input: ExportInput,
@@ -41,6 +42,7 @@ export function packedBundles(
   const live = liveNotebook(input, writer, withheld)
   const scripts = [
     ...BUNDLES.map(bundle),
+    ...(cellsOf(lesson).some(isAppCell) ? APP_BUNDLES.map(bundle) : []),
     ...protocolScripts(protocols, quotableSources(lesson)),
     dataScript(`lessons/${lesson.id}`, { ...live, lesson: { ...live.lesson, parts: [] } }),
     dataScript(`lessons/${lesson.id}.cells`, live.lesson),
