@@ -6,27 +6,23 @@ import type { App } from '../../../src/core/app/model/appModel.ts'
 import { runCheck } from '../../../src/core/app/search/runCheck.ts'
 import { type AppResult, isExpected } from '../../../src/core/base/app/appResult.ts'
 import { t } from '../../../src/core/base/language.ts'
-import { linesView, lineText, plain, toned, type View } from '../../../src/core/base/view.ts'
+import { linesView, toned, type View } from '../../../src/core/base/view.ts'
 import { showError, showResult } from '../../../src/core/draw/race/resultView.ts'
 import { renderView } from '../../../src/core/draw/text.ts'
-import { cutLine } from '../../../src/core/draw/wrap.ts'
 import { compileAppFile } from '../../../src/host/app/compileAppFile.ts'
 import { openApp } from '../../../src/host/app/openApp.ts'
 import { loadSqlParser } from '../../../src/host/sqlParser/loadInNode.ts'
 import { limitMainThread } from '../../course/protocolBuilds.ts'
 import { UsageProblem } from '../../errors.ts'
-import { progressText } from '../../lines/searchProgress.ts'
 import { EXIT, type Io, print } from '../command.ts'
 import { failOnWarning } from '../options/failOnWarning.ts'
 import { YOUNG_GENERATION_BYTES } from './isMemoryFull.ts'
+import { ProgressMeter } from './progressMeter.ts'
 
 interface RunOptions {
   readonly only: string | null
   readonly failsOnWarning: boolean
 }
-
-const SHOW_EVERY_MS = 500
-const CLEAR_LINE = '\r\u001b[K'
 
 export async function runApp(
   io: Io,
@@ -85,20 +81,16 @@ function selectChecks({ checks }: App, only: string | null): App['checks'] {
 }
 
 function runWithProgress(io: Io, app: App, check: App['checks'][number]): AppResult {
-  const began = performance.now()
-  let shownAt = began
+  const meter = new ProgressMeter(io)
   const result = runCheck(app, check, {
     // The search only estimates its memory.
     maxBytes: (getHeapStatistics().heap_size_limit - YOUNG_GENERATION_BYTES) / 2,
     onProgress(seen) {
-      if (!io.interactive || performance.now() - shownAt < SHOW_EVERY_MS) return true
-      shownAt = performance.now()
-      const text = progressText({ kind: 'explore', ...seen }, shownAt - began, t('Ctrl-C stops'))
-      io.err(CLEAR_LINE + lineText(cutLine(plain(text), io.columns - 1)), 'verbatim')
+      meter.show({ kind: 'explore', ...seen })
       return true
     },
   })
-  if (shownAt > began) io.err(CLEAR_LINE, 'verbatim')
+  meter.clear()
   return result
 }
 
