@@ -1,3 +1,4 @@
+// isolated: the sandbox locks down the process
 /** Compares application checks with brute force on native promises, on many more programs than CI tries. */
 import { expect, test } from 'vitest'
 import { type Comparison, compareOutcomes, isDisagreement } from '../core/app/oracle/compareOutcomes.ts'
