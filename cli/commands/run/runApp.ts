@@ -2,6 +2,8 @@
 import { realpathSync } from 'node:fs'
 import { basename } from 'node:path'
 import { getHeapStatistics } from 'node:v8'
+import { isShownToFail } from '../../../src/core/app/check/isShownToFail.ts'
+import { type Check, NEVER_STUCK } from '../../../src/core/app/check/readCheck.ts'
 import type { App } from '../../../src/core/app/model/appModel.ts'
 import { runCheck } from '../../../src/core/app/search/runCheck.ts'
 import { type AppResult, isExpected } from '../../../src/core/base/app/appResult.ts'
@@ -58,16 +60,23 @@ export async function runApp(
   // The codes are in the order of their precedence, so a wrong verdict is never reported as inconclusive.
   const failures = results.map(chooseExitCode).filter((code) => code !== EXIT.good)
   if (failures.length > 0) return Math.min(...failures)
-  // No search can tell that an invariant is too weak, unless it also gets code that should violate it.
-  const isUntested = opened.app.checks.every(({ expect }) => expect === 'held')
-  if (isUntested) show([linesView('', toned('warn', `! ${describeUntested()}`))])
+  const untested = new Set(checks.flatMap((check) => listUntested(check, opened.app)))
+  if (untested.size > 0) show([linesView('', toned('warn', `! ${describeUntested([...untested])}`))])
   const hasWarned =
-    isUntested || results.some(({ verdict }) => verdict.kind === 'held' && verdict.warnings.length > 0)
+    untested.size > 0 || results.some(({ verdict }) => verdict.kind === 'held' && verdict.warnings.length > 0)
   return failsOnWarning && hasWarned ? failOnWarning(io) : EXIT.good
 }
 
-function describeUntested(): string {
-  return t("no check shows that an invariant can fail; add one with expect: 'violated'")
+/** One invariant of each check is enough, because the others often only demand progress. */
+function listUntested({ always, atEnd, expect }: Check, { checks }: App): string[] {
+  const invariants = [...always, ...atEnd]
+  const isTested =
+    expect !== 'held' || [...invariants, NEVER_STUCK].some((name) => isShownToFail(name, checks))
+  return isTested ? [] : invariants.slice(0, 1)
+}
+
+function describeUntested(invariants: readonly string[]): string {
+  return t('no check shows that {names} can fail; add one with "expect"', { names: invariants.join(', ') })
 }
 
 function selectChecks({ checks }: App, only: string | null): App['checks'] {

@@ -38,6 +38,12 @@ function run(cwd, ...words) {
 test.each([
   ['a pass', HOLDS, [], 0],
   ['an expected violation', BUG + HOLDS, ['--fail-on-warning'], 0],
+  [
+    'a broken version of another invariant',
+    BUG.replace("expect: 'Two'", "atEnd: { Other: () => false }, expect: 'Other'") + HOLDS,
+    ['--fail-on-warning'],
+    1,
+  ],
   ['a pass without a broken version beside it', HOLDS, ['--fail-on-warning'], 1],
   ['a violation that does not come', "checkApp('bug', { ...race(fixed), expect: 'Two' })", [], 1],
   ['a violation beside a search that gave up', FAILS + GIVES_UP, [], 1],

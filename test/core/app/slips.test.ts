@@ -113,6 +113,11 @@ const WARNINGS = {
       return (await redis.get('list:a')) ? 'won' : 'lost'
     })`,
   'a constraint that nothing catches': `check(async () => { await db.query('INSERT INTO t VALUES (2, 0)'); return race() })`,
+  'WATCH on a client that requests may share': `check(async () => {
+      await redis.watch('owner')
+      const owner = await redis.get('owner')
+      return owner === null && (await redis.multi().set('owner', 1).exec()) ? 'won' : 'lost'
+    })`,
   'a single request': `check(null, { requests: { ann: () => race() }, atEnd: { Won: ({ ann }) => ann === 'won' } })`,
 }
 
@@ -137,6 +142,14 @@ test.each(Object.entries(WARNINGS))('the pass has a warning: %s', async (_, code
   const { verdict } = await checkSlip(code)
   expect(verdict.warnings.length).toBeGreaterThan(0)
   expect(verdict.warnings.map(locate)).toMatchSnapshot()
+})
+
+test('an invariant that reads nothing that changes gets no warning if another check violates it', async () => {
+  const fix = `const Unset = async () => (await redis.get('n')) === '0'
+    check(() => redis.incr('other'), { atEnd: { Unset } })`
+  const bug = `checkApp('bug', { requests: { ann: () => redis.incr('n') }, atEnd: { Unset }, expect: 'Unset' })`
+  expect((await checkSlip(fix)).verdict.warnings).toHaveLength(1)
+  expect((await checkSlip(`${fix}\n${bug}`)).verdict.warnings).toEqual([])
 })
 
 test('a loop that never repeats a state makes the search give up', async () => {

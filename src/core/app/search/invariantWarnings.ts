@@ -1,5 +1,6 @@
 /** Finds the signs that an invariant could never have failed, such as a misspelled key or result. */
 import { data, sentence } from '../../base/worded.ts'
+import { isShownToFail } from '../check/isShownToFail.ts'
 import { SHARED_SERVER } from '../model/appModel.ts'
 import { isFaultReply } from '../process/clients/sendCall.ts'
 import type { ChangedVariable } from '../process/moduleMemory.ts'
@@ -32,7 +33,10 @@ export function listInvariantWarnings(search: AppSearch): Remark[] {
       ...findUnknownWords(subject),
       ...findForeignMemory(search, name).map((variable) => warnOfForeignMemory(subject, variable.name)),
     ]
-    return precise.length > 0 ? precise : [...findMismatches(subject), ...findBlindness(subject)]
+    // The weaker signs also appear when a fix has removed what the invariant looks for.
+    return precise.length > 0 || isShownToFail(name, search.model.app.checks)
+      ? precise
+      : [...findMismatches(subject), ...findBlindness(subject)]
   })
 }
 

@@ -14,6 +14,7 @@ export function listSlipWarnings(search: AppSearch): Remark[] {
   return [
     ...findNullComparisons(search, calls),
     ...findMismatchedKeys(search, calls),
+    ...findUnsharedWatches(search, calls),
     ...findUncaughtErrors(search),
   ]
 }
@@ -61,6 +62,13 @@ function findMismatchedKeys({ model, evidence }: AppSearch, calls: readonly Call
 
 function stripId(key: string): string {
   return key.replace(/:[^:]*$/, '')
+}
+
+function findUnsharedWatches({ model }: AppSearch, calls: readonly Call[]): Remark[] {
+  const watch = calls.find(({ command }) => decode<Command>(command)[0] === 'WATCH')
+  if (watch === undefined || model.check.processes !== null) return []
+  const text = sentence`requests that share a client also share its WATCH, but here each has its own; add ${data("processes: 'one'")}`
+  return [{ site: watch.site, text }]
 }
 
 /** A constraint that the handler doesn't expect may be all that stops the race. */
