@@ -8,7 +8,7 @@ import { findHost } from './actors.ts'
 import { applyMove } from './applyMove.ts'
 import type { AppModel } from './appModel.ts'
 import { Draft } from './draft.ts'
-import { identifySolo, listSoloMoves } from './processMoves.ts'
+import { findNextTimer, identifySolo, listSoloMoves } from './processMoves.ts'
 import type { AppState, Move, Observer } from './state.ts'
 
 /** Deadlines are rounded up to a multiple of this. So little time may also pass in the middle of a request. */
@@ -32,6 +32,8 @@ interface Trial {
   hints: number[]
   /** How long after its start each sleep ends. A loop's sleeps are all alike, so they are left out. */
   wakesAfterMs: number[]
+  /** How long after its start each deadline that it sets on a server falls. */
+  expiresAfterMs: number[]
 }
 
 /** How one actor's future depends on the time. */
@@ -40,6 +42,7 @@ interface Outlook {
   /** It reads the clock, but has no deadline. An invariant may still compare the times that it stores. */
   readonly isOpenEnded: boolean
   readonly wakesAfterMs: readonly number[]
+  readonly expiresAfterMs: readonly number[]
 }
 
 export class DeadlineFinder {
@@ -77,11 +80,24 @@ export class DeadlineFinder {
     const isTimeless =
       isSameList(state.servers, this.model.empty.servers) &&
       !this.model.app.servers.some(({ settings }) => HAS_DEADLINE.test(settings))
-    const times = this.listWaiting(state).flatMap(({ wakesAfterMs, isOpenEnded }) => [
+    const wakes = this.listWakes(state)
+    // Either a deadline falls into one of the request's sleeps, or its own falls just after another request wakes.
+    const times = this.listWaiting(state).flatMap(({ wakesAfterMs, expiresAfterMs, isOpenEnded }) => [
       ...deadlines.flatMap((deadline) => wakesAfterMs.map((ms) => deadline - ms)),
+      ...wakes.flatMap((wake) => expiresAfterMs.map((ms) => wake + 1 - ms)),
       ...(isOpenEnded && !isTimeless ? [DISTANT_MS] : []),
     ])
     return Math.min(...times.filter((time) => time > state.now))
+  }
+
+  /** Returns the times at which the sleeping processes will wake from this sleep and the next ones. */
+  private listWakes(state: AppState): number[] {
+    return state.processes.flatMap((process) => {
+      const timer = findNextTimer(process)
+      if (timer === null) return []
+      const [first = 0, ...later] = this.getOutlook(state, process.snapshot.name, null).wakesAfterMs
+      return [timer.at, ...later.map((ms) => timer.at + ms - first)]
+    })
   }
 
   private listOutlooks(state: AppState): Outlook[] {
@@ -107,6 +123,7 @@ export class DeadlineFinder {
         deadlines,
         isOpenEnded: trial.usesClock && deadlines.length === 0,
         wakesAfterMs: trial.wakesAfterMs,
+        expiresAfterMs: trial.expiresAfterMs,
       }
       this.known.set(key, outlook)
     }
@@ -150,13 +167,18 @@ function runTrial(
   request: string | null,
   time: number,
 ): Trial {
-  const trial: Trial = { behavior: '', usesClock: false, hints: [], wakesAfterMs: [] }
+  const trial: Trial = { behavior: '', usesClock: false, hints: [], wakesAfterMs: [], expiresAfterMs: [] }
   const observer: Observer = {
     sent({ command }) {
       trial.usesClock ||= USES_CLOCK.test(command)
     },
-    stepped(_server, _before, _after, hints) {
+    stepped(server, before, after, hints) {
       trial.hints.push(...hints)
+      const [earlier, later] = [before, after].map(
+        (one) => model.servers[server]!.getMoment(one, time).deadlines,
+      )
+      for (const deadline of later!.filter((one) => !earlier!.includes(one)))
+        trial.expiresAfterMs.push((trial.wakesAfterMs.at(-1) ?? 0) + deadline - time)
     },
     answered(_channel, reply) {
       trial.usesClock ||= USES_CLOCK.test(reply)

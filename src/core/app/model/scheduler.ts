@@ -2,17 +2,18 @@
  * Lists the moves of a state. Calls take any order, and these rules govern time:
  *
  * - While no call is under way, time passes freely, from one deadline or timer to the next. A request that hasn't started
- *   doesn't hold it up.
+ *   doesn't hold it up, and neither does a message that waits in a queue.
  * - A call may be slower than any sleep, unless the check assumes `fastCalls`.
  * - But only a pause takes the clock past a deadline in the middle of a request, unless the deadline is a moment away.
  */
 import type { FaultKind } from '../check/checkOptions.ts'
 import { SETUP } from '../check/readCheck.ts'
+import type { Call } from '../process/program.ts'
 import { applyMove } from './applyMove.ts'
 import type { AppModel } from './appModel.ts'
 import { DeadlineFinder, GRAIN_MS } from './deadlines.ts'
 import { type Polling, PollingDetector } from './polling.ts'
-import { canCrash, type Firing, findNextTimer, listSteps, listTimeouts } from './processMoves.ts'
+import { canCrash, type Firing, findNextTimer, isReceive, listSteps, listTimeouts } from './processMoves.ts'
 import type { Process } from './snapshots.ts'
 import { type AppState, findRootActor, type Move } from './state.ts'
 
@@ -26,6 +27,8 @@ export interface Schedule {
 interface Work {
   /** These are under way, and hold up the clock. */
   readonly urgent: Move[]
+  /** A message may wait in its queue for any time. */
+  readonly deliveries: Move[]
   readonly timers: Firing[]
   readonly polls: Move[]
   readonly sleepingPolls: Move[]
@@ -57,7 +60,7 @@ export class Scheduler {
     if (phase === undefined) return { moves: [{ kind: 'begin' }], isSettled: false }
     const work = this.listWork(state)
     const starts = state.ledger.waiting.map((request): Move => ({ kind: 'start', request }))
-    const needed = [...work.urgent, ...starts, ...this.listTimeMoves(state, work)]
+    const needed = [...work.urgent, ...work.deliveries, ...starts, ...this.listTimeMoves(state, work)]
     const hasAfterwards = check.afterwards.requests.length + check.afterwards.workers.length > 0
     if (
       needed.length === 0 &&
@@ -79,7 +82,7 @@ export class Scheduler {
 
   private listWork(state: AppState): Work {
     const { model } = this
-    const work: Work = { urgent: [], timers: [], polls: [], sleepingPolls: [] }
+    const work: Work = { urgent: [], deliveries: [], timers: [], polls: [], sleepingPolls: [] }
     for (const abandoned of state.abandoned)
       if (
         abandoned.calls.length === 0 ||
@@ -93,6 +96,7 @@ export class Scheduler {
         if (action.kind === 'expire' || action.target.endsWith('†'))
           work.urgent.push({ kind: 'act', server, action })
 
+    const mayBacklog = model.isTimed && !model.check.fastCalls && state.ledger.facts.phase !== 'setup'
     for (const process of listAwake(state)) {
       const steps = listSteps(model, state, process)
       const timer = findNextTimer(process)
@@ -101,7 +105,7 @@ export class Scheduler {
       if (polling !== null && (polling.sleeps ? steps.length === 0 : process.snapshot.loopHead !== null))
         this.addPolls(work, state, polling, timer === null ? steps : [timer])
       else {
-        work.urgent.push(...steps)
+        for (const step of steps) (mayBacklog && isDelivery(step) ? work.deliveries : work.urgent).push(step)
         if (timer !== null) (timer.at <= state.now ? work.urgent : work.timers).push(timer)
       }
     }
@@ -122,7 +126,7 @@ export class Scheduler {
     return []
   }
 
-  private listTimeMoves(state: AppState, { urgent, timers }: Work): Move[] {
+  private listTimeMoves(state: AppState, { urgent, deliveries, timers }: Work): Move[] {
     const { check, isTimed } = this.model
     const { now, ledger } = state
     if (!isTimed) return timers
@@ -147,7 +151,8 @@ export class Scheduler {
         : [timer]
     })
     const isAwaited = (): boolean =>
-      ledger.waiting.length + timers.length > 0 || deadlines.some((at) => this.wakesAnyone(state, at))
+      ledger.waiting.length + deliveries.length + timers.length > 0 ||
+      deadlines.some((at) => this.wakesAnyone(state, at))
     if (stop < soonest && stop <= limit && (isQuiet ? isAwaited() : isNear))
       moves.push({ kind: 'wait', at: stop })
     const start =
@@ -183,6 +188,10 @@ export class Scheduler {
         for (const action of cached.getMoment(state.servers[server]!, state.now).actions)
           if (action.isFault) moves.push({ kind: 'duplicate', server, action })
   }
+}
+
+function isDelivery(move: Move): boolean {
+  return move.kind === 'send' && isReceive(move.process.snapshot.operations[move.index] as Call)
 }
 
 /** During the setup, the workers run only while it sleeps. */

@@ -64,6 +64,7 @@ export function listAssumptions({ model, scheduler, evidence }: AppSearch): Word
       ? sentence`all requests go to one process`
       : model.requests.length > 1 && sentence`a process for each request`,
     check.fastCalls && sentence`a sleep ends only when nothing else can run, or in a pause`,
+    check.fastCalls && hasQueue && isTimed && sentence`messages are delivered at once`,
     check.startWithinMs !== null && sentence`requests start within ${grouped(check.startWithinMs)} ms`,
     scheduler.bounded.size > 0 && sentence`at most one spare round of ${listed([...scheduler.bounded])}`,
   ].filter((assumption) => assumption !== false)

@@ -5,8 +5,8 @@ import { expect, test } from 'vitest'
 import { compareOutcomes, isDisagreement } from './compareOutcomes.ts'
 import { PLANTED_BUGS } from './plantedBugs.ts'
 
-/** In the last program, a timer fires later than a longer one of another process. */
-const SEEDS = [...Array.from({ length: 15 }, (_, i) => i + 1), 701_681]
+/** In the last two programs, a timer fires later than a longer one of another process, and a request starts during another's sleep. */
+const SEEDS = [...Array.from({ length: 15 }, (_, i) => i + 1), 701_681, 801_884]
 
 test.each(SEEDS)('the checker agrees with brute force on program %i', async (seed) => {
   expect(await compareOutcomes(seed)).toMatchObject({ missed: [], invented: [] })
