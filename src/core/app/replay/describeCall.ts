@@ -6,7 +6,9 @@ import { formatValue } from '../process/formatValue.ts'
 import type { Call, Command, Program, ServerDeclaration } from '../process/program.ts'
 import { decode, isRejection, readSettlement, type Settlement } from '../process/values.ts'
 import type { Delivery } from '../queue/broker.ts'
+import type { Failure } from '../simulatedServer.ts'
 
+const DEADLOCK_DETECTED = '40P01'
 const SQL_ROLES: readonly (readonly [RegExp, NonNullable<RaceCall['role']>])[] = [
   [/^(?:BEGIN|START)\b/i, 'begin'],
   [/^(?:COMMIT|END)\b/i, 'commit'],
@@ -47,8 +49,10 @@ export function listTargets({ kind, name }: ServerDeclaration, call: Pick<Call, 
 }
 
 export function describeResult({ isSql, role, verb }: RaceCall, reply: Settlement): CallResult {
-  if (isRejection(reply))
-    return { kind: 'error', text: abbreviate(String(readSettlement<Error>(reply).message)) }
+  if (isRejection(reply)) {
+    const { message, code } = readSettlement<Partial<Failure>>(reply)
+    return { kind: 'error', text: abbreviate(String(message)), isDeadlock: code === DEADLOCK_DETECTED }
+  }
   if (isSql) return describeQueryResult(readSettlement(reply), role === 'commit')
   const value = role === 'receive' ? readSettlement<Delivery>(reply).body : readSettlement(reply)
   if (verb === 'MULTI' && value === null) return { kind: 'aborted' }

@@ -35,7 +35,8 @@ export type CallResult =
       readonly rows: readonly (readonly (readonly [column: string, value: string])[])[]
     }
   | { readonly kind: 'count'; readonly count: number }
-  | { readonly kind: 'value' | 'error'; readonly text: string }
+  | { readonly kind: 'value'; readonly text: string }
+  | { readonly kind: 'error'; readonly text: string; readonly isDeadlock: boolean }
   /**
    * A COMMIT of a failed transaction is `rolledBack`, a message whose id is taken is `deduplicated`, and one that is
    * given back after its last attempt is a `deadLetter`. A MULTI is `aborted` by a WATCH.

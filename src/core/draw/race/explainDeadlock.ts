@@ -4,14 +4,12 @@ import { data, sentence, type Worded } from '../../base/worded.ts'
 import { nameActor } from './listRows.ts'
 import { wordResult } from './resultText.ts'
 
-const POSTGRES_MESSAGE = 'deadlock detected'
 const MAX_ROWS_LENGTH = 60
 
 /** Returns nothing unless PostgreSQL has reported one. */
 export function explainDeadlock(events: readonly RaceEvent[]): Worded[] {
   const at = events.findIndex(
-    (event) =>
-      event.kind === 'answer' && event.result.kind === 'error' && event.result.text === POSTGRES_MESSAGE,
+    (event) => event.kind === 'answer' && event.result.kind === 'error' && event.result.isDeadlock,
   )
   if (at < 0) return []
   const earlier = events.slice(0, at)
