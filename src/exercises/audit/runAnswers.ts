@@ -51,8 +51,10 @@ export async function runAnswers(
     const second = await mapConcurrently(twice, checkers, (i, checker) => {
       const first = firstNotPassed(reports[i]!)
       const { keepsOrder = false, retested = [] } = reports[i]!
-      return checker.check(runs[i]!.file, {
+      const { file, expected = null } = runs[i]!
+      return checker.check(file, {
         types: false,
+        expected,
         keepsOrder,
         retested,
         ...(first && { only: first.name }),
