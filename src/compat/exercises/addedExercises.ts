@@ -3,7 +3,7 @@
 /** These were added to released lessons, so they belong to an instructor's course only if it names them. */
 export const ADDED_EXERCISES: readonly string[] = ['book-once']
 
-/** The exercises that are new in 1.2.0, in 1.3.0, and since then. */
+/** The exercises that are new in 1.2.0, in 1.3.0 and in 1.4.0. */
 const ADDED_BY_RELEASE: readonly (readonly string[])[] = [
   ADDED_EXERCISES,
   ['total-order', 'spanner'],
