@@ -69,7 +69,7 @@ export interface VotesPicture {
   readonly violates: string | null
 }
 
-/** What a node did in a round. */
+/** A node's action in a round. */
 export type VoteKind = 'voted' | 'stored' | 'promised' | 'answered' | 'refused'
 
 export interface VoteCell {

@@ -12,7 +12,7 @@ import { findUnsyncedSend } from './lostWrites.ts'
 import type { ReplayedTrace } from './trace.ts'
 import type { Effect, WrongStep } from './wrongStep.ts'
 
-/** What the function passed to `diagnoseWith` receives. */
+/** The trace of a failed check, which `diagnoseWith` passes to your function. */
 export interface FailedTrace {
   /** The violated property, or null if a script failed the check. */
   readonly property: string | null
@@ -26,7 +26,7 @@ export interface FailedTrace {
   readonly late: readonly LateDelivery[]
 }
 
-/** What the function passed to `diagnoseWith` returns for a failure that it recognizes. */
+/** The result of your `diagnoseWith` function for a failure that it recognizes. */
 export interface Diagnosis {
   readonly hint: string
   /** The step that went wrong, counted from 1, if it isn't the one that is marked by default. */
