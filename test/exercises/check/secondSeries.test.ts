@@ -2,6 +2,8 @@
 // @module-tag full
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
+import { repeatProblems } from '../../../src/exercises/audit/problems.ts'
+import { runAnswers } from '../../../src/exercises/audit/runAnswers.ts'
 import { Checker } from '../../../src/exercises/check/checker.ts'
 import { loadExercise } from '../../../src/exercises/format/loadExercise.ts'
 import { AnswerFolder } from '../answers.ts'
@@ -58,7 +60,8 @@ folder.write('90-lock/task.md', '---\nlesson: locks\nnotShown:\n  - Disks.\n---\
 folder.write('90-lock/start.ts', serverThat({ pong: 'nothing' }))
 folder.write('90-lock/hidden/solution.ts', serverThat())
 folder.write('90-lock/hidden/checks.test.ts', CHECKS)
-const checker = new Checker(loadExercise(join(folder.folder, '90-lock')))
+const exercise = loadExercise(join(folder.folder, '90-lock'))
+const checker = new Checker(exercise)
 const GRANTS_TWICE = { ifHeld: '' }
 
 afterAll(async () => {
@@ -102,4 +105,11 @@ test('an endless loop in the second series fails its own check', async () => {
 test("with any seed, one of the two series has overlaps, and a check that doesn't opt in has none", async () => {
   for (const seed of [2, 9])
     expect((await check(GRANTS_TWICE, { seed })).verdicts).toBe('passed failed passed')
+})
+
+test("the audit doesn't call a wrong answer nondeterministic when it passes the check that it should fail", async () => {
+  const file = folder.write('answer/start.ts', serverThat(GRANTS_TWICE))
+  const { outcomes } = await runAnswers(exercise, [{ file, expected: 'ping', twice: true }])
+  expect(outcomes[0].again.verdict).toBe('passed')
+  expect(repeatProblems('wrong.ts', outcomes[0])).toEqual([])
 })
