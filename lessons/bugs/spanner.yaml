@@ -30,6 +30,25 @@ tests:
       request bob reader read
       run 4ms
       expect sent read_ok to bob
+  - name: a follower answers a read at exactly its safe time, with the write of that timestamp
+    scenario: |
+      cluster safe-time
+      request app leader write value=A at=10
+      request bob follower read at=10
+      deliver all
+      expect sent read_ok to bob values=A
+  - name: a leader moves a late write above its log
+    scenario: |
+      cluster safe-time
+      request app leader write value=A at=10
+      deliver all
+      request app leader write value=B at=5
+      deliver all
+      expect sent entry value=B at=11
+
+harmless:
+  - bugs: ['safeTime:follower.answerReads:off-by-one:7a6e']
+    reason: A read that stays in the queue is answered again with the same snapshot, and its client ignores that reply.
 
 unrelated:
   - claim: SPAN-3
