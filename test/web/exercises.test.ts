@@ -19,7 +19,14 @@ import { seriousViolations, useSite } from './site.ts'
 const PRIVATE_NAME = 'a marmalade check that students never see'
 const LONG = { timeout: 240_000 }
 
-const site = useSite({
+const BROWSER_FLAGS = [
+  // Desktop Chromium gives a sandboxed frame its own process. The headless shell does so only with this flag.
+  '--site-per-process',
+  // A runaway answer fills a heap this small before the page stops it for taking too long.
+  '--js-flags=--max-old-space-size=256',
+]
+
+const COURSE = {
   files: {
     'course.yaml':
       'id: small\ntitle: A small course\nassignments:\n  hw1:\n    exercises: [chat, store-durable]\n',
@@ -29,7 +36,8 @@ import { talk, write } from './cluster.ts'
 test('${PRIVATE_NAME}', { meta: { rung: 1, points: 3, expected: 'marmalade', why: 'marmalade', hints: ['a marmalade hint'] } }, () => void write(talk(), 'ann', 'marmalade'))\n`,
   },
   copies: { 'exercises/01-chat': 'exercises/02-vector-clock', 'exercises/shared': 'exercises/shared' },
-})
+}
+const site = useSite(COURSE, BROWSER_FLAGS)
 
 const read = (path: string): string => readFileSync(join(packageRoot(), path), 'utf8')
 const STARTER = read('exercises/02-vector-clock/start.ts')
@@ -180,10 +188,22 @@ test('a mistake, an endless loop and runaway memory are reported, and the page s
   }
   expect(await checkWith('const a = (1 +;')).toMatch(/doesn't compile.*start\.ts:25:21.*25 ✗ +const a/s)
   expect(await checkWith('while (true) {}')).toMatch(/1,000,000 loop iterations.*start\.ts:25:7/s)
-  expect(await checkWith('const all = []; while (true) all.push(new Array(100_000).fill(1.5))')).toMatch(
-    /write.* was stopped: it ran out of memory/,
-  )
-  expect(await checkWith('')).toContain('is marked')
+
+  const runaway = 'const all = []; while (true) all.push(new Array(100_000).fill(1.5))'
+  await replaceText(page, STARTER.replace('// Show it here', `${runaway} //`))
+  await Promise.all([page.waitForEvent('crash'), press(page, 'Check')])
+  // Playwright mistakes the frame's crash for the page's and stops waiting for locators, so the rest uses scripts.
+  const results = (): Promise<string> =>
+    page.evaluate(
+      `/passed, for/.test(document.querySelector('.score')?.textContent) ? document.body.innerText : ''`,
+    )
+  await expect.poll(results, { timeout: 55_000 }).toMatch(/write.* was stopped: it ran out of memory/)
+  await page.evaluate(`{
+    const { view } = document.querySelector('.cm-content').cmTile
+    view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: ${JSON.stringify(STARTER)} } })
+    document.querySelector('.toolbar .primary').click()
+  }`)
+  await expect.poll(results, { timeout: 55_000 }).toContain('is marked')
 })
 
 test(

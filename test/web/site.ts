@@ -46,14 +46,14 @@ export interface Site {
 }
 
 /** Call this at the top of a test file. A test fails if a page throws, or requests anything outside the site. */
-export function useSite(course: CourseFiles): Site {
+export function useSite(course: CourseFiles, browserFlags: readonly string[] = []): Site {
   const temporary = mkdtempSync(join(tmpdir(), 'splitbrain-'))
   const problems: string[] = []
   let browser: Browser
   let folder: string
   beforeAll(async () => {
     folder = exportCourse(temporary, course)
-    browser = await launchChromium()
+    browser = await launchChromium(browserFlags)
   })
   afterEach(async () => {
     await Promise.all(browser.contexts().map((context) => context.close()))

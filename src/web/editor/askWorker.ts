@@ -3,10 +3,13 @@ import { type PageWorker, startWorker } from '../page/startWorker.ts'
 
 type Outcome<Reply> = { readonly reply: Reply } | { readonly error: string }
 
+class WorkerLost extends Error {}
+
 export class AskedWorker<Request, Reply> {
   private worker: Promise<PageWorker<Request>> | null = null
   private queue: Promise<unknown> = Promise.resolve()
-  private settle: (outcome: Outcome<Reply>) => void = () => {}
+  private succeed: (reply: Reply) => void = () => {}
+  private fail: (error: Error) => void = () => {}
 
   /** The worker starts with the first question, and again after a failure. Each time it receives `first` before it. */
   constructor(
@@ -14,38 +17,51 @@ export class AskedWorker<Request, Reply> {
     private readonly first: () => Promise<Request>,
   ) {}
 
-  /** Rejects if the worker can't start, throws, or is closed. */
+  /** Rejects if the worker can't start, throws, or is closed. If it is lost, a new one gets the question once more. */
   ask(request: Request): Promise<Reply> {
-    const reply = this.queue.then(async () => {
-      try {
-        if (this.worker === null) {
-          this.worker = startWorker<Request, Outcome<Reply>>(this.name, {
-            onMessage: (outcome) => this.settle(outcome),
-            onError: (error) => this.settle({ error }),
-          })
-          this.worker.catch(() => {})
-          await this.post(await this.first())
-        }
-        return await this.post(request)
-      } catch (error) {
-        this.close()
+    const reply = this.queue.then(() =>
+      this.askOnce(request).catch((error: unknown) => {
+        if (error instanceof WorkerLost) return this.askOnce(request)
         throw error
-      }
-    })
+      }),
+    )
     this.queue = reply.catch(() => {})
     return reply
   }
 
   close(): void {
+    this.stop(Error)
+  }
+
+  private stop(Reason: new (message: string) => Error): void {
     this.worker?.then((worker) => worker.terminate()).catch(() => {})
     this.worker = null
-    this.settle({ error: `${this.name} was stopped` })
+    this.fail(new Reason(`${this.name} was stopped`))
+  }
+
+  private async askOnce(request: Request): Promise<Reply> {
+    try {
+      if (this.worker === null) {
+        this.worker = startWorker<Request, Outcome<Reply>>(this.name, {
+          onMessage: (outcome) =>
+            'reply' in outcome ? this.succeed(outcome.reply) : this.fail(new Error(outcome.error)),
+          onError: (error) => this.fail(new Error(error)),
+          onLost: () => this.stop(WorkerLost),
+        })
+        this.worker.catch(() => {})
+        await this.post(await this.first())
+      }
+      return await this.post(request)
+    } catch (error) {
+      this.close()
+      throw error
+    }
   }
 
   private post(request: Request): Promise<Reply> {
     return new Promise((resolve, reject) => {
-      this.settle = (outcome) =>
-        'reply' in outcome ? resolve(outcome.reply) : reject(new Error(outcome.error))
+      this.succeed = resolve
+      this.fail = reject
       if (this.worker === null) this.close()
       else this.worker.then((worker) => worker.post(request), reject)
     })

@@ -103,11 +103,13 @@ export class BrowserChecker {
   private spareWorker(): Promise<ReadyWorker> {
     if (this.spare === null) {
       const name = this.exercise.kind === 'app' ? 'appCheckWorker' : 'checkWorker'
-      this.spare = this.code().then(({ checks }) => readyWorker(name, checks))
+      const discard = (): void => {
+        if (this.spare === spare) this.spare = null
+      }
+      const spare = this.code().then(({ checks }) => readyWorker(name, checks, discard))
+      this.spare = spare
       // The next check tries again, and reports the error.
-      this.spare.catch(() => {
-        this.spare = null
-      })
+      spare.catch(discard)
     }
     return this.spare
   }

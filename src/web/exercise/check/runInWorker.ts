@@ -27,11 +27,13 @@ export interface ReadyWorker {
 export async function readyWorker(
   name: 'checkWorker' | 'appCheckWorker',
   checks: string,
+  onLost: () => void,
 ): Promise<ReadyWorker> {
   let listen: (message: WorkerMessage) => void = () => {}
   const worker: PageWorker<WorkerRequest> = await startWorker<WorkerRequest, string>(name, {
     onMessage: (json) => listen(JSON.parse(json) as WorkerMessage),
     onError: (message) => listen({ kind: 'broken', message }),
+    onLost,
   })
   await new Promise<void>((resolve, reject) => {
     listen = (message) => {
