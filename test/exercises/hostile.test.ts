@@ -1,4 +1,5 @@
 /** Tests the messages for answers that hang, throw, exit, flood the log, exhaust memory or don't compile. */
+// @module-tag long
 import { spawn } from 'node:child_process'
 import { existsSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -14,7 +15,7 @@ const LAUNCHER = `${packageRoot()}/cli/splitbrain.cjs`
 const HUNG_IN = 'votes yes if configured to'
 
 test('an infinite loop is reported with its check and handler, and later checks are skipped', {
-  tags: 'full',
+  tags: ['full', 'ci'],
 }, async () => {
   const report = await answers.check(answerThat('while (true) state.n++'))
   expect(report.verdict).toBe('failed')
@@ -34,7 +35,7 @@ test('an infinite loop outside any handler gets a distinct message', { tags: 'fu
   )
 })
 
-test('infinite recursion is reported with its line', { tags: 'full' }, async () => {
+test('infinite recursion is reported with its line', { tags: ['full', 'ci'] }, async () => {
   const report = await answers.check(
     answerThat('again(1)', 'function again(n: number): number { return again(n + 1) + 1 }'),
   )
@@ -53,7 +54,7 @@ test('a throw is reported with its line, and the other checks still run', { tags
   expect(report.checks.some((one) => one.verdict === 'skipped')).toBe(false)
 })
 
-test('process.exit is not available', { tags: 'full' }, async () => {
+test('process.exit is not available', { tags: ['full', 'ci'] }, async () => {
   const report = await answers.check(
     answerThat('process.exit(0)', 'declare const process: { exit(code: number): never }'),
   )
@@ -62,7 +63,7 @@ test('process.exit is not available', { tags: 'full' }, async () => {
   )
 })
 
-test('unbounded memory growth is stopped', { tags: 'full' }, async () => {
+test('unbounded memory growth is stopped', { tags: ['full', 'ci'] }, async () => {
   const report = await answers.check(
     answerThat('const all: unknown[] = []; while (true) all.push(new Array(1e4).fill(state.n))'),
     // Raise the time limits, or the machine's speed would decide which limit is reached first.
@@ -73,7 +74,7 @@ test('unbounded memory growth is stopped', { tags: 'full' }, async () => {
   expect(firstFailure(report).happened).toMatch(/used up its memory/)
 })
 
-test('copies of a typed array count toward the memory of the process', { tags: 'full' }, async () => {
+test('copies of a typed array count toward the memory of the process', { tags: ['full', 'ci'] }, async () => {
   const report = await answers.check(
     answerThat(
       'const all = [new Uint8Array(1e7).fill(1)]; for (let i = 0; i < 150; i++) all.push(all[0].slice())',
@@ -91,7 +92,7 @@ test('a class instance in the state is refused, but not as a throw', { tags: 'fu
   })
 })
 
-test('a million lines of output are capped', { tags: 'full' }, async () => {
+test('a million lines of output are capped', { tags: ['full', 'ci'] }, async () => {
   const report = await answers.check(
     answerThat(
       "for (let i = 0; i < 1e6; i++) console.log('line', i)",
@@ -108,7 +109,7 @@ test('a million lines of output are capped', { tags: 'full' }, async () => {
   expect(flooded.log[0]).toBe('line 0')
 })
 
-test('clocks, random numbers and asynchronous code are not available', { tags: 'full' }, async () => {
+test('clocks, random numbers and asynchronous code are not available', { tags: ['full', 'ci'] }, async () => {
   const cases = [
     ['Date.now()', 'Date is not available here: read the time with ctx.now()'],
     ['Math.random()', 'Math.random is not available here: choose at random with ctx.pick(list)'],
@@ -133,7 +134,7 @@ test.each([
     'a closure',
     `${INCREMENT}; function counter() { const calls = { n: ZERO }; return () => increment(calls) }; const next = counter()`,
   ],
-])('state outside the node is detected in %s', { tags: 'full' }, async (_where, top) => {
+])('state outside the node is detected in %s', { tags: ['full', 'ci'] }, async (_where, top) => {
   const report = await answers.check(
     answerThat("ctx.send(from, { type: 'vote', tx: body.tx, yes: next() % 2 === 0 })", top),
   )
@@ -162,7 +163,9 @@ test.each([
   },
 )
 
-test('a command that is killed midway leaves no process or file behind', { tags: 'full' }, async () => {
+test('a command that is killed midway leaves no process or file behind', {
+  tags: ['full', 'ci'],
+}, async () => {
   const course = new AnswerFolder()
   onTestFinished(() => course.remove())
   const marker = join(course.folder, 'started')
@@ -199,7 +202,7 @@ test('a compile error is reported with its location, and no check runs', async (
   expect(report.checks.every((one) => one.verdict === 'skipped')).toBe(true)
 })
 
-test('a symbolic link cannot escape the answer’s folder', { tags: 'full' }, async () => {
+test('a symbolic link cannot escape the answer’s folder', { tags: ['full', 'ci'] }, async () => {
   const elsewhere = new AnswerFolder()
   writeFileSync(`${elsewhere.folder}/secret.ts`, 'export const secret = 1\n')
   symlinkSync(`${elsewhere.folder}/secret.ts`, `${answers.folder}/linked.ts`)
@@ -250,7 +253,7 @@ test('a missing file is reported with a suggested fix', { tags: 'full' }, async 
   expect(report.problem?.next).toContain('reset the exercise')
 })
 
-test('no message to the learner names the hidden files', { tags: 'full' }, async () => {
+test('no message to the learner names the hidden files', { tags: ['full', 'ci'] }, async () => {
   const report = await answers.check(answerThat("throw new Error(new Error().stack ?? '')"))
   const leak = /.{0,20}(hidden|checks\.test|\.build|node_modules).{0,20}/.exec(JSON.stringify(report))
   expect(leak?.[0]).toBeUndefined()
