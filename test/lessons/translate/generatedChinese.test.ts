@@ -22,6 +22,11 @@ test.each(['has x', 'y=B, want x', 'ok T1 to 2'])('the message "%s" keeps its la
   expect(say(messageLabel({ protocol: { label: () => text } }, { type: 'digest', keys: ['x'] }))).toBe(text)
 })
 
+test("only the placeholder for an empty value is translated in a message's label", () => {
+  const label = messageLabel({ protocol: { label: () => 'has (empty)' } }, { type: 'digest', keys: [] })
+  expect(say(label)).toBe('has（空）')
+})
+
 test('a slot has spaces around a name, but not around a Chinese word', () => {
   const change = (name) => t('{name} changes from {was} to {text}', { name, was: 1, text: 2 })
   expect(['任期', 'votedFor'].map(change)).toEqual(['任期从 1 变为 2', 'votedFor 从 1 变为 2'])

@@ -117,6 +117,7 @@ const ALLOWED = {
   'a setting, a path or a qualified name': /[\w-]+(?:[=./_:@-][\w-]+)+|\w+=/g,
   SQL: /\b(?:SELECT|UPDATE|INSERT|DELETE|CREATE|EXISTS)\b.*/g,
   "a legend's entry for a message that carries an empty set": /^\s*\d+\. has\s*$/g,
+  'the label of a message that carries an empty value': /\bhas（伪文）/g,
   'the name of the course': /Split¦?brain/g,
   JSON: /\{[^伪]*\}|"[\w ]*"/g,
   'a name with a digit or an inner capital': /\w*\d\w*|\b\w+[A-Z]\w*/g,
