@@ -23,7 +23,7 @@ function audit(names: string[], edit = (yaml: string) => yaml) {
 
 test('the plan has no finding, unless an assignment names an unknown exercise', SLOW, () => {
   expect(audit([])).toEqual({ status: 0, output: expect.stringMatching(/^Checked course.yaml.*\n$/) })
-  const broken = audit([], (yaml) => yaml.replace('[pbft]', '[pbtf]'))
+  const broken = audit([], (yaml) => yaml.replace(/- pbft(?=: \d+$)/m, '- pbtf'))
   expect(broken.status).not.toBe(0)
   expect(broken.output).toContain('pbtf')
 })
