@@ -126,6 +126,10 @@ const nameOf = (element: unknown) => (element === '' ? '(empty)' : String(elemen
 const listText = (elements: readonly unknown[], between: string) =>
   elements.map(nameOf).sort().join(between) || 'nothing'
 
+/** Without quotes, a list that has lost an element's outer spaces would look like the right one. */
+const quotedName = (element: unknown): string =>
+  typeof element === 'string' && element !== element.trim() ? JSON.stringify(element) : nameOf(element)
+
 /** Replicas that are all the answer's. */
 export function protocol(): Protocol {
   const node = answer('replica').replica
@@ -181,8 +185,8 @@ export function expectList(
   const told = answered?.body['elements']
   if (!Array.isArray(told))
     run.fail(`${at} did not reply to get with get_ok and a list of elements`, rules.reply)
-  const [said, right] = [told as readonly string[], elements].map((list) => listText(list, ', '))
-  if (said === right) return
+  if (listText(told, ', ') === listText(elements, ', ')) return
+  const [said, right] = [told, elements].map((list) => list.map(quotedName).sort().join(', '))
   const reason = typeof why === 'function' ? why(told as readonly string[]) : why
-  run.fail(`${at} lists ${said}, but should list ${right}`, reason)
+  run.fail(`${at} lists ${said || 'nothing'}, but should list ${right || 'nothing'}`, reason)
 }

@@ -208,15 +208,15 @@ function recoversFromAnyVotes(start: HandRun, size: (typeof SIZES)[number]): voi
         promise(run, name, ballot, vote === null ? null : [0, vote])
       }
       const found = valuesAsked(run, ballot)
-      const words = found.map((each) => JSON.stringify(each)).join(' and ') || 'nothing'
+      const words = found.map((each) => JSON.stringify(each)).join(' and ')
       if (value !== undefined && (found.length !== 1 || found[0] !== value))
         run.fail(
-          `"${value}" could have ${size.fast} of ${size.acceptors} votes, but c proposed ${words}`,
+          `"${value}" could have ${size.fast} of ${size.acceptors} votes, but c proposed ${words || 'nothing'}`,
           found.length === 0 ? rules.accept : rules.safe,
         )
       if (found.length !== 1 || !votes.some((vote) => vote !== null && vote === found[0]))
         run.fail(
-          `c proposed ${words} instead of one value for which it has seen a vote`,
+          `c proposed ${words || 'nothing'} instead of one value for which it has seen a vote`,
           found.length === 0 ? rules.accept : rules.seen,
         )
     }

@@ -64,9 +64,10 @@ const oneLog: AnyProperty = property<Logs>({
         : fold
     if (seen.body.type !== 'submit_ok') return fold
     const index = String(seen.body['index'])
+    const applied = fold.applied[index] ?? null
     const wrong =
       fold.applied[index] !== fold.asked[client]
-        ? `${client} submitted ${words(fold.asked[client])} but got slot ${index}, where ${words(fold.applied[index] ?? 'nothing')} was applied`
+        ? `${client} submitted ${words(fold.asked[client])} but got slot ${index}, where ${applied === null ? 'nothing' : words(applied)} was applied`
         : fold.told[index] !== undefined && fold.told[index] !== client
           ? `${fold.told[index]} and ${client} both got slot ${index}`
           : null

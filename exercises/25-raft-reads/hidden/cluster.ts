@@ -126,8 +126,8 @@ export function told(run: HandRun, client: string) {
   return run.sent.findLast((m) => m.to === client)?.body ?? null
 }
 
-const shown = (value: unknown) =>
-  value === null ? 'nothing' : value === '' ? 'an empty string' : String(value)
+/** Returns null for a missing value, so that each sentence has its own word for it, and its own translation. */
+const shown = (value: unknown) => (value === null ? null : value === '' ? 'an empty string' : String(value))
 
 /** The client has got this value, and no error. */
 export function expectRead(
@@ -148,7 +148,7 @@ export function expectRead(
     run.fail(`${client} sent get to ${node} ${when}, and got ${answered.type}`, rules.prompt)
   if (answered['value'] !== value)
     run.fail(
-      `${client} sent get to ${node} ${when}, and read ${shown(answered['value'])} instead of ${shown(value)}`,
+      `${client} sent get to ${node} ${when}, and read ${shown(answered['value']) ?? 'nothing'} instead of ${shown(value) ?? 'nothing'}`,
       undefined,
       { to: client },
       run.lastDelivery({ from: client }),
@@ -165,5 +165,8 @@ export function expectNotOld(
 ): void {
   const answered = told(run, client)
   if (answered?.type === 'get_ok' && answered['value'] === old)
-    run.fail(`stale read: ${client} sent get to ${node} ${when}, and read ${shown(old)}`, rules.fresh)
+    run.fail(
+      `stale read: ${client} sent get to ${node} ${when}, and read ${shown(old) ?? 'nothing'}`,
+      rules.fresh,
+    )
 }

@@ -43,7 +43,7 @@ function expectReport(
 }
 
 function reportText(synced: number, history: string): string {
-  return `(synced=${synced} history=[${history === 'nothing' ? '' : history}])`
+  return `(synced=${synced} history=[${history}])`
 }
 
 describe('one message', () => {
@@ -156,7 +156,7 @@ describe('one scenario', () => {
       [[0, ''], old, [2, '2.1 x'], '2.1 x'],
       [[0, ''], old, [1, '1.1 a'], old[1]],
       [[4, '1.1 a, 4.1 y'], old, [3, '1.1 a, 3.1 z, 3.2 z'], '1.1 a, 4.1 y'],
-      [[2, ''], old, [1, '1.1 a'], 'nothing'],
+      [[2, ''], old, [1, '1.1 a'], ''],
     ] as const)
       for (const reports of [
         [one, other],
@@ -166,7 +166,7 @@ describe('one scenario', () => {
         const [mine, ...theirs] = [own, ...reports].map(([synced, history]) => reportText(synced, history))
         if (chosen !== right)
           run.fail(
-            `n1 had ${mine} and was sent ${theirs.join(' and ')}, but adopted ${chosen} instead of ${right}`,
+            `n1 had ${mine} and was sent ${theirs.join(' and ')}, but adopted ${chosen || 'nothing'} instead of ${right || 'nothing'}`,
             rules.newest,
           )
       }
@@ -406,7 +406,7 @@ describe('synchronization', () => {
           )
         if (report.synced === synced && textOf(report.history) !== history)
           run.fail(
-            `n1 reported synced ${synced} with ${textOf(report.history)}, but the history of that epoch is ${history}`,
+            `n1 reported synced ${synced} with ${textOf(report.history) || 'nothing'}, but the history of that epoch is ${history}`,
             rules.crash,
           )
       }
@@ -441,7 +441,7 @@ describe('crash recovery', () => {
         const report = reportOf(one.restart('n1'), 'n1', 'n3', 3)
         if (report !== null && !textOf(report.history).startsWith(had))
           one.fail(
-            `n1 had acknowledged ${had}, but after a crash while adding ${next}, it has ${textOf(report.history)}`,
+            `n1 had acknowledged ${had}, but after a crash while adding ${next}, it has ${textOf(report.history) || 'nothing'}`,
             {
               ...rules.crash,
               hint: 'Never empty the stored history to rewrite it, because a crash may keep only the truncation. Truncate to the common prefix, and append the rest.',

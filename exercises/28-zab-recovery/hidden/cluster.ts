@@ -13,8 +13,7 @@ import {
 import { type History, type Report, type Transaction, zxid } from './history.ts'
 
 /** `1.1 a, 1.2 b` */
-export const textOf = (history: History) =>
-  history.map((one) => `${zxid(one)} ${one.command}`).join(', ') || 'nothing'
+export const textOf = (history: History) => history.map((one) => `${zxid(one)} ${one.command}`).join(', ')
 
 /** The inverse of `textOf`. */
 export function historyOf(text: string): History {
