@@ -26,7 +26,7 @@ const WIDTH = 400
 
 /** Keys, values and client names that the checks make up, and what the known answers store or reply. */
 const SAMPLES = [
-  /\b(?:oat|powder|town|street|age|zap|fo|aa|somebody|fake|fay|gus|hal|ivy|undefined|v{8,})\b/g,
+  /\b(?:oat|powder|town|street|age|zap|fo|aa|somebody|fake|Bob|fay|gus|hal|ivy|undefined|v{8,})\b/g,
   /\b(?:turn|under) \d+|\b(?:value|client) of \S*| of (?: |\.$)|\bby (?:hand|[a-d]|n\d)\b|\brm\d in t\d|\bto tm(?: rm\d+)+/g,
   /not now|moved away|this server is not the leader|\w is (?:alive|susp\w*|dead)/g,
   // These are fields of a node's state.
@@ -34,7 +34,7 @@ const SAMPLES = [
   // An application's errors are data, in the words of its server or its own code.
   /Error\(.*|(?<=伪文：)(?:deadlock|could not|duplicate key|new row|current transaction).*/g,
   // A wrong answer has a function called `has`.
-  /(?<=, )has(?! ?[a-z])|\bhas(?= +start\.ts)/g,
+  /(?<=, )has\b(?! [a-z])|\bhas(?= +start\.ts)/g,
 ]
 
 const bundled = new Map<string, string>()
