@@ -8,6 +8,9 @@ import { shardOf } from '../content/parts.ts'
 import { AnswerFolder } from '../exercises/answers.ts'
 import { QUEUES, withCanary } from '../exercises/check/orderedAnswers.ts'
 
+/** These give every request a new state, which is never sorted, so their answers pass without a second attempt. */
+const STATELESS = ['raft-membership']
+
 const answers = new AnswerFolder()
 afterAll(() => answers.remove())
 
@@ -37,7 +40,8 @@ test.each(shardOf(loadExercises().filter(({ kind }) => kind !== 'app')))(
     const failures = report.checks.flatMap(({ name, happened }) =>
       happened === null ? [] : `${name}: ${happened}`,
     )
-    expect([report.problem, failures, report.verdict, report.keepsOrder]).toEqual([null, [], 'passed', true])
+    expect([report.problem, failures, report.verdict]).toEqual([null, [], 'passed'])
+    expect(report.keepsOrder === true).toBe(!STATELESS.includes(exercise.id))
   },
 )
 
