@@ -1,7 +1,8 @@
 // isolated: switches the language
 /**
  * Checks that every address and anchor of every released website still exists, in both languages. `anchors.json.gz`
- * lists the `id` attributes by page. Add those of each new release, and never remove one.
+ * lists the `id` attributes by page. Add those of each new release, and never remove one. Leave out the static copies
+ * `ID.full.html`, which depend on the results of the cells.
  */
 // @module-tag full
 import { readFileSync } from 'node:fs'

@@ -13,6 +13,7 @@ export const RELEASES = [
   '2c23e90d',
   '94f74abd',
   '7f77237c',
+  'ca3a60aec',
 ]
 
 const git = (...words: string[]) =>

@@ -32,7 +32,7 @@ export interface Call {
 }
 
 export function typeShapes(root: string): TypeShapes {
-  const entries = ['index', 'checks']
+  const entries = ['index', 'checks', 'app', 'real']
     .map((name) => ({ name, file: join(root, '.build', `${name}.d.ts`) }))
     .filter(({ file }) => existsSync(file))
   const program = ts.createProgram(

@@ -27,6 +27,7 @@ const ACCEPTED = {
   '94f74abd': [],
   // This argument only accepts more.
   '7f77237c': ['index: typeof defineNode(1).on was object, and is object | undefined'],
+  ca3a60aec: [],
 }
 
 test('no exported member has gone or changed its type', () => {

@@ -14,6 +14,7 @@ const RELEASED: { readonly [file: string]: readonly string[] } = {
   'book-once/start.ts': ['185960f8dba7e8b9'],
   'cache-leases/start.ts': ['55708b22253af64d', '58c447550223f0ad', 'c6950a957062fa8d', 'ca625c82e6d74031'],
   'cap-register/start.ts': ['859574ca1161a01e', '3b7597b6a6a2ad34'],
+  'charge-once/start.ts': ['fe20caf91b11fd68'],
   'circuit-breaker/start.ts': [
     '3cb667c7608c755a',
     '23447aad55801809',
@@ -27,6 +28,8 @@ const RELEASED: { readonly [file: string]: readonly string[] } = {
     'b5661f1c503b7f47',
     '62cc78202e0e290d',
   ],
+  'deleted-post/start.ts': ['3353b652ba8bd8c1'],
+  'early-cancel/start.ts': ['be8ce12d19a60ece'],
   'fast-paxos/start.ts': ['2d0fc64bb275624f', '88d7ba138beddf22', '1bf14bebdee3cd75'],
   'fencing-token/start.ts': ['ea2d69c92957cec0', 'f2c5675079aa1deb', '0d9e1772920249ca', '58052658a78645de'],
   'gossip/start.ts': [
@@ -40,6 +43,8 @@ const RELEASED: { readonly [file: string]: readonly string[] } = {
   'id-generator/start.ts': ['9b0b886e032d7071', 'ab8594a7a151b2ca'],
   'kafka-follower/start.ts': ['649996e97ba49360'],
   'key-slot/start.ts': ['98a6caab5971488f', 'df96b7f44c4e8f37', 'f8c5a1883674937e'],
+  'last-owner/start.ts': ['28262bf99002b543'],
+  'last-unit/start.ts': ['f80ef0a48eb71537'],
   'lease-server/start.ts': [
     '638aea9bcaa11082',
     '5afb53b2d0e95201',
@@ -48,6 +53,7 @@ const RELEASED: { readonly [file: string]: readonly string[] } = {
     '74bdf90c153c440c',
     '30bd89bd0f6be826',
   ],
+  'lost-job/start.ts': ['a2a87284fa80452d'],
   'multi-paxos/start.ts': ['31214d2d07062d65', 'fbc8b72b70164c40', 'a4948f54c7c60630', '9414139f7b6193e4'],
   'or-set/start.ts': ['9eca235136745906', '474e06ed4474d350', 'e7d851b7f95ed56d', '5c829feb488f3b0a'],
   'oral-messages/start.ts': ['29e9a035e1014491', 'e47e6dc0bcb33b65', '485fdc5a6916de9e', '958d0a08deff05c1'],
@@ -97,6 +103,7 @@ const RELEASED: { readonly [file: string]: readonly string[] } = {
     '41c380712e0cc402',
     'f3ff91eccb75c67d',
   ],
+  'slow-fill/start.ts': ['69638f9b1f6c5be4'],
   'spanner/start.ts': ['dfad89bf71303c9e'],
   'swim/start.ts': ['8cc5c8e7d33bad4e', 'c74bb6df79933611'],
   'tcc/start.ts': ['d9d6bd9a3f984793', 'c809de71b5152aa9', 'f8d20ba56902b9d9', '02e7d7e9215ae7b0'],
@@ -108,6 +115,7 @@ const RELEASED: { readonly [file: string]: readonly string[] } = {
   ],
   'token-bucket/start.ts': ['898d9e9c6a8bb6aa', '2b158446be24a189', 'ae664a281a0c9228'],
   'total-order/start.ts': ['fc2e53533ce9e341'],
+  'trip-timeout/start.ts': ['90317be21a5a2877'],
   'two-phase-commit/start.ts': [
     '4491c77a51400378',
     '246cf3786d6a05e7',
