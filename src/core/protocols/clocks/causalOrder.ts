@@ -31,7 +31,8 @@ function see(fold: Fold, seen: Observation): Fold {
   return fold
 }
 
-const causalOrder: AnyProperty = property<Fold>({
+/** Exported because learners' copies of released protocols import it. */
+export const causalOrder: AnyProperty = property<Fold>({
   name: 'CausalOrder',
   says: 'Causal order: no node delivers a post before the posts that its author had seen',
   first: FIRST,

@@ -62,8 +62,10 @@ const TRANSFERS: readonly Body[] = [
 /**
  * A workload that mixes reads and writes with leadership transfers and a membership change. Each request goes
  * to all of the first three servers, because any of them may be the leader.
+ *
+ * Exported because learners' copies of released protocols import it.
  */
-const TRANSFER_REQUESTS: NonNullable<Tolerance['requests']> = TRANSFERS.flatMap((request, i) =>
+export const TRANSFER_REQUESTS: NonNullable<Tolerance['requests']> = TRANSFERS.flatMap((request, i) =>
   FIVE_SERVERS.slice(0, 3).map((to) => {
     const client = `c${i + 1} at ${to}`
     const body: Body = request.type === 'write' ? { ...request, value: client } : request
