@@ -6,7 +6,7 @@ import { readCheck } from '../../src/core/app/check/readCheck.ts'
 import { randomStream } from '../../src/core/base/random.ts'
 import { takeTurn, withGates } from '../../src/systems/app/gates/withGates.ts'
 import { playSchedule, resetServers } from '../../src/systems/app/run/playSchedule.ts'
-import { Bench } from '../../src/systems/app/run/stage.ts'
+import { CheckContext } from '../../src/systems/app/run/stage.ts'
 import { Activity } from '../../src/systems/app/runtime/activity.ts'
 import { sleep } from '../../src/systems/app/runtime/virtualTime.ts'
 import { makeClient } from '../../src/systems/app/servers/clients.ts'
@@ -80,11 +80,11 @@ for (const [name, run, count, faults, isWanted] of CASES)
     }
     const ports = new Map(servers.map((server) => [server.address.port, server]))
     const activity = new Activity('check', ports, { locate: () => null, read: () => '' })
-    const bench = new Bench(subject, activity)
+    const context = new CheckContext(subject, activity)
     const play = async (seed) => {
       const random = randomStream(seed, name)
       const chooser = { isNew: true, choose: (options) => random.integer(0, options.length - 1) }
-      return (await playSchedule(bench, chooser)).race.events
+      return (await playSchedule(context, chooser)).race.events
     }
     const traces = new Set()
     await takeTurn(() =>
@@ -93,8 +93,8 @@ for (const [name, run, count, faults, isWanted] of CASES)
         let seed = 0
         while (!isWanted(await play(seed))) expect(++seed).toBeLessThan(500)
         for (let i = 0; i < REPEAT; i++) traces.add(JSON.stringify(await play(seed)))
-        for (const connections of bench.spareConnections) connections.close()
-        await resetServers(bench)
+        for (const connections of context.spareConnections) connections.close()
+        await resetServers(context)
       }),
     )
     expect([activity.problem, traces.size]).toEqual([null, 1])

@@ -39,7 +39,7 @@ export class Cast {
       startTimer: (actor, request) => clock.startTimer(actor, request),
       readOffset: (actor) => clock.readOffset(actor),
       noteRandom() {
-        stage.bench.usesRandom = true
+        stage.context.usesRandom = true
       },
       noteLog(actor, text) {
         if (actor.process.state === 'running') stage.record(actor, stage.locate(actor), { kind: 'log', text })
@@ -170,7 +170,7 @@ export class Cast {
         if (this.choosesToCrash(actor)) return
         const isOpen = (one: Pending): boolean =>
           one.actor === actor && one.fate !== 'late' && !one.call.isRoutine
-        if ('value' in settled && this.traffic.pending.some(isOpen)) this.stage.bench.hasty.add(actor.name)
+        if ('value' in settled && this.traffic.pending.some(isOpen)) this.stage.context.hasty.add(actor.name)
         const [kind, value] =
           'value' in settled
             ? (['return', settled.value] as const)
@@ -197,14 +197,14 @@ export class Cast {
   }
 
   private finishSetup(settled: Settled): void {
-    const { activity } = this.stage.bench
+    const { activity } = this.stage.context
     if ('value' in settled) return
     const place = locateError(activity.sources, settled.error)
     activity.stop('invalid', sentence`setup threw ${data(formatValue(settled.error))}`, place)
   }
 
   private noteWorkerError(actor: Actor, error: unknown): void {
-    const { workerErrors } = this.stage.bench
+    const { workerErrors } = this.stage.context
     const text = quoteValue(error)
     this.requireIntended(error)
     this.stage.record(actor, null, { kind: 'throw', text })
@@ -215,7 +215,7 @@ export class Cast {
 
   /** A request that always fails with such an error would pass without having been tested. */
   private requireIntended(error: unknown): void {
-    const { activity } = this.stage.bench
+    const { activity } = this.stage.context
     if (!(error instanceof TypeError || error instanceof ReferenceError || error instanceof Refusal)) return
     const text = error instanceof Refusal ? error.worded : data(`${error.name}: ${messageOf(error)}`)
     activity.stop('invalid', text, locateError(activity.sources, error))

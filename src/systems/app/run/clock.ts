@@ -33,7 +33,7 @@ export class Clock {
 
   /** In ascending order. */
   get deadlines(): Deadline[] {
-    const all = this.stage.bench.subject.servers.flatMap((server) => server.listDeadlines?.() ?? [])
+    const all = this.stage.context.subject.servers.flatMap((server) => server.listDeadlines?.() ?? [])
     return all.sort((a, b) => a.inMs - b.inMs)
   }
 
@@ -89,7 +89,7 @@ export class Clock {
     if (ms <= 0) return
     this.now += ms
     stage.hasChanged = true
-    for (const server of stage.bench.subject.servers) {
+    for (const server of stage.context.subject.servers) {
       const keys = (await server.age?.(ms)) ?? []
       if (keys.length === 0) continue
       stage.noteChange(server)

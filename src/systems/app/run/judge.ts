@@ -70,7 +70,7 @@ export class Judge {
   /** A mistake in the invariant stops the check. */
   async evaluate(name: string): Promise<Judgment> {
     const { stage, clock } = this.parts
-    const { activity, subject } = stage.bench
+    const { activity, subject } = stage.context
     const inquiry = new Inquiry(clock.now)
     this.process ??= this.processes.add(JUDGE, false, subject.invariants !== null)
     const caller: Caller = {
@@ -95,7 +95,7 @@ export class Judge {
     if (mistake !== null) activity.stop('invalid', mistake, place)
     let hasWritten = false
     for (const [server, fingerprint] of inquiry.before) {
-      stage.bench.used.add(server)
+      stage.context.used.add(server)
       hasWritten ||= (await fingerprint) !== (await server.fingerprint())
     }
     const holds = mistake !== null || unwrap(settled!) === true
@@ -105,7 +105,7 @@ export class Judge {
   /** An invariant of a file may read the variables that the requests share. Otherwise it gets fresh ones. */
   private findCopy(): Copy | Promise<Copy> {
     const { stage, cast } = this.parts
-    const { subject } = stage.bench
+    const { subject } = stage.context
     const shared = cast.actors.findLast(
       ({ kind, process }) => kind === 'request' && process.isShared,
     )?.process

@@ -125,7 +125,7 @@ export function listFaults(parts: Parts, move: Move): Move[] {
 
 export function listDuplicates({ stage }: Parts): Move[] {
   if (!stage.allows('duplicates')) return []
-  return stage.bench.subject.servers.flatMap((server) =>
+  return stage.context.subject.servers.flatMap((server) =>
     (server.listRedeliveries?.() ?? []).map((redeliver) => ({
       kind: 'duplicate',
       actor: null,

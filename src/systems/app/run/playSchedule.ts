@@ -12,7 +12,7 @@ import type { Parts } from './moves.ts'
 import { Processes } from './processes.ts'
 import { Quiescence } from './quiescence.ts'
 import { Scheduler } from './scheduler.ts'
-import { type Bench, Stage } from './stage.ts'
+import { type CheckContext, Stage } from './stage.ts'
 import { DAY_MS, wait } from './timeMoves.ts'
 import { describeServerClock, Traffic } from './traffic.ts'
 import { watchLines } from './watchLines.ts'
@@ -35,13 +35,13 @@ const TIMESTAMP = /\d{13}|\d{4}-\d\d-\d\d/
 
 /** If the run meets a problem, that is left in the activity. */
 export async function playSchedule(
-  bench: Bench,
+  context: CheckContext,
   chooser: Chooser,
   options: PlayOptions = {},
 ): Promise<Outcome> {
-  await resetServers(bench)
-  bench.wasCold = false
-  const run = new Run(new Stage(bench, chooser), options.judged ?? 0)
+  await resetServers(context)
+  context.wasCold = false
+  const run = new Run(new Stage(context, chooser), options.judged ?? 0)
   const stopWatching = options.withLines ? watchLines(run.parts.stage) : null
   try {
     return await run.play()
@@ -52,14 +52,14 @@ export async function playSchedule(
 }
 
 /** Many applications create their tables when they start, and those belong to the initial data. */
-export async function loadOnce(bench: Bench): Promise<void> {
-  if (bench.subject.isKept) return
-  const run = new Run(new Stage(bench, { isNew: false, choose: () => 0 }), 0)
-  await run.parts.cast.enter('request', bench.subject.check.requests.slice(0, 1))
+export async function loadOnce(context: CheckContext): Promise<void> {
+  if (context.subject.isKept) return
+  const run = new Run(new Stage(context, { isNew: false, choose: () => 0 }), 0)
+  await run.parts.cast.enter('request', context.subject.check.requests.slice(0, 1))
   await run.end()
 }
 
-export async function resetServers({ used, subject }: Bench): Promise<void> {
+export async function resetServers({ used, subject }: CheckContext): Promise<void> {
   // A key's TTL runs out in real time.
   const stale = subject.servers.filter((server) => used.has(server) || server.listDeadlines?.().length)
   used.clear()
@@ -101,7 +101,7 @@ class Run {
   /** Frees every lock and connection. An application that is kept must first get to the end of its requests. */
   async end(): Promise<void> {
     const { stage, cast, quiescence } = this.parts
-    while (stage.bench.subject.isKept && !this.hasProblem && stage.step < 2 * MAX_STEPS) {
+    while (stage.context.subject.isKept && !this.hasProblem && stage.step < 2 * MAX_STEPS) {
       const move = await this.scheduler.chooseMove(true)
       if (move === null) break
       await this.scheduler.take(move)
@@ -111,7 +111,7 @@ class Run {
   }
 
   private get hasProblem(): boolean {
-    return this.parts.stage.bench.activity.problem !== null
+    return this.parts.stage.context.activity.problem !== null
   }
 
   /** Returns the run's record if it ends within the phase. */
@@ -136,7 +136,7 @@ class Run {
       if (violated !== null || this.hasProblem) return violated ?? this.conclude(null)
       if (stage.step >= MAX_STEPS) {
         const reason = sentence`a run was still going after ${grouped(MAX_STEPS)} steps`
-        stage.bench.activity.stop('inconclusive', reason, null)
+        stage.context.activity.stop('inconclusive', reason, null)
         break
       }
       const move = await this.scheduler.chooseMove(false)
@@ -154,7 +154,7 @@ class Run {
       const { holds, readings, hasWritten } = await this.judge.evaluate(name)
       if (hasWritten) {
         const text = sentence`${data(name)} changes data, which only an invariant in "atEnd" may do on real servers`
-        stage.bench.activity.stop('unsupported', text, null)
+        stage.context.activity.stop('unsupported', text, null)
       }
       if (!holds || this.hasProblem) return this.conclude(name, readings)
     }
@@ -178,7 +178,7 @@ class Run {
       findCall(actor) !== undefined
     if (!stuck.some(isExplained)) {
       const reason = sentence`${data(stuck[0]!.name)} waits for something that isn't scheduled, such as a child process or a promise that nothing resolves`
-      stage.bench.activity.stop('inconclusive', reason, null)
+      stage.context.activity.stop('inconclusive', reason, null)
     }
     for (const actor of stuck) stage.record(actor, findCall(actor)?.place ?? null, { kind: 'stuck' })
     return this.conclude(NEVER_STUCK)
@@ -221,7 +221,7 @@ class Run {
   private requireMovableClock(actors: readonly Actor[]): void {
     const waiting = actors.flatMap(({ recent }) => recent).find(({ call }) => call.serverClock === 'compares')
     if (waiting !== undefined)
-      this.parts.stage.bench.activity.stop(
+      this.parts.stage.context.activity.stop(
         'unsupported',
         describeServerClock(waiting.call.described.verb),
         waiting.place,
@@ -230,9 +230,9 @@ class Run {
 
   private conclude(invariant: string | null, readings: readonly Reading[] = []): Race {
     const { stage, clock } = this.parts
-    stage.bench.isTimed ||= clock.deadlines.length > 0
+    stage.context.isTimed ||= clock.deadlines.length > 0
     return {
-      file: stage.bench.subject.file,
+      file: stage.context.subject.file,
       events: [...stage.events],
       needs: countFaults(stage.faults),
       violation: invariant === null || this.hasProblem ? null : { invariant, readings },

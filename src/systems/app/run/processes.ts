@@ -27,17 +27,17 @@ export class Processes {
 
   /** Under `processes: 'one'`, the actors of a `group` share a process. The requests' group is the empty string. */
   find(name: string, group: string | null): Process {
-    const { bench, check } = this.stage
+    const { context, check } = this.stage
     const isShared = group !== null && check.processes === 'one'
     const known = isShared ? this.shared.get(group) : undefined
     if (known !== undefined && known.state !== 'dead') return known
-    const process = this.add(name, isShared, bench.subject.isKept)
+    const process = this.add(name, isShared, context.subject.isKept)
     if (isShared) this.shared.set(group, process)
     return process
   }
 
   add(name: string, isShared: boolean, isKept: boolean): Process {
-    const { keptConnections, spareConnections } = this.stage.bench
+    const { keptConnections, spareConnections } = this.stage.context
     if (isKept && !keptConnections.has(name)) keptConnections.set(name, new Connections(false))
     const connections = isKept
       ? keptConnections.get(name)!
@@ -49,7 +49,7 @@ export class Processes {
 
   /** The caller's context decides whether the calls that it makes while loading are scheduled. */
   load(process: Process): Promise<Copy> {
-    const { subject, activity } = this.stage.bench
+    const { subject, activity } = this.stage.context
     process.copy ??= (async () => subject.load())().then(
       (copy) => {
         process.loaded = copy
@@ -70,7 +70,7 @@ export class Processes {
 
   /** Loads a copy without scheduling its calls. Whatever it leaves running belongs to `background`. */
   async preload(process: Process, background: Caller): Promise<void> {
-    const { activity } = this.stage.bench
+    const { activity } = this.stage.context
     process.state = 'loading'
     const isLoaded = await waitAtMost(
       LIMIT_MS,
@@ -88,13 +88,13 @@ export class Processes {
     process.state = 'dead'
     this.all.splice(this.all.indexOf(process), 1)
     if (!connections.isExclusive) return
-    if (connections.isReusable) this.stage.bench.spareConnections.push(connections)
+    if (connections.isReusable) this.stage.context.spareConnections.push(connections)
     else connections.close()
   }
 
   /** Call this once no statement is running. `findCaller` returns the context in which a process closes. */
   async closeAll(findCaller: (process: Process) => Caller): Promise<void> {
-    const { activity } = this.stage.bench
+    const { activity } = this.stage.context
     for (const process of this.all) process.state = 'closing'
     for (const { connections } of this.all)
       for (const session of connections.sessions) {

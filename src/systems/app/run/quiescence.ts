@@ -43,7 +43,7 @@ export class Quiescence {
     const hasReply = ({ state, reply }: Pending): boolean => state === 'sent' && reply !== null
     const isRoutine = (one: Pending): boolean =>
       one.call.isRoutine === true && one.state === 'held' && traffic.isNext(one)
-    for (let isQuiet = false; stage.bench.activity.problem === null; ) {
+    for (let isQuiet = false; stage.context.activity.problem === null; ) {
       await this.waitForServers()
       // The call of this step goes first, because it has freed the others.
       const answered =
@@ -107,7 +107,7 @@ export class Quiescence {
       } else if (readRealClock() > limit) {
         const { call, place } = asked[0]!
         const text = sentence`${data(call.described.verb)} neither finishes nor waits for a lock`
-        return void this.stage.bench.activity.stop('unsupported', text, place)
+        return void this.stage.context.activity.stop('unsupported', text, place)
       } else asks++
     }
   }
@@ -152,7 +152,7 @@ export class Quiescence {
   }
 
   private async waitForCode(): Promise<void> {
-    const { activity } = this.stage.bench
+    const { activity } = this.stage.context
     for (let fired = 0; fired < MAX_BACKGROUND_TIMERS && (await activity.jobs.waitUntilDone()); fired++)
       if (!this.clock.fireBackgroundTimer()) return
     activity.stop('unsupported', sentence`the application keeps working without making a call`, null)
@@ -160,14 +160,14 @@ export class Quiescence {
 
   /** Returns whether anyone has appeared. This is the only wait whose length can affect a schedule. */
   private async waitForMissing(): Promise<boolean> {
-    const { knownWaits } = this.stage.bench
+    const { knownWaits } = this.stage.context
     const missing = this.listMissing()
     if (missing.length === 0) return false
     const isLoading = missing.some(({ process }) => process.loaded === null)
     for (const limit = readRealClock() + (isLoading ? LIMIT_MS : APPEAR_MS); readRealClock() < limit; ) {
       await waitAtMost(1)
       await this.waitForCode()
-      if (this.listMissing().length < missing.length || this.stage.bench.activity.problem) return true
+      if (this.listMissing().length < missing.length || this.stage.context.activity.problem) return true
     }
     for (const actor of missing) knownWaits.add(identifyWait(actor))
     return false
@@ -189,7 +189,7 @@ export class Quiescence {
       // The first actor of a process loads it for the others.
       if (actor.process.loaded === null)
         return !cast.actors.some((other) => other.process === actor.process && isVisible(other))
-      return !stage.bench.knownWaits.has(identifyWait(actor))
+      return !stage.context.knownWaits.has(identifyWait(actor))
     })
   }
 

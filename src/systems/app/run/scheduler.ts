@@ -48,7 +48,7 @@ export class Scheduler {
     const isPolling = (move: Move | null): boolean =>
       move?.kind === 'wait' || move?.actor?.history.isPolling === true
     const isRepetition = isPolling(moves[0]!) && isPolling(this.last)
-    stage.bench.hasPolled ||= isRepetition && moves[0]!.kind !== 'wait'
+    stage.context.hasPolled ||= isRepetition && moves[0]!.kind !== 'wait'
     const move =
       moves[isOrdinary || stage.phase === 'setup' ? 0 : stage.chooser.choose(options, isRepetition)]!
     return move === END ? null : move
@@ -64,7 +64,7 @@ export class Scheduler {
     await move.take()
     await quiescence.reach()
     this.last = move
-    if (kind === 'start' && clock.isRead) stage.bench.earlyReaders.add(actor!.name)
+    if (kind === 'start' && clock.isRead) stage.context.earlyReaders.add(actor!.name)
     const isTime = kind === 'wake' || kind === 'wait'
     if (isTime) this.fruitlessWaits++
     if (actor?.history.isPolling || kind === 'wait') return
@@ -152,7 +152,7 @@ export class Scheduler {
   private isGlued(next: Move): boolean {
     const { last } = this
     const isPrivate =
-      next.actor?.process.isShared === false && !this.parts.stage.bench.earlyReaders.has(next.actor.name)
+      next.actor?.process.isShared === false && !this.parts.stage.context.earlyReaders.has(next.actor.name)
     return last?.kind === 'start' && next.kind === 'send' && next.actor === last.actor && isPrivate
   }
 

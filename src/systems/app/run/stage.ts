@@ -12,7 +12,7 @@ import type { Chooser } from './choice.ts'
 import type { Subject } from './subject.ts'
 
 /** What the runs of one check have in common. */
-export class Bench {
+export class CheckContext {
   readonly spareConnections: Connections[] = []
   /** The connections of an application that is kept, and those of a test's invariants. */
   readonly keptConnections = new Map<string, Connections>()
@@ -58,10 +58,10 @@ export class Stage {
   private readonly fingerprints = new Map<Server, string>()
 
   constructor(
-    readonly bench: Bench,
+    readonly context: CheckContext,
     readonly chooser: Chooser,
   ) {
-    this.check = bench.subject.check
+    this.check = context.subject.check
   }
 
   /** Returns the index of the event. The setup is left out of the record. */
@@ -86,13 +86,13 @@ export class Stage {
 
   noteChange(server: Server): void {
     this.hasChanged = true
-    this.bench.used.add(server)
+    this.context.used.add(server)
     this.fingerprints.delete(server)
   }
 
   /** Identifies the committed data of all servers. */
   async fingerprint(): Promise<string> {
-    const { servers } = this.bench.subject
+    const { servers } = this.context.subject
     for (const server of servers)
       if (!this.fingerprints.has(server)) this.fingerprints.set(server, await server.fingerprint())
     return JSON.stringify(servers.map((server) => this.fingerprints.get(server)))

@@ -106,7 +106,7 @@ function wake({ stage, clock, traffic }: Parts, armed: Armed, ms: number): Move 
     const awaited = traffic.pending.find(
       (one) => one.actor === actor && one.fate !== 'late' && !one.call.isReady,
     )
-    stage.bench.isTimed = true
+    stage.context.isTimed = true
     stage.record(actor, place, {
       kind: 'wake',
       ms: timer.request.ms,

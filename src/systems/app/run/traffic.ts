@@ -52,7 +52,7 @@ export class Traffic {
 
   hold(actor: Actor, call: Call): Promise<unknown> {
     const { stage } = this
-    const { activity, used } = stage.bench
+    const { activity, used } = stage.context
     const { state } = actor.process
     if (state === 'dead') return new Promise(() => {})
     used.add(call.server)
@@ -73,7 +73,7 @@ export class Traffic {
   /** Code that runs although we haven't resumed it would escape the schedule. */
   requireResumed({ name, process }: Actor): void {
     if (process.isResumed) return
-    this.stage.bench.activity.stop(
+    this.stage.context.activity.stop(
       'inconclusive',
       sentence`${data(name)} carried on by itself, so it waits for something that isn't scheduled, or shares memory with another copy of the application`,
     )
@@ -107,7 +107,7 @@ export class Traffic {
       async () => commit?.() ?? call.send({ isScheduled: true, choose, offsetMs: this.clock.now }),
     )
     pending.arrival = reply.then(answer, (error: Error) => {
-      stage.bench.activity.stop('invalid', data(error.message), pending.place)
+      stage.context.activity.stop('invalid', data(error.message), pending.place)
       answer({ settled: { error }, result: describeFailure(error) })
     })
   }
@@ -126,9 +126,9 @@ export class Traffic {
     const { call, actor, place, sent, fate } = pending
     const reply = pending.reply!
     pending.blockers = null
-    stage.bench.wasCold ||= reply.isColdStart === true
+    stage.context.wasCold ||= reply.isColdStart === true
     if (reply.isMistake && reply.result.kind === 'error')
-      stage.bench.activity.stop('invalid', data(reply.result.text), place)
+      stage.context.activity.stop('invalid', data(reply.result.text), place)
     if (reply.commit !== undefined) {
       pending.state = 'uncommitted'
       return
@@ -203,7 +203,7 @@ export class Traffic {
   }
 
   private recordSend(pending: Pending, callee: string | undefined): void {
-    const { bench } = this.stage
+    const { context } = this.stage
     const { call, actor, place, fate } = pending
     const { session, described, server } = call
     if (session !== null) {
@@ -212,8 +212,8 @@ export class Traffic {
     }
     if (call.isRoutine) return
     if (actor.kind !== 'setup' && actor.kind !== 'background') {
-      bench.callers.add(actor.root)
-      bench.called.add(server)
+      context.callers.add(actor.root)
+      context.called.add(server)
     }
     pending.sent = this.stage.record(actor, place, {
       kind: 'send',
@@ -234,7 +234,7 @@ export class Traffic {
   private requireSameClock({ serverClock, described }: Call): void {
     const isSkewed = serverClock === 'compares' && this.clock.now > MAX_SKEW_MS
     if (serverClock !== undefined && (this.stage.check.faults.pauses > 0 || isSkewed))
-      this.stage.bench.activity.stop('unsupported', describeServerClock(described.verb))
+      this.stage.context.activity.stop('unsupported', describeServerClock(described.verb))
   }
 }
 

@@ -7,7 +7,7 @@ import type { Stage } from './stage.ts'
 
 /** Each `await` creates a promise while its function is on the stack. Returns the function that stops watching. */
 export function watchLines(stage: Stage): () => void {
-  const { sources } = stage.bench.activity
+  const { sources } = stage.context.activity
   const latest = new WeakMap<object, { readonly line: SourceLine; readonly callers: string[] }>()
   const spell = ({ file, line }: SourceLine): string => `${file}:${line}`
   stage.locate = (actor) => {

@@ -4,7 +4,7 @@ import type { AppResult } from '../../../core/base/app/appResult.ts'
 import type { SourceLine } from '../../../core/base/sourceLine.ts'
 import { withGates } from '../gates/withGates.ts'
 import { loadOnce } from '../run/playSchedule.ts'
-import { Bench } from '../run/stage.ts'
+import { CheckContext } from '../run/stage.ts'
 import type { Subject } from '../run/subject.ts'
 import type { Activity } from '../runtime/activity.ts'
 import { type SearchOptions, searchSchedules } from './searchSchedules.ts'
@@ -17,13 +17,13 @@ export async function runRealCheck(
   place: SourceLine | null,
   options: SearchOptions = {},
 ): Promise<AppResult> {
-  const bench = new Bench(subject, activity)
+  const context = new CheckContext(subject, activity)
   const finding = await withGates(activity, async (): Promise<Finding> => {
     try {
-      await loadOnce(bench)
+      await loadOnce(context)
       const { problem } = activity
       return problem === null
-        ? await searchSchedules(bench, options)
+        ? await searchSchedules(context, options)
         : { kind: 'problem', problem, race: null }
     } catch (error) {
       if (!(error instanceof Refusal)) throw error
@@ -31,7 +31,7 @@ export async function runRealCheck(
     }
   })
   const { name, expect } = subject.check
-  const verdict = conclude(bench, finding, options.hint ?? null)
+  const verdict = conclude(context, finding, options.hint ?? null)
   return {
     name,
     place,
@@ -39,6 +39,6 @@ export async function runRealCheck(
     states: 0,
     trail: { senses: [], path: [] },
     verdict: verdict.kind === 'error' ? { ...verdict, place: verdict.place ?? place } : verdict,
-    coverage: measureCoverage(bench, finding),
+    coverage: measureCoverage(context, finding),
   }
 }

@@ -4,7 +4,7 @@ import type { Race } from '../../../core/base/app/race.ts'
 import { data, joined, sentence } from '../../../core/base/worded.ts'
 import type { Chooser } from '../run/choice.ts'
 import { type Outcome, playSchedule, resetServers } from '../run/playSchedule.ts'
-import type { Bench } from '../run/stage.ts'
+import type { CheckContext } from '../run/stage.ts'
 import type { Problem } from '../runtime/activity.ts'
 import { Frontier, MIN_BOUND, type Prefix, PrefixChooser } from './frontier.ts'
 import { Guide } from './guide.ts'
@@ -24,8 +24,8 @@ const TRIES = 3
 /** The reset is compared with the initial data after this many schedules, and then ever less often. */
 const FIRST_AUDIT = 2
 
-export async function searchSchedules(bench: Bench, options: SearchOptions): Promise<Finding> {
-  const { subject, activity, spareConnections, keptConnections } = bench
+export async function searchSchedules(context: CheckContext, options: SearchOptions): Promise<Finding> {
+  const { subject, activity, spareConnections, keptConnections } = context
   const { check, servers, services } = subject
   const actors = [check, check.afterwards].flatMap(({ requests, workers }) => [...requests, ...workers])
   for (const name of check.mayCrash ?? []) requireKnown(name, [...actors, ...services])
@@ -35,12 +35,12 @@ export async function searchSchedules(bench: Bench, options: SearchOptions): Pro
       servers.map((server) => server.name),
     )
   for (const server of servers) await server.save()
-  for (const server of servers) bench.used.add(server)
+  for (const server of servers) context.used.add(server)
   try {
-    return await new Search(bench, options).run()
+    return await new Search(context, options).run()
   } finally {
     for (const connections of [...spareConnections, ...keptConnections.values()]) connections.close()
-    await resetServers(bench)
+    await resetServers(context)
     for (const server of servers) await server.forget?.()
     await activity.jobs.waitUntilDone()
   }
@@ -52,7 +52,7 @@ class Search {
   private total = 0
 
   constructor(
-    private readonly bench: Bench,
+    private readonly context: CheckContext,
     private readonly options: SearchOptions,
   ) {}
 
@@ -73,7 +73,7 @@ class Search {
   }
 
   private get budget(): number {
-    const { maxSchedules } = this.bench.subject.check
+    const { maxSchedules } = this.context.subject.check
     return maxSchedules ?? (this.frontier.bound < MIN_BOUND ? SCHEDULES.most : SCHEDULES.usual)
   }
 
@@ -82,7 +82,7 @@ class Search {
     const { hint } = this.options
     if (!hint) return null
     const simulated = new Set(
-      this.bench.subject.servers.flatMap(({ name, version }) => (version === null ? name : [])),
+      this.context.subject.servers.flatMap(({ name, version }) => (version === null ? name : [])),
     )
     const plans: number[][] = [[]]
     for (const picks of plans.values().take(MAX_GUIDED_RUNS)) {
@@ -116,12 +116,12 @@ class Search {
     const makeChooser = (): PrefixChooser => new PrefixChooser(prefix)
     for (let tries = 0; tries < TRIES; tries++) {
       const { chooser, ...outcome } = await this.play(makeChooser)
-      if (chooser.hasDiverged && this.bench.activity.problem === null) continue
+      if (chooser.hasDiverged && this.context.activity.problem === null) continue
       const preemptions = prefix?.preemptions ?? 0
       this.counts[preemptions] = (this.counts[preemptions] ?? 0) + 1
       this.total++
       for (const alternative of chooser.alternatives) this.frontier.add(alternative)
-      noteResults(this.bench, outcome.results)
+      noteResults(this.context, outcome.results)
       return this.confirm(outcome, makeChooser)
     }
     return (await this.auditReset()) ?? reportDivergence()
@@ -132,22 +132,22 @@ class Search {
     makeChooser: () => Kind,
     withLines = false,
   ): Promise<Outcome & { chooser: Kind }> {
-    const { bench } = this
-    const { length } = bench.subject.check.atEnd
+    const { context } = this
+    const { length } = context.subject.check.atEnd
     let [chooser, tries] = [makeChooser(), 1]
-    let outcome = await playSchedule(bench, chooser, { withLines })
-    for (; bench.wasCold && bench.activity.problem === null && tries < TRIES; tries++) {
+    let outcome = await playSchedule(context, chooser, { withLines })
+    for (; context.wasCold && context.activity.problem === null && tries < TRIES; tries++) {
       chooser = makeChooser()
-      outcome = await playSchedule(bench, chooser, { withLines })
+      outcome = await playSchedule(context, chooser, { withLines })
     }
-    while (outcome.race.violation === null && bench.activity.problem === null && outcome.judged < length)
-      outcome = await playSchedule(bench, makeChooser(), { withLines, judged: outcome.judged })
+    while (outcome.race.violation === null && context.activity.problem === null && outcome.judged < length)
+      outcome = await playSchedule(context, makeChooser(), { withLines, judged: outcome.judged })
     return { ...outcome, chooser }
   }
 
   /** Replays a failure, which also finds its lines. Returns null if the run hasn't failed. */
   private async confirm({ race }: Outcome, makeChooser: () => Chooser): Promise<Finding | null> {
-    const { activity, subject } = this.bench
+    const { activity, subject } = this.context
     const { problem } = activity
     if (problem === null && race.violation === null) return null
     // A second run would only repeat a blocked connection, or a long wait.
@@ -172,8 +172,8 @@ class Search {
   }
 
   private async auditReset(): Promise<Finding | null> {
-    await resetServers(this.bench)
-    for (const server of this.bench.subject.servers) {
+    await resetServers(this.context)
+    for (const server of this.context.subject.servers) {
       const name = await server.findUnrestored?.()
       if (!name) continue
       const text = sentence`a run has created or changed ${data(name)}, which can't be reset; change the schema only before the check`

@@ -7,7 +7,7 @@ import { sum } from '../../../core/base/collections.ts'
 import { ellipsize } from '../../../core/base/text.ts'
 import { counted, data, joined, listed, sentence, type Worded } from '../../../core/base/worded.ts'
 import { describeMissingAwait } from '../run/judge.ts'
-import type { Bench } from '../run/stage.ts'
+import type { CheckContext } from '../run/stage.ts'
 import { faultErrors } from '../run/traffic.ts'
 import type { Problem } from '../runtime/activity.ts'
 import { MIN_BOUND } from './frontier.ts'
@@ -21,16 +21,16 @@ export type Finding =
 /** One more than a pass lists. */
 const MAX_RESULTS = 6
 
-export function noteResults(bench: Bench, results: ReadonlyMap<string, unknown>): void {
+export function noteResults(context: CheckContext, results: ReadonlyMap<string, unknown>): void {
   for (const [request, result] of results) {
-    const known = bench.results.get(request) ?? new Map<string, Worded>()
+    const known = context.results.get(request) ?? new Map<string, Worded>()
     const worded = describeResult(result)
-    if (known.size < MAX_RESULTS) bench.results.set(request, known.set(worded.text, worded))
-    bench.hasSucceeded ||= !(result instanceof Error)
+    if (known.size < MAX_RESULTS) context.results.set(request, known.set(worded.text, worded))
+    context.hasSucceeded ||= !(result instanceof Error)
   }
 }
 
-export function measureCoverage({ subject, called }: Bench, finding: Finding): Coverage {
+export function measureCoverage({ subject, called }: CheckContext, finding: Finding): Coverage {
   const servers = [...new Set(subject.servers.flatMap((one) => (called.has(one) && one.version) || []))]
   if (finding.kind !== 'none') return { schedules: 0, preemptions: null, servers }
   const { bound, counts } = finding
@@ -39,11 +39,11 @@ export function measureCoverage({ subject, called }: Bench, finding: Finding): C
 }
 
 /** `hint` is the simulation's counterexample. */
-export function conclude(bench: Bench, finding: Finding, hint: Race | null): AppVerdict {
+export function conclude(context: CheckContext, finding: Finding, hint: Race | null): AppVerdict {
   if (finding.kind === 'violated')
     return { kind: 'violated', invariant: finding.race.violation!.invariant, race: finding.race }
   if (finding.kind === 'problem') return reportProblem(finding.problem, finding.race)
-  const idleness = findIdleness(bench)
+  const idleness = findIdleness(context)
   if (idleness !== null) return reportProblem({ kind: 'invalid', text: idleness, place: null }, null)
   const total = sum(finding.counts.filter(Boolean))
   const tried = counted(total, 'schedule')
@@ -54,7 +54,7 @@ export function conclude(bench: Bench, finding: Finding, hint: Race | null): App
     ]
     return { kind: 'gaveUp', reason, advice, race: hint }
   }
-  if (finding.bound >= MIN_BOUND) return reportPass(bench, measureCoverage(bench, finding), total)
+  if (finding.bound >= MIN_BOUND) return reportPass(context, measureCoverage(context, finding), total)
   const advice = [
     sentence`allow one kind of fault in each check, and remove the requests that the bug wouldn't need`,
     sentence`to raise the limit, add ${data(`maxSchedules: ${4 * total}`)} to the check`,
@@ -77,7 +77,7 @@ export function reportProblem({ kind, text, place }: Problem, race: Race | null)
 }
 
 /** Returns the reason why a pass would mean nothing, if there is one. */
-function findIdleness({ subject, called, hasSucceeded, results }: Bench): Worded | null {
+function findIdleness({ subject, called, hasSucceeded, results }: CheckContext): Worded | null {
   const [[example] = []] = results.values().map((known) => [...known.values()])
   if (!hasSucceeded && example !== undefined)
     return sentence`every request throws in every run, as in ${example}`
@@ -87,8 +87,8 @@ function findIdleness({ subject, called, hasSucceeded, results }: Bench): Worded
     : sentence`no request has made a call to the check's servers; give the application their URLs, and await its work`
 }
 
-function reportPass(bench: Bench, { schedules, servers }: Coverage, total: number): AppVerdict {
-  const { check, isKept } = bench.subject
+function reportPass(context: CheckContext, { schedules, servers }: Coverage, total: number): AppVerdict {
+  const { check, isKept } = context.subject
   const requests = [...check.requests, ...check.afterwards.requests]
   const actors = listed([...requests, ...check.workers, ...check.afterwards.workers])
   const faults = listAllowedFaults(check)
@@ -100,30 +100,33 @@ function reportPass(bench: Bench, { schedules, servers }: Coverage, total: numbe
     total > schedules
       ? [sentence`${counted(total - schedules, 'schedule')} beyond that bound, but not all`]
       : []
-  const hasQueue = [...bench.called].some((server) => server.listRedeliveries !== undefined)
+  const hasQueue = [...context.called].some((server) => server.listRedeliveries !== undefined)
   const assumptions = [
-    ...listOmissions(check, { isTimed: bench.isTimed, hasQueue }),
+    ...listOmissions(check, { isTimed: context.isTimed, hasQueue }),
     servers.length > 0 && sentence`no race inside a statement`,
     servers.length > 0 &&
       check.faults.timeouts + check.faults.crashes > 0 &&
       sentence`a lost call reaches a real server at once, or never`,
-    bench.hasPolled && sentence`a loop that polls is preempted only in its first rounds`,
-    bench.usesRandom && sentence`one sequence of Math.random()`,
+    context.hasPolled && sentence`a loop that polls is preempted only in its first rounds`,
+    context.usesRandom && sentence`one sequence of Math.random()`,
     isKept && sentence`the application remembers nothing from one run to the next`,
   ]
   const listResults = (request: string): Worded[] =>
-    [...(bench.results.get(request)?.values() ?? [])].sort((a, b) => (a.text < b.text ? -1 : 1))
+    [...(context.results.get(request)?.values() ?? [])].sort((a, b) => (a.text < b.text ? -1 : 1))
   return {
     kind: 'held',
     invariants: [...check.always, ...check.atEnd],
     tried: joined([joined(tried), ...beyond], '; '),
     results: groupResults(requests, listResults),
     assumptions: assumptions.filter((assumption) => assumption !== false),
-    warnings: listWarnings(bench, requests),
+    warnings: listWarnings(context, requests),
   }
 }
 
-function listWarnings({ callers, hasty, workerErrors }: Bench, requests: readonly string[]): PlacedText[] {
+function listWarnings(
+  { callers, hasty, workerErrors }: CheckContext,
+  requests: readonly string[],
+): PlacedText[] {
   const texts = [
     ...requests
       .filter((name) => !callers.has(name))
