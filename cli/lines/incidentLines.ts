@@ -48,14 +48,14 @@ export function logLine(
 
 /** Renders what follows the logs: the verdict, the cause, the next task, and the fixes once they are due. */
 export function findingsLines(investigation: Investigation, width: number): Line[] {
-  const { suspects, cause, verdict, stage, task, fixes, isAssigned } = investigation
+  const { suspects, cause, verdict, phase, task, fixes, isAssigned } = investigation
   const next = isAssigned ? t('Choose a fix. Your answers are saved, and submit packs them.') : task
   return [
-    ...(stage === 'reproduce' ? verdict : []).flatMap((one) => [...wrapSpans(feedbackLine(one), width), []]),
+    ...(phase === 'reproduce' ? verdict : []).flatMap((one) => [...wrapSpans(feedbackLine(one), width), []]),
     ...itemLines(cause === null ? suspects : [cause], width),
     [],
     ...wrapSpans(toned('strong', next), width),
-    ...(stage === 'reproduce' ? [] : [[], ...itemLines(fixes, width)]),
+    ...(phase === 'reproduce' ? [] : [[], ...itemLines(fixes, width)]),
   ]
 }
 

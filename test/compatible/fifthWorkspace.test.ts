@@ -53,14 +53,14 @@ test('the lesson shows the added cells, their output and the edited cell', FULL,
 })
 
 test('a half-finished incident keeps its accepted alibis, its wrong ones and its hints', FULL, () => {
-  const { stage, work } = resume('half-a-transfer').investigation
-  expect(stage).toBe('clear')
+  const { phase, work } = resume('half-a-transfer').investigation
+  expect(phase).toBe('clear')
   expect(work).toMatchObject({ seed: 3, cited: { A: 'tm:713', C: 'west:532' }, misses: 3, hints: { B: 1 } })
 })
 
 test('an incident whose cause was found continues with the moves of its reproduction', FULL, () => {
   const { investigation, workbench } = resume('lock-held-twice')
-  expect(investigation.stage).toBe('reproduce')
+  expect(investigation.phase).toBe('reproduce')
   expect(workbench!.position(investigation.work.moves).moves).toEqual(['deliver value ann from store'])
 })
 

@@ -30,7 +30,7 @@ function wins(
     if (attempt === 1) one = open(one.work)
     for (const i of evidence.suspects.keys()) if (i !== accused) one.cite(LETTERS[i]!, lineFor(i))
     one.accuse()
-    return one.stage !== 'clear' && !one.isLost
+    return one.phase !== 'clear' && !one.isLost
   })
 }
 

@@ -50,7 +50,7 @@ export async function plainIncident(io: Io, opened: OpenIncident): Promise<void>
   const notify = (lines: readonly Line[]): void =>
     print(io, [...lines, [], ...wrapSpans(toned('dim', instruction(investigation)), width)])
   if (investigation.notice !== null) io.err(`${investigation.notice}\n`)
-  const opening = investigation.stage === 'clear' ? logLines(investigation, '') : stageLines(opened, width)
+  const opening = investigation.phase === 'clear' ? logLines(investigation, '') : phaseLines(opened, width)
   notify([
     toned('strong', investigation.evidence.title),
     [],
@@ -61,37 +61,37 @@ export async function plainIncident(io: Io, opened: OpenIncident): Promise<void>
   for await (const line of io.lines('> ', (head) => WORDS.filter((word) => word.startsWith(head)))) {
     const [word = '', ...rest] = line.trim().split(/\s+/)
     if (word === 'q' || word === 'quit') return
-    const { stage } = investigation
+    const { phase } = investigation
     const reply =
       replyTo(opened, word.toLowerCase(), rest, width) ??
       wrapSpans(plain(t('"{word}" is not one of the choices.', { word: line.trim() })), width)
     // The debrief is long, and would push the verdict on the fix off the screen.
-    const isNext = investigation.stage !== stage && investigation.stage !== 'debrief'
-    notify([...reply, ...(isNext ? [[], ...stageLines(opened, width)] : [])])
+    const isNext = investigation.phase !== phase && investigation.phase !== 'debrief'
+    notify([...reply, ...(isNext ? [[], ...phaseLines(opened, width)] : [])])
   }
 }
 
-function instruction({ stage, isAssigned, isLost, evidence, alibis, warning }: Investigation): string {
+function instruction({ phase, isAssigned, isLost, evidence, alibis, warning }: Investigation): string {
   const example = `clear A ${evidence.logs[0]!.lines[0]!.place}`
   if (isAssigned) return t('Type {example}, fix NUMBER, logs NODE, logs ID, suspects or quit.', { example })
   if (warning !== null) return `${warning} ${t('Type accuse, withdraw LETTER, logs or quit.')}`
-  if (stage === 'clear') {
+  if (phase === 'clear') {
     const choices = t('Type {example}, withdraw LETTER, logs NODE, logs ID, suspects, hint or quit.', {
       example,
     })
     const isLast = evidence.suspects.length - Object.keys(alibis).length === 2
     return isLast ? `${t('Clearing one more suspect accuses the other.')} ${choices}` : choices
   }
-  if (stage === 'debrief')
+  if (phase === 'debrief')
     return isLost
       ? t('Type debrief, fix NUMBER, logs or quit.')
       : t('Solved. Type debrief, fix NUMBER, logs or quit.')
-  return stage === 'reproduce'
+  return phase === 'reproduce'
     ? t('Type a number, more (losses, crashes within a step), undo, hint, solution or quit.')
     : t('Type fix NUMBER, logs or quit.')
 }
 
-/** Returns null if the words mean nothing at this stage. */
+/** Returns null if the words mean nothing in this phase. */
 function replyTo(
   { investigation, workbench }: OpenIncident,
   word: string,
@@ -99,8 +99,8 @@ function replyTo(
   width: number,
 ): readonly Line[] | null {
   if (word === 'logs') return logLines(investigation, rest.join(' '))
-  if (word === 'debrief' && investigation.stage === 'debrief')
-    return stageLines({ investigation, workbench }, width)
+  if (word === 'debrief' && investigation.phase === 'debrief')
+    return phaseLines({ investigation, workbench }, width)
   if (word === 'ticket') return ticketLines(investigation, width)
   if (word === 'suspects')
     return workbench === null ? findingsLines(investigation, width) : itemLines(investigation.suspects, width)
@@ -112,12 +112,12 @@ function replyTo(
     investigation.accuse()
     return []
   }
-  if (investigation.stage === 'reproduce') return puzzleReply(investigation, workbench!, word, width)
+  if (investigation.phase === 'reproduce') return puzzleReply(investigation, workbench!, word, width)
   if (word === 'hint') return wrapSpans(feedbackLine(investigation.hint()), width)
   const index = Number(word === 'fix' ? rest[0] : word) - 1
   if (
     investigation.evidence.fixes[index] === undefined ||
-    (workbench !== null && investigation.stage === 'clear')
+    (workbench !== null && investigation.phase === 'clear')
   )
     return word === 'fix' && workbench === null ? itemLines(investigation.fixes, width) : null
   const result = workbench?.fix(index) ?? null
@@ -161,14 +161,14 @@ function puzzleReply(
     : puzzleLines(workbench, investigation.recordPosition(workbench.position(lines)), width)
 }
 
-function stageLines({ investigation, workbench }: OpenIncident, width: number): readonly Line[] {
-  const { stage, work } = investigation
+function phaseLines({ investigation, workbench }: OpenIncident, width: number): readonly Line[] {
+  const { phase, work } = investigation
   const findings = findingsLines(investigation, width)
-  if (workbench === null || stage === 'fix') return findings
+  if (workbench === null || phase === 'fix') return findings
   const { incident } = workbench
   const command = `${programName()} incident ${incident.id} --seed ${(work.seed % MAX_SEED) + 1}`
   const another = plain(t('Another night: {command}', { command }))
-  if (stage === 'reproduce') {
+  if (phase === 'reproduce') {
     const { task } = workbench.reproduction()
     return [
       ...findings,

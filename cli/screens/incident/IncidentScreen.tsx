@@ -184,15 +184,15 @@ function chooseFix(state: IncidentState, index: number): void {
 
 /** Returns the page that sums up the incident so far: the ticket until a suspect is accused. */
 function overviewPage({ investigation }: OpenIncident): PageName {
-  return investigation.stage === 'clear' ? 'ticket' : 'findings'
+  return investigation.phase === 'clear' ? 'ticket' : 'findings'
 }
 
-function offersFixes({ investigation: { isAssigned, stage } }: OpenIncident): boolean {
-  return isAssigned || stage === 'fix' || stage === 'debrief'
+function offersFixes({ investigation: { isAssigned, phase } }: OpenIncident): boolean {
+  return isAssigned || phase === 'fix' || phase === 'debrief'
 }
 
-function hasAnotherNight({ investigation: { stage, isLost } }: OpenIncident): boolean {
-  return stage === 'debrief' || isLost
+function hasAnotherNight({ investigation: { phase, isLost } }: OpenIncident): boolean {
+  return phase === 'debrief' || isLost
 }
 
 /** Lays out a page other than the logs. */

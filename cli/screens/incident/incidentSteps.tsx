@@ -46,9 +46,9 @@ export function nextStep(state: IncidentState): NextStep {
     return { label: t('read the logs'), act: () => setPage('logs') }
   if (page === 'debrief')
     return { label: t('replay the night'), act: () => playFigure(state, workbench.replay(), true) }
-  if (investigation.stage === 'reproduce')
+  if (investigation.phase === 'reproduce')
     return { label: t('reproduce it'), act: () => reproduce(state, workbench) }
-  if (investigation.stage === 'debrief') return { label: t('debrief'), act: () => setPage('debrief') }
+  if (investigation.phase === 'debrief') return { label: t('debrief'), act: () => setPage('debrief') }
   if (investigation.work.fix === 0)
     return { label: '', act: () => state.notify(t('Press the number of a fix.')) }
   return { label: t('counterexample'), act: () => void showChosenFix(state) }
@@ -71,7 +71,7 @@ function nextStepInLogs(state: IncidentState): NextStep {
 
 /** Whether the learner is searching the logs for alibis, and gets feedback on each. */
 export function isClearing({ investigation, page }: IncidentState): boolean {
-  return page === 'logs' && investigation.stage === 'clear' && !investigation.isAssigned
+  return page === 'logs' && investigation.phase === 'clear' && !investigation.isAssigned
 }
 
 /** Cites the selected log line as a suspect's alibi, or withdraws it. */

@@ -20,7 +20,7 @@ export const ALIBI_RULE = phrase(
 
 export const ACCUSATION_RULE = phrase('You get one accusation a night, and no alibi is judged before it.')
 
-type Stage = 'clear' | 'reproduce' | 'fix' | 'debrief'
+type Phase = 'clear' | 'reproduce' | 'fix' | 'debrief'
 
 export interface Feedback {
   readonly tone: 'good' | 'bad' | 'plain'
@@ -72,7 +72,7 @@ export class Investigation {
   /** The suspect that can be accused now, because only it has no alibi, or null. */
   get accusable(): string | null {
     const left = this.without(this.alibis)
-    return !this.isAssigned && this.stage === 'clear' && left.length === 1 ? left[0]! : null
+    return !this.isAssigned && this.phase === 'clear' && left.length === 1 ? left[0]! : null
   }
 
   /** Announces the accusation that is possible now, or is null. */
@@ -88,7 +88,7 @@ export class Investigation {
 
   /** The guilty suspect, once the learner may know it. */
   get cause(): Item | null {
-    return this.stage === 'clear' ? null : this.suspects[this.truth!.cause]!
+    return this.phase === 'clear' ? null : this.suspects[this.truth!.cause]!
   }
 
   /** Says whether the accusation was right, and then explains each of its alibis. Empty before it. */
@@ -107,7 +107,7 @@ export class Investigation {
     return [headline, ...names.map((one) => this.judge(one, noted[one]!))]
   }
 
-  get stage(): Stage {
+  get phase(): Phase {
     const { accused, cited } = this.work
     if (this.isAssigned || (accused === undefined && this.without(cited).length > 1)) return 'clear'
     if (!this.work.reproduced) return 'reproduce'
@@ -121,8 +121,8 @@ export class Investigation {
       return `${rule} ${t('Then choose a fix. Nothing is judged until your work is graded.')}`
     const { misses, hints } = this.work
     const hinted = Object.values(hints).reduce((sum, n) => sum + n, 0)
-    if (this.isLost && this.stage !== 'fix')
-      return this.stage === 'reproduce'
+    if (this.isLost && this.phase !== 'fix')
+      return this.phase === 'reproduce'
         ? t('Solving this incident takes another night. You can still reproduce this failure and fix it.')
         : t('Fixed, but your accusation failed. To solve this incident, investigate another night.')
     return {
@@ -133,11 +133,11 @@ export class Investigation {
         misses: tn(misses, '{n} wrong alibi', '{n} wrong alibis'),
         hints: tn(hinted, '{n} hint', '{n} hints'),
       }),
-    }[this.stage]
+    }[this.phase]
   }
 
   get suspects(): readonly Item[] {
-    const { alibis, stage, truth } = this
+    const { alibis, phase, truth } = this
     const isLast = this.without(alibis).length === 1
     const statusOf = (name: string, index: number): Feedback | null => {
       const place = alibis[name]
@@ -145,7 +145,7 @@ export class Investigation {
         return truth !== null && name in this.work.cited
           ? { tone: 'good', text: t('cleared by {place}', { place }) }
           : { tone: 'plain', text: t('your alibi: {place}', { place }) }
-      if (stage !== 'clear') return index === truth!.cause ? { tone: 'plain', text: t('the cause') } : null
+      if (phase !== 'clear') return index === truth!.cause ? { tone: 'plain', text: t('the cause') } : null
       return isLast
         ? { tone: 'plain', text: truth === null ? t('you accuse this one') : t('no alibi') }
         : null
@@ -198,7 +198,7 @@ export class Investigation {
         text: t('There is no line {place}. Name a node and a line, as in {example}.', { place, example }),
       }
     }
-    if (this.stage !== 'clear') return this.judge(name, place)
+    if (this.phase !== 'clear') return this.judge(name, place)
     if (name === this.accusable)
       return {
         tone: 'bad',
@@ -225,7 +225,7 @@ export class Investigation {
 
   /** The alibis that can still be withdrawn. */
   get openAlibis(): Alibis {
-    return this.isAssigned ? this.work.cited : this.stage === 'clear' ? (this.work.noted ?? {}) : {}
+    return this.isAssigned ? this.work.cited : this.phase === 'clear' ? (this.work.noted ?? {}) : {}
   }
 
   /** Accuses the suspect that is `accusable`, if there is one, and judges all alibis. */
@@ -295,7 +295,7 @@ export class Investigation {
   hint(): Feedback {
     const { truth, work } = this
     if (truth === null) return { tone: 'plain', text: t('An assigned incident has no hints.') }
-    if (this.stage !== 'clear') return { tone: 'plain', text: this.task }
+    if (this.phase !== 'clear') return { tone: 'plain', text: this.task }
     if (this.accusable !== null) return { tone: 'plain', text: t('For a hint, withdraw an alibi first.') }
     const name = this.without(this.alibis).find((one) => one !== LETTERS[truth.cause])!
     const index = LETTERS.indexOf(name)

@@ -17,15 +17,15 @@ import {
 import { type Exhibit, HOME_CLUSTER } from '../../lessons/gallery/exhibit.ts'
 import { sceneWords } from '../figure/sceneWords.ts'
 import { logsHtml } from '../html/figure/logsHtml.ts'
-import { layOutStage } from '../html/figure/stage/stageLayout.ts'
-import { surveyScenes } from '../html/figure/stage/survey.ts'
-import { layoutHtml } from '../html/figure/stageHtml.ts'
+import { surveyScenes } from '../html/figure/tileDiagram/survey.ts'
+import { layOutTiles } from '../html/figure/tileDiagram/tileLayout.ts'
+import { layoutHtml } from '../html/figure/tileDiagramHtml.ts'
 import { fill } from '../html/fillHtml.ts'
 import { homeCardHtml } from './home/homeCard.ts'
 import { homeRaceHtml } from './home/homeRace.ts'
 import type { SiteCourse } from './siteCourse.ts'
 
-/** The stylesheet gives the home page's stage one of these widths, in pixels. */
+/** The stylesheet gives the home page's tile diagram one of these widths, in pixels. */
 const HOME_WIDTHS = { small: 320, large: 520 }
 const THUMBNAIL = { width: 340, height: 250, maxZoom: 0.72 }
 /** The protocols that the playground features, each with the part of its tour whose end is its picture. */
@@ -83,14 +83,14 @@ export function stillHtml(): string {
   const run = runOf(HOME_CLUSTER)
   const scene = sayScene(sceneWithClocks(run, run.moments.length))
   const survey = surveyScenes(previewOf(run).map(sayScene))
-  const stages = Object.entries(HOME_WIDTHS).map(([name, width]) =>
-    layoutHtml(layOutStage(survey, width), scene, name, 1),
+  const diagrams = Object.entries(HOME_WIDTHS).map(([name, width]) =>
+    layoutHtml(layOutTiles(survey, width), scene, name, 1),
   )
   const node = scene.nodes.find(({ mood }) => mood === 'leads')!.name
   return [
     `<div class="home-grid"><div class="home-intro"><p>${fill(t('Five servers run Raft in your browser, and {node} is their leader.', { node }))}</p>`,
     `<div class="stand-in"><span class="button primary" aria-disabled="true">${fill(t('Crash the leader'))}</span> ${fill(t('Starting the cluster…'))}</div></div>`,
-    `<div class="home-stage" role="img" aria-label="${escapeXml(sceneWords(scene))}"><div class="st-frame">${stages.join('')}</div></div>`,
+    `<div class="home-stage" role="img" aria-label="${escapeXml(sceneWords(scene))}"><div class="st-frame">${diagrams.join('')}</div></div>`,
     `<div class="home-side" aria-hidden="true">${logsHtml([{ ...scene, messages: [] }], 0)}</div></div>`,
   ].join('')
 }
@@ -100,7 +100,7 @@ export function withThumbnail(exhibit: Exhibit): Exhibit {
   if (step === undefined) return exhibit
   const run = runOf([...step.before, ...step.play])
   const scene = sayScene(sceneAt(run, run.moments.length))
-  const layout = layOutStage(
+  const layout = layOutTiles(
     surveyScenes([...previewOf(run, false).map(sayScene), scene]),
     THUMBNAIL.width,
     undefined,

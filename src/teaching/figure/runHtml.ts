@@ -18,7 +18,7 @@ import { markHtml, steadyHtml } from '../html/figure/markHtml.ts'
 import { pictureHtml as stateHtml } from '../html/figure/pictureHtml.ts'
 import { quorumsHtml, votesHtml } from '../html/figure/quorumsHtml.ts'
 import { spaceTimeHtml } from '../html/figure/spaceTimeHtml.ts'
-import { stageHtml } from '../html/figure/stageHtml.ts'
+import { tileDiagramHtml } from '../html/figure/tileDiagramHtml.ts'
 import { variablesHtml } from '../html/figure/variablesHtml.ts'
 import { gridHtml } from '../html/idea/gridHtml.ts'
 import { sceneWords } from './sceneWords.ts'
@@ -80,7 +80,7 @@ function sceneHtml(run: ShownRun, index: number): string {
   if (picture === 'levels') return levelsHtml(scenes[at]!.levels!) + table
   if (picture === 'lanes' && spans !== null)
     return lanesHtml(spans, index === steps.length - 1 ? null : scenes[at]!.timeMs, steps[index]!.at) + table
-  return stageHtml(scenes, at)
+  return tileDiagramHtml(scenes, at)
 }
 
 /** Every picture but a grid is highest at the last step. */

@@ -2,7 +2,7 @@
 import { t } from '../../core/base/language.ts'
 import { commaList, sentences } from '../../core/base/phrasing.ts'
 import type { Scene, SceneMessage, SceneNode } from '../../core/base/scene.ts'
-import { badgeOf } from '../html/figure/stage/survey.ts'
+import { badgeOf } from '../html/figure/tileDiagram/survey.ts'
 
 export function sceneWords({ nodes, clients, messages, cuts }: Scene): string {
   const links = cuts.map(({ from, to, isOneWay }) =>

@@ -24,7 +24,7 @@ const REQUESTS = 3
 
 /** The player and its worker end when `signal` aborts. */
 export async function watchCluster(
-  stage: HTMLElement,
+  container: HTMLElement,
   { exercise, files, checker, editor }: Answer,
   signal: AbortSignal,
 ): Promise<void> {
@@ -36,7 +36,7 @@ export async function watchCluster(
   if (signal.aborted) return
   if (compiled.kind === 'problem') {
     const problem = problemOf(compiled.problem, (file) => files[file])
-    return fill(stage, problemView(problem, editor))
+    return fill(container, problemView(problem, editor))
   }
   const program = portableProgram(exercise, 'start.ts', compiled.program, code)
   const worker = new AskedWorker<ClusterRequest, PlayerReply | string>('clusterWorker', async () => ({
@@ -51,14 +51,14 @@ export async function watchCluster(
   try {
     const cluster = (await worker.ask({ kind: 'cluster' })) as string
     if (signal.aborted) return
-    fill(stage)
-    const player = mountPlayer(stage, {
+    fill(container)
+    const player = mountPlayer(container, {
       connect,
       start: { lines: [cluster], requests: REQUESTS },
       autoplay: true,
     })
     signal.addEventListener('abort', () => player.unmount())
   } catch (error) {
-    fill(stage, el('p', { role: 'alert', className: 'bad' }, (error as Error).message))
+    fill(container, el('p', { role: 'alert', className: 'bad' }, (error as Error).message))
   }
 }

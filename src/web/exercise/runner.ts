@@ -115,11 +115,11 @@ export class Runner {
     const { exercise, answer, cluster, editor } = this.page
     this.stopWatching()
     this.watching = new AbortController()
-    const stage = el('div', '', el('p', { role: 'status' }, WORDS.clusterLoading))
+    const container = el('div', '', el('p', { role: 'status' }, WORDS.clusterLoading))
     const restart = button(WORDS.clusterRestart, () => void this.watch())
-    fill(cluster, el('div', 'summary', el('p', '', WORDS.clusterIntro), restart), stage)
+    fill(cluster, el('div', 'summary', el('p', '', WORDS.clusterIntro), restart), container)
     await watchCluster(
-      stage,
+      container,
       { exercise, editor, checker: this.checker, files: answer.files },
       this.watching.signal,
     )

@@ -22,7 +22,7 @@ import type { Start } from '../player/messages.ts'
 import { ControlPanel } from './controlPanel.ts'
 import { keepSetting, keptSetting } from './keptSetting.ts'
 import { LiveAlgorithm } from './liveAlgorithm.ts'
-import { mountStage } from './mountStage.ts'
+import { mountTileDiagram } from './mountTileDiagram.ts'
 import { Transport } from './transport.ts'
 import { WORDS } from './words.ts'
 
@@ -196,7 +196,7 @@ export class LiveFigure {
     this.algorithm?.show(this.run, index)
     if (this.draw === null) {
       this.draw = this.mountPicture()
-      // The stage animates a step only if it has shown the one before.
+      // The tile diagram animates a step only if it has shown the one before.
       if (index === previous + 1) this.draw(previous)
     }
     this.draw(index)
@@ -209,7 +209,7 @@ export class LiveFigure {
       return (index) => {
         root.innerHTML = pictureHtml(run, index)
       }
-    const show = mountStage(root, run.scenes)
+    const show = mountTileDiagram(root, run.scenes)
     const marks = el('div', 'fig-marks')
     return (index) => {
       show(run.steps[index]!.scene, sceneBefore(run, index))

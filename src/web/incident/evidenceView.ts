@@ -54,7 +54,7 @@ export function evidenceView(investigation: Investigation, onChange: () => Promi
   }
   const showSuspects = (): void => {
     fill(accusation, ...accuseButton(), ...investigation.verdict.map(feedbackView))
-    hintButton.hidden = investigation.stage !== 'clear'
+    hintButton.hidden = investigation.phase !== 'clear'
     fill(
       suspects,
       ...investigation.suspects.map((item) =>

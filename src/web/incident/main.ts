@@ -73,7 +73,7 @@ export async function mount(root: HTMLElement): Promise<void> {
   const steps = [
     (): Promise<unknown> => {
       const place = section(t('Reproduce'), t('Cause the failure yourself, one step at a time.'))
-      if (investigation.isLost && investigation.stage === 'reproduce')
+      if (investigation.isLost && investigation.phase === 'reproduce')
         place.prepend(el('p', {}, investigation.task), another())
       return addPuzzle(place, investigation, ask, embed, advance)
     },
@@ -94,7 +94,7 @@ export async function mount(root: HTMLElement): Promise<void> {
   const section = (title: string, intro: string): HTMLElement =>
     later.appendChild(el('section', {}, el('h2', {}, title), el('p', {}, intro)))
   const advance = (): void => {
-    const due = ['clear', 'reproduce', 'fix', 'debrief'].indexOf(investigation.stage)
+    const due = ['clear', 'reproduce', 'fix', 'debrief'].indexOf(investigation.phase)
     while (later.children.length < due)
       steps[later.children.length]!().catch((error) => fill(warning, messageOf(error)))
   }

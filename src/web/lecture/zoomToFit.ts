@@ -20,7 +20,7 @@ export function zoomToFit(element: HTMLElement, signal: AbortSignal): void {
   const check = (): void => {
     element.toggleAttribute('data-zooming', true)
     cancelAnimationFrame(frame)
-    // A stage takes two frames to adapt to a new width.
+    // A tile diagram takes two frames to adapt to a new width.
     frame = requestAnimationFrame(() => {
       frame = requestAnimationFrame(() => {
         frame = requestAnimationFrame(shrink)

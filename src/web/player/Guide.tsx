@@ -1,4 +1,4 @@
-/** The panel beside the playground's stage, which says what is happening and what to try. */
+/** The panel beside the playground's tile diagram, which says what is happening and what to try. */
 import type { ReactNode } from 'react'
 import type { Exhibit } from '../../lessons/gallery/exhibit.ts'
 import { type Controller, usePlayerState } from './controller.ts'
@@ -12,7 +12,7 @@ interface TourPanelProps {
   readonly at: number
   /** Whether the step has played to its end. */
   readonly isOver: boolean
-  /** The sentence for the step on the stage, or an empty string at the part's end. */
+  /** The sentence for the step on the tile diagram, or an empty string at the part's end. */
   readonly narration: string
   goTo(at: number): void
   /** Null until the part has opened. */

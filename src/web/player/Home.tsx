@@ -3,7 +3,7 @@ import { type ReactNode, useEffect } from 'react'
 import { HOME_CLUSTER } from '../../lessons/gallery/exhibit.ts'
 import { type Controller, usePlayerState } from './controller.ts'
 import { Events } from './Events.tsx'
-import { LiveStage } from './LiveStage.tsx'
+import { LiveTileDiagram } from './LiveTileDiagram.tsx'
 import { Logs } from './Logs.tsx'
 import type { Start } from './messages.ts'
 import { PlayKey } from './Transport.tsx'
@@ -53,7 +53,7 @@ export function Home({ controller, still }: HomeProps): ReactNode {
         </div>
       </div>
       <div className="home-stage">
-        <LiveStage controller={controller} tool="crash" />
+        <LiveTileDiagram controller={controller} tool="crash" />
       </div>
       <div className="home-side">
         <Logs scene={scene} />

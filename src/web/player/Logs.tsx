@@ -1,4 +1,4 @@
-/** Shows the nodes' logs beside the stage, which already has the messages and the partition. */
+/** Shows the nodes' logs beside the tile diagram, which already has the messages and the partition. */
 import type { ReactNode } from 'react'
 import { logsHtml } from '../../teaching/html/figure/logsHtml.ts'
 import type { PlayerScene } from './messages.ts'

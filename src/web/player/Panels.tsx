@@ -1,4 +1,4 @@
-/** The tabs beside the stage: the latest logs and events, the pictures of the run, and the verdicts of its properties. */
+/** The tabs beside the tile diagram: the latest logs and events, the pictures of the run, and the verdicts of its properties. */
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react'
 import type { Controller } from './controller.ts'
 import { Events } from './Events.tsx'

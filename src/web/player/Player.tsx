@@ -1,4 +1,4 @@
-/** The cluster player: the stage, the state beside it, the controls and the verdict. */
+/** The cluster player: the tile diagram, the state beside it, the controls and the verdict. */
 
 import { type ReactNode, useId, useState } from 'react'
 import { withCurlyQuotes } from '../../core/base/phrasing.ts'
@@ -6,7 +6,7 @@ import type { Exhibit } from '../../lessons/gallery/exhibit.ts'
 import { propertyWords } from '../../lessons/run/figure/propertyWords.ts'
 import { type Controller, usePlayerState } from './controller.ts'
 import { IdeaPicture } from './IdeaPicture.tsx'
-import { LiveStage } from './LiveStage.tsx'
+import { LiveTileDiagram } from './LiveTileDiagram.tsx'
 import type { Tool, Violation } from './messages.ts'
 import { Panels } from './Panels.tsx'
 import { Sharing } from './Sharing.tsx'
@@ -51,14 +51,14 @@ export function Player({
     controller.pause()
     setToken((await controller.ask({ kind: 'share' })).token)
   }
-  // A wrong result matters more than a blocked node, and the latest one belongs to what the stage shows.
+  // A wrong result matters more than a blocked node, and the latest one belongs to what the tile diagram shows.
   const [worst] = scene.violations.toSorted((a, b) => +a.isBlocking - +b.isBlocking || b.step - a.step)
   const isBroken = worst !== undefined
   // Below the protocol's own picture, so many cards would be off a laptop's screen, so it goes beside them.
   const isCrowded = cards === 'shown' && scene.nodes.length > 4
   const cluster = (
     <>
-      <LiveStage controller={controller} tool={tool} />
+      <LiveTileDiagram controller={controller} tool={tool} />
       <Tools tool={tool} onChange={setTool} />
     </>
   )

@@ -1,4 +1,4 @@
-/** The bar below the stage: play, step, speed, and a scrubber that shows each node's history. */
+/** The bar below the tile diagram: play, step, speed, and a scrubber that shows each node's history. */
 import { memo, type ReactNode } from 'react'
 import { type Controller, useMotion, usePlayerState } from './controller.ts'
 import type { PlayerScene } from './messages.ts'

@@ -13,7 +13,7 @@ export interface Start extends Partial<TourScript> {
   readonly token?: string
   /** Scenario commands. They must never come from a link. */
   readonly lines?: readonly string[]
-  /** The commands of every part of the tour that the run belongs to. The stage has room for them all. */
+  /** The commands of every part of the tour that the run belongs to. The tile diagram has room for them all. */
   readonly tour?: readonly (readonly string[])[]
   /** A number counts the steps already taken. Default: where `play` begins, or else `end`. */
   readonly at?: 'start' | 'end' | number
@@ -56,7 +56,7 @@ export interface PlayerReply {
   readonly motion?: Motion
   /** Left out if it is the same as in the previous reply. */
   readonly scene?: PlayerScene
-  /** Samples of a run that has just been opened or changed by a command, for the stage's layout. */
+  /** Samples of a run that has just been opened or changed by a command, for the tile diagram's layout. */
   readonly preview?: readonly Drawn.Scene[]
   /** Why playback should stop here. */
   readonly stop?: 'violation' | 'end' | 'limit'

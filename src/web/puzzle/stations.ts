@@ -2,9 +2,9 @@
 
 import type { Move } from '../../lessons/format/lesson.ts'
 import type { Offer, PuzzlePosition } from '../../lessons/run/puzzle/puzzle.ts'
-import type { Survey } from '../../teaching/html/figure/stage/survey.ts'
-import { clientHtml, nodeTile } from '../../teaching/html/figure/stage/tileHtml.ts'
-import { tileShape } from '../../teaching/html/figure/stage/tileShape.ts'
+import type { Survey } from '../../teaching/html/figure/tileDiagram/survey.ts'
+import { clientHtml, nodeTile } from '../../teaching/html/figure/tileDiagram/tileHtml.ts'
+import { tileShape } from '../../teaching/html/figure/tileDiagram/tileShape.ts'
 import { button, el } from '../page/element.ts'
 import { WORDS } from './words.ts'
 

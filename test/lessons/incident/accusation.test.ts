@@ -47,7 +47,7 @@ test('nothing that a learner sees tells a right alibi from a wrong one before th
     progress = NO_PROGRESS
     const one = open()
     const replies = [one.cite(first!.name, place), one.hint(), one.cite(second!.name, useless), one.hint()]
-    const shown = JSON.stringify([replies, one.suspects, one.stage, one.task, one.verdict])
+    const shown = JSON.stringify([replies, one.suspects, one.phase, one.task, one.verdict])
     return shown.replace(/\w+:\d+/g, 'LINE')
   }
   expect(seen(first!.place)).toBe(seen(useless))
@@ -59,7 +59,7 @@ test('an alibi can be withdrawn, and one suspect always stays without', () => {
   expect(open().cite(second!.name, useless).text).toMatch(/withdraw another alibi/)
   open().toggle(guilty, useless)
   open().accuse()
-  expect([open().alibis, open().stage]).toEqual([{ [first!.name]: useless }, 'clear'])
+  expect([open().alibis, open().phase]).toEqual([{ [first!.name]: useless }, 'clear'])
 })
 
 test('a right accusation explains each alibi, and leads to a solved incident', () => {
@@ -89,7 +89,7 @@ test.each([
   again.withdraw(name)
   again.recordFix(0, CURE)
   expect(again.verdict[0]).toEqual({ tone: 'bad', text: expect.stringMatching(headline) })
-  expect([again.cause?.name, again.stage, open().work.solved]).toEqual([guilty, 'reproduce', false])
+  expect([again.cause?.name, again.phase, open().work.solved]).toEqual([guilty, 'reproduce', false])
 })
 
 test('neither another window nor an import takes back an accusation', () => {
@@ -111,8 +111,8 @@ test('alibis that an earlier release accepted still count', () => {
     progress = withIncident(NO_PROGRESS, 'x', { ...open().work, cited, misses: 7 })
   }
   saveCited(first, second)
-  expect([open().stage, open().isLost]).toEqual(['reproduce', false])
+  expect([open().phase, open().isLost]).toEqual(['reproduce', false])
   saveCited(first)
   expect(open().suspects.find(({ name }) => name === first!.name)!.status?.tone).toBe('good')
-  expect([accuse(open()).stage, open().isLost, open().work.misses]).toEqual(['reproduce', false, 7])
+  expect([accuse(open()).phase, open().isLost, open().work.misses]).toEqual(['reproduce', false, 7])
 })

@@ -292,23 +292,23 @@ describe('an investigation', () => {
     for (const { place } of evidence.logs.flatMap(({ lines }) => lines))
       expect(open().cite(LETTERS[truth.cause]!, place).tone).toBe('bad')
     open().recordPosition(workbench.position(['deliver event']))
-    expect(open().stage).toBe('reproduce')
+    expect(open().phase).toBe('reproduce')
     open().recordPosition(workbench.position(workbench.reproduction().solution))
     const [tempting, right] = ['ack-first', 'one-transaction'].map((id) =>
       truth.fixes.findIndex((fix) => fix.id === id),
     )
     open().recordFix(tempting!, workbench.fix(tempting!))
-    expect([open().stage, open().fixes[tempting!]!.status?.text]).toEqual([
+    expect([open().phase, open().fixes[tempting!]!.status?.text]).toEqual([
       'fix',
       expect.stringMatching(/survives the night, but/),
     ])
     expect(isCure(workbench.fix(right!))).toBe(true)
     open().recordFix(right!, workbench.fix(right!))
-    expect(open().stage).toBe('debrief')
+    expect(open().phase).toBe('debrief')
     expect(workbench.replay().run.checks[0]?.why).toContain(truth.victim)
 
     const changed = open({ ...evidence, logs: evidence.logs.slice(1) })
-    expect([changed.stage, changed.work.solved, changed.notice]).toEqual([
+    expect([changed.phase, changed.work.solved, changed.notice]).toEqual([
       'clear',
       true,
       expect.stringMatching(/has changed/),

@@ -19,18 +19,18 @@ export interface DiagramEvent {
 }
 
 /** The order of the events that have the same time. A handler runs before the crash that interrupts it. */
-const STAGES = ['wait', 'system', 'handler', 'crash', 'violation'] as const
-type Stage = (typeof STAGES)[number]
+const PHASES = ['wait', 'system', 'handler', 'crash', 'violation'] as const
+type Phase = (typeof PHASES)[number]
 
 /** Returns the events in the order in which they happened. */
 export function eventsOf({ arrows, notes }: SpaceTime): DiagramEvent[] {
   const events = new Map<string, DiagramEvent & { readonly rank: number }>()
-  const eventAt = (lane: string, at: number, stage: Stage): DiagramEvent => {
-    const key = `${at} ${stage} ${lane}`
+  const eventAt = (lane: string, at: number, phase: Phase): DiagramEvent => {
+    const key = `${at} ${phase} ${lane}`
     const event = events.get(key) ?? {
       lane,
       at,
-      rank: STAGES.indexOf(stage),
+      rank: PHASES.indexOf(phase),
       received: [],
       notes: [],
       sent: [],
@@ -41,13 +41,13 @@ export function eventsOf({ arrows, notes }: SpaceTime): DiagramEvent[] {
   for (const arrow of arrows)
     if (arrow.ended !== null && arrow.fate !== 'lost')
       eventAt(arrow.to, arrow.ended, 'handler').received.push(arrow)
-  for (const note of notes) eventAt(note.lane, note.at, stageOf(note, notes)).notes.push(note)
+  for (const note of notes) eventAt(note.lane, note.at, findPhase(note, notes)).notes.push(note)
   for (const arrow of arrows) eventAt(arrow.from, arrow.sent, 'handler').sent.push(arrow)
   return [...events.values()].sort((a, b) => a.at - b.at || a.rank - b.rank)
 }
 
 /** A violation on a lane belongs to that lane's last event at its time. */
-function stageOf({ kind, lane, at }: Note, all: readonly Note[]): Stage {
+function findPhase({ kind, lane, at }: Note, all: readonly Note[]): Phase {
   if (kind === 'violation' && lane !== '')
     return all.some((one) => one.kind === 'crash' && one.lane === lane && one.at === at) ? 'crash' : 'handler'
   if (kind === 'wait' || kind === 'crash' || kind === 'violation') return kind

@@ -30,7 +30,7 @@ import type { SimulationBackend } from './mutableState.ts'
 import type { RecordedStep } from './recordedStep.ts'
 import { type Division, divideWork } from './rounds/divideWork.ts'
 import { Rounds } from './rounds/rounds.ts'
-import type { Stage } from './rounds/stage.ts'
+import type { SimulationControl } from './rounds/simulationControl.ts'
 
 /** The seed, length, faults and client requests of a run. */
 export interface SimulateOptions {
@@ -232,7 +232,7 @@ export class Simulator {
     const { onlyInvariants } = options
     while (plan[0]?.atUs === this.startUs) this.take(plan.shift()!.choice)
     const isDecided = () => this.broken.size > 0 && onlyInvariants?.every((name) => this.broken.has(name))
-    const stage: Stage = {
+    const control: SimulationControl = {
       model: this.model,
       timeUs: () => this.backend.timeUs,
       isOver: () => this.trace.length >= maxSteps || isDecided() === true,
@@ -240,7 +240,7 @@ export class Simulator {
       take: (choice) => this.trace.length < maxSteps && this.take(choice),
       takeEvent: (choice, dueUs) => this.takeEvent(choice, dueUs, inRounds.faults),
     }
-    const rounds = new Rounds(stage, inRounds.faults, inRounds.requests)
+    const rounds = new Rounds(control, inRounds.faults, inRounds.requests)
     rounds.play()
     if (onlyInvariants === undefined || plan.some(({ choice }) => choice.kind === 'request')) return false
     rounds.settle(endUs)

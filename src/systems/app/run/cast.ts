@@ -11,7 +11,7 @@ import { describeSettled } from '../servers/fakeApi.ts'
 import { Actor, type Process, type Surroundings } from './actor.ts'
 import type { Clock } from './clock.ts'
 import type { Processes } from './processes.ts'
-import type { Stage } from './stage.ts'
+import type { RunState } from './runState.ts'
 import type { Copy } from './subject.ts'
 import { faultErrors, makeFaultError, type Pending, type Traffic } from './traffic.ts'
 
@@ -28,7 +28,7 @@ export class Cast {
   private readonly surroundings: Surroundings
 
   constructor(
-    private readonly stage: Stage,
+    private readonly run: RunState,
     private readonly traffic: Traffic,
     private readonly processes: Processes,
     clock: Clock,
@@ -39,10 +39,10 @@ export class Cast {
       startTimer: (actor, request) => clock.startTimer(actor, request),
       readOffset: (actor) => clock.readOffset(actor),
       noteRandom() {
-        stage.context.usesRandom = true
+        run.context.usesRandom = true
       },
       noteLog(actor, text) {
-        if (actor.process.state === 'running') stage.record(actor, stage.locate(actor), { kind: 'log', text })
+        if (actor.process.state === 'running') run.record(actor, run.locate(actor), { kind: 'log', text })
       },
       noteError: (actor, error) => this.noteWorkerError(actor, error),
     }
@@ -59,17 +59,17 @@ export class Cast {
 
   /** The process's code never runs again, not even a `finally`. */
   async crash(process: Process): Promise<void> {
-    const { stage, traffic } = this
+    const { run, traffic } = this
     const victims = this.actors.filter((actor) => actor.process === process && actor.status !== 'done')
     const calls = traffic.listOwn(process).filter(({ fate }) => fate !== 'late')
     const running = victims.filter(({ status }) => status === 'running')
     this.doomed = null
-    stage.faults.crashes++
-    stage.hasChanged = true
+    run.faults.crashes++
+    run.hasChanged = true
     process.state = 'dead'
     for (const actor of running) {
       const next = calls.find((one) => one.actor === actor && one.state === 'held' && !one.call.isReady)
-      stage.record(actor, next?.place ?? null, { kind: 'crash', call: next?.call.described ?? null })
+      run.record(actor, next?.place ?? null, { kind: 'crash', call: next?.call.described ?? null })
     }
     for (const pending of calls) {
       if (pending.state === 'sent') pending.fate = 'late'
@@ -89,9 +89,9 @@ export class Cast {
   }
 
   mayCrash({ kind, name }: Actor): boolean {
-    const { check } = this.stage
+    const { check } = this.run
     const listed = kind === 'service' ? name.split('›').at(-1)!.split('#')[0]! : name
-    return this.stage.allows('crashes') && kind !== 'background' && (check.mayCrash?.includes(listed) ?? true)
+    return this.run.allows('crashes') && kind !== 'background' && (check.mayCrash?.includes(listed) ?? true)
   }
 
   private add(name: string, kind: Actor['kind'], process: Process): Actor {
@@ -107,13 +107,13 @@ export class Cast {
     const actor = this.add(name, kind, this.processes.find(name, ''))
     const finish = (settled: Settled): void => {
       actor.status = 'done'
-      this.stage.hasChanged = true
+      this.run.hasChanged = true
       if (kind === 'setup') return this.finishSetup(settled)
       const retries = this.retries.get(name) ?? 0
-      if ('value' in settled || retries === this.stage.check.clientRetries)
+      if ('value' in settled || retries === this.run.check.clientRetries)
         return void this.results.set(name, 'value' in settled ? settled.value : toError(settled.error))
       this.retries.set(name, retries + 1)
-      this.stage.record(actor, null, { kind: 'retry' })
+      this.run.record(actor, null, { kind: 'retry' })
       this.addRequest(name, kind)
     }
     actor.begin = () => this.launch(actor, (copy) => copy.call(name), finish)
@@ -130,7 +130,7 @@ export class Cast {
       if (throws && !hasThrown) this.retrying.add(actor)
       hasThrown = throws
       actor.status = 'waiting'
-      this.stage.record(actor, null, { kind: 'rest' })
+      this.run.record(actor, null, { kind: 'rest' })
     }
     actor.begin = () => this.launch(actor, (copy) => copy.call(name), rest)
     actor.abort = () => void this.addWorker(name)
@@ -157,11 +157,11 @@ export class Cast {
     return name
   }
 
-  private launch(actor: Actor, run: (copy: Copy) => unknown, finish: (settled: Settled) => void): void {
+  private launch(actor: Actor, start: (copy: Copy) => unknown, finish: (settled: Settled) => void): void {
     const { process } = actor
     actor.status = 'running'
     process.isResumed = true
-    const work = runAs(actor, async () => run(await this.processes.load(process)))
+    const work = runAs(actor, async () => start(await this.processes.load(process)))
     void settle(work).then((settled) => {
       if (process.state !== 'running') return
       this.traffic.requireResumed(actor)
@@ -170,12 +170,12 @@ export class Cast {
         if (this.choosesToCrash(actor)) return
         const isOpen = (one: Pending): boolean =>
           one.actor === actor && one.fate !== 'late' && !one.call.isRoutine
-        if ('value' in settled && this.traffic.pending.some(isOpen)) this.stage.context.hasty.add(actor.name)
+        if ('value' in settled && this.traffic.pending.some(isOpen)) this.run.context.hasty.add(actor.name)
         const [kind, value] =
           'value' in settled
             ? (['return', settled.value] as const)
             : (['throw', toError(settled.error)] as const)
-        this.stage.record(actor, null, { kind, text: quoteValue(value) })
+        this.run.record(actor, null, { kind, text: quoteValue(value) })
       }
       finish(settled)
     })
@@ -192,30 +192,30 @@ export class Cast {
       { ...option, kind: 'value' },
       { ...option, kind: 'crash' },
     ] as const
-    if (this.stage.chooser.choose(options, false) === 1) this.doomed = actor.process
+    if (this.run.chooser.choose(options, false) === 1) this.doomed = actor.process
     return this.doomed !== null
   }
 
   private finishSetup(settled: Settled): void {
-    const { activity } = this.stage.context
+    const { activity } = this.run.context
     if ('value' in settled) return
     const place = locateError(activity.sources, settled.error)
     activity.stop('invalid', sentence`setup threw ${data(formatValue(settled.error))}`, place)
   }
 
   private noteWorkerError(actor: Actor, error: unknown): void {
-    const { workerErrors } = this.stage.context
+    const { workerErrors } = this.run.context
     const text = quoteValue(error)
     this.requireIntended(error)
-    this.stage.record(actor, null, { kind: 'throw', text })
+    this.run.record(actor, null, { kind: 'throw', text })
     const hasFault =
-      faultErrors.has(Object(error)) || Object.values(this.stage.faults).some((count) => count > 0)
+      faultErrors.has(Object(error)) || Object.values(this.run.faults).some((count) => count > 0)
     if (!hasFault && !workerErrors.has(actor.name)) workerErrors.set(actor.name, text)
   }
 
   /** A request that always fails with such an error would pass without having been tested. */
   private requireIntended(error: unknown): void {
-    const { activity } = this.stage.context
+    const { activity } = this.run.context
     if (!(error instanceof TypeError || error instanceof ReferenceError || error instanceof Refusal)) return
     const text = error instanceof Refusal ? error.worded : data(`${error.name}: ${messageOf(error)}`)
     activity.stop('invalid', text, locateError(activity.sources, error))

@@ -5,7 +5,7 @@ import { runAs, runAsChecker } from '../runtime/caller.ts'
 import { clearRealTimeout, readRealClock, setRealTimeout } from '../runtime/realTime.ts'
 import { Timer, type TimerRequest } from '../runtime/timer.ts'
 import type { Actor } from './actor.ts'
-import type { Stage } from './stage.ts'
+import type { RunState } from './runState.ts'
 
 export interface Armed {
   readonly timer: Timer
@@ -23,7 +23,7 @@ export class Clock {
   private readonly armed = new Map<Timer, Armed>()
   private lastReading: { readonly actor: Actor; readonly at: number } | null = null
 
-  constructor(private readonly stage: Stage) {}
+  constructor(private readonly run: RunState) {}
 
   /** The timers of the running processes, in the order in which they fire. */
   get timers(): Armed[] {
@@ -33,12 +33,12 @@ export class Clock {
 
   /** In ascending order. */
   get deadlines(): Deadline[] {
-    const all = this.stage.context.subject.servers.flatMap((server) => server.listDeadlines?.() ?? [])
+    const all = this.run.context.subject.servers.flatMap((server) => server.listDeadlines?.() ?? [])
     return all.sort((a, b) => a.inMs - b.inMs)
   }
 
   startTimer(actor: Actor, request: TimerRequest): Timer {
-    const place = this.stage.locate(actor)
+    const place = this.run.locate(actor)
     return new Timer(request, {
       arm: (timer) => {
         const { state } = actor.process
@@ -85,15 +85,15 @@ export class Clock {
   }
 
   async advance(ms: number): Promise<void> {
-    const { stage } = this
+    const { run } = this
     if (ms <= 0) return
     this.now += ms
-    stage.hasChanged = true
-    for (const server of stage.context.subject.servers) {
+    run.hasChanged = true
+    for (const server of run.context.subject.servers) {
       const keys = (await server.age?.(ms)) ?? []
       if (keys.length === 0) continue
-      stage.noteChange(server)
-      stage.record(null, null, { kind: 'expire', server: server.name, keys })
+      run.noteChange(server)
+      run.record(null, null, { kind: 'expire', server: server.name, keys })
     }
   }
 }

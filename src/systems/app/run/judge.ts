@@ -10,7 +10,7 @@ import { type Caller, runAs, runAsChecker } from '../runtime/caller.ts'
 import { waitAtMost } from '../runtime/realTime.ts'
 import { locateError } from '../runtime/stack.ts'
 import type { Process } from './actor.ts'
-import type { Parts } from './moves.ts'
+import type { RunParts } from './moves.ts'
 import type { Processes } from './processes.ts'
 import type { Copy } from './subject.ts'
 
@@ -63,14 +63,14 @@ export class Judge {
   private process: Process | undefined
 
   constructor(
-    private readonly parts: Parts,
+    private readonly parts: RunParts,
     private readonly processes: Processes,
   ) {}
 
   /** A mistake in the invariant stops the check. */
   async evaluate(name: string): Promise<Judgment> {
-    const { stage, clock } = this.parts
-    const { activity, subject } = stage.context
+    const { run, clock } = this.parts
+    const { activity, subject } = run.context
     const inquiry = new Inquiry(clock.now)
     this.process ??= this.processes.add(JUDGE, false, subject.invariants !== null)
     const caller: Caller = {
@@ -95,7 +95,7 @@ export class Judge {
     if (mistake !== null) activity.stop('invalid', mistake, place)
     let hasWritten = false
     for (const [server, fingerprint] of inquiry.before) {
-      stage.context.used.add(server)
+      run.context.used.add(server)
       hasWritten ||= (await fingerprint) !== (await server.fingerprint())
     }
     const holds = mistake !== null || unwrap(settled!) === true
@@ -104,8 +104,8 @@ export class Judge {
 
   /** An invariant of a file may read the variables that the requests share. Otherwise it gets fresh ones. */
   private findCopy(): Copy | Promise<Copy> {
-    const { stage, cast } = this.parts
-    const { subject } = stage.context
+    const { run, cast } = this.parts
+    const { subject } = run.context
     const shared = cast.actors.findLast(
       ({ kind, process }) => kind === 'request' && process.isShared,
     )?.process
@@ -113,8 +113,8 @@ export class Judge {
   }
 
   private exposeResults(noteReading: (reading: Reading) => void): object {
-    const { stage, cast } = this.parts
-    const names = [...stage.check.requests, ...stage.check.afterwards.requests]
+    const { run, cast } = this.parts
+    const names = [...run.check.requests, ...run.check.afterwards.requests]
     return new Proxy(Object.fromEntries(names.map((name) => [name, cast.results.get(name)])), {
       get(results, name) {
         if (isProbed(name) || name in Object.prototype) return Reflect.get(results, name)

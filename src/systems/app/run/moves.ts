@@ -8,7 +8,7 @@ import type { Cast } from './cast.ts'
 import type { Option } from './choice.ts'
 import type { Clock } from './clock.ts'
 import type { Quiescence } from './quiescence.ts'
-import type { Stage } from './stage.ts'
+import type { RunState } from './runState.ts'
 import type { Pending, Traffic } from './traffic.ts'
 
 export interface Move {
@@ -24,15 +24,15 @@ export interface Move {
 }
 
 /** The parts of one run. */
-export interface Parts {
-  readonly stage: Stage
+export interface RunParts {
+  readonly run: RunState
   readonly traffic: Traffic
   readonly cast: Cast
   readonly clock: Clock
   readonly quiescence: Quiescence
 }
 
-export function listCallMoves({ traffic }: Parts): Move[] {
+export function listCallMoves({ traffic }: RunParts): Move[] {
   return traffic.pending.flatMap((pending): Move | Move[] => {
     const { actor, call, state } = pending
     if (state === 'sent' || !traffic.isNext(pending) || (state === 'held' && call.isReady?.() === false))
@@ -44,7 +44,7 @@ export function listCallMoves({ traffic }: Parts): Move[] {
 }
 
 /** If statements wait for each other in a cycle, any of them may be aborted. */
-export function listVictims({ traffic, quiescence }: Parts): Move[] {
+export function listVictims({ traffic, quiescence }: RunParts): Move[] {
   const waiting = traffic.pending.filter(
     ({ blockers, call }) => blockers !== null && !call.server.choosesVictim,
   )
@@ -68,7 +68,7 @@ export function listVictims({ traffic, quiescence }: Parts): Move[] {
   }))
 }
 
-export function listArrivals({ traffic }: Parts): Move[] {
+export function listArrivals({ traffic }: RunParts): Move[] {
   return traffic.late.map((pending) => ({
     kind: 'arrive',
     actor: pending.actor,
@@ -79,8 +79,8 @@ export function listArrivals({ traffic }: Parts): Move[] {
 }
 
 /** Lists the faults that can strike instead of a move. */
-export function listFaults(parts: Parts, move: Move): Move[] {
-  const { stage, traffic, cast } = parts
+export function listFaults(parts: RunParts, move: Move): Move[] {
+  const { run, traffic, cast } = parts
   const { pending, detail } = move
   if (pending === undefined || pending.state === 'answered' || pending.call.isReady) return []
   const { actor, call, state } = pending
@@ -98,10 +98,10 @@ export function listFaults(parts: Parts, move: Move): Move[] {
   )
     add('crash', () => cast.crash(actor.process))
 
-  if (!stage.allows('timeouts') || stage.check.mayTimeOut?.includes(call.server.name) === false) return faults
+  if (!run.allows('timeouts') || run.check.mayTimeOut?.includes(call.server.name) === false) return faults
   const addTimeout = (kind: Move['kind'], take: Move['take']): void =>
     add(kind, () => {
-      stage.faults.timeouts++
+      run.faults.timeouts++
       return take()
     })
   const sendWith = (fate: Pending['fate']) => (): void => {
@@ -123,16 +123,16 @@ export function listFaults(parts: Parts, move: Move): Move[] {
   return faults
 }
 
-export function listDuplicates({ stage }: Parts): Move[] {
-  if (!stage.allows('duplicates')) return []
-  return stage.context.subject.servers.flatMap((server) =>
+export function listDuplicates({ run }: RunParts): Move[] {
+  if (!run.allows('duplicates')) return []
+  return run.context.subject.servers.flatMap((server) =>
     (server.listRedeliveries?.() ?? []).map((redeliver) => ({
       kind: 'duplicate',
       actor: null,
       detail: server.name,
       take() {
-        stage.faults.duplicates++
-        stage.record(null, null, { kind: 'redeliver', server: server.name })
+        run.faults.duplicates++
+        run.record(null, null, { kind: 'redeliver', server: server.name })
         redeliver()
       },
     })),

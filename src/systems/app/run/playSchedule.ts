@@ -8,11 +8,11 @@ import { Cast } from './cast.ts'
 import type { Chooser } from './choice.ts'
 import { Clock } from './clock.ts'
 import { Judge } from './judge.ts'
-import type { Parts } from './moves.ts'
+import type { RunParts } from './moves.ts'
 import { Processes } from './processes.ts'
 import { Quiescence } from './quiescence.ts'
+import { type CheckContext, RunState } from './runState.ts'
 import { Scheduler } from './scheduler.ts'
-import { type CheckContext, Stage } from './stage.ts'
 import { DAY_MS, wait } from './timeMoves.ts'
 import { describeServerClock, Traffic } from './traffic.ts'
 import { watchLines } from './watchLines.ts'
@@ -41,22 +41,22 @@ export async function playSchedule(
 ): Promise<Outcome> {
   await resetServers(context)
   context.wasCold = false
-  const run = new Run(new Stage(context, chooser), options.judged ?? 0)
-  const stopWatching = options.withLines ? watchLines(run.parts.stage) : null
+  const player = new SchedulePlayer(new RunState(context, chooser), options.judged ?? 0)
+  const stopWatching = options.withLines ? watchLines(player.parts.run) : null
   try {
-    return await run.play()
+    return await player.play()
   } finally {
     stopWatching?.()
-    await run.end()
+    await player.end()
   }
 }
 
 /** Many applications create their tables when they start, and those belong to the initial data. */
 export async function loadOnce(context: CheckContext): Promise<void> {
   if (context.subject.isKept) return
-  const run = new Run(new Stage(context, { isNew: false, choose: () => 0 }), 0)
-  await run.parts.cast.enter('request', context.subject.check.requests.slice(0, 1))
-  await run.end()
+  const player = new SchedulePlayer(new RunState(context, { isNew: false, choose: () => 0 }), 0)
+  await player.parts.cast.enter('request', context.subject.check.requests.slice(0, 1))
+  await player.end()
 }
 
 export async function resetServers({ used, subject }: CheckContext): Promise<void> {
@@ -66,28 +66,28 @@ export async function resetServers({ used, subject }: CheckContext): Promise<voi
   await Promise.all(stale.map((server) => server.reset()))
 }
 
-class Run {
-  readonly parts: Parts
+class SchedulePlayer {
+  readonly parts: RunParts
   private readonly processes: Processes
   private readonly scheduler: Scheduler
   private readonly judge: Judge
 
   constructor(
-    stage: Stage,
+    run: RunState,
     private judged: number,
   ) {
-    const clock = new Clock(stage)
-    const traffic = new Traffic(stage, clock)
-    this.processes = new Processes(stage, clock)
-    const cast = new Cast(stage, traffic, this.processes, clock)
-    this.parts = { stage, traffic, cast, clock, quiescence: new Quiescence(stage, traffic, cast, clock) }
+    const clock = new Clock(run)
+    const traffic = new Traffic(run, clock)
+    this.processes = new Processes(run, clock)
+    const cast = new Cast(run, traffic, this.processes, clock)
+    this.parts = { run, traffic, cast, clock, quiescence: new Quiescence(run, traffic, cast, clock) }
     this.scheduler = new Scheduler(this.parts)
     this.judge = new Judge(this.parts, this.processes)
   }
 
   async play(): Promise<Outcome> {
-    const { stage, cast } = this.parts
-    const { check } = stage
+    const { run, cast } = this.parts
+    const { check } = run
     await cast.enter('setup', check.hasSetup ? [SETUP] : [])
     await cast.enter('worker', check.hasSetup ? check.workers : [])
     let race = check.hasSetup ? await this.playPhase() : null
@@ -100,8 +100,8 @@ class Run {
 
   /** Frees every lock and connection. An application that is kept must first get to the end of its requests. */
   async end(): Promise<void> {
-    const { stage, cast, quiescence } = this.parts
-    while (stage.context.subject.isKept && !this.hasProblem && stage.step < 2 * MAX_STEPS) {
+    const { run, cast, quiescence } = this.parts
+    while (run.context.subject.isKept && !this.hasProblem && run.step < 2 * MAX_STEPS) {
       const move = await this.scheduler.chooseMove(true)
       if (move === null) break
       await this.scheduler.take(move)
@@ -111,20 +111,20 @@ class Run {
   }
 
   private get hasProblem(): boolean {
-    return this.parts.stage.context.activity.problem !== null
+    return this.parts.run.context.activity.problem !== null
   }
 
   /** Returns the run's record if it ends within the phase. */
   private async playPhase(
-    phase = this.parts.stage.phase,
+    phase = this.parts.run.phase,
     requests: readonly string[] = [],
     workers: readonly string[] = [],
   ): Promise<Race | null> {
-    const { stage, cast, clock, quiescence } = this.parts
-    if (phase !== stage.phase) {
-      stage.phase = phase
+    const { run, cast, clock, quiescence } = this.parts
+    if (phase !== run.phase) {
+      run.phase = phase
       this.scheduler.beginPhase(clock.now)
-      if (phase === 'afterwards') stage.record(null, null, { kind: 'afterwards' })
+      if (phase === 'afterwards') run.record(null, null, { kind: 'afterwards' })
     }
     await cast.enter('request', requests)
     await cast.enter('worker', workers)
@@ -134,9 +134,9 @@ class Run {
         return null
       const violated = phase === 'setup' ? null : await this.judgeAlways()
       if (violated !== null || this.hasProblem) return violated ?? this.conclude(null)
-      if (stage.step >= MAX_STEPS) {
+      if (run.step >= MAX_STEPS) {
         const reason = sentence`a run was still going after ${grouped(MAX_STEPS)} steps`
-        stage.context.activity.stop('inconclusive', reason, null)
+        run.context.activity.stop('inconclusive', reason, null)
         break
       }
       const move = await this.scheduler.chooseMove(false)
@@ -147,14 +147,14 @@ class Run {
   }
 
   private async judgeAlways(): Promise<Race | null> {
-    const { stage } = this.parts
-    if (!stage.hasChanged || !stage.chooser.isNew) return null
-    stage.hasChanged = false
-    for (const name of stage.check.always) {
+    const { run } = this.parts
+    if (!run.hasChanged || !run.chooser.isNew) return null
+    run.hasChanged = false
+    for (const name of run.check.always) {
       const { holds, readings, hasWritten } = await this.judge.evaluate(name)
       if (hasWritten) {
         const text = sentence`${data(name)} changes data, which only an invariant in "atEnd" may do on real servers`
-        stage.context.activity.stop('unsupported', text, null)
+        run.context.activity.stop('unsupported', text, null)
       }
       if (!holds || this.hasProblem) return this.conclude(name, readings)
     }
@@ -162,7 +162,7 @@ class Run {
   }
 
   private async judgeStuck(): Promise<Race | null> {
-    const { stage, cast, traffic, quiescence } = this.parts
+    const { run, cast, traffic, quiescence } = this.parts
     const findCall = (actor: Actor) =>
       traffic.pending.find((one) => one.actor === actor && one.state === 'sent')
     const stuck = cast.actors.filter(
@@ -178,15 +178,15 @@ class Run {
       findCall(actor) !== undefined
     if (!stuck.some(isExplained)) {
       const reason = sentence`${data(stuck[0]!.name)} waits for something that isn't scheduled, such as a child process or a promise that nothing resolves`
-      stage.context.activity.stop('inconclusive', reason, null)
+      run.context.activity.stop('inconclusive', reason, null)
     }
-    for (const actor of stuck) stage.record(actor, findCall(actor)?.place ?? null, { kind: 'stuck' })
+    for (const actor of stuck) run.record(actor, findCall(actor)?.place ?? null, { kind: 'stuck' })
     return this.conclude(NEVER_STUCK)
   }
 
   /** A worker may be waiting for a lease to end. So a violation counts only if a day later, the workers still do nothing. */
   private async judgeEnd(): Promise<Race> {
-    const { stage, cast, clock } = this.parts
+    const { run, cast, clock } = this.parts
     const first = this.judged
     const race = await this.judgeAtEnd()
     const workers = cast.actors.filter(
@@ -201,15 +201,15 @@ class Run {
 
     await this.scheduler.take(wait(this.parts, DAY_MS))
     this.scheduler.noteProgress()
-    const fingerprint = await stage.fingerprint()
+    const fingerprint = await run.fingerprint()
     const ended = await this.playPhase()
-    if (ended !== null || fingerprint === (await stage.fingerprint())) return ended ?? race
+    if (ended !== null || fingerprint === (await run.fingerprint())) return ended ?? race
     this.judged = first
     return this.judgeAtEnd()
   }
 
   private async judgeAtEnd(): Promise<Race> {
-    for (const name of this.parts.stage.check.atEnd.slice(this.judged)) {
+    for (const name of this.parts.run.check.atEnd.slice(this.judged)) {
       const { holds, readings, hasWritten } = await this.judge.evaluate(name)
       this.judged++
       if (!holds || this.hasProblem) return this.conclude(name, readings)
@@ -221,7 +221,7 @@ class Run {
   private requireMovableClock(actors: readonly Actor[]): void {
     const waiting = actors.flatMap(({ recent }) => recent).find(({ call }) => call.serverClock === 'compares')
     if (waiting !== undefined)
-      this.parts.stage.context.activity.stop(
+      this.parts.run.context.activity.stop(
         'unsupported',
         describeServerClock(waiting.call.described.verb),
         waiting.place,
@@ -229,12 +229,12 @@ class Run {
   }
 
   private conclude(invariant: string | null, readings: readonly Reading[] = []): Race {
-    const { stage, clock } = this.parts
-    stage.context.isTimed ||= clock.deadlines.length > 0
+    const { run, clock } = this.parts
+    run.context.isTimed ||= clock.deadlines.length > 0
     return {
-      file: stage.context.subject.file,
-      events: [...stage.events],
-      needs: countFaults(stage.faults),
+      file: run.context.subject.file,
+      events: [...run.events],
+      needs: countFaults(run.faults),
       violation: invariant === null || this.hasProblem ? null : { invariant, readings },
     }
   }

@@ -10,7 +10,7 @@ import { waitAtMost } from '../runtime/realTime.ts'
 import { locateError } from '../runtime/stack.ts'
 import { Process } from './actor.ts'
 import type { Clock } from './clock.ts'
-import type { Stage } from './stage.ts'
+import type { RunState } from './runState.ts'
 import type { Copy } from './subject.ts'
 
 /** A `close` that waits for a leaked connection never returns. We close the connections ourselves anyway. */
@@ -21,13 +21,13 @@ export class Processes {
   private readonly shared = new Map<string, Process>()
 
   constructor(
-    private readonly stage: Stage,
+    private readonly run: RunState,
     private readonly clock: Clock,
   ) {}
 
   /** Under `processes: 'one'`, the actors of a `group` share a process. The requests' group is the empty string. */
   find(name: string, group: string | null): Process {
-    const { context, check } = this.stage
+    const { context, check } = this.run
     const isShared = group !== null && check.processes === 'one'
     const known = isShared ? this.shared.get(group) : undefined
     if (known !== undefined && known.state !== 'dead') return known
@@ -37,7 +37,7 @@ export class Processes {
   }
 
   add(name: string, isShared: boolean, isKept: boolean): Process {
-    const { keptConnections, spareConnections } = this.stage.context
+    const { keptConnections, spareConnections } = this.run.context
     if (isKept && !keptConnections.has(name)) keptConnections.set(name, new Connections(false))
     const connections = isKept
       ? keptConnections.get(name)!
@@ -49,14 +49,14 @@ export class Processes {
 
   /** The caller's context decides whether the calls that it makes while loading are scheduled. */
   load(process: Process): Promise<Copy> {
-    const { subject, activity } = this.stage.context
+    const { subject, activity } = this.run.context
     process.copy ??= (async () => subject.load())().then(
       (copy) => {
         process.loaded = copy
         return copy
       },
       (error: unknown) => {
-        const hasFault = process.state === 'running' && this.stage.faults.timeouts > 0
+        const hasFault = process.state === 'running' && this.run.faults.timeouts > 0
         const text =
           error instanceof Refusal
             ? error.worded
@@ -70,7 +70,7 @@ export class Processes {
 
   /** Loads a copy without scheduling its calls. Whatever it leaves running belongs to `background`. */
   async preload(process: Process, background: Caller): Promise<void> {
-    const { activity } = this.stage.context
+    const { activity } = this.run.context
     process.state = 'loading'
     const isLoaded = await waitAtMost(
       LIMIT_MS,
@@ -88,13 +88,13 @@ export class Processes {
     process.state = 'dead'
     this.all.splice(this.all.indexOf(process), 1)
     if (!connections.isExclusive) return
-    if (connections.isReusable) this.stage.context.spareConnections.push(connections)
+    if (connections.isReusable) this.run.context.spareConnections.push(connections)
     else connections.close()
   }
 
   /** Call this once no statement is running. `findCaller` returns the context in which a process closes. */
   async closeAll(findCaller: (process: Process) => Caller): Promise<void> {
-    const { activity } = this.stage.context
+    const { activity } = this.run.context
     for (const process of this.all) process.state = 'closing'
     for (const { connections } of this.all)
       for (const session of connections.sessions) {
@@ -109,7 +109,7 @@ export class Processes {
       await activity.jobs.waitUntilDone()
       const settled = (await waitAtMost(CLOSE_MS, closed)) ? await closed : null
       // A client that has lost its connection may refuse to close.
-      if (settled !== null && 'error' in settled && this.stage.faults.timeouts === 0)
+      if (settled !== null && 'error' in settled && this.run.faults.timeouts === 0)
         activity.stop(
           'invalid',
           sentence`close threw ${data(formatValue(settled.error))}`,

@@ -6,7 +6,7 @@ import { readRealClock, waitAtMost } from '../runtime/realTime.ts'
 import type { Actor } from './actor.ts'
 import type { Cast } from './cast.ts'
 import type { Clock } from './clock.ts'
-import type { Stage } from './stage.ts'
+import type { RunState } from './runState.ts'
 import type { Pending, Traffic } from './traffic.ts'
 
 /** A statement has this long to finish before we ask whether it waits. That only saves questions. */
@@ -21,7 +21,7 @@ export class Quiescence {
   private readonly poolWaiters = new Set<Actor>()
 
   constructor(
-    private readonly stage: Stage,
+    private readonly run: RunState,
     private readonly traffic: Traffic,
     private readonly cast: Cast,
     private readonly clock: Clock,
@@ -39,11 +39,11 @@ export class Quiescence {
   }
 
   async reach(): Promise<void> {
-    const { traffic, cast, stage } = this
+    const { traffic, cast, run } = this
     const hasReply = ({ state, reply }: Pending): boolean => state === 'sent' && reply !== null
     const isRoutine = (one: Pending): boolean =>
       one.call.isRoutine === true && one.state === 'held' && traffic.isNext(one)
-    for (let isQuiet = false; stage.context.activity.problem === null; ) {
+    for (let isQuiet = false; run.context.activity.problem === null; ) {
       await this.waitForServers()
       // The call of this step goes first, because it has freed the others.
       const answered =
@@ -107,7 +107,7 @@ export class Quiescence {
       } else if (readRealClock() > limit) {
         const { call, place } = asked[0]!
         const text = sentence`${data(call.described.verb)} neither finishes nor waits for a lock`
-        return void this.stage.context.activity.stop('unsupported', text, place)
+        return void this.run.context.activity.stop('unsupported', text, place)
       } else asks++
     }
   }
@@ -136,7 +136,7 @@ export class Quiescence {
     for (const [pending, blockers] of found) {
       const holder = [...new Set(blockers!.map(({ user }) => user))].join(' | ') || '?'
       if (pending.blockers === null && pending.sent >= 0 && !this.isBlocked(pending))
-        this.stage.record(pending.actor, pending.place, {
+        this.run.record(pending.actor, pending.place, {
           kind: 'block',
           sent: pending.sent,
           holder,
@@ -148,11 +148,11 @@ export class Quiescence {
   }
 
   private isBlocked({ sent }: Pending): boolean {
-    return this.stage.events.some((event) => event.kind === 'block' && event.sent === sent)
+    return this.run.events.some((event) => event.kind === 'block' && event.sent === sent)
   }
 
   private async waitForCode(): Promise<void> {
-    const { activity } = this.stage.context
+    const { activity } = this.run.context
     for (let fired = 0; fired < MAX_BACKGROUND_TIMERS && (await activity.jobs.waitUntilDone()); fired++)
       if (!this.clock.fireBackgroundTimer()) return
     activity.stop('unsupported', sentence`the application keeps working without making a call`, null)
@@ -160,21 +160,21 @@ export class Quiescence {
 
   /** Returns whether anyone has appeared. This is the only wait whose length can affect a schedule. */
   private async waitForMissing(): Promise<boolean> {
-    const { knownWaits } = this.stage.context
+    const { knownWaits } = this.run.context
     const missing = this.listMissing()
     if (missing.length === 0) return false
     const isLoading = missing.some(({ process }) => process.loaded === null)
     for (const limit = readRealClock() + (isLoading ? LIMIT_MS : APPEAR_MS); readRealClock() < limit; ) {
       await waitAtMost(1)
       await this.waitForCode()
-      if (this.listMissing().length < missing.length || this.stage.context.activity.problem) return true
+      if (this.listMissing().length < missing.length || this.run.context.activity.problem) return true
     }
     for (const actor of missing) knownWaits.add(identifyWait(actor))
     return false
   }
 
   private listMissing(): Actor[] {
-    const { traffic, clock, cast, stage } = this
+    const { traffic, clock, cast, run } = this
     const isVisible = (actor: Actor): boolean =>
       traffic.pending.some((one) => one.actor === actor && one.fate !== 'late') ||
       clock.timers.some((one) => one.actor === actor && one.timer.isSleep)
@@ -189,14 +189,14 @@ export class Quiescence {
       // The first actor of a process loads it for the others.
       if (actor.process.loaded === null)
         return !cast.actors.some((other) => other.process === actor.process && isVisible(other))
-      return !stage.context.knownWaits.has(identifyWait(actor))
+      return !run.context.knownWaits.has(identifyWait(actor))
     })
   }
 
   private recordPoolWaits(): void {
     for (const actor of this.cast.actors) {
       const waits = actor.borrowing > 0 && actor.status === 'running'
-      if (waits && !this.poolWaiters.has(actor)) this.stage.record(actor, null, { kind: 'poolWait' })
+      if (waits && !this.poolWaiters.has(actor)) this.run.record(actor, null, { kind: 'poolWait' })
       if (waits) this.poolWaiters.add(actor)
       else this.poolWaiters.delete(actor)
     }

@@ -8,7 +8,7 @@ import {
   listFaults,
   listVictims,
   type Move,
-  type Parts,
+  type RunParts,
 } from './moves.ts'
 import { listDueSleeps, listPauses, listTimeMoves } from './timeMoves.ts'
 
@@ -30,7 +30,7 @@ export class Scheduler {
   private readonly rounds = new Map<Actor, Round>()
   private fingerprint = ''
 
-  constructor(private readonly parts: Parts) {}
+  constructor(private readonly parts: RunParts) {}
 
   beginPhase(now: number): void {
     this.beganAt = now
@@ -40,31 +40,30 @@ export class Scheduler {
 
   /** Returns null if the phase is over. With `isOrdinary`, the chooser isn't asked. */
   async chooseMove(isOrdinary: boolean): Promise<Move | null> {
-    const { stage, cast } = this.parts
-    if (cast.actors.some(({ kind }) => kind === 'worker')) this.noteData(await stage.fingerprint())
+    const { run, cast } = this.parts
+    if (cast.actors.some(({ kind }) => kind === 'worker')) this.noteData(await run.fingerprint())
     const victims = listVictims(this.parts)
     const [moves, options] =
       victims.length > 0 ? [victims, victims.map((one) => describe(one, false))] : this.listMoves()
     const isPolling = (move: Move | null): boolean =>
       move?.kind === 'wait' || move?.actor?.history.isPolling === true
     const isRepetition = isPolling(moves[0]!) && isPolling(this.last)
-    stage.context.hasPolled ||= isRepetition && moves[0]!.kind !== 'wait'
-    const move =
-      moves[isOrdinary || stage.phase === 'setup' ? 0 : stage.chooser.choose(options, isRepetition)]!
+    run.context.hasPolled ||= isRepetition && moves[0]!.kind !== 'wait'
+    const move = moves[isOrdinary || run.phase === 'setup' ? 0 : run.chooser.choose(options, isRepetition)]!
     return move === END ? null : move
   }
 
   async take(move: Move): Promise<void> {
-    const { stage, cast, clock, quiescence } = this.parts
+    const { run, cast, clock, quiescence } = this.parts
     const { actor, kind } = move
-    stage.step++
+    run.step++
     clock.isRead = false
     for (const { process } of cast.actors) process.isResumed = false
     quiescence.suspendWaiters()
     await move.take()
     await quiescence.reach()
     this.last = move
-    if (kind === 'start' && clock.isRead) stage.context.earlyReaders.add(actor!.name)
+    if (kind === 'start' && clock.isRead) run.context.earlyReaders.add(actor!.name)
     const isTime = kind === 'wake' || kind === 'wait'
     if (isTime) this.fruitlessWaits++
     if (actor?.history.isPolling || kind === 'wait') return
@@ -76,7 +75,7 @@ export class Scheduler {
 
   /** Makes every worker run another round. */
   noteProgress(): void {
-    this.lastProgress = this.parts.stage.step
+    this.lastProgress = this.parts.run.step
     for (const actor of this.parts.cast.actors) actor.quietSince = actor.history.length
   }
 
@@ -90,8 +89,8 @@ export class Scheduler {
 
   private listMoves(): [Move[], Option[]] {
     const { parts } = this
-    const { stage, cast, clock } = parts
-    const { check } = stage
+    const { run, cast, clock } = parts
+    const { check } = run
     const ready = [...listCallMoves(parts), ...listDueSleeps(parts), ...this.listStarts(false)]
     const isLatecomer = ({ kind, actor, pending }: Move): boolean =>
       kind === 'start'
@@ -152,13 +151,13 @@ export class Scheduler {
   private isGlued(next: Move): boolean {
     const { last } = this
     const isPrivate =
-      next.actor?.process.isShared === false && !this.parts.stage.context.earlyReaders.has(next.actor.name)
+      next.actor?.process.isShared === false && !this.parts.run.context.earlyReaders.has(next.actor.name)
     return last?.kind === 'start' && next.kind === 'send' && next.actor === last.actor && isPrivate
   }
 
   /** A worker runs again if the data has changed. Before the end, it does if anything else has happened. */
   private listStarts(isLastCall: boolean): Move[] {
-    const { stage, cast } = this.parts
+    const { run, cast } = this.parts
     const hasWork = (actor: Actor): boolean => {
       const round = this.rounds.get(actor)
       if (round === undefined || cast.retrying.has(actor)) return true
@@ -172,8 +171,8 @@ export class Scheduler {
         detail: '',
         take: () => {
           if (actor.kind === 'worker')
-            this.rounds.set(actor, { fingerprint: this.fingerprint, step: stage.step })
-          else stage.record(actor, null, { kind: 'start', matters: actor.process.isShared })
+            this.rounds.set(actor, { fingerprint: this.fingerprint, step: run.step })
+          else run.record(actor, null, { kind: 'start', matters: actor.process.isShared })
           cast.retrying.delete(actor)
           actor.recent = []
           actor.begin()

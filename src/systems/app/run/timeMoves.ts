@@ -6,7 +6,7 @@
  * - But only a pause takes the clock past a TTL in the middle of a request.
  */
 import type { Armed } from './clock.ts'
-import type { Move, Parts } from './moves.ts'
+import type { Move, RunParts } from './moves.ts'
 
 export const DAY_MS = 86_400_000
 /** After this many fruitless waits, each one is twice as long, so that polling soon reaches a distant deadline. */
@@ -25,19 +25,19 @@ export interface Situation {
   readonly fruitlessWaits: number
 }
 
-export function listDueSleeps(parts: Parts): Move[] {
+export function listDueSleeps(parts: RunParts): Move[] {
   return listSleeps(parts).flatMap((armed) =>
     armed.timer.at <= parts.clock.now ? wake(parts, armed, 0) : [],
   )
 }
 
-export function listTimeMoves(parts: Parts, situation: Situation): Move[] {
-  const { stage, clock } = parts
+export function listTimeMoves(parts: RunParts, situation: Situation): Move[] {
+  const { run, clock } = parts
   const [deadline] = clock.deadlines
   const sleeps = listSleeps(parts).filter(({ timer }) => timer.at > clock.now)
   const moves: Move[] = []
   if (situation.isBusy) {
-    if (stage.check.fastCalls || stage.phase === 'setup') return []
+    if (run.check.fastCalls || run.phase === 'setup') return []
     for (const armed of sleeps) {
       const ms = armed.timer.at - clock.now
       if (ms < (deadline?.inMs ?? Infinity)) moves.push({ ...wake(parts, armed, ms), isUnusual: true })
@@ -52,9 +52,9 @@ export function listTimeMoves(parts: Parts, situation: Situation): Move[] {
 }
 
 /** A pause ends after one of the TTLs, or else after a day. */
-export function listPauses(parts: Parts): Move[] {
-  const { stage, clock } = parts
-  if (!stage.allows('pauses')) return []
+export function listPauses(parts: RunParts): Move[] {
+  const { run, clock } = parts
+  if (!run.allows('pauses')) return []
   const lengths = new Set([...clock.deadlines.map(({ inMs }) => inMs), DAY_MS])
   return Array.from(lengths, (ms) => ({
     kind: 'pause',
@@ -62,28 +62,28 @@ export function listPauses(parts: Parts): Move[] {
     detail: '',
     ms,
     take() {
-      stage.faults.pauses++
-      stage.record(null, null, { kind: 'time', ms, isPause: true })
+      run.faults.pauses++
+      run.record(null, null, { kind: 'time', ms, isPause: true })
       return clock.advance(ms)
     },
   }))
 }
 
-export function wait({ stage, clock }: Parts, ms: number): Move {
+export function wait({ run, clock }: RunParts, ms: number): Move {
   const take = (): Promise<void> => {
-    stage.record(null, null, { kind: 'time', ms, isPause: false })
+    run.record(null, null, { kind: 'time', ms, isPause: false })
     return clock.advance(ms)
   }
   return { kind: 'wait', actor: null, detail: '', ms, take }
 }
 
 /** The sleeps of one process end in order, so this returns the first of each. */
-function listSleeps({ clock }: Parts): Armed[] {
+function listSleeps({ clock }: RunParts): Armed[] {
   const sleeps = clock.timers.filter(({ timer, actor }) => timer.isSleep && !actor.isIdle)
   return sleeps.filter((armed) => sleeps.find(({ actor }) => actor.process === armed.actor.process) === armed)
 }
 
-function findNextTime(parts: Parts, sleeps: readonly Armed[], { fruitlessWaits }: Situation): Move | null {
+function findNextTime(parts: RunParts, sleeps: readonly Armed[], { fruitlessWaits }: Situation): Move | null {
   const { clock, cast } = parts
   const [next] = clock.timers
   const isAwaited = sleeps.length > 0 || cast.actors.some((actor) => actor.isAwaited)
@@ -99,15 +99,15 @@ function findNextTime(parts: Parts, sleeps: readonly Armed[], { fruitlessWaits }
   return next.timer.isSleep ? wake(parts, next, ms) : wait(parts, ms)
 }
 
-function wake({ stage, clock, traffic }: Parts, armed: Armed, ms: number): Move {
+function wake({ run, clock, traffic }: RunParts, armed: Armed, ms: number): Move {
   const { actor, place, timer } = armed
   const take = async (): Promise<void> => {
     await clock.advance(ms)
     const awaited = traffic.pending.find(
       (one) => one.actor === actor && one.fate !== 'late' && !one.call.isReady,
     )
-    stage.context.isTimed = true
-    stage.record(actor, place, {
+    run.context.isTimed = true
+    run.record(actor, place, {
       kind: 'wake',
       ms: timer.request.ms,
       pending: awaited?.call.described ?? null,

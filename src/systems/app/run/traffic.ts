@@ -6,7 +6,7 @@ import { type Call, type Reply, type Session, type Settled, unwrap } from '../ru
 import { runAsChecker } from '../runtime/caller.ts'
 import type { Actor, Process } from './actor.ts'
 import type { Clock } from './clock.ts'
-import type { Stage } from './stage.ts'
+import type { RunState } from './runState.ts'
 
 export interface Pending {
   readonly call: Call
@@ -41,7 +41,7 @@ export class Traffic {
   private readonly sessionNames = new Map<Session, string>()
 
   constructor(
-    private readonly stage: Stage,
+    private readonly run: RunState,
     private readonly clock: Clock,
   ) {}
 
@@ -51,20 +51,20 @@ export class Traffic {
   }
 
   hold(actor: Actor, call: Call): Promise<unknown> {
-    const { stage } = this
-    const { activity, used } = stage.context
+    const { run } = this
+    const { activity, used } = run.context
     const { state } = actor.process
     if (state === 'dead') return new Promise(() => {})
     used.add(call.server)
     if (state !== 'running') {
       const reply = call.send({ isScheduled: false, choose: () => 0, offsetMs: this.clock.now })
-      if (!call.isRead) stage.noteChange(call.server)
+      if (!call.isRead) run.noteChange(call.server)
       return activity.jobs.track(reply).then(({ settled }) => unwrap(settled))
     }
     this.requireResumed(actor)
     this.requireSameClock(call)
     const { promise, resolve } = Promise.withResolvers<Settled>()
-    const place = stage.locate(actor)
+    const place = run.locate(actor)
     const progress = { reply: null, arrival: null, sent: -1, blockers: null }
     this.pending.push({ call, actor, place, state: 'held', ...progress, fate: 'delivered', deliver: resolve })
     return promise.then(unwrap)
@@ -73,7 +73,7 @@ export class Traffic {
   /** Code that runs although we haven't resumed it would escape the schedule. */
   requireResumed({ name, process }: Actor): void {
     if (process.isResumed) return
-    this.stage.context.activity.stop(
+    this.run.context.activity.stop(
       'inconclusive',
       sentence`${data(name)} carried on by itself, so it waits for something that isn't scheduled, or shares memory with another copy of the application`,
     )
@@ -93,7 +93,7 @@ export class Traffic {
 
   /** Takes a call one step further at its server. */
   send(pending: Pending): void {
-    const { stage } = this
+    const { run } = this
     const { call, actor } = pending
     const commit = pending.reply?.commit
     const answer = (reply: Reply): void => {
@@ -102,12 +102,12 @@ export class Traffic {
     Object.assign(pending, { state: 'sent', reply: null, arrival: null, blockers: null })
     if (commit === undefined) this.recordSend(pending, call.served && this.serve(pending, answer))
     if (call.served !== undefined) return
-    const choose = (count: number): number => stage.chooseValue(actor, count)
+    const choose = (count: number): number => run.chooseValue(actor, count)
     const reply = runAsChecker(
       async () => commit?.() ?? call.send({ isScheduled: true, choose, offsetMs: this.clock.now }),
     )
     pending.arrival = reply.then(answer, (error: Error) => {
-      stage.context.activity.stop('invalid', data(error.message), pending.place)
+      run.context.activity.stop('invalid', data(error.message), pending.place)
       answer({ settled: { error }, result: describeFailure(error) })
     })
   }
@@ -122,27 +122,27 @@ export class Traffic {
 
   /** Deals with the reply that a call has got. */
   async complete(pending: Pending): Promise<void> {
-    const { stage } = this
+    const { run } = this
     const { call, actor, place, sent, fate } = pending
     const reply = pending.reply!
     pending.blockers = null
-    stage.context.wasCold ||= reply.isColdStart === true
+    run.context.wasCold ||= reply.isColdStart === true
     if (reply.isMistake && reply.result.kind === 'error')
-      stage.context.activity.stop('invalid', data(reply.result.text), place)
+      run.context.activity.stop('invalid', data(reply.result.text), place)
     if (reply.commit !== undefined) {
       pending.state = 'uncommitted'
       return
     }
     const isCommitted = call.session?.isAutocommit !== false
-    if (!call.isRead && isCommitted) stage.noteChange(call.server)
-    if (sent >= 0 && reply.hasWritten) stage.record(actor, place, { kind: 'write', sent, isCommitted })
-    if (sent >= 0) stage.record(actor, place, { kind: 'answer', sent, result: reply.result })
+    if (!call.isRead && isCommitted) run.noteChange(call.server)
+    if (sent >= 0 && reply.hasWritten) run.record(actor, place, { kind: 'write', sent, isCommitted })
+    if (sent >= 0) run.record(actor, place, { kind: 'answer', sent, result: reply.result })
     if (!call.isRoutine && fate !== 'late') this.remember(pending, reply)
 
     if (fate === 'late') return this.drop(pending)
     if (fate === 'lost') return this.timeOut(pending)
     if (fate === 'resent') {
-      stage.record(actor, place, { kind: 'resend', call: call.described })
+      run.record(actor, place, { kind: 'resend', call: call.described })
       await call.session!.release()
       Object.assign(pending, { state: 'held', fate: 'delivered', reply: null })
     } else if (this.mayBeOvertaken(pending)) pending.state = 'answered'
@@ -151,7 +151,7 @@ export class Traffic {
 
   receive(pending: Pending): void {
     const { actor, place, sent, reply } = pending
-    if (sent >= 0) this.stage.record(actor, place, { kind: 'receive', sent })
+    if (sent >= 0) this.run.record(actor, place, { kind: 'receive', sent })
     this.deliver(pending, reply!.settled)
   }
 
@@ -159,7 +159,7 @@ export class Traffic {
   async timeOut(pending: Pending): Promise<void> {
     const { call, actor, place, sent, state } = pending
     const { session, described } = call
-    this.stage.record(actor, place, {
+    this.run.record(actor, place, {
       kind: 'timeout',
       call: described,
       sent: state === 'held' || sent < 0 ? null : sent,
@@ -175,10 +175,10 @@ export class Traffic {
 
   async release(session: Session, user: Actor): Promise<void> {
     const hadTransaction = await session.release()
-    if (session.server.version === null) this.stage.noteChange(session.server)
+    if (session.server.version === null) this.run.noteChange(session.server)
     const connection = this.sessionNames.get(session)
     if (hadTransaction && connection !== undefined)
-      this.stage.record(user, null, { kind: 'disconnect', connection })
+      this.run.record(user, null, { kind: 'disconnect', connection })
   }
 
   drop(pending: Pending): void {
@@ -188,7 +188,7 @@ export class Traffic {
   private deliver(pending: Pending, settled: Settled): void {
     this.drop(pending)
     pending.actor.process.isResumed = true
-    this.stage.hasChanged ||= pending.actor.process.isShared
+    this.run.hasChanged ||= pending.actor.process.isShared
     pending.deliver(settled)
   }
 
@@ -203,7 +203,7 @@ export class Traffic {
   }
 
   private recordSend(pending: Pending, callee: string | undefined): void {
-    const { context } = this.stage
+    const { context } = this.run
     const { call, actor, place, fate } = pending
     const { session, described, server } = call
     if (session !== null) {
@@ -215,7 +215,7 @@ export class Traffic {
       context.callers.add(actor.root)
       context.called.add(server)
     }
-    pending.sent = this.stage.record(actor, place, {
+    pending.sent = this.run.record(actor, place, {
       kind: 'send',
       call: described,
       connection: session === null ? '' : this.sessionNames.get(session)!,
@@ -233,8 +233,8 @@ export class Traffic {
 
   private requireSameClock({ serverClock, described }: Call): void {
     const isSkewed = serverClock === 'compares' && this.clock.now > MAX_SKEW_MS
-    if (serverClock !== undefined && (this.stage.check.faults.pauses > 0 || isSkewed))
-      this.stage.context.activity.stop('unsupported', describeServerClock(described.verb))
+    if (serverClock !== undefined && (this.run.check.faults.pauses > 0 || isSkewed))
+      this.run.context.activity.stop('unsupported', describeServerClock(described.verb))
   }
 }
 

@@ -3,14 +3,14 @@ import { promiseHooks } from 'node:v8'
 import type { SourceLine } from '../../../core/base/sourceLine.ts'
 import { getCaller } from '../runtime/caller.ts'
 import { listOwnLines } from '../runtime/stack.ts'
-import type { Stage } from './stage.ts'
+import type { RunState } from './runState.ts'
 
 /** Each `await` creates a promise while its function is on the stack. Returns the function that stops watching. */
-export function watchLines(stage: Stage): () => void {
-  const { sources } = stage.context.activity
+export function watchLines(run: RunState): () => void {
+  const { sources } = run.context.activity
   const latest = new WeakMap<object, { readonly line: SourceLine; readonly callers: string[] }>()
   const spell = ({ file, line }: SourceLine): string => `${file}:${line}`
-  stage.locate = (actor) => {
+  run.locate = (actor) => {
     const known = latest.get(actor)
     known?.callers.splice(0)
     return listOwnLines(sources)[0] ?? known?.line ?? null

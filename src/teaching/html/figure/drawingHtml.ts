@@ -11,7 +11,7 @@ import { escapeXml } from '../../../core/draw/svg/svgParts.ts'
 import FLOW_STYLE from '../styles/flow.css' with { type: 'text' }
 import { lanesHtml } from './lanesHtml.ts'
 import { PALETTE_STYLE } from './palette.ts'
-import { MIN_ZOOM } from './stageHtml.ts'
+import { MIN_ZOOM } from './tileDiagramHtml.ts'
 
 /** The size of a layout's cell in pixels. */
 const [CELL, ROW] = [7, 16]

@@ -8,7 +8,7 @@ import { withNameFonts } from '../../../core/draw/svg/nameFont.ts'
 import { escapeXml } from '../../../core/draw/svg/svgParts.ts'
 import { textPixels } from '../../../core/draw/svg/textPixels.ts'
 import { type LaneItem, layOutLane, packRows } from './layOutLanes.ts'
-import { clamp } from './stage/geometry.ts'
+import { clamp } from './tileDiagram/geometry.ts'
 
 /** The width in pixels that each layout is made for. Positions are relative, so it also fits any larger one. */
 export const LANES_WIDTHS = { narrow: 300, wide: 600 } as const

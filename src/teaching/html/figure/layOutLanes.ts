@@ -2,7 +2,7 @@
 import { type Hue, termHue } from '../../../core/base/scene.ts'
 import type { LaneSpan, SpanLane } from '../../../core/base/statePicture.ts'
 import { countLines, textPixels } from '../../../core/draw/svg/textPixels.ts'
-import { cheapest } from './stage/geometry.ts'
+import { cheapest } from './tileDiagram/geometry.ts'
 
 /** A stretch of a row, in pixels from the start of the axis. */
 interface Extent {

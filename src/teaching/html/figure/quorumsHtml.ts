@@ -113,8 +113,8 @@ function headingHtml(round: VoteRound | undefined, final: VoteRound, pointer: st
   const isByFirst = final.by !== '' && final.label.endsWith('}')
   const label = `<b data-pointer="${pointer}">${escapeXml(isByFirst ? `${final.by}: ${unbroken}` : unbroken)}</b>`
   const name = `<span>${label} ${escapeXml(isByFirst ? '' : final.by)}</span>`
-  const stages = [undefined, { ...final, result: null }, final].map(resultHtml)
-  const result = `<div class="quorum-result">${steadyHtml(resultHtml(round), stages)}</div>`
+  const states = [undefined, { ...final, result: null }, final].map(resultHtml)
+  const result = `<div class="quorum-result">${steadyHtml(resultHtml(round), states)}</div>`
   return `<div class="quorum-heading${round ? '' : ' quorum-waiting'}">${name}${result}</div>`
 }
 

@@ -4,7 +4,7 @@ import { WIDE_FLOW } from '../figure/drawingHtml.ts'
 import { LANES_WIDTHS } from '../figure/lanesHtml.ts'
 import { PALETTE_STYLE } from '../figure/palette.ts'
 import { SPACE_TIME_WIDTHS } from '../figure/spaceTimeHtml.ts'
-import { STAGE_WIDTHS } from '../figure/stageHtml.ts'
+import { TILE_DIAGRAM_WIDTHS } from '../figure/tileDiagramHtml.ts'
 import { BREAKS } from '../viewHtml.ts'
 import flow from './flow.css' with { type: 'text' }
 import ideas from './ideas.css' with { type: 'text' }
@@ -15,7 +15,7 @@ import marks from './marks.css' with { type: 'text' }
 import quorums from './quorums.css' with { type: 'text' }
 import race from './race.css' with { type: 'text' }
 import spaceTime from './spaceTime.css' with { type: 'text' }
-import stage from './stage.css' with { type: 'text' }
+import tileDiagram from './tileDiagram.css' with { type: 'text' }
 import variables from './variables.css' with { type: 'text' }
 import views from './views.css' with { type: 'text' }
 
@@ -27,8 +27,8 @@ function alternate(narrow: string, wide: string, pixels: number): string {
 export const VIEW_STYLE = [
   SVG_STYLE,
   PALETTE_STYLE,
-  ...[marks, stage, spaceTime, lanes, flow, ideas, logs, levels, quorums, race, variables, views],
-  alternate('.st-narrow', '.st-wide', STAGE_WIDTHS.wide),
+  ...[marks, tileDiagram, spaceTime, lanes, flow, ideas, logs, levels, quorums, race, variables, views],
+  alternate('.st-narrow', '.st-wide', TILE_DIAGRAM_WIDTHS.wide),
   alternate('.sd>.sd-narrow', '.sd>.sd-wide', SPACE_TIME_WIDTHS.wide),
   alternate('.lanes>.lanes-narrow', '.lanes>.lanes-wide', LANES_WIDTHS.wide),
   alternate('.flow .flow-narrow', '.flow .flow-wide', WIDE_FLOW),

@@ -2,7 +2,7 @@
 import type { RandomStream } from '../../../base/random.ts'
 import type { Choice, Parcel } from '../../../world/choice.ts'
 import { drawPartition, type FaultPlan } from '../faultPlan.ts'
-import type { Stage } from './stage.ts'
+import type { SimulationControl } from './simulationControl.ts'
 
 /** A partition or a crash loses the outsiders' messages. A pause or a delay keeps them for a later round. */
 const METHODS = ['partition', 'pause', 'delay', 'crash'] as const
@@ -22,12 +22,12 @@ export class Isolation {
   private repairs: Choice[] = []
 
   constructor(
-    private readonly stage: Stage,
+    private readonly control: SimulationControl,
     private readonly faults: FaultPlan,
     private readonly rng: RandomStream,
   ) {
     const { crashes = 0, partitions = 0, pauses = 0, holdMs = 0 } = faults
-    const { wire, delayMs: usualMs } = stage.model.options
+    const { wire, delayMs: usualMs } = control.model.options
     this.maxHoldUs = wire === 'fifo' ? 0 : Math.max(0, Math.floor((holdMs - usualMs[1]) * 1000))
     this.left = { crashes, partitions, pauses }
     const draw = (): Method => (rng.chance(1 / 3) ? 'partition' : rng.choose(METHODS))
@@ -45,7 +45,7 @@ export class Isolation {
     this.outsiders = this.method === null ? [] : outsiders
     switch (this.method) {
       case 'partition': {
-        const quorum = this.stage.model.cluster.names.filter((name) => !outsiders.includes(name))
+        const quorum = this.control.model.cluster.names.filter((name) => !outsiders.includes(name))
         this.inject('partitions', drawPartition(this.faults, outsiders, quorum, this.rng), { kind: 'heal' })
         return partitionMs
       }
@@ -62,7 +62,7 @@ export class Isolation {
   }
 
   end(): void {
-    for (const choice of this.repairs) this.stage.take(choice)
+    for (const choice of this.repairs) this.control.take(choice)
     this.method = null
     this.outsiders = []
     this.repairs = []
@@ -70,13 +70,13 @@ export class Isolation {
 
   /** Crashes a node and restarts it at once, if the plan allows it. Messages in flight still reach the node. */
   reboot(node: string): void {
-    if (!this.allows('crash', [node]) || !this.stage.take(this.crashOf(node))) return
+    if (!this.allows('crash', [node]) || !this.control.take(this.crashOf(node))) return
     this.left.crashes--
-    this.stage.take({ kind: 'restart', node })
+    this.control.take({ kind: 'restart', node })
   }
 
   mayCrash(node: string): boolean {
-    return (this.faults.mayCrash ?? this.stage.model.cluster.names).includes(node)
+    return (this.faults.mayCrash ?? this.control.model.cluster.names).includes(node)
   }
 
   excludes(node: string): boolean {
@@ -95,7 +95,7 @@ export class Isolation {
   private allows(method: Method, nodes: readonly string[]): boolean {
     switch (method) {
       case 'partition':
-        return this.left.partitions >= 1 && nodes.length < this.stage.model.cluster.names.length
+        return this.left.partitions >= 1 && nodes.length < this.control.model.cluster.names.length
       case 'pause':
         return this.left.pauses >= nodes.length
       case 'delay':
@@ -106,7 +106,7 @@ export class Isolation {
   }
 
   private inject(kind: keyof Isolation['left'], fault: Choice, repair: Choice): void {
-    if (!this.stage.take(fault)) return
+    if (!this.control.take(fault)) return
     this.left[kind]--
     this.repairs.push(repair)
   }

@@ -15,7 +15,7 @@ import type { StepRecord } from '../../../world/draft.ts'
 import type { FaultPlan, PlannedRequest } from '../faultPlan.ts'
 import { drawOutsiders } from './drawOutsiders.ts'
 import { Isolation } from './isolation.ts'
-import type { Stage } from './stage.ts'
+import type { SimulationControl } from './simulationControl.ts'
 import { Traffic } from './traffic.ts'
 import { Workload } from './workload.ts'
 
@@ -47,25 +47,25 @@ export class Rounds {
   private deposed: string | null = null
 
   constructor(
-    private readonly stage: Stage,
+    private readonly control: SimulationControl,
     faults: FaultPlan,
     requests: readonly PlannedRequest[],
   ) {
-    this.rng = randomStream(stage.model.options.seed, 'rounds')
-    this.isolation = new Isolation(stage, faults, this.rng)
-    this.traffic = new Traffic(stage, faults, this.isolation, this.rng)
-    this.workload = new Workload(requests, stage.model.cluster)
-    this.endUs = stage.timeUs() + faults.untilMs * 1000
+    this.rng = randomStream(control.model.options.seed, 'rounds')
+    this.isolation = new Isolation(control, faults, this.rng)
+    this.traffic = new Traffic(control, faults, this.isolation, this.rng)
+    this.workload = new Workload(requests, control.model.cluster)
+    this.endUs = control.timeUs() + faults.untilMs * 1000
     this.endRate = this.rng.choose(END_RATES)
     this.rebootRate = this.rng.choose(REBOOT_RATES)
   }
 
   /** Plays the rounds, repairs everything and issues the remaining requests, all within the plan's `untilMs`. */
   play(): void {
-    const { stage, rng, traffic, workload, endUs } = this
+    const { control, rng, traffic, workload, endUs } = this
     const minRounds = rng.integer(2, 10)
     let afterRequests = rng.integer(1, 4)
-    for (let round = 0; round < MAX_ROUNDS && !stage.isOver() && stage.timeUs() < endUs; round++) {
+    for (let round = 0; round < MAX_ROUNDS && !control.isOver() && control.timeUs() < endUs; round++) {
       if (workload.isEmpty && afterRequests-- <= 0 && round >= minRounds) break
       const untilUs = this.isolate()
       this.playRound(untilUs)
@@ -73,7 +73,7 @@ export class Rounds {
       this.isolation.end()
     }
     traffic.repair()
-    while (!workload.isEmpty && !stage.isOver()) {
+    while (!workload.isEmpty && !control.isOver()) {
       const waits = !traffic.isQuiet(endUs) || rng.chance(0.3)
       if (!waits || this.step(endUs) === null) this.request()
     }
@@ -87,14 +87,14 @@ export class Rounds {
 
   /** Chooses the next quorum. Returns the time by which its round must end. */
   private isolate(): number {
-    const { stage, rng, leader } = this
+    const { control, rng, leader } = this
     const ousted = leader !== null && rng.chance(OUST) ? leader.name : null
-    const maxMs = this.isolation.begin(drawOutsiders(rng, stage.model.cluster, ousted))
+    const maxMs = this.isolation.begin(drawOutsiders(rng, control.model.cluster, ousted))
     if (leader !== null && this.isolation.excludes(leader.name)) {
       this.deposed = leader.name
       this.leader = null
     }
-    return Math.min(this.endUs, stage.timeUs() + maxMs * 1000)
+    return Math.min(this.endUs, control.timeUs() + maxMs * 1000)
   }
 
   private playRound(untilUs: number): void {
@@ -125,7 +125,7 @@ export class Rounds {
   }
 
   private prolong(untilUs: number): void {
-    while (!this.stage.isOver()) if (this.step(untilUs) === null) break
+    while (!this.control.isOver()) if (this.step(untilUs) === null) break
     this.wait(untilUs)
   }
 
@@ -137,8 +137,8 @@ export class Rounds {
   }
 
   private isActive(): boolean {
-    const { stage } = this
-    return !stage.isOver() && this.traffic.idleSteps < IDLE_STEPS * stage.model.cluster.names.length
+    const { control } = this
+    return !control.isOver() && this.traffic.idleSteps < IDLE_STEPS * control.model.cluster.names.length
   }
 
   /** Applies the next event, and infers from it which node leads. */
@@ -159,18 +159,18 @@ export class Rounds {
     const { rng, deposed } = this
     const leader = this.leader?.name ?? (this.workload.wasRejected ? null : this.anyInsider())
     const target = rng.chance(0.7) ? (leader ?? deposed) : rng.chance(0.6) ? (deposed ?? leader) : null
-    this.stage.take(this.workload.next(target))
+    this.control.take(this.workload.next(target))
   }
 
   private anyInsider(): string | null {
-    const quorum = this.stage.model.cluster.names.filter((name) => !this.isolation.excludes(name))
+    const quorum = this.control.model.cluster.names.filter((name) => !this.isolation.excludes(name))
     return quorum.length === 0 ? null : this.rng.choose(quorum)
   }
 
   /** Lets a random time pass, without skipping an event or going beyond `untilUs`. */
   private wait(untilUs: number): void {
-    const nowUs = this.stage.timeUs()
+    const nowUs = this.control.timeUs()
     const gapUs = Math.floor(Math.min(untilUs, this.traffic.next()?.dueUs ?? nowUs + MAX_WAIT_US) - nowUs)
-    if (gapUs > 0) this.stage.take({ kind: 'wait', untilUs: nowUs + this.rng.integer(1, gapUs) })
+    if (gapUs > 0) this.control.take({ kind: 'wait', untilUs: nowUs + this.rng.integer(1, gapUs) })
   }
 }

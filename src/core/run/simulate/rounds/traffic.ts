@@ -7,7 +7,7 @@ import { envelopeText } from '../../../world/world.ts'
 import type { Due } from '../../due.ts'
 import type { FaultPlan } from '../faultPlan.ts'
 import type { Isolation } from './isolation.ts'
-import type { Stage } from './stage.ts'
+import type { SimulationControl } from './simulationControl.ts'
 
 /** The probabilities of holding back a new message. Each run uses one of them. */
 const HOLD_RATES = [0, 0, 0.05, 0.2]
@@ -28,7 +28,7 @@ export class Traffic {
   private isRepaired = false
 
   constructor(
-    private readonly stage: Stage,
+    private readonly control: SimulationControl,
     private readonly faults: FaultPlan,
     private readonly isolation: Isolation,
     private readonly rng: RandomStream,
@@ -39,18 +39,18 @@ export class Traffic {
   /** Repairs everything. No faults are injected from then on. */
   repair(): void {
     this.isRepaired = true
-    this.stage.take({ kind: 'repair' })
+    this.control.take({ kind: 'repair' })
   }
 
   /** Returns the earliest event that isn't waiting for a paused node. */
   next(): Due | undefined {
-    for (const due of this.stage.pending()) if (!this.isBlocked(due)) return due
+    for (const due of this.control.pending()) if (!this.isBlocked(due)) return due
     return undefined
   }
 
   /** Returns true if no message will arrive before the next timer fires, or before `untilUs`. */
   isQuiet(untilUs: number): boolean {
-    for (const due of this.stage.pending()) {
+    for (const due of this.control.pending()) {
       if (this.isBlocked(due) || this.wasRefused(due)) continue
       return due.dueUs > untilUs || due.choice.kind === 'fire'
     }
@@ -59,12 +59,12 @@ export class Traffic {
 
   /** Applies the earliest possible event that is due by `untilUs`. Returns null if there is none. */
   step(untilUs: number): StepRecord | null {
-    for (const due of this.stage.pending()) {
+    for (const due of this.control.pending()) {
       if (due.dueUs > untilUs) return null
       if (this.isBlocked(due)) continue
       const text = due.choice.kind === 'deliver' ? envelopeText(due.choice.parcel) : null
       const isNew = text !== null && !this.delivered.has(text)
-      const step = this.stage.takeEvent(this.withFaults(due.choice, text), due.dueUs)
+      const step = this.control.takeEvent(this.withFaults(due.choice, text), due.dueUs)
       if (step === null) {
         if (text !== null) this.refused.add(text)
         continue
@@ -74,7 +74,7 @@ export class Traffic {
         this.delivered.add(text)
         this.idleSteps = 0
       }
-      for (const node of step.crashed) this.stage.take({ kind: 'restart', node })
+      for (const node of step.crashed) this.control.take({ kind: 'restart', node })
       return step
     }
     return null
@@ -105,14 +105,14 @@ export class Traffic {
 
   /** Returns a choice that loses or delays the message, or null. A duplicate is held back to arrive late. */
   private messageFault(message: Parcel, text: string, isNew: boolean): Choice | null {
-    const { rng, stage, isolation } = this
+    const { rng, control, isolation } = this
     const { loss = 0, duplicate = 0, sparesClients = false } = this.faults
     const isExposed =
-      isNew && (!sparesClients || [message.from, message.to].every((name) => name in stage.model.nodes))
+      isNew && (!sparesClients || [message.from, message.to].every((name) => name in control.model.nodes))
     if (isExposed && rng.chance(loss)) return { kind: 'drop', parcel: message }
     if (this.tampered.has(text)) return null
     const isDuplicated =
-      isExposed && rng.chance(duplicate) && stage.take({ kind: 'duplicate', parcel: message })
+      isExposed && rng.chance(duplicate) && control.take({ kind: 'duplicate', parcel: message })
     if (!isDuplicated && !isolation.holds(message) && !(isNew && rng.chance(this.holdRate))) return null
     this.tampered.add(text)
     if (isolation.maxHoldUs === 0) return null

@@ -1,25 +1,25 @@
-/** Checks the layout of a stage without a browser, from the boxes that its elements are given. */
+/** Checks the layout of a tile diagram without a browser, from the boxes that its elements are given. */
 import type { Scene } from '../../../src/core/base/scene.ts'
-import { placeLabels } from '../../../src/teaching/html/figure/stage/placeLabels.ts'
-import { layOutStage } from '../../../src/teaching/html/figure/stage/stageLayout.ts'
-import { stageParts } from '../../../src/teaching/html/figure/stage/stageParts.ts'
-import { surveyScenes } from '../../../src/teaching/html/figure/stage/survey.ts'
-import { STAGE_WIDTHS } from '../../../src/teaching/html/figure/stageHtml.ts'
+import { placeLabels } from '../../../src/teaching/html/figure/tileDiagram/placeLabels.ts'
+import { surveyScenes } from '../../../src/teaching/html/figure/tileDiagram/survey.ts'
+import { tileDiagramParts } from '../../../src/teaching/html/figure/tileDiagram/tileDiagramParts.ts'
+import { layOutTiles } from '../../../src/teaching/html/figure/tileDiagram/tileLayout.ts'
+import { TILE_DIAGRAM_WIDTHS } from '../../../src/teaching/html/figure/tileDiagramHtml.ts'
 
 /** Lists the tiles and labels that overlap or leave the picture, and any messages that it doesn't account for. */
-export function stageFlaws(
+export function tileDiagramFlaws(
   scenes: readonly Scene[],
   shown: readonly number[] = [...scenes.keys()],
-  widths: readonly number[] = Object.values(STAGE_WIDTHS),
+  widths: readonly number[] = Object.values(TILE_DIAGRAM_WIDTHS),
 ): string[] {
   if (shown.length === 0) return []
   const survey = surveyScenes(scenes)
   return widths.flatMap((width) => {
-    const layout = layOutStage(survey, width)
+    const layout = layOutTiles(survey, width)
     return shown.flatMap((at) => {
       const scene = scenes[at]!
       const labels = placeLabels(layout, scene)
-      const boxes = stageParts(layout, scene, labels)
+      const boxes = tileDiagramParts(layout, scene, labels)
         .filter(({ attributes }) => /st-(?:node|client|message|note)/.test(attributes.class))
         .map(({ key, attributes }) => {
           const [left, top, w, h] = attributes.style.match(/-?\d+(?=px)/g).map(Number)

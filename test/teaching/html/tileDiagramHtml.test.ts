@@ -1,10 +1,10 @@
 /** Lays out made-up clusters that are larger, busier and wordier than those of the course. */
 import { expect, test } from 'vitest'
 import type { Scene, SceneMessage, SceneNode } from '../../../src/core/base/scene.ts'
-import { layOutStage } from '../../../src/teaching/html/figure/stage/stageLayout.ts'
-import { surveyScenes } from '../../../src/teaching/html/figure/stage/survey.ts'
-import { stageHtml } from '../../../src/teaching/html/figure/stageHtml.ts'
-import { stageFlaws } from './stageFlaws.ts'
+import { surveyScenes } from '../../../src/teaching/html/figure/tileDiagram/survey.ts'
+import { layOutTiles } from '../../../src/teaching/html/figure/tileDiagram/tileLayout.ts'
+import { tileDiagramHtml } from '../../../src/teaching/html/figure/tileDiagramHtml.ts'
+import { tileDiagramFlaws } from './tileDiagramFlaws.ts'
 
 const node = (name: string, more: Partial<SceneNode> = {}): SceneNode => ({
   ...{ name, role: '', status: '', mood: 'plain', term: null, side: 0 },
@@ -17,7 +17,7 @@ const sceneOf = (nodes: SceneNode[], sent: string[] = [], more: Partial<Scene> =
   })
   return { timeMs: 0, nodes, clients: [], cuts: [], messages, ...more }
 }
-const textOf = (scene: Scene): string => stageHtml([scene], 0).replace(/<[^>]*>/g, '|')
+const textOf = (scene: Scene): string => tileDiagramHtml([scene], 0).replace(/<[^>]*>/g, '|')
 
 test.each([
   [1, 1],
@@ -46,7 +46,7 @@ test.each([
     }
   })
   const cuts = count > 1 ? [{ from: 'node-0', to: 'node-1', isOneWay: false }] : []
-  expect(stageFlaws([sceneOf(nodes, sent, { clients, cuts })], [0], [260, 320, 640])).toEqual([])
+  expect(tileDiagramFlaws([sceneOf(nodes, sent, { clients, cuts })], [0], [260, 320, 640])).toEqual([])
 })
 
 test('roles are columns on a desktop and rows on a phone', () => {
@@ -56,8 +56,8 @@ test('roles are columns on a desktop and rows on a phone', () => {
   ]
   const survey = surveyScenes([sceneOf(nodes, ['tm|rm1|prepare', 'tm|rm2|prepare'])])
   const tiers = [['tm'], ['rm1', 'rm2']]
-  expect(layOutStage(survey, 640)).toMatchObject({ tiers, isRows: false })
-  expect(layOutStage(survey, 320)).toMatchObject({ tiers, isRows: true })
+  expect(layOutTiles(survey, 640)).toMatchObject({ tiers, isRows: false })
+  expect(layOutTiles(survey, 320)).toMatchObject({ tiers, isRows: true })
 })
 
 test('messages on one link are counted', () => {
@@ -82,7 +82,7 @@ test('a partition, a one-way partition and a single cut link each get a wall and
   }
   for (const [name, scene] of Object.entries(scenes)) {
     expect(textOf(scene)).toContain(`|${name}|`)
-    expect(stageHtml([scene], 0)).toMatch(/st-wall.*st-stuck/s)
+    expect(tileDiagramHtml([scene], 0)).toMatch(/st-wall.*st-stuck/s)
   }
 })
 
@@ -91,5 +91,5 @@ test('every text of a scene is escaped', () => {
   const values = [{ column: text, text, hue: text }]
   const nodes = [node(text, { role: text, status: text, values, log: [{ text }], term: { number: 1, text } })]
   const clients = [{ name: `c${text}`, to: text, request: text, reply: text, hue: text }]
-  expect(stageHtml([sceneOf(nodes, [`c${text}|${text}|${text}`], { clients })], 0)).not.toContain('<x')
+  expect(tileDiagramHtml([sceneOf(nodes, [`c${text}|${text}|${text}`], { clients })], 0)).not.toContain('<x')
 })

@@ -14,8 +14,8 @@ import {
   type Point,
   pointOn,
 } from './geometry.ts'
-import { PILL_HEIGHT, SHARES, type StageLayout } from './stageLayout.ts'
 import { pairKey, pillWidth } from './survey.ts'
+import { PILL_HEIGHT, SHARES, type TileLayout } from './tileLayout.ts'
 import { type Wall, wallsOf } from './walls.ts'
 
 export interface Label {
@@ -55,7 +55,7 @@ const NUDGE_STEP = 13
 
 /** `progressOf` says how far a message has traveled, from 0 to 1. It is followed as far as there is room. */
 export function placeLabels(
-  layout: StageLayout,
+  layout: TileLayout,
   scene: Scene,
   progressOf?: (message: SceneMessage) => number,
 ): Labels {
@@ -71,7 +71,7 @@ export function placeLabels(
 
 function placeAround(
   taken: Box[],
-  layout: StageLayout,
+  layout: TileLayout,
   scene: Scene,
   bundles: readonly Bundle[],
   progressOf?: (message: SceneMessage) => number,
@@ -144,7 +144,7 @@ function placeAround(
 }
 
 /** Maps progress to the part of a curve between its tiles. A message that a partition stops gets halfway. */
-function shareAt({ tiles }: StageLayout, message: SceneMessage, curve: Curve, progress: number): number {
+function shareAt({ tiles }: TileLayout, message: SceneMessage, curve: Curve, progress: number): number {
   const ends = [tiles.get(message.from)!, tiles.get(message.to)!]
   const open = SHARES.filter((share) => {
     const point = { ...pointOn(curve, share), w: 0, h: 0 }
@@ -155,7 +155,7 @@ function shareAt({ tiles }: StageLayout, message: SceneMessage, curve: Curve, pr
 }
 
 /** Groups the messages of each link, or only the equal ones. The first bundle of each label comes first. */
-function bundlesOf({ curveOf }: StageLayout, scene: Scene, isByLabel: boolean): Bundle[] {
+function bundlesOf({ curveOf }: TileLayout, scene: Scene, isByLabel: boolean): Bundle[] {
   const groups = Map.groupBy(scene.messages, ({ from, to, fate, label }) =>
     [from, to, fate, isByLabel && label].join('\n'),
   )
@@ -181,7 +181,7 @@ function textsOf(messages: readonly SceneMessage[]): string[] {
 }
 
 /** The count goes in the bottom margin, which has no tiles. */
-function restOf({ frame }: StageLayout, count: number): Label {
+function restOf({ frame }: TileLayout, count: number): Label {
   const text = tn(count, '+{n} more message', '+{n} more messages')
   const w = textPixels(text) + 12
   return { text, box: { x: frame.w - w / 2, y: frame.h - NAME_HEIGHT / 2, w, h: NAME_HEIGHT } }

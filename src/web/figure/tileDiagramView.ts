@@ -1,18 +1,18 @@
-/** Keeps the elements of a stage in step with its parts, for figures and for the player. */
-import type { Point } from '../../teaching/html/figure/stage/geometry.ts'
-import type { StageLayout } from '../../teaching/html/figure/stage/stageLayout.ts'
-import type { Part } from '../../teaching/html/figure/stage/stageParts.ts'
-import { STAGE_WIDTHS } from '../../teaching/html/figure/stageHtml.ts'
+/** Keeps the elements of a tile diagram in step with its parts, for figures and for the player. */
+import type { Point } from '../../teaching/html/figure/tileDiagram/geometry.ts'
+import type { Part } from '../../teaching/html/figure/tileDiagram/tileDiagramParts.ts'
+import type { TileLayout } from '../../teaching/html/figure/tileDiagram/tileLayout.ts'
+import { TILE_DIAGRAM_WIDTHS } from '../../teaching/html/figure/tileDiagramHtml.ts'
 
 const FLIGHT_MS = 450
 const MIN_WIDTH = 260
 
-export class StageView {
+export class TileDiagramView {
   readonly element = document.createElement('div')
   private shown = new Map<string, { readonly part: Part; readonly element: HTMLElement }>()
 
   /** An element lasts as long as its key, and so keeps the focus. If `animates`, messages fly in and out. */
-  show({ frame }: StageLayout, parts: readonly Part[], animates: boolean): void {
+  show({ frame }: TileLayout, parts: readonly Part[], animates: boolean): void {
     const before = this.shown
     this.element.className = animates ? 'st st-stepped' : 'st'
     this.element.style.cssText = `width:${frame.w}px;height:${frame.h}px`
@@ -41,9 +41,9 @@ export class StageView {
   }
 }
 
-/** Returns the width for a stage in `container`. Near a width of the static picture, it is that width. */
-export function stageWidthIn(container: HTMLElement): number {
-  const { narrow, wide } = STAGE_WIDTHS
+/** Returns the width for a tile diagram in `container`. Near a width of the static picture, it is that width. */
+export function tileDiagramWidthIn(container: HTMLElement): number {
+  const { narrow, wide } = TILE_DIAGRAM_WIDTHS
   const room = container.clientWidth || wide
   if (room >= narrow && room < narrow + 60) return narrow
   return Math.max(MIN_WIDTH, Math.min(wide, room - (room % 10)))

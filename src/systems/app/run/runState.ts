@@ -44,7 +44,7 @@ export class CheckContext {
   ) {}
 }
 
-export class Stage {
+export class RunState {
   readonly check: Check
   readonly events: RaceEvent[] = []
   readonly faults: { [kind in FaultKind]: number } = { crashes: 0, timeouts: 0, pauses: 0, duplicates: 0 }

@@ -4,7 +4,7 @@ import type { StepRecord } from '../../../world/draft.ts'
 import type { Model } from '../../../world/model.ts'
 import type { Due } from '../../due.ts'
 
-export interface Stage {
+export interface SimulationControl {
   readonly model: Model
   timeUs(): number
   /** Returns true if the run has reached its step limit, or if its verdicts can no longer change. */

@@ -1,29 +1,32 @@
-/** Plays the scenes of a figure on a stage that fits its container. */
+/** Plays the scenes of a figure on a tile diagram that fits its container. */
 import type { Scene } from '../../core/base/scene.ts'
-import { placeLabels } from '../../teaching/html/figure/stage/placeLabels.ts'
-import { layOutStage } from '../../teaching/html/figure/stage/stageLayout.ts'
-import { pillPart, stageParts } from '../../teaching/html/figure/stage/stageParts.ts'
-import { surveyScenes } from '../../teaching/html/figure/stage/survey.ts'
-import { stageZoom } from '../../teaching/html/figure/stageHtml.ts'
-import { StageView, stageWidthIn } from './stageView.ts'
+import { placeLabels } from '../../teaching/html/figure/tileDiagram/placeLabels.ts'
+import { surveyScenes } from '../../teaching/html/figure/tileDiagram/survey.ts'
+import { pillPart, tileDiagramParts } from '../../teaching/html/figure/tileDiagram/tileDiagramParts.ts'
+import { layOutTiles } from '../../teaching/html/figure/tileDiagram/tileLayout.ts'
+import { tileDiagramZoom } from '../../teaching/html/figure/tileDiagramHtml.ts'
+import { TileDiagramView, tileDiagramWidthIn } from './tileDiagramView.ts'
 
 /** A step that spans more scenes than this doesn't animate the messages in between. */
 const MAX_PASSED = 10
 
 /** Replaces the content of `root`. The result shows scene `at`, and highlights what has changed `since`. */
-export function mountStage(root: HTMLElement, scenes: readonly Scene[]): (at: number, since: number) => void {
-  const view = new StageView()
+export function mountTileDiagram(
+  root: HTMLElement,
+  scenes: readonly Scene[],
+): (at: number, since: number) => void {
+  const view = new TileDiagramView()
   const frame = Object.assign(document.createElement('div'), { className: 'st-frame' })
   frame.append(view.element)
   root.replaceChildren(frame)
   const survey = surveyScenes(scenes)
-  let layout = layOutStage(survey, stageWidthIn(frame))
+  let layout = layOutTiles(survey, tileDiagramWidthIn(frame))
   let shown: readonly [at: number, since: number] | null = null
 
   const draw = (at: number, since: number, animates: boolean): void => {
     const scene = scenes[at]!
-    view.show(layout, stageParts(layout, scene, placeLabels(layout, scene), scenes[since]), animates)
-    view.element.style.zoom = String(stageZoom(layout))
+    view.show(layout, tileDiagramParts(layout, scene, placeLabels(layout, scene), scenes[since]), animates)
+    view.element.style.zoom = String(tileDiagramZoom(layout))
     shown = [at, since]
   }
   /** Animates the messages that were both sent and delivered within a step. */
@@ -36,8 +39,8 @@ export function mountStage(root: HTMLElement, scenes: readonly Scene[]): (at: nu
     }
   }
   new ResizeObserver(() => {
-    if (frame.clientWidth === 0 || stageWidthIn(frame) === layout.frame.w) return
-    layout = layOutStage(survey, stageWidthIn(frame))
+    if (frame.clientWidth === 0 || tileDiagramWidthIn(frame) === layout.frame.w) return
+    layout = layOutTiles(survey, tileDiagramWidthIn(frame))
     // A new height inside the observer's callback would be reported as a loop.
     requestAnimationFrame(() => shown && draw(...shown, false))
   }).observe(frame)

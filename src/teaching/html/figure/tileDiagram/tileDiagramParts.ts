@@ -4,9 +4,9 @@ import type { Scene, SceneMessage, SceneNode } from '../../../../core/base/scene
 import { escapeXml } from '../../../../core/draw/svg/svgParts.ts'
 import { angleOn, type Box, between, type Curve, type Point, pointOn } from './geometry.ts'
 import type { Label, Labels, Pill } from './placeLabels.ts'
-import type { StageLayout } from './stageLayout.ts'
 import { pairKey } from './survey.ts'
 import { clientHtml, nodeTile } from './tileHtml.ts'
+import type { TileLayout } from './tileLayout.ts'
 
 export interface Part {
   readonly key: string
@@ -26,7 +26,12 @@ const [ARROW, CROSS, LOOP] = [
 ]
 
 /** The nodes that differ from the scene `before` are highlighted. */
-export function stageParts(layout: StageLayout, scene: Scene, labels: Labels, before: Scene = scene): Part[] {
+export function tileDiagramParts(
+  layout: TileLayout,
+  scene: Scene,
+  labels: Labels,
+  before: Scene = scene,
+): Part[] {
   const { walls, wallNames, pills, rest } = labels
   const pieces = walls.flatMap((wall) => wall.pieces)
   return [
@@ -53,7 +58,7 @@ function pathOf(curve: Curve): string {
 }
 
 /** Draws only the links that the scene uses: for a message, for a request, or to carry a short wall. */
-function linksHtml({ curveOf }: StageLayout, { nodes, clients, messages, cuts }: Scene): string {
+function linksHtml({ curveOf }: TileLayout, { nodes, clients, messages, cuts }: Scene): string {
   const sides = new Map(nodes.map(({ name, side }) => [name, side]))
   const paths = (links: readonly Pick<SceneMessage, 'from' | 'to'>[]): string =>
     [...new Map(links.map(({ from, to }) => [pairKey(from, to), curveOf(from, to)])).values()]
@@ -68,7 +73,7 @@ function linksHtml({ curveOf }: StageLayout, { nodes, clients, messages, cuts }:
   return `<svg aria-hidden="true"><path d="${open}"/><path class="st-cut" d="${broken}"/></svg>`
 }
 
-function nodePart({ tiles, shapes }: StageLayout, node: SceneNode, before: SceneNode): Part {
+function nodePart({ tiles, shapes }: TileLayout, node: SceneNode, before: SceneNode): Part {
   const { className, title, html } = nodeTile(node, before, shapes.get(node.role)!)
   const attributes = {
     class: className,
@@ -79,7 +84,7 @@ function nodePart({ tiles, shapes }: StageLayout, node: SceneNode, before: Scene
   return { key: `node ${node.name}`, attributes, html }
 }
 
-function clientPart({ tiles }: StageLayout, { clients }: Scene, name: string): Part {
+function clientPart({ tiles }: TileLayout, { clients }: Scene, name: string): Part {
   const client = clients.find((one) => one.name === name)
   const box = tiles.get(name)!
   const isAnswered = client !== undefined && client.reply !== null

@@ -1,4 +1,4 @@
-/** Lays out the stage for a whole run: the nodes, then each client beside its node, then the links. */
+/** Lays out the tile diagram for a whole run: the nodes, then each client beside its node, then the links. */
 
 import { sum } from '../../../../core/base/collections.ts'
 import {
@@ -18,7 +18,7 @@ import { type NodePlaces, type Plan, placeNodes } from './placeNodes.ts'
 import { pairKey, type Survey } from './survey.ts'
 
 /** The origin is the top left corner. `tiles` has the clients too. */
-export interface StageLayout extends Omit<NodePlaces, 'cost'> {
+export interface TileLayout extends Omit<NodePlaces, 'cost'> {
   readonly survey: Survey
   readonly frame: Box
   /** Returns the path from one tile's center to another's, or null if either has no tile. */
@@ -32,20 +32,20 @@ export const PILL_HEIGHT = 22
 export const SHARES = Array.from({ length: 39 }, (_, i) => (i + 1) / 40)
 const BENDS = outward([12, 24, 36, 50, 64, 80, 100, 130])
 
-/** A stage that would exceed `maxHeight` gives up room for messages, which are then counted instead of drawn. */
-export function layOutStage(
+/** A tile diagram that would exceed `maxHeight` gives up room for messages, which are then counted instead of drawn. */
+export function layOutTiles(
   survey: Survey,
   width: number,
   kept?: Plan,
   maxHeight = Number.POSITIVE_INFINITY,
-): StageLayout {
+): TileLayout {
   let layout = layOutWith(survey, width, kept, 1)
   for (const spacing of [0.65, 0.3])
     if (layout.frame.h > maxHeight) layout = layOutWith(survey, width, layout, spacing)
   return layout
 }
 
-function layOutWith(survey: Survey, width: number, kept: Plan | undefined, spacing: number): StageLayout {
+function layOutWith(survey: Survey, width: number, kept: Plan | undefined, spacing: number): TileLayout {
   const nodes = placeNodes(survey, width - 2 * SIDE, kept, spacing)
   const placed = new Map(nodes.tiles)
   for (const name of survey.clients.keys())

@@ -1,26 +1,30 @@
-/** The figures' stage for a run that is still going: nodes are buttons, and messages and timers move. */
+/** The figures' tile diagram for a run that is still going: nodes are buttons, and messages and timers move. */
 import { type ReactNode, useEffect, useRef } from 'react'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
 import type { NodeStatus } from '../../core/world/clusterDetails.ts'
 import { MOVE_KINDS } from '../../core/world/moveKinds.ts'
-import { placeLabels } from '../../teaching/html/figure/stage/placeLabels.ts'
-import { layOutStage, type StageLayout } from '../../teaching/html/figure/stage/stageLayout.ts'
-import { boxStyle, type Part, stageParts } from '../../teaching/html/figure/stage/stageParts.ts'
-import { type Survey, surveyScenes } from '../../teaching/html/figure/stage/survey.ts'
-import { StageView, stageWidthIn } from '../figure/stageView.ts'
+import { placeLabels } from '../../teaching/html/figure/tileDiagram/placeLabels.ts'
+import { type Survey, surveyScenes } from '../../teaching/html/figure/tileDiagram/survey.ts'
+import {
+  boxStyle,
+  type Part,
+  tileDiagramParts,
+} from '../../teaching/html/figure/tileDiagram/tileDiagramParts.ts'
+import { layOutTiles, type TileLayout } from '../../teaching/html/figure/tileDiagram/tileLayout.ts'
+import { TileDiagramView, tileDiagramWidthIn } from '../figure/tileDiagramView.ts'
 import type { Controller, PlayerState } from './controller.ts'
 import type { PlayerScene, SceneNode, Tool } from './messages.ts'
 import { WORDS } from './words.ts'
 
-/** On a phone, the site's bar, a tour's sentence and the keys share one screen with the stage. */
-const PHONE = { width: 552, aroundStage: 350 }
+/** On a phone, the site's bar, a tour's sentence and the keys share one screen with the tile diagram. */
+const PHONE = { width: 552, aroundDiagram: 350 }
 
-interface LiveStageProps {
+interface LiveTileDiagramProps {
   readonly controller: Controller
   readonly tool: Tool
 }
 
-export function LiveStage({ controller, tool }: LiveStageProps): ReactNode {
+export function LiveTileDiagram({ controller, tool }: LiveTileDiagramProps): ReactNode {
   const frame = useRef<HTMLDivElement>(null)
   const painter = useRef<Painter>(null)
   useEffect(() => {
@@ -39,11 +43,11 @@ export function LiveStage({ controller, tool }: LiveStageProps): ReactNode {
 
 /** Draws every frame without React. */
 class Painter {
-  private readonly view = new StageView()
+  private readonly view = new TileDiagramView()
   private readonly observers: readonly (ResizeObserver | IntersectionObserver)[]
   private tool: Tool = 'crash'
   private width: number
-  private laidOut: (Pick<PlayerState, 'preview' | 'scene'> & { layout: StageLayout; needs: string }) | null =
+  private laidOut: (Pick<PlayerState, 'preview' | 'scene'> & { layout: TileLayout; needs: string }) | null =
     null
 
   constructor(
@@ -51,9 +55,9 @@ class Painter {
     private readonly controller: Controller,
   ) {
     frame.replaceChildren(this.view.element)
-    this.width = stageWidthIn(frame)
+    this.width = tileDiagramWidthIn(frame)
     const resizes = new ResizeObserver(() => {
-      this.width = stageWidthIn(frame)
+      this.width = tileDiagramWidthIn(frame)
       requestAnimationFrame(this.paint)
     })
     const scrolls = new IntersectionObserver((entries) => {
@@ -95,7 +99,7 @@ class Painter {
       one.isRepeat && state.isPlaying ? { ...one, label: '' } : one,
     )
     const labels = placeLabels(layout, { ...scene, messages }, ({ id }) => progress.get(id)!)
-    const parts = stageParts(layout, scene, labels).map((part) => {
+    const parts = tileDiagramParts(layout, scene, labels).map((part) => {
       const node = scene.nodes.find(({ name }) => name === part.attributes['data-node'])
       if (node === undefined) return part
       const verb = `<i class="unseen">${escapeXml(effectOf(node, this.tool)[1])} </i>`
@@ -113,7 +117,7 @@ class Painter {
   }
 
   /** The layout grows with what the run shows, but keeps its nodes in their places while they fit. */
-  private layoutFor(scene: PlayerScene): StageLayout {
+  private layoutFor(scene: PlayerScene): TileLayout {
     const { preview } = this.controller.state
     const { laidOut, width } = this
     const old = laidOut?.preview === preview && laidOut.layout.frame.w === width ? laidOut : null
@@ -125,8 +129,8 @@ class Painter {
     const needs = needsOf(survey)
     // The home page keeps the layout of its exported picture.
     const isTight = innerWidth < PHONE.width && this.view.element.closest('.home-stage') === null
-    const maxHeight = isTight ? innerHeight - PHONE.aroundStage : undefined
-    const layout = old?.needs === needs ? old.layout : layOutStage(survey, width, old?.layout, maxHeight)
+    const maxHeight = isTight ? innerHeight - PHONE.aroundDiagram : undefined
+    const layout = old?.needs === needs ? old.layout : layOutTiles(survey, width, old?.layout, maxHeight)
     this.laidOut = { preview, scene, layout, needs }
     return layout
   }
@@ -152,7 +156,7 @@ function isOnlyFor(status: NodeStatus, tool: Tool): boolean {
 }
 
 /** A timer is a bar along the bottom of its tile, which shrinks until the timer fires. */
-function timerPart({ tiles }: StageLayout, { name, timer, hue }: SceneNode, timeUs: number): Part | null {
+function timerPart({ tiles }: TileLayout, { name, timer, hue }: SceneNode, timeUs: number): Part | null {
   if (timer === null || timer.dueUs <= timer.startUs) return null
   const left = Math.max(0, (timer.dueUs - timeUs) / (timer.dueUs - timer.startUs))
   const { x, y, w, h } = tiles.get(name)!

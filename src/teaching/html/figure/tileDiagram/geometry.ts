@@ -1,4 +1,4 @@
-/** The boxes and curves of the stage, in pixels. */
+/** The boxes and curves of the tile diagram, in pixels. */
 
 export interface Point {
   readonly x: number

@@ -2,7 +2,7 @@
 import { t } from '../../../../core/base/language.ts'
 import type { Scene, SceneCut } from '../../../../core/base/scene.ts'
 import { type Box, boxAround, clamp, overlaps, type Point, pointOn } from './geometry.ts'
-import { SHARES, type StageLayout } from './stageLayout.ts'
+import { SHARES, type TileLayout } from './tileLayout.ts'
 
 export interface Wall {
   readonly text: string
@@ -15,7 +15,7 @@ const THICKNESS = 10
 const BARRIER = 44
 
 /** One wall runs between the sides of a partition. A cut inside a side is a short wall across its link. */
-export function wallsOf(layout: StageLayout, { nodes, cuts }: Scene): Wall[] {
+export function wallsOf(layout: TileLayout, { nodes, cuts }: Scene): Wall[] {
   const sideOf = new Map(nodes.map(({ name, side }) => [name, side]))
   const isInside = ({ from, to }: SceneCut): boolean => sideOf.get(from) === sideOf.get(to)
   const barriers = cuts.filter(isInside).flatMap((cut) => barrierOf(layout, cut) ?? [])
@@ -40,7 +40,7 @@ function oneWayText(cuts: readonly SceneCut[]): string {
 }
 
 /** Returns the stretch inside the picture along which two zones touch, if they do. */
-function borderOf({ zones, frame }: StageLayout, first: string, second: string): Box | null {
+function borderOf({ zones, frame }: TileLayout, first: string, second: string): Box | null {
   const [a, b] = [zones.get(first)!, zones.get(second)!]
   const corner = (pick: typeof Math.min, sign: number): Point => ({
     x: clamp(pick(a.x + (sign * a.w) / 2, b.x + (sign * b.w) / 2), THICKNESS / 2, frame.w - THICKNESS / 2),
@@ -51,7 +51,7 @@ function borderOf({ zones, frame }: StageLayout, first: string, second: string):
   return { ...shared, w: shared.w + THICKNESS, h: shared.h + THICKNESS }
 }
 
-function barrierOf({ tiles, curveOf }: StageLayout, cut: SceneCut): Wall | null {
+function barrierOf({ tiles, curveOf }: TileLayout, cut: SceneCut): Wall | null {
   const curve = curveOf(cut.from, cut.to)
   if (curve === null) return null
   const { w, h } = boxAround(curve[0], curve[2])
