@@ -9,16 +9,16 @@ import { type CheckOptions, FAULT_KINDS, type FaultKind, type Faults } from './c
 export const NEVER_STUCK = 'NeverStuck'
 export const SETUP = 'setup'
 
-export interface Cast {
+export interface ActorNames {
   readonly requests: readonly string[]
   readonly workers: readonly string[]
 }
 
 /** A check as plain data, with names in place of its functions. */
-export interface Check extends Cast {
+export interface Check extends ActorNames {
   readonly name: string
   readonly hasSetup: boolean
-  readonly afterwards: Cast
+  readonly afterwards: ActorNames
   readonly always: readonly string[]
   readonly atEnd: readonly string[]
   readonly faults: { readonly [kind in FaultKind]: number }

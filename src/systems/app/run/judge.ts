@@ -104,18 +104,16 @@ export class Judge {
 
   /** An invariant of a file may read the variables that the requests share. Otherwise it gets fresh ones. */
   private findCopy(): Copy | Promise<Copy> {
-    const { run, cast } = this.parts
+    const { run, actors } = this.parts
     const { subject } = run.context
-    const shared = cast.actors.findLast(
-      ({ kind, process }) => kind === 'request' && process.isShared,
-    )?.process
+    const shared = actors.all.findLast(({ kind, process }) => kind === 'request' && process.isShared)?.process
     return subject.invariants ?? (shared?.state === 'running' ? shared.loaded : null) ?? subject.load()
   }
 
   private exposeResults(noteReading: (reading: Reading) => void): object {
-    const { run, cast } = this.parts
+    const { run, actors } = this.parts
     const names = [...run.check.requests, ...run.check.afterwards.requests]
-    return new Proxy(Object.fromEntries(names.map((name) => [name, cast.results.get(name)])), {
+    return new Proxy(Object.fromEntries(names.map((name) => [name, actors.results.get(name)])), {
       get(results, name) {
         if (isProbed(name) || name in Object.prototype) return Reflect.get(results, name)
         if (!names.includes(name))

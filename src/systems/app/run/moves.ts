@@ -4,7 +4,7 @@
  */
 import type { RaceCall } from '../../../core/base/app/race.ts'
 import type { Actor } from './actor.ts'
-import type { Cast } from './cast.ts'
+import type { Actors } from './actors.ts'
 import type { Option } from './choice.ts'
 import type { Clock } from './clock.ts'
 import type { Quiescence } from './quiescence.ts'
@@ -27,7 +27,7 @@ export interface Move {
 export interface RunParts {
   readonly run: RunState
   readonly traffic: Traffic
-  readonly cast: Cast
+  readonly actors: Actors
   readonly clock: Clock
   readonly quiescence: Quiescence
 }
@@ -80,7 +80,7 @@ export function listArrivals({ traffic }: RunParts): Move[] {
 
 /** Lists the faults that can strike instead of a move. */
 export function listFaults(parts: RunParts, move: Move): Move[] {
-  const { run, traffic, cast } = parts
+  const { run, traffic, actors } = parts
   const { pending, detail } = move
   if (pending === undefined || pending.state === 'answered' || pending.call.isReady) return []
   const { actor, call, state } = pending
@@ -92,11 +92,11 @@ export function listFaults(parts: RunParts, move: Move): Move[] {
     (one) => one.call.served || (one.state !== 'sent' && one.state !== 'uncommitted'),
   )
   if (
-    cast.mayCrash(actor) &&
+    actors.mayCrash(actor) &&
     isBetweenCalls &&
     own.find((one) => one.actor === actor && one.state === 'held') === pending
   )
-    add('crash', () => cast.crash(actor.process))
+    add('crash', () => actors.crash(actor.process))
 
   if (!run.allows('timeouts') || run.check.mayTimeOut?.includes(call.server.name) === false) return faults
   const addTimeout = (kind: Move['kind'], take: Move['take']): void =>

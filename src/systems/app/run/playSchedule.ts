@@ -4,7 +4,7 @@ import { NEVER_STUCK, SETUP } from '../../../core/app/check/readCheck.ts'
 import type { Race, Reading } from '../../../core/base/app/race.ts'
 import { data, grouped, sentence } from '../../../core/base/worded.ts'
 import type { Actor } from './actor.ts'
-import { Cast } from './cast.ts'
+import { Actors } from './actors.ts'
 import type { Chooser } from './choice.ts'
 import { Clock } from './clock.ts'
 import { Judge } from './judge.ts'
@@ -55,7 +55,7 @@ export async function playSchedule(
 export async function loadOnce(context: CheckContext): Promise<void> {
   if (context.subject.isKept) return
   const player = new SchedulePlayer(new RunState(context, { isNew: false, choose: () => 0 }), 0)
-  await player.parts.cast.enter('request', context.subject.check.requests.slice(0, 1))
+  await player.parts.actors.enter('request', context.subject.check.requests.slice(0, 1))
   await player.end()
 }
 
@@ -79,35 +79,35 @@ class SchedulePlayer {
     const clock = new Clock(run)
     const traffic = new Traffic(run, clock)
     this.processes = new Processes(run, clock)
-    const cast = new Cast(run, traffic, this.processes, clock)
-    this.parts = { run, traffic, cast, clock, quiescence: new Quiescence(run, traffic, cast, clock) }
+    const actors = new Actors(run, traffic, this.processes, clock)
+    this.parts = { run, traffic, actors, clock, quiescence: new Quiescence(run, traffic, actors, clock) }
     this.scheduler = new Scheduler(this.parts)
     this.judge = new Judge(this.parts, this.processes)
   }
 
   async play(): Promise<Outcome> {
-    const { run, cast } = this.parts
+    const { run, actors } = this.parts
     const { check } = run
-    await cast.enter('setup', check.hasSetup ? [SETUP] : [])
-    await cast.enter('worker', check.hasSetup ? check.workers : [])
+    await actors.enter('setup', check.hasSetup ? [SETUP] : [])
+    await actors.enter('worker', check.hasSetup ? check.workers : [])
     let race = check.hasSetup ? await this.playPhase() : null
     race ??= await this.playPhase('race', check.requests, check.hasSetup ? [] : check.workers)
     const { requests, workers } = check.afterwards
     if (requests.length + workers.length > 0) race ??= await this.playPhase('afterwards', requests, workers)
     race ??= await this.judgeEnd()
-    return { race, results: new Map(cast.results), judged: this.judged }
+    return { race, results: new Map(actors.results), judged: this.judged }
   }
 
   /** Frees every lock and connection. An application that is kept must first get to the end of its requests. */
   async end(): Promise<void> {
-    const { run, cast, quiescence } = this.parts
+    const { run, actors, quiescence } = this.parts
     while (run.context.subject.isKept && !this.hasProblem && run.step < 2 * MAX_STEPS) {
       const move = await this.scheduler.chooseMove(true)
       if (move === null) break
       await this.scheduler.take(move)
     }
     await quiescence.cancelAll()
-    await this.processes.closeAll((process) => cast.actors.find((actor) => actor.process === process)!)
+    await this.processes.closeAll((process) => actors.all.find((actor) => actor.process === process)!)
   }
 
   private get hasProblem(): boolean {
@@ -120,17 +120,17 @@ class SchedulePlayer {
     requests: readonly string[] = [],
     workers: readonly string[] = [],
   ): Promise<Race | null> {
-    const { run, cast, clock, quiescence } = this.parts
+    const { run, actors, clock, quiescence } = this.parts
     if (phase !== run.phase) {
       run.phase = phase
       this.scheduler.beginPhase(clock.now)
       if (phase === 'afterwards') run.record(null, null, { kind: 'afterwards' })
     }
-    await cast.enter('request', requests)
-    await cast.enter('worker', workers)
+    await actors.enter('request', requests)
+    await actors.enter('worker', workers)
     await quiescence.reach()
     while (!this.hasProblem) {
-      if (phase === 'setup' && cast.actors.every(({ kind, status }) => kind !== 'setup' || status === 'done'))
+      if (phase === 'setup' && actors.all.every(({ kind, status }) => kind !== 'setup' || status === 'done'))
         return null
       const violated = phase === 'setup' ? null : await this.judgeAlways()
       if (violated !== null || this.hasProblem) return violated ?? this.conclude(null)
@@ -162,10 +162,10 @@ class SchedulePlayer {
   }
 
   private async judgeStuck(): Promise<Race | null> {
-    const { run, cast, traffic, quiescence } = this.parts
+    const { run, actors, traffic, quiescence } = this.parts
     const findCall = (actor: Actor) =>
       traffic.pending.find((one) => one.actor === actor && one.state === 'sent')
-    const stuck = cast.actors.filter(
+    const stuck = actors.all.filter(
       (actor) => actor.isAwaited || (actor.status === 'running' && findCall(actor)),
     )
     if (stuck.length === 0) return null
@@ -186,12 +186,10 @@ class SchedulePlayer {
 
   /** A worker may be waiting for a lease to end. So a violation counts only if a day later, the workers still do nothing. */
   private async judgeEnd(): Promise<Race> {
-    const { run, cast, clock } = this.parts
+    const { run, actors, clock } = this.parts
     const first = this.judged
     const race = await this.judgeAtEnd()
-    const workers = cast.actors.filter(
-      ({ kind, process }) => kind === 'worker' && process.state === 'running',
-    )
+    const workers = actors.all.filter(({ kind, process }) => kind === 'worker' && process.state === 'running')
     if (race.violation === null) return race
     this.requireMovableClock(workers)
     const keys = clock.deadlines.map(({ key }) => key)

@@ -4,7 +4,7 @@ import type { Server, Session } from '../runtime/call.ts'
 import { LIMIT_MS } from '../runtime/jobs.ts'
 import { readRealClock, waitAtMost } from '../runtime/realTime.ts'
 import type { Actor } from './actor.ts'
-import type { Cast } from './cast.ts'
+import type { Actors } from './actors.ts'
 import type { Clock } from './clock.ts'
 import type { RunState } from './runState.ts'
 import type { Pending, Traffic } from './traffic.ts'
@@ -23,7 +23,7 @@ export class Quiescence {
   constructor(
     private readonly run: RunState,
     private readonly traffic: Traffic,
-    private readonly cast: Cast,
+    private readonly actors: Actors,
     private readonly clock: Clock,
   ) {}
 
@@ -39,7 +39,7 @@ export class Quiescence {
   }
 
   async reach(): Promise<void> {
-    const { traffic, cast, run } = this
+    const { traffic, actors, run } = this
     const hasReply = ({ state, reply }: Pending): boolean => state === 'sent' && reply !== null
     const isRoutine = (one: Pending): boolean =>
       one.call.isRoutine === true && one.state === 'held' && traffic.isNext(one)
@@ -51,13 +51,13 @@ export class Quiescence {
       const routine = traffic.pending.find(isRoutine)
       if (answered !== undefined) await traffic.complete(answered)
       else if (routine !== undefined) traffic.send(routine)
-      else if (cast.doomed !== null) await cast.crash(cast.doomed)
+      else if (actors.doomed !== null) await actors.crash(actors.doomed)
       else if (isQuiet && !(await this.waitForMissing())) break
       await this.waitForCode()
       isQuiet = true
       if (
         !traffic.pending.some((one) => one.state === 'sent' || isRoutine(one)) &&
-        !cast.doomed &&
+        !actors.doomed &&
         !this.listMissing().length
       )
         break
@@ -174,27 +174,27 @@ export class Quiescence {
   }
 
   private listMissing(): Actor[] {
-    const { traffic, clock, cast, run } = this
+    const { traffic, clock, actors, run } = this
     const isVisible = (actor: Actor): boolean =>
       traffic.pending.some((one) => one.actor === actor && one.fate !== 'late') ||
       clock.timers.some((one) => one.actor === actor && one.timer.isSleep)
-    return cast.actors.filter((actor) => {
+    return actors.all.filter((actor) => {
       if (
         actor.status !== 'running' ||
         actor.borrowing > 0 ||
-        actor.process === cast.doomed ||
+        actor.process === actors.doomed ||
         isVisible(actor)
       )
         return false
       // The first actor of a process loads it for the others.
       if (actor.process.loaded === null)
-        return !cast.actors.some((other) => other.process === actor.process && isVisible(other))
+        return !actors.all.some((other) => other.process === actor.process && isVisible(other))
       return !run.context.knownWaits.has(identifyWait(actor))
     })
   }
 
   private recordPoolWaits(): void {
-    for (const actor of this.cast.actors) {
+    for (const actor of this.actors.all) {
       const waits = actor.borrowing > 0 && actor.status === 'running'
       if (waits && !this.poolWaiters.has(actor)) this.run.record(actor, null, { kind: 'poolWait' })
       if (waits) this.poolWaiters.add(actor)

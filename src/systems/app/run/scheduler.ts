@@ -40,8 +40,8 @@ export class Scheduler {
 
   /** Returns null if the phase is over. With `isOrdinary`, the chooser isn't asked. */
   async chooseMove(isOrdinary: boolean): Promise<Move | null> {
-    const { run, cast } = this.parts
-    if (cast.actors.some(({ kind }) => kind === 'worker')) this.noteData(await run.fingerprint())
+    const { run, actors } = this.parts
+    if (actors.all.some(({ kind }) => kind === 'worker')) this.noteData(await run.fingerprint())
     const victims = listVictims(this.parts)
     const [moves, options] =
       victims.length > 0 ? [victims, victims.map((one) => describe(one, false))] : this.listMoves()
@@ -54,11 +54,11 @@ export class Scheduler {
   }
 
   async take(move: Move): Promise<void> {
-    const { run, cast, clock, quiescence } = this.parts
+    const { run, actors, clock, quiescence } = this.parts
     const { actor, kind } = move
     run.step++
     clock.isRead = false
-    for (const { process } of cast.actors) process.isResumed = false
+    for (const { process } of actors.all) process.isResumed = false
     quiescence.suspendWaiters()
     await move.take()
     await quiescence.reach()
@@ -76,7 +76,7 @@ export class Scheduler {
   /** Makes every worker run another round. */
   noteProgress(): void {
     this.lastProgress = this.parts.run.step
-    for (const actor of this.parts.cast.actors) actor.quietSince = actor.history.length
+    for (const actor of this.parts.actors.all) actor.quietSince = actor.history.length
   }
 
   /** A round that ends with other data than it began with may have left work for the other workers. */
@@ -89,7 +89,7 @@ export class Scheduler {
 
   private listMoves(): [Move[], Option[]] {
     const { parts } = this
-    const { run, cast, clock } = parts
+    const { run, actors, clock } = parts
     const { check } = run
     const ready = [...listCallMoves(parts), ...listDueSleeps(parts), ...this.listStarts(false)]
     const isLatecomer = ({ kind, actor, pending }: Move): boolean =>
@@ -104,7 +104,7 @@ export class Scheduler {
       fruitlessWaits: this.fruitlessWaits,
     })
     const rank = ({ actor }: Move): number =>
-      cast.actors.indexOf(actor!) + (actor!.history.isPolling ? cast.actors.length : 0)
+      actors.all.indexOf(actor!) + (actor!.history.isPolling ? actors.all.length : 0)
     const steps = [...ready.sort((a, b) => rank(a) - rank(b)), ...timeMoves]
     if (steps.length === 0) steps.push(...this.listStarts(true))
     if (steps.length === 0) steps.push(END)
@@ -157,13 +157,13 @@ export class Scheduler {
 
   /** A worker runs again if the data has changed. Before the end, it does if anything else has happened. */
   private listStarts(isLastCall: boolean): Move[] {
-    const { run, cast } = this.parts
+    const { run, actors } = this.parts
     const hasWork = (actor: Actor): boolean => {
       const round = this.rounds.get(actor)
-      if (round === undefined || cast.retrying.has(actor)) return true
+      if (round === undefined || actors.retrying.has(actor)) return true
       return isLastCall ? round.step <= this.lastProgress : round.fingerprint !== this.fingerprint
     }
-    return cast.actors
+    return actors.all
       .filter((actor) => actor.status === 'waiting' && hasWork(actor))
       .map((actor) => ({
         kind: 'start',
@@ -173,7 +173,7 @@ export class Scheduler {
           if (actor.kind === 'worker')
             this.rounds.set(actor, { fingerprint: this.fingerprint, step: run.step })
           else run.record(actor, null, { kind: 'start', matters: actor.process.isShared })
-          cast.retrying.delete(actor)
+          actors.retrying.delete(actor)
           actor.recent = []
           actor.begin()
         },

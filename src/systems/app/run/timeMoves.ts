@@ -84,9 +84,9 @@ function listSleeps({ clock }: RunParts): Armed[] {
 }
 
 function findNextTime(parts: RunParts, sleeps: readonly Armed[], { fruitlessWaits }: Situation): Move | null {
-  const { clock, cast } = parts
+  const { clock, actors } = parts
   const [next] = clock.timers
-  const isAwaited = sleeps.length > 0 || cast.actors.some((actor) => actor.isAwaited)
+  const isAwaited = sleeps.length > 0 || actors.all.some((actor) => actor.isAwaited)
   if (next === undefined || !isAwaited || clock.now > FOREVER_MS) return null
   const events = [
     ...clock.deadlines.map(({ inMs }) => inMs),

@@ -12,7 +12,13 @@ import { changesDisk, seemsToWin } from '../plan.ts'
 import type { SentMessage } from '../recorder.ts'
 import type { RetryingClients } from '../retryingClients.ts'
 import type { Workload } from '../workload.ts'
-import { type Cast, castAfter, castAround, drawSize, majorityOf } from './cast.ts'
+import {
+  chooseParticipants,
+  chooseSuccessors,
+  drawSize,
+  majorityOf,
+  type Participants,
+} from './participants.ts'
 import { drawRates, type Rates, withoutFaults } from './rates.ts'
 import { SceneNetwork } from './sceneNetwork.ts'
 
@@ -188,15 +194,16 @@ export class Scenes {
     this.#injectOpeningFaults()
   }
 
-  #drawCast(size: number): Cast {
+  #drawCast(size: number): Participants {
     const { random } = this
     const [{ names }, previous] = [this.#cluster, this.#favorite]
-    if (this.#surprise !== null) return castAfter(this.#surprise.message.envelope, previous, names, random)
+    if (this.#surprise !== null)
+      return chooseSuccessors(this.#surprise.message.envelope, previous, names, random)
     const others = names.filter((node) => node !== previous)
     // Many bugs need a node to lead twice.
     const successor = random.choose([...others, ...others.filter((node) => this.#leaders.has(node))])
     const favorite = random.chance(this.#rates.keepFavorite) ? previous : successor
-    return castAround(favorite, previous, size, names, random)
+    return chooseParticipants(favorite, previous, size, names, random)
   }
 
   #injectOpeningFaults(): void {

@@ -2,7 +2,7 @@
 import type { RandomStream } from '../../../base/random.ts'
 import type { Envelope } from '../../../world/world.ts'
 
-export interface Cast {
+export interface Participants {
   /** The node that the scene wants to lead. */
   readonly favorite: string
   readonly group: readonly string[]
@@ -20,14 +20,14 @@ export function drawSize(names: readonly string[], random: RandomStream): number
   return random.choose([...Array<number>(5).fill(majority), names.length, ...tooFew])
 }
 
-/** Returns a cast around `favorite`. A new favorite usually has to do without the `previous` one. */
-export function castAround(
+/** Returns a group around `favorite`. A new favorite usually has to do without the `previous` one. */
+export function chooseParticipants(
   favorite: string,
   previous: string,
   size: number,
   names: readonly string[],
   random: RandomStream,
-): Cast {
+): Participants {
   const isOusted = favorite !== previous && size < names.length && random.chance(0.75)
   const candidates = names.filter((node) => !isOusted || node !== previous)
   return { favorite, group: fillGroup([favorite], size, candidates, random) }
@@ -37,12 +37,12 @@ export function castAround(
  * Returns the majority that follows up an old message which changed its receiver's disk. The receiver goes
  * on either with the sender, or with the nodes that know least of what it had promised.
  */
-export function castAfter(
+export function chooseSuccessors(
   { from, to }: Envelope,
   previous: string,
   names: readonly string[],
   random: RandomStream,
-): Cast {
+): Participants {
   const followsSender = random.chance(from === previous ? 0.2 : 0.8)
   const candidates = names.filter((node) => followsSender || node !== from)
   const favorite = followsSender ? from : random.choose(candidates)

@@ -15,9 +15,9 @@ import type { RunState } from './runState.ts'
 import type { Copy } from './subject.ts'
 import { faultErrors, makeFaultError, type Pending, type Traffic } from './traffic.ts'
 
-export class Cast {
+export class Actors {
   /** In the order in which a search tries them. */
-  readonly actors: Actor[] = []
+  readonly all: Actor[] = []
   /** What each finished request has returned, or its `Error`. */
   readonly results = new Map<string, unknown>()
   /** The workers whose last round has thrown, after one that didn't. */
@@ -60,7 +60,7 @@ export class Cast {
   /** The process's code never runs again, not even a `finally`. */
   async crash(process: Process): Promise<void> {
     const { run, traffic } = this
-    const victims = this.actors.filter((actor) => actor.process === process && actor.status !== 'done')
+    const victims = this.all.filter((actor) => actor.process === process && actor.status !== 'done')
     const calls = traffic.listOwn(process).filter(({ fate }) => fate !== 'late')
     const running = victims.filter(({ status }) => status === 'running')
     this.doomed = null
@@ -95,11 +95,11 @@ export class Cast {
   }
 
   private add(name: string, kind: Actor['kind'], process: Process): Actor {
-    const actor = new Actor(name, kind, process, this.actors.length, this.surroundings)
+    const actor = new Actor(name, kind, process, this.all.length, this.surroundings)
     if (kind === 'background') actor.status = 'done'
     // A successor takes its predecessor's place in the order.
-    const earlier = this.actors.findLastIndex((other) => other.root === actor.root)
-    this.actors.splice(earlier < 0 ? this.actors.length : earlier + 1, 0, actor)
+    const earlier = this.all.findLastIndex((other) => other.root === actor.root)
+    this.all.splice(earlier < 0 ? this.all.length : earlier + 1, 0, actor)
     return actor
   }
 
@@ -140,7 +140,7 @@ export class Cast {
   private serve({ actor: caller, call }: Pending, answer: (reply: Reply) => void): string {
     const { server, served } = call
     const isTaken = (name: string): boolean =>
-      this.actors.some((other) => other.name === name && other.status === 'running')
+      this.all.some((other) => other.name === name && other.status === 'running')
     let name = `${caller.name}›${server.name}`
     for (let number = 2; isTaken(name); number++) name = `${caller.name}›${server.name}#${number}`
     const actor = this.add(name, 'service', this.processes.find(name, server.name))
