@@ -147,7 +147,7 @@ test('a run by hand goes on when it reaches a clock that the search never read',
   )
   const { trail, frames } = choose(0, 'bob runs line 3', 'bob runs line 4', 'bob runs line 5')
 
-  expect([results[0].trail.senses, trail.senses]).toEqual([[], ['clock']])
+  expect([results[0].trail.observables, trail.observables]).toEqual([[], ['clock']])
   expect(frames.map(({ caption }) => caption.text).slice(1)).toEqual([
     'bob starts',
     'bob runs line 3: GET a',

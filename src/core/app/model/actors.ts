@@ -88,12 +88,12 @@ export function answer(draft: Draft, process: Process, index: number, reply: Set
   if (snapshot.operations.length === 1 && !snapshot.isShared) {
     const edge = draft.follow(snapshot, { kind: 'settle', index, reply })
     const { now, closed, finished } = edge.effects
-    const { senses } = draft.model
+    const { observables } = draft.model
     // A timer that starts later may outlast a deadline, or another timer.
     const startsTimer =
       draft.model.check.faults.pauses > 0 && edge.to.operations.some(({ kind }) => kind === 'timeout')
     const isVisible =
-      now !== null || startsTimer || closed.length > 0 || (finished.length > 0 && senses.has('results'))
+      now !== null || startsTimer || closed.length > 0 || (finished.length > 0 && observables.has('results'))
     if (!isVisible) return takeEdge(draft, process, edge, snapshot.operations[index], reply)
   }
   draft.setStatus(process, index, reply)
@@ -164,7 +164,7 @@ function startOperation(
   }
   if (operation.kind === 'round') return 0
   if (model.check.fastCalls || model.check.faults.pauses > 0 || ledger.facts.phase === 'setup')
-    model.requireSense('clock')
+    model.requireObservable('clock')
   return now + operation.ms
 }
 

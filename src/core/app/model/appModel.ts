@@ -21,10 +21,10 @@ export interface App extends Outline {
  * What the code can observe. Each multiplies the states, so a search leaves it out until the code uses it: the `clock`,
  * `locks` that are held only briefly, and the moment at which `results` appear.
  */
-export type Sense = 'clock' | 'locks' | 'results'
+export type Observable = 'clock' | 'locks' | 'results'
 
-/** Tells a search to start again, because the model has gained a sense. */
-export class SenseGained extends Error {}
+/** Tells a search to start again, because the model has gained an observable. */
+export class ModelRefined extends Error {}
 
 /** The home of all requests under `processes: 'one'`. */
 export const SHARED_SERVER = '#'
@@ -36,7 +36,7 @@ export class AppModel {
   readonly empty: AppState
   readonly requests: readonly string[]
   readonly workers: readonly string[]
-  readonly senses: Set<Sense>
+  readonly observables: Set<Observable>
   readonly times = new Map<number, number>()
   private readonly abandoned = new Map<string, Abandoned>()
   private readonly loneCalls = new Map<Call, Abandoned>()
@@ -44,13 +44,13 @@ export class AppModel {
   constructor(
     readonly app: App,
     readonly check: Check & { readonly site: number },
-    senses: readonly Sense[] = [],
+    observables: readonly Observable[] = [],
   ) {
-    this.senses = new Set(senses)
+    this.observables = new Set(observables)
     this.snapshots = new Snapshots(app.program, check.name)
     this.requests = [...check.requests, ...check.afterwards.requests]
     this.workers = [...check.workers, ...check.afterwards.workers]
-    const pauses = this.senses.has('locks') ? 'observable' : 'unprobed'
+    const pauses = this.observables.has('locks') ? 'observable' : 'unprobed'
     this.servers = app.servers.map((declaration) =>
       locateRefusal(
         declaration.site,
@@ -65,7 +65,7 @@ export class AppModel {
   }
 
   get isTimed(): boolean {
-    return this.senses.has('clock')
+    return this.observables.has('clock')
   }
 
   get bytes(): number {
@@ -73,13 +73,13 @@ export class AppModel {
     return ledgers + this.snapshots.bytes + sum(this.servers.map(({ bytes }) => bytes))
   }
 
-  requireSense(sense: Sense): void {
-    if (this.senses.has(sense)) return
-    this.senses.add(sense)
-    if (sense === 'locks')
+  requireObservable(observable: Observable): void {
+    if (this.observables.has(observable)) return
+    this.observables.add(observable)
+    if (observable === 'locks')
       for (const server of this.servers)
         server.replaceBackend(createBackend(server.declaration, this.app.parseSql, 'observable'))
-    throw new SenseGained()
+    throw new ModelRefined()
   }
 
   /** Returns where an actor runs. The name of a shared home begins with `#`. */
@@ -134,12 +134,12 @@ function locateRefusal<Result>(site: number, work: () => Result): Result {
   }
 }
 
-/** Repeats some work until the model has all the senses that it needs. */
-export function retryWithSenses<Result>(work: () => Result): Result {
+/** Repeats some work until the model has all the observables that it needs. */
+export function retryAfterRefinement<Result>(work: () => Result): Result {
   for (;;)
     try {
       return work()
     } catch (error) {
-      if (!(error instanceof SenseGained)) throw error
+      if (!(error instanceof ModelRefined)) throw error
     }
 }

@@ -88,7 +88,7 @@ export class Draft implements AppState {
     if (effects.problem !== null) throw effects.problem
     if (effects.draws > 0) this.ledger = this.ledger.add(`draws ${to.name}`, effects.draws)
     if (effects.now === null) return
-    this.model.requireSense('clock')
+    this.model.requireObservable('clock')
     if (this.isTrial) return
     if (this.ledger.facts.tickMs === undefined) {
       this.ledger = this.ledger.with('tickMs', 1 - this.pick(2))
@@ -105,13 +105,13 @@ export class Draft implements AppState {
     try {
       outcomes = cached.listOutcomes(this.servers[server]!, now, input)
     } catch (error) {
-      if (error instanceof LockProbed) model.requireSense('locks')
+      if (error instanceof LockProbed) model.requireObservable('locks')
       throw error
     }
     const { to, replies, unusual, hints } = outcomes[this.pick(outcomes.length)]!
     const hasReadClock =
       cached.declaration.kind === 'postgres' && (to.data as PostgresState).clock.pace !== null
-    if (hasReadClock || cached.getMoment(to, now).deadlines.length > 0) model.requireSense('clock')
+    if (hasReadClock || cached.getMoment(to, now).deadlines.length > 0) model.requireObservable('clock')
     if (unusual.length > 0) this.unusual = [...this.unusual, ...unusual]
     this.setServer(server, to, hints)
     return replies

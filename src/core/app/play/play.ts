@@ -4,7 +4,7 @@ import type { NamedMove, Outcome, Playback } from '../../base/app/playback.ts'
 import { joined, listed, sentence, type Worded } from '../../base/worded.ts'
 import { FAULT_KINDS } from '../check/checkOptions.ts'
 import { countFaults, describeUnusual } from '../check/faultWords.ts'
-import { type App, AppModel, retryWithSenses } from '../model/appModel.ts'
+import { type App, AppModel, retryAfterRefinement } from '../model/appModel.ts'
 import { AppProblem } from '../process/program.ts'
 import { Judge } from '../search/invariants.ts'
 import { findViolation } from '../search/searchApp.ts'
@@ -33,7 +33,7 @@ export function showRun(app: App, results: readonly AppResult[], index: number):
   const bugs = results.flatMap((result, i) => (result.verdict.kind === 'violated' ? i : []))
   const bug = bugs.findLast((i) => i < index) ?? bugs[0]
   const guide = bug === undefined ? null : follow(app, bug, results[bug]!.trail)
-  const walk = new Walk(new AppModel(app, app.checks[index]!, trail.senses))
+  const walk = new Walk(new AppModel(app, app.checks[index]!, trail.observables))
   walkExample(walk, guide?.taken.slice(guide.frames[0]?.step) ?? [])
   return playTrail(app, index, walk.trail)
 }
@@ -44,11 +44,11 @@ export function showRun(app: App, results: readonly AppResult[], index: number):
  */
 export function playTrail(app: App, index: number, trail: Trail): Playback {
   let walk = follow(app, index, trail)
-  let { length: senses } = trail.senses
+  let { length: observables } = trail.observables
   for (;;) {
     const { outcome, invariant } = judge(walk)
     const options = outcome.kind === 'open' || outcome.kind === 'ended' ? walk.listOptions() : []
-    if (walk.model.senses.size === senses)
+    if (walk.model.observables.size === observables)
       return {
         trail: walk.trail,
         race: walk.replay.record(invariant),
@@ -56,13 +56,13 @@ export function playTrail(app: App, index: number, trail: Trail): Playback {
         outcome,
         ...groupMoves(walk, options),
       }
-    senses = walk.model.senses.size
-    walk = repeatWithSenses(walk)
+    observables = walk.model.observables.size
+    walk = repeatAfterRefinement(walk)
   }
 }
 
-function follow(app: App, index: number, { senses, path }: Trail): Walk {
-  const walk = new Walk(new AppModel(app, app.checks[index]!, senses))
+function follow(app: App, index: number, { observables, path }: Trail): Walk {
+  const walk = new Walk(new AppModel(app, app.checks[index]!, observables))
   for (const choice of path) walk.take(walk.listOptions()[choice]!)
   walk.finishSetup()
   return walk
@@ -70,10 +70,10 @@ function follow(app: App, index: number, { senses, path }: Trail): Walk {
 
 /**
  * A search that stopped at a violation may not have reached the code that reads the clock, say. A model that gains
- * such a sense has more moves, so the run is made again by name, as far as it is still possible.
+ * such an observable has more moves, so the run is made again by name, as far as it is still possible.
  */
-function repeatWithSenses({ model, taken, frames }: Walk): Walk {
-  const walk = new Walk(new AppModel(model.app, model.check, [...model.senses]))
+function repeatAfterRefinement({ model, taken, frames }: Walk): Walk {
+  const walk = new Walk(new AppModel(model.app, model.check, [...model.observables]))
   walk.finishSetup()
   for (const { text, actor, state } of taken.slice(frames[0]?.step))
     for (;;) {
@@ -92,7 +92,9 @@ function judge({ model, replay }: Walk): Judgment {
   try {
     if (replay.state.problem !== null) throw replay.state.problem
     const { isSettled } = replay
-    const invariant = retryWithSenses(() => findViolation(model, new Judge(model), replay.state, isSettled))
+    const invariant = retryAfterRefinement(() =>
+      findViolation(model, new Judge(model), replay.state, isSettled),
+    )
     if (invariant !== undefined) return reportViolation(invariant)
     if (!isSettled) return { outcome: { kind: 'open' }, invariant: null }
     const held = listed([...model.check.always, ...model.check.atEnd])

@@ -26,7 +26,7 @@ export class Walk {
   }
 
   get trail(): Trail {
-    return { senses: [...this.model.senses], path: this.taken.map(({ choice }) => choice) }
+    return { observables: [...this.model.observables], path: this.taken.map(({ choice }) => choice) }
   }
 
   listOptions(): Option[] {

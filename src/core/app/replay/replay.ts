@@ -3,7 +3,7 @@ import type { Race, RaceEvent, Reading } from '../../base/app/race.ts'
 import { countFaults, describeUnusual } from '../check/faultWords.ts'
 import { NEVER_STUCK } from '../check/readCheck.ts'
 import { listSuccessors } from '../model/applyMove.ts'
-import { type AppModel, retryWithSenses, SHARED_SERVER } from '../model/appModel.ts'
+import { type AppModel, retryAfterRefinement, SHARED_SERVER } from '../model/appModel.ts'
 import type { Draft } from '../model/draft.ts'
 import { Scheduler } from '../model/scheduler.ts'
 import type { AppState, Move, Unusual } from '../model/state.ts'
@@ -42,13 +42,13 @@ export class Replay {
 
   /** Whether the run may end here. */
   get isSettled(): boolean {
-    return retryWithSenses(() => this.scheduler.schedule(this.state).isSettled)
+    return retryAfterRefinement(() => this.scheduler.schedule(this.state).isSettled)
   }
 
   /** A path consists of indexes into these lists. */
   listSuccessors(): Successor[] {
     const surroundings = { model: this.model, observer: {}, isTrial: false }
-    return retryWithSenses(() =>
+    return retryAfterRefinement(() =>
       this.scheduler
         .schedule(this.state)
         .moves.flatMap((move) =>

@@ -62,7 +62,7 @@ export class Judge {
       ending = error
     }
     if (findMemory(state, reads) !== memory) return this.evaluate(state, name, observer)
-    if (reads.hasResults && this.model.check.always.includes(name)) this.model.requireSense('results')
+    if (reads.hasResults && this.model.check.always.includes(name)) this.model.requireObservable('results')
     if (ending instanceof AppProblem) throw ending
     const { result, site } = ending
     if (result === fulfill(true) || result === fulfill(false)) return result === fulfill(true)

@@ -3,7 +3,7 @@ import type { AppResult, AppVerdict, PlacedText } from '../../base/app/appResult
 import { counted, data, sentence, type Worded } from '../../base/worded.ts'
 import type { SearchLimit } from '../../run/explore/searchLimit.ts'
 import { NEVER_STUCK } from '../check/readCheck.ts'
-import { type App, AppModel, retryWithSenses } from '../model/appModel.ts'
+import { type App, AppModel, retryAfterRefinement } from '../model/appModel.ts'
 import { findRootActor } from '../model/state.ts'
 import { formatValue } from '../process/formatValue.ts'
 import { AppProblem, type Program, type Remark } from '../process/program.ts'
@@ -21,12 +21,12 @@ export function runCheck(app: App, check: App['checks'][number], options: AppSea
   const heading = { name: check.name, place: locateSite(app.program, check.site), expect: check.expect }
   try {
     const model = new AppModel(app, check)
-    return retryWithSenses(() => {
+    return retryAfterRefinement(() => {
       const search = new AppSearch(model, options)
       const finding = search.run()
       if (finding.kind !== 'problem') requireOwnMemory(search)
       const verdict = conclude(search, finding)
-      const trail = { senses: [...model.senses], path: 'path' in finding ? finding.path : [] }
+      const trail = { observables: [...model.observables], path: 'path' in finding ? finding.path : [] }
       return { ...heading, states: search.states, verdict, trail }
     })
   } catch (error) {
@@ -35,7 +35,7 @@ export function runCheck(app: App, check: App['checks'][number], options: AppSea
       ...heading,
       states: 0,
       verdict: reportProblem(app.program, error),
-      trail: { senses: [], path: [] },
+      trail: { observables: [], path: [] },
     }
   }
 }

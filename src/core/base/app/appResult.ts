@@ -28,9 +28,9 @@ export type AppVerdict =
   /** It has a race only if the order may matter. */
   | (PlacedText & { readonly kind: 'error'; readonly isUnsupported: boolean; readonly race: Race | null })
 
-/** What it takes to replay a run: the model's senses, and the index of each step among the possible ones. */
+/** What it takes to replay a run: the model's observables, and the index of each step among the possible ones. */
 export interface Trail {
-  readonly senses: readonly ('clock' | 'locks' | 'results')[]
+  readonly observables: readonly ('clock' | 'locks' | 'results')[]
   readonly path: readonly number[]
 }
 

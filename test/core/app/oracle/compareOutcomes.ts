@@ -5,7 +5,7 @@
  * enough to cross a distant deadline. So it must find every outcome of instant calls and pauses, and only outcomes that
  * arbitrarily slow calls can have.
  */
-import { AppModel, retryWithSenses } from '../../../../src/core/app/model/appModel.ts'
+import { AppModel, retryAfterRefinement } from '../../../../src/core/app/model/appModel.ts'
 import type { AppState, Move } from '../../../../src/core/app/model/state.ts'
 import { AppSearch } from '../../../../src/core/app/search/searchApp.ts'
 import { openText } from '../checkText.ts'
@@ -91,7 +91,7 @@ async function searchOutcomes(text: string, alterMoves?: AlterMoves): Promise<Se
   const opened = await openText(text)
   if (opened.kind === 'error') return new Set([opened.text.text])
   const model = new AppModel(opened.app, opened.app.checks[0]!)
-  return retryWithSenses(() => {
+  return retryAfterRefinement(() => {
     const search = new AppSearch(model, {})
     if (alterMoves !== undefined) plantBug(search, alterMoves)
     const finding = search.run()
