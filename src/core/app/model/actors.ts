@@ -8,18 +8,16 @@ import { isRejection, readSettlement, type Settlement } from '../process/values.
 import { SHARED_SERVER } from './appModel.ts'
 import type { ServerOutcome } from './cachedServer.ts'
 import type { Draft } from './draft.ts'
-import type { Phase } from './ledger.ts'
 import type { Edge, Process, Snapshot, Status } from './snapshots.ts'
 import { getChannel, isAnswered } from './state.ts'
+import type { Phase } from './stateFacts.ts'
 
 const MAX_AWAITS = 1000
 
 export function beginPhase(draft: Draft, phase: Phase): void {
   const { check } = draft.model
   const { requests, workers } = phase === 'afterwards' ? check.afterwards : check
-  draft.ledger = draft.ledger
-    .with('phase', phase)
-    .with('beganAt', check.startWithinMs === null ? 0 : draft.now)
+  draft.facts = draft.facts.with('phase', phase).with('beganAt', check.startWithinMs === null ? 0 : draft.now)
   if (phase !== 'race' || !check.hasSetup)
     for (const actor of workers) startActor(draft, { kind: 'worker', actor })
   if (phase === 'setup') startActor(draft, { kind: 'request', actor: SETUP })
@@ -33,7 +31,7 @@ function submitRequest(draft: Draft, actor: string): void {
     draft.model.isTimed ||
     snapshot.isShared ||
     draft.follow(snapshot, { kind: 'request', actor }).to.actors.length === 0
-  draft.ledger = draft.ledger.with(`result ${actor}`, mustWait ? 'waiting' : 'running')
+  draft.facts = draft.facts.with(`result ${actor}`, mustWait ? 'waiting' : 'running')
   if (!mustWait) startActor(draft, { kind: 'request', actor })
 }
 
@@ -50,7 +48,7 @@ export function findHost(draft: Draft, actor: string): Process {
   const home = draft.model.findHome(actor)
   const fresh = snapshots.getFresh(
     home,
-    draft.ledger.count(`restarts ${home}`),
+    draft.facts.count(`restarts ${home}`),
     home.startsWith(SHARED_SERVER),
   )
   return draft.findProcess(fresh.name) ?? snapshots.getProcess(fresh, [])
@@ -152,7 +150,7 @@ export function shortenTimers(statuses: readonly Status[], ms: number): Status[]
 }
 
 function startOperation(
-  { model, ledger, now }: Draft,
+  { model, facts, now }: Draft,
   { snapshot, statuses }: Process,
   operation: Operation,
 ): Status {
@@ -163,7 +161,7 @@ function startOperation(
     return snapshot.operations.some(isLost) ? DISCONNECTED : 'unsent'
   }
   if (operation.kind === 'round') return 0
-  if (model.check.fastCalls || model.check.faults.pauses > 0 || ledger.facts.phase === 'setup')
+  if (model.check.fastCalls || model.check.faults.pauses > 0 || facts.values.phase === 'setup')
     model.requireObservable('clock')
   return now + operation.ms
 }
@@ -194,7 +192,7 @@ function requireModeled({ model }: Draft, { to, effects }: Edge): void {
 }
 
 export function finishActor(draft: Draft, actor: string, result: Settlement, site: number): void {
-  const { model, ledger } = draft
+  const { model, facts } = draft
   if (actor.includes('›')) {
     const caller = draft.processes.find(({ statuses }) => statuses.includes(`@${actor}`))
     draft.observer.answered?.(actor, result)
@@ -209,12 +207,12 @@ export function finishActor(draft: Draft, actor: string, result: Settlement, sit
         site,
       )
     beginPhase(draft, 'race')
-  } else if (isRejection(result) && ledger.count(`retries ${actor}`) < model.check.clientRetries) {
-    const retries = ledger.count(`retries ${actor}`) + 1
-    draft.ledger = ledger.with(`retries ${actor}`, retries).with(`restarts ${actor}`, retries)
+  } else if (isRejection(result) && facts.count(`retries ${actor}`) < model.check.clientRetries) {
+    const retries = facts.count(`retries ${actor}`) + 1
+    draft.facts = facts.with(`retries ${actor}`, retries).with(`restarts ${actor}`, retries)
     draft.observer.retried?.(actor)
     submitRequest(draft, actor)
-  } else draft.ledger = ledger.with(`result ${actor}`, result)
+  } else draft.facts = facts.with(`result ${actor}`, result)
 }
 
 /** Gives up a connection, and fails its calls with `reply`. */

@@ -8,9 +8,9 @@ import { Refusal, requireKnown } from '../refusal.ts'
 import type { ParseSql } from '../sql/parseTree.ts'
 import { createBackend } from './backends.ts'
 import { CachedServer } from './cachedServer.ts'
-import { Ledger } from './ledger.ts'
 import { Snapshots } from './snapshots.ts'
 import { type Abandoned, type AppState, findRootActor, findService } from './state.ts'
+import { StateFacts } from './stateFacts.ts'
 
 export interface App extends Outline {
   readonly program: Program
@@ -60,7 +60,7 @@ export class AppModel {
     const servers = this.servers.map((cached) =>
       locateRefusal(cached.declaration.site, () => cached.intern(cached.backend.server.start(EPOCH))),
     )
-    this.empty = { servers, processes: [], abandoned: [], ledger: new Ledger(), now: 0, problem: null }
+    this.empty = { servers, processes: [], abandoned: [], facts: new StateFacts(), now: 0, problem: null }
     locateRefusal(check.site, () => this.requireFaultTargets())
   }
 
@@ -69,8 +69,8 @@ export class AppModel {
   }
 
   get bytes(): number {
-    const ledgers = this.empty.ledger.distinct * 3 * estimateBytes('')
-    return ledgers + this.snapshots.bytes + sum(this.servers.map(({ bytes }) => bytes))
+    const factBytes = this.empty.facts.distinct * 3 * estimateBytes('')
+    return factBytes + this.snapshots.bytes + sum(this.servers.map(({ bytes }) => bytes))
   }
 
   requireObservable(observable: Observable): void {
@@ -104,9 +104,9 @@ export class AppModel {
     return abandoned
   }
 
-  listIds({ servers, processes, abandoned, ledger, now }: AppState): number[] {
+  listIds({ servers, processes, abandoned, facts, now }: AppState): number[] {
     if (!this.times.has(now)) this.times.set(now, this.times.size)
-    const ids = [ledger.id, this.times.get(now)!, processes.length]
+    const ids = [facts.id, this.times.get(now)!, processes.length]
     for (const { id } of servers) ids.push(id)
     for (const { id } of processes) ids.push(id)
     for (const { id } of abandoned) ids.push(id)

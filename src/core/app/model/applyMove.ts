@@ -47,15 +47,15 @@ export function applyMove(
 ): Draft {
   const draft = new Draft(surroundings, state, picks)
   const fault = FAULT_OF_MOVE[move.kind]
-  if (fault !== undefined) draft.ledger = draft.ledger.add(fault)
+  if (fault !== undefined) draft.facts = draft.facts.add(fault)
   if ('isSpare' in move && move.isSpare)
-    draft.ledger = draft.ledger.add(`spareRounds ${move.process.snapshot.home}`)
+    draft.facts = draft.facts.add(`spareRounds ${move.process.snapshot.home}`)
   try {
     perform(draft, move)
   } catch (error) {
     if (!(error instanceof AppProblem || error instanceof Refusal)) throw error
     draft.problem = error instanceof Refusal ? new AppProblem(error.kind, error.worded, draft.site) : error
-    draft.ledger = draft.ledger.with('problem', error.message)
+    draft.facts = draft.facts.with('problem', error.message)
   }
   return draft
 }
@@ -67,7 +67,7 @@ function perform(draft: Draft, move: Move): void {
     case 'afterwards':
       return beginPhase(draft, 'afterwards')
     case 'start':
-      draft.ledger = draft.ledger.with(`result ${move.request}`, 'running')
+      draft.facts = draft.facts.with(`result ${move.request}`, 'running')
       return startActor(draft, { kind: 'request', actor: move.request })
     case 'send':
       return send(draft, move.process, move.index)
@@ -195,7 +195,7 @@ function crash(draft: Draft, { snapshot, statuses }: Process): void {
   draft.removeProcess(snapshot)
 
   // A request gets a new process when it is retried.
-  if (!draft.model.requests.includes(home)) draft.ledger = draft.ledger.add(`restarts ${home}`)
+  if (!draft.model.requests.includes(home)) draft.facts = draft.facts.add(`restarts ${home}`)
   if (draft.model.workers.includes(home)) startActor(draft, { kind: 'worker', actor: home })
   else for (const actor of actors) finishActor(draft, actor, CRASHED, NO_SITE)
 }

@@ -107,7 +107,7 @@ export class DeadlineFinder {
 
   private listWaiting(state: AppState): Outlook[] {
     const draft = new Draft({ model: this.model, observer: {}, isTrial: true }, state)
-    return state.ledger.waiting.map((request) =>
+    return state.facts.waiting.map((request) =>
       this.getOutlook(state, findHost(draft, request).snapshot.name, request),
     )
   }

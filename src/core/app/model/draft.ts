@@ -5,9 +5,9 @@ import { type AppProblem, EPOCH, type Input, NO_SITE, type ProcessEvent } from '
 import { encode } from '../process/values.ts'
 import type { AppModel } from './appModel.ts'
 import type { ServerInput, ServerOutcome, ServerState } from './cachedServer.ts'
-import type { Ledger } from './ledger.ts'
 import type { Edge, Process, Snapshot, Status } from './snapshots.ts'
 import type { Abandoned, AppState, Observer, Unusual } from './state.ts'
+import type { StateFacts } from './stateFacts.ts'
 
 export interface Surroundings {
   readonly model: AppModel
@@ -25,7 +25,7 @@ export class Draft implements AppState {
   servers: readonly ServerState[]
   processes: readonly Process[]
   abandoned: readonly Abandoned[]
-  ledger: Ledger
+  facts: StateFacts
   now: number
   problem: AppProblem | null = null
   /** The line to blame if a server refuses. */
@@ -46,7 +46,7 @@ export class Draft implements AppState {
     this.servers = state.servers
     this.processes = state.processes
     this.abandoned = state.abandoned
-    this.ledger = state.ledger
+    this.facts = state.facts
     this.now = state.now
   }
 
@@ -86,15 +86,15 @@ export class Draft implements AppState {
   /** Accounts for the clock readings and the random values of an edge. */
   consume({ to, effects }: Edge): void {
     if (effects.problem !== null) throw effects.problem
-    if (effects.draws > 0) this.ledger = this.ledger.add(`draws ${to.name}`, effects.draws)
+    if (effects.draws > 0) this.facts = this.facts.add(`draws ${to.name}`, effects.draws)
     if (effects.now === null) return
     this.model.requireObservable('clock')
     if (this.isTrial) return
-    if (this.ledger.facts.tickMs === undefined) {
-      this.ledger = this.ledger.with('tickMs', 1 - this.pick(2))
-      if (this.ledger.facts.tickMs === 0) this.unusual = [...this.unusual, 'sameMillisecond']
+    if (this.facts.values.tickMs === undefined) {
+      this.facts = this.facts.with('tickMs', 1 - this.pick(2))
+      if (this.facts.values.tickMs === 0) this.unusual = [...this.unusual, 'sameMillisecond']
     }
-    this.advance(this.now + this.ledger.count('tickMs'))
+    this.advance(this.now + this.facts.count('tickMs'))
   }
 
   /** The caller must deliver the replies. */
@@ -144,11 +144,11 @@ export class Draft implements AppState {
       case 'clock':
         return EPOCH + this.now
       case 'draws':
-        return this.ledger.count(`draws ${name}`)
+        return this.facts.count(`draws ${name}`)
       case 'oneOf':
         return this.pick(input.count)
       case 'result': {
-        const value = this.ledger.getResult(input.request)?.slice(1) ?? encode(undefined)
+        const value = this.facts.getResult(input.request)?.slice(1) ?? encode(undefined)
         this.observer.readResult?.(input.request, value)
         return value
       }

@@ -56,19 +56,19 @@ export class Scheduler {
 
   schedule(state: AppState): Schedule {
     const { check } = this.model
-    const { phase } = state.ledger.facts
+    const { phase } = state.facts.values
     if (phase === undefined) return { moves: [{ kind: 'begin' }], isSettled: false }
     const work = this.listWork(state)
     const needed = work.urgent.slice()
     for (const move of work.deliveries) needed.push(move)
-    for (const request of state.ledger.waiting) needed.push({ kind: 'start', request })
+    for (const request of state.facts.waiting) needed.push({ kind: 'start', request })
     for (const move of this.listTimeMoves(state, work)) needed.push(move)
     const hasAfterwards = check.afterwards.requests.length + check.afterwards.workers.length > 0
     if (
       needed.length === 0 &&
       phase === 'race' &&
       hasAfterwards &&
-      check.requests.every((request) => state.ledger.getResult(request))
+      check.requests.every((request) => state.facts.getResult(request))
     )
       needed.push({ kind: 'afterwards' })
 
@@ -97,7 +97,7 @@ export class Scheduler {
         if (action.kind === 'expire' || action.target.endsWith('†'))
           work.urgent.push({ kind: 'act', server, action })
 
-    const mayBacklog = model.isTimed && !model.check.fastCalls && state.ledger.facts.phase !== 'setup'
+    const mayBacklog = model.isTimed && !model.check.fastCalls && state.facts.values.phase !== 'setup'
     for (const process of listAwake(state)) {
       const steps = listSteps(model, state, process)
       const timer = findNextTimer(process)
@@ -119,17 +119,17 @@ export class Scheduler {
       else work.polls.push(move)
   }
 
-  private limitRounds({ ledger }: AppState, move: Move): Move[] {
+  private limitRounds({ facts }: AppState, move: Move): Move[] {
     if (move.kind !== 'fire' && move.kind !== 'send') return [move]
     const { home, operations } = move.process.snapshot
-    if (ledger.count(`spareRounds ${home}`) < MAX_SPARE_ROUNDS) return [{ ...move, isSpare: true }]
+    if (facts.count(`spareRounds ${home}`) < MAX_SPARE_ROUNDS) return [{ ...move, isSpare: true }]
     this.bounded.add(operations[move.index]!.actor)
     return []
   }
 
   private listTimeMoves(state: AppState, { urgent, deliveries, timers }: Work): Move[] {
     const { check, isTimed } = this.model
-    const { now, ledger } = state
+    const { now, facts } = state
     if (!isTimed) return timers
     const isQuiet = urgent.length === 0
     if (!isQuiet && timers.length === 0 && now < GRAIN_MS) return []
@@ -139,9 +139,9 @@ export class Scheduler {
     const isNear = deadline - GRAIN_MS <= now
     const stop = isNear ? deadline : deadline - GRAIN_MS
     const limit =
-      ledger.waiting.length > 0 ? ledger.count('beganAt') + (check.startWithinMs ?? Infinity) : Infinity
+      facts.waiting.length > 0 ? facts.count('beganAt') + (check.startWithinMs ?? Infinity) : Infinity
     const soonest = Math.min(...timers.map(({ at }) => at))
-    const maySlowDown = !check.fastCalls && ledger.facts.phase !== 'setup'
+    const maySlowDown = !check.fastCalls && facts.values.phase !== 'setup'
     const moves = timers.flatMap((timer): Move[] => {
       if (maySlowDown) this.noteRace(timer, timer.at <= stop)
       if (timer.at > Math.min(stop, limit)) return []
@@ -152,12 +152,12 @@ export class Scheduler {
         : [timer]
     })
     const isAwaited = (): boolean =>
-      ledger.waiting.length + deliveries.length + timers.length > 0 ||
+      facts.waiting.length + deliveries.length + timers.length > 0 ||
       deadlines.some((at) => this.wakesAnyone(state, at))
     if (stop < soonest && stop <= limit && (isQuiet ? isAwaited() : isNear))
       moves.push({ kind: 'wait', at: stop })
     const start =
-      isQuiet && ledger.waiting.length > 0 ? this.deadlines.findNextStart(state, deadlines) : Infinity
+      isQuiet && facts.waiting.length > 0 ? this.deadlines.findNextStart(state, deadlines) : Infinity
     if (start < Math.min(stop, soonest) && start <= limit) moves.push({ kind: 'wait', at: start })
     return moves
   }
@@ -176,7 +176,7 @@ export class Scheduler {
 
   private addFaults(moves: Move[], state: AppState, mayPause: boolean): void {
     const { model } = this
-    const hasLeft = (kind: FaultKind): boolean => state.ledger.count(kind) < model.check.faults[kind]
+    const hasLeft = (kind: FaultKind): boolean => state.facts.count(kind) < model.check.faults[kind]
     if (hasLeft('crashes'))
       for (const process of state.processes)
         if (canCrash(model, process)) moves.push({ kind: 'crash', process })
@@ -196,8 +196,8 @@ function isDelivery(move: Move): boolean {
 }
 
 /** During the setup, the workers run only while it sleeps. */
-function listAwake({ processes, ledger }: AppState): readonly Process[] {
-  if (ledger.facts.phase !== 'setup') return processes
+function listAwake({ processes, facts }: AppState): readonly Process[] {
+  if (facts.values.phase !== 'setup') return processes
   const own = processes.filter(({ snapshot }) =>
     snapshot.actors.some((actor) => findRootActor(actor) === SETUP),
   )

@@ -5,14 +5,14 @@ import type { AppProblem, Call, Effects, Operation } from '../process/program.ts
 import type { Settlement } from '../process/values.ts'
 import type { Action } from '../simulatedServer.ts'
 import type { ServerState } from './cachedServer.ts'
-import type { Ledger } from './ledger.ts'
 import type { Edge, Process, Snapshot, Status } from './snapshots.ts'
+import type { StateFacts } from './stateFacts.ts'
 
 export interface AppState {
   readonly servers: readonly ServerState[]
   readonly processes: readonly Process[]
   readonly abandoned: readonly Abandoned[]
-  readonly ledger: Ledger
+  readonly facts: StateFacts
   /** The milliseconds since the simulation began. */
   readonly now: number
   readonly problem: AppProblem | null

@@ -125,7 +125,7 @@ function groupMoves(
   const rank = ({ actor }: Option): number => (actor === null ? Infinity : model.rankHome(actor))
   const sorted = options.toSorted((a, b) => (rank(a) === rank(b) ? 0 : rank(a) - rank(b)))
   const faults = Map.groupBy(sorted.filter(({ isFault }) => isFault).map(toMove), ({ actor }) => actor)
-  const left = FAULT_KINDS.map((kind) => [kind, model.check.faults[kind] - replay.state.ledger.count(kind)])
+  const left = FAULT_KINDS.map((kind) => [kind, model.check.faults[kind] - replay.state.facts.count(kind)])
   return {
     moves: sorted.filter(({ isFault }) => !isFault).map(toMove),
     faults: Array.from(faults, ([actor, moves]) => ({ actor, moves })),

@@ -80,7 +80,7 @@ export class Replay {
     return {
       file: program.file,
       events: [...this.recorder.events, ...stuck],
-      needs: [...countFaults(state.ledger.facts), ...[...this.unusual].map(describeUnusual)],
+      needs: [...countFaults(state.facts.values), ...[...this.unusual].map(describeUnusual)],
       violation:
         invariant === null
           ? null

@@ -3,9 +3,9 @@ import type { FaultKind } from '../check/checkOptions.ts'
 import { SETUP } from '../check/readCheck.ts'
 import type { AppModel } from '../model/appModel.ts'
 import type { ServerState } from '../model/cachedServer.ts'
-import type { Ledger } from '../model/ledger.ts'
 import type { Edge } from '../model/snapshots.ts'
 import type { AppState, Observer, Unusual } from '../model/state.ts'
+import type { StateFacts } from '../model/stateFacts.ts'
 import type { Call } from '../process/program.ts'
 import type { Settlement } from '../process/values.ts'
 
@@ -28,7 +28,7 @@ export class Evidence {
   readonly inspections = new Map<string, Inspection>()
   readonly faults = new Set<FaultKind>()
   readonly choices = new Set<Unusual>()
-  readonly endings = new Set<Ledger>()
+  readonly endings = new Set<StateFacts>()
   /** For each server, its states after the setup, and those in which a run has ended. */
   readonly serverStates: Set<ServerState>[]
   readonly lastStates: Set<ServerState>[]
@@ -40,8 +40,8 @@ export class Evidence {
     this.lastStates = servers.map(() => new Set())
   }
 
-  addState({ servers, ledger }: AppState, isSettled: boolean): void {
-    if (isSettled) this.endings.add(ledger)
+  addState({ servers, facts }: AppState, isSettled: boolean): void {
+    if (isSettled) this.endings.add(facts)
     servers.forEach((state, i) => {
       this.serverStates[i]!.add(state)
       if (isSettled) this.lastStates[i]!.add(state)
@@ -60,7 +60,7 @@ export class Evidence {
   }
 
   listResults(request: string): Settlement[] {
-    return [...new Set([...this.endings].flatMap((ledger) => ledger.getResult(request) ?? []))]
+    return [...new Set([...this.endings].flatMap((facts) => facts.getResult(request) ?? []))]
   }
 
   /** Lists the edges after the setup. */

@@ -24,8 +24,8 @@ class Reads {
   private readonly held = new Map<string, Set<string>>()
 
   /** Returns the combinations of those for which it holds, given this state's results. */
-  findHeld({ ledger }: AppState): Set<string> {
-    const results = this.hasResults ? ledger.results : ''
+  findHeld({ facts }: AppState): Set<string> {
+    const results = this.hasResults ? facts.results : ''
     return this.held.get(results) ?? this.held.set(results, new Set()).get(results)!
   }
 }

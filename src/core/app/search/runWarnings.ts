@@ -44,8 +44,8 @@ function listCheckWarnings({ model, evidence, scheduler }: AppSearch): Worded[] 
       warnings.push(
         sentence`${data(`${kind}: ${check.faults[kind]}`)} has no effect, because no such fault could happen`,
       )
-  const hasRetried = [...evidence.endings].some((ledger) =>
-    model.requests.some((request) => ledger.count(`retries ${request}`) > 0),
+  const hasRetried = [...evidence.endings].some((facts) =>
+    model.requests.some((request) => facts.count(`retries ${request}`) > 0),
   )
   if (check.clientRetries > 0 && !hasRetried)
     warnings.push(sentence`clientRetries has no effect, because no request ever throws or crashes`)

@@ -107,8 +107,8 @@ export class AppSearch {
   }
 }
 
-export function isRacing({ ledger }: AppState): boolean {
-  return (ledger.facts.phase ?? 'setup') !== 'setup'
+export function isRacing({ facts }: AppState): boolean {
+  return (facts.values.phase ?? 'setup') !== 'setup'
 }
 
 /** Returns an invariant that is false in this state: the expected one, if there are several. */

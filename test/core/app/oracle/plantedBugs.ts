@@ -15,8 +15,8 @@ export const PLANTED_BUGS: { readonly [name: string]: { alterMoves: AlterMoves; 
     seed: 2,
   },
   'requests start at once': {
-    alterMoves: (moves, { ledger }) =>
-      moves.filter(({ kind }) => kind !== 'wait' || ledger.waiting.length === 0),
+    alterMoves: (moves, { facts }) =>
+      moves.filter(({ kind }) => kind !== 'wait' || facts.waiting.length === 0),
     seed: 9,
   },
   'nothing pauses': { alterMoves: omit('pause'), seed: 39 },

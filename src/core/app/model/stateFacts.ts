@@ -1,10 +1,10 @@
-/** The small facts of a state, such as the faults so far and each request's result. Equal ledgers are the same object. */
+/** The small facts of a state, such as the faults so far and each request's result. Equal sets of facts are the same object. */
 import type { FaultKind } from '../check/checkOptions.ts'
 import type { Settlement } from '../process/values.ts'
 
 export type Phase = 'setup' | 'race' | 'afterwards'
 
-type Facts = { readonly [kind in FaultKind]: number } & {
+type FactValues = { readonly [kind in FaultKind]: number } & {
   readonly phase: Phase
   /** When the phase began, if the check needs to know. */
   readonly beganAt: number
@@ -15,27 +15,27 @@ type Facts = { readonly [kind in FaultKind]: number } & {
   readonly [owner: `${'retries' | 'restarts' | 'draws' | 'spareRounds'} ${string}`]: number
 }
 
-type Counter = { [Key in keyof Facts as Facts[Key] extends number ? Key : never]: 0 }
+type Counter = { [Key in keyof FactValues as FactValues[Key] extends number ? Key : never]: 0 }
 
-export class Ledger {
+export class StateFacts {
   readonly id: number
   /** The requests that have yet to start. */
   readonly waiting: readonly string[]
   /** Identifies the results so far. */
   readonly results: string
-  private readonly next = new Map<string, Map<unknown, Ledger>>()
+  private readonly next = new Map<string, Map<unknown, StateFacts>>()
 
   constructor(
-    readonly facts: Partial<Facts> = {},
-    private readonly all = new Map<string, Ledger>(),
+    readonly values: Partial<FactValues> = {},
+    private readonly all = new Map<string, StateFacts>(),
   ) {
     this.id = all.size
-    const results = Object.entries(facts).filter(([key]) => key.startsWith('result '))
+    const results = Object.entries(values).filter(([key]) => key.startsWith('result '))
     this.waiting = results.flatMap(([key, result]) =>
       result === 'waiting' ? key.slice('result '.length) : [],
     )
     this.results = results.join()
-    all.set(identify(facts), this)
+    all.set(identify(values), this)
   }
 
   get distinct(): number {
@@ -44,30 +44,30 @@ export class Ledger {
 
   /** Returns undefined until the request has ended. */
   getResult(request: string): Settlement | undefined {
-    const result = this.facts[`result ${request}`]
+    const result = this.values[`result ${request}`]
     return result === 'waiting' || result === 'running' ? undefined : result
   }
 
   count(key: keyof Counter): number {
-    return this.facts[key] ?? 0
+    return this.values[key] ?? 0
   }
 
-  add(key: keyof Counter, amount = 1): Ledger {
+  add(key: keyof Counter, amount = 1): StateFacts {
     return this.with(key, this.count(key) + amount)
   }
 
-  with<Key extends keyof Facts>(key: Key, value: Facts[Key]): Ledger {
+  with<Key extends keyof FactValues>(key: Key, value: FactValues[Key]): StateFacts {
     const byValue = this.next.get(key) ?? this.next.set(key, new Map()).get(key)!
-    let ledger = byValue.get(value)
-    if (ledger === undefined) {
-      const facts = { ...this.facts, [key]: value }
-      ledger = this.all.get(identify(facts)) ?? new Ledger(facts, this.all)
-      byValue.set(value, ledger)
+    let facts = byValue.get(value)
+    if (facts === undefined) {
+      const values = { ...this.values, [key]: value }
+      facts = this.all.get(identify(values)) ?? new StateFacts(values, this.all)
+      byValue.set(value, facts)
     }
-    return ledger
+    return facts
   }
 }
 
-function identify(facts: object): string {
-  return JSON.stringify(facts, Object.keys(facts).sort())
+function identify(values: object): string {
+  return JSON.stringify(values, Object.keys(values).sort())
 }
