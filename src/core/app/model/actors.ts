@@ -26,7 +26,7 @@ export function beginPhase(draft: Draft, phase: Phase): void {
 
 /** The code before the first call needs no step of its own, unless something could tell when it ran. */
 function submitRequest(draft: Draft, actor: string): void {
-  const { snapshot } = findHost(draft, actor)
+  const { snapshot } = findProcessFor(draft, actor)
   const mustWait =
     draft.model.isTimed ||
     snapshot.isShared ||
@@ -38,18 +38,18 @@ function submitRequest(draft: Draft, actor: string): void {
 export function startActor(
   draft: Draft,
   event: ProcessEvent & { actor: string },
-  host = findHost(draft, event.actor),
+  process = findProcessFor(draft, event.actor),
 ): void {
-  takeEdge(draft, host, draft.follow(host.snapshot, event))
+  takeEdge(draft, process, draft.follow(process.snapshot, event))
 }
 
-export function findHost(draft: Draft, actor: string): Process {
+export function findProcessFor(draft: Draft, actor: string): Process {
   const { snapshots } = draft.model
-  const home = draft.model.findHome(actor)
+  const slot = draft.model.findSlot(actor)
   const fresh = snapshots.getFresh(
-    home,
-    draft.facts.count(`restarts ${home}`),
-    home.startsWith(SHARED_SERVER),
+    slot,
+    draft.facts.count(`restarts ${slot}`),
+    slot.startsWith(SHARED_SERVER),
   )
   return draft.findProcess(fresh.name) ?? snapshots.getProcess(fresh, [])
 }
@@ -172,7 +172,7 @@ export function sharesConnection({ connection }: Pick<Call, 'connection'>, other
 
 function requireModeled({ model }: Draft, { to, effects }: Edge): void {
   if (to.depth > MAX_AWAITS) {
-    const { actor = to.home, site = NO_SITE } = to.operations[0] ?? {}
+    const { actor = to.slot, site = NO_SITE } = to.operations[0] ?? {}
     throw new AppProblem(
       'endless',
       sentence`${data(actor)} was still running after ${MAX_AWAITS} awaits, without repeating a state`,

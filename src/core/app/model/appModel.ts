@@ -26,7 +26,7 @@ export type Observable = 'clock' | 'locks' | 'results'
 /** Tells a search to start again, because the model has gained an observable. */
 export class ModelRefined extends Error {}
 
-/** The home of all requests under `processes: 'one'`. */
+/** The slot of all requests under `processes: 'one'`. */
 export const SHARED_SERVER = '#'
 
 export class AppModel {
@@ -82,15 +82,15 @@ export class AppModel {
     throw new ModelRefined()
   }
 
-  /** Returns where an actor runs. The name of a shared home begins with `#`. */
-  findHome(actor: string): string {
+  /** Returns where an actor runs. The name of a shared slot begins with `#`. */
+  findSlot(actor: string): string {
     if (this.check.processes !== 'one' || this.workers.includes(actor)) return actor
     return SHARED_SERVER + (findService(actor) ?? '')
   }
 
   /** Processes are ordered as the check lists them, which is also the order in which a search tries them. */
-  rankHome(home: string): number {
-    return [SETUP, ...this.requests, ...this.workers].indexOf(findRootActor(home))
+  rankSlot(slot: string): number {
+    return [SETUP, ...this.requests, ...this.workers].indexOf(findRootActor(slot))
   }
 
   internAbandoned(server: number, channel: string, calls: readonly Call[]): Abandoned {

@@ -49,7 +49,7 @@ export function applyMove(
   const fault = FAULT_OF_MOVE[move.kind]
   if (fault !== undefined) draft.facts = draft.facts.add(fault)
   if ('isSpare' in move && move.isSpare)
-    draft.facts = draft.facts.add(`spareRounds ${move.process.snapshot.home}`)
+    draft.facts = draft.facts.add(`spareRounds ${move.process.snapshot.slot}`)
   try {
     perform(draft, move)
   } catch (error) {
@@ -134,7 +134,7 @@ function nameCallee(draft: Draft, { actor, server, site }: Call): string | null 
   draft.site = site
   if (actor.split('›').length > MAX_SERVICE_DEPTH)
     exceedLimit(sentence`${MAX_SERVICE_DEPTH} nested calls of services`)
-  const taken = draft.processes.flatMap(({ snapshot }) => [snapshot.home, ...snapshot.actors])
+  const taken = draft.processes.flatMap(({ snapshot }) => [snapshot.slot, ...snapshot.actors])
   // The name is also that of its connections.
   const channels = [
     ...draft.abandoned.map(({ channel }) => channel),
@@ -172,7 +172,7 @@ function loseReply(draft: Draft, { snapshot }: Process, index: number): void {
 }
 
 function crash(draft: Draft, { snapshot, statuses }: Process): void {
-  const { name, home, actors, operations } = snapshot
+  const { name, slot, actors, operations } = snapshot
   const calls = operations.filter((call, i): call is Call => call.kind === 'call' && statuses[i] === 'unsent')
   const connections = new Map<string, number>()
   for (const { connection, server } of calls) if (connection !== '') connections.set(connection, server)
@@ -195,8 +195,8 @@ function crash(draft: Draft, { snapshot, statuses }: Process): void {
   draft.removeProcess(snapshot)
 
   // A request gets a new process when it is retried.
-  if (!draft.model.requests.includes(home)) draft.facts = draft.facts.add(`restarts ${home}`)
-  if (draft.model.workers.includes(home)) startActor(draft, { kind: 'worker', actor: home })
+  if (!draft.model.requests.includes(slot)) draft.facts = draft.facts.add(`restarts ${slot}`)
+  if (draft.model.workers.includes(slot)) startActor(draft, { kind: 'worker', actor: slot })
   else for (const actor of actors) finishActor(draft, actor, CRASHED, NO_SITE)
 }
 

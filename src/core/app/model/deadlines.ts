@@ -4,7 +4,7 @@
  */
 
 import { isSameList } from '../../base/collections.ts'
-import { findHost } from './actors.ts'
+import { findProcessFor } from './actors.ts'
 import { applyMove } from './applyMove.ts'
 import type { AppModel } from './appModel.ts'
 import { Draft } from './draft.ts'
@@ -108,7 +108,7 @@ export class DeadlineFinder {
   private listWaiting(state: AppState): Outlook[] {
     const draft = new Draft({ model: this.model, observer: {}, isTrial: true }, state)
     return state.facts.waiting.map((request) =>
-      this.getOutlook(state, findHost(draft, request).snapshot.name, request),
+      this.getOutlook(state, findProcessFor(draft, request).snapshot.name, request),
     )
   }
 

@@ -65,7 +65,7 @@ export class Draft implements AppState {
     const process = model.snapshots.getProcess(snapshot, statuses)
     const index = processes.findIndex((other) => other.snapshot.name === snapshot.name)
     const compare = ({ snapshot: a }: Process, { snapshot: b }: Process): number =>
-      model.rankHome(a.home) - model.rankHome(b.home) || (a.name < b.name ? -1 : 1)
+      model.rankSlot(a.slot) - model.rankSlot(b.slot) || (a.name < b.name ? -1 : 1)
     this.processes = index < 0 ? [...processes, process].sort(compare) : processes.with(index, process)
     return process
   }

@@ -60,11 +60,11 @@ export function listTimeouts(model: AppModel, state: AppState, process: Process)
 }
 
 export function canCrash({ check, requests }: AppModel, { snapshot }: Process): boolean {
-  const { home, operations, changes, actors, isShared } = snapshot
+  const { slot, operations, changes, actors, isShared } = snapshot
   const hasNothingToLose =
     changes.length + actors.length === 0 && operations.every(({ kind }) => kind === 'round')
   if (hasNothingToLose || check.mayCrash === null) return !hasNothingToLose
-  const name = isShared ? home.slice(1) : (findService(home) ?? home)
+  const name = isShared ? slot.slice(1) : (findService(slot) ?? slot)
   return check.mayCrash.some((listed) => (name === '' ? requests.includes(listed) : listed === name))
 }
 

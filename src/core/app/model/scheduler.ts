@@ -121,8 +121,8 @@ export class Scheduler {
 
   private limitRounds({ facts }: AppState, move: Move): Move[] {
     if (move.kind !== 'fire' && move.kind !== 'send') return [move]
-    const { home, operations } = move.process.snapshot
-    if (facts.count(`spareRounds ${home}`) < MAX_SPARE_ROUNDS) return [{ ...move, isSpare: true }]
+    const { slot, operations } = move.process.snapshot
+    if (facts.count(`spareRounds ${slot}`) < MAX_SPARE_ROUNDS) return [{ ...move, isSpare: true }]
     this.bounded.add(operations[move.index]!.actor)
     return []
   }

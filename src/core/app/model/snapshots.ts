@@ -17,9 +17,9 @@ import type { Settlement } from '../process/values.ts'
 
 /** The state of a process between two events. */
 export interface Snapshot {
-  /** Its home, which is an actor or a shared server, followed by `~` and the number of earlier processes there. */
+  /** Its slot, which is an actor or a shared server, followed by `~` and the number of earlier processes there. */
   readonly name: string
-  readonly home: string
+  readonly slot: string
   readonly isShared: boolean
   readonly operations: readonly Operation[]
   readonly actors: readonly string[]
@@ -78,12 +78,12 @@ export class Snapshots {
   ) {}
 
   /** Returns a process that has loaded its modules and done nothing else. */
-  getFresh(home: string, restarts: number, isShared = false): Snapshot {
-    const name = `${home}~${restarts}`
+  getFresh(slot: string, restarts: number, isShared = false): Snapshot {
+    const name = `${slot}~${restarts}`
     if (!this.byId.has(name))
       this.byId.set(name, {
         name,
-        home,
+        slot,
         isShared,
         operations: [],
         actors: [],

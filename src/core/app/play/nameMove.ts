@@ -93,8 +93,8 @@ function nameTimer(model: AppModel, timer: Timer): MoveName {
   return { ...locate(model, timer), text }
 }
 
-function nameCrash({ snapshot: { actors, home, isShared } }: Process): MoveName {
-  if (!isShared) return { text: sentence`${home} crashes`, actor: findRootActor(home), place: null }
+function nameCrash({ snapshot: { actors, slot, isShared } }: Process): MoveName {
+  if (!isShared) return { text: sentence`${slot} crashes`, actor: findRootActor(slot), place: null }
   return nameGlobal(
     actors.length === 0 ? sentence`the server crashes` : sentence`the server of ${listed(actors)} crashes`,
   )

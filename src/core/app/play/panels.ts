@@ -109,7 +109,7 @@ function readMessages(name: string, { pending, deadLetters }: QueueState, findOw
 
 function readVariables({ processes }: AppState): Sheet {
   const rows = processes
-    .flatMap(({ snapshot }) => (snapshot.home === SHARED_SERVER ? snapshot.changes : []))
+    .flatMap(({ snapshot }) => (snapshot.slot === SHARED_SERVER ? snapshot.changes : []))
     .flatMap(({ name, value }) => (value === null ? [] : { cells: [name, value] }))
   return createSheet(sentence`changed variables`, ['variable', 'value'], rows)
 }

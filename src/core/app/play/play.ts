@@ -122,7 +122,7 @@ function groupMoves(
     place: option.place,
     trail: { ...trail, path: [...trail.path, option.choice] },
   })
-  const rank = ({ actor }: Option): number => (actor === null ? Infinity : model.rankHome(actor))
+  const rank = ({ actor }: Option): number => (actor === null ? Infinity : model.rankSlot(actor))
   const sorted = options.toSorted((a, b) => (rank(a) === rank(b) ? 0 : rank(a) - rank(b)))
   const faults = Map.groupBy(sorted.filter(({ isFault }) => isFault).map(toMove), ({ actor }) => actor)
   const left = FAULT_KINDS.map((kind) => [kind, model.check.faults[kind] - replay.state.facts.count(kind)])

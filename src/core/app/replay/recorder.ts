@@ -154,7 +154,7 @@ export class Recorder implements Observer {
 
   ran({ to, kept, effects }: Edge, settled?: Operation): void {
     const started = to.operations.filter((_, i) => kept[i]! < 0)
-    const actor = settled?.actor ?? started[0]?.actor ?? effects.finished[0]?.actor ?? to.home
+    const actor = settled?.actor ?? started[0]?.actor ?? effects.finished[0]?.actor ?? to.slot
     const last = this.events.at(-1)
     if (last?.kind === 'start' && last.step === this.step) {
       const matters = to.isShared || effects.now !== null || started.some(({ kind }) => kind !== 'call')
@@ -229,8 +229,8 @@ export class Recorder implements Observer {
     )
   }
 
-  private addCrash({ snapshot: { actors, operations, isShared, home }, statuses }: Process): void {
-    const victims = new Set([...actors, ...operations.map(({ actor }) => actor), ...(isShared ? [] : [home])])
+  private addCrash({ snapshot: { actors, operations, isShared, slot }, statuses }: Process): void {
+    const victims = new Set([...actors, ...operations.map(({ actor }) => actor), ...(isShared ? [] : [slot])])
     if (victims.size === 0) this.add(null, { kind: 'crash', call: null })
     for (const actor of victims) {
       const call = operations.find(

@@ -109,7 +109,7 @@ export class Replay {
     })
     const { variables } = judge.reads.get(invariant)!
     for (const { snapshot } of this.state.processes)
-      for (const { name, value } of snapshot.home === SHARED_SERVER ? snapshot.changes : [])
+      for (const { name, value } of snapshot.slot === SHARED_SERVER ? snapshot.changes : [])
         if (variables.has(name) && value !== null) add({ kind: 'field', name, value })
     return [...readings.values()]
   }

@@ -65,7 +65,7 @@ export class Evidence {
 
   /** Lists the edges after the setup. */
   listRaceEdges(): Edge[] {
-    return [...this.edges.keys()].filter(({ to }) => to.home !== SETUP)
+    return [...this.edges.keys()].filter(({ to }) => to.slot !== SETUP)
   }
 }
 

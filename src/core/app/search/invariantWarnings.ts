@@ -190,7 +190,7 @@ function listReplies({ edges }: Inspection): Reply[] {
 function findForeignMemory({ evidence, judge }: AppSearch, invariant: string): ChangedVariable[] {
   const { variables } = judge.reads.get(invariant)!
   return [...evidence.edges.keys()].flatMap(({ to }) =>
-    to.home === SHARED_SERVER ? [] : to.changes.filter(({ name }) => variables.has(name)),
+    to.slot === SHARED_SERVER ? [] : to.changes.filter(({ name }) => variables.has(name)),
   )
 }
 

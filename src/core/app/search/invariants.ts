@@ -99,11 +99,11 @@ export class Judge {
     state.servers = from.servers.map((server, i) => model.servers[i]!.getCommitted(server))
     state.processes = []
     // The server's other work stands still.
-    const host = model.snapshots.getProcess(
+    const process = model.snapshots.getProcess(
       memory?.snapshot ?? model.snapshots.getFresh(JUDGE, 0),
       memory?.statuses.map(() => FROZEN) ?? [],
     )
-    startActor(state, { kind: 'invariant', actor }, host)
+    startActor(state, { kind: 'invariant', actor }, process)
     for (let steps = 0; endings.length === 0; steps++) {
       const process = state.processes[0]!
       const move = listSteps(model, state, process)[0] ?? findNextTimer(process)
@@ -128,7 +128,7 @@ interface Ending extends Context {
 function findMemory({ processes }: AppState, { variables }: Reads): Process | undefined {
   return processes.find(
     ({ snapshot }) =>
-      snapshot.home === SHARED_SERVER &&
+      snapshot.slot === SHARED_SERVER &&
       snapshot.changes.some(({ name }) => name === '' || variables.has(name)),
   )
 }

@@ -60,7 +60,7 @@ function listCheckWarnings({ model, evidence, scheduler }: AppSearch): Worded[] 
       sentence`the code depends on the time at so many moments that only the first few were tried`,
     )
   const [lost] = [...evidence.edges.keys()].flatMap(({ to }) =>
-    to.home === SETUP ? to.changes.filter(({ value }) => value !== null) : [],
+    to.slot === SETUP ? to.changes.filter(({ value }) => value !== null) : [],
   )
   if (lost !== undefined)
     warnings.push(

@@ -10,7 +10,7 @@ export const PLANTED_BUGS: { readonly [name: string]: { alterMoves: AlterMoves; 
   'a worker waits for all requests': {
     alterMoves: (moves, { processes }) =>
       moves.filter(
-        (move) => processes.length === 1 || move.kind !== 'fire' || move.process.snapshot.home !== 'worker',
+        (move) => processes.length === 1 || move.kind !== 'fire' || move.process.snapshot.slot !== 'worker',
       ),
     seed: 2,
   },
