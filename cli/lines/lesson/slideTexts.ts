@@ -8,7 +8,7 @@ import { drawingsOf } from '../../../src/lessons/format/figure/drawings.ts'
 const EXHIBITS = ['code', 'formula', 'formulaBlock', 'list', 'table', 'image']
 
 /** The text around a piece of prose, by which a term's definition is told from its other uses. */
-export interface Surroundings {
+export interface ProseContext {
   /** The prose above it. */
   readonly before: string
   /** The sources of the cells below it. */
@@ -22,7 +22,7 @@ export interface Surroundings {
  * subheading and the paragraph that introduce it. It also keeps an opening paragraph, which sets the problem, and
  * the paragraph above a definition, which often continues it.
  */
-export function selectSlideTexts(markdown: string, { before, after, isOpening }: Surroundings): string[] {
+export function selectSlideTexts(markdown: string, { before, after, isOpening }: ProseContext): string[] {
   let earlier = before
   let heading = ''
   let omittedAbove: string | null = null

@@ -17,7 +17,7 @@ import {
   shortenTimers,
   startActor,
 } from './actors.ts'
-import { Draft, type Surroundings } from './draft.ts'
+import { Draft, type MoveContext } from './draft.ts'
 import type { Process } from './snapshots.ts'
 import { FROZEN } from './snapshots.ts'
 import { type Abandoned, type AppState, FAULT_OF_MOVE, getChannel, type Move } from './state.ts'
@@ -26,26 +26,26 @@ const MAX_SERVICE_DEPTH = 8
 const NOTHING = fulfill(undefined)
 
 /** Returns the state after each combination of the move's choices, the ordinary one first. */
-export function listSuccessors(surroundings: Surroundings, state: AppState, move: Move): Draft[] {
-  const successors = [applyMove(surroundings, state, move)]
+export function listSuccessors(context: MoveContext, state: AppState, move: Move): Draft[] {
+  const successors = [applyMove(context, state, move)]
   for (;;) {
     const { counts, picks } = successors.at(-1)!
     if (counts.length === 0) return successors
     const last = counts.findLastIndex((count, i) => (picks[i] ?? 0) + 1 < count)
     if (last < 0) return successors
     const next = counts.slice(0, last + 1).map((_, i) => (picks[i] ?? 0) + (i === last ? 1 : 0))
-    successors.push(applyMove(surroundings, state, move, next))
+    successors.push(applyMove(context, state, move, next))
   }
 }
 
 /** A refusal becomes part of the state, so that no other state can be mistaken for it. */
 export function applyMove(
-  surroundings: Surroundings,
+  context: MoveContext,
   state: AppState,
   move: Move,
   picks?: readonly number[],
 ): Draft {
-  const draft = new Draft(surroundings, state, picks)
+  const draft = new Draft(context, state, picks)
   const fault = FAULT_OF_MOVE[move.kind]
   if (fault !== undefined) draft.facts = draft.facts.add(fault)
   if ('isSpare' in move && move.isSpare)

@@ -194,12 +194,12 @@ function runTrial(
       trial.behavior += blurNumbers(result)
     },
   }
-  const surroundings = { model, observer, isTrial: true }
-  let state = applyMove(surroundings, from, { kind: 'wait', at: time })
+  const context = { model, observer, isTrial: true }
+  let state = applyMove(context, from, { kind: 'wait', at: time })
   let move: Move | undefined =
     request === null ? listSoloMoves(model, state, name)[0] : { kind: 'start', request }
   for (let steps = 0, sleeps = 0; move !== undefined && steps < MAX_STEPS && sleeps <= MAX_SLEEPS; steps++) {
-    state = applyMove(surroundings, state, move)
+    state = applyMove(context, state, move)
     move = state.problem === null ? listSoloMoves(model, state, name)[0] : undefined
     if (move?.kind === 'fire') sleeps++
   }

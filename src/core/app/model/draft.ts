@@ -9,7 +9,7 @@ import type { Edge, Process, Snapshot, Status } from './snapshots.ts'
 import type { Abandoned, AppState, Observer, Unusual } from './state.ts'
 import type { StateFacts } from './stateFacts.ts'
 
-export interface Surroundings {
+export interface MoveContext {
   readonly model: AppModel
   readonly observer: Observer
   /** Set for an invariant or a look ahead, in which reading the clock doesn't move it. */
@@ -36,13 +36,13 @@ export class Draft implements AppState {
 
   /** Any choice beyond the `picks` takes its first option. */
   constructor(
-    surroundings: Surroundings,
+    context: MoveContext,
     state: AppState,
     readonly picks: readonly number[] = NONE,
   ) {
-    this.model = surroundings.model
-    this.observer = surroundings.observer
-    this.isTrial = surroundings.isTrial
+    this.model = context.model
+    this.observer = context.observer
+    this.isTrial = context.isTrial
     this.servers = state.servers
     this.processes = state.processes
     this.abandoned = state.abandoned

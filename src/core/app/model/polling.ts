@@ -50,7 +50,7 @@ function findCycles(model: AppModel, start: AppState, name: string): Polling | n
   const polling = { sleeps: false, isEndless: false }
   let hasEffect = false
   let steps = 0
-  const surroundings = {
+  const context = {
     model,
     isTrial: true,
     observer: {
@@ -72,7 +72,7 @@ function findCycles(model: AppModel, start: AppState, name: string): Polling | n
       return false
     if (moves.length === 0 || sleeps > MAX_SLEEPS || ++steps > MAX_STEPS) return false
     return moves.every((move) =>
-      listSuccessors(surroundings, state, move).every((next) => {
+      listSuccessors(context, state, move).every((next) => {
         if (next.problem !== null || hasEffect) return false
         const isUnchanged = isSameList(next.servers, start.servers)
         polling.sleeps ||= move.kind === 'fire'

@@ -47,13 +47,11 @@ export class Replay {
 
   /** A path consists of indexes into these lists. */
   listSuccessors(): Successor[] {
-    const surroundings = { model: this.model, observer: {}, isTrial: false }
+    const context = { model: this.model, observer: {}, isTrial: false }
     return retryAfterRefinement(() =>
       this.scheduler
         .schedule(this.state)
-        .moves.flatMap((move) =>
-          listSuccessors(surroundings, this.state, move).map((state) => ({ move, state })),
-        ),
+        .moves.flatMap((move) => listSuccessors(context, this.state, move).map((state) => ({ move, state }))),
     )
   }
 

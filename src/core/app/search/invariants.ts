@@ -94,8 +94,8 @@ export class Judge {
       ...outer,
       finished: (ending) => void endings.push(ending),
     })
-    const surroundings = { model, observer, isTrial: true }
-    let state = new Draft(surroundings, from)
+    const context = { model, observer, isTrial: true }
+    let state = new Draft(context, from)
     state.servers = from.servers.map((server, i) => model.servers[i]!.getCommitted(server))
     state.processes = []
     // The server's other work stands still.
@@ -113,7 +113,7 @@ export class Judge {
           sentence`${data(actor)} never returns`,
           process.snapshot.operations.at(-1)?.site ?? NO_SITE,
         )
-      state = applyMove(surroundings, state, move)
+      state = applyMove(context, state, move)
       if (state.problem !== null) throw state.problem
     }
     return endings[0]!

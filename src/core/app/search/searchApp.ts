@@ -76,12 +76,12 @@ export class AppSearch {
     const faults = Math.floor(frontier.cost / FAULT_COST)
     this.statesByFaults[faults] = (this.statesByFaults[faults] ?? 0) + 1
     const { moves, isSettled } = this.scheduler.schedule(state)
-    const surroundings = { model, observer: evidence.observer, isTrial: false }
+    const context = { model, observer: evidence.observer, isTrial: false }
     let choice = 0
     for (const move of moves) {
       const fault = FAULT_OF_MOVE[move.kind]
       if (fault !== undefined) evidence.faults.add(fault)
-      for (const next of listSuccessors(surroundings, state, move)) {
+      for (const next of listSuccessors(context, state, move)) {
         for (const label of next.unusual) evidence.choices.add(label)
         frontier.add(
           next,

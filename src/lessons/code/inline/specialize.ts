@@ -21,7 +21,7 @@ import {
 } from './tree.ts'
 
 /** What is known about the surroundings of a function. */
-export interface Surroundings {
+export interface Environment {
   /** Returns the value of a variable that is declared outside the function. */
   outer(name: string): Tree['known']
   /** Returns the value of a path such as `ctx.config.preVote`, if it is the same on every node of the role. */
@@ -42,7 +42,7 @@ type Locals = Map<string, Tree>
 /** The number of nodes up to which a helper that has lost code is replaced by what remains of it. */
 const SMALL_HELPER = 12
 
-export function specialize(source: Tree, around: Surroundings): Tree {
+export function specialize(source: Tree, around: Environment): Tree {
   const assigned = nodesIn(source).flatMap((one) =>
     /^(?:Assignment|Update)Exp/.test(one.type) ? boundBy(one.left ?? one.argument) : [],
   )

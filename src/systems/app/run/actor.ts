@@ -25,7 +25,7 @@ export class Process implements AppProcess {
 }
 
 /** The parts of a run that serve an actor's code. */
-export interface Surroundings {
+export interface ActorHooks {
   hold(actor: Actor, call: Call): Promise<unknown>
   startTimer(actor: Actor, request: TimerRequest): Timer
   readOffset(actor: Actor): number
@@ -58,7 +58,7 @@ export class Actor implements Caller {
     readonly process: Process,
     /** Tells it apart from earlier actors of its name. */
     number: number,
-    private readonly surroundings: Surroundings,
+    private readonly hooks: ActorHooks,
   ) {
     this.random = randomStream(number, name)
   }
@@ -78,27 +78,27 @@ export class Actor implements Caller {
   }
 
   submit(call: Call): Promise<unknown> {
-    return this.surroundings.hold(this, call)
+    return this.hooks.hold(this, call)
   }
 
   startTimer(request: TimerRequest): Timer {
-    return this.surroundings.startTimer(this, request)
+    return this.hooks.startTimer(this, request)
   }
 
   readOffset(): number {
-    return this.surroundings.readOffset(this)
+    return this.hooks.readOffset(this)
   }
 
   drawFraction(): number {
-    this.surroundings.noteRandom()
+    this.hooks.noteRandom()
     return this.random.integer(0, FRACTIONS - 1) / FRACTIONS
   }
 
   noteLog(text: string): void {
-    this.surroundings.noteLog(this, text)
+    this.hooks.noteLog(this, text)
   }
 
   noteError(error: unknown): void {
-    this.surroundings.noteError(this, error)
+    this.hooks.noteError(this, error)
   }
 }

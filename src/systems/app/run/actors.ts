@@ -8,7 +8,7 @@ import { type Reply, type Settled, settle } from '../runtime/call.ts'
 import { runAs } from '../runtime/caller.ts'
 import { locateError } from '../runtime/stack.ts'
 import { describeSettled } from '../servers/fakeApi.ts'
-import { Actor, type Process, type Surroundings } from './actor.ts'
+import { Actor, type ActorHooks, type Process } from './actor.ts'
 import type { Clock } from './clock.ts'
 import type { Processes } from './processes.ts'
 import type { RunState } from './runState.ts'
@@ -25,7 +25,7 @@ export class Actors {
   /** A process that has chosen to crash instead of responding. */
   doomed: Process | null = null
   private readonly retries = new Map<string, number>()
-  private readonly surroundings: Surroundings
+  private readonly hooks: ActorHooks
 
   constructor(
     private readonly run: RunState,
@@ -34,7 +34,7 @@ export class Actors {
     clock: Clock,
   ) {
     traffic.serve = (pending, answer) => this.serve(pending, answer)
-    this.surroundings = {
+    this.hooks = {
       hold: (actor, call) => traffic.hold(actor, call),
       startTimer: (actor, request) => clock.startTimer(actor, request),
       readOffset: (actor) => clock.readOffset(actor),
@@ -95,7 +95,7 @@ export class Actors {
   }
 
   private add(name: string, kind: Actor['kind'], process: Process): Actor {
-    const actor = new Actor(name, kind, process, this.all.length, this.surroundings)
+    const actor = new Actor(name, kind, process, this.all.length, this.hooks)
     if (kind === 'background') actor.status = 'done'
     // A successor takes its predecessor's place in the order.
     const earlier = this.all.findLastIndex((other) => other.root === actor.root)

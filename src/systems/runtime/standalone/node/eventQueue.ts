@@ -9,7 +9,7 @@ const PIPELINE_DEPTH = 256
 
 export type OutsideEffect = Exclude<Effect, { kind: 'arm' | 'disarm' }>
 
-export interface Surroundings {
+export interface NodeHost {
   now(): number
   perform(effect: OutsideEffect): void
   /** Asks for a call of `fireTimers`, once the messages that have already arrived are queued. */
@@ -25,7 +25,7 @@ export class EventQueue {
 
   constructor(
     program: Program,
-    private readonly outside: Surroundings,
+    private readonly outside: NodeHost,
   ) {
     this.#timers = new Timers(outside.now, outside.wake)
     this.#handle = program((effects) => this.#handleReplies(effects))
