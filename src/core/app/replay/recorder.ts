@@ -1,5 +1,5 @@
 /** Applies moves, and records their events for the picture of a race. */
-import type { CallResult, Happening, RaceCall, RaceEvent } from '../../base/app/race.ts'
+import type { CallResult, RaceCall, RaceEvent, RaceEventBody } from '../../base/app/race.ts'
 import { applyMove } from '../model/applyMove.ts'
 import type { AppModel } from '../model/appModel.ts'
 import type { ServerState } from '../model/cachedServer.ts'
@@ -74,9 +74,9 @@ export class Recorder implements Observer {
     return next
   }
 
-  add(context: Context | null, happening: Happening): number {
+  add(context: Context | null, body: RaceEventBody): number {
     const place = locateSite(this.model.app.program, context?.site ?? NO_SITE)
-    return this.events.push({ step: this.step, actor: context?.actor ?? null, place, ...happening }) - 1
+    return this.events.push({ step: this.step, actor: context?.actor ?? null, place, ...body }) - 1
   }
 
   /** Returns the actor that has last used a connection. */

@@ -49,10 +49,10 @@ export type RaceEvent = {
   /** A request or a worker, or `ann›stock` for a service that `ann` has called. Null for time and for a server. */
   readonly actor: string | null
   readonly place: SourceLine | null
-} & Happening
+} & RaceEventBody
 
 /** A field named `sent` or `by` is the index of another event. */
-export type Happening =
+export type RaceEventBody =
   /** A call reaches its server. It is late if its sender has timed out or crashed. A `callee` serves it. */
   | {
       readonly kind: 'send'

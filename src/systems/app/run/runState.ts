@@ -1,7 +1,7 @@
 /** The state that all parts of one run share, and the record of its events. */
 import type { FaultKind } from '../../../core/app/check/checkOptions.ts'
 import type { Check } from '../../../core/app/check/readCheck.ts'
-import type { Happening, RaceEvent } from '../../../core/base/app/race.ts'
+import type { RaceEvent, RaceEventBody } from '../../../core/base/app/race.ts'
 import type { SourceLine } from '../../../core/base/sourceLine.ts'
 import type { Worded } from '../../../core/base/worded.ts'
 import type { Activity } from '../runtime/activity.ts'
@@ -65,9 +65,9 @@ export class RunState {
   }
 
   /** Returns the index of the event. The setup is left out of the record. */
-  record(actor: Actor | null, place: SourceLine | null, happening: Happening): number {
+  record(actor: Actor | null, place: SourceLine | null, body: RaceEventBody): number {
     if (this.phase === 'setup') return -1
-    return this.events.push({ step: this.step, actor: actor?.name ?? null, place, ...happening }) - 1
+    return this.events.push({ step: this.step, actor: actor?.name ?? null, place, ...body }) - 1
   }
 
   allows(kind: FaultKind): boolean {
