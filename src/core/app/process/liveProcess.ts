@@ -20,8 +20,8 @@ import {
   type ProcessEvent,
   type Program,
   type ReadInput,
-  type Remark,
   type ServerDeclaration,
+  type Warning,
 } from './program.ts'
 import { SyncPromise } from './syncPromise.ts'
 import { startTimer } from './timers.ts'
@@ -32,7 +32,7 @@ export interface Outline {
   readonly servers: readonly ServerDeclaration[]
   readonly checks: readonly (Check & { readonly site: number })[]
   readonly limitedPoolAt: number | null
-  readonly warnings: readonly Remark[]
+  readonly warnings: readonly Warning[]
 }
 
 export class LiveProcess {

@@ -74,13 +74,13 @@ export interface ServerDeclaration {
   readonly settings: string
 }
 
-export interface Remark {
+export interface Warning {
   readonly text: Worded
   readonly site: number
 }
 
 /** Stops a check. A `thrown` error depends on the schedule, which is therefore shown with it. */
-export class AppProblem extends Error implements Remark {
+export class AppProblem extends Error {
   constructor(
     readonly kind: Refusal['kind'] | 'thrown' | 'endless',
     readonly text: Worded,
@@ -101,7 +101,7 @@ export class Effects {
   readonly finished: (Context & { readonly result: Settlement })[] = []
   readonly closed: { readonly server: number; readonly connection: string }[] = []
   readonly asides: Aside[] = []
-  readonly warnings: Remark[] = []
+  readonly warnings: Warning[] = []
   readonly sites = new Set<number>()
   /** A digit for the result of each comparison. */
   comparisons = ''

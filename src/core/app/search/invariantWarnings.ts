@@ -4,7 +4,7 @@ import { isShownToFail } from '../check/isShownToFail.ts'
 import { SHARED_SERVER } from '../model/appModel.ts'
 import { isFaultReply } from '../process/clients/sendCall.ts'
 import type { ChangedVariable } from '../process/moduleMemory.ts'
-import { AppProblem, type Command, type Remark } from '../process/program.ts'
+import { AppProblem, type Command, type Warning } from '../process/program.ts'
 import { decode, encode } from '../process/values.ts'
 import { listTargets } from '../replay/describeCall.ts'
 import type { Inspection, Reply } from './evidence.ts'
@@ -13,7 +13,7 @@ import type { AppSearch } from './searchApp.ts'
 const UNDEFINED = encode(undefined)
 const TYPE_NAMES = ['string', 'number', 'boolean', 'object', 'undefined', 'bigint']
 
-export function listInvariantWarnings(search: AppSearch): Remark[] {
+export function listInvariantWarnings(search: AppSearch): Warning[] {
   const contents = listData(search)
   return [...search.evidence.inspections].flatMap(([name, inspection]) => {
     const sites = [...search.judge.reads.get(name)!.sites]
@@ -71,7 +71,7 @@ function listData({ model, evidence }: AppSearch): Contents[] {
   })
 }
 
-function findUndefinedResults({ search, name, inspection, site }: Subject): Remark[] {
+function findUndefinedResults({ search, name, inspection, site }: Subject): Warning[] {
   return [...inspection.results.keys()].flatMap((request) => {
     const results = search.evidence.listResults(request)
     if (!results.every((result) => result.slice(1) === UNDEFINED || isFaultReply(result))) return []
@@ -85,7 +85,7 @@ function findUndefinedResults({ search, name, inspection, site }: Subject): Rema
   })
 }
 
-function findMissingKeys({ search, name, inspection, contents }: Subject): Remark[] {
+function findMissingKeys({ search, name, inspection, contents }: Subject): Warning[] {
   return listReplies(inspection).flatMap(({ call }) => {
     const server = search.model.app.servers[call.server]!
     const [missing] =
@@ -102,7 +102,7 @@ function findMissingKeys({ search, name, inspection, contents }: Subject): Remar
 }
 
 /** A word that only an invariant mentions is probably misspelled. */
-function findUnknownWords({ search, name, sites, contents }: Subject): Remark[] {
+function findUnknownWords({ search, name, sites, contents }: Subject): Warning[] {
   const { model, evidence, judge } = search
   const all = model.app.program.sites
   const ran = new Set([...evidence.edges.keys()].flatMap(({ effects }) => [...effects.sites]))
@@ -148,7 +148,7 @@ function listStatements({ model, evidence }: AppSearch): string[] {
     .map(({ call }) => String(decode<Command>(call.command)[1]).replace(/'[^']*'/g, ''))
 }
 
-function findMismatches({ inspection, search }: Subject): Remark[] {
+function findMismatches({ inspection, search }: Subject): Warning[] {
   const examples = new Map<number, string | null>()
   for (const { effects } of inspection.edges.keys())
     for (const [site, example] of effects.mismatches)
@@ -163,7 +163,7 @@ function findMismatches({ inspection, search }: Subject): Remark[] {
   )
 }
 
-function findBlindness({ search, name, inspection, site, contents }: Subject): Remark[] {
+function findBlindness({ search, name, inspection, site, contents }: Subject): Warning[] {
   const { model } = search
   const changes = (server: number, target: string): boolean => (contents[server]!.get(target)?.size ?? 0) > 1
   const seesChange = ({ call }: Reply): boolean => {
@@ -194,7 +194,7 @@ function findForeignMemory({ evidence, judge }: AppSearch, invariant: string): C
   )
 }
 
-function warnOfForeignMemory({ name, site }: Pick<Subject, 'name' | 'site'>, variable: string): Remark {
+function warnOfForeignMemory({ name, site }: Pick<Subject, 'name' | 'site'>, variable: string): Warning {
   return {
     site,
     text: sentence`${data(name)} sees only the initial value of "${data(variable)}", because each process has its own copy; record effects in a fakeApi`,

@@ -6,7 +6,7 @@ import { NEVER_STUCK } from '../check/readCheck.ts'
 import { type App, AppModel, retryAfterRefinement } from '../model/appModel.ts'
 import { findRootActor } from '../model/state.ts'
 import { formatValue } from '../process/formatValue.ts'
-import { AppProblem, type Program, type Remark } from '../process/program.ts'
+import { AppProblem, type Program, type Warning } from '../process/program.ts'
 import { isRejection, readSettlement } from '../process/values.ts'
 import { locateSite } from '../replay/describeCall.ts'
 import { Replay } from '../replay/replay.ts'
@@ -42,7 +42,7 @@ export function runCheck(app: App, check: App['checks'][number], options: AppSea
 
 export function reportProblem(program: Program, problem: AppProblem): AppVerdict & { kind: 'error' } {
   const isUnsupported = problem.kind === 'unsupported' || problem.kind === 'limit'
-  return { kind: 'error', isUnsupported, ...placeRemark(program, problem), race: null }
+  return { kind: 'error', isUnsupported, ...placeText(program, problem), race: null }
 }
 
 function conclude(search: AppSearch, finding: Finding): AppVerdict {
@@ -82,9 +82,9 @@ function reportPass(search: AppSearch): AppVerdict {
       sentence`every request throws in every run, as in ${data(formatValue(readSettlement(results[0]!)))}`,
       check.site,
     )
-  const remarks = [...listInvariantWarnings(search), ...listSlipWarnings(search), ...listRunWarnings(search)]
+  const warnings = [...listInvariantWarnings(search), ...listSlipWarnings(search), ...listRunWarnings(search)]
   // A line gets one warning, except for that of the check itself.
-  const byLine = Map.groupBy(remarks, ({ site, text }) =>
+  const byLine = Map.groupBy(warnings, ({ site, text }) =>
     site === check.site ? text.text : JSON.stringify(locateSite(app.program, site)),
   )
   return {
@@ -93,7 +93,7 @@ function reportPass(search: AppSearch): AppVerdict {
     tried: describeTried(search),
     results: describeResults(search),
     assumptions: listAssumptions(search),
-    warnings: [...byLine.values()].map(([first]) => placeRemark(app.program, first!)),
+    warnings: [...byLine.values()].map(([first]) => placeText(app.program, first!)),
   }
 }
 
@@ -119,6 +119,6 @@ function reportLimit(search: AppSearch, { reason }: SearchLimit): AppVerdict {
   )
 }
 
-function placeRemark(program: Program, { text, site }: Remark): PlacedText {
+function placeText(program: Program, { text, site }: Warning): PlacedText {
   return { text, place: locateSite(program, site) }
 }

@@ -5,12 +5,12 @@ import { SETUP } from '../check/readCheck.ts'
 import type { QueryResult } from '../postgres/workingCopy.ts'
 import { isFaultReply } from '../process/clients/sendCall.ts'
 import { formatValue } from '../process/formatValue.ts'
-import type { Remark } from '../process/program.ts'
+import type { Warning } from '../process/program.ts'
 import { isRejection, readSettlement, type Settlement } from '../process/values.ts'
 import type { QueueState } from '../queue/broker.ts'
 import type { AppSearch } from './searchApp.ts'
 
-export function listRunWarnings(search: AppSearch): Remark[] {
+export function listRunWarnings(search: AppSearch): Warning[] {
   const { app, check } = search.model
   return [
     ...app.warnings,
@@ -70,7 +70,7 @@ function listCheckWarnings({ model, evidence, scheduler }: AppSearch): Worded[] 
 }
 
 /** Reports the first skipped await of each function that ran. Giving up a transaction is nothing that needs testing. */
-function findSkippedAwaits({ model, evidence }: AppSearch): Remark[] {
+function findSkippedAwaits({ model, evidence }: AppSearch): Warning[] {
   const ran = new Set(evidence.listRaceEdges().flatMap(({ effects }) => [...effects.sites]))
   const ranAnywhere = new Set([...evidence.edges.keys()].flatMap(({ effects }) => [...effects.sites]))
   const reported = new Set<number>()
@@ -87,11 +87,11 @@ function findSkippedAwaits({ model, evidence }: AppSearch): Remark[] {
   })
 }
 
-function findFutileCalls({ model, evidence }: AppSearch): Remark[] {
+function findFutileCalls({ model, evidence }: AppSearch): Warning[] {
   const replies = [...evidence.edges.values()]
     .filter((one) => one !== null)
     .filter(({ reply }) => !isFaultReply(reply))
-  return [...Map.groupBy(replies, ({ call }) => call.site)].flatMap(([site, all]): Remark | [] => {
+  return [...Map.groupBy(replies, ({ call }) => call.site)].flatMap(([site, all]): Warning | [] => {
     if (all.every(({ reply }) => isRejection(reply)))
       return { site, text: sentence`this call fails in every run, with ${quote(all[0]!.reply)}` }
     const changesNothing = all.every(({ call, reply }) => {
@@ -103,7 +103,7 @@ function findFutileCalls({ model, evidence }: AppSearch): Remark[] {
   })
 }
 
-function findRandomBranches({ evidence }: AppSearch): Remark[] {
+function findRandomBranches({ evidence }: AppSearch): Warning[] {
   return [...evidence.edges.keys()].flatMap(({ effects: { randomAt } }) =>
     randomAt === null
       ? []
@@ -114,14 +114,14 @@ function findRandomBranches({ evidence }: AppSearch): Remark[] {
   )
 }
 
-function findOutrunTimers({ model, scheduler }: AppSearch): Remark[] {
+function findOutrunTimers({ model, scheduler }: AppSearch): Warning[] {
   const text = sentence`no call was slow enough for this timer to fire first, because a TTL or a deadline comes sooner; add ${data('pauses: 1')}`
   return [...scheduler.timerRaces].flatMap(([site, mayWin]) =>
     mayWin || model.check.faults.pauses > 0 ? [] : { site, text },
   )
 }
 
-function findUnconsumed({ model, evidence }: AppSearch): Remark[] {
+function findUnconsumed({ model, evidence }: AppSearch): Warning[] {
   const isRead = (server: number): boolean =>
     evidence.inspections.values().some(({ fields }) => fields.has(`${server} pending`))
   return model.app.servers.flatMap(({ kind, name, site }, i) => {

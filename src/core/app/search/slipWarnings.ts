@@ -1,12 +1,12 @@
 /** Finds slips in the statements, keys and schema that keep a bug from showing. */
 import { nearest } from '../../base/text.ts'
 import { data, sentence } from '../../base/worded.ts'
-import type { Call, Command, Remark } from '../process/program.ts'
+import type { Call, Command, Warning } from '../process/program.ts'
 import { decode, isRejection, readSettlement } from '../process/values.ts'
 import { listTargets, quoteValue } from '../replay/describeCall.ts'
 import type { AppSearch } from './searchApp.ts'
 
-export function listSlipWarnings(search: AppSearch): Remark[] {
+export function listSlipWarnings(search: AppSearch): Warning[] {
   const { edges, inspections } = search.evidence
   const calls = [edges, ...inspections.values().map((inspection) => inspection.edges)].flatMap((all) =>
     [...all.values()].flatMap((reply) => reply?.call ?? []),
@@ -19,7 +19,7 @@ export function listSlipWarnings(search: AppSearch): Remark[] {
   ]
 }
 
-function findNullComparisons({ model }: AppSearch, calls: readonly Call[]): Remark[] {
+function findNullComparisons({ model }: AppSearch, calls: readonly Call[]): Warning[] {
   return calls.flatMap(({ server, command, site }) => {
     if (model.app.servers[server]!.kind !== 'postgres') return []
     const sql = String(decode<Command>(command)[1]).replace(/'[^']*'/g, '')
@@ -32,7 +32,7 @@ function findNullComparisons({ model }: AppSearch, calls: readonly Call[]): Rema
   })
 }
 
-function findMismatchedKeys({ model, evidence }: AppSearch, calls: readonly Call[]): Remark[] {
+function findMismatchedKeys({ model, evidence }: AppSearch, calls: readonly Call[]): Warning[] {
   return model.servers.flatMap((server, i) => {
     if (server.declaration.kind !== 'redis') return []
     const stored = new Set(
@@ -64,7 +64,7 @@ function stripId(key: string): string {
   return key.replace(/:[^:]*$/, '')
 }
 
-function findUnsharedWatches({ model }: AppSearch, calls: readonly Call[]): Remark[] {
+function findUnsharedWatches({ model }: AppSearch, calls: readonly Call[]): Warning[] {
   const watch = calls.find(({ command }) => decode<Command>(command)[0] === 'WATCH')
   if (watch === undefined || model.check.processes !== null) return []
   const text = sentence`requests that share a client also share its WATCH, but here each has its own; add ${data("processes: 'one'")}`
@@ -72,7 +72,7 @@ function findUnsharedWatches({ model }: AppSearch, calls: readonly Call[]): Rema
 }
 
 /** A constraint that the handler doesn't expect may be all that stops the race. */
-function findUncaughtErrors({ model, evidence, judge }: AppSearch): Remark[] {
+function findUncaughtErrors({ model, evidence, judge }: AppSearch): Warning[] {
   if (judge.reads.values().some(({ variables }) => variables.has('Error'))) return []
   return model.requests.flatMap((request) => {
     const violation = evidence
