@@ -143,7 +143,8 @@ export class Snapshots {
     const operations = pending.map(({ operation }) => operation)
     const actors = [...live.actors]
     const key = JSON.stringify([id, operations, actors])
-    this.bytes += EDGE_BYTES + estimateBytes(key + JSON.stringify([event, effects.asides, effects.finished]))
+    this.bytes +=
+      EDGE_BYTES + estimateBytes(key + JSON.stringify([event, effects.annotations, effects.finished]))
     let to = this.byId.get(key)
     if (to === undefined || effects.problem !== null) {
       const { loopHead } = effects

@@ -5,8 +5,8 @@ import { Refusal } from '../refusal.ts'
 import { formatValue } from './formatValue.ts'
 import { Heap } from './heap.ts'
 import {
+  type Annotation,
   AppProblem,
-  type Aside,
   type Context,
   Effects,
   EPOCH,
@@ -173,8 +173,8 @@ export class EventLoop implements Context {
     this.id = hash(this.id + input)
   }
 
-  addAside(kind: Aside['kind'], text = ''): void {
-    this.effects.asides.push({ kind, text, actor: this.actor, site: this.site })
+  annotate(kind: Annotation['kind'], text = ''): void {
+    this.effects.annotations.push({ kind, text, actor: this.actor, site: this.site })
   }
 
   warn(text: Worded, site = this.site): void {

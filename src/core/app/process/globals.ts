@@ -99,7 +99,7 @@ function createMysql(): never {
 }
 
 function log(...parts: unknown[]): void {
-  getLoop().addAside(
+  getLoop().annotate(
     'log',
     parts.map((part) => (typeof part === 'string' ? part : formatValue(part))).join(' '),
   )

@@ -91,7 +91,7 @@ export class AppProblem extends Error {
 }
 
 /** Something that the picture shows, but that is no call. */
-export interface Aside extends Context {
+export interface Annotation extends Context {
   readonly kind: 'log' | 'throw' | 'poolWait'
   readonly text: string
 }
@@ -100,7 +100,7 @@ export interface Aside extends Context {
 export class Effects {
   readonly finished: (Context & { readonly result: Settlement })[] = []
   readonly closed: { readonly server: number; readonly connection: string }[] = []
-  readonly asides: Aside[] = []
+  readonly annotations: Annotation[] = []
   readonly warnings: Warning[] = []
   readonly sites = new Set<number>()
   /** A digit for the result of each comparison. */

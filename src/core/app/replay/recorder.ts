@@ -161,7 +161,7 @@ export class Recorder implements Observer {
       this.events[this.events.length - 1] = { ...last, matters }
     }
     this.recordAssignments(to, actor)
-    for (const { kind, text, actor, site } of effects.asides)
+    for (const { kind, text, actor, site } of effects.annotations)
       this.add(
         { actor: actor || this.running!.call.actor, site: kind === 'throw' ? NO_SITE : site },
         kind === 'poolWait' ? { kind } : { kind, text },

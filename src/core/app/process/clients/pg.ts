@@ -152,7 +152,7 @@ export class Pool {
     const loop = getLoop()
     const free = loop.role === 'invariant' ? loop.nameConnection() : this.#idle.pop()
     if (free !== undefined) return SyncPromise.resolve(use(new Connection(this, free)))
-    loop.addAside('poolWait')
+    loop.annotate('poolWait')
     const granted = new SyncPromise((resolve, reject) => {
       const giveUp: Job['run'] = () => {
         this.#waiters.delete(grant)

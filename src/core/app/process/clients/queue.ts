@@ -74,6 +74,6 @@ function consume(server: number, handler: Handler): void {
 export function reportWorkerError(error: unknown): void {
   const loop = getLoop()
   const text = formatValue(error)
-  loop.addAside('throw', text)
+  loop.annotate('throw', text)
   if (!isFromFault(error)) loop.warn(sentence`the worker ${data(loop.actor)} can throw ${data(text)}`)
 }
