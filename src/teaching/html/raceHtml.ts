@@ -2,14 +2,14 @@
 import type { RaceRow, RaceView } from '../../core/base/app/raceView.ts'
 import { say, sayView } from '../../core/base/language.ts'
 import type { Line } from '../../core/base/view.ts'
-import { spellRow } from '../../core/draw/race/raceSentences.ts'
+import { formatRow } from '../../core/draw/race/raceSentences.ts'
 import {
   chooseLaneTone,
+  formatCaption,
+  formatPlace,
   listSpans,
   SIGN_GLYPHS,
   showsActor,
-  spellCaption,
-  spellPlace,
 } from '../../core/draw/race/rowSpans.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
 
@@ -22,7 +22,7 @@ export function raceHtml(original: RaceView): string {
   const notes = [...explanation, ...conclusion].map((line) => `<p>${spansHtml(line, '')}</p>`)
   return [
     '<div class="race">',
-    ...(files.length === 0 ? [] : [`<p class="race-files">${escapeXml(spellCaption(view))}</p>`]),
+    ...(files.length === 0 ? [] : [`<p class="race-files">${escapeXml(formatCaption(view))}</p>`]),
     rows.length === 0
       ? `<p class="dim">${escapeXml(say('Nothing has happened yet.'))}</p>`
       : `<ol>\n${rows.map((_, i) => rowHtml(view, i)).join('\n')}\n</ol>`,
@@ -43,10 +43,10 @@ function rowHtml(view: RaceView, index: number): string {
     `<li data-row="${index}"`,
     bracket === undefined ? '' : ` data-bracket="${escapeXml(bracket)}"`,
     index === view.current ? ' aria-current="step">' : '>',
-    `<span class="aloud">${escapeXml(spellRow(row, view.files.indexOf(place?.file ?? '') > 0))}</span>`,
+    `<span class="aloud">${escapeXml(formatRow(row, view.files.indexOf(place?.file ?? '') > 0))}</span>`,
     cell('race-lanes', row.rails.map((_, i) => laneHtml(row, view.rows[index - 1], i)).join('')),
     cell(name, escapeXml(actor ?? '')),
-    cell('race-line', escapeXml(spellPlace(view, row))),
+    cell('race-line', escapeXml(formatPlace(view, row))),
     cell('race-call', `<span class="race-text">${spansHtml(listSpans(row), ' ')}</span>${mark}`),
     '</li>',
   ].join('')

@@ -31,7 +31,7 @@ export function describeCommand(declaration: NamedServer, command: Command): Rac
   const [method, ...args] = command
   const common = { server, isSql: kind === 'postgres', targets: findTargets(declaration, command) }
   if (kind === 'redis')
-    return { ...common, verb: method.toUpperCase(), text: abbreviate(spellRedis(command)) }
+    return { ...common, verb: method.toUpperCase(), text: abbreviate(formatRedisCommand(command)) }
   if (kind === 'postgres') {
     const text = abbreviate(fillInSql(args[0] as string, args[1] as unknown[]))
     const role = SQL_ROLES.find(([pattern]) => pattern.test(text))?.[1]
@@ -107,8 +107,8 @@ function fillInSql(sql: string, values: readonly unknown[]): string {
 }
 
 /** A script is shown by the commands that it contains. */
-function spellRedis([name, ...args]: Command): string {
-  if (name === 'multi') return `MULTI ${(args as Command[]).map(spellRedis).join('; ')}`
+function formatRedisCommand([name, ...args]: Command): string {
+  if (name === 'multi') return `MULTI ${(args as Command[]).map(formatRedisCommand).join('; ')}`
   if (name === 'EVALSHA') return [name, ...args.toSpliced(1, 1)].join(' ')
   if (name !== 'EVAL')
     return [name, ...args.map((word) => (/^$|\s/.test(String(word)) ? formatValue(word) : word))].join(' ')

@@ -55,13 +55,13 @@ function foldRepeats(original: readonly DraftRow[]): DraftRow[] {
 }
 
 function countRepeats(rows: readonly DraftRow[], start: number, size: number): number {
-  const spell = ({ actor, place, parts }: DraftRow): string => JSON.stringify([actor, place, parts])
+  const identify = ({ actor, place, parts }: DraftRow): string => JSON.stringify([actor, place, parts])
   const isRepeat = (row: DraftRow, i: number): boolean =>
     row.actor === rows[start]!.actor &&
     row.label === undefined &&
     row.link === undefined &&
     row.sign !== 'fault' &&
-    spell(row) === spell(rows[start + (i % size)]!)
+    identify(row) === identify(rows[start + (i % size)]!)
   const later = rows.slice(start + size)
   const end = later.findIndex((row, i) => !isRepeat(row, i))
   return Math.floor((end < 0 ? later.length : end) / size)

@@ -17,9 +17,9 @@ export function listStaleReads(events: readonly RaceEvent[]): StaleRead[] {
   const rank = ({ action }: StaleRead): number => (action === undefined ? 1 : 0)
   const reads = [...events.keys()].flatMap((read) => examineRead(events, read) ?? [])
   // A read that is retried in vain is marked once.
-  const spell = ({ read, by }: StaleRead): string =>
+  const identify = ({ read, by }: StaleRead): string =>
     JSON.stringify([by, events[read]!.actor, (events[read] as Send).call.text])
-  return [...Map.groupBy(reads, spell).values()]
+  return [...Map.groupBy(reads, identify).values()]
     .map((same) => same.find(({ action }) => action !== undefined) ?? same[0]!)
     .sort((a, b) => rank(a) - rank(b) || (a.uncommitted ?? a.by) - (b.uncommitted ?? b.by))
 }

@@ -3,7 +3,7 @@ import type { RaceRow, RaceView } from '../../base/app/raceView.ts'
 import { say } from '../../base/language.ts'
 import { type Line, plain, type Span, toned } from '../../base/view.ts'
 import { justify, lineWidth, mergeCells, padLine, safeLine, textWidth, wrapSpans } from '../wrap.ts'
-import { chooseLaneTone, listSpans, SIGN_GLYPHS, showsActor, spellCaption, spellPlace } from './rowSpans.ts'
+import { chooseLaneTone, formatCaption, formatPlace, listSpans, SIGN_GLYPHS, showsActor } from './rowSpans.ts'
 
 const RAIL_GLYPHS = { idle: ' ', running: '│', transaction: '┃', waiting: '╎' } as const
 const CORNERS = { top: '╮', inside: '┤', bottom: '╯' } as const
@@ -39,7 +39,7 @@ const CLAUSE = / (?=(?:WHERE|AND|OR|VALUES|ON CONFLICT|DO|RETURNING|ORDER BY|FOR
 
 export function paintRace(view: RaceView, width: number, ascii: boolean): Line[] {
   const painter = new RacePainter(view, Math.min(width, MAX_WIDTH), ascii)
-  const caption = wrapSpans(painter.spell(toned('dim', spellCaption(view))), width)
+  const caption = wrapSpans(painter.toGlyphs(toned('dim', formatCaption(view))), width)
   const notes = [...view.explanation, ...view.conclusion].flatMap((line) => painter.paintNote(line))
   return [
     ...(view.files.length === 0 ? [] : caption.map((line) => painter.alignRight(line))),
@@ -73,7 +73,7 @@ class RacePainter {
     this.room = this.isStacked ? rest : rest - heading
   }
 
-  spell(line: Line): Span[] {
+  toGlyphs(line: Line): Span[] {
     const convert = (text: string): string => text.replace(/[^ -~]/g, (glyph) => ASCII.get(glyph) ?? glyph)
     return line.map(({ text, tone }) => ({ text: safeLine(this.ascii ? convert(text) : text), tone }))
   }
@@ -85,7 +85,7 @@ class RacePainter {
   /** Breaks between the values, if they are separate spans. */
   paintNote(line: Line): Line[] {
     const pieces: Span[] = []
-    for (const span of this.spell(line)) {
+    for (const span of this.toGlyphs(line)) {
       if (/^\s*[;；]?\s*$/.test(span.text) && pieces.length > 0)
         pieces.push({ ...pieces.at(-1)!, text: pieces.pop()!.text + span.text.trim() })
       else pieces.push(span)
@@ -97,17 +97,17 @@ class RacePainter {
     const { view } = this
     const row = view.rows[index]!
     const name = toned(chooseLaneTone(row.lane ?? 0), showsActor(view, index) ? (row.actor ?? '') : '')
-    const place = spellPlace(view, row)
+    const place = formatPlace(view, row)
     const body = this.paintBody(row)
     if (this.isStacked && row.actor !== null) {
-      const heading = this.spell([{ ...name[0]!, text: row.actor }, ...toned('dim', ` ${place}`)])
+      const heading = this.toGlyphs([{ ...name[0]!, text: row.actor }, ...toned('dim', ` ${place}`)])
       body.unshift(...wrapSpans(heading, this.room - 2))
     }
     return body.map((text, i): Line => {
       const number = (place.endsWith('†') ? place : `${place} `).padStart(this.placeWidth)
       const heading = i === 0 ? [...padLine(name, this.nameWidth), ...toned('dim', ` ${number} `)] : []
       const cursor = toned('you', index === view.current && i === 0 ? '▸ ' : '  ')
-      return this.spell([
+      return this.toGlyphs([
         ...(view.current === undefined ? [] : cursor),
         ...this.paintLanes(row, i === 0),
         ...(this.isStacked ? [] : padLine(heading, this.nameWidth + this.placeWidth + 2)),
@@ -137,7 +137,7 @@ class RacePainter {
   /** Wraps at clauses, unless that takes more lines. The last line has room for the label. */
   private paintBody(row: RaceRow): Line[] {
     const room = this.room - (row.bracket === undefined ? 0 : 2)
-    const spans = this.spell(listSpans(row))
+    const spans = this.toGlyphs(listSpans(row))
     const split = (pattern: RegExp): Span[] =>
       spans.flatMap((span, i) => {
         if (row.parts[i]!.role !== 'call') return [span]
@@ -148,7 +148,7 @@ class RacePainter {
     const lines = neat.length <= tight.length ? neat : tight
     if (row.label === undefined) return lines
 
-    const label = this.spell(toned('warn', row.label.text))
+    const label = this.toGlyphs(toned('warn', row.label.text))
     const fits = (line: Line): boolean => lineWidth(line) + lineWidth(label) + 3 <= room
     const last = lines.at(-1)!
     if (fits(last)) return lines
@@ -166,7 +166,9 @@ class RacePainter {
     if (bracket === undefined) return text
     if (label === undefined || !isLastLine)
       return bracket === 'top' ? text : [...padLine(text, this.room - 1), ...toned('warn', '│')]
-    const end = this.spell(toned('warn', `${text.length === 0 ? '' : ` ${label.text} `}${CORNERS[bracket]}`))
+    const end = this.toGlyphs(
+      toned('warn', `${text.length === 0 ? '' : ` ${label.text} `}${CORNERS[bracket]}`),
+    )
     const gap = text.length === 0 || text[0]!.text.endsWith('╰') ? '' : ' '
     const rule = gap.padEnd(this.room - lineWidth(text) - lineWidth(end), '─')
     return [...text, ...toned('warn', rule), ...end]

@@ -6,7 +6,7 @@ import { data, joined, sentence, type Worded } from '../../base/worded.ts'
 
 export function raceSentences({ rows, files, current, explanation, conclusion }: RaceView): string[] {
   const spoken = rows.map((row, i) => {
-    const text = spellRow(row, files.indexOf(row.place?.file ?? '') > 0)
+    const text = formatRow(row, files.indexOf(row.place?.file ?? '') > 0)
     return i === current ? say(sentence`Current step: ${data(text)}`) : text
   })
   return [
@@ -15,7 +15,7 @@ export function raceSentences({ rows, files, current, explanation, conclusion }:
   ]
 }
 
-export function spellRow({ actor, place, sign, parts, label }: RaceRow, namesFile = false): string {
+export function formatRow({ actor, place, sign, parts, label }: RaceRow, namesFile = false): string {
   const where = place && (namesFile ? data(`${place.file}:${place.line}`) : sentence`line ${place.line}`)
   const context = [actor, where, sign === 'within' ? sentence`in its transaction` : null]
   const what = parts.slice(1).reduce((text, part, i) => {

@@ -15,7 +15,7 @@ export function wordResult(result: CallResult, maxLength: number): Worded | null
       const clipped = rows.map((row) =>
         row.map(([column, value]) => [column, clip(value, maxLength)] as const),
       )
-      const text = data(spellRows(clipped, 2 * maxLength))
+      const text = data(formatRows(clipped, 2 * maxLength))
       return rows.length === 1 ? text : joined([counted(rows.length, 'row'), text], ': ')
     }
     case 'count':
@@ -43,7 +43,7 @@ export function wordDifference(result: CallResult, other: CallResult, maxLength:
     return data(clipAround(result.text, other.text, maxLength))
   if (result.kind === 'rows' && other.kind === 'rows' && result.rows.length === other.rows.length) {
     const differences = keepDifferences(result.rows, other.rows, maxLength)
-    if (differences.length > 0) return data(spellRows(differences, maxLength))
+    if (differences.length > 0) return data(formatRows(differences, maxLength))
   }
   return wordResult(result, maxLength) ?? data('undefined')
 }
@@ -83,7 +83,7 @@ function isConstant(row: Rows[number]): boolean {
 }
 
 /** Leaves out whole columns at the end, but never the first. */
-function spellRows(rows: Rows, maxLength: number): string {
+function formatRows(rows: Rows, maxLength: number): string {
   let text = ''
   for (const row of rows)
     for (const [i, [column, value]] of row.entries()) {

@@ -54,12 +54,12 @@ export function showsActor({ rows, current }: RaceView, index: number): boolean 
   return actor !== rows[index - 1]?.actor || label !== undefined || index === current
 }
 
-export function spellPlace({ files }: RaceView, { place }: RaceRow): string {
+export function formatPlace({ files }: RaceView, { place }: RaceRow): string {
   if (place === null) return ''
   return `${place.line}${files.indexOf(place.file) > 0 ? '†' : ''}`
 }
 
-export function spellCaption({ files: [main, ...others] }: RaceView): string {
+export function formatCaption({ files: [main, ...others] }: RaceView): string {
   if (main === undefined) return ''
   const caption = sentence`lines of ${data(main)}`
   return say(others.length === 0 ? caption : joined([caption, listed(others)], '; † '))

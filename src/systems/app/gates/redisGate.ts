@@ -154,8 +154,8 @@ function submitBatch(
 /** The reply's value lists the raw reply to each command. */
 function makeCall(session: RedisSession, batch: readonly Command[], send: (command: Command) => void): Call {
   const { server, client } = session
-  const spelled = batch.map(({ name, args }): Words => [name.toUpperCase(), ...args.map(String)])
-  const words: Words = batch.length === 1 ? spelled[0]! : ['multi', ...spelled.slice(1, -1)]
+  const commands = batch.map(({ name, args }): Words => [name.toUpperCase(), ...args.map(String)])
+  const words: Words = batch.length === 1 ? commands[0]! : ['multi', ...commands.slice(1, -1)]
   const isRoutine = ROUTINE.test(words[0])
   const isRead = isRoutine || isRedisRead(words[0])
   return {

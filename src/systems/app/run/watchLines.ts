@@ -9,7 +9,7 @@ import type { RunState } from './runState.ts'
 export function watchLines(run: RunState): () => void {
   const { sources } = run.context.activity
   const latest = new WeakMap<object, { readonly line: SourceLine; readonly callers: string[] }>()
-  const spell = ({ file, line }: SourceLine): string => `${file}:${line}`
+  const formatLine = ({ file, line }: SourceLine): string => `${file}:${line}`
   run.locate = (actor) => {
     const known = latest.get(actor)
     known?.callers.splice(0)
@@ -20,8 +20,8 @@ export function watchLines(run: RunState): () => void {
     if (caller?.role !== 'actor') return
     const [line, ...callers] = listOwnLines(sources)
     // A caller's `await` comes after its callee's, and says less.
-    if (line !== undefined && !latest.get(caller)?.callers.includes(spell(line)))
-      latest.set(caller, { line, callers: callers.map(spell) })
+    if (line !== undefined && !latest.get(caller)?.callers.includes(formatLine(line)))
+      latest.set(caller, { line, callers: callers.map(formatLine) })
   })
   return () => stop()
 }

@@ -38,7 +38,7 @@ export class ApiServer implements Server {
   }
 
   async fingerprint(): Promise<string> {
-    return spell(this.fields)
+    return serialize(this.fields)
   }
 }
 
@@ -46,7 +46,7 @@ export function connectApi(server: ApiServer, members: Members): object {
   return connect(server, members, (method, args) => {
     const send: Call['send'] = async ({ choose, offsetMs }) => {
       const target = { ...members, ...structuredClone(server.fields) }
-      const before = spell(server.fields)
+      const before = serialize(server.fields)
       const settled = await settle(
         runAs({ role: 'api', choose, readOffset: () => offsetMs }, async () => {
           try {
@@ -56,7 +56,7 @@ export function connectApi(server: ApiServer, members: Members): object {
           }
         }),
       )
-      return { settled, result: describeSettled(settled), hasWritten: spell(server.fields) !== before }
+      return { settled, result: describeSettled(settled), hasWritten: serialize(server.fields) !== before }
     }
     return { ...describeCall(server, method, args), send }
   })
@@ -142,6 +142,6 @@ function copyFields(members: Members): Members {
   return structuredClone(Object.fromEntries(fields))
 }
 
-function spell(fields: Members): string {
+function serialize(fields: Members): string {
   return inspect(fields, { depth: null, maxArrayLength: null, maxStringLength: null })
 }

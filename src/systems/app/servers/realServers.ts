@@ -1,8 +1,8 @@
 /** Starts the real servers of a check, and gives them their initial data. */
 import {
+  buildSetupCommands,
   type RedisOptions,
   requireRedisArguments,
-  spellKeys,
 } from '../../../core/app/process/clients/ioredis.ts'
 import { reject, requireKnown } from '../../../core/app/refusal.ts'
 import { requireOptions, requireValid } from '../../../core/app/requireOptions.ts'
@@ -58,7 +58,7 @@ export function requireDeclaration(declaration: RealDeclaration): void {
 export async function startServer(name: string, declaration: RealDeclaration): Promise<StartedServer> {
   if (declaration.kind === 'redis') {
     const [Redis, server] = await Promise.all([loadIoredis(), RedisServer.start(name)])
-    for (const [command, ...args] of spellKeys(declaration.keys))
+    for (const [command, ...args] of buildSetupCommands(declaration.keys))
       await server.client.call(command, args as string[])
     return { server, lend: () => lendRedis(Redis, server.address, declaration.options) }
   }

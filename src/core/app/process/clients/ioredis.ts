@@ -30,7 +30,9 @@ export function createRedis(keys: object = {}, options: RedisOptions = {}, ...mo
   refuseMore(more)
   getLoop().guard(() => requireRedisArguments(keys, options))
   const mayResend = options.autoResendUnfulfilledCommands !== false
-  return declareServer('redis', { setup: spellKeys(keys) }, (server) => connect(() => server, mayResend))
+  return declareServer('redis', { setup: buildSetupCommands(keys) }, (server) =>
+    connect(() => server, mayResend),
+  )
 }
 
 export function requireRedisArguments(keys: object, options: RedisOptions): void {
@@ -39,10 +41,10 @@ export function requireRedisArguments(keys: object, options: RedisOptions): void
 }
 
 /** Returns the commands that create the initial keys. */
-export function spellKeys(keys: object): Command[] {
+export function buildSetupCommands(keys: object): Command[] {
   return Object.entries(keys).map(([key, value]) => {
-    if (value instanceof Set) return spell('SADD', [key, ...value])
-    return spell(Array.isArray(value) ? 'RPUSH' : isRecord(value) ? 'HSET' : 'SET', [key, value])
+    if (value instanceof Set) return buildCommand('SADD', [key, ...value])
+    return buildCommand(Array.isArray(value) ? 'RPUSH' : isRecord(value) ? 'HSET' : 'SET', [key, value])
   })
 }
 
@@ -65,7 +67,7 @@ function connect(findServer: () => number, mayResend: boolean): object {
   const scripts = new Map<string, unknown[]>()
 
   const translate = (name: string, args: readonly unknown[]): Command =>
-    scripts.has(name) ? spell('EVAL', [...scripts.get(name)!, ...args]) : spell(name, args)
+    scripts.has(name) ? buildCommand('EVAL', [...scripts.get(name)!, ...args]) : buildCommand(name, args)
   function send(command: Command): SyncPromise {
     const used = connection
     if (used === null) return SyncPromise.reject(new Error('Connection is closed.'))
@@ -131,8 +133,8 @@ function addCommands(methods: object, send: (name: string, args: unknown[]) => u
 }
 
 /** Converts the arguments to strings, as `ioredis` does. */
-function spell(method: string, args: readonly unknown[]): Command {
-  if (method === 'call') return spell(String(args[0]), args.slice(1))
+function buildCommand(method: string, args: readonly unknown[]): Command {
+  if (method === 'call') return buildCommand(String(args[0]), args.slice(1))
   refuseCallback(args)
   const name = `${method}`.toUpperCase()
   const words = args.flat().flatMap((arg) => {
