@@ -23,7 +23,7 @@ export class Actors {
   /** The workers whose last round has thrown, after one that didn't. */
   readonly retrying = new Set<Actor>()
   /** A process that has chosen to crash instead of responding. */
-  doomed: Process | null = null
+  pendingCrash: Process | null = null
   private readonly retries = new Map<string, number>()
   private readonly hooks: ActorHooks
 
@@ -63,7 +63,7 @@ export class Actors {
     const victims = this.all.filter((actor) => actor.process === process && actor.status !== 'done')
     const calls = traffic.listOwn(process).filter(({ fate }) => fate !== 'late')
     const running = victims.filter(({ status }) => status === 'running')
-    this.doomed = null
+    this.pendingCrash = null
     run.faults.crashes++
     run.hasChanged = true
     process.state = 'dead'
@@ -170,7 +170,8 @@ export class Actors {
         if (this.choosesToCrash(actor)) return
         const isOpen = (one: Pending): boolean =>
           one.actor === actor && one.fate !== 'late' && !one.call.isRoutine
-        if ('value' in settled && this.traffic.pending.some(isOpen)) this.run.context.hasty.add(actor.name)
+        if ('value' in settled && this.traffic.pending.some(isOpen))
+          this.run.context.returnedEarly.add(actor.name)
         const [kind, value] =
           'value' in settled
             ? (['return', settled.value] as const)
@@ -186,14 +187,14 @@ export class Actors {
     const isBlocked = this.traffic
       .listOwn(actor.process)
       .some(({ state }) => state === 'sent' || state === 'uncommitted')
-    if (!this.mayCrash(actor) || this.doomed !== null || isBlocked) return false
+    if (!this.mayCrash(actor) || this.pendingCrash !== null || isBlocked) return false
     const option = { actor: actor.name, detail: 'responds', isPreemption: false }
     const options = [
       { ...option, kind: 'value' },
       { ...option, kind: 'crash' },
     ] as const
-    if (this.run.chooser.choose(options, false) === 1) this.doomed = actor.process
-    return this.doomed !== null
+    if (this.run.chooser.choose(options, false) === 1) this.pendingCrash = actor.process
+    return this.pendingCrash !== null
   }
 
   private finishSetup(settled: Settled): void {

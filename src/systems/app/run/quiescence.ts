@@ -51,13 +51,13 @@ export class Quiescence {
       const routine = traffic.pending.find(isRoutine)
       if (answered !== undefined) await traffic.complete(answered)
       else if (routine !== undefined) traffic.send(routine)
-      else if (actors.doomed !== null) await actors.crash(actors.doomed)
+      else if (actors.pendingCrash !== null) await actors.crash(actors.pendingCrash)
       else if (isQuiet && !(await this.waitForMissing())) break
       await this.waitForCode()
       isQuiet = true
       if (
         !traffic.pending.some((one) => one.state === 'sent' || isRoutine(one)) &&
-        !actors.doomed &&
+        !actors.pendingCrash &&
         !this.listMissing().length
       )
         break
@@ -182,7 +182,7 @@ export class Quiescence {
       if (
         actor.status !== 'running' ||
         actor.borrowing > 0 ||
-        actor.process === actors.doomed ||
+        actor.process === actors.pendingCrash ||
         isVisible(actor)
       )
         return false

@@ -30,7 +30,7 @@ export class CheckContext {
   /** For each worker that has thrown without a fault, its first error. */
   readonly workerErrors = new Map<string, string>()
   /** The requests that have returned while a call of theirs was under way. */
-  readonly hasty = new Set<string>()
+  readonly returnedEarly = new Set<string>()
   /** Whether the latest run has filled a server's cache, and so can't be repeated. */
   wasCold = false
   hasSucceeded = false

@@ -92,14 +92,14 @@ export class Scheduler {
     const { run, actors, clock } = parts
     const { check } = run
     const ready = [...listCallMoves(parts), ...listDueSleeps(parts), ...this.listStarts(false)]
-    const isLatecomer = ({ kind, actor, pending }: Move): boolean =>
+    const isDeferrable = ({ kind, actor, pending }: Move): boolean =>
       kind === 'start'
         ? actor!.kind === 'request'
         : kind === 'send' && !check.fastCalls && !!pending!.call.isReady
     const hasUnstarted = ready.some(({ kind, actor }) => kind === 'start' && actor!.kind === 'request')
     const timeMoves = listTimeMoves(parts, {
-      isBusy: !ready.every(isLatecomer),
-      hasLatecomers: ready.length > 0,
+      isBusy: !ready.every(isDeferrable),
+      hasDeferrable: ready.length > 0,
       maxMs: hasUnstarted ? this.beganAt + (check.startWithinMs ?? Infinity) - clock.now : Infinity,
       fruitlessWaits: this.fruitlessWaits,
     })
@@ -118,7 +118,7 @@ export class Scheduler {
       return !move.isUnusual && !yields && steps.find(({ actor }) => actor === move.actor) === move
     }
     const first = steps.find(isFree) ?? steps[0]!
-    const ordered = this.isGlued(first) ? steps.filter(({ actor }) => actor === first.actor) : steps
+    const ordered = this.isAtomicWithStart(first) ? steps.filter(({ actor }) => actor === first.actor) : steps
     const moves: Move[] = []
     const options: Option[] = []
     const add = (move: Move, isPreemption: boolean): void => {
@@ -127,7 +127,7 @@ export class Scheduler {
     }
     for (const step of new Set([first, ...ordered]))
       for (const move of [step, ...listFaults(parts, step)]) add(move, step !== first && !isFree(step))
-    if (this.isGlued(first)) return [moves, options]
+    if (this.isAtomicWithStart(first)) return [moves, options]
     for (const move of listArrivals(parts)) add(move, first !== END)
     if (first !== END) for (const move of [...listPauses(parts), ...listDuplicates(parts)]) add(move, false)
     return [moves, options]
@@ -148,7 +148,7 @@ export class Scheduler {
   }
 
   /** Nobody can tell whether an actor has started before its first call, unless it shares memory or has read the clock. */
-  private isGlued(next: Move): boolean {
+  private isAtomicWithStart(next: Move): boolean {
     const { last } = this
     const isPrivate =
       next.actor?.process.isShared === false && !this.parts.run.context.earlyReaders.has(next.actor.name)

@@ -18,7 +18,7 @@ export interface Situation {
   /** Whether any actor has a step to take that holds up the clock. */
   readonly isBusy: boolean
   /** Whether a request has yet to start, or a message to be delivered. */
-  readonly hasLatecomers: boolean
+  readonly hasDeferrable: boolean
   /** How much time may pass, given `startWithinMs`. */
   readonly maxMs: number
   /** How often time has passed since an actor last did something new. */
@@ -45,7 +45,7 @@ export function listTimeMoves(parts: RunParts, situation: Situation): Move[] {
   } else {
     const next = findNextTime(parts, sleeps, situation)
     if (next !== null) moves.push(next)
-    if (situation.hasLatecomers && deadline !== undefined && deadline.inMs < (next?.ms ?? Infinity))
+    if (situation.hasDeferrable && deadline !== undefined && deadline.inMs < (next?.ms ?? Infinity))
       moves.push({ ...wait(parts, deadline.inMs), isUnusual: true })
   }
   return moves.filter(({ ms }) => ms! <= situation.maxMs)

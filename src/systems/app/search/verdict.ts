@@ -124,14 +124,14 @@ function reportPass(context: CheckContext, { schedules, servers }: Coverage, tot
 }
 
 function listWarnings(
-  { callers, hasty, workerErrors }: CheckContext,
+  { callers, returnedEarly, workerErrors }: CheckContext,
   requests: readonly string[],
 ): PlacedText[] {
   const texts = [
     ...requests
       .filter((name) => !callers.has(name))
       .map((name) => sentence`${data(name)} never makes a call`),
-    ...Array.from(hasty, describeMissingAwait),
+    ...Array.from(returnedEarly, describeMissingAwait),
     ...Array.from(
       workerErrors,
       ([name, error]) => sentence`the worker ${data(name)} can throw ${data(error)}`,
