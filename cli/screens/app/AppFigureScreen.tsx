@@ -1,6 +1,6 @@
 /** The figure of a `ts app` block, which steps through the run of one check at a time. */
 import { useMemo, useState } from 'react'
-import { cutTrail } from '../../../src/core/base/app/playback.ts'
+import { cutPath } from '../../../src/core/base/app/playback.ts'
 import { say, t } from '../../../src/core/base/language.ts'
 import { lineText, toned } from '../../../src/core/base/view.ts'
 import { wrapCode } from '../../../src/core/draw/markdown/markdown.ts'
@@ -58,7 +58,7 @@ export function AppFigureScreen({ model, where, opening }: AppFigureProps) {
     if (run === null || step === undefined) return notify(t('This figure has no run to continue.'))
     go(index)
     // Nothing can follow the end of a run, so taking over there starts it again.
-    await model.play(() => cutTrail(run, index === last ? 0 : run.frames.indexOf(step.frame)))
+    await model.play(() => cutPath(run, index === last ? 0 : run.frames.indexOf(step.frame)))
     if (model.problem === null && isFront()) show(<TakeOverScreen model={model} where={where} />)
   }
   useKeys('appFigure', {

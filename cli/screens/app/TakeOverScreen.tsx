@@ -1,6 +1,6 @@
 /** The screen on which the learner chooses which request goes next, or which fault happens. */
 import { useState } from 'react'
-import { cutTrail, type Playback } from '../../../src/core/base/app/playback.ts'
+import { cutPath, type Playback } from '../../../src/core/base/app/playback.ts'
 import { t } from '../../../src/core/base/language.ts'
 import { toned } from '../../../src/core/base/view.ts'
 import { Frame } from '../../components/Frame.tsx'
@@ -36,13 +36,13 @@ export function TakeOverScreen({ model, where }: TakeOverProps) {
       const { offer, group } = selectionIn(model.own!)
       const move = listOffers(model.own!, group)[index ?? offer]
       if (move === undefined) notify(t('Nothing here has this number.'))
-      return move?.trail ?? null
+      return move?.replayPath ?? null
     })
   const rewind = (chooseFrame: (count: number) => number): void =>
     void model.play(() => {
       const { length } = model.own!.frames
       if (length === 1) notify(t('This is the beginning of the run.'))
-      return length === 1 ? null : cutTrail(model.own!, chooseFrame(length))
+      return length === 1 ? null : cutPath(model.own!, chooseFrame(length))
     })
   const reset = (): void => rewind(() => 0)
   const selectNeighbor = (by: 1 | -1): void => {

@@ -1,5 +1,5 @@
 /** The check that a `ts app` block's figure shows, and the run that the learner plays by hand. The kernel makes both. */
-import type { AppResult, Trail } from '../../../src/core/base/app/appResult.ts'
+import type { AppResult, ReplayPath } from '../../../src/core/base/app/appResult.ts'
 import type { Playback } from '../../../src/core/base/app/playback.ts'
 import type { TypeScriptCell } from '../../../src/lessons/format/lesson.ts'
 import type { KernelClient, Outcome } from '../../../src/lessons/run/kernel/kernel.ts'
@@ -34,11 +34,11 @@ export class AppFigureModel extends Store {
     })
   }
 
-  /** Replaces the run by hand, unless `chooseTrail` returns null. */
-  play(chooseTrail: () => Trail | null): Promise<void> {
+  /** Replaces the run by hand, unless `choosePath` returns null. */
+  play(choosePath: () => ReplayPath | null): Promise<void> {
     return this.#enqueue(async () => {
-      const trail = chooseTrail()
-      if (trail !== null) this.own = (await this.#ask(this.index, trail)) ?? this.own
+      const replayPath = choosePath()
+      if (replayPath !== null) this.own = (await this.#ask(this.index, replayPath)) ?? this.own
     })
   }
 
@@ -47,10 +47,10 @@ export class AppFigureModel extends Store {
     return this.#latest
   }
 
-  async #ask(index: number, trail: Trail | null): Promise<Playback | null> {
+  async #ask(index: number, replayPath: ReplayPath | null): Promise<Playback | null> {
     const { cell, checks } = this
     const outcome = await new Promise<Outcome>((done) =>
-      this.kernel.ask({ kind: 'app', cell, checks, index, trail }, { done }),
+      this.kernel.ask({ kind: 'app', cell, checks, index, replayPath }, { done }),
     )
     if (outcome.kind !== 'done') {
       this.problem = outcome.kind === 'ended' ? outcome.says : outcome.problem.message

@@ -1,7 +1,7 @@
 /** Opens the figure of a `ts app` block, once the kernel has played its first check. */
 
 import type { AppResult } from '../../../src/core/base/app/appResult.ts'
-import { cutTrail } from '../../../src/core/base/app/playback.ts'
+import { cutPath } from '../../../src/core/base/app/playback.ts'
 import type { TypeScriptCell } from '../../../src/lessons/format/lesson.ts'
 import type { KernelClient } from '../../../src/lessons/run/kernel/kernel.ts'
 import type { Navigation } from '../../hooks/navigation.ts'
@@ -25,7 +25,7 @@ export async function showAppFigure(
 ): Promise<void> {
   const model = new AppFigureModel(kernel, cell, checks)
   await model.switchCheck(0)
-  if (opening === 'byHand') await model.play(() => model.run && cutTrail(model.run, 0))
+  if (opening === 'byHand') await model.play(() => model.run && cutPath(model.run, 0))
   if (model.own !== null) show(<TakeOverScreen model={model} where={where} />)
   else show(<AppFigureScreen model={model} where={where} opening={opening === 'byHand' ? {} : opening} />)
 }

@@ -1,5 +1,5 @@
 /** Plays the checks of a `ts app` block, one at a time. Nothing here loads anything. */
-import type { Trail } from '../../core/base/app/appResult.ts'
+import type { ReplayPath } from '../../core/base/app/appResult.ts'
 import type { ShownBlock, ShownPlayback } from '../../teaching/figure/app/shownBlock.ts'
 import { Transport } from '../figure/transport.ts'
 import { button, el, fill } from '../page/element.ts'
@@ -24,13 +24,13 @@ export class AppFigure {
   }
 
   /** The chosen check and the beginning of its run, where a reader takes over, or null if the check has no run. */
-  get position(): { readonly index: number; readonly name: string; readonly trail: Trail } | null {
+  get position(): { readonly index: number; readonly name: string; readonly replayPath: ReplayPath } | null {
     const { index } = this
     const check = this.block.checks[index]
     if (!check?.run) return null
     const { name, run } = check
-    const path = run.trail.path.slice(0, run.frames[0]?.step)
-    return { index, name, trail: { ...run.trail, path } }
+    const choices = run.replayPath.choices.slice(0, run.frames[0]?.step)
+    return { index, name, replayPath: { ...run.replayPath, choices } }
   }
 
   /** Stays with the chosen check, if the block still has one of that name. */

@@ -1,7 +1,7 @@
 /** The worker that runs the checks of `ts app` blocks. The ordinary kernel has none of this code. */
 import packedParser from 'libpg-query/wasm/libpg-query.wasm'
-import { playTrail, showRun } from '../../core/app/play/play.ts'
-import type { Trail } from '../../core/base/app/appResult.ts'
+import { playPath, showRun } from '../../core/app/play/play.ts'
+import type { ReplayPath } from '../../core/base/app/appResult.ts'
 import type { Playback } from '../../core/base/app/playback.ts'
 import { once } from '../../core/base/once.ts'
 import { LineProblem } from '../../core/scenario/play.ts'
@@ -23,7 +23,7 @@ interface Block {
 export interface AppJobs {
   setup(setup: Setup): Promise<void>
   check(block: Block): Promise<BlockResult & { readonly problemLine: number | null; readonly ms: number }>
-  play(request: Block & { readonly index: number; readonly trail: Trail }): Promise<Playback>
+  play(request: Block & { readonly index: number; readonly replayPath: ReplayPath }): Promise<Playback>
 }
 
 const runner = new AppRunner(once(async () => loadSqlParserFrom(await unpackWasm(packedParser))))
@@ -50,7 +50,7 @@ serveJobs<AppJobs>({
     const playbacks = checks.map((_, index) => showRun(app, checks, index))
     return { checks, playbacks, problem: findCheckProblem(checks), problemLine: null, ms }
   },
-  play: async (request) => playTrail(await openAgain(request), request.index, request.trail),
+  play: async (request) => playPath(await openAgain(request), request.index, request.replayPath),
 })
 
 /** Opens a block that has loaded before, here or in the export. */

@@ -1,6 +1,6 @@
 /** Lets the reader choose each move of a check: which request goes next, or which fault strikes. */
-import type { Trail } from '../../core/base/app/appResult.ts'
-import { cutTrail, type NamedMove, type Playback } from '../../core/base/app/playback.ts'
+import type { ReplayPath } from '../../core/base/app/appResult.ts'
+import { cutPath, type NamedMove, type Playback } from '../../core/base/app/playback.ts'
 import { say } from '../../core/base/language.ts'
 import { joined } from '../../core/base/worded.ts'
 import { describePlayback } from '../../teaching/figure/app/describeBlock.ts'
@@ -21,7 +21,7 @@ export class HandPlay {
   constructor(
     private readonly check: string,
     private readonly code: HTMLElement,
-    private readonly go: (trail: Trail) => void,
+    private readonly go: (replayPath: ReplayPath) => void,
   ) {
     this.element.append(this.run, this.choices, this.announcement)
   }
@@ -34,8 +34,8 @@ export class HandPlay {
     fill(this.run, view.race, view.state)
 
     const verdict = outcome.kind === 'open' ? null : `${OUTCOME_MARKS[outcome.kind]} ${say(outcome.text)}`
-    const undo = (): void => this.go(cutTrail(playback, frames.length - 2))
-    const startOver = (): void => this.go(cutTrail(playback, 0))
+    const undo = (): void => this.go(cutPath(playback, frames.length - 2))
+    const startOver = (): void => this.go(cutPath(playback, 0))
     fill(
       this.choices,
       verdict !== null && el('p', { className: `app-outcome is-${outcome.kind}`, tabIndex: -1 }, verdict),
@@ -60,8 +60,8 @@ export class HandPlay {
 
   private offer(title: string, groups: readonly (readonly NamedMove[])[], look: string): HTMLElement | null {
     if (groups.flat().length === 0) return null
-    const toButton = ({ text, note, trail }: NamedMove): HTMLElement => {
-      const choice = button(say(text), () => this.go(trail), look)
+    const toButton = ({ text, note, replayPath }: NamedMove): HTMLElement => {
+      const choice = button(say(text), () => this.go(replayPath), look)
       if (note !== null) choice.append(' ', el('small', {}, say(note)))
       return choice
     }

@@ -1,5 +1,5 @@
 /** The entry point of the bundle `appCells`: it edits and runs a `ts app` block, and hands its figure over to the reader. */
-import type { Trail } from '../../core/base/app/appResult.ts'
+import type { ReplayPath } from '../../core/base/app/appResult.ts'
 import { messageOf } from '../../core/base/errors.ts'
 import { describeBlock } from '../../teaching/figure/app/describeBlock.ts'
 import type { Editor } from '../editor/createEditor.ts'
@@ -67,9 +67,9 @@ export class LiveBlock {
     const hand: HandPlay = new HandPlay(
       position.name,
       code,
-      (trail) => void this.move(hand, position.index, trail),
+      (replayPath) => void this.move(hand, position.index, replayPath),
     )
-    await this.move(hand, position.index, position.trail)
+    await this.move(hand, position.index, position.replayPath)
   }
 
   editOrReset(): Promise<void> {
@@ -104,13 +104,17 @@ export class LiveBlock {
   }
 
   /** The first move replaces the figure with `hand`. */
-  private async move(hand: HandPlay, index: number, trail: Trail): Promise<void> {
+  private async move(hand: HandPlay, index: number, replayPath: ReplayPath): Promise<void> {
     if (this.isMoving) return
     const { data, figure, element, footerStatus, takeOverButton } = this.controls
     const { hand: before, shownSource: source } = this
     this.isMoving = true
     try {
-      const playback = await kernel.ask('play', { id: data.id, source, index, trail }, { compiles: true })
+      const playback = await kernel.ask(
+        'play',
+        { id: data.id, source, index, replayPath },
+        { compiles: true },
+      )
       footerStatus.textContent = ''
       // Meanwhile, the reader may have gone back to the figure, or run another text.
       if (this.hand !== before || this.shownSource !== source) return

@@ -3,8 +3,8 @@
 /** Stepping through the runs of an application check, and taking over. */
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { playTrail, showRun } from '../../../src/core/app/play/play.ts'
-import { cutTrail } from '../../../src/core/base/app/playback.ts'
+import { playPath, showRun } from '../../../src/core/app/play/play.ts'
+import { cutPath } from '../../../src/core/base/app/playback.ts'
 import { openFile, openText, runChecks } from './checkText.ts'
 
 const STOCK = `const db = createPostgres('CREATE TABLE stock (id int PRIMARY KEY, free int); INSERT INTO stock VALUES (1, 1)')
@@ -29,12 +29,12 @@ async function open(opening) {
   const opened = await opening
   const results = runChecks(opened)
   const show = (index) => showRun(opened.app, results, index)
-  const play = (index, trail) => playTrail(opened.app, index, trail)
+  const play = (index, replayPath) => playPath(opened.app, index, replayPath)
   /** Takes over at the start, and makes the moves whose texts begin with these words. */
   const choose = (index, ...texts) =>
     texts.reduce(
-      (playback, text) => play(index, findMove(playback, text).trail),
-      play(index, cutTrail(show(index), 0)),
+      (playback, text) => play(index, findMove(playback, text).replayPath),
+      play(index, cutPath(show(index), 0)),
     )
   return { results, show, play, choose }
 }
@@ -111,7 +111,7 @@ test('the reader can break the invariant by hand, and go back', async () => {
   const broken = choose(0, ...moves, 'ann runs line 7')
 
   expect(broken.race.violation.invariant).toBe('OneBuyer')
-  expect(play(0, cutTrail(broken, broken.frames.length - 2))).toEqual(choose(0, ...moves))
+  expect(play(0, cutPath(broken, broken.frames.length - 2))).toEqual(choose(0, ...moves))
 })
 
 test('the first frame follows the setup, and shows keys, messages and fields', async () => {
@@ -145,9 +145,9 @@ test('a run by hand goes on when it reaches a clock that the search never read',
         always: { Good: async () => !(await redis.get('bad')) },
       })`),
   )
-  const { trail, frames } = choose(0, 'bob runs line 3', 'bob runs line 4', 'bob runs line 5')
+  const { replayPath, frames } = choose(0, 'bob runs line 3', 'bob runs line 4', 'bob runs line 5')
 
-  expect([results[0].trail.observables, trail.observables]).toEqual([[], ['clock']])
+  expect([results[0].replayPath.observables, replayPath.observables]).toEqual([[], ['clock']])
   expect(frames.map(({ caption }) => caption.text).slice(1)).toEqual([
     'bob starts',
     'bob runs line 3: GET a',

@@ -1,5 +1,5 @@
 /** Plays the runs of a check. Both entry points take and return plain data, and remember nothing between calls. */
-import type { AppResult, Trail } from '../../base/app/appResult.ts'
+import type { AppResult, ReplayPath } from '../../base/app/appResult.ts'
 import type { NamedMove, Outcome, Playback } from '../../base/app/playback.ts'
 import { joined, listed, sentence, type Worded } from '../../base/worded.ts'
 import { FAULT_KINDS } from '../check/checkOptions.ts'
@@ -21,10 +21,10 @@ interface Judgment {
  * the nearest counterexample among the `results`, which are those of all checks. Returns null if there is no run.
  */
 export function showRun(app: App, results: readonly AppResult[], index: number): Playback | null {
-  const { verdict, trail } = results[index]!
+  const { verdict, replayPath } = results[index]!
   if (verdict.kind !== 'held') {
     if (verdict.race === null) return null
-    const playback = { ...playTrail(app, index, trail), race: verdict.race }
+    const playback = { ...playPath(app, index, replayPath), race: verdict.race }
     // Only a search can tell that a request spins forever.
     return verdict.kind === 'violated'
       ? { ...playback, outcome: reportViolation(verdict.invariant).outcome }
@@ -32,25 +32,25 @@ export function showRun(app: App, results: readonly AppResult[], index: number):
   }
   const bugs = results.flatMap((result, i) => (result.verdict.kind === 'violated' ? i : []))
   const bug = bugs.findLast((i) => i < index) ?? bugs[0]
-  const guide = bug === undefined ? null : follow(app, bug, results[bug]!.trail)
-  const walk = new Walk(new AppModel(app, app.checks[index]!, trail.observables))
+  const guide = bug === undefined ? null : follow(app, bug, results[bug]!.replayPath)
+  const walk = new Walk(new AppModel(app, app.checks[index]!, replayPath.observables))
   walkExample(walk, guide?.taken.slice(guide.frames[0]?.step) ?? [])
-  return playTrail(app, index, walk.trail)
+  return playPath(app, index, walk.replayPath)
 }
 
 /**
- * Returns the run along a trail of the check at `index`, with the moves that may follow. The result's trail may differ
+ * Returns the run along a replay path of the check at `index`, with the moves that may follow. The result's replay path may differ
  * from the given one, so continue from that.
  */
-export function playTrail(app: App, index: number, trail: Trail): Playback {
-  let walk = follow(app, index, trail)
-  let { length: observables } = trail.observables
+export function playPath(app: App, index: number, replayPath: ReplayPath): Playback {
+  let walk = follow(app, index, replayPath)
+  let { length: observables } = replayPath.observables
   for (;;) {
     const { outcome, invariant } = judge(walk)
     const options = outcome.kind === 'open' || outcome.kind === 'ended' ? walk.listOptions() : []
     if (walk.model.observables.size === observables)
       return {
-        trail: walk.trail,
+        replayPath: walk.replayPath,
         race: walk.replay.record(invariant),
         frames: walk.frames,
         outcome,
@@ -61,9 +61,9 @@ export function playTrail(app: App, index: number, trail: Trail): Playback {
   }
 }
 
-function follow(app: App, index: number, { observables, path }: Trail): Walk {
+function follow(app: App, index: number, { observables, choices }: ReplayPath): Walk {
   const walk = new Walk(new AppModel(app, app.checks[index]!, observables))
-  for (const choice of path) walk.take(walk.listOptions()[choice]!)
+  for (const choice of choices) walk.take(walk.listOptions()[choice]!)
   walk.finishSetup()
   return walk
 }
@@ -114,13 +114,13 @@ function groupMoves(
   walk: Walk,
   options: readonly Option[],
 ): Pick<Playback, 'moves' | 'faults' | 'faultsLeft'> {
-  const { trail, model, replay } = walk
+  const { replayPath, model, replay } = walk
   const toMove = (option: Option): NamedMove => ({
     text: option.text,
     note: annotate(walk, option, options),
     actor: option.actor,
     place: option.place,
-    trail: { ...trail, path: [...trail.path, option.choice] },
+    replayPath: { ...replayPath, choices: [...replayPath.choices, option.choice] },
   })
   const rank = ({ actor }: Option): number => (actor === null ? Infinity : model.rankSlot(actor))
   const sorted = options.toSorted((a, b) => (rank(a) === rank(b) ? 0 : rank(a) - rank(b)))

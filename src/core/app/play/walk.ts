@@ -1,5 +1,5 @@
 /** Walks through the states of a check one named move at a time, and notes what a player shows of each. */
-import type { Trail } from '../../base/app/appResult.ts'
+import type { ReplayPath } from '../../base/app/appResult.ts'
 import type { Frame } from '../../base/app/playback.ts'
 import { sentence } from '../../base/worded.ts'
 import type { AppModel } from '../model/appModel.ts'
@@ -25,8 +25,8 @@ export class Walk {
     this.replay = new Replay(model, [])
   }
 
-  get trail(): Trail {
-    return { observables: [...this.model.observables], path: this.taken.map(({ choice }) => choice) }
+  get replayPath(): ReplayPath {
+    return { observables: [...this.model.observables], choices: this.taken.map(({ choice }) => choice) }
   }
 
   listOptions(): Option[] {

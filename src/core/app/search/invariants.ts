@@ -99,11 +99,11 @@ export class Judge {
     state.servers = from.servers.map((server, i) => model.servers[i]!.getCommitted(server))
     state.processes = []
     // The server's other work stands still.
-    const process = model.snapshots.getProcess(
+    const frozen = model.snapshots.getProcess(
       memory?.snapshot ?? model.snapshots.getFresh(JUDGE, 0),
       memory?.statuses.map(() => FROZEN) ?? [],
     )
-    startActor(state, { kind: 'invariant', actor }, process)
+    startActor(state, { kind: 'invariant', actor }, frozen)
     for (let steps = 0; endings.length === 0; steps++) {
       const process = state.processes[0]!
       const move = listSteps(model, state, process)[0] ?? findNextTimer(process)

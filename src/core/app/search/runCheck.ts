@@ -26,8 +26,11 @@ export function runCheck(app: App, check: App['checks'][number], options: AppSea
       const finding = search.run()
       if (finding.kind !== 'problem') requireOwnMemory(search)
       const verdict = conclude(search, finding)
-      const trail = { observables: [...model.observables], path: 'path' in finding ? finding.path : [] }
-      return { ...heading, states: search.states, verdict, trail }
+      const replayPath = {
+        observables: [...model.observables],
+        choices: 'path' in finding ? finding.path : [],
+      }
+      return { ...heading, states: search.states, verdict, replayPath }
     })
   } catch (error) {
     if (!(error instanceof AppProblem)) throw error
@@ -35,7 +38,7 @@ export function runCheck(app: App, check: App['checks'][number], options: AppSea
       ...heading,
       states: 0,
       verdict: reportProblem(app.program, error),
-      trail: { observables: [], path: [] },
+      replayPath: { observables: [], choices: [] },
     }
   }
 }

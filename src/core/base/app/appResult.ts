@@ -29,9 +29,9 @@ export type AppVerdict =
   | (PlacedText & { readonly kind: 'error'; readonly isUnsupported: boolean; readonly race: Race | null })
 
 /** What it takes to replay a run: the model's observables, and the index of each step among the possible ones. */
-export interface Trail {
+export interface ReplayPath {
   readonly observables: readonly ('clock' | 'locks' | 'results')[]
-  readonly path: readonly number[]
+  readonly choices: readonly number[]
 }
 
 /** What a search on real servers has covered. */
@@ -51,8 +51,8 @@ export interface AppResult {
   readonly expect: string
   readonly states: number
   readonly verdict: AppVerdict
-  readonly trail: Trail
-  /** Set if the check has run on real servers, which have neither states nor a trail. */
+  readonly replayPath: ReplayPath
+  /** Set if the check has run on real servers, which have neither states nor a replay path. */
   readonly coverage?: Coverage
 }
 

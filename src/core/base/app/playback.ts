@@ -2,13 +2,13 @@
 import type { SourceLine } from '../sourceLine.ts'
 import type { View } from '../view.ts'
 import type { Worded } from '../worded.ts'
-import type { Trail } from './appResult.ts'
+import type { ReplayPath } from './appResult.ts'
 import type { Race } from './race.ts'
 
 export interface Playback {
-  readonly trail: Trail
+  readonly replayPath: ReplayPath
   readonly race: Race
-  /** The first frame is the state in which the requests begin, and the last is the end of the trail. */
+  /** The first frame is the state in which the requests begin, and the last is the end of the replay path. */
   readonly frames: readonly Frame[]
   readonly outcome: Outcome
   /** The moves after the last frame that need no fault. */
@@ -46,8 +46,8 @@ export interface NamedMove {
   /** The request or worker. It is null for time and for a server. */
   readonly actor: string | null
   readonly place: SourceLine | null
-  /** Play this trail to make the move. */
-  readonly trail: Trail
+  /** Play this replay path to make the move. */
+  readonly replayPath: ReplayPath
 }
 
 /** A run that has `ended` may still have moves, such as the late arrival of a call. */
@@ -55,7 +55,7 @@ export type Outcome =
   | { readonly kind: 'open' }
   | { readonly kind: 'ended' | 'violated' | 'error'; readonly text: Worded }
 
-/** Returns the trail that ends at one of a run's frames. */
-export function cutTrail({ trail, frames }: Playback, frame: number): Trail {
-  return { ...trail, path: trail.path.slice(0, frames[frame]!.step) }
+/** Returns the replay path that ends at one of a run's frames. */
+export function cutPath({ replayPath, frames }: Playback, frame: number): ReplayPath {
+  return { ...replayPath, choices: replayPath.choices.slice(0, frames[frame]!.step) }
 }

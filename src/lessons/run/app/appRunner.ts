@@ -1,5 +1,5 @@
 /** Runs the checks of `ts app` blocks. It needs nothing from Node, so a browser's kernel uses it too. */
-import { playTrail, showRun } from '../../../core/app/play/play.ts'
+import { playPath, showRun } from '../../../core/app/play/play.ts'
 import { runCheck } from '../../../core/app/search/runCheck.ts'
 import type { ParseSql } from '../../../core/app/sql/parseTree.ts'
 import { type AppResult, isExpected, type PlacedText } from '../../../core/base/app/appResult.ts'
@@ -41,10 +41,10 @@ export class AppRunner {
   }
 
   /** Returns null if the check has no run to show. */
-  async play({ cell, checks, index, trail }: KernelRequest & { kind: 'app' }): Promise<Playback | null> {
+  async play({ cell, checks, index, replayPath }: KernelRequest & { kind: 'app' }): Promise<Playback | null> {
     const opened = await this.open(cell)
     if (opened.kind === 'error') return null
-    return trail === null ? showRun(opened.app, checks, index) : playTrail(opened.app, index, trail)
+    return replayPath === null ? showRun(opened.app, checks, index) : playPath(opened.app, index, replayPath)
   }
 
   /**

@@ -1,6 +1,6 @@
 /** The messages between a kernel and its thread. They are plain data, so protocols are referenced by name. */
 
-import type { AppResult, Trail } from '../../../core/base/app/appResult.ts'
+import type { AppResult, ReplayPath } from '../../../core/base/app/appResult.ts'
 import type { Playback } from '../../../core/base/app/playback.ts'
 import type { FigureRun } from '../../../core/base/figure.ts'
 import type { Marking } from '../../../core/base/worded.ts'
@@ -37,13 +37,13 @@ export type KernelRequest =
       readonly setting: Setting
       readonly asWritten?: FigureRun
     }
-  /** Plays one check of a `ts app` block: along a trail, or else the run that its figure shows. It changes no cell. */
+  /** Plays one check of a `ts app` block: along a replay path, or else the run that its figure shows. It changes no cell. */
   | {
       readonly kind: 'app'
       readonly cell: TypeScriptCell
       readonly checks: readonly AppResult[]
       readonly index: number
-      readonly trail: Trail | null
+      readonly replayPath: ReplayPath | null
     }
   /** Runs any lesson in full, with every setting of its controls, and likewise changes no cell. */
   | { readonly kind: 'export'; readonly lesson: Lesson }

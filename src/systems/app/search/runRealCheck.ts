@@ -37,7 +37,7 @@ export async function runRealCheck(
     place,
     expect,
     states: 0,
-    trail: { observables: [], path: [] },
+    replayPath: { observables: [], choices: [] },
     verdict: verdict.kind === 'error' ? { ...verdict, place: verdict.place ?? place } : verdict,
     coverage: measureCoverage(context, finding),
   }

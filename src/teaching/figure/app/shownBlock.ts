@@ -1,5 +1,5 @@
 /** The result of a `ts app` block as a page's script shows it. Every text is translated, and its HTML is escaped. */
-import type { Trail } from '../../../core/base/app/appResult.ts'
+import type { ReplayPath } from '../../../core/base/app/appResult.ts'
 
 export interface ShownBlock {
   readonly checks: readonly ShownCheck[]
@@ -15,7 +15,7 @@ export interface ShownCheck {
 }
 
 export interface ShownPlayback {
-  readonly trail: Trail
+  readonly replayPath: ReplayPath
   /** Whether the run is one of many in which the invariants hold. */
   readonly isExample: boolean
   readonly isViolated: boolean

@@ -11,7 +11,7 @@ import { ScenarioProblem } from './problem.ts'
  * The states and steps of a run. `worlds[0]` is the initial state, and `worlds[i]` is the state after the
  * step `moments[i - 1]`.
  */
-export interface Trail {
+export interface StateHistory {
   readonly model: Model
   readonly worlds: World[]
   readonly moments: StepRecord[]
@@ -31,7 +31,7 @@ const CHECKPOINT_EVERY = 512
 const RECENT = 8
 
 /**
- * Caches the last range of states that was recomputed for each trail. `from` is the step at which the range
+ * Caches the last range of states that was recomputed for each history. `from` is the step at which the range
  * starts.
  */
 const recomputed = new WeakMap<World[], { readonly from: number; readonly worlds: readonly World[] }>()
@@ -41,17 +41,17 @@ const recomputed = new WeakMap<World[], { readonly from: number; readonly worlds
  * take quadratic memory. Instead, older states are replaced with getters that recompute them, so callers
  * still see an ordinary array.
  */
-export function extend(trail: Trail, state: World, record: StepRecord): void {
-  followStep(trail.model, trail.worlds.at(-1)!, record, state)
-  trail.worlds.push(state)
-  const step = trail.moments.push(record) - RECENT
-  if (isCheckpoint(trail, step)) return
-  const get = () => recompute(trail, step)
-  Object.defineProperty(trail.worlds, step, { get, enumerable: true, configurable: true })
+export function extend(history: StateHistory, state: World, record: StepRecord): void {
+  followStep(history.model, history.worlds.at(-1)!, record, state)
+  history.worlds.push(state)
+  const step = history.moments.push(record) - RECENT
+  if (isCheckpoint(history, step)) return
+  const get = () => recompute(history, step)
+  Object.defineProperty(history.worlds, step, { get, enumerable: true, configurable: true })
 }
 
 /** Removes everything after `step`. */
-export function truncate({ worlds, moments }: Trail, step: number): void {
+export function truncate({ worlds, moments }: StateHistory, step: number): void {
   worlds.length = step + 1
   moments.length = step
   recomputed.delete(worlds)
@@ -62,7 +62,7 @@ export function truncate({ worlds, moments }: Trail, step: number): void {
  * periodic checkpoints. It is also true if a handler threw in that step, because the handler may be
  * nondeterministic and so can't be replayed.
  */
-function isCheckpoint({ moments }: Trail, step: number): boolean {
+function isCheckpoint({ moments }: StateHistory, step: number): boolean {
   return step <= ALWAYS_STORED || step % CHECKPOINT_EVERY === 0 || moments[step - 1]!.threw !== null
 }
 
@@ -70,21 +70,21 @@ function isCheckpoint({ moments }: Trail, step: number): boolean {
  * Recomputes the state after `step` by replaying from the previous checkpoint. Caches all the states up to
  * the next checkpoint.
  */
-function recompute(trail: Trail, step: number): World {
-  const cached = recomputed.get(trail.worlds)
+function recompute(history: StateHistory, step: number): World {
+  const cached = recomputed.get(history.worlds)
   const known = cached?.worlds[step - cached.from]
   if (known !== undefined) return known
   let [from, to] = [step, step]
-  while (!isCheckpoint(trail, from)) from--
-  while (to < trail.moments.length && !isCheckpoint(trail, to + 1)) to++
-  const choices = trail.moments.slice(from, to).map(({ choice }) => choice)
-  const { worlds, stopped } = replay(trail.model, trail.worlds[from]!, choices)
+  while (!isCheckpoint(history, from)) from--
+  while (to < history.moments.length && !isCheckpoint(history, to + 1)) to++
+  const choices = history.moments.slice(from, to).map(({ choice }) => choice)
+  const { worlds, stopped } = replay(history.model, history.worlds[from]!, choices)
   if (stopped !== null)
     throw new ScenarioProblem(
       0,
       sentence`step ${from + stopped.step} can't be replayed because a handler is not deterministic: ${prose(stopped.why)}`,
     )
-  followRun(trail.model, { worlds, moments: trail.moments.slice(from, to) })
-  recomputed.set(trail.worlds, { from, worlds })
+  followRun(history.model, { worlds, moments: history.moments.slice(from, to) })
+  recomputed.set(history.worlds, { from, worlds })
   return worlds[step - from]!
 }
