@@ -1,15 +1,16 @@
 /** Renders an error in a scenario line, with a caret, a message and a spelling suggestion. */
 
 import { say, t } from '../../src/core/base/language.ts'
+import type { LocalizableText } from '../../src/core/base/localizableText.ts'
 import { type Line, lineText, plain, toned } from '../../src/core/base/view.ts'
-import type { Worded } from '../../src/core/base/worded.ts'
 import { breakableJson } from '../../src/core/draw/breakableJson.ts'
 import { cutLine, graphemes, textWidth } from '../../src/core/draw/wrap.ts'
 import type { ScenarioProblem } from '../../src/core/scenario/problem.ts'
 import { wrapAfter } from './wrapAfter.ts'
 
 /** An error in a line. `column` is zero-based. */
-export type LineMistake = Pick<ScenarioProblem, 'column' | 'message' | 'suggestion'> & Pick<Worded, 'marking'>
+export type LineMistake = Pick<ScenarioProblem, 'column' | 'message' | 'suggestion'> &
+  Pick<LocalizableText, 'marking'>
 
 /**
  * Renders the lines to print under the offending line, whose text starts at column `indent`. If the offending

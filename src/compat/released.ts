@@ -73,8 +73,8 @@ export type { ExploreOptions, FuzzOptions, SimulateOptions } from '../library/dr
 // Import it from `splitbrain/checks`.
 
 export { canonical, canonicalText } from '../core/base/canonical.ts'
+export { grouped } from '../core/base/localizableText.ts'
 export { count } from '../core/base/verdict.ts'
-export { grouped } from '../core/base/worded.ts'
 export { oralMessages } from '../core/protocols/byzantine/oralMessages.ts'
 export { signedMessages } from '../core/protocols/byzantine/signedMessages.ts'
 export {

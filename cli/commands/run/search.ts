@@ -1,8 +1,8 @@
 /** The `explore` and `fuzz` commands, and the command builder that they share with `simulate`. */
 
 import { say } from '../../../src/core/base/language.ts'
+import { joined, prose, withoutMarkings } from '../../../src/core/base/localizableText.ts'
 import { plain, toned, type View } from '../../../src/core/base/view.ts'
-import { joined, prose, withoutMarkings } from '../../../src/core/base/worded.ts'
 import { renderView } from '../../../src/core/draw/text.ts'
 import { safeLine, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { protocols } from '../../../src/core/protocols/index.ts'

@@ -1,6 +1,7 @@
 /** Groups the rows of a failed trace's timeline into the steps that a failure's diagram draws. */
+
+import { joined } from '../../../src/core/base/localizableText.ts'
 import type { TimelineRow, TimelineView } from '../../../src/core/base/view.ts'
-import { joined } from '../../../src/core/base/worded.ts'
 import { withEarlierSends } from '../../../src/core/draw/timeline/earlierSends.ts'
 import { isLateNote } from '../../../src/core/draw/timeline/lateSteps.ts'
 import { lanesOf } from '../trace/timeline.ts'

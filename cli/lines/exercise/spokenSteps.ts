@@ -1,8 +1,8 @@
 /** Describes the listed steps of a failure for a screen reader: the state that changed, and the lines that ran. */
 
 import { say, t } from '../../../src/core/base/language.ts'
+import { type LocalizableText, prose, sentence } from '../../../src/core/base/localizableText.ts'
 import { plain } from '../../../src/core/base/view.ts'
-import { prose, sentence, type Worded } from '../../../src/core/base/worded.ts'
 import type { ShownHandler } from '../../../src/exercises/check/shownHandler.ts'
 import { listedSteps } from '../../../src/exercises/excerpt/listedSteps.ts'
 import type { CheckResult } from '../../../src/exercises/format/exercise.ts'
@@ -51,7 +51,7 @@ function changeSentences({ scene }: CheckResult, at: number): string[] {
 }
 
 /** Says which lines of each function ran, and then what the line that is to blame did. */
-function codeSentences(handler: ShownHandler): Worded[] {
+function codeSentences(handler: ShownHandler): LocalizableText[] {
   const ran = handler.code.functions.map((shown) => ranSentence(handler, shown))
   if (handler.culprit === null) return ran
   const { statement, did } = handler.culprit
@@ -60,7 +60,10 @@ function codeSentences(handler: ShownHandler): Worded[] {
 
 type ShownFunction = ShownHandler['code']['functions'][number]
 
-function ranSentence({ code, step }: ShownHandler, { name, file, first, last }: ShownFunction): Worded {
+function ranSentence(
+  { code, step }: ShownHandler,
+  { name, file, first, last }: ShownFunction,
+): LocalizableText {
   const ranInFile = code.ran.filter(({ owner }) => owner.file === file).map((statement) => statement.first)
   const lines = [...new Set(ranInFile)].filter((line) => first <= line && line <= last).sort((a, b) => a - b)
   const list = lines.join(', ')

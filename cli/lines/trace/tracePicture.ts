@@ -1,6 +1,7 @@
 /** Renders the diagram of a trace, collapsing the steps far from the violation if it is too tall. */
 
 import { sayEvent, t } from '../../../src/core/base/language.ts'
+import { repeated } from '../../../src/core/base/localizableText.ts'
 import {
   type Line,
   lineText,
@@ -10,7 +11,6 @@ import {
   toned,
   type View,
 } from '../../../src/core/base/view.ts'
-import { repeated } from '../../../src/core/base/worded.ts'
 import { paintTimeline } from '../../../src/core/draw/paint/paintTimeline.ts'
 import { renderView } from '../../../src/core/draw/text.ts'
 import { withEarlierSends } from '../../../src/core/draw/timeline/earlierSends.ts'

@@ -1,29 +1,30 @@
 /** A refusal stops a check. It is thrown at the checker and never sent as a reply, so no `catch` can hide it. */
+
+import { data, joined, type LocalizableText, listed, sentence } from '../base/localizableText.ts'
 import { nearest } from '../base/text.ts'
-import { data, joined, listed, sentence, type Worded } from '../base/worded.ts'
 
 export class Refusal extends Error {
   constructor(
     /** `invalid` is the user's mistake, whereas `unsupported` and `limit` are limits of the simulation. */
     readonly kind: 'invalid' | 'unsupported' | 'limit',
-    readonly worded: Worded,
+    readonly localizable: LocalizableText,
   ) {
-    super(worded.text)
+    super(localizable.text)
   }
 }
 
 /** A string names a piece of SQL, Lua or a command, and is never translated. */
-export function refuse(construct: string | Worded): never {
+export function refuse(construct: string | LocalizableText): never {
   const what = typeof construct === 'string' ? data(construct) : construct
   throw new Refusal('unsupported', sentence`the simulation doesn't support ${what}`)
 }
 
 /** Reports a mistake that no schedule can cause or prevent. A string is in the real server's words. */
-export function reject(reason: string | Worded): never {
+export function reject(reason: string | LocalizableText): never {
   throw new Refusal('invalid', typeof reason === 'string' ? data(reason) : reason)
 }
 
-export function exceedLimit(limit: Worded): never {
+export function exceedLimit(limit: LocalizableText): never {
   throw new Refusal('limit', sentence`the simulation allows at most ${limit}`)
 }
 

@@ -1,5 +1,5 @@
 /** Validates options, which may come from code that was never type-checked. */
-import { data, sentence } from '../base/worded.ts'
+import { data, sentence } from '../base/localizableText.ts'
 import { reject, requireKnown } from './refusal.ts'
 
 export function requireOptions(options: object, known: readonly string[]): void {

@@ -1,10 +1,10 @@
 /** Holds the language of the screens and of the website's frame, and translates their phrases. */
 
 import type { LiveView } from './liveView.ts'
+import type { LocalizableText } from './localizableText.ts'
 import type { Scene } from './scene.ts'
 import type { StatePicture } from './statePicture.ts'
 import type { TimelineRow, View } from './view.ts'
-import type { Worded } from './worded.ts'
 
 /** Translations by their English text. */
 export interface Phrases {
@@ -13,7 +13,7 @@ export interface Phrases {
 
 type Values = { readonly [name: string]: string | number }
 
-export type Say = (text: Worded) => string
+export type Say = (text: LocalizableText) => string
 
 /** The implementation is loaded only for a translation. */
 export interface GeneratedWording {
@@ -67,9 +67,9 @@ function inWording<T>(other: Wording, render: () => T): T {
  * Translates text that a program built in English, such as a violation's message. Call it only to display the
  * text, and before any wrapping, so that stored results are the same in every language.
  */
-export function say(text: string | Worded): string {
-  const worded = typeof text === 'string' ? { text } : text
-  return wording.generated?.say(worded) ?? worded.text
+export function say(text: string | LocalizableText): string {
+  const localizable = typeof text === 'string' ? { text } : text
+  return wording.generated?.say(localizable) ?? localizable.text
 }
 
 /** Like `say`, for a heading or a status. It also translates a single word, which `say` takes for a name. */

@@ -1,6 +1,7 @@
 /** Defines the view of a running cluster, as plain data that a terminal or a browser can animate. */
+
+import type { Marking } from './localizableText.ts'
 import type { ClusterNode, RingView, Tone } from './view.ts'
-import type { Marking } from './worded.ts'
 
 /** A cluster at one instant, which may lie between two steps. All times are true times. */
 export interface LiveView {

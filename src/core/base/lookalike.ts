@@ -1,5 +1,5 @@
 /** Detects Unicode lookalikes that input methods and word processors substitute for ASCII characters. */
-import { sentence, type Worded } from './worded.ts'
+import { type LocalizableText, sentence } from './localizableText.ts'
 
 interface Lookalike {
   readonly at: number
@@ -23,7 +23,7 @@ export function lookalikeText(found: Lookalike): string {
   return lookalikeSentence(found).text
 }
 
-export function lookalikeSentence({ sign, plain }: Lookalike): Worded {
+export function lookalikeSentence({ sign, plain }: Lookalike): LocalizableText {
   const code = `U+${sign.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`
   return plain === ''
     ? sentence`an invisible character (${code}) appears here`

@@ -2,8 +2,8 @@
 
 import { EMPTY_TEXT } from './emptyText.ts'
 import type { LiveMessage, LiveNode, LiveValue } from './liveView.ts'
+import type { Marking } from './localizableText.ts'
 import type { Hue, NodeMark, StatePicture, VotesPicture } from './statePicture.ts'
-import type { Marking } from './worded.ts'
 
 export type { Hue }
 

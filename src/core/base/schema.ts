@@ -5,7 +5,7 @@
 
 import * as v from 'valibot'
 import { isRecord } from './collections.ts'
-import type { Marking } from './worded.ts'
+import type { Marking } from './localizableText.ts'
 
 type AnyObject = { readonly [key: string]: unknown }
 

@@ -1,7 +1,8 @@
 /** Defines a space-time diagram as plain data. Its times are numbers of steps that the run has taken. */
+
+import type { LocalizableText } from './localizableText.ts'
 import type { Hue } from './statePicture.ts'
 import type { Mark } from './view.ts'
-import type { Worded } from './worded.ts'
 
 export interface SpaceTime {
   /** The direction in which time runs. */
@@ -19,7 +20,7 @@ export interface SpaceTime {
 export interface Arrow {
   readonly from: string
   readonly to: string
-  readonly label: Worded
+  readonly label: LocalizableText
   readonly sent: number
   /** When the message was delivered or lost, or null if it stays in flight. */
   readonly ended: number | null
@@ -37,12 +38,12 @@ export interface Note {
   /** The sign that a terminal draws for an event. */
   readonly mark?: Mark
   /** The variable that has the value. */
-  readonly name?: Worded
+  readonly name?: LocalizableText
   /** Whether the name is a role, and the label its term. */
   readonly isTerm?: boolean
   /** The description of a violated property. Pictures leave it to the verdict. */
   readonly says?: string
-  readonly label: Worded
+  readonly label: LocalizableText
   readonly hue: Hue
 }
 

@@ -1,5 +1,5 @@
 /** Defines the pictures that show how the state of a run has changed, as data without a layout. */
-import type { Worded } from './worded.ts'
+import type { LocalizableText } from './localizableText.ts'
 
 /** A color of the palette. Equal terms and equal values have the same `cN`. */
 export type Hue = 'plain' | 'good' | 'warn' | 'bad' | `c${number}`
@@ -117,18 +117,18 @@ export interface SpanLane {
   readonly events: readonly LaneEvent[]
 }
 
-export interface LaneEvent extends Worded {
+export interface LaneEvent extends LocalizableText {
   readonly at: number
   readonly hue?: Hue
 }
 
-export interface LaneSpan extends Worded {
+export interface LaneSpan extends LocalizableText {
   readonly kind: 'holds' | 'leads' | 'operation' | 'fault' | 'down'
   readonly from: number
   /** Null if the span has neither ended nor a deadline. */
   readonly to: number | null
   /** In a figure that plays, an operation's text before its response. */
-  readonly request?: Worded
+  readonly request?: LocalizableText
   /** Replaces the color of its kind. */
   readonly hue?: Hue
 }
@@ -156,26 +156,26 @@ export type IdeaPicture = GridPicture | CrowdsPicture | PlacementPicture
 export interface GridPicture {
   readonly shape: 'grid'
   /** The heading of the rows' names, and then one per column. Empty if the cells don't form columns. */
-  readonly heads: readonly Worded[]
+  readonly heads: readonly LocalizableText[]
   readonly rows: readonly GridRow[]
   /** How to read the picture, or what it shows right now. */
-  readonly legend?: Worded | undefined
+  readonly legend?: LocalizableText | undefined
 }
 
 export interface GridRow {
-  readonly name: Worded
+  readonly name: LocalizableText
   /** Stands for the name in a list of several rows. */
   readonly shortName?: string | undefined
   readonly marks?: readonly NodeMark[] | undefined
-  readonly note?: Worded | undefined
+  readonly note?: LocalizableText | undefined
   readonly cells: readonly (Chip | null)[]
   /** The lines that cut the row, each as the number of cells before it. */
   readonly cuts?: readonly number[] | undefined
 }
 
-export interface Chip extends Worded {
+export interface Chip extends LocalizableText {
   readonly hue: Hue
-  readonly note?: Worded | undefined
+  readonly note?: LocalizableText | undefined
   /** Whether the value is tentative, or lies beyond a cut. */
   readonly isFaint?: boolean | undefined
 }
@@ -198,11 +198,11 @@ export interface Crowd {
 /** The nodes that own a set of keys. An `owner` is an index into `nodes`, and `at` is a fraction of a turn. */
 export interface PlacementPicture {
   readonly shape: 'placement'
-  readonly heading: Worded
+  readonly heading: LocalizableText
   /** Each dot is a share of a node's keys, given as their owner before the latest change. */
   readonly nodes: readonly {
     readonly name: string
-    readonly note: Worded
+    readonly note: LocalizableText
     readonly dots: readonly number[]
   }[]
   /** The node that has just joined. */
@@ -211,7 +211,7 @@ export interface PlacementPicture {
   readonly points: readonly { readonly at: number; readonly owner: number }[]
   /** A sample of keys, each with its owner before the latest change. */
   readonly keys: readonly PlacedKey[]
-  readonly legend: Worded
+  readonly legend: LocalizableText
 }
 
 export interface PlacedKey {

@@ -1,5 +1,6 @@
 /** The schema of a stored picture of state. It also checks the indexes that the painters follow. */
 import * as v from 'valibot'
+import type { LocalizableText } from './localizableText.ts'
 import { fieldsOf, marking, memberOf } from './schema.ts'
 import type {
   Chip,
@@ -24,7 +25,6 @@ import type {
   VoteRound,
   VotesPicture,
 } from './statePicture.ts'
-import type { Worded } from './worded.ts'
 
 const text = v.string()
 const texts = v.array(text)
@@ -111,7 +111,7 @@ const LANE = fieldsOf<SpanLane>({
   isNetwork: v.optional(flag),
   spans: v.array(
     fieldsOf<LaneSpan>({
-      request: v.exactOptional(v.lazy(() => WORDED)),
+      request: v.exactOptional(v.lazy(() => LOCALIZABLE_TEXT)),
       kind: memberOf<LaneSpan['kind']>({
         holds: true,
         leads: true,
@@ -158,17 +158,17 @@ const TREE = fieldsOf<TreePicture>({
   violates: v.nullable(text),
 })
 
-const WORDED = fieldsOf<Worded>({ text, marking })
-const note = v.optional(WORDED)
+const LOCALIZABLE_TEXT = fieldsOf<LocalizableText>({ text, marking })
+const note = v.optional(LOCALIZABLE_TEXT)
 const hue = v.custom<Hue>((name) => typeof name === 'string' && /^(?:plain|good|warn|bad|c\d+)$/.test(name))
 const CHIP = fieldsOf<Chip>({ text, marking, hue, note, isFaint: v.optional(flag) })
 
 const GRID = fieldsOf<GridPicture>({
   shape: v.literal('grid'),
-  heads: v.array(WORDED),
+  heads: v.array(LOCALIZABLE_TEXT),
   rows: v.array(
     fieldsOf<GridRow>({
-      name: WORDED,
+      name: LOCALIZABLE_TEXT,
       shortName: v.optional(text),
       marks: v.optional(v.array(v.picklist(['down', 'restarted', 'violation']))),
       note,
@@ -190,14 +190,18 @@ const turn = v.pipe(v.number(), v.minValue(0), v.maxValue(1))
 const PLACEMENT = v.pipe(
   fieldsOf<PlacementPicture>({
     shape: v.literal('placement'),
-    heading: WORDED,
+    heading: LOCALIZABLE_TEXT,
     nodes: v.array(
-      fieldsOf<PlacementPicture['nodes'][number]>({ name: text, note: WORDED, dots: v.array(count) }),
+      fieldsOf<PlacementPicture['nodes'][number]>({
+        name: text,
+        note: LOCALIZABLE_TEXT,
+        dots: v.array(count),
+      }),
     ),
     joined: v.nullable(count),
     points: v.array(fieldsOf<PlacementPicture['points'][number]>({ at: turn, owner: count })),
     keys: v.array(fieldsOf<PlacedKey>({ at: turn, owner: count, hasMoved: flag, name: v.optional(text) })),
-    legend: WORDED,
+    legend: LOCALIZABLE_TEXT,
   }),
   v.check(({ nodes, points }) => points.every(({ owner }) => owner < nodes.length)),
 )

@@ -1,5 +1,5 @@
 /** Defines verdicts, which report the result of checking a property and the bounds of that check. */
-import { counted, grouped, joined, label, sentence, type Worded } from './worded.ts'
+import { counted, grouped, joined, type LocalizableText, label, sentence } from './localizableText.ts'
 
 /** The coverage of a check, including the budgets that were in effect. */
 export interface Bound {
@@ -119,14 +119,14 @@ export function boundText(bound: Bound): string {
 }
 
 /** Like `boundText`, for display. A released JSON field calls a state a `world`. */
-export function boundSentence(bound: Bound, noun = 'state'): Worded {
+export function boundSentence(bound: Bound, noun = 'state'): LocalizableText {
   const limits = limitsOf(bound, noun)
   const parts = [coverageOf(bound, noun), ...(limits.text === '' ? [] : [limits]), ...provisos(bound)]
   return joined(parts, '; ')
 }
 
 /** Describes a bound in a list of others, as in `120 random runs with loss, partitions`. */
-export function boundPhrase(bound: Bound): Worded {
+export function boundPhrase(bound: Bound): LocalizableText {
   const [coverage, limits] = [coverageOf(bound, 'state'), limitsOf(bound, 'state')]
   return joined(
     [limits.text === '' ? coverage : sentence`${coverage} with ${limits}`, ...provisos(bound)],
@@ -135,13 +135,16 @@ export function boundPhrase(bound: Bound): Worded {
 }
 
 /** Describes the states that a search visited, such as `all 288 states` or `the first 100 states`. */
-export function visitedStates(states: number, isPartial: boolean, noun = 'state'): Worded {
+export function visitedStates(states: number, isPartial: boolean, noun = 'state'): LocalizableText {
   // "1 state", not "the only state": `audit` compares the numbers in a cell's output with the expected ones.
   if (states === 1) return isPartial ? sentence`the first ${label(noun)}` : counted(1, noun)
   return isPartial ? sentence`the first ${counted(states, noun)}` : sentence`all ${counted(states, noun)}`
 }
 
-function coverageOf({ driver, worlds = 0, runs = 0, depth, partial = false }: Bound, noun: string): Worded {
+function coverageOf(
+  { driver, worlds = 0, runs = 0, depth, partial = false }: Bound,
+  noun: string,
+): LocalizableText {
   switch (driver) {
     case 'explore':
       if (depth === undefined) return visitedStates(worlds, partial, noun)
@@ -153,7 +156,7 @@ function coverageOf({ driver, worlds = 0, runs = 0, depth, partial = false }: Bo
   }
 }
 
-function limitsOf({ budgets, unfinished }: Bound, noun: string): Worded {
+function limitsOf({ budgets, unfinished }: Bound, noun: string): LocalizableText {
   const larger =
     unfinished === undefined
       ? []
@@ -161,14 +164,14 @@ function limitsOf({ budgets, unfinished }: Bound, noun: string): Worded {
   return joined([...budgets.map(label), ...larger])
 }
 
-function provisos(bound: Bound): readonly Worded[] {
+function provisos(bound: Bound): readonly LocalizableText[] {
   return [
     ...(bound.accurate === undefined ? [] : [sentence`assuming accurate timeouts`]),
     ...excusedRuns(bound),
   ]
 }
 
-function excusedRuns({ driver, runs, excused = 0 }: Bound): readonly Worded[] {
+function excusedRuns({ driver, runs, excused = 0 }: Bound): readonly LocalizableText[] {
   if (driver !== 'simulate' || excused === 0) return []
   if (excused !== runs)
     return [sentence`${grouped(excused)} of them had a fault, so the property did not apply`]

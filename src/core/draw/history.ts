@@ -2,10 +2,10 @@
 
 import type { Json } from '../base/canonical.ts'
 import { say } from '../base/language.ts'
+import { data, type LocalizableText, label, sentence } from '../base/localizableText.ts'
 import { termHue } from '../base/scene.ts'
 import type { LaneSpan, SpansPicture } from '../base/statePicture.ts'
 import type { TimelineRow, TimelineView } from '../base/view.ts'
-import { data, label, sentence, type Worded } from '../base/worded.ts'
 import { type History, type HistoryOperation, shortText, valueText } from '../history/history.ts'
 import { NO_LABEL, numberLabel } from './timeline/rowLabels.ts'
 import { safeLine } from './wrap.ts'
@@ -18,7 +18,7 @@ interface TimedEvent {
   readonly at: number
   readonly operation: HistoryOperation
   /** The timeline rows for this event. Only the first row is labeled with the event number. */
-  readonly rows: readonly (readonly ['ask' | 'within' | 'answer', Worded])[]
+  readonly rows: readonly (readonly ['ask' | 'within' | 'answer', LocalizableText])[]
 }
 
 export function historyView(history: History): TimelineView {
@@ -133,7 +133,7 @@ export function stepText([verb, key, value]: readonly [string, string, Json?]): 
   return verb === 'append' ? `append ${formatValue(value)} to ${of}` : `${verb} ${of}=${formatValue(value)}`
 }
 
-function responseText({ f, outcome, result }: HistoryOperation): Worded {
+function responseText({ f, outcome, result }: HistoryOperation): LocalizableText {
   if (outcome === 'fail') return f === 'txn' ? label('aborted') : label('failed')
   if (f === 'send') return sentence`offset ${formatValue(result)}`
   if (f === 'add' && typeof result === 'number') return data(formatValue(result))

@@ -1,9 +1,9 @@
 /** Formats the debugger's data for one step as sections, each with a table and screen reader text. */
 
 import { say } from '../base/language.ts'
+import { data, joined, type LocalizableText, label, prose, sentence } from '../base/localizableText.ts'
 import { capitalize } from '../base/text.ts'
 import { type Line, linesView, type TableCell, toned, type View } from '../base/view.ts'
-import { data, joined, label, prose, sentence, type Worded } from '../base/worded.ts'
 import type { Now } from '../run/explore/evaluateProperties.ts'
 import type { NodeFact, StepText } from './inspect.ts'
 import { changeTone, factCells } from './state.ts'
@@ -16,7 +16,7 @@ export interface Section {
 }
 
 interface Draft extends Omit<Section, 'sentences'> {
-  readonly sentences: readonly Worded[]
+  readonly sentences: readonly LocalizableText[]
 }
 
 /**
@@ -189,7 +189,7 @@ function propertySection(title: string, properties: readonly Now[]): Draft {
   }
 }
 
-function withReason(verdict: Worded, why: string | null): Worded {
+function withReason(verdict: LocalizableText, why: string | null): LocalizableText {
   return why === null ? verdict : joined([verdict, prose(why)], ': ')
 }
 
@@ -213,7 +213,7 @@ function ownerCell(facts: readonly NodeFact[], i: number): TableCell {
   return { text: facts[i - 1]?.node === facts[i]!.node ? '' : facts[i]!.node, tone: 'strong' }
 }
 
-function withChange({ text, change }: NodeFact): Worded {
+function withChange({ text, change }: NodeFact): LocalizableText {
   return change === '+' ? sentence`${text}, new` : change === '~' ? sentence`${text}, changed` : data(text)
 }
 

@@ -2,7 +2,7 @@
 
 import { canonicalText, type Json } from '../base/canonical.ts'
 import { EMPTY_TEXT } from '../base/emptyText.ts'
-import { data, joined, label, labelAround, type Worded } from '../base/worded.ts'
+import { data, joined, type LocalizableText, label, labelAround } from '../base/localizableText.ts'
 import type { Body } from '../node/node.ts'
 import { bodyText } from '../world/choice.ts'
 import { bodyData } from '../world/choiceFact.ts'
@@ -27,7 +27,7 @@ export function labelOf(model: Model, body: Body): string {
  * A message's label is data in every language, because it mixes the protocol's names with values. Only our
  * placeholder for a missing value is translated.
  */
-export function messageLabel(model: Model, body: Body): Worded {
+export function messageLabel(model: Model, body: Body): LocalizableText {
   const text = labelOf(model, body)
   if (!text.includes(EMPTY_TEXT)) return data(text)
   const parts = text.split(EMPTY_TEXT).flatMap((part, i) => (i === 0 ? [part] : [label(EMPTY_TEXT), part]))
@@ -35,7 +35,7 @@ export function messageLabel(model: Model, body: Body): Worded {
 }
 
 /** A protocol can hide an output from diagrams by giving it an empty label. */
-export function outputLabel(model: Model, body: Body): Worded {
+export function outputLabel(model: Model, body: Body): LocalizableText {
   const text = labelOf(model, body)
   return text === body.type || text === bodyText(body) ? bodyData(body) : labelAround(text, wordsIn(body))
 }
@@ -47,7 +47,7 @@ export function outputLabel(model: Model, body: Body): Worded {
 export function shownOutputs(
   model: Model,
   { outputs, sent }: StepRecord,
-): (Worded & { readonly node: string })[] {
+): (LocalizableText & { readonly node: string })[] {
   return outputs.flatMap(({ node, body }) => {
     const label = outputLabel(model, body)
     const isShownByMessage = sent.some(

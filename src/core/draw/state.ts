@@ -2,8 +2,8 @@
 
 import { canonicalText, type Value } from '../base/canonical.ts'
 import { EMPTY_TEXT } from '../base/emptyText.ts'
+import { data, label, sentence } from '../base/localizableText.ts'
 import { summaryView, type TableCell, type Tone, toned, type View } from '../base/view.ts'
-import { data, label, sentence } from '../base/worded.ts'
 import { withoutHiddenFields } from '../node/hiddenField.ts'
 import { bodyText } from '../world/choice.ts'
 import { hasUnsynced } from '../world/disk.ts'

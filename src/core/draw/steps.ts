@@ -1,7 +1,7 @@
 /** Summarizes each step of a trace, listing the nodes, messages and faults involved. */
 
+import { type LocalizableText, sentence } from '../base/localizableText.ts'
 import type { Mark } from '../base/view.ts'
-import { sentence, type Worded } from '../base/worded.ts'
 import { actorOf } from '../world/actors.ts'
 import { disturbs } from '../world/choiceKinds.ts'
 import type { StepRecord } from '../world/draft.ts'
@@ -31,7 +31,7 @@ export interface StepSummary {
    * The step's sends, disk writes and syncs, in order. The timeline lists these separately, because it draws
    * a message's arrow only when the message is delivered or lost.
    */
-  readonly did: readonly (Worded & {
+  readonly did: readonly (LocalizableText & {
     readonly node: string
     readonly mark: Mark
     /** See `TimelineRow`. */

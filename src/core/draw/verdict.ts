@@ -1,8 +1,8 @@
 /** Builds the view of a verdict, including the timeline of its counterexample. */
 
+import { counted, type LocalizableText, prose, sentence } from '../base/localizableText.ts'
 import { boundSentence, limitText, type Verdict } from '../base/verdict.ts'
 import type { TimelineView, VerdictView } from '../base/view.ts'
-import { counted, prose, sentence, type Worded } from '../base/worded.ts'
 import { replay } from '../run/replay.ts'
 import { begin } from '../world/apply.ts'
 import type { Choice } from '../world/choice.ts'
@@ -30,7 +30,7 @@ export interface Stage {
 
 /** Returns a view of a verdict and its counterexample. Use `viewText` to render the view as text. */
 export function verdictView(verdict: Verdict<Choice>, stage: Stage): VerdictView {
-  const view = (headline: Worded, why: Worded | null): VerdictView => ({
+  const view = (headline: LocalizableText, why: LocalizableText | null): VerdictView => ({
     kind: 'verdict',
     verdict: verdict.kind,
     property: verdict.property,

@@ -1,7 +1,7 @@
 /** Draws each node's latest events with their clocks, and shades those that happened before the newest one. */
 import { t } from '../base/language.ts'
+import { data, sentence } from '../base/localizableText.ts'
 import type { Chip } from '../base/statePicture.ts'
-import { data, sentence } from '../base/worded.ts'
 import { pictureOf } from '../draw/clusterView.ts'
 import type { RecordedRun } from '../draw/pictures/recordedRun.ts'
 import { recipientOf } from '../world/actors.ts'

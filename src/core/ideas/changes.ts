@@ -1,7 +1,7 @@
 /** Shows how values have changed over time, for protocols whose work happens inside a node. */
 import { t } from '../base/language.ts'
+import { data, joined, type LocalizableText, label, sentence } from '../base/localizableText.ts'
 import type { Chip, GridPicture } from '../base/statePicture.ts'
-import { data, joined, label, sentence, type Worded } from '../base/worded.ts'
 import { pictureOf } from '../draw/clusterView.ts'
 import type { RecordedRun } from '../draw/pictures/recordedRun.ts'
 import type { Booking, GroupState } from '../protocols/raft/raftGroups.ts'
@@ -9,7 +9,7 @@ import type { World } from '../world/world.ts'
 import { type Idea, MAX_COLUMNS } from './idea.ts'
 import { statesOf } from './nodesOf.ts'
 
-type Reading = readonly [row: Worded, chip: Chip]
+type Reading = readonly [row: LocalizableText, chip: Chip]
 
 export function tileChanges({ model, worlds }: RecordedRun): Idea {
   const read = (world: World): Reading[] =>
@@ -62,7 +62,7 @@ export function groupLogs(run: RecordedRun): Idea {
 
 /** Has a column for each of the latest changes. After the first column, a cell is filled only if its value is new. */
 function changesOf(worlds: readonly World[], read: (world: World) => Reading[]): GridPicture {
-  const names = new Map<string, Worded>()
+  const names = new Map<string, LocalizableText>()
   const chipsIn = (world: World): Map<string, Chip> =>
     new Map(
       read(world).map(([row, chip]) => {

@@ -1,8 +1,8 @@
 /** Draws which node has which keys, and marks those that the latest change of membership has moved. */
 import { t } from '../base/language.ts'
+import { counted, grouped, joined, type LocalizableText, label, sentence } from '../base/localizableText.ts'
 import { hashText } from '../base/random.ts'
 import type { PlacementPicture } from '../base/statePicture.ts'
-import { counted, grouped, joined, label, sentence, type Worded } from '../base/worded.ts'
 import { type RecordedRun, snapshotOf } from '../draw/pictures/recordedRun.ts'
 import type { Context } from '../node/node.ts'
 import {
@@ -47,7 +47,7 @@ export function keyRing(run: RecordedRun): Idea {
 
   const isSkewed = config.skew > 0
   const loads = isSkewed ? now.requestsAt : now.keysAt
-  const amount = (n: number): Worded => (isSkewed ? counted(n, 'request') : counted(n, 'key'))
+  const amount = (n: number): LocalizableText => (isSkewed ? counted(n, 'request') : counted(n, 'key'))
   const fullest = Math.max(...Object.values(loads), ...(isSkewed ? [] : Object.values(before.keysAt)))
   const perDot = roundUp(fullest / MAX.dots)
   const nodes = names.map((name, i) => {
@@ -64,7 +64,7 @@ export function keyRing(run: RecordedRun): Idea {
   if (changed) legend.push(sentence`Large dots have moved, and keep the color of their previous node.`)
 
   // Keys that have no node, or have lost all their replicas, get a row of their own.
-  const addRow = (name: string, keys: number, meaning: Worded): void => {
+  const addRow = (name: string, keys: number, meaning: LocalizableText): void => {
     if (keys === 0) return
     const dots = Array(isSkewed ? 0 : Math.round(keys / perDot)).fill(nodes.length)
     nodes.push({ name, note: counted(keys, 'key'), dots })
@@ -105,7 +105,7 @@ export function keyRing(run: RecordedRun): Idea {
   return { title: t('Which node has which key'), picture }
 }
 
-function schemeWords({ scheme, points }: PlacementConfig, { nodes }: Placement): Worded {
+function schemeWords({ scheme, points }: PlacementConfig, { nodes }: Placement): LocalizableText {
   const count = counted(nodes.length, 'node')
   if (scheme === 'ring')
     return points === 1
@@ -121,7 +121,7 @@ function changeWords(
   hasJoined: boolean,
   { moved }: Placement,
   { keys }: PlacementConfig,
-): Worded {
+): LocalizableText {
   return hasJoined
     ? sentence`${node} has joined, and ${grouped(moved)} of ${grouped(keys)} keys have moved.`
     : sentence`${node} has left, and ${grouped(moved)} of ${grouped(keys)} keys have moved.`

@@ -1,6 +1,6 @@
 /** Shows how the load of a retry storm's service has developed, second by second. */
 import { t } from '../base/language.ts'
-import { data, label, sentence, type Worded } from '../base/worded.ts'
+import { data, type LocalizableText, label, sentence } from '../base/localizableText.ts'
 import type { RecordedRun } from '../draw/pictures/recordedRun.ts'
 import type { Idea } from './idea.ts'
 import { statesOf } from './nodesOf.ts'
@@ -14,7 +14,7 @@ interface Service {
 export function loadHistory(run: RecordedRun): Idea {
   const [name, { seconds }] = statesOf<Service>(run, 'service')[0]!
   const latest = seconds.slice(-MAX_SECONDS)
-  const row = (name: Worded, key: 'load' | 'answered') => ({
+  const row = (name: LocalizableText, key: 'load' | 'answered') => ({
     name,
     cells: latest.map(
       (one) => ({ text: String(one[key]), hue: one.answered < one.load / 2 ? 'bad' : 'good' }) as const,

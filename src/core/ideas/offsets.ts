@@ -1,8 +1,8 @@
 /** Draws Kafka's logs by offset, cut at the high watermark or at a consumer group's committed offset. */
 import { t } from '../base/language.ts'
+import { data, joined, type LocalizableText, label, sentence } from '../base/localizableText.ts'
 import { termHue } from '../base/scene.ts'
 import type { Chip, GridRow } from '../base/statePicture.ts'
-import { data, joined, label, sentence, type Worded } from '../base/worded.ts'
 import { clusterViewOf } from '../draw/clusterView.ts'
 import type { RecordedRun } from '../draw/pictures/recordedRun.ts'
 import { type Idea, MAX_COLUMNS } from './idea.ts'
@@ -13,7 +13,10 @@ const DOWN = { marks: ['down'] } as const
 
 const offsets = (count: number): number[] => Array.from({ length: count }, (_, offset) => offset)
 
-const offsetHeads = (count: number): Worded[] => [label('offset'), ...offsets(count).map(String).map(data)]
+const offsetHeads = (count: number): LocalizableText[] => [
+  label('offset'),
+  ...offsets(count).map(String).map(data),
+]
 
 export function highWatermark(run: RecordedRun): Idea {
   const [, { metadata }] = statesOf<{ metadata: { leader: string; isr: string[] } }>(run, 'controller')[0]!

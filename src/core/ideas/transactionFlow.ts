@@ -1,13 +1,13 @@
 /** Draws how far the latest saga or TCC transaction has come along its services, and how far back again. */
 import { t } from '../base/language.ts'
+import { data, type LocalizableText, sentence } from '../base/localizableText.ts'
 import type { Chip, Hue } from '../base/statePicture.ts'
-import { data, sentence, type Worded } from '../base/worded.ts'
 import { pictureOf } from '../draw/clusterView.ts'
 import type { RecordedRun } from '../draw/pictures/recordedRun.ts'
 import type { Idea } from './idea.ts'
 
 /** A row's name, and the statuses that a service can reach on that path. */
-type Path = readonly [name: Worded, statuses: { readonly [status: string]: Hue }]
+type Path = readonly [name: LocalizableText, statuses: { readonly [status: string]: Hue }]
 
 export const sagaFlow = (run: RecordedRun): Idea =>
   flow(run, 'saga', [

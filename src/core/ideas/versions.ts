@@ -1,7 +1,7 @@
 /** Draws the versions and locks of each row by timestamp, cut by the snapshots of the transactions. */
 import { t } from '../base/language.ts'
+import { data, joined, type LocalizableText, label, sentence } from '../base/localizableText.ts'
 import type { Chip, GridRow } from '../base/statePicture.ts'
-import { data, joined, label, sentence, type Worded } from '../base/worded.ts'
 import type { RecordedRun } from '../draw/pictures/recordedRun.ts'
 import { type Database, openIn } from '../protocols/isolation/sessions.ts'
 import type { Commit } from '../protocols/isolation/table.ts'
@@ -93,7 +93,7 @@ export function mvccVersions(run: RecordedRun): Idea {
 }
 
 /** Words what the database has last told a client. */
-function latestReply({ moments }: RecordedRun, client: string): Worded {
+function latestReply({ moments }: RecordedRun, client: string): LocalizableText {
   const reply = moments.flatMap(({ sent }) => sent).findLast(({ to }) => to === client)?.body
   if (reply?.type !== 'rows') return label(reply?.type ?? 'client')
   const [row] = reply['rows'] as readonly { readonly key: number }[]

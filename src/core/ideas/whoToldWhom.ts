@@ -1,7 +1,7 @@
 /** Draws what each node of a Byzantine protocol told the others, with a traitor's contradictions side by side. */
 import { t } from '../base/language.ts'
+import { data, joined, type LocalizableText, label, sentence } from '../base/localizableText.ts'
 import type { Chip, GridRow, Hue } from '../base/statePicture.ts'
-import { data, joined, label, sentence, type Worded } from '../base/worded.ts'
 import type { RecordedRun } from '../draw/pictures/recordedRun.ts'
 import type { Body } from '../node/node.ts'
 import { ORDERS } from '../protocols/byzantine/generals.ts'
@@ -94,7 +94,7 @@ function liesAmong(own: readonly Statement[]): readonly Statement[] {
   return own.filter(({ value }) => value !== truth)
 }
 
-function lieText({ from, to, value, truth = '' }: Statement, own: readonly Statement[]): Worded {
+function lieText({ from, to, value, truth = '' }: Statement, own: readonly Statement[]): LocalizableText {
   if (value === SILENCE) return sentence`${from} withheld its message from ${to}.`
   const other = own.find((one) => one.value !== value && one.value !== SILENCE)
   return other === undefined

@@ -1,13 +1,14 @@
 /** Says which `atRest` properties held only because the nodes never came to rest. */
+
+import { data, type LocalizableText, sentence } from '../base/localizableText.ts'
 import type { Verdict } from '../base/verdict.ts'
-import { data, sentence, type Worded } from '../base/worded.ts'
 
 export function isUnjudged(verdict: Verdict): boolean {
   return verdict.kind === 'held' && verdict.neverAtRest === true
 }
 
 /** Returns a note for each such property. */
-export function neverAtRestNotes(verdicts: readonly Verdict[]): readonly Worded[] {
+export function neverAtRestNotes(verdicts: readonly Verdict[]): readonly LocalizableText[] {
   return verdicts
     .filter(isUnjudged)
     .map(({ property, bound }) =>

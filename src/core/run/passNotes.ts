@@ -1,6 +1,7 @@
 /** Words what a pass of a strict protocol, or of a property over states, doesn't show. */
+
+import { data, type LocalizableText, listed, sentence } from '../base/localizableText.ts'
 import type { Bound, Occurrence, Verdict } from '../base/verdict.ts'
-import { data, listed, sentence, type Worded } from '../base/worded.ts'
 import { handlersOf } from '../node/step.ts'
 import type { Choice } from '../world/choice.ts'
 import type { Model } from '../world/model.ts'
@@ -8,11 +9,11 @@ import type { AnyProperty } from '../world/property.ts'
 import { Occurrences, occurrencesIn } from './occurrences.ts'
 
 /** A note is a warning, which the user can remove by improving their file, unless it states an assumption. */
-export interface Note extends Worded {
+export interface Note extends LocalizableText {
   readonly isAssumption?: true
 }
 
-export function markAssumption(note: Worded): Note {
+export function markAssumption(note: LocalizableText): Note {
   return { ...note, isAssumption: true }
 }
 
@@ -101,11 +102,11 @@ function readingNotes(name: string, occurred: readonly Occurrence[]): Note[] {
   return notes
 }
 
-export function unchangedNote(name: string): Worded {
+export function unchangedNote(name: string): LocalizableText {
   return sentence`nothing that ${data(name)} reads ever changed, so it held from the start`
 }
 
-function limitOfEventually(name: string, driver: Bound['driver']): Worded {
+function limitOfEventually(name: string, driver: Bound['driver']): LocalizableText {
   return driver === 'simulate'
     ? sentence`${data(name)} was checked only at the end of a run`
     : sentence`${data(name)} can become true after any repair, but a livelock could still prevent that`

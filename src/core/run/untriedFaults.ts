@@ -1,7 +1,7 @@
 /** Tracks which faults a search or a series of random runs injected, and words the notes on those that it never did. */
 import { canonicalText } from '../base/canonical.ts'
+import { joined, type LocalizableText, sentence } from '../base/localizableText.ts'
 import type { UntriedFault, Verdict } from '../base/verdict.ts'
-import { joined, sentence, type Worded } from '../base/worded.ts'
 import type { Budgets } from '../world/budgets.ts'
 import type { Choice } from '../world/choice.ts'
 import { type FaultBudget, faultOf } from '../world/choiceKinds.ts'
@@ -15,7 +15,7 @@ export type FaultSet = number
 type TrackedFault = FaultBudget | 'inventions'
 
 /** Lies have notes of their own. */
-const NAMES: { readonly [fault in Exclude<FaultBudget, 'lies'>]: Worded } = {
+const NAMES: { readonly [fault in Exclude<FaultBudget, 'lies'>]: LocalizableText } = {
   drops: sentence`lost messages`,
   duplicates: sentence`duplicated messages`,
   corruptions: sentence`corrupted messages`,
@@ -112,13 +112,13 @@ export function isRequested(fault: UntriedFault, requested: FaultSet): boolean {
   return benign === undefined || (requested & faultBit(benign)) !== 0
 }
 
-const LIE_NOTES: { readonly [fault in UntriedFault]?: Worded } = {
+const LIE_NOTES: { readonly [fault in UntriedFault]?: LocalizableText } = {
   lies: sentence`no Byzantine node ever lied, so Byzantine faults are untested`,
   inventions: sentence`Byzantine nodes only withheld or replayed messages, and never changed or invented one, so equivocation is untested`,
   values: sentence`the protocol defines no lies, so Byzantine nodes could withhold and replay messages and flip true and false, but change no other value`,
 }
 
-export function untriedNotes(untried: readonly UntriedFault[]): Worded[] {
+export function untriedNotes(untried: readonly UntriedFault[]): LocalizableText[] {
   const names = BENIGN.filter((fault) => untried.includes(fault)).map((fault) => NAMES[fault])
   const ofLies = [...new Set(untried)].flatMap((fault) => LIE_NOTES[fault] ?? [])
   if (names.length === 0) return ofLies

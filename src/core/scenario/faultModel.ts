@@ -1,7 +1,7 @@
 /** Relates the settings of `fuzz` to the fault model that a protocol declares in `tolerates`. */
 import { sameCanonical } from '../base/canonical.ts'
+import { data, joined, type LocalizableText, listed, prose, sentence } from '../base/localizableText.ts'
 import { ownValue } from '../base/ownValue.ts'
-import { data, joined, listed, prose, sentence, type Worded } from '../base/worded.ts'
 import type { FuzzOptions } from '../run/fuzz/fuzz.ts'
 import { limitsOf } from '../run/fuzz/fuzzRuns.ts'
 import type { SwarmLimits } from '../run/fuzz/swarm.ts'
@@ -12,7 +12,7 @@ import { FAULTS } from '../world/choiceKinds.ts'
 import type { Model } from '../world/model.ts'
 import type { FaultKind, Tolerance } from '../world/tolerance.ts'
 
-const WITHOUT: { readonly [kind in FaultKind]: () => Worded } = {
+const WITHOUT: { readonly [kind in FaultKind]: () => LocalizableText } = {
   loss: () => sentence`no lost messages`,
   duplicate: () => sentence`no duplicated messages`,
   crash: () => sentence`no crashed nodes`,
@@ -93,7 +93,7 @@ function findException({ except = {} }: Tolerance, property: string): string | u
   return ownValue(except, property)
 }
 
-function listBrokenAssumptions(model: Model, tolerance: Tolerance, options: FuzzOptions): Worded[] {
+function listBrokenAssumptions(model: Model, tolerance: Tolerance, options: FuzzOptions): LocalizableText[] {
   const given = limitsOf(model, options)
   const {
     faults,

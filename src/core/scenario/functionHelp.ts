@@ -1,11 +1,12 @@
 /** Explains the functions that TypeScript has at the prompt and in cells, each with an example that works as it is. */
+
+import { data, type LocalizableText, sentence } from '../base/localizableText.ts'
 import { type Line, linesView, plain, toned, type View } from '../base/view.ts'
-import { data, sentence, type Worded } from '../base/worded.ts'
 
 export interface FunctionHelp {
   readonly usage: string
   /** The first sentence fits one row beside the name. */
-  readonly says: readonly [Worded, ...Worded[]]
+  readonly says: readonly [LocalizableText, ...LocalizableText[]]
   /** The code that the example needs. */
   readonly exampleSetup?: string
   readonly example: string

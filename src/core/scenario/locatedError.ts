@@ -1,10 +1,10 @@
 /** Converts the errors that a command throws into errors that point to the offending word in the line. */
 
 import { ValueProblem } from '../base/canonical.ts'
+import { sentence } from '../base/localizableText.ts'
 import { lookalikeIn, lookalikeRemedy, lookalikeSentence, lookalikeText } from '../base/lookalike.ts'
 import { ownValue } from '../base/ownValue.ts'
 import { UnknownName } from '../base/unknownName.ts'
-import { sentence } from '../base/worded.ts'
 import { ProtocolMistake } from '../world/protocolMistake.ts'
 import { ProblemInProtocol, ScenarioProblem, type Word } from './problem.ts'
 import { nearest, normalizeQuotes } from './words.ts'

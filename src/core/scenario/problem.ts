@@ -1,5 +1,5 @@
 /** Defines the error type for invalid scenario lines. */
-import { joined, type Marking, type Worded } from '../base/worded.ts'
+import { joined, type LocalizableText, type Marking } from '../base/localizableText.ts'
 
 /** A word of a scenario line and its 0-based column. */
 export interface Word {
@@ -14,7 +14,7 @@ export class ScenarioProblem extends Error {
   readonly marking: Marking | undefined
   constructor(
     readonly column: number,
-    message: string | Worded,
+    message: string | LocalizableText,
     /** A suggested replacement, or null. */
     readonly suggestion: string | null = null,
     /** The message without its long list of valid words, or null if it has no such list. */
@@ -36,7 +36,7 @@ export function problemWithSetting(
     message: text,
     marking,
     suggestion,
-  }: Pick<ScenarioProblem, 'column' | 'message' | 'suggestion'> & Pick<Worded, 'marking'>,
+  }: Pick<ScenarioProblem, 'column' | 'message' | 'suggestion'> & Pick<LocalizableText, 'marking'>,
 ): ScenarioProblem {
   const message = { text, marking }
   const name = /(?:^|\s)([\w.-]+)="?$/.exec(line.slice(0, column))?.[1]

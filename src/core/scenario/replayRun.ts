@@ -1,7 +1,7 @@
 /** Saves a run as its cluster configuration and trace, and restores it by replaying the trace. */
 
 import type { Json } from '../base/canonical.ts'
-import { sentence } from '../base/worded.ts'
+import { sentence } from '../base/localizableText.ts'
 import { currentChoice } from '../run/trace/currentChoice.ts'
 import { hasDiverged } from '../run/trace/stateHash.ts'
 import type { Story } from '../run/trace/token.ts'

@@ -1,8 +1,8 @@
 /** Words the warnings that only strict protocols and properties over states get from the commands that judge. */
 
 import { sameCanonical } from '../base/canonical.ts'
+import { data, type LocalizableText, prose, sentence } from '../base/localizableText.ts'
 import type { Verdict } from '../base/verdict.ts'
-import { data, prose, sentence, type Worded } from '../base/worded.ts'
 import { NO_THROW } from '../run/judgeRun.ts'
 import { Occurrences } from '../run/occurrences.ts'
 import { passNotes, propertyNotes } from '../run/passNotes.ts'
@@ -16,7 +16,7 @@ import type { RunVerdict } from './judgeSoFar.ts'
 import type { Run } from './session.ts'
 
 /** Returns the notes on the passes of a search, or of random runs, that began at the end of `run`. */
-export function notesOfPasses(run: Run, verdicts: readonly Verdict[]): Worded[] {
+export function notesOfPasses(run: Run, verdicts: readonly Verdict[]): LocalizableText[] {
   const { model, moments } = run
   const earlier = model.protocol.strict ? moments.map(({ choice }) => choice) : []
   return [
@@ -28,7 +28,7 @@ export function notesOfPasses(run: Run, verdicts: readonly Verdict[]): Worded[] 
 }
 
 /** Returns the notes on the properties that hold in the run so far. */
-export function notesOfChecks(run: Run, verdicts: readonly RunVerdict[]): Worded[] {
+export function notesOfChecks(run: Run, verdicts: readonly RunVerdict[]): LocalizableText[] {
   const { model, worlds } = run
   const held = model.properties.filter(
     ({ name, readState }) =>
@@ -42,12 +42,12 @@ export function notesOfChecks(run: Run, verdicts: readonly RunVerdict[]): Worded
 }
 
 /** A handler that throws changes nothing, so the properties hold afterward. */
-function earlierError({ model, moments }: Run): Worded[] {
+function earlierError({ model, moments }: Run): LocalizableText[] {
   const at = model.protocol.strict ? moments.findIndex(({ threw }) => threw !== null) : -1
   return at < 0 ? [] : [sentence`step ${at + 1} had no effect, because ${prose(moments[at]!.threw!.message)}`]
 }
 
-export function notesOfBudgets({ mayCrash, crashes, processCrashes, pauses }: Budgets): Worded[] {
+export function notesOfBudgets({ mayCrash, crashes, processCrashes, pauses }: Budgets): LocalizableText[] {
   if (mayCrash === undefined || crashes + processCrashes + pauses > 0) return []
   return [sentence`no node crashed, because may-crash= only limits a budget; add crashes=1`]
 }
@@ -61,7 +61,7 @@ export function notesOfRestarts(
   from: World,
   { property, trace }: { readonly property: string; readonly trace: readonly Choice[] },
   chosen: readonly string[] | undefined,
-): Worded[] {
+): LocalizableText[] {
   if (!model.protocol.strict || chosen !== undefined || property === NO_THROW) return []
   const { worlds } = replay(model, from, trace)
   return model.cluster.names

@@ -1,7 +1,7 @@
 /** Words the warnings about what a run or a search didn't test: messages without a handler, and time that never passed. */
 
 import { canonicalText } from '../base/canonical.ts'
-import { data, joined, sentence, type Worded } from '../base/worded.ts'
+import { data, joined, type LocalizableText, sentence } from '../base/localizableText.ts'
 import { isBuiltInHandler } from '../node/trustedHandlers.ts'
 import type { Space } from '../run/explore/space.ts'
 import { type Route, routeOf, unhandledRoutes } from '../run/unhandledMessages.ts'
@@ -19,13 +19,15 @@ interface Steps {
 }
 
 /** Returns the field `untested` of a result, without repetitions, or no field if there are no notes. */
-export function untestedField(notes: readonly Worded[]): { readonly untested?: readonly Worded[] } {
+export function untestedField(notes: readonly LocalizableText[]): {
+  readonly untested?: readonly LocalizableText[]
+} {
   const untested = [...new Map(notes.map((note) => [note.text, note])).values()]
   return untested.length === 0 ? {} : { untested }
 }
 
 /** Built-in nodes ignore some of each other's messages on purpose, so those get no note. */
-export function unhandledNotes(model: Model, routes: readonly Route[]): Worded[] {
+export function unhandledNotes(model: Model, routes: readonly Route[]): LocalizableText[] {
   const isOwn = (name: string): boolean =>
     Object.hasOwn(model.nodes, name) && !isBuiltInHandler(model.nodes[name]!.start)
   const mistakes = unhandledRoutes(model, routes).filter(({ from, to }) => isOwn(from) || isOwn(to))
@@ -37,14 +39,14 @@ export function unhandledNotes(model: Model, routes: readonly Route[]): Worded[]
 }
 
 /** Covers the steps from the index `first` on, or the whole run with its first boot if that is null. */
-export function notesOfSteps({ model, worlds, moments }: Steps, first: number | null): Worded[] {
+export function notesOfSteps({ model, worlds, moments }: Steps, first: number | null): LocalizableText[] {
   const booted = first === null ? worlds[0]!.wire : []
   const sent = moments.slice(first ?? 0).flatMap((step) => step.sent)
   return unhandledNotes(model, [...booted, ...sent].map(routeOf))
 }
 
 /** Says if the ticks of a search that passed end before a timer is due, or are too short for most leases. */
-export function notesOfTime(model: Model, { nodes }: Space, given: Partial<Budgets> = {}): Worded[] {
+export function notesOfTime(model: Model, { nodes }: Space, given: Partial<Budgets> = {}): LocalizableText[] {
   const { ticks, tickMs, timeouts } = budgetsOf(model, given)
   if (ticks === 0) return []
   const spanMs = ticks * tickMs

@@ -3,8 +3,8 @@
  * scenarios.
  */
 
+import { joined, type LocalizableText, type Marking, prose } from '../base/localizableText.ts'
 import type { Verdict } from '../base/verdict.ts'
-import { joined, type Marking, prose, type Worded } from '../base/worded.ts'
 import { neverAtRestNotes } from '../run/neverAtRest.ts'
 import type { Note } from '../run/passNotes.ts'
 import { untriedIn, untriedNotes } from '../run/untriedFaults.ts'
@@ -40,7 +40,7 @@ interface Noted {
   readonly marking?: Marking | undefined
   readonly warnings?: readonly Warning[]
   readonly found?: readonly Verdict[]
-  readonly untested?: readonly Worded[]
+  readonly untested?: readonly LocalizableText[]
 }
 
 /**
@@ -64,7 +64,7 @@ export function withWarnings<T extends Noted>(result: T, grammar: Grammar, words
 }
 
 /** Adds a warning for each property that held without being judged, each untried fault, and all else that is untested. */
-export function withRestWarnings<T extends Noted>(result: T, ofSteps: readonly Worded[]): T {
+export function withRestWarnings<T extends Noted>(result: T, ofSteps: readonly LocalizableText[]): T {
   const { found = [], untested = [] } = result
   const notes: Note[] = [
     ...ofSteps,

@@ -2,8 +2,8 @@
 
 import type { Json } from '../base/canonical.ts'
 import { attempt } from '../base/errors.ts'
+import { joined, label, listed, type Part, prose, sentence } from '../base/localizableText.ts'
 import { nearest } from '../base/text.ts'
-import { joined, label, listed, type Part, prose, sentence } from '../base/worded.ts'
 import { ScenarioProblem, type Word } from './problem.ts'
 
 export { nearest }

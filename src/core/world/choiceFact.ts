@@ -2,7 +2,7 @@
 
 import { canonicalText } from '../base/canonical.ts'
 import type { ChoiceVerb } from '../base/figure.ts'
-import { data, joined, sentence, type Worded } from '../base/worded.ts'
+import { data, joined, type LocalizableText, sentence } from '../base/localizableText.ts'
 import type { Body } from '../node/node.ts'
 import { bodyText, type Choice, type Parcel } from './choice.ts'
 import { oneWayOf } from './oneWay.ts'
@@ -19,17 +19,17 @@ export interface FactValues {
   readonly from: string
   readonly to: string
   /** The message, and what a fault made of it. */
-  readonly message: Worded
-  readonly into: Worded
+  readonly message: LocalizableText
+  readonly into: LocalizableText
   readonly timer: string
   readonly ms: number
   readonly links: readonly string[]
   /** What only the fullest description mentions: a timer's argument, a disk image, or the rates of clocks. */
-  readonly detail: Worded
+  readonly detail: LocalizableText
 }
 
 /** `name` formats a message, which by default is shown with all its fields. */
-export function choiceFact(choice: Choice, name: (body: Body) => Worded = bodyData): ChoiceFact {
+export function choiceFact(choice: Choice, name: (body: Body) => LocalizableText = bodyData): ChoiceFact {
   const about = ({ from, to, body }: Parcel): ChoiceFact['values'] => ({ from, to, message: name(body) })
   const fact = (node: string, verb: ChoiceVerb, values: ChoiceFact['values'] = {}): ChoiceFact => ({
     node,
@@ -97,12 +97,12 @@ export function choiceFact(choice: Choice, name: (body: Body) => Worded = bodyDa
   }
 }
 
-export function bodyData(body: Body): Worded {
+export function bodyData(body: Body): LocalizableText {
   return data(bodyText(body))
 }
 
 /** The first image, in which nothing unsynced survives, needs no mention. */
-export function diskImage(index: number): Worded {
+export function diskImage(index: number): LocalizableText {
   return index > 0 ? sentence` (disk ${index})` : data('')
 }
 
@@ -115,7 +115,7 @@ function lieFact({ node, to, instead, body }: Choice & { kind: 'lie' }, name: ty
   return { node, verb: 'lies', values: { to, message: show(instead.body), into: show(body) } }
 }
 
-function clockChange({ stepUs, rate }: Choice & { kind: 'clock' }): Worded {
+function clockChange({ stepUs, rate }: Choice & { kind: 'clock' }): LocalizableText {
   if (rate === null) return stepUs === 0 ? data('') : sentence`jumps by ${stepUs / 1000} ms`
   return stepUs === 0
     ? sentence`runs at ${rate.join('/')} of true time`

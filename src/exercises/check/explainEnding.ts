@@ -1,5 +1,5 @@
 /** Explains to the learner why a check was aborted and where to look for the bug. */
-import { grouped } from '../../core/base/worded.ts'
+import { grouped } from '../../core/base/localizableText.ts'
 import type { Ending } from '../../host/sandbox/ending.ts'
 import { OUTSIDE } from '../../host/sandbox/globals.ts'
 import type { FuelStop } from '../../host/sandbox/realm.ts'

@@ -1,6 +1,7 @@
 /** Spells out the messages that matter in a failure's timeline, whose labels may omit the wrong field. */
+
+import { data, sentence } from '../../core/base/localizableText.ts'
 import type { TimelineRow, TimelineView } from '../../core/base/view.ts'
-import { data, sentence } from '../../core/base/worded.ts'
 import type { FailureScene } from '../../library/kit/scene.ts'
 import type { CheckResult } from '../format/exercise.ts'
 

@@ -1,7 +1,7 @@
 /** Compiles an application and its checks for the sandbox. */
 import type { BuildOptions, OnResolveResult, Plugin } from 'esbuild'
 import { getGlobals, getModules } from '../../core/app/process/globals.ts'
-import { sentence, type Worded } from '../../core/base/worded.ts'
+import { type LocalizableText, sentence } from '../../core/base/localizableText.ts'
 import { type AnswerFolder, memoryFolder } from '../compiler/answerFolder.ts'
 import { bundleFolder } from '../compiler/bundle.ts'
 import { readBundle } from '../compiler/compile.ts'
@@ -91,6 +91,9 @@ export function compileOneText(
   return compileApp(folder, [oneText])
 }
 
-export function refuseImport({ text }: Worded, advice: Worded): Pick<OnResolveResult, 'errors'> {
+export function refuseImport(
+  { text }: LocalizableText,
+  advice: LocalizableText,
+): Pick<OnResolveResult, 'errors'> {
   return { errors: [{ text, notes: [{ text: advice.text }] }] }
 }

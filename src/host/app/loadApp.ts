@@ -4,7 +4,7 @@ import { getGlobals, getModules, listShared, makeRequire } from '../../core/app/
 import { HOOKS } from '../../core/app/process/hooks.ts'
 import type { Program } from '../../core/app/process/program.ts'
 import { Refusal } from '../../core/app/refusal.ts'
-import { grouped, sentence, type Worded } from '../../core/base/worded.ts'
+import { grouped, type LocalizableText, sentence } from '../../core/base/localizableText.ts'
 import type { CompiledCode } from '../compiler/compiledCode.ts'
 import { AnswerLog } from '../sandbox/answerLog.ts'
 import { ANSWER_FILE } from '../sandbox/globals.ts'
@@ -91,7 +91,7 @@ function makeProgram(realm: Realm, loaded: Omit<Program, 'enter'>): Program {
   }
 }
 
-function describeStop({ limit, max }: FuelStop): Worded {
+function describeStop({ limit, max }: FuelStop): LocalizableText {
   return limit === 'depth'
     ? sentence`functions called each other ${grouped(max)} deep, and none returned`
     : sentence`this code ran ${grouped(max)} loop iterations and calls without waiting for a server or a timer`

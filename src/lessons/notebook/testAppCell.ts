@@ -1,7 +1,7 @@
 /** Judges the result of a `ts app` block as a test, with the lines of the notebook's file. */
 import { type AppResult, isExpected } from '../../core/base/app/appResult.ts'
 import { say } from '../../core/base/language.ts'
-import { joined } from '../../core/base/worded.ts'
+import { joined } from '../../core/base/localizableText.ts'
 import { describeVerdict } from '../../core/draw/race/resultView.ts'
 import type { Lesson, TypeScriptCell } from '../format/lesson.ts'
 import type { CellState } from '../run/cellState.ts'

@@ -1,7 +1,8 @@
 /** Applies the built-in working that a family names in `working=` to its drawn states. */
+
+import type { LocalizableText } from '../../core/base/localizableText.ts'
 import { ownValue } from '../../core/base/ownValue.ts'
 import type { View } from '../../core/base/view.ts'
-import type { Worded } from '../../core/base/worded.ts'
 import type { Session } from '../../core/scenario/session.ts'
 import { suggest } from '../../core/scenario/words.ts'
 import type { Model } from '../../core/world/model.ts'
@@ -11,7 +12,7 @@ import type { WorkedProblem } from './worked/workedProblem.ts'
 import { WORKED_PROBLEMS } from './worked/workedProblems.ts'
 
 /** Returns the working for each candidate. Throws `CellProblem` unless it arrives at the model checker's `key`. */
-export function workingOf(family: Family, session: Session, key: Key): Worded[] | undefined {
+export function workingOf(family: Family, session: Session, key: Key): LocalizableText[] | undefined {
   const worked = workedProblemOf(family)
   if (worked === undefined) return undefined
   const solved = onItsScript(family, () => family.candidates.map((one) => worked.solve(session, one)))

@@ -1,7 +1,7 @@
 /** Answers a problem's question in a drawn state, by the right rules or by a misconception. */
 import { inEnglish } from '../../core/base/language.ts'
+import type { LocalizableText } from '../../core/base/localizableText.ts'
 import type { View } from '../../core/base/view.ts'
-import type { Worded } from '../../core/base/worded.ts'
 import { viewText } from '../../core/draw/text.ts'
 import { ScenarioProblem } from '../../core/scenario/problem.ts'
 import { Session } from '../../core/scenario/session.ts'
@@ -48,7 +48,7 @@ export class Solver {
     return keyOf(counts.map((count) => (comparison === '<' ? count < Number(bound) : count >= Number(bound))))
   }
 
-  working(key: Key): Worded[] | undefined {
+  working(key: Key): LocalizableText[] | undefined {
     return workingOf(this.family, this.state.session, key)
   }
 

@@ -1,7 +1,7 @@
 /** Tells in a few lines how the event that a problem asks about comes to happen. */
 
+import { data, joined, type LocalizableText, sentence } from '../../core/base/localizableText.ts'
 import { type Line, linesView, plain, toned, type View } from '../../core/base/view.ts'
-import { data, joined, sentence, type Worded } from '../../core/base/worded.ts'
 import { labelOf, messageLabel, outputLabel } from '../../core/draw/labels.ts'
 import type { Body } from '../../core/node/node.ts'
 import { actorOf } from '../../core/world/actors.ts'
@@ -12,7 +12,7 @@ import type { Model } from '../../core/world/model.ts'
 import { choiceSentence } from '../../core/world/stepWording.ts'
 import type { Witness } from './reachGoal.ts'
 
-export function witnessSteps({ model, steps, event }: Witness): Worded[] {
+export function witnessSteps({ model, steps, event }: Witness): LocalizableText[] {
   const label = outputLabel(model, event.body)
   // A reply is the last delivery, whereas an output needs a line of its own.
   const isOutput = model.nodes[event.node] !== undefined
@@ -23,7 +23,11 @@ export function witnessSteps({ model, steps, event }: Witness): Worded[] {
 }
 
 /** `above` has the steps of the other candidate's run, whose beginning isn't told again. */
-export function witnessView(candidate: string, steps: readonly Worded[], above: readonly Worded[]): View {
+export function witnessView(
+  candidate: string,
+  steps: readonly LocalizableText[],
+  above: readonly LocalizableText[],
+): View {
   const shared = steps.findIndex(({ text }, i) => text !== above[i]?.text || i === steps.length - 1)
   const items = steps.map((text, i): Line => plain(joined([`  ${i + 1}.`, text], ' ')))
   if (shared < 2)
@@ -70,7 +74,7 @@ function isAlike(model: Model, { envelope: a, crashed }: StepRecord, other: Step
   return (a.from === b.from || a.to === b.to) && messageText(model, a.body) === messageText(model, b.body)
 }
 
-function roundText(model: Model, round: readonly StepRecord[]): Worded {
+function roundText(model: Model, round: readonly StepRecord[]): LocalizableText {
   const { choice, envelope, crashed } = round[0]!
   // The number of a random pick would read like an option of the problem.
   const told = 'picks' in choice ? { ...choice, picks: [] } : choice

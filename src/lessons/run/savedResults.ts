@@ -9,10 +9,10 @@
 
 import * as v from 'valibot'
 import { attempt } from '../../core/base/errors.ts'
+import type { Marking } from '../../core/base/localizableText.ts'
 import { marking } from '../../core/base/schema.ts'
 import { isValidView } from '../../core/base/validateView.ts'
 import type { Line, View } from '../../core/base/view.ts'
-import type { Marking } from '../../core/base/worded.ts'
 import type { RunCell } from '../format/lesson.ts'
 import type { CellState, ChallengeState } from './cellState.ts'
 

@@ -70,7 +70,7 @@ export function templatesIn(file: string, source: string, options: Extraction = 
     const given = children(call, 'arguments')
     const [first, second] = given.map((one) => one['value'])
     visit(child(call, 'callee')!, false)
-    if (name === 'count' || (name === 'counted' && source.includes('/worded.ts')))
+    if (name === 'count' || (name === 'counted' && source.includes('/localizableText.ts')))
       for (const noun of texts.nounsOf(call)) add(`{n} ${noun}`, false)
     else if (name.endsWith('.join') && typeof first === 'string') add(ANY + first + ANY, false)
     else if (/\.replace(?:All)?$/.test(name) && typeof second === 'string')

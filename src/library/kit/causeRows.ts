@@ -1,8 +1,8 @@
 /** Adds to the timeline of an answer's trace what its arrows don't show: retries, delays and a missing sync. */
 
 import { canonicalText } from '../../core/base/canonical.ts'
+import { data, type LocalizableText, sentence } from '../../core/base/localizableText.ts'
 import type { TimelineRow, TimelineView } from '../../core/base/view.ts'
-import { data, sentence, type Worded } from '../../core/base/worded.ts'
 import { labelOf } from '../../core/draw/labels.ts'
 import type { StepRecord } from '../../core/world/draft.ts'
 import type { Model } from '../../core/world/model.ts'
@@ -43,7 +43,7 @@ function isFailure(what: TimelineRow['what']): boolean {
 }
 
 /** A specification makes its messages up, and its timeline is labeled with times instead of steps. */
-function describeLate({ sent, original }: LateDelivery, steps: readonly StepRecord[]): Worded {
+function describeLate({ sent, original }: LateDelivery, steps: readonly StepRecord[]): LocalizableText {
   if (sent === null)
     return sentence`repeat: first at ${Math.round(steps[original! - 1]!.timeUs / 100) / 10} ms`
   if (original === null)
@@ -55,9 +55,9 @@ function describeLate({ sent, original }: LateDelivery, steps: readonly StepReco
  * For each step that sends, delivers or loses a request with a `seq`, returns the label with that number. The
  * arrow of a retry says only `#5 again`, because a longer label would be cut off before the mark.
  */
-function requestLabels(model: Model, steps: readonly StepRecord[]): (Worded | null)[] {
+function requestLabels(model: Model, steps: readonly StepRecord[]): (LocalizableText | null)[] {
   const requests = new Set<string>()
-  const arrows = new Map<string, Worded>()
+  const arrows = new Map<string, LocalizableText>()
   return steps.map(({ choice, sent }) => {
     const isArrow = choice.kind === 'deliver' || choice.kind === 'drop'
     const { from, to = '', op = null, body } = (isArrow ? choice.parcel : sent[0]) ?? {}

@@ -1,6 +1,6 @@
 /** Detects infinite message loops and finds a short trace that demonstrates them. */
 import { canonicalText } from '../../core/base/canonical.ts'
-import { grouped } from '../../core/base/worded.ts'
+import { grouped } from '../../core/base/localizableText.ts'
 import { replay } from '../../core/run/replay.ts'
 import { apply, begin } from '../../core/world/apply.ts'
 import { type Choice, parcelOf } from '../../core/world/choice.ts'

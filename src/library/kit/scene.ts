@@ -3,9 +3,9 @@
 import type { Value } from '../../core/base/canonical.ts'
 import { isRecord } from '../../core/base/collections.ts'
 import { attempt } from '../../core/base/errors.ts'
+import { data, type LocalizableText, MAX_SOURCE, sentence } from '../../core/base/localizableText.ts'
 import { ellipsize } from '../../core/base/text.ts'
 import type { ClusterView } from '../../core/base/view.ts'
-import { data, MAX_SOURCE, sentence, type Worded } from '../../core/base/worded.ts'
 import { undelivered } from '../../core/draw/figure/figureSteps.ts'
 import { labelOf } from '../../core/draw/labels.ts'
 import { stepsOf } from '../../core/draw/steps.ts'
@@ -56,7 +56,7 @@ export interface SceneStep {
   /** The fields of the state that stayed the same, such as `currentTerm 2`. */
   readonly unchanged: readonly string[]
   /** The handler's writes, syncs, messages and timers, such as `sends ok 2 to n1`. */
-  readonly did: readonly Worded[]
+  readonly did: readonly LocalizableText[]
   /** The servers' logs after the step, if they describe themselves. */
   readonly logs?: ClusterView | undefined
 }
@@ -163,11 +163,15 @@ function sentAsOutput(model: Model, record: StepRecord): FailureScene['sent'] {
   return fieldsSent(model, { ...record, sent }, null)
 }
 
-function timerChanges(before: readonly Timer[], after: readonly Timer[], { choice }: StepRecord): Worded[] {
+function timerChanges(
+  before: readonly Timer[],
+  after: readonly Timer[],
+  { choice }: StepRecord,
+): LocalizableText[] {
   const pending = before.filter((one) => choice.kind !== 'fire' || !sameTimer(one, choice.timer, choice.arg))
   const twinIn = (timers: readonly Timer[], { timer, arg }: Timer) =>
     timers.find((one) => sameTimer(one, timer, arg))
-  const names = (timers: readonly Timer[]): Worded[] =>
+  const names = (timers: readonly Timer[]): LocalizableText[] =>
     [...new Set(timers.map(({ timer }) => timer))].map((name) => data(name))
   const disarmed = pending.filter((one) => twinIn(after, one) === undefined)
   const armed = after.filter((one) => twinIn(pending, one)?.order !== one.order)

@@ -2,7 +2,7 @@
 import type { ReplayPath } from '../../core/base/app/appResult.ts'
 import { cutPath, type NamedMove, type Playback } from '../../core/base/app/playback.ts'
 import { say } from '../../core/base/language.ts'
-import { joined } from '../../core/base/worded.ts'
+import { joined } from '../../core/base/localizableText.ts'
 import { describePlayback } from '../../teaching/figure/app/describeBlock.ts'
 import { button, el, fill } from '../page/element.ts'
 import { RunView } from './runView.ts'

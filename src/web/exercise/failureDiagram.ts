@@ -2,9 +2,9 @@
 
 import { withLabelValues } from '../../compat/views/labelValues.ts'
 import { t } from '../../core/base/language.ts'
+import { data } from '../../core/base/localizableText.ts'
 import type { Arrow, Note, SpaceTime } from '../../core/base/spaceTime.ts'
 import type { TimelineView } from '../../core/base/view.ts'
-import { data } from '../../core/base/worded.ts'
 import { timelineDiagram } from '../../core/draw/spaceTime/timelineDiagram.ts'
 import type { MessageInFlight } from '../../library/kit/scene.ts'
 

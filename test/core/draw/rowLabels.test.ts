@@ -1,8 +1,8 @@
 /** Tests that a timeline's labels are read as data, and as text only where an earlier release stored them. */
 import { expect, test } from 'vitest'
 import { withLabelValues } from '../../../src/compat/views/labelValues.ts'
+import { withoutMarkings } from '../../../src/core/base/localizableText.ts'
 import type { TimelineView } from '../../../src/core/base/view.ts'
-import { withoutMarkings } from '../../../src/core/base/worded.ts'
 import { timelineDiagram } from '../../../src/core/draw/spaceTime/timelineDiagram.ts'
 import { numberLabel, type RowLabel, timeLabel } from '../../../src/core/draw/timeline/rowLabels.ts'
 

@@ -1,16 +1,16 @@
 /** Names the faults and the unusual choices that a run needs. */
-import { counted, sentence, type Worded } from '../../base/worded.ts'
+import { counted, type LocalizableText, sentence } from '../../base/localizableText.ts'
 import type { ChoiceLabel } from '../choices.ts'
 import { FAULT_KINDS, type FaultKind } from './checkOptions.ts'
 
-const COUNTS: { readonly [kind in FaultKind]: (count: number) => Worded } = {
+const COUNTS: { readonly [kind in FaultKind]: (count: number) => LocalizableText } = {
   crashes: (count) => counted(count, 'crash', 'crashes'),
   timeouts: (count) => counted(count, 'timeout'),
   pauses: (count) => counted(count, 'pause'),
   duplicates: (count) => counted(count, 'duplicate'),
 }
 
-const UNUSUAL: { readonly [label in ChoiceLabel | 'sameMillisecond']: Worded } = {
+const UNUSUAL: { readonly [label in ChoiceLabel | 'sameMillisecond']: LocalizableText } = {
   rowOrder: sentence`rows in another order, which only ORDER BY prevents`,
   evaluationOrder: sentence`conditions that are evaluated in another order`,
   deadlockVictim: sentence`another victim of a deadlock`,
@@ -24,10 +24,10 @@ const UNUSUAL: { readonly [label in ChoiceLabel | 'sameMillisecond']: Worded } =
   messageOrder: sentence`messages that are delivered out of order`,
 }
 
-export function countFaults(counts: { readonly [kind in FaultKind]?: number }): Worded[] {
+export function countFaults(counts: { readonly [kind in FaultKind]?: number }): LocalizableText[] {
   return FAULT_KINDS.flatMap((kind) => (counts[kind] ? COUNTS[kind](counts[kind]) : []))
 }
 
-export function describeUnusual(label: keyof typeof UNUSUAL): Worded {
+export function describeUnusual(label: keyof typeof UNUSUAL): LocalizableText {
   return UNUSUAL[label]
 }

@@ -1,6 +1,6 @@
 /** Validates the options of `checkApp`, which may never have been type-checked. */
 import { isRecord } from '../../base/collections.ts'
-import { data, sentence } from '../../base/worded.ts'
+import { data, sentence } from '../../base/localizableText.ts'
 import { reject, requireKnown } from '../refusal.ts'
 import { requireOptions, requireValid } from '../requireOptions.ts'
 import { type CheckOptions, FAULT_KINDS, type FaultKind, type Faults } from './checkOptions.ts'

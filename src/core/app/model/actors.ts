@@ -1,5 +1,5 @@
 /** Starts actors, resumes their processes with replies, and ends them. */
-import { data, sentence } from '../../base/worded.ts'
+import { data, sentence } from '../../base/localizableText.ts'
 import { SETUP } from '../check/readCheck.ts'
 import { DISCONNECTED, TIMED_OUT } from '../process/clients/sendCall.ts'
 import { formatValue } from '../process/formatValue.ts'

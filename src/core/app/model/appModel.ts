@@ -130,7 +130,7 @@ function locateRefusal<Result>(site: number, work: () => Result): Result {
   try {
     return work()
   } catch (error) {
-    throw error instanceof Refusal ? new AppProblem(error.kind, error.worded, site) : error
+    throw error instanceof Refusal ? new AppProblem(error.kind, error.localizable, site) : error
   }
 }
 

@@ -1,5 +1,5 @@
 /** Applies one move to a state. */
-import { data, sentence } from '../../base/worded.ts'
+import { data, sentence } from '../../base/localizableText.ts'
 import { CRASHED, TIMED_OUT } from '../process/clients/sendCall.ts'
 import { AppProblem, type Call, NO_SITE } from '../process/program.ts'
 import { fulfill, type Settlement } from '../process/values.ts'
@@ -54,7 +54,8 @@ export function applyMove(
     perform(draft, move)
   } catch (error) {
     if (!(error instanceof AppProblem || error instanceof Refusal)) throw error
-    draft.problem = error instanceof Refusal ? new AppProblem(error.kind, error.worded, draft.site) : error
+    draft.problem =
+      error instanceof Refusal ? new AppProblem(error.kind, error.localizable, draft.site) : error
     draft.facts = draft.facts.with('problem', error.message)
   }
   return draft

@@ -1,5 +1,5 @@
 /** Runs the application's code once for each state of a process and each event, and remembers what it did. */
-import { sentence } from '../../base/worded.ts'
+import { sentence } from '../../base/localizableText.ts'
 import { estimateBytes } from '../../run/intern.ts'
 import { LiveProcess } from '../process/liveProcess.ts'
 import type { ChangedVariable } from '../process/moduleMemory.ts'

@@ -1,8 +1,8 @@
 /** Names a move in the terms of the application's own code. It says what is attempted, and never what will come of it. */
 import type { RaceCall } from '../../base/app/race.ts'
 import { wordDuration } from '../../base/app/wordDuration.ts'
+import { data, type LocalizableText, listed, sentence } from '../../base/localizableText.ts'
 import type { SourceLine } from '../../base/sourceLine.ts'
-import { data, listed, sentence, type Worded } from '../../base/worded.ts'
 import { findSender } from '../model/actors.ts'
 import type { AppModel } from '../model/appModel.ts'
 import type { Process } from '../model/snapshots.ts'
@@ -11,7 +11,7 @@ import type { Call, Context, Timer } from '../process/program.ts'
 import { describeCall, locateSite } from '../replay/describeCall.ts'
 
 export interface MoveName {
-  readonly text: Worded
+  readonly text: LocalizableText
   /** The request or worker. */
   readonly actor: string | null
   readonly place: SourceLine | null
@@ -70,7 +70,7 @@ function nameCall(model: AppModel, kind: CallMove, sent: Call): MoveName {
   const context = locate(model, sent)
   const { actor } = sent
   const text = data(call.text)
-  const texts: { readonly [kind in CallMove]: Worded } = {
+  const texts: { readonly [kind in CallMove]: LocalizableText } = {
     send:
       context.place === null
         ? sentence`${actor} runs ${text}`
@@ -124,6 +124,6 @@ function locate(model: AppModel, { actor, site }: Context): Omit<MoveName, 'text
   return { actor: findRootActor(actor), place: locateSite(model.app.program, site) }
 }
 
-function nameGlobal(text: Worded): MoveName {
+function nameGlobal(text: LocalizableText): MoveName {
   return { text, actor: null, place: null }
 }

@@ -1,8 +1,8 @@
 /** Shows the data of a state as tables, with what has changed since an earlier state and what is uncommitted. */
 import type { Panel } from '../../base/app/playback.ts'
 import { wordDuration } from '../../base/app/wordDuration.ts'
+import { data, type LocalizableText, label, sentence } from '../../base/localizableText.ts'
 import { linesView, type TableCell, toned, type View } from '../../base/view.ts'
-import { data, label, sentence, type Worded } from '../../base/worded.ts'
 import { type AppModel, SHARED_SERVER } from '../model/appModel.ts'
 import type { AppState } from '../model/state.ts'
 import type { Tables } from '../postgres/observe.ts'
@@ -14,7 +14,7 @@ import { quoteValue } from '../replay/describeCall.ts'
 export type FindOwner = (connection: string) => string
 
 interface Sheet {
-  readonly title: Worded
+  readonly title: LocalizableText
   readonly columns: readonly string[]
   /** Whether the columns are the application's own. */
   readonly isData: boolean
@@ -25,7 +25,7 @@ interface Sheet {
 
 interface Row {
   readonly cells: readonly string[]
-  readonly remark?: Worded
+  readonly remark?: LocalizableText
 }
 
 export type Sheets = readonly Sheet[]
@@ -114,7 +114,7 @@ function readVariables({ processes }: AppState): Sheet {
   return createSheet(sentence`changed variables`, ['variable', 'value'], rows)
 }
 
-function createSheet(title: Worded, columns: readonly string[], rows: readonly Row[]): Sheet {
+function createSheet(title: LocalizableText, columns: readonly string[], rows: readonly Row[]): Sheet {
   return { title, columns, isData: false, rows, uncommitted: [] }
 }
 
@@ -145,7 +145,11 @@ function showSheet(sheet: Sheet, earlier: Sheet): View {
   }
 }
 
-function showRow({ cells }: Row, tone: NonNullable<TableCell['tone']>, remark?: Worded): TableCell[] {
+function showRow(
+  { cells }: Row,
+  tone: NonNullable<TableCell['tone']>,
+  remark?: LocalizableText,
+): TableCell[] {
   const values = cells.map((text) => ({ ...data(text), tone }))
   return remark === undefined ? values : [...values, { ...remark, tone: tone === 'plain' ? 'dim' : tone }]
 }

@@ -1,7 +1,7 @@
 /** Plays the runs of a check. Both entry points take and return plain data, and remember nothing between calls. */
 import type { AppResult, ReplayPath } from '../../base/app/appResult.ts'
 import type { NamedMove, Outcome, Playback } from '../../base/app/playback.ts'
-import { joined, listed, sentence, type Worded } from '../../base/worded.ts'
+import { joined, type LocalizableText, listed, sentence } from '../../base/localizableText.ts'
 import { FAULT_KINDS } from '../check/checkOptions.ts'
 import { countFaults, describeUnusual } from '../check/faultWords.ts'
 import { type App, AppModel, retryAfterRefinement } from '../model/appModel.ts'
@@ -134,7 +134,7 @@ function groupMoves(
 }
 
 /** Warns of a lock, and distinguishes the options that have the same text. */
-function annotate(walk: Walk, option: Option, options: readonly Option[]): Worded | null {
+function annotate(walk: Walk, option: Option, options: readonly Option[]): LocalizableText | null {
   const waiting = walk.listWaits(walk.replay.state).map(({ connection }) => connection)
   const wait = walk.listWaits(option.state).find(({ connection }) => !waiting.includes(connection))
   const alike = options.filter(({ text }) => text.text === option.text.text)

@@ -1,7 +1,7 @@
 /** Walks through the states of a check one named move at a time, and notes what a player shows of each. */
 import type { ReplayPath } from '../../base/app/appResult.ts'
 import type { Frame } from '../../base/app/playback.ts'
-import { sentence } from '../../base/worded.ts'
+import { sentence } from '../../base/localizableText.ts'
 import type { AppModel } from '../model/appModel.ts'
 import { type AppState, FAULT_OF_MOVE } from '../model/state.ts'
 import { Replay, type Successor } from '../replay/replay.ts'

@@ -3,7 +3,7 @@
  * `serializability.ts`, in that order.
  */
 import type { Node } from '@pgsql/types'
-import { sentence } from '../../base/worded.ts'
+import { sentence } from '../../base/localizableText.ts'
 import { memoize } from '../memoize.ts'
 import { refuse, reject, requireKnown } from '../refusal.ts'
 import { requireOptions, requireValid } from '../requireOptions.ts'

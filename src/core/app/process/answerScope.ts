@@ -1,6 +1,7 @@
 /** What the answer to an exercise can see. It can't declare servers or checks, and gets its clients as arguments. */
+
+import { data, sentence } from '../../base/localizableText.ts'
 import { once } from '../../base/once.ts'
-import { data, sentence } from '../../base/worded.ts'
 import { isProbed } from './clients/sendCall.ts'
 import { getLoop } from './eventLoop.ts'
 import { API, getClasses, getGlobals, getModules, makeRequire, refuseOthers } from './globals.ts'

@@ -1,6 +1,6 @@
 /** The event loop of one simulated Node process. Promises, timers and clients find it with `getLoop`. */
 import { primitives } from '#primitives'
-import { data, sentence, type Worded } from '../../base/worded.ts'
+import { data, type LocalizableText, sentence } from '../../base/localizableText.ts'
 import { Refusal } from '../refusal.ts'
 import { formatValue } from './formatValue.ts'
 import { Heap } from './heap.ts'
@@ -85,7 +85,10 @@ export class EventLoop implements Context {
         this.drain()
       })
     } catch (error) {
-      this.report('invalid', error instanceof Refusal ? error.worded : { text: (error as Error).message })
+      this.report(
+        'invalid',
+        error instanceof Refusal ? error.localizable : { text: (error as Error).message },
+      )
     } finally {
       running = null
     }
@@ -177,7 +180,7 @@ export class EventLoop implements Context {
     this.effects.annotations.push({ kind, text, actor: this.actor, site: this.site })
   }
 
-  warn(text: Worded, site = this.site): void {
+  warn(text: LocalizableText, site = this.site): void {
     if (!this.effects.warnings.some((other) => other.site === site))
       this.effects.warnings.push({ text, site })
   }
@@ -190,7 +193,7 @@ export class EventLoop implements Context {
   }
 
   /** Stops the check, even if the application catches the error. */
-  refuse(text: Worded, kind: Refusal['kind'] = 'invalid'): never {
+  refuse(text: LocalizableText, kind: Refusal['kind'] = 'invalid'): never {
     this.report(kind, text)
     throw new Error(text.text)
   }
@@ -200,12 +203,12 @@ export class EventLoop implements Context {
     try {
       return work()
     } catch (error) {
-      if (error instanceof Refusal) this.refuse(error.worded, error.kind)
+      if (error instanceof Refusal) this.refuse(error.localizable, error.kind)
       throw error
     }
   }
 
-  private report(kind: AppProblem['kind'], text: Worded, site = this.site): void {
+  private report(kind: AppProblem['kind'], text: LocalizableText, site = this.site): void {
     this.effects.problem ??= new AppProblem(kind, text, site)
   }
 }

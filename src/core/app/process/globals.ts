@@ -1,6 +1,7 @@
 /** The globals and the modules that an application sees. All processes share them, so the sandbox must freeze them. */
+
+import { sentence } from '../../base/localizableText.ts'
 import { once } from '../../base/once.ts'
-import { sentence } from '../../base/worded.ts'
 import { refuse } from '../refusal.ts'
 import { createRedis, Redis } from './clients/ioredis.ts'
 import { Client, createPostgres, Pool } from './clients/pg.ts'

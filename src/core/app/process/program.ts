@@ -1,6 +1,6 @@
 /** The boundary between the checker and an application's code. Only text and numbers cross it. */
 import type { AppSite } from '../../base/app/appSite.ts'
-import type { Worded } from '../../base/worded.ts'
+import type { LocalizableText } from '../../base/localizableText.ts'
 import type { Refusal } from '../refusal.ts'
 import type { Settlement } from './values.ts'
 
@@ -75,7 +75,7 @@ export interface ServerDeclaration {
 }
 
 export interface Warning {
-  readonly text: Worded
+  readonly text: LocalizableText
   readonly site: number
 }
 
@@ -83,7 +83,7 @@ export interface Warning {
 export class AppProblem extends Error {
   constructor(
     readonly kind: Refusal['kind'] | 'thrown' | 'endless',
-    readonly text: Worded,
+    readonly text: LocalizableText,
     readonly site: number,
   ) {
     super(text.text)

@@ -1,5 +1,5 @@
 /** A promise whose callbacks run in the language's order, but on the simulated event loop, which drains synchronously. */
-import { sentence } from '../../base/worded.ts'
+import { sentence } from '../../base/localizableText.ts'
 import { getLoop, type Job } from './eventLoop.ts'
 import { isObject } from './heap.ts'
 

@@ -1,5 +1,5 @@
 /** Encodes the values that leave a process as text, which can be compared, cached and decoded any number of times. */
-import { sentence } from '../../base/worded.ts'
+import { sentence } from '../../base/localizableText.ts'
 import { refuse, reject } from '../refusal.ts'
 
 /** An encoded value after `+`, or an encoded error after `-`. */

@@ -1,5 +1,5 @@
 /** Finds the signs that an invariant could never have failed, such as a misspelled key or result. */
-import { data, sentence } from '../../base/worded.ts'
+import { data, sentence } from '../../base/localizableText.ts'
 import { isShownToFail } from '../check/isShownToFail.ts'
 import { SHARED_SERVER } from '../model/appModel.ts'
 import { isFaultReply } from '../process/clients/sendCall.ts'

@@ -1,5 +1,5 @@
 /** Evaluates invariants. Each runs alone on a copy of the committed data, so it may even call the handlers. */
-import { data, sentence } from '../../base/worded.ts'
+import { data, sentence } from '../../base/localizableText.ts'
 import { startActor } from '../model/actors.ts'
 import { applyMove } from '../model/applyMove.ts'
 import { type AppModel, SHARED_SERVER } from '../model/appModel.ts'

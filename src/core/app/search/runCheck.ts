@@ -1,6 +1,6 @@
 /** Runs one check, and reports its result as plain data. */
 import type { AppResult, AppVerdict, PlacedText } from '../../base/app/appResult.ts'
-import { counted, data, sentence, type Worded } from '../../base/worded.ts'
+import { counted, data, type LocalizableText, sentence } from '../../base/localizableText.ts'
 import type { SearchLimit } from '../../run/explore/searchLimit.ts'
 import { NEVER_STUCK } from '../check/readCheck.ts'
 import { type App, AppModel, retryAfterRefinement } from '../model/appModel.ts'
@@ -102,7 +102,7 @@ function reportPass(search: AppSearch): AppVerdict {
 
 function reportLimit(search: AppSearch, { reason }: SearchLimit): AppVerdict {
   const { maxStates } = search.model.check
-  const giveUp = (why: Worded, ...advice: Worded[]): AppVerdict => ({
+  const giveUp = (why: LocalizableText, ...advice: LocalizableText[]): AppVerdict => ({
     kind: 'gaveUp',
     reason: why,
     advice,

@@ -1,5 +1,5 @@
 /** Finds the signs that a check hasn't exercised the code that it was meant to. */
-import { data, sentence, type Worded } from '../../base/worded.ts'
+import { data, type LocalizableText, sentence } from '../../base/localizableText.ts'
 import { FAULT_KINDS } from '../check/checkOptions.ts'
 import { SETUP } from '../check/readCheck.ts'
 import type { QueryResult } from '../postgres/workingCopy.ts'
@@ -24,9 +24,9 @@ export function listRunWarnings(search: AppSearch): Warning[] {
   ]
 }
 
-function listCheckWarnings({ model, evidence, scheduler }: AppSearch): Worded[] {
+function listCheckWarnings({ model, evidence, scheduler }: AppSearch): LocalizableText[] {
   const { check, app } = model
-  const warnings: Worded[] = []
+  const warnings: LocalizableText[] = []
   for (const request of model.requests) {
     const results = evidence.listResults(request)
     if (results.every(isRejection))
@@ -134,6 +134,6 @@ function findUnconsumed({ model, evidence }: AppSearch): Warning[] {
   })
 }
 
-function quote(settlement: Settlement): Worded {
+function quote(settlement: Settlement): LocalizableText {
   return data(formatValue(readSettlement(settlement)))
 }

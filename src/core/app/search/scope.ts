@@ -1,7 +1,15 @@
 /** Says what a search covered and assumed, or why it was too large. */
 import { sum } from '../../base/collections.ts'
+import {
+  counted,
+  data,
+  grouped,
+  joined,
+  type LocalizableText,
+  listed,
+  sentence,
+} from '../../base/localizableText.ts'
 import { ellipsize } from '../../base/text.ts'
-import { counted, data, grouped, joined, listed, sentence, type Worded } from '../../base/worded.ts'
 import { FAULT_KINDS, type FaultKind } from '../check/checkOptions.ts'
 import { countFaults, describeUnusual } from '../check/faultWords.ts'
 import type { Check } from '../check/readCheck.ts'
@@ -12,7 +20,7 @@ import type { AppSearch } from './searchApp.ts'
 
 const MAX_RESULTS = 5
 
-export function describeTried({ model }: AppSearch): Worded {
+export function describeTried({ model }: AppSearch): LocalizableText {
   const actors = listed([...model.requests, ...model.workers])
   const allowed = listAllowedFaults(model.check)
   return allowed.length === 0
@@ -20,20 +28,23 @@ export function describeTried({ model }: AppSearch): Worded {
     : sentence`every order of ${actors}, with up to ${joined(allowed)}`
 }
 
-export function listAllowedFaults({ faults, clientRetries }: Check): Worded[] {
+export function listAllowedFaults({ faults, clientRetries }: Check): LocalizableText[] {
   return [
     ...countFaults(faults),
     ...(clientRetries > 0 ? [counted(clientRetries, 'client retry', 'client retries')] : []),
   ]
 }
 
-export function describeResults({ model, evidence }: AppSearch): Worded[] {
+export function describeResults({ model, evidence }: AppSearch): LocalizableText[] {
   return groupResults(model.requests, (request) => evidence.listResults(request).sort().map(describeResult))
 }
 
 /** Requests with the same possible results share an entry. */
-export function groupResults(requests: readonly string[], list: (request: string) => Worded[]): Worded[] {
-  const describe = (request: string): Worded => {
+export function groupResults(
+  requests: readonly string[],
+  list: (request: string) => LocalizableText[],
+): LocalizableText[] {
+  const describe = (request: string): LocalizableText => {
     const all = new Map(list(request).map((one) => [one.text, one]))
     return joined([...all.values().take(MAX_RESULTS), ...(all.size > MAX_RESULTS ? ['…'] : [])], ' | ')
   }
@@ -41,12 +52,12 @@ export function groupResults(requests: readonly string[], list: (request: string
   return [...groups.values()].map((alike) => joined([listed(alike), describe(alike[0]!)], ': '))
 }
 
-function describeResult(result: Settlement): Worded {
+function describeResult(result: Settlement): LocalizableText {
   if (isFaultReply(result)) return result === CRASHED ? sentence`a crash` : sentence`a timeout`
   return data(ellipsize(quoteValue(readSettlement(result)), 60))
 }
 
-export function listAssumptions({ model, scheduler, evidence }: AppSearch): Worded[] {
+export function listAssumptions({ model, scheduler, evidence }: AppSearch): LocalizableText[] {
   const { check, app, isTimed } = model
   const hasQueue = app.servers.some(({ kind }, i) => kind === 'queue' && evidence.serverStates[i]!.size > 1)
   const { bounded } = scheduler
@@ -60,8 +71,8 @@ export function listAssumptions({ model, scheduler, evidence }: AppSearch): Word
 export function listOmissions(
   check: Check,
   { isTimed, hasQueue }: { isTimed: boolean; hasQueue: boolean },
-): Worded[] {
-  const absent: { [kind in FaultKind]: Worded | false } = {
+): LocalizableText[] {
+  const absent: { [kind in FaultKind]: LocalizableText | false } = {
     crashes: sentence`no crashes`,
     timeouts: sentence`no timeouts`,
     pauses: isTimed && sentence`no pauses`,
@@ -84,7 +95,7 @@ export function listOmissions(
 }
 
 /** Lists what has multiplied the states, each with its remedy. */
-export function explainSize({ model, evidence, statesByFaults }: AppSearch): Worded[] {
+export function explainSize({ model, evidence, statesByFaults }: AppSearch): LocalizableText[] {
   const { app, check, times } = model
   const snapshots = [...new Set([...evidence.edges.keys()].map(({ to }) => to))].filter(
     ({ operations }) => operations.length > 0,

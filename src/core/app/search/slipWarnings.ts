@@ -1,6 +1,7 @@
 /** Finds slips in the statements, keys and schema that keep a bug from showing. */
+
+import { data, sentence } from '../../base/localizableText.ts'
 import { nearest } from '../../base/text.ts'
-import { data, sentence } from '../../base/worded.ts'
 import type { Call, Command, Warning } from '../process/program.ts'
 import { decode, isRejection, readSettlement } from '../process/values.ts'
 import { listTargets, quoteValue } from '../replay/describeCall.ts'

@@ -1,11 +1,11 @@
 /** The result of an application check, as plain data. */
 
+import type { LocalizableText } from '../localizableText.ts'
 import type { SourceLine } from '../sourceLine.ts'
-import type { Worded } from '../worded.ts'
 import type { Race } from './race.ts'
 
 export interface PlacedText {
-  readonly text: Worded
+  readonly text: LocalizableText
   readonly place: SourceLine | null
 }
 
@@ -13,16 +13,16 @@ export type AppVerdict =
   | {
       readonly kind: 'held'
       readonly invariants: readonly string[]
-      readonly tried: Worded
-      readonly results: readonly Worded[]
-      readonly assumptions: readonly Worded[]
+      readonly tried: LocalizableText
+      readonly results: readonly LocalizableText[]
+      readonly assumptions: readonly LocalizableText[]
       readonly warnings: readonly PlacedText[]
     }
   | { readonly kind: 'violated'; readonly invariant: string; readonly race: Race }
   | {
       readonly kind: 'gaveUp'
-      readonly reason: Worded
-      readonly advice: readonly Worded[]
+      readonly reason: LocalizableText
+      readonly advice: readonly LocalizableText[]
       readonly race: Race | null
     }
   /** It has a race only if the order may matter. */

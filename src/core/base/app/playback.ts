@@ -1,7 +1,8 @@
 /** One run of an application check as a player needs it: the servers after each step, and what may happen next. */
+
+import type { LocalizableText } from '../localizableText.ts'
 import type { SourceLine } from '../sourceLine.ts'
 import type { View } from '../view.ts'
-import type { Worded } from '../worded.ts'
 import type { ReplayPath } from './appResult.ts'
 import type { Race } from './race.ts'
 
@@ -16,33 +17,33 @@ export interface Playback {
   /** The faults that may strike instead, by the request or worker that they hit. Those that hit none come last. */
   readonly faults: readonly { readonly actor: string | null; readonly moves: readonly NamedMove[] }[]
   /** Such as `1 crash`. */
-  readonly faultsLeft: readonly Worded[]
+  readonly faultsLeft: readonly LocalizableText[]
 }
 
 export interface Frame {
   /** The number of moves so far. The race's events up to this `step` have happened. */
   readonly step: number
   /** The move that has led here, such as `ann runs line 9: COMMIT`. */
-  readonly caption: Worded
+  readonly caption: LocalizableText
   readonly actor: string | null
   readonly place: SourceLine | null
   readonly panels: readonly Panel[]
   /** Such as `bob waits for a lock that ann holds`. */
-  readonly waits: readonly Worded[]
+  readonly waits: readonly LocalizableText[]
 }
 
 /** A table, the keys of a Redis, a queue, the fields of a `fakeApi`, or shared variables. */
 export interface Panel {
-  readonly title: Worded
+  readonly title: LocalizableText
   readonly view: View
   /** Whether it differs from the previous frame. */
   readonly hasChanged: boolean
 }
 
 export interface NamedMove {
-  readonly text: Worded
+  readonly text: LocalizableText
   /** What the text doesn't reveal, such as `will wait for ann`. */
-  readonly note: Worded | null
+  readonly note: LocalizableText | null
   /** The request or worker. It is null for time and for a server. */
   readonly actor: string | null
   readonly place: SourceLine | null
@@ -53,7 +54,7 @@ export interface NamedMove {
 /** A run that has `ended` may still have moves, such as the late arrival of a call. */
 export type Outcome =
   | { readonly kind: 'open' }
-  | { readonly kind: 'ended' | 'violated' | 'error'; readonly text: Worded }
+  | { readonly kind: 'ended' | 'violated' | 'error'; readonly text: LocalizableText }
 
 /** Returns the replay path that ends at one of a run's frames. */
 export function cutPath({ replayPath, frames }: Playback, frame: number): ReplayPath {

@@ -1,13 +1,14 @@
 /** The record of one run of an application, from which its picture is drawn. Its strings are data, and never translated. */
+
+import type { LocalizableText } from '../localizableText.ts'
 import type { SourceLine } from '../sourceLine.ts'
-import type { Worded } from '../worded.ts'
 
 export interface Race {
   /** The file of the checks. */
   readonly file: string
   readonly events: readonly RaceEvent[]
   /** The faults and the unusual choices that the run has. */
-  readonly needs: readonly Worded[]
+  readonly needs: readonly LocalizableText[]
   /** The invariant that fails at the end, and what it has read. */
   readonly violation: { readonly invariant: string; readonly readings: readonly Reading[] } | null
 }

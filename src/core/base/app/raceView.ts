@@ -1,6 +1,7 @@
 /** The picture of a race: lanes at the left, one row for each call, and a bracket at the right. */
+
+import type { LocalizableText } from '../localizableText.ts'
 import type { SourceLine } from '../sourceLine.ts'
-import type { Worded } from '../worded.ts'
 
 export interface RaceView {
   readonly kind: 'race'
@@ -18,7 +19,7 @@ export interface RaceView {
 }
 
 /** A `Line` with few tones, since the file that defines those imports this one. */
-export type NoteLine = readonly (Worded & { readonly tone: 'plain' | 'warn' | 'bad' })[]
+export type NoteLine = readonly (LocalizableText & { readonly tone: 'plain' | 'warn' | 'bad' })[]
 
 export interface RaceRow {
   /** The last move that the row shows. */
@@ -35,7 +36,7 @@ export interface RaceRow {
   readonly parts: readonly RowPart[]
   readonly bracket?: 'top' | 'inside' | 'bottom' | undefined
   /** The row's role in the bracket, such as `reads`. */
-  readonly label?: Worded | undefined
+  readonly label?: LocalizableText | undefined
 }
 
 /** `begin`, `within` and `end` are the calls of a transaction. */
@@ -55,7 +56,7 @@ export const SIGNS = [
 
 export const RAILS = ['idle', 'running', 'transaction', 'waiting'] as const
 
-export interface RowPart extends Worded {
+export interface RowPart extends LocalizableText {
   readonly role: (typeof PART_ROLES)[number]
 }
 

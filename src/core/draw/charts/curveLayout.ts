@@ -2,8 +2,8 @@
 import { extent, pairs } from 'd3-array'
 import { scaleLinear, scaleLog } from 'd3-scale'
 import { say } from '../../base/language.ts'
+import { data, sentence } from '../../base/localizableText.ts'
 import type { Axis, CurveView } from '../../base/view.ts'
-import { data, sentence } from '../../base/worded.ts'
 import { shortNumber } from '../chart.ts'
 import { sharedFormat } from './sharedFormat.ts'
 

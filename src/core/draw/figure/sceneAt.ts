@@ -2,9 +2,9 @@
 
 import { attempt } from '../../base/errors.ts'
 import type { LiveMessage, LiveNode, LiveRecord, LiveView } from '../../base/liveView.ts'
+import { type LocalizableText, shortened } from '../../base/localizableText.ts'
 import type { Scene, SceneClient, SceneCut, SceneMessage, SceneNode, SceneValue } from '../../base/scene.ts'
 import { ellipsize } from '../../base/text.ts'
-import { shortened, type Worded } from '../../base/worded.ts'
 import type { Body } from '../../node/node.ts'
 import { fateOf, messageDetails } from '../../world/clusterDetails.ts'
 import type { Model } from '../../world/model.ts'
@@ -84,7 +84,7 @@ function recordValue(record: LiveRecord): SceneValue {
 }
 
 function clientsOf(model: Model, { clients }: World): SceneClient[] {
-  const label = (body: unknown): Worded => shortened(messageLabel(model, body as Body), MAX.label)
+  const label = (body: unknown): LocalizableText => shortened(messageLabel(model, body as Body), MAX.label)
   return Object.values(clients)
     .flatMap((operations) => operations.slice(-1))
     .slice(0, MAX.clients)

@@ -1,9 +1,9 @@
 /** Derives what a step did from its choice, its messages, and the difference between the scenes around it. */
 
 import type { Fact, Verb } from '../../base/figure.ts'
+import { data, type LocalizableText, label, prose, shortened } from '../../base/localizableText.ts'
 import type { Scene, SceneNode } from '../../base/scene.ts'
 import { ellipsize } from '../../base/text.ts'
-import { data, label, prose, shortened, type Worded } from '../../base/worded.ts'
 import type { Body } from '../../node/node.ts'
 import { choiceFact } from '../../world/choiceFact.ts'
 import { isFaultKind } from '../../world/choiceKinds.ts'
@@ -87,7 +87,7 @@ function causeOf(model: Model, { choice, envelope }: StepRecord, before: Scene, 
   return [fact(node, verb === 'loses' && fate !== 'arrives' ? 'unreachable' : verb, values)]
 }
 
-function shortLabel(model: Model, body: Body): Worded {
+function shortLabel(model: Model, body: Body): LocalizableText {
   const text = messageLabel(model, body)
   return shortened(text.text === '' ? data(body.type) : text, MAX.text)
 }
@@ -127,7 +127,7 @@ const DECISIONS = new Map<string, Verb>([
 ])
 
 /** Lists the most important changes first, and omits values that follow from a log change or an output. */
-function nodeChanges(old: SceneNode, node: SceneNode, announced: readonly Worded[]): Fact[] {
+function nodeChanges(old: SceneNode, node: SceneNode, announced: readonly LocalizableText[]): Fact[] {
   if (node.mood === 'down') return []
   const status = statusChanges(old.mood === 'down' ? { ...old, status: '' } : old, node)
   const log = logFacts(old, node)
@@ -157,7 +157,7 @@ function nodeChanges(old: SceneNode, node: SceneNode, announced: readonly Worded
 }
 
 /** Detects an output that names data which has survived a crash. A node that is down shows no other values. */
-function isFromDisk(output: Worded, { mood, values }: SceneNode): boolean {
+function isFromDisk(output: LocalizableText, { mood, values }: SceneNode): boolean {
   const stored = mood === 'down' ? values.flatMap(({ text }) => text.split(' ')) : []
   return output.text.split(' ').some((word) => stored.includes(word))
 }

@@ -1,15 +1,15 @@
 /** Describes the pictures of `show idea` for a screen reader. They must be in the reader's language already. */
 
 import { t } from '../../base/language.ts'
+import type { LocalizableText } from '../../base/localizableText.ts'
 import { commaList } from '../../base/phrasing.ts'
 import type { GridPicture, IdeaPicture, StatePicture } from '../../base/statePicture.ts'
-import type { Worded } from '../../base/worded.ts'
 import { markWord } from '../pictures/nodeMarks.ts'
 import { progressOf } from './crowdFacts.ts'
 
 const about = (subject: string, facts: string): string => t('{subject}: {facts}.', { subject, facts })
 
-const noted = (text: string, note?: Worded): string => (note?.text ? `${text} (${note.text})` : text)
+const noted = (text: string, note?: LocalizableText): string => (note?.text ? `${text} (${note.text})` : text)
 
 export function isIdea(picture: StatePicture): picture is IdeaPicture {
   return ['grid', 'crowds', 'placement'].includes(picture.shape)

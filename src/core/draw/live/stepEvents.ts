@@ -1,8 +1,8 @@
 /** Tells what one step did, in the short sentences of a live view's list of events. */
 
 import { type LiveEvent, type LiveMessage, roundedTime } from '../../base/liveView.ts'
+import { data, joined, type LocalizableText, label, prose, sentence } from '../../base/localizableText.ts'
 import type { Tone } from '../../base/view.ts'
-import { data, joined, label, prose, sentence, type Worded } from '../../base/worded.ts'
 import { choiceFact } from '../../world/choiceFact.ts'
 import type { StepRecord } from '../../world/draft.ts'
 import type { Model } from '../../world/model.ts'
@@ -14,7 +14,7 @@ import { statusGrammar } from './statusGrammar.ts'
 
 export type News = Omit<LiveEvent, 'timeUs' | 'at'>
 
-interface Predicate extends Worded, Pick<News, 'plural' | 'isDetail'> {}
+interface Predicate extends LocalizableText, Pick<News, 'plural' | 'isDetail'> {}
 
 /** Returns the step's own event, such as a fault or a request, followed by its effects on the nodes. */
 export function stepEvents(
@@ -68,7 +68,7 @@ function news(node: string | null, { text, ...rest }: Predicate, tone: Tone, wei
 }
 
 /** `verb` replaces the first word after several subjects. */
-function action(says: Worded, verb: string): Predicate {
+function action(says: LocalizableText, verb: string): Predicate {
   return { ...says, plural: says.text.replace(/^\S+/, verb) }
 }
 
@@ -77,7 +77,7 @@ function condition(status: string, term: NodeState['term'] = null): Predicate {
   return action(is === undefined ? sentence`is ${name}` : sentence`is ${name} in ${is}`, 'are')
 }
 
-function detail(text: Worded): Predicate {
+function detail(text: LocalizableText): Predicate {
   return { ...sentence`: ${text}`, isDetail: true }
 }
 

@@ -1,7 +1,14 @@
 /** Follows a run, and collects the intervals during which something held for a node, a client or the network. */
 
+import {
+  joined,
+  type LocalizableText,
+  label,
+  labelAround,
+  prose,
+  sentence,
+} from '../../base/localizableText.ts'
 import type { LaneSpan } from '../../base/statePicture.ts'
-import { joined, label, labelAround, prose, sentence, type Worded } from '../../base/worded.ts'
 import type { Body } from '../../node/node.ts'
 import { oneWayOf, oneWayText } from '../../world/oneWay.ts'
 import { localUs, trueSpanUs, type World } from '../../world/world.ts'
@@ -18,13 +25,13 @@ export interface Point {
 export interface Interval {
   readonly lane: string
   readonly kind: LaneSpan['kind']
-  text: Worded
+  text: LocalizableText
   /** The text of an operation without its response. */
-  readonly request?: Worded
+  readonly request?: LocalizableText
   readonly from: Point
   to: Point | null
   /** The deadline in true time, and the clock that it was converted from, if that clock is wrong. */
-  deadline: { readonly us: number; readonly localMs: number; readonly clock: Worded | null } | null
+  deadline: { readonly us: number; readonly localMs: number; readonly clock: LocalizableText | null } | null
 }
 
 type Condition = Pick<Interval, 'lane' | 'kind' | 'text' | 'deadline'>
@@ -77,7 +84,7 @@ function conditionsAt({ model, worlds }: RecordedRun, step: number): Condition[]
   const state = worlds[step]!
   const pictures = model.cluster.names.map((name) => pictureOf(model, state, name))
   const { nodes, notes } = clusterViewOf(model, state, pictures)
-  const lasting = (lane: string, kind: Condition['kind'], text: Worded) => ({
+  const lasting = (lane: string, kind: Condition['kind'], text: LocalizableText) => ({
     lane,
     kind,
     text,
@@ -109,7 +116,7 @@ function conditionsAt({ model, worlds }: RecordedRun, step: number): Condition[]
 }
 
 /** Names the links of a partial partition. The cluster's own `note` describes only the first. */
-function cutLinks(cut: readonly string[], note = 'partition'): Worded {
+function cutLinks(cut: readonly string[], note = 'partition'): LocalizableText {
   const links = cut.flatMap((link) => {
     const [from = '', to = ''] = link.split('>')
     if (!cut.includes(`${to}>${from}`)) return link

@@ -1,6 +1,15 @@
 /** Describes a picture of state in words, for a screen reader. */
 
 import { sayLabel, t } from '../../base/language.ts'
+import {
+  counted,
+  data,
+  joined,
+  type LocalizableText,
+  label,
+  type Part,
+  sentence,
+} from '../../base/localizableText.ts'
 import { andList } from '../../base/phrasing.ts'
 import type {
   FieldsPicture,
@@ -11,7 +20,6 @@ import type {
   TreePicture,
   VotesPicture,
 } from '../../base/statePicture.ts'
-import { counted, data, joined, label, type Part, sentence, type Worded } from '../../base/worded.ts'
 import { entrySentence, MAX_ENTRIES } from '../clusterSentences.ts'
 import { ideaSentences } from '../idea/ideaSentences.ts'
 
@@ -22,7 +30,7 @@ const FATES = {
 }
 
 /** The picture must be in the reader's language already. */
-export function pictureSentences(picture: StatePicture): Worded[] {
+export function pictureSentences(picture: StatePicture): LocalizableText[] {
   switch (picture.shape) {
     case 'logs':
       return logSentences(picture)
@@ -39,7 +47,7 @@ export function pictureSentences(picture: StatePicture): Worded[] {
   }
 }
 
-function logSentences({ points }: LogsPicture): Worded[] {
+function logSentences({ points }: LogsPicture): LocalizableText[] {
   return points.flatMap(({ name, logs }) => [
     sentence`Logs at ${name}.`,
     ...[...Map.groupBy(logs, (log) => logText(log).text).values()].map((same) => {
@@ -51,7 +59,7 @@ function logSentences({ points }: LogsPicture): Worded[] {
   ])
 }
 
-function logText({ start, entries }: NodeLog): Worded {
+function logText({ start, entries }: NodeLog): LocalizableText {
   const listed = entries.flatMap((entry, i) => {
     const fate = entry?.fate ?? 'kept'
     return i < entries.length - MAX_ENTRIES && fate === 'kept'
@@ -62,7 +70,7 @@ function logText({ start, entries }: NodeLog): Worded {
   return parts.length === 0 ? label('empty') : joined(parts, '; ')
 }
 
-function fieldSentences({ points, rows }: FieldsPicture): Worded[] {
+function fieldSentences({ points, rows }: FieldsPicture): LocalizableText[] {
   if (rows.length === 0) return [sentence`No node has any state.`]
   const shown = (value: string | null = null): Part => value ?? label('absent')
   return rows.map(({ node, field, values }) => {
@@ -77,7 +85,7 @@ function fieldSentences({ points, rows }: FieldsPicture): Worded[] {
   })
 }
 
-function voteSentences({ voters, rounds, overlap, omitted, violates }: VotesPicture): Worded[] {
+function voteSentences({ voters, rounds, overlap, omitted, violates }: VotesPicture): LocalizableText[] {
   if (voters.length === 0) return [sentence`No node has voted yet.`]
   const titles = rounds.map(({ label: round, by }) =>
     by === '' ? round : t('{round} by {node}', { round, node: by }),
@@ -107,7 +115,7 @@ function voteSentences({ voters, rounds, overlap, omitted, violates }: VotesPict
   ]
 }
 
-function spanSentences({ timesMs, lanes, omitted, violation }: SpansPicture): Worded[] {
+function spanSentences({ timesMs, lanes, omitted, violation }: SpansPicture): LocalizableText[] {
   if (lanes.length === 0) return [sentence`There are no spans yet.`]
   const time = (at: number): string => `${Math.round(timesMs[at]! * 10) / 10} ms`
   const all = lanes.flatMap(({ name, spans, events }) => [
@@ -134,7 +142,7 @@ function spanSentences({ timesMs, lanes, omitted, violation }: SpansPicture): Wo
   ]
 }
 
-function treeSentences({ rows, violates }: TreePicture): Worded[] {
+function treeSentences({ rows, violates }: TreePicture): LocalizableText[] {
   return rows.map(({ depth, label: title, value, note, isByzantine }, i) => {
     const parent = rows.slice(0, i).findLast((row) => row.depth < depth)
     const facts = [

@@ -1,7 +1,7 @@
 /** Places a run's intervals and outputs on one time axis. */
 
+import { type LocalizableText, sentence } from '../../base/localizableText.ts'
 import type { SpanLane, SpansPicture } from '../../base/statePicture.ts'
-import { sentence, type Worded } from '../../base/worded.ts'
 import { shownOutputs } from '../labels.ts'
 import { type Interval, intervalsOf, type Point } from './intervals.ts'
 import { type RecordedRun, violationOf } from './recordedRun.ts'
@@ -82,7 +82,7 @@ export function spansPicture(run: RecordedRun, fromMs = 0, isPlayed = false): Sp
   }
 }
 
-function textOf({ text, deadline }: Interval): Worded {
+function textOf({ text, deadline }: Interval): LocalizableText {
   if (deadline === null) return text
   const ms = Math.round(deadline.us / 100) / 10
   return deadline.clock === null

@@ -1,7 +1,7 @@
 /** Gives each row its lane, its sign, the rails below it and its place in the bracket. */
 import type { RaceEvent } from '../../base/app/race.ts'
 import type { RaceRow, RowPart } from '../../base/app/raceView.ts'
-import { sentence } from '../../base/worded.ts'
+import { sentence } from '../../base/localizableText.ts'
 import { type DraftRow, nameActor } from './listRows.ts'
 import type { Send } from './missedWrites.ts'
 

@@ -1,7 +1,7 @@
 /** Draws the picture of a race from its record. */
 import type { Race, RaceEvent, Reading } from '../../base/app/race.ts'
 import type { NoteLine, RaceView } from '../../base/app/raceView.ts'
-import { data, joined, label, sentence, type Worded } from '../../base/worded.ts'
+import { data, joined, type LocalizableText, label, sentence } from '../../base/localizableText.ts'
 import { assignLanes } from './assignLanes.ts'
 import { condenseRows } from './condenseRows.ts'
 import { explainDeadlock } from './explainDeadlock.ts'
@@ -44,7 +44,7 @@ export function drawRace(race: Race, isOver = race.violation !== null): RaceView
 function labelBracket(events: readonly RaceEvent[], rows: DraftRow[], reads: readonly StaleRead[]): void {
   const [first] = reads
   if (first === undefined) return
-  const setLabel = (row: DraftRow, text: Worded): void => {
+  const setLabel = (row: DraftRow, text: LocalizableText): void => {
     row.label ??= text
   }
   const findRow = (index: number): DraftRow => rows.find((row) => row.events.includes(index))!
@@ -68,7 +68,7 @@ function labelBracket(events: readonly RaceEvent[], rows: DraftRow[], reads: rea
 }
 
 /** Says what a write means for a read. The reader is named, because the label is on the writer's row. */
-function wordEffect(events: readonly RaceEvent[], { read, by, before, after }: StaleRead): Worded {
+function wordEffect(events: readonly RaceEvent[], { read, by, before, after }: StaleRead): LocalizableText {
   const [reader] = nameCall(events[read] as Send)
   const answer = wordDifference(after, before, MAX_LABEL)
   if (answer.text.length > MAX_ANSWER_IN_LABEL) return sentence`makes ${reader}'s read stale`
@@ -85,7 +85,7 @@ function findAnswerRow(events: readonly RaceEvent[], rows: readonly DraftRow[], 
 }
 
 /** States both answers, but claims no cause, because a stale read may be harmless. */
-function explain(events: readonly RaceEvent[], { read, by, before, after }: StaleRead): Worded {
+function explain(events: readonly RaceEvent[], { read, by, before, after }: StaleRead): LocalizableText {
   const change = events[by]!
   const [reader, call] = nameCall(events[read] as Send)
   const [was, is] = [wordDifference(before, after, MAX_ANSWER), wordDifference(after, before, MAX_ANSWER)]
@@ -99,7 +99,7 @@ function explain(events: readonly RaceEvent[], { read, by, before, after }: Stal
     : sentence`${reader}'s ${call} got ${was}. After ${writer}'s ${write}, it would get ${is}.`
 }
 
-function nameCall({ actor, call }: Send): [actor: Worded, verb: Worded] {
+function nameCall({ actor, call }: Send): [actor: LocalizableText, verb: LocalizableText] {
   return [data(nameActor(actor!)), data(call.verb)]
 }
 
@@ -122,7 +122,7 @@ function listValues({ violation, events }: Race): NoteLine[] {
   return facts.length === 0 ? [] : [saw]
 }
 
-function wordReading(reading: Reading): Worded {
+function wordReading(reading: Reading): LocalizableText {
   switch (reading.kind) {
     case 'result':
       return sentence`${data(reading.name)} got ${data(reading.value)}`

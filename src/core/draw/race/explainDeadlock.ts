@@ -1,13 +1,13 @@
 /** Explains a deadlock, which has no stale read for a bracket to mark. */
 import type { RaceEvent } from '../../base/app/race.ts'
-import { data, sentence, type Worded } from '../../base/worded.ts'
+import { data, type LocalizableText, sentence } from '../../base/localizableText.ts'
 import { nameActor } from './listRows.ts'
 import { wordResult } from './resultText.ts'
 
 const MAX_ROWS_LENGTH = 60
 
 /** Returns nothing unless the server has reported one. */
-export function explainDeadlock(events: readonly RaceEvent[]): Worded[] {
+export function explainDeadlock(events: readonly RaceEvent[]): LocalizableText[] {
   const at = events.findIndex(
     (event) => event.kind === 'answer' && event.result.kind === 'error' && event.result.isDeadlock,
   )

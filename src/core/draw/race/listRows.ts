@@ -3,8 +3,8 @@ import type { Race, RaceCall, RaceEvent } from '../../base/app/race.ts'
 import type { RaceRow, RowPart } from '../../base/app/raceView.ts'
 import { wordDuration } from '../../base/app/wordDuration.ts'
 import { sum } from '../../base/collections.ts'
+import { data, type LocalizableText, label, listed, sentence } from '../../base/localizableText.ts'
 import type { SourceLine } from '../../base/sourceLine.ts'
-import { data, label, listed, sentence, type Worded } from '../../base/worded.ts'
 import { findLoss, type Send } from './missedWrites.ts'
 import { clip, wordDifference, wordResult } from './resultText.ts'
 
@@ -23,7 +23,7 @@ export interface DraftRow {
   isLast?: boolean
   /** Whether it shows a call whose sender no longer waits for it. */
   isAbandoned?: boolean
-  label?: Worded
+  label?: LocalizableText
 }
 
 type EventOf<Kind> = RaceEvent & { readonly kind: Kind }
@@ -140,7 +140,7 @@ class RowList {
   }
 
   /** `alone` applies only if the text needs a row of its own. */
-  private addAside(text: Worded, alone: Partial<DraftRow> = {}): void {
+  private addAside(text: LocalizableText, alone: Partial<DraftRow> = {}): void {
     if (this.own === undefined) this.add([part('event', text)], alone)
     else this.extend(this.own, [part('aside', text)])
   }
@@ -372,7 +372,7 @@ class RowList {
   }
 }
 
-function part(role: RowPart['role'], text: Worded): RowPart {
+function part(role: RowPart['role'], text: LocalizableText): RowPart {
   return { ...text, role }
 }
 

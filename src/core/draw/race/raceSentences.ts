@@ -1,8 +1,8 @@
 /** Describes the picture of a race for a screen reader. */
 import type { RaceRow, RaceView, RowPart } from '../../base/app/raceView.ts'
 import { say } from '../../base/language.ts'
+import { data, joined, type LocalizableText, sentence } from '../../base/localizableText.ts'
 import { lineText } from '../../base/view.ts'
-import { data, joined, sentence, type Worded } from '../../base/worded.ts'
 
 export function raceSentences({ rows, files, current, explanation, conclusion }: RaceView): string[] {
   const spoken = rows.map((row, i) => {
@@ -29,7 +29,7 @@ export function formatRow({ actor, place, sign, parts, label }: RaceRow, namesFi
   return say(label === undefined ? sentence`${event}.` : sentence`${event}. Marked: ${label}.`)
 }
 
-function wordPart({ role, text, marking }: RowPart): Worded {
+function wordPart({ role, text, marking }: RowPart): LocalizableText {
   if (role === 'answer') return sentence`which gives ${{ text, marking }}`
   return marking === 'data' ? data(text.replace(/^…|;$/g, '')) : { text, marking }
 }

@@ -1,12 +1,12 @@
 /** Words the result of a call, so that clipping never hides how two results differ. */
 import type { CallResult } from '../../base/app/race.ts'
-import { counted, data, joined, label, sentence, type Worded } from '../../base/worded.ts'
+import { counted, data, joined, type LocalizableText, label, sentence } from '../../base/localizableText.ts'
 import { graphemes } from '../wrap.ts'
 
 type Rows = (CallResult & { kind: 'rows' })['rows']
 
 /** Returns null if there is nothing to say. */
-export function wordResult(result: CallResult, maxLength: number): Worded | null {
+export function wordResult(result: CallResult, maxLength: number): LocalizableText | null {
   switch (result.kind) {
     case 'rows': {
       const { rows } = result
@@ -38,7 +38,7 @@ export function wordResult(result: CallResult, maxLength: number): Worded | null
 }
 
 /** Words the part of a result in which it differs from another. */
-export function wordDifference(result: CallResult, other: CallResult, maxLength: number): Worded {
+export function wordDifference(result: CallResult, other: CallResult, maxLength: number): LocalizableText {
   if (result.kind === 'value' && other.kind === 'value')
     return data(clipAround(result.text, other.text, maxLength))
   if (result.kind === 'rows' && other.kind === 'rows' && result.rows.length === other.rows.length) {

@@ -1,8 +1,16 @@
 /** Shows the result of an application check. */
 import { type AppResult, type AppVerdict, isExpected, type PlacedText } from '../../base/app/appResult.ts'
 import type { Race } from '../../base/app/race.ts'
+import {
+  counted,
+  data,
+  joined,
+  type LocalizableText,
+  label,
+  listed,
+  sentence,
+} from '../../base/localizableText.ts'
 import { linesView, type TableCell, type Tone, toned, type View } from '../../base/view.ts'
-import { counted, data, joined, label, listed, sentence, type Worded } from '../../base/worded.ts'
 import { drawRace } from './drawRace.ts'
 
 /** Returns views that follow each other without a gap. */
@@ -36,7 +44,7 @@ export function showError(error: PlacedText): View {
   return linesView(toned('plain', prefixPlace(error)))
 }
 
-export function describeVerdict(result: AppResult): Worded {
+export function describeVerdict(result: AppResult): LocalizableText {
   const { verdict, coverage } = result
   switch (verdict.kind) {
     case 'held': {
@@ -60,7 +68,7 @@ export function describeVerdict(result: AppResult): Worded {
   }
 }
 
-function describeHeld(invariants: Worded, { states, coverage }: AppResult): Worded {
+function describeHeld(invariants: LocalizableText, { states, coverage }: AppResult): LocalizableText {
   if (coverage === undefined) return sentence`${invariants} held in all ${counted(states, 'state')}`
   const schedules = counted(coverage.schedules, 'schedule')
   return coverage.preemptions === null
@@ -68,7 +76,7 @@ function describeHeld(invariants: Worded, { states, coverage }: AppResult): Word
     : sentence`${invariants} held in the ${schedules} with up to ${counted(coverage.preemptions, 'preemption')}`
 }
 
-function describeViolated(invariant: Worded, result: AppResult): Worded {
+function describeViolated(invariant: LocalizableText, result: AppResult): LocalizableText {
   if (isExpected(result)) return sentence`${invariant} is violated, as expected`
   return result.expect === 'held'
     ? sentence`${invariant} is violated`
@@ -85,7 +93,12 @@ function showPass({ tried, results, assumptions, warnings }: AppVerdict & { kind
 }
 
 /** Only a warning repeats its heading, so that each one stands out. */
-function listUnder(mark: string, heading: Worded, tone: Tone, texts: readonly Worded[]): TableCell[][] {
+function listUnder(
+  mark: string,
+  heading: LocalizableText,
+  tone: Tone,
+  texts: readonly LocalizableText[],
+): TableCell[][] {
   return texts.map((text, i) => [
     { ...(i === 0 || tone === 'warn' ? joined([mark, heading], ' ') : data('')), tone },
     text,
@@ -100,6 +113,6 @@ function tabulate(rows: readonly (readonly TableCell[])[]): View {
   return { kind: 'table', columns: ['', ''], rows }
 }
 
-function prefixPlace({ text, place }: PlacedText): Worded {
+function prefixPlace({ text, place }: PlacedText): LocalizableText {
   return place === null ? text : joined([`${place.file}:${place.line}`, text], ': ')
 }

@@ -1,7 +1,7 @@
 /** Turns samples into bars: their medians, or the percentages that are true. */
 import { quantileSorted } from 'd3-array'
+import { data, grouped, joined, type LocalizableText, label, sentence } from '../../base/localizableText.ts'
 import type { BarsView } from '../../base/view.ts'
-import { data, grouped, joined, label, sentence, type Worded } from '../../base/worded.ts'
 import type { Bar } from '../charts/barFacts.ts'
 import type { PlotOptions } from './plotOptions.ts'
 import {
@@ -69,7 +69,7 @@ export function plotBars(samples: readonly Sample[], options: PlotOptions, isSha
   return { kind: 'bars', title: title.text, titleMarking: title.marking, unit: '', bars, isData: true }
 }
 
-function subjectOf(name: string, [first, second]: readonly string[]): Worded {
+function subjectOf(name: string, [first, second]: readonly string[]): LocalizableText {
   if (first === undefined) return data(name)
   return second === undefined
     ? sentence`${data(name)} for each ${data(first)}`
@@ -85,7 +85,7 @@ function heightOf(sample: Sample, rankLast: boolean, isShare: boolean): number |
   return isShare ? (100 * countTrue(sample)) / values.length : quantileSorted([...values], 0.5)!
 }
 
-function countOf(sample: Sample, rankLast: boolean, isComplete: boolean): Worded {
+function countOf(sample: Sample, rankLast: boolean, isComplete: boolean): LocalizableText {
   const [known, all] = [grouped(sample.known.length), grouped(sizeOf(sample))]
   if (rankLast) return sentence`${known} of ${all} finished`
   return isComplete ? data(`n=${all}`) : sentence`${known} of ${all} have a value`

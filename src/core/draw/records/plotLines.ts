@@ -1,6 +1,7 @@
 /** Turns samples into line charts: their cumulative distributions, or their percentiles against a setting. */
+
+import { data, type LocalizableText, label, sentence } from '../../base/localizableText.ts'
 import type { Axis, CurveView } from '../../base/view.ts'
-import { data, label, sentence, type Worded } from '../../base/worded.ts'
 import type { Series } from '../charts/curveLayout.ts'
 import type { PlotOptions } from './plotOptions.ts'
 import { cellText } from './recordTable.ts'
@@ -70,7 +71,7 @@ export function plotLines(samples: readonly Sample[], options: PlotOptions, isSh
   const settings = [...new Set(samples.map(xOf))].sort((a, b) => a - b)
   const columns = settings.length <= MAX_COLUMNS ? settings : []
   const series = lines.map(({ name, group, dash, results, count }): Series => {
-    const cellAt = (x: number): Worded =>
+    const cellAt = (x: number): LocalizableText =>
       results.has(x) ? wordValue(results.get(x) ?? null, format) : data('-')
     return {
       name,
@@ -118,11 +119,11 @@ function statisticsOf(
   }))
 }
 
-function nameOf(column: string, { labels }: PlotOptions): Worded {
+function nameOf(column: string, { labels }: PlotOptions): LocalizableText {
   return data(labels.get(column) ?? column)
 }
 
-function axisOf({ text, marking }: Worded): Axis {
+function axisOf({ text, marking }: LocalizableText): Axis {
   return { name: text, marking, from: null, to: null }
 }
 

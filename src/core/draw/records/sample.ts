@@ -1,6 +1,6 @@
 /** Summarizes the rows behind one bar, one point or one CDF. */
 import { quantileSorted } from 'd3-array'
-import { data, grouped, label, type Worded } from '../../base/worded.ts'
+import { data, grouped, type LocalizableText, label } from '../../base/localizableText.ts'
 import { sharedFormat } from '../charts/sharedFormat.ts'
 import { cellText, type Row } from './recordTable.ts'
 
@@ -13,7 +13,7 @@ export interface Sample {
   readonly missing: readonly Row[]
 }
 
-export const UNFINISHED: Worded = label('unfinished')
+export const UNFINISHED: LocalizableText = label('unfinished')
 
 /** Groups the rows by the `keys`. The samples of one value of the first key are together, in the order of their rows. */
 export function samplesOf(
@@ -58,7 +58,7 @@ export function countTrue({ values }: Sample): number {
 }
 
 /** Returns a count such as `27/40`. */
-export function countKnown(samples: readonly Sample[]): Worded {
+export function countKnown(samples: readonly Sample[]): LocalizableText {
   const known = samples.reduce((sum, { known }) => sum + known.length, 0)
   const all = samples.reduce((sum, sample) => sum + sizeOf(sample), 0)
   return data(`${grouped(known)}/${grouped(all)}`)
@@ -82,6 +82,6 @@ export function settingText({ first }: Sample, column: string, prefix = `${colum
   return (typeof value === 'string' && /^\p{L}/u.test(value) ? '' : prefix) + cellText(value)
 }
 
-export function wordValue(value: number | null, format: (value: number) => string): Worded {
+export function wordValue(value: number | null, format: (value: number) => string): LocalizableText {
   return value === null ? UNFINISHED : data(format(value))
 }

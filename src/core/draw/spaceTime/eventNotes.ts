@@ -1,7 +1,8 @@
 /** Records the events on the lanes of a space-time diagram: faults, timers that had a visible effect, and outputs. */
+
+import { label, sentence, shortened } from '../../base/localizableText.ts'
 import type { Arrow, Note } from '../../base/spaceTime.ts'
 import type { TimelineRow } from '../../base/view.ts'
-import { label, sentence, shortened } from '../../base/worded.ts'
 import { actorOf } from '../../world/actors.ts'
 import type { StepRecord } from '../../world/draft.ts'
 import type { World } from '../../world/world.ts'

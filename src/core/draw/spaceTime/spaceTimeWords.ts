@@ -1,9 +1,9 @@
 /** Words the parts of a space-time diagram in the current language. */
 
 import { sayEvent, t } from '../../base/language.ts'
+import { data, type LocalizableText } from '../../base/localizableText.ts'
 import type { Arrow, Note, SpaceTime } from '../../base/spaceTime.ts'
 import type { Tone } from '../../base/view.ts'
-import { data, type Worded } from '../../base/worded.ts'
 import { markWord } from '../pictures/nodeMarks.ts'
 
 export const FATE_HUES: { readonly [fate in Arrow['fate']]?: 'bad' | 'warn' } = {
@@ -21,7 +21,7 @@ export function noteTone({ hue }: Note): Tone {
 }
 
 export function saySpaceTime(diagram: SpaceTime): SpaceTime {
-  const said = (words: Worded): Worded => data(sayEvent({ kind: 'note', ...words }).text)
+  const said = (words: LocalizableText): LocalizableText => data(sayEvent({ kind: 'note', ...words }).text)
   return {
     ...diagram,
     arrows: diagram.arrows.map((arrow) => ({ ...arrow, label: said(arrow.label) })),

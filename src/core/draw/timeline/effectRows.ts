@@ -1,7 +1,7 @@
 /** Describes the effects that a timeline usually leaves out, and inserts their rows where they happened. */
 
+import { counted, type LocalizableText, sentence, shortened } from '../../base/localizableText.ts'
 import type { TimelineRow } from '../../base/view.ts'
-import { counted, sentence, shortened, type Worded } from '../../base/worded.ts'
 import { isHiddenField } from '../../node/hiddenField.ts'
 import type { DiskEffect } from '../../world/disk.ts'
 import { brief } from '../state.ts'
@@ -32,7 +32,7 @@ export function isShownWrite(effect: DiskEffect): boolean {
   return !('key' in effect && isHiddenField(effect.key))
 }
 
-export function diskEffectText(effect: DiskEffect): Worded {
+export function diskEffectText(effect: DiskEffect): LocalizableText {
   switch (effect.kind) {
     case 'write':
       return shortened(sentence`writes ${effect.key}=${brief(effect.value)}`, MAX_LENGTH)

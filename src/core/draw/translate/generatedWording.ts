@@ -1,8 +1,8 @@
 /** Translates what runs and checks generate. It is stored in English, and marked with what it is made of. */
 import type { GeneratedWording, Phrases } from '../../base/language.ts'
+import { fill, type LocalizableText, type Template } from '../../base/localizableText.ts'
 import { commaList } from '../../base/phrasing.ts'
 import { ellipsize } from '../../base/text.ts'
-import { fill, type Template, type Worded } from '../../base/worded.ts'
 import { isData, wordsIn } from './english.ts'
 import { Templates } from './templates.ts'
 import { translateLive, translateScene } from './translateScene.ts'
@@ -15,9 +15,9 @@ export function generatedWording(load: () => Phrases): GeneratedWording {
   let latest: Phrases | undefined
   let copies = new WeakMap<object, object>()
   const templates = (): Templates => (loaded ??= new Templates(load()))
-  const say = (worded: Worded): string => {
-    const said = translate(worded, templates)
-    return said === worded.text ? said : tidy(said)
+  const say = (localizable: LocalizableText): string => {
+    const said = translate(localizable, templates)
+    return said === localizable.text ? said : tidy(said)
   }
   /** Renderers call each other, so a copy may come back, and must not be translated again. */
   const once =
@@ -43,7 +43,7 @@ export function generatedWording(load: () => Phrases): GeneratedWording {
   }
 }
 
-function translate({ text, marking }: Worded, templates: () => Templates): string {
+function translate({ text, marking }: LocalizableText, templates: () => Templates): string {
   if (marking === 'list') return commaList(text.split(', '))
   if (marking === 'data' || !/[A-Za-z]{2}/.test(text)) return text
   if (marking === undefined) return templates().say(text)

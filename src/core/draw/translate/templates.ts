@@ -14,7 +14,7 @@
  * mistranslation, first try a longer template in the catalog, which outscores the short ones that it covers.
  */
 import type { Phrases } from '../../base/language.ts'
-import { SLOT } from '../../base/worded.ts'
+import { SLOT } from '../../base/localizableText.ts'
 import { isData, isFragment, isWholeClause, lowerFirst, peel, wordsIn } from './english.ts'
 import { asData, type Entry, fillEntry, type Place, type Reading, scoreOfWords } from './reading.ts'
 import { acceptInSlot, mayFillSlot, placeInside, readNumber } from './slotRules.ts'

@@ -2,8 +2,8 @@
  * Fuzzes a model by executing random runs with swarm-testing fault plans, and shrinks each counterexample.
  */
 
+import { grouped } from '../../base/localizableText.ts'
 import { type Bound, count, type Verdict } from '../../base/verdict.ts'
-import { grouped } from '../../base/worded.ts'
 import { begin } from '../../world/apply.ts'
 import type { Choice } from '../../world/choice.ts'
 import { hasInputs } from '../../world/inputs.ts'

@@ -3,8 +3,8 @@
  * provide help.
  */
 
+import { sentence } from '../../base/localizableText.ts'
 import type { View } from '../../base/view.ts'
-import { sentence } from '../../base/worded.ts'
 import { ScenarioProblem } from '../problem.ts'
 import type { Command } from '../session.ts'
 

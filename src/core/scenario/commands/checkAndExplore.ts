@@ -2,9 +2,9 @@
  * The `check` command, which checks the current run, and `explore`, which checks every continuation of it.
  */
 
+import { joined, label, sentence } from '../../base/localizableText.ts'
 import type { Verdict } from '../../base/verdict.ts'
 import type { VerdictView, View } from '../../base/view.ts'
-import { joined, label, sentence } from '../../base/worded.ts'
 import { pictureKinds } from '../../draw/pictures/runPicture.ts'
 import { verdictView } from '../../draw/verdict.ts'
 import { earlyTimer } from '../../run/earlyTimer.ts'

@@ -1,7 +1,7 @@
 /** The `cluster` command, which starts a new run of a protocol. */
 
 import type { Json } from '../../base/canonical.ts'
-import { data, joined, prose, sentence } from '../../base/worded.ts'
+import { data, joined, prose, sentence } from '../../base/localizableText.ts'
 import type { Budgets } from '../../world/budgets.ts'
 import { type ModelOptions, type Protocol, type RuleOverride, TIMINGS, WIRES } from '../../world/model.ts'
 import { ProblemInProtocol, ScenarioProblem, type Word } from '../problem.ts'

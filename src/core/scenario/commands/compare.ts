@@ -1,7 +1,7 @@
 /** The `compare` command, which shows the current run next to a saved one from one node's point of view. */
 
+import { label, sentence } from '../../base/localizableText.ts'
 import { lineText, plain, summaryView, type TableCell, type TimelineRow, type View } from '../../base/view.ts'
-import { label, sentence } from '../../base/worded.ts'
 import { wrapLine } from '../../draw/text.ts'
 import { timelineOf } from '../../draw/timeline/timeline.ts'
 import { ScenarioProblem } from '../problem.ts'

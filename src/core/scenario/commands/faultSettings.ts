@@ -1,5 +1,5 @@
 /** Parses the fault settings of `fuzz` and `simulate`, such as `loss=0.1 crashes=2`. */
-import { sentence } from '../../base/worded.ts'
+import { sentence } from '../../base/localizableText.ts'
 import type { FaultPlan } from '../../run/simulate/faultPlan.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import type { Session } from '../session.ts'

@@ -1,7 +1,7 @@
 /** The `fuzz` command, which executes random runs and shows a shrunk counterexample for each violation. */
 
+import { counted, joined, type LocalizableText, prose, sentence } from '../../base/localizableText.ts'
 import type { Verdict } from '../../base/verdict.ts'
-import { counted, joined, prose, sentence, type Worded } from '../../base/worded.ts'
 import { verdictView } from '../../draw/verdict.ts'
 import { dueInOrder } from '../../run/due.ts'
 import { DEFAULT_SEEDS, type Finding, type FuzzOptions, fuzz as fuzzModel } from '../../run/fuzz/fuzz.ts'
@@ -157,7 +157,10 @@ function viewOf(session: Session, verdict: Verdict<Choice>, findings: readonly F
   })
 }
 
-function noteOf({ property, seed, foundSteps, trace, situation }: Finding, isShrunk: boolean): Worded {
+function noteOf(
+  { property, seed, foundSteps, trace, situation }: Finding,
+  isShrunk: boolean,
+): LocalizableText {
   const began = situation === null ? [] : [sentence`from: ${prose(situation)}`]
   const steps = counted(foundSteps, 'step')
   return joined([
@@ -168,7 +171,7 @@ function noteOf({ property, seed, foundSteps, trace, situation }: Finding, isShr
 }
 
 /** Suggests what to do after the workers failed to complete a run. */
-function nextStep({ seed }: LostRun): Worded {
+function nextStep({ seed }: LostRun): LocalizableText {
   return seed === null
     ? sentence`next: the same with one worker`
     : sentence`no later run counts; next: seed ${seed} alone, one seed and one worker`

@@ -1,7 +1,7 @@
 /** The `help` command, which lists all commands, or explains a command, a function or a protocol. */
 
+import { data, prose, sentence } from '../../base/localizableText.ts'
 import { linesView, plain, toned, type View } from '../../base/view.ts'
-import { data, prose, sentence } from '../../base/worded.ts'
 import type { Protocol } from '../../world/model.ts'
 import { FUNCTION_NAMES, functionHelp } from '../functionHelp.ts'
 import { ScenarioProblem } from '../problem.ts'

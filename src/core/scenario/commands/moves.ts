@@ -1,7 +1,7 @@
 /** Lists the possible moves, each with the command that selects it by number. */
 
+import { data, sentence } from '../../base/localizableText.ts'
 import { type Line, linesView, summaryView, toned, type View } from '../../base/view.ts'
-import { data, sentence } from '../../base/worded.ts'
 import { labelOf } from '../../draw/labels.ts'
 import { timerLabel } from '../../draw/moveLabels.ts'
 import { lineWidth, padLine } from '../../draw/wrap.ts'

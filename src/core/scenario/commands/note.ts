@@ -1,6 +1,6 @@
 /** Produces a short summary of the steps that a command took. */
 
-import { data, joined, prose, sentence, type Worded } from '../../base/worded.ts'
+import { data, joined, type LocalizableText, prose, sentence } from '../../base/localizableText.ts'
 import { labelOf, messageLabel, outputLabel } from '../../draw/labels.ts'
 import { brief } from '../../draw/state.ts'
 import { withoutHiddenFields } from '../../node/hiddenField.ts'
@@ -27,7 +27,7 @@ export function stepsSince({ current }: Session, from: number): Result {
   return { ...NOTHING, ...noted(noteOf(current.model, current.moments.slice(from))) }
 }
 
-export function noteOf(model: Model, steps: readonly StepRecord[]): Worded {
+export function noteOf(model: Model, steps: readonly StepRecord[]): LocalizableText {
   const last = steps.at(-1)
   if (last === undefined) return sentence`nothing happened`
   const threw = steps.find((m) => m.threw !== null)?.threw
@@ -46,7 +46,7 @@ export function noteOf(model: Model, steps: readonly StepRecord[]): Worded {
   return joined(parts, '; ')
 }
 
-function stepNote(model: Model, record: StepRecord): Worded {
+function stepNote(model: Model, record: StepRecord): LocalizableText {
   const { choice } = record
   const clauses = [choiceSentence(choice, 'parcel' in choice ? (body) => readable(model, body) : undefined)]
   const effects = listEffects(record).filter(({ list }) => list === 'outputs' || list === 'sent')
@@ -64,8 +64,8 @@ function stepNote(model: Model, record: StepRecord): Worded {
 }
 
 /** Lists the outputs as the timeline labels them, and merges consecutive equal outputs of different nodes. */
-function outputsOf(model: Model, steps: readonly StepRecord[]): Worded[] {
-  const groups: { readonly nodes: string[]; readonly says: Worded }[] = []
+function outputsOf(model: Model, steps: readonly StepRecord[]): LocalizableText[] {
+  const groups: { readonly nodes: string[]; readonly says: LocalizableText }[] = []
   for (const { node, body } of steps.flatMap(({ outputs }) => outputs)) {
     const label = labelOf(model, body)
     if (label === '') continue
@@ -77,13 +77,16 @@ function outputsOf(model: Model, steps: readonly StepRecord[]): Worded[] {
   return groups.map(({ nodes, says }) => joined([nodes.join(', '), says], ': '))
 }
 
-function latest(items: readonly Worded[], earlier: (n: number) => Worded): readonly Worded[] {
+function latest(
+  items: readonly LocalizableText[],
+  earlier: (n: number) => LocalizableText,
+): readonly LocalizableText[] {
   if (items.length <= MAX_LISTED + 1) return items
   return [earlier(items.length - MAX_LISTED), ...items.slice(-MAX_LISTED)]
 }
 
 /** Formats a body with its fields. A body that contains records is described without JSON. */
-function readable(model: Model, body: Body): Worded {
+function readable(model: Model, body: Body): LocalizableText {
   const text = bodyText(body)
   if (!text.includes('{"')) return data(text)
   const label = messageLabel(model, body)

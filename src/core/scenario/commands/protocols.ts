@@ -1,7 +1,7 @@
 /** The `protocols` command, which lists the protocols that `cluster` can start. */
 
+import { sentence } from '../../base/localizableText.ts'
 import { linesView, toned, type View } from '../../base/view.ts'
-import { sentence } from '../../base/worded.ts'
 import type { Protocol } from '../../world/model.ts'
 import { ScenarioProblem } from '../problem.ts'
 import { type Command, NOTHING } from '../session.ts'

@@ -1,7 +1,7 @@
 /** The `show` command, which displays one aspect of the current run. */
 
+import { data, label } from '../../base/localizableText.ts'
 import { linesView, plain, type View } from '../../base/view.ts'
-import { data, label } from '../../base/worded.ts'
 import { clusterViewOf, clusterWithRing } from '../../draw/clusterView.ts'
 import { brief, stateView, wireView } from '../../draw/state.ts'
 import { withoutHiddenFields } from '../../node/hiddenField.ts'

@@ -1,7 +1,15 @@
 /** The `simulate` command, which executes one seeded random run and advances the session to its end. */
 
+import {
+  counted,
+  data,
+  grouped,
+  joined,
+  type LocalizableText,
+  prose,
+  sentence,
+} from '../../base/localizableText.ts'
 import { plain, summaryView, type View } from '../../base/view.ts'
-import { counted, data, grouped, joined, prose, sentence, type Worded } from '../../base/worded.ts'
 import { dueInOrder } from '../../run/due.ts'
 import { randomRequests } from '../../run/fuzz/swarm.ts'
 import { simulate as simulateModel } from '../../run/simulate/simulate.ts'
@@ -119,7 +127,11 @@ function unjudgeable(session: Session, { untilMs = 0, faults }: SimulateOptions)
 }
 
 /** Warns of the defaults that recorded output depends on, but that would spoil an experiment. */
-function surprises(session: Session, words: readonly Word[], { requests = [] }: SimulateOptions): Worded[] {
+function surprises(
+  session: Session,
+  words: readonly Word[],
+  { requests = [] }: SimulateOptions,
+): LocalizableText[] {
   const { model, origin, moments } = session.current
   const hasOwnSeed = words.some((word) => setting(word)?.name === 'seed')
   const ignoresSeed = !hasOwnSeed && (origin.options.seed ?? 1) !== 1
@@ -174,7 +186,7 @@ function summary(
   steps: readonly StepRecord[],
   ms: number,
   stopped: string | null,
-): Worded {
+): LocalizableText {
   const kinds = (kind: StepRecord['choice']['kind']) =>
     steps.filter(({ choice }) => choice.kind === kind).length
   const sent = steps.reduce((sum, step) => sum + step.sent.length, initialMessages)

@@ -1,5 +1,5 @@
 /** The `run`, `step`, `fire`, `back` and `goto` commands, which move forward and backward in time. */
-import { sentence } from '../../base/worded.ts'
+import { sentence } from '../../base/localizableText.ts'
 import { applyNextDue } from '../../run/due.ts'
 import { playNext } from '../../run/playback.ts'
 import type { Choice } from '../../world/choice.ts'

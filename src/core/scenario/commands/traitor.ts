@@ -4,8 +4,8 @@
  */
 
 import { canonicalText } from '../../base/canonical.ts'
+import { joined, sentence } from '../../base/localizableText.ts'
 import { linesView } from '../../base/view.ts'
-import { joined, sentence } from '../../base/worded.ts'
 import type { Body } from '../../node/node.ts'
 import type { Choice } from '../../world/choice.ts'
 import { messagesInFlight } from '../../world/choices.ts'

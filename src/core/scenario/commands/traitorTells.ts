@@ -1,7 +1,7 @@
 /** Implements `traitor NODE tells`, which specifies the lie that a Byzantine node sends to each receiver. */
 
 import { byText, canonicalText } from '../../base/canonical.ts'
-import { sentence } from '../../base/worded.ts'
+import { sentence } from '../../base/localizableText.ts'
 import { labelOf } from '../../draw/labels.ts'
 import type { Body } from '../../node/node.ts'
 import { bodyText, type Choice, type Parcel } from '../../world/choice.ts'

@@ -1,7 +1,7 @@
 /** The `watch` command as text. Without a time, the interactive prompts open the debugger instead. */
 
+import { type LocalizableText, sentence } from '../../base/localizableText.ts'
 import { linesView, plain, toned, type View } from '../../base/view.ts'
-import { sentence, type Worded } from '../../base/worded.ts'
 import { changeSentences } from '../../draw/clusterSentences.ts'
 import { clusterViewOf, clusterWithRing } from '../../draw/clusterView.ts'
 import { alarmOf, playNext } from '../../run/playback.ts'
@@ -21,7 +21,7 @@ export const watch: Command = {
   run(session, [time]) {
     const { model } = session.current
     const endUs = session.world.timeUs + (time === undefined ? DEFAULT_MS : millisOf(time)) * 1000
-    const changes: Worded[] = []
+    const changes: LocalizableText[] = []
     let cluster = clusterViewOf(model, session.world)
     let stop: string | null = null
     for (let steps = 1; stop === null; steps++) {

@@ -1,6 +1,6 @@
 /** Turns a predicate over the nodes' states into an ordinary property, whose fold is a mirror of those states. */
 import { canonicalText, type Value } from '../../base/canonical.ts'
-import { data, joined, sentence, type Worded } from '../../base/worded.ts'
+import { data, joined, type LocalizableText, sentence } from '../../base/localizableText.ts'
 import { type AnyProperty, type Cluster, type Judge, type Obligation, property } from '../property.ts'
 import { evaluate } from './evaluate.ts'
 import { type Mirror, type Read, type Reading, valueAt } from './mirror.ts'
@@ -40,7 +40,7 @@ export function stateProperty(kind: 'always' | 'afterRepair', predicate: NamedPr
 }
 
 /** Lists only what was read, because a search reuses the result for all states that agree on that. */
-function describe(reads: readonly Read[], mirror: Mirror): Worded {
+function describe(reads: readonly Read[], mirror: Mirror): LocalizableText {
   const values = reads.filter(({ kind }) => kind !== 'shape')
   if (values.length === 0) return sentence`it is false, although it reads no field of any node`
   const parts = [...Map.groupBy(values, ({ node }) => node)].flatMap(([node, own]) =>
@@ -49,7 +49,7 @@ function describe(reads: readonly Read[], mirror: Mirror): Worded {
   return joined(parts, '; ')
 }
 
-function describeNode(node: string, reads: readonly Read[], mirror: Mirror): Worded[] {
+function describeNode(node: string, reads: readonly Read[], mirror: Mirror): LocalizableText[] {
   const { state, disk } = mirror[node]!
   const fields = reads.flatMap((read) =>
     read.kind === 'field' ? [[read.field, valueAt(read, mirror[node]!)]] : [],
@@ -63,7 +63,7 @@ function describeNode(node: string, reads: readonly Read[], mirror: Mirror): Wor
 }
 
 /** Formats a value as it would be written in code, such as `{active: 1, plans: [1, 2]}`. */
-function valueText(value: Value): Worded {
+function valueText(value: Value): LocalizableText {
   const text = canonicalText(value).replace(/"(\w+)":|"(?:[^"\\]|\\.)*"|[,:]/g, (token, key?: string) => {
     if (key !== undefined) return `${key}: `
     return token.length === 1 ? `${token} ` : token

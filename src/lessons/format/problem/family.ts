@@ -1,6 +1,7 @@
 /** Defines a `problem` cell: a family of states, a question about two candidates, and its recorded versions. */
+
+import type { LocalizableText } from '../../../core/base/localizableText.ts'
 import type { View } from '../../../core/base/view.ts'
-import type { Worded } from '../../../core/base/worded.ts'
 
 /** The candidates for which the answer is yes, in the order of a problem's options. */
 export const KEYS = ['first', 'second', 'both', 'neither'] as const
@@ -57,7 +58,7 @@ export interface Version {
   /** Shows how each "yes" comes about. Null if there is nothing to show. */
   readonly witness: View | null
   /** Explains the answer for each candidate from the picture. */
-  readonly working?: readonly Worded[] | undefined
+  readonly working?: readonly LocalizableText[] | undefined
 }
 
 /** The origin of a generated prediction. */

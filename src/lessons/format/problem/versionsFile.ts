@@ -1,10 +1,10 @@
 /** Reads and writes `problems/NN-slug.json`, in which `audit --update` records the versions of a lesson's problems. */
 import * as v from 'valibot'
 import { attempt } from '../../../core/base/errors.ts'
+import type { LocalizableText } from '../../../core/base/localizableText.ts'
 import { hashText } from '../../../core/base/random.ts'
 import { isValidView } from '../../../core/base/validateView.ts'
 import type { View } from '../../../core/base/view.ts'
-import type { Worded } from '../../../core/base/worded.ts'
 import { withoutChangeMarks } from './changeMarks.ts'
 import { type Family, KEYS, type ScriptRow, type Version } from './family.ts'
 
@@ -19,7 +19,9 @@ export interface RecordedFamily {
 
 const KEY = v.picklist(KEYS)
 const VIEW = v.custom<View>(isValidView)
-const WORDED = v.custom<Worded>((worded) => isValidView({ kind: 'table', columns: [''], rows: [[worded]] }))
+const LOCALIZABLE_TEXT = v.custom<LocalizableText>((localizable) =>
+  isValidView({ kind: 'table', columns: [''], rows: [[localizable]] }),
+)
 const VERSION = v.object({
   seed: v.number(),
   key: KEY,
@@ -27,7 +29,7 @@ const VERSION = v.object({
   // Earlier releases recorded the marks.
   picture: v.pipe(VIEW, v.transform(withoutChangeMarks)),
   witness: v.nullable(VIEW),
-  working: v.optional(v.pipe(v.array(WORDED), v.length(2))),
+  working: v.optional(v.pipe(v.array(LOCALIZABLE_TEXT), v.length(2))),
 })
 const FILE = v.object({
   schemaVersion: v.literal(1),

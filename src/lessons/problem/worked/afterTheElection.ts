@@ -1,5 +1,5 @@
 /** Works out whether a Kafka follower may have to truncate its log after a clean election. */
-import { data, sentence, type Worded } from '../../../core/base/worded.ts'
+import { data, type LocalizableText, sentence } from '../../../core/base/localizableText.ts'
 import type { Session } from '../../../core/scenario/session.ts'
 import { type Named, namesOf, no, nodesOf, table, type WorkedProblem, yes } from './workedProblem.ts'
 
@@ -51,6 +51,6 @@ function liveBrokers(session: Session): Broker[] {
     .map((broker) => ({ ...broker, isInIsr: isr.includes(broker.name) }))
 }
 
-function entryText({ sequence, epoch }: Entry): Worded {
+function entryText({ sequence, epoch }: Entry): LocalizableText {
   return sentence`${`m${sequence}`} (epoch ${epoch})`
 }

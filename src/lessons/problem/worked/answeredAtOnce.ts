@@ -1,5 +1,5 @@
 /** Works out whether a Spanner shard can answer a read without waiting for its pending transaction. */
-import { sentence, type Worded } from '../../../core/base/worded.ts'
+import { type LocalizableText, sentence } from '../../../core/base/localizableText.ts'
 import type { Reader } from '../../../core/protocols/spanner/spannerReader.ts'
 import { isPrepared, type Shard } from '../../../core/protocols/spanner/spannerShard.ts'
 import type { Session } from '../../../core/scenario/session.ts'
@@ -41,7 +41,7 @@ function readAt(session: Session): number {
   return Object.values(nodesOf<Reader>(session, 'reader')[0]!.reads)[0]!.at
 }
 
-function pendingIn(shard: Shard): Worded | string {
+function pendingIn(shard: Shard): LocalizableText | string {
   if (shard.pendingAt === null) return ''
   return isPrepared(shard)
     ? sentence`prepared at ${shard.pendingAt}`

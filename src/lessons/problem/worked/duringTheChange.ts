@@ -1,5 +1,5 @@
 /** Works out whether a Raft server can win an election during joint consensus. All entries have the same term. */
-import { sentence, type Worded } from '../../../core/base/worded.ts'
+import { type LocalizableText, sentence } from '../../../core/base/localizableText.ts'
 import { compareLogs, type Server } from './raftVoters.ts'
 import { namesOf, no, nodesOf, type WorkedProblem, yes } from './workedProblem.ts'
 
@@ -11,7 +11,7 @@ export const duringTheChange: WorkedProblem = {
     const servers = nodesOf<Server>(session, 'n')
     const candidate = servers.find((one) => one.name === name)!
     const { uses, groups } = configurationOf(candidate)
-    const majorities: Worded[] = []
+    const majorities: LocalizableText[] = []
     for (const group of groups) {
       const members = servers.filter((one) => group.includes(one.name))
       const longer = members.filter((one) => compareLogs(one, candidate) > 0)
@@ -29,7 +29,7 @@ export const duringTheChange: WorkedProblem = {
   },
 }
 
-function configurationOf({ log }: Server): { uses: Worded; groups: readonly (readonly string[])[] } {
+function configurationOf({ log }: Server): { uses: LocalizableText; groups: readonly (readonly string[])[] } {
   const changes = log.filter(({ command }) => Object.hasOwn(Object(command), 'members')).length
   if (changes === 0) return { uses: sentence`it still uses the initial configuration`, groups: [OLD] }
   if (changes === 1) return { uses: sentence`its latest configuration is the joint one`, groups: [OLD, NEW] }

@@ -1,5 +1,5 @@
 /** Works out what a participant in doubt learns by cooperative termination, under presumed abort. */
-import { sentence, type Worded } from '../../../core/base/worded.ts'
+import { type LocalizableText, sentence } from '../../../core/base/localizableText.ts'
 import type { Session } from '../../../core/scenario/session.ts'
 import { namesOf, no, shownValue, table, type WorkedProblem, type Working, yes } from './workedProblem.ts'
 
@@ -9,7 +9,7 @@ interface Node {
   readonly record: 'commit' | 'prepared' | 'none'
 }
 
-const RECORDS: { readonly [record in Node['record']]: Worded } = {
+const RECORDS: { readonly [record in Node['record']]: LocalizableText } = {
   commit: sentence`a commit record`,
   prepared: sentence`a prepared record`,
   none: sentence`no record`,

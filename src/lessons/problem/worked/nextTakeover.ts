@@ -1,5 +1,5 @@
 /** Works out what tm3 can decide when it takes over Paxos Commit. Only ballot 1, the highest so far, can have a No. */
-import { sentence, type Worded } from '../../../core/base/worded.ts'
+import { type LocalizableText, sentence } from '../../../core/base/localizableText.ts'
 import type { StoredVote } from '../../../core/protocols/commit/paxosCommit.ts'
 import {
   type Named,
@@ -98,7 +98,7 @@ function storing(acceptors: readonly Acceptor[], participant: string, isYes: boo
   return acceptors.filter(({ votes }) => votes[participant]?.yes === isYes)
 }
 
-function voteCell(vote: StoredVote | undefined): Worded | string {
+function voteCell(vote: StoredVote | undefined): LocalizableText | string {
   if (vote === undefined) return ''
   return vote.yes ? sentence`Yes in ballot ${vote.ballot}` : sentence`No in ballot ${vote.ballot}`
 }

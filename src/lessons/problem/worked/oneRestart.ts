@@ -1,5 +1,5 @@
 /** Works out whether a 2PC participant can commit after it, or its coordinator, has restarted. */
-import { sentence, type Worded } from '../../../core/base/worded.ts'
+import { type LocalizableText, sentence } from '../../../core/base/localizableText.ts'
 import type { Session } from '../../../core/scenario/session.ts'
 import { allOf, no, shownValue, table, type WorkedProblem, yes } from './workedProblem.ts'
 
@@ -50,7 +50,7 @@ export const oneRestart: WorkedProblem = {
 }
 
 /** No vote is lost, so tm has every one that has been cast and isn't `inFlight`. */
-function tally(session: Session, inFlight: readonly string[]): Worded {
+function tally(session: Session, inFlight: readonly string[]): LocalizableText {
   const received = PARTICIPANTS.filter(
     (name) => shownValue(session, name, 't1') === 'prepared' && !inFlight.includes(name),
   )
@@ -63,7 +63,7 @@ function hasDecided(session: Session): boolean {
   return shownValue(session, 'tm', 't1') === 'commit'
 }
 
-function participantState(session: Session, name: string): Worded {
+function participantState(session: Session, name: string): LocalizableText {
   const phase = shownValue(session, name, 't1')
   if (phase === 'working') return sentence`has done its work, but not prepared`
   return phase === 'prepared' ? sentence`has prepared and voted Yes` : sentence`has logged commit`

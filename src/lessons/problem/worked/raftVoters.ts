@@ -1,5 +1,5 @@
 /** Applies Raft's election restriction to the logs of a problem. */
-import { sentence, type Worded } from '../../../core/base/worded.ts'
+import { type LocalizableText, sentence } from '../../../core/base/localizableText.ts'
 import type { LogState } from '../../../core/protocols/raft/raftReplication.ts'
 import { type Named, namesOf } from './workedProblem.ts'
 
@@ -20,7 +20,7 @@ export function votersFor(candidate: Server, servers: readonly Server[]): Server
 }
 
 /** Names the servers that refuse the candidate, each with its reason. There must be one. */
-export function refusals(candidate: Server, servers: readonly Server[]): Worded {
+export function refusals(candidate: Server, servers: readonly Server[]): LocalizableText {
   const refusing = servers.filter((one) => compareLogs(one, candidate) > 0)
   const later = refusing.filter((one) => lastTerm(one) > lastTerm(candidate))
   const longer = refusing.filter((one) => !later.includes(one))

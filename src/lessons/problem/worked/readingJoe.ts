@@ -1,5 +1,5 @@
 /** Works out what a Percolator reader can see of a transfer that has locked its secondary row. */
-import { sentence, type Worded } from '../../../core/base/worded.ts'
+import { type LocalizableText, sentence } from '../../../core/base/localizableText.ts'
 import { slotsBeforeCrash } from '../../../core/draw/observed/beforeCrash.ts'
 import type { Row } from '../../../core/protocols/timestamps/percolatorRow.ts'
 import type { Session } from '../../../core/scenario/session.ts'
@@ -17,7 +17,7 @@ interface Transfer extends Client {
   readonly primary: 'locked' | 'committed' | 'rolledBack'
 }
 
-const PRIMARY: { readonly [state in Transfer['primary']]: Worded } = {
+const PRIMARY: { readonly [state in Transfer['primary']]: LocalizableText } = {
   locked: sentence`3, still locked`,
   committed: sentence`3, with a commit record`,
   rolledBack: sentence`has been rolled back`,

@@ -1,5 +1,5 @@
 /** Works out what 3PC's termination protocol can decide, if at most one participant fails. */
-import { sentence, type Worded } from '../../../core/base/worded.ts'
+import { type LocalizableText, sentence } from '../../../core/base/localizableText.ts'
 import { type Named, namesOf, no, nodesOf, table, type WorkedProblem, yes } from './workedProblem.ts'
 
 interface Node {
@@ -34,7 +34,7 @@ export const survivingNodes: WorkedProblem = {
   },
 }
 
-function stateOf({ name, phase }: Named<Node>): Worded {
+function stateOf({ name, phase }: Named<Node>): LocalizableText {
   if (phase === 'preCommitted') return sentence`is pre-committed`
   if (name === 'c') return sentence`is collecting votes`
   return phase === 'wait' ? sentence`has voted Yes, and waits` : sentence`hasn't voted yet`

@@ -2,7 +2,7 @@
  * Works out whether a history with two writes satisfies a consistency model. A write and the reads of its value must
  * be adjacent, so an operation on one value that precedes an operation on the other fixes the order of the writes.
  */
-import { sentence, type Worded } from '../../../core/base/worded.ts'
+import { type LocalizableText, sentence } from '../../../core/base/localizableText.ts'
 import type { HistoryOperation } from '../../../core/history/history.ts'
 import { historyOf } from '../../../core/scenario/commands/judgeHistory.ts'
 import { no, type WorkedProblem, yes } from './workedProblem.ts'
@@ -13,7 +13,7 @@ export const whichModel: WorkedProblem = {
     const isRealTime = model === 'Linearizable'
     const precedes = (a: HistoryOperation, b: HistoryOperation): boolean =>
       a.return! < b.invoke && (isRealTime || a.process === b.process)
-    const whyFirst = (value: string, next: string): Worded | undefined => {
+    const whyFirst = (value: string, next: string): LocalizableText | undefined => {
       const follower = (a: HistoryOperation): HistoryOperation | undefined =>
         history.findLast((b) => registerValue(b) === next && precedes(a, b))
       const leader = history.find((a) => registerValue(a) === value && follower(a))
@@ -54,7 +54,7 @@ function operationName(
   operation: HistoryOperation,
   history: readonly HistoryOperation[],
   which: 'first' | 'last',
-): Worded {
+): LocalizableText {
   const { process, f } = operation
   const value = registerValue(operation)
   if (f === 'write') return sentence`${process}'s write of ${value}`

@@ -1,6 +1,7 @@
 /** Defines how a built-in family explains its versions, and the helpers that the families share. */
+
+import { data, type LocalizableText, listed, sentence } from '../../../core/base/localizableText.ts'
 import type { TableCell, View } from '../../../core/base/view.ts'
-import { data, listed, sentence, type Worded } from '../../../core/base/worded.ts'
 import { clusterViewOf } from '../../../core/draw/clusterView.ts'
 import type { Body } from '../../../core/node/node.ts'
 import type { Session } from '../../../core/scenario/session.ts'
@@ -17,14 +18,14 @@ export interface WorkedProblem {
 
 export interface Working {
   readonly isYes: boolean
-  readonly says: Worded
+  readonly says: LocalizableText
 }
 
-export function yes(says: Worded): Working {
+export function yes(says: LocalizableText): Working {
   return { isYes: true, says }
 }
 
-export function no(says: Worded): Working {
+export function no(says: LocalizableText): Working {
   return { isYes: false, says }
 }
 
@@ -54,11 +55,11 @@ export function quorumsWith<T>(nodes: readonly T[], member: T): T[][] {
 }
 
 /** In English: "n1, n2 and n3". */
-export function namesOf(nodes: readonly { readonly name: string }[]): Worded {
+export function namesOf(nodes: readonly { readonly name: string }[]): LocalizableText {
   return allOf(nodes.map(({ name }) => name))
 }
 
-export function allOf(words: readonly string[]): Worded {
+export function allOf(words: readonly string[]): LocalizableText {
   return words.length < 2 ? listed(words) : sentence`${listed(words.slice(0, -1))} and ${words.at(-1)!}`
 }
 

@@ -2,8 +2,8 @@
 
 import type { FigureCheck, FigureProperty, FigureRun, FigureVerdict } from '../../../core/base/figure.ts'
 import { say, t, tn } from '../../../core/base/language.ts'
+import { grouped } from '../../../core/base/localizableText.ts'
 import { sentences, withCurlyQuotes } from '../../../core/base/phrasing.ts'
-import { grouped } from '../../../core/base/worded.ts'
 import { narrate } from '../../../core/draw/figure/narrate.ts'
 import { untriedNotes } from '../../../core/run/untriedFaults.ts'
 import { figureText } from '../../format/figure/figureSpec.ts'

@@ -3,7 +3,7 @@
 import type { AppResult, ReplayPath } from '../../../core/base/app/appResult.ts'
 import type { Playback } from '../../../core/base/app/playback.ts'
 import type { FigureRun } from '../../../core/base/figure.ts'
-import type { Marking } from '../../../core/base/worded.ts'
+import type { Marking } from '../../../core/base/localizableText.ts'
 import { followRun } from '../../../core/draw/observed/observedTiles.ts'
 import { ProblemInProtocol, ScenarioProblem } from '../../../core/scenario/problem.ts'
 import { createCluster } from '../../../core/scenario/replayRun.ts'

@@ -1,8 +1,8 @@
 /** Answers a line such as `preVote=true`, by repeating the current run's commands on a cluster with that setting. */
 import { canonicalText } from '../../../core/base/canonical.ts'
 import { catchError } from '../../../core/base/errors.ts'
+import { data, prose, sentence } from '../../../core/base/localizableText.ts'
 import { type Line, linesView, plain, toned } from '../../../core/base/view.ts'
-import { data, prose, sentence } from '../../../core/base/worded.ts'
 import { CLUSTER_WORDS } from '../../../core/scenario/commands/cluster.ts'
 import { noteOf } from '../../../core/scenario/commands/note.ts'
 import { ScenarioProblem } from '../../../core/scenario/problem.ts'

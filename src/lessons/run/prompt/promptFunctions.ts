@@ -2,8 +2,8 @@
 import { releasedPlot } from '../../../compat/recordings/releasedPlot.ts'
 import { type Value, ValueProblem } from '../../../core/base/canonical.ts'
 import { ignoreError } from '../../../core/base/errors.ts'
+import { data, grouped, prose, sentence } from '../../../core/base/localizableText.ts'
 import { type Line, toned, type View } from '../../../core/base/view.ts'
-import { data, grouped, prose, sentence } from '../../../core/base/worded.ts'
 import { bars, curve, histogram, ring } from '../../../core/draw/chart.ts'
 import { type Experiment, plot } from '../../../core/draw/records/plot.ts'
 import {

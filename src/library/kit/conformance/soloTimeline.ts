@@ -4,8 +4,8 @@
  */
 
 import { canonicalText } from '../../../core/base/canonical.ts'
+import { data, type LocalizableText, sentence } from '../../../core/base/localizableText.ts'
 import type { Mark, TimelineRow, TimelineView } from '../../../core/base/view.ts'
-import { data, sentence, type Worded } from '../../../core/base/worded.ts'
 import { labelOf } from '../../../core/draw/labels.ts'
 import { NO_LABEL, timeLabel } from '../../../core/draw/timeline/rowLabels.ts'
 import type { Body } from '../../../core/node/node.ts'
@@ -95,7 +95,7 @@ function effectsOf(model: Model, solo: Solo, record: StepRecord): Row[] {
 
 /** Returns a message's arrow, followed by the part of its label that doesn't fit on the arrow. */
 function arrow(solo: Solo, peer: string, message: string, fate: 'received' | 'sent'): What[] {
-  const named = (text: string): Worded =>
+  const named = (text: string): LocalizableText =>
     fate === 'sent' ? sentence`to ${peer}: ${text}` : sentence`from ${peer}: ${text}`
   const [text = '', ...rest] = named(message).text.match(
     new RegExp(`\\S.{0,${MAX_LABEL - 1}}(?= |$)|\\S{${MAX_LABEL}}`, 'g'),

@@ -1,7 +1,7 @@
 /** One conformance run: plays the moves of an environment and reports the node's effects to the monitor. */
 import { canonicalJson, canonicalText, type Json } from '../../../core/base/canonical.ts'
+import { grouped } from '../../../core/base/localizableText.ts'
 import { ownValue } from '../../../core/base/ownValue.ts'
-import { grouped } from '../../../core/base/worded.ts'
 import { imageAfter } from '../../../core/node/diskImage.ts'
 import type { Body, Effect, Event, Message, OperationId } from '../../../core/node/node.ts'
 import { tags } from '../../../core/node/signatures.ts'

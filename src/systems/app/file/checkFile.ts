@@ -4,8 +4,8 @@ import { type Check, type CheckFunctions, readCheck } from '../../../core/app/ch
 import { Refusal, reject } from '../../../core/app/refusal.ts'
 import type { AppResult } from '../../../core/base/app/appResult.ts'
 import { messageOf } from '../../../core/base/errors.ts'
+import { data, prose, sentence } from '../../../core/base/localizableText.ts'
 import type { SourceLine } from '../../../core/base/sourceLine.ts'
-import { data, prose, sentence } from '../../../core/base/worded.ts'
 import { ScenarioProblem } from '../../../core/scenario/problem.ts'
 import { HOST } from '../../lab/privateServer.ts'
 import { withGates } from '../gates/withGates.ts'
@@ -73,7 +73,7 @@ export class CheckFile {
       try {
         runAs(caller, () => this.evaluate())
       } catch (error) {
-        const text = error instanceof Refusal ? error.worded : data(messageOf(error).split('\n')[0]!)
+        const text = error instanceof Refusal ? error.localizable : data(messageOf(error).split('\n')[0]!)
         activity.stop('invalid', text, locateError(sources, error))
       }
     })

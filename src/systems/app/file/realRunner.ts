@@ -2,7 +2,7 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { join } from 'node:path'
 import process from 'node:process'
-import { data, sentence } from '../../../core/base/worded.ts'
+import { data, sentence } from '../../../core/base/localizableText.ts'
 import { packageRoot } from '../../../host/files/packageRoot.ts'
 import type { RealReply, RealRequest } from './realMessages.ts'
 

@@ -3,7 +3,7 @@ import { formatValue } from '../../../core/app/process/formatValue.ts'
 import { Refusal } from '../../../core/app/refusal.ts'
 import { quoteValue } from '../../../core/app/replay/describeCall.ts'
 import { messageOf } from '../../../core/base/errors.ts'
-import { data, sentence } from '../../../core/base/worded.ts'
+import { data, sentence } from '../../../core/base/localizableText.ts'
 import { type Reply, type Settled, settle } from '../runtime/call.ts'
 import { runAs } from '../runtime/caller.ts'
 import { locateError } from '../runtime/stack.ts'
@@ -218,7 +218,7 @@ export class Actors {
   private requireIntended(error: unknown): void {
     const { activity } = this.run.context
     if (!(error instanceof TypeError || error instanceof ReferenceError || error instanceof Refusal)) return
-    const text = error instanceof Refusal ? error.worded : data(`${error.name}: ${messageOf(error)}`)
+    const text = error instanceof Refusal ? error.localizable : data(`${error.name}: ${messageOf(error)}`)
     activity.stop('invalid', text, locateError(activity.sources, error))
   }
 }

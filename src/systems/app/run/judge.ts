@@ -3,7 +3,7 @@ import { isProbed } from '../../../core/app/process/clients/sendCall.ts'
 import { formatValue } from '../../../core/app/process/formatValue.ts'
 import { quoteValue } from '../../../core/app/replay/describeCall.ts'
 import type { Reading } from '../../../core/base/app/race.ts'
-import { data, listed, sentence, type Worded } from '../../../core/base/worded.ts'
+import { data, type LocalizableText, listed, sentence } from '../../../core/base/localizableText.ts'
 import { rejectCode } from '../runtime/activity.ts'
 import { type Call, type Server, type Settled, settle, unwrap } from '../runtime/call.ts'
 import { type Caller, runAs, runAsChecker } from '../runtime/caller.ts'
@@ -125,12 +125,12 @@ export class Judge {
   }
 }
 
-export function describeMissingAwait(name: string): Worded {
+export function describeMissingAwait(name: string): LocalizableText {
   return sentence`${data(name)} can return before one of its calls has finished; is an await missing?`
 }
 
 /** `settled` is null if the invariant hasn't returned. */
-function describeMistake(name: string, settled: Settled | null): Worded | null {
+function describeMistake(name: string, settled: Settled | null): LocalizableText | null {
   const invariant = data(name)
   if (settled === null) return sentence`${invariant} never returns`
   if ('error' in settled)

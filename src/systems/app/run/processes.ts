@@ -1,7 +1,7 @@
 /** Gives each request and worker of a run its copy of the application, and disposes of the copies afterwards. */
 import { formatValue } from '../../../core/app/process/formatValue.ts'
 import { Refusal } from '../../../core/app/refusal.ts'
-import { data, sentence } from '../../../core/base/worded.ts'
+import { data, sentence } from '../../../core/base/localizableText.ts'
 import { settle } from '../runtime/call.ts'
 import { type Caller, runAs } from '../runtime/caller.ts'
 import { Connections } from '../runtime/connections.ts'
@@ -59,7 +59,7 @@ export class Processes {
         const hasFault = process.state === 'running' && this.run.faults.timeouts > 0
         const text =
           error instanceof Refusal
-            ? error.worded
+            ? error.localizable
             : sentence`the application fails to load: ${data(formatValue(error))}`
         if (!hasFault) activity.stop('invalid', text, locateError(activity.sources, error))
         throw error

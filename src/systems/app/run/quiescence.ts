@@ -1,5 +1,5 @@
 /** Waits after each step, until every server has answered or waits for a lock, and all of the application's code waits for us. */
-import { data, sentence } from '../../../core/base/worded.ts'
+import { data, sentence } from '../../../core/base/localizableText.ts'
 import type { Server, Session } from '../runtime/call.ts'
 import { LIMIT_MS } from '../runtime/jobs.ts'
 import { readRealClock, waitAtMost } from '../runtime/realTime.ts'

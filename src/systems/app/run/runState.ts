@@ -2,8 +2,8 @@
 import type { FaultKind } from '../../../core/app/check/checkOptions.ts'
 import type { Check } from '../../../core/app/check/readCheck.ts'
 import type { RaceEvent, RaceEventBody } from '../../../core/base/app/race.ts'
+import type { LocalizableText } from '../../../core/base/localizableText.ts'
 import type { SourceLine } from '../../../core/base/sourceLine.ts'
-import type { Worded } from '../../../core/base/worded.ts'
 import type { Activity } from '../runtime/activity.ts'
 import type { Server } from '../runtime/call.ts'
 import type { Connections } from '../runtime/connections.ts'
@@ -26,7 +26,7 @@ export class CheckContext {
   readonly callers = new Set<string>()
   readonly called = new Set<Server>()
   /** The distinct results of each request, by their text. */
-  readonly results = new Map<string, Map<string, Worded>>()
+  readonly results = new Map<string, Map<string, LocalizableText>>()
   /** For each worker that has thrown without a fault, its first error. */
   readonly workerErrors = new Map<string, string>()
   /** The requests that have returned while a call of theirs was under way. */

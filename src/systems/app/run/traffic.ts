@@ -1,7 +1,7 @@
 /** Holds each call at the gate until the scheduler sends it, and each reply until its caller may have it. */
 import { describeFailure } from '../../../core/app/replay/describeCall.ts'
+import { data, type LocalizableText, sentence } from '../../../core/base/localizableText.ts'
 import type { SourceLine } from '../../../core/base/sourceLine.ts'
-import { data, sentence, type Worded } from '../../../core/base/worded.ts'
 import { type Call, type Reply, type Session, type Settled, unwrap } from '../runtime/call.ts'
 import { runAsChecker } from '../runtime/caller.ts'
 import type { Actor, Process } from './actor.ts'
@@ -238,7 +238,7 @@ export class Traffic {
   }
 }
 
-export function describeServerClock(verb: string): Worded {
+export function describeServerClock(verb: string): LocalizableText {
   return sentence`this ${data(verb)} reads the server's clock, which can't jump as the check needs; pass the time as a parameter, or use the simulation`
 }
 

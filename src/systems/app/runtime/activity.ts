@@ -1,7 +1,7 @@
 /** The migration or check that is under way. Only one can be, because the gates and the guard affect the whole process. */
 import type { PlacedText } from '../../../core/base/app/appResult.ts'
+import { type LocalizableText, sentence } from '../../../core/base/localizableText.ts'
 import type { SourceLine } from '../../../core/base/sourceLine.ts'
-import { sentence, type Worded } from '../../../core/base/worded.ts'
 import { type Call, type Server, unwrap } from './call.ts'
 import { getCaller } from './caller.ts'
 import { Jobs } from './jobs.ts'
@@ -29,7 +29,7 @@ export class Activity {
   ) {}
 
   /** Keeps the first problem. Returns an error for the code that has caused it. */
-  stop(kind: Problem['kind'], text: Worded, place: SourceLine | null = this.findLine()): Error {
+  stop(kind: Problem['kind'], text: LocalizableText, place: SourceLine | null = this.findLine()): Error {
     this.problem ??= { kind, text, place }
     return new Error(text.text)
   }
@@ -50,7 +50,7 @@ export function setActivity(activity: Activity | null): void {
 }
 
 /** Reports a mistake in the application's code, inside or outside a check. */
-export function rejectCode(text: Worded): never {
+export function rejectCode(text: LocalizableText): never {
   throw current?.stop('invalid', text) ?? new Error(text.text)
 }
 
@@ -66,7 +66,7 @@ export function submit(call: Call): Promise<unknown> {
   return Promise.reject(current.stop('unsupported', text))
 }
 
-export function describeStrayCall(text: string): Worded {
+export function describeStrayCall(text: string): LocalizableText {
   return sentence`no request of this check has made the call ${text}; stop whatever runs in the background, or start it in "app"`
 }
 

@@ -27,7 +27,7 @@ export async function runRealCheck(
         : { kind: 'problem', problem, race: null }
     } catch (error) {
       if (!(error instanceof Refusal)) throw error
-      return { kind: 'problem', problem: { kind: 'invalid', text: error.worded, place }, race: null }
+      return { kind: 'problem', problem: { kind: 'invalid', text: error.localizable, place }, race: null }
     }
   })
   const { name, expect } = subject.check

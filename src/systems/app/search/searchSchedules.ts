@@ -1,7 +1,7 @@
 /** Runs the schedules of a check, with more and more preemptions, until one fails or the budget is spent. */
 import { requireKnown } from '../../../core/app/refusal.ts'
 import type { Race } from '../../../core/base/app/race.ts'
-import { data, joined, sentence } from '../../../core/base/worded.ts'
+import { data, joined, sentence } from '../../../core/base/localizableText.ts'
 import type { Chooser } from '../run/choice.ts'
 import { type Outcome, playSchedule, resetServers } from '../run/playSchedule.ts'
 import type { CheckContext } from '../run/runState.ts'

@@ -4,8 +4,15 @@ import { groupResults, listAllowedFaults, listOmissions } from '../../../core/ap
 import type { AppVerdict, Coverage, PlacedText } from '../../../core/base/app/appResult.ts'
 import type { Race } from '../../../core/base/app/race.ts'
 import { sum } from '../../../core/base/collections.ts'
+import {
+  counted,
+  data,
+  joined,
+  type LocalizableText,
+  listed,
+  sentence,
+} from '../../../core/base/localizableText.ts'
 import { ellipsize } from '../../../core/base/text.ts'
-import { counted, data, joined, listed, sentence, type Worded } from '../../../core/base/worded.ts'
 import { describeMissingAwait } from '../run/judge.ts'
 import type { CheckContext } from '../run/runState.ts'
 import { faultErrors } from '../run/traffic.ts'
@@ -23,9 +30,9 @@ const MAX_RESULTS = 6
 
 export function noteResults(context: CheckContext, results: ReadonlyMap<string, unknown>): void {
   for (const [request, result] of results) {
-    const known = context.results.get(request) ?? new Map<string, Worded>()
-    const worded = describeResult(result)
-    if (known.size < MAX_RESULTS) context.results.set(request, known.set(worded.text, worded))
+    const known = context.results.get(request) ?? new Map<string, LocalizableText>()
+    const localizable = describeResult(result)
+    if (known.size < MAX_RESULTS) context.results.set(request, known.set(localizable.text, localizable))
     context.hasSucceeded ||= !(result instanceof Error)
   }
 }
@@ -77,7 +84,7 @@ export function reportProblem({ kind, text, place }: Problem, race: Race | null)
 }
 
 /** Returns the reason why a pass would mean nothing, if there is one. */
-function findIdleness({ subject, called, hasSucceeded, results }: CheckContext): Worded | null {
+function findIdleness({ subject, called, hasSucceeded, results }: CheckContext): LocalizableText | null {
   const [[example] = []] = results.values().map((known) => [...known.values()])
   if (!hasSucceeded && example !== undefined)
     return sentence`every request throws in every run, as in ${example}`
@@ -111,7 +118,7 @@ function reportPass(context: CheckContext, { schedules, servers }: Coverage, tot
     context.usesRandom && sentence`one sequence of Math.random()`,
     isKept && sentence`the application remembers nothing from one run to the next`,
   ]
-  const listResults = (request: string): Worded[] =>
+  const listResults = (request: string): LocalizableText[] =>
     [...(context.results.get(request)?.values() ?? [])].sort((a, b) => (a.text < b.text ? -1 : 1))
   return {
     kind: 'held',
@@ -140,7 +147,7 @@ function listWarnings(
   return texts.map((text) => ({ text, place: null }))
 }
 
-function describeResult(result: unknown): Worded {
+function describeResult(result: unknown): LocalizableText {
   if (!faultErrors.has(Object(result))) return data(ellipsize(quoteValue(result), 60))
   return (result as NodeJS.ErrnoException).code === 'ETIMEDOUT' ? sentence`a timeout` : sentence`a crash`
 }

@@ -6,7 +6,7 @@ import {
 } from '../../../core/app/process/clients/ioredis.ts'
 import { reject, requireKnown } from '../../../core/app/refusal.ts'
 import { requireOptions, requireValid } from '../../../core/app/requireOptions.ts'
-import { sentence } from '../../../core/base/worded.ts'
+import { sentence } from '../../../core/base/localizableText.ts'
 import type { Loan } from '../runtime/connections.ts'
 import { lendMysqlPool, lendPgPool, lendRedis } from './clients.ts'
 import { loadMysql, MysqlServer } from './mysqlServer.ts'

@@ -1,7 +1,7 @@
 /** Draws a grid of small values, with the lines that cut its rows. */
 
+import type { LocalizableText } from '../../../core/base/localizableText.ts'
 import type { Chip, GridPicture, GridRow } from '../../../core/base/statePicture.ts'
-import type { Worded } from '../../../core/base/worded.ts'
 import { columnCount } from '../../../core/draw/idea/gridColumns.ts'
 import { nameFont, withNameFonts } from '../../../core/draw/svg/nameFont.ts'
 import { escapeXml } from '../../../core/draw/svg/svgParts.ts'
@@ -10,7 +10,7 @@ import { marksHtml, steadyHtml } from '../figure/markHtml.ts'
 /** With this many columns, a phone has the name of each row above it. */
 const MANY_COLUMNS = 3
 
-const noteHtml = (note?: Worded): string => (note ? `<small>${escapeXml(note.text)}</small>` : '')
+const noteHtml = (note?: LocalizableText): string => (note ? `<small>${escapeXml(note.text)}</small>` : '')
 
 /** `steps` has the grid at every step of a figure. Each cell has room for what it holds in any of them. */
 export function gridHtml(grid: GridPicture, steps: readonly GridPicture[] = []): string {

@@ -1,5 +1,5 @@
 /** Simulates the package `pg`. */
-import { data, sentence } from '../../../base/worded.ts'
+import { data, sentence } from '../../../base/localizableText.ts'
 import type { QueryResult } from '../../postgres/workingCopy.ts'
 import { refuse } from '../../refusal.ts'
 import { requireOptions, requireValid } from '../../requireOptions.ts'

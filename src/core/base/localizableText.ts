@@ -5,7 +5,7 @@
 import { ellipsize } from './text.ts'
 
 /** Text without a `marking` is a finished sentence, such as a property's, which `say` matches against the catalogs. */
-export interface Worded {
+export interface LocalizableText {
   readonly text: string
   readonly marking?: Marking | undefined
 }
@@ -23,12 +23,12 @@ export interface Template {
 }
 
 /** A plain string is data. */
-export type Part = string | number | Worded
+export type Part = string | number | LocalizableText
 
 export const SLOT = /\{(\d+|n)\}/
 
-/** A tag for template literals. A slot must not contain English, unless that is a `Worded` itself. */
-export function sentence(literals: TemplateStringsArray, ...values: readonly Part[]): Worded {
+/** A tag for template literals. A slot must not contain English, unless that is a `LocalizableText` itself. */
+export function sentence(literals: TemplateStringsArray, ...values: readonly Part[]): LocalizableText {
   return filled(
     literals.reduce((template, literal, i) => `${template}{${i}}${literal}`),
     values,
@@ -36,26 +36,26 @@ export function sentence(literals: TemplateStringsArray, ...values: readonly Par
 }
 
 /** Marks a name, a key, a value, a setting or a dump of state. */
-export function data(text: string): Worded {
+export function data(text: string): LocalizableText {
   return { text, marking: 'data' }
 }
 
 /** Joins names with commas, which a translation replaces with its own. */
-export function listed(names: readonly string[]): Worded {
+export function listed(names: readonly string[]): LocalizableText {
   return { text: names.join(', '), marking: names.some((name) => name.includes(', ')) ? 'data' : 'list' }
 }
 
-export function label(text: string): Worded {
+export function label(text: string): LocalizableText {
   return { text, marking: 'label' }
 }
 
 /** Marks a sentence that a protocol, a property or a check has finished. */
-export function prose(text: string): Worded {
+export function prose(text: string): LocalizableText {
   return { text }
 }
 
 /** Formats a count with its noun, such as `1 state` or `41,302 states`. */
-export function counted(n: number, noun: string, plural = `${noun}s`): Worded {
+export function counted(n: number, noun: string, plural = `${noun}s`): LocalizableText {
   return filled(`{n} ${n === 1 ? noun : plural}`, [grouped(n)])
 }
 
@@ -65,16 +65,16 @@ export function grouped(n: number): string {
 }
 
 /** The separator must be punctuation. */
-export function joined(parts: readonly Part[], separator = ', '): Worded {
+export function joined(parts: readonly Part[], separator = ', '): LocalizableText {
   return filled(parts.map((_, i) => `{${i + 1}}`).join(separator), parts)
 }
 
-export function repeated({ text, marking }: Worded, times: number): Worded {
+export function repeated({ text, marking }: LocalizableText, times: number): LocalizableText {
   return joined([{ text, marking }, `x${times}`], ' ')
 }
 
 /** Marks the `words` as data wherever they occur in a protocol's text, which is otherwise a label. */
-export function labelAround(text: string, words: ReadonlySet<string>): Worded {
+export function labelAround(text: string, words: ReadonlySet<string>): LocalizableText {
   if (words.has(text)) return data(text)
   const values: string[] = []
   const template = text.replace(/[\w-]+/g, (word, at: number) => {
@@ -85,7 +85,7 @@ export function labelAround(text: string, words: ReadonlySet<string>): Worded {
 }
 
 /** Cuts the text like `ellipsize`. Its translation is cut to the same length. */
-export function shortened({ text, marking }: Worded, maxLength: number): Worded {
+export function shortened({ text, marking }: LocalizableText, maxLength: number): LocalizableText {
   if (text.length <= maxLength) return { text, marking }
   if (marking === 'data' || text.length > MAX_SOURCE) return data(ellipsize(text, maxLength))
   return {
@@ -97,14 +97,14 @@ export function shortened({ text, marking }: Worded, maxLength: number): Worded 
 /** A longer text would make the views that store it too large. */
 export const MAX_SOURCE = 1_000
 
-export function fill({ template, values }: Template, textOf: (part: Worded) => string): string {
+export function fill({ template, values }: Template, textOf: (part: LocalizableText) => string): string {
   return template.replace(new RegExp(SLOT, 'g'), (slot, name: string) => {
     const value = values[name === 'n' ? 0 : Number(name) - 1] ?? slot
     return typeof value === 'object' ? textOf(value) : String(value)
   })
 }
 
-function filled(template: string, values: readonly Part[]): Worded {
+function filled(template: string, values: readonly Part[]): LocalizableText {
   const marking = { template, values }
   return { text: fill(marking, ({ text }) => text), marking }
 }
