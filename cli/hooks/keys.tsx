@@ -17,8 +17,8 @@ import {
   actionFor,
   type Binding,
   KEYS,
+  type KeyLabels,
   type ScreenName,
-  type Wording,
 } from '../terminal/keys.ts'
 import { lentTerminal } from '../terminal/lentTerminal.ts'
 import { entriesOf, keysEntry, type MenuEntry } from '../terminal/menu.ts'
@@ -140,7 +140,7 @@ interface KeysOptions<S extends ScreenName> {
   /** Whether to keep every key but the global ones from the listeners underneath. */
   readonly isModal?: boolean
   /** The menu entries that differ from the table's now. An empty one leaves out an action that can't run. */
-  readonly says?: Wording<S>
+  readonly says?: KeyLabels<S>
   /** Returns the entries that come first in the menu, which are the moves of the selection. */
   readonly moves?: () => readonly MenuEntry[]
   /**

@@ -24,7 +24,7 @@ import { puzzlePage } from '../lines/board/puzzlePage.ts'
 import { progressLine } from '../lines/progressLine.ts'
 import { promptHints } from '../lines/promptHints.ts'
 import { positionLines, storyLines } from '../lines/puzzleLines.ts'
-import { type Binding, KEYS, relabelBindings, type Wording } from '../terminal/keys.ts'
+import { type Binding, KEYS, type KeyLabels, relabelBindings } from '../terminal/keys.ts'
 import { type PuzzleGame, usePuzzleGame } from './puzzleGame.tsx'
 
 export interface PuzzleProps {
@@ -187,7 +187,7 @@ function usePuzzleKeys(state: PuzzleState, options: KeyOptions): void {
       back,
       fullScreen: () => setFull(true),
     },
-    { isActive, moves: board.moves, says: menuWording(state) },
+    { isActive, moves: board.moves, says: menuLabels(state) },
   )
   const step = (by: 1 | -1): void => stepThroughSolution(state, by)
   useLectureKeys({ isFull, setFull, step, rewind: () => game.replay([]) }, isActive)
@@ -222,7 +222,7 @@ function taskLines({ goal, shownHints, game: { position } }: PuzzleState, width:
 }
 
 /** Returns the menu entries that can't run now, with an empty text. */
-function menuWording({ game, hasHint, solution }: PuzzleState): Wording<'puzzle'> {
+function menuLabels({ game, hasHint, solution }: PuzzleState): KeyLabels<'puzzle'> {
   return {
     ...(game.position.moves.length === 0 && { undo: '', reset: '' }),
     ...(!game.canRedo && { redo: '' }),

@@ -37,10 +37,10 @@ export function actionFor<S extends ScreenName>(screen: S, name: string): Action
 }
 
 /** Texts that replace those in a screen's table. An empty one hides the action. */
-export type Wording<S extends ScreenName> = { readonly [action in ActionOf<S>]?: string }
+export type KeyLabels<S extends ScreenName> = { readonly [action in ActionOf<S>]?: string }
 
 /** Returns a screen's bindings with some footer labels replaced. */
-export function relabelBindings<S extends ScreenName>(screen: S, labels: Wording<S>): readonly Binding[] {
+export function relabelBindings<S extends ScreenName>(screen: S, labels: KeyLabels<S>): readonly Binding[] {
   const words: { readonly [action: string]: string | undefined } = labels
   return KEYS[screen].map((binding: Binding) => ({
     ...binding,

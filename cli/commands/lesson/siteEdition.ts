@@ -23,12 +23,12 @@ import {
   isTranslated,
   lazyFile,
   lazyPage,
+  localeScript,
   protocolScripts,
   type SiteCourse,
   type SiteFile,
   withoutAnswers,
   withThumbnail,
-  wordingScript,
 } from '../../../src/teaching/export/index.ts'
 import { publicProtocols } from '../../course/publish/publicProtocols.ts'
 import { publicRunPhrases } from '../../course/publish/publicRunPhrases.ts'
@@ -121,7 +121,7 @@ export function readEdition(
   const pageContext = (): PageContext => ({ course, hidesAnswers, withheld: protocols().withheld })
   function* frame(pages: readonly IndexedPage[]): Iterable<EditionFile> {
     yield lazyFile('web/gallery.js', () => dataScript('gallery', gallery().map(withThumbnail)))
-    if (currentLanguage() !== 'en') yield* wordingFiles(exercises, course, phrasesOf, ownRunPhrases)
+    if (currentLanguage() !== 'en') yield* localeFiles(exercises, course, phrasesOf, ownRunPhrases)
     yield* exportSiteFrame(course, pages)
     if (isRoot) {
       for (const [name, source] of site.files) yield { name, source }
@@ -155,7 +155,7 @@ export function readEdition(
 }
 
 /** Yields the scripts that translate the pages, the runs, and the checks of each exercise that has an editor. */
-function* wordingFiles(
+function* localeFiles(
   exercises: readonly Exercise[],
   course: SiteCourse,
   phrasesOf: SiteOptions['phrasesOf'],
@@ -164,7 +164,7 @@ function* wordingFiles(
   const language = currentLanguage()
   const script = (name: string, phrases: () => Phrases): SiteFile =>
     lazyFile(`web/${name}.js`, () => dataScript(name, phrases()))
-  yield lazyFile('web/wording.js', wordingScript)
+  yield lazyFile('web/wording.js', localeScript)
   yield script('runs', () => ({ ...runPhrases(language, packageRoot()), ...ownRunPhrases(language) }))
   yield script('exercises/shared.checks', () => runPhrases(language, packageRoot(), ['checks']))
   for (const one of exercises)

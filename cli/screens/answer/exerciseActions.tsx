@@ -8,7 +8,7 @@ import { useInterrupt, useKeys, useLend } from '../../hooks/keys.tsx'
 import { type Navigation, useNavigation } from '../../hooks/navigation.ts'
 import { wholeAlgorithmLines } from '../../lines/algorithm/wholeCard.ts'
 import type { KeyPress } from '../../terminal/keyPresses.ts'
-import type { Wording } from '../../terminal/keys.ts'
+import type { KeyLabels } from '../../terminal/keys.ts'
 import { BriefLinks } from '../BriefLinks.tsx'
 import { type OpenDebugger, useAnswerTraces } from './answerTraces.ts'
 import type { ExerciseState } from './exerciseState.ts'
@@ -72,7 +72,7 @@ export function useExerciseActions(state: ExerciseState, page: ExercisePage, opt
         else navigation.back()
       },
     },
-    { isActive: options.isActive, says: menuWording(state) },
+    { isActive: options.isActive, says: menuLabels(state) },
   )
   useInterrupt(() => {
     const isStopped = checks.stop()
@@ -132,7 +132,7 @@ function readingActions(state: ExerciseState, { show, visit }: Navigation) {
 }
 
 /** Returns the menu entries that differ from the key table's. An empty text leaves the entry out. */
-function menuWording(state: ExerciseState): Wording<'exercise'> {
+function menuLabels(state: ExerciseState): KeyLabels<'exercise'> {
   const { report } = state.checks
   const trace = state.failed?.trace ?? null
   return {

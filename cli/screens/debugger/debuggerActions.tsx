@@ -15,7 +15,7 @@ import { useLectureKeys } from '../../hooks/lecture.ts'
 import { type Navigation, useNavigation } from '../../hooks/navigation.ts'
 import { ZOOMS } from '../../lines/trace/timeline.ts'
 import type { KeyPress } from '../../terminal/keyPresses.ts'
-import type { Wording } from '../../terminal/keys.ts'
+import type { KeyLabels } from '../../terminal/keys.ts'
 import { Choose } from '../Choose.tsx'
 import { useAddToNotebook } from '../notebook/addToNotebook.tsx'
 import { TraceFilter } from '../TraceFilter.tsx'
@@ -80,7 +80,7 @@ export function useDebuggerActions(state: DebuggerState, body: DebuggerBody, opt
       fullScreen: () => setFull(true),
       back: goBack,
     },
-    { isActive, moves: body.board.moves, says: menuWording(state) },
+    { isActive, moves: body.board.moves, says: menuLabels(state) },
   )
   useLectureKeys({ isFull, setFull, ...lectureActions(state, moves) }, isActive)
 }
@@ -236,7 +236,7 @@ function chooseTrace({ where, open }: DebuggerState, show: Navigation['show']): 
 const NEEDS_RUN = { request: '', partition: '', oneWay: '', edit: '', lesson: '', pictures: '' }
 
 /** Returns the menu entries that differ from the key table's. An empty text leaves the entry out. */
-function menuWording({ open, views }: DebuggerState): Wording<'world'> {
+function menuLabels({ open, views }: DebuggerState): KeyLabels<'world'> {
   const { walk, at } = open.trace
   const isPartitioned = Boolean(walk.run?.worlds[at]?.cut.length)
   return {

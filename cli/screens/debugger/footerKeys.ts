@@ -1,6 +1,12 @@
 /** Chooses the key hints in the debugger's footer, which depend on the view and on the selection. */
 import { t } from '../../../src/core/base/language.ts'
-import { type ActionOf, type Binding, relabelBindings, shownKey, type Wording } from '../../terminal/keys.ts'
+import {
+  type ActionOf,
+  type Binding,
+  type KeyLabels,
+  relabelBindings,
+  shownKey,
+} from '../../terminal/keys.ts'
 import type { DebuggerBody } from './debuggerBody.ts'
 import type { DebuggerState } from './debuggerState.ts'
 
@@ -18,7 +24,7 @@ export function debuggerKeys(state: DebuggerState, { board }: DebuggerBody): rea
     ...(isScrolling && { up: t('scroll') }),
     ...(hasSelection && board.labels),
   })
-  const shown: Wording<'world'> = {
+  const shown: KeyLabels<'world'> = {
     power: walk.nodes.length === 1 ? '1' : `1-${Math.min(9, walk.nodes.length)}`,
     ...(isAtEnd && { right: '←' }),
     ...(isScrolling && { up: '↑↓' }),
@@ -37,7 +43,7 @@ function enterLabel({ tour, isPartOver }: DebuggerState): string {
 }
 
 /** Labels each key that toggles with what it leads to, and hides those that this trace doesn't support. */
-function viewLabels({ open, views, playback }: DebuggerState): Wording<'world'> {
+function viewLabels({ open, views, playback }: DebuggerState): KeyLabels<'world'> {
   const { run, codeAt } = open.trace.walk
   return {
     play: playback.isPlaying ? t('pause') : t('play'),

@@ -20,7 +20,7 @@ import { useNotice } from '../../hooks/notice.ts'
 import { useRoom } from '../../hooks/room.ts'
 import { scrollActions, useScroll } from '../../hooks/scroll.ts'
 import { debriefLines, feedbackLine, findingsLines, ticketLines } from '../../lines/incidentLines.ts'
-import { type Binding, relabelBindings, type Wording } from '../../terminal/keys.ts'
+import { type Binding, type KeyLabels, relabelBindings } from '../../terminal/keys.ts'
 import {
   alibiEntries,
   cite,
@@ -157,7 +157,7 @@ function useIncidentKeys(state: IncidentState, options: KeyOptions): void {
         else back()
       },
     },
-    { isActive: !isTyping, moves: () => alibiEntries(state), says: menuWording(state) },
+    { isActive: !isTyping, moves: () => alibiEntries(state), says: menuLabels(state) },
   )
   useKeys(
     'find',
@@ -203,7 +203,7 @@ function textLines({ investigation, workbench, page }: IncidentState, width: num
 }
 
 /** Returns the menu entries that can't run now, with an empty text. */
-function menuWording(state: IncidentState): Wording<'incident'> {
+function menuLabels(state: IncidentState): KeyLabels<'incident'> {
   return {
     [state.page]: '',
     ...(!hasAnotherNight(state) && { another: '' }),

@@ -14,7 +14,7 @@ import {
 import { JUDGMENTS } from '../../../src/lessons/run/judgments.ts'
 import { canPlay } from '../../lines/lesson/figureCell.ts'
 import { partFolds } from '../../lines/lesson/pieces.ts'
-import { type Binding, relabelBindings, type Wording, withDigits } from '../../terminal/keys.ts'
+import { type Binding, type KeyLabels, relabelBindings, withDigits } from '../../terminal/keys.ts'
 import { type CardCursor, cursorLabel } from './cardCursor.ts'
 import type { DocumentModel } from './documentModel.ts'
 import type { EnterAct } from './lessonEnter.ts'
@@ -173,7 +173,7 @@ function digitsLabel({ kind }: Cell): string {
 }
 
 /** Returns the menu entries that differ from the key table's. An empty text leaves the entry out. */
-export function lessonMenu(lesson: DocumentModel, page: LessonPage): Wording<'lesson'> {
+export function lessonMenu(lesson: DocumentModel, page: LessonPage): KeyLabels<'lesson'> {
   const { cell } = page
   const run = cell !== null && isRun(cell) ? cell : null
   const hasCluster = run !== null && !isRecorded(run) && !lesson.isHistory(run.id) && !isAppCell(run)

@@ -3,7 +3,7 @@ import { basename, relative } from 'node:path'
 import { t, tn } from '../../../src/core/base/language.ts'
 import { isAppCell, isRun } from '../../../src/lessons/format/lesson.ts'
 import { INTRO } from '../../../src/lessons/run/applyEdits.ts'
-import { type Binding, relabelBindings, type Wording } from '../../terminal/keys.ts'
+import { type Binding, type KeyLabels, relabelBindings } from '../../terminal/keys.ts'
 import type { MenuEntry } from '../../terminal/menu.ts'
 import { READ_ON } from '../lesson/lessonEnter.ts'
 import type { LessonPage } from '../lesson/lessonPage.ts'
@@ -51,7 +51,7 @@ export function notebookKeys({ lesson, page, own, enter }: LessonState): readonl
 }
 
 /** The entries of a lesson's menu that `notebookMenu` replaces, or that a notebook has no use for. */
-export const NOT_IN_NOTEBOOKS: Wording<'lesson'> = {
+export const NOT_IN_NOTEBOOKS: KeyLabels<'lesson'> = {
   commands: '',
   prompt: '',
   note: '',

@@ -21,7 +21,7 @@ import { ratingLines } from '../../lines/review/flashcardLines.ts'
 import { reviewPage } from '../../lines/review/reviewPage.ts'
 import { roundPane, roundSigns } from '../../lines/review/roundLines.ts'
 import type { KeyPress } from '../../terminal/keyPresses.ts'
-import { type Binding, relabelBindings, type Wording, withDigits } from '../../terminal/keys.ts'
+import { type Binding, type KeyLabels, relabelBindings, withDigits } from '../../terminal/keys.ts'
 import { FlashcardRun } from './FlashcardRun.tsx'
 
 interface ReviewProps {
@@ -60,7 +60,7 @@ export function Review({ first, kernelFor = newKernel }: ReviewProps) {
   useKeys(
     'review',
     { ...actions, ...scrolling, proceed: below > 0 ? scrolling.pageDown : actions.proceed },
-    { says: menuWording(session) },
+    { says: menuLabels(session) },
   )
 
   const title = t(TITLES[session.mode])
@@ -161,7 +161,7 @@ function canShowRun({ flashcard, phase }: ReviewSession): boolean {
 }
 
 /** Returns the menu entries that can't run now, with an empty text. */
-function menuWording(session: ReviewSession): Wording<'review'> {
+function menuLabels(session: ReviewSession): KeyLabels<'review'> {
   return {
     ...(!canShowRun(session) && { run: '' }),
     ...(session.flashcard === null && { lesson: '', skip: '' }),

@@ -26,7 +26,7 @@ export function RunningStore({ model, choice }: { readonly model: StoreModel; re
   const [notice, notify] = useNotice()
   const [selected, select] = useState(0)
   const member = members[selected]!
-  const { shards, shardActions, shardWording } = useShards(model, member, notify)
+  const { shards, shardActions, shardLabels } = useShards(model, member, notify)
   const hasShards = shards !== undefined
 
   const partition = (): void => {
@@ -53,7 +53,7 @@ export function RunningStore({ model, choice }: { readonly model: StoreModel; re
       },
       back,
     },
-    { says: shardWording, moves },
+    { says: shardLabels, moves },
   )
 
   const node = member.name
@@ -94,7 +94,7 @@ function useShards(model: StoreModel, member: Member, notify: Notify) {
       previousShard: () => withShards(() => select((shard + owners.length - 1) % owners.length)),
       move: () => withShards(move),
     },
-    shardWording: hasShards
+    shardLabels: hasShards
       ? { move: t('Move shard {shard} to group {group}', { shard, group: destination }) }
       : { nextShard: '', previousShard: '' },
   }

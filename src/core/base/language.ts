@@ -16,7 +16,7 @@ type Values = { readonly [name: string]: string | number }
 export type Say = (text: LocalizableText) => string
 
 /** The implementation is loaded only for a translation. */
-export interface GeneratedWording {
+export interface GeneratedTranslator {
   readonly say: Say
   view(view: View): View
   scene(scene: Scene): Scene
@@ -24,42 +24,42 @@ export interface GeneratedWording {
   add(phrases: Phrases): void
 }
 
-export interface Wording {
+export interface Locale {
   readonly language: string
   readonly phrases: Phrases
   /** A web page sets this when it first runs something. */
-  generated?: GeneratedWording | undefined
+  generated?: GeneratedTranslator | undefined
 }
 
-const ENGLISH: Wording = { language: 'en', phrases: {} }
+const ENGLISH: Locale = { language: 'en', phrases: {} }
 
 /** A translated web page sets this before any of its bundles loads, and each bundle has a copy of this module. */
-const preset = (globalThis as { splitbrain?: { wording?: Wording } }).splitbrain?.wording
+const preset = (globalThis as { splitbrain?: { wording?: Locale } }).splitbrain?.wording
 
-let wording: Wording = preset ?? ENGLISH
+let locale: Locale = preset ?? ENGLISH
 
-export function setPhrases(language: string, phrases: Phrases, generated?: GeneratedWording): void {
-  wording = { language, phrases, generated }
+export function setPhrases(language: string, phrases: Phrases, generated?: GeneratedTranslator): void {
+  locale = { language, phrases, generated }
 }
 
 /** Renders text that is stored or compared, and so must not depend on the language. */
 export function inEnglish<T>(render: () => T): T {
-  return inWording(ENGLISH, render)
+  return inLocale(ENGLISH, render)
 }
 
 /** Returns a function that renders in the language that is current now, even after it has changed. */
 export function pinLanguage(): <T>(render: () => T) => T {
-  const pinned = wording
-  return (render) => inWording(pinned, render)
+  const pinned = locale
+  return (render) => inLocale(pinned, render)
 }
 
-function inWording<T>(other: Wording, render: () => T): T {
-  const chosen = wording
-  wording = other
+function inLocale<T>(other: Locale, render: () => T): T {
+  const chosen = locale
+  locale = other
   try {
     return render()
   } finally {
-    wording = chosen
+    locale = chosen
   }
 }
 
@@ -69,7 +69,7 @@ function inWording<T>(other: Wording, render: () => T): T {
  */
 export function say(text: string | LocalizableText): string {
   const localizable = typeof text === 'string' ? { text } : text
-  return wording.generated?.say(localizable) ?? localizable.text
+  return locale.generated?.say(localizable) ?? localizable.text
 }
 
 /** Like `say`, for a heading or a status. It also translates a single word, which `say` takes for a name. */
@@ -79,7 +79,7 @@ export function sayLabel(text: string): string {
 
 /** Returns a translated copy of a view, which must not change later. */
 export function sayView<Kind extends View>(view: Kind): Kind {
-  return (wording.generated?.view(view) ?? view) as Kind
+  return (locale.generated?.view(view) ?? view) as Kind
 }
 
 export function sayEvent(what: TimelineRow['what']): TimelineRow['what'] {
@@ -91,25 +91,25 @@ export function sayPicture<Shape extends StatePicture>(picture: Shape): Shape {
 }
 
 export function sayScene<Drawn extends Scene>(scene: Drawn): Drawn {
-  return (wording.generated?.scene(scene) ?? scene) as Drawn
+  return (locale.generated?.scene(scene) ?? scene) as Drawn
 }
 
 export function sayLive(view: LiveView): LiveView {
-  return wording.generated?.live(view) ?? view
+  return locale.generated?.live(view) ?? view
 }
 
 /** Lets `say` use another catalog until the language changes. */
 export function addTemplates(table: Phrases): void {
-  wording.generated?.add(table)
+  locale.generated?.add(table)
 }
 
 /** Returns a tag such as `en` or `zh-CN`. */
 export function currentLanguage(): string {
-  return wording.language
+  return locale.language
 }
 
 export function currentPhrases(): Phrases {
-  return wording.phrases
+  return locale.phrases
 }
 
 /**
@@ -117,14 +117,14 @@ export function currentPhrases(): Phrases {
  * the source, so pass a string literal, or one that was marked with `phrase`.
  */
 export function t(english: string, values?: Values): string {
-  const { phrases } = wording
+  const { phrases } = locale
   if (!Object.hasOwn(phrases, english)) return fillPlaceholders(english, values)
   return fillPlaceholders(withoutNeedlessSpaces(phrases[english]!, values), values)
 }
 
 /** Like `t`, for a phrase that contains the number `{n}`. A translation has one form, keyed by `many`. */
 export function tn(n: number, one: string, many: string, values?: Values): string {
-  return t(n === 1 && !Object.hasOwn(wording.phrases, many) ? one : many, {
+  return t(n === 1 && !Object.hasOwn(locale.phrases, many) ? one : many, {
     n: String(n).replace(/\B(?=(?:\d{3})+$)/g, ','),
     ...values,
   })

@@ -4,7 +4,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { type Phrases, setPhrases, t } from '../../core/base/language.ts'
-import { generatedWording } from '../../core/draw/translate/generatedWording.ts'
+import { createTranslator } from '../../core/draw/translate/createTranslator.ts'
 import { contentKey } from '../../host/files/contentKey.ts'
 import { CourseFileProblem, readCourseFile } from '../../host/files/courseFiles.ts'
 import { kitFile } from '../../host/files/kitFile.ts'
@@ -40,7 +40,7 @@ export function useLanguage(language: string, courseFolder: string): void {
   setPhrases(
     language,
     { ...table('gallery'), ...table('screens'), ...table('names') },
-    generatedWording(() => runPhrases(language, courseFolder, ['commands', 'checks', 'runs'])),
+    createTranslator(() => runPhrases(language, courseFolder, ['commands', 'checks', 'runs'])),
   )
   setTranslator({
     lesson(lesson, folder, content) {

@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { currentLanguage, currentPhrases, type Wording } from '../../core/base/language.ts'
+import { currentLanguage, currentPhrases, type Locale } from '../../core/base/language.ts'
 import { escapeJsonControls } from '../../core/draw/controlCharacters.ts'
 import { kitFile } from '../../host/files/kitFile.ts'
 import { packageRoot } from '../../host/files/packageRoot.ts'
@@ -47,12 +47,12 @@ export function dataScript(name: string, value: unknown): SiteFile {
 }
 
 /** Returns the translations that the scripts need, without those of the terminal. Call `builtFiles` first. */
-export function wordingScript(): SiteFile {
+export function localeScript(): SiteFile {
   const used = new Set<string>(JSON.parse(readFileSync(join(webFolder(), PHRASES), 'utf8')))
   const phrases = Object.fromEntries(
     Object.entries(currentPhrases()).filter(([english]) => used.has(english)),
   )
-  return dataScript('wording', { language: currentLanguage(), phrases } satisfies Wording)
+  return dataScript('wording', { language: currentLanguage(), phrases } satisfies Locale)
 }
 
 /** Tells whether each language has its own version of a script. `loadBundle` looks for the others at the root. */

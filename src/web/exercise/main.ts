@@ -9,7 +9,7 @@ import { CourseStorage } from '../storage/courseStorage.ts'
 import { OpenAnswer } from '../storage/openAnswer.ts'
 import { AnswerEditor, type CreateEditor } from './answerEditor.ts'
 import { earlierResult } from './earlierResult.ts'
-import { loadWording } from './loadWording.ts'
+import { loadLocale } from './loadLocale.ts'
 import { addPanes } from './panes.ts'
 import type { Runner } from './runner.ts'
 import { WORDS } from './words.ts'
@@ -33,7 +33,7 @@ export async function mount(root: HTMLElement): Promise<void> {
   )
   await answer.refresh()
   const earlier = ownValue((await storage.progress()).exercises, id) ?? NOT_TRIED
-  if (earlier.checks > 0) await loadWording(id).catch(() => {})
+  if (earlier.checks > 0) await loadLocale(id).catch(() => {})
 
   const [results, cluster, work] = [
     el('section', '', ...earlierResult(earlier, exercise)),
@@ -47,7 +47,7 @@ export async function mount(root: HTMLElement): Promise<void> {
   const loadRunner = async (): Promise<Runner> => {
     const [bundle] = await Promise.all([
       loadBundle<typeof import('./runner.ts')>('exerciseRunner'),
-      loadWording(id),
+      loadLocale(id),
     ])
     runner ??= new bundle.Runner({
       exercise,

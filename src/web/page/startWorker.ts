@@ -2,7 +2,7 @@
  * Runs a bundle in a worker inside a sandboxed frame. The frame has no origin, so the worker can't reach the
  * site's storage, and the page survives if the worker runs out of memory.
  */
-import { currentLanguage, currentPhrases, type Wording } from '../../core/base/language.ts'
+import { currentLanguage, currentPhrases, type Locale } from '../../core/base/language.ts'
 import { FRAME_HTML } from '../../teaching/html/workerFrame.ts'
 import { loadBundle } from './loadBundle.ts'
 
@@ -55,7 +55,7 @@ export async function startWorker<Request, Reply>(
     else if ('error' in data) onError(data.error)
     else onMessage(data.data)
   }
-  const wording: Wording = { language: currentLanguage(), phrases: currentPhrases() }
+  const wording: Locale = { language: currentLanguage(), phrases: currentPhrases() }
   frame.contentWindow!.postMessage(
     `self.splitbrain=${JSON.stringify({ wording })};${templates};(${code})()`,
     '*',

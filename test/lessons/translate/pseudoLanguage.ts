@@ -10,8 +10,8 @@ import { templateCatalogs } from '../../../cli/commands/translate/templateSource
 import { type Translatable, translatableIn } from '../../../cli/commands/translate/translatable.ts'
 import { setLanguage } from '../../../cli/course/chooseLanguage.ts'
 import { readLessons } from '../../../cli/course/readLessons.ts'
-import { type GeneratedWording, type Phrases, setPhrases, t } from '../../../src/core/base/language.ts'
-import { generatedWording } from '../../../src/core/draw/translate/generatedWording.ts'
+import { type GeneratedTranslator, type Phrases, setPhrases, t } from '../../../src/core/base/language.ts'
+import { createTranslator } from '../../../src/core/draw/translate/createTranslator.ts'
 import { translateExercises } from '../../../src/exercises/translate/translateExercises.ts'
 import { packageRoot } from '../../../src/host/files/packageRoot.ts'
 import { setTranslator } from '../../../src/lessons/format/translator.ts'
@@ -53,7 +53,7 @@ function collectData(part: unknown, isData = false): void {
     else collectData(inner, key === 'values' || (isData && Array.isArray(part)))
 }
 
-function collectingData(wording: GeneratedWording): GeneratedWording {
+function collectingData(translator: GeneratedTranslator): GeneratedTranslator {
   const seen = new WeakSet<object>()
   const collecting = (translate) => (original) => {
     if (!seen.has(original)) collectData(original)
@@ -62,9 +62,9 @@ function collectingData(wording: GeneratedWording): GeneratedWording {
     if (typeof result === 'object') seen.add(result)
     return result
   }
-  const { say, view, scene, live } = wording
+  const { say, view, scene, live } = translator
   return {
-    ...wording,
+    ...translator,
     say: collecting(say),
     view: collecting(view),
     scene: collecting(scene),
@@ -93,7 +93,7 @@ export async function usePseudoLanguage(exercises: readonly string[] = []): Prom
   setPhrases(
     'zh-CN',
     phrasesOf(catalogs.filter(({ name }) => /^course\/(?:screens|names|gallery)$/.test(name))),
-    collectingData(generatedWording(() => templates)),
+    collectingData(createTranslator(() => templates)),
   )
   setTranslator({
     lesson: (lesson) => ({ ...replaceLesson(lesson, replace), unit: t(lesson.unit) }),

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { label } from '../../../src/core/base/localizableText.ts'
 import { lineText, type View } from '../../../src/core/base/view.ts'
 import { paintTimeline } from '../../../src/core/draw/paint/paintTimeline.ts'
-import { generatedWording } from '../../../src/core/draw/translate/generatedWording.ts'
+import { createTranslator } from '../../../src/core/draw/translate/createTranslator.ts'
 import { Templates } from '../../../src/core/draw/translate/templates.ts'
 import { textWidth } from '../../../src/core/draw/wrap.ts'
 import { templatesIn } from '../../../src/lessons/translate/templatesIn.ts'
@@ -65,13 +65,13 @@ test.each([
   expect(templates.say(english)).toBe(chinese)
 })
 
-const wording = generatedWording(() => ({
+const translator = createTranslator(() => ({
   ...runPhrases('zh-CN', process.cwd(), ['commands', 'checks', 'runs']),
   ...phrasesIn('lessons/zh-CN/exercises/tcc.po', 'zh-CN', 'exercises'),
 }))
 
-const say = (text: string) => wording.say({ text })
-const sayLabel = (text: string) => wording.say(label(text))
+const say = (text: string) => translator.say({ text })
+const sayLabel = (text: string) => translator.say(label(text))
 
 test('a status is translated although it is a single word', () => {
   expect(['primary', 'primary T2, paused'].map(sayLabel)).toEqual(['主节点', '主节点 T2，已暂停'])
@@ -192,7 +192,7 @@ test.each([
     'n1 向 ann 回复了错误 11，但其命令仍可能被应用。',
   ],
 ])('a failure of %s is translated as a whole: %s', { tags: 'full' }, (exercise, english, expected) => {
-  const ofExercise = generatedWording(() => ({
+  const ofExercise = createTranslator(() => ({
     ...runPhrases('zh-CN', process.cwd(), ['commands', 'checks', 'runs']),
     ...phrasesIn(`lessons/zh-CN/exercises/${exercise}.po`, 'zh-CN', 'exercises'),
   }))
@@ -206,7 +206,7 @@ test('a line of a log is not taken for a list of statuses', () => {
 test("a tree's labels are translated, unless they are the names under a path", () => {
   const labelsUnder = (root: string) => {
     const rows = [root, 'directly'].map((label, depth) => ({ depth, label, value: '', note: '' }))
-    return JSON.stringify(wording.view({ kind: 'picture', picture: { shape: 'tree', rows } } as View))
+    return JSON.stringify(translator.view({ kind: 'picture', picture: { shape: 'tree', rows } } as View))
   }
   expect(labelsUnder('l4 said')).toContain('直接')
   expect(labelsUnder('/lock')).toContain('directly')

@@ -11,7 +11,7 @@ import { oneFilePolicy } from '../contentPolicy.ts'
 import { documentWriter } from '../documentWriter.ts'
 import type { ExportInput } from '../exportInput.ts'
 import { lessonHtml } from '../lessonHtml.ts'
-import { builtFiles, wordingScript } from '../siteScripts.ts'
+import { builtFiles, localeScript } from '../siteScripts.ts'
 import LIVE_ALGORITHM_STYLE from '../styles/liveAlgorithm.css' with { type: 'text' }
 import LIVE_FIGURE_STYLE from '../styles/liveFigure.css' with { type: 'text' }
 import LIVE_LESSON_STYLE from '../styles/liveLesson.css' with { type: 'text' }
@@ -56,7 +56,7 @@ export function exportLiveHtml(given: ExportInput, source: Buffer, code: LiveCod
 /** Returns the scripts that run as the page loads. A `<` in the wording can only be part of a string. */
 function firstScripts(built: ReadonlyMap<string, Buffer>): readonly string[] {
   const page = `${built.get('web/page.js')}`
-  return currentLanguage() === 'en' ? [page] : [wordingScript().text.replaceAll('<', '\\u003c'), page]
+  return currentLanguage() === 'en' ? [page] : [localeScript().text.replaceAll('<', '\\u003c'), page]
 }
 
 function styleSheet(built: ReadonlyMap<string, Buffer>): string {

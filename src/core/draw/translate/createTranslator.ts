@@ -1,5 +1,5 @@
 /** Translates what runs and checks generate. It is stored in English, and marked with what it is made of. */
-import type { GeneratedWording, Phrases } from '../../base/language.ts'
+import type { GeneratedTranslator, Phrases } from '../../base/language.ts'
 import { fill, type LocalizableText, type Template } from '../../base/localizableText.ts'
 import { commaList } from '../../base/phrasing.ts'
 import { ellipsize } from '../../base/text.ts'
@@ -10,7 +10,7 @@ import { translateView } from './translateView.ts'
 import { punctuate, tidy } from './typography.ts'
 
 /** `load` is called when the first text needs it. */
-export function generatedWording(load: () => Phrases): GeneratedWording {
+export function createTranslator(load: () => Phrases): GeneratedTranslator {
   let loaded: Templates | undefined
   let latest: Phrases | undefined
   let copies = new WeakMap<object, object>()
@@ -21,7 +21,7 @@ export function generatedWording(load: () => Phrases): GeneratedWording {
   }
   /** Renderers call each other, so a copy may come back, and must not be translated again. */
   const once =
-    <T extends object>(copy: (original: T, say: GeneratedWording['say']) => T) =>
+    <T extends object>(copy: (original: T, say: GeneratedTranslator['say']) => T) =>
     (original: T): T => {
       if (!copies.has(original)) {
         const result = copy(original, say)

@@ -4,7 +4,7 @@ import { loadBundle } from '../page/loadBundle.ts'
 import { loadTemplates } from '../page/startWorker.ts'
 
 /** Call it before the page displays a result or starts a worker. */
-export async function loadWording(id: string): Promise<void> {
+export async function loadLocale(id: string): Promise<void> {
   if (currentLanguage() === 'en') return
   const names = ['runs', 'exercises/shared.checks', `exercises/${id}.wording`]
   const [runs, ...own] = await Promise.all(names.map((name) => loadBundle<Phrases>(name)))
