@@ -11,16 +11,16 @@ import { oneOf, splitWords } from '../../src/core/scenario/words.ts'
 import { WorkspaceProblem } from '../../src/host/files/fileErrors.ts'
 import { tryReadFolder } from '../../src/host/files/tryRead.ts'
 import { readWorkspaceFile, updateFile } from '../../src/learner/workspace/updateFile.ts'
-import type { Desk } from './desk.ts'
 import { newSession } from './newSession.ts'
+import type { NotebookStorage } from './notebookStorage.ts'
 import { traceText } from './walk.ts'
 
 export class LastingSaves {
-  constructor(private readonly desk: Desk) {}
+  constructor(private readonly storage: NotebookStorage) {}
 
   get names(): string[] {
     const files =
-      ignoreError(WorkspaceProblem, () => tryReadFolder(join(this.desk.workspace, 'stories'))) ?? []
+      ignoreError(WorkspaceProblem, () => tryReadFolder(join(this.storage.workspace, 'stories'))) ?? []
     return files.flatMap((file) => /^([\w-]+)\.story$/.exec(file)?.[1] ?? [])
   }
 
@@ -31,7 +31,7 @@ export class LastingSaves {
     try {
       const text = traceText(session)
       updateFile(
-        { folder: this.desk.workspace },
+        { folder: this.storage.workspace },
         fileOf(name),
         () => text,
         new Date(),
@@ -59,7 +59,7 @@ export class LastingSaves {
   private tokenOf(name: string): string {
     try {
       const session = newSession()
-      const text = readWorkspaceFile({ folder: this.desk.workspace }, fileOf(name))
+      const text = readWorkspaceFile({ folder: this.storage.workspace }, fileOf(name))
       const stopped = replayRun(session, readStory(text ?? ''))
       if (stopped !== null) throw new ScenarioProblem(0, stopped)
       return session.token()

@@ -12,8 +12,8 @@ import { type TypedBlock, typedBlock } from '../../src/lessons/notebook/promptCe
 import type { KernelClient, Outcome, RequestCallbacks } from '../../src/lessons/run/kernel/kernel.ts'
 import type { KernelRequest } from '../../src/lessons/run/kernel/kernelMessages.ts'
 import { dateWords, notSavedWords, returnWords } from '../lines/notebookWords.ts'
-import type { Desk } from './desk.ts'
 import { LastingSaves } from './lastingSaves.ts'
+import type { NotebookStorage } from './notebookStorage.ts'
 
 type Done = Extract<Outcome, { kind: 'done' }>
 
@@ -28,11 +28,11 @@ export class RecordingKernel implements KernelClient {
   /** `writer` is null if lines aren't recorded. */
   constructor(
     private readonly inner: KernelClient,
-    readonly desk: Desk,
+    readonly storage: NotebookStorage,
     readonly writer: NotebookWriter | null,
   ) {
     this.notebook = inner.notebook
-    this.saves = new LastingSaves(desk)
+    this.saves = new LastingSaves(storage)
   }
 
   /** The lines that have succeeded, without the false starts, whether or not there is a writer. */
@@ -79,15 +79,15 @@ export class RecordingKernel implements KernelClient {
 
   /** Leaves the notebook's name, and any lines that it lacks, to be printed on exit. */
   close(): void {
-    const { inner, writer, desk } = this
+    const { inner, writer, storage } = this
     inner.close()
     if (writer === null) return
     writer.add([])
     if (writer.path !== null) {
-      writer.markAsRun(desk.workspace)
-      desk.saved.add(returnWords(desk.workspace, writer.path))
+      writer.markAsRun(storage.workspace)
+      storage.saved.add(returnWords(storage.workspace, writer.path))
     }
-    if (writer.problem !== null) desk.unsaved.push(notSavedWords(writer.problem), writer.unwrittenText)
+    if (writer.problem !== null) storage.unsaved.push(notSavedWords(writer.problem), writer.unwrittenText)
   }
 
   #record(line: string, { result }: Done, from: number): void {
@@ -114,9 +114,9 @@ export class RecordingKernel implements KernelClient {
 }
 
 /** Returns the writer of a new session's notebook, or null if the learner has turned those off. */
-export function sessionWriter(desk: Desk, now = new Date()): NotebookWriter | null {
+export function sessionWriter(storage: NotebookStorage, now = new Date()): NotebookWriter | null {
   if (process.env['SPLITBRAIN_SESSIONS'] === 'off') return null
   const local = new Date(now.getTime() - now.getTimezoneOffset() * 60_000).toISOString()
   const title = t('Prompt, {date}, {time}', { date: dateWords(now), time: local.slice(11, 16) })
-  return new NotebookWriter(() => createNotebook(desk.workspace, title, `prompt-${local.slice(0, 10)}`))
+  return new NotebookWriter(() => createNotebook(storage.workspace, title, `prompt-${local.slice(0, 10)}`))
 }

@@ -10,10 +10,10 @@ import { runsOfUnits } from '../../src/lessons/format/lesson.ts'
 import { Frame } from '../components/Frame.tsx'
 import { Panes } from '../components/Panes.tsx'
 import type { Course } from '../course/course.ts'
-import { useDesk } from '../hooks/desk.ts'
 import { useIsFront } from '../hooks/front.ts'
 import { useKeys } from '../hooks/keys.tsx'
 import { FrontContext, type Place, useNavigation } from '../hooks/navigation.ts'
+import { useNotebookStorage } from '../hooks/notebookStorage.ts'
 import { useNotice } from '../hooks/notice.ts'
 import { useProgress } from '../hooks/progress.ts'
 import { useRoom } from '../hooks/room.ts'
@@ -52,7 +52,7 @@ export function CourseMap({ course, start, language }: CourseMapProps) {
   const { show, visit, browse, load, leave } = useNavigation()
   const [notice, notify] = useNotice(course.problems[0] ?? course.saveWarning ?? language?.notice)
   const review = useReview(course, notify)
-  const desk = useDesk()
+  const storage = useNotebookStorage()
   const showOnceLoaded = useShowOnceLoaded()
   const { width } = useRoom()
   // The map lies under the first screen, whose first frame shouldn't wait for it.
@@ -62,7 +62,9 @@ export function CourseMap({ course, start, language }: CourseMapProps) {
   const marked = items[at]
 
   const openPrompt = (): void =>
-    load(import('./repl/sessionScreen.tsx').then(({ sessionScreen }) => sessionScreen(course, desk, notify)))
+    load(
+      import('./repl/sessionScreen.tsx').then(({ sessionScreen }) => sessionScreen(course, storage, notify)),
+    )
   const openNotebooks = (): void => browse(notebooksScreen(course))
   const open = (): void => {
     if (at === NOTEBOOKS_ROW) return openNotebooks()

@@ -13,15 +13,15 @@ import type { KernelClient } from '../../src/lessons/run/kernel/kernel.ts'
 import type { Cluster } from '../../src/systems/runtime/index.ts'
 import type { AnswerKernel } from '../course/answerKernel.ts'
 import type { Course } from '../course/course.ts'
-import { Desk } from '../course/desk.ts'
 import type { LiveProtocols } from '../course/liveProtocols.ts'
+import { NotebookStorage } from '../course/notebookStorage.ts'
 import type { OpenIncident } from '../course/openIncident.ts'
 import type { RecordingKernel } from '../course/recordingKernel.ts'
 import type { OpenTrace } from '../course/walk.ts'
 import { UsageProblem } from '../errors.ts'
-import { DeskContext } from '../hooks/desk.ts'
 import { EditContext, type EditProtocol, type EditRequest } from '../hooks/editProtocol.ts'
 import type { Place } from '../hooks/navigation.ts'
+import { NotebookStorageContext } from '../hooks/notebookStorage.ts'
 import { ScreenStack } from '../hooks/screenStack.ts'
 import { onEndProcess } from '../limits/endProcess.ts'
 import { lastItem } from '../lines/map/mapProgress.ts'
@@ -60,23 +60,27 @@ export async function showCourse(
   const place = options.at ?? lastItem(course)
   const path = chosenPath(course.progress.path, course.lessons)
   const homes = homeScreens(course, stack, setting.ascii)
-  const desk = new Desk(setting)
+  const storage = new NotebookStorage(setting)
   stack.show(homes.map(place))
-  if (options.at === undefined && (await reopenNotebook(stack, course, desk)))
-    return show(stack, setting, desk)
+  if (options.at === undefined && (await reopenNotebook(stack, course, storage)))
+    return show(stack, setting, storage)
   // Open the lesson or exercise before the first render, so that the course map doesn't flash on the screen.
   if (options.at === undefined && path.digest !== undefined) stack.show(await crashCourseScreen(course, path))
   else if (place !== null) await stack.open(place)
   else if (isUntouched(course.progress)) stack.show(homes.welcome())
-  return show(stack, setting, desk)
+  return show(stack, setting, storage)
 }
 
 /** Returns false unless the learner was last in a notebook that still exists. */
-async function reopenNotebook(stack: ScreenStack, course: Course, desk: Desk): Promise<boolean> {
+async function reopenNotebook(
+  stack: ScreenStack,
+  course: Course,
+  storage: NotebookStorage,
+): Promise<boolean> {
   const name = course.progress.last?.notebook
   if (name === undefined) return false
   const { showShelved } = await import('./notebook/Notebooks.tsx')
-  return showShelved(stack, course, desk, name)
+  return showShelved(stack, course, storage, name)
 }
 
 function isUntouched({ lessons, exercises, incidents }: Progress): boolean {
@@ -148,10 +152,10 @@ export async function showGallery(
 export async function showNotebooks(course: Course, path: string | null, setting: Setting): Promise<number> {
   const { Notebooks, showNotebook } = await import('./notebook/Notebooks.tsx')
   const stack = new ScreenStack(placesOf(course))
-  const desk = new Desk(setting)
+  const storage = new NotebookStorage(setting)
   if (path === null) stack.show(<Notebooks course={course} />)
-  else showNotebook(stack, course, desk, path)
-  return show(stack, setting, desk)
+  else showNotebook(stack, course, storage, path)
+  return show(stack, setting, storage)
 }
 
 /** Shows a single trace in the debugger. */
@@ -186,7 +190,7 @@ export async function showRepl(
     saves.stop()
     kernel.close()
   })
-  return show(stack, setting, recorder.desk)
+  return show(stack, setting, recorder.storage)
 }
 
 /** Shows a REPL whose cluster runs the learner's answer. */
@@ -249,7 +253,11 @@ function traceSaver(setting: Setting): Course['saveStory'] {
 /** The exit code of an unusable folder. */
 const NOT_SAVED = 2
 
-async function show(stack: ScreenStack, setting: Setting, desk = new Desk(setting)): Promise<number> {
+async function show(
+  stack: ScreenStack,
+  setting: Setting,
+  storage = new NotebookStorage(setting),
+): Promise<number> {
   // From now on, a signal must first close the screens, so that they save their position before the terminal
   // is restored.
   for (const [signal] of SIGNALS) process.removeAllListeners(signal)
@@ -260,9 +268,9 @@ async function show(stack: ScreenStack, setting: Setting, desk = new Desk(settin
   if (setting.ascii) process.stdout.write = asciiWrite(process.stdout)
   const instance = render(
     <EditContext value={editorIn(setting)}>
-      <DeskContext value={desk}>
+      <NotebookStorageContext value={storage}>
         <App stack={stack} />
-      </DeskContext>
+      </NotebookStorageContext>
     </EditContext>,
     {
       alternateScreen: true,
@@ -283,8 +291,8 @@ async function show(stack: ScreenStack, setting: Setting, desk = new Desk(settin
   process.once('uncaughtException', crash)
   try {
     await instance.waitUntilExit()
-    if (desk.partingText !== '') process.stderr.write(desk.partingText)
-    return stack.exitCode || (desk.unsaved.length > 0 ? NOT_SAVED : 0)
+    if (storage.partingText !== '') process.stderr.write(storage.partingText)
+    return stack.exitCode || (storage.unsaved.length > 0 ? NOT_SAVED : 0)
   } finally {
     onEndProcess(null)
     process.removeListener('uncaughtException', crash)

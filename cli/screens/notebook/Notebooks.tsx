@@ -9,9 +9,9 @@ import { copyExample, listExamples } from '../../../src/learner/workspace/notebo
 import { NotebookProblem } from '../../../src/learner/workspace/notebooks/markdownFile.ts'
 import { listLessonNotes, listNotebooks } from '../../../src/learner/workspace/notebooks/shelf.ts'
 import type { Course } from '../../course/course.ts'
-import type { Desk } from '../../course/desk.ts'
-import { useDesk } from '../../hooks/desk.ts'
+import type { NotebookStorage } from '../../course/notebookStorage.ts'
 import { FrontContext, type Navigation, useNavigation } from '../../hooks/navigation.ts'
+import { useNotebookStorage } from '../../hooks/notebookStorage.ts'
 import type { Notify } from '../../hooks/notice.ts'
 import { useNotice } from '../../hooks/notice.ts'
 import {
@@ -42,11 +42,11 @@ export function Notebooks({ course }: { readonly course: Course }) {
 }
 
 function NotebookList({ course }: { readonly course: Course }) {
-  const desk = useDesk()
+  const storage = useNotebookStorage()
   const navigation = useNavigation()
   const [notice, notify] = useNotice()
-  const [others] = useState(() => otherShelvesWords(desk.workspace))
-  const [entries] = useState(() => entriesOn(desk, course, navigation, notify))
+  const [others] = useState(() => otherShelvesWords(storage.workspace))
+  const [entries] = useState(() => entriesOn(storage, course, navigation, notify))
   return (
     <Choose
       where={[t('Notebooks')]}
@@ -56,7 +56,7 @@ function NotebookList({ course }: { readonly course: Course }) {
       keywords={entries.map(({ text }) => text)}
       label={t('open')}
       notice={notice ?? (others === null ? null : plain(others))}
-      create={creationRow(desk, notify, (path) => showNotebook(navigation, course, desk, path))}
+      create={creationRow(storage, notify, (path) => showNotebook(navigation, course, storage, path))}
       choose={(index, query) => entries[index]?.open(query)}
       staysOpen
     />
@@ -66,10 +66,10 @@ function NotebookList({ course }: { readonly course: Course }) {
 export function showNotebook(
   navigation: Pick<Navigation, 'show' | 'depth' | 'backTo'>,
   course: Course,
-  desk: Desk,
+  storage: NotebookStorage,
   path: string,
 ): void {
-  const notebook = new NotebookModel(path, course, desk)
+  const notebook = new NotebookModel(path, course, storage)
   navigation.show(<Lesson lesson={notebook} course={course} />, () => notebook.close())
   const depth = navigation.depth()
   // An open figure or debugger would go on showing the verdict of the old code.
@@ -77,22 +77,32 @@ export function showNotebook(
 }
 
 /** Shows the notebook of the workspace that has this file name. Returns false if there is none. */
-export function showShelved(navigation: Navigation, course: Course, desk: Desk, name: string): boolean {
-  const found = listNotebooks(desk.workspace).find(({ path }) => basename(path) === name)
-  if (found !== undefined) showNotebook(navigation, course, desk, found.path)
+export function showShelved(
+  navigation: Navigation,
+  course: Course,
+  storage: NotebookStorage,
+  name: string,
+): boolean {
+  const found = listNotebooks(storage.workspace).find(({ path }) => basename(path) === name)
+  if (found !== undefined) showNotebook(navigation, course, storage, found.path)
   return found !== undefined
 }
 
-function entriesOn(desk: Desk, course: Course, navigation: Navigation, notify: Notify): Entry[] {
-  const notebooks = listNotebooks(desk.workspace).map(
+function entriesOn(
+  storage: NotebookStorage,
+  course: Course,
+  navigation: Navigation,
+  notify: Notify,
+): Entry[] {
+  const notebooks = listNotebooks(storage.workspace).map(
     (one): Entry => ({
       title: one.title,
       detail: notebookDetail(one),
       text: `${basename(one.path)} ${one.text}`,
-      open: () => showNotebook(navigation, course, desk, one.path),
+      open: () => showNotebook(navigation, course, storage, one.path),
     }),
   )
-  const notes = listLessonNotes(desk.workspace, course.lessons).map(
+  const notes = listLessonNotes(storage.workspace, course.lessons).map(
     (one): Entry => ({
       title: notesTitle(one),
       detail: notesDetail(one),
@@ -103,15 +113,15 @@ function entriesOn(desk: Desk, course: Course, navigation: Navigation, notify: N
       },
     }),
   )
-  const examples = listExamples(desk.workspace).map(
+  const examples = listExamples(storage.workspace).map(
     (one): Entry => ({
       title: one.title,
       detail: t('example'),
       text: one.name,
       open() {
-        const path = catchError(NotebookProblem, () => copyExample(desk.workspace, one))
+        const path = catchError(NotebookProblem, () => copyExample(storage.workspace, one))
         if (path instanceof NotebookProblem) notify(toned('bad', notSavedWords(path)))
-        else showNotebook(navigation, course, desk, path)
+        else showNotebook(navigation, course, storage, path)
       },
     }),
   )
@@ -119,7 +129,7 @@ function entriesOn(desk: Desk, course: Course, navigation: Navigation, notify: N
     title: t('Open the prompt'),
     detail: '',
     text: 'REPL',
-    open: () => navigation.load(Promise.resolve(sessionScreen(course, desk))),
+    open: () => navigation.load(Promise.resolve(sessionScreen(course, storage))),
   }
   return [prompt, ...notebooks, ...notes, ...examples]
 }

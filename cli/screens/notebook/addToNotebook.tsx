@@ -6,9 +6,9 @@ import { WorkspaceProblem } from '../../../src/host/files/fileErrors.ts'
 import { NotebookWriter } from '../../../src/learner/workspace/notebooks/notebookWriter.ts'
 import { listNotebooks } from '../../../src/learner/workspace/notebooks/shelf.ts'
 import { isRecorded } from '../../../src/lessons/format/lesson.ts'
-import type { Desk } from '../../course/desk.ts'
-import { useDesk } from '../../hooks/desk.ts'
+import type { NotebookStorage } from '../../course/notebookStorage.ts'
 import { useNavigation } from '../../hooks/navigation.ts'
+import { useNotebookStorage } from '../../hooks/notebookStorage.ts'
 import type { Notify } from '../../hooks/notice.ts'
 import { notebookDetail, notSavedWords, returnWords } from '../../lines/notebookWords.ts'
 import { Choose } from '../Choose.tsx'
@@ -16,14 +16,14 @@ import { type Clipping, clippedBlocks } from './clipping.ts'
 import { creationRow } from './creationRow.ts'
 
 export function useAddToNotebook(notify: Notify): (clipping: Clipping) => void {
-  const desk = useDesk()
+  const storage = useNotebookStorage()
   const { show } = useNavigation()
   return (clipping) => {
     if (clipping.kind === 'figure' && isRecorded(clipping.figure.cell))
       return notify(t('This run is a recording, because its protocol is private.'))
-    const notebooks = catchError(WorkspaceProblem, () => listNotebooks(desk.workspace))
+    const notebooks = catchError(WorkspaceProblem, () => listNotebooks(storage.workspace))
     if (notebooks instanceof WorkspaceProblem) return notify(toned('bad', notSavedWords(notebooks)))
-    const addTo = (path: string): void => notify(append(desk, path, clipping))
+    const addTo = (path: string): void => notify(append(storage, path, clipping))
     show(
       <Choose
         where={[t('Add to a notebook')]}
@@ -31,18 +31,18 @@ export function useAddToNotebook(notify: Notify): (clipping: Clipping) => void {
         items={notebooks.map(({ title }) => title)}
         details={notebooks.map(notebookDetail)}
         label={t('add it here')}
-        create={creationRow(desk, notify, addTo)}
+        create={creationRow(storage, notify, addTo)}
         choose={(index) => addTo(notebooks[index]!.path)}
       />,
     )
   }
 }
 
-function append(desk: Desk, path: string, clipping: Clipping): Line {
+function append(storage: NotebookStorage, path: string, clipping: Clipping): Line {
   const writer = new NotebookWriter(() => path)
   writer.add(clippedBlocks(clipping))
   if (writer.problem !== null) return toned('bad', notSavedWords(writer.problem))
-  desk.saved.add(returnWords(desk.workspace, path))
+  storage.saved.add(returnWords(storage.workspace, path))
   const title = writer.latest?.notebook.title ?? ''
   return toned('good', t('Added to "{title}", which is under Notebooks on the map.', { title }))
 }

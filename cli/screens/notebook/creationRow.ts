@@ -4,16 +4,16 @@ import { t } from '../../../src/core/base/language.ts'
 import { toned } from '../../../src/core/base/view.ts'
 import { NotebookProblem } from '../../../src/learner/workspace/notebooks/markdownFile.ts'
 import { createNotebook } from '../../../src/learner/workspace/notebooks/shelf.ts'
-import type { Desk } from '../../course/desk.ts'
+import type { NotebookStorage } from '../../course/notebookStorage.ts'
 import type { Notify } from '../../hooks/notice.ts'
 import { notSavedWords } from '../../lines/notebookWords.ts'
 
-export function creationRow(desk: Desk, notify: Notify, created: (path: string) => void) {
+export function creationRow(storage: NotebookStorage, notify: Notify, created: (path: string) => void) {
   return {
     row: t('New notebook'),
     asks: t('Type a title, and press Enter.'),
     act(title: string): void {
-      const path = catchError(NotebookProblem, () => createNotebook(desk.workspace, title))
+      const path = catchError(NotebookProblem, () => createNotebook(storage.workspace, title))
       if (path instanceof NotebookProblem) notify(toned('bad', notSavedWords(path)))
       else created(path)
     },

@@ -12,8 +12,8 @@ import type { NotebookModel } from './notebookModel.ts'
 import { saveEntries } from './saveResults.ts'
 
 /** Returns the file's path, as short as its place allows. */
-export function shownPath({ path, desk }: NotebookModel): string {
-  const inside = relative(desk.workspace, path)
+export function shownPath({ path, storage }: NotebookModel): string {
+  const inside = relative(storage.workspace, path)
   return inside.startsWith('..') ? basename(path) : inside
 }
 

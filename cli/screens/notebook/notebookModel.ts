@@ -24,11 +24,11 @@ import { INTRO } from '../../../src/lessons/run/applyEdits.ts'
 import type { KernelClient } from '../../../src/lessons/run/kernel/kernel.ts'
 import type { SavedCell } from '../../../src/lessons/run/savedResults.ts'
 import type { Course } from '../../course/course.ts'
-import type { Desk } from '../../course/desk.ts'
 import { notebookSource, openDocument } from '../../course/documentSource.ts'
 import { edit } from '../../course/editor.ts'
 import { LiveProtocols } from '../../course/liveProtocols.ts'
 import { NO_LESSON, newKernel } from '../../course/newSession.ts'
+import type { NotebookStorage } from '../../course/notebookStorage.ts'
 import { END } from '../../lines/lesson/pieces.ts'
 import { designLine } from '../../lines/lesson/verdictSummaries.ts'
 import { failureWords, notSavedWords, returnWords } from '../../lines/notebookWords.ts'
@@ -64,11 +64,11 @@ export class NotebookModel extends DocumentModel {
   constructor(
     readonly path: string,
     course: Course,
-    readonly desk: Desk,
+    readonly storage: NotebookStorage,
   ) {
-    const source = notebookSource(course, desk.workspace, path)
+    const source = notebookSource(course, storage.workspace, path)
     // An unreadable file opens as an empty one, under the error that watching it reports.
-    const read = ignoreError(NotebookProblem, () => openDocument(path, desk.workspace))
+    const read = ignoreError(NotebookProblem, () => openDocument(path, storage.workspace))
     super(read ?? parseNotebook(path, ''), source, course)
     this.#reload = source.reload
     this.#code = source.code
@@ -76,7 +76,7 @@ export class NotebookModel extends DocumentModel {
     this.#shownText = contentOf(this.lesson)
     this.#noticedHash = this.lesson.notebook.codeHash
     this.startAtPiece(this.book.saved.focus ?? INTRO)
-    this.#draft = new DraftKeeper(this, desk.workspace, path)
+    this.#draft = new DraftKeeper(this, storage.workspace, path)
     const recovered = this.#draft.recover()
     if (recovered === null) return
     this.write(recovered)
@@ -99,7 +99,7 @@ export class NotebookModel extends DocumentModel {
   /** Progress is handed in and imported, so it names no file outside the workspace. */
   #recordVisit(): void {
     const [first] = this.course.lessons
-    if (first === undefined || dirname(this.path) !== shelfOf(this.desk.workspace)) return
+    if (first === undefined || dirname(this.path) !== shelfOf(this.storage.workspace)) return
     this.course.record((progress) => {
       const last = progress.last ?? { kind: 'lesson', id: first.id }
       return { ...progress, last: { ...last, notebook: basename(this.path) } }
@@ -266,9 +266,9 @@ export class NotebookModel extends DocumentModel {
     this.#draft.flush()
     // The editor is still open only if the file has refused its text.
     if (this.writing !== null)
-      this.desk.unsaved.push(t("This text couldn't be saved:"), this.writing.box.text)
+      this.storage.unsaved.push(t("This text couldn't be saved:"), this.writing.box.text)
     this.book.file.change((saved) => ({ ...saved, focus }))
-    if (existsSync(this.path)) this.desk.saved.add(returnWords(this.desk.workspace, this.path))
+    if (existsSync(this.path)) this.storage.saved.add(returnWords(this.storage.workspace, this.path))
   }
 
   override get codeProblem(): LoadProblem | null {

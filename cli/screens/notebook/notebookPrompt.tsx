@@ -17,10 +17,10 @@ export function showNotebookPrompt(
   notebook: NotebookModel,
   below: string,
 ): void {
-  const { course, desk, lesson, path } = notebook
+  const { course, storage, lesson, path } = notebook
   const kernel = notebook.beginPrompt(() => repl.reload())
   const writer = new NotebookWriter(() => path, blockOfPiece(lesson, below))
-  const recorder = new RecordingKernel(kernel, desk, writer)
+  const recorder = new RecordingKernel(kernel, storage, writer)
   const repl: ReplModel = new ReplModel(recorder, course)
   const above = cellsDownTo(lesson, below)
   const { commands } = kernel.notebook.session

@@ -34,7 +34,7 @@ import type { NotebookModel } from './notebookModel.ts'
 type PageKind = 'static' | 'live'
 
 export function publication(notebook: NotebookModel, kind: PageKind): Confirmation {
-  const page = pagePath(notebook.desk.workspace, notebook.path, notebook.lesson.title)
+  const page = pagePath(notebook.storage.workspace, notebook.path, notebook.lesson.title)
   const file = displayPath(page)
   const question = existsSync(page)
     ? t('Run every cell, and replace {file}?', { file })
@@ -82,7 +82,7 @@ async function writePage(notebook: NotebookModel, page: string, kind: PageKind):
     wrongVerdictWords(input),
     omittedImages(lesson).slice(0, 2),
   ].flat()
-  notebook.desk.saved.add(sentences([...omittedImages(lesson), ...notes, written]))
+  notebook.storage.saved.add(sentences([...omittedImages(lesson), ...notes, written]))
   notebook.notify(toned(warnings.length === 0 ? 'good' : 'warn', sentences([...warnings, ...notes, written])))
 }
 

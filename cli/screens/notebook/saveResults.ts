@@ -47,8 +47,8 @@ async function saveFiles(
   confirm: Confirm,
 ): Promise<void> {
   const { dataFiles, pictureFiles } = await import('../../../src/teaching/export/index.ts')
-  const { desk, path, lesson } = notebook
-  const folder = pagePath(desk.workspace, path, lesson.title).replace(/\.html$/, '')
+  const { storage, path, lesson } = notebook
+  const folder = pagePath(storage.workspace, path, lesson.title).replace(/\.html$/, '')
   const results = format === 'svg' ? pictureFiles(state, lesson) : dataFiles(state)
   if (results.length === 0) return notebook.notify(toned('warn', t('This cell has no picture to save.')))
   const files = results.map(({ name, text }) => ({ path: join(folder, name), text }))

@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { Desk } from '../../../cli/course/desk.ts'
+import { NotebookStorage } from '../../../cli/course/notebookStorage.ts'
 import { CourseMap } from '../../../cli/screens/CourseMap.tsx'
 import { showNotebook } from '../../../cli/screens/notebook/Notebooks.tsx'
 import { placesOf } from '../../../cli/screens/places.ts'
@@ -15,16 +15,16 @@ import { Mounted } from './mounted.tsx'
 /** Opens a notebook, selects its only block, and starts to run it. */
 async function runBlock(block: string): Promise<{ screen: Mounted; path: string }> {
   const course = { ...fakeCourse(), spareKernel: (lesson, make) => make(lesson) }
-  const desk = new Desk({ workspace: scratch() })
-  const path = join(desk.workspace, 'note.md')
+  const storage = new NotebookStorage({ workspace: scratch() })
+  const path = join(storage.workspace, 'note.md')
   writeFileSync(path, `# Note\n\n${block}`)
   const screen = await Mounted.open(
     <CourseMap course={course} start={null} />,
     undefined,
     placesOf(course),
-    desk,
+    storage,
   )
-  showNotebook(screen.stack, course, desk, path)
+  showNotebook(screen.stack, course, storage, path)
   await screen.sees('no current result')
   await screen.type('<tab>a')
   return { screen, path }

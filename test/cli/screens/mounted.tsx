@@ -4,9 +4,9 @@ import { stripVTControlCharacters } from 'node:util'
 import { render } from 'ink'
 import type { ReactElement } from 'react'
 import { expect, onTestFinished, vi } from 'vitest'
-import { Desk } from '../../../cli/course/desk.ts'
-import { DeskContext } from '../../../cli/hooks/desk.ts'
+import { NotebookStorage } from '../../../cli/course/notebookStorage.ts'
 import type { Place } from '../../../cli/hooks/navigation.ts'
+import { NotebookStorageContext } from '../../../cli/hooks/notebookStorage.ts'
 import { type OpenPlace, ScreenStack } from '../../../cli/hooks/screenStack.ts'
 import type { Size } from '../../../cli/lines/frame.ts'
 import { App } from '../../../cli/screens/App.tsx'
@@ -61,7 +61,7 @@ export class Mounted {
     screen: ReactElement,
     size: Size,
     openPlace?: OpenPlace,
-    desk = new Desk({ workspace: undefined }),
+    storage = new NotebookStorage({ workspace: undefined }),
   ) {
     this.#stdout = new FakeStdout(size, (text) => {
       this.copied = text
@@ -72,9 +72,9 @@ export class Mounted {
     })
     this.stack.show(screen)
     const instance = render(
-      <DeskContext value={desk}>
+      <NotebookStorageContext value={storage}>
         <App stack={this.stack} />
-      </DeskContext>,
+      </NotebookStorageContext>,
       {
         stdout: this.#stdout as unknown as NodeJS.WritableStream,
         stdin: this.#stdin as unknown as NodeJS.ReadableStream,
@@ -94,9 +94,9 @@ export class Mounted {
     screen: ReactElement,
     size: Size = { columns: 80, rows: 24 },
     openPlace?: OpenPlace,
-    desk?: Desk,
+    storage?: NotebookStorage,
   ): Promise<Mounted> {
-    const mounted = new Mounted(screen, size, openPlace, desk)
+    const mounted = new Mounted(screen, size, openPlace, storage)
     await drawn()
     return mounted
   }

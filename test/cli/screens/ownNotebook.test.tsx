@@ -16,8 +16,8 @@ import {
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest'
-import { Desk } from '../../../cli/course/desk.ts'
 import { SESSION_INPUT } from '../../../cli/course/newSession.ts'
+import { NotebookStorage } from '../../../cli/course/notebookStorage.ts'
 import { CourseMap } from '../../../cli/screens/CourseMap.tsx'
 import { showNotebook } from '../../../cli/screens/notebook/Notebooks.tsx'
 import { placesOf } from '../../../cli/screens/places.ts'
@@ -48,14 +48,14 @@ vi.mock('node:fs', async (original) => {
 const scratch = mkdtempSync(join(tmpdir(), 'splitbrain-'))
 afterAll(() => rmSync(scratch, { recursive: true }))
 
-let desk: Desk
+let storage: NotebookStorage
 let path: string
 beforeEach(() => {
   disk.isFull = false
   vi.unstubAllEnvs()
-  desk = new Desk({ workspace: mkdtempSync(join(scratch, 'w')) })
-  mkdirSync(join(desk.workspace, 'notebooks'))
-  path = join(desk.workspace, 'notebooks/why.md')
+  storage = new NotebookStorage({ workspace: mkdtempSync(join(scratch, 'w')) })
+  mkdirSync(join(storage.workspace, 'notebooks'))
+  path = join(storage.workspace, 'notebooks/why.md')
 })
 
 const cell = (id: string, text: string): string => `\n\`\`\`scenario id=${id}\n${text}\n\`\`\`\n`
@@ -67,14 +67,14 @@ function onMap(course = fakeCourse()): Promise<Mounted> {
     <CourseMap course={course} start={null} />,
     { columns: 80, rows: 70 },
     placesOf(course),
-    desk,
+    storage,
   )
 }
 
 async function opened(source: string | Buffer | null, course = fakeCourse()): Promise<Mounted> {
   if (source !== null) writeFileSync(path, source)
   const screen = await onMap(course)
-  showNotebook(screen.stack, course, desk, path)
+  showNotebook(screen.stack, course, storage, path)
   await screen.sees('Notebooks ›')
   return screen
 }
@@ -258,7 +258,7 @@ describe('no text is lost', () => {
     else writeFileSync(path, bytes)
     await screen.type('<esc><ctrl-c>')
     expect(existsSync(path) ? readFileSync(path) : null).toEqual(bytes)
-    expect(desk.unsaved).toContain('Mine')
+    expect(storage.unsaved).toContain('Mine')
   })
 })
 
@@ -267,14 +267,14 @@ describe('a session at the prompt', () => {
     await (await atPrompt('protocols\nhistory\ntable?\ncurve?\ncrsh\n')).type('<esc>')
     vi.stubEnv('SPLITBRAIN_SESSIONS', 'off')
     await (await atPrompt('cluster zab\n')).type('<esc>')
-    expect(listNotebooks(desk.workspace)).toEqual([])
+    expect(listNotebooks(storage.workspace)).toEqual([])
   })
 
   test.each(['~~~ second attempt ~~~', '<!-- why', '```'])(
     'goes on being saved after the note %s',
     async (note) => {
       await atPrompt(`# ${note}\ncluster zab\n`)
-      expect(listNotebooks(desk.workspace)).toMatchObject([
+      expect(listNotebooks(storage.workspace)).toMatchObject([
         { figures: 1, text: expect.stringContaining(note) },
       ])
     },
@@ -292,11 +292,11 @@ describe('a session at the prompt', () => {
 
   test('saves runs for later sessions, whose notebooks contain them, and backs up a replaced one', async () => {
     await (await atPrompt('cluster two-phase-commit\nsave mine\ncrash tm\nsave mine\n')).type('<esc>')
-    expect(readdirSync(join(desk.workspace, 'stories'))).toHaveLength(2)
-    expect(desk.partingText).toContain('notebook prompt-')
+    expect(readdirSync(join(storage.workspace, 'stories'))).toHaveLength(2)
+    expect(storage.partingText).toContain('notebook prompt-')
     await atPrompt('load mine\nrestart tm\n')
     expect(
-      listNotebooks(desk.workspace)
+      listNotebooks(storage.workspace)
         .map(({ text }) => text)
         .join(),
     ).toMatch(/replay sb1\S+\nrestart tm/)
@@ -318,7 +318,7 @@ test('a figure and a counterexample can be added to a notebook, and run there', 
 
 test('the list finds a note in a lesson, and opens the lesson there', async () => {
   const course = fakeCourse()
-  course.results = ({ id }) => new ResultsFile(desk.workspace, id)
+  course.results = ({ id }) => new ResultsFile(storage.workspace, id)
   course.results(LESSON).change((saved) => withScratch(saved, '', '# A zebra', 'scenario').kept)
   const screen = await onMap(course)
   await screen.type('n')
@@ -414,7 +414,7 @@ describe("Jupyter's habits", () => {
 
   test('sessions get distinct titles, and open with their cells run unless those have changed', async () => {
     for (const _ of [1, 2]) await (await atPrompt('cluster two-phase-commit\n')).type('<esc>')
-    const [one, other] = listNotebooks(desk.workspace)
+    const [one, other] = listNotebooks(storage.workspace)
     expect(one.title).not.toBe(other.title)
     path = one.path
     await (await opened(null)).sees('rm2')
@@ -490,5 +490,5 @@ test('the editor grows with its cell, and a deleted file gets a notice', async (
   rmSync(path)
   await screen.sees('no longer exists')
   screen.close()
-  expect(desk.partingText).toBe('')
+  expect(storage.partingText).toBe('')
 })

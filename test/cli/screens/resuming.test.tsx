@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { partingLines } from '../../../cli/commands/lesson/partingLines.ts'
-import { Desk } from '../../../cli/course/desk.ts'
+import { NotebookStorage } from '../../../cli/course/notebookStorage.ts'
 import { lastItem } from '../../../cli/lines/map/mapProgress.ts'
 import { CourseMap } from '../../../cli/screens/CourseMap.tsx'
 import { showNotebook, showShelved } from '../../../cli/screens/notebook/Notebooks.tsx'
@@ -38,8 +38,8 @@ function newCourse(exercises: FakeCourse['exercises'] = []): FakeCourse {
   return Object.assign(fakeCourse(LESSONS, exercises), { incidents })
 }
 
-function onMap(course: FakeCourse, desk?: Desk): Promise<Mounted> {
-  return Mounted.open(<CourseMap course={course} start={null} />, undefined, placesOf(course), desk)
+function onMap(course: FakeCourse, storage?: NotebookStorage): Promise<Mounted> {
+  return Mounted.open(<CourseMap course={course} start={null} />, undefined, placesOf(course), storage)
 }
 
 test('the course resumes in an incident, and the farewell names it', async () => {
@@ -73,17 +73,17 @@ test('without the incident, as in an earlier release, the course resumes in its 
 test('the course resumes in a notebook only if the workspace has it', async () => {
   const workspace = mkdtempSync(join(tmpdir(), 'splitbrain-'))
   onTestFinished(() => rmSync(workspace, { recursive: true }))
-  const [course, desk] = [newCourse(), new Desk({ workspace })]
-  const screen = await onMap(course, desk)
+  const [course, storage] = [newCourse(), new NotebookStorage({ workspace })]
+  const screen = await onMap(course, storage)
   const outside = join(workspace, 'outside.md')
   writeFileSync(outside, '# Elsewhere\n')
-  showNotebook(screen.stack, course, desk, outside)
+  showNotebook(screen.stack, course, storage, outside)
   await screen.sees('Elsewhere')
-  expect(showShelved(screen.stack, course, desk, '../outside.md')).toBe(false)
+  expect(showShelved(screen.stack, course, storage, '../outside.md')).toBe(false)
 
   const name = basename(createNotebook(workspace, 'My quorums'))
   expect(course.progress.last).toBeNull()
-  expect(showShelved(screen.stack, course, desk, name)).toBe(true)
+  expect(showShelved(screen.stack, course, storage, name)).toBe(true)
   await expect.poll(() => course.progress.last?.notebook).toBe(name)
 })
 

@@ -2,7 +2,7 @@
 import { stripControls } from '../../src/core/draw/controlCharacters.ts'
 import { workspaceFolder } from '../../src/learner/workspace/workspace.ts'
 
-export class Desk {
+export class NotebookStorage {
   /** The sentences that say where the work is. */
   readonly saved = new Set<string>()
   /** The texts that couldn't be written, each after the reason. */
