@@ -36,10 +36,10 @@ function wins(
 
 /** Returns the share of the nights that are won, over every choice of the accused. */
 function rate(plays: number, attemptsAt: (logs: string[][]) => (() => string)[]): number {
-  const shares = nights.map((night) => {
-    const { length } = night.evidence.suspects
+  const shares = nights.map((schedule) => {
+    const { length } = schedule.evidence.suspects
     const won = Array.from({ length: plays }, (_, play) =>
-      Number(wins(night, play % length, attemptsAt(logsOf(night)))),
+      Number(wins(schedule, play % length, attemptsAt(logsOf(schedule)))),
     )
     return sum(won) / plays
   })
@@ -84,8 +84,8 @@ test('so does the best fixed position, chosen in hindsight', () => {
 })
 
 test('the right alibis win all 80 nights', () => {
-  const won = nights.filter((night) =>
-    wins(night, night.truth.cause, [(i) => night.truth.alibis[i]![0]![0]!]),
+  const won = nights.filter((schedule) =>
+    wins(schedule, schedule.truth.cause, [(i) => schedule.truth.alibis[i]![0]![0]!]),
   )
   expect(won).toHaveLength(80)
 })

@@ -5,7 +5,7 @@ import type { Incident, ScriptLine } from '../format/incident/incident.ts'
 import { LessonProblem } from '../format/parseLesson.ts'
 import { IssueReporter, type LessonIssue } from '../format/rules/lessonIssue.ts'
 import { findAlibis } from './alibis.ts'
-import { repeatNight, testFix } from './experiments.ts'
+import { repeatSchedule, testFix } from './experiments.ts'
 import { generateMystery } from './generateMystery.ts'
 import { limitGuesses } from './limitGuesses.ts'
 import { isAlibi, isCure, type Mystery, RESTART_LINE } from './mystery.ts'
@@ -48,7 +48,7 @@ export function auditIncident(incident: Incident, input: SessionInput, seeds = A
           incident.system[0]!.line - 1,
           'incident',
           'the ticket has no {victim} to name',
-          `set victim= to a regular expression that matches part of "${mysteries[0]!.truth.night.symptom!.why}"`,
+          `set victim= to a regular expression that matches part of "${mysteries[0]!.truth.schedule.symptom!.why}"`,
         ),
       )
     if (rate > MAX_COPY_RATE)
@@ -85,7 +85,7 @@ export function auditIncident(incident: Incident, input: SessionInput, seeds = A
 
 /** Generating skips the search for code that wrote the log itself, so this tests the search. */
 function clearsTheGuilty(incident: Incident, { truth }: Mystery, input: SessionInput): boolean {
-  const run = repeatNight(incident, truth, input).current
+  const run = repeatSchedule(incident, truth, input).current
   const nodes = new Set(truth.alibis.flat(2).map((place) => place.split(':')[0]!))
   return [...nodes].some((node) => {
     const guilty = { model: run.model, node, templates: incident.logs }

@@ -7,8 +7,8 @@ import { LessonProblem } from '../format/parseLesson.ts'
 import { runCell } from '../format/readCell.ts'
 import { figureOf } from '../run/figure/figureOf.ts'
 import { playCell } from '../run/figure/playCell.ts'
+import { clusterLine, startCluster, symptomOf, tryCommand } from './faultSchedule.ts'
 import type { FixOutcome, Truth } from './mystery.ts'
-import { clusterLine, startCluster, symptomOf, tryCommand } from './night.ts'
 
 /** A learner waits for this search, so it is bounded unless the author has set `states=`. */
 const MAX_STATES = 200_000
@@ -24,12 +24,12 @@ export interface FixResult extends FixOutcome {
 }
 
 export function testFix(incident: Incident, truth: Truth, index: number, input: SessionInput): FixResult {
-  const { night, suspects, cause } = truth
+  const { schedule, suspects, cause } = truth
   const fix = truth.fixes[index]!
   const words = [...suspects[cause]!.words, ...fix.words]
-  const session = startCluster(incident, [...words, `seed=${night.seed}`], input, fix.line)
+  const session = startCluster(incident, [...words, `seed=${schedule.seed}`], input, fix.line)
   session.batch(() => {
-    for (const command of night.scenes.flatMap(({ commands }) => commands)) tryCommand(session, command)
+    for (const command of schedule.scenes.flatMap(({ commands }) => commands)) tryCommand(session, command)
   })
   const figure = playFigure(new Session(input), fix.says, proofCommands(incident, words))
   const { verdicts, problem } = figure.run
@@ -48,19 +48,19 @@ export function proofCommands(incident: Incident, words: readonly string[]): str
 }
 
 /** Repeats the night on the guilty code, stopping before the scene at index `end` if that is given. */
-export function repeatNight(incident: Incident, truth: Truth, input: SessionInput, end?: number): Session {
-  const { night, suspects, cause } = truth
-  const session = startCluster(incident, [...suspects[cause]!.words, `seed=${night.seed}`], input)
-  for (const command of night.scenes.slice(0, end).flatMap(({ commands }) => commands))
+export function repeatSchedule(incident: Incident, truth: Truth, input: SessionInput, end?: number): Session {
+  const { schedule, suspects, cause } = truth
+  const session = startCluster(incident, [...suspects[cause]!.words, `seed=${schedule.seed}`], input)
+  for (const command of schedule.scenes.slice(0, end).flatMap(({ commands }) => commands))
     session.execute(command)
   return session
 }
 
 /** Plays the episode in which the symptom first appeared. */
-export function replayNight(incident: Incident, truth: Truth, input: SessionInput): PlayedFigure {
-  const { scene } = truth.night.symptom!
-  const { says, commands } = truth.night.scenes[scene]!
-  const session = repeatNight(incident, truth, input, scene)
+export function replaySchedule(incident: Incident, truth: Truth, input: SessionInput): PlayedFigure {
+  const { scene } = truth.schedule.symptom!
+  const { says, commands } = truth.schedule.scenes[scene]!
+  const session = repeatSchedule(incident, truth, input, scene)
   return playFigure(session, says, [...commands, `check ${incident.symptom}`])
 }
 

@@ -8,14 +8,14 @@ import type { Incident } from '../format/incident/incident.ts'
 import { shuffled } from '../format/optionOrder.ts'
 import { LessonProblem } from '../format/parseLesson.ts'
 import { findAlibis, type GuessObserver } from './alibis.ts'
+import { drawFaultSchedule, type LineObserver, startCluster } from './faultSchedule.ts'
 import { limitGuesses } from './limitGuesses.ts'
 import type { LogLine, Mystery } from './mystery.ts'
-import { drawNight, type LineObserver, startCluster } from './night.ts'
 import { eventWords, type NodeStep, stepsOf } from './nodeLog.ts'
 import { retell } from './retell.ts'
 
 export const MAX_LINES = 79
-const MAX_NIGHTS = 60
+const MAX_SCHEDULES = 60
 const MAX_SKEW_MS = 40
 const HOUR_MS = 3_600_000
 
@@ -34,21 +34,21 @@ export function generateMystery(
   const models = suspects.map(({ words, line }) => startCluster(incident, words, input, line).current.model)
   const flaws: string[] = []
   const onGuess = limitGuesses(incident)
-  for (let tried = 0; tried < MAX_NIGHTS; tried++) {
-    const nightSeed = random.integer(1, 1e9)
-    const session = startCluster(incident, [...guilty.words, `seed=${nightSeed}`], input)
-    const night = session.batch(() => drawNight(incident, session, nightSeed, observe))
-    const symptom = night?.symptom?.why ?? null
-    if (night === null || symptom === null) {
+  for (let tried = 0; tried < MAX_SCHEDULES; tried++) {
+    const scheduleSeed = random.integer(1, 1e9)
+    const session = startCluster(incident, [...guilty.words, `seed=${scheduleSeed}`], input)
+    const schedule = session.batch(() => drawFaultSchedule(incident, session, scheduleSeed, observe))
+    const symptom = schedule?.symptom?.why ?? null
+    if (schedule === null || symptom === null) {
       flaws.push(
-        night === null
+        schedule === null
           ? 'an await timed out'
           : `${incident.symptom} held (add an episode that triggers the bug; all episodes share one cluster, so give at=end to one that finishes the protocol)`,
       )
       continue
     }
     const run = session.current
-    const nodes = loggedNodes(incident, run, nightSeed)
+    const nodes = loggedNodes(incident, run, scheduleSeed)
     if (nodes.flatMap(({ lines }) => lines).length > MAX_LINES) {
       flaws.push(`the logs had more than ${MAX_LINES} lines (log fewer events, or remove an episode)`)
       continue
@@ -79,12 +79,12 @@ export function generateMystery(
         .map(({ event }) => eventWords({ model: run.model, node, templates: incident.logs }, event!)),
     )
     const instead = judged.map((one) => one.instead)
-    return { evidence, truth: { suspects, fixes, cause, alibis, instead, steps, triggers, night, victim } }
+    return { evidence, truth: { suspects, fixes, cause, alibis, instead, steps, triggers, schedule, victim } }
   }
   const counts = [...Map.groupBy(flaws, (flaw) => flaw)]
     .sort(([, a], [, b]) => b.length - a.length)
     .map(([flaw, { length }]) => `in ${length}, ${flaw}`)
-  const reason = `none of ${MAX_NIGHTS} nights was fair with the cause ${guilty.id}: ${counts.join('; ')}`
+  const reason = `none of ${MAX_SCHEDULES} nights was fair with the cause ${guilty.id}: ${counts.join('; ')}`
   throw new LessonProblem(incident.file, guilty.line, reason)
 }
 

@@ -1,7 +1,7 @@
 /** Defines a generated incident as plain data: the evidence that a learner sees, and the truth behind it. */
 import { hashText } from '../../core/base/random.ts'
 import type { Change } from '../format/incident/incident.ts'
-import type { Night } from './night.ts'
+import type { FaultSchedule } from './faultSchedule.ts'
 
 export interface Evidence {
   readonly id: string
@@ -35,7 +35,7 @@ export interface Truth {
   readonly steps: readonly (readonly string[])[]
   /** The event of each of those steps, in words. */
   readonly triggers: readonly string[]
-  readonly night: Night
+  readonly schedule: FaultSchedule
   /** The part of the symptom that the ticket names. */
   readonly victim: string
 }

@@ -19,7 +19,7 @@ import { take } from '../run/figure/fork.ts'
 import { obeyTiming } from '../run/puzzle/obeyTiming.ts'
 import type { Judge, Puzzle } from '../run/puzzle/puzzle.ts'
 import { proofCommands } from './experiments.ts'
-import { clusterLine, tryCommand } from './night.ts'
+import { clusterLine, tryCommand } from './faultSchedule.ts'
 
 const MAX_ENDINGS = 500
 

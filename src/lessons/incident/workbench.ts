@@ -6,7 +6,7 @@ import { Session, type SessionInput } from '../../core/scenario/session.ts'
 import type { Incident } from '../format/incident/incident.ts'
 import { openPuzzle } from '../run/puzzle/openPuzzle.ts'
 import type { PuzzlePosition } from '../run/puzzle/puzzle.ts'
-import { type FixResult, type PlayedFigure, replayNight, testFix } from './experiments.ts'
+import { type FixResult, type PlayedFigure, replaySchedule, testFix } from './experiments.ts'
 import { generateMystery } from './generateMystery.ts'
 import type { Mystery } from './mystery.ts'
 import { reproductionJudge, reproductionPuzzle } from './reproduction.ts'
@@ -60,6 +60,6 @@ export class Workbench {
   }
 
   replay(): PlayedFigure {
-    return replayNight(this.incident, this.mystery.truth, this.input)
+    return replaySchedule(this.incident, this.mystery.truth, this.input)
   }
 }

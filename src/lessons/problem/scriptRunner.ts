@@ -5,7 +5,7 @@ import { ScenarioProblem } from '../../core/scenario/problem.ts'
 import type { Session } from '../../core/scenario/session.ts'
 import { CellProblem } from '../format/cellProblem.ts'
 import type { ScriptRow } from '../format/problem/family.ts'
-import { tryCommand } from '../incident/night.ts'
+import { tryCommand } from '../incident/faultSchedule.ts'
 import type { GoalEvent } from './reachGoal.ts'
 
 export class ScriptRunner {

@@ -29,8 +29,8 @@ beforeEach(() => {
 })
 
 function open(seed = 1): Investigation {
-  const night = nights[seed - 1]!
-  return new Investigation(night.evidence, night.truth, { seed }, progress.incidents?.['x'], (work) => {
+  const schedule = nights[seed - 1]!
+  return new Investigation(schedule.evidence, schedule.truth, { seed }, progress.incidents?.['x'], (work) => {
     progress = readStoredProgress(progressText(withIncident(progress, 'x', work))).progress
   })
 }
@@ -71,11 +71,11 @@ test('a right accusation explains each alibi, and leads to a solved incident', (
 
 test('a line that clears all the others is credited to the cause', { tags: 'full' }, () => {
   const stale = practiceIncidents().find(({ id }) => id === 'stale-price')!
-  const night = generateMystery(stale, 90210, SESSION_INPUT)
-  const one = new Investigation(night.evidence, night.truth, { seed: 90210 }, undefined, () => {})
-  for (const name of 'BC') one.cite(name, night.evidence.logs[0]!.lines[0]!.place)
+  const schedule = generateMystery(stale, 90210, SESSION_INPUT)
+  const one = new Investigation(schedule.evidence, schedule.truth, { seed: 90210 }, undefined, () => {})
+  for (const name of 'BC') one.cite(name, schedule.evidence.logs[0]!.lines[0]!.place)
   one.accuse()
-  expect(one.verdict[1]!.text).toContain(`“${night.evidence.logs[0]!.lines[0]!.text}”`)
+  expect(one.verdict[1]!.text).toContain(`“${schedule.evidence.logs[0]!.lines[0]!.text}”`)
   expect(one.verdict[1]!.text).toMatch(/Only A explains this line/)
 })
 

@@ -1,4 +1,4 @@
-/** Draws a night from an incident's episodes, and replays it on other code. */
+/** Draws a fault schedule from an incident's episodes, and replays it on other code. */
 
 import { catchError } from '../../core/base/errors.ts'
 import { type RandomStream, randomStream } from '../../core/base/random.ts'
@@ -10,8 +10,8 @@ import type { Incident, ScriptLine } from '../format/incident/incident.ts'
 import { shuffled } from '../format/optionOrder.ts'
 import { LessonProblem } from '../format/parseLesson.ts'
 
-/** A night as plain scenario commands, with every random choice made. */
-export interface Night {
+/** The traffic and faults of what a learner calls a night, as plain scenario commands, with every random choice made. */
+export interface FaultSchedule {
   readonly seed: number
   /** The commands of the system, and then those of each episode. */
   readonly scenes: readonly Scene[]
@@ -65,19 +65,19 @@ export function symptomOf({ symptom }: Incident, { current }: Session): string |
  * Plays a random night. A command that doesn't apply is left out, because the message that it would drop may
  * not exist under every cause. Returns null if an `await` times out.
  */
-export function drawNight(
+export function drawFaultSchedule(
   incident: Incident,
   session: Session,
   seed: number,
   observe: LineObserver,
-): Night | null {
+): FaultSchedule | null {
   const random = randomStream(seed, 'night')
   const drawn = incident.episodes.flatMap((one) =>
     Array.from({ length: random.integer(...one.times) }, () => one),
   )
   const episodes = shuffled(drawn, random).sort((a, b) => Number(a.isLast) - Number(b.isLast))
   const scenes: Scene[] = []
-  let symptom: Night['symptom'] = null
+  let symptom: FaultSchedule['symptom'] = null
   let id = random.integer(100, 800)
   for (const { says, commands: lines } of [{ says: '', commands: incident.system.slice(1) }, ...episodes]) {
     id += random.integer(1, 9)
