@@ -4,10 +4,10 @@ import { ownValue } from '../../src/core/base/ownValue.ts'
 import { withIncident } from '../../src/learner/workspace/progress.ts'
 import type { Incident } from '../../src/lessons/format/incident/incident.ts'
 import { LessonProblem } from '../../src/lessons/format/parseLesson.ts'
+import { IncidentEngine } from '../../src/lessons/incident/incidentEngine.ts'
 import type { IncidentWork } from '../../src/lessons/incident/incidentWork.ts'
 import { Investigation } from '../../src/lessons/incident/investigation.ts'
 import type { Evidence } from '../../src/lessons/incident/mystery.ts'
-import { Workbench } from '../../src/lessons/incident/workbench.ts'
 import { InvalidFiles } from '../errors.ts'
 import type { Course } from './course.ts'
 import { SESSION_INPUT } from './newSession.ts'
@@ -15,7 +15,7 @@ import { SESSION_INPUT } from './newSession.ts'
 export interface OpenIncident {
   readonly investigation: Investigation
   /** Null for an assigned incident, whose handout has nothing to run. */
-  readonly workbench: Workbench | null
+  readonly engine: IncidentEngine | null
 }
 
 type Saves = Pick<Course, 'progress' | 'record'>
@@ -25,13 +25,13 @@ export function openIncident(incident: Incident, saves: Saves, chosen?: number):
   const stored = (): IncidentWork | undefined => ownValue(saves.progress.incidents ?? {}, incident.id)
   const saved = stored()
   const seed = chosen ?? saved?.seed ?? 1
-  const workbench = orInvalidFile(() => new Workbench(incident, seed, SESSION_INPUT))
-  const { evidence, truth } = workbench.mystery
+  const engine = orInvalidFile(() => new IncidentEngine(incident, seed, SESSION_INPUT))
+  const { evidence, truth } = engine.mystery
   const investigation: Investigation = new Investigation(evidence, truth, { seed }, saved, (work) => {
     saves.record((all) => withIncident(all, incident.id, work))
     investigation.catchUp(stored())
   })
-  return { investigation, workbench }
+  return { investigation, engine }
 }
 
 export function openAssigned(evidence: Evidence, student: string, { progress, record }: Saves): OpenIncident {
@@ -39,7 +39,7 @@ export function openAssigned(evidence: Evidence, student: string, { progress, re
   const investigation = new Investigation(evidence, null, { seed: 1, student }, saved, (work) =>
     record((all) => withIncident(all, evidence.id, work)),
   )
-  return { investigation, workbench: null }
+  return { investigation, engine: null }
 }
 
 /** Reports a mistake that shows only when an incident runs like one in its text. */

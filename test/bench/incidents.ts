@@ -6,8 +6,8 @@ import { SESSION_INPUT } from '../../cli/course/newSession.ts'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
 import { temporaryFolder } from '../../src/host/files/temporaryFolder.ts'
 import { practiceIncidents } from '../../src/lessons/format/incident/loadIncidents.ts'
+import { IncidentEngine } from '../../src/lessons/incident/incidentEngine.ts'
 import { Investigation } from '../../src/lessons/incident/investigation.ts'
-import { Workbench } from '../../src/lessons/incident/workbench.ts'
 import { type Figures, quantile, timed } from './measure.ts'
 
 const SEEDS = [1, 2, 3]
@@ -23,13 +23,12 @@ export const incidentRows: { readonly [name: string]: () => Figures } = {
         const { status } = spawnSync(process.execPath, [join(packageRoot(), 'cli/splitbrain.cjs'), ...words])
         opening.push(performance.now() - began)
         if (status !== 0) throw new Error(`${incident.id} didn't open with seed ${seed}`)
-        const workbench = new Workbench(incident, seed, SESSION_INPUT)
-        const { evidence, truth } = workbench.mystery
+        const engine = new IncidentEngine(incident, seed, SESSION_INPUT)
+        const { evidence, truth } = engine.mystery
         const investigation = new Investigation(evidence, truth, { seed }, undefined, () => {})
         for (const { place } of evidence.logs.flatMap(({ lines }) => lines))
           alibis.push(1000 * timed(() => investigation.cite('A', place)).seconds)
-        for (const index of evidence.fixes.keys())
-          fixes.push(1000 * timed(() => workbench.fix(index)).seconds)
+        for (const index of evidence.fixes.keys()) fixes.push(1000 * timed(() => engine.fix(index)).seconds)
       }
     rmSync(workspace, { recursive: true, force: true })
     return {

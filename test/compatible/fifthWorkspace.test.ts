@@ -59,9 +59,9 @@ test('a half-finished incident keeps its accepted alibis, its wrong ones and its
 })
 
 test('an incident whose cause was found continues with the moves of its reproduction', FULL, () => {
-  const { investigation, workbench } = resume('lock-held-twice')
+  const { investigation, engine } = resume('lock-held-twice')
   expect(investigation.phase).toBe('reproduce')
-  expect(workbench!.position(investigation.work.moves).moves).toEqual(['deliver value ann from store'])
+  expect(engine!.position(investigation.work.moves).moves).toEqual(['deliver value ann from store'])
 })
 
 test('an earlier night of an incident resumes', FULL, () => {

@@ -12,8 +12,8 @@ import {
   practiceIncidents,
 } from '../../../src/lessons/format/incident/loadIncidents.ts'
 import { languagesIn, lessonCatalog } from '../../../src/lessons/format/languages.ts'
+import { IncidentEngine } from '../../../src/lessons/incident/incidentEngine.ts'
 import { isCure } from '../../../src/lessons/incident/mystery.ts'
-import { Workbench } from '../../../src/lessons/incident/workbench.ts'
 import {
   type Answer,
   type GradedAnswer,
@@ -54,7 +54,7 @@ export function incidentHandout(
       onStep(incident.id)
       const nights = roster!.students.map(
         ([student]) =>
-          [roster!.identityOf(student!), workbenchOf(incident, roster!, student!).mystery.evidence] as const,
+          [roster!.identityOf(student!), createEngine(incident, roster!, student!).mystery.evidence] as const,
       )
       return [evidencePath(incident.id), Buffer.from(evidenceText(nights))] as const
     }),
@@ -78,11 +78,11 @@ export function incidentGrader(
     }
     const owner = nightOwner(roster!, submitter, written.student)
     if ('why' in owner) return { ...common, grade: { kind: 'notGraded', why: owner.why } }
-    const bench = workbenchOf(incidents.find((one) => one.id === exercise)!, roster!, owner.id)
+    const engine = createEngine(incidents.find((one) => one.id === exercise)!, roster!, owner.id)
     const grade = markIncident(written, {
-      ...bench.mystery,
+      ...engine.mystery,
       isOwner: (name) => roster!.identityOf(name) === roster!.identityOf(owner.id),
-      isCure: (fix) => isCure(orInvalidFile(() => bench.fix(fix))),
+      isCure: (fix) => isCure(orInvalidFile(() => engine.fix(fix))),
     })
     return { ...common, grade }
   }
@@ -117,8 +117,8 @@ function nightOwner(
   return { why: `exactly one student in roster.yaml must be called "${name}"; write [ID, ${name}] there` }
 }
 
-function workbenchOf(incident: Incident, roster: Roster, student: string): Workbench {
-  return orInvalidFile(() => new Workbench(incident, roster.seedOf(incident.id, student), SESSION_INPUT))
+function createEngine(incident: Incident, roster: Roster, student: string): IncidentEngine {
+  return orInvalidFile(() => new IncidentEngine(incident, roster.seedOf(incident.id, student), SESSION_INPUT))
 }
 
 function findAssigned(id: string): Incident {

@@ -6,9 +6,9 @@ import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import type { Move } from '../../../src/lessons/format/lesson.ts'
 import type { PlayedFigure } from '../../../src/lessons/incident/experiments.ts'
+import type { IncidentEngine } from '../../../src/lessons/incident/incidentEngine.ts'
 import type { Feedback, Investigation } from '../../../src/lessons/incident/investigation.ts'
 import { MAX_SEED } from '../../../src/lessons/incident/mystery.ts'
-import type { Workbench } from '../../../src/lessons/incident/workbench.ts'
 import type { PuzzlePosition } from '../../../src/lessons/run/puzzle/puzzle.ts'
 import type { OpenIncident } from '../../course/openIncident.ts'
 import { stepLines, verdictLines } from '../../lines/figure/figureLines.ts'
@@ -41,7 +41,7 @@ const WORDS = [
 ]
 
 /** The moves in the order in which they were first listed, so that each keeps its number. */
-const listed = new WeakMap<Workbench, string[]>()
+const listed = new WeakMap<IncidentEngine, string[]>()
 
 /** Runs until the input ends or the learner quits. Every answer is saved at once. */
 export async function plainIncident(io: Io, opened: OpenIncident): Promise<void> {
@@ -93,17 +93,17 @@ function instruction({ phase, isAssigned, isLost, evidence, alibis, warning }: I
 
 /** Returns null if the words mean nothing in this phase. */
 function replyTo(
-  { investigation, workbench }: OpenIncident,
+  { investigation, engine }: OpenIncident,
   word: string,
   rest: readonly string[],
   width: number,
 ): readonly Line[] | null {
   if (word === 'logs') return logLines(investigation, rest.join(' '))
   if (word === 'debrief' && investigation.phase === 'debrief')
-    return phaseLines({ investigation, workbench }, width)
+    return phaseLines({ investigation, engine }, width)
   if (word === 'ticket') return ticketLines(investigation, width)
   if (word === 'suspects')
-    return workbench === null ? findingsLines(investigation, width) : itemLines(investigation.suspects, width)
+    return engine === null ? findingsLines(investigation, width) : itemLines(investigation.suspects, width)
   if (word === 'clear' && rest.length > 1)
     return wrapSpans(feedbackLine(clear(investigation, rest[0]!, rest.slice(1).join(':'))), width)
   if (word === 'withdraw' && rest.length === 1)
@@ -112,15 +112,15 @@ function replyTo(
     investigation.accuse()
     return []
   }
-  if (investigation.phase === 'reproduce') return puzzleReply(investigation, workbench!, word, width)
+  if (investigation.phase === 'reproduce') return puzzleReply(investigation, engine!, word, width)
   if (word === 'hint') return wrapSpans(feedbackLine(investigation.hint()), width)
   const index = Number(word === 'fix' ? rest[0] : word) - 1
   if (
     investigation.evidence.fixes[index] === undefined ||
-    (workbench !== null && investigation.phase === 'clear')
+    (engine !== null && investigation.phase === 'clear')
   )
-    return word === 'fix' && workbench === null ? itemLines(investigation.fixes, width) : null
-  const result = workbench?.fix(index) ?? null
+    return word === 'fix' && engine === null ? itemLines(investigation.fixes, width) : null
+  const result = engine?.fix(index) ?? null
   investigation.recordFix(index, result)
   const figure =
     result === null
@@ -141,44 +141,44 @@ function clear(investigation: Investigation, letter: string, place: string): Fee
 
 function puzzleReply(
   investigation: Investigation,
-  workbench: Workbench,
+  engine: IncidentEngine,
   word: string,
   width: number,
 ): readonly Line[] | null {
   const { moves } = investigation.work
-  if (word === 'hint') return wrapSpans(plain(workbench.reproduction().hints.join(' ')), width)
-  const position = workbench.position(moves)
-  if (word === 'more') return moveLines(workbench, movesOn(position), width)
-  const move = movesOn(position).find(({ label }) => label === listed.get(workbench)?.[Number(word) - 1])
+  if (word === 'hint') return wrapSpans(plain(engine.reproduction().hints.join(' ')), width)
+  const position = engine.position(moves)
+  if (word === 'more') return moveLines(engine, movesOn(position), width)
+  const move = movesOn(position).find(({ label }) => label === listed.get(engine)?.[Number(word) - 1])
   const lines =
     word === 'undo'
       ? moves.slice(0, -1)
       : word === 'solution'
-        ? workbench.reproduction().solution
+        ? engine.reproduction().solution
         : move && [...moves, move.line]
   return lines === undefined
     ? null
-    : puzzleLines(workbench, investigation.recordPosition(workbench.position(lines)), width)
+    : puzzleLines(engine, investigation.recordPosition(engine.position(lines)), width)
 }
 
-function phaseLines({ investigation, workbench }: OpenIncident, width: number): readonly Line[] {
+function phaseLines({ investigation, engine }: OpenIncident, width: number): readonly Line[] {
   const { phase, work } = investigation
   const findings = findingsLines(investigation, width)
-  if (workbench === null || phase === 'fix') return findings
-  const { incident } = workbench
+  if (engine === null || phase === 'fix') return findings
+  const { incident } = engine
   const command = `${programName()} incident ${incident.id} --seed ${(work.seed % MAX_SEED) + 1}`
   const another = plain(t('Another night: {command}', { command }))
   if (phase === 'reproduce') {
-    const { task } = workbench.reproduction()
+    const { task } = engine.reproduction()
     return [
       ...findings,
       ...(investigation.isLost ? [another, []] : []),
       ...wrapSpans(toned('strong', task), width),
       [],
-      ...puzzleLines(workbench, workbench.position(work.moves), width),
+      ...puzzleLines(engine, engine.position(work.moves), width),
     ]
   }
-  const replay = workbench.replay()
+  const replay = engine.replay()
   return [
     ...findings,
     [],
@@ -212,19 +212,19 @@ function movesOn({ offers }: PuzzlePosition): Move[] {
 }
 
 /** Leaves out losses, duplicates and crashes within a step, which `more` lists. */
-function puzzleLines(workbench: Workbench, position: PuzzlePosition, width: number): Line[] {
+function puzzleLines(engine: IncidentEngine, position: PuzzlePosition, width: number): Line[] {
   const main = movesOn(position).filter(({ line }) => position.offers.some(({ move }) => move?.line === line))
   return [
     ...positionLines(position, width),
     ...(position.done ? [[], ...storyLines(position, width).flat()] : []),
     ...statusLines(position, width),
-    ...moveLines(workbench, main, width),
+    ...moveLines(engine, main, width),
   ]
 }
 
-function moveLines(workbench: Workbench, moves: readonly Move[], width: number): Line[] {
-  const labels = [...new Set([...(listed.get(workbench) ?? []), ...moves.map(({ label }) => label)])]
-  listed.set(workbench, labels)
+function moveLines(engine: IncidentEngine, moves: readonly Move[], width: number): Line[] {
+  const labels = [...new Set([...(listed.get(engine) ?? []), ...moves.map(({ label }) => label)])]
+  listed.set(engine, labels)
   return labels.flatMap((label, i) =>
     moves.some((move) => move.label === label)
       ? wrapAfter(`${String(i + 1).padStart(3)}  `, plain(label), width)

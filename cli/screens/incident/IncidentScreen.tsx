@@ -101,12 +101,12 @@ export function IncidentScreen({ course, first }: { readonly course: Course; rea
 }
 
 /** Makes the course resume here. An assigned incident isn't on the map, and has only its command. */
-function useRecordedVisit(course: Course, { workbench }: OpenIncident): void {
+function useRecordedVisit(course: Course, { engine }: OpenIncident): void {
   useEffect(() => {
-    if (workbench === null) return
-    const { id, lesson } = workbench.incident
+    if (engine === null) return
+    const { id, lesson } = engine.incident
     course.record((progress) => ({ ...progress, last: { kind: 'lesson', id: lesson, incident: id } }))
-  }, [course, workbench])
+  }, [course, engine])
 }
 
 interface KeyOptions {
@@ -120,15 +120,15 @@ interface KeyOptions {
 }
 
 function useIncidentKeys(state: IncidentState, options: KeyOptions): void {
-  const { investigation, workbench, page, setPage, filter, setFilter } = state
+  const { investigation, engine, page, setPage, filter, setFilter } = state
   const { scrolling, turnLog, isTyping, setTyping } = options
   const { back, visit } = useNavigation()
   const isLogs = page === 'logs'
 
   const openAnotherNight = (): void => {
-    if (workbench === null || !hasAnotherNight(state)) return
+    if (engine === null || !hasAnotherNight(state)) return
     const seed = (investigation.work.seed % MAX_SEED) + 1
-    options.setOpened(openIncident(workbench.incident, state.course, seed))
+    options.setOpened(openIncident(engine.incident, state.course, seed))
     setPage('ticket')
   }
   useKeys(
@@ -146,7 +146,7 @@ function useIncidentKeys(state: IncidentState, options: KeyOptions): void {
       },
       hint: () => state.notify(feedbackLine(investigation.hint())),
       figure: () => showChosenFix(state),
-      lesson: () => workbench !== null && visit({ kind: 'lesson', id: workbench.incident.lesson }),
+      lesson: () => engine !== null && visit({ kind: 'lesson', id: engine.incident.lesson }),
       another: openAnotherNight,
       logs: () => setPage('logs'),
       ticket: () => setPage('ticket'),
@@ -175,9 +175,9 @@ function useIncidentKeys(state: IncidentState, options: KeyOptions): void {
 }
 
 function chooseFix(state: IncidentState, index: number): void {
-  const { investigation, workbench } = state
+  const { investigation, engine } = state
   if (!offersFixes(state) || index >= investigation.evidence.fixes.length) return
-  investigation.recordFix(index, workbench?.fix(index) ?? null)
+  investigation.recordFix(index, engine?.fix(index) ?? null)
   state.setPage('findings')
   state.redraw()
 }
@@ -196,9 +196,9 @@ function hasAnotherNight({ investigation: { phase, isLost } }: OpenIncident): bo
 }
 
 /** Lays out a page other than the logs. */
-function textLines({ investigation, workbench, page }: IncidentState, width: number): readonly Line[] {
+function textLines({ investigation, engine, page }: IncidentState, width: number): readonly Line[] {
   if (page === 'ticket') return ticketLines(investigation, width)
-  if (page === 'debrief' && workbench !== null) return debriefLines(workbench.incident, width)
+  if (page === 'debrief' && engine !== null) return debriefLines(engine.incident, width)
   return findingsLines(investigation, width)
 }
 
@@ -208,7 +208,7 @@ function menuLabels(state: IncidentState): KeyLabels<'incident'> {
     [state.page]: '',
     ...(!hasAnotherNight(state) && { another: '' }),
     ...(state.investigation.work.fix === 0 && { figure: '' }),
-    ...(state.workbench === null && { figure: '', lesson: '', hint: '' }),
+    ...(state.engine === null && { figure: '', lesson: '', hint: '' }),
   }
 }
 

@@ -1,7 +1,7 @@
 /** Lists the learner's next actions in an incident, and chooses the one for Enter. */
 import { t } from '../../../src/core/base/language.ts'
 import type { PlayedFigure } from '../../../src/lessons/incident/experiments.ts'
-import type { Workbench } from '../../../src/lessons/incident/workbench.ts'
+import type { IncidentEngine } from '../../../src/lessons/incident/incidentEngine.ts'
 import type { Course } from '../../course/course.ts'
 import type { OpenIncident } from '../../course/openIncident.ts'
 import type { useMenu } from '../../hooks/menu.ts'
@@ -15,7 +15,7 @@ import { PuzzleScreen } from '../PuzzleScreen.tsx'
 
 export type PageName = 'ticket' | 'logs' | 'findings' | 'debrief'
 
-/** The state of the incident screen. An assigned incident has no `workbench`, which would give away its answer. */
+/** The state of the incident screen. An assigned incident has no `engine`, which would give away its answer. */
 export interface IncidentState extends OpenIncident {
   readonly course: Course
   readonly where: readonly string[]
@@ -40,14 +40,13 @@ export interface NextStep {
 }
 
 export function nextStep(state: IncidentState): NextStep {
-  const { investigation, workbench, page, setPage } = state
+  const { investigation, engine, page, setPage } = state
   if (page === 'logs') return nextStepInLogs(state)
-  if (page === 'ticket' || workbench === null)
-    return { label: t('read the logs'), act: () => setPage('logs') }
+  if (page === 'ticket' || engine === null) return { label: t('read the logs'), act: () => setPage('logs') }
   if (page === 'debrief')
-    return { label: t('replay the night'), act: () => playFigure(state, workbench.replay(), true) }
+    return { label: t('replay the night'), act: () => playFigure(state, engine.replay(), true) }
   if (investigation.phase === 'reproduce')
-    return { label: t('reproduce it'), act: () => reproduce(state, workbench) }
+    return { label: t('reproduce it'), act: () => reproduce(state, engine) }
   if (investigation.phase === 'debrief') return { label: t('debrief'), act: () => setPage('debrief') }
   if (investigation.work.fix === 0)
     return { label: '', act: () => state.notify(t('Press the number of a fix.')) }
@@ -106,8 +105,8 @@ function suspectKey(name: string): string {
 /** Shows the run that tests the chosen fix. Returns false if there is none. */
 export function showChosenFix(state: IncidentState): boolean {
   const { fix } = state.investigation.work
-  if (state.workbench === null || fix === 0) return false
-  playFigure(state, state.workbench.fix(fix - 1).figure, false)
+  if (state.engine === null || fix === 0) return false
+  playFigure(state, state.engine.fix(fix - 1).figure, false)
   return true
 }
 
@@ -118,15 +117,15 @@ function playFigure({ course, where, show }: IncidentState, figure: PlayedFigure
 }
 
 /** Opens the puzzle in which the learner reproduces the failure. */
-function reproduce({ investigation, where, show, redraw }: IncidentState, workbench: Workbench): void {
-  const { cause, task, ...puzzle } = workbench.reproduction()
-  const play = (moves: readonly string[]) => investigation.recordPosition(workbench.position(moves))
+function reproduce({ investigation, where, show, redraw }: IncidentState, engine: IncidentEngine): void {
+  const { cause, task, ...puzzle } = engine.reproduction()
+  const play = (moves: readonly string[]) => investigation.recordPosition(engine.position(moves))
   show(
     <PuzzleScreen
       {...puzzle}
       goal={`${cause} **${task}**`}
       where={where}
-      session={workbench.session}
+      session={engine.session}
       opening={play(investigation.work.moves)}
       play={play}
     />,

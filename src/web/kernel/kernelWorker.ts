@@ -8,7 +8,7 @@ import { codeIndex } from '../../lessons/code/codeIndex.ts'
 import { SourceViewer } from '../../lessons/code/codeViews.ts'
 import { compileEdits, withEdits } from '../../lessons/code/editedProtocol.ts'
 import { type ChallengeCell, cellsOf, type Lesson } from '../../lessons/format/lesson.ts'
-import { Workbench } from '../../lessons/incident/workbench.ts'
+import { IncidentEngine } from '../../lessons/incident/incidentEngine.ts'
 import { firstEdits, placeToEdit } from '../../lessons/run/firstEdits.ts'
 import { challengeJudge } from '../../lessons/run/puzzle/challengePuzzle.ts'
 import { openPuzzle } from '../../lessons/run/puzzle/openPuzzle.ts'
@@ -24,7 +24,7 @@ const original: SessionInput = { protocols, alternatives, commands, code: viewer
 let lesson: Lesson | null = null
 let input = original
 let runner: CellRunner
-let workbench: Workbench | null = null
+let engine: IncidentEngine | null = null
 let player: PlayerEngine | null = null
 /** The first error that an edited protocol has thrown since its cell began. */
 let thrown: string | null = null
@@ -59,8 +59,8 @@ const jobs: Jobs = {
     return openPuzzle(new Session(input), puzzle, challengeJudge(cell))(lines)
   },
   incident({ incident, seed, job, values }) {
-    workbench ??= new Workbench(incident, seed, input)
-    return job === 'generate' ? workbench.mystery : Reflect.apply(workbench[job], workbench, values)
+    engine ??= new IncidentEngine(incident, seed, input)
+    return job === 'generate' ? engine.mystery : Reflect.apply(engine[job], engine, values)
   },
   files: (program) => viewer.library.of({ program, rules: [] }).files,
   experiments(program) {

@@ -8,8 +8,8 @@ import type { ProtocolCode } from '../../host/protocolLoader/sourcePlatform.ts'
 import type { Setting } from '../../lessons/format/figure/controls.ts'
 import type { Incident } from '../../lessons/format/incident/incident.ts'
 import type { Lesson } from '../../lessons/format/lesson.ts'
+import type { IncidentEngine } from '../../lessons/incident/incidentEngine.ts'
 import type { Mystery } from '../../lessons/incident/mystery.ts'
-import type { Workbench } from '../../lessons/incident/workbench.ts'
 import type { CellRun } from '../../lessons/run/cellChanges.ts'
 import type { FirstEdit } from '../../lessons/run/firstEdits.ts'
 import type { Puzzle, PuzzlePosition } from '../../lessons/run/puzzle/puzzle.ts'
@@ -65,7 +65,7 @@ export interface Jobs {
   player(request: PlayerRequest): PlayerReply
 }
 
-export interface IncidentJobs extends Pick<Workbench, 'reproduction' | 'position' | 'fix' | 'replay'> {
+export interface IncidentJobs extends Pick<IncidentEngine, 'reproduction' | 'position' | 'fix' | 'replay'> {
   generate(): Mystery
 }
 

@@ -15,7 +15,7 @@ const incidents = practiceIncidents()
 test('alibis, the puzzle, two fixes and the debrief', { tags: 'full' }, async () => {
   const course = fakeCourse([], [])
   const opened = openIncident(incidents.find(({ id }) => id === 'charged-twice')!, course)
-  const { evidence, truth } = opened.workbench!.mystery
+  const { evidence, truth } = opened.engine!.mystery
   const screen = await Mounted.open(<IncidentScreen course={course} first={opened} />)
   await screen.type('<enter>a')
   expect(screen.text).toMatch(/alibi orders:.*─ orders .*◀ A/s)

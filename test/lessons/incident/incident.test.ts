@@ -15,11 +15,11 @@ import { loadIncidents } from '../../../src/lessons/format/incident/loadIncident
 import { parseIncident } from '../../../src/lessons/format/incident/parseIncident.ts'
 import { auditIncident, copyRate, MAX_COPY_RATE } from '../../../src/lessons/incident/auditIncident.ts'
 import { generateMystery } from '../../../src/lessons/incident/generateMystery.ts'
+import { IncidentEngine } from '../../../src/lessons/incident/incidentEngine.ts'
 import type { IncidentWork } from '../../../src/lessons/incident/incidentWork.ts'
 import { Investigation } from '../../../src/lessons/incident/investigation.ts'
 import { isAlibi, isCure, LETTERS, type Mystery } from '../../../src/lessons/incident/mystery.ts'
 import { reproductionJudge, reproductionPuzzle } from '../../../src/lessons/incident/reproduction.ts'
-import { Workbench } from '../../../src/lessons/incident/workbench.ts'
 import { openPuzzle } from '../../../src/lessons/run/puzzle/openPuzzle.ts'
 import { incidentsHtml } from '../../../src/teaching/export/incidentPage.ts'
 
@@ -269,8 +269,8 @@ test.each(['"', "'"])('victim= may be quoted with %s, and then contain spaces', 
 })
 
 describe('an investigation', () => {
-  const workbench = new Workbench(named('charged-twice'), 1, SESSION_INPUT)
-  const { evidence, truth } = workbench.mystery
+  const engine = new IncidentEngine(named('charged-twice'), 1, SESSION_INPUT)
+  const { evidence, truth } = engine.mystery
   let progress = NO_PROGRESS
   const save = (work: IncidentWork): void => {
     progress = readStoredProgress(progressText(withIncident(progress, 'x', work))).progress
@@ -291,21 +291,21 @@ describe('an investigation', () => {
     expect(open().cite('b', 'billing:625').text).toMatch(/above, the message from broker makes/)
     for (const { place } of evidence.logs.flatMap(({ lines }) => lines))
       expect(open().cite(LETTERS[truth.cause]!, place).tone).toBe('bad')
-    open().recordPosition(workbench.position(['deliver event']))
+    open().recordPosition(engine.position(['deliver event']))
     expect(open().phase).toBe('reproduce')
-    open().recordPosition(workbench.position(workbench.reproduction().solution))
+    open().recordPosition(engine.position(engine.reproduction().solution))
     const [tempting, right] = ['ack-first', 'one-transaction'].map((id) =>
       truth.fixes.findIndex((fix) => fix.id === id),
     )
-    open().recordFix(tempting!, workbench.fix(tempting!))
+    open().recordFix(tempting!, engine.fix(tempting!))
     expect([open().phase, open().fixes[tempting!]!.status?.text]).toEqual([
       'fix',
       expect.stringMatching(/survives the night, but/),
     ])
-    expect(isCure(workbench.fix(right!))).toBe(true)
-    open().recordFix(right!, workbench.fix(right!))
+    expect(isCure(engine.fix(right!))).toBe(true)
+    open().recordFix(right!, engine.fix(right!))
     expect(open().phase).toBe('debrief')
-    expect(workbench.replay().run.checks[0]?.why).toContain(truth.victim)
+    expect(engine.replay().run.checks[0]?.why).toContain(truth.victim)
 
     const changed = open({ ...evidence, logs: evidence.logs.slice(1) })
     expect([changed.phase, changed.work.solved, changed.notice]).toEqual([

@@ -106,7 +106,7 @@ export function englishInChallenges(lesson: Lesson): readonly string[] {
 
 /** Reads the logs, cites every line for every suspect, reproduces the failure and reads the debrief. */
 export function englishInIncident(incident: Incident): readonly string[] {
-  const { investigation, workbench } = openIncident(incident, fakeCourse([], []))
+  const { investigation, engine } = openIncident(incident, fakeCourse([], []))
   const logs = investigation.evidence.logs.flatMap(({ lines }) => lines)
   const lines = [
     ...ticketLines(investigation, WIDTH),
@@ -119,8 +119,8 @@ export function englishInIncident(incident: Incident): readonly string[] {
     ...logs.map(({ place }) => investigation.cite(name, place).text),
   ])
   const notes = incident.fixes.flatMap((fix) => [fix, ...fix.cases].map(({ note }) => note))
-  const { cause, task, hints, solution } = workbench.reproduction()
-  const boards = [[], solution].map((moves) => workbench.position(moves))
+  const { cause, task, hints, solution } = engine.reproduction()
+  const boards = [[], solution].map((moves) => engine.position(moves))
   const names = JSON.stringify([
     incident.system,
     incident.episodes.map(({ commands }) => commands),

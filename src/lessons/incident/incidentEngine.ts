@@ -19,7 +19,7 @@ export interface Reproduction {
   readonly solution: readonly string[]
 }
 
-export class Workbench {
+export class IncidentEngine {
   readonly mystery: Mystery
   /** Holds the position of the puzzle. */
   readonly session: Session
