@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { t } from '../../src/core/base/language.ts'
 import { type Line, plain, toned } from '../../src/core/base/view.ts'
 import type { Lesson } from '../../src/lessons/format/lesson.ts'
-import { type Exhibit, hasTour, isFeatured } from '../../src/lessons/gallery/exhibit.ts'
+import { type GalleryEntry, hasTour, isFeatured } from '../../src/lessons/gallery/galleryEntry.ts'
 import { Frame } from '../components/Frame.tsx'
 import { Panes } from '../components/Panes.tsx'
 import { QueryBar, withoutLast } from '../components/QueryBar.tsx'
@@ -16,13 +16,13 @@ import { wrapAfter } from '../lines/wrapAfter.ts'
 import { relabelBindings } from '../terminal/keys.ts'
 
 interface GalleryListProps {
-  readonly gallery: readonly Exhibit[]
+  readonly gallery: readonly GalleryEntry[]
   readonly lessons: readonly Lesson[]
-  readonly open: (exhibit: Exhibit) => void
+  readonly open: (entry: GalleryEntry) => void
 }
 
 /** The listed protocols, by the name of their unit. */
-type Units = ReadonlyMap<string, readonly Exhibit[]>
+type Units = ReadonlyMap<string, readonly GalleryEntry[]>
 
 const LIST_WIDTH = 38
 /** The width from which the description has room beside the list. */
@@ -33,13 +33,13 @@ export function GalleryList({ gallery, lessons, open }: GalleryListProps) {
   const [showsAll, setShowsAll] = useState(false)
   /** The text that is being searched for, or null if the search is closed. */
   const [query, setQuery] = useState<string | null>(null)
-  const [chosen, choose] = useState<Exhibit>()
+  const [chosen, choose] = useState<GalleryEntry>()
   const isSearching = query !== null
   const { width, paneHeight: height } = useRoom(isSearching ? 1 : 0)
 
   const isTours = !isSearching && !showsAll
-  const exhibits = gallery.filter((one) => (isTours ? isFeatured(one) : matches(one, query ?? '')))
-  const units = byUnit(exhibits, lessons)
+  const entries = gallery.filter((one) => (isTours ? isFeatured(one) : matches(one, query ?? '')))
+  const units = byUnit(entries, lessons)
   const listed = [...units.values()].flat()
   const at = chosen === undefined ? 0 : Math.max(0, listed.indexOf(chosen))
   const selected = listed[at]
@@ -82,22 +82,22 @@ export function GalleryList({ gallery, lessons, open }: GalleryListProps) {
   )
 }
 
-function matches({ title, says, name, family }: Exhibit, query: string): boolean {
+function matches({ title, says, name, family }: GalleryEntry, query: string): boolean {
   const text = `${title} ${says} ${name} ${family}`.toLowerCase()
   const words = query.toLowerCase().split(/\s+/)
   return words.every((word) => text.includes(word))
 }
 
 /** Groups protocols in the order of their lessons. A course's own come first, and those without a lesson last. */
-function byUnit(exhibits: readonly Exhibit[], lessons: readonly Lesson[]): Units {
-  const lessonAt = ({ lesson }: Exhibit): number => lessons.findIndex(({ id }) => id === lesson?.id)
-  const rank = (one: Exhibit): number => {
+function byUnit(entries: readonly GalleryEntry[], lessons: readonly Lesson[]): Units {
+  const lessonAt = ({ lesson }: GalleryEntry): number => lessons.findIndex(({ id }) => id === lesson?.id)
+  const rank = (one: GalleryEntry): number => {
     const isCoursesOwn = one.family === ''
     if (isCoursesOwn) return -1
     return one.lesson === null ? lessons.length : lessonAt(one)
   }
   return Map.groupBy(
-    exhibits.toSorted((a, b) => rank(a) - rank(b)),
+    entries.toSorted((a, b) => rank(a) - rank(b)),
     (one) => lessons[lessonAt(one)]?.unit || t('Other protocols'),
   )
 }
@@ -107,7 +107,7 @@ function listTitle(isTours: boolean, query: string | null): string {
   return query ? t('Results') : t('All protocols')
 }
 
-function openLabel(selected: Exhibit | undefined): string {
+function openLabel(selected: GalleryEntry | undefined): string {
   if (selected === undefined) return ''
   return hasTour(selected) ? t('take the tour') : t('watch it')
 }
@@ -115,19 +115,19 @@ function openLabel(selected: Exhibit | undefined): string {
 /** Draws the list, scrolled so that the selected protocol is in view. */
 function useListPane(
   units: Units,
-  selected: Exhibit | undefined,
+  selected: GalleryEntry | undefined,
   { title, width, height }: { readonly title: string; readonly width: number; readonly height: number },
 ): Line[] {
-  const rows = [...units].flatMap(([unit, exhibits]) => [
-    { line: toned('dim', ` ${unit}`), exhibit: null },
-    ...exhibits.flatMap((exhibit) =>
-      titleLines(exhibit, exhibit === selected, width - 2).map((line) => ({ line, exhibit })),
+  const rows = [...units].flatMap(([unit, entries]) => [
+    { line: toned('dim', ` ${unit}`), entry: null },
+    ...entries.flatMap((entry) =>
+      titleLines(entry, entry === selected, width - 2).map((line) => ({ line, entry })),
     ),
   ])
-  const selectedRow = rows.findLastIndex(({ exhibit }) => exhibit === selected)
+  const selectedRow = rows.findLastIndex(({ entry }) => entry === selected)
   const top = useTop(selectedRow, rows.length, height - 2)
   const lines = rows.slice(top).map(({ line }) => line)
-  const below = new Set(rows.slice(top + height - 2).flatMap(({ exhibit }) => exhibit ?? []))
+  const below = new Set(rows.slice(top + height - 2).flatMap(({ entry }) => entry ?? []))
   return pane(rows.length === 0 ? [plain(` ${t('Nothing matches.')}`)] : lines, {
     title,
     note: below.size > 0 ? `↓ ${t('{n} more', { n: below.size })}` : '',
@@ -138,18 +138,18 @@ function useListPane(
   })
 }
 
-function titleLines({ title }: Exhibit, isSelected: boolean, width: number): Line[] {
+function titleLines({ title }: GalleryEntry, isSelected: boolean, width: number): Line[] {
   const lines = wrapAfter(isSelected ? ' ▸ ' : '   ', plain(title), width - 1)
   return isSelected ? lines.map((line) => markSelected(line, width)) : lines
 }
 
-function descriptionPane(selected: Exhibit | undefined, width: number, height: number): Line[] {
+function descriptionPane(selected: GalleryEntry | undefined, width: number, height: number): Line[] {
   if (width === 0) return []
   if (selected === undefined) return pane([], { title: '', width, height })
   return pane(description(selected, width - 4), { title: selected.name, width, height })
 }
 
-function description({ title, says, steps, lesson }: Exhibit, width: number): Line[] {
+function description({ title, says, steps, lesson }: GalleryEntry, width: number): Line[] {
   const parts = steps.slice(1).flatMap(({ button }) => wrapAfter(toned('dim', '· '), plain(button), width))
   return [
     wrapAfter('', toned('strong', title), width),

@@ -8,7 +8,7 @@ import type { ReviewSession } from '../../src/learner/review/reviewSession.ts'
 import type { Progress } from '../../src/learner/workspace/progress.ts'
 import { saveTrace } from '../../src/learner/workspace/saveTrace.ts'
 import { chosenPath } from '../../src/lessons/format/paths.ts'
-import type { Exhibit } from '../../src/lessons/gallery/exhibit.ts'
+import type { GalleryEntry } from '../../src/lessons/gallery/galleryEntry.ts'
 import type { KernelClient } from '../../src/lessons/run/kernel/kernel.ts'
 import type { Cluster } from '../../src/systems/runtime/index.ts'
 import type { AnswerKernel } from '../course/answerKernel.ts'
@@ -131,8 +131,8 @@ export async function showResults(course: Course, query: string, setting: Settin
 /** Shows the gallery, or only the tour of the `chosen` protocol. */
 export async function showGallery(
   course: Course,
-  gallery: readonly Exhibit[],
-  chosen: Exhibit | undefined,
+  gallery: readonly GalleryEntry[],
+  chosen: GalleryEntry | undefined,
   setting: Setting,
 ): Promise<number> {
   const { Gallery, Tour } = await import('./Gallery.tsx')
@@ -140,7 +140,7 @@ export async function showGallery(
   const { lessons, saveStory } = course
   stack.show(
     chosen ? (
-      <Tour exhibit={chosen} saveStory={saveStory} />
+      <Tour entry={chosen} saveStory={saveStory} />
     ) : (
       <Gallery gallery={gallery} lessons={lessons} saveStory={saveStory} />
     ),

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { readLessons } from '../../cli/course/readLessons.ts'
 import { protocols } from '../../src/core/protocols/index.ts'
-import { explanationOf, hasTour } from '../../src/lessons/gallery/exhibit.ts'
+import { explanationOf, hasTour } from '../../src/lessons/gallery/galleryEntry.ts'
 import { galleryFile } from '../../src/lessons/gallery/galleryFile.ts'
 import { galleryOf } from '../../src/lessons/gallery/galleryOf.ts'
 

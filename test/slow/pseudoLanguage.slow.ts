@@ -6,7 +6,11 @@ import { practiceIncidents } from '../../src/lessons/format/incident/loadInciden
 import { galleryOf } from '../../src/lessons/gallery/galleryOf.ts'
 import { englishInLesson, resultsOf } from '../lessons/translate/displayed.ts'
 import { usePseudoLanguage } from '../lessons/translate/pseudoLanguage.ts'
-import { englishInChallenges, englishInExhibit, englishInIncident } from '../lessons/translate/screens.tsx'
+import {
+  englishInChallenges,
+  englishInGalleryEntry,
+  englishInIncident,
+} from '../lessons/translate/screens.tsx'
 
 await usePseudoLanguage()
 afterAll(() => setLanguage('en'))
@@ -24,6 +28,6 @@ test.each(practiceIncidents())('incident $id', (incident) => {
   expect(englishInIncident(incident)).toEqual([])
 })
 
-test.each(galleryOf(lessons))('protocol $name', (exhibit) => {
-  expect(englishInExhibit(exhibit)).toEqual([])
+test.each(galleryOf(lessons))('protocol $name', (entry) => {
+  expect(englishInGalleryEntry(entry)).toEqual([])
 })

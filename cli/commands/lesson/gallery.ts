@@ -4,7 +4,7 @@ import { type Line, plain, toned } from '../../../src/core/base/view.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { suggest } from '../../../src/core/scenario/words.ts'
 import { programName } from '../../../src/host/files/programName.ts'
-import type { Exhibit } from '../../../src/lessons/gallery/exhibit.ts'
+import type { GalleryEntry } from '../../../src/lessons/gallery/galleryEntry.ts'
 import { galleryOf } from '../../../src/lessons/gallery/galleryOf.ts'
 import { readLessons } from '../../course/readLessons.ts'
 import { UsageProblem } from '../../errors.ts'
@@ -34,8 +34,8 @@ export const gallery: CliCommand = {
     }
     const paragraphs =
       chosen === undefined
-        ? all.flatMap((one) => exhibitText(one, []))
-        : exhibitText(chosen, tourText(chosen))
+        ? all.flatMap((one) => formatEntry(one, []))
+        : formatEntry(chosen, tourText(chosen))
     print(
       io,
       paragraphs.slice(0, -1).flatMap((line) => wrapSpans(line, io.columns)),
@@ -44,13 +44,13 @@ export const gallery: CliCommand = {
   },
 }
 
-function exhibitText({ name, title, says, lesson }: Exhibit, middle: readonly Line[]): Line[] {
+function formatEntry({ name, title, says, lesson }: GalleryEntry, middle: readonly Line[]): Line[] {
   const link = lesson === null ? [] : [toned('dim', t('Read {lesson}', { lesson: lesson.label }))]
   return [[...toned('strong', title), ...toned('dim', ` (${name})`)], plain(says), ...middle, ...link, []]
 }
 
 /** Gives the commands of each step, so that the tour can be taken at the prompt. */
-function tourText({ steps }: Exhibit): Line[] {
+function tourText({ steps }: GalleryEntry): Line[] {
   return steps.flatMap(({ button, before, play, narration = [], says }, i) => {
     const done = i === 0 ? [] : [...steps[i - 1]!.before, ...steps[i - 1]!.play]
     const continues = done.every((line, at) => line === before[at])

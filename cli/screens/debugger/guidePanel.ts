@@ -6,7 +6,7 @@ import { type Line, plain, toned } from '../../../src/core/base/view.ts'
 import { indentBy, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import type { AnyProperty } from '../../../src/core/world/property.ts'
 import { programName } from '../../../src/host/files/programName.ts'
-import { explanationOf, type Section } from '../../../src/lessons/gallery/exhibit.ts'
+import { explanationOf, type Section } from '../../../src/lessons/gallery/galleryEntry.ts'
 import { galleryOf } from '../../../src/lessons/gallery/galleryOf.ts'
 import type { PlayedPart } from '../../../src/lessons/gallery/playPart.ts'
 import { propertyWords } from '../../../src/lessons/run/figure/propertyWords.ts'
@@ -124,8 +124,8 @@ function meaningLine({ name, says = '' }: AnyProperty, section: Section | null):
 
 /** Finds the section of a lesson that explains a violation of `property` or, without one, the protocol. */
 function explainingSection({ run }: Walk, property: AnyProperty | undefined): Section | null {
-  const [exhibit] = galleryOf(readLessons().lessons, run?.origin.program ?? '')
-  if (exhibit === undefined) return null
-  if (run === undefined || property === undefined) return explanationOf(exhibit, '', [])
-  return explanationOf(exhibit, property.name, run.origin.rules)
+  const [entry] = galleryOf(readLessons().lessons, run?.origin.program ?? '')
+  if (entry === undefined) return null
+  if (run === undefined || property === undefined) return explanationOf(entry, '', [])
+  return explanationOf(entry, property.name, run.origin.rules)
 }

@@ -16,7 +16,7 @@ import type { Lesson } from '../format/lesson.ts'
 import { outlineOf } from '../format/outline.ts'
 import { lessonPageName } from '../format/pages/siteNames.ts'
 import { protocolsOf } from '../run/cellChanges.ts'
-import { type Exhibit, hasTour, type Section, type TourStep } from './exhibit.ts'
+import { type GalleryEntry, hasTour, type Section, type TourStep } from './galleryEntry.ts'
 import { type GalleryFile, galleryFile } from './galleryFile.ts'
 
 /** A scenario cell of a lesson's main text. */
@@ -28,7 +28,7 @@ interface Use {
 }
 
 /** Lists the course's own protocols first, and then the guided tours. `only` selects one protocol. */
-export function galleryOf(lessons: readonly Lesson[], only?: string): Exhibit[] {
+export function galleryOf(lessons: readonly Lesson[], only?: string): GalleryEntry[] {
   const uses = lessons.flatMap(usesIn)
   const headings = new Map<Lesson, readonly string[]>()
   const sectionAt = ({ lesson, heading }: Pick<Use, 'lesson' | 'heading'>, name = heading): Section => {
@@ -42,7 +42,7 @@ export function galleryOf(lessons: readonly Lesson[], only?: string): Exhibit[] 
       href: anchor === null ? lessonPageName(lesson) : `${lessonPageName(lesson)}#${anchor}`,
     }
   }
-  const exhibitOf = ({ name, says, properties }: Protocol): Exhibit => {
+  const buildEntry = ({ name, says, properties }: Protocol): GalleryEntry => {
     const family = folderOf(name)
     const entry = family === null ? undefined : galleryFile()[name]
     const runs = uses.filter((use) => use.protocols.includes(name))
@@ -82,10 +82,10 @@ export function galleryOf(lessons: readonly Lesson[], only?: string): Exhibit[] 
       steps: entry === undefined ? [] : stepsOf(cluster, entry),
     }
   }
-  const rank = (one: Exhibit): number => (one.family === '' ? 0 : hasTour(one) ? 1 : 2)
+  const rank = (one: GalleryEntry): number => (one.family === '' ? 0 : hasTour(one) ? 1 : 2)
   return protocols
     .filter(({ name }) => only === undefined || name === only)
-    .map(exhibitOf)
+    .map(buildEntry)
     .sort((a, b) => rank(a) - rank(b))
 }
 

@@ -6,7 +6,7 @@ import { narrate } from '../../core/draw/figure/narrate.ts'
 import { readingMs } from '../../core/draw/figure/pace.ts'
 import { recordSpaceTime } from '../../core/draw/spaceTime/recordSpaceTime.ts'
 import type { Run, Session } from '../../core/scenario/session.ts'
-import type { TourScript } from './exhibit.ts'
+import type { TourScript } from './galleryEntry.ts'
 
 export interface PlayedPart {
   /** The number of steps that the run had taken before the part. */

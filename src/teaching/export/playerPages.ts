@@ -14,7 +14,7 @@ import {
   PLAYGROUND_PAGE,
   START_PAGE,
 } from '../../lessons/format/pages/siteNames.ts'
-import { type Exhibit, HOME_CLUSTER } from '../../lessons/gallery/exhibit.ts'
+import { type GalleryEntry, HOME_CLUSTER } from '../../lessons/gallery/galleryEntry.ts'
 import { sceneWords } from '../figure/sceneWords.ts'
 import { logsHtml } from '../html/figure/logsHtml.ts'
 import { surveyScenes } from '../html/figure/tileDiagram/survey.ts'
@@ -95,9 +95,9 @@ export function stillHtml(): string {
   ].join('')
 }
 
-export function withThumbnail(exhibit: Exhibit): Exhibit {
-  const step = exhibit.steps[FEATURED.get(exhibit.name) ?? -1]
-  if (step === undefined) return exhibit
+export function withThumbnail(entry: GalleryEntry): GalleryEntry {
+  const step = entry.steps[FEATURED.get(entry.name) ?? -1]
+  if (step === undefined) return entry
   const run = runOf([...step.before, ...step.play])
   const scene = sayScene(sceneAt(run, run.moments.length))
   const layout = layOutTiles(
@@ -107,7 +107,7 @@ export function withThumbnail(exhibit: Exhibit): Exhibit {
     THUMBNAIL.height,
   )
   const zoom = Math.min(THUMBNAIL.maxZoom, THUMBNAIL.height / layout.frame.h)
-  return { ...exhibit, thumbnail: layoutHtml(layout, scene, 'thumbnail', zoom) }
+  return { ...entry, thumbnail: layoutHtml(layout, scene, 'thumbnail', zoom) }
 }
 
 /** An instructor's page of the same name replaces this text, and the playground follows it. */

@@ -1,11 +1,11 @@
 /** The playground's front page: a few protocols with pictures, and then the others, folded by family. */
 import { type ReactNode, useEffect, useState } from 'react'
 import { commaList } from '../../core/base/phrasing.ts'
-import type { Exhibit } from '../../lessons/gallery/exhibit.ts'
+import type { GalleryEntry } from '../../lessons/gallery/galleryEntry.ts'
 import { WORDS } from './words.ts'
 
 interface GalleryProps {
-  readonly gallery: readonly Exhibit[]
+  readonly gallery: readonly GalleryEntry[]
   /** The protocol from which the visitor returns, and at which they continue. */
   readonly from: string | undefined
 }
@@ -30,7 +30,7 @@ export function Gallery({ gallery, from }: GalleryProps): ReactNode {
     return (topic === '' || topic === topicOf(one)) && words.every((word) => text.includes(word))
   })
   const isFiltered = query !== '' || topic !== ''
-  const isFeatured = (one: Exhibit): boolean => one.thumbnail !== undefined || one.family === ''
+  const isFeatured = (one: GalleryEntry): boolean => one.thumbnail !== undefined || one.family === ''
   const ordered = [...matches.filter(isFeatured), ...matches.filter((one) => !isFeatured(one))]
   const groups = Map.groupBy(ordered, (one) => (one.thumbnail && topic === '' ? WORDS.tours : topicOf(one)))
   return (
@@ -57,17 +57,17 @@ export function Gallery({ gallery, from }: GalleryProps): ReactNode {
         </select>
       </search>
       <p role="status">{matches.length === 0 && WORDS.noMatch}</p>
-      {[...groups].map(([heading, exhibits]) => {
-        const cards = <Cards exhibits={exhibits} focused={edited === null ? from : undefined} />
-        return isFiltered || exhibits.some(isFeatured) ? (
+      {[...groups].map(([heading, entries]) => {
+        const cards = <Cards entries={entries} focused={edited === null ? from : undefined} />
+        return isFiltered || entries.some(isFeatured) ? (
           <section key={heading}>
             <h3>{heading}</h3>
             {cards}
           </section>
         ) : (
-          <details key={heading} open={exhibits.some(({ name }) => name === from)}>
+          <details key={heading} open={entries.some(({ name }) => name === from)}>
             <summary>
-              <b>{heading}</b> <span>{commaList(exhibits.map(({ title }) => title))}</span>
+              <b>{heading}</b> <span>{commaList(entries.map(({ title }) => title))}</span>
             </summary>
             {cards}
           </details>
@@ -78,15 +78,15 @@ export function Gallery({ gallery, from }: GalleryProps): ReactNode {
 }
 
 function Cards({
-  exhibits,
+  entries,
   focused,
 }: {
-  readonly exhibits: readonly Exhibit[]
+  readonly entries: readonly GalleryEntry[]
   readonly focused: string | undefined
 }): ReactNode {
   return (
     <ul>
-      {exhibits.map((one) => (
+      {entries.map((one) => (
         <li key={one.name}>
           {one.thumbnail && (
             <div
@@ -100,7 +100,7 @@ function Cards({
             {one.title}
           </a>
           <p>{one.says}</p>
-          <LessonLink exhibit={one} />
+          <LessonLink entry={one} />
         </li>
       ))}
     </ul>
@@ -108,11 +108,11 @@ function Cards({
 }
 
 /** Returns an abbreviation such as 2pc or lww. */
-function initialsOf({ name }: Exhibit): string {
+function initialsOf({ name }: GalleryEntry): string {
   return name.replace(/([^-]+)-?/g, (_, word: string) => DIGITS[word] ?? word[0]!)
 }
 
-function topicOf({ family }: Exhibit): string {
+function topicOf({ family }: GalleryEntry): string {
   return WORDS.families[family] ?? family
 }
 
@@ -120,7 +120,7 @@ function focus(link: HTMLElement | null): void {
   link?.focus()
 }
 
-export function LessonLink({ exhibit: { lesson } }: { readonly exhibit: Exhibit }): ReactNode {
+export function LessonLink({ entry: { lesson } }: { readonly entry: GalleryEntry }): ReactNode {
   return (
     lesson && (
       <a className="sbp-lesson" href={lesson.href}>

@@ -1,6 +1,6 @@
 /** The panel beside the playground's tile diagram, which says what is happening and what to try. */
 import type { ReactNode } from 'react'
-import type { Exhibit } from '../../lessons/gallery/exhibit.ts'
+import type { GalleryEntry } from '../../lessons/gallery/galleryEntry.ts'
 import { type Controller, usePlayerState } from './controller.ts'
 import { LessonLink } from './Gallery.tsx'
 import type { PlayerScene } from './messages.ts'
@@ -8,7 +8,7 @@ import { tipFor } from './tips.ts'
 import { WORDS } from './words.ts'
 
 interface TourPanelProps {
-  readonly exhibit: Exhibit
+  readonly entry: GalleryEntry
   readonly at: number
   /** Whether the step has played to its end. */
   readonly isOver: boolean
@@ -20,8 +20,8 @@ interface TourPanelProps {
 }
 
 /** A step's text states its outcome, so the text and the next invitation wait until the run has shown it. */
-export function TourPanel({ exhibit, at, isOver, narration, goTo, skip }: TourPanelProps): ReactNode {
-  const { steps } = exhibit
+export function TourPanel({ entry, at, isOver, narration, goTo, skip }: TourPanelProps): ReactNode {
+  const { steps } = entry
   const next = steps[at + 1]
   return (
     <div className={`sbp-tip sbp-tour${isOver ? ' urgent' : ''}`}>
@@ -34,7 +34,7 @@ export function TourPanel({ exhibit, at, isOver, narration, goTo, skip }: TourPa
           {WORDS.skip}
         </button>
       ) : next === undefined ? (
-        <LessonLink exhibit={exhibit} />
+        <LessonLink entry={entry} />
       ) : (
         <button type="button" className="primary" onClick={() => goTo(at + 1)}>
           {next.button}

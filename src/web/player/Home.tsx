@@ -1,6 +1,6 @@
 /** The home page's cluster: Raft at work, with a button that crashes its leader. */
 import { type ReactNode, useEffect } from 'react'
-import { HOME_CLUSTER } from '../../lessons/gallery/exhibit.ts'
+import { HOME_CLUSTER } from '../../lessons/gallery/galleryEntry.ts'
 import { type Controller, usePlayerState } from './controller.ts'
 import { Events } from './Events.tsx'
 import { LiveTileDiagram } from './LiveTileDiagram.tsx'

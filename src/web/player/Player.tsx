@@ -2,7 +2,7 @@
 
 import { type ReactNode, useId, useState } from 'react'
 import { withCurlyQuotes } from '../../core/base/phrasing.ts'
-import type { Exhibit } from '../../lessons/gallery/exhibit.ts'
+import type { GalleryEntry } from '../../lessons/gallery/galleryEntry.ts'
 import { propertyWords } from '../../lessons/run/figure/propertyWords.ts'
 import { type Controller, usePlayerState } from './controller.ts'
 import { IdeaPicture } from './IdeaPicture.tsx'
@@ -22,7 +22,7 @@ interface PlayerProps {
   readonly tip?: ReactNode
   /** Whether a tour is leading the visitor, so that the other controls can wait. */
   readonly isGuided?: boolean
-  readonly cards?: Exhibit['cards'] | undefined
+  readonly cards?: GalleryEntry['cards'] | undefined
   /** Renders a link to the explanation of a violated property. */
   explain?(property: string): ReactNode
 }

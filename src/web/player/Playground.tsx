@@ -1,6 +1,11 @@
 /** The playground page: the gallery, one of its protocols or variants, or a shared run. The address says which. */
 import { type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react'
-import { type Exhibit, explanationOf, invites, variantSentence } from '../../lessons/gallery/exhibit.ts'
+import {
+  explanationOf,
+  type GalleryEntry,
+  invites,
+  variantSentence,
+} from '../../lessons/gallery/galleryEntry.ts'
 import type { Lecture } from '../lecture/lecture.ts'
 import { type Controller, usePlayerState } from './controller.ts'
 import { Gallery, LessonLink } from './Gallery.tsx'
@@ -14,7 +19,7 @@ import { WORDS } from './words.ts'
 
 interface PlaygroundProps {
   readonly controller: Controller
-  readonly gallery: readonly Exhibit[]
+  readonly gallery: readonly GalleryEntry[]
   readonly lecture: Lecture
 }
 
@@ -23,14 +28,14 @@ export function Playground(props: PlaygroundProps): ReactNode {
   const address = useSyncExternalStore(onHashChange, readAddress)
   // The address selects from the gallery. It never becomes part of a command.
   const [name, rule] = address.split('/')
-  const exhibit = gallery.find((one) => one.name === name)
+  const entry = gallery.find((one) => one.name === name)
   const visited = useRef<string>(undefined)
-  if (exhibit !== undefined) visited.current = exhibit.name
+  if (entry !== undefined) visited.current = entry.name
   if (/^sb\d+\./.test(address)) return <Run key={address} {...props} first={{ token: address }} />
-  if (exhibit !== undefined && rule === undefined && exhibit.steps.length > 0)
-    return <Run key={address} {...props} tour={exhibit} first={stepStart(exhibit, 0)} />
-  if (exhibit !== undefined && (rule === undefined || exhibit.variants.some((one) => one.rule === rule))) {
-    const lines = [rule === undefined ? exhibit.cluster : `${exhibit.cluster} rule.${rule}`]
+  if (entry !== undefined && rule === undefined && entry.steps.length > 0)
+    return <Run key={address} {...props} tour={entry} first={stepStart(entry, 0)} />
+  if (entry !== undefined && (rule === undefined || entry.variants.some((one) => one.rule === rule))) {
+    const lines = [rule === undefined ? entry.cluster : `${entry.cluster} rule.${rule}`]
     return <Run key={address} {...props} first={{ lines, requests: 3 }} />
   }
   return (
@@ -58,7 +63,7 @@ function readAddress(): string {
   return lastAddress
 }
 
-function stepStart({ steps, cards }: Exhibit, at: number): Start {
+function stepStart({ steps, cards }: GalleryEntry, at: number): Start {
   const tour = cards === 'shown' ? steps.map(({ before, play }) => [...before, ...play]) : []
   return { ...steps[at]!, lines: steps[at]!.before, tour }
 }
@@ -72,7 +77,7 @@ function commandOf(action: Action, { nodes, isPartitioned }: PlayerScene): strin
 
 interface RunProps extends PlaygroundProps {
   readonly first: Start
-  readonly tour?: Exhibit
+  readonly tour?: GalleryEntry
 }
 
 function Run({ controller, gallery, lecture, first, tour }: RunProps): ReactNode {
@@ -114,21 +119,21 @@ function Run({ controller, gallery, lecture, first, tour }: RunProps): ReactNode
   const isOver = isOpen && ended.current === start
   const endsAtLesson = isOnTour && isOver && at === tour.steps.length - 1
 
-  const exhibit = gallery.find(({ name }) => name === scene?.program)
-  const variants = exhibit?.variants.filter(({ rule }) => scene!.rules.includes(rule)) ?? []
-  const intro = exhibit && (
+  const entry = gallery.find(({ name }) => name === scene?.program)
+  const variants = entry?.variants.filter(({ rule }) => scene!.rules.includes(rule)) ?? []
+  const intro = entry && (
     <>
-      <h2>{first.token === undefined ? exhibit.title : WORDS.sharedRun(exhibit.title)}</h2>
+      <h2>{first.token === undefined ? entry.title : WORDS.sharedRun(entry.title)}</h2>
       <p className="lead">
-        {[exhibit.says, ...(isOnTour ? [] : variants.map(variantSentence))].join(' ')}{' '}
-        {!endsAtLesson && <LessonLink exhibit={exhibit} />}
+        {[entry.says, ...(isOnTour ? [] : variants.map(variantSentence))].join(' ')}{' '}
+        {!endsAtLesson && <LessonLink entry={entry} />}
       </p>
     </>
   )
   const tip =
     isOnTour && start.token === undefined ? (
       <TourPanel
-        exhibit={tour}
+        entry={tour}
         narration={(isOpen && scene?.narration) || ''}
         skip={isOpen && scene ? () => controller.seek(scene.steps) : null}
         at={at}
@@ -147,17 +152,17 @@ function Run({ controller, gallery, lecture, first, tour }: RunProps): ReactNode
       )
     )
   const explain = (property: string): ReactNode => {
-    const section = exhibit && explanationOf(exhibit, property, scene!.rules)
-    if (endsAtLesson && section?.href === exhibit?.lesson?.href) return null
+    const section = entry && explanationOf(entry, property, scene!.rules)
+    if (endsAtLesson && section?.href === entry?.lesson?.href) return null
     return section && <a href={section.href}>{WORDS.explained(section.label)}</a>
   }
   const pick = (rule: string): void => {
-    const to = rule === '' ? exhibit!.name : `${exhibit!.name}/${rule}`
+    const to = rule === '' ? entry!.name : `${entry!.name}/${rule}`
     if (to === readAddress()) goTo(0)
     else location.assign(`#${to}`)
   }
   // A visitor who has left the tour needs the cards, to inject faults.
-  const cards = isOnTour || exhibit?.cards === 'none' ? exhibit?.cards : 'shown'
+  const cards = isOnTour || entry?.cards === 'none' ? entry?.cards : 'shown'
   const rule = variants[0]?.rule ?? ''
   const settings = (rule === '' && tour && tour.steps[at]!.before[0]!.slice(tour.cluster.length).trim()) || ''
   const step = (by: 1 | -1): void => {
@@ -169,7 +174,7 @@ function Run({ controller, gallery, lecture, first, tour }: RunProps): ReactNode
   return (
     <>
       <Picker
-        exhibit={exhibit}
+        entry={entry}
         rule={rule}
         settings={settings}
         pick={pick}
@@ -196,7 +201,7 @@ function Run({ controller, gallery, lecture, first, tour }: RunProps): ReactNode
 }
 
 interface PickerProps {
-  readonly exhibit: Exhibit | undefined
+  readonly entry: GalleryEntry | undefined
   readonly rule: string
   /** What the guide has added to the cluster's settings, if that isn't one of the variants. */
   readonly settings: string
@@ -205,8 +210,8 @@ interface PickerProps {
   readonly children: ReactNode
 }
 
-function Picker({ exhibit, rule, settings, pick, restart, children }: PickerProps): ReactNode {
-  const groups = Map.groupBy(exhibit?.variants ?? [], ({ isSafe }) =>
+function Picker({ entry, rule, settings, pick, restart, children }: PickerProps): ReactNode {
+  const groups = Map.groupBy(entry?.variants ?? [], ({ isSafe }) =>
     isSafe ? WORDS.safeVariants : WORDS.bugs,
   )
   return (
@@ -237,7 +242,7 @@ function Picker({ exhibit, rule, settings, pick, restart, children }: PickerProp
           ))}
         </select>
       </label>
-      <button type="button" disabled={exhibit === undefined} onClick={restart}>
+      <button type="button" disabled={entry === undefined} onClick={restart}>
         {WORDS.again}
       </button>
       {children}

@@ -6,7 +6,7 @@ import type { StatePicture } from '../../core/base/statePicture.ts'
 import type { Line, TimelineView } from '../../core/base/view.ts'
 import type { PictureKind } from '../../core/draw/pictures/runPicture.ts'
 import type { NodeFault } from '../../core/world/moveKinds.ts'
-import type { TourScript } from '../../lessons/gallery/exhibit.ts'
+import type { TourScript } from '../../lessons/gallery/galleryEntry.ts'
 
 /** The run to open. With neither `token` nor `lines`, it is the session's current run. `play` follows `lines`. */
 export interface Start extends Partial<TourScript> {

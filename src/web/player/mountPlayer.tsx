@@ -1,7 +1,7 @@
 /** The entry point of the `player` bundle, which puts a cluster player into an element of a page. */
 import type { ReactNode } from 'react'
 import { createRoot } from 'react-dom/client'
-import type { Exhibit } from '../../lessons/gallery/exhibit.ts'
+import type { GalleryEntry } from '../../lessons/gallery/galleryEntry.ts'
 import { connectKernel } from '../kernel/connectKernel.ts'
 import { EMBEDDED } from '../lecture/embedding.ts'
 import { Lecture } from '../lecture/lecture.ts'
@@ -44,7 +44,8 @@ export function mountPlayer(element: HTMLElement, options: PlayerOptions): Mount
 export async function mount(element: HTMLElement): Promise<void> {
   const own = await loadBundle<readonly unknown[]>('protocols')
   const controller = new Controller(own.length === 0 ? connectWorker : connectKernel)
-  const gallery = element.dataset['page'] === 'home' ? null : await loadBundle<readonly Exhibit[]>('gallery')
+  const gallery =
+    element.dataset['page'] === 'home' ? null : await loadBundle<readonly GalleryEntry[]>('gallery')
   const lecture = new Lecture({ element, address: () => `?embed${location.hash}` })
   if (EMBEDDED !== null) lecture.show()
   // The Back button can lead to the gallery.

@@ -33,7 +33,7 @@ import { englishIn, usePseudoLanguage } from './pseudoLanguage.ts'
 import {
   englishInChallenges,
   englishInDebugger,
-  englishInExhibit,
+  englishInGalleryEntry,
   englishInIncident,
   englishOnScreen,
 } from './screens.tsx'
@@ -62,7 +62,7 @@ test('a lesson, an incident and a tour have no English left', FULL, async () => 
     ...englishInLesson(sample(), await resultsOf(sample())),
     ...englishInChallenges(sample()),
     ...englishInIncident(practiceIncidents()[0]!),
-    ...galleryOf(readLessons().lessons, 'two-phase-commit').flatMap(englishInExhibit),
+    ...galleryOf(readLessons().lessons, 'two-phase-commit').flatMap(englishInGalleryEntry),
     ...(await englishInDebugger(LOST_COORDINATOR)),
   ]).toEqual([])
 })

@@ -13,7 +13,7 @@ import { renderView } from '../../../src/core/draw/text.ts'
 import { isFutureJudge } from '../../../src/core/run/explore/judgeFutures.ts'
 import type { Incident } from '../../../src/lessons/format/incident/incident.ts'
 import { cellsOf, type Lesson } from '../../../src/lessons/format/lesson.ts'
-import { type Exhibit, variantSentence } from '../../../src/lessons/gallery/exhibit.ts'
+import { type GalleryEntry, variantSentence } from '../../../src/lessons/gallery/galleryEntry.ts'
 import { challengeJudge, challengePuzzle } from '../../../src/lessons/run/puzzle/challengePuzzle.ts'
 import { openPuzzle } from '../../../src/lessons/run/puzzle/openPuzzle.ts'
 import { PlayerEngine } from '../../../src/web/player/engine/playerEngine.ts'
@@ -50,8 +50,8 @@ export function englishInDebugger(commands: readonly string[]): Promise<readonly
 }
 
 /** Plays each step of a tour, or else the protocol's default cluster, and asks the prompt about it. */
-export function englishInExhibit(exhibit: Exhibit): readonly string[] {
-  const { name, title, says, steps, variants, cluster } = exhibit
+export function englishInGalleryEntry(entry: GalleryEntry): readonly string[] {
+  const { name, title, says, steps, variants, cluster } = entry
   const texts = [
     title,
     says,

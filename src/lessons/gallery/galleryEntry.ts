@@ -1,7 +1,7 @@
 /** Defines the gallery's entry for a protocol, as plain data that the website and the terminal share. */
 import { say, t } from '../../core/base/language.ts'
 
-export interface Exhibit {
+export interface GalleryEntry {
   /** The name of the protocol. */
   readonly name: string
   /** The folder of a built-in protocol, or an empty string. */
@@ -62,25 +62,29 @@ export interface TourStep extends TourScript {
 }
 
 /** Every built-in protocol has an opening and one experiment. A guided tour goes further. */
-export function hasTour({ steps }: Exhibit): boolean {
+export function hasTour({ steps }: GalleryEntry): boolean {
   return steps.length > 2
 }
 
 /** Whether the terminal's gallery opens on a protocol: it has a guided tour, or is the course's own. */
-export function isFeatured(exhibit: Exhibit): boolean {
-  return hasTour(exhibit) || exhibit.family === ''
+export function isFeatured(entry: GalleryEntry): boolean {
+  return hasTour(entry) || entry.family === ''
 }
 
 /** Whether a fault, such as `crash tm`, is the one with which the step after `at` begins. */
-export function invites({ steps }: Exhibit, at: number, fault: string): boolean {
+export function invites({ steps }: GalleryEntry, at: number, fault: string): boolean {
   const [now, next] = [steps[at], steps[at + 1]]
   return next?.play[0] === fault && next.before.join() === [...now!.before, ...now!.play].join()
 }
 
 /** Returns the section that explains a violation in a run with the variants `rules`. */
-export function explanationOf(exhibit: Exhibit, property: string, rules: readonly string[]): Section | null {
-  const variant = exhibit.variants.find(({ rule, isSafe }) => !isSafe && rules.includes(rule))
-  return variant?.section ?? exhibit.sections[property] ?? exhibit.lesson
+export function explanationOf(
+  entry: GalleryEntry,
+  property: string,
+  rules: readonly string[],
+): Section | null {
+  const variant = entry.variants.find(({ rule, isSafe }) => !isSafe && rules.includes(rule))
+  return variant?.section ?? entry.sections[property] ?? entry.lesson
 }
 
 export function variantSentence({ says, isSafe }: Variant): string {
