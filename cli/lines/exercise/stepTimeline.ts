@@ -10,8 +10,8 @@ import {
   lanesIn,
   type TimelineFocus,
 } from './drawnSteps.ts'
+import { maxLanes, StepGrid, WRONG_SIGN } from './stepGrid.ts'
 import { byRelevance } from './stepRelevance.ts'
-import { maxLanes, StepSheet, WRONG_SIGN } from './stepSheet.ts'
 
 /** The number of steps that compete for a place. Each one costs a trial drawing. */
 const MAX_CANDIDATES = 80
@@ -27,7 +27,7 @@ interface Timeline {
   readonly focus: TimelineFocus
   /** Repeats, such as heartbeats, are drawn only once, unless the whole trace might fit. */
   readonly foldsRepeats: boolean
-  /** See `StepSheet`. */
+  /** See `StepGrid`. */
   readonly isDense: boolean
   /** The steps before the current one by their `contentKey`. Empty unless repeats are folded. */
   readonly repeats: ReadonlyMap<string, readonly DrawnStep[]>
@@ -45,9 +45,9 @@ export function stepTimeline(view: TimelineView, all: readonly DrawnStep[], focu
     consequencesOf(all, focus.wrong).some((one) => !chosen.includes(one))
   const timeline = { ...spaced, isDense }
 
-  const sheet = sheetOf(timeline, isDense ? chooseSteps(timeline) : chosen)
+  const grid = buildGrid(timeline, isDense ? chooseSteps(timeline) : chosen)
   for (const longTexts of ['wrap', 'cut'] as const) {
-    const lines = sheet.lines(all, longTexts)
+    const lines = grid.lines(all, longTexts)
     if (lines.length <= focus.height) return lines
   }
   return croppedStep(timeline)
@@ -64,7 +64,7 @@ function chooseSteps(timeline: Timeline): DrawnStep[] {
   let chosen = [current]
   const add = (one: DrawnStep): boolean => {
     const trial = [...chosen.filter(({ step }) => step !== one.step), one].sort((a, b) => a.step - b.step)
-    const fits = sheetOf(timeline, trial).lines(all, 'cut').length <= focus.height
+    const fits = buildGrid(timeline, trial).lines(all, 'cut').length <= focus.height
     if (fits) chosen = trial
     return fits
   }
@@ -95,9 +95,9 @@ function isClutter(
   return foldsRepeats && chosen.map(contentKey).includes(contentKey(candidate))
 }
 
-function sheetOf(timeline: Timeline, chosen: readonly DrawnStep[]): StepSheet {
+function buildGrid(timeline: Timeline, chosen: readonly DrawnStep[]): StepGrid {
   const counted = chosen.map((one) => withRepeatCount(timeline, one))
-  return new StepSheet(timeline.view, counted, timeline.focus, timeline.isDense)
+  return new StepGrid(timeline.view, counted, timeline.focus, timeline.isDense)
 }
 
 function withRepeatCount({ current, repeats }: Timeline, one: DrawnStep): DrawnStep {
@@ -109,7 +109,7 @@ function withRepeatCount({ current, repeats }: Timeline, one: DrawnStep): DrawnS
 
 /** Draws a step that is taller than the diagram: its first row, which is the cause, and the rows around the mistake. */
 function croppedStep({ view, current, focus }: Timeline): Line[] {
-  const [heading = [], cause = [], ...rest] = new StepSheet(view, [current], focus).lines([current], 'cut')
+  const [heading = [], cause = [], ...rest] = new StepGrid(view, [current], focus).lines([current], 'cut')
   const pinned = [heading, cause]
   const room = Math.max(0, focus.height - pinned.length)
   const mistake = rest.findIndex((line) => lineText(line).includes(WRONG_SIGN))

@@ -4,8 +4,8 @@ import type { FigureRun } from '../../../src/core/base/figure.ts'
 import { sayView } from '../../../src/core/base/language.ts'
 import type { Arrow, Note, SpaceTime } from '../../../src/core/base/spaceTime.ts'
 import { lineText } from '../../../src/core/base/view.ts'
-import { layOutDown } from '../../../src/core/draw/spaceTime/sheet/layOutDown.ts'
-import { sheetSvg } from '../../../src/core/draw/spaceTime/sheet/sheetSvg.ts'
+import { diagramSvg } from '../../../src/core/draw/spaceTime/layout/diagramSvg.ts'
+import { layOutDown } from '../../../src/core/draw/spaceTime/layout/layOutDown.ts'
 import { saySpaceTime } from '../../../src/core/draw/spaceTime/spaceTimeWords.ts'
 import type { DiagramRow } from '../../../src/core/draw/spaceTime/text/paintDiagram.ts'
 import type { TextFrame } from '../../../src/core/draw/spaceTime/text/rowParts.ts'
@@ -113,14 +113,14 @@ export function textFlaws(
 }
 
 export function svgFlaws(diagram: SpaceTime, width: number, ends: readonly number[] = []): string[] {
-  const sheet = layOutDown(diagram, width, ends)
-  const svg = sheetSvg(sheet, sheet.height)
-  const xOf = (lane: string): number => sheet.lanes[diagram.lanes.indexOf(lane)].a.x
-  const marks = sheet.labels.flatMap(({ note, y }) => (note ? [noted(note, y)] : []))
+  const layout = layOutDown(diagram, width, ends)
+  const svg = diagramSvg(layout, layout.height)
+  const xOf = (lane: string): number => layout.lanes[diagram.lanes.indexOf(lane)].a.x
+  const marks = layout.labels.flatMap(({ note, y }) => (note ? [noted(note, y)] : []))
   const flaws = /NaN|undefined|Infinity/.test(svg.replace(/>[^<]+/g, '')) ? ['a coordinate is no number'] : []
   for (const arrow of diagram.arrows) {
-    const { a, b } = sheet.paths.find((path) => path.arrow === arrow)
-    const copies = sheet.paths.filter(
+    const { a, b } = layout.paths.find((path) => path.arrow === arrow)
+    const copies = layout.paths.filter(
       (path) => path.arrow.from === arrow.from && path.arrow.sent === arrow.sent,
     )
     const leaves =

@@ -13,7 +13,7 @@ import { quoteValue } from '../replay/describeCall.ts'
 /** Returns the actor that has last used a connection. */
 export type FindOwner = (connection: string) => string
 
-interface Sheet {
+interface DataTable {
   readonly title: LocalizableText
   readonly columns: readonly string[]
   /** Whether the columns are the application's own. */
@@ -28,11 +28,11 @@ interface Row {
   readonly remark?: LocalizableText
 }
 
-export type Sheets = readonly Sheet[]
+export type DataTables = readonly DataTable[]
 
-/** Every state of one model has the same sheets, in the same order. */
-export function readSheets(model: AppModel, state: AppState, findOwner: FindOwner): Sheets {
-  const sheets = model.servers.flatMap((cached, i): Sheet[] => {
+/** Every state of one model has the same tables, in the same order. */
+export function readDataTables(model: AppModel, state: AppState, findOwner: FindOwner): DataTables {
+  const tables = model.servers.flatMap((cached, i): DataTable[] => {
     const server = state.servers[i]!
     const { kind, name } = cached.declaration
     const view: unknown = cached.view(server, state.now)
@@ -46,24 +46,24 @@ export function readSheets(model: AppModel, state: AppState, findOwner: FindOwne
       case 'api': {
         const fields = Object.entries(view as object)
         const rows = fields.map(([field, value]) => ({ cells: [field, quoteValue(value)] }))
-        return [createSheet(data(name), ['field', 'value'], rows)]
+        return [createTable(data(name), ['field', 'value'], rows)]
       }
       case 'service':
         return []
     }
   })
-  return model.check.processes === 'one' ? [...sheets, readVariables(state)] : sheets
+  return model.check.processes === 'one' ? [...tables, readVariables(state)] : tables
 }
 
-export function showPanels(sheets: Sheets, earlier: Sheets): Panel[] {
-  return sheets.map((sheet, i) => ({
-    title: sheet.title,
-    view: showSheet(sheet, earlier[i]!),
-    hasChanged: JSON.stringify(sheet) !== JSON.stringify(earlier[i]),
+export function showPanels(tables: DataTables, earlier: DataTables): Panel[] {
+  return tables.map((table, i) => ({
+    title: table.title,
+    view: showTable(table, earlier[i]!),
+    hasChanged: JSON.stringify(table) !== JSON.stringify(earlier[i]),
   }))
 }
 
-function readTables(model: AppModel, state: AppState, server: number, findOwner: FindOwner): Sheet[] {
+function readTables(model: AppModel, state: AppState, server: number, findOwner: FindOwner): DataTable[] {
   const cached = model.servers[server]!
   const { uncommitted } = cached.backend.server.inspect(state.servers[server]!.data)
   const hasSeveral = model.app.servers.filter(({ kind }) => kind === 'postgres').length > 1
@@ -87,15 +87,15 @@ function readTables(model: AppModel, state: AppState, server: number, findOwner:
   })
 }
 
-function readKeys(name: string, { keys, ttl }: RedisView): Sheet {
+function readKeys(name: string, { keys, ttl }: RedisView): DataTable {
   const rows = Object.entries(keys).map(([key, value]) => ({
     cells: [key, quoteValue(value)],
     ...(Object.hasOwn(ttl, key) && { remark: sentence`expires in ${wordDuration(ttl[key]!)}` }),
   }))
-  return createSheet(data(name), ['key', 'value'], rows)
+  return createTable(data(name), ['key', 'value'], rows)
 }
 
-function readMessages(name: string, { pending, deadLetters }: QueueState, findOwner: FindOwner): Sheet {
+function readMessages(name: string, { pending, deadLetters }: QueueState, findOwner: FindOwner): DataTable {
   const toCells = ({ id, json }: QueueState['deadLetters'][number]) => [id, quoteValue(JSON.parse(json))]
   const rows = [
     ...pending.map((message) => ({
@@ -104,25 +104,25 @@ function readMessages(name: string, { pending, deadLetters }: QueueState, findOw
     })),
     ...deadLetters.map((message) => ({ cells: toCells(message), remark: sentence`dead letter` })),
   ]
-  return createSheet(sentence`queue ${name}`, ['id', 'message'], rows)
+  return createTable(sentence`queue ${name}`, ['id', 'message'], rows)
 }
 
-function readVariables({ processes }: AppState): Sheet {
+function readVariables({ processes }: AppState): DataTable {
   const rows = processes
     .flatMap(({ snapshot }) => (snapshot.slot === SHARED_SERVER ? snapshot.changes : []))
     .flatMap(({ name, value }) => (value === null ? [] : { cells: [name, value] }))
-  return createSheet(sentence`changed variables`, ['variable', 'value'], rows)
+  return createTable(sentence`changed variables`, ['variable', 'value'], rows)
 }
 
-function createSheet(title: LocalizableText, columns: readonly string[], rows: readonly Row[]): Sheet {
+function createTable(title: LocalizableText, columns: readonly string[], rows: readonly Row[]): DataTable {
   return { title, columns, isData: false, rows, uncommitted: [] }
 }
 
 /** A row counts as changed if one that has gone had the same first cell, which is usually its key. */
-function showSheet(sheet: Sheet, earlier: Sheet): View {
-  const gone = subtract(earlier.rows, sheet.rows)
-  const fresh = subtract(sheet.rows, earlier.rows)
-  const rows = sheet.rows.map((row): TableCell[] => {
+function showTable(table: DataTable, earlier: DataTable): View {
+  const gone = subtract(earlier.rows, table.rows)
+  const fresh = subtract(table.rows, earlier.rows)
+  const rows = table.rows.map((row): TableCell[] => {
     if (!fresh.includes(row)) return showRow(row, 'plain', row.remark)
     const index = gone.findIndex(({ cells }) => cells[0] === row.cells[0])
     if (index < 0) return showRow(row, 'accent', row.remark ?? label('new'))
@@ -132,14 +132,14 @@ function showSheet(sheet: Sheet, earlier: Sheet): View {
   })
   rows.push(
     ...gone.map((row) => showRow(row, 'dim', label('removed'))),
-    ...sheet.uncommitted.map((row) => showRow(row, 'warn', row.remark)),
+    ...table.uncommitted.map((row) => showRow(row, 'warn', row.remark)),
   )
   if (rows.length === 0) return linesView(toned('dim', label('empty')))
-  const columns = sheet.columns.length > 0 ? sheet.columns : earlier.columns
+  const columns = table.columns.length > 0 ? table.columns : earlier.columns
   const hasRemarks = rows.some((cells) => cells.length > columns.length)
   return {
     kind: 'table',
-    isData: sheet.isData,
+    isData: table.isData,
     columns: hasRemarks ? [...columns, ''] : columns,
     rows: rows.map((cells) => (hasRemarks && cells.length === columns.length ? [...cells, data('')] : cells)),
   }

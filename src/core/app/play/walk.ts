@@ -7,7 +7,7 @@ import { type AppState, FAULT_OF_MOVE } from '../model/state.ts'
 import { Replay, type Successor } from '../replay/replay.ts'
 import { isRacing } from '../search/searchApp.ts'
 import { type MoveName, nameMove } from './nameMove.ts'
-import { readSheets, type Sheets, showPanels } from './panels.ts'
+import { type DataTables, readDataTables, showPanels } from './panels.ts'
 
 export interface Option extends Successor, MoveName {
   /** Its index in a path. */
@@ -19,7 +19,7 @@ export class Walk {
   readonly replay: Replay
   readonly taken: Option[] = []
   readonly frames: Frame[] = []
-  private sheets: Sheets | null = null
+  private tables: DataTables | null = null
 
   constructor(readonly model: AppModel) {
     this.replay = new Replay(model, [])
@@ -69,19 +69,19 @@ export class Walk {
   }
 
   private addFrame({ state, text, actor, place }: Option): void {
-    const sheets = readSheets(this.model, state, (connection) => this.findOwner(connection))
+    const tables = readDataTables(this.model, state, (connection) => this.findOwner(connection))
     this.frames.push({
       step: this.taken.length,
-      ...(this.sheets === null
+      ...(this.tables === null
         ? { caption: sentence`before the first step`, actor: null, place: null }
         : { caption: text, actor, place }),
-      panels: showPanels(sheets, this.sheets ?? sheets),
+      panels: showPanels(tables, this.tables ?? tables),
       waits: this.listWaits(state).map(
         ({ connection, holder }) =>
           sentence`${this.findOwner(connection)} waits for a lock that ${holder} holds`,
       ),
     })
-    this.sheets = sheets
+    this.tables = tables
   }
 }
 

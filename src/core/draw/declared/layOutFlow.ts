@@ -6,7 +6,7 @@ import { unbreakablePieces } from '../cjk.ts'
 import { widest } from '../pictures/cells.ts'
 import { textWidth, wrapSpans } from '../wrap.ts'
 import type { Flow, FlowArrow, FlowLabel } from './declaredDrawing.ts'
-import { FlowSheet, type Point, type Rect, type Side, type Size, trace } from './flowSheet.ts'
+import { FlowGrid, type Point, type Rect, type Side, type Size, trace } from './flowGrid.ts'
 
 export interface FlowLayout extends Size {
   /** In the order in which they are drawn, after the arrows. */
@@ -162,9 +162,9 @@ function startOf(tracks: readonly Track[], index: number): number {
   return sum(tracks.slice(0, index).map(({ size, gap }) => size + gap))
 }
 
-/** A layout in progress. The `sheet` records the cells that are taken, so the order of additions matters. */
+/** A layout in progress. The `grid` records the cells that are taken, so the order of additions matters. */
 interface Draft {
-  readonly sheet: FlowSheet
+  readonly grid: FlowGrid
   readonly boxes: readonly FlowPart[]
   readonly wrap: number
   readonly labels: FlowPart[]
@@ -173,17 +173,17 @@ interface Draft {
 
 /** Adds the groups, the arrows and their labels. Returns null if one of them finds no room. */
 function connect(flow: Flow, boxes: readonly FlowPart[], wrap: number): FlowLayout | null {
-  const draft: Draft = { sheet: new FlowSheet(), boxes, wrap, labels: [], arrows: [] }
+  const draft: Draft = { grid: new FlowGrid(), boxes, wrap, labels: [], arrows: [] }
   const frames = flow.groups.map((group) => frameOf(group, boxes))
-  for (const box of boxes) draft.sheet.addBox(box)
-  for (const frame of frames) draft.sheet.addLine(outlineOf(frame))
+  for (const box of boxes) draft.grid.addBox(box)
+  for (const frame of frames) draft.grid.addLine(outlineOf(frame))
 
   for (const arrow of shortestFirst(flow)) {
     const side = sideOf(arrow, flow)
     const route = findRoute(draft, arrow, side)
     if (route === null) return null
     addLabels(draft, route.labels)
-    draft.sheet.addLine(route.path)
+    draft.grid.addLine(route.path)
     draft.arrows.push({ arrow, side, path: route.path })
   }
   for (const [i, group] of flow.groups.entries()) {
@@ -211,31 +211,31 @@ function shortestFirst({ arrows, boxes }: Flow): FlowArrow[] {
 
 /** Returns the best free path that also has room for the arrow's label. */
 function findRoute(
-  { sheet, boxes, wrap }: Draft,
+  { grid, boxes, wrap }: Draft,
   arrow: FlowArrow,
   side: Side,
 ): { path: Point[]; labels: FlowPart[] } | null {
-  for (const path of sheet.routes(boxes[arrow.from]!, boxes[arrow.to]!, side)) {
-    const labels = findLabel(sheet, arrow, path, side, wrap)
+  for (const path of grid.routes(boxes[arrow.from]!, boxes[arrow.to]!, side)) {
+    const labels = findLabel(grid, arrow, path, side, wrap)
     if (labels !== null) return { path, labels }
   }
   return null
 }
 
 /** Tries the top of the group's frame, then its bottom, and then its right side. */
-function findGroupLabel({ sheet, wrap }: Draft, group: FlowLabel, frame: Rect): FlowPart[] | null {
+function findGroupLabel({ grid, wrap }: Draft, group: FlowLabel, frame: Rect): FlowPart[] | null {
   const { x, y, width, height } = frame
   const [right, bottom] = [x + width - 1, y + height - 1]
   return (
-    findLabel(sheet, group, trace([x, right], [y, y]), -1, width) ??
-    findLabel(sheet, group, trace([x, right], [bottom, bottom]), 1, width) ??
-    findLabel(sheet, group, trace([right, right], [y, bottom]), 1, wrap)
+    findLabel(grid, group, trace([x, right], [y, y]), -1, width) ??
+    findLabel(grid, group, trace([x, right], [bottom, bottom]), 1, width) ??
+    findLabel(grid, group, trace([right, right], [y, bottom]), 1, wrap)
   )
 }
 
 /** Returns the label at a free place along the path, no part if it has no text, or null if there is no room. */
 function findLabel(
-  sheet: FlowSheet,
+  grid: FlowGrid,
   label: FlowLabel,
   path: readonly Point[],
   side: Side,
@@ -243,12 +243,12 @@ function findLabel(
 ): FlowPart[] | null {
   const lines = wrapLabel(label, wrap)
   if (lines.length === 0) return []
-  const place = sheet.placeLabel(path, { width: widest(lines), height: lines.length }, side)
+  const place = grid.placeLabel(path, { width: widest(lines), height: lines.length }, side)
   return place === null ? null : [{ ...place, kind: 'label', lines, hue: label.hue }]
 }
 
 function addLabels(draft: Draft, labels: readonly FlowPart[]): void {
-  for (const label of labels) draft.sheet.addLabel(label)
+  for (const label of labels) draft.grid.addLabel(label)
   draft.labels.push(...labels)
 }
 

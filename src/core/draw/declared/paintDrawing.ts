@@ -7,7 +7,7 @@ import { paintPicture } from '../pictures/paintPicture.ts'
 import { lineWidth, wrapSpans } from '../wrap.ts'
 import type { DeclaredDrawing } from './declaredDrawing.ts'
 import { drawingSentences, figureName } from './drawingSentences.ts'
-import type { Point } from './flowSheet.ts'
+import type { Point } from './flowGrid.ts'
 import { type FlowLayout, layOutFlow, outlineOf } from './layOutFlow.ts'
 
 /** Returns the caption and the picture. A flow that doesn't fit in any orientation is described instead. */

@@ -33,7 +33,7 @@ interface Columns {
   textOf(note: Note): string
 }
 
-interface Sheet extends Columns {
+interface WaveLayout extends Columns {
   readonly canvas: Canvas
   readonly waves: Waves
   readonly step: WaveStep
@@ -59,11 +59,11 @@ export function paintWaves(diagram: SpaceTime, step: WaveStep, width: number, he
   const rowsPerLane = headingRows + 2 * lanes.length - 1 <= height ? 2 : 1
   const rowOf = (lane: string): number => headingRows + lanes.indexOf(lane) * rowsPerLane
   const canvas = new Canvas(width, Math.max(...lanes.map(rowOf)) + 1)
-  const sheet = { ...columns, canvas, waves, step, rowOf }
-  paintHeadings(sheet, headingRows)
-  paintLanes(sheet, diagram)
-  for (let wave = 0; wave < waves.count; wave++) paintWave(sheet, wave)
-  paintNotes(sheet, notes)
+  const layout = { ...columns, canvas, waves, step, rowOf }
+  paintHeadings(layout, headingRows)
+  paintLanes(layout, diagram)
+  for (let wave = 0; wave < waves.count; wave++) paintWave(layout, wave)
+  paintNotes(layout, notes)
   const violation = diagram.notes.find(({ kind, at }) => kind === 'violation' && at <= step.at)
   const markedRow = violation && (violation.lane === '' ? 0 : rowOf(violation.lane))
   return canvas.lines().map((line, row) => (row === markedRow ? withMarks(line, ['violation'], width) : line))
@@ -96,7 +96,7 @@ function columnsOf(
   return { band, right: band(waves.count).fansX, textOf }
 }
 
-function paintHeadings({ canvas, waves, step, band }: Sheet, rows: number): void {
+function paintHeadings({ canvas, waves, step, band }: WaveLayout, rows: number): void {
   for (const { text, at, span, isPhase } of waves.headings) {
     if (at > step.at) continue
     const [from, to] = span
@@ -107,7 +107,10 @@ function paintHeadings({ canvas, waves, step, band }: Sheet, rows: number): void
 }
 
 /** A lane is dashed while its node is down, paused, waiting or Byzantine. */
-function paintLanes({ canvas, waves, step, band, right, rowOf }: Sheet, { lanes, periods }: SpaceTime): void {
+function paintLanes(
+  { canvas, waves, step, band, right, rowOf }: WaveLayout,
+  { lanes, periods }: SpaceTime,
+): void {
   const left = band(0).notesX
   for (const lane of lanes) {
     canvas.put(0, rowOf(lane), toned('strong', lane))
@@ -122,17 +125,17 @@ function paintLanes({ canvas, waves, step, band, right, rowOf }: Sheet, { lanes,
 }
 
 /** Centers the wave's fans in its band, two columns apart. */
-function paintWave(sheet: Sheet, wave: number): void {
-  const { fansX, endX, fans } = sheet.band(wave)
+function paintWave(layout: WaveLayout, wave: number): void {
+  const { fansX, endX, fans } = layout.band(wave)
   const firstX = Math.floor((fansX + endX) / 2) - fans.length + 1
   for (const [i, fan] of fans.entries()) {
-    const sent = fan.filter((arrow) => arrow.sent <= sheet.step.at)
-    paintFan(sheet, sent, firstX + 2 * i, termTone(wave + 1))
+    const sent = fan.filter((arrow) => arrow.sent <= layout.step.at)
+    paintFan(layout, sent, firstX + 2 * i, termTone(wave + 1))
   }
 }
 
 /** A message in flight has no head yet. */
-function paintFan({ canvas, step, rowOf }: Sheet, fan: Fan, x: number, color: Tone): void {
+function paintFan({ canvas, step, rowOf }: WaveLayout, fan: Fan, x: number, color: Tone): void {
   const hasMoved = ({ sent, ended }: Arrow): boolean =>
     sent > step.since || ended === null || ended > step.since
   const tone = fan.some(hasMoved) ? color : 'dim'
@@ -149,7 +152,7 @@ function paintFan({ canvas, step, rowOf }: Sheet, fan: Fan, x: number, color: To
 }
 
 /** A later note at the same place replaces an earlier one. */
-function paintNotes({ canvas, waves, step, band, rowOf, textOf }: Sheet, notes: readonly Note[]): void {
+function paintNotes({ canvas, waves, step, band, rowOf, textOf }: WaveLayout, notes: readonly Note[]): void {
   const due = notes.filter(({ lane, at }) => lane !== '' && at <= step.at)
   const byPlace = new Map(due.map((note) => [`${note.lane} ${waves.boundary(note.lane, note.at)}`, note]))
   for (const note of byPlace.values()) {

@@ -1,7 +1,7 @@
 /** Renders a timeline as a space-time diagram that needs no stylesheet but `SVG_STYLE`, for exported pictures. */
 import type { TimelineView } from '../../base/view.ts'
-import { layOutDown } from '../spaceTime/sheet/layOutDown.ts'
-import { sheetSvg } from '../spaceTime/sheet/sheetSvg.ts'
+import { diagramSvg } from '../spaceTime/layout/diagramSvg.ts'
+import { layOutDown } from '../spaceTime/layout/layOutDown.ts'
 import { timelineDiagram } from '../spaceTime/timelineDiagram.ts'
 import type { Drawing } from './svgParts.ts'
 
@@ -32,7 +32,7 @@ const DIAGRAM_STYLE = `<style>
 
 /** Takes a timeline from `sayView`. */
 export function svgTimeline(view: TimelineView): Drawing {
-  const sheet = layOutDown(timelineDiagram(view), Math.max(MIN_WIDTH, LANE_WIDTH * view.lanes.length))
-  const { width, height } = sheet
-  return { width, height, body: `${DIAGRAM_STYLE}<g class="run">${sheetSvg(sheet, height)}</g>` }
+  const layout = layOutDown(timelineDiagram(view), Math.max(MIN_WIDTH, LANE_WIDTH * view.lanes.length))
+  const { width, height } = layout
+  return { width, height, body: `${DIAGRAM_STYLE}<g class="run">${diagramSvg(layout, height)}</g>` }
 }

@@ -3,7 +3,7 @@
 import { lineText } from '../../../core/base/view.ts'
 import type { DeclaredDrawing, Flow } from '../../../core/draw/declared/declaredDrawing.ts'
 import { drawingSentences, figureName } from '../../../core/draw/declared/drawingSentences.ts'
-import { isCorner, type Point } from '../../../core/draw/declared/flowSheet.ts'
+import { isCorner, type Point } from '../../../core/draw/declared/flowGrid.ts'
 import { type FlowLayout, type FlowPart, layOutFlow } from '../../../core/draw/declared/layOutFlow.ts'
 import { withLiteralColors } from '../../../core/draw/svg/literalColors.ts'
 import { nameFont } from '../../../core/draw/svg/nameFont.ts'

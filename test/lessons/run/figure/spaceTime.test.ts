@@ -3,9 +3,9 @@
 import { describe, expect, test } from 'vitest'
 import { pictureLines } from '../../../../cli/lines/figure/pictureLines.ts'
 import { lineText, type TimelineView } from '../../../../src/core/base/view.ts'
-import { boundsOf, overlaps } from '../../../../src/core/draw/spaceTime/sheet/geometry.ts'
-import { layOutAcross } from '../../../../src/core/draw/spaceTime/sheet/layOutAcross.ts'
-import { layOutDown } from '../../../../src/core/draw/spaceTime/sheet/layOutDown.ts'
+import { boundsOf, overlaps } from '../../../../src/core/draw/spaceTime/layout/geometry.ts'
+import { layOutAcross } from '../../../../src/core/draw/spaceTime/layout/layOutAcross.ts'
+import { layOutDown } from '../../../../src/core/draw/spaceTime/layout/layOutDown.ts'
 import { arrowText, noteText } from '../../../../src/core/draw/spaceTime/spaceTimeWords.ts'
 import { alternatives, protocols } from '../../../../src/core/protocols/index.ts'
 import { commands } from '../../../../src/core/scenario/commands/index.ts'
@@ -122,8 +122,8 @@ test("a violation's label doesn't hide a message that passes it", () => {
   const { diagram } = played(...BEGIN, 'deliver prepare rm2')
   const says = 'every participant reaches the same decision in the end'
   const violation = { at: 2, lane: '', kind: 'violation', says, label: { text: '' }, hue: 'bad' }
-  const sheet = layOutDown({ ...diagram, notes: [violation] }, 326)
-  expect(sheet.crossings(sheet.labels.find(({ note }) => note))).toBe(0)
+  const layout = layOutDown({ ...diagram, notes: [violation] }, 326)
+  expect(layout.crossings(layout.labels.find(({ note }) => note))).toBe(0)
 })
 
 test('in text, a message that is in flight for a whole step leaves in the step that sent it', () => {
@@ -200,14 +200,14 @@ describe('on the website', () => {
   })
 
   test.each([326, 640])('no label overlaps another or leaves a width of %i', (width) => {
-    const sheets = [
+    const layouts = [
       layOutDown(played(...FAULTS).diagram, width),
       layOutAcross(
         played(...PBFT.with(1, '# Draw: across, submit as request, submit_ok as reply')).diagram,
         width,
       ),
     ]
-    for (const { labels, height } of sheets)
+    for (const { labels, height } of layouts)
       for (const [i, a] of labels.entries()) {
         const { x, y, w, h } = boundsOf(a)
         expect(x >= 0 && x + w <= width && y >= 0 && y + h <= height).toBe(true)

@@ -5,8 +5,17 @@ import type { Arrow, Note } from '../../../base/spaceTime.ts'
 import { nameFont } from '../../svg/nameFont.ts'
 import { escapeXml } from '../../svg/svgParts.ts'
 import { arrowText, FATE_HUES } from '../spaceTimeWords.ts'
+import {
+  type DiagramLayout,
+  hasSign,
+  type Label,
+  LINE,
+  LOOP,
+  type Path,
+  SIGN,
+  textLabel,
+} from './diagramLayout.ts'
 import { along, boundsOf, heading, lengthOf, type Point, type Segment } from './geometry.ts'
-import { hasSign, type Label, LINE, LOOP, type Path, type Sheet, SIGN, textLabel } from './sheet.ts'
 
 const DOT_RADIUS = 2.5
 /** How much of its way a message in flight has come. It doesn't grow, so that stepping moves nothing. */
@@ -32,21 +41,21 @@ const xy = ({ x, y }: Point): string => `${tenths(x)} ${tenths(y)}`
 const dot = ({ x, y }: Point): string => `<circle cx="${tenths(x)}" cy="${tenths(y)}" r="${DOT_RADIUS}"/>`
 const line = ({ a, b }: Segment, look: string): string => `<path class="${look}" d="M${xy(a)}L${xy(b)}"/>`
 
-/** If `height` is less than the sheet's, the picture scrolls to the step. Without a step, it shows the whole run. */
-export function sheetSvg(sheet: Sheet, height: number, step: Step = END): string {
+/** If `height` is less than the layout's, the picture scrolls to the step. Without a step, it shows the whole run. */
+export function diagramSvg(layout: DiagramLayout, height: number, step: Step = END): string {
   const { at } = step
-  const { axis, top, width } = sheet
+  const { axis, top, width } = layout
   const front = Math.max(
     top,
-    ...[...sheet.fronts].filter(([time]) => time <= at).map(([, reached]) => reached),
+    ...[...layout.fronts].filter(([time]) => time <= at).map(([, reached]) => reached),
   )
-  const shift = Math.round(Math.max(0, Math.min(sheet.height - height, front + 30 - height)))
+  const shift = Math.round(Math.max(0, Math.min(layout.height - height, front + 30 - height)))
   const upper = shift === 0 ? top : top + LINE + 3
   const isInView = (label: Label): boolean => {
     const { y, h } = boundsOf(label)
     return y >= upper + shift && y + h <= shift + height
   }
-  const bars = sheet.bars
+  const bars = layout.bars
     .filter(({ period }) => period.from <= at)
     .map(({ a, b, period: { kind, to } }) => {
       const end =
@@ -55,25 +64,25 @@ export function sheetSvg(sheet: Sheet, height: number, step: Step = END): string
       return (kind === 'down' ? line({ a, b: end }, 'sd-gap') : '') + line({ a, b: end }, `sd-${kind}`)
     })
   const body = [
-    ...sheet.bands.map(
+    ...layout.bands.map(
       ({ x, y, w, h }) =>
         `<rect class="sd-band" x="${x}" y="${tenths(y)}" width="${w}" height="${tenths(h)}" rx="6"/>`,
     ),
-    ...sheet.lanes.map((lane) => line(lane, 'sd-lane')),
+    ...layout.lanes.map((lane) => line(lane, 'sd-lane')),
     ...bars,
-    ...sheet.rules
+    ...layout.rules
       .filter(({ note }) => note.at <= at)
       .map((rule) =>
         line(rule, `${rule.note.kind === 'violation' ? 'sd-bar' : 'sd-rule'} h-${rule.note.hue}`),
       ),
-    ...sheet.paths.filter(({ arrow }) => arrow.sent <= at).map((path) => arrowSvg(path, step)),
-    ...sheet.dots.filter((one) => one.at <= at).map(dot),
-    ...sheet.labels
+    ...layout.paths.filter(({ arrow }) => arrow.sent <= at).map((path) => arrowSvg(path, step)),
+    ...layout.dots.filter((one) => one.at <= at).map(dot),
+    ...layout.labels
       .filter((label) => label.at <= at && isInView(label))
       .map((label) => labelSvg(label, step)),
   ]
-  const names = sheet.labels.filter(({ y }) => y < top).map((label) => labelSvg(label, step))
-  if (height === sheet.height) return [...body, ...names].join('')
+  const names = layout.labels.filter(({ y }) => y < top).map((label) => labelSvg(label, step))
+  if (height === layout.height) return [...body, ...names].join('')
   const window = `y="${upper}" height="${height - upper}" viewBox="0 ${upper + shift} ${width} ${height - upper}"`
   const edge =
     shift === 0

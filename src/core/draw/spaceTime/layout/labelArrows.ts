@@ -1,6 +1,7 @@
 /** Places the labels of a downward diagram along its arrows, where they cover least. */
 import type { Arrow } from '../../../base/spaceTime.ts'
 import { arrowText } from '../spaceTimeWords.ts'
+import { type DiagramLayout, type Label, LOOP, textLabel } from './diagramLayout.ts'
 import type { DownPlan } from './downPlan.ts'
 import {
   along,
@@ -15,7 +16,6 @@ import {
   type Segment,
 } from './geometry.ts'
 import type { Route } from './routeArrows.ts'
-import { type Label, LOOP, type Sheet, textLabel } from './sheet.ts'
 
 /** The places along an arrow where its label may stand, best first. */
 const SHARES = [0.5, 0.42, 0.58, 0.33, 0.67, 0.25, 0.75, 0.17, 0.83]
@@ -52,11 +52,11 @@ export interface PlacedLabel {
   readonly penalty: number
 }
 
-/** The labels avoid the texts and rules that are already on the sheet. */
+/** The labels avoid the texts and rules that are already in the layout. */
 export function labelArrows(
   plan: DownPlan,
   routes: readonly Route[],
-  { labels, rules }: Sheet,
+  { labels, rules }: DiagramLayout,
 ): PlacedLabel[] {
   const placed: PlacedLabel[] = []
   const place = (bundle: readonly Route[], pending: readonly PlacedLabel[]): PlacedLabel =>

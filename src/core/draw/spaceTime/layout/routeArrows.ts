@@ -1,10 +1,10 @@
 /** Connects the placed events of a downward diagram with arrows. */
 import type { Arrow } from '../../../base/spaceTime.ts'
 import type { DiagramEvent } from '../events.ts'
+import { type Path, PHASE_HUES } from './diagramLayout.ts'
 import type { DownPlan } from './downPlan.ts'
 import { crosses, type Point } from './geometry.ts'
 import type { Spot, Spots } from './placeEvents.ts'
-import { type Path, PHASE_HUES } from './sheet.ts'
 
 /** The curves to try, starting with a straight line. */
 const BOWS = [undefined, 0.35, 0.65, 0.2, 0.8, 0.05, 0.95]

@@ -2,8 +2,16 @@
 import type { SpaceTime } from '../../../base/spaceTime.ts'
 import { textPixels } from '../../svg/textPixels.ts'
 import { type Heading, momentsOf, type Waves, wavesOf } from '../waves.ts'
+import {
+  arrowLabel,
+  DiagramLayout,
+  isSameBroadcast,
+  type Label,
+  noteLabel,
+  PHASE_HUES,
+  textLabel,
+} from './diagramLayout.ts'
 import { along } from './geometry.ts'
-import { arrowLabel, isSameBroadcast, type Label, noteLabel, PHASE_HUES, Sheet, textLabel } from './sheet.ts'
 
 const MIN_WAVE = 28
 /** In a narrower wave, the label on an arrow would hide the heads of the others. */
@@ -21,7 +29,7 @@ const PITCHES = [52, 84, 104]
 type Zone = readonly [left: number, right: number]
 
 /** Returns null if the waves or their labels don't fit into the width. */
-export function layOutAcross(diagram: SpaceTime, width: number): Sheet | null {
+export function layOutAcross(diagram: SpaceTime, width: number): DiagramLayout | null {
   const waves = wavesOf(diagram)
   const left = Math.max(...diagram.lanes.map((lane) => textPixels(lane))) + 8
   const hasLabels = diagram.arrows.some(waves.needsLabel)
@@ -34,8 +42,8 @@ export function layOutAcross(diagram: SpaceTime, width: number): Sheet | null {
     const between = labels.filter(({ note }) => least > MIN_WAVE || note!.kind !== 'crash')
     const zones = zonesOf(waves, between, left, width - 2, Math.max(least, hasLabels ? MIN_LABELED_WAVE : 0))
     for (const pitch of zones === null ? [] : PITCHES.slice(Number(hasLabels))) {
-      const sheet = new Sheet(width, 'x')
-      if (fill(sheet, diagram, waves, zones!, stacks, pitch)) return sheet
+      const layout = new DiagramLayout(width, 'x')
+      if (fill(layout, diagram, waves, zones!, stacks, pitch)) return layout
     }
   }
   return null
@@ -67,7 +75,7 @@ function zonesOf(
 
 /** Returns whether every label has found room. A stack has the notes of one lane at one boundary. */
 function fill(
-  sheet: Sheet,
+  layout: DiagramLayout,
   diagram: SpaceTime,
   waves: Waves,
   zones: readonly Zone[],
@@ -77,17 +85,17 @@ function fill(
   const { lanes, arrows, notes, periods } = diagram
   const { headings, phases, spans, boundary } = waves
   const middle = (i: number): number => (zones[i]![0] + zones[i]![1]) / 2
-  for (const heading of headings) addHeading(sheet, heading, middle, headings[0]!.isPhase)
+  for (const heading of headings) addHeading(layout, heading, middle, headings[0]!.isPhase)
   const levels = new Map<string, number>()
-  let floor = sheet.bottom + 12
+  let floor = layout.bottom + 12
   for (const lane of lanes) {
     const y = Math.max(floor + 10, ...[...levels.values()].map((level) => level + pitch))
     levels.set(lane, y)
-    sheet.labels.push({ ...textLabel(lane, 0, sheet.width), y: y - 7, look: 'sd-name' })
-    sheet.lanes.push({ a: { x: zones[0]![0], y }, b: { x: sheet.width, y } })
+    layout.labels.push({ ...textLabel(lane, 0, layout.width), y: y - 7, look: 'sd-name' })
+    layout.lanes.push({ a: { x: zones[0]![0], y }, b: { x: layout.width, y } })
     for (const label of stacks.filter(([first]) => first!.note!.lane === lane).flat())
-      sheet.drop(sheet.centered(label, middle(boundary(lane, label.at)), y - Math.min(label.h, 31) / 2))
-    floor = sheet.bottom + 12
+      layout.drop(layout.centered(label, middle(boundary(lane, label.at)), y - Math.min(label.h, 31) / 2))
+    floor = layout.bottom + 12
   }
   for (const arrow of arrows) {
     const [from, to] = spans.get(arrow)!
@@ -95,50 +103,50 @@ function fill(
     const b = { x: zones[to]![0], y: levels.get(arrow.to)! }
     const short = arrow.fate === 'lost' || arrow.ended === null ? 14 : 0.5
     const hue = PHASE_HUES[phases.findIndex(([, end]) => from < end) % PHASE_HUES.length]!
-    sheet.paths.push({ a, b: along({ a, b }, 1 - short / Math.hypot(b.x - a.x, b.y - a.y)), arrow, hue })
+    layout.paths.push({ a, b: along({ a, b }, 1 - short / Math.hypot(b.x - a.x, b.y - a.y)), arrow, hue })
   }
   for (const period of periods) {
     const { lane, kind, from, to } = period
     const y = levels.get(kind === 'cut' ? lanes[lanes.indexOf(lane) + 1]! : lane)! - (kind === 'cut' ? 22 : 0)
     const x = (at: number): number => middle(boundary(lane, at))
-    sheet.bars.push({ a: { x: x(from), y }, b: { x: to === null ? sheet.width : x(to), y }, period })
+    layout.bars.push({ a: { x: x(from), y }, b: { x: to === null ? layout.width : x(to), y }, period })
   }
-  for (const path of sheet.paths) {
+  for (const path of layout.paths) {
     const { arrow } = path
     if (
       !waves.needsLabel(arrow) ||
-      sheet.labels.some((one) => one.arrow && isSameBroadcast(one.arrow, arrow))
+      layout.labels.some((one) => one.arrow && isSameBroadcast(one.arrow, arrow))
     )
       continue
     const label = arrowLabel(arrow, Math.max(path.b.x - path.a.x, 80))
     const [best] = [0.28, 0.4, 0.5, 0.6, 0.7]
       .map((share) => along(path, share))
-      .map(({ x, y }) => sheet.centered(label, x, y - label.h / 2))
-      .filter((place) => sheet.isFree(place))
-      .sort((p, q) => sheet.crossings(p) - sheet.crossings(q))
+      .map(({ x, y }) => layout.centered(label, x, y - label.h / 2))
+      .filter((place) => layout.isFree(place))
+      .sort((p, q) => layout.crossings(p) - layout.crossings(q))
     if (best === undefined) return false
-    sheet.labels.push({ ...best, hue: path.hue })
+    layout.labels.push({ ...best, hue: path.hue })
   }
   for (const note of notes.filter(({ lane }) => lane === '')) {
     const x = middle(boundary('', note.at))
-    const label = sheet.drop(sheet.centered(noteLabel(note, sheet.width * 0.7), x, floor))
-    sheet.rules.push({ a: { x, y: levels.get(lanes[0]!)! - 12 }, b: { x, y: label.y }, note })
+    const label = layout.drop(layout.centered(noteLabel(note, layout.width * 0.7), x, floor))
+    layout.rules.push({ a: { x, y: levels.get(lanes[0]!)! - 12 }, b: { x, y: label.y }, note })
   }
-  sheet.height = Math.max(floor, sheet.bottom + 2)
+  layout.height = Math.max(floor, layout.bottom + 2)
   for (const [i, [from, to]] of phases.entries())
     if (i % 2 === 1)
-      sheet.bands.push({ x: middle(from), y: 0, w: middle(to) - middle(from), h: sheet.height })
-  for (const { at } of momentsOf(diagram)) sheet.fronts.set(at, zones[boundary('', at)]![1] + 10)
+      layout.bands.push({ x: middle(from), y: 0, w: middle(to) - middle(from), h: layout.height })
+  for (const { at } of momentsOf(diagram)) layout.fronts.set(at, zones[boundary('', at)]![1] + 10)
   return true
 }
 
 function addHeading(
-  sheet: Sheet,
+  layout: DiagramLayout,
   { text, at, span, isPhase }: Heading,
   x: (boundary: number) => number,
   hasPhases: boolean,
 ): void {
   const [from, to] = [x(span[0]), x(span[1])]
   const label = { ...textLabel(text, at, to - from - 5), look: isPhase ? 'sd-name' : 'sd-wave' }
-  sheet.drop(sheet.centered(label, (from + to) / 2, hasPhases && !isPhase ? 20 : 4))
+  layout.drop(layout.centered(label, (from + to) / 2, hasPhases && !isPhase ? 20 : 4))
 }

@@ -1,7 +1,7 @@
 /** Measures what every attempt at a downward layout has in common: the lanes, and the labels of each event. */
 import type { Arrow, SpaceTime } from '../../../base/spaceTime.ts'
 import { type DiagramEvent, eventsOf, stepAt } from '../events.ts'
-import { type Label, noteLabel, Sheet, textLabel } from './sheet.ts'
+import { DiagramLayout, type Label, noteLabel, textLabel } from './diagramLayout.ts'
 
 const MAX_GAP = 230
 const MAX_NAME = 130
@@ -24,20 +24,20 @@ export class DownPlan {
     readonly width: number,
     private readonly ends: readonly number[],
   ) {
-    const sheet = new Sheet(width, 'y')
+    const layout = new DiagramLayout(width, 'y')
     this.events = eventsOf(diagram)
     this.gap = Math.min(MAX_GAP, width / diagram.lanes.length)
     this.names = diagram.lanes.map((lane) =>
-      sheet.drop(sheet.centered({ ...textLabel(lane, 0, MAX_NAME), look: 'sd-name' }, this.x(lane), 1)),
+      layout.drop(layout.centered({ ...textLabel(lane, 0, MAX_NAME), look: 'sd-name' }, this.x(lane), 1)),
     )
-    this.top = sheet.bottom + 3
+    this.top = layout.bottom + 3
     for (const event of this.events) {
       for (const arrow of event.sent) this.sources.set(arrow, event)
       for (const arrow of event.received) this.targets.set(arrow, event)
       const stack: Label[] = []
       for (const label of this.labelsOf(event)) {
         const above = stack.at(-1)
-        stack.push(sheet.centered(label, this.x(event.lane), above ? above.y + above.h : 0))
+        stack.push(layout.centered(label, this.x(event.lane), above ? above.y + above.h : 0))
       }
       this.stacks.set(event, stack)
     }

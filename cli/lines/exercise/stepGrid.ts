@@ -70,7 +70,7 @@ export function maxLanes(width: number): number {
   return 1 + Math.floor((width - USUAL_MARGINS) / LANE_GAP.min)
 }
 
-export class StepSheet {
+export class StepGrid {
   /** The column of each lane. */
   private readonly columns: ReadonlyMap<string, number>
   /** The column after the gutter. */

@@ -22,7 +22,7 @@ const INK = ACROSS | DOWN | SOLID
 /** The costs of a route, in columns of length. */
 const [BEND, CROSSING, OFF_CENTER] = [12, 20, 3]
 
-export class FlowSheet {
+export class FlowGrid {
   readonly #cells = new Map<number, number>()
 
   addBox({ x, y, width, height }: Rect): void {

@@ -29,7 +29,7 @@ export interface Path extends Segment {
   readonly hue?: string | undefined
 }
 
-export class Sheet {
+export class DiagramLayout {
   readonly labels: Label[] = []
   readonly paths: Path[] = []
   /** The arrivals that have no notes. */
@@ -56,7 +56,7 @@ export class Sheet {
     return Math.max(0, ...this.labels.map(({ y, h }) => y + h))
   }
 
-  /** Moves a label as little as possible, so that its middle is at `x` and it stays on the sheet. */
+  /** Moves a label as little as possible, so that its middle is at `x` and it stays inside the diagram. */
   centered(label: Label, x: number, y: number): Label {
     return { ...label, x: Math.max(1, Math.min(this.width - label.w - 1, x - label.w / 2)), y }
   }

@@ -2,10 +2,10 @@
 import { sum } from '../../../base/collections.ts'
 import type { SpaceTime } from '../../../base/spaceTime.ts'
 import type { DiagramEvent } from '../events.ts'
+import type { DiagramLayout } from './diagramLayout.ts'
 import { DownPlan } from './downPlan.ts'
-import { type Collision, type DownSheet, downSheet } from './downSheet.ts'
+import { type Collision, type DownLayout, placeDown } from './placeDown.ts'
 import { placeEvents, type Spacing } from './placeEvents.ts'
-import type { Sheet } from './sheet.ts'
 
 /** A run gets the steepest arrows with which it stays below `SHORT` pixels. */
 const SLANTS = [1.6, 1.3, 1]
@@ -19,26 +19,26 @@ const REPAIRS = [7, 18, 40]
 const MAX_TRIALS = { small: 100, timesArrowsSquared: 12_000 }
 const SPREAD = { rounds: 10, pixels: 12 }
 
-interface Attempt extends DownSheet {
+interface Attempt extends DownLayout {
   readonly spacing: Spacing
   readonly cost: number
 }
 
 /** `ends` has the time at which each step of the narration ends. */
-export function layOutDown(diagram: SpaceTime, width: number, ends: readonly number[] = []): Sheet {
+export function layOutDown(diagram: SpaceTime, width: number, ends: readonly number[] = []): DiagramLayout {
   const plan = new DownPlan(diagram, width, ends)
   const even = (slant: number): Spacing => ({ slant, waits: new Map(), falls: new Map() })
   const isShort = (slant: number): boolean =>
     [...placeEvents(plan, even(slant)).values()].every(({ bottom }) => bottom < SHORT)
   const first = attempt(plan, even(SLANTS.find(isShort) ?? MIN_SLANT))
-  return spread(plan, repair(plan, first)).sheet
+  return spread(plan, repair(plan, first)).layout
 }
 
 function attempt(plan: DownPlan, spacing: Spacing): Attempt {
-  const { sheet, collisions } = downSheet(plan, spacing)
-  const bows = sheet.paths.filter(({ bow }) => bow !== undefined).length
-  const cost = sheet.height + COSTS.bow * bows + sum(collisions.map(({ kind }) => COSTS[kind]))
-  return { sheet, collisions, spacing, cost }
+  const { layout, collisions } = placeDown(plan, spacing)
+  const bows = layout.paths.filter(({ bow }) => bow !== undefined).length
+  const cost = layout.height + COSTS.bow * bows + sum(collisions.map(({ kind }) => COSTS[kind]))
+  return { layout, collisions, spacing, cost }
 }
 
 /** Takes one collision at a time, the worst first, and keeps the single change that helps most. */

@@ -1,8 +1,8 @@
 /** Places each event as high as the rules in `events.ts` allow. One pass suffices, because causes precede effects. */
 import { type DiagramEvent, isSpontaneous } from '../events.ts'
+import type { Label } from './diagramLayout.ts'
 import type { DownPlan } from './downPlan.ts'
 import { type Box, crosses, overlaps } from './geometry.ts'
-import type { Label } from './sheet.ts'
 
 /** The least vertical distances, in pixels. */
 const SPACE = { betweenDots: 11, besideNotes: 6, belowSending: 5, whileDown: 14, forHead: 4, forDot: 2.5 }

@@ -1,12 +1,12 @@
-/** Puts all parts of a downward diagram on a sheet, with a given spacing, and reports where they collide. */
+/** Places all parts of a downward diagram, with a given spacing, and reports where they collide. */
 import type { Period } from '../../../base/spaceTime.ts'
 import type { DiagramEvent } from '../events.ts'
+import { DiagramLayout, type Label, textLabel } from './diagramLayout.ts'
 import type { DownPlan } from './downPlan.ts'
 import { boundsOf, overlaps, type Segment } from './geometry.ts'
 import { labelArrows } from './labelArrows.ts'
 import { placeEvents, type Spacing, type Spot } from './placeEvents.ts'
 import { type Route, routeArrows } from './routeArrows.ts'
-import { type Label, Sheet, textLabel } from './sheet.ts'
 
 const BOTTOM_MARGIN = 10
 
@@ -17,74 +17,76 @@ export interface Collision {
   readonly events: readonly DiagramEvent[]
 }
 
-export interface DownSheet {
-  readonly sheet: Sheet
+export interface DownLayout {
+  readonly layout: DiagramLayout
   readonly collisions: readonly Collision[]
 }
 
-export function downSheet(plan: DownPlan, spacing: Spacing): DownSheet {
+export function placeDown(plan: DownPlan, spacing: Spacing): DownLayout {
   const placed = placeEvents(plan, spacing)
   const spots = [...placed.values()]
   const routes = routeArrows(plan, placed)
-  const sheet = new Sheet(plan.width, 'y')
-  sheet.top = plan.top
-  sheet.labels.push(...plan.names)
-  sheet.paths.push(...routes)
-  for (const spot of spots) addEvent(sheet, spot)
-  const collisions = addPhases(sheet, routes)
+  const layout = new DiagramLayout(plan.width, 'y')
+  layout.top = plan.top
+  layout.labels.push(...plan.names)
+  layout.paths.push(...routes)
+  for (const spot of spots) addEvent(layout, spot)
+  const collisions = addPhases(layout, routes)
   for (const { ends, obstacles } of routes)
     for (const event of obstacles) collisions.push({ kind: 'event', events: [event, ...ends] })
-  for (const { label, routes: own, crossed, coversText } of labelArrows(plan, routes, sheet)) {
-    sheet.labels.push(label)
+  for (const { label, routes: own, crossed, coversText } of labelArrows(plan, routes, layout)) {
+    layout.labels.push(label)
     const events = [...new Set([...own, ...crossed].flatMap(({ ends }) => ends))]
     if (coversText || crossed.length > 0) collisions.push({ kind: coversText ? 'text' : 'line', events })
   }
 
-  const edges = [...sheet.labels.map(boundsOf).map(({ y, h }) => y + h), ...routes.map(({ b }) => b.y)]
-  sheet.height = Math.ceil(Math.max(plan.top, ...edges)) + BOTTOM_MARGIN
-  for (const { arrow, b } of routes) if (arrow.ended !== null) advance(sheet, arrow.ended, b.y)
-  sheet.lanes.push(...plan.diagram.lanes.map((lane) => upright(plan.x(lane), sheet.top, sheet.height)))
-  sheet.bars.push(...plan.diagram.periods.map((period) => ({ period, ...barOf(plan, sheet, spots, period) })))
-  return { sheet, collisions }
+  const edges = [...layout.labels.map(boundsOf).map(({ y, h }) => y + h), ...routes.map(({ b }) => b.y)]
+  layout.height = Math.ceil(Math.max(plan.top, ...edges)) + BOTTOM_MARGIN
+  for (const { arrow, b } of routes) if (arrow.ended !== null) advance(layout, arrow.ended, b.y)
+  layout.lanes.push(...plan.diagram.lanes.map((lane) => upright(plan.x(lane), layout.top, layout.height)))
+  layout.bars.push(
+    ...plan.diagram.periods.map((period) => ({ period, ...barOf(plan, layout, spots, period) })),
+  )
+  return { layout, collisions }
 }
 
-function addEvent(sheet: Sheet, { event, x, bottom, labels }: Spot): void {
-  sheet.labels.push(...(event.lane === '' ? labels.map((label) => besideArrows(sheet, label)) : labels))
-  if (labels.length === 0 && event.received.length > 0) sheet.dots.push({ x, y: bottom, at: event.at })
+function addEvent(layout: DiagramLayout, { event, x, bottom, labels }: Spot): void {
+  layout.labels.push(...(event.lane === '' ? labels.map((label) => besideArrows(layout, label)) : labels))
+  if (labels.length === 0 && event.received.length > 0) layout.dots.push({ x, y: bottom, at: event.at })
   for (const { y, h, note } of event.lane === '' ? labels : [])
-    sheet.rules.push({ a: { x: 0, y: y + h / 2 }, b: { x: sheet.width, y: y + h / 2 }, note: note! })
-  advance(sheet, event.at, bottom)
+    layout.rules.push({ a: { x: 0, y: y + h / 2 }, b: { x: layout.width, y: y + h / 2 }, note: note! })
+  advance(layout, event.at, bottom)
 }
 
 /** Moves the label of a line across all lanes to where it hides the fewest arrows. */
-function besideArrows(sheet: Sheet, label: Label): Label {
+function besideArrows(layout: DiagramLayout, label: Label): Label {
   const places = [0.5, 0.35, 0.65, 0.2, 0.8, 0, 1].map((share) =>
-    sheet.centered(label, share * sheet.width, label.y),
+    layout.centered(label, share * layout.width, label.y),
   )
-  return places.reduce((best, place) => (sheet.crossings(place) < sheet.crossings(best) ? place : best))
+  return places.reduce((best, place) => (layout.crossings(place) < layout.crossings(best) ? place : best))
 }
 
-function advance({ fronts }: Sheet, at: number, y: number): void {
+function advance({ fronts }: DiagramLayout, at: number, y: number): void {
   fronts.set(at, Math.max(fronts.get(at) ?? 0, y + 6))
 }
 
 /** A phase lasts from its first message to that of the next. Every other one is shaded, and each is named at an edge. */
-function addPhases(sheet: Sheet, routes: readonly Route[]): Collision[] {
+function addPhases(layout: DiagramLayout, routes: readonly Route[]): Collision[] {
   const phases = [...Map.groupBy(routes, ({ arrow }) => arrow.phase)]
     .flatMap(([name, own]) => (name ? [{ name, own, top: Math.min(...own.map(({ a }) => a.y)) }] : []))
     .sort((a, b) => a.top - b.top)
   return phases.flatMap(({ name, own, top }, i): Collision[] => {
     const bottom = phases[i + 1]?.top ?? Math.max(...own.map(({ b }) => b.y)) + 4
-    if (i % 2 === 0) sheet.bands.push({ x: 0, y: top, w: sheet.width, h: bottom - top })
+    if (i % 2 === 0) layout.bands.push({ x: 0, y: top, w: layout.width, h: bottom - top })
     const { arrow, hue, ends } = own[0]!
-    const title = { ...textLabel(name, arrow.sent, sheet.width / 2), look: `sd-phase h-${hue}` }
+    const title = { ...textLabel(name, arrow.sent, layout.width / 2), look: `sd-phase h-${hue}` }
     const heights = [top + 2, (top + bottom - title.h) / 2, bottom - title.h - 2].filter((y) => y > top)
-    const places = [3, sheet.width - title.w - 3].flatMap((x) =>
+    const places = [3, layout.width - title.w - 3].flatMap((x) =>
       heights.map((y): Label => ({ ...title, x, y })),
     )
-    const free = places.filter((place) => !sheet.labels.some((label) => overlaps(label, place)))
-    const clear = free.find((place) => sheet.crossings(place) === 0)
-    sheet.labels.push(clear ?? free[0] ?? places[0]!)
+    const free = places.filter((place) => !layout.labels.some((label) => overlaps(label, place)))
+    const clear = free.find((place) => layout.crossings(place) === 0)
+    layout.labels.push(clear ?? free[0] ?? places[0]!)
     return clear ? [] : [{ kind: free.length > 0 ? 'line' : 'text', events: ends }]
   })
 }
@@ -92,7 +94,7 @@ function addPhases(sheet: Sheet, routes: readonly Route[]): Collision[] {
 /** A period begins and ends at its lane's events. If it has none at that time, it does so below all earlier ones. */
 function barOf(
   plan: DownPlan,
-  sheet: Sheet,
+  layout: DiagramLayout,
   spots: readonly Spot[],
   { lane, kind, from, to }: Period,
 ): Segment {
@@ -101,11 +103,11 @@ function barOf(
     const own = past.findLast(({ event }) => event.at === time && event.lane === (kind === 'cut' ? '' : lane))
     if (own !== undefined) return (own.top + own.bottom) / 2
     const next = spots.find(({ event }) => event.at > time && event.lane === lane)
-    return Math.min(next?.top ?? sheet.height, Math.max(sheet.top, ...past.map(({ bottom }) => bottom)))
+    return Math.min(next?.top ?? layout.height, Math.max(layout.top, ...past.map(({ bottom }) => bottom)))
   }
   const x = plan.x(lane) + (kind === 'cut' ? plan.gap / 2 : 0)
-  const top = from === plan.diagram.start && kind !== 'down' ? sheet.top : heightAt(from)
-  return upright(x, top, to === null ? sheet.height : heightAt(to))
+  const top = from === plan.diagram.start && kind !== 'down' ? layout.top : heightAt(from)
+  return upright(x, top, to === null ? layout.height : heightAt(to))
 }
 
 function upright(x: number, from: number, to: number): Segment {
