@@ -6,7 +6,7 @@ import { push } from '../../../core/base/collections.ts'
 import type { RandomStream } from '../../../core/base/random.ts'
 import type { Seed } from './random.ts'
 import { applyChanges, legalStep, type NextStep, newSeed } from './randomSteps.ts'
-import { type Campaign, PROBE, type RunningTrial, type TrialStep } from './trial.ts'
+import { type ConformanceContext, PROBE, type RunningTrial, type TrialStep } from './trial.ts'
 
 /** A step of a random run in which a handler passed a risky point. */
 interface Visit {
@@ -26,18 +26,18 @@ const STEPS_AFTER_CRASH = 6
 export class CrashSweep {
   private readonly visits = new Map<string, Visit[]>()
 
-  constructor(private readonly campaign: Campaign) {}
+  constructor(private readonly context: ConformanceContext) {}
 
   /** Returns a generator of the same steps as `next` that also records the risky points that they pass. */
   watching(seed: Seed, next: NextStep): NextStep {
-    if (!this.campaign.specification.crashes) return next
-    const firstCall = this.campaign.calls
+    if (!this.context.specification.crashes) return next
+    const firstCall = this.context.calls
     const steps: TrialStep[] = []
     return (trial) => {
       const { risks = [], crashes = 0 } = trial.events.at(-1) ?? {}
       for (const point of new Set(risks)) {
         const skips = crashes > 0 ? 0 : risks.filter((other) => other === point).length - 1
-        const visit = { seed, steps, at: steps.length - 1, skips, calls: this.campaign.calls - firstCall }
+        const visit = { seed, steps, at: steps.length - 1, skips, calls: this.context.calls - firstCall }
         push(this.visits, point, visit)
       }
       const chosen = next(trial)
@@ -48,10 +48,10 @@ export class CrashSweep {
 
   /** Yields the seed and the steps of each run. Every point gets one run, and more while the budget lasts. */
   *runs(nextRandom: () => RandomStream, calls: number): Generator<readonly [Seed, NextStep]> {
-    const { campaign } = this
+    const { context } = this
     const points = [...this.visits]
-    const end = campaign.work + calls * Math.min(MAX_SHARE, SHARE_PER_POINT * points.length)
-    for (let i = 0; i < points.length || campaign.work < end; i++) {
+    const end = context.work + calls * Math.min(MAX_SHARE, SHARE_PER_POINT * points.length)
+    for (let i = 0; i < points.length || context.work < end; i++) {
       const [point, visits] = points[i % points.length]!
       const random = nextRandom()
       // Early visits are cheap to reach, but the damage often needs some history, such as an earlier vote.

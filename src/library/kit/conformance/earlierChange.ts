@@ -18,7 +18,7 @@ import { currentRun } from '../checkRun.ts'
 import { randomSteps } from './randomSteps.ts'
 import { type Counterexample, replay } from './search.ts'
 import type { HandlerStep } from './soloNode.ts'
-import type { Campaign } from './trial.ts'
+import type { ConformanceContext } from './trial.ts'
 
 export interface EarlierChange {
   /** Counted from 1. */
@@ -40,32 +40,32 @@ const MAX_CALLS = 20_000
 const [CONTINUATIONS, MIN_WITNESSES] = [40, 8]
 const { hold } = sharedStateStepping()
 
-export function findEarlierChange(campaign: Campaign, found: Counterexample): EarlierChange | null {
-  const lastCall = campaign.work + MAX_CALLS
-  const { calls } = play(campaign, found, null)
+export function findEarlierChange(context: ConformanceContext, found: Counterexample): EarlierChange | null {
+  const lastCall = context.work + MAX_CALLS
+  const { calls } = play(context, found, null)
   const inputsOf = (all: readonly Call[]): number =>
     all.filter(({ event }) => event.kind === 'receive').length
   const isUnneeded = (suspect: Suspect, moves: number): boolean => {
     const start = { ...found, steps: found.steps.slice(0, moves) }
     let [witnesses, differences] = [0, 0]
-    for (let i = 0; i < CONTINUATIONS && campaign.work < lastCall; i++) {
-      const original = play(campaign, start, null, i)
+    for (let i = 0; i < CONTINUATIONS && context.work < lastCall; i++) {
+      const original = play(context, start, null, i)
       if (!original.passes) continue
-      const undone = play(campaign, start, undoOnce(suspect), i)
+      const undone = play(context, start, undoOnce(suspect), i)
       if (!undone.passes) return false
       witnesses++
       if (messagesOf(undone.calls) !== messagesOf(original.calls)) differences++
     }
     // If the move that made the change already fails, there may be no passing run to compare.
-    const isCompared = witnesses >= MIN_WITNESSES || (moves < found.steps.length && campaign.work < lastCall)
+    const isCompared = witnesses >= MIN_WITNESSES || (moves < found.steps.length && context.work < lastCall)
     // A change that often affects correct runs has a purpose, whereas whatever a restart loses is suspect.
     return suspect.event.kind === 'start' || (isCompared && 4 * differences <= witnesses)
   }
   const isNeverNeeded = (suspect: Suspect): boolean => {
     const start = { ...found, steps: [] }
     for (let i = 0; i < CONTINUATIONS; i++) {
-      if (campaign.work > lastCall) return false
-      if (!play(campaign, start, undoEverywhere(suspect), i).passes && play(campaign, start, null, i).passes)
+      if (context.work > lastCall) return false
+      if (!play(context, start, undoEverywhere(suspect), i).passes && play(context, start, null, i).passes)
         return false
     }
     return true
@@ -74,8 +74,8 @@ export function findEarlierChange(campaign: Campaign, found: Counterexample): Ea
   // Whatever a restart forgets explains the changes after it, so restarts come first.
   for (const call of new Set([...earlier.filter(({ event }) => event.kind === 'start'), ...earlier]))
     for (const suspect of suspectsIn(call)) {
-      if (campaign.work > lastCall) return null
-      const run = play(campaign, found, undoOnce(suspect))
+      if (context.work > lastCall) return null
+      const run = play(context, found, undoOnce(suspect))
       if (reordersTimers(calls, run.calls)) continue
       // A run proves nothing if it passes only because its later inputs are no longer legal.
       if (!run.passes || inputsOf(run.calls) < inputsOf(calls) || !isUnneeded(suspect, call.moves)) continue
@@ -99,26 +99,26 @@ function undoEverywhere({ event, cause }: Suspect): Amendment {
 
 /** Replays a run, with an amendment or as it was. With a `continuation`, random steps follow. */
 function play(
-  campaign: Campaign,
+  context: ConformanceContext,
   { seed, steps }: Counterexample,
   amendment: Amendment | null,
   continuation?: number,
 ): { readonly passes: boolean; readonly calls: readonly Call[] } {
   const calls: Call[] = []
-  const errors = campaign.errors.length
-  campaign.amend = (call, moves) => {
+  const errors = context.errors.length
+  context.amend = (call, moves) => {
     calls.push({ ...call, moves })
     return amendment?.(call) ?? call.after
   }
   const next =
     continuation === undefined
       ? undefined
-      : () => randomSteps(campaign, randomStream(continuation, 'continuation'), continuation % 10)
-  const passes = attempt(() => replay(campaign, seed, steps, next) === null, false)
-  campaign.amend = undefined
+      : () => randomSteps(context, randomStream(continuation, 'continuation'), continuation % 10)
+  const passes = attempt(() => replay(context, seed, steps, next) === null, false)
+  context.amend = undefined
   // The answer can't reach the amended state, so an endless loop in it is not the answer's fault.
   currentRun().refuel()
-  return { passes: passes && campaign.errors.length === errors, calls }
+  return { passes: passes && context.errors.length === errors, calls }
 }
 
 /** The same timers in another order make another scenario, which may simply avoid the bug. */

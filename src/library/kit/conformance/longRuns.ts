@@ -2,7 +2,7 @@
 import type { RandomStream } from '../../../core/base/random.ts'
 import type { Seed } from './random.ts'
 import { applyChanges, driverStep, legalStep, type NextStep, newSeed } from './randomSteps.ts'
-import { type Campaign, CRASH, PROBE, type RunningTrial, WAIT } from './trial.ts'
+import { type ConformanceContext, CRASH, PROBE, type RunningTrial, WAIT } from './trial.ts'
 
 /** The situation lasts for this many handler calls, which takes a count of retries or requests past 128. */
 const CALLS = 140
@@ -17,15 +17,15 @@ const RESTART_RATE = 0.75
  * in which only timers fire, or else one move that repeats.
  */
 export function* longRuns(
-  campaign: Campaign,
+  context: ConformanceContext,
   nextRandom: () => RandomStream,
   calls: number,
 ): Generator<readonly [Seed, NextStep]> {
-  for (let run = 0, end = campaign.work + calls; campaign.work < end; run++) {
+  for (let run = 0, end = context.work + calls; context.work < end; run++) {
     const random = nextRandom()
     let steps: Iterator<ReturnType<NextStep>, null> | undefined
     const next: NextStep = (trial) => {
-      steps ??= stepsOf(campaign, trial, random, run % 2 === 0)
+      steps ??= stepsOf(context, trial, random, run % 2 === 0)
       return steps.next().value
     }
     yield [newSeed(random), next]
@@ -33,7 +33,7 @@ export function* longRuns(
 }
 
 function* stepsOf(
-  campaign: Campaign,
+  context: ConformanceContext,
   trial: RunningTrial,
   random: RandomStream,
   prefersOutage: boolean,
@@ -41,16 +41,16 @@ function* stepsOf(
   const step = (move: string | null): ReturnType<NextStep> => legalStep(trial, random, newSeed(random), move)
   for (let left = random.integer(1, MAX_STEPS_BEFORE); left > 0; left--) yield step(null)
 
-  const end = campaign.work + CALLS
+  const end = context.work + CALLS
   if (prefersOutage && WAIT in trial.moves && trial.node.timerCount > 0) {
-    for (let i = 0; i < MAX_WAITS && campaign.work < end && trial.node.timerCount > 0; i++)
+    for (let i = 0; i < MAX_WAITS && context.work < end && trial.node.timerCount > 0; i++)
       yield applyChanges(step(WAIT)!, { gapMs: Math.round(10 * 1.5 ** i) })
   } else {
     const move = random.choose(Object.keys(trial.ownMoves))
-    for (let i = 0; i < CALLS && campaign.work < end; i++) yield step(move)
+    for (let i = 0; i < CALLS && context.work < end; i++) yield step(move)
   }
 
-  if (campaign.specification.crashes && random.chance(RESTART_RATE)) yield driverStep(CRASH, newSeed(random))
+  if (context.specification.crashes && random.chance(RESTART_RATE)) yield driverStep(CRASH, newSeed(random))
   if (PROBE in trial.moves && random.chance(0.5)) yield step(PROBE)
   for (let left = STEPS_AFTER; left > 0; left--) yield step(null)
   return null

@@ -1,7 +1,7 @@
 /** Generates the steps of random conformance runs. */
 import type { RandomStream } from '../../../core/base/random.ts'
 import type { Seed } from './random.ts'
-import { type Campaign, CRASH, PROBE, type RunningTrial, type TrialStep } from './trial.ts'
+import { type ConformanceContext, CRASH, PROBE, type RunningTrial, type TrialStep } from './trial.ts'
 
 export interface Chosen {
   readonly step: TrialStep
@@ -33,10 +33,10 @@ const [PROBE_AFTER_CRASH, PROBE_AFTER_TRUNCATION] = [0.4, 0.15]
 const MAX_SEED = 2 ** 31
 
 /** Returns the step generator of run number `run`, which has its own length, crash rate and mix of moves. */
-export function randomSteps(campaign: Campaign, random: RandomStream, run: number): NextStep {
-  const lastCall = campaign.calls + MAX_CALLS_PER_RUN
-  const crashRate = campaign.specification.crashes ? random.choose(CRASH_RATES) : 0
-  const interruptionRate = campaign.overlaps ? random.choose(INTERRUPTION_RATES) : 0
+export function randomSteps(context: ConformanceContext, random: RandomStream, run: number): NextStep {
+  const lastCall = context.calls + MAX_CALLS_PER_RUN
+  const crashRate = context.specification.crashes ? random.choose(CRASH_RATES) : 0
+  const interruptionRate = context.overlaps ? random.choose(INTERRUPTION_RATES) : 0
   let left = run < SHORT_RUNS ? 4 + run : random.choose(LENGTHS)
   const burst = BURSTS.find(({ every }) => run % every === every - 1)
   const burstAt = burst === undefined ? -1 : random.integer(left >> 1, left)
@@ -50,7 +50,7 @@ export function randomSteps(campaign: Campaign, random: RandomStream, run: numbe
     )
     hasProbed = !hasProbed && repeats === 0 && wantsProbe(trial, random)
     if (hasProbed) return driverStep(PROBE, newSeed(random))
-    if (campaign.calls >= lastCall || (repeats === 0 && left <= 0)) return null
+    if (context.calls >= lastCall || (repeats === 0 && left <= 0)) return null
     const isInBurst = repeats > 0
     if (isInBurst) repeats--
     else if (left-- === burstAt) repeats = burst!.length
@@ -61,7 +61,7 @@ export function randomSteps(campaign: Campaign, random: RandomStream, run: numbe
     const chosen = legalStep(trial, random, seed, preferred, weights)
     if (chosen === null) return null
     last = chosen.step.move
-    const isInterrupted = campaign.overlaps && last in trial.ownMoves && random.chance(interruptionRate)
+    const isInterrupted = context.overlaps && last in trial.ownMoves && random.chance(interruptionRate)
     return applyChanges(chosen, {
       ...(isInterrupted && { interruptedAfter: random.integer(0, random.choose(INTERRUPTION_DEPTHS)) }),
       crashesIn: !isInBurst && random.chance(crashRate) ? [random.choose([0, 0, 0, 1, 2, 4])] : [],

@@ -8,7 +8,7 @@ import { longRuns } from './longRuns.ts'
 import type { Seed } from './random.ts'
 import { type NextStep, newSeed, randomSteps } from './randomSteps.ts'
 import { steadyLoads } from './steadyLoad.ts'
-import { type Campaign, CRASH, RunningTrial, type TrialStep, Violation } from './trial.ts'
+import { type ConformanceContext, CRASH, RunningTrial, type TrialStep, Violation } from './trial.ts'
 
 const LONG_RUN_SHARE = 0.2
 
@@ -28,27 +28,27 @@ export interface Counterexample {
  * on long runs.
  */
 export function search(
-  campaign: Campaign,
+  context: ConformanceContext,
   series: number,
   calls: number,
 ): { readonly runs: number; readonly found: Counterexample | null } {
   let runs = 0
   const nextRandom = (): RandomStream => randomStream(series, `conformance ${runs}`)
-  const sweep = new CrashSweep(campaign)
+  const sweep = new CrashSweep(context)
   function* plans(): Generator<readonly [Seed, NextStep]> {
-    const longCalls = campaign.overlaps ? calls * LONG_RUN_SHARE : 0
-    for (const end = campaign.work + calls - longCalls; campaign.work < end; ) {
+    const longCalls = context.overlaps ? calls * LONG_RUN_SHARE : 0
+    for (const end = context.work + calls - longCalls; context.work < end; ) {
       const random = nextRandom()
       const seed = newSeed(random)
-      yield [seed, sweep.watching(seed, randomSteps(campaign, random, runs))]
+      yield [seed, sweep.watching(seed, randomSteps(context, random, runs))]
     }
-    yield* longRuns(campaign, nextRandom, longCalls)
-    yield* steadyLoads(campaign, nextRandom, calls)
+    yield* longRuns(context, nextRandom, longCalls)
+    yield* steadyLoads(context, nextRandom, calls)
     yield* sweep.runs(nextRandom, calls)
   }
   for (const [seed, next] of plans()) {
     runs++
-    const found = attempt(campaign, seed, next)
+    const found = attempt(context, seed, next)
     if (found !== null) return { runs, found }
   }
   return { runs, found: null }
@@ -60,7 +60,7 @@ export function search(
  * `continuation` creates the steps that follow.
  */
 export function replay(
-  campaign: Campaign,
+  context: ConformanceContext,
   seed: Seed,
   steps: readonly TrialStep[],
   continuation?: () => NextStep,
@@ -72,7 +72,7 @@ export function replay(
   const play = (substitutes: boolean): Counterexample | null => {
     const remaining = steps.toReversed()
     let next: NextStep | undefined
-    return attempt(campaign, seed, (trial) => {
+    return attempt(context, seed, (trial) => {
       for (let step = remaining.pop(); step !== undefined; step = remaining.pop()) {
         if (step.move === CRASH) return { step, option: null }
         const options = trial.moves[step.move]?.options() ?? []
@@ -90,9 +90,9 @@ export function replay(
   return play(false) ?? (hasSkipped ? play(true) : null)
 }
 
-/** Plays one run. If the specification itself throws, the run proves nothing, and the campaign keeps the error. */
-function attempt(campaign: Campaign, seed: Seed, next: NextStep): Counterexample | null {
-  const trial = new RunningTrial(campaign, seed)
+/** Plays one run. If the specification itself throws, the run proves nothing, and the context keeps the error. */
+function attempt(context: ConformanceContext, seed: Seed, next: NextStep): Counterexample | null {
+  const trial = new RunningTrial(context, seed)
   const steps: TrialStep[] = []
   const simplifiable: (readonly number[])[] = []
   try {
@@ -105,11 +105,11 @@ function attempt(campaign: Campaign, seed: Seed, next: NextStep): Counterexample
         simplifiable.push(trial.draws.simplifiable)
       }
     }
-    trial.wait(campaign.specification.restMs)
+    trial.wait(context.specification.restMs)
   } catch (thrown) {
     if (thrown instanceof Violation) return { seed, steps, simplifiable, trial, violation: thrown }
     if (isAnswerAtFault(thrown)) throw thrown
-    campaign.errors.push(thrown)
+    context.errors.push(thrown)
   }
   return null
 }

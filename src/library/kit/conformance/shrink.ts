@@ -1,7 +1,7 @@
 /** Shrinks a conformance counterexample to fewer steps, fewer crashes and simpler values. */
 import type { Seed } from './random.ts'
 import { type Counterexample, replay } from './search.ts'
-import { type Campaign, CRASH, type TrialStep } from './trial.ts'
+import { type ConformanceContext, CRASH, type TrialStep } from './trial.ts'
 
 /** The number of handler calls after which shrinking stops, so that a failure is reported quickly. */
 const MAX_CALLS = 15_000
@@ -12,8 +12,8 @@ const DRAWS_PER_STEP = 4
  * Returns a simpler counterexample. It breaks the same rule as `found`, unless it needs fewer crashes: a monitor
  * may blame a rule about crashes only because the run happened to contain one.
  */
-export function shrink(campaign: Campaign, found: Counterexample): Counterexample {
-  let lastCall = campaign.work + MAX_CALLS
+export function shrink(context: ConformanceContext, found: Counterexample): Counterexample {
+  let lastCall = context.work + MAX_CALLS
   const lengthOf = ({ trial }: Counterexample): number => trial.node.trace.length
   let best = found
   const isSimpler = (other: Counterexample): boolean =>
@@ -21,7 +21,7 @@ export function shrink(campaign: Campaign, found: Counterexample): Counterexampl
       ? ruleOf(other) === ruleOf(best) && lengthOf(other) <= lengthOf(best)
       : crashesOf(other) < crashesOf(best)
   const accepts = (steps: readonly TrialStep[], seed = best.seed, isWanted = isSimpler): boolean => {
-    const again = campaign.work < lastCall ? replay(campaign, seed, steps) : null
+    const again = context.work < lastCall ? replay(context, seed, steps) : null
     if (again === null || !isWanted(again)) return false
     best = again
     return true
@@ -64,7 +64,7 @@ export function shrink(campaign: Campaign, found: Counterexample): Counterexampl
     }
   }
   // Long runs can use up the budget, but a crash that plays no part must never stay.
-  lastCall = campaign.work + MAX_CALLS / 3
+  lastCall = context.work + MAX_CALLS / 3
   removeCrashes()
   return best
 }

@@ -9,7 +9,7 @@ import {
   type NextStep,
   newSeed,
 } from './randomSteps.ts'
-import { type Campaign, CRASH, PROBE, type RunningTrial } from './trial.ts'
+import { type ConformanceContext, CRASH, PROBE, type RunningTrial } from './trial.ts'
 
 /** The handler calls of each default run, as a fraction of those of the random runs. */
 const DEFAULT_SHARE = 0.04
@@ -20,11 +20,11 @@ const STEPS_AFTER_RESTART = 4
 
 /** Yields the seed and the steps of each run. They expose state that grows with uptime, such as an adaptive batch. */
 export function* steadyLoads(
-  campaign: Campaign,
+  context: ConformanceContext,
   nextRandom: () => RandomStream,
   calls: number,
 ): Generator<readonly [Seed, NextStep]> {
-  const { steadyLoad, waitsMs, crashes } = campaign.specification
+  const { steadyLoad, waitsMs, crashes } = context.specification
   if (steadyLoad === undefined && !crashes) return
   const times = steadyLoad?.times ?? DEFAULT_TIMES
   const budget = steadyLoad
@@ -32,7 +32,7 @@ export function* steadyLoads(
     : Math.min(MAX_CALLS_PER_RUN, calls * DEFAULT_SHARE)
   for (const gapMs of steadyLoad?.gapsMs ?? waitsMs.slice(0, 2)) {
     const random = nextRandom()
-    const end = campaign.work + budget
+    const end = context.work + budget
     let [repeats, afterwards] = [0, 0]
     const next: NextStep = (trial) => {
       const move = steadyLoad?.move ?? heaviestMove(trial)
@@ -41,7 +41,7 @@ export function* steadyLoads(
       const seed = newSeed(random)
       // What the node stores ahead of time, such as a reservation, is largest right after a sync.
       const awaitsSync = crashes && repeats < 2 * times && !trial.events.at(-1)?.hasSynced
-      if (afterwards === 0 && (repeats++ < times || awaitsSync) && campaign.work < end) {
+      if (afterwards === 0 && (repeats++ < times || awaitsSync) && context.work < end) {
         const chosen = legalStep(trial, random, seed, move)
         return chosen && applyChanges(chosen, { gapMs })
       }

@@ -23,7 +23,7 @@ import {
 } from './specification.ts'
 
 /** What all runs of one specification share. */
-export interface Campaign {
+export interface ConformanceContext {
   readonly specification: Specification
   modelOf(identity: NodeIdentity): Model
   /** Whether the current series combines disturbances, by interrupting moves and adding long runs. */
@@ -141,16 +141,16 @@ export class RunningTrial implements Trial {
   private watched: { readonly body: Body; readonly to: string | null } | null = null
 
   constructor(
-    private readonly campaign: Campaign,
+    private readonly context: ConformanceContext,
     seed: Seed,
   ) {
-    const { specification, amend } = campaign
+    const { specification, amend } = context
     this.setupDraws = new Draws(seed)
     this.draws = new Draws({ ...NO_SEED, value: seed.value + 1 })
     this.environment = specification.setup(this, this.setupDraws)
     this.identity = this.environment.identity
     this.node = new SoloNode(
-      campaign.modelOf(this.identity),
+      context.modelOf(this.identity),
       this.identity.self,
       amend && ((call) => amend(call, this.events.length)),
     )
@@ -165,7 +165,7 @@ export class RunningTrial implements Trial {
         [WAIT]: move(total * WAIT_SHARE, (random) => this.wait(random.choose(waitsMs))),
       }),
       ...(duplicates && { [REPEAT]: this.repeatMove(total * REPEAT_SHARE) }),
-      ...(duplicates && campaign.overlaps && { [LATE]: this.lateMove(total * LATE_SHARE) }),
+      ...(duplicates && context.overlaps && { [LATE]: this.lateMove(total * LATE_SHARE) }),
       ...(probe && { [PROBE]: move(1, probe) }),
     }
   }
@@ -259,12 +259,12 @@ export class RunningTrial implements Trial {
   }
 
   must(holds: boolean, rule: TaskRule, happened: string | (() => string)): void {
-    this.campaign.tested.add(rule.says)
+    this.context.tested.add(rule.says)
     if (!holds) this.violate(rule, typeof happened === 'string' ? happened : happened())
   }
 
   owes(duty: string, rule: TaskRule, ms: number, { ifQuiet = false } = {}): void {
-    this.campaign.tested.add(rule.says)
+    this.context.tested.add(rule.says)
     if (!this.duties.has(duty)) this.duties.set(duty, { rule, ms, ifQuiet, sinceUs: this.node?.timeUs ?? 0 })
   }
 
@@ -307,7 +307,7 @@ export class RunningTrial implements Trial {
   }
 
   private receive(input: Message, isDuplicate: boolean): void {
-    this.campaign.delivered.add(input.body.type)
+    this.context.delivered.add(input.body.type)
     for (const duty of this.duties.values()) if (duty.ifQuiet) duty.sinceUs = this.node.timeUs
     this.handle({ kind: 'receive', ...input }, () => this.environment.received?.(input, isDuplicate))
   }
@@ -367,12 +367,12 @@ export class RunningTrial implements Trial {
       const { size } = this.node
       this.workPerCall = size < LARGE_STATE ? 1 : size / CHARACTERS_PER_CALL
     }
-    this.campaign.calls++
-    this.campaign.work += this.workPerCall
+    this.context.calls++
+    this.context.work += this.workPerCall
   }
 
   private report(effect: Effect): void {
-    const { sends, outputs } = this.campaign.specification
+    const { sends, outputs } = this.context.specification
     if (effect.kind === 'send') {
       this.watched = effect
       if (this.isDeclared(effect.body, sends, 'sent')) this.environment.sent?.(effect)
@@ -399,7 +399,7 @@ export class RunningTrial implements Trial {
     this.crashesIfRisky = false
     this.duties.clear()
     this.environment.crashed?.()
-    this.node.timeUs += Math.round(this.draws.choose(this.campaign.specification.downMs ?? [0]) * 1000)
+    this.node.timeUs += Math.round(this.draws.choose(this.context.specification.downMs ?? [0]) * 1000)
     this.boot('restart')
   }
 
