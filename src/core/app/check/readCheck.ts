@@ -1,4 +1,5 @@
 /** Validates the options of `checkApp`, which may never have been type-checked. */
+import { RESERVED_MARKS } from '../../base/app/names.ts'
 import { isRecord } from '../../base/collections.ts'
 import { data, sentence } from '../../base/localizableText.ts'
 import { reject, requireKnown } from '../refusal.ts'
@@ -113,8 +114,8 @@ function addFunctions(functions: CheckFunctions, option: string, group: unknown 
     requireValid(typeof run === 'function', `${option}.${name}`, '() => ...')
     if (functions.has(name) || name === SETUP || name === NEVER_STUCK)
       reject(sentence`the name "${data(name)}" is already taken in this check`)
-    // These characters join the names of processes and connections.
-    if (!/^[^/›~#]+$/.test(name)) reject(sentence`a name can't be empty or contain ${data('/ › ~ #')}`)
+    if (name === '' || RESERVED_MARKS.some((mark) => name.includes(mark)))
+      reject(sentence`a name can't be empty or contain ${data(RESERVED_MARKS.join(' '))}`)
     functions.set(name, (...args) => Reflect.apply(run, undefined, args))
     return name
   })

@@ -1,11 +1,11 @@
 /** Starts actors, resumes their processes with replies, and ends them. */
+import { isCallee, isSharedSlot, nameChannel } from '../../base/app/names.ts'
 import { data, sentence } from '../../base/localizableText.ts'
 import { SETUP } from '../check/readCheck.ts'
 import { DISCONNECTED, TIMED_OUT } from '../process/clients/sendCall.ts'
 import { formatValue } from '../process/formatValue.ts'
 import { AppProblem, type Call, NO_SITE, type Operation, type ProcessEvent } from '../process/program.ts'
 import { isRejection, readSettlement, type Settlement } from '../process/values.ts'
-import { SHARED_SERVER } from './appModel.ts'
 import type { ServerOutcome } from './cachedServer.ts'
 import type { Draft } from './draft.ts'
 import type { Edge, Process, Snapshot, Status } from './snapshots.ts'
@@ -46,11 +46,7 @@ export function startActor(
 export function findProcessFor(draft: Draft, actor: string): Process {
   const { snapshots } = draft.model
   const slot = draft.model.findSlot(actor)
-  const fresh = snapshots.getFresh(
-    slot,
-    draft.facts.count(`restarts ${slot}`),
-    slot.startsWith(SHARED_SERVER),
-  )
+  const fresh = snapshots.getFresh(slot, draft.facts.count(`restarts ${slot}`), isSharedSlot(slot))
   return draft.findProcess(fresh.name) ?? snapshots.getProcess(fresh, [])
 }
 
@@ -193,7 +189,7 @@ function requireModeled({ model }: Draft, { to, effects }: Edge): void {
 
 export function finishActor(draft: Draft, actor: string, result: Settlement, site: number): void {
   const { model, facts } = draft
-  if (actor.includes('›')) {
+  if (isCallee(actor)) {
     const caller = draft.processes.find(({ statuses }) => statuses.includes(`@${actor}`))
     draft.observer.answered?.(actor, result)
     if (caller !== undefined) answer(draft, caller, caller.statuses.indexOf(`@${actor}`), result)
@@ -235,7 +231,7 @@ export function abandon(
   // `pg` sends a statement only after the reply to the last one, whereas `ioredis` sends everything at once.
   const written = draft.model.app.servers[server]!.kind === 'postgres' ? open.slice(0, 1) : open
   const inFlight = written.filter((i) => statuses[i] === 'unsent').map((i) => snapshot.operations[i] as Call)
-  leaveInFlight(draft, server, `${snapshot.name}/${connection}`, inFlight)
+  leaveInFlight(draft, server, nameChannel(snapshot.name, connection), inFlight)
 }
 
 /** The server notices that a client has gone only after the calls in flight, so its locks may linger. */

@@ -1,4 +1,5 @@
 /** One check of an application, with everything that has been computed about it. */
+import { findRootActor, nameSharedSlot } from '../../base/app/names.ts'
 import { sum } from '../../base/collections.ts'
 import { estimateBytes } from '../../run/intern.ts'
 import { type Check, SETUP } from '../check/readCheck.ts'
@@ -9,7 +10,7 @@ import type { ParseSql } from '../sql/parseTree.ts'
 import { createBackend } from './backends.ts'
 import { CachedServer } from './cachedServer.ts'
 import { Snapshots } from './snapshots.ts'
-import { type Abandoned, type AppState, findRootActor, findService } from './state.ts'
+import type { Abandoned, AppState } from './state.ts'
 import { StateFacts } from './stateFacts.ts'
 
 export interface App extends Outline {
@@ -25,9 +26,6 @@ export type Observable = 'clock' | 'locks' | 'results'
 
 /** Tells a search to start again, because the model has gained an observable. */
 export class ModelRefined extends Error {}
-
-/** The slot of all requests under `processes: 'one'`. */
-export const SHARED_SERVER = '#'
 
 export class AppModel {
   readonly snapshots: Snapshots
@@ -82,10 +80,10 @@ export class AppModel {
     throw new ModelRefined()
   }
 
-  /** Returns where an actor runs. The name of a shared slot begins with `#`. */
+  /** Returns where an actor runs. */
   findSlot(actor: string): string {
     if (this.check.processes !== 'one' || this.workers.includes(actor)) return actor
-    return SHARED_SERVER + (findService(actor) ?? '')
+    return nameSharedSlot(actor)
   }
 
   /** Processes are ordered as the check lists them, which is also the order in which a search tries them. */

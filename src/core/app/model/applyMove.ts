@@ -1,4 +1,12 @@
 /** Applies one move to a state. */
+import {
+  countCallDepth,
+  findChannelSlot,
+  findConnection,
+  isOrphan,
+  nameApiSlot,
+  nameCallee,
+} from '../../base/app/names.ts'
 import { data, sentence } from '../../base/localizableText.ts'
 import { CRASHED, TIMED_OUT } from '../process/clients/sendCall.ts'
 import { AppProblem, type Call, NO_SITE } from '../process/program.ts'
@@ -99,7 +107,7 @@ function perform(draft: Draft, move: Move): void {
 
 function send(draft: Draft, process: Process, index: number): void {
   const call = process.snapshot.operations[index] as Call
-  const callee = nameCallee(draft, call)
+  const callee = findFreeCallee(draft, call)
   draft.setStatus(process, index, callee === null ? 'sent' : `@${callee}`)
   execute(draft, call, callee ?? getChannel(process.snapshot, call))
 }
@@ -116,7 +124,12 @@ export function execute(draft: Draft, call: Call, channel: string): void {
     return deliverReplies(draft, server, draft.stepServer(server, cached.getMessage(channel, command)))
 
   const fields = draft.servers[server]!.data as string
-  const edge = draft.follow(draft.model.snapshots.getFresh(`/${name}`, 0), { kind, server, command, fields })
+  const edge = draft.follow(draft.model.snapshots.getFresh(nameApiSlot(name), 0), {
+    kind,
+    server,
+    command,
+    fields,
+  })
   const [changed] = edge.to.changes
   draft.observer.ran?.(edge)
   draft.consume(edge)
@@ -129,11 +142,11 @@ export function execute(draft: Draft, call: Call, channel: string): void {
 }
 
 /** Returns a free name for the actor that will serve a call, or null unless it goes to a service. */
-function nameCallee(draft: Draft, { actor, server, site }: Call): string | null {
+function findFreeCallee(draft: Draft, { actor, server, site }: Call): string | null {
   const { kind, name } = draft.model.app.servers[server]!
   if (kind !== 'service') return null
   draft.site = site
-  if (actor.split('›').length > MAX_SERVICE_DEPTH)
+  if (countCallDepth(actor) >= MAX_SERVICE_DEPTH)
     exceedLimit(sentence`${MAX_SERVICE_DEPTH} nested calls of services`)
   const taken = draft.processes.flatMap(({ snapshot }) => [snapshot.slot, ...snapshot.actors])
   // The name is also that of its connections.
@@ -142,10 +155,8 @@ function nameCallee(draft: Draft, { actor, server, site }: Call): string | null 
     ...draft.servers.flatMap(({ connections }) => connections),
   ]
   const isTaken = (callee: string): boolean =>
-    taken.includes(callee) || channels.some((channel) => channel.startsWith(`${callee}~`))
-  let callee = `${actor}›${name}`
-  for (let number = 2; isTaken(callee); number++) callee = `${actor}›${name}#${number}`
-  return callee
+    taken.includes(callee) || channels.some((channel) => findChannelSlot(channel) === callee)
+  return nameCallee(actor, name, isTaken)
 }
 
 /** If nothing can see the clock, it stays at 0, and a timer only brings the others of its process nearer. */
@@ -180,11 +191,11 @@ function crash(draft: Draft, { snapshot, statuses }: Process): void {
   for (const [server, state] of draft.servers.entries())
     for (const channel of state.connections)
       if (
-        channel.startsWith(`${name}/`) &&
-        !channel.endsWith('†') &&
+        findConnection(channel, name) !== undefined &&
+        !isOrphan(channel) &&
         !draft.abandoned.some((other) => other.channel === channel)
       )
-        connections.set(channel.slice(name.length + 1), server)
+        connections.set(findConnection(channel, name)!, server)
   for (const call of calls)
     if (call.connection === '') leaveInFlight(draft, call.server, getChannel(snapshot, call), [call])
   // Closing one connection may answer a call on another, which must not resume this process.
@@ -205,6 +216,6 @@ function settleAbandoned(draft: Draft, abandoned: Abandoned, arrives: boolean): 
   const { server, channel } = abandoned
   const [call, ...later] = arrives ? abandoned.calls : []
   draft.abandoned = draft.abandoned.toSpliced(draft.abandoned.indexOf(abandoned), 1)
-  if (call !== undefined) execute(draft, call, nameCallee(draft, call) ?? channel)
+  if (call !== undefined) execute(draft, call, findFreeCallee(draft, call) ?? channel)
   leaveInFlight(draft, server, channel, later)
 }

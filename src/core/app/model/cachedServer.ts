@@ -1,4 +1,5 @@
 /** Numbers the states of one server, and computes each of its steps once. */
+import { INVARIANT_SLOT } from '../../base/app/names.ts'
 import { estimateBytes } from '../../run/intern.ts'
 import { type ChoiceLabel, type Choose, chooseOrdinary, listOutcomes } from '../choices.ts'
 import { type Command, EPOCH, type ServerDeclaration } from '../process/program.ts'
@@ -37,9 +38,6 @@ interface Message {
 
 /** Equal inputs are the same object. */
 export type ServerInput = Message | Action
-
-/** The channels of invariants begin with this. They run alone, and see only the ordinary choices. */
-export const JUDGE = '#judge'
 
 export class CachedServer {
   bytes = 0
@@ -105,7 +103,7 @@ export class CachedServer {
   private compute({ data }: ServerState, now: number, input: ServerInput): ServerOutcome[] {
     const { server, translate, settle } = this.backend
     const command = 'command' in input && input.command !== null ? decode<Command>(input.command) : undefined
-    const isAlone = 'channel' in input && input.channel.startsWith(JUDGE)
+    const isAlone = 'channel' in input && input.channel.startsWith(INVARIANT_SLOT)
     const run = (choose: Choose): Stepped<unknown, unknown> => {
       const context: StepContext = { now: EPOCH + now, choose: isAlone ? chooseOrdinary : choose, isAlone }
       if ('target' in input) return server.act(data, input, context)

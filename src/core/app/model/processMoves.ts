@@ -1,4 +1,5 @@
 /** Lists what one process can do next. */
+import { findSlotService, SHARED_SLOT } from '../../base/app/names.ts'
 import type { Call } from '../process/program.ts'
 import { encode } from '../process/values.ts'
 import type { QueueState } from '../queue/broker.ts'
@@ -6,7 +7,7 @@ import { sharesConnection } from './actors.ts'
 import type { AppModel } from './appModel.ts'
 import type { Process } from './snapshots.ts'
 import { FROZEN } from './snapshots.ts'
-import { type AppState, findService, getChannel, isAnswered, type Move } from './state.ts'
+import { type AppState, getChannel, isAnswered, type Move } from './state.ts'
 
 export type Firing = Extract<Move, { kind: 'fire' }>
 
@@ -60,12 +61,12 @@ export function listTimeouts(model: AppModel, state: AppState, process: Process)
 }
 
 export function canCrash({ check, requests }: AppModel, { snapshot }: Process): boolean {
-  const { slot, operations, changes, actors, isShared } = snapshot
+  const { slot, operations, changes, actors } = snapshot
   const hasNothingToLose =
     changes.length + actors.length === 0 && operations.every(({ kind }) => kind === 'round')
   if (hasNothingToLose || check.mayCrash === null) return !hasNothingToLose
-  const name = isShared ? slot.slice(1) : (findService(slot) ?? slot)
-  return check.mayCrash.some((listed) => (name === '' ? requests.includes(listed) : listed === name))
+  if (slot === SHARED_SLOT) return check.mayCrash.some((listed) => requests.includes(listed))
+  return check.mayCrash.includes(findSlotService(slot) ?? slot)
 }
 
 export function isReceive({ command, connection }: Call): boolean {

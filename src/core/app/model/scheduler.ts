@@ -6,6 +6,7 @@
  * - A call may be slower than any sleep, unless the check assumes `fastCalls`.
  * - But only a pause takes the clock past a deadline in the middle of a request, unless the deadline is a moment away.
  */
+import { findRootActor, isOrphan } from '../../base/app/names.ts'
 import type { FaultKind } from '../check/checkOptions.ts'
 import { SETUP } from '../check/readCheck.ts'
 import type { Call } from '../process/program.ts'
@@ -15,7 +16,7 @@ import { DeadlineFinder, GRAIN_MS } from './deadlines.ts'
 import { type Polling, PollingDetector } from './polling.ts'
 import { canCrash, type Firing, findNextTimer, isReceive, listSteps, listTimeouts } from './processMoves.ts'
 import type { Process } from './snapshots.ts'
-import { type AppState, findRootActor, type Move } from './state.ts'
+import type { AppState, Move } from './state.ts'
 
 export interface Schedule {
   readonly moves: readonly Move[]
@@ -94,7 +95,7 @@ export class Scheduler {
         work.urgent.push({ kind: 'close', abandoned })
     for (let server = 0; server < state.servers.length; server++)
       for (const action of model.servers[server]!.getMoment(state.servers[server]!, state.now).actions)
-        if (action.kind === 'expire' || action.target.endsWith('†'))
+        if (action.kind === 'expire' || isOrphan(action.target))
           work.urgent.push({ kind: 'act', server, action })
 
     const mayBacklog = model.isTimed && !model.check.fastCalls && state.facts.values.phase !== 'setup'

@@ -1,4 +1,5 @@
 /** Runs the application's code once for each state of a process and each event, and remembers what it did. */
+import { nameProcess } from '../../base/app/names.ts'
 import { sentence } from '../../base/localizableText.ts'
 import { estimateBytes } from '../../run/intern.ts'
 import { LiveProcess } from '../process/liveProcess.ts'
@@ -79,7 +80,7 @@ export class Snapshots {
 
   /** Returns a process that has loaded its modules and done nothing else. */
   getFresh(slot: string, restarts: number, isShared = false): Snapshot {
-    const name = `${slot}~${restarts}`
+    const name = nameProcess(slot, restarts)
     if (!this.byId.has(name))
       this.byId.set(name, {
         name,

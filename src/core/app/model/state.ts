@@ -1,4 +1,5 @@
 /** Defines the global state of an application and its servers, and the moves that change it. */
+import { nameChannel } from '../../base/app/names.ts'
 import type { FaultKind } from '../check/checkOptions.ts'
 import type { ChoiceLabel } from '../choices.ts'
 import type { AppProblem, Call, Effects, Operation } from '../process/program.ts'
@@ -79,14 +80,5 @@ export function isAnswered(status: Status): status is Settlement {
 const channels = new WeakMap<Call, string>()
 
 export function getChannel({ name }: Snapshot, call: Call): string {
-  return channels.get(call) ?? channels.set(call, `${name}/${call.connection}`).get(call)!
-}
-
-/** The actor `ann›stock` serves a call from `ann`, and `ann›stock#2` another one at the same time. */
-export function findRootActor(actor: string): string {
-  return actor.split('›')[0]!
-}
-
-export function findService(actor: string): string | undefined {
-  return /›([^›#]*)(?:#\d+)?$/.exec(actor)?.[1]
+  return channels.get(call) ?? channels.set(call, nameChannel(name, call.connection)).get(call)!
 }

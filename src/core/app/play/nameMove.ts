@@ -1,4 +1,5 @@
 /** Names a move in the terms of the application's own code. It says what is attempted, and never what will come of it. */
+import { findChannelSlot, findRootActor, nameChannel } from '../../base/app/names.ts'
 import type { RaceCall } from '../../base/app/race.ts'
 import { wordDuration } from '../../base/app/wordDuration.ts'
 import { data, type LocalizableText, listed, sentence } from '../../base/localizableText.ts'
@@ -6,7 +7,7 @@ import type { SourceLine } from '../../base/sourceLine.ts'
 import { findSender } from '../model/actors.ts'
 import type { AppModel } from '../model/appModel.ts'
 import type { Process } from '../model/snapshots.ts'
-import { type AppState, findRootActor, type Move } from '../model/state.ts'
+import type { AppState, Move } from '../model/state.ts'
 import type { Call, Context, Timer } from '../process/program.ts'
 import { describeCall, locateSite } from '../replay/describeCall.ts'
 
@@ -57,10 +58,10 @@ export function nameMove(model: AppModel, state: AppState, move: Move): MoveName
 function findOwner({ processes }: AppState, channel: string): string {
   const user = processes
     .flatMap(({ snapshot: { name, operations } }) =>
-      operations.filter((call) => call.kind === 'call' && `${name}/${call.connection}` === channel),
+      operations.filter((call) => call.kind === 'call' && nameChannel(name, call.connection) === channel),
     )
     .at(0)
-  return user?.actor ?? channel.split('~')[0]!
+  return user?.actor ?? findChannelSlot(channel)
 }
 
 type CallMove = 'send' | 'receive' | 'timeOut' | 'resend' | 'arrive' | 'continue' | 'lockTimeout'

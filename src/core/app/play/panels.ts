@@ -1,9 +1,10 @@
 /** Shows the data of a state as tables, with what has changed since an earlier state and what is uncommitted. */
+import { SHARED_SLOT } from '../../base/app/names.ts'
 import type { Panel } from '../../base/app/playback.ts'
 import { wordDuration } from '../../base/app/wordDuration.ts'
 import { data, type LocalizableText, label, sentence } from '../../base/localizableText.ts'
 import { linesView, type TableCell, toned, type View } from '../../base/view.ts'
-import { type AppModel, SHARED_SERVER } from '../model/appModel.ts'
+import type { AppModel } from '../model/appModel.ts'
 import type { AppState } from '../model/state.ts'
 import type { Tables } from '../postgres/observe.ts'
 import type { QueueState } from '../queue/broker.ts'
@@ -109,7 +110,7 @@ function readMessages(name: string, { pending, deadLetters }: QueueState, findOw
 
 function readVariables({ processes }: AppState): DataTable {
   const rows = processes
-    .flatMap(({ snapshot }) => (snapshot.slot === SHARED_SERVER ? snapshot.changes : []))
+    .flatMap(({ snapshot }) => (snapshot.slot === SHARED_SLOT ? snapshot.changes : []))
     .flatMap(({ name, value }) => (value === null ? [] : { cells: [name, value] }))
   return createTable(sentence`changed variables`, ['variable', 'value'], rows)
 }

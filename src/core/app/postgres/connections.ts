@@ -1,5 +1,7 @@
 /** Runs the commands of connections, replies to them, and decides what happens to those that wait. */
+
 import type { Node } from '@pgsql/types'
+import { nameOrphan } from '../../base/app/names.ts'
 import { reject } from '../refusal.ts'
 import { type Answer, fail, ServerError } from '../simulatedServer.ts'
 import { findBlocker, listDeadlocked } from './deadlocks.ts'
@@ -65,9 +67,8 @@ export function disconnect({ state }: Step, owner: string): void {
   const session = findSession(state, owner)
   if (!session?.running) return endTransaction(state, owner, SESSION_DEPTH)
   session.isOrphan = true
-  let name = owner
-  while (findSession(state, name) !== undefined) name += '†'
-  renameOwner(state, owner, name)
+  const isTaken = (name: string): boolean => findSession(state, name) !== undefined
+  renameOwner(state, owner, nameOrphan(owner, isTaken))
 }
 
 /** Grants free advisory locks in the order of arrival, and breaks deadlocks. */

@@ -25,7 +25,7 @@ import {
 } from './program.ts'
 import { SyncPromise } from './syncPromise.ts'
 import { startTimer } from './timers.ts'
-import { decode, encode, fulfill, type Settlement } from './values.ts'
+import { decode, encode, fulfill, rejectWithError, type Settlement } from './values.ts'
 
 /** What an application declares at its top level. */
 export interface Outline {
@@ -154,7 +154,7 @@ export class LiveProcess {
         finish(() => fulfill(value))
       },
       (error: unknown) =>
-        finish(() => `-${encode(error instanceof Error ? error : new Error(formatValue(error)))}`),
+        finish(() => rejectWithError(error instanceof Error ? error : new Error(formatValue(error)))),
     )
   }
 

@@ -30,12 +30,26 @@ export function rejectWith(
   return `-${JSON.stringify({ $: 'error', type, value: Object.entries(fields) })}`
 }
 
+/** Wraps whatever the application has thrown. */
+export function rejectWithError(error: Error): Settlement {
+  return `-${encode(error)}`
+}
+
+export function isSettlement(text: string): text is Settlement {
+  return text[0] === '+' || text[0] === '-'
+}
+
+/** Returns the encoded value or error, without saying which of the two it is. */
+export function stripOutcome(settlement: string): string {
+  return settlement.slice(1)
+}
+
 export function isRejection(settlement: string): boolean {
   return settlement[0] === '-'
 }
 
 export function readSettlement<Value = unknown>(settlement: string, findPrototype?: FindPrototype): Value {
-  return decode(settlement.slice(1), findPrototype)
+  return decode(stripOutcome(settlement), findPrototype)
 }
 
 /** Whatever JSON lacks becomes an object whose field `$` names its type. */

@@ -1,4 +1,5 @@
 /** Finds out what a call would return if it ran alone on some committed data. */
+import { nameApiSlot } from '../../base/app/names.ts'
 import type { AppModel } from '../model/appModel.ts'
 import type { ServerState } from '../model/cachedServer.ts'
 import { Draft } from '../model/draft.ts'
@@ -17,7 +18,7 @@ export function ask(
   const { backend, declaration } = model.servers[server]!
   if (declaration.kind === 'api') {
     const draft = new Draft({ model, observer: {}, isTrial: true }, state)
-    const fresh = model.snapshots.getFresh(`/${declaration.name}`, 0)
+    const fresh = model.snapshots.getFresh(nameApiSlot(declaration.name), 0)
     return draft.follow(fresh, { kind: 'api', server, command, fields: data as string }).effects.finished[0]
       ?.result
   }

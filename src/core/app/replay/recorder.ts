@@ -1,4 +1,5 @@
 /** Applies moves, and records their events for the picture of a race. */
+import { findChannelSlot, stripOrphanMarks } from '../../base/app/names.ts'
 import type { CallResult, RaceCall, RaceEvent, RaceEventBody } from '../../base/app/race.ts'
 import { applyMove } from '../model/applyMove.ts'
 import type { AppModel } from '../model/appModel.ts'
@@ -81,7 +82,7 @@ export class Recorder implements Observer {
 
   /** Returns the actor that has last used a connection. */
   findOwner(channel: string): string {
-    return this.findLatest(channel)?.call.actor ?? channel.split('~')[0]!
+    return this.findLatest(channel)?.call.actor ?? findChannelSlot(channel)
   }
 
   sent(call: Call, channel: string): void {
@@ -129,7 +130,7 @@ export class Recorder implements Observer {
     const [earlier, later] = [before, after].map(({ data }) =>
       cached.backend.server
         .inspect(data)
-        .uncommitted.filter(({ connection }) => connection.replace(/†+$/, '') === running.channel)
+        .uncommitted.filter(({ connection }) => stripOrphanMarks(connection) === running.channel)
         .map((row) => encode([row.before, row.after])),
     )
     if (!isCommitted && later!.length <= earlier!.length && later!.every((row) => earlier!.includes(row)))
@@ -275,9 +276,7 @@ export class Recorder implements Observer {
       })
       this.add(sent.call, { kind: 'block', sent: sent.index, holder: sent.holder, written })
     }
-    const open = servers
-      .flatMap(({ connections }) => connections)
-      .map((channel) => channel.replace(/†+$/, ''))
+    const open = servers.flatMap(({ connections }) => connections).map(stripOrphanMarks)
     for (const sent of this.calls)
       if (sent.reply === null && sent.described.isSql && !open.includes(sent.channel))
         this.answered(sent.channel, NO_ANSWER)
@@ -352,7 +351,7 @@ export class Recorder implements Observer {
   }
 
   private findLatest(channel: string): Sent | undefined {
-    return this.calls.findLast((sent) => sent.channel === channel.replace(/†+$/, ''))
+    return this.calls.findLast((sent) => sent.channel === stripOrphanMarks(channel))
   }
 
   private findSent({ actor, site, command }: Call, reply: Settlement | null): Sent | undefined {

@@ -1,9 +1,10 @@
 /** Replays a path through the states of a check, and records it. */
+import { SHARED_SLOT } from '../../base/app/names.ts'
 import type { Race, RaceEvent, Reading } from '../../base/app/race.ts'
 import { countFaults, describeUnusual } from '../check/faultWords.ts'
 import { NEVER_STUCK } from '../check/readCheck.ts'
 import { listSuccessors } from '../model/applyMove.ts'
-import { type AppModel, retryAfterRefinement, SHARED_SERVER } from '../model/appModel.ts'
+import { type AppModel, retryAfterRefinement } from '../model/appModel.ts'
 import type { Draft } from '../model/draft.ts'
 import { Scheduler } from '../model/scheduler.ts'
 import type { AppState, Move, Unusual } from '../model/state.ts'
@@ -107,7 +108,7 @@ export class Replay {
     })
     const { variables } = judge.reads.get(invariant)!
     for (const { snapshot } of this.state.processes)
-      for (const { name, value } of snapshot.slot === SHARED_SERVER ? snapshot.changes : [])
+      for (const { name, value } of snapshot.slot === SHARED_SLOT ? snapshot.changes : [])
         if (variables.has(name) && value !== null) add({ kind: 'field', name, value })
     return [...readings.values()]
   }

@@ -1,11 +1,11 @@
 /** Finds the signs that an invariant could never have failed, such as a misspelled key or result. */
+import { SHARED_SLOT } from '../../base/app/names.ts'
 import { data, sentence } from '../../base/localizableText.ts'
 import { isShownToFail } from '../check/isShownToFail.ts'
-import { SHARED_SERVER } from '../model/appModel.ts'
 import { isFaultReply } from '../process/clients/sendCall.ts'
 import type { ChangedVariable } from '../process/moduleMemory.ts'
 import { AppProblem, type Command, type Warning } from '../process/program.ts'
-import { decode, encode } from '../process/values.ts'
+import { decode, encode, stripOutcome } from '../process/values.ts'
 import { listTargets } from '../replay/describeCall.ts'
 import type { Inspection, Reply } from './evidence.ts'
 import type { AppSearch } from './searchApp.ts'
@@ -74,7 +74,7 @@ function listData({ model, evidence }: AppSearch): Contents[] {
 function findUndefinedResults({ search, name, inspection, site }: Subject): Warning[] {
   return [...inspection.results.keys()].flatMap((request) => {
     const results = search.evidence.listResults(request)
-    if (!results.every((result) => result.slice(1) === UNDEFINED || isFaultReply(result))) return []
+    if (!results.every((result) => stripOutcome(result) === UNDEFINED || isFaultReply(result))) return []
     const asksForErrors = [...search.judge.reads.get(name)!.variables].includes('Error')
     return asksForErrors
       ? []
@@ -190,7 +190,7 @@ function listReplies({ edges }: Inspection): Reply[] {
 function findForeignMemory({ evidence, judge }: AppSearch, invariant: string): ChangedVariable[] {
   const { variables } = judge.reads.get(invariant)!
   return [...evidence.edges.keys()].flatMap(({ to }) =>
-    to.slot === SHARED_SERVER ? [] : to.changes.filter(({ name }) => variables.has(name)),
+    to.slot === SHARED_SLOT ? [] : to.changes.filter(({ name }) => variables.has(name)),
   )
 }
 

@@ -1,9 +1,9 @@
 /** Evaluates invariants. Each runs alone on a copy of the committed data, so it may even call the handlers. */
+import { INVARIANT_SLOT, SHARED_SLOT } from '../../base/app/names.ts'
 import { data, sentence } from '../../base/localizableText.ts'
 import { startActor } from '../model/actors.ts'
 import { applyMove } from '../model/applyMove.ts'
-import { type AppModel, SHARED_SERVER } from '../model/appModel.ts'
-import { JUDGE } from '../model/cachedServer.ts'
+import type { AppModel } from '../model/appModel.ts'
 import { Draft } from '../model/draft.ts'
 import { findNextTimer, listSteps } from '../model/processMoves.ts'
 import type { Process } from '../model/snapshots.ts'
@@ -100,7 +100,7 @@ export class Judge {
     state.processes = []
     // The server's other work stands still.
     const frozen = model.snapshots.getProcess(
-      memory?.snapshot ?? model.snapshots.getFresh(JUDGE, 0),
+      memory?.snapshot ?? model.snapshots.getFresh(INVARIANT_SLOT, 0),
       memory?.statuses.map(() => FROZEN) ?? [],
     )
     startActor(state, { kind: 'invariant', actor }, frozen)
@@ -128,7 +128,7 @@ interface Ending extends Context {
 function findMemory({ processes }: AppState, { variables }: Reads): Process | undefined {
   return processes.find(
     ({ snapshot }) =>
-      snapshot.slot === SHARED_SERVER &&
+      snapshot.slot === SHARED_SLOT &&
       snapshot.changes.some(({ name }) => name === '' || variables.has(name)),
   )
 }

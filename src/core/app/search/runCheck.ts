@@ -1,10 +1,11 @@
 /** Runs one check, and reports its result as plain data. */
+
 import type { AppResult, AppVerdict, PlacedText } from '../../base/app/appResult.ts'
+import { findRootActor } from '../../base/app/names.ts'
 import { counted, data, type LocalizableText, sentence } from '../../base/localizableText.ts'
 import type { SearchLimit } from '../../run/explore/searchLimit.ts'
 import { NEVER_STUCK } from '../check/readCheck.ts'
 import { type App, AppModel, retryAfterRefinement } from '../model/appModel.ts'
-import { findRootActor } from '../model/state.ts'
 import { formatValue } from '../process/formatValue.ts'
 import { AppProblem, type Program, type Warning } from '../process/program.ts'
 import { isRejection, readSettlement } from '../process/values.ts'

@@ -1,8 +1,9 @@
 /** Gives each row its lane, its sign, the rails below it and its place in the bracket. */
+import { findRootActor, shortenActor } from '../../base/app/names.ts'
 import type { RaceEvent } from '../../base/app/race.ts'
 import type { RaceRow, RowPart } from '../../base/app/raceView.ts'
 import { sentence } from '../../base/localizableText.ts'
-import { type DraftRow, nameActor } from './listRows.ts'
+import type { DraftRow } from './listRows.ts'
 import type { Send } from './missedWrites.ts'
 
 const OUTSIDE: RowPart = { ...sentence`(outside its transaction)`, role: 'note' }
@@ -11,7 +12,7 @@ type Rail = RaceRow['rails'][number]
 
 /** A request or a worker owns a lane, and each call to a service borrows one. */
 export function assignLanes(events: readonly RaceEvent[], drafts: readonly DraftRow[]): RaceRow[] {
-  const lanes = [...new Set(drafts.flatMap(({ actor }) => actor?.split('›')[0] ?? []))]
+  const lanes = [...new Set(drafts.flatMap(({ actor }) => (actor === null ? [] : findRootActor(actor))))]
   const owned = lanes.length
   const rails = new Map<string, Rail>()
   const getRail = (actor: string): Rail => rails.get(actor) ?? 'idle'
@@ -50,7 +51,7 @@ export function assignLanes(events: readonly RaceEvent[], drafts: readonly Draft
     if (link?.kind === 'call') rails.set(link.actor, 'running')
     return {
       step,
-      actor: actor && nameActor(actor),
+      actor: actor && shortenActor(actor),
       lane,
       place,
       sign: draft.sign ?? (isOutside || (was && is && send === undefined) ? 'call' : chooseSign(was, is)),

@@ -1,11 +1,12 @@
 /** Draws the picture of a race from its record. */
+import { shortenActor } from '../../base/app/names.ts'
 import type { Race, RaceEvent, Reading } from '../../base/app/race.ts'
 import type { NoteLine, RaceView } from '../../base/app/raceView.ts'
 import { data, joined, type LocalizableText, label, sentence } from '../../base/localizableText.ts'
 import { assignLanes } from './assignLanes.ts'
 import { condenseRows } from './condenseRows.ts'
 import { explainDeadlock } from './explainDeadlock.ts'
-import { type DraftRow, listRows, nameActor } from './listRows.ts'
+import { type DraftRow, listRows } from './listRows.ts'
 import { listStaleReads, type Send, type StaleRead } from './missedWrites.ts'
 import { wordDifference, wordResult } from './resultText.ts'
 
@@ -100,7 +101,7 @@ function explain(events: readonly RaceEvent[], { read, by, before, after }: Stal
 }
 
 function nameCall({ actor, call }: Send): [actor: LocalizableText, verb: LocalizableText] {
-  return [data(nameActor(actor!)), data(call.verb)]
+  return [data(shortenActor(actor!)), data(call.verb)]
 }
 
 function listNeeds({ needs }: Race): NoteLine[] {
@@ -110,7 +111,7 @@ function listNeeds({ needs }: Race): NoteLine[] {
 function listValues({ violation, events }: Race): NoteLine[] {
   if (violation === null) return []
   const stuck = events.flatMap(({ kind, actor }) =>
-    kind === 'stuck' ? [sentence`${data(nameActor(actor!))} never finishes`] : [],
+    kind === 'stuck' ? [sentence`${data(shortenActor(actor!))} never finishes`] : [],
   )
   const facts = [...stuck, ...violation.readings.map(wordReading)]
   const saw: NoteLine = [

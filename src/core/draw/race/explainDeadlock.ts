@@ -1,7 +1,7 @@
 /** Explains a deadlock, which has no stale read for a bracket to mark. */
+import { shortenActor } from '../../base/app/names.ts'
 import type { RaceEvent } from '../../base/app/race.ts'
 import { data, type LocalizableText, sentence } from '../../base/localizableText.ts'
-import { nameActor } from './listRows.ts'
 import { wordResult } from './resultText.ts'
 
 const MAX_ROWS_LENGTH = 60
@@ -23,7 +23,7 @@ export function explainDeadlock(events: readonly RaceEvent[]): LocalizableText[]
     ...Array.from(
       latest.values(),
       ({ actor, table, rows }) =>
-        sentence`${data(nameActor(actor))} had written to ${data(table)}: ${wordResult(rows, MAX_ROWS_LENGTH)!}`,
+        sentence`${data(shortenActor(actor))} had written to ${data(table)}: ${wordResult(rows, MAX_ROWS_LENGTH)!}`,
     ),
   ]
 }

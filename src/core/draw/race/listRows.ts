@@ -1,4 +1,5 @@
 /** Groups the events of a race into rows, and words them. */
+import { isCallee, shortenActor } from '../../base/app/names.ts'
 import type { Race, RaceCall, RaceEvent } from '../../base/app/race.ts'
 import type { RaceRow, RowPart } from '../../base/app/raceView.ts'
 import { wordDuration } from '../../base/app/wordDuration.ts'
@@ -38,10 +39,6 @@ export function listRows(race: Race): DraftRow[] {
   const list = new RowList(race)
   for (const index of race.events.keys()) list.take(index)
   return list.rows
-}
-
-export function nameActor(actor: string): string {
-  return actor.split('›').slice(-2).join('›')
 }
 
 class RowList {
@@ -169,7 +166,7 @@ class RowList {
   private quoteOnce(call: RaceCall): RowPart {
     const first = this.rows.find(({ parts }) => parts[0]!.text === call.text)
     if (first === undefined || call.text.length <= MAX_REPEATED_CALL) return quote(call)
-    return part('event', sentence`the same ${data(call.verb)} as ${data(nameActor(first.actor!))}'s above`)
+    return part('event', sentence`the same ${data(call.verb)} as ${data(shortenActor(first.actor!))}'s above`)
   }
 
   /** A call that takes effect before anything else happens shares the row of its timeout or crash. */
@@ -186,7 +183,7 @@ class RowList {
     if (isNext && hasEffect) {
       const text =
         events[loss]!.kind === 'crash'
-          ? sentence`takes effect, but ${data(nameActor(actor!))} crashes before the reply`
+          ? sentence`takes effect, but ${data(shortenActor(actor!))} crashes before the reply`
           : sentence`times out, but takes effect`
       row.parts = [quote(call), part('fault', text), ...row.parts.filter(({ role }) => role === 'aside')]
       this.merged.set(this.index, row)
@@ -211,7 +208,7 @@ class RowList {
       'wait',
       holder === actor
         ? sentence`waits for its own lock, which another connection holds`
-        : sentence`waits for ${data(nameActor(holder))}'s lock`,
+        : sentence`waits for ${data(shortenActor(holder))}'s lock`,
     )
     const row = this.reopen(sent)
     if (row === undefined) this.add([recall(this.getSend(sent).call), waits], { sign: 'wait' })
@@ -262,7 +259,7 @@ class RowList {
       return
     const row = this.reopen(sent)
     if (row === undefined) return
-    row.parts.push(part('wait', sentence`waits for ${data(nameActor(victim!))}'s lock`))
+    row.parts.push(part('wait', sentence`waits for ${data(shortenActor(victim!))}'s lock`))
     row.sign = 'wait'
   }
 
@@ -309,12 +306,11 @@ class RowList {
     const { violation } = this.race
     const isUnread = violation?.readings.every((one) => one.kind !== 'result' || one.name !== actor) ?? false
     const isSilent =
-      text === 'undefined' || (isUnread && !actor!.includes('›') && text.length > MAX_UNREAD_RESULT)
+      text === 'undefined' || (isUnread && !isCallee(actor!) && text.length > MAX_UNREAD_RESULT)
     const returns = isSilent ? label('returns') : sentence`returns ${data(clip(text, MAX_RESULT))}`
     if (this.own !== undefined && this.own.link === undefined)
       this.extend(this.own, isSilent ? [] : [part('aside', returns)], { isLast: true })
-    else if (isSilent && !actor!.includes('›') && this.rows.some((row) => row.actor === actor))
-      this.endRound()
+    else if (isSilent && !isCallee(actor!) && this.rows.some((row) => row.actor === actor)) this.endRound()
     else this.add([part('event', returns)], { isLast: true })
   }
 

@@ -1,4 +1,5 @@
 /** A request, a worker, one call of a service, or the background work of a copy of the application. */
+import { findRootActor } from '../../../core/base/app/names.ts'
 import { randomStream } from '../../../core/base/random.ts'
 import type { SourceLine } from '../../../core/base/sourceLine.ts'
 import type { Call } from '../runtime/call.ts'
@@ -65,7 +66,7 @@ export class Actor implements Caller {
 
   /** The request or worker on whose behalf it runs. */
   get root(): string {
-    return this.name.split('›')[0]!
+    return findRootActor(this.name)
   }
 
   /** Whether the run can't end before it does. */

@@ -1,7 +1,9 @@
 /** Loads the copies of the application, and starts, retries, crashes and ends their actors. */
+
 import { formatValue } from '../../../core/app/process/formatValue.ts'
 import { Refusal } from '../../../core/app/refusal.ts'
 import { quoteValue } from '../../../core/app/replay/describeCall.ts'
+import { findService, nameCallee } from '../../../core/base/app/names.ts'
 import { messageOf } from '../../../core/base/errors.ts'
 import { data, sentence } from '../../../core/base/localizableText.ts'
 import { type Reply, type Settled, settle } from '../runtime/call.ts'
@@ -90,7 +92,7 @@ export class Actors {
 
   mayCrash({ kind, name }: Actor): boolean {
     const { check } = this.run
-    const listed = kind === 'service' ? name.split('›').at(-1)!.split('#')[0]! : name
+    const listed = findService(name) ?? name
     return this.run.allows('crashes') && kind !== 'background' && (check.mayCrash?.includes(listed) ?? true)
   }
 
@@ -141,8 +143,7 @@ export class Actors {
     const { server, served } = call
     const isTaken = (name: string): boolean =>
       this.all.some((other) => other.name === name && other.status === 'running')
-    let name = `${caller.name}›${server.name}`
-    for (let number = 2; isTaken(name); number++) name = `${caller.name}›${server.name}#${number}`
+    const name = nameCallee(caller.name, server.name, isTaken)
     const actor = this.add(name, 'service', this.processes.find(name, server.name))
     const finish = (settled: Settled): void => {
       actor.status = 'done'

@@ -1,7 +1,9 @@
 /** Evaluates invariants between two steps, on connections of their own, which see only committed data. */
+
 import { isProbed } from '../../../core/app/process/clients/sendCall.ts'
 import { formatValue } from '../../../core/app/process/formatValue.ts'
 import { quoteValue } from '../../../core/app/replay/describeCall.ts'
+import { INVARIANT_SLOT } from '../../../core/base/app/names.ts'
 import type { Reading } from '../../../core/base/app/race.ts'
 import { data, type LocalizableText, listed, sentence } from '../../../core/base/localizableText.ts'
 import { rejectCode } from '../runtime/activity.ts'
@@ -22,8 +24,6 @@ export interface Judgment {
 }
 
 const LIMIT_MS = 30_000
-/** No request can have this name. */
-const JUDGE = '#invariants'
 
 /** The calls of one evaluation. */
 class Inquiry {
@@ -72,7 +72,7 @@ export class Judge {
     const { run, clock } = this.parts
     const { activity, subject } = run.context
     const inquiry = new Inquiry(clock.now)
-    this.process ??= this.processes.add(JUDGE, false, subject.invariants !== null)
+    this.process ??= this.processes.add(INVARIANT_SLOT, false, subject.invariants !== null)
     const caller: Caller = {
       role: 'invariant',
       process: this.process,

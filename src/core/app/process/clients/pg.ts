@@ -1,4 +1,5 @@
 /** Simulates the package `pg`. */
+import { nameReplacement } from '../../../base/app/names.ts'
 import { data, sentence } from '../../../base/localizableText.ts'
 import type { QueryResult } from '../../postgres/workingCopy.ts'
 import { refuse } from '../../refusal.ts'
@@ -82,7 +83,7 @@ class Connection {
     if (this.status === 'released') getLoop().refuse(sentence`this client has already been released`)
     const isReusable = this.status === 'open' && (!isDestroyed || getLoop().close(this.server, this.name))
     this.status = 'released'
-    return isReusable ? this.name : `${this.name}'`
+    return isReusable ? this.name : nameReplacement(this.name)
   }
 }
 
