@@ -95,7 +95,7 @@ export const claims: CliCommand = {
         io.err(`${progressText(i + 1, chosen, own)}\n`)
         if (reworded.size > 0)
           io.err(
-            `The wording of the output has changed in ${[...reworded].sort().join(', ')}. To record the new wording:\n  ${programName()} audit ${lesson.id} --update\n`,
+            `The output has changed in ${[...reworded].sort().join(', ')}, but its verdicts are the same. To record the new output:\n  ${programName()} audit ${lesson.id} --update\n`,
           )
       }
     } finally {
@@ -107,8 +107,8 @@ export const claims: CliCommand = {
 }
 
 /**
- * Wraps `run` so that it adds a cell's id to `reworded` if the cell's output differs from the expected output
- * only in wording. In a built-in lesson, such a difference counts as a mismatch.
+ * Wraps `run` so that it adds a cell's id to `reworded` if the cell's output matches the expected output
+ * only loosely. In a built-in lesson, that counts as a mismatch.
  */
 function notingRewording(run: RunOneCell, reworded: Set<string>): RunOneCell {
   return async (lesson, cell) => {

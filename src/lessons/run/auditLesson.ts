@@ -41,8 +41,8 @@ interface LessonAuditOptions {
    */
   readonly updates?: boolean
   /**
-   * Whether output that differs only in wording, and a changed rule of an algorithm card, are advice rather
-   * than mistakes. Default: false.
+   * Whether output that matches only loosely (`CellState.isReworded`), and a changed rule of an algorithm card, are
+   * advice rather than mistakes. Default: false.
    */
   readonly allowsRewording?: boolean
 }
@@ -130,8 +130,10 @@ export function cellIssues(
     return [issue('run', `is missing an event: ${absenceText(absent)}`, remedy)]
   }
   if (!updates && isReworded === true) {
-    const what = 'prints the expected results in different words'
-    const remedy = `"audit ${lesson.id} --update" records the new wording`
+    const what = isAppCell(cell)
+      ? 'has the recorded verdicts, but different counts, counterexamples, warnings or assumptions'
+      : 'prints the expected results in different words'
+    const remedy = `"audit ${lesson.id} --update" records the new ${isAppCell(cell) ? 'output' : 'wording'}`
     return [{ ...issue('output', what, remedy), isAdvice: allowsRewording }]
   }
   if (updates || matches === true) return []

@@ -16,7 +16,7 @@ export interface CellState {
   readonly figure?: FigureRun
   /** Whether the output matches the expected output, or null if the lesson specifies none. */
   readonly matches: boolean | null
-  /** Set if the output matches the expected output except for its wording. */
+  /** Set if the output matches the expected output except for its wording, or for what `matchChecks` ignores. */
   readonly isReworded?: boolean
   readonly verdicts: Result['verdicts']
   /** Set if events that the cell names in `occurs=` didn't occur. */

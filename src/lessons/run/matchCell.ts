@@ -6,8 +6,10 @@ import { asReleased } from '../../compat/recordings/releasedCharts.ts'
 import type { View } from '../../core/base/view.ts'
 import { goldenText } from '../../core/scenario/play.ts'
 import type { Protocol } from '../../core/world/model.ts'
-import { chainTo, type Lesson, type RunCell } from '../format/lesson.ts'
+import { chainTo, isAppCell, type Lesson, type RunCell } from '../format/lesson.ts'
+import { matchChecks } from './app/matchChecks.ts'
 import type { CellState } from './cellState.ts'
+import { flatViews } from './figure/figureSubject.ts'
 
 export type CellMatch = Pick<CellState, 'matches' | 'isReworded'>
 
@@ -19,9 +21,13 @@ export function matchCell(
 ): CellMatch {
   const { kind, expected } = cell
   if (expected === null) return { matches: null }
-  // A TypeScript cell's output comes entirely from the author's code, so it must match exactly.
+  if (kind === 'ts' && goldenText(views) === expected) return { matches: true }
+  if (isAppCell(cell))
+    return matchChecks(views.flatMap(flatViews), expected)
+      ? { matches: true, isReworded: true }
+      : { matches: false }
+  // Any other TypeScript cell's output comes entirely from the author's code, so it must match exactly.
   if (kind === 'ts') {
-    if (goldenText(views) === expected) return { matches: true }
     const released = [false, true].map((overprints) => views.map((view) => asReleased(view, overprints)))
     return [views, ...released].some(
       (all) => omitTrialWarnings(goldenText(all)) === omitTrialWarnings(expected),
