@@ -1,6 +1,8 @@
 /** Compares the simulated Redis with a real one. `collectRuns` lists the environment variables. */
 import { Redis } from 'ioredis'
 import { expect, onTestFinished, test } from 'vitest'
+import { isRedisRead, listRedisKeys } from '../../src/core/app/redis/commandTraits.ts'
+import { DATA_COMMANDS } from '../../src/core/app/redis/runCommand.ts'
 import { startPrivateServer } from '../../src/systems/lab/privateServer.ts'
 import { collectRuns } from '../core/app/recordedRuns.ts'
 import { generateMoves, type Move } from '../core/app/redis/generateMoves.ts'
@@ -26,6 +28,18 @@ test('the simulation allows every run of real Redis', { timeout: 1_800_000 }, as
   console.info(version, tally, `${mismatches.length} mismatches`)
   expect(mismatches).toEqual([])
   expect(tally.ambiguous / tally.calls).toBeLessThanOrEqual(0.03)
+})
+
+test('each command has the access and the keys that real Redis reports', async () => {
+  const client = new Redis((await startPrivateServer('redis')).address)
+  onTestFinished(() => client.disconnect())
+  for (const [name, [, , min, max]] of Object.entries(DATA_COMMANDS)) {
+    const [[, , flags]] = await client.call('COMMAND', 'INFO', name)
+    expect.soft(isRedisRead(name), name).toBe(flags.includes('readonly'))
+    // The arguments are distinct, and the second is a valid number of keys for a script.
+    const args = Array.from({ length: Math.min(max, min + 4) }, (_, i) => String(i + 1))
+    expect.soft(listRedisKeys(name, args), name).toEqual(await client.call('COMMAND', 'GETKEYS', name, args))
+  }
 })
 
 /** Before Redis 7.2, the clock ticks inside a script or a transaction. The simulation's doesn't, so such a run is repeated. */

@@ -3,13 +3,20 @@ import type { Json } from '../../base/canonical.ts'
 import { refuse } from '../refusal.ts'
 import { type Answer, ServerError } from '../simulatedServer.ts'
 import { failArity, failCommand, parsePairs } from './arguments.ts'
-import type { RawReply } from './commandTable.ts'
+import type { RawReply, Traits } from './commandTable.ts'
 import type { Keyspace } from './keyspace.ts'
 import { enforceLimit } from './limits.ts'
 import { requireNestable, runCommand } from './runCommand.ts'
 import type { Transaction, Words } from './state.ts'
 
-export const TRANSACTION_COMMANDS = ['MULTI', 'EXEC', 'DISCARD', 'WATCH', 'UNWATCH']
+/** These act on a connection rather than on data, so `execute` runs them itself. */
+export const TRANSACTION_COMMANDS: { readonly [name: string]: Traits } = {
+  MULTI: ['write', 'none'],
+  EXEC: ['write', 'none'],
+  DISCARD: ['write', 'none'],
+  WATCH: ['write', 'all'],
+  UNWATCH: ['write', 'none'],
+}
 
 const IDLE: Transaction = { queued: null, watched: [], isDirty: false }
 
@@ -26,7 +33,8 @@ function execute(db: Keyspace, connection: string, words: Words): Json {
   const [name, ...args] = words
   const transaction = db.transactions.get(connection) ?? IDLE
   const { queued, watched, isDirty } = transaction
-  if (TRANSACTION_COMMANDS.includes(name) && name !== 'WATCH' && args.length > 0) refuse(words.join(' '))
+  if (Object.hasOwn(TRANSACTION_COMMANDS, name) && name !== 'WATCH' && args.length > 0)
+    refuse(words.join(' '))
   if (queued !== null && name !== 'EXEC' && name !== 'DISCARD') {
     requireNestable(words, 'MULTI')
     enforceLimit('queued', queued.length + 1)

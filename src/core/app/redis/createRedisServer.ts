@@ -9,7 +9,6 @@ import { type Reply, type SimulatedServer, type Stepped, sortDeadlines } from '.
 import { answerCommand, TRANSACTION_COMMANDS } from './answerCommand.ts'
 import { parseWords } from './arguments.ts'
 import { Keyspace } from './keyspace.ts'
-import { DATA_COMMANDS } from './runCommand.ts'
 import type { Content, RedisState } from './state.ts'
 
 /** A name and its arguments, such as `['SET', 'lock', 'ann', 'PX', 100, 'NX']`. */
@@ -29,8 +28,6 @@ export interface RedisView {
 
 /** `EXEC` returns null if it aborts, and otherwise `[null, result]` or `[failure]` for each command. */
 export type RedisServer = SimulatedServer<RedisState, RedisCommand, Json, RedisView>
-
-export const REDIS_COMMANDS: readonly string[] = [...Object.keys(DATA_COMMANDS), ...TRANSACTION_COMMANDS]
 
 export function createRedisServer(options: RedisOptions = {}): RedisServer {
   requireOptions(options, ['setup'])
@@ -74,7 +71,7 @@ function runSetup(setup: readonly RedisCommand[], now: number): RedisState {
   const db = new Keyspace({ entries: [], transactions: [] }, now, null)
   for (const words of setup.map(parseWords)) {
     // A transaction could stay open, or hide an error in its reply.
-    requireValid(!TRANSACTION_COMMANDS.includes(words[0]), 'setup', SETUP_EXAMPLE)
+    requireValid(!Object.hasOwn(TRANSACTION_COMMANDS, words[0]), 'setup', SETUP_EXAMPLE)
     const answer = answerCommand(db, '', words)
     if ('error' in answer) reject(`${words[0]}: ${answer.error.message}`)
   }

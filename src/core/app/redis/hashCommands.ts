@@ -5,16 +5,16 @@ import { type Keyspace, sortByName } from './keyspace.ts'
 import type { Hash } from './state.ts'
 
 export const HASH_COMMANDS: CommandTable = {
-  HGET: [2, 2, readField],
-  HMGET: [2, Infinity, (db, key, ...names) => names.map((name) => readField(db, key, name))],
-  HGETALL: [1, 1, listFields],
-  HEXISTS: [2, 2, (db, key, name) => Number(readField(db, key, name) !== null)],
-  HLEN: [1, 1, (db, key) => readHash(db, key).fields.length],
-  HSET: [3, Infinity, (db, key, ...args) => setFields(db, key, parsePairs('HSET', args))],
-  HMSET: [3, Infinity, setMany],
-  HSETNX: [3, 3, setIfAbsent],
-  HINCRBY: [3, 3, incrementField],
-  HDEL: [2, Infinity, removeFields],
+  HGET: ['read', 'first', 2, 2, readField],
+  HMGET: ['read', 'first', 2, Infinity, (db, key, ...names) => names.map((name) => readField(db, key, name))],
+  HGETALL: ['read', 'first', 1, 1, listFields],
+  HEXISTS: ['read', 'first', 2, 2, (db, key, name) => Number(readField(db, key, name) !== null)],
+  HLEN: ['read', 'first', 1, 1, (db, key) => readHash(db, key).fields.length],
+  HSET: ['write', 'first', 3, Infinity, (db, key, ...args) => setFields(db, key, parsePairs('HSET', args))],
+  HMSET: ['write', 'first', 3, Infinity, setMany],
+  HSETNX: ['write', 'first', 3, 3, setIfAbsent],
+  HINCRBY: ['write', 'first', 3, 3, incrementField],
+  HDEL: ['write', 'first', 2, Infinity, removeFields],
 }
 
 /** The default of `hash-max-listpack-value`. */

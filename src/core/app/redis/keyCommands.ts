@@ -5,14 +5,14 @@ import type { CommandTable } from './commandTable.ts'
 import type { Keyspace } from './keyspace.ts'
 
 export const KEY_COMMANDS: CommandTable = {
-  DEL: [1, Infinity, removeKeys],
-  UNLINK: [1, Infinity, removeKeys],
-  EXISTS: [1, Infinity, (db, ...keys) => keys.filter((key) => db.find(key)).length],
-  EXPIRE: [2, Infinity, (db, key, ttl, ...options) => expire(db, 'EXPIRE', key, ttl, options)],
-  PEXPIRE: [2, Infinity, (db, key, ttl, ...options) => expire(db, 'PEXPIRE', key, ttl, options)],
-  PERSIST: [1, 1, persist],
-  TTL: [1, 1, (db, key) => readTtl(db, key, 1000)],
-  PTTL: [1, 1, (db, key) => readTtl(db, key, 1)],
+  DEL: ['write', 'all', 1, Infinity, removeKeys],
+  UNLINK: ['write', 'all', 1, Infinity, removeKeys],
+  EXISTS: ['read', 'all', 1, Infinity, (db, ...keys) => keys.filter((key) => db.find(key)).length],
+  EXPIRE: ['write', 'first', 2, Infinity, (db, key, ttl, ...rest) => expire(db, 'EXPIRE', key, ttl, rest)],
+  PEXPIRE: ['write', 'first', 2, Infinity, (db, key, ttl, ...rest) => expire(db, 'PEXPIRE', key, ttl, rest)],
+  PERSIST: ['write', 'first', 1, 1, persist],
+  TTL: ['read', 'first', 1, 1, (db, key) => readTtl(db, key, 1000)],
+  PTTL: ['read', 'first', 1, 1, (db, key) => readTtl(db, key, 1)],
 }
 
 function removeKeys(db: Keyspace, ...keys: string[]): number {

@@ -5,15 +5,15 @@ import type { CommandTable } from './commandTable.ts'
 import type { Keyspace } from './keyspace.ts'
 
 export const LIST_COMMANDS: CommandTable = {
-  LPUSH: [2, Infinity, (db, key, ...items) => push(db, key, 'LEFT', items)],
-  RPUSH: [2, Infinity, (db, key, ...items) => push(db, key, 'RIGHT', items)],
-  LPOP: [1, 2, (db, key, count) => (count === undefined ? pop(db, key, 'LEFT') : refuse('LPOP key count'))],
-  RPOP: [1, 2, (db, key, count) => (count === undefined ? pop(db, key, 'RIGHT') : refuse('RPOP key count'))],
-  LLEN: [1, 1, (db, key) => readList(db, key).length],
-  LRANGE: [3, 3, (db, key, start, stop) => readRange(db, key, parseInteger(start), parseInteger(stop))],
-  LREM: [3, 3, (db, key, count, item) => removeItems(db, key, parseInteger(count), item)],
-  LMOVE: [4, 4, (db, source, target, from, to) => move(db, source, target, parseSide(from), parseSide(to))],
-  RPOPLPUSH: [2, 2, (db, source, target) => move(db, source, target, 'RIGHT', 'LEFT')],
+  LPUSH: ['write', 'first', 2, Infinity, (db, key, ...items) => push(db, key, 'LEFT', items)],
+  RPUSH: ['write', 'first', 2, Infinity, (db, key, ...items) => push(db, key, 'RIGHT', items)],
+  LPOP: ['write', 'first', 1, 2, (db, key, count) => popOne(db, key, 'LEFT', count)],
+  RPOP: ['write', 'first', 1, 2, (db, key, count) => popOne(db, key, 'RIGHT', count)],
+  LLEN: ['read', 'first', 1, 1, (db, key) => readList(db, key).length],
+  LRANGE: ['read', 'first', 3, 3, readRange],
+  LREM: ['write', 'first', 3, 3, (db, key, count, item) => removeItems(db, key, parseInteger(count), item)],
+  LMOVE: ['write', 'firstTwo', 4, 4, move],
+  RPOPLPUSH: ['write', 'firstTwo', 2, 2, (db, source, target) => move(db, source, target, 'RIGHT', 'LEFT')],
 }
 
 type Side = 'LEFT' | 'RIGHT'
@@ -27,8 +27,9 @@ function readList(db: Keyspace, key: string): readonly string[] {
   return db.read(key, 'list') ?? []
 }
 
-function readRange(db: Keyspace, key: string, start: number, stop: number): string[] {
-  return readList(db, key).slice(start, stop === -1 ? undefined : stop + 1)
+function readRange(db: Keyspace, key: string, start: string, stop: string): string[] {
+  const [first, last] = [parseInteger(start), parseInteger(stop)]
+  return readList(db, key).slice(first, last === -1 ? undefined : last + 1)
 }
 
 function push(db: Keyspace, key: string, side: Side, items: readonly string[]): number {
@@ -36,6 +37,10 @@ function push(db: Keyspace, key: string, side: Side, items: readonly string[]): 
   const value = side === 'LEFT' ? [...items.toReversed(), ...list] : [...list, ...items]
   db.write(key, { type: 'list', value })
   return value.length
+}
+
+function popOne(db: Keyspace, key: string, side: Side, count: string | undefined): string | null {
+  return count === undefined ? pop(db, key, side) : refuse(`${side === 'LEFT' ? 'LPOP' : 'RPOP'} key count`)
 }
 
 function pop(db: Keyspace, key: string, side: Side): string | null {
@@ -46,7 +51,8 @@ function pop(db: Keyspace, key: string, side: Side): string | null {
   return item
 }
 
-function move(db: Keyspace, source: string, target: string, from: Side, to: Side): string | null {
+function move(db: Keyspace, source: string, target: string, fromWord: string, toWord: string): string | null {
+  const [from, to] = [parseSide(fromWord), parseSide(toWord)]
   const item = readList(db, source).at(from === 'LEFT' ? 0 : -1)
   if (item === undefined) return null
   // Pushing first loses nothing if the target has the wrong type, and preserves the TTL of a rotated list.

@@ -20,13 +20,13 @@ export const DATA_COMMANDS: CommandTable = {
   ...HASH_COMMANDS,
   ...LIST_COMMANDS,
   ...SET_COMMANDS,
-  EVAL: [2, Infinity, evaluate],
+  EVAL: ['write', 'counted', 2, Infinity, evaluate],
 }
 
 export function runCommand(db: Keyspace, [name, ...args]: Words): RawReply {
   const definition = ownValue(DATA_COMMANDS, name) ?? refuse(sentence`the Redis command ${data(name)}`)
   if (!acceptsArguments(definition, args)) failArity(name)
-  const [, , run] = definition
+  const [_access, _keys, _min, _max, run] = definition
   return run(db, ...args)
 }
 
@@ -39,7 +39,7 @@ export function requireNestable(words: Words, outer: 'MULTI' | 'EVAL'): void {
   refuse(sentence`the Redis command "${data(isKnown ? words.join(' ') : name)}" inside ${data(outer)}`)
 }
 
-function acceptsArguments([min, max]: Definition, args: readonly string[]): boolean {
+function acceptsArguments([_access, _keys, min, max]: Definition, args: readonly string[]): boolean {
   return args.length >= min && args.length <= max
 }
 

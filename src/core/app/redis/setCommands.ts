@@ -3,15 +3,19 @@ import type { CommandTable } from './commandTable.ts'
 import type { Keyspace } from './keyspace.ts'
 
 export const SET_COMMANDS: CommandTable = {
-  SADD: [2, Infinity, (db, key, ...members) => resize(db, key, [...readSet(db, key), ...members])],
-  SREM: [2, Infinity, removeMembers],
-  SISMEMBER: [2, 2, (db, key, member) => Number(readSet(db, key).includes(member))],
-  SCARD: [1, 1, (db, key) => readSet(db, key).length],
-  SMEMBERS: [1, 1, (db, key) => [...db.chooseOrder(readSet(db, key))]],
+  SADD: ['write', 'first', 2, Infinity, addMembers],
+  SREM: ['write', 'first', 2, Infinity, removeMembers],
+  SISMEMBER: ['read', 'first', 2, 2, (db, key, member) => Number(readSet(db, key).includes(member))],
+  SCARD: ['read', 'first', 1, 1, (db, key) => readSet(db, key).length],
+  SMEMBERS: ['read', 'first', 1, 1, (db, key) => [...db.chooseOrder(readSet(db, key))]],
 }
 
 function readSet(db: Keyspace, key: string): readonly string[] {
   return db.read(key, 'set') ?? []
+}
+
+function addMembers(db: Keyspace, key: string, ...members: string[]): number {
+  return resize(db, key, [...readSet(db, key), ...members])
 }
 
 function removeMembers(db: Keyspace, key: string, ...members: string[]): number {

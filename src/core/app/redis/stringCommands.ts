@@ -5,19 +5,19 @@ import { type CommandTable, OK, type RawReply } from './commandTable.ts'
 import type { Keyspace } from './keyspace.ts'
 
 export const STRING_COMMANDS: CommandTable = {
-  GET: [1, 1, (db, key) => db.read(key, 'string')],
-  MGET: [1, Infinity, (db, ...keys) => keys.map((key) => readIfString(db, key))],
-  SET: [2, Infinity, (db, key, value, ...options) => set(db, key, value, options)],
-  MSET: [2, Infinity, setMany],
-  SETNX: [2, 2, (db, key, value) => Number(set(db, key, value, ['NX']) !== null)],
-  SETEX: [3, 3, (db, key, ttl, value) => set(db, key, value, ['EX', ttl], 'setex')],
-  PSETEX: [3, 3, (db, key, ttl, value) => set(db, key, value, ['PX', ttl], 'psetex')],
-  GETSET: [2, 2, (db, key, value) => set(db, key, value, ['GET'])],
-  GETDEL: [1, 1, take],
-  INCR: [1, 1, (db, key) => increment(db, key, 1)],
-  DECR: [1, 1, (db, key) => increment(db, key, -1)],
-  INCRBY: [2, 2, (db, key, amount) => increment(db, key, parseInteger(amount))],
-  DECRBY: [2, 2, (db, key, amount) => increment(db, key, -parseInteger(amount))],
+  GET: ['read', 'first', 1, 1, (db, key) => db.read(key, 'string')],
+  MGET: ['read', 'all', 1, Infinity, (db, ...keys) => keys.map((key) => readIfString(db, key))],
+  SET: ['write', 'first', 2, Infinity, (db, key, value, ...options) => set(db, key, value, options)],
+  MSET: ['write', 'pairs', 2, Infinity, setMany],
+  SETNX: ['write', 'first', 2, 2, (db, key, value) => Number(set(db, key, value, ['NX']) !== null)],
+  SETEX: ['write', 'first', 3, 3, (db, key, ttl, value) => set(db, key, value, ['EX', ttl], 'setex')],
+  PSETEX: ['write', 'first', 3, 3, (db, key, ttl, value) => set(db, key, value, ['PX', ttl], 'psetex')],
+  GETSET: ['write', 'first', 2, 2, (db, key, value) => set(db, key, value, ['GET'])],
+  GETDEL: ['write', 'first', 1, 1, take],
+  INCR: ['write', 'first', 1, 1, (db, key) => increment(db, key, 1)],
+  DECR: ['write', 'first', 1, 1, (db, key) => increment(db, key, -1)],
+  INCRBY: ['write', 'first', 2, 2, (db, key, amount) => increment(db, key, parseInteger(amount))],
+  DECRBY: ['write', 'first', 2, 2, (db, key, amount) => increment(db, key, -parseInteger(amount))],
 }
 
 const EXCLUSIVE_OPTIONS = [['NX', 'XX'], ['EX', 'PX', 'KEEPTTL'], ['GET']]

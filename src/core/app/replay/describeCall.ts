@@ -6,6 +6,7 @@ import { formatValue } from '../process/formatValue.ts'
 import type { Call, Command, Program, ServerDeclaration } from '../process/program.ts'
 import { decode, isRejection, readSettlement, type Settlement } from '../process/values.ts'
 import type { Delivery } from '../queue/broker.ts'
+import { listRedisKeys } from '../redis/commandTraits.ts'
 import type { Failure } from '../simulatedServer.ts'
 
 const DEADLOCKS = ['40P01', 'ER_LOCK_DEADLOCK']
@@ -120,8 +121,5 @@ function formatRedisCommand([name, ...args]: Command): string {
 
 function listKeys([name, ...args]: Command): string[] {
   if (name === 'multi') return (args as Command[]).flatMap(listKeys)
-  const words = args as string[]
-  if (/^EVAL/.test(name)) return words.slice(2, 2 + Number(words[1]))
-  if (/^MSET/.test(name)) return words.filter((_, i) => i % 2 === 0)
-  return /^(?:MGET|DEL|UNLINK|EXISTS|WATCH)$/.test(name) ? words : words.slice(0, 1)
+  return listRedisKeys(name, args as string[])
 }

@@ -1,7 +1,7 @@
 /** Gates the package `ioredis`. Each command is one step, and so is a MULTI with its commands. */
 import type { EventEmitter } from 'node:events'
-import { isRedisRead } from '../../../core/app/process/clients/ioredis.ts'
 import type { Command as Words } from '../../../core/app/process/program.ts'
+import { isRedisRead } from '../../../core/app/redis/commandTraits.ts'
 import { describeCommand, describeFailure, quoteValue } from '../../../core/app/replay/describeCall.ts'
 import type { CallResult } from '../../../core/base/app/race.ts'
 import { attempt, messageOf } from '../../../core/base/errors.ts'

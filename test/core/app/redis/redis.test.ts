@@ -1,11 +1,8 @@
 /** Tests the simulated Redis against recorded runs, and specifies what those can't show. */
 import { describe, expect, test } from 'vitest'
 import { chooseOrdinary, listOutcomes } from '../../../../src/core/app/choices.ts'
-import {
-  createRedisServer,
-  REDIS_COMMANDS,
-  type RedisCommand,
-} from '../../../../src/core/app/redis/createRedisServer.ts'
+import { REDIS_COMMANDS } from '../../../../src/core/app/redis/commandTraits.ts'
+import { createRedisServer, type RedisCommand } from '../../../../src/core/app/redis/createRedisServer.ts'
 import type { RedisState } from '../../../../src/core/app/redis/state.ts'
 import { readRuns } from '../recordedRuns.ts'
 import { judgeRedis, RECORDING, type RedisCall } from './judgeRedis.ts'
@@ -41,7 +38,10 @@ describe('the recorded runs of real Redis', () => {
 
   test('cover every command and script', () => {
     const commands = runs.flatMap(({ calls }) => calls.flatMap((call) => call.commands))
-    expect(new Set(commands.map(([name]) => name?.toUpperCase()))).toEqual(new Set(REDIS_COMMANDS))
+    expect(
+      new Set(commands.map(([name]) => name?.toUpperCase())),
+      'list each command in generateMoves.ts, and run RECORD=1 npm run test:labs -- redis.labs',
+    ).toEqual(new Set(Object.keys(REDIS_COMMANDS)))
     expect(SCRIPTS.filter((script) => !commands.some((words) => words[1] === script))).toEqual([])
   })
 

@@ -1,5 +1,6 @@
 /** Simulates the package `ioredis`. */
 import { isRecord } from '../../../base/collections.ts'
+import { isRedisRead } from '../../redis/commandTraits.ts'
 import { refuse } from '../../refusal.ts'
 import { requireOptions, requireValid } from '../../requireOptions.ts'
 import { declareServer, findOnlyServer, refuseMore } from '../declarations.ts'
@@ -19,12 +20,7 @@ const OPTIONS =
   connectTimeout commandTimeout retryStrategy maxRetriesPerRequest enableReadyCheck enableOfflineQueue`.split(
     /\s+/,
   )
-const READ = /^(?:M?GET|EXISTS|P?TTL|HM?GET|HGETALL|HEXISTS|[HL]LEN|LRANGE|SCARD|SISMEMBER|SMEMBERS)$/
 const TAKES_OBJECT = /^(?:HM?SET|MSET|MSETNX)$/
-
-export function isRedisRead(command: string): boolean {
-  return READ.test(command)
-}
 
 export function createRedis(keys: object = {}, options: RedisOptions = {}, ...more: unknown[]): object {
   refuseMore(more)
