@@ -29,7 +29,7 @@ import { answerPointer, modelAnswer } from '../../../src/lessons/format/modelAns
 import { shownOptions } from '../../../src/lessons/format/optionOrder.ts'
 import { feedbackOn } from '../../../src/lessons/format/problem/feedback.ts'
 import { numberShownLines, setupOf, shownCommands } from '../../../src/lessons/format/setup.ts'
-import type { CellState } from '../../../src/lessons/run/cellState.ts'
+import { type CellState, viewsOf } from '../../../src/lessons/run/cellState.ts'
 import { claimWords, VERDICT_WORDS } from '../../../src/lessons/run/claimWords.ts'
 import { flatViews } from '../../../src/lessons/run/figure/figureSubject.ts'
 import {
@@ -42,7 +42,7 @@ import {
 } from '../../../src/lessons/run/figure/figureWords.ts'
 import { shownValues } from '../../../src/lessons/run/figure/shownOutput.ts'
 import { recordedOutput, recordedWords } from '../../../src/lessons/run/labOutput.ts'
-import { type LessonRun, viewsOf } from '../../../src/lessons/run/lessonRun.ts'
+import type { LessonRun } from '../../../src/lessons/run/lessonRun.ts'
 import { algorithmAloud } from '../algorithm/algorithmAloud.ts'
 import { brokenRulesOf } from '../algorithm/figureCard.ts'
 import { describeFigure, type Figure } from '../figure/describeFigure.ts'

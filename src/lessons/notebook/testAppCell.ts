@@ -4,8 +4,7 @@ import { say } from '../../core/base/language.ts'
 import { joined } from '../../core/base/localizableText.ts'
 import { describeVerdict } from '../../core/draw/race/resultView.ts'
 import type { Lesson, TypeScriptCell } from '../format/lesson.ts'
-import type { CellState } from '../run/cellState.ts'
-import { viewsOf } from '../run/lessonRun.ts'
+import { type CellState, viewsOf } from '../run/cellState.ts'
 import { compareRecording, type TestResult } from './testCell.ts'
 
 /** Returns one result for each check, or a single one if the block has run none. */

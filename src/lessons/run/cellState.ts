@@ -69,3 +69,8 @@ export const IDLE = {
 
 /** The problem of a learner's cell whose chain has failed. It names no cell, since their ids aren't shown. */
 export const FAILED_ABOVE = phrase('it continues a cell above, which failed')
+
+export function viewsOf(output: View | null): readonly View[] {
+  if (output === null) return []
+  return output.kind === 'stack' ? output.views : [output]
+}

@@ -1,11 +1,9 @@
-/** Runs the cells of a lesson, stores their results, and evaluates claims and challenges. */
+/** Runs the cells of a lesson in the right order and sessions, and holds their latest states. */
 
 import { catchError } from '../../core/base/errors.ts'
-import type { FigureRun } from '../../core/base/figure.ts'
-import type { View } from '../../core/base/view.ts'
 import type { HistoryEvent } from '../../core/history/read.ts'
 import { CHALLENGE_HELP } from '../../core/scenario/commands/challengeHelp.ts'
-import { LineProblem, type Played, play } from '../../core/scenario/play.ts'
+import { LineProblem, play } from '../../core/scenario/play.ts'
 import {
   NOTHING,
   type Result,
@@ -15,37 +13,26 @@ import {
   type SessionInput,
 } from '../../core/scenario/session.ts'
 import type { Outline } from '../../host/sandbox/outlineValue.ts'
-import { algorithmFor } from '../format/algorithm/lessonAlgorithms.ts'
-import { initialSetting } from '../format/figure/controls.ts'
-import { isSameSource } from '../format/figure/figureComments.ts'
-import { figureSpecOf } from '../format/figure/figureSpec.ts'
 import {
   type Cell,
   type ChallengeCell,
   type ClaimCell,
   cellsOf,
   chainTo,
-  isAppCell,
   isRun,
   type Lesson,
-  type Proof,
   type RunCell,
-  type ScenarioCell,
 } from '../format/lesson.ts'
-import { findCheckProblem } from './app/findCheckProblem.ts'
+import { buildState, failedState } from './buildState.ts'
 import { type CellState, type ChallengeState, FAILED_ABOVE, IDLE } from './cellState.ts'
-import { withWarningViews } from './cellWarnings.ts'
 import { challengeProgress } from './challengeProgress.ts'
+import { judgeClaim } from './claims/judgeClaim.ts'
 import { isOwnRun } from './editedFigures.ts'
-import { figureOf } from './figure/figureOf.ts'
-import { hasOnlyIncidentalVerdicts } from './figure/openedTrial.ts'
-import { playCell } from './figure/playCell.ts'
-import { type CellMatch, matchCell } from './matchCell.ts'
-import { problemWords } from './problemWords.ts'
+import { playScenario } from './figure/playScenario.ts'
 import { obeyTiming } from './puzzle/obeyTiming.ts'
+import { identifyAbove, restoreStates } from './restoreStates.ts'
 import { type CellAbove, runSteps, runStepsWith, type Steps, type TypeScriptRunner } from './runSteps.ts'
 import type { SavedCell } from './savedResults.ts'
-import { unprovenPart } from './unprovenPart.ts'
 
 /** A serializable snapshot of a `LessonRun`, excluding its current run. */
 export interface RunRecord {
@@ -85,7 +72,7 @@ export class LessonRun {
     private text: Lesson,
     private readonly input: SessionInput,
   ) {
-    this.states = new Map(cellsOf(text).map((cell) => [cell.id, initialState(cell)]))
+    this.states = restoreStates(text, [], input.protocols)
     this.active = { session: new Session(input), challenge: null, stepsBefore: 0 }
   }
 
@@ -246,21 +233,11 @@ export class LessonRun {
   revise(lesson: Lesson, saved: readonly SavedCell[]): void {
     this.text = lesson
     this.ran = []
-    const byId = new Map(saved.toReversed().map((one) => [one.id, one]))
-    const cells = cellsOf(lesson)
-    this.states = new Map(
-      cells.map((cell) => {
-        const [initial, own] = [initialState(cell), byId.get(cell.id)]
-        return [
-          cell.id,
-          own === undefined || initial.status === 'failed' ? initial : this.restoreCell(cell, own),
-        ]
-      }),
-    )
+    this.states = restoreStates(lesson, saved, this.input.protocols)
     const { challenge } = this.active
     if (
       challenge !== null &&
-      !cells.some((cell) => cell.id === challenge.id && cell.source === challenge.source)
+      !cellsOf(lesson).some((cell) => cell.id === challenge.id && cell.source === challenge.source)
     )
       this.active = { ...this.active, challenge: null }
     this.judgeFinishedClaims()
@@ -273,43 +250,7 @@ export class LessonRun {
 
   /** Identifies the cells that run before `cell`, and the protocols' code. Empty if the cell is not runnable. */
   aboveOf(cell: Cell): string {
-    if (!isRun(cell)) return ''
-    return chainTo(this.text, cell)
-      .slice(0, -1)
-      .map((one) => one.source)
-      .concat(this.text.notebook?.codeHash ?? [])
-      .join('\n')
-  }
-
-  private restoreCell(cell: Cell, saved: SavedCell): CellState {
-    const same = isSameSource(saved.source, cell.source)
-    switch (cell.kind) {
-      case 'claim':
-      case 'question':
-      case 'lab':
-      case 'algorithm':
-        return { cell, ...IDLE }
-      case 'predict': {
-        const chosen = same
-          ? cell.answers.findIndex(({ text, original = text }) => original === saved.answer)
-          : -1
-        if (chosen >= 0) return { cell, ...IDLE, status: 'done', chosen }
-        return { cell, ...IDLE, older: saved.answer === null ? null : { answer: saved.answer } }
-      }
-      case 'challenge':
-      case 'ts':
-      case 'scenario': {
-        const { status, output, verdicts, problem } = saved
-        if (isRun(cell) && !saved.above.endsWith(this.text.notebook?.codeHash ?? '')) return { cell, ...IDLE }
-        if (!same || !isSameSource(saved.above, this.aboveOf(cell)))
-          return { cell, ...IDLE, output, older: { answer: null } }
-        const match =
-          isRun(cell) && status === 'done'
-            ? this.matchOf(cell, cell.kind === 'ts' && output ? [output] : viewsOf(output))
-            : {}
-        return { cell, ...IDLE, status, output, ...match, verdicts, problem }
-      }
-    }
+    return identifyAbove(this.text, cell)
   }
 
   /** Registers an observer for search progress in the current session and all later ones. */
@@ -372,29 +313,11 @@ export class LessonRun {
     if (cell.problem) return false
     this.onCell?.(cell.id)
     if (cell.recording) return this.set(cell.id, { ...IDLE, ...cell.recording.state, cell }).status === 'done'
-    const { played, figure } =
+    const result =
       cell.kind === 'ts'
         ? { played: yield { kind: 'type', cell, session, above: this.cellsAbove(cell) } }
-        : this.playScenario(session, cell)
-    if (played instanceof LineProblem) {
-      this.set(cell.id, failedState(cell, played))
-      return false
-    }
-    const { views, verdicts } = played ?? { views: [], verdicts: [] }
-    const output: View | null =
-      views.length === 0 ? null : views.length === 1 ? views[0]! : { kind: 'stack', views }
-    const result = {
-      output,
-      ...this.matchOf(cell, views),
-      verdicts,
-      ...(played?.findings && { findings: played.findings }),
-      ...(played?.absent && { absent: played.absent }),
-      ...(played?.checks && { checks: played.checks }),
-      ...(figure && { figure }),
-    }
-    const problem = played?.checks ? findCheckProblem(played.checks) : null
-    this.set(cell.id, { cell, ...IDLE, status: problem === null ? 'done' : 'failed', ...result, problem })
-    return problem === null
+        : playScenario(this.text, session, cell, this.drawn?.includes(cell.id) ?? true)
+    return this.set(cell.id, buildState(this.text, cell, result, this.input.protocols)).status === 'done'
   }
 
   private cellsAbove(cell: RunCell): CellAbove[] {
@@ -404,27 +327,6 @@ export class LessonRun {
       source,
       hasFailed: this.state(id).status === 'failed',
     }))
-  }
-
-  private playScenario(
-    session: Session,
-    cell: ScenarioCell,
-  ): { played: Played | LineProblem; figure?: FigureRun } {
-    const all = playCell(session, cell.commands, cell.occurs)
-    if (all.played instanceof LineProblem || this.drawn?.includes(cell.id) === false) return all
-    const figure = figureOf(cell, algorithmFor(this.text, cell), session, all)
-    const asWritten = { ...all, cell, setting: initialSetting(figureSpecOf(cell).controls) }
-    const played = hasOnlyIncidentalVerdicts(cell, all.commands)
-      ? { ...all.played, verdicts: [] }
-      : all.played
-    return {
-      played: withWarningViews(played, this.text, asWritten),
-      figure: withWarningViews(figure, this.text, asWritten),
-    }
-  }
-
-  private matchOf(cell: RunCell, views: readonly View[]): CellMatch {
-    return matchCell(this.text, cell, views, this.input.protocols)
   }
 
   private failedBecauseOf(cell: RunCell, by: RunCell): CellState {
@@ -444,26 +346,11 @@ export class LessonRun {
         this.judge(cell)
   }
 
-  /** Evaluates a claim. It remains unproven if any of its cells has not run. */
   private judge(cell: ClaimCell): CellState {
-    const unproven = cell.proof.flatMap(
-      (proof) => this.changedCellOf(proof) ?? unprovenPart(proof, this.state(proof.cell)) ?? [],
+    return this.set(
+      cell.id,
+      judgeClaim(this.text, cell, (id) => this.state(id)),
     )
-    return this.set(cell.id, {
-      ...this.state(cell.id),
-      status: unproven.length === 0 ? 'done' : 'failed',
-      unproven,
-    })
-  }
-
-  /**
-   * Returns an explanation if the learner has edited a cell that this proof part depends on, and null
-   * otherwise. An edited cell proves nothing about the lesson.
-   */
-  private changedCellOf({ part, cell: id }: Proof): string | null {
-    const { cell } = this.state(id)
-    const changed = isRun(cell) ? chainTo(this.text, cell).find((one) => one.own !== null) : undefined
-    return changed === undefined ? null : `${part}: you have changed the cell ${changed.id}`
   }
 
   private openChallenge(cell: ChallengeCell): CellState {
@@ -483,31 +370,4 @@ export class LessonRun {
 /** Compares cells by id rather than identity, because the cells on a kernel thread are copies. */
 function isSameList(a: readonly RunCell[], b: readonly RunCell[]): boolean {
   return a.length === b.length && a.every(({ id }, i) => id === b[i]!.id)
-}
-
-function initialState(cell: Cell): CellState {
-  if (!isRun(cell) || cell.problem === undefined) return { cell, ...IDLE }
-  return { cell, ...IDLE, status: 'failed', problem: problemWords(cell.problem) }
-}
-
-function failedState(cell: Cell, { message, line, text, problem }: LineProblem): CellState {
-  if (problem.message === FAILED_ABOVE) return { cell, ...IDLE, status: 'failed', problem: FAILED_ABOVE }
-  if (isAppCell(cell))
-    return {
-      cell,
-      ...IDLE,
-      status: 'failed',
-      problem: message,
-      shortProblem: problem.message,
-      problemLine: line,
-    }
-  const { headline, suggestion } = problem
-  const isShort = headline !== null && suggestion !== null
-  const shortProblem = isShort ? `${text}: ${headline}; did you mean ${suggestion}?` : undefined
-  return { cell, ...IDLE, status: 'failed', problem: message, shortProblem }
-}
-
-export function viewsOf(output: View | null): readonly View[] {
-  if (output === null) return []
-  return output.kind === 'stack' ? output.views : [output]
 }

@@ -1,6 +1,7 @@
 /** Writes each cell's current output back into the lesson's source. */
 import { isRun } from '../format/lesson.ts'
-import { type LessonRun, viewsOf } from './lessonRun.ts'
+import { viewsOf } from './cellState.ts'
+import type { LessonRun } from './lessonRun.ts'
 import { type CellOutput, replaceOutputs } from './replaceOutputs.ts'
 
 /** Replaces the text below `----` in every cell that ran, and in `others`. */
