@@ -131,7 +131,7 @@ export function cellIssues(
   }
   if (!updates && isReworded === true) {
     const what = isAppCell(cell)
-      ? 'has the recorded verdicts, but different counts, counterexamples, warnings or assumptions'
+      ? 'has the recorded verdicts, but differs in a count, a counterexample or the rows below a pass'
       : 'prints the expected results in different words'
     const remedy = `"audit ${lesson.id} --update" records the new ${isAppCell(cell) ? 'output' : 'wording'}`
     return [{ ...issue('output', what, remedy), isAdvice: allowsRewording }]

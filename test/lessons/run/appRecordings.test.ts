@@ -14,7 +14,7 @@ import { LessonRun } from '../../../src/lessons/run/lessonRun.ts'
 import { createUserFolder } from '../../e2e/userFolder.ts'
 import { readText } from '../../house/source.ts'
 
-const RELEASED = readText('test/compatible/v1.4.0/01-seats.md')
+const RELEASED = readText('test/compatible/v1.4.0/recordedChecks.md')
 const [CODE, RECORDING] = RELEASED.split(/(?<=^----\n)/m)
 
 function edit(text: string, from: string | RegExp, to: string): string {
@@ -56,6 +56,8 @@ describe('a saved result', () => {
     ['a counterexample that begins with a fault', /^● {3}ann/m, '✗   ann'],
     ['a counterexample without notes', /\n\nThis run needs.*\n.*/, ''],
     ['other assumptions', 'no crashes;', 'no pauses;\n           no crashes;'],
+    ['other bounds', 'ann, bob\n', 'ann, bob, with up to 1 crash\n'],
+    ['other results', " | 'taken'", ''],
     ['no assumptions', /^ {2}assumed.*\n/m, ''],
     ['no warning', /, with 1 warning|! warning.*\n/g, ''],
     ['more warnings', /1 warning(.*)(?=\n```)/s, '2 warnings$1\n! warning  another'],
@@ -84,8 +86,6 @@ describe('a saved result', () => {
     ['a pass in place of a counterexample', /● {3}ann.*?(?=✓ fix)/s, PASS],
     ['a violation in place of a counterexample', /● {3}ann.*?(?=✓ fix)/s, VIOLATION],
     ['checks in another order', /(✗ bug.*)(✓ fix.*)(?=✗ retry)/s, '$2$1'],
-    ['other bounds', 'ann, bob\n', 'ann, bob, with up to 1 crash\n'],
-    ['other results', " | 'taken'", ''],
     ['more text below a counterexample', '✓ fix', 'More.\n\n$&'],
     ['more text below a warning', /\n(?=```)/, '\nMore.\n'],
     ['no output', /.*(?=```)/s, ''],

@@ -4,17 +4,17 @@ import { goldenText } from '../../../core/scenario/play.ts'
 
 /** The numbers of states and of warnings in the headline of a pass. */
 const COUNTS = /held in all [\d,]+ states?(?:, with \d+ warnings?)?(?=$|, but a violation was expected$)/
-/** A row of assumptions or a warning, with the lines that it wraps onto. */
-const CAVEAT = /\n(?: {2}assumed|! warning) .*(?:\n {3}.*)*/g
+/** The table below a verdict: what was tried and assumed, the results, the warnings and any advice. */
+const TABLE = /^(?:(?: {2}|! ).*(?:\n|$))+$/
 /** Distinguishes a headline from the steps of a run, which may also begin with `✗`. */
 const VERDICT = /^[✓?] |\b(?:is\sviolated|was\sexpected)\b/
 /** The notes below a run begin with neither a headline's mark nor a table's indentation. */
 const NOTES = /^[^✓✗? ]/
 
 /**
- * Returns whether the two differ at most in their counts, counterexamples, warnings and assumptions. `views` come
- * from `showResult`. A recording is only text, always in English, so each view must account for its next paragraphs,
- * and any text that isn't recognized is a difference.
+ * Returns whether each check has the same verdict on the same invariants. `views` come from `showResult`. A recording
+ * is only text, always in English, so each view must account for its next paragraphs, and any text that isn't
+ * recognized is a difference.
  */
 export function matchChecks(views: readonly View[], recording: string): boolean {
   const paragraphs = recording.split('\n\n')
@@ -31,7 +31,7 @@ function matchParagraph(view: View, recorded: string): boolean {
     case 'race':
       return !VERDICT.test(recorded)
     case 'table':
-      return omitCaveats(goldenText([view])) === omitCaveats(recorded)
+      return TABLE.test(recorded)
     case 'lines': {
       // Other counts can move the line breaks, so the headline is drawn again with the recorded ones.
       const counts = COUNTS.exec(recorded.replaceAll('\n', ' '))?.[0]
@@ -41,9 +41,4 @@ function matchParagraph(view: View, recorded: string): boolean {
     default:
       return false
   }
-}
-
-/** Also collapses the spacing, because the longest heading sets the width of its column. */
-function omitCaveats(table: string): string {
-  return table.replace(CAVEAT, '').replace(/\s+/g, ' ')
 }
