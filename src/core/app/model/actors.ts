@@ -1,4 +1,8 @@
-/** Starts actors, resumes their processes with replies, and ends them. */
+/**
+ * Starts actors, resumes their processes with replies, and ends them. These steps cascade within one move: code that
+ * resumes may close a connection, which frees a lock, which answers another process's call.
+ */
+
 import { isCallee, isSharedSlot, nameChannel } from '../../base/app/names.ts'
 import { data, sentence } from '../../base/localizableText.ts'
 import { SETUP } from '../check/readCheck.ts'
@@ -8,12 +12,15 @@ import { AppProblem, type Call, NO_SITE, type Operation, type ProcessEvent } fro
 import { isRejection, readSettlement, type Settlement } from '../process/values.ts'
 import type { ServerOutcome } from './cachedServer.ts'
 import type { Draft } from './draft.ts'
-import type { Edge, Process, Snapshot, Status } from './snapshots.ts'
-import { getChannel, isAnswered } from './state.ts'
+import type { Edge, Process, Snapshot } from './snapshots.ts'
+import { getChannel } from './state.ts'
 import type { Phase } from './stateFacts.ts'
+import { isAnswered, isTimer, markServedBy, type Status, shortenTimers } from './status.ts'
 
+/** A process with a longer history is taken for an endless loop that `process/loop.ts` couldn't recognize. */
 const MAX_AWAITS = 1000
 
+/** Starts the phase's workers, and submits its requests. The race's workers already run during a setup. */
 export function beginPhase(draft: Draft, phase: Phase): void {
   const { check } = draft.model
   const { requests, workers } = phase === 'afterwards' ? check.afterwards : check
@@ -24,7 +31,10 @@ export function beginPhase(draft: Draft, phase: Phase): void {
   else for (const request of requests) submitRequest(draft, request)
 }
 
-/** The code before the first call needs no step of its own, unless something could tell when it ran. */
+/**
+ * Starts a request at once, because the code before its first call affects nobody else. It waits for a `start` move instead
+ * if the moment could matter: when there is a clock, when it shares memory, or when it would end without any call.
+ */
 function submitRequest(draft: Draft, actor: string): void {
   const { snapshot } = findProcessFor(draft, actor)
   const mustWait =
@@ -35,6 +45,7 @@ function submitRequest(draft: Draft, actor: string): void {
   if (!mustWait) startActor(draft, { kind: 'request', actor })
 }
 
+/** Runs an actor's code up to its first wait. */
 export function startActor(
   draft: Draft,
   event: ProcessEvent & { actor: string },
@@ -43,6 +54,7 @@ export function startActor(
   takeEdge(draft, process, draft.follow(process.snapshot, event))
 }
 
+/** Returns the process in an actor's slot. If there is none, it returns a fresh one, without adding it to the state. */
 export function findProcessFor(draft: Draft, actor: string): Process {
   const { snapshots } = draft.model
   const slot = draft.model.findSlot(actor)
@@ -50,6 +62,7 @@ export function findProcessFor(draft: Draft, actor: string): Process {
   return draft.findProcess(fresh.name) ?? snapshots.getProcess(fresh, [])
 }
 
+/** Hands each of a server's replies to the call that waits for it. A reply to an abandoned call is dropped. */
 export function deliverReplies(draft: Draft, server: number, replies: ServerOutcome['replies']): void {
   for (const { channel, reply } of replies) {
     draft.observer.answered?.(channel, reply)
@@ -58,6 +71,7 @@ export function deliverReplies(draft: Draft, server: number, replies: ServerOutc
   }
 }
 
+/** Returns the call that is `sent` on a channel, or null if nobody waits there. */
 export function findSender(
   processes: readonly Process[],
   server: number,
@@ -76,23 +90,34 @@ export function findSender(
   return null
 }
 
-/** A reply and the code that it resumes are one step, unless something could tell that the reply was slow. */
+/**
+ * Gives a call its reply. If nothing could tell how long the reply took, the code resumes in the same move, which saves
+ * states. Otherwise the reply becomes the call's status, and a later `receive` move delivers it.
+ */
 export function answer(draft: Draft, process: Process, index: number, reply: Settlement): void {
   const { snapshot } = process
-  if (snapshot.operations.length === 1 && !snapshot.isShared) {
+  const waitsOnlyForThis = snapshot.operations.length === 1 && !snapshot.isShared
+  if (waitsOnlyForThis) {
     const edge = draft.follow(snapshot, { kind: 'settle', index, reply })
-    const { now, closed, finished } = edge.effects
-    const { observables } = draft.model
-    // A timer that starts later may outlast a deadline, or another timer.
-    const startsTimer =
-      draft.model.check.faults.pauses > 0 && edge.to.operations.some(({ kind }) => kind === 'timeout')
-    const isVisible =
-      now !== null || startsTimer || closed.length > 0 || (finished.length > 0 && observables.has('results'))
-    if (!isVisible) return takeEdge(draft, process, edge, snapshot.operations[index], reply)
+    if (!isTimingVisible(draft, edge))
+      return takeEdge(draft, process, edge, snapshot.operations[index], reply)
   }
   draft.setStatus(process, index, reply)
 }
 
+/**
+ * Tells whether it could matter when a stretch of code runs. Its new calls don't count, because each has its own
+ * move.
+ */
+function isTimingVisible({ model }: Draft, { to, effects }: Edge): boolean {
+  const readsClock = effects.now !== null
+  // A timer that starts later may outlast a deadline, or another timer.
+  const startsTimer = model.check.faults.pauses > 0 && to.operations.some(({ kind }) => kind === 'timeout')
+  const showsResult = effects.finished.length > 0 && model.observables.has('results')
+  return readsClock || startsTimer || showsResult || effects.closed.length > 0
+}
+
+/** Runs the code that waits for an operation, until all of the process waits again. */
 export function resume(draft: Draft, process: Process, index: number, reply: Settlement): void {
   const { snapshot } = process
   takeEdge(
@@ -104,21 +129,22 @@ export function resume(draft: Draft, process: Process, index: number, reply: Set
   )
 }
 
+/** Moves a process along an edge, and applies the edge's effects. `settled` and `reply` are as in `Observer.ran`. */
 function takeEdge(draft: Draft, from: Process, edge: Edge, settled?: Operation, reply?: Settlement): void {
   const { to, kept, effects } = edge
   draft.observer.ran?.(edge, settled, reply)
-  const isTimer = settled !== undefined && settled.kind !== 'call'
-  const statuses = isTimer ? from.statuses : chooseDelay(draft, from, edge)
-  if (to.operations.length + to.actors.length === 0 && !to.isShared) draft.removeProcess(to)
-  else
-    draft.setProcess(
-      to,
-      to.operations.map((operation, i) =>
-        kept[i]! < 0 ? startOperation(draft, from, operation) : statuses[kept[i]!]!,
-      ),
-    )
-  draft.consume(edge)
-  if (!draft.isTrial) requireModeled(draft, edge)
+  const hasTimerFired = settled !== undefined && settled.kind !== 'call'
+  const statuses = hasTimerFired ? from.statuses : chooseDelay(draft, from, edge)
+  const findStatus = (operation: Operation, i: number): Status =>
+    kept[i]! < 0 ? startOperation(draft, from, operation) : statuses[kept[i]!]!
+  const hasExited = to.operations.length + to.actors.length === 0 && !to.isShared
+  if (hasExited) draft.removeProcess(to)
+  else draft.setProcess(to, to.operations.map(findStatus))
+  draft.chargeInputs(edge)
+  if (!draft.isTrial) {
+    requireBoundedHistory(to)
+    requireProcessesOption(draft, edge)
+  }
   for (const { server, connection } of effects.closed) abandon(draft, to, server, connection, DISCONNECTED)
   for (const ending of effects.finished) {
     draft.observer.finished?.(ending)
@@ -127,12 +153,13 @@ function takeEdge(draft: Draft, from: Process, edge: Edge, settled?: Operation, 
 }
 
 /**
- * A reply or a request may come at any time before the process's next timer is due. That decides whether the timers that
- * it starts fire before the older ones. Returns the statuses after such a delay.
+ * Without a clock, a reply or a request may come at any time before the process's next timer is due, and that decides
+ * whether the timers that it starts fire before the older ones. So this picks among no delay, the longest one, and each at
+ * which a new timer ties with an old one. Returns the old statuses after that delay.
  */
 function chooseDelay(draft: Draft, { statuses }: Process, { to, kept }: Edge): readonly Status[] {
-  if (draft.model.isTimed || statuses.every((status) => typeof status !== 'number')) return statuses
-  const dues = kept.map((i) => statuses[i]).filter((due) => typeof due === 'number')
+  if (draft.model.isTimed || !statuses.some(isTimer)) return statuses
+  const dues = kept.map((i) => statuses[i]).filter(isTimer)
   const lengths = to.operations.flatMap((one, i) => (one.kind !== 'call' && kept[i]! < 0 ? one.ms : []))
   if (dues.length === 0 || lengths.length === 0) return statuses
   const longest = Math.min(...dues)
@@ -141,10 +168,7 @@ function chooseDelay(draft: Draft, { statuses }: Process, { to, kept }: Edge): r
   return shortenTimers(statuses, delays[draft.pick(delays.length)]!)
 }
 
-export function shortenTimers(statuses: readonly Status[], ms: number): Status[] {
-  return statuses.map((due) => (typeof due === 'number' ? due - ms : due))
-}
-
+/** Returns the first status of a call or a timer that the code has just made. */
 function startOperation(
   { model, facts, now }: Draft,
   { snapshot, statuses }: Process,
@@ -156,27 +180,33 @@ function startOperation(
       (statuses[i] === TIMED_OUT || statuses[i] === DISCONNECTED) && sharesConnection(operation, other)
     return snapshot.operations.some(isLost) ? DISCONNECTED : 'unsent'
   }
+  // A worker's next round is due at once.
   if (operation.kind === 'round') return 0
+  // In these cases, the timers of different processes can't fire in any order, so they need a common clock.
   if (model.check.fastCalls || model.check.faults.pauses > 0 || facts.values.phase === 'setup')
     model.requireObservable('clock')
   return now + operation.ms
 }
 
+/** Tells whether two operations of one process are calls on the same connection. */
 export function sharesConnection({ connection }: Pick<Call, 'connection'>, other: Operation): other is Call {
   return other.kind === 'call' && connection !== '' && other.connection === connection
 }
 
-function requireModeled({ model }: Draft, { to, effects }: Edge): void {
-  if (to.depth > MAX_AWAITS) {
-    const { actor = to.slot, site = NO_SITE } = to.operations[0] ?? {}
-    throw new AppProblem(
-      'endless',
-      sentence`${data(actor)} was still running after ${MAX_AWAITS} awaits, without repeating a state`,
-      site,
-    )
-  }
-  const changed =
-    model.check.processes === null ? (to.changes.find(({ name }) => name !== '') ?? to.changes[0]) : undefined
+function requireBoundedHistory({ depth, slot, operations }: Snapshot): void {
+  if (depth <= MAX_AWAITS) return
+  const { actor = slot, site = NO_SITE } = operations[0] ?? {}
+  throw new AppProblem(
+    'endless',
+    sentence`${data(actor)} was still running after ${MAX_AWAITS} awaits, without repeating a state`,
+    site,
+  )
+}
+
+/** If the code changes a top-level variable, the verdict depends on who shares it, so the check must set `processes`. */
+function requireProcessesOption({ model }: Draft, { to, effects }: Edge): void {
+  if (model.check.processes !== null) return
+  const changed = to.changes.find(({ name }) => name !== '') ?? to.changes[0]
   if (changed === undefined) return
   const mentions = (site: number): boolean => model.app.program.sites[site]!.names.includes(changed.name)
   const variable = changed.name === '' ? sentence`a package's variable` : data(`"${changed.name}"`)
@@ -187,31 +217,46 @@ function requireModeled({ model }: Draft, { to, effects }: Edge): void {
   )
 }
 
+/**
+ * Passes on the result of an actor that has returned, thrown or crashed. `site` is the line to blame if it is the
+ * setup.
+ */
 export function finishActor(draft: Draft, actor: string, result: Settlement, site: number): void {
-  const { model, facts } = draft
-  if (isCallee(actor)) {
-    const caller = draft.processes.find(({ statuses }) => statuses.includes(`@${actor}`))
-    draft.observer.answered?.(actor, result)
-    if (caller !== undefined) answer(draft, caller, caller.statuses.indexOf(`@${actor}`), result)
-  } else if (draft.isTrial) {
-    // Whatever follows the end of a request is no part of a trial.
-  } else if (actor === SETUP) {
-    if (isRejection(result))
-      throw new AppProblem(
-        'invalid',
-        sentence`setup threw ${data(formatValue(readSettlement(result)))}`,
-        site,
-      )
-    beginPhase(draft, 'race')
-  } else if (isRejection(result) && facts.count(`retries ${actor}`) < model.check.clientRetries) {
-    const retries = facts.count(`retries ${actor}`) + 1
-    draft.facts = facts.with(`retries ${actor}`, retries).with(`restarts ${actor}`, retries)
-    draft.observer.retried?.(actor)
-    submitRequest(draft, actor)
-  } else draft.facts = facts.with(`result ${actor}`, result)
+  if (isCallee(actor)) return finishCallee(draft, actor, result)
+  if (draft.isTrial) return
+  if (actor === SETUP) finishSetup(draft, result, site)
+  else finishRequest(draft, actor, result)
 }
 
-/** Gives up a connection, and fails its calls with `reply`. */
+/** The result is the reply to the callee's caller, unless that has timed out or crashed meanwhile. */
+function finishCallee(draft: Draft, callee: string, result: Settlement): void {
+  const status = markServedBy(callee)
+  const caller = draft.processes.find(({ statuses }) => statuses.includes(status))
+  draft.observer.answered?.(callee, result)
+  if (caller !== undefined) answer(draft, caller, caller.statuses.indexOf(status), result)
+}
+
+function finishSetup(draft: Draft, result: Settlement, site: number): void {
+  if (isRejection(result))
+    throw new AppProblem('invalid', sentence`setup threw ${data(formatValue(readSettlement(result)))}`, site)
+  beginPhase(draft, 'race')
+}
+
+/** A client that has retries left submits a failed request again, to a new process unless the requests share one. */
+function finishRequest(draft: Draft, request: string, result: Settlement): void {
+  const { model, facts } = draft
+  const retries = facts.count(`retries ${request}`)
+  if (isRejection(result) && retries < model.check.clientRetries) {
+    draft.facts = facts.with(`retries ${request}`, retries + 1).with(`restarts ${request}`, retries + 1)
+    draft.observer.retried?.(request)
+    submitRequest(draft, request)
+  } else draft.facts = facts.with(`result ${request}`, result)
+}
+
+/**
+ * Gives up a connection on the client's side. Each call on it that has no reply yet gets the error `reply`, without
+ * resuming the code. Those that the client had already written to the socket stay in flight.
+ */
 export function abandon(
   draft: Draft,
   snapshot: Snapshot,
@@ -234,16 +279,22 @@ export function abandon(
   leaveInFlight(draft, server, nameChannel(snapshot.name, connection), inFlight)
 }
 
-/** The server notices that a client has gone only after the calls in flight, so its locks may linger. */
+/**
+ * Records the calls that are still on their way over a closed connection. The server notices the close only after them, so
+ * the connection's locks may linger. Reads are dropped, because nobody gets their replies. If nothing in flight could
+ * matter, the server notices at once.
+ */
 export function leaveInFlight(draft: Draft, server: number, channel: string, calls: readonly Call[]): void {
-  const isHolding = draft.servers[server]!.connections.includes(channel)
+  const holdsSomething = draft.servers[server]!.connections.includes(channel)
   const writes = calls.filter(({ isRead }) => !isRead)
-  if (writes.length === 0 && (calls.length === 0 || !isHolding)) return disconnect(draft, server, channel)
+  if (writes.length === 0 && (calls.length === 0 || !holdsSomething))
+    return disconnect(draft, server, channel)
   draft.abandoned = [...draft.abandoned, draft.model.internAbandoned(server, channel, writes)].sort(
     (a, b) => a.id - b.id,
   )
 }
 
+/** Lets a server notice that a channel has closed. It frees the channel's locks, which may answer other calls. */
 export function disconnect(draft: Draft, server: number, channel: string): void {
   if (draft.servers[server]!.connections.includes(channel))
     deliverReplies(

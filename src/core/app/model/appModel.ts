@@ -1,4 +1,4 @@
-/** One check of an application, with everything that has been computed about it. */
+/** Holds what all states of one check share: its options, its servers, and the caches of every step computed so far. */
 import { findRootActor, nameSharedSlot } from '../../base/app/names.ts'
 import { sum } from '../../base/collections.ts'
 import { estimateBytes } from '../../run/intern.ts'
@@ -6,6 +6,7 @@ import { type Check, SETUP } from '../check/readCheck.ts'
 import type { Outline } from '../process/liveProcess.ts'
 import { AppProblem, type Call, EPOCH, type Program } from '../process/program.ts'
 import { Refusal, requireKnown } from '../refusal.ts'
+import type { Action } from '../simulatedServer.ts'
 import type { ParseSql } from '../sql/parseTree.ts'
 import { createBackend } from './backends.ts'
 import { CachedServer } from './cachedServer.ts'
@@ -13,18 +14,22 @@ import { Snapshots } from './snapshots.ts'
 import type { Abandoned, AppState } from './state.ts'
 import { StateFacts } from './stateFacts.ts'
 
+/** A loaded application, with the servers and checks that it declares. */
 export interface App extends Outline {
   readonly program: Program
   readonly parseSql: ParseSql
 }
 
 /**
- * What the code can observe. Each multiplies the states, so a search leaves it out until the code uses it: the `clock`,
- * `locks` that are held only briefly, and the moment at which `results` appear.
+ * A detail that multiplies the states, so the model leaves it out until some code could notice it:
+ *
+ * - `clock`: the time, once the code reads it or something can expire.
+ * - `locks`: that an autocommit write holds its locks for a moment, once a statement probes one, as NOWAIT does.
+ * - `results`: the moment at which a request returns, once an `always` invariant reads its result.
  */
 export type Observable = 'clock' | 'locks' | 'results'
 
-/** Tells a search to start again, because the model has gained an observable. */
+/** Thrown when the model gains an observable. The states found so far are then too coarse, so the search starts again. */
 export class ModelRefined extends Error {}
 
 export class AppModel {
@@ -32,13 +37,18 @@ export class AppModel {
   readonly servers: readonly CachedServer[]
   /** The state before anything has started. */
   readonly empty: AppState
+  /** These two include those of `afterwards`. */
   readonly requests: readonly string[]
   readonly workers: readonly string[]
+  /** Only `requireObservable` adds to it, and nothing is ever removed. */
   readonly observables: Set<Observable>
-  readonly times = new Map<number, number>()
+  /** Numbers the values of `now`, which are too large to be ids themselves. */
+  readonly timeIds = new Map<number, number>()
   private readonly abandoned = new Map<string, Abandoned>()
-  private readonly loneCalls = new Map<Call, Abandoned>()
+  /** Finds the usual kind of abandoned connection, with a single call, without building its key. */
+  private readonly abandonedByCall = new Map<Call, Abandoned>()
 
+  /** Throws an `AppProblem` if a server's settings or the check's `faults` are invalid. */
   constructor(
     readonly app: App,
     readonly check: Check & { readonly site: number },
@@ -66,11 +76,13 @@ export class AppModel {
     return this.observables.has('clock')
   }
 
+  /** An estimate of the memory in use, for the search's limit. */
   get bytes(): number {
     const factBytes = this.empty.facts.distinct * 3 * estimateBytes('')
     return factBytes + this.snapshots.bytes + sum(this.servers.map(({ bytes }) => bytes))
   }
 
+  /** Returns only if the model already has the observable. Otherwise it adds it, and throws `ModelRefined`. */
   requireObservable(observable: Observable): void {
     if (this.observables.has(observable)) return
     this.observables.add(observable)
@@ -80,7 +92,7 @@ export class AppModel {
     throw new ModelRefined()
   }
 
-  /** Returns where an actor runs. */
+  /** Returns where an actor runs: in a slot of its own, unless the check has `processes: 'one'`. Workers never share. */
   findSlot(actor: string): string {
     if (this.check.processes !== 'one' || this.workers.includes(actor)) return actor
     return nameSharedSlot(actor)
@@ -91,20 +103,26 @@ export class AppModel {
     return [SETUP, ...this.requests, ...this.workers].indexOf(findRootActor(slot))
   }
 
+  /** Returns what a server could do by itself in a state, including its faults. */
+  listActions({ servers, now }: AppState, server: number): readonly Action[] {
+    return this.servers[server]!.getMoment(servers[server]!, now).actions
+  }
+
   internAbandoned(server: number, channel: string, calls: readonly Call[]): Abandoned {
     const lone = calls.length === 1 ? calls[0]! : null
-    const known = lone && this.loneCalls.get(lone)
+    const known = lone && this.abandonedByCall.get(lone)
     if (known) return known
     const key = JSON.stringify([server, channel, calls])
     const abandoned = this.abandoned.get(key) ?? { id: this.abandoned.size, server, channel, calls }
     this.abandoned.set(key, abandoned)
-    if (lone !== null) this.loneCalls.set(lone, abandoned)
+    if (lone !== null) this.abandonedByCall.set(lone, abandoned)
     return abandoned
   }
 
+  /** Returns the key by which a search recognizes a state. */
   listIds({ servers, processes, abandoned, facts, now }: AppState): number[] {
-    if (!this.times.has(now)) this.times.set(now, this.times.size)
-    const ids = [facts.id, this.times.get(now)!, processes.length]
+    if (!this.timeIds.has(now)) this.timeIds.set(now, this.timeIds.size)
+    const ids = [facts.id, this.timeIds.get(now)!, processes.length]
     for (const { id } of servers) ids.push(id)
     for (const { id } of processes) ids.push(id)
     for (const { id } of abandoned) ids.push(id)
@@ -124,6 +142,7 @@ export class AppModel {
   }
 }
 
+/** A `Refusal` has no position, so this turns one into an `AppProblem` at `site`. */
 function locateRefusal<Result>(site: number, work: () => Result): Result {
   try {
     return work()
@@ -132,7 +151,7 @@ function locateRefusal<Result>(site: number, work: () => Result): Result {
   }
 }
 
-/** Repeats some work until the model has all the observables that it needs. */
+/** Repeats some work until it ends without `ModelRefined`. That can happen only once for each observable. */
 export function retryAfterRefinement<Result>(work: () => Result): Result {
   for (;;)
     try {

@@ -9,16 +9,21 @@ import { createRedisServer } from '../redis/createRedisServer.ts'
 import type { Answer, Failure, SimulatedServer } from '../simulatedServer.ts'
 import type { ParseSql } from '../sql/parseTree.ts'
 
+/** The model treats all servers alike, and only their backends know their types. */
 export type AnyServer = SimulatedServer<unknown, unknown, unknown, object>
 
 export interface Backend {
   readonly server: AnyServer
-  /** Several commands run as one step, and only the last one's reply counts. */
+  /**
+   * Returns the server's commands for one call. Several, as for a MULTI, run as one step, and only the last reply
+   * counts.
+   */
   translate(command: Command): readonly unknown[]
+  /** Encodes a server's answer to `command` as the value or the error that the real client would return. */
   settle(answer: Answer<never>, command?: Command): Settlement
 }
 
-/** A `fakeApi` runs the application's own code, so its server only stores the encoded fields. */
+/** Throws a `Refusal` if the settings are invalid. `pauses` says where PostgreSQL's statements may be interrupted. */
 export function createBackend(
   { kind, settings }: ServerDeclaration,
   parse: ParseSql,
@@ -46,6 +51,7 @@ export function createBackend(
   }
 }
 
+/** `pg` returns a timestamp as a `Date`, whereas the server's plain data has a string. */
 function settleQuery(answer: Answer<QueryResult>): Settlement {
   if ('error' in answer) return rejectWith(answer.error, 'DatabaseError')
   const { dates = [], rows, ...rest } = answer.ok
@@ -56,6 +62,7 @@ function settleQuery(answer: Answer<QueryResult>): Settlement {
   return fulfill({ ...rest, rows: rows.map((row) => Object.fromEntries(Object.entries(row).map(convert))) })
 }
 
+/** For a MULTI, `ioredis` returns `[error]` or `[null, result]` for each command. */
 function settleCommand(answer: Answer<Json>, command?: Command): Settlement {
   if ('error' in answer) return rejectWith({ message: answer.error.message })
   if (command?.[0] !== 'multi' || !Array.isArray(answer.ok)) return fulfill(answer.ok)
@@ -71,6 +78,7 @@ function translateForQueue([op, first, options]: Command): unknown[] {
   return [op === 'receive' ? { op } : { op, id: first }]
 }
 
+/** A `fakeApi` or a service runs the application's own code, so its server only stores the encoded fields. */
 function createFieldStore(fields: string): AnyServer {
   const stay = (state: unknown) => ({ state, replies: [] })
   return {

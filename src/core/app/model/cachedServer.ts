@@ -7,39 +7,49 @@ import { decode, type Settlement } from '../process/values.ts'
 import type { Action, StepContext, Stepped } from '../simulatedServer.ts'
 import type { Backend } from './backends.ts'
 
+/** Equal states of one server are the same object. */
 export interface ServerState {
   readonly id: number
+  /** The simulated server's own state, or the encoded fields of a `fakeApi`. */
   readonly data: unknown
+  /** The channels that hold something here, such as a transaction or a WATCH. An idle one leaves no trace. */
   readonly connections: readonly string[]
+  /** Caches `getCommitted`. */
   committed: ServerState | null
+  /** Caches `getMoment`. */
   readonly byTime: Map<number, Moment>
 }
 
-/** A state at one time, counted from the start of the simulation. */
+/** What a server can do in one state at one time. All times in this file count from the start of the simulation. */
 interface Moment {
   readonly actions: readonly Action[]
+  /** The later times at which something expires or falls due, in ascending order. */
   readonly deadlines: readonly number[]
+  /** Caches `listOutcomes`. */
   readonly outcomes: Map<ServerInput, readonly ServerOutcome[]>
 }
 
+/** One way in which a server may handle an input. */
 export interface ServerOutcome {
   readonly to: ServerState
+  /** There may be none, if the call must wait, or several, if it has unblocked other channels. */
   readonly replies: readonly { readonly channel: string; readonly reply: Settlement }[]
   readonly unusual: readonly ChoiceLabel[]
-  /** The later times at which the step might have gone differently. */
+  /** The later times at which the step might have gone differently, where `DeadlineFinder` looks first. */
   readonly hints: readonly number[]
 }
 
-/** A channel is a connection's name at the server. Without a command, it closes. */
+/** An encoded command from a client, or null if its channel has closed. */
 interface Message {
   readonly channel: string
   readonly command: string | null
 }
 
-/** Equal inputs are the same object. */
+/** Outcomes are cached by the input's identity, so take a message from `getMessage`, and an action from `getMoment`. */
 export type ServerInput = Message | Action
 
 export class CachedServer {
+  /** An estimate of the memory in use, for the search's limit. */
   bytes = 0
   readonly states = new Map<string, ServerState>()
   private readonly messages = new Map<string, Map<string | null, Message>>()
@@ -49,6 +59,7 @@ export class CachedServer {
     public backend: Backend,
   ) {}
 
+  /** Keeps the states and their ids, but forgets every step, because the new backend may take other ones. */
   replaceBackend(backend: Backend): void {
     this.backend = backend
     for (const { byTime } of this.states.values()) byTime.clear()
@@ -66,6 +77,7 @@ export class CachedServer {
     return state
   }
 
+  /** Returns the state without its open transactions, which is what an invariant sees. */
   getCommitted(state: ServerState): ServerState {
     state.committed ??=
       state.connections.length === 0
@@ -74,6 +86,7 @@ export class CachedServer {
     return state.committed
   }
 
+  /** Returns the committed data, in the shape of the server's own `view`. */
   view({ data }: ServerState, now: number): { readonly [name: string]: unknown } {
     return { ...this.backend.server.view(data, EPOCH + now) }
   }
@@ -95,6 +108,7 @@ export class CachedServer {
     return byCommand.get(command) ?? byCommand.set(command, { channel, command }).get(command)!
   }
 
+  /** Returns every distinct outcome of the server's choices, the ordinary one first. It may throw a `Refusal`. */
   listOutcomes(state: ServerState, now: number, input: ServerInput): readonly ServerOutcome[] {
     const { outcomes } = this.getMoment(state, now)
     return outcomes.get(input) ?? outcomes.set(input, this.compute(state, now, input)).get(input)!
@@ -103,6 +117,7 @@ export class CachedServer {
   private compute({ data }: ServerState, now: number, input: ServerInput): ServerOutcome[] {
     const { server, translate, settle } = this.backend
     const command = 'command' in input && input.command !== null ? decode<Command>(input.command) : undefined
+    // An invariant has the server to itself, and gets only the ordinary outcome.
     const isAlone = 'channel' in input && input.channel.startsWith(INVARIANT_SLOT)
     const run = (choose: Choose): Stepped<unknown, unknown> => {
       const context: StepContext = { now: EPOCH + now, choose: isAlone ? chooseOrdinary : choose, isAlone }

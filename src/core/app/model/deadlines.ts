@@ -10,25 +10,35 @@ import type { AppModel } from './appModel.ts'
 import { Draft } from './draft.ts'
 import { findNextTimer, identifySolo, listSoloMoves } from './processMoves.ts'
 import type { AppState, Move, Observer } from './state.ts'
+import { isTimer } from './status.ts'
 
-/** Deadlines are rounded up to a multiple of this. So little time may also pass in the middle of a request. */
+/** Deadlines are rounded up to a multiple of this. It is also how much time may pass in mid-request without a pause. */
 export const GRAIN_MS = 50
 
 const HOUR_MS = 3_600_000
-/** A condition may hold only for a while, so we try several distances. */
+/**
+ * How far ahead we look for a change of behavior. A condition may hold only for a while, so there are several
+ * distances.
+ */
 const DISTANCES_MS = [2150, 95_150, 2.3 * HOUR_MS, 9613 * HOUR_MS]
+/** Stands for "much later", when code reads the clock but has no deadline that we can find. */
 const DISTANT_MS = 400 * 24 * HOUR_MS
+/** The limit for one actor in one state. A pass warns if it was reached. */
 const MAX_DEADLINES = 8
+/** A trial ends at these limits. */
 const MAX_STEPS = 60
 const MAX_SLEEPS = 2
+/** Finds a use of the time in an encoded command or reply. */
 const USES_CLOCK = /now\s*\(|current_timestamp|\bP?(?:TTL|EXPIREAT)\b|"\$":"date"/i
 /** Finds a time among a server's initial data. */
 const HAS_DEADLINE = /\binterval\b|\d{10}|\d{4}-\d\d-\d\d/i
 
+/** What one process did in a solo run that began at a given time. */
 interface Trial {
-  /** The lines that ran, the results of comparisons, and the replies without their numbers. */
+  /** The lines that ran, the results of comparisons, and the replies without their numbers. It changes at a deadline. */
   behavior: string
   usesClock: boolean
+  /** The times at which a server's steps might have gone differently. */
   hints: number[]
   /** How long after its start each sleep ends. A loop's sleeps are all alike, so they are left out. */
   wakesAfterMs: number[]
@@ -37,19 +47,21 @@ interface Trial {
 }
 
 /** How one actor's future depends on the time. */
-interface Outlook {
+interface Forecast {
+  /** The times from which it would behave differently. */
   readonly deadlines: readonly number[]
   /** It reads the clock, but has no deadline. An invariant may still compare the times that it stores. */
   readonly isOpenEnded: boolean
+  /** These two are those of the trial at the present time. */
   readonly wakesAfterMs: readonly number[]
   readonly expiresAfterMs: readonly number[]
 }
 
 export class DeadlineFinder {
-  readonly known = new Map<string, Outlook>()
-  /** Set if some deadlines were left out. */
+  readonly cache = new Map<string, Forecast>()
+  /** Set if an actor had more than `MAX_DEADLINES`, so that some were left out. */
   isPartial = false
-  /** Most deadlines have been found before, from another state. */
+  /** The deadlines of earlier states. Most are found again, so bisection tries them first. */
   private readonly found = new Set<number>()
 
   constructor(private readonly model: AppModel) {}
@@ -62,19 +74,26 @@ export class DeadlineFinder {
       ...state.servers.flatMap((server, i) =>
         model.servers[i]!.getMoment(server, state.now).deadlines.map(roundUp),
       ),
-      ...this.listOutlooks(state).flatMap(({ deadlines }) => deadlines),
+      ...this.listForecasts(state).flatMap(({ deadlines }) => deadlines),
     ])
   }
 
+  /**
+   * Returns the times until which a pause may last: each deadline, each timer, and a distant time if that could
+   * matter.
+   */
   listPauseEnds(state: AppState): number[] {
-    const dues = state.processes.flatMap(({ statuses }) => statuses.filter((due) => typeof due === 'number'))
-    const distant = this.listOutlooks(state).some(({ isOpenEnded }) => isOpenEnded)
+    const dues = state.processes.flatMap(({ statuses }) => statuses.filter(isTimer))
+    const distant = this.listForecasts(state).some(({ isOpenEnded }) => isOpenEnded)
       ? [DISTANT_MS * (Math.floor(state.now / DISTANT_MS) + 1)]
       : []
     return [...new Set([...this.list(state), ...dues, ...distant])].filter((time) => time > state.now)
   }
 
-  /** Returns the next time, apart from a deadline, at which a request might fare differently if it started then. */
+  /**
+   * Returns the next time, apart from a deadline, at which a request might fare differently if it started then, or
+   * Infinity.
+   */
   findNextStart(state: AppState, deadlines: readonly number[]): number {
     // Until a time has been stored somewhere, one moment is as good as another.
     const isTimeless =
@@ -95,46 +114,53 @@ export class DeadlineFinder {
     return state.processes.flatMap((process) => {
       const timer = findNextTimer(process)
       if (timer === null) return []
-      const [first = 0, ...later] = this.getOutlook(state, process.snapshot.name, null).wakesAfterMs
+      const [first = 0, ...later] = this.getForecast(state, process.snapshot.name, null).wakesAfterMs
       return [timer.at, ...later.map((ms) => timer.at + ms - first)]
     })
   }
 
-  private listOutlooks(state: AppState): Outlook[] {
-    const running = state.processes.map(({ snapshot }) => this.getOutlook(state, snapshot.name, null))
+  private listForecasts(state: AppState): Forecast[] {
+    const running = state.processes.map(({ snapshot }) => this.getForecast(state, snapshot.name, null))
     return [...running, ...this.listWaiting(state)]
   }
 
-  private listWaiting(state: AppState): Outlook[] {
+  /** Returns the forecasts of the requests that have yet to start. */
+  private listWaiting(state: AppState): Forecast[] {
     const draft = new Draft({ model: this.model, observer: {}, isTrial: true }, state)
     return state.facts.waiting.map((request) =>
-      this.getOutlook(state, findProcessFor(draft, request).snapshot.name, request),
+      this.getForecast(state, findProcessFor(draft, request).snapshot.name, request),
     )
   }
 
-  private getOutlook(state: AppState, name: string, request: string | null): Outlook {
+  /** `name` is a process's. `request` is the one that would start there, or null if the process is already running. */
+  private getForecast(state: AppState, name: string, request: string | null): Forecast {
     const key = `${request} ${identifySolo(state, name)}`
-    let outlook = this.known.get(key)
-    if (outlook === undefined) {
+    let forecast = this.cache.get(key)
+    if (forecast === undefined) {
       const tryAt = (time: number): Trial => runTrial(this.model, state, name, request, time)
       const trial = tryAt(state.now)
-      const deadlines = trial.usesClock ? this.search(state.now, trial, tryAt) : []
-      outlook = {
+      const deadlines = trial.usesClock ? this.findChanges(state.now, trial, tryAt) : []
+      forecast = {
         deadlines,
         isOpenEnded: trial.usesClock && deadlines.length === 0,
         wakesAfterMs: trial.wakesAfterMs,
         expiresAfterMs: trial.expiresAfterMs,
       }
-      this.known.set(key, outlook)
+      this.cache.set(key, forecast)
     }
-    return outlook
+    return forecast
   }
 
-  private search(now: number, { behavior, hints }: Trial, tryAt: (time: number) => Trial): number[] {
+  /**
+   * Returns each time at which the behavior changes. It misses a change that is undone before the next time that it
+   * tries.
+   */
+  private findChanges(now: number, { behavior, hints }: Trial, tryAt: (time: number) => Trial): number[] {
     const deadlines: number[] = []
     let earlier = { time: now, behavior }
     for (const later of sortTimes([...hints, ...DISTANCES_MS.map((ms) => now + ms)].map(roundUp))) {
-      for (const last = tryAt(later).behavior; earlier.behavior !== last; ) {
+      const laterBehavior = tryAt(later).behavior
+      while (earlier.behavior !== laterBehavior) {
         this.isPartial ||= deadlines.length === MAX_DEADLINES
         if (deadlines.length === MAX_DEADLINES) return deadlines
         const time = this.bisect(earlier.time, later, (middle) => tryAt(middle).behavior === earlier.behavior)
@@ -146,6 +172,7 @@ export class DeadlineFinder {
     return deadlines
   }
 
+  /** Returns the multiple of `GRAIN_MS` at which `isBefore` turns false. It must be true at `from`, and false at `to`. */
   private bisect(from: number, to: number, isBefore: (time: number) => boolean): number {
     let [low, high] = [roundUp(from) - GRAIN_MS, to]
     const likely = sortTimes([...this.found].flatMap((time) => [time - GRAIN_MS, time]))
@@ -160,6 +187,7 @@ export class DeadlineFinder {
   }
 }
 
+/** Moves the clock to `time`, and then runs one process alone, with the ordinary option at every choice. */
 function runTrial(
   model: AppModel,
   from: AppState,
@@ -168,33 +196,7 @@ function runTrial(
   time: number,
 ): Trial {
   const trial: Trial = { behavior: '', usesClock: false, hints: [], wakesAfterMs: [], expiresAfterMs: [] }
-  const observer: Observer = {
-    sent({ command }) {
-      trial.usesClock ||= USES_CLOCK.test(command)
-    },
-    stepped(server, before, after, hints) {
-      trial.hints.push(...hints)
-      const [earlier, later] = [before, after].map(
-        (one) => model.servers[server]!.getMoment(one, time).deadlines,
-      )
-      for (const deadline of later!.filter((one) => !earlier!.includes(one)))
-        trial.expiresAfterMs.push((trial.wakesAfterMs.at(-1) ?? 0) + deadline - time)
-    },
-    answered(_channel, reply) {
-      trial.usesClock ||= USES_CLOCK.test(reply)
-      trial.behavior += blurNumbers(reply)
-    },
-    ran({ to, effects }, settled) {
-      if (settled?.kind === 'timeout' && !to.isLooping)
-        trial.wakesAfterMs.push((trial.wakesAfterMs.at(-1) ?? 0) + settled.ms)
-      trial.usesClock ||= effects.now !== null
-      trial.behavior += `${[...effects.sites]} ${effects.comparisons};`
-    },
-    finished({ result }) {
-      trial.behavior += blurNumbers(result)
-    },
-  }
-  const context = { model, observer, isTrial: true }
+  const context = { model, observer: observeTrial(model, trial, time), isTrial: true }
   let state = applyMove(context, from, { kind: 'wait', at: time })
   let move: Move | undefined =
     request === null ? listSoloMoves(model, state, name)[0] : { kind: 'start', request }
@@ -206,11 +208,44 @@ function runTrial(
   return trial
 }
 
-/** A timestamp or a hash of one differs at every moment, whereas a count of 0 or 1 tells what has happened. */
+/** Returns the observer that fills in a trial which begins at `time`. */
+function observeTrial(model: AppModel, trial: Trial, time: number): Observer {
+  const getSleptMs = (): number => trial.wakesAfterMs.at(-1) ?? 0
+  return {
+    sent({ command }) {
+      trial.usesClock ||= USES_CLOCK.test(command)
+    },
+    stepped(server, before, after, hints) {
+      trial.hints.push(...hints)
+      const cached = model.servers[server]!
+      const earlier = cached.getMoment(before, time).deadlines
+      for (const deadline of cached.getMoment(after, time).deadlines)
+        if (!earlier.includes(deadline)) trial.expiresAfterMs.push(getSleptMs() + deadline - time)
+    },
+    answered(_channel, reply) {
+      trial.usesClock ||= USES_CLOCK.test(reply)
+      trial.behavior += blurNumbers(reply)
+    },
+    ran({ to, effects }, settled) {
+      if (settled?.kind === 'timeout' && !to.isLooping) trial.wakesAfterMs.push(getSleptMs() + settled.ms)
+      trial.usesClock ||= effects.now !== null
+      trial.behavior += `${[...effects.sites]} ${effects.comparisons};`
+    },
+    finished({ result }) {
+      trial.behavior += blurNumbers(result)
+    },
+  }
+}
+
+/**
+ * Masks a timestamp or a hash of one, which differs at every moment, but keeps a count of 0 or 1, which shows what
+ * happened.
+ */
 function blurNumbers(text: string): string {
   return text.replace(/[\w.:-]{2,}|[2-9]/g, (word) => (/\d/.test(word) && !/^:[01]$/.test(word) ? '#' : word))
 }
 
+/** Returns the next multiple of `GRAIN_MS`, which is strictly later than `time`. */
 function roundUp(time: number): number {
   return (Math.floor(time / GRAIN_MS) + 1) * GRAIN_MS
 }

@@ -2,22 +2,27 @@
 import { LockProbed } from '../postgres/pauses.ts'
 import type { PostgresState } from '../postgres/state.ts'
 import { type AppProblem, EPOCH, type Input, NO_SITE, type ProcessEvent } from '../process/program.ts'
-import { encode } from '../process/values.ts'
+import { encode, stripOutcome } from '../process/values.ts'
 import type { AppModel } from './appModel.ts'
 import type { ServerInput, ServerOutcome, ServerState } from './cachedServer.ts'
-import type { Edge, Process, Snapshot, Status } from './snapshots.ts'
-import type { Abandoned, AppState, Observer, Unusual } from './state.ts'
+import type { Edge, Process, Snapshot } from './snapshots.ts'
+import type { Abandoned, AppState, Observer, UnusualChoice } from './state.ts'
 import type { StateFacts } from './stateFacts.ts'
+import { isTimer, type Status } from './status.ts'
 
 export interface MoveContext {
   readonly model: AppModel
   readonly observer: Observer
-  /** Set for an invariant or a look ahead, in which reading the clock doesn't move it. */
+  /**
+   * Set for a move that is no part of the run, such as an invariant's or a look ahead. In a trial, reading the clock doesn't
+   * move it, and the end of a request isn't recorded.
+   */
   readonly isTrial: boolean
 }
 
 const NONE: readonly never[] = []
 
+/** Its lists are shared with the previous state, so every change replaces one. After the move, it is the next state. */
 export class Draft implements AppState {
   readonly model: AppModel
   readonly observer: Observer
@@ -30,14 +35,14 @@ export class Draft implements AppState {
   problem: AppProblem | null = null
   /** The line to blame if a server refuses. */
   site = NO_SITE
-  /** The number of options of each choice so far. */
-  counts: readonly number[] = NONE
-  unusual: readonly Unusual[] = NONE
+  /** The number of options of each choice that the move has made so far. */
+  optionCounts: readonly number[] = NONE
+  unusual: readonly UnusualChoice[] = NONE
 
-  /** Any choice beyond the `picks` takes its first option. */
   constructor(
     context: MoveContext,
     state: AppState,
+    /** The option to take at each choice, in order. Any further choice takes its first. */
     readonly picks: readonly number[] = NONE,
   ) {
     this.model = context.model
@@ -50,16 +55,23 @@ export class Draft implements AppState {
     this.now = state.now
   }
 
+  /** Makes a choice within the move, and returns an index below `count`. `listSuccessors` comes back for the others. */
   pick(count: number): number {
     if (count < 2) return 0
-    this.counts = [...this.counts, count]
-    return this.picks[this.counts.length - 1] ?? 0
+    this.optionCounts = [...this.optionCounts, count]
+    return this.picks[this.optionCounts.length - 1] ?? 0
   }
 
   findProcess(name: string): Process | undefined {
     return this.processes.find(({ snapshot }) => snapshot.name === name)
   }
 
+  /** Like `findProcess`, for one that must exist. Use it after any change, which makes an earlier `Process` stale. */
+  getProcess(name: string): Process {
+    return this.findProcess(name)!
+  }
+
+  /** Replaces the process of the snapshot's name, or adds it. */
   setProcess(snapshot: Snapshot, statuses: readonly Status[]): Process {
     const { model, processes } = this
     const process = model.snapshots.getProcess(snapshot, statuses)
@@ -78,26 +90,38 @@ export class Draft implements AppState {
     this.processes = this.processes.filter(({ snapshot }) => snapshot.name !== name)
   }
 
-  /** Returns what the application's code does with an event. Nothing changes until the edge is taken. */
+  removeAbandoned(abandoned: Abandoned): void {
+    this.abandoned = this.abandoned.toSpliced(this.abandoned.indexOf(abandoned), 1)
+  }
+
+  /** Returns what the application's code would do with an event. It may make choices, but doesn't change the state. */
   follow(from: Snapshot, event: ProcessEvent): Edge {
     return this.model.snapshots.follow(from, event, (input) => this.readInput(from, input))
   }
 
-  /** Accounts for the clock readings and the random values of an edge. */
-  consume({ to, effects }: Edge): void {
+  /**
+   * Uses up the random values that an edge has drawn, and ticks the clock if it has read it. Throws the edge's
+   * problem.
+   */
+  chargeInputs({ to, effects }: Edge): void {
     if (effects.problem !== null) throw effects.problem
     if (effects.draws > 0) this.facts = this.facts.add(`draws ${to.name}`, effects.draws)
     if (effects.now === null) return
     this.model.requireObservable('clock')
     if (this.isTrial) return
     if (this.facts.values.tickMs === undefined) {
-      this.facts = this.facts.with('tickMs', 1 - this.pick(2))
-      if (this.facts.values.tickMs === 0) this.unusual = [...this.unusual, 'sameMillisecond']
+      // Usually two readings differ, but on a fast machine they may not.
+      const isSameMillisecond = this.pick(2) === 1
+      this.facts = this.facts.with('tickMs', isSameMillisecond ? 0 : 1)
+      if (isSameMillisecond) this.unusual = [...this.unusual, 'sameMillisecond']
     }
     this.advance(this.now + this.facts.count('tickMs'))
   }
 
-  /** The caller must deliver the replies. */
+  /**
+   * Applies an input to a server, and picks one of its outcomes. The caller must pass the replies to
+   * `deliverReplies`.
+   */
   stepServer(server: number, input: ServerInput): ServerOutcome['replies'] {
     const { model, now } = this
     const cached = model.servers[server]!
@@ -123,10 +147,11 @@ export class Draft implements AppState {
     this.observer.stepped?.(server, before, state, hints)
   }
 
+  /** Moves the clock forward, but never back. It fires no timer. */
   advance(time: number): void {
     if (time <= this.now) return
     this.now = time
-    // Any step removes the keys that have expired, so that they don't distinguish two states.
+    // Any step of Redis removes its expired keys, which must not distinguish two states. Closing no connection is one.
     this.servers = this.servers.map((state, i) => {
       const cached = this.model.servers[i]!
       return cached.declaration.kind === 'redis'
@@ -135,8 +160,7 @@ export class Draft implements AppState {
     })
     // Nor does it matter how long a lone timer has been overdue.
     for (const { snapshot, statuses } of this.processes)
-      if (statuses.length === 1 && typeof statuses[0] === 'number' && statuses[0] <= time)
-        this.setProcess(snapshot, [0])
+      if (statuses.length === 1 && isTimer(statuses[0]) && statuses[0] <= time) this.setProcess(snapshot, [0])
   }
 
   private readInput({ name }: Snapshot, input: Input): string | number {
@@ -148,7 +172,8 @@ export class Draft implements AppState {
       case 'oneOf':
         return this.pick(input.count)
       case 'result': {
-        const value = this.facts.getResult(input.request)?.slice(1) ?? encode(undefined)
+        const result = this.facts.getResult(input.request)
+        const value = result === undefined ? encode(undefined) : stripOutcome(result)
         this.observer.readResult?.(input.request, value)
         return value
       }

@@ -2,28 +2,35 @@
  * Decides whether a process is only polling: left alone, it would go round a loop forever and change nothing. Such a
  * process doesn't keep a run from ending, and its sleeps don't move the clock.
  */
+
 import { isSameList } from '../../base/collections.ts'
 import { SETUP } from '../check/readCheck.ts'
-import { applyMove, listSuccessors } from './applyMove.ts'
+import { listSuccessors, lookAhead } from './applyMove.ts'
 import type { AppModel } from './appModel.ts'
-import { findNextTimer, identifySolo, listFamily, listSoloMoves } from './processMoves.ts'
-import type { Process } from './snapshots.ts'
-import type { AppState, Observer } from './state.ts'
+import type { Draft, MoveContext } from './draft.ts'
+import { findNextTimer, identifySolo, listCallTree, listSoloMoves } from './processMoves.ts'
+import type { Edge, Process } from './snapshots.ts'
+import type { AppState, Move } from './state.ts'
+import { isTimer } from './status.ts'
 
 export interface Polling {
+  /** Whether a round includes a timer. A loop without one is a busy wait. */
   readonly sleeps: boolean
-  /** Whether each round reaches new states, because it uses up time or random values. */
+  /** Whether each round reaches new states, because it uses up time or random values. Its rounds must then be limited. */
   readonly isEndless: boolean
 }
 
+/** A loop that exceeds these counts as useful work, which may cost states, but hides no run. */
 const MAX_STEPS = 300
 const MAX_SLEEPS = 8
 
 export class PollingDetector {
-  readonly known = new Map<string, Polling | null>()
+  /** By the key of `identifySolo`. */
+  readonly cache = new Map<string, Polling | null>()
 
   constructor(private readonly model: AppModel) {}
 
+  /** Returns null unless the process is only polling in this state. */
   detect(state: AppState, process: Process): Polling | null {
     const { model } = this
     const { name, isLooping } = process.snapshot
@@ -32,61 +39,77 @@ export class PollingDetector {
     const due = findNextTimer(process)?.at ?? 0
     if (polling === null || !model.isTimed || due <= state.now) return polling
     // A heartbeat changes nothing now, but will when its time has come.
-    return this.runAlone(
-      applyMove({ model, observer: {}, isTrial: true }, state, { kind: 'wait', at: due }),
-      name,
-    )
+    return this.runAlone(lookAhead(model, state, due), name)
   }
 
   private runAlone(state: AppState, name: string): Polling | null {
     const key = identifySolo(state, name)
-    if (!this.known.has(key)) this.known.set(key, findCycles(this.model, state, name))
-    return this.known.get(key)!
+    let polling = this.cache.get(key)
+    if (polling === undefined) {
+      polling = new CycleSearch(this.model, state, name).run()
+      this.cache.set(key, polling)
+    }
+    return polling
   }
 }
 
-/** Follows every choice until each path has come back to a loop's head, with the servers as they were at the start. */
-function findCycles(model: AppModel, start: AppState, name: string): Polling | null {
-  const polling = { sleeps: false, isEndless: false }
-  let hasEffect = false
-  let steps = 0
-  const context = {
-    model,
-    isTrial: true,
-    observer: {
-      ran({ effects }) {
-        polling.isEndless ||= effects.draws > 0 || effects.now !== null
-        hasEffect ||= effects.finished.some(({ actor }) => actor === SETUP || model.requests.includes(actor))
-      },
-    } satisfies Observer,
+/** Follows every solo run of one process, until each has come back to a loop's head with the servers as they were. */
+class CycleSearch {
+  private readonly polling = { sleeps: false, isEndless: false }
+  private readonly context: MoveContext
+  /** The heads that have been reached with the servers unchanged. Reaching one again closes a cycle. */
+  private readonly heads = new Set<string>()
+  private hasEndedRequest = false
+  private steps = 0
+
+  constructor(
+    private readonly model: AppModel,
+    private readonly start: AppState,
+    private readonly name: string,
+  ) {
+    this.context = { model, isTrial: true, observer: { ran: (edge) => this.noteEdge(edge) } }
   }
-  const heads = new Set<string>()
-  const returns = (state: AppState, sleeps: number): boolean => {
-    const moves = listSoloMoves(model, state, name)
+
+  run(): Polling | null {
+    return this.alwaysCycles(this.start, 0) ? this.polling : null
+  }
+
+  /** `sleeps` is the number of timers that have fired on the way to this state. */
+  private alwaysCycles(state: AppState, sleeps: number): boolean {
+    const moves = listSoloMoves(this.model, state, this.name)
     // A second timer, such as an overall timeout, would never get its turn while the clock stands still.
-    if (
-      listFamily(state, name).some(
-        ({ statuses }) => statuses.filter((due) => typeof due === 'number').length > 1,
-      )
-    )
-      return false
-    if (moves.length === 0 || sleeps > MAX_SLEEPS || ++steps > MAX_STEPS) return false
+    const hasTwoTimers = ({ statuses }: Process): boolean => statuses.filter(isTimer).length > 1
+    if (listCallTree(state, this.name).some(hasTwoTimers)) return false
+    if (moves.length === 0 || sleeps > MAX_SLEEPS || ++this.steps > MAX_STEPS) return false
     return moves.every((move) =>
-      listSuccessors(context, state, move).every((next) => {
-        if (next.problem !== null || hasEffect) return false
-        const isUnchanged = isSameList(next.servers, start.servers)
-        polling.sleeps ||= move.kind === 'fire'
-        polling.isEndless ||= move.kind === 'fire' && model.isTimed && !isUnchanged
-        const process = next.findProcess(name)
-        const isAtHead = process?.statuses.every(
-          (status) => status === 'unsent' || typeof status === 'number',
-        )
-        const head = isAtHead && isUnchanged ? process?.snapshot.loopHead : null
-        if (head && heads.has(head)) return true
-        if (head) heads.add(head)
-        return returns(next, sleeps + (move.kind === 'fire' ? 1 : 0))
-      }),
+      listSuccessors(this.context, state, move).every((next) => this.cyclesAfter(move, next, sleeps)),
     )
   }
-  return returns(start, 0) ? polling : null
+
+  private cyclesAfter(move: Move, next: Draft, sleeps: number): boolean {
+    if (next.problem !== null || this.hasEndedRequest) return false
+    const isUnchanged = isSameList(next.servers, this.start.servers)
+    const hasSlept = move.kind === 'fire'
+    this.polling.sleeps ||= hasSlept
+    this.polling.isEndless ||= hasSlept && this.model.isTimed && !isUnchanged
+    const head = isUnchanged ? findLoopHead(next.findProcess(this.name)) : null
+    if (head !== null) {
+      if (this.heads.has(head)) return true
+      this.heads.add(head)
+    }
+    return this.alwaysCycles(next, hasSlept ? sleeps + 1 : sleeps)
+  }
+
+  private noteEdge({ effects }: Edge): void {
+    const isAwaited = (actor: string): boolean => actor === SETUP || this.model.requests.includes(actor)
+    this.polling.isEndless ||= effects.draws > 0 || effects.now !== null
+    this.hasEndedRequest ||= effects.finished.some(({ actor }) => isAwaited(actor))
+  }
+}
+
+/** Returns the head that a process has just passed, unless one of its calls has moved on since. */
+function findLoopHead(process: Process | undefined): string | null {
+  if (process === undefined) return null
+  const isAtHead = process.statuses.every((status) => status === 'unsent' || isTimer(status))
+  return isAtHead ? process.snapshot.loopHead : null
 }

@@ -1,4 +1,5 @@
 /** Lists what one process can do next. */
+
 import { findSlotService, SHARED_SLOT } from '../../base/app/names.ts'
 import type { Call } from '../process/program.ts'
 import { encode } from '../process/values.ts'
@@ -6,14 +7,14 @@ import type { QueueState } from '../queue/broker.ts'
 import { sharesConnection } from './actors.ts'
 import type { AppModel } from './appModel.ts'
 import type { Process } from './snapshots.ts'
-import { FROZEN } from './snapshots.ts'
-import { type AppState, getChannel, isAnswered, type Move } from './state.ts'
+import { type AppState, getChannel, type Move } from './state.ts'
+import { FROZEN, findCallee, isAnswered, isTimer } from './status.ts'
 
 export type Firing = Extract<Move, { kind: 'fire' }>
 
 const RECEIVE = encode(['receive'])
 
-/** Returns the moves that take its calls a step further. */
+/** Returns the moves that take its calls a step further. A call that is blocked, as by a lock, has none. */
 export function listSteps(model: AppModel, state: AppState, process: Process): Move[] {
   const { snapshot, statuses } = process
   const steps: Move[] = []
@@ -23,24 +24,28 @@ export function listSteps(model: AppModel, state: AppState, process: Process): M
     if (call.kind !== 'call' || !isNextOnConnection(process, index)) continue
     const { server } = call
     if (isAnswered(status)) steps.push({ kind: 'receive', process, index })
-    else if (status === 'unsent' && !awaitsMessage(state, call)) steps.push({ kind: 'send', process, index })
+    else if (status === 'unsent' && !isQueueEmpty(state, call)) steps.push({ kind: 'send', process, index })
     else if (status === 'sent')
-      for (const action of model.servers[server]!.getMoment(state.servers[server]!, state.now).actions)
+      for (const action of model.listActions(state, server))
         if (action.target === getChannel(snapshot, call)) steps.push({ kind: 'act', server, action })
   }
   return steps
 }
 
-/** The timers of one process fire in order. */
+/** Returns the firing of its earliest timer, or of the oldest one in a tie, because Node fires them in that order. */
 export function findNextTimer(process: Process): Firing | null {
   let next: Firing | null = null
   for (let index = 0; index < process.statuses.length; index++) {
     const at = process.statuses[index]
-    if (typeof at === 'number' && (next === null || at < next.at)) next = { kind: 'fire', process, index, at }
+    if (isTimer(at) && (next === null || at < next.at)) next = { kind: 'fire', process, index, at }
   }
   return next
 }
 
+/**
+ * Returns a `timeOut` for each call that still lacks its reply, and a `resend` where the client would retry by
+ * itself.
+ */
 export function listTimeouts(model: AppModel, state: AppState, process: Process): Move[] {
   const { snapshot, statuses } = process
   const moves: Move[] = []
@@ -50,9 +55,10 @@ export function listTimeouts(model: AppModel, state: AppState, process: Process)
     if (call.kind !== 'call' || isAnswered(status) || isReceive(call) || !isNextOnConnection(process, index))
       continue
     if (model.check.mayTimeOut?.includes(model.app.servers[call.server]!.name) === false) continue
-    // Without a clock, it might as well have timed out before it arrived.
+    // Without a clock, this has the same outcomes as timing out while `unsent`, and arriving late.
     if (status === 'sent' && !model.isTimed) continue
     moves.push({ kind: 'timeOut', process, index })
+    // Repeating a read changes nothing, unless the reconnection loses a WATCH.
     const isWatching = (): boolean =>
       state.servers[call.server]!.connections.includes(getChannel(snapshot, call))
     if (call.mayResend && (!call.isRead || isWatching())) moves.push({ kind: 'resend', process, index })
@@ -60,27 +66,37 @@ export function listTimeouts(model: AppModel, state: AppState, process: Process)
   return moves
 }
 
+/**
+ * Tells whether the check lets a process crash. An idle one with its initial memory doesn't, since it would restart
+ * unchanged.
+ */
 export function canCrash({ check, requests }: AppModel, { snapshot }: Process): boolean {
   const { slot, operations, changes, actors } = snapshot
   const hasNothingToLose =
     changes.length + actors.length === 0 && operations.every(({ kind }) => kind === 'round')
-  if (hasNothingToLose || check.mayCrash === null) return !hasNothingToLose
+  if (hasNothingToLose) return false
+  if (check.mayCrash === null) return true
   if (slot === SHARED_SLOT) return check.mayCrash.some((listed) => requests.includes(listed))
   return check.mayCrash.includes(findSlotService(slot) ?? slot)
 }
 
+/** Tells whether a call asks a queue for a message. A `fakeApi` may have a method of that name, but has no connection. */
 export function isReceive({ command, connection }: Call): boolean {
   return command === RECEIVE && connection !== ''
 }
 
-function awaitsMessage({ servers }: AppState, call: Call): boolean {
+/** Tells whether a call is a `receive` that has nothing to take. It stays `unsent` until there is a message. */
+function isQueueEmpty({ servers }: AppState, call: Call): boolean {
   return (
     isReceive(call) &&
     (servers[call.server]!.data as QueueState).pending.every(({ holder }) => holder !== null)
   )
 }
 
-/** The calls on a connection arrive in order, and so do their replies. */
+/**
+ * Tells whether no earlier call on its connection is in the way. A server takes a call only after it has answered the earlier
+ * ones, and the code gets a reply only after it has got theirs.
+ */
 function isNextOnConnection({ snapshot: { operations }, statuses }: Process, index: number): boolean {
   for (let earlier = 0; earlier < index; earlier++) {
     if (statuses[earlier] === FROZEN) continue
@@ -90,27 +106,30 @@ function isNextOnConnection({ snapshot: { operations }, statuses }: Process, ind
   return true
 }
 
-/** Returns a process and those that are serving its calls. */
-export function listFamily({ processes }: AppState, name: string): Process[] {
-  const family = new Set(processes.filter(({ snapshot }) => snapshot.name === name))
+/** Returns the named process, if it exists, and those that are serving its calls, directly or through other services. */
+export function listCallTree({ processes }: AppState, name: string): Process[] {
+  const tree = new Set(processes.filter(({ snapshot }) => snapshot.name === name))
   // The loop also visits what it adds.
-  for (const { statuses } of family)
+  for (const { statuses } of tree)
     for (const status of statuses) {
-      if (typeof status !== 'string' || status[0] !== '@') continue
-      family.add(processes.find(({ snapshot }) => snapshot.actors.includes(status.slice(1)))!)
+      const callee = findCallee(status)
+      if (callee !== null) tree.add(processes.find(({ snapshot }) => snapshot.actors.includes(callee))!)
     }
-  return [...family]
+  return [...tree]
 }
 
-/** Returns the moves of a family that runs alone, with the clock stopped. */
+/**
+ * Returns the moves of a process and its callees in a solo run: nobody else moves, and timers fire without moving the
+ * clock.
+ */
 export function listSoloMoves(model: AppModel, state: AppState, name: string): Move[] {
-  const family = listFamily(state, name)
-  const steps = family.flatMap((process) => listSteps(model, state, process))
-  const timers = family.flatMap((process) => findNextTimer(process) ?? [])
+  const tree = listCallTree(state, name)
+  const steps = tree.flatMap((process) => listSteps(model, state, process))
+  const timers = tree.flatMap((process) => findNextTimer(process) ?? [])
   return [...steps, ...timers.map((timer) => ({ ...timer, at: state.now }))]
 }
 
-/** Identifies all that a family's future depends on, if it runs alone. */
+/** Returns a key for everything that a solo run depends on. */
 export function identifySolo(state: AppState, name: string): string {
-  return `${name} ${listFamily(state, name).map(({ id }) => id)} ${state.servers.map(({ id }) => id)} ${state.now}`
+  return `${name} ${listCallTree(state, name).map(({ id }) => id)} ${state.servers.map(({ id }) => id)} ${state.now}`
 }

@@ -1,44 +1,34 @@
 /**
- * Lists the moves of a state. Calls take any order, and these rules govern time:
- *
- * - While no call is under way, time passes freely, from one deadline or timer to the next. A request that hasn't started
- *   doesn't hold it up, and neither does a message that waits in a queue.
- * - A call may be slower than any sleep, unless the check assumes `fastCalls`.
- * - But only a pause takes the clock past a deadline in the middle of a request, unless the deadline is a moment away.
+ * Lists the moves of a state. The steps of different processes take any order, and `timeMoves.ts` has the rules of
+ * time.
  */
 import { findRootActor, isOrphan } from '../../base/app/names.ts'
 import type { FaultKind } from '../check/checkOptions.ts'
 import { SETUP } from '../check/readCheck.ts'
 import type { Call } from '../process/program.ts'
-import { applyMove } from './applyMove.ts'
+import { lookAhead } from './applyMove.ts'
 import type { AppModel } from './appModel.ts'
-import { DeadlineFinder, GRAIN_MS } from './deadlines.ts'
+import { DeadlineFinder } from './deadlines.ts'
 import { type Polling, PollingDetector } from './polling.ts'
 import { canCrash, type Firing, findNextTimer, isReceive, listSteps, listTimeouts } from './processMoves.ts'
 import type { Process } from './snapshots.ts'
 import type { AppState, Move } from './state.ts'
+import { isTimer } from './status.ts'
+import { listTimeMoves, type TimeContext, type Work } from './timeMoves.ts'
 
-export interface Schedule {
+export interface NextMoves {
+  /** Their order is fixed, because a replay path refers to them by position. */
   readonly moves: readonly Move[]
-  /** Whether the run may end here. Only faults, late calls and fruitless polls are left. */
+  /** Whether the run may end here, so that `atEnd` must hold. Only faults, late calls and fruitless polls are left. */
   readonly isSettled: boolean
 }
 
-/** The moves that need no fault, by how they relate to time. */
-interface Work {
-  /** These are under way, and hold up the clock. */
-  readonly urgent: Move[]
-  /** A message may wait in its queue for any time. */
-  readonly deliveries: Move[]
-  readonly timers: Firing[]
-  readonly polls: Move[]
-  readonly sleepingPolls: Move[]
-}
-
+/** Bounds a loop that would otherwise reach new states forever. A pass lists this among its assumptions. */
 const MAX_SPARE_ROUNDS = 1
-const CACHED_BYTES = 200
+const CACHE_ENTRY_BYTES = 200
 
-export class Scheduler {
+/** Use one for each search: its caches depend on the model's observables, and it notes what that search left out. */
+export class Scheduler implements TimeContext {
   readonly deadlines: DeadlineFinder
   /** The actors whose spare rounds have run out in some state. */
   readonly bounded = new Set<string>()
@@ -46,72 +36,118 @@ export class Scheduler {
   readonly timerRaces = new Map<number, boolean>()
   private readonly polling: PollingDetector
 
-  constructor(private readonly model: AppModel) {
+  constructor(readonly model: AppModel) {
     this.deadlines = new DeadlineFinder(model)
     this.polling = new PollingDetector(model)
   }
 
+  /** An estimate of the memory in use, for the search's limit. */
   get bytes(): number {
-    return (this.deadlines.known.size + this.polling.known.size) * CACHED_BYTES
+    return (this.deadlines.cache.size + this.polling.cache.size) * CACHE_ENTRY_BYTES
   }
 
-  schedule(state: AppState): Schedule {
-    const { check } = this.model
+  schedule(state: AppState): NextMoves {
     const { phase } = state.facts.values
     if (phase === undefined) return { moves: [{ kind: 'begin' }], isSettled: false }
     const work = this.listWork(state)
-    const needed = work.urgent.slice()
-    for (const move of work.deliveries) needed.push(move)
-    for (const request of state.facts.waiting) needed.push({ kind: 'start', request })
-    for (const move of this.listTimeMoves(state, work)) needed.push(move)
-    const hasAfterwards = check.afterwards.requests.length + check.afterwards.workers.length > 0
-    if (
-      needed.length === 0 &&
-      phase === 'race' &&
-      hasAfterwards &&
-      check.requests.every((request) => state.facts.getResult(request))
-    )
-      needed.push({ kind: 'afterwards' })
+    const required = this.listRequired(state, work)
 
+    // This runs for every state, and pushing in loops is faster than spreading.
     const moves: Move[] = []
     for (const abandoned of state.abandoned)
       if (abandoned.calls.length > 0) moves.push({ kind: 'arrive', abandoned })
-    const mayPause = needed.length + moves.length > 0
-    for (const move of needed) moves.push(move)
+    for (const move of required) moves.push(move)
+    // With nothing left to happen, a pause would delay nothing.
+    const mayPause = moves.length > 0
     for (const move of work.polls) moves.push(move)
-    if (!check.fastCalls || work.urgent.length === 0) for (const move of work.sleepingPolls) moves.push(move)
+    if (!this.model.check.fastCalls || work.urgent.length === 0)
+      for (const move of work.sleepingPolls) moves.push(move)
     if (phase !== 'setup') this.addFaults(moves, state, mayPause)
-    return { moves, isSettled: needed.length === 0 }
+    return { moves, isSettled: required.length === 0 }
+  }
+
+  limitRounds({ facts }: AppState, move: Move): Move[] {
+    if (move.kind !== 'fire' && move.kind !== 'send') return [move]
+    const { slot, operations } = move.process.snapshot
+    if (facts.count(`spareRounds ${slot}`) < MAX_SPARE_ROUNDS) return [{ ...move, isSpare: true }]
+    this.bounded.add(operations[move.index]!.actor)
+    return []
+  }
+
+  noteTimerRace({ process, index }: Firing, mayFire: boolean): void {
+    const { operations } = process.snapshot
+    const { actor, site } = operations[index]!
+    if (operations.some((other) => other.kind === 'call' && other.actor === actor))
+      this.timerRaces.set(site, mayFire || this.timerRaces.get(site) === true)
+  }
+
+  wakesAnyone(state: AppState, at: number): boolean {
+    const { urgent } = this.listWork(lookAhead(this.model, state, at))
+    return urgent.some((move) => move.kind !== 'act' || move.action.kind !== 'expire')
+  }
+
+  /** Returns the moves that keep a run from ending. */
+  private listRequired(state: AppState, work: Work): Move[] {
+    const required = work.urgent.slice()
+    for (const move of work.deliveries) required.push(move)
+    for (const request of state.facts.waiting) required.push({ kind: 'start', request })
+    for (const move of listTimeMoves(this, state, work)) required.push(move)
+    if (required.length === 0 && this.mayBeginAfterwards(state)) required.push({ kind: 'afterwards' })
+    return required
+  }
+
+  private mayBeginAfterwards({ facts }: AppState): boolean {
+    const { requests, afterwards } = this.model.check
+    return (
+      facts.values.phase === 'race' &&
+      afterwards.requests.length + afterwards.workers.length > 0 &&
+      requests.every((request) => facts.getResult(request) !== undefined)
+    )
   }
 
   private listWork(state: AppState): Work {
-    const { model } = this
-    const work: Work = { urgent: [], deliveries: [], timers: [], polls: [], sleepingPolls: [] }
-    for (const abandoned of state.abandoned)
-      if (
-        abandoned.calls.length === 0 ||
-        state.servers[abandoned.server]!.connections.includes(abandoned.channel)
-      )
-        work.urgent.push({ kind: 'close', abandoned })
+    const urgent = this.listServerSteps(state)
+    const work: Work = { urgent, deliveries: [], timers: [], polls: [], sleepingPolls: [] }
+    for (const process of listRunnable(state)) this.addProcessWork(work, state, process)
+    return work
+  }
+
+  /**
+   * Returns what the servers do for no waiting client: notice a closed connection, finish its statement, or expire
+   * something.
+   */
+  private listServerSteps(state: AppState): Move[] {
+    const steps: Move[] = []
+    for (const abandoned of state.abandoned) {
+      // Writes on a connection that holds nothing need no `close` to be lost, because a run may end without their
+      // `arrive`.
+      const holdsSomething = state.servers[abandoned.server]!.connections.includes(abandoned.channel)
+      if (holdsSomething || abandoned.calls.length === 0) steps.push({ kind: 'close', abandoned })
+    }
     for (let server = 0; server < state.servers.length; server++)
-      for (const action of model.servers[server]!.getMoment(state.servers[server]!, state.now).actions)
-        if (action.kind === 'expire' || isOrphan(action.target))
-          work.urgent.push({ kind: 'act', server, action })
+      for (const action of this.model.listActions(state, server))
+        if (action.kind === 'expire' || isOrphan(action.target)) steps.push({ kind: 'act', server, action })
+    return steps
+  }
+
+  private addProcessWork(work: Work, state: AppState, process: Process): void {
+    const { model } = this
+    const steps = listSteps(model, state, process)
+    const timer = findNextTimer(process)
+    if (steps.length === 0 && timer === null) return
+    const polling = this.polling.detect(state, process)
+    // Only the start of a fruitless round is optional. Once it has begun, it runs to its sleep or to the loop's head.
+    if (polling !== null && (polling.sleeps ? steps.length === 0 : process.snapshot.loopHead !== null))
+      return this.addPolls(work, state, polling, timer === null ? steps : [timer])
 
     const mayBacklog = model.isTimed && !model.check.fastCalls && state.facts.values.phase !== 'setup'
-    for (const process of listAwake(state)) {
-      const steps = listSteps(model, state, process)
-      const timer = findNextTimer(process)
-      const polling = steps.length > 0 || timer !== null ? this.polling.detect(state, process) : null
-      // A poll that has begun goes on until it sleeps.
-      if (polling !== null && (polling.sleeps ? steps.length === 0 : process.snapshot.loopHead !== null))
-        this.addPolls(work, state, polling, timer === null ? steps : [timer])
-      else {
-        for (const step of steps) (mayBacklog && isDelivery(step) ? work.deliveries : work.urgent).push(step)
-        if (timer !== null) (timer.at <= state.now ? work.urgent : work.timers).push(timer)
-      }
+    for (const step of steps) {
+      if (mayBacklog && isDelivery(step)) work.deliveries.push(step)
+      else work.urgent.push(step)
     }
-    return work
+    if (timer === null) return
+    if (timer.at <= state.now) work.urgent.push(timer)
+    else work.timers.push(timer)
   }
 
   private addPolls(work: Work, state: AppState, { isEndless }: Polling, moves: readonly Move[]): void {
@@ -120,87 +156,38 @@ export class Scheduler {
       else work.polls.push(move)
   }
 
-  private limitRounds({ facts }: AppState, move: Move): Move[] {
-    if (move.kind !== 'fire' && move.kind !== 'send') return [move]
-    const { slot, operations } = move.process.snapshot
-    if (facts.count(`spareRounds ${slot}`) < MAX_SPARE_ROUNDS) return [{ ...move, isSpare: true }]
-    this.bounded.add(operations[move.index]!.actor)
-    return []
-  }
-
-  private listTimeMoves(state: AppState, { urgent, deliveries, timers }: Work): Move[] {
-    const { check, isTimed } = this.model
-    const { now, facts } = state
-    if (!isTimed) return timers
-    const isQuiet = urgent.length === 0
-    if (!isQuiet && timers.length === 0 && now < GRAIN_MS) return []
-
-    const deadlines = this.deadlines.list(state)
-    const [deadline = Infinity] = deadlines
-    const isNear = deadline - GRAIN_MS <= now
-    const stop = isNear ? deadline : deadline - GRAIN_MS
-    const limit =
-      facts.waiting.length > 0 ? facts.count('beganAt') + (check.startWithinMs ?? Infinity) : Infinity
-    const soonest = Math.min(...timers.map(({ at }) => at))
-    const maySlowDown = !check.fastCalls && facts.values.phase !== 'setup'
-    const moves = timers.flatMap((timer): Move[] => {
-      if (maySlowDown) this.noteRace(timer, timer.at <= stop)
-      if (timer.at > Math.min(stop, limit)) return []
-      if (isQuiet && timer.at === soonest) return [timer]
-      if (!maySlowDown || (timer.at === stop && !isNear)) return []
-      return timer.process.snapshot.operations[timer.index]!.kind === 'interval'
-        ? this.limitRounds(state, timer)
-        : [timer]
-    })
-    const isAwaited = (): boolean =>
-      facts.waiting.length + deliveries.length + timers.length > 0 ||
-      deadlines.some((at) => this.wakesAnyone(state, at))
-    if (stop < soonest && stop <= limit && (isQuiet ? isAwaited() : isNear))
-      moves.push({ kind: 'wait', at: stop })
-    const start =
-      isQuiet && facts.waiting.length > 0 ? this.deadlines.findNextStart(state, deadlines) : Infinity
-    if (start < Math.min(stop, soonest) && start <= limit) moves.push({ kind: 'wait', at: start })
-    return moves
-  }
-
-  private noteRace({ process, index }: Firing, mayWin: boolean): void {
-    const { operations } = process.snapshot
-    const { actor, site } = operations[index]!
-    if (operations.some((other) => other.kind === 'call' && other.actor === actor))
-      this.timerRaces.set(site, mayWin || this.timerRaces.get(site) === true)
-  }
-
-  private wakesAnyone(state: AppState, at: number): boolean {
-    const later = applyMove({ model: this.model, observer: {}, isTrial: true }, state, { kind: 'wait', at })
-    return this.listWork(later).urgent.some((move) => move.kind !== 'act' || move.action.kind !== 'expire')
-  }
-
+  /** Appends every fault of each kind whose budget the run hasn't used up. */
   private addFaults(moves: Move[], state: AppState, mayPause: boolean): void {
     const { model } = this
-    const hasLeft = (kind: FaultKind): boolean => state.facts.count(kind) < model.check.faults[kind]
-    if (hasLeft('crashes'))
+    const hasBudget = (kind: FaultKind): boolean => state.facts.count(kind) < model.check.faults[kind]
+    if (hasBudget('crashes'))
       for (const process of state.processes)
         if (canCrash(model, process)) moves.push({ kind: 'crash', process })
-    if (hasLeft('timeouts'))
+    if (hasBudget('timeouts'))
       for (const process of state.processes) moves.push(...listTimeouts(model, state, process))
-    if (hasLeft('pauses') && model.isTimed && mayPause)
+    if (hasBudget('pauses') && model.isTimed && mayPause)
       for (const at of this.deadlines.listPauseEnds(state)) moves.push({ kind: 'pause', at })
-    if (hasLeft('duplicates'))
-      for (const [server, cached] of model.servers.entries())
-        for (const action of cached.getMoment(state.servers[server]!, state.now).actions)
+    if (hasBudget('duplicates'))
+      for (const server of model.servers.keys())
+        for (const action of model.listActions(state, server))
           if (action.isFault) moves.push({ kind: 'duplicate', server, action })
   }
 }
 
+/** Tells whether a move hands a queue's message to a consumer. */
 function isDelivery(move: Move): boolean {
   return move.kind === 'send' && isReceive(move.process.snapshot.operations[move.index] as Call)
 }
 
-/** During the setup, the workers run only while it sleeps. */
-function listAwake({ processes, facts }: AppState): readonly Process[] {
+/**
+ * Returns the processes that may take a step. That is all of them, except that workers yield to the setup unless it
+ * sleeps.
+ */
+function listRunnable({ processes, facts }: AppState): readonly Process[] {
   if (facts.values.phase !== 'setup') return processes
-  const own = processes.filter(({ snapshot }) =>
+  const setup = processes.filter(({ snapshot }) =>
     snapshot.actors.some((actor) => findRootActor(actor) === SETUP),
   )
-  return own.some(({ statuses }) => statuses.every((status) => typeof status === 'number')) ? processes : own
+  const isAsleep = setup.some(({ statuses }) => statuses.every(isTimer))
+  return isAsleep ? processes : setup
 }

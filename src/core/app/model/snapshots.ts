@@ -1,4 +1,7 @@
-/** Runs the application's code once for each state of a process and each event, and remembers what it did. */
+/**
+ * Runs the application's code once for each state of a process and each event, and remembers what it did. The result is
+ * a graph of snapshots and edges, which the search then walks without running any code.
+ */
 import { nameProcess } from '../../base/app/names.ts'
 import { sentence } from '../../base/localizableText.ts'
 import { estimateBytes } from '../../run/intern.ts'
@@ -14,75 +17,93 @@ import {
   type Program,
   type ReadInput,
 } from '../process/program.ts'
-import type { Settlement } from '../process/values.ts'
+import type { Status } from './status.ts'
 
-/** The state of a process between two events. */
+/**
+ * The state of a process's code between two events, when all of it waits. It holds no copy of the memory, because a
+ * suspended function can't be copied: `origin` says how to get there again.
+ */
 export interface Snapshot {
-  /** Its slot, which is an actor or a shared server, followed by `~` and the number of earlier processes there. */
+  /** The process's name, such as `ann~0`. All of its snapshots have the same one. */
   readonly name: string
   readonly slot: string
+  /** Whether several actors may run here, under `processes: 'one'`. A shared process outlives its actors. */
   readonly isShared: boolean
+  /** The calls and timers that it waits for, oldest first. */
   readonly operations: readonly Operation[]
+  /** The actors that have started here and not finished. */
   readonly actors: readonly string[]
+  /** The top-level variables that differ from those of a fresh process. */
   readonly changes: readonly ChangedVariable[]
-  /** Whether it has ever passed the head of a loop, and the state at one that it has just passed. */
+  /** Whether it has ever passed the head of a loop, and so may be polling. */
   readonly isLooping: boolean
+  /** Identifies its state at the head of a loop, if the event that led here passed one. */
   readonly loopHead: string | null
-  /** One way to rebuild it, and the number of events that this takes. */
-  readonly origin: {
-    readonly from: Snapshot
-    readonly event: ProcessEvent
-    readonly inputs: readonly InputValue[]
-  } | null
+  /** The step by which it was first reached. Null for a fresh process. */
+  readonly origin: Origin | null
+  /** The length of its chain of origins. */
   readonly depth: number
-  /** What follows a start, and what follows the reply to each operation. */
-  readonly branches: readonly Branches[]
-  readonly variants: Map<Status, Process>
+  /** The known edges: at 0 those of events that start an actor, and at `i + 1` those that settle operation `i`. */
+  readonly edges: readonly EdgeTree[]
+  /** Interns its processes, by their statuses. */
+  readonly processes: Map<string | number, Process>
 }
 
-/** The time at which a timer is due, or how far a call has got. `@` precedes the actor that is serving it. */
-export type Status = number | 'unsent' | 'sent' | typeof FROZEN | `@${string}` | Settlement
+/** Everything that determines one run of the code. */
+interface Origin {
+  readonly from: Snapshot
+  readonly event: ProcessEvent
+  /** What the code read while it handled the event, such as the clock, in order. */
+  readonly inputs: readonly InputValue[]
+}
 
-/** A snapshot, with the status of each of its operations. */
+/** A process as a global state contains it. Equal ones are the same object. */
 export interface Process {
   readonly id: number
   readonly snapshot: Snapshot
+  /** One for each of the snapshot's `operations`. */
   readonly statuses: readonly Status[]
 }
 
-/** A call that will get no reply, and a timer that won't fire. */
-export const FROZEN = 'frozen'
-
+/** What the code does with one event, until all of it waits again. */
 export interface Edge {
   readonly to: Snapshot
-  /** For each operation of `to`, its earlier index, or -1 if it is new. */
+  /** For each operation of `to`, its index in the previous snapshot, or -1 if it is new. */
   readonly kept: readonly number[]
   readonly effects: Effects
 }
 
 type InputValue = ReturnType<ReadInput>
-/** A decision tree, which branches wherever the code has read an input. */
-type Branches = Map<InputValue, Edge | { readonly input: Input; readonly branches: Branches }>
 
+/**
+ * A decision tree whose leaves are edges. Its first level is keyed by the event. If the code then reads an input, the
+ * next level is keyed by that input's value, and so on. So an edge is reused whenever the inputs that it read are equal.
+ */
+type EdgeTree = Map<InputValue, Edge | { readonly input: Input; readonly subtree: EdgeTree }>
+
+/** The number of live processes to keep. Beyond it, the oldest is dropped, and rebuilt if it is needed again. */
 const MAX_LIVE = 200
 const EDGE_BYTES = 2500
 
 export class Snapshots {
+  /** An estimate of the memory in use, for the search's limit. */
   bytes = 0
-  readonly byId = new Map<string, Snapshot>()
+  private readonly interned = new Map<string, Snapshot>()
+  /** The live processes that are still at their snapshots. Handling an event uses one up. */
   private readonly live = new Map<Snapshot, LiveProcess>()
-  private processes = 0
+  private nextProcessId = 0
 
   constructor(
     private readonly program: Program,
     private readonly checkName: string,
   ) {}
 
-  /** Returns a process that has loaded its modules and done nothing else. */
+  /** Returns the snapshot of a process that has loaded its modules and done nothing else. */
   getFresh(slot: string, restarts: number, isShared = false): Snapshot {
     const name = nameProcess(slot, restarts)
-    if (!this.byId.has(name))
-      this.byId.set(name, {
+    let fresh = this.interned.get(name)
+    if (fresh === undefined) {
+      fresh = {
         name,
         slot,
         isShared,
@@ -93,48 +114,57 @@ export class Snapshots {
         loopHead: null,
         origin: null,
         depth: 0,
-        branches: [new Map()],
-        variants: new Map(),
-      })
-    return this.byId.get(name)!
+        edges: [new Map()],
+        processes: new Map(),
+      }
+      this.interned.set(name, fresh)
+    }
+    return fresh
   }
 
+  /** Returns the same object for the same snapshot and equal statuses. */
   getProcess(snapshot: Snapshot, statuses: readonly Status[]): Process {
-    const key = statuses.length === 1 ? statuses[0]! : (statuses.join('\n') as Status)
-    let process = snapshot.variants.get(key)
+    const key = statuses.length === 1 ? statuses[0]! : statuses.join('\n')
+    let process = snapshot.processes.get(key)
     if (process === undefined) {
-      process = { id: this.processes++, snapshot, statuses }
-      snapshot.variants.set(key, process)
+      process = { id: this.nextProcessId++, snapshot, statuses }
+      snapshot.processes.set(key, process)
       this.bytes += estimateBytes('')
     }
     return process
   }
 
+  /**
+   * Returns what the code does with an event, and runs it only if no known edge applies. Either way, `readInput` is
+   * called exactly once for each input that the code reads, in order, so it may make choices.
+   */
   follow(from: Snapshot, event: ProcessEvent, readInput: ReadInput): Edge {
-    let branches = from.branches[event.kind === 'settle' ? event.index + 1 : 0]!
+    let tree = from.edges[event.kind === 'settle' ? event.index + 1 : 0]!
     let key: InputValue = event.kind === 'settle' ? event.reply : Object.values(event).join('\n')
     const inputs: InputValue[] = []
-    for (let known = branches.get(key); known !== undefined; known = branches.get(key)) {
+    for (let known = tree.get(key); known !== undefined; known = tree.get(key)) {
       if ('to' in known) return known
-      branches = known.branches
+      tree = known.subtree
       key = readInput(known.input)
       inputs.push(key)
     }
+    // The code first gets the inputs that were read on the way down. Each further one adds a level to the tree.
     let reads = 0
     const edge = this.run({ from, event, inputs }, (input) => {
       if (reads++ < inputs.length) return inputs[reads - 1]!
-      const fork = { input, branches: new Map() }
-      branches.set(key, fork)
-      branches = fork.branches
+      const subtree: EdgeTree = new Map()
+      tree.set(key, { input, subtree })
+      tree = subtree
       key = readInput(input)
       inputs.push(key)
       return key
     })
-    branches.set(key, edge)
+    tree.set(key, edge)
     return edge
   }
 
-  private run(origin: NonNullable<Snapshot['origin']>, readInput: ReadInput): Edge {
+  /** A snapshot that a problem has cut short isn't interned, because it could pass for a sound one. */
+  private run(origin: Origin, readInput: ReadInput): Edge {
     const { from, event } = origin
     const live = this.live.get(from) ?? this.rebuild(from)
     this.live.delete(from)
@@ -146,7 +176,7 @@ export class Snapshots {
     const key = JSON.stringify([id, operations, actors])
     this.bytes +=
       EDGE_BYTES + estimateBytes(key + JSON.stringify([event, effects.annotations, effects.finished]))
-    let to = this.byId.get(key)
+    let to = this.interned.get(key)
     if (to === undefined || effects.problem !== null) {
       const { loopHead } = effects
       to = {
@@ -158,22 +188,23 @@ export class Snapshots {
         changes: live.listChanges(),
         isLooping: from.isLooping || loopHead !== null,
         depth: from.depth + 1,
-        branches: Array.from({ length: operations.length + 1 }, () => new Map()),
-        variants: new Map(),
+        edges: Array.from({ length: operations.length + 1 }, () => new Map()),
+        processes: new Map(),
       }
-      if (effects.problem === null) this.keep(key, to, live)
+      if (effects.problem === null) this.intern(key, to, live)
     }
     return { to, kept: pending.map((one) => before.indexOf(one)), effects }
   }
 
-  private keep(key: string, snapshot: Snapshot, live: LiveProcess): void {
-    this.byId.set(key, snapshot)
+  private intern(key: string, snapshot: Snapshot, live: LiveProcess): void {
+    this.interned.set(key, snapshot)
     if (snapshot.operations.length > 0) this.live.set(snapshot, live)
     if (this.live.size > MAX_LIVE) this.live.delete(this.live.keys().next().value!)
   }
 
+  /** Replays a snapshot's history in a fresh copy of the modules. Throws an `AppProblem` if that ends elsewhere. */
   private rebuild(snapshot: Snapshot): LiveProcess {
-    const history: NonNullable<Snapshot['origin']>[] = []
+    const history: Origin[] = []
     for (let { origin } = snapshot; origin !== null; origin = origin.from.origin) history.unshift(origin)
     const live = new LiveProcess(this.program, snapshot.name, this.checkName, snapshot.isShared)
     for (const { event, inputs } of history) {

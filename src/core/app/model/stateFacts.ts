@@ -1,45 +1,61 @@
-/** The small facts of a state, such as the faults so far and each request's result. Equal sets of facts are the same object. */
+/** Interns the part of a global state that belongs to no process or server: its counters and its requests' results. */
 import type { FaultKind } from '../check/checkOptions.ts'
 import type { Settlement } from '../process/values.ts'
 
+/** The check's `setup` runs without faults, then its requests race, and then those of `afterwards`. */
 export type Phase = 'setup' | 'race' | 'afterwards'
 
+/** A fact that is missing hasn't been decided yet, or is a count of 0. Each `FaultKind` counts the faults so far. */
 type FactValues = { readonly [kind in FaultKind]: number } & {
   readonly phase: Phase
-  /** When the phase began, if the check needs to know. */
+  /** When the phase began. It is 0 unless the check has `startWithinMs`, so that it distinguishes no states in vain. */
   readonly beganAt: number
-  /** How far the clock moves each time that the application reads it. */
+  /** How far the clock moves each time that the application reads it: 1 or 0, chosen at the first reading of a run. */
   readonly tickMs: number
+  /** The message of `AppState.problem`. */
   readonly problem: string
   readonly [request: `result ${string}`]: 'waiting' | 'running' | Settlement
-  readonly [owner: `${'retries' | 'restarts' | 'draws' | 'spareRounds'} ${string}`]: number
+  /** How often a request's client has submitted it again. */
+  readonly [request: `retries ${string}`]: number
+  /** The number of earlier processes in a slot. */
+  readonly [slot: `restarts ${string}`]: number
+  /** The number of rounds that a slot's loop has run although the run didn't need them. */
+  readonly [slot: `spareRounds ${string}`]: number
+  /** The number of random values that a process has drawn, which determines its next one. */
+  readonly [process: `draws ${string}`]: number
 }
 
-type Counter = { [Key in keyof FactValues as FactValues[Key] extends number ? Key : never]: 0 }
+type CounterKey = keyof { [Key in keyof FactValues as FactValues[Key] extends number ? Key : never]: 0 }
 
+const RESULT_PREFIX = 'result '
+
+/** An immutable set of facts. Two with equal values are the same object, if they derive from the same empty one. */
 export class StateFacts {
   readonly id: number
-  /** The requests that have yet to start. */
+  /** The requests that have been submitted, and have yet to start. */
   readonly waiting: readonly string[]
-  /** Identifies the results so far. */
+  /** A key that differs whenever the requests' results do. */
   readonly results: string
-  private readonly next = new Map<string, Map<unknown, StateFacts>>()
+  /** Caches `with`, by its key and then its value. */
+  private readonly successors = new Map<string, Map<unknown, StateFacts>>()
 
   constructor(
     readonly values: Partial<FactValues> = {},
-    private readonly all = new Map<string, StateFacts>(),
+    /** The table that all related sets share. */
+    private readonly interned = new Map<string, StateFacts>(),
   ) {
-    this.id = all.size
-    const results = Object.entries(values).filter(([key]) => key.startsWith('result '))
+    this.id = interned.size
+    const results = Object.entries(values).filter(([key]) => key.startsWith(RESULT_PREFIX))
     this.waiting = results.flatMap(([key, result]) =>
-      result === 'waiting' ? key.slice('result '.length) : [],
+      result === 'waiting' ? key.slice(RESULT_PREFIX.length) : [],
     )
     this.results = results.join()
-    all.set(identify(values), this)
+    interned.set(identify(values), this)
   }
 
+  /** The number of related sets that exist so far. */
   get distinct(): number {
-    return this.all.size
+    return this.interned.size
   }
 
   /** Returns undefined until the request has ended. */
@@ -48,20 +64,20 @@ export class StateFacts {
     return result === 'waiting' || result === 'running' ? undefined : result
   }
 
-  count(key: keyof Counter): number {
+  count(key: CounterKey): number {
     return this.values[key] ?? 0
   }
 
-  add(key: keyof Counter, amount = 1): StateFacts {
+  add(key: CounterKey, amount = 1): StateFacts {
     return this.with(key, this.count(key) + amount)
   }
 
   with<Key extends keyof FactValues>(key: Key, value: FactValues[Key]): StateFacts {
-    const byValue = this.next.get(key) ?? this.next.set(key, new Map()).get(key)!
+    const byValue = this.successors.get(key) ?? this.successors.set(key, new Map()).get(key)!
     let facts = byValue.get(value)
     if (facts === undefined) {
       const values = { ...this.values, [key]: value }
-      facts = this.all.get(identify(values)) ?? new StateFacts(values, this.all)
+      facts = this.interned.get(identify(values)) ?? new StateFacts(values, this.interned)
       byValue.set(value, facts)
     }
     return facts

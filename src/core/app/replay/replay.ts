@@ -7,7 +7,7 @@ import { listSuccessors } from '../model/applyMove.ts'
 import { type AppModel, retryAfterRefinement } from '../model/appModel.ts'
 import type { Draft } from '../model/draft.ts'
 import { Scheduler } from '../model/scheduler.ts'
-import type { AppState, Move, Unusual } from '../model/state.ts'
+import type { AppState, Move, UnusualChoice } from '../model/state.ts'
 import type { Call } from '../process/program.ts'
 import { decode } from '../process/values.ts'
 import { Judge, listStuck } from '../search/invariants.ts'
@@ -25,7 +25,7 @@ export class Replay {
   readonly states: AppState[]
   readonly recorder: Recorder
   private readonly scheduler: Scheduler
-  private readonly unusual = new Set<Unusual>()
+  private readonly unusual = new Set<UnusualChoice>()
 
   constructor(
     readonly model: AppModel,

@@ -4,7 +4,7 @@ import { SETUP } from '../check/readCheck.ts'
 import type { AppModel } from '../model/appModel.ts'
 import type { ServerState } from '../model/cachedServer.ts'
 import type { Edge } from '../model/snapshots.ts'
-import type { AppState, Observer, Unusual } from '../model/state.ts'
+import type { AppState, Observer, UnusualChoice } from '../model/state.ts'
 import type { StateFacts } from '../model/stateFacts.ts'
 import type { Call } from '../process/program.ts'
 import type { Settlement } from '../process/values.ts'
@@ -27,7 +27,7 @@ export class Evidence {
   readonly edges = new Map<Edge, Reply | null>()
   readonly inspections = new Map<string, Inspection>()
   readonly faults = new Set<FaultKind>()
-  readonly choices = new Set<Unusual>()
+  readonly choices = new Set<UnusualChoice>()
   readonly endings = new Set<StateFacts>()
   /** For each server, its states after the setup, and those in which a run has ended. */
   readonly serverStates: Set<ServerState>[]

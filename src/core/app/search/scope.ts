@@ -96,7 +96,7 @@ export function listOmissions(
 
 /** Lists what has multiplied the states, each with its remedy. */
 export function explainSize({ model, evidence, statesByFaults }: AppSearch): LocalizableText[] {
-  const { app, check, times } = model
+  const { app, check, timeIds } = model
   const snapshots = [...new Set([...evidence.edges.keys()].map(({ to }) => to))].filter(
     ({ operations }) => operations.length > 0,
   )
@@ -123,7 +123,7 @@ export function explainSize({ model, evidence, statesByFaults }: AppSearch): Loc
     !check.fastCalls &&
       snapshots.some(({ operations }) => operations[0]!.kind === 'timeout') &&
       sentence`a sleep may end at any moment; ${data('fastCalls: true')} assumes that it waits for other calls`,
-    times.size > MANY_TIMES && sentence`the clock has had ${grouped(times.size)} values`,
+    timeIds.size > MANY_TIMES && sentence`the clock has had ${grouped(timeIds.size)} values`,
     check.processes === 'one' && sentence`in one process, each order of replies is a state of its own`,
     evidence.choices.size > 0 &&
       sentence`the servers have choices: ${joined([...evidence.choices].map(describeUnusual), '; ')}`,
