@@ -1,31 +1,31 @@
 /** Chooses a run to show for a check that holds. It follows the order of a bug, and otherwise makes the requests overlap. */
-import { findLeastRecent, type Option, type Walk } from './walk.ts'
+import { findLeastRecent, type ManualRun, type MoveOption } from './manualRun.ts'
 
 const MAX_STEPS = 200
 
 /** `guide` has the moves of a counterexample to a similar check. Those that are impossible here are left out. */
-export function walkExample(walk: Walk, guide: readonly Option[]): void {
-  walk.finishSetup()
-  for (const wanted of guide) if (!isPreliminary(wanted)) imitate(walk, wanted)
-  const identify = (option: Option): string => walk.model.listIds(option.state).join()
-  const seen = new Set(walk.taken.map(identify))
-  while (!walk.replay.isSettled && walk.taken.length < MAX_STEPS) {
-    const options = walk.listOptions().filter(({ isFault }) => !isFault)
+export function playExample(run: ManualRun, guide: readonly MoveOption[]): void {
+  run.finishSetup()
+  for (const wanted of guide) if (!isPreliminary(wanted)) imitate(run, wanted)
+  const identify = (option: MoveOption): string => run.model.listIds(option.state).join()
+  const seen = new Set(run.taken.map(identify))
+  while (!run.replay.isSettled && run.taken.length < MAX_STEPS) {
+    const options = run.listOptions().filter(({ isFault }) => !isFault)
     const novel = options.filter((option) => !seen.has(identify(option)))
     // Time passes only when nobody can make progress.
     const busy = novel.filter(({ move }) => move.kind !== 'wait' && move.kind !== 'fire')
-    const option = [busy, novel, options].map((some) => findLeastRecent(some, walk.taken)).find(Boolean)
+    const option = [busy, novel, options].map((some) => findLeastRecent(some, run.taken)).find(Boolean)
     if (option === undefined) return
     seen.add(identify(option))
-    walk.take(option)
+    run.take(option)
   }
 }
 
-function imitate(walk: Walk, wanted: Option): void {
-  const takeOwn = (fits: (option: Option) => boolean): boolean => {
-    const option = walk.listOptions().find((one) => one.actor === wanted.actor && fits(one))
-    if (option !== undefined) walk.take(option)
-    return option !== undefined && walk.taken.length < MAX_STEPS
+function imitate(run: ManualRun, wanted: MoveOption): void {
+  const takeOwn = (fits: (option: MoveOption) => boolean): boolean => {
+    const option = run.listOptions().find((one) => one.actor === wanted.actor && fits(one))
+    if (option !== undefined) run.take(option)
+    return option !== undefined && run.taken.length < MAX_STEPS
   }
   while (takeOwn(isPreliminary));
   takeOwn(({ move }) => move.kind === wanted.move.kind)
@@ -33,11 +33,11 @@ function imitate(walk: Walk, wanted: Option): void {
 }
 
 /** A fix often adds or removes these moves, so they don't count when two runs are aligned. */
-function isPreliminary(option: Option): boolean {
+function isPreliminary(option: MoveOption): boolean {
   const { move, call } = option
   return move.kind === 'start' || (move.kind === 'send' && call?.role === 'begin') || isContinuation(option)
 }
 
-function isContinuation({ move }: Option): boolean {
+function isContinuation({ move }: MoveOption): boolean {
   return move.kind === 'act' && move.action.kind === 'continue'
 }

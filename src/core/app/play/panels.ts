@@ -26,7 +26,7 @@ interface DataTable {
 
 interface Row {
   readonly cells: readonly string[]
-  readonly remark?: LocalizableText
+  readonly note?: LocalizableText
 }
 
 export type DataTables = readonly DataTable[]
@@ -71,15 +71,15 @@ function readTables(model: AppModel, state: AppState, server: number, findOwner:
   const toCells = (row: unknown): string[] =>
     Object.values(row as object).map((value) => (value === null ? 'NULL' : quoteValue(value)))
   return Object.entries(cached.view(state.servers[server]!, state.now) as Tables).map(([name, rows]) => {
-    const drafts = uncommitted.filter(({ table, before, after }) => table === name && (before ?? after))
+    const written = uncommitted.filter(({ table, before, after }) => table === name && (before ?? after))
     return {
       title: sentence`table ${hasSeveral ? `${cached.declaration.name}.${name}` : name}`,
-      columns: Object.keys(rows[0] ?? drafts[0]?.after ?? {}),
+      columns: Object.keys(rows[0] ?? written[0]?.after ?? {}),
       isData: true,
       rows: rows.map((row) => ({ cells: toCells(row) })),
-      uncommitted: drafts.map(({ connection, before, after }) => ({
+      uncommitted: written.map(({ connection, before, after }) => ({
         cells: toCells(after ?? before),
-        remark:
+        note:
           after === null
             ? sentence`uncommitted: ${findOwner(connection)} deletes it`
             : sentence`uncommitted: only ${findOwner(connection)} sees it`,
@@ -91,7 +91,7 @@ function readTables(model: AppModel, state: AppState, server: number, findOwner:
 function readKeys(name: string, { keys, ttl }: RedisView): DataTable {
   const rows = Object.entries(keys).map(([key, value]) => ({
     cells: [key, quoteValue(value)],
-    ...(Object.hasOwn(ttl, key) && { remark: sentence`expires in ${wordDuration(ttl[key]!)}` }),
+    ...(Object.hasOwn(ttl, key) && { note: sentence`expires in ${wordDuration(ttl[key]!)}` }),
   }))
   return createTable(data(name), ['key', 'value'], rows)
 }
@@ -101,9 +101,9 @@ function readMessages(name: string, { pending, deadLetters }: QueueState, findOw
   const rows = [
     ...pending.map((message) => ({
       cells: toCells(message),
-      ...(message.holder !== null && { remark: sentence`delivered to ${findOwner(message.holder)}` }),
+      ...(message.holder !== null && { note: sentence`delivered to ${findOwner(message.holder)}` }),
     })),
-    ...deadLetters.map((message) => ({ cells: toCells(message), remark: sentence`dead letter` })),
+    ...deadLetters.map((message) => ({ cells: toCells(message), note: sentence`dead letter` })),
   ]
   return createTable(sentence`queue ${name}`, ['id', 'message'], rows)
 }
@@ -124,35 +124,31 @@ function showTable(table: DataTable, earlier: DataTable): View {
   const gone = subtract(earlier.rows, table.rows)
   const fresh = subtract(table.rows, earlier.rows)
   const rows = table.rows.map((row): TableCell[] => {
-    if (!fresh.includes(row)) return showRow(row, 'plain', row.remark)
+    if (!fresh.includes(row)) return showRow(row, 'plain', row.note)
     const index = gone.findIndex(({ cells }) => cells[0] === row.cells[0])
-    if (index < 0) return showRow(row, 'accent', row.remark ?? label('new'))
+    if (index < 0) return showRow(row, 'accent', row.note ?? label('new'))
     const [{ cells: before }] = gone.splice(index, 1) as [Row]
     const replaced = before.filter((text, i) => text !== row.cells[i]).join(', ')
-    return showRow(row, 'accent', row.remark ?? sentence`was ${replaced}`)
+    return showRow(row, 'accent', row.note ?? sentence`was ${replaced}`)
   })
   rows.push(
     ...gone.map((row) => showRow(row, 'dim', label('removed'))),
-    ...table.uncommitted.map((row) => showRow(row, 'warn', row.remark)),
+    ...table.uncommitted.map((row) => showRow(row, 'warn', row.note)),
   )
   if (rows.length === 0) return linesView(toned('dim', label('empty')))
   const columns = table.columns.length > 0 ? table.columns : earlier.columns
-  const hasRemarks = rows.some((cells) => cells.length > columns.length)
+  const hasNotes = rows.some((cells) => cells.length > columns.length)
   return {
     kind: 'table',
     isData: table.isData,
-    columns: hasRemarks ? [...columns, ''] : columns,
-    rows: rows.map((cells) => (hasRemarks && cells.length === columns.length ? [...cells, data('')] : cells)),
+    columns: hasNotes ? [...columns, ''] : columns,
+    rows: rows.map((cells) => (hasNotes && cells.length === columns.length ? [...cells, data('')] : cells)),
   }
 }
 
-function showRow(
-  { cells }: Row,
-  tone: NonNullable<TableCell['tone']>,
-  remark?: LocalizableText,
-): TableCell[] {
+function showRow({ cells }: Row, tone: NonNullable<TableCell['tone']>, note?: LocalizableText): TableCell[] {
   const values = cells.map((text) => ({ ...data(text), tone }))
-  return remark === undefined ? values : [...values, { ...remark, tone: tone === 'plain' ? 'dim' : tone }]
+  return note === undefined ? values : [...values, { ...note, tone: tone === 'plain' ? 'dim' : tone }]
 }
 
 /** A table without a key may have equal rows, so each of the `others` cancels only one. */

@@ -6,12 +6,12 @@ import { FAULT_KINDS } from '../check/checkOptions.ts'
 import { countFaults, describeUnusual } from '../check/faultWords.ts'
 import { type App, AppModel, retryAfterRefinement } from '../model/appModel.ts'
 import { AppProblem } from '../process/program.ts'
-import { Judge } from '../search/invariants.ts'
+import { InvariantEvaluator } from '../search/invariants.ts'
 import { findViolation } from '../search/searchApp.ts'
-import { walkExample } from './example.ts'
-import { type Option, Walk } from './walk.ts'
+import { playExample } from './example.ts'
+import { ManualRun, type MoveOption } from './manualRun.ts'
 
-interface Judgment {
+interface RunOutcome {
   readonly outcome: Outcome
   readonly invariant: string | null
 }
@@ -33,9 +33,9 @@ export function showRun(app: App, results: readonly AppResult[], index: number):
   const bugs = results.flatMap((result, i) => (result.verdict.kind === 'violated' ? i : []))
   const bug = bugs.findLast((i) => i < index) ?? bugs[0]
   const guide = bug === undefined ? null : follow(app, bug, results[bug]!.replayPath)
-  const walk = new Walk(new AppModel(app, app.checks[index]!, replayPath.observables))
-  walkExample(walk, guide?.taken.slice(guide.frames[0]?.step) ?? [])
-  return playPath(app, index, walk.replayPath)
+  const run = new ManualRun(new AppModel(app, app.checks[index]!, replayPath.observables))
+  playExample(run, guide?.taken.slice(guide.frames[0]?.step) ?? [])
+  return playPath(app, index, run.replayPath)
 }
 
 /**
@@ -43,57 +43,57 @@ export function showRun(app: App, results: readonly AppResult[], index: number):
  * from the given one, so continue from that.
  */
 export function playPath(app: App, index: number, replayPath: ReplayPath): Playback {
-  let walk = follow(app, index, replayPath)
+  let run = follow(app, index, replayPath)
   let { length: observables } = replayPath.observables
   for (;;) {
-    const { outcome, invariant } = judge(walk)
-    const options = outcome.kind === 'open' || outcome.kind === 'ended' ? walk.listOptions() : []
-    if (walk.model.observables.size === observables)
+    const { outcome, invariant } = findOutcome(run)
+    const options = outcome.kind === 'open' || outcome.kind === 'ended' ? run.listOptions() : []
+    if (run.model.observables.size === observables)
       return {
-        replayPath: walk.replayPath,
-        race: walk.replay.record(invariant),
-        frames: walk.frames,
+        replayPath: run.replayPath,
+        race: run.replay.record(invariant),
+        frames: run.frames,
         outcome,
-        ...groupMoves(walk, options),
+        ...groupMoves(run, options),
       }
-    observables = walk.model.observables.size
-    walk = repeatAfterRefinement(walk)
+    observables = run.model.observables.size
+    run = repeatAfterRefinement(run)
   }
 }
 
-function follow(app: App, index: number, { observables, choices }: ReplayPath): Walk {
-  const walk = new Walk(new AppModel(app, app.checks[index]!, observables))
-  for (const choice of choices) walk.take(walk.listOptions()[choice]!)
-  walk.finishSetup()
-  return walk
+function follow(app: App, index: number, { observables, choices }: ReplayPath): ManualRun {
+  const run = new ManualRun(new AppModel(app, app.checks[index]!, observables))
+  for (const choice of choices) run.take(run.listOptions()[choice]!)
+  run.finishSetup()
+  return run
 }
 
 /**
  * A search that stopped at a violation may not have reached the code that reads the clock, say. A model that gains
  * such an observable has more moves, so the run is made again by name, as far as it is still possible.
  */
-function repeatAfterRefinement({ model, taken, frames }: Walk): Walk {
-  const walk = new Walk(new AppModel(model.app, model.check, [...model.observables]))
-  walk.finishSetup()
+function repeatAfterRefinement({ model, taken, frames }: ManualRun): ManualRun {
+  const run = new ManualRun(new AppModel(model.app, model.check, [...model.observables]))
+  run.finishSetup()
   for (const { text, actor, state } of taken.slice(frames[0]?.step))
     for (;;) {
-      const own = walk.listOptions().filter((option) => option.actor === actor)
+      const own = run.listOptions().filter((option) => option.actor === actor)
       const same = own.filter((option) => option.text.text === text.text)
       const match = same.find((option) => option.state.picks.join() === state.picks.join()) ?? same[0]
       const option = match ?? own.find(({ move }) => move.kind === 'start' || move.kind === 'act')
-      if (option === undefined) return walk
-      walk.take(option)
+      if (option === undefined) return run
+      run.take(option)
       if (option === match) break
     }
-  return walk
+  return run
 }
 
-function judge({ model, replay }: Walk): Judgment {
+function findOutcome({ model, replay }: ManualRun): RunOutcome {
   try {
     if (replay.state.problem !== null) throw replay.state.problem
     const { isSettled } = replay
     const invariant = retryAfterRefinement(() =>
-      findViolation(model, new Judge(model), replay.state, isSettled),
+      findViolation(model, new InvariantEvaluator(model), replay.state, isSettled),
     )
     if (invariant !== undefined) return reportViolation(invariant)
     if (!isSettled) return { outcome: { kind: 'open' }, invariant: null }
@@ -106,23 +106,23 @@ function judge({ model, replay }: Walk): Judgment {
   }
 }
 
-function reportViolation(invariant: string): Judgment {
+function reportViolation(invariant: string): RunOutcome {
   return { outcome: { kind: 'violated', text: sentence`${invariant} is violated` }, invariant }
 }
 
 function groupMoves(
-  walk: Walk,
-  options: readonly Option[],
+  run: ManualRun,
+  options: readonly MoveOption[],
 ): Pick<Playback, 'moves' | 'faults' | 'faultsLeft'> {
-  const { replayPath, model, replay } = walk
-  const toMove = (option: Option): NamedMove => ({
+  const { replayPath, model, replay } = run
+  const toMove = (option: MoveOption): NamedMove => ({
     text: option.text,
-    note: annotate(walk, option, options),
+    note: annotate(run, option, options),
     actor: option.actor,
     place: option.place,
     replayPath: { ...replayPath, choices: [...replayPath.choices, option.choice] },
   })
-  const rank = ({ actor }: Option): number => (actor === null ? Infinity : model.rankSlot(actor))
+  const rank = ({ actor }: MoveOption): number => (actor === null ? Infinity : model.rankSlot(actor))
   const sorted = options.toSorted((a, b) => (rank(a) === rank(b) ? 0 : rank(a) - rank(b)))
   const faults = Map.groupBy(sorted.filter(({ isFault }) => isFault).map(toMove), ({ actor }) => actor)
   const left = FAULT_KINDS.map((kind) => [kind, model.check.faults[kind] - replay.state.facts.count(kind)])
@@ -134,9 +134,13 @@ function groupMoves(
 }
 
 /** Warns of a lock, and distinguishes the options that have the same text. */
-function annotate(walk: Walk, option: Option, options: readonly Option[]): LocalizableText | null {
-  const waiting = walk.listWaits(walk.replay.state).map(({ connection }) => connection)
-  const wait = walk.listWaits(option.state).find(({ connection }) => !waiting.includes(connection))
+function annotate(
+  run: ManualRun,
+  option: MoveOption,
+  options: readonly MoveOption[],
+): LocalizableText | null {
+  const waiting = run.listWaits(run.replay.state).map(({ connection }) => connection)
+  const wait = run.listWaits(option.state).find(({ connection }) => !waiting.includes(connection))
   const alike = options.filter(({ text }) => text.text === option.text.text)
   const notes = [
     ...(wait === undefined || option.isFault ? [] : [sentence`will wait for ${wait.holder}`]),

@@ -6,7 +6,7 @@ import { reject } from '../refusal.ts'
 import { type Answer, fail, ServerError } from '../simulatedServer.ts'
 import { findBlocker, listDeadlocked } from './deadlocks.ts'
 import { SUSPEND } from './execution.ts'
-import { keepsSnapshot, releaseSnapshot, revealDrafts } from './snapshots.ts'
+import { keepsSnapshot, releaseSnapshot, revealOwnWrites } from './snapshots.ts'
 import { SESSION_DEPTH, type Session } from './state.ts'
 import { continueStatement, type SqlCommand, startStatement } from './statements.ts'
 import { requireHealthy, runSet, runTransactionCommand } from './transactionControl.ts'
@@ -58,7 +58,7 @@ export function attempt({ state, replies }: Step, session: Session, work: () => 
   if (session.isOrphan) return endTransaction(state, owner, SESSION_DEPTH)
   replies.push({ to: owner, ...answer })
   if (!session.isExplicit) return endTransaction(state, owner, 0)
-  revealDrafts(state, owner)
+  revealOwnWrites(state, owner)
   if (!keepsSnapshot(session)) releaseSnapshot(state, owner)
 }
 

@@ -24,7 +24,7 @@ export function listActions({ sessions }: PostgresState, now: number): Action[] 
 /** Any stored time in the future may be the end of a lease. */
 export function listDeadlines({ tables }: Catalog, state: PostgresState, now: number): number[] {
   const stored = [...tables.values()].flatMap(({ id, columns }) =>
-    state.tables[id]!.flatMap(({ committed, drafts }) => [committed, drafts.at(-1)?.tuple]).flatMap(
+    state.tables[id]!.flatMap(({ committed, uncommitted }) => [committed, uncommitted.at(-1)?.tuple]).flatMap(
       (tuple) => tuple?.filter((_, i) => columns[i]!.type.category === 'time') ?? [],
     ),
   )
@@ -45,9 +45,9 @@ export function viewTables({ tables }: Catalog, state: PostgresState): Tables {
 }
 
 export function inspectActivity({ tables }: Catalog, state: PostgresState): Activity {
-  const uncommitted = [...tables.values()].flatMap(({ id, name, columns }) =>
-    state.tables[id]!.filter(({ drafts }) => drafts.length > 0).map(({ committed, drafts }) => {
-      const { owner, tuple } = drafts.at(-1)!
+  const written = [...tables.values()].flatMap(({ id, name, columns }) =>
+    state.tables[id]!.filter((row) => row.uncommitted.length > 0).map(({ committed, uncommitted }) => {
+      const { owner, tuple } = uncommitted.at(-1)!
       return {
         connection: owner,
         table: name,
@@ -57,7 +57,7 @@ export function inspectActivity({ tables }: Catalog, state: PostgresState): Acti
     }),
   )
   return {
-    uncommitted,
+    uncommitted: written,
     waits: state.waiting.map((connection) => ({ connection, blockedBy: findBlocker(state, connection)! })),
   }
 }

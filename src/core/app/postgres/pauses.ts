@@ -54,7 +54,7 @@ export function pauseBeforeCommit(execution: Execution): void {
   const { running, session, step, state, owner } = execution
   if (session.isExplicit || !running.pausesBeforeCommit) return
   const holdsAnything = state.tables.some((rows) =>
-    rows.some(({ locks, drafts }) => [...locks, ...drafts].some((one) => one.owner === owner)),
+    rows.some(({ locks, uncommitted }) => [...locks, ...uncommitted].some((one) => one.owner === owner)),
   )
   if (holdsAnything || step.database.pauses === 'always' || session.isolation === 'serializable')
     pause(execution)

@@ -64,11 +64,11 @@ export function trackWrite(
   if (own === undefined) return
   own.hasWritten = true
   own.writes = [...own.writes, { table: id, before, after, depth: execution.depth }]
-  meetPredicateLocks(execution, false)
+  checkPredicateLocks(execution, false)
 }
 
 /** A write meets the locks on its table first, and those on an index only when it enters that index. */
-export function meetPredicateLocks(execution: Execution, isIndexed: boolean): void {
+export function checkPredicateLocks(execution: Execution, isIndexed: boolean): void {
   const own = findSerializable(execution.state, execution.owner)
   if (own === undefined) return
   if (own.isDoomed) failSerialization()

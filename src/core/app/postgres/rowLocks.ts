@@ -32,8 +32,8 @@ function findHolder({ locks }: Row, owner: string, mode: LockMode): RowLock | un
 
 /** On its way from a conflicting version to the newest, even FOR KEY SHARE waits for a writer that it meets. */
 function findWriterAhead({ owner, choose }: Execution, row: Row, mode: LockMode): Owned | undefined {
-  const draft = row.drafts.find((one) => one.owner !== owner)
-  return draft && isOvertaken(row, owner, mode) && choose?.(2, 'extraWait') === 1 ? draft : undefined
+  const version = row.uncommitted.find((one) => one.owner !== owner)
+  return version && isOvertaken(row, owner, mode) && choose?.(2, 'extraWait') === 1 ? version : undefined
 }
 
 /**
@@ -55,7 +55,8 @@ export function lockVisible(
     if (!waitsFirst) failConcurrentUpdate()
   }
   // While it follows a row to a newer version, FOR KEY SHARE ignores NOWAIT and SKIP LOCKED.
-  const isFollowing = mode === 'keyShare' && (findStale(row, owner) ?? row.drafts[0])?.isRekeyed === false
+  const isFollowing =
+    mode === 'keyShare' && (findStale(row, owner) ?? row.uncommitted[0])?.isRekeyed === false
   return lockLatest(execution, table, id, mode, isFollowing ? 'wait' : policy)
 }
 

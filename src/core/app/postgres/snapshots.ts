@@ -13,21 +13,21 @@ export function keepsSnapshot({ isolation }: Session): boolean {
   return isolation !== 'read committed'
 }
 
-export function isWrittenBy({ drafts }: Row, owner: string): boolean {
-  return drafts.length > 0 && drafts[0]!.owner === owner
+export function isWrittenBy({ uncommitted }: Row, owner: string): boolean {
+  return uncommitted.length > 0 && uncommitted[0]!.owner === owner
 }
 
 /** Returns the version in the connection's snapshot. */
 export function readVisible(row: Row, owner: string): Tuple | null {
   const version =
-    row.drafts.findLast((draft) => draft.owner === owner && !draft.isFresh) ??
+    row.uncommitted.findLast((one) => one.owner === owner && !one.isFresh) ??
     row.older.find((one) => one.owner === owner)
   return version === undefined ? row.committed : version.tuple
 }
 
 /** Returns the version that a new snapshot would see. Writes and constraints act on this one. */
 export function readLatest(row: Row, owner: string): Tuple | null {
-  return isWrittenBy(row, owner) ? row.drafts.at(-1)!.tuple : row.committed
+  return isWrittenBy(row, owner) ? row.uncommitted.at(-1)!.tuple : row.committed
 }
 
 /** Returns the version in the connection's snapshot, if another transaction has replaced it since. */
@@ -35,8 +35,8 @@ export function findStale(row: Row, owner: string): OlderVersion | undefined {
   return isWrittenBy(row, owner) ? undefined : row.older.find((one) => one.owner === owner)
 }
 
-/** Makes a transaction's drafts the committed versions. */
-export function publishDrafts(state: PostgresState, writer: string): void {
+/** Makes a transaction's latest uncommitted versions the committed ones. */
+export function commitVersions(state: PostgresState, writer: string): void {
   const readers = state.sessions.filter(
     (session) =>
       session.owner !== writer &&
@@ -47,16 +47,17 @@ export function publishDrafts(state: PostgresState, writer: string): void {
     for (const { owner } of readers)
       if (findStale(row, owner) === undefined)
         row.older = addByOwner(row.older, { owner, tuple: row.committed, isRekeyed: false })
-    if (row.drafts.some(({ isRekeyed }) => isRekeyed))
+    if (row.uncommitted.some(({ isRekeyed }) => isRekeyed))
       row.older = row.older.map((one) => ({ ...one, isRekeyed: true }))
-    row.committed = row.drafts.at(-1)!.tuple
+    row.committed = row.uncommitted.at(-1)!.tuple
   })
 }
 
 /** Lets the transaction's next statement see what this one has written. */
-export function revealDrafts(state: PostgresState, owner: string): void {
+export function revealOwnWrites(state: PostgresState, owner: string): void {
   visitRows(state, (row) => {
-    if (isWrittenBy(row, owner)) row.drafts = row.drafts.with(-1, { ...row.drafts.at(-1)!, isFresh: false })
+    if (isWrittenBy(row, owner))
+      row.uncommitted = row.uncommitted.with(-1, { ...row.uncommitted.at(-1)!, isFresh: false })
   })
 }
 

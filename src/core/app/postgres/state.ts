@@ -34,7 +34,7 @@ export interface Row {
   /** The versions that open snapshots still see. */
   older: readonly OlderVersion[]
   /** The uncommitted versions, oldest first. They all belong to one transaction, since it holds a lock. */
-  drafts: readonly Draft[]
+  uncommitted: readonly UncommittedVersion[]
   locks: readonly RowLock[]
 }
 
@@ -45,7 +45,7 @@ export interface OlderVersion {
   readonly isRekeyed: boolean
 }
 
-export interface Draft extends Owned {
+export interface UncommittedVersion extends Owned {
   readonly tuple: Tuple | null
   readonly isRekeyed: boolean
   /** The number of unique indexes that this version has entered. */

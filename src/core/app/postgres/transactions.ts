@@ -1,6 +1,6 @@
 /** Begins and ends transactions and their savepoints. */
 import { commitSerializable, findSerializable, releaseSerializable } from './serializability.ts'
-import { publishDrafts, releaseSnapshot } from './snapshots.ts'
+import { commitVersions, releaseSnapshot } from './snapshots.ts'
 import type { Owned, PostgresState, Session } from './state.ts'
 import { addByOwner, type Step, visitRows } from './workingCopy.ts'
 
@@ -28,14 +28,14 @@ export function beginTransaction({ state, database, now }: Step, owner: string):
 export function commit(state: PostgresState, owner: string): void {
   const serializable = findSerializable(state, owner)
   if (serializable !== undefined) commitSerializable(state, serializable)
-  publishDrafts(state, owner)
+  commitVersions(state, owner)
 }
 
 /** Drops a connection's drafts and locks from `depth` on. Their waiters wake up, and race each other for the rows. */
 export function release(state: PostgresState, owner: string, depth: number): void {
   const isKept = (item: Owned): boolean => item.owner !== owner || item.depth < depth
   visitRows(state, (row) => {
-    if (row.drafts.length > 0) row.drafts = row.drafts.filter(isKept)
+    if (row.uncommitted.length > 0) row.uncommitted = row.uncommitted.filter(isKept)
     if (row.locks.length > 0) row.locks = row.locks.filter(isKept)
   })
   state.advisoryLocks = state.advisoryLocks.filter(isKept)
@@ -65,7 +65,7 @@ export function mergeSavepoints(state: PostgresState, owner: string, depth: numb
   const lower = <Item extends Owned>(item: Item): Item =>
     item.owner === owner && item.depth > depth ? { ...item, depth } : item
   visitRows(state, (row) => {
-    row.drafts = row.drafts.map(lower)
+    row.uncommitted = row.uncommitted.map(lower)
     row.locks = row.locks.map(lower)
   })
   state.advisoryLocks = state.advisoryLocks.map(lower)

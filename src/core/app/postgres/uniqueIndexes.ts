@@ -10,7 +10,7 @@ import { isSame } from '../sql/values/compare.ts'
 import type { Tuple } from '../sql/values/types.ts'
 import type { Execution } from './execution.ts'
 import { pause } from './pauses.ts'
-import { meetPredicateLocks } from './predicateLocks.ts'
+import { checkPredicateLocks } from './predicateLocks.ts'
 import { isWrittenBy, readLatest } from './snapshots.ts'
 import type { Row } from './state.ts'
 
@@ -50,12 +50,12 @@ function findDuplicate(
   const hasKey = matchKey(execution, index, tuple)
   return execution.listRows(table).findIndex((row, id) => {
     if (id === ownId) return false
-    if (row.drafts.length === 0 || isWrittenBy(row, execution.owner))
+    if (row.uncommitted.length === 0 || isWrittenBy(row, execution.owner))
       return hasKey(readLatest(row, execution.owner))
     const position = table.uniqueIndexes.indexOf(index)
     const writer = hasKey(row.committed)
-      ? row.drafts[0]
-      : row.drafts.find((draft) => draft.indexed > position && hasKey(draft.tuple))
+      ? row.uncommitted[0]
+      : row.uncommitted.find((version) => version.indexed > position && hasKey(version.tuple))
     return writer !== undefined && execution.waitFor(writer, 'uniqueKey')
   })
 }
@@ -64,11 +64,11 @@ function findDuplicate(
 function canDeadlock(
   execution: Execution,
   statement: Insert | Modification,
-  { drafts, committed }: Row,
+  { uncommitted, committed }: Row,
   index: UniqueIndex,
 ): boolean {
-  const { tuple, indexed } = drafts.at(-1)!
-  const before = drafts.at(-2)?.tuple ?? committed
+  const { tuple, indexed } = uncommitted.at(-1)!
+  const before = uncommitted.at(-2)?.tuple ?? committed
   if (tuple === null || computeKey(execution, index, tuple) === null) return false
   if (before !== null) return !matchKey(execution, index, tuple)(before)
   // A speculative insert has had its pause, and nobody else uses a key that has just been generated.
@@ -82,17 +82,17 @@ function canDeadlock(
 export function enterIndexes(execution: Execution, statement: Insert | Modification, id: number): void {
   const { table } = statement
   const row = execution.listRows(table)[id]!
-  for (const index of table.uniqueIndexes.slice(row.drafts.at(-1)!.indexed)) {
-    const draft = row.drafts.at(-1)!
+  for (const index of table.uniqueIndexes.slice(row.uncommitted.at(-1)!.indexed)) {
+    const version = row.uncommitted.at(-1)!
     if (canDeadlock(execution, statement, row, index)) pause(execution)
-    if (draft.tuple !== null && findDuplicate(execution, table, index, draft.tuple, id) >= 0) {
-      meetPredicateLocks(execution, false)
+    if (version.tuple !== null && findDuplicate(execution, table, index, version.tuple, id) >= 0) {
+      checkPredicateLocks(execution, false)
       failDuplicate(index)
     }
-    row.drafts = row.drafts.with(-1, { ...draft, indexed: draft.indexed + 1 })
+    row.uncommitted = row.uncommitted.with(-1, { ...version, indexed: version.indexed + 1 })
     execution.running.hasPaused = false
   }
-  meetPredicateLocks(execution, true)
+  checkPredicateLocks(execution, true)
 }
 
 /**
@@ -107,7 +107,7 @@ export function findConflict(execution: Execution, { table, arbiters }: Insert, 
   const isTaken = (index: UniqueIndex): boolean =>
     execution
       .listRows(table)
-      .flatMap((row) => [readLatest(row, owner), row.drafts.at(-1)?.tuple ?? null])
+      .flatMap((row) => [readLatest(row, owner), row.uncommitted.at(-1)?.tuple ?? null])
       .some(matchKey(execution, index, tuple))
   if (running.isSpeculative && arbiters.some(isTaken)) {
     for (const index of others) if (findDuplicate(execution, table, index, tuple) >= 0) failDuplicate(index)

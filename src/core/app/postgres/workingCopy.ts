@@ -70,8 +70,8 @@ export function addByOwner<Item extends { readonly owner: string }>(
 /** Sorts the rows and removes the dead ones, unless a running statement refers to them by position. */
 export function canonicalize(state: PostgresState): PostgresState {
   if (state.sessions.some(({ running }) => running !== null)) return state
-  const isNeeded = ({ committed, older, drafts }: Row): boolean =>
-    committed !== null || older.length + drafts.length > 0
+  const isNeeded = ({ committed, older, uncommitted }: Row): boolean =>
+    committed !== null || older.length + uncommitted.length > 0
   state.tables = state.tables.map((rows) => rows.filter(isNeeded).sort(compareRows))
   return state
 }
@@ -96,7 +96,7 @@ export function renameOwner(state: PostgresState, from: string, to: string): voi
     item.owner === from ? { ...item, owner: to } : item
   visitRows(state, (row) => {
     row.older = row.older.map(rename)
-    row.drafts = row.drafts.map(rename)
+    row.uncommitted = row.uncommitted.map(rename)
     row.locks = row.locks.map(rename)
   })
   for (const { running } of state.sessions) if (running?.wait) running.wait = rename(running.wait)

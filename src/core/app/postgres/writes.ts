@@ -29,8 +29,8 @@ export function runWrite(execution: Execution, statement: Insert | Modification)
       : modifyRow(execution, statement, match)
     if (running.writtenId === null) return
     enterIndexes(execution, statement, running.writtenId)
-    const { drafts, committed } = execution.listRows(table)[running.writtenId]!
-    environment.tuples[slot] = drafts.at(-1)!.tuple ?? drafts.at(-2)?.tuple ?? committed
+    const { uncommitted, committed } = execution.listRows(table)[running.writtenId]!
+    environment.tuples[slot] = uncommitted.at(-1)!.tuple ?? uncommitted.at(-2)?.tuple ?? committed
     running.output = [...running.output, project(outputs, environment)]
   })
   checkForeignKeys(execution, table)
@@ -60,14 +60,14 @@ function modifyRow(execution: Execution, statement: Modification, seen: Match): 
   // PostgreSQL checks the constraints on the snapshot's version before it waits, and on the newest one afterward.
   pauseBeforeRow(execution)
   running.proposed ??= propose(tuple!)
-  if (hasFreshDraft(row, owner) || !lock(tuple!, running.proposed)) return null
-  if (findStale(row, owner) === undefined) return addDraft(execution, table, id, running.proposed)
+  if (isWrittenByStatement(row, owner) || !lock(tuple!, running.proposed)) return null
+  if (findStale(row, owner) === undefined) return addVersion(execution, table, id, running.proposed)
 
   const newest = row.committed!
   if (!recheck(execution, query, seen, seen.with(0, { slot, id, tuple: newest }))) return null
   const after = propose(newest)
   lock(newest, after)
-  return addDraft(execution, table, id, after)
+  return addVersion(execution, table, id, after)
 }
 
 function insertRow(execution: Execution, statement: Insert, [input]: Match): number | null {
@@ -81,9 +81,9 @@ function insertRow(execution: Execution, statement: Insert, [input]: Match): num
   pauseBeforeRow(execution)
   const conflict = findConflict(execution, statement, running.proposed)
   if (conflict >= 0) return resolveConflict(execution, statement, conflict)
-  const count = execution.listRows(table).push({ committed: null, older: [], drafts: [], locks: [] })
+  const count = execution.listRows(table).push({ committed: null, older: [], uncommitted: [], locks: [] })
   if (count > MAX_ROWS) exceedLimit(sentence`${MAX_ROWS} rows in a table`)
-  return addDraft(execution, table, count - 1, running.proposed)
+  return addVersion(execution, table, count - 1, running.proposed)
 }
 
 /** ON CONFLICT acts on the newest version, even if that is not in the statement's snapshot. */
@@ -91,7 +91,7 @@ function resolveConflict(execution: Execution, { table, slot, upsert }: Insert, 
   const { running, environment, session, owner } = execution
   const row = execution.listRows(table)[id]!
   if (upsert !== null) {
-    if (hasFreshDraft(row, owner))
+    if (isWrittenByStatement(row, owner))
       fail('21000', 'ON CONFLICT DO UPDATE command cannot affect row a second time')
     const mode = chooseMode(table, (key) => upsert.assignments.some(({ column }) => column === key))
     if (mode === 'update') requireAllPauses(execution)
@@ -105,12 +105,12 @@ function resolveConflict(execution: Execution, { table, slot, upsert }: Insert, 
   environment.tuples[slot] = before
   environment.tuples[upsert.excludedSlot] = running.proposed
   if (!isTrue(upsert.where, environment)) return null
-  return addDraft(execution, table, id, assign(execution, table, upsert.assignments, before))
+  return addVersion(execution, table, id, assign(execution, table, upsert.assignments, before))
 }
 
 /** A join may find a row twice, but a statement writes it only once. */
-function hasFreshDraft(row: Row, owner: string): boolean {
-  return isWrittenBy(row, owner) && row.drafts.at(-1)!.isFresh
+function isWrittenByStatement(row: Row, owner: string): boolean {
+  return isWrittenBy(row, owner) && row.uncommitted.at(-1)!.isFresh
 }
 
 /** Only changing a column that a foreign key could refer to needs the strongest lock. */
@@ -143,14 +143,14 @@ function checkRow({ environment }: Execution, table: Table, tuple: Tuple): Tuple
   return tuple
 }
 
-function addDraft(execution: Execution, table: Table, id: number, tuple: Tuple | null): number {
+function addVersion(execution: Execution, table: Table, id: number, tuple: Tuple | null): number {
   const { owner, depth } = execution
   const row = execution.listRows(table)[id]!
   execution.keepTimestamp()
   trackWrite(execution, table, readLatest(row, owner), tuple)
   queueForeignKeyChecks(execution, table, row, tuple)
   const isRekeyed = row.locks.some(({ mode }) => mode === 'update')
-  row.drafts = [...row.drafts, { owner, depth, tuple, isRekeyed, indexed: 0, isFresh: true }]
+  row.uncommitted = [...row.uncommitted, { owner, depth, tuple, isRekeyed, indexed: 0, isFresh: true }]
   execution.running.hasPaused = false
   return id
 }

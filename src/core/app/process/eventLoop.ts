@@ -42,7 +42,7 @@ export class EventLoop implements Context {
   site = NO_SITE
   /** What the process is running. An `invariant` and an `api` may do things that an `application` may not. */
   role: 'loading' | 'application' | 'invariant' | 'api' = 'loading'
-  /** Identifies the state of the process: a hash of its inputs, which `Loop` shortens. */
+  /** Identifies the state of the process: a hash of its inputs, which `LoopTracker` shortens. */
   id: string
   effects = new Effects()
   readonly heap = new Heap()
@@ -52,7 +52,7 @@ export class EventLoop implements Context {
   readonly ticks: Job[] = []
   readonly connections = new Set<string>()
   /** Promises are numbered in the order of their creation. */
-  promises = 0
+  promiseCount = 0
   /** The numbers of the promises whose waiters have changed. */
   readonly touched: number[] = []
   readonly unhandled = new Map<object, { readonly error: unknown; readonly site: number }>()

@@ -3,7 +3,7 @@ import { data, sentence } from '../../base/localizableText.ts'
 import { type EventLoop, getLoop } from './eventLoop.ts'
 import { formatValue } from './formatValue.ts'
 import { isObject } from './heap.ts'
-import { Loop } from './loop.ts'
+import { LoopTracker } from './loop.ts'
 import { findPromiseNumber, refuseUnawaited, SyncPromise } from './syncPromise.ts'
 
 const NO_ARGUMENTS: readonly never[] = Object.freeze([])
@@ -37,13 +37,13 @@ export const HOOKS = {
   reveal(object: object, readFields: () => unknown): void {
     getLoop().heap.reveal(object, readFields)
   },
-  enterLoop: (): Loop => new Loop(getLoop()),
+  enterLoop: (): LoopTracker => new LoopTracker(getLoop()),
   inspectError: (error: unknown): void => getLoop().inspectError(error),
   intend(error: unknown): unknown {
     if (isObject(error)) getLoop().intended.add(error)
     return error
   },
-  countPromises: (): number => getLoop().promises,
+  countPromises: (): number => getLoop().promiseCount,
   /** An older promise may be a cached one, whose presence is worth testing. */
   test(olderPromises: number, condition: unknown): unknown {
     return (findPromiseNumber(condition) ?? -1) >= olderPromises ? refuseUnawaited() : condition

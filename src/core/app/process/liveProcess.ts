@@ -11,7 +11,7 @@ import { type Declarations, getDeclarations } from './declarations.ts'
 import { EventLoop } from './eventLoop.ts'
 import { formatValue } from './formatValue.ts'
 import { getClasses } from './globals.ts'
-import { Loop } from './loop.ts'
+import { LoopTracker } from './loop.ts'
 import { type ChangedVariable, ModuleMemory } from './moduleMemory.ts'
 import {
   type Command,
@@ -42,7 +42,7 @@ export class LiveProcess {
   private readonly declarations: Declarations
   private memory!: ModuleMemory
   /** A process that has nothing to do consists only of its memory, like a loop at its head. */
-  private readonly rests: Loop
+  private readonly idleStates: LoopTracker
   private worker: string | null = null
 
   /** Throws an `AppProblem` if the top level fails. */
@@ -55,7 +55,7 @@ export class LiveProcess {
     const loop = new EventLoop(program, name, isShared)
     this.loop = loop
     this.declarations = getDeclarations(loop)
-    this.rests = new Loop(loop, null)
+    this.idleStates = new LoopTracker(loop, null)
     loop.findPrototype = (type) => this.findPrototype(type)
     loop.run(() => program.evaluate())
     loop.run(() => {
@@ -88,8 +88,8 @@ export class LiveProcess {
     loop.beginEvent(JSON.stringify(event), readInput)
     loop.run(() => this.dispatch(event))
     if (event.kind === 'api') loop.run(() => this.saveFields(event.server))
-    const isAtRest = loop.pending.length === 0 && this.actors.size === 0
-    if (isAtRest && (loop.isShared || this.worker !== null)) loop.run(() => this.rest())
+    const isIdle = loop.pending.length === 0 && this.actors.size === 0
+    if (isIdle && (loop.isShared || this.worker !== null)) loop.run(() => this.becomeIdle())
     return loop.effects
   }
 
@@ -159,9 +159,9 @@ export class LiveProcess {
   }
 
   /** A worker's next round waits for everything that the last one has started. */
-  private rest(): void {
+  private becomeIdle(): void {
     const { loop, worker } = this
-    this.rests.passHead()
+    this.idleStates.passHead()
     if (worker === null) return
     loop.switchTo({ actor: worker, site: NO_SITE })
     startTimer('round', () => {

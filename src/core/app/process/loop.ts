@@ -9,17 +9,17 @@ import type { EventLoop, Pending } from './eventLoop.ts'
 import type { HeapImage, Variable } from './heap.ts'
 import type { Effects } from './program.ts'
 
-interface Base {
+interface Baseline {
   readonly id: string
   readonly image: HeapImage
   readonly variables: readonly Variable[]
   readonly pending: readonly Pending[]
-  readonly promises: number
+  readonly promiseCount: number
   readonly touched: number
 }
 
-export class Loop {
-  private base: Base | null = null
+export class LoopTracker {
+  private baseline: Baseline | null = null
 
   /** While `firstEvent` lasts, the loop's callers may not have suspended yet. It is null for a process at rest. */
   constructor(
@@ -33,31 +33,31 @@ export class Loop {
     const { heap, effects } = events
     if (effects === this.firstEvent || events.jobs.length + events.ticks.length > 0) return
     const counters = readCounters ? [{ name: '', read: readCounters }] : []
-    const takeImage = ({ variables, image }: Base): HeapImage =>
+    const takeImage = ({ variables, image }: Baseline): HeapImage =>
       heap.takeImage([...variables, ...counters], image, true)
-    let image = this.base !== null && this.hasRunAlone(this.base) ? takeImage(this.base) : null
+    let image = this.baseline !== null && this.hasRunAlone(this.baseline) ? takeImage(this.baseline) : null
     if (image === null || image.isPartial) {
-      this.base = {
+      this.baseline = {
         id: events.id,
         image: heap.takeImage([...heap.variables, ...counters], null, true),
         variables: [...heap.variables],
         pending: [...events.pending],
-        promises: events.promises,
+        promiseCount: events.promiseCount,
         touched: events.touched.length,
       }
-      image = takeImage(this.base)
+      image = takeImage(this.baseline)
     }
-    events.id = this.base!.id
+    events.id = this.baseline!.id
     events.remember(`${image.values} ${image.contents.join('\n')} ${[...events.connections].sort()}`)
     effects.loopHead = events.id
   }
 
-  private hasRunAlone({ pending, promises, touched }: Base): boolean {
+  private hasRunAlone({ pending, promiseCount, touched }: Baseline): boolean {
     const { events } = this
     if (this.firstEvent === null) return true
     return (
       isSameList(pending, events.pending) &&
-      events.touched.slice(touched).every((number) => number >= promises)
+      events.touched.slice(touched).every((number) => number >= promiseCount)
     )
   }
 }

@@ -14,7 +14,7 @@ export class SyncPromise {
   #status: 'pending' | 'fulfilled' | 'rejected' = 'pending'
   #value: unknown
   readonly #waiters: Job[] = []
-  readonly #number = getLoop().promises++
+  readonly #number = getLoop().promiseCount++
 
   static {
     findPromiseNumber = (value) => (isObject(value) && #number in value ? value.#number : null)

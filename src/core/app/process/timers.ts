@@ -3,7 +3,7 @@ import { refuse } from '../refusal.ts'
 import { requireValid } from '../requireOptions.ts'
 import { getLoop, type Pending } from './eventLoop.ts'
 import { isObject } from './heap.ts'
-import { Loop } from './loop.ts'
+import { LoopTracker } from './loop.ts'
 import type { Effects, Timer } from './program.ts'
 import { SyncPromise } from './syncPromise.ts'
 
@@ -35,9 +35,9 @@ export function startTimer(
   const wanted = Math.trunc(Number(delay))
   const ms = wanted > 0 && wanted <= MAX_DELAY_MS ? wanted : 0
   const timer: Timer = { kind, ms, actor: loop.actor, site: loop.site }
-  if (kind !== 'round') excuseJitter(loop.effects)
+  if (kind !== 'round') allowJitter(loop.effects)
   const handle = new Timeout()
-  const repeats = new Loop(loop)
+  const repeats = new LoopTracker(loop)
   const fire = (): void => {
     if (kind === 'interval') {
       repeats.passHead(() => args)
@@ -51,7 +51,7 @@ export function startTimer(
 }
 
 /** A random delay is harmless, because a sleep may end at any time anyway. But the value must not have chosen a branch. */
-function excuseJitter(effects: Effects): void {
+function allowJitter(effects: Effects): void {
   if (effects.comparisonsAtRandom !== effects.comparisons) return
   effects.randomAt = null
   effects.comparisonsAtRandom = null

@@ -22,7 +22,7 @@ import { ask } from './askAgain.ts'
 import { describeCall, describeResult, describeRows, locateSite, quoteValue } from './describeCall.ts'
 
 /** A call that has reached its server. */
-interface Sent {
+interface SentCall {
   /** The index of its event. */
   readonly index: number
   readonly call: Call
@@ -46,7 +46,7 @@ interface Change {
 
 export class Recorder implements Observer {
   readonly events: RaceEvent[] = []
-  private readonly calls: Sent[] = []
+  private readonly calls: SentCall[] = []
   private readonly changes: Change[] = []
   /** The index of the BEGIN of each channel that has a transaction open. */
   private readonly transactions = new Map<string, number>()
@@ -56,7 +56,7 @@ export class Recorder implements Observer {
   private move: Move = { kind: 'begin' }
   private step = 0
   /** The call that the server is working on. */
-  private running: Sent | undefined
+  private running: SentCall | undefined
 
   constructor(private readonly model: AppModel) {
     this.state = model.empty
@@ -314,7 +314,7 @@ export class Recorder implements Observer {
   }
 
   /** Looks for a write that a statement has missed while it ran, or since its transaction began. */
-  private explainOldAnswer(read: Sent): void {
+  private explainOldAnswer(read: SentCall): void {
     const since = this.transactions.get(read.channel) ?? read.index
     const seesOwnRows = this.calls.some(
       ({ channel, index, hasWritten, described }) =>
@@ -334,7 +334,7 @@ export class Recorder implements Observer {
   }
 
   /** Asks a read again, before and after a change. Returns whether the answers differ. */
-  private compareAnswers(read: Sent, { by, server, states }: Change): boolean {
+  private compareAnswers(read: SentCall, { by, server, states }: Change): boolean {
     if (read.call.server !== server) return false
     const [before, after] = states.map((state) => ask(this.model, this.state, state, read.call))
     if (before === after || !before || !after) return false
@@ -350,11 +350,11 @@ export class Recorder implements Observer {
     return true
   }
 
-  private findLatest(channel: string): Sent | undefined {
+  private findLatest(channel: string): SentCall | undefined {
     return this.calls.findLast((sent) => sent.channel === stripOrphanMarks(channel))
   }
 
-  private findSent({ actor, site, command }: Call, reply: Settlement | null): Sent | undefined {
+  private findSent({ actor, site, command }: Call, reply: Settlement | null): SentCall | undefined {
     return this.calls.findLast(
       (sent) =>
         sent.call.actor === actor &&

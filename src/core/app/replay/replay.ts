@@ -10,7 +10,7 @@ import { Scheduler } from '../model/scheduler.ts'
 import type { AppState, Move, UnusualChoice } from '../model/state.ts'
 import type { Call } from '../process/program.ts'
 import { decode } from '../process/values.ts'
-import { Judge, listStuck } from '../search/invariants.ts'
+import { InvariantEvaluator, listStuck } from '../search/invariants.ts'
 import { isRacing } from '../search/searchApp.ts'
 import { describeCall, describeResult, locateSite, quoteValue } from './describeCall.ts'
 import { Recorder } from './recorder.ts'
@@ -92,10 +92,10 @@ export class Replay {
     const readings = new Map<string, Reading>()
     const add = (reading: Reading): void => void readings.set(JSON.stringify(reading), reading)
     const asked = new Map<string, Call>()
-    const judge = new Judge(this.model)
+    const evaluator = new InvariantEvaluator(this.model)
     // The first evaluation finds out whose memory the invariant needs.
-    judge.evaluate(this.state, invariant, {})
-    judge.evaluate(this.state, invariant, {
+    evaluator.evaluate(this.state, invariant, {})
+    evaluator.evaluate(this.state, invariant, {
       readResult: (name, value) => add({ kind: 'result', name, value: quoteValue(decode(value)) }),
       readField: (server, name, value) =>
         add({ kind: 'field', name: `${servers[server]!.name}.${name}`, value: quoteValue(decode(value)) }),
@@ -106,7 +106,7 @@ export class Replay {
         if (call.role === undefined) add({ kind: 'call', call, result: describeResult(call, reply) })
       },
     })
-    const { variables } = judge.reads.get(invariant)!
+    const { variables } = evaluator.reads.get(invariant)!
     for (const { snapshot } of this.state.processes)
       for (const { name, value } of snapshot.slot === SHARED_SLOT ? snapshot.changes : [])
         if (variables.has(name) && value !== null) add({ kind: 'field', name, value })

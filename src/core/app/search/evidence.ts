@@ -10,48 +10,48 @@ import type { Call } from '../process/program.ts'
 import type { Settlement } from '../process/values.ts'
 
 /** What one invariant has looked at. */
-export interface Inspection {
-  readonly edges: Map<Edge, Reply | null>
+export interface InvariantEvidence {
+  readonly edges: Map<Edge, AnsweredCall | null>
   /** The values of each result and field. */
   readonly results: Map<string, Set<string>>
   readonly fields: Map<string, Set<string>>
 }
 
-export interface Reply {
+export interface AnsweredCall {
   readonly call: Call
   readonly reply: Settlement
 }
 
 export class Evidence {
   /** Each stretch of the application's code that has run, with the reply that resumed it. */
-  readonly edges = new Map<Edge, Reply | null>()
-  readonly inspections = new Map<string, Inspection>()
+  readonly edges = new Map<Edge, AnsweredCall | null>()
+  readonly byInvariant = new Map<string, InvariantEvidence>()
   readonly faults = new Set<FaultKind>()
   readonly choices = new Set<UnusualChoice>()
-  readonly endings = new Set<StateFacts>()
+  readonly finalFacts = new Set<StateFacts>()
   /** For each server, its states after the setup, and those in which a run has ended. */
   readonly serverStates: Set<ServerState>[]
-  readonly lastStates: Set<ServerState>[]
+  readonly finalServerStates: Set<ServerState>[]
   hasBranched = false
   readonly observer: Observer = trackEdges(this.edges)
 
   constructor({ servers }: AppModel) {
     this.serverStates = servers.map(() => new Set())
-    this.lastStates = servers.map(() => new Set())
+    this.finalServerStates = servers.map(() => new Set())
   }
 
   addState({ servers, facts }: AppState, isSettled: boolean): void {
-    if (isSettled) this.endings.add(facts)
+    if (isSettled) this.finalFacts.add(facts)
     servers.forEach((state, i) => {
       this.serverStates[i]!.add(state)
-      if (isSettled) this.lastStates[i]!.add(state)
+      if (isSettled) this.finalServerStates[i]!.add(state)
     })
   }
 
   observeInvariant(name: string): Observer {
-    if (!this.inspections.has(name))
-      this.inspections.set(name, { edges: new Map(), results: new Map(), fields: new Map() })
-    const { edges, results, fields } = this.inspections.get(name)!
+    if (!this.byInvariant.has(name))
+      this.byInvariant.set(name, { edges: new Map(), results: new Map(), fields: new Map() })
+    const { edges, results, fields } = this.byInvariant.get(name)!
     return {
       ...trackEdges(edges),
       readResult: (request, value) => addTo(results, request, value),
@@ -60,7 +60,7 @@ export class Evidence {
   }
 
   listResults(request: string): Settlement[] {
-    return [...new Set([...this.endings].flatMap((facts) => facts.getResult(request) ?? []))]
+    return [...new Set([...this.finalFacts].flatMap((facts) => facts.getResult(request) ?? []))]
   }
 
   /** Lists the edges after the setup. */
@@ -69,7 +69,7 @@ export class Evidence {
   }
 }
 
-function trackEdges(edges: Map<Edge, Reply | null>): Observer {
+function trackEdges(edges: Map<Edge, AnsweredCall | null>): Observer {
   return {
     ran(edge, call, reply) {
       if (!edges.has(edge)) edges.set(edge, call?.kind === 'call' ? { call, reply: reply! } : null)

@@ -7,43 +7,43 @@ import type { ChangedVariable } from '../process/moduleMemory.ts'
 import { AppProblem, type Command, type Warning } from '../process/program.ts'
 import { decode, encode, stripOutcome } from '../process/values.ts'
 import { listTargets } from '../replay/describeCall.ts'
-import type { Inspection, Reply } from './evidence.ts'
+import type { AnsweredCall, InvariantEvidence } from './evidence.ts'
 import type { AppSearch } from './searchApp.ts'
 
 const UNDEFINED = encode(undefined)
 const TYPE_NAMES = ['string', 'number', 'boolean', 'object', 'undefined', 'bigint']
 
 export function listInvariantWarnings(search: AppSearch): Warning[] {
-  const contents = listData(search)
-  return [...search.evidence.inspections].flatMap(([name, inspection]) => {
-    const sites = [...search.judge.reads.get(name)!.sites]
-    const subject: Subject = {
+  const contents = collectContents(search)
+  return [...search.evidence.byInvariant].flatMap(([name, observed]) => {
+    const sites = [...search.evaluator.reads.get(name)!.sites]
+    const context: InvariantContext = {
       search,
       name,
-      inspection,
+      observed,
       sites,
       site: sites[0] ?? search.model.check.site,
       contents,
     }
-    const edges = [...inspection.edges.keys()]
+    const edges = [...observed.edges.keys()]
     const precise = [
       ...edges.flatMap(({ effects }) => effects.warnings),
-      ...findUndefinedResults(subject),
-      ...findMissingKeys(subject),
-      ...findUnknownWords(subject),
-      ...findForeignMemory(search, name).map((variable) => warnOfForeignMemory(subject, variable.name)),
+      ...findUndefinedResults(context),
+      ...findMissingKeys(context),
+      ...findUnknownWords(context),
+      ...findForeignMemory(search, name).map((variable) => warnOfForeignMemory(context, variable.name)),
     ]
     // The weaker signs also appear when a fix has removed what the invariant looks for.
     return precise.length > 0 || isShownToFail(name, search.model.app.checks)
       ? precise
-      : [...findMismatches(subject), ...findBlindness(subject)]
+      : [...findMismatches(context), ...findConstantInputs(context)]
   })
 }
 
-interface Subject {
+interface InvariantContext {
   readonly search: AppSearch
   readonly name: string
-  readonly inspection: Inspection
+  readonly observed: InvariantEvidence
   readonly sites: readonly number[]
   readonly site: number
   readonly contents: readonly Contents[]
@@ -52,7 +52,7 @@ interface Subject {
 /** For each table, key or field of a server, the values that it has had. */
 type Contents = Map<string, Set<string>>
 
-function listData({ model, evidence }: AppSearch): Contents[] {
+function collectContents({ model, evidence }: AppSearch): Contents[] {
   return model.servers.map((server, i) => {
     const states = new Set([...evidence.serverStates[i]!].map((state) => server.getCommitted(state)))
     const contents: Contents = new Map()
@@ -71,11 +71,11 @@ function listData({ model, evidence }: AppSearch): Contents[] {
   })
 }
 
-function findUndefinedResults({ search, name, inspection, site }: Subject): Warning[] {
-  return [...inspection.results.keys()].flatMap((request) => {
+function findUndefinedResults({ search, name, observed, site }: InvariantContext): Warning[] {
+  return [...observed.results.keys()].flatMap((request) => {
     const results = search.evidence.listResults(request)
     if (!results.every((result) => stripOutcome(result) === UNDEFINED || isFaultReply(result))) return []
-    const asksForErrors = [...search.judge.reads.get(name)!.variables].includes('Error')
+    const asksForErrors = [...search.evaluator.reads.get(name)!.variables].includes('Error')
     return asksForErrors
       ? []
       : {
@@ -85,8 +85,8 @@ function findUndefinedResults({ search, name, inspection, site }: Subject): Warn
   })
 }
 
-function findMissingKeys({ search, name, inspection, contents }: Subject): Warning[] {
-  return listReplies(inspection).flatMap(({ call }) => {
+function findMissingKeys({ search, name, observed, contents }: InvariantContext): Warning[] {
+  return listAnsweredCalls(observed).flatMap(({ call }) => {
     const server = search.model.app.servers[call.server]!
     const [missing] =
       server.kind === 'redis' && call.isRead
@@ -102,14 +102,14 @@ function findMissingKeys({ search, name, inspection, contents }: Subject): Warni
 }
 
 /** A word that only an invariant mentions is probably misspelled. */
-function findUnknownWords({ search, name, sites, contents }: Subject): Warning[] {
-  const { model, evidence, judge } = search
+function findUnknownWords({ search, name, sites, contents }: InvariantContext): Warning[] {
+  const { model, evidence, evaluator } = search
   const all = model.app.program.sites
   const ran = new Set([...evidence.edges.keys()].flatMap(({ effects }) => [...effects.sites]))
-  const judging = new Set(
-    [...judge.reads.values()].flatMap((reads) => [...reads.sites]).filter((site) => !ran.has(site)),
+  const invariantSites = new Set(
+    [...evaluator.reads.values()].flatMap((reads) => [...reads.sites]).filter((site) => !ran.has(site)),
   )
-  const lines = new Set([...judging].map((site) => `${all[site]!.file}:${all[site]!.line}`))
+  const lines = new Set([...invariantSites].map((site) => `${all[site]!.file}:${all[site]!.line}`))
   const isElsewhere = (site: number): boolean =>
     ran.has(site) || !lines.has(`${all[site]!.file}:${all[site]!.line}`)
   const known = [
@@ -121,7 +121,7 @@ function findUnknownWords({ search, name, sites, contents }: Subject): Warning[]
   ].join('\n')
   const words = new Set(known.match(/[a-z]+/gi))
   return sites
-    .filter((site) => judging.has(site))
+    .filter((site) => invariantSites.has(site))
     .flatMap((site) => {
       const quoted = all[site]!.strings.flatMap((text) =>
         /^\s*(?:SELECT|WITH)\s/i.test(text)
@@ -142,15 +142,15 @@ function findUnknownWords({ search, name, sites, contents }: Subject): Warning[]
 
 /** A piece of SQL that an invariant passes to a helper is no word. The server has checked all of it but its literals. */
 function listStatements({ model, evidence }: AppSearch): string[] {
-  return [...evidence.inspections.values()]
-    .flatMap(listReplies)
+  return [...evidence.byInvariant.values()]
+    .flatMap(listAnsweredCalls)
     .filter(({ call }) => model.app.servers[call.server]!.kind === 'postgres')
     .map(({ call }) => String(decode<Command>(call.command)[1]).replace(/'[^']*'/g, ''))
 }
 
-function findMismatches({ inspection, search }: Subject): Warning[] {
+function findMismatches({ observed, search }: InvariantContext): Warning[] {
   const examples = new Map<number, string | null>()
-  for (const { effects } of inspection.edges.keys())
+  for (const { effects } of observed.edges.keys())
     for (const [site, example] of effects.mismatches)
       if (examples.get(site) !== null) examples.set(site, example)
   return [...examples].flatMap(([site, example]) =>
@@ -163,38 +163,41 @@ function findMismatches({ inspection, search }: Subject): Warning[] {
   )
 }
 
-function findBlindness({ search, name, inspection, site, contents }: Subject): Warning[] {
+function findConstantInputs({ search, name, observed, site, contents }: InvariantContext): Warning[] {
   const { model } = search
   const changes = (server: number, target: string): boolean => (contents[server]!.get(target)?.size ?? 0) > 1
-  const seesChange = ({ call }: Reply): boolean => {
+  const seesChange = ({ call }: AnsweredCall): boolean => {
     const server = model.app.servers[call.server]!
     const targets = server.kind === 'api' ? [...contents[call.server]!.keys()] : listTargets(server, call)
     return targets.some((target) => changes(call.server, target))
   }
-  const { variables } = search.judge.reads.get(name)!
+  const { variables } = search.evaluator.reads.get(name)!
   const sees =
-    inspection.results.size > 0 ||
-    listReplies(inspection).some(seesChange) ||
-    [...inspection.fields.keys()].some((field) =>
+    observed.results.size > 0 ||
+    listAnsweredCalls(observed).some(seesChange) ||
+    [...observed.fields.keys()].some((field) =>
       changes(Number.parseInt(field, 10), field.replace(/^\d+ /, '')),
     ) ||
     search.evidence.edges.keys().some(({ to }) => to.changes.some((variable) => variables.has(variable.name)))
   return sees ? [] : [{ site, text: sentence`${data(name)} reads nothing that ever changes` }]
 }
 
-function listReplies({ edges }: Inspection): Reply[] {
+function listAnsweredCalls({ edges }: InvariantEvidence): AnsweredCall[] {
   return [...edges.values()].filter((reply) => reply !== null)
 }
 
 /** Returns the variables that an invariant mentions, and that have changed in a process whose memory it can't see. */
-function findForeignMemory({ evidence, judge }: AppSearch, invariant: string): ChangedVariable[] {
-  const { variables } = judge.reads.get(invariant)!
+function findForeignMemory({ evidence, evaluator }: AppSearch, invariant: string): ChangedVariable[] {
+  const { variables } = evaluator.reads.get(invariant)!
   return [...evidence.edges.keys()].flatMap(({ to }) =>
     to.slot === SHARED_SLOT ? [] : to.changes.filter(({ name }) => variables.has(name)),
   )
 }
 
-function warnOfForeignMemory({ name, site }: Pick<Subject, 'name' | 'site'>, variable: string): Warning {
+function warnOfForeignMemory(
+  { name, site }: Pick<InvariantContext, 'name' | 'site'>,
+  variable: string,
+): Warning {
   return {
     site,
     text: sentence`${data(name)} sees only the initial value of "${data(variable)}", because each process has its own copy; record effects in a fakeApi`,
@@ -204,7 +207,7 @@ function warnOfForeignMemory({ name, site }: Pick<Subject, 'name' | 'site'>, var
 /** Either verdict is meaningless if the invariant's own code, and not a handler that it calls, reads such a variable. */
 export function requireOwnMemory(search: AppSearch): void {
   const ran = new Set([...search.evidence.edges.keys()].flatMap(({ effects }) => [...effects.sites]))
-  for (const [name, { sites }] of search.judge.reads)
+  for (const [name, { sites }] of search.evaluator.reads)
     for (const variable of findForeignMemory(search, name).filter(({ value }) => value !== null)) {
       const site = [...sites].find(
         (one) => !ran.has(one) && search.model.app.program.sites[one]!.names.includes(variable.name),

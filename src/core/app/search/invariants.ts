@@ -16,7 +16,7 @@ import { fulfill, isRejection, readSettlement, type Settlement } from '../proces
 const MAX_STEPS = 2000
 
 /** What an invariant has read in any state so far. */
-class Reads {
+class ReadSet {
   readonly servers = new Set<number>()
   readonly variables = new Set<string>()
   readonly sites = new Set<number>()
@@ -30,14 +30,14 @@ class Reads {
   }
 }
 
-export class Judge {
-  readonly reads: ReadonlyMap<string, Reads>
+export class InvariantEvaluator {
+  readonly reads: ReadonlyMap<string, ReadSet>
 
   constructor(
     private readonly model: AppModel,
     private readonly observe: (invariant: string) => Observer = () => ({}),
   ) {
-    this.reads = new Map([...model.check.always, ...model.check.atEnd].map((name) => [name, new Reads()]))
+    this.reads = new Map([...model.check.always, ...model.check.atEnd].map((name) => [name, new ReadSet()]))
   }
 
   findViolated(state: AppState, invariants: readonly string[]): string | undefined {
@@ -80,7 +80,7 @@ export class Judge {
     )
   }
 
-  private identify(state: AppState, reads: Reads): string {
+  private identify(state: AppState, reads: ReadSet): string {
     let key = `${state.now} ${findMemory(state, reads)?.id}`
     for (const server of reads.servers)
       key += ` ${this.model.servers[server]!.getCommitted(state.servers[server]!).id}`
@@ -125,7 +125,7 @@ interface Ending extends Context {
 }
 
 /** Returns the shared server, if the invariant mentions a variable that has changed there, or might use a package's. */
-function findMemory({ processes }: AppState, { variables }: Reads): Process | undefined {
+function findMemory({ processes }: AppState, { variables }: ReadSet): Process | undefined {
   return processes.find(
     ({ snapshot }) =>
       snapshot.slot === SHARED_SLOT &&
@@ -133,7 +133,7 @@ function findMemory({ processes }: AppState, { variables }: Reads): Process | un
   )
 }
 
-function trackReads({ app }: AppModel, reads: Reads, outer: Observer): Observer {
+function trackReads({ app }: AppModel, reads: ReadSet, outer: Observer): Observer {
   return {
     ...outer,
     sent(call, channel) {

@@ -13,10 +13,10 @@ import { locateSite } from '../replay/describeCall.ts'
 import { Replay } from '../replay/replay.ts'
 import { listStuck } from './invariants.ts'
 import { listInvariantWarnings, requireOwnMemory } from './invariantWarnings.ts'
+import { listMistakeWarnings } from './mistakeWarnings.ts'
 import { listRunWarnings } from './runWarnings.ts'
 import { describeResults, describeTried, explainSize, listAssumptions } from './scope.ts'
 import { AppSearch, type AppSearchOptions, type Finding } from './searchApp.ts'
-import { listSlipWarnings } from './slipWarnings.ts'
 
 export function runCheck(app: App, check: App['checks'][number], options: AppSearchOptions = {}): AppResult {
   const heading = { name: check.name, place: locateSite(app.program, check.site), expect: check.expect }
@@ -86,7 +86,11 @@ function reportPass(search: AppSearch): AppVerdict {
       sentence`every request throws in every run, as in ${data(formatValue(readSettlement(results[0]!)))}`,
       check.site,
     )
-  const warnings = [...listInvariantWarnings(search), ...listSlipWarnings(search), ...listRunWarnings(search)]
+  const warnings = [
+    ...listInvariantWarnings(search),
+    ...listMistakeWarnings(search),
+    ...listRunWarnings(search),
+  ]
   // A line gets one warning, except for that of the check itself.
   const byLine = Map.groupBy(warnings, ({ site, text }) =>
     site === check.site ? text.text : JSON.stringify(locateSite(app.program, site)),

@@ -17,7 +17,7 @@ export function listRunWarnings(search: AppSearch): Warning[] {
     ...[...search.evidence.edges.keys()].flatMap(({ effects }) => effects.warnings),
     ...findRandomBranches(search),
     ...findSkippedAwaits(search),
-    ...findFutileCalls(search),
+    ...findIneffectiveCalls(search),
     ...findOutrunTimers(search),
     ...findUnconsumed(search),
     ...listCheckWarnings(search).map((text) => ({ text, site: check.site })),
@@ -44,7 +44,7 @@ function listCheckWarnings({ model, evidence, scheduler }: AppSearch): Localizab
       warnings.push(
         sentence`${data(`${kind}: ${check.faults[kind]}`)} has no effect, because no such fault could happen`,
       )
-  const hasRetried = [...evidence.endings].some((facts) =>
+  const hasRetried = [...evidence.finalFacts].some((facts) =>
     model.requests.some((request) => facts.count(`retries ${request}`) > 0),
   )
   if (check.clientRetries > 0 && !hasRetried)
@@ -87,7 +87,7 @@ function findSkippedAwaits({ model, evidence }: AppSearch): Warning[] {
   })
 }
 
-function findFutileCalls({ model, evidence }: AppSearch): Warning[] {
+function findIneffectiveCalls({ model, evidence }: AppSearch): Warning[] {
   const replies = [...evidence.edges.values()]
     .filter((one) => one !== null)
     .filter(({ reply }) => !isFaultReply(reply))
@@ -123,11 +123,11 @@ function findOutrunTimers({ model, scheduler }: AppSearch): Warning[] {
 
 function findUnconsumed({ model, evidence }: AppSearch): Warning[] {
   const isRead = (server: number): boolean =>
-    evidence.inspections.values().some(({ fields }) => fields.has(`${server} pending`))
+    evidence.byInvariant.values().some(({ fields }) => fields.has(`${server} pending`))
   return model.app.servers.flatMap(({ kind, name, site }, i) => {
     const isLeft =
       kind === 'queue' &&
-      evidence.lastStates[i]!.values().some((state) => (state.data as QueueState).pending.length > 0)
+      evidence.finalServerStates[i]!.values().some((state) => (state.data as QueueState).pending.length > 0)
     return isLeft && !isRead(i)
       ? { site, text: sentence`messages in ${data(name)} are never consumed; is a worker missing?` }
       : []

@@ -9,7 +9,7 @@ import { Scheduler } from '../model/scheduler.ts'
 import { type AppState, FAULT_OF_MOVE } from '../model/state.ts'
 import { AppProblem } from '../process/program.ts'
 import { Evidence } from './evidence.ts'
-import { Judge, listStuck } from './invariants.ts'
+import { InvariantEvaluator, listStuck } from './invariants.ts'
 
 export type AppSearchOptions = Pick<ExploreOptions, 'maxBytes' | 'onProgress'>
 
@@ -29,7 +29,7 @@ const PROGRESS_INTERVAL = 16
 export class AppSearch {
   readonly evidence: Evidence
   readonly scheduler: Scheduler
-  readonly judge: Judge
+  readonly evaluator: InvariantEvaluator
   /** The number of states that needed no fault, one fault, and so on. */
   readonly statesByFaults: number[] = []
   private readonly frontier: CheapestFirst<AppState>
@@ -40,7 +40,7 @@ export class AppSearch {
   ) {
     this.evidence = new Evidence(model)
     this.scheduler = new Scheduler(model)
-    this.judge = new Judge(model, (name) => this.evidence.observeInvariant(name))
+    this.evaluator = new InvariantEvaluator(model, (name) => this.evidence.observeInvariant(name))
     this.frontier = new CheapestFirst(model.empty, (state) => model.listIds(state))
   }
 
@@ -94,7 +94,7 @@ export class AppSearch {
     if (isSettled) frontier.markGoal()
     if (isRacing(state)) evidence.addState(state, isSettled)
     evidence.hasBranched ||= moves.length > 1
-    return findViolation(model, this.judge, state, isSettled)
+    return findViolation(model, this.evaluator, state, isSettled)
   }
 
   private findLimit(): SearchLimit | null {
@@ -114,7 +114,7 @@ export function isRacing({ facts }: AppState): boolean {
 /** Returns an invariant that is false in this state: the expected one, if there are several. */
 export function findViolation(
   model: AppModel,
-  judge: Judge,
+  evaluator: InvariantEvaluator,
   state: AppState,
   isSettled: boolean,
 ): string | undefined {
@@ -123,7 +123,7 @@ export function findViolation(
   if (!isRacing(state) || (isStuck && expect === NEVER_STUCK)) return isStuck ? NEVER_STUCK : undefined
   const due = isSettled && !isStuck ? [...always, ...atEnd] : always
   return (
-    judge.findViolated(state, due.includes(expect) ? [expect, ...due] : due) ??
+    evaluator.findViolated(state, due.includes(expect) ? [expect, ...due] : due) ??
     (isStuck ? NEVER_STUCK : undefined)
   )
 }

@@ -95,7 +95,7 @@ async function searchOutcomes(text: string, alterMoves?: AlterMoves): Promise<Se
     const search = new AppSearch(model, {})
     if (alterMoves !== undefined) plantBug(search, alterMoves)
     const finding = search.run()
-    const edges = [...search.evidence.inspections.values()].flatMap(({ edges }) => [...edges.keys()])
+    const edges = [...search.evidence.byInvariant.values()].flatMap(({ edges }) => [...edges.keys()])
     const outcomes = new Set(edges.flatMap(({ effects }) => effects.annotations.map(({ text }) => text)))
     if (finding.kind === 'violated') outcomes.add('stuck')
     else if (finding.kind !== 'held') outcomes.add(JSON.stringify(finding))

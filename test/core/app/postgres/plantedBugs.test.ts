@@ -16,8 +16,8 @@ test.each([
   [
     'no recheck after a wait',
     'schedules',
-    'if (findStale(row, owner) === void 0) return addDraft',
-    'return addDraft',
+    'if (findStale(row, owner) === void 0) return addVersion',
+    'return addVersion',
   ],
   ['the second updater wins too', 'schedules', 'if (!waitsFirst) failConcurrentUpdate()', ''],
   [

@@ -5,7 +5,7 @@ import { requireOptions, requireValid } from '../../requireOptions.ts'
 import { declareServer, refuseMore } from '../declarations.ts'
 import { getLoop } from '../eventLoop.ts'
 import { formatValue } from '../formatValue.ts'
-import { Loop } from '../loop.ts'
+import { LoopTracker } from '../loop.ts'
 import type { Command } from '../program.ts'
 import { SyncPromise } from '../syncPromise.ts'
 import { readField } from './remote.ts'
@@ -45,7 +45,7 @@ export function createQueue(options: object = {}, ...more: unknown[]): object {
 function consume(server: number, handler: Handler): void {
   const loop = getLoop()
   const { site } = loop
-  const messages = new Loop(loop)
+  const messages = new LoopTracker(loop)
   let connection = loop.nameConnection()
   const onReply = (isLost: boolean): void => {
     if (isLost) connection = loop.nameConnection()

@@ -9,15 +9,15 @@ import { isRacing } from '../search/searchApp.ts'
 import { type MoveName, nameMove } from './nameMove.ts'
 import { type DataTables, readDataTables, showPanels } from './panels.ts'
 
-export interface Option extends Successor, MoveName {
+export interface MoveOption extends Successor, MoveName {
   /** Its index in a path. */
   readonly choice: number
   readonly isFault: boolean
 }
 
-export class Walk {
+export class ManualRun {
   readonly replay: Replay
-  readonly taken: Option[] = []
+  readonly taken: MoveOption[] = []
   readonly frames: Frame[] = []
   private tables: DataTables | null = null
 
@@ -29,7 +29,7 @@ export class Walk {
     return { observables: [...this.model.observables], choices: this.taken.map(({ choice }) => choice) }
   }
 
-  listOptions(): Option[] {
+  listOptions(): MoveOption[] {
     const { model, replay } = this
     if (replay.state.problem !== null) return []
     return replay.listSuccessors().map((successor, choice) => ({
@@ -40,7 +40,7 @@ export class Walk {
     }))
   }
 
-  take(option: Option): void {
+  take(option: MoveOption): void {
     this.replay.take(option)
     this.taken.push(option)
     if (isRacing(option.state)) this.addFrame(option)
@@ -68,7 +68,7 @@ export class Walk {
     return this.replay.recorder.findOwner(connection)
   }
 
-  private addFrame({ state, text, actor, place }: Option): void {
+  private addFrame({ state, text, actor, place }: MoveOption): void {
     const tables = readDataTables(this.model, state, (connection) => this.findOwner(connection))
     this.frames.push({
       step: this.taken.length,
@@ -86,7 +86,10 @@ export class Walk {
 }
 
 /** Returns the first option of whoever has gone longest without a move. */
-export function findLeastRecent(options: readonly Option[], taken: readonly Option[]): Option | undefined {
-  const findTurn = ({ actor }: Option): number => taken.findLastIndex((option) => option.actor === actor)
+export function findLeastRecent(
+  options: readonly MoveOption[],
+  taken: readonly MoveOption[],
+): MoveOption | undefined {
+  const findTurn = ({ actor }: MoveOption): number => taken.findLastIndex((option) => option.actor === actor)
   return options.toSorted((a, b) => findTurn(a) - findTurn(b))[0]
 }

@@ -7,9 +7,9 @@ import { decode, isRejection, readSettlement } from '../process/values.ts'
 import { listTargets, quoteValue } from '../replay/describeCall.ts'
 import type { AppSearch } from './searchApp.ts'
 
-export function listSlipWarnings(search: AppSearch): Warning[] {
-  const { edges, inspections } = search.evidence
-  const calls = [edges, ...inspections.values().map((inspection) => inspection.edges)].flatMap((all) =>
+export function listMistakeWarnings(search: AppSearch): Warning[] {
+  const { edges, byInvariant } = search.evidence
+  const calls = [edges, ...byInvariant.values().map((observed) => observed.edges)].flatMap((all) =>
     [...all.values()].flatMap((reply) => reply?.call ?? []),
   )
   return [
@@ -73,8 +73,8 @@ function findUnsharedWatches({ model }: AppSearch, calls: readonly Call[]): Warn
 }
 
 /** A constraint that the handler doesn't expect may be all that stops the race. */
-function findUncaughtErrors({ model, evidence, judge }: AppSearch): Warning[] {
-  if (judge.reads.values().some(({ variables }) => variables.has('Error'))) return []
+function findUncaughtErrors({ model, evidence, evaluator }: AppSearch): Warning[] {
+  if (evaluator.reads.values().some(({ variables }) => variables.has('Error'))) return []
   return model.requests.flatMap((request) => {
     const violation = evidence
       .listResults(request)

@@ -1,6 +1,6 @@
 // isolated: the sandbox locks down the process
 // @module-tag full
-/** Slips that could make broken code pass. Each must end in a violation, an error, or a warning that names it. */
+/** Mistakes that could make broken code pass. Each must end in a violation, an error, or a warning that names it. */
 import { expect, test } from 'vitest'
 import { checkText, summarize } from './checkText.ts'
 
@@ -14,7 +14,7 @@ async function race(between = async () => {}) {
   return 'won'
 }
 const OneWins = ({ ann, bob }) => !(ann === 'won' && bob === 'won')
-const check = (run, more = {}) => checkApp('slip', { requests: { ann: run, bob: run }, atEnd: { OneWins }, ...more })
+const check = (run, more = {}) => checkApp('mistake', { requests: { ann: run, bob: run }, atEnd: { OneWins }, ...more })
 `
 
 const VIOLATIONS = {
@@ -121,7 +121,7 @@ const WARNINGS = {
   'a single request': `check(null, { requests: { ann: () => race() }, atEnd: { Won: ({ ann }) => ann === 'won' } })`,
 }
 
-async function checkSlip(code) {
+async function checkMistake(code) {
   const [result] = await checkText(BROKEN + code)
   return result
 }
@@ -129,17 +129,17 @@ async function checkSlip(code) {
 const locate = ({ place, text }) => `${place.line - BROKEN.split('\n').length + 1}: ${text.text}`
 
 test.each(Object.entries(VIOLATIONS))('the race is found despite %s', async (_, code) => {
-  expect(summarize(await checkSlip(code))).toBe('OneWins')
+  expect(summarize(await checkMistake(code))).toBe('OneWins')
 })
 
 test.each(Object.entries(ERRORS))('it is an error: %s', async (_, code) => {
-  const { verdict } = await checkSlip(code)
+  const { verdict } = await checkMistake(code)
   expect(verdict.kind).toBe('error')
   expect(locate(verdict)).toMatchSnapshot()
 })
 
 test.each(Object.entries(WARNINGS))('the pass has a warning: %s', async (_, code) => {
-  const { verdict } = await checkSlip(code)
+  const { verdict } = await checkMistake(code)
   expect(verdict.warnings.length).toBeGreaterThan(0)
   expect(verdict.warnings.map(locate)).toMatchSnapshot()
 })
@@ -148,19 +148,19 @@ test('an invariant that reads nothing that changes gets no warning if another ch
   const fix = `const Unset = async () => (await redis.get('n')) === '0'
     check(() => redis.incr('other'), { atEnd: { Unset } })`
   const bug = `checkApp('bug', { requests: { ann: () => redis.incr('n') }, atEnd: { Unset }, expect: 'Unset' })`
-  expect((await checkSlip(fix)).verdict.warnings).toHaveLength(1)
-  expect((await checkSlip(`${fix}\n${bug}`)).verdict.warnings).toEqual([])
+  expect((await checkMistake(fix)).verdict.warnings).toHaveLength(1)
+  expect((await checkMistake(`${fix}\n${bug}`)).verdict.warnings).toEqual([])
 })
 
 test('a loop that never repeats a state makes the search give up', async () => {
-  const result = await checkSlip(
+  const result = await checkMistake(
     `check(null, { requests: { async ann() { for (let i = 0; ; i++) await redis.set('n', i) }, bob() {} } })`,
   )
   expect(summarize(result)).toBe('gaveUp')
 })
 
 test('a request that is busy forever is stuck', async () => {
-  const result = await checkSlip(
+  const result = await checkMistake(
     `check(async () => { for (;;) { await redis.set('n', 1); await redis.set('n', 0) } })`,
   )
   expect(summarize(result)).toBe('NeverStuck')
