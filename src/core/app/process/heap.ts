@@ -18,6 +18,12 @@ export interface HeapImage {
   readonly isPartial: boolean
 }
 
+interface ImageOptions {
+  /** Its objects keep their numbers, and are described even if no variable leads to them any more. */
+  readonly earlier?: HeapImage
+  readonly includesClients?: boolean
+}
+
 const UNREADABLE = /(?:Generator|Iterator|Iterator Helper|ArrayBuffer|DataView)\]$/
 
 export class Heap {
@@ -41,7 +47,10 @@ export class Heap {
   }
 
   /** The objects of an `earlier` image keep their numbers, and are described even if no variable leads to them. */
-  takeImage(variables: readonly Variable[], earlier: HeapImage | null, hasClients: boolean): HeapImage {
+  takeImage(
+    variables: readonly Variable[],
+    { earlier, includesClients = false }: ImageOptions = {},
+  ): HeapImage {
     const objects = [...(earlier?.objects ?? [])]
     const numbers = new Map(objects.map((object, i) => [object, i]))
     let isPartial = false
@@ -50,7 +59,7 @@ export class Heap {
       if (!isObject(value)) return `${typeof value} ${Object.is(value, -0) ? '-0' : String(value)}`
       if (!numbers.has(value)) {
         numbers.set(value, objects.push(value) - 1)
-        isPartial ||= typeof value === 'function' && earlier !== null
+        isPartial ||= typeof value === 'function' && earlier !== undefined
       }
       return `#${numbers.get(value)}`
     }
@@ -61,7 +70,8 @@ export class Heap {
       for (let i = contents.length; i < objects.length; i++) {
         const object = objects[i]!
         isPartial ||= UNREADABLE.test(getTag(object))
-        contents.push(!hasClients && this.clients.has(object) ? '' : this.listParts(object).map(refer).join())
+        const isOmitted = !includesClients && this.clients.has(object)
+        contents.push(isOmitted ? '' : this.listParts(object).map(refer).join())
       }
       for (const [i, weak] of objects.slice(0, contents.length).entries())
         if (weak instanceof WeakMap || weak instanceof WeakSet)

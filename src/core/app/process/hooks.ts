@@ -54,20 +54,29 @@ export const HOOKS = {
     const isScalar = (value: unknown): boolean => !isObject(value) && value !== undefined && value !== null
     if ([left, right].some((one) => one instanceof SyncPromise) && [left, right].some(isScalar))
       refuseUnawaited()
-    inspectComparison(loop, left, operator, right)
+    const comparison = { left, operator, right, isStrict: operator === '===' || operator === '!==' }
+    warnIfConstant(loop, comparison)
+    if (loop.role === 'invariant') recordOperandTypes(loop, comparison)
     const result = OPERATORS[operator]!(left as number, right as number)
     if (loop.effects.comparisons.length < MAX_COMPARISONS) loop.effects.comparisons += Number(result)
     return result
   },
 }
 
-/** Warns about a comparison whose result doesn't depend on the values. */
-function inspectComparison(loop: EventLoop, left: unknown, operator: string, right: unknown): void {
+interface Comparison {
+  readonly left: unknown
+  readonly operator: string
+  readonly right: unknown
+  /** True for `===` and `!==`. The other operators convert their operands. */
+  readonly isStrict: boolean
+}
+
+/** Warns about a comparison whose result doesn't depend on the values. Invariants are held to more rules. */
+function warnIfConstant(loop: EventLoop, comparison: Comparison): void {
+  const { left, right, isStrict } = comparison
   const operands = [left, right]
-  const isStrict = operator.length === 3
-  const isNumeral = (value: unknown): boolean => typeof value === 'string' && /^-?\d+(?:\.\d+)?$/.test(value)
   const isData = (value: unknown): boolean => isObject(value) && !(value instanceof Error)
-  const quote = () => data(`${formatValue(left)} ${operator} ${formatValue(right)}`)
+  const quote = () => data(formatComparison(comparison))
   if (isStrict && operands.some(isNumeral) && operands.some((one) => typeof one === 'number'))
     loop.warn(sentence`${quote()} compares a string with a number, and those are never equal`)
   if (loop.role !== 'invariant') return
@@ -76,11 +85,25 @@ function inspectComparison(loop: EventLoop, left: unknown, operator: string, rig
   const isNoNumber = (value: unknown): boolean =>
     Number.isNaN(value) || (!isStrict && isData(value) && !(value instanceof Date))
   if (operands.some(isNoNumber)) loop.warn(sentence`${quote()} compares a value that isn't a number`)
-  const [one, other] = operands.map((operand) =>
-    isNumeral(operand) && !isStrict ? 'number' : typeof operand,
-  )
-  const isMeaningful =
-    one === other || operands.includes(null) || (!isStrict && !operands.includes(undefined))
-  if (loop.effects.mismatches.get(loop.site) !== null)
-    loop.effects.mismatches.set(loop.site, isMeaningful ? null : quote().text)
+}
+
+/** Updates `Effects.mismatches`. Once a comparison has had matching types, it is never reported. */
+function recordOperandTypes({ effects, site }: EventLoop, comparison: Comparison): void {
+  const { left, right, isStrict } = comparison
+  const operands = [left, right]
+  const nameType = (value: unknown): string => (isNumeral(value) && !isStrict ? 'number' : typeof value)
+  const isMatch =
+    nameType(left) === nameType(right) ||
+    operands.includes(null) ||
+    (!isStrict && !operands.includes(undefined))
+  if (effects.mismatches.get(site) !== null)
+    effects.mismatches.set(site, isMatch ? null : formatComparison(comparison))
+}
+
+function isNumeral(value: unknown): boolean {
+  return typeof value === 'string' && /^-?\d+(?:\.\d+)?$/.test(value)
+}
+
+function formatComparison({ left, operator, right }: Comparison): string {
+  return `${formatValue(left)} ${operator} ${formatValue(right)}`
 }

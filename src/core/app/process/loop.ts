@@ -15,7 +15,7 @@ interface Baseline {
   readonly variables: readonly Variable[]
   readonly pending: readonly Pending[]
   readonly promiseCount: number
-  readonly touched: number
+  readonly touchCount: number
 }
 
 export class LoopTracker {
@@ -30,34 +30,39 @@ export class LoopTracker {
   /** `readCounters` returns the variables of a `for` loop, of which each iteration has a copy. */
   passHead(readCounters?: () => unknown): void {
     const { events } = this
-    const { heap, effects } = events
-    if (effects === this.firstEvent || events.jobs.length + events.ticks.length > 0) return
+    const hasQueuedJobs = events.jobs.length + events.ticks.length > 0
+    if (events.effects === this.firstEvent || hasQueuedJobs) return
     const counters = readCounters ? [{ name: '', read: readCounters }] : []
-    const takeImage = ({ variables, image }: Baseline): HeapImage =>
-      heap.takeImage([...variables, ...counters], image, true)
-    let image = this.baseline !== null && this.hasRunAlone(this.baseline) ? takeImage(this.baseline) : null
+    const readMemory = ({ variables, image }: Baseline): HeapImage =>
+      events.heap.takeImage([...variables, ...counters], { earlier: image, includesClients: true })
+    let image = this.baseline !== null && this.hasRunAlone(this.baseline) ? readMemory(this.baseline) : null
     if (image === null || image.isPartial) {
-      this.baseline = {
-        id: events.id,
-        image: heap.takeImage([...heap.variables, ...counters], null, true),
-        variables: [...heap.variables],
-        pending: [...events.pending],
-        promiseCount: events.promiseCount,
-        touched: events.touched.length,
-      }
-      image = takeImage(this.baseline)
+      this.baseline = takeBaseline(events, counters)
+      image = readMemory(this.baseline)
     }
     events.id = this.baseline!.id
     events.remember(`${image.values} ${image.contents.join('\n')} ${[...events.connections].sort()}`)
-    effects.loopHead = events.id
+    events.effects.loopHead = events.id
   }
 
-  private hasRunAlone({ pending, promiseCount, touched }: Baseline): boolean {
+  private hasRunAlone({ pending, promiseCount, touchCount }: Baseline): boolean {
     const { events } = this
     if (this.firstEvent === null) return true
     return (
       isSameList(pending, events.pending) &&
-      events.touched.slice(touched).every((number) => number >= promiseCount)
+      events.touched.slice(touchCount).every((number) => number >= promiseCount)
     )
+  }
+}
+
+function takeBaseline(events: EventLoop, counters: readonly Variable[]): Baseline {
+  const { heap } = events
+  return {
+    id: events.id,
+    image: heap.takeImage([...heap.variables, ...counters], { includesClients: true }),
+    variables: [...heap.variables],
+    pending: [...events.pending],
+    promiseCount: events.promiseCount,
+    touchCount: events.touched.length,
   }
 }

@@ -17,7 +17,7 @@ export class ModuleMemory {
 
   constructor(private readonly heap: Heap) {
     this.variables = [...heap.variables]
-    this.initial = heap.takeImage(this.variables, null, false)
+    this.initial = heap.takeImage(this.variables)
   }
 
   findVariable(matches: (value: unknown) => boolean): Variable | undefined {
@@ -26,7 +26,7 @@ export class ModuleMemory {
 
   listChanges(): ChangedVariable[] {
     const { initial } = this
-    const { values, contents } = this.heap.takeImage(this.variables, initial, false)
+    const { values, contents } = this.heap.takeImage(this.variables, { earlier: initial })
     const changed = initial.contents.flatMap((content, i) => (content === contents[i] ? [] : i))
     const isContainer = (i: number): boolean => CONTAINERS.includes(Object.getPrototypeOf(initial.objects[i]))
     const holders = this.findHolders(changed, () => true)

@@ -63,6 +63,11 @@ export class Evidence {
     return [...new Set([...this.finalFacts].flatMap((facts) => facts.getResult(request) ?? []))]
   }
 
+  /** Returns the sites that have run in any edge. Those that only invariants run aren't among them. */
+  collectVisitedSites(): Set<number> {
+    return new Set([...this.edges.keys()].flatMap(({ effects }) => [...effects.sites]))
+  }
+
   /** Lists the edges after the setup. */
   listRaceEdges(): Edge[] {
     return [...this.edges.keys()].filter(({ to }) => to.slot !== SETUP)

@@ -103,34 +103,16 @@ function findMissingKeys({ search, name, observed, contents }: InvariantContext)
 
 /** A word that only an invariant mentions is probably misspelled. */
 function findUnknownWords({ search, name, sites, contents }: InvariantContext): Warning[] {
-  const { model, evidence, evaluator } = search
-  const all = model.app.program.sites
-  const ran = new Set([...evidence.edges.keys()].flatMap(({ effects }) => [...effects.sites]))
-  const invariantSites = new Set(
-    [...evaluator.reads.values()].flatMap((reads) => [...reads.sites]).filter((site) => !ran.has(site)),
-  )
-  const lines = new Set([...invariantSites].map((site) => `${all[site]!.file}:${all[site]!.line}`))
-  const isElsewhere = (site: number): boolean =>
-    ran.has(site) || !lines.has(`${all[site]!.file}:${all[site]!.line}`)
-  const known = [
-    ...all.flatMap(({ strings }, site) => (isElsewhere(site) ? strings : [])),
-    ...contents.flatMap((content) => [...content].flatMap(([key, values]) => [key, ...values])),
-    ...model.requests.flatMap((request) => [request, ...evidence.listResults(request)]),
-    ...listStatements(search),
-    ...TYPE_NAMES,
-  ].join('\n')
+  const ran = search.evidence.collectVisitedSites()
+  const known = collectKnownText(search, contents, ran)
   const words = new Set(known.match(/[a-z]+/gi))
+  const isKnown = (text: string): boolean =>
+    known.includes(text) && text.match(/[a-z]+/gi)!.every((word) => words.has(word))
   return sites
-    .filter((site) => invariantSites.has(site))
+    .filter((site) => !ran.has(site))
     .flatMap((site) => {
-      const quoted = all[site]!.strings.flatMap((text) =>
-        /^\s*(?:SELECT|WITH)\s/i.test(text)
-          ? Array.from(text.replace(/interval '.*?'/gi, '').matchAll(/'([^']*)'/g), ([, inner]) => inner!)
-          : [text],
-      )
-      const isKnown = (text: string): boolean =>
-        known.includes(text) && text.match(/[a-z]+/gi)!.every((word) => words.has(word))
-      const unknown = quoted.find((text) => /^[a-z][\w :-]*$/i.test(text) && !isKnown(text))
+      const literals = search.model.app.program.sites[site]!.strings.flatMap(listLiterals)
+      const unknown = literals.find((text) => /^[a-z][\w :-]*$/i.test(text) && !isKnown(text))
       return unknown === undefined
         ? []
         : {
@@ -138,6 +120,30 @@ function findUnknownWords({ search, name, sites, contents }: InvariantContext): 
             text: sentence`${data(name)} mentions ${data(`'${unknown}'`)}, which occurs in no other code, data or result`,
           }
     })
+}
+
+/** Joins all strings from outside the invariants' own lines. `ran` has the sites that the application has run. */
+function collectKnownText(search: AppSearch, contents: readonly Contents[], ran: Set<number>): string {
+  const { model, evidence, evaluator } = search
+  const all = model.app.program.sites
+  const nameLine = (site: number): string => `${all[site]!.file}:${all[site]!.line}`
+  const invariantSites = [...evaluator.reads.values()].flatMap((reads) => [...reads.sites])
+  const invariantLines = new Set(invariantSites.filter((site) => !ran.has(site)).map(nameLine))
+  return [
+    ...all.flatMap(({ strings }, site) =>
+      ran.has(site) || !invariantLines.has(nameLine(site)) ? strings : [],
+    ),
+    ...contents.flatMap((content) => [...content].flatMap(([key, values]) => [key, ...values])),
+    ...model.requests.flatMap((request) => [request, ...evidence.listResults(request)]),
+    ...listStatements(search),
+    ...TYPE_NAMES,
+  ].join('\n')
+}
+
+/** Returns the quoted values in a query, except for intervals. Any other string is its own only literal. */
+function listLiterals(text: string): string[] {
+  if (!/^\s*(?:SELECT|WITH)\s/i.test(text)) return [text]
+  return Array.from(text.replace(/interval '.*?'/gi, '').matchAll(/'([^']*)'/g), ([, inner]) => inner!)
 }
 
 /** A piece of SQL that an invariant passes to a helper is no word. The server has checked all of it but its literals. */
@@ -206,7 +212,7 @@ function warnOfForeignMemory(
 
 /** Either verdict is meaningless if the invariant's own code, and not a handler that it calls, reads such a variable. */
 export function requireOwnMemory(search: AppSearch): void {
-  const ran = new Set([...search.evidence.edges.keys()].flatMap(({ effects }) => [...effects.sites]))
+  const ran = search.evidence.collectVisitedSites()
   for (const [name, { sites }] of search.evaluator.reads)
     for (const variable of findForeignMemory(search, name).filter(({ value }) => value !== null)) {
       const site = [...sites].find(

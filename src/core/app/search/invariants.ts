@@ -24,7 +24,7 @@ class ReadSet {
   private readonly held = new Map<string, Set<string>>()
 
   /** Returns the combinations of those for which it holds, given this state's results. */
-  findHeld({ facts }: AppState): Set<string> {
+  getHeldKeys({ facts }: AppState): Set<string> {
     const results = this.hasResults ? facts.results : ''
     return this.held.get(results) ?? this.held.set(results, new Set()).get(results)!
   }
@@ -43,9 +43,9 @@ export class InvariantEvaluator {
   findViolated(state: AppState, invariants: readonly string[]): string | undefined {
     return invariants.find((name) => {
       const reads = this.reads.get(name)!
-      if (reads.findHeld(state).has(this.identify(state, reads))) return false
+      if (reads.getHeldKeys(state).has(this.makeKey(state, reads))) return false
       if (!this.evaluate(state, name, this.observe(name))) return true
-      reads.findHeld(state).add(this.identify(state, reads))
+      reads.getHeldKeys(state).add(this.makeKey(state, reads))
       return false
     })
   }
@@ -53,41 +53,28 @@ export class InvariantEvaluator {
   /** Throws an `AppProblem` unless the invariant returns a boolean. */
   evaluate(state: AppState, name: string, observer: Observer): boolean {
     const reads = this.reads.get(name)!
-    const memory = findMemory(state, reads)
+    const shared = findSharedProcess(state, reads)
     let ending: Ending | AppProblem
     try {
-      ending = this.run(state, name, memory, observer)
+      ending = this.run(state, name, shared, observer)
     } catch (error) {
       if (!(error instanceof AppProblem)) throw error
       ending = error
     }
-    if (findMemory(state, reads) !== memory) return this.evaluate(state, name, observer)
+    if (findSharedProcess(state, reads) !== shared) return this.evaluate(state, name, observer)
     if (reads.hasResults && this.model.check.always.includes(name)) this.model.requireObservable('results')
     if (ending instanceof AppProblem) throw ending
-    const { result, site } = ending
-    if (result === fulfill(true) || result === fulfill(false)) return result === fulfill(true)
-    const value = data(formatValue(readSettlement(result)))
-    if (isRejection(result))
-      throw new AppProblem(
-        'thrown',
-        sentence`${data(name)} must return true or false, but it threw ${value}`,
-        site,
-      )
-    throw new AppProblem(
-      'invalid',
-      sentence`${data(name)} must return true or false, but it returned ${value}`,
-      site,
-    )
+    return readBoolean(name, ending)
   }
 
-  private identify(state: AppState, reads: ReadSet): string {
-    let key = `${state.now} ${findMemory(state, reads)?.id}`
+  private makeKey(state: AppState, reads: ReadSet): string {
+    let key = `${state.now} ${findSharedProcess(state, reads)?.id}`
     for (const server of reads.servers)
       key += ` ${this.model.servers[server]!.getCommitted(state.servers[server]!).id}`
     return key
   }
 
-  private run(from: AppState, actor: string, memory: Process | undefined, outer: Observer): Ending {
+  private run(from: AppState, actor: string, shared: Process | undefined, outer: Observer): Ending {
     const { model } = this
     const endings: Ending[] = []
     const observer = trackReads(model, this.reads.get(actor)!, {
@@ -100,8 +87,8 @@ export class InvariantEvaluator {
     state.processes = []
     // The server's other work stands still.
     const frozen = model.snapshots.getProcess(
-      memory?.snapshot ?? model.snapshots.getFresh(INVARIANT_SLOT, 0),
-      memory?.statuses.map(() => FROZEN) ?? [],
+      shared?.snapshot ?? model.snapshots.getFresh(INVARIANT_SLOT, 0),
+      shared?.statuses.map(() => FROZEN) ?? [],
     )
     startActor(state, { kind: 'invariant', actor }, frozen)
     for (let steps = 0; endings.length === 0; steps++) {
@@ -124,8 +111,21 @@ interface Ending extends Context {
   readonly result: Settlement
 }
 
+function readBoolean(name: string, { result, site }: Ending): boolean {
+  if (result === fulfill(true)) return true
+  if (result === fulfill(false)) return false
+  const value = data(formatValue(readSettlement(result)))
+  throw isRejection(result)
+    ? new AppProblem('thrown', sentence`${data(name)} must return true or false, but it threw ${value}`, site)
+    : new AppProblem(
+        'invalid',
+        sentence`${data(name)} must return true or false, but it returned ${value}`,
+        site,
+      )
+}
+
 /** Returns the shared server, if the invariant mentions a variable that has changed there, or might use a package's. */
-function findMemory({ processes }: AppState, { variables }: ReadSet): Process | undefined {
+function findSharedProcess({ processes }: AppState, { variables }: ReadSet): Process | undefined {
   return processes.find(
     ({ snapshot }) =>
       snapshot.slot === SHARED_SLOT &&

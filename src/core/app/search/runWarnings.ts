@@ -12,6 +12,7 @@ import type { AppSearch } from './searchApp.ts'
 
 export function listRunWarnings(search: AppSearch): Warning[] {
   const { app, check } = search.model
+  const aboutCheck = [...findIdleActors(search), ...findIdleOptions(search), ...findModelGaps(search)]
   return [
     ...app.warnings,
     ...[...search.evidence.edges.keys()].flatMap(({ effects }) => effects.warnings),
@@ -20,12 +21,12 @@ export function listRunWarnings(search: AppSearch): Warning[] {
     ...findIneffectiveCalls(search),
     ...findOutrunTimers(search),
     ...findUnconsumed(search),
-    ...listCheckWarnings(search).map((text) => ({ text, site: check.site })),
+    ...aboutCheck.map((text) => ({ text, site: check.site })),
   ]
 }
 
-function listCheckWarnings({ model, evidence, scheduler }: AppSearch): LocalizableText[] {
-  const { check, app } = model
+function findIdleActors({ model, evidence }: AppSearch): LocalizableText[] {
+  const { check } = model
   const warnings: LocalizableText[] = []
   for (const request of model.requests) {
     const results = evidence.listResults(request)
@@ -39,6 +40,12 @@ function listCheckWarnings({ model, evidence, scheduler }: AppSearch): Localizab
   )
   for (const actor of check.processes === 'one' ? model.workers : [...model.requests, ...model.workers])
     if (!callers.has(actor)) warnings.push(sentence`${data(actor)} never calls a server`)
+  return warnings
+}
+
+function findIdleOptions({ model, evidence }: AppSearch): LocalizableText[] {
+  const { check } = model
+  const warnings: LocalizableText[] = []
   for (const kind of FAULT_KINDS)
     if (check.faults[kind] > 0 && !evidence.faults.has(kind))
       warnings.push(
@@ -49,6 +56,13 @@ function listCheckWarnings({ model, evidence, scheduler }: AppSearch): Localizab
   )
   if (check.clientRetries > 0 && !hasRetried)
     warnings.push(sentence`clientRetries has no effect, because no request ever throws or crashes`)
+  return warnings
+}
+
+/** Finds where the search has covered less than the check's author probably expects. */
+function findModelGaps({ model, evidence, scheduler }: AppSearch): LocalizableText[] {
+  const { check, app } = model
+  const warnings: LocalizableText[] = []
   if (!evidence.hasBranched)
     warnings.push(sentence`there was only one order to try; add a second request or a fault`)
   if (app.limitedPoolAt !== null && check.processes === null)
@@ -72,7 +86,7 @@ function listCheckWarnings({ model, evidence, scheduler }: AppSearch): Localizab
 /** Reports the first skipped await of each function that ran. Giving up a transaction is nothing that needs testing. */
 function findSkippedAwaits({ model, evidence }: AppSearch): Warning[] {
   const ran = new Set(evidence.listRaceEdges().flatMap(({ effects }) => [...effects.sites]))
-  const ranAnywhere = new Set([...evidence.edges.keys()].flatMap(({ effects }) => [...effects.sites]))
+  const ranAnywhere = evidence.collectVisitedSites()
   const reported = new Set<number>()
   return model.app.program.sites.flatMap(({ awaitsIn = -1, strings }, site) => {
     if (

@@ -13,12 +13,15 @@ import { ellipsize } from '../../base/text.ts'
 import { FAULT_KINDS, type FaultKind } from '../check/checkOptions.ts'
 import { countFaults, describeUnusual } from '../check/faultWords.ts'
 import type { Check } from '../check/readCheck.ts'
+import type { Snapshot } from '../model/snapshots.ts'
 import { CRASHED, isFaultReply } from '../process/clients/sendCall.ts'
 import { readSettlement, type Settlement } from '../process/values.ts'
 import { quoteValue } from '../replay/describeCall.ts'
 import type { AppSearch } from './searchApp.ts'
 
 const MAX_RESULTS = 5
+const LONG_RUN_EVENTS = 20
+const MANY_TIMES = 20
 
 export function describeTried({ model }: AppSearch): LocalizableText {
   const actors = listed([...model.requests, ...model.workers])
@@ -95,22 +98,16 @@ export function listOmissions(
 }
 
 /** Lists what has multiplied the states, each with its remedy. */
-export function explainSize({ model, evidence, statesByFaults }: AppSearch): LocalizableText[] {
+export function explainSize(search: AppSearch): LocalizableText[] {
+  const { model, evidence, statesByFaults } = search
   const { app, check, timeIds } = model
-  const snapshots = [...new Set([...evidence.edges.keys()].map(({ to }) => to))].filter(
-    ({ operations }) => operations.length > 0,
-  )
-  const sizes = [
-    ...[...Map.groupBy(snapshots, ({ operations }) => operations[0]!.actor)].map(
-      ([actor, own]) => [actor, own.length] as const,
-    ),
-    ...app.servers.map(({ name }, i) => [name, evidence.serverStates[i]!.size] as const),
-  ]
-    .filter(([, size]) => size > 1)
-    .sort(([, a], [, b]) => b - a)
+  const reached = new Set([...evidence.edges.keys()].map(({ to }) => to))
+  const snapshots = [...reached].filter(({ operations }) => operations.length > 0)
+  const sizes = countLocalStates(search, snapshots)
   const deepest = snapshots.reduce((a, b) => (b.depth > a.depth ? b : a), snapshots[0]!)
   const loop =
-    deepest?.isLooping && deepest.depth > LONG_RUN && app.program.sites[deepest.operations[0]!.site]
+    deepest?.isLooping && deepest.depth > LONG_RUN_EVENTS && app.program.sites[deepest.operations[0]!.site]
+  // The last number of faults was still being searched.
   const finished = statesByFaults.slice(0, -1)
   return [
     sizes.length > 0 &&
@@ -130,5 +127,13 @@ export function explainSize({ model, evidence, statesByFaults }: AppSearch): Loc
   ].filter((reason) => typeof reason === 'object')
 }
 
-const LONG_RUN = 20
-const MANY_TIMES = 20
+/** Returns the number of states of each actor and server that has several, largest first. */
+function countLocalStates(
+  { model, evidence }: AppSearch,
+  snapshots: readonly Snapshot[],
+): [string, number][] {
+  const byActor = Map.groupBy(snapshots, ({ operations }) => operations[0]!.actor)
+  const sizes: [string, number][] = Array.from(byActor, ([actor, own]) => [actor, own.length])
+  for (const [i, { name }] of model.app.servers.entries()) sizes.push([name, evidence.serverStates[i]!.size])
+  return sizes.filter(([, size]) => size > 1).sort(([, a], [, b]) => b - a)
+}

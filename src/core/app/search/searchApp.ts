@@ -6,7 +6,7 @@ import { NEVER_STUCK } from '../check/readCheck.ts'
 import { listSuccessors } from '../model/applyMove.ts'
 import type { AppModel } from '../model/appModel.ts'
 import { Scheduler } from '../model/scheduler.ts'
-import { type AppState, FAULT_OF_MOVE } from '../model/state.ts'
+import { type AppState, FAULT_OF_MOVE, type Move } from '../model/state.ts'
 import { AppProblem } from '../process/program.ts'
 import { Evidence } from './evidence.ts'
 import { InvariantEvaluator, listStuck } from './invariants.ts'
@@ -51,23 +51,24 @@ export class AppSearch {
   run(): Finding {
     const { frontier, model } = this
     // A violation of another invariant than the expected one doesn't end the search.
-    let other: Finding | null = null
+    let unexpected: Finding | null = null
     for (const state of frontier.visit()) {
       const limit = this.findLimit()
-      if (limit !== null) return other ?? { kind: 'limit', limit }
+      if (limit !== null) return unexpected ?? { kind: 'limit', limit }
       try {
         const invariant = this.visit(state)
         if (invariant === undefined) continue
         const finding: Finding = { kind: 'violated', invariant, path: frontier.tracePath() }
         if (['held', 'violated', invariant].includes(model.check.expect)) return finding
-        other ??= finding
+        unexpected ??= finding
       } catch (problem) {
         if (!(problem instanceof AppProblem)) throw problem
         return { kind: 'problem', problem, path: frontier.tracePath() }
       }
     }
-    const path = this.evidence.edges.keys().some(({ to }) => to.isLooping) ? frontier.findTrap() : null
-    return other ?? (path === null ? { kind: 'held' } : { kind: 'trap', path })
+    const mayCycle = this.evidence.edges.keys().some(({ to }) => to.isLooping)
+    const path = mayCycle ? frontier.findTrap() : null
+    return unexpected ?? (path === null ? { kind: 'held' } : { kind: 'trap', path })
   }
 
   private visit(state: AppState): string | undefined {
@@ -76,25 +77,29 @@ export class AppSearch {
     const faults = Math.floor(frontier.cost / FAULT_COST)
     this.statesByFaults[faults] = (this.statesByFaults[faults] ?? 0) + 1
     const { moves, isSettled } = this.scheduler.schedule(state)
+    this.addSuccessors(state, moves)
+    if (isSettled) frontier.markGoal()
+    if (isRacing(state)) evidence.addState(state, isSettled)
+    evidence.hasBranched ||= moves.length > 1
+    return findViolation(model, this.evaluator, state, isSettled)
+  }
+
+  /** Numbers the successors in the same order as `Replay.listSuccessors`, so that a path can be replayed. */
+  private addSuccessors(state: AppState, moves: readonly Move[]): void {
+    const { frontier, model, evidence } = this
     const context = { model, observer: evidence.observer, isTrial: false }
     let choice = 0
     for (const move of moves) {
       const fault = FAULT_OF_MOVE[move.kind]
       if (fault !== undefined) evidence.faults.add(fault)
+      // A fault or an abandoned call may never happen, so a run can't rely on one to leave a cycle.
+      const isFair = fault === undefined && move.kind !== 'arrive'
       for (const next of listSuccessors(context, state, move)) {
         for (const label of next.unusual) evidence.choices.add(label)
-        frontier.add(
-          next,
-          choice++,
-          (fault ? FAULT_COST : 0) + next.unusual.length,
-          !fault && move.kind !== 'arrive',
-        )
+        const cost = (fault === undefined ? 0 : FAULT_COST) + next.unusual.length
+        frontier.add(next, choice++, cost, isFair)
       }
     }
-    if (isSettled) frontier.markGoal()
-    if (isRacing(state)) evidence.addState(state, isSettled)
-    evidence.hasBranched ||= moves.length > 1
-    return findViolation(model, this.evaluator, state, isSettled)
   }
 
   private findLimit(): SearchLimit | null {
@@ -120,10 +125,9 @@ export function findViolation(
 ): string | undefined {
   const { always, atEnd, expect } = model.check
   const isStuck = isSettled && listStuck(model, state).length > 0
-  if (!isRacing(state) || (isStuck && expect === NEVER_STUCK)) return isStuck ? NEVER_STUCK : undefined
+  const builtIn = isStuck ? NEVER_STUCK : undefined
+  if (!isRacing(state) || builtIn === expect) return builtIn
   const due = isSettled && !isStuck ? [...always, ...atEnd] : always
-  return (
-    evaluator.findViolated(state, due.includes(expect) ? [expect, ...due] : due) ??
-    (isStuck ? NEVER_STUCK : undefined)
-  )
+  const expectedFirst = due.includes(expect) ? [expect, ...due] : due
+  return evaluator.findViolated(state, expectedFirst) ?? builtIn
 }

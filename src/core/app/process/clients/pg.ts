@@ -79,9 +79,9 @@ class Connection {
   }
 
   /** Returns the name for the connection's next user. */
-  release(isDestroyed: boolean): string {
+  release({ destroy }: { destroy: boolean }): string {
     if (this.status === 'released') getLoop().refuse(sentence`this client has already been released`)
-    const isReusable = this.status === 'open' && (!isDestroyed || getLoop().close(this.server, this.name))
+    const isReusable = this.status === 'open' && (!destroy || getLoop().close(this.server, this.name))
     this.status = 'released'
     return isReusable ? this.name : nameReplacement(this.name)
   }
@@ -110,7 +110,7 @@ export class Pool {
     return this.#acquire((connection) => {
       const client = {
         query: (...args: unknown[]) => connection.send(readQuery(args)),
-        release: (error?: unknown) => this.#release(connection, Boolean(error)),
+        release: (error?: unknown) => this.#release(connection, { destroy: Boolean(error) }),
         on: () => client,
       }
       getLoop().heap.revealClient(client, () => [this, connection.name, connection.status])
@@ -130,11 +130,11 @@ export class Pool {
     return this.#acquire((connection) =>
       connection.send(query).then(
         (result) => {
-          this.#release(connection, false)
+          this.#release(connection, { destroy: false })
           return result
         },
         (error) => {
-          this.#release(connection, loop.isShared)
+          this.#release(connection, { destroy: loop.isShared })
           throw error
         },
       ),
@@ -169,8 +169,8 @@ export class Pool {
     return granted.then((name: string) => use(new Connection(this, name)))
   }
 
-  #release(connection: Connection, isDestroyed: boolean): void {
-    const name = connection.release(isDestroyed)
+  #release(connection: Connection, options: { destroy: boolean }): void {
+    const name = connection.release(options)
     const [grant] = this.#waiters
     if (grant === undefined || getLoop().role === 'invariant') return void this.#idle.push(name)
     this.#waiters.delete(grant)
@@ -197,7 +197,7 @@ export class Client {
   }
 
   end(): SyncPromise {
-    getLoop().connections.delete(this.#connection.release(true))
+    getLoop().connections.delete(this.#connection.release({ destroy: true }))
     return SyncPromise.resolve()
   }
 
