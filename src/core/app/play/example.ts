@@ -1,9 +1,12 @@
-/** Chooses a run to show for a check that holds. It follows the order of a bug, and otherwise makes the requests overlap. */
+/** Chooses a run to show for a check that holds. It follows the order of a bug, or else makes the requests overlap. */
 import { findLeastRecent, type ManualRun, type MoveOption } from './manualRun.ts'
 
 const MAX_STEPS = 200
 
-/** `guide` has the moves of a counterexample to a similar check. Those that are impossible here are left out. */
+/**
+ * Plays `run` until it settles or has `MAX_STEPS` moves. It first imitates `guide`, the moves of a counterexample to a
+ * similar check, and skips those that are impossible here.
+ */
 export function playExample(run: ManualRun, guide: readonly MoveOption[]): void {
   run.finishSetup()
   for (const wanted of guide) if (!isPreliminary(wanted)) imitate(run, wanted)
@@ -21,6 +24,7 @@ export function playExample(run: ManualRun, guide: readonly MoveOption[]): void 
   }
 }
 
+/** Takes the same actor's next move of the same kind, with the preliminary moves before it and its continuations. */
 function imitate(run: ManualRun, wanted: MoveOption): void {
   const takeOwn = (fits: (option: MoveOption) => boolean): boolean => {
     const option = run.listOptions().find((one) => one.actor === wanted.actor && fits(one))

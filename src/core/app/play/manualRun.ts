@@ -1,4 +1,4 @@
-/** Walks through the states of a check one named move at a time, and notes what a player shows of each. */
+/** A run that is advanced by hand, one named move at a time, with a frame for the player after each. */
 import type { ReplayPath } from '../../base/app/appResult.ts'
 import type { Frame } from '../../base/app/playback.ts'
 import { sentence } from '../../base/localizableText.ts'
@@ -17,7 +17,9 @@ export interface MoveOption extends Successor, MoveName {
 
 export class ManualRun {
   readonly replay: Replay
+  /** Every move so far, including those of the setup. */
   readonly taken: MoveOption[] = []
+  /** One frame for the state in which the requests begin, and one for each move since. */
   readonly frames: Frame[] = []
   private tables: DataTables | null = null
 
@@ -29,6 +31,7 @@ export class ManualRun {
     return { observables: [...this.model.observables], choices: this.taken.map(({ choice }) => choice) }
   }
 
+  /** Returns an option for each outcome of each possible move, or none once the run has met a problem. */
   listOptions(): MoveOption[] {
     const { model, replay } = this
     if (replay.state.problem !== null) return []
@@ -46,7 +49,7 @@ export class ManualRun {
     if (isRacing(option.state)) this.addFrame(option)
   }
 
-  /** The setup's moves aren't the player's to choose. */
+  /** Takes the setup's remaining moves, which aren't the player's to choose. */
   finishSetup(): void {
     while (!isRacing(this.replay.state)) {
       const options = this.listOptions()

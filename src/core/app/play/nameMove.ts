@@ -1,4 +1,4 @@
-/** Names a move in the terms of the application's own code. It says what is attempted, and never what will come of it. */
+/** Names a move in the terms of the application's code. A name says what is attempted, but not how it turns out. */
 import { findChannelSlot, findRootActor, nameChannel } from '../../base/app/names.ts'
 import type { RaceCall } from '../../base/app/race.ts'
 import { wordDuration } from '../../base/app/wordDuration.ts'
@@ -13,12 +13,13 @@ import { describeCall, locateSite } from '../replay/describeCall.ts'
 
 export interface MoveName {
   readonly text: LocalizableText
-  /** The request or worker. */
+  /** The request or worker on whose behalf it happens. Null for a move that belongs to none, such as time passing. */
   readonly actor: string | null
   readonly place: SourceLine | null
   readonly call?: RaceCall
 }
 
+/** `state` is the one before the move. */
 export function nameMove(model: AppModel, state: AppState, move: Move): MoveName {
   switch (move.kind) {
     case 'begin':

@@ -56,6 +56,7 @@ export function readDataTables(model: AppModel, state: AppState, findOwner: Find
   return model.check.processes === 'one' ? [...tables, readVariables(state)] : tables
 }
 
+/** Returns a panel for each table, which marks the rows that differ from `earlier`. Both must come from one model. */
 export function showPanels(tables: DataTables, earlier: DataTables): Panel[] {
   return tables.map((table, i) => ({
     title: table.title,

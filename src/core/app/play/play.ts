@@ -1,4 +1,4 @@
-/** Plays the runs of a check. Both entry points take and return plain data, and remember nothing between calls. */
+/** Builds the runs that the player shows. Both entry points return plain data, and keep no state between calls. */
 import type { AppResult, ReplayPath } from '../../base/app/appResult.ts'
 import type { NamedMove, Outcome, Playback } from '../../base/app/playback.ts'
 import { joined, type LocalizableText, listed, sentence } from '../../base/localizableText.ts'
@@ -39,8 +39,8 @@ export function showRun(app: App, results: readonly AppResult[], index: number):
 }
 
 /**
- * Returns the run along a replay path of the check at `index`, with the moves that may follow. The result's replay path may differ
- * from the given one, so continue from that.
+ * Returns the run along a replay path of the check at `index`, with the moves that may follow. If the model gains an
+ * observable on the way, the result's replay path differs from the given one, so always continue from the result's.
  */
 export function playPath(app: App, index: number, replayPath: ReplayPath): Playback {
   let run = follow(app, index, replayPath)
@@ -56,6 +56,7 @@ export function playPath(app: App, index: number, replayPath: ReplayPath): Playb
         outcome,
         ...groupMoves(run, options),
       }
+    // The model has gained an observable, which invalidates the indexes of the path.
     observables = run.model.observables.size
     run = repeatAfterRefinement(run)
   }
@@ -69,8 +70,8 @@ function follow(app: App, index: number, { observables, choices }: ReplayPath): 
 }
 
 /**
- * A search that stopped at a violation may not have reached the code that reads the clock, say. A model that gains
- * such an observable has more moves, so the run is made again by name, as far as it is still possible.
+ * A search that stopped at a violation may never have reached, say, the code that reads the clock. Once a manual run
+ * does, the model has more moves, so this repeats the run by matching the moves' texts, as far as that is possible.
  */
 function repeatAfterRefinement({ model, taken, frames }: ManualRun): ManualRun {
   const run = new ManualRun(new AppModel(model.app, model.check, [...model.observables]))

@@ -1,4 +1,4 @@
-/** What the answer to an exercise can see. It can't declare servers or checks, and gets its clients as arguments. */
+/** The globals and modules of an answer to an exercise. It gets its clients as arguments, and can't declare any. */
 
 import { data, sentence } from '../../base/localizableText.ts'
 import { once } from '../../base/once.ts'
@@ -35,8 +35,9 @@ export function guardExports(exports: object): object {
 }
 
 /**
- * Copies plain objects without their getters, which leaves only the methods of a `fakeApi` or a queue. A database's
- * client is frozen instead, because an invariant may go on to use it.
+ * Prepares an argument for the answer. Plain objects are copied without their getters, so that the answer can call the
+ * methods of a `fakeApi` or a queue, but can't read their state. A database's client is frozen instead, so that the
+ * answer can't replace a method that an invariant will call.
  */
 function handOver(value: unknown): unknown {
   if (!isObject(value)) return value

@@ -4,7 +4,7 @@ import { getLoop } from './eventLoop.ts'
 const UNITS = ['FullYear', 'Month', 'Date', 'Day', 'Hours', 'Minutes', 'Seconds', 'Milliseconds']
 const TEXTS = ['toString', 'toLocaleString']
 
-/** It doesn't extend the real class, which would hand the application the real clock. */
+/** Returns the application's `Date`. It isn't a subclass, because its parent would expose the real clock. */
 export function makeDateClass(): { readonly prototype: object } {
   const real: Record<string, unknown> = Object.getPrototypeOf(new Date(0))
   function SimulatedDate(...args: [number?, ...number[]]): Date | string {

@@ -26,6 +26,7 @@ export function getDeclarations(loop = getLoop()): Declarations {
   return byProcess.get(loop)!
 }
 
+/** Registers a server and returns its client, which `connect` builds from the server's index. Top level only. */
 export function declareServer(
   kind: ServerKind,
   settings: object,
@@ -40,7 +41,7 @@ export function declareServer(
   return client
 }
 
-/** Returns the server of a client that the application has constructed itself. */
+/** Returns the server for a client such as `new Pool()`. Stops the check unless exactly one of that kind exists. */
 export function findOnlyServer(kind: ServerKind, creator: string): number {
   const [only, ...more] = getDeclarations().servers.flatMap((server, i) => (server.kind === kind ? i : []))
   if (only !== undefined && more.length === 0) return only
@@ -49,6 +50,7 @@ export function findOnlyServer(kind: ServerKind, creator: string): number {
   )
 }
 
+/** Validates and registers a check, without running it. Every process does so again when it loads its modules. */
 export function checkApp(name: string, options: CheckOptions, ...more: unknown[]): void {
   const loop = requireTopLevel()
   const { checks } = getDeclarations()
@@ -58,6 +60,7 @@ export function checkApp(name: string, options: CheckOptions, ...more: unknown[]
   checks.push({ site: loop.site, ...loop.guard(() => readCheck(name, options)) })
 }
 
+/** Stops the check if a call has surplus arguments, which JavaScript would silently ignore. */
 export function refuseMore(more: readonly unknown[]): void {
   if (more.length > 0) getLoop().refuse(sentence`this call has too many arguments`)
 }

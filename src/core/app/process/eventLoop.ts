@@ -23,16 +23,18 @@ export interface Pending {
   settle(reply: Settlement): void
 }
 
+/** A queued callback. It runs as the actor, and at the site, that created it. */
 export interface Job extends Context {
   run(): void
 }
 
 const hash = primitives.sha256After('')
-/** A cycle of built-in callbacks would use no fuel. */
+/** Stops a cycle of built-in callbacks, which the sandbox's step limit doesn't count. */
 const MAX_JOBS = 100_000
 
 let running: EventLoop | null = null
 
+/** Returns the loop of the process that is running. Valid only during `EventLoop.run`. */
 export function getLoop(): EventLoop {
   return running!
 }
@@ -42,21 +44,24 @@ export class EventLoop implements Context {
   site = NO_SITE
   /** What the process is running. An `invariant` and an `api` may do things that an `application` may not. */
   role: 'loading' | 'application' | 'invariant' | 'api' = 'loading'
-  /** Identifies the state of the process: a hash of its inputs, which `LoopTracker` shortens. */
+  /** Identifies the process's state. It hashes all events and inputs so far, until a `LoopTracker` replaces it. */
   id: string
   effects = new Effects()
   readonly heap = new Heap()
+  /** The calls and timers that haven't settled, oldest first. A `settle` event refers to one by its index. */
   pending: Pending[] = []
   readonly jobs: Job[] = []
-  /** The callbacks of `process.nextTick`, which wait for the jobs of promises. */
+  /** The callbacks of `process.nextTick`. One runs only when `jobs` is empty. */
   readonly ticks: Job[] = []
+  /** The connection names that are in use. */
   readonly connections = new Set<string>()
-  /** Promises are numbered in the order of their creation. */
+  /** The number of promises created so far. Each takes the next number, so a lower one means an older promise. */
   promiseCount = 0
-  /** The numbers of the promises whose waiters have changed. */
+  /** An append-only log of the promises that have gained or woken a waiter, by number. `LoopTracker` reads it. */
   readonly touched: number[] = []
+  /** The rejected promises that have no handler yet. One that is left when the queues are empty is a problem. */
   readonly unhandled = new Map<object, { readonly error: unknown; readonly site: number }>()
-  /** The errors that the code has made on purpose. */
+  /** The `TypeError`s that the application has constructed itself, and that therefore aren't typos. */
   readonly intended = new WeakSet<object>()
   findPrototype: FindPrototype = () => undefined
   private readInput: ReadInput = ({ kind }) => (kind === 'clock' ? EPOCH : 0)
@@ -76,7 +81,7 @@ export class EventLoop implements Context {
     this.remember(key)
   }
 
-  /** Runs the application's code until all of it waits. */
+  /** Runs `start`, and then jobs until none is left. It never throws: a failure becomes `effects.problem`. */
   run(start: () => void): void {
     running = this
     try {
@@ -121,6 +126,7 @@ export class EventLoop implements Context {
     return { actor: this.actor, site: this.site, run }
   }
 
+  /** Registers a call or a timer. The search decides when it completes, and `settle` then gets the reply. */
   wait(operation: Operation, settle: Pending['settle']): Pending {
     if (this.role === 'loading')
       this.refuse(
@@ -141,7 +147,7 @@ export class EventLoop implements Context {
     return `c${number}`
   }
 
-  /** Returns whether the name is free again. It isn't if a call on that connection may still arrive. */
+  /** Closes a connection. Returns whether its name may be reused, which it may not while a call on it is pending. */
   close(server: number, connection: string): boolean {
     this.effects.closed.push({ server, connection })
     return !this.pending.some(
@@ -149,6 +155,7 @@ export class EventLoop implements Context {
     )
   }
 
+  /** Reads an input and adds it to `id`, because the code may branch on it. */
   read(input: Input): string | number {
     const value = this.readInput(input)
     this.remember(value)
@@ -161,7 +168,7 @@ export class EventLoop implements Context {
     return this.effects.now
   }
 
-  /** Returns 64 hexadecimal digits that no other draw returns. */
+  /** Returns a "random" value: 64 hexadecimal digits that are unique within a run, and the same in every replay. */
   draw(): string {
     const { effects } = this
     effects.earlierDraws ??= Number(this.readInput({ kind: 'draws' }))
@@ -180,12 +187,13 @@ export class EventLoop implements Context {
     this.effects.annotations.push({ kind, text, actor: this.actor, site: this.site })
   }
 
+  /** Keeps only the first warning at each site in an event. */
   warn(text: LocalizableText, site = this.site): void {
     if (!this.effects.warnings.some((other) => other.site === site))
       this.effects.warnings.push({ text, site })
   }
 
-  /** A typo must not pass for a request that merely failed. */
+  /** Stops the check at a `TypeError` or `ReferenceError`, so that a typo can't pass for a request that failed. */
   inspectError(error: unknown): void {
     if (!(error instanceof Error) || this.intended.has(error)) return
     if ([TypeError.prototype, ReferenceError.prototype].includes(Object.getPrototypeOf(error)))
@@ -198,7 +206,7 @@ export class EventLoop implements Context {
     throw new Error(text.text)
   }
 
-  /** Runs code that may throw a `Refusal`, whose class the application must not see. */
+  /** Runs our own code for the application. A `Refusal` stops the check, and the caller sees only a plain `Error`. */
   guard<Result>(work: () => Result): Result {
     try {
       return work()

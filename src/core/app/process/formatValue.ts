@@ -2,6 +2,7 @@
 
 const MAX_DEPTH = 5
 
+/** The text is for people, and omits what is deeply nested. To compare values, use `encode`. */
 export function formatValue(value: unknown, depth = 0): string {
   if (typeof value === 'string') return `'${value}'`
   if (typeof value === 'function') return '[function]'

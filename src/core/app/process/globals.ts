@@ -30,7 +30,7 @@ export const API = {
   sleep,
 }
 
-/** The classes of decoded values. */
+/** The classes that we supply, by name, so that a decoded date or database error gets the right prototype. */
 export const getClasses = once((): ReadonlyMap<string, { readonly prototype: object }> => {
   // It doesn't extend the real class, through which the application could read the host's stack.
   function DatabaseError(): void {}
@@ -86,11 +86,12 @@ export const getGlobals = once((): { readonly [name: string]: unknown } => {
   return { ...globals, globalThis: globals }
 })
 
-/** Lists everything that two processes have in common. */
+/** Lists the objects that all processes share. The sandbox freezes them, so that no state leaks between processes. */
 export function listShared(): unknown[] {
   return [getGlobals(), getModules(), Timeout]
 }
 
+/** Returns a `require` that knows only `modules`, and stops the check at any other name. */
 export function makeRequire(modules: { readonly [name: string]: object }): (name: string) => unknown {
   return (name) => (Object.hasOwn(modules, name) ? modules[name] : refuseUse(`require('${name}')`))
 }
@@ -114,6 +115,7 @@ function defer(queue: 'jobs' | 'ticks', run: () => void): void {
   getLoop()[queue].push(getLoop().makeJob(run))
 }
 
+/** Returns a module with these members. Reading any other stops the check, instead of yielding undefined. */
 export function refuseOthers(owner: string, members: object, refuseMember = refuseUse): object {
   const fallback = new Proxy(
     {},

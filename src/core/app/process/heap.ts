@@ -14,7 +14,7 @@ export interface HeapImage {
   readonly values: readonly string[]
   readonly contents: readonly string[]
   readonly objects: readonly object[]
-  /** Whether some state may be missing, as that of an iterator or of a function that the earlier image lacked. */
+  /** Whether some state may be missing: that of an iterator, or the closure of a function that `earlier` lacked. */
   readonly isPartial: boolean
 }
 
@@ -32,11 +32,12 @@ export class Heap {
   private readonly hidden = new WeakMap<object, (() => unknown)[]>()
   private readonly clients = new WeakSet<object>()
 
+  /** Adds state that reflection can't reach, such as private fields, to every later description of `object`. */
   reveal(object: object, read: () => unknown): void {
     this.hidden.set(object, [...(this.hidden.get(object) ?? []), read])
   }
 
-  /** The state of our own clients is not the application's memory, although it must repeat for a loop to repeat. */
+  /** Marks one of our own clients. Its state matters to a loop's identity, but isn't the application's memory. */
   revealClient(client: object, read: () => unknown): void {
     this.clients.add(client)
     this.reveal(client, read)
@@ -46,7 +47,7 @@ export class Heap {
     return this.clients.has(object)
   }
 
-  /** The objects of an `earlier` image keep their numbers, and are described even if no variable leads to them. */
+  /** Describes all that is reachable from `variables`. To compare two images, pass the first as `earlier`. */
   takeImage(
     variables: readonly Variable[],
     { earlier, includesClients = false }: ImageOptions = {},
@@ -73,6 +74,7 @@ export class Heap {
         const isOmitted = !includesClients && this.clients.has(object)
         contents.push(isOmitted ? '' : this.listParts(object).map(refer).join())
       }
+      // A weak collection can't be enumerated, so we look up each object that has been found so far.
       for (const [i, weak] of objects.slice(0, contents.length).entries())
         if (weak instanceof WeakMap || weak instanceof WeakSet)
           contents[i] = listEntries(weak, objects).map(refer).join()
@@ -80,13 +82,14 @@ export class Heap {
     return { values, contents, objects, isPartial }
   }
 
+  /** Frozen functions and prototypes are taken to be the sandbox's own, which never change, and aren't explored. */
   private listParts(object: object): unknown[] {
     if (typeof object === 'function' && Object.isFrozen(object)) return []
     const prototype: object | null = Object.getPrototypeOf(object)
     const parts: unknown[] = [Object.isFrozen(prototype) ? prototype?.constructor?.name : prototype]
     for (const key of Reflect.ownKeys(object)) {
       if (key === 'stack' && object instanceof Error) continue
-      // It would pass for a generator that is running.
+      // A generator function's prototype has the tag of a generator, and would make the image partial.
       if (key === 'prototype' && getTag(object) === '[object GeneratorFunction]') continue
       const { value, get } = Object.getOwnPropertyDescriptor(object, key) ?? {}
       parts.push(key, get ?? value)
@@ -110,7 +113,7 @@ function listEntries(weak: WeakMap<object, unknown> | WeakSet<object>, keys: rea
   return keys.filter((key) => weak.has(key)).flatMap((key) => [key, weak instanceof WeakMap && weak.get(key)])
 }
 
-/** Reading fails before a variable or a field is initialized. */
+/** Returns undefined if reading throws, as it does before a variable or a field is initialized. */
 export function tryToRead(read: () => unknown): unknown {
   try {
     return read()

@@ -19,17 +19,18 @@ const OPERATORS: { readonly [operator: string]: (left: number, right: number) =>
 }
 
 export const HOOKS = {
-  /** A call spreads the result into its arguments, so that this runs after any calls among them. */
+  /** Marks the current site. A call spreads the empty result after its arguments, so its own site is marked last. */
   visit(site: number): readonly never[] {
     const loop = getLoop()
     loop.site = site
     loop.effects.sites.add(site)
     return NO_ARGUMENTS
   },
+  /** Registers a variable that may outlive its function's call, so that heap images include it. */
   declare(name: string, read: () => unknown): void {
     getLoop().heap.variables.push({ name, read })
   },
-  /** A bound function hides its arguments. */
+  /** Registers an argument of `bind` as a variable, because nothing can read it from the bound function. */
   keep(value: unknown): unknown {
     HOOKS.declare('', () => value)
     return value
@@ -44,10 +45,11 @@ export const HOOKS = {
     return error
   },
   countPromises: (): number => getLoop().promiseCount,
-  /** An older promise may be a cached one, whose presence is worth testing. */
+  /** Refuses a condition whose call has returned a new promise. An older one may come from a cache, and is valid. */
   test(olderPromises: number, condition: unknown): unknown {
     return (findPromiseNumber(condition) ?? -1) >= olderPromises ? refuseUnawaited() : condition
   },
+  /** Replaces a comparison operator, so that a missing await or a comparison of unlike types can be reported. */
   compare(site: number, left: unknown, operator: string, right: unknown): boolean {
     const loop = getLoop()
     HOOKS.visit(site)

@@ -1,6 +1,6 @@
 /**
- * One live copy of an application's modules: a simulated Node process. It can't be copied, so a search stores the events
- * that it has handled, and feeds them to a fresh process when it needs another step from there.
+ * One live copy of an application's modules: a simulated Node process. It can't be copied, so a search stores the
+ * events that it has handled, and feeds them to a fresh process when it needs another step from there.
  */
 import { data, sentence } from '../../base/localizableText.ts'
 import type { Check } from '../check/readCheck.ts'
@@ -41,8 +41,9 @@ export class LiveProcess {
   readonly actors = new Set<string>()
   private readonly declarations: Declarations
   private memory!: ModuleMemory
-  /** A process that has nothing to do consists only of its memory, like a loop at its head. */
+  /** An idle process consists only of its memory, so different histories that leave the same memory get one id. */
   private readonly idleStates: LoopTracker
+  /** The worker that this process runs in rounds, if any. */
   private worker: string | null = null
 
   /** Throws an `AppProblem` if the top level fails. */
@@ -64,6 +65,7 @@ export class LiveProcess {
     if (loop.effects.problem !== null) throw loop.effects.problem
   }
 
+  /** Names each server after the variable that holds its client, or else after its kind. Call it before any event. */
   outline(): Outline {
     const { servers, checks, limitedPoolAt } = this.declarations
     const named: ServerDeclaration[] = []
@@ -83,6 +85,7 @@ export class LiveProcess {
     }
   }
 
+  /** Runs until all code waits again. It never throws, and the process is unusable after an `Effects.problem`. */
   handle(event: ProcessEvent, readInput: ReadInput): Effects {
     const { loop } = this
     loop.beginEvent(JSON.stringify(event), readInput)
@@ -110,7 +113,8 @@ export class LiveProcess {
     }
     loop.role = event.kind === 'invariant' || event.kind === 'api' ? event.kind : 'application'
     loop.switchTo({ actor: 'actor' in event ? event.actor : '', site: NO_SITE })
-    // A newcomer disturbs the loops of other actors, as waking the oldest promise would.
+    // A new actor may leave suspended code behind, so no loop in this process has run alone. Touching -1, which is
+    // older than any promise, makes each `LoopTracker` take a new baseline.
     loop.touched.push(-1)
     switch (event.kind) {
       case 'worker':
@@ -135,11 +139,12 @@ export class LiveProcess {
   }
 
   private callCheck(name: string, ...args: unknown[]): unknown {
-    // An error in the function's parameters precedes its first line.
+    // If evaluating the parameters throws, no site of the function has run yet, so the check's line is blamed.
     this.loop.site = this.declared.site
     return this.declared.functions.get(name)!(...args)
   }
 
+  /** Runs a function as the current actor, whose result or error goes to `Effects.finished` when it settles. */
   private launch(run: () => unknown): void {
     const { loop } = this
     const { actor } = loop
@@ -158,7 +163,7 @@ export class LiveProcess {
     )
   }
 
-  /** A worker's next round waits for everything that the last one has started. */
+  /** Schedules a worker's next round, which thus begins only after everything that the last one started has ended. */
   private becomeIdle(): void {
     const { loop, worker } = this
     this.idleStates.passHead()
@@ -200,6 +205,7 @@ export class LiveProcess {
     return makeStrict(results)
   }
 
+  /** Finds a top-level class by name, so that a decoded error still passes `instanceof` in this process. */
   private findPrototype(type: string): object | undefined {
     if (type === 'Error') return undefined
     const isClass = (value: unknown): boolean => typeof value === 'function' && value.name === type

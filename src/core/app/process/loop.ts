@@ -1,14 +1,16 @@
 /**
  * Recognizes that a loop has returned to an earlier state, so that polling is a cycle and not an endless history.
  *
- * A suspended function can't be inspected. But if nothing else in the process has run since an earlier head of this loop,
- * the *base*, then the process can differ from the base only in its memory. So the base and the memory identify it.
+ * A suspended function can't be inspected. But if nothing else in the process has run since an earlier pass through the
+ * head of this loop, the *baseline*, then the process can differ from the baseline only in its memory. So the baseline
+ * and the memory identify it. When in doubt, we take a new baseline, which only costs states.
  */
 import { isSameList } from '../../base/collections.ts'
 import type { EventLoop, Pending } from './eventLoop.ts'
 import type { HeapImage, Variable } from './heap.ts'
 import type { Effects } from './program.ts'
 
+/** The process as it was at one pass through the loop's head. `touchCount` is the length of `EventLoop.touched`. */
 interface Baseline {
   readonly id: string
   readonly image: HeapImage
@@ -18,16 +20,24 @@ interface Baseline {
   readonly touchCount: number
 }
 
+/** Follows one execution of one loop. An interval, a queue's consumer and an idle process each count as a loop too. */
 export class LoopTracker {
   private baseline: Baseline | null = null
 
-  /** While `firstEvent` lasts, the loop's callers may not have suspended yet. It is null for a process at rest. */
+  /**
+   * Heads are ignored during `firstEvent`, in which the loop's callers may not have suspended yet. It is null for the
+   * tracker of an idle process, which has no callers and no suspended code.
+   */
   constructor(
     private readonly events: EventLoop,
     private readonly firstEvent: Effects | null = events.effects,
   ) {}
 
-  /** `readCounters` returns the variables of a `for` loop, of which each iteration has a copy. */
+  /**
+   * Call this at the start of each iteration. It replaces the process's id with one that depends only on the baseline
+   * and the memory, unless other jobs are queued. `readCounters` returns the variables of a `for` loop, of which each
+   * iteration has its own copy.
+   */
   passHead(readCounters?: () => unknown): void {
     const { events } = this
     const hasQueuedJobs = events.jobs.length + events.ticks.length > 0
@@ -45,6 +55,7 @@ export class LoopTracker {
     events.effects.loopHead = events.id
   }
 
+  /** True if the same operations are pending as at the baseline, and no older promise has gained or woken a waiter. */
   private hasRunAlone({ pending, promiseCount, touchCount }: Baseline): boolean {
     const { events } = this
     if (this.firstEvent === null) return true

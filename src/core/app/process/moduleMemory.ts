@@ -11,6 +11,7 @@ export interface ChangedVariable {
 
 const CONTAINERS: readonly unknown[] = [null, Object.prototype, Array.prototype, Map.prototype, Set.prototype]
 
+/** Construct it right after the modules have loaded, because it compares everything with the memory at that moment. */
 export class ModuleMemory {
   private readonly variables: readonly Variable[]
   private readonly initial: HeapImage
@@ -24,6 +25,7 @@ export class ModuleMemory {
     return this.variables.find(({ name, read }) => name !== '' && matches(tryToRead(read)))
   }
 
+  /** Returns the variables that have been assigned another value, or from which a changed object can be reached. */
   listChanges(): ChangedVariable[] {
     const { initial } = this
     const { values, contents } = this.heap.takeImage(this.variables, { earlier: initial })

@@ -7,10 +7,11 @@ import type { Settlement } from './values.ts'
 /** An application that the sandbox has loaded. */
 export interface Program {
   readonly file: string
+  /** Its statements, calls and comparisons. Throughout the checker, a `site` is an index into this list. */
   readonly sites: readonly AppSite[]
   /** Evaluates all of its modules afresh. Call it inside `enter`. */
   evaluate(): void
-  /** Runs code that touches the application's values. Throws if that runs out of fuel. */
+  /** Runs code that touches the application's values. Throws a `Refusal` if it exceeds the sandbox's step limit. */
   enter(run: () => void): void
 }
 
@@ -24,6 +25,7 @@ export interface Context {
   readonly site: number
 }
 
+/** A command for a server, which stays pending until its reply is delivered. `server` indexes `Outline.servers`. */
 export interface Call extends Context {
   readonly kind: 'call'
   readonly server: number
@@ -31,8 +33,9 @@ export interface Call extends Context {
   readonly connection: string
   /** An encoded `Command`. */
   readonly command: string
-  /** Whether it is known to have no effect. */
+  /** True only if the call is known to change nothing. A call that may be a write counts as one. */
   readonly isRead: boolean
+  /** Whether the client sends it again after a lost reply, as `ioredis` does, so that it may run twice. */
   readonly mayResend: boolean
 }
 
@@ -48,19 +51,21 @@ export type Operation = Call | Timer
 /** A method and its arguments, such as `['query', 'SELECT 1', []]` or `['GET', 'stock']`. */
 export type Command = readonly [method: string, ...args: unknown[]]
 
+/** Makes a process run. `settle` completes the pending operation at `index`, and the others start something new. */
 export type ProcessEvent =
   | { readonly kind: 'request' | 'worker' | 'invariant'; readonly actor: string }
   | { readonly kind: 'service'; readonly actor: string; readonly server: number; readonly command: string }
   | { readonly kind: 'api'; readonly server: number; readonly command: string; readonly fields: string }
   | { readonly kind: 'settle'; readonly index: number; readonly reply: Settlement }
 
-/** What a process may read while it handles an event, besides the event itself. */
+/** What a process may read while it handles an event. The event and these values determine all that it does. */
 export type Input =
   | { readonly kind: 'clock' | 'draws' }
   | { readonly kind: 'oneOf'; readonly count: number }
   | { readonly kind: 'result'; readonly request: string }
   | { readonly kind: 'field'; readonly server: number; readonly name: string }
 
+/** By the kind of input, returns milliseconds since 1970, a count, an index below `count`, or an encoded value. */
 export type ReadInput = (input: Input) => string | number
 
 export type ServerKind = 'postgres' | 'redis' | 'queue' | 'api' | 'service'
@@ -90,7 +95,7 @@ export class AppProblem extends Error {
   }
 }
 
-/** Something that the picture shows, but that is no call. */
+/** An event that the picture of a race shows, although no server takes part in it. */
 export interface Annotation extends Context {
   readonly kind: 'log' | 'throw' | 'poolWait'
   readonly text: string
@@ -102,21 +107,25 @@ export class Effects {
   readonly closed: { readonly server: number; readonly connection: string }[] = []
   readonly annotations: Annotation[] = []
   readonly warnings: Warning[] = []
+  /** The sites that ran, in the order of their first visit. */
   readonly sites = new Set<number>()
-  /** A digit for the result of each comparison. */
+  /** A 0 or a 1 for the result of each comparison, which reveals whether a random value may have been tested. */
   comparisons = ''
   /** For each comparison in an invariant, an example of operands with different types, or null if they matched. */
   readonly mismatches = new Map<number, string | null>()
-  /** Identifies the state at the last head of a loop that was passed. */
+  /** The process's id at the last loop head that a `LoopTracker` identified in this event, if any. */
   loopHead: string | null = null
-  /** The time, and the number of earlier random values, if the process has asked for them. */
+  /** The time that the code has read, which is constant within an event. Null if it hasn't read the clock. */
   now: number | null = null
+  /** The number of random values that the process drew before this event. Null unless this event draws one. */
   earlierDraws: number | null = null
   draws = 0
   /** The site of a call of `Math.random`, unless a timer has taken the value for its delay. */
   randomAt: number | null = null
+  /** The value of `comparisons` at the first such call. */
   comparisonsAtRandom: string | null = null
   /** The encoded fields of a `fakeApi` after its method. */
   fields = ''
+  /** The first problem of this event. Once it is set, no further job runs. */
   problem: AppProblem | null = null
 }

@@ -9,12 +9,13 @@ export function randomUUID(): string {
     .replace(/(.{8})(.{4})(.{3})(.{3})(.{12}).*/, '$1-$2-4$3-8$4-$5')
 }
 
-/** In any encoding, the text consists of hexadecimal digits. */
+/** Returns a stand-in for a `Buffer` that has only `toString`, which gives hexadecimal digits in any encoding. */
 export function randomBytes(size: number): object {
   const digits = ''.padEnd(2 * size, getLoop().draw())
   return { toString: () => digits }
 }
 
+/** Implements `Math.random`. The search tries only this one value, so the call is recorded for a warning. */
 export function drawFraction(): number {
   const loop = getLoop()
   loop.effects.randomAt = loop.site
@@ -22,6 +23,7 @@ export function drawFraction(): number {
   return Number.parseInt(loop.draw().slice(0, 13), 16) / 16 ** 13
 }
 
+/** Supports only SHA-256 of strings, with a hexadecimal digest. Anything else stops the check. */
 export function createHash(algorithm: string): object {
   const loop = getLoop()
   const requireForm = (isSupported: boolean, form: string): unknown =>

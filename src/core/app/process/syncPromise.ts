@@ -1,4 +1,4 @@
-/** A promise whose callbacks run in the language's order, but on the simulated event loop, which drains synchronously. */
+/** A promise whose callbacks run in the standard order, but on the simulated event loop, which drains synchronously. */
 import { sentence } from '../../base/localizableText.ts'
 import { getLoop, type Job } from './eventLoop.ts'
 import { isObject } from './heap.ts'
@@ -98,6 +98,7 @@ export class SyncPromise {
     )
   }
 
+  /** This and the next three members catch a missing await, as in `db.query(...).rows`. */
   get rows(): never {
     return refuseUnawaited()
   }
@@ -167,7 +168,7 @@ export function refuseUnawaited(): never {
   return getLoop().refuse(sentence`a promise is used as a value; is an await missing?`)
 }
 
-/** Calls `finish` once each item's handlers have kept a value. */
+/** Implements `all`, `allSettled` and `any`. Calls `finish` once a handler of every item has called `keep`. */
 function gather(
   items: Iterable<unknown>,
   makeHandlers: (keep: Settle) => [Settle, Settle],

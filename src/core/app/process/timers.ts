@@ -24,6 +24,7 @@ export class Timeout {
   }
 }
 
+/** Starts a timer, and returns its handle. `delay` is in milliseconds, and counts as 0 if it is out of range. */
 export function startTimer(
   kind: Timer['kind'],
   callback: Callback,
@@ -50,13 +51,18 @@ export function startTimer(
   return handle
 }
 
-/** A random delay is harmless, because a sleep may end at any time anyway. But the value must not have chosen a branch. */
+/**
+ * Withdraws the warning about `Math.random` when a timer starts, on the assumption that the value was its delay. That
+ * is harmless, because a sleep may end at any time anyway. The warning stays if a comparison has run since the draw,
+ * because the value may then have chosen a branch.
+ */
 function allowJitter(effects: Effects): void {
   if (effects.comparisonsAtRandom !== effects.comparisons) return
   effects.randomAt = null
   effects.comparisonsAtRandom = null
 }
 
+/** Like Node's, it ignores a timer that has already fired, and any value that isn't a timer. */
 export function clearTimer(handle: unknown): void {
   const loop = getLoop()
   if (isObject(handle)) loop.pending = loop.pending.filter((pending) => pending !== armed.get(handle))

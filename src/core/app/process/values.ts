@@ -10,10 +10,15 @@ export type FindPrototype = (name: string) => object | undefined
 
 const MAX_DEPTH = 40
 
+/**
+ * Like `JSON.stringify`, but keeps undefined, bigints, dates, maps, sets and errors. Throws a `Refusal` for a function,
+ * a symbol, a promise, binary data or a cycle.
+ */
 export function encode(value: unknown): string {
   return JSON.stringify(addTags(value, 0))
 }
 
+/** Returns a fresh copy of an encoded value. Without `findPrototype`, any error becomes a plain `Error`. */
 export function decode<Value = unknown>(text: string, findPrototype?: FindPrototype): Value {
   const parsed: unknown = JSON.parse(text)
   return (text.includes('"$"') ? removeTags(parsed, findPrototype) : parsed) as Value
@@ -23,6 +28,7 @@ export function fulfill(value: unknown): Settlement {
   return `+${encode(value)}`
 }
 
+/** Builds a rejection without creating an error. `type` names the class that the error gets when it is decoded. */
 export function rejectWith(
   fields: { readonly message: string; readonly code?: string },
   type = 'Error',
@@ -30,7 +36,7 @@ export function rejectWith(
   return `-${JSON.stringify({ $: 'error', type, value: Object.entries(fields) })}`
 }
 
-/** Wraps whatever the application has thrown. */
+/** Encodes an error with its class name, message and own fields, but without its stack. */
 export function rejectWithError(error: Error): Settlement {
   return `-${encode(error)}`
 }
@@ -48,6 +54,7 @@ export function isRejection(settlement: string): boolean {
   return settlement[0] === '-'
 }
 
+/** Decodes the value or the error. It returns an error rather than throwing it, so test `isRejection` first. */
 export function readSettlement<Value = unknown>(settlement: string, findPrototype?: FindPrototype): Value {
   return decode(stripOutcome(settlement), findPrototype)
 }

@@ -8,7 +8,7 @@ import { type Call, type Command, EPOCH } from '../process/program.ts'
 import { decode, type Settlement } from '../process/values.ts'
 import { Refusal } from '../refusal.ts'
 
-/** Returns undefined if that can't be known. */
+/** Returns undefined if the answer can't be known, as for a Redis transaction or a command that is refused. */
 export function ask(
   model: AppModel,
   state: AppState,

@@ -1,4 +1,7 @@
-/** Applies moves, and records their events for the picture of a race. */
+/**
+ * Records the events of a run for the picture of a race. It also finds the writes that a read has missed, by asking the
+ * read again on the data before and after each change.
+ */
 import { findChannelSlot, stripOrphanMarks } from '../../base/app/names.ts'
 import type { CallResult, RaceCall, RaceEvent, RaceEventBody } from '../../base/app/race.ts'
 import { applyMove } from '../model/applyMove.ts'
@@ -28,12 +31,14 @@ interface SentCall {
   readonly call: Call
   readonly described: RaceCall
   readonly channel: string
+  /** Null until the server has answered. */
   reply: Settlement | null
   hasWritten: boolean
+  /** The actor that it was last recorded as waiting for, so that each wait is recorded once. */
   holder: string | null
-  /** What a queue has done, which its reply doesn't say. */
+  /** Replaces the reply in the picture when a nack has made a dead letter, which the reply doesn't say. */
   outcome?: CallResult
-  /** Whether it has read something that hasn't changed since. */
+  /** Whether it is a read whose answer still holds. Only such a call can miss a later write. */
   isCurrent: boolean
 }
 
@@ -62,6 +67,7 @@ export class Recorder implements Observer {
     this.state = model.empty
   }
 
+  /** Applies a move again with the same `picks`, this time observing it. Its events are numbered `step`. */
   apply(state: AppState, move: Move, picks: readonly number[], step: number): Draft {
     this.state = state
     this.move = move
@@ -75,6 +81,7 @@ export class Recorder implements Observer {
     return next
   }
 
+  /** Appends an event, and returns its index. A null `context` means that it belongs to no actor. */
   add(context: Context | null, body: RaceEventBody): number {
     const place = locateSite(this.model.app.program, context?.site ?? NO_SITE)
     return this.events.push({ step: this.step, actor: context?.actor ?? null, place, ...body }) - 1
@@ -183,6 +190,7 @@ export class Recorder implements Observer {
     this.add({ actor, site: NO_SITE }, { kind: 'retry' })
   }
 
+  /** Records the move's own event, which must precede the events of whatever the move causes. */
   private announce(move: Move): void {
     switch (move.kind) {
       case 'start':
@@ -333,7 +341,10 @@ export class Recorder implements Observer {
     if ('missed' in this.events[read.index]!) read.isCurrent = false
   }
 
-  /** Asks a read again, before and after a change. Returns whether the answers differ. */
+  /**
+   * Returns whether a change alters a read's answer. If the read got the old one, and another actor made the change,
+   * the read's event is marked as having missed it.
+   */
   private compareAnswers(read: SentCall, { by, server, states }: Change): boolean {
     if (read.call.server !== server) return false
     const [before, after] = states.map((state) => ask(this.model, this.state, state, read.call))
@@ -369,5 +380,5 @@ export class Recorder implements Observer {
   }
 }
 
-/** A server tells nobody how a statement has ended if its client is gone. */
+/** Stands in for the reply to a statement whose client has gone, since the server sends none. */
 const NO_ANSWER = fulfill({ command: '', rowCount: null, rows: [] })

@@ -20,6 +20,7 @@ export interface Successor {
   readonly state: Draft
 }
 
+/** One run, which `take` extends. A path is valid only for a model with the observables under which it was found. */
 export class Replay {
   /** The state before the first step, and after each one. */
   readonly states: AppState[]
@@ -46,7 +47,7 @@ export class Replay {
     return retryAfterRefinement(() => this.scheduler.schedule(this.state).isSettled)
   }
 
-  /** A path consists of indexes into these lists. */
+  /** Returns the successors of the last state, in the search's order. A path consists of indexes into these lists. */
   listSuccessors(): Successor[] {
     const context = { model: this.model, observer: {}, isTrial: false }
     return retryAfterRefinement(() =>
@@ -56,7 +57,7 @@ export class Replay {
     )
   }
 
-  /** The setup is left out of the record. */
+  /** Advances to one of `listSuccessors()`. The setup's moves are taken, but not recorded. */
   take({ move, state }: Successor): void {
     if (isRacing(this.state) || !this.model.check.hasSetup)
       this.recorder.apply(this.state, move, state.picks, this.states.length)
@@ -64,7 +65,7 @@ export class Replay {
     this.states.push(state)
   }
 
-  /** `invariant` is the one that fails in the last state, if any. */
+  /** Returns the run so far as plain data. `invariant` is the one that fails in the last state, if any. */
   record(invariant: string | null): Race {
     const { model, state } = this
     const { program } = model.app
@@ -87,6 +88,7 @@ export class Replay {
     }
   }
 
+  /** Returns what the invariant reads in the last state, which explains why it fails. */
   private listReadings(invariant: string): Reading[] {
     const { servers } = this.model.app
     const readings = new Map<string, Reading>()

@@ -9,10 +9,10 @@ import type { StateFacts } from '../model/stateFacts.ts'
 import type { Call } from '../process/program.ts'
 import type { Settlement } from '../process/values.ts'
 
-/** What one invariant has looked at. */
+/** What one invariant has done, over all of its evaluations. */
 export interface InvariantEvidence {
   readonly edges: Map<Edge, AnsweredCall | null>
-  /** The values of each result and field. */
+  /** The encoded values that it has read. A field's key is its server's index and its name, as in `0 charges`. */
   readonly results: Map<string, Set<string>>
   readonly fields: Map<string, Set<string>>
 }
@@ -23,15 +23,18 @@ export interface AnsweredCall {
 }
 
 export class Evidence {
-  /** Each stretch of the application's code that has run, with the reply that resumed it. */
+  /** Each edge taken outside invariants, setup included, with the reply that first led to it, or null if none did. */
   readonly edges = new Map<Edge, AnsweredCall | null>()
   readonly byInvariant = new Map<string, InvariantEvidence>()
+  /** The kinds of fault, and the unusual choices, that were possible in some state. */
   readonly faults = new Set<FaultKind>()
   readonly choices = new Set<UnusualChoice>()
+  /** The facts of each settled state, which include the results of the requests. */
   readonly finalFacts = new Set<StateFacts>()
   /** For each server, its states after the setup, and those in which a run has ended. */
   readonly serverStates: Set<ServerState>[]
   readonly finalServerStates: Set<ServerState>[]
+  /** Whether any state had more than one move. */
   hasBranched = false
   readonly observer: Observer = trackEdges(this.edges)
 
@@ -59,6 +62,7 @@ export class Evidence {
     }
   }
 
+  /** Returns the distinct results that a request has in settled states. */
   listResults(request: string): Settlement[] {
     return [...new Set([...this.finalFacts].flatMap((facts) => facts.getResult(request) ?? []))]
   }

@@ -13,6 +13,7 @@ import type { AppSearch } from './searchApp.ts'
 const UNDEFINED = encode(undefined)
 const TYPE_NAMES = ['string', 'number', 'boolean', 'object', 'undefined', 'bigint']
 
+/** Call it only after a complete search. Heuristic signs are reported only for an invariant that has no precise one. */
 export function listInvariantWarnings(search: AppSearch): Warning[] {
   const contents = collectContents(search)
   return [...search.evidence.byInvariant].flatMap(([name, observed]) => {
@@ -33,7 +34,8 @@ export function listInvariantWarnings(search: AppSearch): Warning[] {
       ...findUnknownWords(context),
       ...findForeignMemory(search, name).map((variable) => warnOfForeignMemory(context, variable.name)),
     ]
-    // The weaker signs also appear when a fix has removed what the invariant looks for.
+    // The heuristics also fire when a fix has removed what the invariant looks for, so they are skipped if another
+    // check shows that it can fail.
     return precise.length > 0 || isShownToFail(name, search.model.app.checks)
       ? precise
       : [...findMismatches(context), ...findConstantInputs(context)]
@@ -45,11 +47,12 @@ interface InvariantContext {
   readonly name: string
   readonly observed: InvariantEvidence
   readonly sites: readonly number[]
+  /** Where to report a warning about the invariant as a whole: its first site. */
   readonly site: number
   readonly contents: readonly Contents[]
 }
 
-/** For each table, key or field of a server, the values that it has had. */
+/** For each table, key or field of a server, its encoded values in all committed states. `''` means absent. */
 type Contents = Map<string, Set<string>>
 
 function collectContents({ model, evidence }: AppSearch): Contents[] {
@@ -146,7 +149,7 @@ function listLiterals(text: string): string[] {
   return Array.from(text.replace(/interval '.*?'/gi, '').matchAll(/'([^']*)'/g), ([, inner]) => inner!)
 }
 
-/** A piece of SQL that an invariant passes to a helper is no word. The server has checked all of it but its literals. */
+/** Returns the invariants' SQL without its literals. The server has accepted these words, so none is misspelled. */
 function listStatements({ model, evidence }: AppSearch): string[] {
   return [...evidence.byInvariant.values()]
     .flatMap(listAnsweredCalls)
@@ -154,6 +157,7 @@ function listStatements({ model, evidence }: AppSearch): string[] {
     .map(({ call }) => String(decode<Command>(call.command)[1]).replace(/'[^']*'/g, ''))
 }
 
+/** Finds the comparisons whose operands had different types in every evaluation. */
 function findMismatches({ observed, search }: InvariantContext): Warning[] {
   const examples = new Map<number, string | null>()
   for (const { effects } of observed.edges.keys())
@@ -169,6 +173,7 @@ function findMismatches({ observed, search }: InvariantContext): Warning[] {
   )
 }
 
+/** Warns if no result is read, and every table, key, field and variable that is read has only ever had one value. */
 function findConstantInputs({ search, name, observed, site, contents }: InvariantContext): Warning[] {
   const { model } = search
   const changes = (server: number, target: string): boolean => (contents[server]!.get(target)?.size ?? 0) > 1
@@ -210,7 +215,10 @@ function warnOfForeignMemory(
   }
 }
 
-/** Either verdict is meaningless if the invariant's own code, and not a handler that it calls, reads such a variable. */
+/**
+ * Throws an `AppProblem` if an invariant's own code, as opposed to a handler that it calls, mentions a variable that
+ * changes in another process. It would see only the initial value, so neither a pass nor a violation could be trusted.
+ */
 export function requireOwnMemory(search: AppSearch): void {
   const ran = search.evidence.collectVisitedSites()
   for (const [name, { sites }] of search.evaluator.reads)

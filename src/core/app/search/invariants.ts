@@ -13,23 +13,26 @@ import { formatValue } from '../process/formatValue.ts'
 import { AppProblem, type Context, NO_SITE } from '../process/program.ts'
 import { fulfill, isRejection, readSettlement, type Settlement } from '../process/values.ts'
 
+/** An invariant that takes more moves than this is reported as one that never returns. */
 const MAX_STEPS = 2000
 
-/** What an invariant has read in any state so far. */
+/** Everything that one invariant has read in any state so far. It only grows, and determines the cache key. */
 class ReadSet {
   readonly servers = new Set<number>()
+  /** The identifiers in the statements that it has run, which overestimates the variables that it has read. */
   readonly variables = new Set<string>()
   readonly sites = new Set<number>()
   hasResults = false
   private readonly held = new Map<string, Set<string>>()
 
-  /** Returns the combinations of those for which it holds, given this state's results. */
+  /** Returns the mutable set of cache keys for which the invariant has held, given this state's results. */
   getHeldKeys({ facts }: AppState): Set<string> {
     const results = this.hasResults ? facts.results : ''
     return this.held.get(results) ?? this.held.set(results, new Set()).get(results)!
   }
 }
 
+/** An invariant is deterministic, so it isn't run again in a state that agrees with an earlier one on all it reads. */
 export class InvariantEvaluator {
   readonly reads: ReadonlyMap<string, ReadSet>
 
@@ -40,17 +43,19 @@ export class InvariantEvaluator {
     this.reads = new Map([...model.check.always, ...model.check.atEnd].map((name) => [name, new ReadSet()]))
   }
 
+  /** Returns the first of `invariants` that is false. Only passes are cached. */
   findViolated(state: AppState, invariants: readonly string[]): string | undefined {
     return invariants.find((name) => {
       const reads = this.reads.get(name)!
       if (reads.getHeldKeys(state).has(this.makeKey(state, reads))) return false
       if (!this.evaluate(state, name, this.observe(name))) return true
+      // The evaluation may have enlarged the read set, so the key must be computed again.
       reads.getHeldKeys(state).add(this.makeKey(state, reads))
       return false
     })
   }
 
-  /** Throws an `AppProblem` unless the invariant returns a boolean. */
+  /** Bypasses the cache. Throws an `AppProblem` unless the invariant returns a boolean. May throw `ModelRefined`. */
   evaluate(state: AppState, name: string, observer: Observer): boolean {
     const reads = this.reads.get(name)!
     const shared = findSharedProcess(state, reads)
@@ -61,6 +66,7 @@ export class InvariantEvaluator {
       if (!(error instanceof AppProblem)) throw error
       ending = error
     }
+    // The run has revealed that it needs the shared process's memory, so its result or error doesn't count.
     if (findSharedProcess(state, reads) !== shared) return this.evaluate(state, name, observer)
     if (reads.hasResults && this.model.check.always.includes(name)) this.model.requireObservable('results')
     if (ending instanceof AppProblem) throw ending
@@ -74,6 +80,7 @@ export class InvariantEvaluator {
     return key
   }
 
+  /** Runs the invariant to its end, taking the first possible move each time. `from` isn't changed. */
   private run(from: AppState, actor: string, shared: Process | undefined, outer: Observer): Ending {
     const { model } = this
     const endings: Ending[] = []
@@ -85,7 +92,7 @@ export class InvariantEvaluator {
     let state = new Draft(context, from)
     state.servers = from.servers.map((server, i) => model.servers[i]!.getCommitted(server))
     state.processes = []
-    // The server's other work stands still.
+    // The invariant sees the shared process's memory, but none of that process's calls or timers may complete.
     const frozen = model.snapshots.getProcess(
       shared?.snapshot ?? model.snapshots.getFresh(INVARIANT_SLOT, 0),
       shared?.statuses.map(() => FROZEN) ?? [],
@@ -124,7 +131,7 @@ function readBoolean(name: string, { result, site }: Ending): boolean {
       )
 }
 
-/** Returns the shared server, if the invariant mentions a variable that has changed there, or might use a package's. */
+/** Returns the process that requests share, if the invariant or a package may read a variable that changed there. */
 function findSharedProcess({ processes }: AppState, { variables }: ReadSet): Process | undefined {
   return processes.find(
     ({ snapshot }) =>
@@ -133,6 +140,7 @@ function findSharedProcess({ processes }: AppState, { variables }: ReadSet): Pro
   )
 }
 
+/** Returns an observer that adds to `reads`, and passes every event on to `outer`. */
 function trackReads({ app }: AppModel, reads: ReadSet, outer: Observer): Observer {
   return {
     ...outer,

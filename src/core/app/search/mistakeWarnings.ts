@@ -1,4 +1,4 @@
-/** Finds slips in the statements, keys and schema that keep a bug from showing. */
+/** Finds likely mistakes in a check's statements, keys and schema that would keep a bug from showing. */
 
 import { data, sentence } from '../../base/localizableText.ts'
 import { nearest } from '../../base/text.ts'
@@ -7,6 +7,7 @@ import { decode, isRejection, readSettlement } from '../process/values.ts'
 import { listTargets, quoteValue } from '../replay/describeCall.ts'
 import type { AppSearch } from './searchApp.ts'
 
+/** Examines each call that got a reply, whether the application or an invariant made it. */
 export function listMistakeWarnings(search: AppSearch): Warning[] {
   const { edges, byInvariant } = search.evidence
   const calls = [edges, ...byInvariant.values().map((observed) => observed.edges)].flatMap((all) =>
@@ -24,7 +25,7 @@ function findNullComparisons({ model }: AppSearch, calls: readonly Call[]): Warn
   return calls.flatMap(({ server, command, site }) => {
     if (model.app.servers[server]!.kind !== 'postgres') return []
     const sql = String(decode<Command>(command)[1]).replace(/'[^']*'/g, '')
-    // Only an assignment follows SET or a comma.
+    // After SET or a comma, `= NULL` is an assignment, so only the keywords of a condition are matched.
     const [, comparison] =
       /\b(?:WHERE|AND|OR|ON|HAVING)[\s(]+([\w."]+\s*(?:!?=|<>)\s*NULL)\b/i.exec(sql) ?? []
     return comparison === undefined
@@ -33,6 +34,7 @@ function findNullComparisons({ model }: AppSearch, calls: readonly Call[]): Warn
   })
 }
 
+/** Finds a Redis key that is read but never stored, while a similar one is stored but never read. */
 function findMismatchedKeys({ model, evidence }: AppSearch, calls: readonly Call[]): Warning[] {
   return model.servers.flatMap((server, i) => {
     if (server.declaration.kind !== 'redis') return []
@@ -72,7 +74,7 @@ function findUnsharedWatches({ model }: AppSearch, calls: readonly Call[]): Warn
   return [{ site: watch.site, text }]
 }
 
-/** A constraint that the handler doesn't expect may be all that stops the race. */
+/** An uncaught constraint violation may be all that stops the race. It is accepted if an invariant mentions `Error`. */
 function findUncaughtErrors({ model, evidence, evaluator }: AppSearch): Warning[] {
   if (evaluator.reads.values().some(({ variables }) => variables.has('Error'))) return []
   return model.requests.flatMap((request) => {

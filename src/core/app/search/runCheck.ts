@@ -18,6 +18,10 @@ import { listRunWarnings } from './runWarnings.ts'
 import { describeResults, describeTried, explainSize, listAssumptions } from './scope.ts'
 import { AppSearch, type AppSearchOptions, type Finding } from './searchApp.ts'
 
+/**
+ * Searches one check, and starts again whenever the model gains an observable. A mistake in the application, or a limit
+ * of the simulation, is returned as a verdict and never thrown.
+ */
 export function runCheck(app: App, check: App['checks'][number], options: AppSearchOptions = {}): AppResult {
   const heading = { name: check.name, place: locateSite(app.program, check.site), expect: check.expect }
   try {
@@ -44,6 +48,7 @@ export function runCheck(app: App, check: App['checks'][number], options: AppSea
   }
 }
 
+/** Turns a problem into a verdict without a trace, which suits any problem that doesn't depend on the schedule. */
 export function reportProblem(program: Program, problem: AppProblem): AppVerdict & { kind: 'error' } {
   const isUnsupported = problem.kind === 'unsupported' || problem.kind === 'limit'
   return { kind: 'error', isUnsupported, ...placeText(program, problem), race: null }
@@ -66,6 +71,7 @@ function conclude(search: AppSearch, finding: Finding): AppVerdict {
     const isOrderRelevant = race.needs.length > 0 || new Set(race.events.map(({ actor }) => actor)).size > 1
     return { ...reportProblem(model.app.program, finding.problem), race: isOrderRelevant ? race : null }
   }
+  // Only a trap is left. It violates NeverStuck if a request is unfinished, and otherwise a worker is to blame.
   if (listStuck(model, replay.state).some(({ actor }) => model.requests.includes(findRootActor(actor))))
     return { kind: 'violated', invariant: NEVER_STUCK, race: replay.record(NEVER_STUCK) }
   const advice = [sentence`a worker must eventually stop changing data, or atEnd can't be judged`]
@@ -77,6 +83,7 @@ function conclude(search: AppSearch, finding: Finding): AppVerdict {
   }
 }
 
+/** Throws an `AppProblem` if no request ever succeeds, because such a pass is vacuous. */
 function reportPass(search: AppSearch): AppVerdict {
   const { app, check, requests } = search.model
   const results = requests.flatMap((request) => search.evidence.listResults(request))
@@ -91,7 +98,7 @@ function reportPass(search: AppSearch): AppVerdict {
     ...listMistakeWarnings(search),
     ...listRunWarnings(search),
   ]
-  // A line gets one warning, except for that of the check itself.
+  // Each line keeps only its first warning, but the check's own line keeps every distinct one.
   const byLine = Map.groupBy(warnings, ({ site, text }) =>
     site === check.site ? text.text : JSON.stringify(locateSite(app.program, site)),
   )

@@ -10,6 +10,7 @@ import { isRejection, readSettlement, type Settlement } from '../process/values.
 import type { QueueState } from '../queue/broker.ts'
 import type { AppSearch } from './searchApp.ts'
 
+/** Call it only after a complete search, since most of these warnings claim that something never happens. */
 export function listRunWarnings(search: AppSearch): Warning[] {
   const { app, check } = search.model
   const aboutCheck = [...findIdleActors(search), ...findIdleOptions(search), ...findModelGaps(search)]
@@ -83,7 +84,7 @@ function findModelGaps({ model, evidence, scheduler }: AppSearch): LocalizableTe
   return warnings
 }
 
-/** Reports the first skipped await of each function that ran. Giving up a transaction is nothing that needs testing. */
+/** Reports the first await that never ran in each function that did. A ROLLBACK that never ran is exempt. */
 function findSkippedAwaits({ model, evidence }: AppSearch): Warning[] {
   const ran = new Set(evidence.listRaceEdges().flatMap(({ effects }) => [...effects.sites]))
   const ranAnywhere = evidence.collectVisitedSites()
@@ -101,6 +102,7 @@ function findSkippedAwaits({ model, evidence }: AppSearch): Warning[] {
   })
 }
 
+/** Finds the calls that always fail, and the writes that never change a row. Replies to faults don't count. */
 function findIneffectiveCalls({ model, evidence }: AppSearch): Warning[] {
   const replies = [...evidence.edges.values()]
     .filter((one) => one !== null)
@@ -135,6 +137,7 @@ function findOutrunTimers({ model, scheduler }: AppSearch): Warning[] {
   )
 }
 
+/** Finds the queues that still hold messages when a run ends, unless an invariant reads their `pending`. */
 function findUnconsumed({ model, evidence }: AppSearch): Warning[] {
   const isRead = (server: number): boolean =>
     evidence.byInvariant.values().some(({ fields }) => fields.has(`${server} pending`))

@@ -1,4 +1,4 @@
-/** Says what a search covered and assumed, or why it was too large. */
+/** Describes the scope of a search for its report: what it covered and assumed, or why it was too large. */
 import { sum } from '../../base/collections.ts'
 import {
   counted,
@@ -23,6 +23,7 @@ const MAX_RESULTS = 5
 const LONG_RUN_EVENTS = 20
 const MANY_TIMES = 20
 
+/** Returns a phrase such as "every order of ann, bob, with up to 1 crash". */
 export function describeTried({ model }: AppSearch): LocalizableText {
   const actors = listed([...model.requests, ...model.workers])
   const allowed = listAllowedFaults(model.check)
@@ -42,7 +43,7 @@ export function describeResults({ model, evidence }: AppSearch): LocalizableText
   return groupResults(model.requests, (request) => evidence.listResults(request).sort().map(describeResult))
 }
 
-/** Requests with the same possible results share an entry. */
+/** Returns entries such as `ann, bob: true | false`. Requests with the same possible results share one. */
 export function groupResults(
   requests: readonly string[],
   list: (request: string) => LocalizableText[],
@@ -60,6 +61,7 @@ function describeResult(result: Settlement): LocalizableText {
   return data(ellipsize(quoteValue(readSettlement(result)), 60))
 }
 
+/** Lists the conditions under which a pass holds: what the options leave out, and any bound that the search reached. */
 export function listAssumptions({ model, scheduler, evidence }: AppSearch): LocalizableText[] {
   const { check, app, isTimed } = model
   const hasQueue = app.servers.some(({ kind }, i) => kind === 'queue' && evidence.serverStates[i]!.size > 1)
@@ -70,7 +72,7 @@ export function listAssumptions({ model, scheduler, evidence }: AppSearch): Loca
   ]
 }
 
-/** Lists what the check's options leave out. */
+/** Lists what the check's options leave out, but mentions pauses and duplicates only where they could matter. */
 export function listOmissions(
   check: Check,
   { isTimed, hasQueue }: { isTimed: boolean; hasQueue: boolean },

@@ -13,24 +13,26 @@ import { InvariantEvaluator, listStuck } from './invariants.ts'
 
 export type AppSearchOptions = Pick<ExploreOptions, 'maxBytes' | 'onProgress'>
 
-/** A path has the index of each step among the successors of its state. */
+/** How a search ended. A path has the index of each step among the successors of its state. */
 export type Finding =
   | { readonly kind: 'held' }
   | { readonly kind: 'violated'; readonly invariant: string; readonly path: readonly number[] }
   | { readonly kind: 'problem'; readonly problem: AppProblem; readonly path: readonly number[] }
-  /** From the end of the path on, the run can never settle. */
+  /** A livelock: the path leads into a cycle in which no state is settled, and which no fair move leaves. */
   | { readonly kind: 'trap'; readonly path: readonly number[] }
   | { readonly kind: 'limit'; readonly limit: SearchLimit }
 
-/** A fault outweighs any number of unusual choices. */
+/** An unusual choice costs 1, so in practice a fault outweighs any number of them. */
 const FAULT_COST = 1024
+/** The number of states between two checks of the memory limit and of `onProgress`. */
 const PROGRESS_INTERVAL = 16
 
+/** One search, which can run only once. If `run` throws `ModelRefined`, start a new one on the same model. */
 export class AppSearch {
   readonly evidence: Evidence
   readonly scheduler: Scheduler
   readonly evaluator: InvariantEvaluator
-  /** The number of states that needed no fault, one fault, and so on. */
+  /** The number of visited states, indexed by the fewest faults that lead to them. */
   readonly statesByFaults: number[] = []
   private readonly frontier: CheapestFirst<AppState>
 
@@ -48,9 +50,12 @@ export class AppSearch {
     return this.frontier.visited
   }
 
+  /**
+   * Stops at the first violation or problem. If the check expects one invariant by name, a violation of another is
+   * returned only if the search then finishes, or reaches a limit, without finding that one.
+   */
   run(): Finding {
     const { frontier, model } = this
-    // A violation of another invariant than the expected one doesn't end the search.
     let unexpected: Finding | null = null
     for (const state of frontier.visit()) {
       const limit = this.findLimit()
@@ -71,6 +76,7 @@ export class AppSearch {
     return unexpected ?? (path === null ? { kind: 'held' } : { kind: 'trap', path })
   }
 
+  /** Expands a state, and returns the invariant that it violates, if any. Throws the state's `AppProblem`. */
   private visit(state: AppState): string | undefined {
     const { frontier, model, evidence } = this
     if (state.problem !== null) throw state.problem
@@ -112,11 +118,15 @@ export class AppSearch {
   }
 }
 
+/** Whether the setup is over. Faults, and the check's own invariants, apply only from then on. */
 export function isRacing({ facts }: AppState): boolean {
   return (facts.values.phase ?? 'setup') !== 'setup'
 }
 
-/** Returns an invariant that is false in this state: the expected one, if there are several. */
+/**
+ * Returns an invariant that is false in this state, and prefers the expected one. `atEnd` applies only to a settled
+ * state in which nobody is stuck. Throws whatever `InvariantEvaluator.evaluate` throws.
+ */
 export function findViolation(
   model: AppModel,
   evaluator: InvariantEvaluator,

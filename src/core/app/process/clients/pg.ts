@@ -22,16 +22,18 @@ interface PoolOptions {
   readonly connectionTimeoutMillis?: number
 }
 
-/** Apart from the first two, these make no difference here. Any call may time out if the check allows timeouts. */
+/** Only the first two have an effect. The others are ignored, since the check decides whether calls may time out. */
 const OPTIONS =
   `max connectionTimeoutMillis connectionString host port user password database ssl application_name min
   keepAlive idleTimeoutMillis allowExitOnIdle query_timeout statement_timeout`.split(/\s+/)
 const MAX_CONNECTIONS = 20
+/** Matches the statements that make sense only if later ones use the same connection. */
 const NEEDS_SESSION = /^\s*(?:BEGIN|START|COMMIT|ROLLBACK)\b|\bpg_(?:try_)?advisory_(?:un)?lock\b/i
 
 /** The server of each pool that `createPostgres` has returned. */
 const servers = new WeakMap<object, number>()
 
+/** Declares a server, and returns a pool for it. `schema` is the SQL that creates and fills its tables. */
 export function createPostgres(
   schema = '',
   options: { max?: number; isolation?: string } = {},
@@ -47,7 +49,7 @@ export function createPostgres(
   })
 }
 
-/** The application never sees this object. */
+/** One checkout of a connection, which the application never sees. Once it is `lost`, every query on it fails. */
 class Connection {
   status: 'open' | 'lost' | 'released' = 'open'
 
@@ -78,7 +80,7 @@ class Connection {
     )
   }
 
-  /** Returns the name for the connection's next user. */
+  /** Returns the name for the connection's next user: a new one, if a call may still arrive under the old name. */
   release({ destroy }: { destroy: boolean }): string {
     if (this.status === 'released') getLoop().refuse(sentence`this client has already been released`)
     const isReusable = this.status === 'open' && (!destroy || getLoop().close(this.server, this.name))
@@ -88,7 +90,7 @@ class Connection {
 }
 
 export class Pool {
-  /** The last one is used next. */
+  /** The names of the free connections, as a stack. */
   readonly #idle: string[]
   readonly #waiters = new Set<(name: string) => void>()
   readonly #timeoutMs: number
@@ -149,6 +151,7 @@ export class Pool {
     return SyncPromise.resolve()
   }
 
+  /** Calls `use` with a connection, once one is free. An invariant always gets a new one, so it never waits. */
   #acquire(use: (connection: Connection) => unknown): SyncPromise {
     const loop = getLoop()
     const free = loop.role === 'invariant' ? loop.nameConnection() : this.#idle.pop()
@@ -206,7 +209,7 @@ export class Client {
   }
 }
 
-/** Also moves to the line that has the statement's text, which says more than that of a helper that sends it. */
+/** Also moves the current site to the line with the SQL text, so that reports don't point at a helper that sends it. */
 function readQuery(args: readonly unknown[]): Query {
   const loop = getLoop()
   refuseCallback(args)

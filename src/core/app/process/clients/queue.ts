@@ -13,6 +13,7 @@ import { isFromFault, makeStrict, sendCall } from './sendCall.ts'
 
 type Handler = (body: unknown, delivery: object) => unknown
 
+/** Declares a queue, and returns its client. The promise that `consume` returns never settles. */
 export function createQueue(options: object = {}, ...more: unknown[]): object {
   const loop = getLoop()
   refuseMore(more)
@@ -41,7 +42,7 @@ export function createQueue(options: object = {}, ...more: unknown[]): object {
   )
 }
 
-/** Handles one message after another, forever. */
+/** Handles one message after another, forever. It acknowledges each, or sends a nack if the handler throws. */
 function consume(server: number, handler: Handler): void {
   const loop = getLoop()
   const { site } = loop
@@ -70,7 +71,7 @@ function consume(server: number, handler: Handler): void {
   receive()
 }
 
-/** A worker survives an error, which may therefore hide that it never does its job. */
+/** Records an error that a worker survives. Unless a fault caused it, it warns, as the worker may never do its job. */
 export function reportWorkerError(error: unknown): void {
   const loop = getLoop()
   const text = formatValue(error)

@@ -10,6 +10,7 @@ import { isProbed, refuseName, sendCall } from './sendCall.ts'
 
 type Members = Record<string, unknown>
 
+/** Declares a third party's API. Its fields are its state, and each call of a method is one atomic step. */
 export function fakeApi(members: Members, ...more: unknown[]): object {
   requireMembers('fakeApi', members, more)
   const fields = selectFields(members)
@@ -22,6 +23,7 @@ export function fakeApi(members: Members, ...more: unknown[]): object {
   return declareServer('api', fields, (server) => connect(server, members), members)
 }
 
+/** Declares a service of the application. Each call runs as an actor of its own, which may wait and crash. */
 export function ownService(members: Members, ...more: unknown[]): object {
   requireMembers('ownService', members, more)
   getLoop().heap.variables.push({ name: 'this', read: () => members })
@@ -33,6 +35,7 @@ export function ownService(members: Members, ...more: unknown[]): object {
   return declareServer('service', {}, (server) => connect(server, members), members)
 }
 
+/** Returns one of the values, and makes the search try each of them. Valid only in a method of a `fakeApi`. */
 export function oneOf(...values: unknown[]): unknown {
   const loop = getLoop()
   if (loop.role !== 'api') loop.refuse(sentence`oneOf works only inside a method of a fakeApi`)
@@ -44,6 +47,7 @@ export function selectFields(members: Members): Members {
   return Object.fromEntries(Object.entries(members).filter(([, value]) => !isMethod(value)))
 }
 
+/** Returns a copy of a server's field in the current state. Stops the check unless an invariant is running. */
 export function readField(server: number, name: string): unknown {
   const loop = getLoop()
   if (loop.role !== 'invariant')
@@ -77,7 +81,7 @@ function requireMembers(creator: string, members: unknown, more: readonly unknow
   refuseMore(more)
   const isLiteral = isRecord(members) && Object.getPrototypeOf(members) === Object.prototype
   getLoop().guard(() => requireValid(isLiteral, creator, '{ charge(order) { ... } }'))
-  // Its value would be copied once, and never change.
+  // A getter's value would be copied once, and never change.
   const getter = Object.entries(Object.getOwnPropertyDescriptors(members)).find(([, { get }]) => get)?.[0]
   if (getter !== undefined) getLoop().refuse(sentence`"${data(getter)}" is a getter; make it a method`)
 }

@@ -10,10 +10,11 @@ export const CRASHED = rejectWith({ code: 'ECONNRESET', message: 'the server cra
 export const DISCONNECTED = rejectWith({ code: 'ECONNRESET', message: 'the connection was lost' })
 
 interface CallOptions extends Partial<Pick<Call, 'connection' | 'isRead' | 'mayResend'>> {
-  /** Called before the application sees the reply. */
+  /** Runs before the application sees the reply. `isLost` means that the connection is no longer usable. */
   onReply?(isLost: boolean): void
 }
 
+/** Returns a promise for the reply. The call only becomes pending here, and the search decides when it arrives. */
 export function sendCall(server: number, command: Command, options: CallOptions = {}): SyncPromise {
   const loop = getLoop()
   const { actor, site } = loop
@@ -31,20 +32,22 @@ export function sendCall(server: number, command: Command, options: CallOptions 
   )
 }
 
+/** Whether a reply stands for an injected fault, as opposed to anything that a server or the application produced. */
 export function isFaultReply(reply: string): boolean {
   return [TIMED_OUT, CRASHED, DISCONNECTED].some((fault) => fault === reply)
 }
 
+/** Like `isFaultReply`, for an error that has been decoded. It goes by the error's `code`. */
 export function isFromFault(error: unknown): boolean {
   return error instanceof Error && /^(?:ETIMEDOUT|ECONNRESET)$/.test(String(Reflect.get(error, 'code')))
 }
 
-/** The language and libraries look for these on any object. */
+/** Whether the language or a library may look for this key on any object, so that a miss is no misspelling. */
 export function isProbed(key: string | symbol): key is symbol {
   return typeof key === 'symbol' || key === 'then' || key === 'toJSON' || key === '__esModule'
 }
 
-/** Refuses a misspelled field, which would otherwise be undefined, and could make an invariant true. */
+/** Wraps an object so that reading a misspelled field stops the check. Undefined could make an invariant true. */
 export function makeStrict<Fields extends object>(fields: Fields): Fields {
   return new Proxy(fields, {
     get: (target, key) =>
