@@ -13,7 +13,7 @@ export class Refusal extends Error {
   }
 }
 
-/** A string names a piece of SQL, Lua or a command, and is never translated. */
+/** Reports valid code that we don't simulate. A string names a piece of SQL, Lua or a command, and isn't translated. */
 export function refuse(construct: string | LocalizableText): never {
   const what = typeof construct === 'string' ? data(construct) : construct
   throw new Refusal('unsupported', sentence`the simulation doesn't support ${what}`)
@@ -24,6 +24,7 @@ export function reject(reason: string | LocalizableText): never {
   throw new Refusal('invalid', typeof reason === 'string' ? data(reason) : reason)
 }
 
+/** Reports code that is too large to simulate. `limit` completes the sentence, as in "100 messages in a queue". */
 export function exceedLimit(limit: LocalizableText): never {
   throw new Refusal('limit', sentence`the simulation allows at most ${limit}`)
 }

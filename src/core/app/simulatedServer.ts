@@ -81,10 +81,12 @@ export class ServerError {
   constructor(readonly failure: Failure) {}
 }
 
+/** Ends a command with an error that the real server would send. Unlike a `Refusal`, it reaches the application. */
 export function fail(code: string, message: string, constraint?: string): never {
   throw new ServerError(constraint === undefined ? { code, message } : { code, message, constraint })
 }
 
+/** Returns the distinct times after `now`, in ascending order. */
 export function sortDeadlines(times: Iterable<number>, now: number): number[] {
   return [...new Set(times)].filter((time) => time > now).sort((a, b) => a - b)
 }

@@ -24,6 +24,7 @@ const UNUSUAL: { readonly [label in ChoiceLabel | 'sameMillisecond']: Localizabl
   messageOrder: sentence`messages that are delivered out of order`,
 }
 
+/** Returns phrases such as "2 crashes", and omits the kinds whose count is 0. */
 export function countFaults(counts: { readonly [kind in FaultKind]?: number }): LocalizableText[] {
   return FAULT_KINDS.flatMap((kind) => (counts[kind] ? COUNTS[kind](counts[kind]) : []))
 }

@@ -2,6 +2,7 @@
 import { t } from '../../base/language.ts'
 import { type Check, NEVER_STUCK } from './readCheck.ts'
 
+/** Whether a check names this invariant in `expect`, or has it and expects any violation. No check is run. */
 export function isShownToFail(invariant: string, checks: readonly Check[]): boolean {
   return checks.some(
     ({ expect, always, atEnd }) =>
@@ -9,7 +10,10 @@ export function isShownToFail(invariant: string, checks: readonly Check[]): bool
   )
 }
 
-/** One invariant of each check is enough, because the others often only demand progress. */
+/**
+ * Returns the check's first invariant, unless a check in the file expects one of them to fail. One is enough, because
+ * the others often only demand progress.
+ */
 export function listUntested({ always, atEnd, expect }: Check, siblings: readonly Check[]): string[] {
   const invariants = [...always, ...atEnd]
   const isTested =

@@ -23,9 +23,11 @@ export interface Check extends ActorNames {
   readonly always: readonly string[]
   readonly atEnd: readonly string[]
   readonly faults: { readonly [kind in FaultKind]: number }
+  /** Null means all, here and in `mayTimeOut`. */
   readonly mayCrash: readonly string[] | null
   readonly mayTimeOut: readonly string[] | null
   readonly clientRetries: number
+  /** Null if the option is absent. That acts like `many`, but a change to a top-level variable is then an error. */
   readonly processes: 'one' | 'many' | null
   readonly startWithinMs: number | null
   readonly fastCalls: boolean
@@ -54,6 +56,7 @@ const OPTIONS: readonly (keyof CheckOptions)[] = [
 ]
 const FAULT_OPTIONS: readonly (keyof Faults)[] = [...FAULT_KINDS, 'mayCrash', 'mayTimeOut']
 
+/** Fills in the defaults, and separates the plain data from the functions. Throws a `Refusal` for an invalid option. */
 export function readCheck(name: string, options: CheckOptions): { check: Check; functions: CheckFunctions } {
   requireValid(typeof name === 'string' && name.trim() !== '', 'name', "'a seat is sold once'")
   const misplaced = FAULT_OPTIONS.find((option) => isRecord(options) && option in options)

@@ -1,4 +1,4 @@
-/** Decides whether a transaction's writes would have changed what a statement read, by evaluating it with and without them. */
+/** Decides whether some writes would have changed a statement's result, by evaluating it with and without them. */
 import { isSameList } from '../../base/collections.ts'
 import { type Choose, chooseOrdinary } from '../choices.ts'
 import { Refusal, refuse } from '../refusal.ts'

@@ -24,6 +24,7 @@ export function startClock(now: number): Clock {
   return { pace: null, latest: now - LAG_MS - 1 + TICK_MS, readings: 0, begun: [] }
 }
 
+/** Returns `now()` in milliseconds since 1970, without storing it. The first reading chooses the clock's pace. */
 export function readClock({ state, choose }: Step, session: Session): number {
   if (session.timestamp !== null) return session.timestamp
   if (state.clock.pace === null)
@@ -31,6 +32,7 @@ export function readClock({ state, choose }: Step, session: Session): number {
   return predictTimestamp(state.clock, session)
 }
 
+/** Returns the timestamp that the transaction has, or would get if it were fixed now. It makes no choice. */
 export function predictTimestamp(
   { pace, readings, begun }: Clock,
   { owner, beganAt, timestamp }: Session,

@@ -13,6 +13,7 @@ import { requireHealthy, runSet, runTransactionCommand } from './transactionCont
 import { beginTransaction, commit, endTransaction, release, stopWaiting } from './transactions.ts'
 import { findSession, type QueryResult, renameOwner, type Step } from './workingCopy.ts'
 
+/** Starts a command, in a new transaction if none is open. The connection must have had the reply to its last one. */
 export function submit(step: Step, owner: string, command: SqlCommand, node: Node): void {
   const session = findSession(step.state, owner) ?? beginTransaction(step, owner)
   if (session.running !== null)
@@ -30,6 +31,7 @@ export function submit(step: Step, owner: string, command: SqlCommand, node: Nod
   })
 }
 
+/** Continues a statement that has paused, or whose lock has become free. */
 export function resume(step: Step, session: Session): void {
   attempt(step, session, () => continueStatement(step, session))
 }
@@ -38,7 +40,10 @@ export function timeOut(step: Step, session: Session): void {
   attempt(step, session, () => fail('55P03', 'canceling statement due to lock timeout'))
 }
 
-/** Runs a stretch of a command. Unless that suspends, it replies, and ends a transaction that BEGIN doesn't keep open. */
+/**
+ * Runs a command until it ends or suspends. If it ends, this replies, and also ends the transaction unless BEGIN keeps
+ * it open. A `ServerError` becomes the reply, whereas a `Refusal` passes through.
+ */
 export function attempt({ state, replies }: Step, session: Session, work: () => QueryResult): void {
   const { owner } = session
   if (session.running !== null) stopWaiting(state, session)
@@ -62,7 +67,7 @@ export function attempt({ state, replies }: Step, session: Session, work: () => 
   if (!keepsSnapshot(session)) releaseSnapshot(state, owner)
 }
 
-/** A running statement goes on without its client, and may still commit. It gets another name, so that this one is free. */
+/** Rolls back, unless a statement is running. That goes on as an orphan under another name, and may still commit. */
 export function disconnect({ state }: Step, owner: string): void {
   const session = findSession(state, owner)
   if (!session?.running) return endTransaction(state, owner, SESSION_DEPTH)

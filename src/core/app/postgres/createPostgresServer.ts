@@ -46,6 +46,7 @@ export interface PostgresOptions {
 
 export type PostgresServer = SimulatedServer<PostgresState, SqlCommand, QueryResult, Tables>
 
+/** Throws a `Refusal` for invalid options or table definitions. The schema's INSERTs run later, in `start`. */
 export function createPostgresServer(parse: ParseSql, options: PostgresOptions = {}): PostgresServer {
   requireOptions(options, ['schema', 'isolation', 'pauses'])
   const { schema = '', isolation = 'read committed', pauses = 'observable' } = options

@@ -7,7 +7,7 @@ import type { Query } from '../sql/plan.ts'
 import type { Execution } from './execution.ts'
 import { requireAllPauses } from './pauses.ts'
 
-/** Calls `handle` with each match until the output has `limit` rows. After a suspension, it gets the same match again. */
+/** Calls `handle` with each match until the output has `limit` rows. A suspension repeats the current match. */
 export function visitMatches(
   execution: Execution,
   find: () => Ranking,
@@ -37,9 +37,9 @@ export function visitMatches(
 }
 
 /**
- * READ COMMITTED evaluates its conditions again on the newest versions of the rows that it has locked. The other rows of
- * the join stay as they were, and subqueries keep the old snapshot. PostgreSQL calls this EvalPlanQual. Returns whether
- * the match still holds, and then makes it the current row.
+ * READ COMMITTED evaluates its conditions again on the newest versions of the rows that it has locked. The other rows
+ * of the join stay as they were, and subqueries keep the old snapshot. PostgreSQL calls this EvalPlanQual. Returns
+ * whether the match still holds, and then makes it the current row.
  */
 export function recheck({ environment }: Execution, query: Query, seen: Match, newest: Match): boolean {
   const read = (match: Match, slot: number) => match.find((one) => one.slot === slot)?.tuple ?? null

@@ -6,7 +6,10 @@ export function findWait(state: PostgresState, owner: string): Wait | null {
   return findSession(state, owner)?.running?.wait ?? null
 }
 
-/** A waiter for a row waits for one transaction, whereas an advisory lock may pass from one holder to the next. */
+/**
+ * Returns the connection that `owner` waits for, or undefined if there is none. For a row, that is fixed when the wait
+ * begins, whereas an advisory lock may pass from one holder to the next.
+ */
 export function findBlocker(state: PostgresState, owner: string): string | undefined {
   const wait = findWait(state, owner)
   return wait?.kind === 'advisory'

@@ -1,6 +1,6 @@
 /**
- * One stretch of a statement. To wait or to pause, it throws `SUSPEND`. It later runs again from the top, and skips
- * whatever its `RunningStatement` says is done.
+ * Runs a statement until it ends, waits or pauses. To wait or to pause, it throws `SUSPEND`. A new `Execution` later
+ * runs it again from the top, and skips whatever its `RunningStatement` says is done.
  */
 
 import { type Choose, chooseOrdinary } from '../choices.ts'
@@ -42,6 +42,7 @@ export class Execution implements Backend, Owned {
     return this.state.tables[id]!
   }
 
+  /** Suspends the statement until the holder, which is the first argument, releases its lock. */
   waitFor({ owner, depth }: Owned, kind: Wait['kind'], resource = ''): never {
     const { lockTimeoutMs } = this.session
     this.running.wait = {
@@ -63,7 +64,7 @@ export class Execution implements Backend, Owned {
     throw SUSPEND
   }
 
-  /** Call this if a value that the statement has computed outlives the step. */
+  /** Fixes `now()` if the statement has read it. Call this before a value that may depend on it outlives the step. */
   keepTimestamp(): void {
     if (this.hasReadClock) fixTimestamp(this.state, this.session)
   }
@@ -85,7 +86,7 @@ export class Execution implements Backend, Owned {
 
   drawSerial({ name, start, increment }: Sequence): number {
     if (this.session.isReadOnly) fail('25006', 'cannot execute nextval() in a read-only transaction')
-    // The same goes for a higher serial number.
+    // A later transaction may commit first, although its serial number is higher.
     this.running.pausesBeforeRow = true
     const drawn = this.state.sequences[name]!
     this.state.sequences = { ...this.state.sequences, [name]: drawn + 1 }

@@ -14,7 +14,7 @@ import { failConcurrentUpdate, lockLatest, lockVisible } from './rowLocks.ts'
 import { findStale, isWrittenBy, keepsSnapshot, readLatest, readVisible } from './snapshots.ts'
 import type { ForeignKeyCheck, Row } from './state.ts'
 
-/** Call this before the new version is added to the row. */
+/** Queues the checks that a write needs. Call this before the new version, `after`, is added to the row. */
 export function queueForeignKeyChecks(
   { running, owner }: Execution,
   table: Table,
@@ -34,6 +34,7 @@ export function queueForeignKeyChecks(
   }
 }
 
+/** Runs the queued checks in order, and fails the statement at the first violation. It may suspend. */
 export function checkForeignKeys(execution: Execution, table: Table): void {
   const { running } = execution
   while (running.foreignKeyChecks.length > 0) {
@@ -70,7 +71,7 @@ function updateCheck({ running }: Execution, changes: Partial<ForeignKeyCheck>):
   return running.foreignKeyChecks[0]!
 }
 
-/** Looks for the key of the first check, and locks a row that has it. Only a child keeps to its transaction's snapshot. */
+/** Locks a row that has the first check's key, if any. Only a child's check uses the transaction's snapshot. */
 function lockKey(
   execution: Execution,
   { table, column }: ForeignKey['parent'],

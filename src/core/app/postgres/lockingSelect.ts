@@ -1,4 +1,4 @@
-/** Runs SELECT ... FOR UPDATE and its weaker forms. It sorts first and locks afterward, so a changed row keeps its place. */
+/** Runs SELECT ... FOR UPDATE and its weaker forms. It sorts before it locks, so a changed row keeps its place. */
 import { computeWindow, project, type Ranking, rankMatches } from '../sql/evaluate.ts'
 import { requireSuccess } from '../sql/evaluationOrder.ts'
 import type { Query } from '../sql/plan.ts'

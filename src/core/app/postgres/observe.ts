@@ -11,6 +11,7 @@ export interface Tables {
   readonly [table: string]: QueryResult['rows']
 }
 
+/** Returns a `continue` for each paused statement, and a `lockTimeout` for each wait whose time is up. */
 export function listActions({ sessions }: PostgresState, now: number): Action[] {
   return sessions.flatMap(({ owner: target, running }): Action[] => {
     if (running === null) return []
@@ -21,7 +22,7 @@ export function listActions({ sessions }: PostgresState, now: number): Action[] 
   })
 }
 
-/** Any stored time in the future may be the end of a lease. */
+/** Returns the lock timeouts, and every stored time in the future, because any of those may be the end of a lease. */
 export function listDeadlines({ tables }: Catalog, state: PostgresState, now: number): number[] {
   const stored = [...tables.values()].flatMap(({ id, columns }) =>
     state.tables[id]!.flatMap(({ committed, uncommitted }) => [committed, uncommitted.at(-1)?.tuple]).flatMap(
@@ -33,6 +34,7 @@ export function listDeadlines({ tables }: Catalog, state: PostgresState, now: nu
   return sortDeadlines([...future.map(computeDeadline), ...timeouts], now)
 }
 
+/** Returns the committed rows of each table, in an order that doesn't depend on the schedule. */
 export function viewTables({ tables }: Catalog, state: PostgresState): Tables {
   return Object.fromEntries(
     [...tables.values()].map(({ id, name, columns }) => [

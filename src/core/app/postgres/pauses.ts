@@ -12,7 +12,10 @@ import type { Step } from './workingCopy.ts'
 /** Tells a search with `pauses: 'unprobed'` to start again with `'observable'`. */
 export class LockProbed extends Error {}
 
-/** `isFirst` is set for a transaction's first query. A statement may find more reasons to pause as it runs. */
+/**
+ * Decides where a statement must pause, though it may find more reasons as it runs. `isFirst` is set for a
+ * transaction's first query. Throws `LockProbed` if the server's setting omits pauses that this statement could notice.
+ */
 export function planPauses(
   { database, choose }: Step,
   session: Session,
@@ -34,7 +37,7 @@ export function planPauses(
 function canSnapshotAge(session: Session, { scans, lookup }: Plan, isFirst: boolean): boolean {
   if (scans.length > 1) return true
   if (keepsSnapshot(session)) return isFirst
-  // READ COMMITTED rechecks the newest version of a row, and no other row can take a unique key without changing that one.
+  // READ COMMITTED rechecks a row's newest version, and no other row can take its unique key without changing it.
   if (scans.length === 0 || lookup === 'key') return false
   // A row that fails the recheck stays locked, which shows only if the transaction goes on.
   return lookup === null || session.isExplicit
@@ -50,6 +53,7 @@ export function pauseBeforeRow(execution: Execution): void {
   if (execution.running.pausesBeforeRow) pause(execution)
 }
 
+/** Pauses before an automatic commit, if another connection could notice the gap. */
 export function pauseBeforeCommit(execution: Execution): void {
   const { running, session, step, state, owner } = execution
   if (session.isExplicit || !running.pausesBeforeCommit) return
@@ -60,7 +64,7 @@ export function pauseBeforeCommit(execution: Execution): void {
     pause(execution)
 }
 
-/** Within a row, the callers decide: pausing shows only if the statement holds one thing and is about to need another. */
+/** Suspends the statement, unless it runs alone or has made no progress since it was last suspended. */
 export function pause(execution: Execution): void {
   if (!execution.running.hasPaused && execution.choose !== null) execution.suspend()
 }

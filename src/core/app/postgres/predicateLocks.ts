@@ -1,7 +1,7 @@
 /**
- * Detects the read-write dependencies of serializable transactions. PostgreSQL marks the rows, index pages or tables that
- * a query has read with predicate locks, which block nobody. Their size depends on the plan. So a write that would have
- * changed a query's result always counts here, and whether any other write to its tables counts is a choice.
+ * Detects the read-write dependencies of serializable transactions. PostgreSQL marks the rows, index pages or tables
+ * that a query has read with predicate locks, which block nobody. Their size depends on the plan. So a write that would
+ * have changed a query's result always counts here, and whether any other write to its tables counts is a choice.
  */
 import type { Table } from '../sql/plan.ts'
 import type { Tuple } from '../sql/values/types.ts'
@@ -17,7 +17,7 @@ import {
 } from './serializability.ts'
 import type { Read, SerializableTransaction, Write } from './state.ts'
 
-/** Records the statement's reads. One that may stop halfway is recorded when it starts, and again when it has finished. */
+/** Records the statement's reads. One that may stop halfway is recorded both at its start and at its end. */
 export function trackQuery(execution: Execution, isFinished: boolean): void {
   const { plan, session, running, state } = execution
   if (session.isolation !== 'serializable' || plan.scans.length === 0) return
@@ -32,6 +32,7 @@ export function trackQuery(execution: Execution, isFinished: boolean): void {
   trackRead(execution, { tables: tables.map(({ id }) => id), query, isFinished })
 }
 
+/** Records that a constraint has looked up a key. Whether a write to the table conflicts with that is a choice. */
 export function trackLookup(execution: Execution, { id }: Table): void {
   if (execution.session.isolation === 'serializable')
     trackRead(execution, { tables: [id], query: null, isFinished: true })
@@ -54,6 +55,7 @@ function trackRead(execution: Execution, read: Read): void {
     detectDependency(execution, own, [read], writer, writers.slice(0, i), true)
 }
 
+/** Records a write, if the transaction is serializable. Fails with 40001 if that completes a dangerous structure. */
 export function trackWrite(
   execution: Execution,
   { id }: Table,
@@ -67,7 +69,10 @@ export function trackWrite(
   checkPredicateLocks(execution, false)
 }
 
-/** A write meets the locks on its table first, and those on an index only when it enters that index. */
+/**
+ * Checks the latest write against concurrent reads. PostgreSQL checks the table's locks first, and an index's when the
+ * row enters it, so a conflict is certain only once `isIndexed` is set.
+ */
 export function checkPredicateLocks(execution: Execution, isIndexed: boolean): void {
   const own = findSerializable(execution.state, execution.owner)
   if (own === undefined) return
@@ -83,8 +88,8 @@ export function checkPredicateLocks(execution: Execution, isIndexed: boolean): v
 }
 
 /**
- * `others` are the concurrent writers that these reads have already met. Writes may change a result only together, as when
- * each removes one of the rows that satisfy an EXISTS. The reader must then depend on at least one of their transactions.
+ * `others` are the concurrent writers that these reads were already compared with. Writes may change a result only
+ * together, as when each removes one of the rows that satisfy an EXISTS. The reader must then depend on one of them.
  */
 function detectDependency(
   execution: Execution,
@@ -111,6 +116,7 @@ function detectDependency(
     addDependency(state, reader.owner === owner ? reader : writer, reader, writer)
 }
 
+/** Chooses whether there is a conflict. `isLikely` is the ordinary answer. */
 function chooseConflict({ choose }: Execution, isLikely: boolean): boolean {
   return choose?.(2, 'predicateLock') === 1 ? !isLikely : isLikely
 }

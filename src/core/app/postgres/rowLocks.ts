@@ -60,7 +60,7 @@ export function lockVisible(
   return lockLatest(execution, table, id, mode, isFollowing ? 'wait' : policy)
 }
 
-/** Returns false if the row has been deleted, or is to be skipped. */
+/** Locks a row's newest version, which may mean waiting. Returns false if it is deleted, or is to be skipped. */
 export function lockLatest(
   execution: Execution,
   table: Table,

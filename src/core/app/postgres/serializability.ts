@@ -1,11 +1,11 @@
 /**
- * Serializable snapshot isolation (SSI). If a transaction misses the write of a concurrent one, it must come first in any
- * serial order. That is a read-write dependency. Every anomaly of snapshot isolation has two of them in a row:
+ * Serializable snapshot isolation (SSI). If a transaction misses the write of a concurrent one, it must come first in
+ * any serial order. That is a read-write dependency. Every anomaly of snapshot isolation has two of them in a row:
  *
  *     first ──missed──▶ pivot ──missed──▶ last
  *
- * and `last` is the earliest to commit. In write skew, `first` and `last` are the same transaction. SSI aborts the pivot
- * of each such dangerous structure, without checking whether it is part of a cycle.
+ * and `last` is the earliest to commit. In write skew, `first` and `last` are the same transaction. SSI aborts the
+ * pivot of each such dangerous structure, without checking whether it is part of a cycle.
  */
 import { fail } from '../simulatedServer.ts'
 import type { PostgresState, Session, SerializableTransaction as Transaction } from './state.ts'
@@ -14,6 +14,7 @@ export function failSerialization(): never {
   return fail('40001', 'could not serialize access due to read/write dependencies among transactions')
 }
 
+/** Returns undefined unless the connection is in a serializable transaction that has run a query. */
 export function findSerializable({ serializable }: PostgresState, owner: string): Transaction | undefined {
   return serializable.find((transaction) => transaction.owner === owner)
 }
@@ -22,6 +23,7 @@ function countCommits({ serializable }: PostgresState): number {
   return serializable.filter(({ commit }) => commit !== null).length
 }
 
+/** Call this at the transaction's first query, which takes its snapshot, and not at BEGIN. */
 export function beginSerializable(state: PostgresState, { owner, isReadOnly }: Session): void {
   const snapshot = countCommits(state)
   const begun = {
@@ -45,6 +47,7 @@ export function listConcurrent({ serializable }: PostgresState, own: Transaction
   )
 }
 
+/** Whether a read-write dependency from `reader` to `writer` has been recorded. */
 export function hasMissed(
   { serializable }: PostgresState,
   reader: Transaction,
@@ -63,7 +66,10 @@ function isDangerous(first: Transaction, pivot: Transaction, { commit }: Transac
   return !first.isReadOnly || first.snapshot >= commit
 }
 
-/** Records that `reader` has missed a write of `writer`. `own` is whichever of the two is running. */
+/**
+ * Records that `reader` has missed a write of `writer`. If that completes a dangerous structure, it fails `own`, which
+ * is whichever of the two is running, or dooms a writer that is still open.
+ */
 export function addDependency(
   state: PostgresState,
   own: Transaction,

@@ -9,10 +9,12 @@ import type { Tuple } from '../sql/values/types.ts'
 import type { OlderVersion, PostgresState, Row, Session } from './state.ts'
 import { addByOwner, visitRows } from './workingCopy.ts'
 
+/** Whether one snapshot serves the whole transaction, rather than one statement. */
 export function keepsSnapshot({ isolation }: Session): boolean {
   return isolation !== 'read committed'
 }
 
+/** Whether the connection has an uncommitted version of the row. */
 export function isWrittenBy({ uncommitted }: Row, owner: string): boolean {
   return uncommitted.length > 0 && uncommitted[0]!.owner === owner
 }

@@ -1,6 +1,6 @@
 /**
- * The state of the simulated PostgreSQL. It has no transaction ids, so that two schedules with the same effect reach the
- * same state. Everything that a transaction owns is marked with its connection's name instead.
+ * The state of the simulated PostgreSQL. It has no transaction ids, so that two schedules with the same effect reach
+ * the same state. Everything that a transaction owns is marked with its connection's name instead.
  */
 import type { Match, Ranking } from '../sql/evaluate.ts'
 import type { Environment, LockMode, Parameters } from '../sql/plan.ts'
@@ -28,12 +28,12 @@ export interface Owned {
   readonly depth: number
 }
 
-/** A null tuple is a row that has been deleted, or not yet inserted. */
+/** One row with all of its live versions. A null tuple means that the row is deleted, or not yet inserted. */
 export interface Row {
   committed: Tuple | null
-  /** The versions that open snapshots still see. */
+  /** The replaced versions that open snapshots still see, at most one for each connection. */
   older: readonly OlderVersion[]
-  /** The uncommitted versions, oldest first. They all belong to one transaction, since it holds a lock. */
+  /** Oldest first. They all belong to one transaction, because a writer excludes all others until it ends. */
   uncommitted: readonly UncommittedVersion[]
   locks: readonly RowLock[]
 }
@@ -72,13 +72,14 @@ export interface Session {
   isExplicit: boolean
   isolation: IsolationLevel
   isReadOnly: boolean
+  /** Whether a query has run. Above READ COMMITTED, the first one takes the transaction's snapshot. */
   hasQueried: boolean
   hasFailed: boolean
   /** Whether the client has gone, which the server notices only after the running statement. */
   isOrphan: boolean
   /** 0 means no timeout. */
   lockTimeoutMs: number
-  /** Each has the settings from before it. */
+  /** The open savepoints, outermost first, each with the settings that a rollback to it restores. */
   savepoints: readonly {
     readonly name: string
     readonly lockTimeoutMs: number
@@ -95,13 +96,13 @@ export interface RunningStatement {
   readonly text: string
   readonly parameters: Parameters
   readonly results: Environment['results']
-  /** The rows that are left, or null before the scan. */
+  /** The matching rows that are still to be handled, or null before the scan. */
   ranking: Ranking | null
-  /** The row in hand, its new version, and its id once that version is written. */
+  /** The row that is being handled, its new version, and its id once that is written. All are null between rows. */
   current: Match | null
   proposed: Tuple | null
   writtenId: number | null
-  /** Whether ON CONFLICT has found the key of the row in hand free. */
+  /** Whether ON CONFLICT has found the current row's key free, and has paused before inserting it. */
   isSpeculative: boolean
   output: readonly Tuple[]
   foreignKeyChecks: readonly ForeignKeyCheck[]
@@ -116,7 +117,7 @@ export interface RunningStatement {
   pausesBeforeCommit: boolean
 }
 
-/** The owner is the transaction that is waited for. */
+/** A wait for a lock. `owner` and `depth` are those of the holder, and `resource` names the row or the advisory key. */
 export interface Wait extends Owned {
   readonly kind: 'row' | 'uniqueKey' | 'advisory'
   readonly resource: string
@@ -145,7 +146,7 @@ export interface Clock {
   readonly begun: readonly string[]
 }
 
-/** It is remembered after its commit, until no serializable transaction is open. */
+/** What SSI tracks about a transaction. It is kept after its end, until no serializable transaction is open. */
 export interface SerializableTransaction {
   /** Null once it has ended. */
   owner: string | null
@@ -158,7 +159,7 @@ export interface SerializableTransaction {
   isDoomed: boolean
   reads: readonly Read[]
   writes: readonly Write[]
-  /** The positions of the transactions whose writes it has missed. */
+  /** The transactions whose writes it has missed, as indexes into `PostgresState.serializable`. */
   missed: readonly number[]
 }
 

@@ -20,7 +20,7 @@ export interface SqlCommand {
   readonly values?: readonly unknown[] | undefined
 }
 
-/** The snapshot comes before `compile`, because even a statement with an invalid literal takes one. */
+/** Returns the result, or throws `SUSPEND`. The snapshot precedes `compile`, as even an invalid statement takes one. */
 export function startStatement(
   step: Step,
   session: Session,
@@ -59,6 +59,7 @@ export function startStatement(
   return execute(execution)
 }
 
+/** Continues `session.running`. Returns the result, or throws `SUSPEND` again. */
 export function continueStatement(step: Step, session: Session): QueryResult {
   return execute(new Execution(step, session, step.database.plan(session.running!.text)))
 }

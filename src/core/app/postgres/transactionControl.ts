@@ -13,6 +13,7 @@ export function requireHealthy({ hasFailed }: Session): void {
     fail('25P02', 'current transaction is aborted, commands ignored until end of transaction block')
 }
 
+/** COMMIT and ROLLBACK only mark the session here. `attempt` then ends its transaction. */
 export function runTransactionCommand(
   state: PostgresState,
   session: Session,
@@ -28,7 +29,7 @@ export function runTransactionCommand(
       return kind === 'TRANS_STMT_BEGIN' ? 'BEGIN' : 'START'
     case 'TRANS_STMT_COMMIT':
     case 'TRANS_STMT_ROLLBACK':
-      // The transaction now ends like that of a single statement. COMMIT after an error rolls back, without another error.
+      // The transaction now ends like that of a single statement. COMMIT after an error silently rolls back.
       session.isExplicit = false
       session.hasFailed ||= kind === 'TRANS_STMT_ROLLBACK'
       return session.hasFailed ? 'ROLLBACK' : 'COMMIT'
@@ -88,6 +89,7 @@ function setModes(session: Session, options: readonly Node[] = []): void {
   }
 }
 
+/** Supports only SET TRANSACTION and SET LOCAL lock_timeout, and refuses any other setting. */
 export function runSet(session: Session, { name, args = [], is_local: isLocal }: VariableSetStmt): string {
   requireHealthy(session)
   if (name === 'TRANSACTION') setModes(session, args)

@@ -4,6 +4,7 @@ import { commitVersions, releaseSnapshot } from './snapshots.ts'
 import type { Owned, PostgresState, Session } from './state.ts'
 import { addByOwner, type Step, visitRows } from './workingCopy.ts'
 
+/** Opens an implicit transaction, which BEGIN may then make explicit. It has no snapshot yet. */
 export function beginTransaction({ state, database, now }: Step, owner: string): Session {
   const session: Session = {
     owner,
@@ -25,13 +26,14 @@ export function beginTransaction({ state, database, now }: Step, owner: string):
   return session
 }
 
+/** Publishes the writes, or fails with 40001 if SSI has doomed the transaction. Locks remain until `endTransaction`. */
 export function commit(state: PostgresState, owner: string): void {
   const serializable = findSerializable(state, owner)
   if (serializable !== undefined) commitSerializable(state, serializable)
   commitVersions(state, owner)
 }
 
-/** Drops a connection's drafts and locks from `depth` on. Their waiters wake up, and race each other for the rows. */
+/** Drops a connection's uncommitted versions and locks from `depth` on. Their waiters wake up and race for the rows. */
 export function release(state: PostgresState, owner: string, depth: number): void {
   const isKept = (item: Owned): boolean => item.owner !== owner || item.depth < depth
   visitRows(state, (row) => {

@@ -60,7 +60,7 @@ function findDuplicate(
   })
 }
 
-/** Returns whether the row needs a new key in this index, while someone could be waiting for its lock or an earlier key. */
+/** Whether the row needs a new key in this index while someone could be waiting for its lock or an earlier key. */
 function canDeadlock(
   execution: Execution,
   statement: Insert | Modification,
@@ -96,9 +96,9 @@ export function enterIndexes(execution: Execution, statement: Insert | Modificat
 }
 
 /**
- * Returns the id of the row that ON CONFLICT must resolve, or -1. PostgreSQL looks first, and then inserts speculatively.
- * If someone takes the key in between, it tries again, but only after the row has met the table's other unique indexes.
- * So two identical inserts can still violate an index that ON CONFLICT doesn't name.
+ * Returns the id of the row that ON CONFLICT must resolve, or -1. PostgreSQL looks first, and then inserts
+ * speculatively. If someone takes the key in between, it tries again, but only after the row has entered the table's
+ * other unique indexes. So two identical inserts can still violate an index that ON CONFLICT doesn't name.
  */
 export function findConflict(execution: Execution, { table, arbiters }: Insert, tuple: Tuple): number {
   if (arbiters.length === 0) return -1

@@ -15,8 +15,8 @@ export interface QueryResult {
 
 /**
  * Where a statement pauses, so that other connections can run. `observable` omits the pauses that nobody can notice.
- * `unprobed` also omits those that only NOWAIT, SKIP LOCKED or a lock timeout could notice, and throws `LockProbed` when it
- * meets one of them. All three have the same results.
+ * `unprobed` also omits those that only NOWAIT, SKIP LOCKED or a lock timeout could notice, and throws `LockProbed`
+ * when it meets one of them. All three have the same results.
  */
 export type Pauses = 'always' | 'observable' | 'unprobed'
 
@@ -29,6 +29,7 @@ export interface Database {
   plan(text: string): Plan
 }
 
+/** The context of one step. `state` is a private copy that may be changed, and the lists collect the step's output. */
 export interface Step {
   readonly database: Database
   readonly state: PostgresState
@@ -52,6 +53,7 @@ export function copyState(state: PostgresState): PostgresState {
   }
 }
 
+/** Returns undefined for a connection that has no transaction open. */
 export function findSession({ sessions }: PostgresState, owner: string): Session | undefined {
   return sessions.find((session) => session.owner === owner)
 }
@@ -60,6 +62,7 @@ export function visitRows({ tables }: PostgresState, visit: (row: Row) => void):
   for (const rows of tables) for (const row of rows) visit(row)
 }
 
+/** Returns a copy with `item` added, sorted by owner, so that the order of arrival doesn't distinguish two states. */
 export function addByOwner<Item extends { readonly owner: string }>(
   items: readonly Item[],
   item: Item,

@@ -43,7 +43,7 @@ function listInputs({ environment }: Execution, { slot, rows, query }: Insert): 
   return runQuery(query, environment, true).map((tuple) => [[{ slot, id: 0, tuple }]])
 }
 
-/** Like the functions below, returns the id of the row that it has written, or null. */
+/** Returns the id of the row that it has written, or null if it has skipped it. So do the next two functions. */
 function modifyRow(execution: Execution, statement: Modification, seen: Match): number | null {
   const { running, owner } = execution
   const { command, table, query, assignments } = statement

@@ -79,6 +79,7 @@ export class Broker {
     return id
   }
 
+  /** Hands a message that nobody holds to the connection, or returns null if there is none. */
   deliver(connection: string): Delivery | null {
     const ready = this.#pending.filter(({ holder }) => holder === null)
     const message =
@@ -115,6 +116,7 @@ export class Broker {
     }
   }
 
+  /** Returns the state in canonical form, in which only an ordered queue remembers the order of its messages. */
   save(): QueueState {
     return {
       pending: this.policy.ordered ? this.#pending : this.#pending.toSorted(compareIds),

@@ -1,4 +1,4 @@
-/** Simulates a queue that delivers at least once. It has no clock, so a visibility timeout is a fault that may strike at any time. */
+/** Simulates an at-least-once queue. It has no clock, so a visibility timeout is a fault that may occur at any time. */
 import type { Json } from '../../base/canonical.ts'
 import { chooseOrdinary } from '../choices.ts'
 import { requireKnown } from '../refusal.ts'
@@ -32,6 +32,7 @@ export type QueueServer = SimulatedServer<QueueState, QueueCommand, QueueResult,
 const EMPTY: QueueState = { pending: [], deadLetters: [], waiting: [], generatedIds: 0 }
 const FIELDS = { publish: ['body', 'id'], receive: ['wait'], ack: ['id'], nack: ['id'] }
 
+/** Throws a `Refusal` for invalid options. No command ever gets an error reply. */
 export function createQueueServer(options: QueueOptions = {}): QueueServer {
   requireOptions(options, ['ordered', 'attempts', 'setup'])
   const { ordered = false, attempts = 3, setup = [] } = options

@@ -31,7 +31,7 @@ const KEYWORDS: { readonly [part: string]: string } = {
   VariableSetStmt: 'SET',
 }
 
-/** Most statements are named after their keywords, such as `CreateFunctionStmt`. A rare part keeps the parser's name. */
+/** Most statements are named after their keywords, as in `CreateFunctionStmt`. A rare part keeps the parser's name. */
 export function nameConstruct(part: string): string {
   const keywords = /^(\w+)Stmt$/.exec(part)?.[1]?.replace(/\B(?=[A-Z])/g, ' ')
   return ownValue(KEYWORDS, part) ?? keywords?.toUpperCase() ?? part

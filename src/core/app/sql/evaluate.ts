@@ -21,6 +21,7 @@ interface Window {
   readonly end: number
 }
 
+/** An absent condition is true, whereas one that evaluates to NULL is not. */
 export function isTrue(condition: Expression | null, environment: Environment): boolean {
   return condition === null || condition.evaluate(environment) === true
 }
@@ -83,6 +84,7 @@ function takeMatches(
   return matches
 }
 
+/** `end` is exclusive, and is Infinity without a LIMIT. */
 export function computeWindow(query: Query, environment: Environment): Window {
   const start = Number(query.offset?.evaluate(environment) ?? 0)
   if (start < 0) fail('2201X', 'OFFSET must not be negative')
@@ -91,6 +93,7 @@ export function computeWindow(query: Query, environment: Environment): Window {
   return { start, end: start + limit }
 }
 
+/** Removes the first match from a ranking that isn't empty. Among rows that tie, the first is a choice. */
 export function takeNext(
   ranking: Ranking,
   { backend }: Environment,
@@ -109,6 +112,7 @@ export function limitOrders(ranking: Ranking, count: number, { backend }: Enviro
     exceedLimit(sentence`${MAX_ROW_ORDERS} possible orders of a statement's rows; use ORDER BY or fewer rows`)
 }
 
+/** Applies FROM, WHERE, GROUP BY, DISTINCT and ORDER BY, but neither OFFSET nor LIMIT. */
 export function rankMatches(query: Query, environment: Environment): Ranking {
   // The planner may merge a subquery in FROM into its parent, and compute only the rows and columns that it needs.
   let matches = joinSources(query, environment, ({ relation }) =>

@@ -1,4 +1,4 @@
-/** The plan decides in which order conditions are evaluated, and on which rows. That shows only if one of them fails. */
+/** The plan decides in which order conditions are evaluated, and on which rows. That shows only if one fails. */
 import { data, sentence } from '../../base/localizableText.ts'
 import { refuse } from '../refusal.ts'
 import { ServerError } from '../simulatedServer.ts'
@@ -14,6 +14,7 @@ export function catchFailure<Result>(work: () => Result): Result | ServerError {
   }
 }
 
+/** Chooses whether the plan departs from the order in which the statement is written. */
 export function takesOtherOrder({ backend }: Environment): boolean {
   return backend.choose?.(2, 'evaluationOrder') === 1
 }

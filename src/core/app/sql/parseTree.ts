@@ -96,6 +96,7 @@ const UNWRAPPED: { readonly [field: string]: string } = {
 
 const POSITION = /location$|list_start$|list_end$/
 
+/** Throws a `Refusal` for a syntax error, more than `maxLength` characters, or a clause that we don't handle. */
 export function parseStatements(parse: ParseSql, text: string, maxLength: number): readonly Node[] {
   if (text.length > maxLength) exceedLimit(sentence`${maxLength} characters of SQL`)
   const parsed = parse(text)

@@ -20,6 +20,7 @@ export type Scope = readonly string[]
 
 export const GLOBALS: Scope = ['KEYS', 'ARGV']
 
+/** Throws a `Refusal` once the script has taken too many steps, so that an endless loop can't hang the search. */
 export function countStep(frame: Frame): void {
   enforceLimit('steps', ++frame.steps)
 }

@@ -25,6 +25,7 @@ export const LIBRARY: { readonly [name: string]: Builtin } = {
   'math.ceil': defineMath('ceil', 1, Math.ceil),
 }
 
+/** `index` counts from 0, although the message counts from 1. */
 export function failArgument(name: string, index: number, expected: string, value: LuaValue): never {
   failScript(`bad argument #${index + 1} to '${name}' (${expected} expected, got ${nameType(value)})`)
 }

@@ -4,6 +4,7 @@ import { reject } from '../../refusal.ts'
 import { enforceLimit } from '../limits.ts'
 import { refuseLua } from './values.ts'
 
+/** A syntax error is a `Refusal` rather than a reply, because no schedule could make the script work. */
 export function parseScript(source: string): Statement[] {
   // The parser would skip this line, whose flags change how Redis runs the script.
   if (source.startsWith('#!')) refuseLua('#!')

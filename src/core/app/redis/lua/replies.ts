@@ -15,6 +15,7 @@ export function convertToLua(reply: RawReply): LuaValue {
   return typeof reply === 'object' ? new Map([['ok', reply.status]]) : reply
 }
 
+/** Follows Redis: a number is truncated, false becomes nil, an array ends at its first nil, and `{err = ...}` fails. */
 export function convertToReply(value: LuaValue, frame: Frame, depth = 0): RawReply {
   // A table may contain itself.
   countStep(frame)

@@ -9,6 +9,7 @@ import { convertToLua, convertToReply } from './replies.ts'
 
 const compileScript = memoize((source) => compileBlock(parseScript(source), GLOBALS))
 
+/** Returns the script's reply, or throws a `ServerError`. `keys` and `args` become KEYS and ARGV. */
 export function runScript(source: string, keys: string[], args: string[], host: ScriptHost): RawReply {
   const frame: Frame = { host, slots: [convertToLua(keys), convertToLua(args)], steps: 0 }
   const exit = compileScript(source)(frame)

@@ -1,4 +1,4 @@
-/** Compiles a SELECT of nothing but one advisory lock function. Anywhere else, the plan decides how often it is called. */
+/** Compiles a SELECT of only an advisory lock function. Anywhere else, the plan decides how often it is called. */
 import type { Node, SelectStmt } from '@pgsql/types'
 import { reject } from '../../refusal.ts'
 import { readName, unwrap } from '../parseTree.ts'

@@ -34,11 +34,13 @@ export function resolveAs(expression: Expression, type: SqlType): Expression {
   return expression.resolve?.(type) ?? expression
 }
 
+/** Converts between any types that have a cast. `requireType` and `assignTo` also check that it may be implicit. */
 export function convertTo(expression: Expression, type: SqlType): Expression {
   const known = resolveAs(expression, type)
   return known.type === type ? known : makeUnary('CAST', type, known, findCast(known.type, type))
 }
 
+/** Like `convertTo`, but also applies a size, as in `varchar(10)`. Only an explicit cast may truncate text. */
 export function castTo(expression: Expression, sized: SizedType, isExplicit: boolean): Expression {
   const converted = convertTo(expression, sized.type)
   if (sized.modifiers.length === 0) return converted

@@ -5,6 +5,7 @@ import { catchFailure, takesOtherOrder, tryNeedless } from '../evaluationOrder.t
 import type { Environment, Expression } from '../plan.ts'
 import { BOOLEAN, type Present, type SqlType, type Value } from '../values/types.ts'
 
+/** The result counts as constant if all of its operands are, or if it has none. */
 export function makeExpression(
   operator: string,
   type: SqlType,
@@ -62,6 +63,7 @@ export function makeNot(operand: Expression): Expression {
   return makeUnary('NOT', BOOLEAN, operand, (value) => !value)
 }
 
+/** Uses three-valued logic. Where another order of the operands would avoid or cause an error, that is a choice. */
 export function makeJunction(operator: 'AND' | 'OR', operands: readonly Expression[]): Expression {
   if (operands.length === 1) return operands[0]!
   const decisive = operator === 'OR'
@@ -103,6 +105,7 @@ export function listConjuncts(condition: Expression | null): Expression[] {
   return condition.operator === 'AND' ? condition.operands.flatMap(listConjuncts) : [condition]
 }
 
+/** Whether each evaluation gives a new value. `now()` doesn't count, because it is fixed for a transaction. */
 export function isVolatile(expression: Expression): boolean {
   return listParts(expression).some(
     ({ operator }) => operator === 'nextval' || operator === 'gen_random_uuid',

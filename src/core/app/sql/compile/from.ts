@@ -8,6 +8,7 @@ import { makeJunction } from './expressionTree.ts'
 import { compileOperator } from './operators.ts'
 import { addSources, compileCondition, findColumns, findTable, makeSource, type Scope } from './scope.ts'
 
+/** Returns the scope with the named queries added. Each can see the ones before it. */
 export function compileWith(clause: WithClause | undefined, scope: Scope): Scope {
   const namedQueries = new Map(scope.namedQueries)
   for (const node of clause?.ctes ?? []) {

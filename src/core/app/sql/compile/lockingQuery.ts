@@ -1,11 +1,12 @@
 /**
  * Decides whether we can match how a nested FOR UPDATE locks. PostgreSQL runs a subquery only as far as its plan needs,
- * and may run it again for each row. We run it first and completely, so we accept it only where every plan does that too.
+ * and may run it again for each row. We run it first and completely, so we accept it only where every plan does too.
  */
 import { sentence } from '../../../base/localizableText.ts'
 import { refuse } from '../../refusal.ts'
 import type { Expression, Modification, Query, Statement } from '../plan.ts'
 
+/** Returns the statement's one locking query, or null. `named` has the queries of WITH. */
 export function findLockingQuery(
   statement: Statement,
   queries: readonly Query[],

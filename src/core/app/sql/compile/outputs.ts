@@ -23,6 +23,7 @@ export function resolveOutputs(outputs: readonly Output[]): readonly Output[] {
   return outputs
 }
 
+/** Returns the name that an expression gives its column without AS, or undefined if it has none. */
 export function findOwnName(node: Node, value: Expression): string | undefined {
   if ('ColumnRef' in node) return readNames(node.ColumnRef.fields).at(-1)
   if ('FuncCall' in node) return readNames(node.FuncCall.funcname).at(-1)

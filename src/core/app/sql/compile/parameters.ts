@@ -56,6 +56,7 @@ export class ParameterTypes {
   }
 }
 
+/** Converts each value to text as `pg` does, and parses that as the parameter's type, which may fail the statement. */
 export function bindParameters({ parameterTypes }: Plan, values: readonly unknown[]): Parameters {
   if (values.length !== parameterTypes.length)
     reject(

@@ -44,6 +44,7 @@ export function compile(node: Node | undefined, scope: Scope): Expression {
   return scope.compilation.compileExpression(node!, scope)
 }
 
+/** Returns null for an absent clause. `clause` names it in the error for a condition that isn't boolean. */
 export function compileCondition(node: Node | undefined, scope: Scope, clause: string): Expression | null {
   return node === undefined ? null : requireType(compile(node, scope), BOOLEAN, clause)
 }
@@ -58,6 +59,7 @@ export function findColumnIndex(table: Table, name: string): number {
   return index >= 0 ? index : reject(`column "${name}" of relation "${table.name}" does not exist`)
 }
 
+/** Allocates the slot in `Environment.tuples` that will hold the relation's current row. */
 export function makeSource(compilation: Compilation, relation: Table | Query, alias: string): Source {
   const slot = compilation.slots++
   const declared =
@@ -68,6 +70,7 @@ export function makeSource(compilation: Compilation, relation: Table | Query, al
   return { slot, alias, relation, columns, isOptional: false, condition: null }
 }
 
+/** Returns a new scope. `columns` are the ones that it adds to `*`. */
 export function addSources(
   scope: Scope,
   sources: readonly Source[],

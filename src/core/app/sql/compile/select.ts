@@ -134,7 +134,7 @@ function checkDistinct(outputs: readonly Output[], order: readonly SortKey[]): v
     reject('for SELECT DISTINCT, ORDER BY expressions must appear in select list')
 }
 
-/** A column must have one value in each group. Grouping by a table's primary key ensures that for all of its columns. */
+/** A column must have one value in each group. Grouping by a table's primary key ensures that for all its columns. */
 function checkGrouping(
   { keys, having }: Grouping,
   sources: readonly Source[],

@@ -13,6 +13,7 @@ import type { Scope } from './scope.ts'
 import { compileSubquery } from './select.ts'
 import { compileInsert, compileModification } from './writes.ts'
 
+/** The plan depends on neither the data nor the parameters' values, so it can be cached by the statement's text. */
 export function planStatement(node: Node, catalog: Catalog): Plan {
   const scope = beginCompilation(catalog)
   const statement = compileStatement(node, scope)

@@ -29,7 +29,7 @@ function listNames({ checks, uniqueIndexes, foreignKeyEnds }: Table): string[] {
   )
 }
 
-/** Returns a name such as `seats_owner_key`. It is numbered if it is taken, and loses its longer part's end if it is too long. */
+/** Returns a name such as `seats_owner_key`. It is numbered if taken, and its longer part is cut if too long. */
 export function chooseName(table: Table, columns: readonly string[], kind: string): string {
   for (let number = 0; ; number++) {
     let [owner, subject] = [table.name, columns.join('_')]

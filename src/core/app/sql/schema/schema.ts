@@ -85,7 +85,7 @@ function alterTable({ relation, cmds = [] }: AlterTableStmt, catalog: Catalog): 
   )
 }
 
-/** Adds the columns first, then the primary key, and the foreign keys last, since they may refer to the table itself. */
+/** Adds the columns first, then the primary key, and the foreign keys last, as they may refer to the table itself. */
 function addElements(nodes: readonly Node[], table: Table, catalog: Catalog): void {
   const rank = ({ contype }: Constraint): number =>
     Number(contype === 'CONSTR_FOREIGN') - Number(contype === 'CONSTR_PRIMARY')

@@ -10,6 +10,7 @@ export function isSame(a: Value, b: Value, type: SqlType): boolean {
   return a === b || (a !== null && b !== null && type.category === 'number' && compareNumbers(a, b) === 0)
 }
 
+/** Returns a negative number, 0 or a positive one. It needs the server because the order of UUIDs is a choice. */
 export function compareValues(
   a: Present,
   b: Present,

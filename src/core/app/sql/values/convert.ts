@@ -9,6 +9,7 @@ import { formatTime, parseInterval, parseTime, roundTime } from './times.ts'
 import { BOOLEAN, INTEGER, NUMERIC, type Present, type SizedType, type SqlType, type Value } from './types.ts'
 import { parseUuid, requireNoUuid } from './uuids.ts'
 
+/** Reads a literal or a parameter. Invalid text fails the statement, as it does in PostgreSQL. */
 export function parseValue(text: string | null, type: SqlType): Value {
   if (text === null) return null
   if (text.includes('\0')) fail('22021', 'invalid byte sequence for encoding "UTF8": 0x00')
@@ -78,7 +79,7 @@ function formatElement(element: unknown): string {
   return Array.isArray(element) ? text : `"${text.replace(/["\\]/g, '\\$&')}"`
 }
 
-/** Returns a row as `pg` does, except that a time is an ISO string. An interval, which only a view shows, is in milliseconds. */
+/** Returns a row as `pg` does, except that a time is an ISO string and an interval is in milliseconds. */
 export function formatRow(
   columns: readonly { readonly name: string; readonly type: SqlType }[],
   tuple: readonly Value[],

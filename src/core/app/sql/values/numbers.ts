@@ -48,10 +48,12 @@ export function parseNumber(text: string, type: SqlType): Present | null {
   )
 }
 
+/** Converting to an integer type rounds half away from zero, and fails if the result is out of range. */
 export function convertNumber(value: Present, type: SqlType): Present {
   return type === NUMERIC ? String(value) : fitInteger(scaleUp(value, 0), type)
 }
 
+/** Rounds to `places` decimal places, and fails if more than `precision` digits remain. */
 export function fitNumeric(value: Present, precision: number, places: number): string {
   const digits = scaleUp(value, places)
   if (String(digits).replace('-', '').length > precision) fail('22003', 'numeric field overflow')

@@ -37,7 +37,7 @@ export function formatTime(ms: number): string {
   return new Date(Math.floor(ms)).toISOString()
 }
 
-/** Only a reading of the clock has a fraction, and only the direction in which it rounds to a millisecond is a choice. */
+/** Only a reading of the clock has a fraction of a millisecond. The clock's pace decides which way it rounds. */
 export function roundTime(ms: number, places: number): number {
   if (!Number.isInteger(ms) && places !== 3 && places < 6) refuse(`now()::timestamp(${places})`)
   if (places > 3) return ms
@@ -45,6 +45,7 @@ export function roundTime(ms: number, places: number): number {
   return EPOCH_MS + Math.sign(ms - EPOCH_MS) * Math.round(Math.abs(ms - EPOCH_MS) / unit) * unit
 }
 
+/** Returns milliseconds. Refuses anything but numbers with distinct units, such as `1 hour 30 min`. */
 export function parseInterval(text: string): number {
   const units = new Set(UNITS)
   let total = 0

@@ -1,8 +1,8 @@
 /** The SQL types, and the JavaScript values that stand for theirs. */
 
 /**
- * `bigint` and `numeric` are decimal strings, and `jsonb` is its canonical text. Timestamps and intervals are numbers of
- * milliseconds.
+ * `bigint` and `numeric` are decimal strings, and `jsonb` is its canonical text. Timestamps and intervals are numbers
+ * of milliseconds.
  */
 export type Value = string | number | boolean | null
 export type Present = Exclude<Value, null>

@@ -1,4 +1,4 @@
-/** Generated UUIDs are numbered, so nothing may depend on their digits. Their order is a choice, made when first needed. */
+/** Generated UUIDs are numbered, so nothing may depend on their digits. Their order is chosen when first needed. */
 import { sentence } from '../../../base/localizableText.ts'
 import type { Choose } from '../../choices.ts'
 import { refuse } from '../../refusal.ts'
