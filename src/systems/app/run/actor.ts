@@ -46,7 +46,7 @@ export class Actor implements Caller {
   /** Its number of history entries when something last happened that could end its polling. */
   quietSince = 0
   /** Its latest calls. They tell whether an idle worker is waiting for a time. */
-  recent: { readonly call: Call; readonly text: string; readonly place: SourceLine | null }[] = []
+  recentCalls: { readonly call: Call; readonly text: string; readonly place: SourceLine | null }[] = []
   /** Runs its code, or its next round. */
   begin: () => void = () => {}
   /** Ends it with the error of a crash. */

@@ -11,11 +11,11 @@ import { runAs } from '../runtime/caller.ts'
 import { locateError } from '../runtime/stack.ts'
 import { describeSettled } from '../servers/fakeApi.ts'
 import { Actor, type ActorHooks, type Process } from './actor.ts'
+import { type CallTable, faultErrors, makeFaultError, type PendingCall } from './callTable.ts'
 import type { Clock } from './clock.ts'
 import type { Processes } from './processes.ts'
 import type { RunState } from './runState.ts'
 import type { Copy } from './subject.ts'
-import { faultErrors, makeFaultError, type Pending, type Traffic } from './traffic.ts'
 
 export class Actors {
   /** In the order in which a search tries them. */
@@ -31,13 +31,13 @@ export class Actors {
 
   constructor(
     private readonly run: RunState,
-    private readonly traffic: Traffic,
+    private readonly calls: CallTable,
     private readonly processes: Processes,
     clock: Clock,
   ) {
-    traffic.serve = (pending, answer) => this.serve(pending, answer)
+    calls.serve = (pending, answer) => this.serve(pending, answer)
     this.hooks = {
-      hold: (actor, call) => traffic.hold(actor, call),
+      hold: (actor, call) => calls.hold(actor, call),
       startTimer: (actor, request) => clock.startTimer(actor, request),
       readOffset: (actor) => clock.readOffset(actor),
       noteRandom() {
@@ -51,7 +51,7 @@ export class Actors {
   }
 
   /** Adds actors, and loads their copies of the application while nothing else runs. */
-  async enter(kind: 'setup' | 'request' | 'worker', names: readonly string[]): Promise<void> {
+  async prepare(kind: 'setup' | 'request' | 'worker', names: readonly string[]): Promise<void> {
     for (const name of names) {
       const { process } = kind === 'worker' ? this.addWorker(name) : this.addRequest(name, kind)
       if (process.copy === null)
@@ -61,26 +61,26 @@ export class Actors {
 
   /** The process's code never runs again, not even a `finally`. */
   async crash(process: Process): Promise<void> {
-    const { run, traffic } = this
+    const { run, calls } = this
     const victims = this.all.filter((actor) => actor.process === process && actor.status !== 'done')
-    const calls = traffic.listOwn(process).filter(({ fate }) => fate !== 'late')
+    const open = calls.listOwn(process).filter(({ fate }) => fate !== 'late')
     const running = victims.filter(({ status }) => status === 'running')
     this.pendingCrash = null
     run.faults.crashes++
     run.hasChanged = true
     process.state = 'dead'
     for (const actor of running) {
-      const next = calls.find((one) => one.actor === actor && one.state === 'held' && !one.call.isReady)
+      const next = open.find((one) => one.actor === actor && one.state === 'held' && !one.call.isReady)
       run.record(actor, next?.place ?? null, { kind: 'crash', call: next?.call.described ?? null })
     }
-    for (const pending of calls) {
+    for (const pending of open) {
       if (pending.state === 'sent') pending.fate = 'late'
-      else traffic.drop(pending)
-      if (pending.state === 'held' && pending.call.session === null) traffic.late.push(pending)
+      else calls.drop(pending)
+      if (pending.state === 'held' && pending.call.session === null) calls.late.push(pending)
     }
     for (const session of process.connections.sessions) {
       const user = victims.find(({ name }) => name === session.user) ?? victims[0]!
-      await traffic.release(session, user)
+      await calls.release(session, user)
     }
     this.processes.discard(process)
     for (const actor of victims) {
@@ -106,7 +106,7 @@ export class Actors {
   }
 
   private addRequest(name: string, kind: 'setup' | 'request'): Actor {
-    const actor = this.add(name, kind, this.processes.find(name, ''))
+    const actor = this.add(name, kind, this.processes.assign(name, ''))
     const finish = (settled: Settled): void => {
       actor.status = 'done'
       this.run.hasChanged = true
@@ -124,7 +124,7 @@ export class Actors {
   }
 
   private addWorker(name: string): Actor {
-    const actor = this.add(name, 'worker', this.processes.find(name, null))
+    const actor = this.add(name, 'worker', this.processes.assign(name, null))
     let hasThrown = false
     const rest = (settled: Settled): void => {
       const throws = 'error' in settled
@@ -139,12 +139,12 @@ export class Actors {
     return actor
   }
 
-  private serve({ actor: caller, call }: Pending, answer: (reply: Reply) => void): string {
+  private serve({ actor: caller, call }: PendingCall, answer: (reply: Reply) => void): string {
     const { server, served } = call
     const isTaken = (name: string): boolean =>
       this.all.some((other) => other.name === name && other.status === 'running')
     const name = nameCallee(caller.name, server.name, isTaken)
-    const actor = this.add(name, 'service', this.processes.find(name, server.name))
+    const actor = this.add(name, 'service', this.processes.assign(name, server.name))
     const finish = (settled: Settled): void => {
       actor.status = 'done'
       answer({ settled, result: describeSettled(settled) })
@@ -165,13 +165,13 @@ export class Actors {
     const work = runAs(actor, async () => start(await this.processes.load(process)))
     void settle(work).then((settled) => {
       if (process.state !== 'running') return
-      this.traffic.requireResumed(actor)
+      this.calls.requireResumed(actor)
       if ('error' in settled) this.requireIntended(settled.error)
       if (actor.kind !== 'worker') {
         if (this.choosesToCrash(actor)) return
-        const isOpen = (one: Pending): boolean =>
+        const isOpen = (one: PendingCall): boolean =>
           one.actor === actor && one.fate !== 'late' && !one.call.isRoutine
-        if ('value' in settled && this.traffic.pending.some(isOpen))
+        if ('value' in settled && this.calls.pending.some(isOpen))
           this.run.context.returnedEarly.add(actor.name)
         const [kind, value] =
           'value' in settled
@@ -185,7 +185,7 @@ export class Actors {
 
   /** A request may have done all of its work, and still crash before it responds. */
   private choosesToCrash(actor: Actor): boolean {
-    const isBlocked = this.traffic
+    const isBlocked = this.calls
       .listOwn(actor.process)
       .some(({ state }) => state === 'sent' || state === 'uncommitted')
     if (!this.mayCrash(actor) || this.pendingCrash !== null || isBlocked) return false

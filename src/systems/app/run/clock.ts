@@ -7,7 +7,7 @@ import { Timer, type TimerRequest } from '../runtime/timer.ts'
 import type { Actor } from './actor.ts'
 import type { RunState } from './runState.ts'
 
-export interface Armed {
+export interface ActiveTimer {
   readonly timer: Timer
   readonly actor: Actor
   readonly place: SourceLine | null
@@ -20,14 +20,14 @@ export class Clock {
   now = 0
   /** Whether the current step has read the clock, other than in a pool. */
   isRead = false
-  private readonly armed = new Map<Timer, Armed>()
+  private readonly active = new Map<Timer, ActiveTimer>()
   private lastReading: { readonly actor: Actor; readonly at: number } | null = null
 
   constructor(private readonly run: RunState) {}
 
   /** The timers of the running processes, in the order in which they fire. */
-  get timers(): Armed[] {
-    const running = [...this.armed.values()].filter(({ actor }) => actor.process.state === 'running')
+  get timers(): ActiveTimer[] {
+    const running = [...this.active.values()].filter(({ actor }) => actor.process.state === 'running')
     return running.sort((a, b) => a.timer.at - b.timer.at)
   }
 
@@ -46,20 +46,20 @@ export class Clock {
         timer.at = this.now + (request.isOwn || request.isInterval || ms > 1 ? ms : 0)
         const isReal = state === 'loading' || state === 'closing'
         const real = isReal ? runAsChecker(() => setRealTimeout(() => timer.fire(), ms)) : null
-        this.armed.set(timer, { timer, actor, place, real })
+        this.active.set(timer, { timer, actor, place, real })
       },
       disarm: (timer) => {
-        clearRealTimeout(this.armed.get(timer)?.real ?? undefined)
-        this.armed.delete(timer)
+        clearRealTimeout(this.active.get(timer)?.real ?? undefined)
+        this.active.delete(timer)
       },
     })
   }
 
   /** Call this when a process has finished loading or closing. */
   stopRealTimers(): void {
-    for (const armed of this.armed.values()) {
-      clearRealTimeout(armed.real ?? undefined)
-      armed.real = null
+    for (const active of this.active.values()) {
+      clearRealTimeout(active.real ?? undefined)
+      active.real = null
     }
   }
 
@@ -72,14 +72,15 @@ export class Clock {
     return this.now
   }
 
-  fire({ timer, actor }: Armed): void {
+  fire({ timer, actor }: ActiveTimer): void {
     actor.process.isResumed = true
     runAs(actor, () => timer.fire())
   }
 
   /** Fires the first timer that is due and isn't a step of its own. Returns whether there was one. */
   fireBackgroundTimer(): boolean {
-    const due = this.armed.size > 0 && this.timers.find(({ timer }) => timer.at <= this.now && !timer.isSleep)
+    const due =
+      this.active.size > 0 && this.timers.find(({ timer }) => timer.at <= this.now && !timer.isSleep)
     if (due) this.fire(due)
     return Boolean(due)
   }

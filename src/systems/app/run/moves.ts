@@ -5,18 +5,18 @@
 import type { RaceCall } from '../../../core/base/app/race.ts'
 import type { Actor } from './actor.ts'
 import type { Actors } from './actors.ts'
+import type { CallTable, PendingCall } from './callTable.ts'
 import type { Option } from './choice.ts'
 import type { Clock } from './clock.ts'
 import type { Quiescence } from './quiescence.ts'
 import type { RunState } from './runState.ts'
-import type { Pending, Traffic } from './traffic.ts'
 
 export interface Move {
   readonly kind: Option['kind']
   readonly actor: Actor | null
   readonly detail: string
   /** The call that it concerns. */
-  readonly pending?: Pending
+  readonly pending?: PendingCall
   readonly ms?: number
   /** Set if it counts as a preemption even when no actor could carry on. */
   readonly isUnusual?: boolean
@@ -26,29 +26,29 @@ export interface Move {
 /** The parts of one run. */
 export interface RunParts {
   readonly run: RunState
-  readonly traffic: Traffic
+  readonly calls: CallTable
   readonly actors: Actors
   readonly clock: Clock
   readonly quiescence: Quiescence
 }
 
-export function listCallMoves({ traffic }: RunParts): Move[] {
-  return traffic.pending.flatMap((pending): Move | Move[] => {
+export function listCallMoves({ calls }: RunParts): Move[] {
+  return calls.pending.flatMap((pending): Move | Move[] => {
     const { actor, call, state } = pending
-    if (state === 'sent' || !traffic.isNext(pending) || (state === 'held' && call.isReady?.() === false))
+    if (state === 'sent' || !calls.isNext(pending) || (state === 'held' && call.isReady?.() === false))
       return []
     const move = { actor, pending, detail: identify(call.described) }
-    if (state === 'answered') return { ...move, kind: 'receive', take: () => traffic.receive(pending) }
-    return { ...move, kind: state === 'held' ? 'send' : 'commit', take: () => traffic.send(pending) }
+    if (state === 'answered') return { ...move, kind: 'receive', take: () => calls.receive(pending) }
+    return { ...move, kind: state === 'held' ? 'send' : 'commit', take: () => calls.send(pending) }
   })
 }
 
 /** If statements wait for each other in a cycle, any of them may be aborted. */
-export function listVictims({ traffic, quiescence }: RunParts): Move[] {
-  const waiting = traffic.pending.filter(
+export function listVictims({ calls, quiescence }: RunParts): Move[] {
+  const waiting = calls.pending.filter(
     ({ blockers, call }) => blockers !== null && !call.server.choosesVictim,
   )
-  const isInCycle = ({ blockers, call }: Pending): boolean => {
+  const isInCycle = ({ blockers, call }: PendingCall): boolean => {
     const reached = new Set(blockers)
     // The loop also visits what it adds.
     for (const session of reached)
@@ -63,31 +63,31 @@ export function listVictims({ traffic, quiescence }: RunParts): Move[] {
     async take() {
       quiescence.resume(pending)
       await pending.call.session!.cancel!(true)
-      await pending.arrival
+      await pending.replied
     },
   }))
 }
 
-export function listArrivals({ traffic }: RunParts): Move[] {
-  return traffic.late.map((pending) => ({
+export function listArrivals({ calls }: RunParts): Move[] {
+  return calls.late.map((pending) => ({
     kind: 'arrive',
     actor: pending.actor,
     detail: identify(pending.call.described),
     isUnusual: true,
-    take: () => traffic.sendLate(pending),
+    take: () => calls.sendLate(pending),
   }))
 }
 
 /** Lists the faults that can strike instead of a move. */
 export function listFaults(parts: RunParts, move: Move): Move[] {
-  const { run, traffic, actors } = parts
+  const { run, calls, actors } = parts
   const { pending, detail } = move
   if (pending === undefined || pending.state === 'answered' || pending.call.isReady) return []
   const { actor, call, state } = pending
   const faults: Move[] = []
   const add = (kind: Move['kind'], take: Move['take']): void =>
     void faults.push({ kind, actor, detail, pending, take })
-  const own = traffic.listOwn(actor.process)
+  const own = calls.listOwn(actor.process)
   const isBetweenCalls = own.every(
     (one) => one.call.served || (one.state !== 'sent' && one.state !== 'uncommitted'),
   )
@@ -104,19 +104,19 @@ export function listFaults(parts: RunParts, move: Move): Move[] {
       run.faults.timeouts++
       return take()
     })
-  const sendWith = (fate: Pending['fate']) => (): void => {
+  const sendWith = (fate: PendingCall['fate']) => (): void => {
     pending.fate = fate
-    traffic.send(pending)
+    calls.send(pending)
   }
   if (state === 'held')
     addTimeout('timeout', async () => {
-      await traffic.timeOut(pending)
-      if (call.session === null && !call.served) traffic.late.push(pending)
+      await calls.timeOut(pending)
+      if (call.session === null && !call.served) calls.late.push(pending)
     })
   if (call.session === null)
     addTimeout('loseReply', async () => {
-      await traffic.timeOut(pending)
-      traffic.sendLate(pending)
+      await calls.timeOut(pending)
+      calls.sendLate(pending)
     })
   else if (state === 'uncommitted' || call.isDurable()) addTimeout('loseReply', sendWith('lost'))
   if (call.mayResend && !call.isRead) addTimeout('resend', sendWith('resent'))

@@ -5,29 +5,29 @@ import type { Race, Reading } from '../../../core/base/app/race.ts'
 import { data, grouped, sentence } from '../../../core/base/localizableText.ts'
 import type { Actor } from './actor.ts'
 import { Actors } from './actors.ts'
+import { CallTable, describeServerClock } from './callTable.ts'
 import type { Chooser } from './choice.ts'
 import { Clock } from './clock.ts'
-import { Judge } from './judge.ts'
+import { InvariantEvaluator } from './invariantEvaluator.ts'
 import type { RunParts } from './moves.ts'
 import { Processes } from './processes.ts'
 import { Quiescence } from './quiescence.ts'
 import { type CheckContext, RunState } from './runState.ts'
 import { Scheduler } from './scheduler.ts'
-import { DAY_MS, wait } from './timeMoves.ts'
-import { describeServerClock, Traffic } from './traffic.ts'
+import { DAY_MS, makeWait } from './timeMoves.ts'
 import { watchLines } from './watchLines.ts'
 
 export interface Outcome {
   readonly race: Race
   readonly results: ReadonlyMap<string, unknown>
   /** The number of invariants in `atEnd` that have been judged. After one that writes, the rest need another run. */
-  readonly judged: number
+  readonly checkedAtEnd: number
 }
 
 export interface PlayOptions {
   readonly withLines?: boolean
   /** The number of invariants in `atEnd` to leave out. */
-  readonly judged?: number
+  readonly checkedAtEnd?: number
 }
 
 const MAX_STEPS = 2000
@@ -40,8 +40,8 @@ export async function playSchedule(
   options: PlayOptions = {},
 ): Promise<Outcome> {
   await resetServers(context)
-  context.wasCold = false
-  const player = new SchedulePlayer(new RunState(context, chooser), options.judged ?? 0)
+  context.hasWarmedCache = false
+  const player = new SchedulePlayer(new RunState(context, chooser), options.checkedAtEnd ?? 0)
   const stopWatching = options.withLines ? watchLines(player.parts.run) : null
   try {
     return await player.play()
@@ -55,14 +55,16 @@ export async function playSchedule(
 export async function loadOnce(context: CheckContext): Promise<void> {
   if (context.subject.isKept) return
   const player = new SchedulePlayer(new RunState(context, { isNew: false, choose: () => 0 }), 0)
-  await player.parts.actors.enter('request', context.subject.check.requests.slice(0, 1))
+  await player.parts.actors.prepare('request', context.subject.check.requests.slice(0, 1))
   await player.end()
 }
 
-export async function resetServers({ used, subject }: CheckContext): Promise<void> {
+export async function resetServers({ dirtyServers, subject }: CheckContext): Promise<void> {
   // A key's TTL runs out in real time.
-  const stale = subject.servers.filter((server) => used.has(server) || server.listDeadlines?.().length)
-  used.clear()
+  const stale = subject.servers.filter(
+    (server) => dirtyServers.has(server) || server.listDeadlines?.().length,
+  )
+  dirtyServers.clear()
   await Promise.all(stale.map((server) => server.reset()))
 }
 
@@ -70,32 +72,32 @@ class SchedulePlayer {
   readonly parts: RunParts
   private readonly processes: Processes
   private readonly scheduler: Scheduler
-  private readonly judge: Judge
+  private readonly evaluator: InvariantEvaluator
 
   constructor(
     run: RunState,
-    private judged: number,
+    private checkedAtEnd: number,
   ) {
     const clock = new Clock(run)
-    const traffic = new Traffic(run, clock)
+    const calls = new CallTable(run, clock)
     this.processes = new Processes(run, clock)
-    const actors = new Actors(run, traffic, this.processes, clock)
-    this.parts = { run, traffic, actors, clock, quiescence: new Quiescence(run, traffic, actors, clock) }
+    const actors = new Actors(run, calls, this.processes, clock)
+    this.parts = { run, calls, actors, clock, quiescence: new Quiescence(run, calls, actors, clock) }
     this.scheduler = new Scheduler(this.parts)
-    this.judge = new Judge(this.parts, this.processes)
+    this.evaluator = new InvariantEvaluator(this.parts, this.processes)
   }
 
   async play(): Promise<Outcome> {
     const { run, actors } = this.parts
     const { check } = run
-    await actors.enter('setup', check.hasSetup ? [SETUP] : [])
-    await actors.enter('worker', check.hasSetup ? check.workers : [])
+    await actors.prepare('setup', check.hasSetup ? [SETUP] : [])
+    await actors.prepare('worker', check.hasSetup ? check.workers : [])
     let race = check.hasSetup ? await this.playPhase() : null
     race ??= await this.playPhase('race', check.requests, check.hasSetup ? [] : check.workers)
     const { requests, workers } = check.afterwards
     if (requests.length + workers.length > 0) race ??= await this.playPhase('afterwards', requests, workers)
-    race ??= await this.judgeEnd()
-    return { race, results: new Map(actors.results), judged: this.judged }
+    race ??= await this.checkFinalState()
+    return { race, results: new Map(actors.results), checkedAtEnd: this.checkedAtEnd }
   }
 
   /** Frees every lock and connection. An application that is kept must first get to the end of its requests. */
@@ -126,13 +128,13 @@ class SchedulePlayer {
       this.scheduler.beginPhase(clock.now)
       if (phase === 'afterwards') run.record(null, null, { kind: 'afterwards' })
     }
-    await actors.enter('request', requests)
-    await actors.enter('worker', workers)
+    await actors.prepare('request', requests)
+    await actors.prepare('worker', workers)
     await quiescence.reach()
     while (!this.hasProblem) {
       if (phase === 'setup' && actors.all.every(({ kind, status }) => kind !== 'setup' || status === 'done'))
         return null
-      const violated = phase === 'setup' ? null : await this.judgeAlways()
+      const violated = phase === 'setup' ? null : await this.checkAlways()
       if (violated !== null || this.hasProblem) return violated ?? this.conclude(null)
       if (run.step >= MAX_STEPS) {
         const reason = sentence`a run was still going after ${grouped(MAX_STEPS)} steps`
@@ -140,18 +142,18 @@ class SchedulePlayer {
         break
       }
       const move = await this.scheduler.chooseMove(false)
-      if (move === null) return this.judgeStuck()
+      if (move === null) return this.checkStuck()
       await this.scheduler.take(move)
     }
     return this.conclude(null)
   }
 
-  private async judgeAlways(): Promise<Race | null> {
+  private async checkAlways(): Promise<Race | null> {
     const { run } = this.parts
     if (!run.hasChanged || !run.chooser.isNew) return null
     run.hasChanged = false
     for (const name of run.check.always) {
-      const { holds, readings, hasWritten } = await this.judge.evaluate(name)
+      const { holds, readings, hasWritten } = await this.evaluator.evaluate(name)
       if (hasWritten) {
         const text = sentence`${data(name)} changes data, which only an invariant in "atEnd" may do on real servers`
         run.context.activity.stop('unsupported', text, null)
@@ -161,10 +163,10 @@ class SchedulePlayer {
     return null
   }
 
-  private async judgeStuck(): Promise<Race | null> {
-    const { run, actors, traffic, quiescence } = this.parts
+  private async checkStuck(): Promise<Race | null> {
+    const { run, actors, calls, quiescence } = this.parts
     const findCall = (actor: Actor) =>
-      traffic.pending.find((one) => one.actor === actor && one.state === 'sent')
+      calls.pending.find((one) => one.actor === actor && one.state === 'sent')
     const stuck = actors.all.filter(
       (actor) => actor.isAwaited || (actor.status === 'running' && findCall(actor)),
     )
@@ -185,31 +187,31 @@ class SchedulePlayer {
   }
 
   /** A worker may be waiting for a lease to end. So a violation counts only if a day later, the workers still do nothing. */
-  private async judgeEnd(): Promise<Race> {
+  private async checkFinalState(): Promise<Race> {
     const { run, actors, clock } = this.parts
-    const first = this.judged
-    const race = await this.judgeAtEnd()
+    const first = this.checkedAtEnd
+    const race = await this.checkAtEnd()
     const workers = actors.all.filter(({ kind, process }) => kind === 'worker' && process.state === 'running')
     if (race.violation === null) return race
     this.requireMovableClock(workers)
     const keys = clock.deadlines.map(({ key }) => key)
-    const usesTime = ({ call, text }: Actor['recent'][number]): boolean =>
+    const usesTime = ({ call, text }: Actor['recentCalls'][number]): boolean =>
       TIMESTAMP.test(text) || call.described.targets.some((target) => keys.includes(target))
-    if (this.hasProblem || !workers.some(({ recent }) => recent.some(usesTime))) return race
+    if (this.hasProblem || !workers.some(({ recentCalls }) => recentCalls.some(usesTime))) return race
 
-    await this.scheduler.take(wait(this.parts, DAY_MS))
+    await this.scheduler.take(makeWait(this.parts, DAY_MS))
     this.scheduler.noteProgress()
     const fingerprint = await run.fingerprint()
     const ended = await this.playPhase()
     if (ended !== null || fingerprint === (await run.fingerprint())) return ended ?? race
-    this.judged = first
-    return this.judgeAtEnd()
+    this.checkedAtEnd = first
+    return this.checkAtEnd()
   }
 
-  private async judgeAtEnd(): Promise<Race> {
-    for (const name of this.parts.run.check.atEnd.slice(this.judged)) {
-      const { holds, readings, hasWritten } = await this.judge.evaluate(name)
-      this.judged++
+  private async checkAtEnd(): Promise<Race> {
+    for (const name of this.parts.run.check.atEnd.slice(this.checkedAtEnd)) {
+      const { holds, readings, hasWritten } = await this.evaluator.evaluate(name)
+      this.checkedAtEnd++
       if (!holds || this.hasProblem) return this.conclude(name, readings)
       if (hasWritten) break
     }
@@ -217,7 +219,9 @@ class SchedulePlayer {
   }
 
   private requireMovableClock(actors: readonly Actor[]): void {
-    const waiting = actors.flatMap(({ recent }) => recent).find(({ call }) => call.serverClock === 'compares')
+    const waiting = actors
+      .flatMap(({ recentCalls }) => recentCalls)
+      .find(({ call }) => call.serverClock === 'compares')
     if (waiting !== undefined)
       this.parts.run.context.activity.stop(
         'unsupported',

@@ -26,7 +26,7 @@ export class Processes {
   ) {}
 
   /** Under `processes: 'one'`, the actors of a `group` share a process. The requests' group is the empty string. */
-  find(name: string, group: string | null): Process {
+  assign(name: string, group: string | null): Process {
     const { context, check } = this.run
     const isShared = group !== null && check.processes === 'one'
     const known = isShared ? this.shared.get(group) : undefined

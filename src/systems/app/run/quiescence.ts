@@ -5,9 +5,9 @@ import { LIMIT_MS } from '../runtime/jobs.ts'
 import { readRealClock, waitAtMost } from '../runtime/realTime.ts'
 import type { Actor } from './actor.ts'
 import type { Actors } from './actors.ts'
+import type { CallTable, PendingCall } from './callTable.ts'
 import type { Clock } from './clock.ts'
 import type { RunState } from './runState.ts'
-import type { Pending, Traffic } from './traffic.ts'
 
 /** A statement has this long to finish before we ask whether it waits. That only saves questions. */
 const ASK_AFTER_MS = { first: 2, most: 50 }
@@ -17,12 +17,12 @@ const MAX_BACKGROUND_TIMERS = 10_000
 
 export class Quiescence {
   /** The waiting statements whose server processes are suspended, each with the function that resumes it. */
-  private readonly suspended = new Map<Pending, () => void>()
+  private readonly suspended = new Map<PendingCall, () => void>()
   private readonly poolWaiters = new Set<Actor>()
 
   constructor(
     private readonly run: RunState,
-    private readonly traffic: Traffic,
+    private readonly calls: CallTable,
     private readonly actors: Actors,
     private readonly clock: Clock,
   ) {}
@@ -33,30 +33,30 @@ export class Quiescence {
     if (waiters.length > 1) for (const one of waiters) this.suspended.set(one, one.call.session!.suspend!())
   }
 
-  resume(pending: Pending): void {
+  resume(pending: PendingCall): void {
     this.suspended.get(pending)?.()
     this.suspended.delete(pending)
   }
 
   async reach(): Promise<void> {
-    const { traffic, actors, run } = this
-    const hasReply = ({ state, reply }: Pending): boolean => state === 'sent' && reply !== null
-    const isRoutine = (one: Pending): boolean =>
-      one.call.isRoutine === true && one.state === 'held' && traffic.isNext(one)
+    const { calls, actors, run } = this
+    const hasReply = ({ state, reply }: PendingCall): boolean => state === 'sent' && reply !== null
+    const isRoutine = (one: PendingCall): boolean =>
+      one.call.isRoutine === true && one.state === 'held' && calls.isNext(one)
     for (let isQuiet = false; run.context.activity.problem === null; ) {
       await this.waitForServers()
       // The call of this step goes first, because it has freed the others.
       const answered =
-        traffic.pending.find((one) => hasReply(one) && !one.blockers) ?? traffic.pending.find(hasReply)
-      const routine = traffic.pending.find(isRoutine)
-      if (answered !== undefined) await traffic.complete(answered)
-      else if (routine !== undefined) traffic.send(routine)
+        calls.pending.find((one) => hasReply(one) && !one.blockers) ?? calls.pending.find(hasReply)
+      const routine = calls.pending.find(isRoutine)
+      if (answered !== undefined) await calls.complete(answered)
+      else if (routine !== undefined) calls.send(routine)
       else if (actors.pendingCrash !== null) await actors.crash(actors.pendingCrash)
       else if (isQuiet && !(await this.waitForMissing())) break
       await this.waitForCode()
       isQuiet = true
       if (
-        !traffic.pending.some((one) => one.state === 'sent' || isRoutine(one)) &&
+        !calls.pending.some((one) => one.state === 'sent' || isRoutine(one)) &&
         !actors.pendingCrash &&
         !this.listMissing().length
       )
@@ -78,12 +78,12 @@ export class Quiescence {
     for (const pending of this.listOpen())
       while (pending.reply === null) {
         await pending.call.session?.cancel?.(false)
-        await waitAtMost(100, pending.arrival!)
+        await waitAtMost(100, pending.replied!)
       }
   }
 
-  private listOpen(): Pending[] {
-    return this.traffic.pending.filter(({ state, reply, arrival }) => state === 'sent' && !reply && arrival)
+  private listOpen(): PendingCall[] {
+    return this.calls.pending.filter(({ state, reply, replied }) => state === 'sent' && !reply && replied)
   }
 
   private async waitForServers(): Promise<void> {
@@ -97,10 +97,10 @@ export class Quiescence {
       if (
         asked.length > 0 &&
         mayFinish &&
-        (await waitAtMost(ms, Promise.race(asked.map(({ arrival }) => arrival))))
+        (await waitAtMost(ms, Promise.race(asked.map(({ replied }) => replied))))
       ) {
         asks = 0
-      } else if (await this.areWaiting(asked)) {
+      } else if (await this.areAllBlocked(asked)) {
         const [next] = this.suspended.keys()
         if (next === undefined) return
         this.resume(next)
@@ -112,19 +112,17 @@ export class Quiescence {
     }
   }
 
-  private mayBeBlocked(asked: readonly Pending[]): boolean {
+  private mayBeBlocked(asked: readonly PendingCall[]): boolean {
     const isRival = (session: Session): boolean =>
       session.mayHoldLocks &&
       asked.some(({ call }) => call.server === session.server && call.session !== session)
-    return this.traffic.sessions.some(isRival)
+    return this.calls.sessions.some(isRival)
   }
 
-  private async areWaiting(asked: readonly Pending[]): Promise<boolean> {
-    const found = new Map<Pending, Pending['blockers']>()
+  private async areAllBlocked(asked: readonly PendingCall[]): Promise<boolean> {
+    const found = new Map<PendingCall, PendingCall['blockers']>()
     for (const [server, own] of Map.groupBy(asked, ({ call }): Server => call.server)) {
-      const sessions = this.traffic.sessions.filter(
-        (session) => session.server === server && !session.isClosed,
-      )
+      const sessions = this.calls.sessions.filter((session) => session.server === server && !session.isClosed)
       const blockers = await server.findBlockers?.(
         own.map(({ call }) => call),
         sessions,
@@ -147,7 +145,7 @@ export class Quiescence {
     return true
   }
 
-  private isBlocked({ sent }: Pending): boolean {
+  private isBlocked({ sent }: PendingCall): boolean {
     return this.run.events.some((event) => event.kind === 'block' && event.sent === sent)
   }
 
@@ -174,9 +172,9 @@ export class Quiescence {
   }
 
   private listMissing(): Actor[] {
-    const { traffic, clock, actors, run } = this
+    const { calls, clock, actors, run } = this
     const isVisible = (actor: Actor): boolean =>
-      traffic.pending.some((one) => one.actor === actor && one.fate !== 'late') ||
+      calls.pending.some((one) => one.actor === actor && one.fate !== 'late') ||
       clock.timers.some((one) => one.actor === actor && one.timer.isSleep)
     return actors.all.filter((actor) => {
       if (

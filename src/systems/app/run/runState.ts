@@ -17,14 +17,14 @@ export class CheckContext {
   /** The connections of an application that is kept, and those of a test's invariants. */
   readonly keptConnections = new Map<string, Connections>()
   /** The servers that may differ from their initial data. */
-  readonly used = new Set<Server>()
+  readonly dirtyServers = new Set<Server>()
   /** The places at which an actor has been seen to wait for something that we can't see. */
   readonly knownWaits = new Set<string>()
   /** The actors that have read the clock before their first call. A driver may do so only when it connects. */
-  readonly earlyReaders = new Set<string>()
+  readonly earlyClockReaders = new Set<string>()
   /** The actors that have made a call, and the servers that have got one. */
-  readonly callers = new Set<string>()
-  readonly called = new Set<Server>()
+  readonly actorsWithCalls = new Set<string>()
+  readonly calledServers = new Set<Server>()
   /** The distinct results of each request, by their text. */
   readonly results = new Map<string, Map<string, LocalizableText>>()
   /** For each worker that has thrown without a fault, its first error. */
@@ -32,7 +32,7 @@ export class CheckContext {
   /** The requests that have returned while a call of theirs was under way. */
   readonly returnedEarly = new Set<string>()
   /** Whether the latest run has filled a server's cache, and so can't be repeated. */
-  wasCold = false
+  hasWarmedCache = false
   hasSucceeded = false
   isTimed = false
   hasPolled = false
@@ -86,7 +86,7 @@ export class RunState {
 
   noteChange(server: Server): void {
     this.hasChanged = true
-    this.context.used.add(server)
+    this.context.dirtyServers.add(server)
     this.fingerprints.delete(server)
   }
 

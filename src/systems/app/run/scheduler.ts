@@ -38,8 +38,8 @@ export class Scheduler {
     this.noteProgress()
   }
 
-  /** Returns null if the phase is over. With `isOrdinary`, the chooser isn't asked. */
-  async chooseMove(isOrdinary: boolean): Promise<Move | null> {
+  /** Returns null if the phase is over. With `useDefault`, the chooser isn't asked. */
+  async chooseMove(useDefault: boolean): Promise<Move | null> {
     const { run, actors } = this.parts
     if (actors.all.some(({ kind }) => kind === 'worker')) this.noteData(await run.fingerprint())
     const victims = listVictims(this.parts)
@@ -49,7 +49,7 @@ export class Scheduler {
       move?.kind === 'wait' || move?.actor?.history.isPolling === true
     const isRepetition = isPolling(moves[0]!) && isPolling(this.last)
     run.context.hasPolled ||= isRepetition && moves[0]!.kind !== 'wait'
-    const move = moves[isOrdinary || run.phase === 'setup' ? 0 : run.chooser.choose(options, isRepetition)]!
+    const move = moves[useDefault || run.phase === 'setup' ? 0 : run.chooser.choose(options, isRepetition)]!
     return move === END ? null : move
   }
 
@@ -63,7 +63,7 @@ export class Scheduler {
     await move.take()
     await quiescence.reach()
     this.last = move
-    if (kind === 'start' && clock.isRead) run.context.earlyReaders.add(actor!.name)
+    if (kind === 'start' && clock.isRead) run.context.earlyClockReaders.add(actor!.name)
     const isTime = kind === 'wake' || kind === 'wait'
     if (isTime) this.fruitlessWaits++
     if (actor?.history.isPolling || kind === 'wait') return
@@ -151,17 +151,17 @@ export class Scheduler {
   private isAtomicWithStart(next: Move): boolean {
     const { last } = this
     const isPrivate =
-      next.actor?.process.isShared === false && !this.parts.run.context.earlyReaders.has(next.actor.name)
+      next.actor?.process.isShared === false && !this.parts.run.context.earlyClockReaders.has(next.actor.name)
     return last?.kind === 'start' && next.kind === 'send' && next.actor === last.actor && isPrivate
   }
 
   /** A worker runs again if the data has changed. Before the end, it does if anything else has happened. */
-  private listStarts(isLastCall: boolean): Move[] {
+  private listStarts(isPhaseEnding: boolean): Move[] {
     const { run, actors } = this.parts
     const hasWork = (actor: Actor): boolean => {
       const round = this.rounds.get(actor)
       if (round === undefined || actors.retrying.has(actor)) return true
-      return isLastCall ? round.step <= this.lastProgress : round.fingerprint !== this.fingerprint
+      return isPhaseEnding ? round.step <= this.lastProgress : round.fingerprint !== this.fingerprint
     }
     return actors.all
       .filter((actor) => actor.status === 'waiting' && hasWork(actor))
@@ -174,7 +174,7 @@ export class Scheduler {
             this.rounds.set(actor, { fingerprint: this.fingerprint, step: run.step })
           else run.record(actor, null, { kind: 'start', matters: actor.process.isShared })
           actors.retrying.delete(actor)
-          actor.recent = []
+          actor.recentCalls = []
           actor.begin()
         },
       }))

@@ -5,16 +5,16 @@
  * - A call may be slower than any sleep, unless the check assumes `fastCalls`.
  * - But only a pause takes the clock past a TTL in the middle of a request.
  */
-import type { Armed } from './clock.ts'
+import type { ActiveTimer } from './clock.ts'
 import type { Move, RunParts } from './moves.ts'
 
 export const DAY_MS = 86_400_000
 /** After this many fruitless waits, each one is twice as long, so that polling soon reaches a distant deadline. */
-const PATIENT_WAITS = 128
+const WAITS_BEFORE_DOUBLING = 128
 /** A request that is still waiting by then never finishes. */
 const FOREVER_MS = 400 * DAY_MS
 
-export interface Situation {
+export interface TimeLimits {
   /** Whether any actor has a step to take that holds up the clock. */
   readonly isBusy: boolean
   /** Whether a request has yet to start, or a message to be delivered. */
@@ -26,29 +26,29 @@ export interface Situation {
 }
 
 export function listDueSleeps(parts: RunParts): Move[] {
-  return listSleeps(parts).flatMap((armed) =>
-    armed.timer.at <= parts.clock.now ? wake(parts, armed, 0) : [],
+  return listSleeps(parts).flatMap((active) =>
+    active.timer.at <= parts.clock.now ? makeWake(parts, active, 0) : [],
   )
 }
 
-export function listTimeMoves(parts: RunParts, situation: Situation): Move[] {
+export function listTimeMoves(parts: RunParts, limits: TimeLimits): Move[] {
   const { run, clock } = parts
   const [deadline] = clock.deadlines
   const sleeps = listSleeps(parts).filter(({ timer }) => timer.at > clock.now)
   const moves: Move[] = []
-  if (situation.isBusy) {
+  if (limits.isBusy) {
     if (run.check.fastCalls || run.phase === 'setup') return []
-    for (const armed of sleeps) {
-      const ms = armed.timer.at - clock.now
-      if (ms < (deadline?.inMs ?? Infinity)) moves.push({ ...wake(parts, armed, ms), isUnusual: true })
+    for (const active of sleeps) {
+      const ms = active.timer.at - clock.now
+      if (ms < (deadline?.inMs ?? Infinity)) moves.push({ ...makeWake(parts, active, ms), isUnusual: true })
     }
   } else {
-    const next = findNextTime(parts, sleeps, situation)
+    const next = findNextTime(parts, sleeps, limits)
     if (next !== null) moves.push(next)
-    if (situation.hasDeferrable && deadline !== undefined && deadline.inMs < (next?.ms ?? Infinity))
-      moves.push({ ...wait(parts, deadline.inMs), isUnusual: true })
+    if (limits.hasDeferrable && deadline !== undefined && deadline.inMs < (next?.ms ?? Infinity))
+      moves.push({ ...makeWait(parts, deadline.inMs), isUnusual: true })
   }
-  return moves.filter(({ ms }) => ms! <= situation.maxMs)
+  return moves.filter(({ ms }) => ms! <= limits.maxMs)
 }
 
 /** A pause ends after one of the TTLs, or else after a day. */
@@ -69,7 +69,7 @@ export function listPauses(parts: RunParts): Move[] {
   }))
 }
 
-export function wait({ run, clock }: RunParts, ms: number): Move {
+export function makeWait({ run, clock }: RunParts, ms: number): Move {
   const take = (): Promise<void> => {
     run.record(null, null, { kind: 'time', ms, isPause: false })
     return clock.advance(ms)
@@ -78,12 +78,18 @@ export function wait({ run, clock }: RunParts, ms: number): Move {
 }
 
 /** The sleeps of one process end in order, so this returns the first of each. */
-function listSleeps({ clock }: RunParts): Armed[] {
+function listSleeps({ clock }: RunParts): ActiveTimer[] {
   const sleeps = clock.timers.filter(({ timer, actor }) => timer.isSleep && !actor.isIdle)
-  return sleeps.filter((armed) => sleeps.find(({ actor }) => actor.process === armed.actor.process) === armed)
+  return sleeps.filter(
+    (active) => sleeps.find(({ actor }) => actor.process === active.actor.process) === active,
+  )
 }
 
-function findNextTime(parts: RunParts, sleeps: readonly Armed[], { fruitlessWaits }: Situation): Move | null {
+function findNextTime(
+  parts: RunParts,
+  sleeps: readonly ActiveTimer[],
+  { fruitlessWaits }: TimeLimits,
+): Move | null {
   const { clock, actors } = parts
   const [next] = clock.timers
   const isAwaited = sleeps.length > 0 || actors.all.some((actor) => actor.isAwaited)
@@ -94,16 +100,16 @@ function findNextTime(parts: RunParts, sleeps: readonly Armed[], { fruitlessWait
       timer.request.isInterval || (timer.isSleep && actor.history.isPolling) ? [] : timer.at - clock.now,
     ),
   ]
-  const stretched = fruitlessWaits > PATIENT_WAITS ? 2 ** (fruitlessWaits - PATIENT_WAITS) : 0
+  const stretched = fruitlessWaits > WAITS_BEFORE_DOUBLING ? 2 ** (fruitlessWaits - WAITS_BEFORE_DOUBLING) : 0
   const ms = Math.max(next.timer.at - clock.now, Math.min(stretched, ...events))
-  return next.timer.isSleep ? wake(parts, next, ms) : wait(parts, ms)
+  return next.timer.isSleep ? makeWake(parts, next, ms) : makeWait(parts, ms)
 }
 
-function wake({ run, clock, traffic }: RunParts, armed: Armed, ms: number): Move {
-  const { actor, place, timer } = armed
+function makeWake({ run, clock, calls }: RunParts, active: ActiveTimer, ms: number): Move {
+  const { actor, place, timer } = active
   const take = async (): Promise<void> => {
     await clock.advance(ms)
-    const awaited = traffic.pending.find(
+    const awaited = calls.pending.find(
       (one) => one.actor === actor && one.fate !== 'late' && !one.call.isReady,
     )
     run.context.isTimed = true
@@ -113,7 +119,7 @@ function wake({ run, clock, traffic }: RunParts, armed: Armed, ms: number): Move
       pending: awaited?.call.described ?? null,
     })
     actor.history.addSleep()
-    clock.fire(armed)
+    clock.fire(active)
   }
   return { kind: 'wake', actor, detail: '', ms, take }
 }

@@ -9,7 +9,7 @@ export interface TimerRequest {
 }
 
 /** The owner of some timers. */
-export interface Timetable {
+export interface TimerOwner {
   arm(timer: Timer): void
   disarm(timer: Timer): void
 }
@@ -24,9 +24,9 @@ export class Timer {
 
   constructor(
     readonly request: TimerRequest,
-    private readonly timetable: Timetable,
+    private readonly owner: TimerOwner,
   ) {
-    timetable.arm(this)
+    owner.arm(this)
   }
 
   /** A sleep is a step of its own. Any other timer fires only when time passes for another reason, or nothing else can run. */
@@ -43,13 +43,13 @@ export class Timer {
   }
 
   refresh(): this {
-    this.timetable.disarm(this)
-    this.timetable.arm(this)
+    this.owner.disarm(this)
+    this.owner.arm(this)
     return this
   }
 
   close(): this {
-    this.timetable.disarm(this)
+    this.owner.disarm(this)
     return this
   }
 

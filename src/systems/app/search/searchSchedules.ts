@@ -7,7 +7,7 @@ import { type Outcome, playSchedule, resetServers } from '../run/playSchedule.ts
 import type { CheckContext } from '../run/runState.ts'
 import type { Problem } from '../runtime/activity.ts'
 import { Frontier, MIN_BOUND, type Prefix, PrefixChooser } from './frontier.ts'
-import { Guide } from './guide.ts'
+import { HintChooser } from './hintChooser.ts'
 import { type Finding, noteResults } from './verdict.ts'
 
 export interface SearchOptions {
@@ -18,7 +18,7 @@ export interface SearchOptions {
 
 /** The default budget, and how far it stretches to complete the minimum bound. */
 const SCHEDULES = { usual: 1000, most: 10_000 }
-const MAX_GUIDED_RUNS = 16
+const MAX_HINTED_RUNS = 16
 /** A schedule that differs from its prefix gets this many tries, because a TTL or a server's timeout may have run out. */
 const TRIES = 3
 /** The reset is compared with the initial data after this many schedules, and then ever less often. */
@@ -35,7 +35,7 @@ export async function searchSchedules(context: CheckContext, options: SearchOpti
       servers.map((server) => server.name),
     )
   for (const server of servers) await server.save()
-  for (const server of servers) context.used.add(server)
+  for (const server of servers) context.dirtyServers.add(server)
   try {
     return await new Search(context, options).run()
   } finally {
@@ -85,13 +85,13 @@ class Search {
       this.context.subject.servers.flatMap(({ name, version }) => (version === null ? name : [])),
     )
     const plans: number[][] = [[]]
-    for (const picks of plans.values().take(MAX_GUIDED_RUNS)) {
-      const makeGuide = (): Guide => new Guide(hint.events, simulated, picks)
-      const { chooser: guide, ...outcome } = await this.play(makeGuide)
-      const finding = await this.confirm(outcome, makeGuide)
+    for (const picks of plans.values().take(MAX_HINTED_RUNS)) {
+      const makeChooser = (): HintChooser => new HintChooser(hint.events, simulated, picks)
+      const { chooser, ...outcome } = await this.play(makeChooser)
+      const finding = await this.confirm(outcome, makeChooser)
       if (finding !== null) return finding
-      for (let at = picks.length; at < guide.counts.length; at++)
-        for (let pick = 1; pick < guide.counts[at]!; pick++)
+      for (let at = picks.length; at < chooser.counts.length; at++)
+        for (let pick = 1; pick < chooser.counts[at]!; pick++)
           plans.push([...picks, ...Array(at - picks.length).fill(0), pick])
     }
     return null
@@ -136,12 +136,16 @@ class Search {
     const { length } = context.subject.check.atEnd
     let [chooser, tries] = [makeChooser(), 1]
     let outcome = await playSchedule(context, chooser, { withLines })
-    for (; context.wasCold && context.activity.problem === null && tries < TRIES; tries++) {
+    for (; context.hasWarmedCache && context.activity.problem === null && tries < TRIES; tries++) {
       chooser = makeChooser()
       outcome = await playSchedule(context, chooser, { withLines })
     }
-    while (outcome.race.violation === null && context.activity.problem === null && outcome.judged < length)
-      outcome = await playSchedule(context, makeChooser(), { withLines, judged: outcome.judged })
+    while (
+      outcome.race.violation === null &&
+      context.activity.problem === null &&
+      outcome.checkedAtEnd < length
+    )
+      outcome = await playSchedule(context, makeChooser(), { withLines, checkedAtEnd: outcome.checkedAtEnd })
     return { ...outcome, chooser }
   }
 

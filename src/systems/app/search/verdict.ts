@@ -13,9 +13,9 @@ import {
   sentence,
 } from '../../../core/base/localizableText.ts'
 import { ellipsize } from '../../../core/base/text.ts'
-import { describeMissingAwait } from '../run/judge.ts'
+import { faultErrors } from '../run/callTable.ts'
+import { describeMissingAwait } from '../run/invariantEvaluator.ts'
 import type { CheckContext } from '../run/runState.ts'
-import { faultErrors } from '../run/traffic.ts'
 import type { Problem } from '../runtime/activity.ts'
 import { MIN_BOUND } from './frontier.ts'
 
@@ -37,8 +37,10 @@ export function noteResults(context: CheckContext, results: ReadonlyMap<string, 
   }
 }
 
-export function measureCoverage({ subject, called }: CheckContext, finding: Finding): Coverage {
-  const servers = [...new Set(subject.servers.flatMap((one) => (called.has(one) && one.version) || []))]
+export function measureCoverage({ subject, calledServers }: CheckContext, finding: Finding): Coverage {
+  const servers = [
+    ...new Set(subject.servers.flatMap((one) => (calledServers.has(one) && one.version) || [])),
+  ]
   if (finding.kind !== 'none') return { schedules: 0, preemptions: null, servers }
   const { bound, counts } = finding
   const schedules = sum(counts.filter((_, preemptions) => preemptions <= bound))
@@ -50,8 +52,8 @@ export function conclude(context: CheckContext, finding: Finding, hint: Race | n
   if (finding.kind === 'violated')
     return { kind: 'violated', invariant: finding.race.violation!.invariant, race: finding.race }
   if (finding.kind === 'problem') return reportProblem(finding.problem, finding.race)
-  const idleness = findIdleness(context)
-  if (idleness !== null) return reportProblem({ kind: 'invalid', text: idleness, place: null }, null)
+  const vacuity = findVacuity(context)
+  if (vacuity !== null) return reportProblem({ kind: 'invalid', text: vacuity, place: null }, null)
   const total = sum(finding.counts.filter(Boolean))
   const tried = counted(total, 'schedule')
   if (hint !== null) {
@@ -84,12 +86,17 @@ export function reportProblem({ kind, text, place }: Problem, race: Race | null)
 }
 
 /** Returns the reason why a pass would mean nothing, if there is one. */
-function findIdleness({ subject, called, hasSucceeded, results }: CheckContext): LocalizableText | null {
+function findVacuity({
+  subject,
+  calledServers,
+  hasSucceeded,
+  results,
+}: CheckContext): LocalizableText | null {
   const [[example] = []] = results.values().map((known) => [...known.values()])
   if (!hasSucceeded && example !== undefined)
     return sentence`every request throws in every run, as in ${example}`
   const isTest = subject.invariants !== null
-  return [...called].some(({ version }) => version !== null || !isTest)
+  return [...calledServers].some(({ version }) => version !== null || !isTest)
     ? null
     : sentence`no request has made a call to the check's servers; give the application their URLs, and await its work`
 }
@@ -107,7 +114,7 @@ function reportPass(context: CheckContext, { schedules, servers }: Coverage, tot
     total > schedules
       ? [sentence`${counted(total - schedules, 'schedule')} beyond that bound, but not all`]
       : []
-  const hasQueue = [...context.called].some((server) => server.listRedeliveries !== undefined)
+  const hasQueue = [...context.calledServers].some((server) => server.listRedeliveries !== undefined)
   const assumptions = [
     ...listOmissions(check, { isTimed: context.isTimed, hasQueue }),
     servers.length > 0 && sentence`no race inside a statement`,
@@ -131,12 +138,12 @@ function reportPass(context: CheckContext, { schedules, servers }: Coverage, tot
 }
 
 function listWarnings(
-  { callers, returnedEarly, workerErrors }: CheckContext,
+  { actorsWithCalls, returnedEarly, workerErrors }: CheckContext,
   requests: readonly string[],
 ): PlacedText[] {
   const texts = [
     ...requests
-      .filter((name) => !callers.has(name))
+      .filter((name) => !actorsWithCalls.has(name))
       .map((name) => sentence`${data(name)} never makes a call`),
     ...Array.from(returnedEarly, describeMissingAwait),
     ...Array.from(

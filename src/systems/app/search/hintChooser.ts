@@ -14,7 +14,7 @@ const PREPARATIONS: readonly OptionKind[] = ['start', 'commit', 'receive', 'wake
 const MAX_PREPARATIONS = 4
 const SLACK_MS = 200
 
-export class Guide implements Chooser {
+export class HintChooser implements Chooser {
   readonly isNew = true
   /** The number of values at each choice that the counterexample says nothing about. */
   readonly counts: number[] = []

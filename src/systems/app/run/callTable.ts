@@ -8,7 +8,7 @@ import type { Actor, Process } from './actor.ts'
 import type { Clock } from './clock.ts'
 import type { RunState } from './runState.ts'
 
-export interface Pending {
+export interface PendingCall {
   readonly call: Call
   readonly actor: Actor
   readonly place: SourceLine | null
@@ -17,7 +17,7 @@ export interface Pending {
   /** The server's latest reply. It is null while the server works or waits. */
   reply: Reply | null
   /** Resolves when the reply is there. */
-  arrival: Promise<void> | null
+  replied: Promise<void> | null
   /** The index of its `send` event. */
   sent: number
   /** The sessions for whose locks it waits. */
@@ -31,13 +31,13 @@ export interface Pending {
 const MAX_SKEW_MS = 1000
 const RECENT_CALLS = 12
 
-export class Traffic {
+export class CallTable {
   /** In the order in which they were made. */
-  readonly pending: Pending[] = []
+  readonly pending: PendingCall[] = []
   /** The calls of simulated servers that have timed out, and may still arrive. */
-  readonly late: Pending[] = []
+  readonly late: PendingCall[] = []
   /** Starts the actor that serves a call of an `ownService`, and returns its name. */
-  serve: (pending: Pending, answer: (reply: Reply) => void) => string = () => ''
+  serve: (pending: PendingCall, answer: (reply: Reply) => void) => string = () => ''
   private readonly sessionNames = new Map<Session, string>()
 
   constructor(
@@ -52,10 +52,10 @@ export class Traffic {
 
   hold(actor: Actor, call: Call): Promise<unknown> {
     const { run } = this
-    const { activity, used } = run.context
+    const { activity, dirtyServers } = run.context
     const { state } = actor.process
     if (state === 'dead') return new Promise(() => {})
-    used.add(call.server)
+    dirtyServers.add(call.server)
     if (state !== 'running') {
       const reply = call.send({ isScheduled: false, choose: () => 0, offsetMs: this.clock.now })
       if (!call.isRead) run.noteChange(call.server)
@@ -65,7 +65,7 @@ export class Traffic {
     this.requireSameClock(call)
     const { promise, resolve } = Promise.withResolvers<Settled>()
     const place = run.locate(actor)
-    const progress = { reply: null, arrival: null, sent: -1, blockers: null }
+    const progress = { reply: null, replied: null, sent: -1, blockers: null }
     this.pending.push({ call, actor, place, state: 'held', ...progress, fate: 'delivered', deliver: resolve })
     return promise.then(unwrap)
   }
@@ -80,53 +80,53 @@ export class Traffic {
   }
 
   /** Tells whether no earlier call on its connection is in the way. */
-  isNext(pending: Pending): boolean {
+  isNext(pending: PendingCall): boolean {
     const { session } = pending.call
-    const isAhead = (other: Pending): boolean =>
+    const isAhead = (other: PendingCall): boolean =>
       other.call.session === session && (pending.state === 'answered' || other.state !== 'answered')
     return session === null || !this.pending.slice(0, this.pending.indexOf(pending)).some(isAhead)
   }
 
-  listOwn(process: Process): Pending[] {
+  listOwn(process: Process): PendingCall[] {
     return this.pending.filter(({ actor }) => actor.process === process)
   }
 
   /** Takes a call one step further at its server. */
-  send(pending: Pending): void {
+  send(pending: PendingCall): void {
     const { run } = this
     const { call, actor } = pending
     const commit = pending.reply?.commit
     const answer = (reply: Reply): void => {
       pending.reply = reply
     }
-    Object.assign(pending, { state: 'sent', reply: null, arrival: null, blockers: null })
+    Object.assign(pending, { state: 'sent', reply: null, replied: null, blockers: null })
     if (commit === undefined) this.recordSend(pending, call.served && this.serve(pending, answer))
     if (call.served !== undefined) return
     const choose = (count: number): number => run.chooseValue(actor, count)
     const reply = runAsChecker(
       async () => commit?.() ?? call.send({ isScheduled: true, choose, offsetMs: this.clock.now }),
     )
-    pending.arrival = reply.then(answer, (error: Error) => {
+    pending.replied = reply.then(answer, (error: Error) => {
       run.context.activity.stop('invalid', data(error.message), pending.place)
       answer({ settled: { error }, result: describeFailure(error) })
     })
   }
 
   /** Sends a call whose sender no longer waits for it. */
-  sendLate(pending: Pending): void {
+  sendLate(pending: PendingCall): void {
     if (this.late.includes(pending)) this.late.splice(this.late.indexOf(pending), 1)
-    const late: Pending = { ...pending, fate: 'late' }
+    const late: PendingCall = { ...pending, fate: 'late' }
     this.pending.push(late)
     this.send(late)
   }
 
   /** Deals with the reply that a call has got. */
-  async complete(pending: Pending): Promise<void> {
+  async complete(pending: PendingCall): Promise<void> {
     const { run } = this
     const { call, actor, place, sent, fate } = pending
     const reply = pending.reply!
     pending.blockers = null
-    run.context.wasCold ||= reply.isColdStart === true
+    run.context.hasWarmedCache ||= reply.isColdStart === true
     if (reply.isMistake && reply.result.kind === 'error')
       run.context.activity.stop('invalid', data(reply.result.text), place)
     if (reply.commit !== undefined) {
@@ -149,14 +149,14 @@ export class Traffic {
     else this.deliver(pending, reply.settled)
   }
 
-  receive(pending: Pending): void {
+  receive(pending: PendingCall): void {
     const { actor, place, sent, reply } = pending
     if (sent >= 0) this.run.record(actor, place, { kind: 'receive', sent })
     this.deliver(pending, reply!.settled)
   }
 
   /** Fails a call with ETIMEDOUT. An SQL connection is lost with it, whereas `ioredis` would reconnect. */
-  async timeOut(pending: Pending): Promise<void> {
+  async timeOut(pending: PendingCall): Promise<void> {
     const { call, actor, place, sent, state } = pending
     const { session, described } = call
     this.run.record(actor, place, {
@@ -181,11 +181,11 @@ export class Traffic {
       this.run.record(user, null, { kind: 'disconnect', connection })
   }
 
-  drop(pending: Pending): void {
+  drop(pending: PendingCall): void {
     this.pending.splice(this.pending.indexOf(pending), 1)
   }
 
-  private deliver(pending: Pending, settled: Settled): void {
+  private deliver(pending: PendingCall, settled: Settled): void {
     this.drop(pending)
     pending.actor.process.isResumed = true
     this.run.hasChanged ||= pending.actor.process.isShared
@@ -193,16 +193,16 @@ export class Traffic {
   }
 
   /** A reply is a step of its own if other code in its process could run before it. */
-  private mayBeOvertaken(pending: Pending): boolean {
+  private mayBeOvertaken(pending: PendingCall): boolean {
     const { actor, call } = pending
     const others = this.listOwn(actor.process).filter((other) => other !== pending && other.fate !== 'late')
-    const isOnSameSession = (other: Pending): boolean =>
+    const isOnSameSession = (other: PendingCall): boolean =>
       call.session !== null && other.call.session === call.session
     if (others.some((other) => other.state === 'answered' && isOnSameSession(other))) return true
     return !call.isRoutine && (actor.process.isShared || !others.every(isOnSameSession))
   }
 
-  private recordSend(pending: Pending, callee: string | undefined): void {
+  private recordSend(pending: PendingCall, callee: string | undefined): void {
     const { context } = this.run
     const { call, actor, place, fate } = pending
     const { session, described, server } = call
@@ -212,8 +212,8 @@ export class Traffic {
     }
     if (call.isRoutine) return
     if (actor.kind !== 'setup' && actor.kind !== 'background') {
-      context.callers.add(actor.root)
-      context.called.add(server)
+      context.actorsWithCalls.add(actor.root)
+      context.calledServers.add(server)
     }
     pending.sent = this.run.record(actor, place, {
       kind: 'send',
@@ -225,10 +225,10 @@ export class Traffic {
     })
   }
 
-  private remember({ actor, call, place }: Pending, { result, hasWritten }: Reply): void {
+  private remember({ actor, call, place }: PendingCall, { result, hasWritten }: Reply): void {
     const text = `${call.described.text} ${JSON.stringify(result)}`
     actor.history.addCall(text, !hasWritten && result.kind !== 'error')
-    actor.recent = [...actor.recent.slice(-RECENT_CALLS), { call, text, place }]
+    actor.recentCalls = [...actor.recentCalls.slice(-RECENT_CALLS), { call, text, place }]
   }
 
   private requireSameClock({ serverClock, described }: Call): void {

@@ -16,7 +16,7 @@ import type { RunParts } from './moves.ts'
 import type { Processes } from './processes.ts'
 import type { Copy } from './subject.ts'
 
-export interface Judgment {
+export interface InvariantResult {
   readonly holds: boolean
   readonly readings: readonly Reading[]
   /** Whether it has changed any data, which a later invariant must not see. */
@@ -26,7 +26,7 @@ export interface Judgment {
 const LIMIT_MS = 30_000
 
 /** The calls of one evaluation. */
-class Inquiry {
+class InvariantCalls {
   readonly readings = new Map<string, Reading>()
   /** The data of each server before the first call that may write to it. */
   readonly before = new Map<Server, Promise<string>>()
@@ -59,7 +59,7 @@ class Inquiry {
   }
 }
 
-export class Judge {
+export class InvariantEvaluator {
   private process: Process | undefined
 
   constructor(
@@ -68,16 +68,16 @@ export class Judge {
   ) {}
 
   /** A mistake in the invariant stops the check. */
-  async evaluate(name: string): Promise<Judgment> {
+  async evaluate(name: string): Promise<InvariantResult> {
     const { run, clock } = this.parts
     const { activity, subject } = run.context
-    const inquiry = new Inquiry(clock.now)
+    const calls = new InvariantCalls(clock.now)
     this.process ??= this.processes.add(INVARIANT_SLOT, false, subject.invariants !== null)
     const caller: Caller = {
       role: 'invariant',
       process: this.process,
-      submit: (call) => activity.jobs.track(inquiry.send(call)),
-      noteReading: (reading) => inquiry.note(reading),
+      submit: (call) => activity.jobs.track(calls.send(call)),
+      noteReading: (reading) => calls.note(reading),
       readOffset: () => clock.now,
     }
     const results = this.exposeResults(caller.noteReading!)
@@ -86,20 +86,20 @@ export class Judge {
     if (await waitAtMost(LIMIT_MS, settle(loading))) await activity.jobs.waitUntilDone()
     const evaluated = settle(runAs(caller, async () => (await loading).call(name, results)))
     const settled = (await waitAtMost(LIMIT_MS, evaluated)) ? await evaluated : null
-    const { answers } = inquiry
+    const { answers } = calls
     if (settled !== null) await activity.jobs.waitUntilDone()
 
     const mistake =
-      describeMistake(name, settled) ?? (inquiry.answers > answers ? describeMissingAwait(name) : null)
+      describeMistake(name, settled) ?? (calls.answers > answers ? describeMissingAwait(name) : null)
     const place = settled !== null && 'error' in settled ? locateError(activity.sources, settled.error) : null
     if (mistake !== null) activity.stop('invalid', mistake, place)
     let hasWritten = false
-    for (const [server, fingerprint] of inquiry.before) {
-      run.context.used.add(server)
+    for (const [server, fingerprint] of calls.before) {
+      run.context.dirtyServers.add(server)
       hasWritten ||= (await fingerprint) !== (await server.fingerprint())
     }
     const holds = mistake !== null || unwrap(settled!) === true
-    return { holds, readings: [...inquiry.readings.values()], hasWritten }
+    return { holds, readings: [...calls.readings.values()], hasWritten }
   }
 
   /** An invariant of a file may read the variables that the requests share. Otherwise it gets fresh ones. */
