@@ -8,7 +8,6 @@ import { messageOf } from '../../../core/base/errors.ts'
 import { data, sentence } from '../../../core/base/localizableText.ts'
 import { type Reply, type Settled, settle } from '../runtime/call.ts'
 import { runAs } from '../runtime/caller.ts'
-import { locateError } from '../runtime/stack.ts'
 import { describeSettled } from '../servers/fakeApi.ts'
 import { Actor, type ActorHooks, type Process } from './actor.ts'
 import { type CallTable, faultErrors, makeFaultError, type PendingCall } from './callTable.ts'
@@ -63,31 +62,19 @@ export class Actors {
   async crash(process: Process): Promise<void> {
     const { run, calls } = this
     const victims = this.all.filter((actor) => actor.process === process && actor.status !== 'done')
-    const open = calls.listOwn(process).filter(({ fate }) => fate !== 'late')
-    const running = victims.filter(({ status }) => status === 'running')
+    const open = calls.listByProcess(process).filter(({ fate }) => fate !== 'late')
     this.pendingCrash = null
     run.faults.crashes++
     run.hasChanged = true
     process.state = 'dead'
-    for (const actor of running) {
-      const next = open.find((one) => one.actor === actor && one.state === 'held' && !one.call.isReady)
-      run.record(actor, next?.place ?? null, { kind: 'crash', call: next?.call.described ?? null })
-    }
-    for (const pending of open) {
-      if (pending.state === 'sent') pending.fate = 'late'
-      else calls.drop(pending)
-      if (pending.state === 'held' && pending.call.session === null) calls.late.push(pending)
-    }
+    for (const actor of victims) if (actor.status === 'running') this.recordCrash(actor, open)
+    for (const pending of open) calls.abandon(pending)
     for (const session of process.connections.sessions) {
       const user = victims.find(({ name }) => name === session.user) ?? victims[0]!
       await calls.release(session, user)
     }
     this.processes.discard(process)
-    for (const actor of victims) {
-      if (actor.status === 'waiting' && actor.kind === 'request') this.addRequest(actor.name, actor.kind)
-      else actor.abort(makeFaultError('ECONNRESET', 'the server crashed'))
-      actor.status = 'done'
-    }
+    for (const actor of victims) this.endCrashed(actor)
   }
 
   mayCrash({ kind, name }: Actor): boolean {
@@ -126,7 +113,7 @@ export class Actors {
   private addWorker(name: string): Actor {
     const actor = this.add(name, 'worker', this.processes.assign(name, null))
     let hasThrown = false
-    const rest = (settled: Settled): void => {
+    const finishRound = (settled: Settled): void => {
       const throws = 'error' in settled
       if (throws) this.noteWorkerError(actor, settled.error)
       if (throws && !hasThrown) this.retrying.add(actor)
@@ -134,7 +121,7 @@ export class Actors {
       actor.status = 'waiting'
       this.run.record(actor, null, { kind: 'rest' })
     }
-    actor.begin = () => this.launch(actor, (copy) => copy.call(name), rest)
+    actor.begin = () => this.launch(actor, (copy) => copy.call(name), finishRound)
     actor.abort = () => void this.addWorker(name)
     return actor
   }
@@ -166,29 +153,42 @@ export class Actors {
     void settle(work).then((settled) => {
       if (process.state !== 'running') return
       this.calls.requireResumed(actor)
-      if ('error' in settled) this.requireIntended(settled.error)
+      if ('error' in settled) this.stopOnProgrammingError(settled.error)
       if (actor.kind !== 'worker') {
-        if (this.choosesToCrash(actor)) return
-        const isOpen = (one: PendingCall): boolean =>
-          one.actor === actor && one.fate !== 'late' && !one.call.isRoutine
-        if ('value' in settled && this.calls.pending.some(isOpen))
-          this.run.context.returnedEarly.add(actor.name)
-        const [kind, value] =
-          'value' in settled
-            ? (['return', settled.value] as const)
-            : (['throw', toError(settled.error)] as const)
-        this.run.record(actor, null, { kind, text: quoteValue(value) })
+        if (this.chooseCrashBeforeResponse(actor)) return
+        this.recordResponse(actor, settled)
       }
       finish(settled)
     })
   }
 
+  private recordResponse(actor: Actor, settled: Settled): void {
+    const { run, calls } = this
+    if ('error' in settled)
+      return void run.record(actor, null, { kind: 'throw', text: quoteValue(toError(settled.error)) })
+    const isUnawaited = (one: PendingCall): boolean =>
+      one.actor === actor && one.fate !== 'late' && !one.call.isRoutine
+    if (calls.pending.some(isUnawaited)) run.context.returnedEarly.add(actor.name)
+    run.record(actor, null, { kind: 'return', text: quoteValue(settled.value) })
+  }
+
+  private recordCrash(actor: Actor, open: readonly PendingCall[]): void {
+    const next = open.find((one) => one.actor === actor && one.state === 'held' && !one.call.isReady)
+    this.run.record(actor, next?.place ?? null, { kind: 'crash', call: next?.call.described ?? null })
+  }
+
+  private endCrashed(actor: Actor): void {
+    if (actor.status === 'waiting' && actor.kind === 'request') this.addRequest(actor.name, actor.kind)
+    else actor.abort(makeFaultError('ECONNRESET', 'the server crashed'))
+    actor.status = 'done'
+  }
+
   /** A request may have done all of its work, and still crash before it responds. */
-  private choosesToCrash(actor: Actor): boolean {
-    const isBlocked = this.calls
-      .listOwn(actor.process)
+  private chooseCrashBeforeResponse(actor: Actor): boolean {
+    const hasCallAtServer = this.calls
+      .listByProcess(actor.process)
       .some(({ state }) => state === 'sent' || state === 'uncommitted')
-    if (!this.mayCrash(actor) || this.pendingCrash !== null || isBlocked) return false
+    if (!this.mayCrash(actor) || this.pendingCrash !== null || hasCallAtServer) return false
     const option = { actor: actor.name, detail: 'responds', isPreemption: false }
     const options = [
       { ...option, kind: 'value' },
@@ -199,16 +199,15 @@ export class Actors {
   }
 
   private finishSetup(settled: Settled): void {
-    const { activity } = this.run.context
     if ('value' in settled) return
-    const place = locateError(activity.sources, settled.error)
-    activity.stop('invalid', sentence`setup threw ${data(formatValue(settled.error))}`, place)
+    const place = this.run.locateError(settled.error)
+    this.run.stop('invalid', sentence`setup threw ${data(formatValue(settled.error))}`, place)
   }
 
   private noteWorkerError(actor: Actor, error: unknown): void {
     const { workerErrors } = this.run.context
     const text = quoteValue(error)
-    this.requireIntended(error)
+    this.stopOnProgrammingError(error)
     this.run.record(actor, null, { kind: 'throw', text })
     const hasFault =
       faultErrors.has(Object(error)) || Object.values(this.run.faults).some((count) => count > 0)
@@ -216,11 +215,10 @@ export class Actors {
   }
 
   /** A request that always fails with such an error would pass without having been tested. */
-  private requireIntended(error: unknown): void {
-    const { activity } = this.run.context
+  private stopOnProgrammingError(error: unknown): void {
     if (!(error instanceof TypeError || error instanceof ReferenceError || error instanceof Refusal)) return
     const text = error instanceof Refusal ? error.localizable : data(`${error.name}: ${messageOf(error)}`)
-    activity.stop('invalid', text, locateError(activity.sources, error))
+    this.run.stop('invalid', text, this.run.locateError(error))
   }
 }
 

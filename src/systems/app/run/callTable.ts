@@ -19,7 +19,7 @@ export interface PendingCall {
   /** Resolves when the reply is there. */
   replied: Promise<void> | null
   /** The index of its `send` event. */
-  sent: number
+  sendIndex: number
   /** The sessions for whose locks it waits. */
   blockers: readonly Session[] | null
   /** What happens to its reply. A `late` call's sender has given up before it was sent. */
@@ -52,20 +52,19 @@ export class CallTable {
 
   hold(actor: Actor, call: Call): Promise<unknown> {
     const { run } = this
-    const { activity, dirtyServers } = run.context
     const { state } = actor.process
     if (state === 'dead') return new Promise(() => {})
-    dirtyServers.add(call.server)
+    run.context.dirtyServers.add(call.server)
     if (state !== 'running') {
       const reply = call.send({ isScheduled: false, choose: () => 0, offsetMs: this.clock.now })
       if (!call.isRead) run.noteChange(call.server)
-      return activity.jobs.track(reply).then(({ settled }) => unwrap(settled))
+      return run.jobs.track(reply).then(({ settled }) => unwrap(settled))
     }
     this.requireResumed(actor)
     this.requireSameClock(call)
     const { promise, resolve } = Promise.withResolvers<Settled>()
     const place = run.locate(actor)
-    const progress = { reply: null, replied: null, sent: -1, blockers: null }
+    const progress = { reply: null, replied: null, sendIndex: -1, blockers: null }
     this.pending.push({ call, actor, place, state: 'held', ...progress, fate: 'delivered', deliver: resolve })
     return promise.then(unwrap)
   }
@@ -73,7 +72,7 @@ export class CallTable {
   /** Code that runs although we haven't resumed it would escape the schedule. */
   requireResumed({ name, process }: Actor): void {
     if (process.isResumed) return
-    this.run.context.activity.stop(
+    this.run.stop(
       'inconclusive',
       sentence`${data(name)} carried on by itself, so it waits for something that isn't scheduled, or shares memory with another copy of the application`,
     )
@@ -87,7 +86,7 @@ export class CallTable {
     return session === null || !this.pending.slice(0, this.pending.indexOf(pending)).some(isAhead)
   }
 
-  listOwn(process: Process): PendingCall[] {
+  listByProcess(process: Process): PendingCall[] {
     return this.pending.filter(({ actor }) => actor.process === process)
   }
 
@@ -107,7 +106,7 @@ export class CallTable {
       async () => commit?.() ?? call.send({ isScheduled: true, choose, offsetMs: this.clock.now }),
     )
     pending.replied = reply.then(answer, (error: Error) => {
-      run.context.activity.stop('invalid', data(error.message), pending.place)
+      run.stop('invalid', data(error.message), pending.place)
       answer({ settled: { error }, result: describeFailure(error) })
     })
   }
@@ -123,46 +122,47 @@ export class CallTable {
   /** Deals with the reply that a call has got. */
   async complete(pending: PendingCall): Promise<void> {
     const { run } = this
-    const { call, actor, place, sent, fate } = pending
+    const { call, actor, place } = pending
     const reply = pending.reply!
     pending.blockers = null
     run.context.hasWarmedCache ||= reply.isColdStart === true
-    if (reply.isMistake && reply.result.kind === 'error')
-      run.context.activity.stop('invalid', data(reply.result.text), place)
+    if (reply.isMistake && reply.result.kind === 'error') run.stop('invalid', data(reply.result.text), place)
     if (reply.commit !== undefined) {
       pending.state = 'uncommitted'
       return
     }
-    const isCommitted = call.session?.isAutocommit !== false
-    if (!call.isRead && isCommitted) run.noteChange(call.server)
-    if (sent >= 0 && reply.hasWritten) run.record(actor, place, { kind: 'write', sent, isCommitted })
-    if (sent >= 0) run.record(actor, place, { kind: 'answer', sent, result: reply.result })
-    if (!call.isRoutine && fate !== 'late') this.remember(pending, reply)
-
-    if (fate === 'late') return this.drop(pending)
-    if (fate === 'lost') return this.timeOut(pending)
-    if (fate === 'resent') {
-      run.record(actor, place, { kind: 'resend', call: call.described })
-      await call.session!.release()
-      Object.assign(pending, { state: 'held', fate: 'delivered', reply: null })
-    } else if (this.mayBeOvertaken(pending)) pending.state = 'answered'
-    else this.deliver(pending, reply.settled)
+    this.recordReply(pending, reply)
+    switch (pending.fate) {
+      case 'delivered':
+        if (this.mayBeOvertaken(pending)) pending.state = 'answered'
+        else this.deliver(pending, reply.settled)
+        return
+      case 'lost':
+        return this.timeOut(pending)
+      case 'resent':
+        run.record(actor, place, { kind: 'resend', call: call.described })
+        await call.session!.release()
+        Object.assign(pending, { state: 'held', fate: 'delivered', reply: null })
+        return
+      case 'late':
+        return this.drop(pending)
+    }
   }
 
   receive(pending: PendingCall): void {
-    const { actor, place, sent, reply } = pending
-    if (sent >= 0) this.run.record(actor, place, { kind: 'receive', sent })
+    const { actor, place, sendIndex, reply } = pending
+    if (sendIndex >= 0) this.run.record(actor, place, { kind: 'receive', sent: sendIndex })
     this.deliver(pending, reply!.settled)
   }
 
   /** Fails a call with ETIMEDOUT. An SQL connection is lost with it, whereas `ioredis` would reconnect. */
   async timeOut(pending: PendingCall): Promise<void> {
-    const { call, actor, place, sent, state } = pending
+    const { call, actor, place, sendIndex, state } = pending
     const { session, described } = call
     this.run.record(actor, place, {
       kind: 'timeout',
       call: described,
-      sent: state === 'held' || sent < 0 ? null : sent,
+      sent: state === 'held' || sendIndex < 0 ? null : sendIndex,
     })
     actor.history.addCall(described.text, false)
     const lost = this.pending.filter(
@@ -181,7 +181,13 @@ export class CallTable {
       this.run.record(user, null, { kind: 'disconnect', connection })
   }
 
-  drop(pending: PendingCall): void {
+  abandon(pending: PendingCall): void {
+    if (pending.state === 'sent') pending.fate = 'late'
+    else this.drop(pending)
+    if (pending.state === 'held' && pending.call.session === null) this.late.push(pending)
+  }
+
+  private drop(pending: PendingCall): void {
     this.pending.splice(this.pending.indexOf(pending), 1)
   }
 
@@ -195,7 +201,9 @@ export class CallTable {
   /** A reply is a step of its own if other code in its process could run before it. */
   private mayBeOvertaken(pending: PendingCall): boolean {
     const { actor, call } = pending
-    const others = this.listOwn(actor.process).filter((other) => other !== pending && other.fate !== 'late')
+    const others = this.listByProcess(actor.process).filter(
+      (other) => other !== pending && other.fate !== 'late',
+    )
     const isOnSameSession = (other: PendingCall): boolean =>
       call.session !== null && other.call.session === call.session
     if (others.some((other) => other.state === 'answered' && isOnSameSession(other))) return true
@@ -215,7 +223,7 @@ export class CallTable {
       context.actorsWithCalls.add(actor.root)
       context.calledServers.add(server)
     }
-    pending.sent = this.run.record(actor, place, {
+    pending.sendIndex = this.run.record(actor, place, {
       kind: 'send',
       call: described,
       connection: session === null ? '' : this.sessionNames.get(session)!,
@@ -225,7 +233,14 @@ export class CallTable {
     })
   }
 
-  private remember({ actor, call, place }: PendingCall, { result, hasWritten }: Reply): void {
+  private recordReply(pending: PendingCall, { result, hasWritten }: Reply): void {
+    const { run } = this
+    const { call, actor, place, sendIndex: sent } = pending
+    const isCommitted = call.session?.isAutocommit !== false
+    if (!call.isRead && isCommitted) run.noteChange(call.server)
+    if (sent >= 0 && hasWritten) run.record(actor, place, { kind: 'write', sent, isCommitted })
+    if (sent >= 0) run.record(actor, place, { kind: 'answer', sent, result })
+    if (call.isRoutine || pending.fate === 'late') return
     const text = `${call.described.text} ${JSON.stringify(result)}`
     actor.history.addCall(text, !hasWritten && result.kind !== 'error')
     actor.recentCalls = [...actor.recentCalls.slice(-RECENT_CALLS), { call, text, place }]
@@ -234,7 +249,7 @@ export class CallTable {
   private requireSameClock({ serverClock, described }: Call): void {
     const isSkewed = serverClock === 'compares' && this.clock.now > MAX_SKEW_MS
     if (serverClock !== undefined && (this.run.check.faults.pauses > 0 || isSkewed))
-      this.run.context.activity.stop('unsupported', describeServerClock(described.verb))
+      this.run.stop('unsupported', describeServerClock(described.verb))
   }
 }
 

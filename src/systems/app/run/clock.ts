@@ -33,7 +33,7 @@ export class Clock {
 
   /** In ascending order. */
   get deadlines(): Deadline[] {
-    const all = this.run.context.subject.servers.flatMap((server) => server.listDeadlines?.() ?? [])
+    const all = this.run.subject.servers.flatMap((server) => server.listDeadlines?.() ?? [])
     return all.sort((a, b) => a.inMs - b.inMs)
   }
 
@@ -90,7 +90,7 @@ export class Clock {
     if (ms <= 0) return
     this.now += ms
     run.hasChanged = true
-    for (const server of run.context.subject.servers) {
+    for (const server of run.subject.servers) {
       const keys = (await server.age?.(ms)) ?? []
       if (keys.length === 0) continue
       run.noteChange(server)

@@ -10,7 +10,6 @@ import { rejectCode } from '../runtime/activity.ts'
 import { type Call, type Server, type Settled, settle, unwrap } from '../runtime/call.ts'
 import { type Caller, runAs, runAsChecker } from '../runtime/caller.ts'
 import { waitAtMost } from '../runtime/realTime.ts'
-import { locateError } from '../runtime/stack.ts'
 import type { Process } from './actor.ts'
 import type { RunParts } from './moves.ts'
 import type { Processes } from './processes.ts'
@@ -70,47 +69,57 @@ export class InvariantEvaluator {
   /** A mistake in the invariant stops the check. */
   async evaluate(name: string): Promise<InvariantResult> {
     const { run, clock } = this.parts
-    const { activity, subject } = run.context
     const calls = new InvariantCalls(clock.now)
-    this.process ??= this.processes.add(INVARIANT_SLOT, false, subject.invariants !== null)
-    const caller: Caller = {
-      role: 'invariant',
-      process: this.process,
-      submit: (call) => activity.jobs.track(calls.send(call)),
-      noteReading: (reading) => calls.note(reading),
-      readOffset: () => clock.now,
-    }
-    const results = this.exposeResults(caller.noteReading!)
+    const caller = this.makeCaller(calls)
+    const results = this.exposeResults(calls)
     const loading = runAs(caller, async () => this.findCopy())
     // The calls that a copy makes while it loads must not look like the invariant's own, unawaited ones.
-    if (await waitAtMost(LIMIT_MS, settle(loading))) await activity.jobs.waitUntilDone()
+    if (await waitAtMost(LIMIT_MS, settle(loading))) await run.jobs.waitUntilDone()
+
     const evaluated = settle(runAs(caller, async () => (await loading).call(name, results)))
     const settled = (await waitAtMost(LIMIT_MS, evaluated)) ? await evaluated : null
-    const { answers } = calls
-    if (settled !== null) await activity.jobs.waitUntilDone()
+    const answersAtReturn = calls.answers
+    if (settled !== null) await run.jobs.waitUntilDone()
+    const isValid = this.validate(name, settled, calls.answers > answersAtReturn)
 
-    const mistake =
-      describeMistake(name, settled) ?? (calls.answers > answers ? describeMissingAwait(name) : null)
-    const place = settled !== null && 'error' in settled ? locateError(activity.sources, settled.error) : null
-    if (mistake !== null) activity.stop('invalid', mistake, place)
     let hasWritten = false
     for (const [server, fingerprint] of calls.before) {
       run.context.dirtyServers.add(server)
       hasWritten ||= (await fingerprint) !== (await server.fingerprint())
     }
-    const holds = mistake !== null || unwrap(settled!) === true
+    const holds = !isValid || unwrap(settled!) === true
     return { holds, readings: [...calls.readings.values()], hasWritten }
+  }
+
+  private makeCaller(calls: InvariantCalls): Caller {
+    const { run, clock } = this.parts
+    this.process ??= this.processes.add(INVARIANT_SLOT, false, run.subject.invariants !== null)
+    return {
+      role: 'invariant',
+      process: this.process,
+      submit: (call) => run.jobs.track(calls.send(call)),
+      noteReading: (reading) => calls.note(reading),
+      readOffset: () => clock.now,
+    }
+  }
+
+  private validate(name: string, settled: Settled | null, hasUnawaitedCall: boolean): boolean {
+    const { run } = this.parts
+    const mistake = describeMistake(name, settled) ?? (hasUnawaitedCall ? describeMissingAwait(name) : null)
+    const place = settled !== null && 'error' in settled ? run.locateError(settled.error) : null
+    if (mistake !== null) run.stop('invalid', mistake, place)
+    return mistake === null
   }
 
   /** An invariant of a file may read the variables that the requests share. Otherwise it gets fresh ones. */
   private findCopy(): Copy | Promise<Copy> {
     const { run, actors } = this.parts
-    const { subject } = run.context
+    const { subject } = run
     const shared = actors.all.findLast(({ kind, process }) => kind === 'request' && process.isShared)?.process
     return subject.invariants ?? (shared?.state === 'running' ? shared.loaded : null) ?? subject.load()
   }
 
-  private exposeResults(noteReading: (reading: Reading) => void): object {
+  private exposeResults(calls: InvariantCalls): object {
     const { run, actors } = this.parts
     const names = [...run.check.requests, ...run.check.afterwards.requests]
     return new Proxy(Object.fromEntries(names.map((name) => [name, actors.results.get(name)])), {
@@ -118,7 +127,7 @@ export class InvariantEvaluator {
         if (isProbed(name) || name in Object.prototype) return Reflect.get(results, name)
         if (!names.includes(name))
           rejectCode(sentence`there is no "${data(name)}" here, only ${listed(names)}`)
-        noteReading({ kind: 'result', name, value: quoteValue(results[name]) })
+        calls.note({ kind: 'result', name, value: quoteValue(results[name]) })
         return results[name]
       },
     })

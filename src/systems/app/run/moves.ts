@@ -20,8 +20,11 @@ export interface Move {
   readonly ms?: number
   /** Set if it counts as a preemption even when no actor could carry on. */
   readonly isUnusual?: boolean
+  readonly isPreemption?: boolean
   take(): Promise<void> | void
 }
+
+type Fault = Pick<Move, 'kind' | 'take'>
 
 /** The parts of one run. */
 export interface RunParts {
@@ -37,7 +40,7 @@ export function listCallMoves({ calls }: RunParts): Move[] {
     const { actor, call, state } = pending
     if (state === 'sent' || !calls.isNext(pending) || (state === 'held' && call.isReady?.() === false))
       return []
-    const move = { actor, pending, detail: identify(call.described) }
+    const move = { actor, pending, detail: identifyCall(call.described) }
     if (state === 'answered') return { ...move, kind: 'receive', take: () => calls.receive(pending) }
     return { ...move, kind: state === 'held' ? 'send' : 'commit', take: () => calls.send(pending) }
   })
@@ -72,60 +75,63 @@ export function listArrivals({ calls }: RunParts): Move[] {
   return calls.late.map((pending) => ({
     kind: 'arrive',
     actor: pending.actor,
-    detail: identify(pending.call.described),
-    isUnusual: true,
+    detail: identifyCall(pending.call.described),
     take: () => calls.sendLate(pending),
   }))
 }
 
 /** Lists the faults that can strike instead of a move. */
-export function listFaults(parts: RunParts, move: Move): Move[] {
-  const { run, calls, actors } = parts
-  const { pending, detail } = move
+export function listFaults(parts: RunParts, { pending, detail }: Move): Move[] {
   if (pending === undefined || pending.state === 'answered' || pending.call.isReady) return []
-  const { actor, call, state } = pending
-  const faults: Move[] = []
-  const add = (kind: Move['kind'], take: Move['take']): void =>
-    void faults.push({ kind, actor, detail, pending, take })
-  const own = calls.listOwn(actor.process)
-  const isBetweenCalls = own.every(
-    (one) => one.call.served || (one.state !== 'sent' && one.state !== 'uncommitted'),
-  )
-  if (
-    actors.mayCrash(actor) &&
-    isBetweenCalls &&
-    own.find((one) => one.actor === actor && one.state === 'held') === pending
-  )
-    add('crash', () => actors.crash(actor.process))
+  const faults = [...listCrashes(parts, pending), ...listTimeouts(parts, pending)]
+  return faults.map((fault) => ({ ...fault, actor: pending.actor, detail, pending }))
+}
 
-  if (!run.allows('timeouts') || run.check.mayTimeOut?.includes(call.server.name) === false) return faults
-  const addTimeout = (kind: Move['kind'], take: Move['take']): void =>
-    add(kind, () => {
-      run.faults.timeouts++
-      return take()
-    })
-  const sendWith = (fate: PendingCall['fate']) => (): void => {
+function listCrashes({ calls, actors }: RunParts, pending: PendingCall): Fault[] {
+  const { actor } = pending
+  const own = calls.listByProcess(actor.process)
+  const hasCallAtServer = own.some(
+    ({ call, state }) => !call.served && (state === 'sent' || state === 'uncommitted'),
+  )
+  const firstHeld = own.find((one) => one.actor === actor && one.state === 'held')
+  if (!actors.mayCrash(actor) || hasCallAtServer || pending !== firstHeld) return []
+  return [{ kind: 'crash', take: () => actors.crash(actor.process) }]
+}
+
+function listTimeouts({ run, calls }: RunParts, pending: PendingCall): Fault[] {
+  const { call, state } = pending
+  if (!run.allows('timeouts') || run.check.mayTimeOut?.includes(call.server.name) === false) return []
+  const loseRequest = async (): Promise<void> => {
+    await calls.timeOut(pending)
+    if (call.session === null && !call.served) calls.late.push(pending)
+  }
+  const timeOutThenSend = async (): Promise<void> => {
+    await calls.timeOut(pending)
+    calls.sendLate(pending)
+  }
+  const sendWithFate = (fate: PendingCall['fate']): void => {
     pending.fate = fate
     calls.send(pending)
   }
-  if (state === 'held')
-    addTimeout('timeout', async () => {
-      await calls.timeOut(pending)
-      if (call.session === null && !call.served) calls.late.push(pending)
-    })
-  if (call.session === null)
-    addTimeout('loseReply', async () => {
-      await calls.timeOut(pending)
-      calls.sendLate(pending)
-    })
-  else if (state === 'uncommitted' || call.isDurable()) addTimeout('loseReply', sendWith('lost'))
-  if (call.mayResend && !call.isRead) addTimeout('resend', sendWith('resent'))
-  return faults
+
+  const faults: Fault[] = []
+  if (state === 'held') faults.push({ kind: 'timeout', take: loseRequest })
+  if (call.session === null) faults.push({ kind: 'loseReply', take: timeOutThenSend })
+  else if (state === 'uncommitted' || call.isDurable())
+    faults.push({ kind: 'loseReply', take: () => sendWithFate('lost') })
+  if (call.mayResend && !call.isRead) faults.push({ kind: 'resend', take: () => sendWithFate('resent') })
+  return faults.map(({ kind, take }) => ({
+    kind,
+    take() {
+      run.faults.timeouts++
+      return take()
+    },
+  }))
 }
 
 export function listDuplicates({ run }: RunParts): Move[] {
   if (!run.allows('duplicates')) return []
-  return run.context.subject.servers.flatMap((server) =>
+  return run.subject.servers.flatMap((server) =>
     (server.listRedeliveries?.() ?? []).map((redeliver) => ({
       kind: 'duplicate',
       actor: null,
@@ -140,6 +146,6 @@ export function listDuplicates({ run }: RunParts): Move[] {
 }
 
 /** Names a call without its values, and without the names that an ORM numbers. */
-function identify({ verb, isSql, targets }: RaceCall): string {
+function identifyCall({ verb, isSql, targets }: RaceCall): string {
   return isSql ? `${verb} ${targets.join().replace(/\w*\d\w*/g, '#')}` : verb
 }

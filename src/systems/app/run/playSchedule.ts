@@ -103,17 +103,13 @@ class SchedulePlayer {
   /** Frees every lock and connection. An application that is kept must first get to the end of its requests. */
   async end(): Promise<void> {
     const { run, actors, quiescence } = this.parts
-    while (run.context.subject.isKept && !this.hasProblem && run.step < 2 * MAX_STEPS) {
-      const move = await this.scheduler.chooseMove(true)
+    while (run.subject.isKept && !run.isStopped && run.step < 2 * MAX_STEPS) {
+      const move = await this.scheduler.chooseMove({ useDefault: true })
       if (move === null) break
       await this.scheduler.take(move)
     }
     await quiescence.cancelAll()
     await this.processes.closeAll((process) => actors.all.find((actor) => actor.process === process)!)
-  }
-
-  private get hasProblem(): boolean {
-    return this.parts.run.context.activity.problem !== null
   }
 
   /** Returns the run's record if it ends within the phase. */
@@ -131,17 +127,17 @@ class SchedulePlayer {
     await actors.prepare('request', requests)
     await actors.prepare('worker', workers)
     await quiescence.reach()
-    while (!this.hasProblem) {
+    while (!run.isStopped) {
       if (phase === 'setup' && actors.all.every(({ kind, status }) => kind !== 'setup' || status === 'done'))
         return null
       const violated = phase === 'setup' ? null : await this.checkAlways()
-      if (violated !== null || this.hasProblem) return violated ?? this.conclude(null)
+      if (violated !== null || run.isStopped) return violated ?? this.conclude(null)
       if (run.step >= MAX_STEPS) {
         const reason = sentence`a run was still going after ${grouped(MAX_STEPS)} steps`
-        run.context.activity.stop('inconclusive', reason, null)
+        run.stop('inconclusive', reason, null)
         break
       }
-      const move = await this.scheduler.chooseMove(false)
+      const move = await this.scheduler.chooseMove()
       if (move === null) return this.checkStuck()
       await this.scheduler.take(move)
     }
@@ -156,9 +152,9 @@ class SchedulePlayer {
       const { holds, readings, hasWritten } = await this.evaluator.evaluate(name)
       if (hasWritten) {
         const text = sentence`${data(name)} changes data, which only an invariant in "atEnd" may do on real servers`
-        run.context.activity.stop('unsupported', text, null)
+        run.stop('unsupported', text, null)
       }
-      if (!holds || this.hasProblem) return this.conclude(name, readings)
+      if (!holds || run.isStopped) return this.conclude(name, readings)
     }
     return null
   }
@@ -180,7 +176,7 @@ class SchedulePlayer {
       findCall(actor) !== undefined
     if (!stuck.some(isExplained)) {
       const reason = sentence`${data(stuck[0]!.name)} waits for something that isn't scheduled, such as a child process or a promise that nothing resolves`
-      run.context.activity.stop('inconclusive', reason, null)
+      run.stop('inconclusive', reason, null)
     }
     for (const actor of stuck) run.record(actor, findCall(actor)?.place ?? null, { kind: 'stuck' })
     return this.conclude(NEVER_STUCK)
@@ -197,7 +193,7 @@ class SchedulePlayer {
     const keys = clock.deadlines.map(({ key }) => key)
     const usesTime = ({ call, text }: Actor['recentCalls'][number]): boolean =>
       TIMESTAMP.test(text) || call.described.targets.some((target) => keys.includes(target))
-    if (this.hasProblem || !workers.some(({ recentCalls }) => recentCalls.some(usesTime))) return race
+    if (run.isStopped || !workers.some(({ recentCalls }) => recentCalls.some(usesTime))) return race
 
     await this.scheduler.take(makeWait(this.parts, DAY_MS))
     this.scheduler.noteProgress()
@@ -209,10 +205,11 @@ class SchedulePlayer {
   }
 
   private async checkAtEnd(): Promise<Race> {
-    for (const name of this.parts.run.check.atEnd.slice(this.checkedAtEnd)) {
+    const { run } = this.parts
+    for (const name of run.check.atEnd.slice(this.checkedAtEnd)) {
       const { holds, readings, hasWritten } = await this.evaluator.evaluate(name)
       this.checkedAtEnd++
-      if (!holds || this.hasProblem) return this.conclude(name, readings)
+      if (!holds || run.isStopped) return this.conclude(name, readings)
       if (hasWritten) break
     }
     return this.conclude(null)
@@ -223,21 +220,17 @@ class SchedulePlayer {
       .flatMap(({ recentCalls }) => recentCalls)
       .find(({ call }) => call.serverClock === 'compares')
     if (waiting !== undefined)
-      this.parts.run.context.activity.stop(
-        'unsupported',
-        describeServerClock(waiting.call.described.verb),
-        waiting.place,
-      )
+      this.parts.run.stop('unsupported', describeServerClock(waiting.call.described.verb), waiting.place)
   }
 
   private conclude(invariant: string | null, readings: readonly Reading[] = []): Race {
     const { run, clock } = this.parts
     run.context.isTimed ||= clock.deadlines.length > 0
     return {
-      file: run.context.subject.file,
+      file: run.subject.file,
       events: [...run.events],
       needs: countFaults(run.faults),
-      violation: invariant === null || this.hasProblem ? null : { invariant, readings },
+      violation: invariant === null || run.isStopped ? null : { invariant, readings },
     }
   }
 }

@@ -7,7 +7,6 @@ import { type Caller, runAs } from '../runtime/caller.ts'
 import { Connections } from '../runtime/connections.ts'
 import { LIMIT_MS } from '../runtime/jobs.ts'
 import { waitAtMost } from '../runtime/realTime.ts'
-import { locateError } from '../runtime/stack.ts'
 import { Process } from './actor.ts'
 import type { Clock } from './clock.ts'
 import type { RunState } from './runState.ts'
@@ -49,19 +48,19 @@ export class Processes {
 
   /** The caller's context decides whether the calls that it makes while loading are scheduled. */
   load(process: Process): Promise<Copy> {
-    const { subject, activity } = this.run.context
-    process.copy ??= (async () => subject.load())().then(
+    const { run } = this
+    process.copy ??= (async () => run.subject.load())().then(
       (copy) => {
         process.loaded = copy
         return copy
       },
       (error: unknown) => {
-        const hasFault = process.state === 'running' && this.run.faults.timeouts > 0
+        const hasFault = process.state === 'running' && run.faults.timeouts > 0
         const text =
           error instanceof Refusal
             ? error.localizable
             : sentence`the application fails to load: ${data(formatValue(error))}`
-        if (!hasFault) activity.stop('invalid', text, locateError(activity.sources, error))
+        if (!hasFault) run.stop('invalid', text, run.locateError(error))
         throw error
       },
     )
@@ -70,14 +69,14 @@ export class Processes {
 
   /** Loads a copy without scheduling its calls. Whatever it leaves running belongs to `background`. */
   async preload(process: Process, background: Caller): Promise<void> {
-    const { activity } = this.run.context
+    const { run } = this
     process.state = 'loading'
     const isLoaded = await waitAtMost(
       LIMIT_MS,
       runAs(background, () => this.load(process)),
     )
-    if (!isLoaded) activity.stop('invalid', sentence`the application never finishes loading`, null)
-    await activity.jobs.waitUntilDone()
+    if (!isLoaded) run.stop('invalid', sentence`the application never finishes loading`, null)
+    await run.jobs.waitUntilDone()
     this.clock.stopRealTimers()
     process.state = 'running'
     process.isResumed = true
@@ -94,7 +93,7 @@ export class Processes {
 
   /** Call this once no statement is running. `findCaller` returns the context in which a process closes. */
   async closeAll(findCaller: (process: Process) => Caller): Promise<void> {
-    const { activity } = this.run.context
+    const { run } = this
     for (const process of this.all) process.state = 'closing'
     for (const { connections } of this.all)
       for (const session of connections.sessions) {
@@ -106,14 +105,14 @@ export class Processes {
       const { loaded } = process
       if (loaded?.close === undefined) continue
       const closed = settle(runAs(findCaller(process), async () => loaded.close!()))
-      await activity.jobs.waitUntilDone()
+      await run.jobs.waitUntilDone()
       const settled = (await waitAtMost(CLOSE_MS, closed)) ? await closed : null
       // A client that has lost its connection may refuse to close.
-      if (settled !== null && 'error' in settled && this.run.faults.timeouts === 0)
-        activity.stop(
+      if (settled !== null && 'error' in settled && run.faults.timeouts === 0)
+        run.stop(
           'invalid',
           sentence`close threw ${data(formatValue(settled.error))}`,
-          locateError(activity.sources, settled.error),
+          run.locateError(settled.error),
         )
     }
     for (const process of [...this.all]) this.discard(process)

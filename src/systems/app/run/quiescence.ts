@@ -10,7 +10,7 @@ import type { Clock } from './clock.ts'
 import type { RunState } from './runState.ts'
 
 /** A statement has this long to finish before we ask whether it waits. That only saves questions. */
-const ASK_AFTER_MS = { first: 2, most: 50 }
+const POLL_AFTER_MS = { first: 2, most: 50 }
 /** An actor that is nowhere to be seen has this long to appear. It may be in native code, or wait for an ORM's pool. */
 const APPEAR_MS = 1000
 const MAX_BACKGROUND_TIMERS = 10_000
@@ -40,29 +40,20 @@ export class Quiescence {
 
   async reach(): Promise<void> {
     const { calls, actors, run } = this
-    const hasReply = ({ state, reply }: PendingCall): boolean => state === 'sent' && reply !== null
-    const isRoutine = (one: PendingCall): boolean =>
-      one.call.isRoutine === true && one.state === 'held' && calls.isNext(one)
-    for (let isQuiet = false; run.context.activity.problem === null; ) {
+    let hasWaitedForCode = false
+    while (!run.isStopped) {
       await this.waitForServers()
-      // The call of this step goes first, because it has freed the others.
-      const answered =
-        calls.pending.find((one) => hasReply(one) && !one.blockers) ?? calls.pending.find(hasReply)
-      const routine = calls.pending.find(isRoutine)
+      const answered = this.findAnswered()
+      const routine = this.findRoutine()
       if (answered !== undefined) await calls.complete(answered)
       else if (routine !== undefined) calls.send(routine)
       else if (actors.pendingCrash !== null) await actors.crash(actors.pendingCrash)
-      else if (isQuiet && !(await this.waitForMissing())) break
+      else if (hasWaitedForCode && !(await this.waitForMissing())) break
       await this.waitForCode()
-      isQuiet = true
-      if (
-        !calls.pending.some((one) => one.state === 'sent' || isRoutine(one)) &&
-        !actors.pendingCrash &&
-        !this.listMissing().length
-      )
-        break
+      hasWaitedForCode = true
+      if (this.isNothingLeft()) break
     }
-    for (const pending of [...this.suspended.keys()]) this.resume(pending)
+    this.resumeAll()
     this.recordPoolWaits()
   }
 
@@ -74,12 +65,32 @@ export class Quiescence {
 
   /** Makes all running statements fail, without telling their callers. */
   async cancelAll(): Promise<void> {
-    for (const pending of [...this.suspended.keys()]) this.resume(pending)
+    this.resumeAll()
     for (const pending of this.listOpen())
       while (pending.reply === null) {
         await pending.call.session?.cancel?.(false)
         await waitAtMost(100, pending.replied!)
       }
+  }
+
+  private resumeAll(): void {
+    for (const pending of [...this.suspended.keys()]) this.resume(pending)
+  }
+
+  private findAnswered(): PendingCall | undefined {
+    const answered = this.calls.pending.filter(({ state, reply }) => state === 'sent' && reply !== null)
+    return answered.find(({ blockers }) => blockers === null) ?? answered[0]
+  }
+
+  private findRoutine(): PendingCall | undefined {
+    const { calls } = this
+    return calls.pending.find((one) => one.call.isRoutine && one.state === 'held' && calls.isNext(one))
+  }
+
+  private isNothingLeft(): boolean {
+    const hasCall =
+      this.calls.pending.some(({ state }) => state === 'sent') || this.findRoutine() !== undefined
+    return !hasCall && this.actors.pendingCrash === null && this.listMissing().length === 0
   }
 
   private listOpen(): PendingCall[] {
@@ -88,40 +99,40 @@ export class Quiescence {
 
   private async waitForServers(): Promise<void> {
     const limit = readRealClock() + LIMIT_MS
-    for (let asks = 0; ; ) {
-      const asked = this.listOpen().filter((one) => !this.suspended.has(one))
-      const mayFinish = asks > 0 || asked.some(({ blockers }) => blockers === null)
-      const ms = this.mayBeBlocked(asked)
-        ? Math.min(ASK_AFTER_MS.first * 2 ** asks, ASK_AFTER_MS.most)
-        : ASK_AFTER_MS.most
-      if (
-        asked.length > 0 &&
-        mayFinish &&
-        (await waitAtMost(ms, Promise.race(asked.map(({ replied }) => replied))))
-      ) {
-        asks = 0
-      } else if (await this.areAllBlocked(asked)) {
+    let polls = 0
+    for (;;) {
+      const open = this.listOpen().filter((one) => !this.suspended.has(one))
+      const mayFinish = open.some(({ blockers }) => polls > 0 || blockers === null)
+      if (mayFinish && (await this.waitForReply(open, polls))) {
+        polls = 0
+      } else if (await this.areAllBlocked(open)) {
         const [next] = this.suspended.keys()
         if (next === undefined) return
         this.resume(next)
       } else if (readRealClock() > limit) {
-        const { call, place } = asked[0]!
+        const { call, place } = open[0]!
         const text = sentence`${data(call.described.verb)} neither finishes nor waits for a lock`
-        return void this.run.context.activity.stop('unsupported', text, place)
-      } else asks++
+        return this.run.stop('unsupported', text, place)
+      } else polls++
     }
   }
 
-  private mayBeBlocked(asked: readonly PendingCall[]): boolean {
+  private waitForReply(open: readonly PendingCall[], polls: number): Promise<boolean> {
+    const { first, most } = POLL_AFTER_MS
+    const ms = this.mayBeBlocked(open) ? Math.min(first * 2 ** polls, most) : most
+    return waitAtMost(ms, Promise.race(open.map(({ replied }) => replied)))
+  }
+
+  private mayBeBlocked(open: readonly PendingCall[]): boolean {
     const isRival = (session: Session): boolean =>
       session.mayHoldLocks &&
-      asked.some(({ call }) => call.server === session.server && call.session !== session)
+      open.some(({ call }) => call.server === session.server && call.session !== session)
     return this.calls.sessions.some(isRival)
   }
 
-  private async areAllBlocked(asked: readonly PendingCall[]): Promise<boolean> {
-    const found = new Map<PendingCall, PendingCall['blockers']>()
-    for (const [server, own] of Map.groupBy(asked, ({ call }): Server => call.server)) {
+  private async areAllBlocked(open: readonly PendingCall[]): Promise<boolean> {
+    const found = new Map<PendingCall, Session[]>()
+    for (const [server, own] of Map.groupBy(open, ({ call }): Server => call.server)) {
       const sessions = this.calls.sessions.filter((session) => session.server === server && !session.isClosed)
       const blockers = await server.findBlockers?.(
         own.map(({ call }) => call),
@@ -130,30 +141,25 @@ export class Quiescence {
       if (!blockers) return false
       for (const [i, pending] of own.entries()) found.set(pending, blockers[i]!)
     }
-    if (asked.some(({ reply }) => reply !== null)) return false
+    if (open.some(({ reply }) => reply !== null)) return false
     for (const [pending, blockers] of found) {
-      const holder = [...new Set(blockers!.map(({ user }) => user))].join(' | ') || '?'
-      if (pending.blockers === null && pending.sent >= 0 && !this.isBlocked(pending))
-        this.run.record(pending.actor, pending.place, {
-          kind: 'block',
-          sent: pending.sent,
-          holder,
-          written: [],
-        })
+      if (pending.blockers === null) this.recordBlock(pending, blockers)
       pending.blockers = blockers
     }
     return true
   }
 
-  private isBlocked({ sent }: PendingCall): boolean {
-    return this.run.events.some((event) => event.kind === 'block' && event.sent === sent)
+  private recordBlock({ actor, place, sendIndex: sent }: PendingCall, blockers: readonly Session[]): void {
+    if (sent < 0 || this.run.events.some((event) => event.kind === 'block' && event.sent === sent)) return
+    const holder = [...new Set(blockers.map(({ user }) => user))].join(' | ') || '?'
+    this.run.record(actor, place, { kind: 'block', sent, holder, written: [] })
   }
 
   private async waitForCode(): Promise<void> {
-    const { activity } = this.run.context
-    for (let fired = 0; fired < MAX_BACKGROUND_TIMERS && (await activity.jobs.waitUntilDone()); fired++)
+    const { run } = this
+    for (let fired = 0; fired < MAX_BACKGROUND_TIMERS && (await run.jobs.waitUntilDone()); fired++)
       if (!this.clock.fireBackgroundTimer()) return
-    activity.stop('unsupported', sentence`the application keeps working without making a call`, null)
+    run.stop('unsupported', sentence`the application keeps working without making a call`, null)
   }
 
   /** Returns whether anyone has appeared. This is the only wait whose length can affect a schedule. */
@@ -165,7 +171,7 @@ export class Quiescence {
     for (const limit = readRealClock() + (isLoading ? LIMIT_MS : APPEAR_MS); readRealClock() < limit; ) {
       await waitAtMost(1)
       await this.waitForCode()
-      if (this.listMissing().length < missing.length || this.run.context.activity.problem) return true
+      if (this.listMissing().length < missing.length || this.run.isStopped) return true
     }
     for (const actor of missing) knownWaits.add(identifyWait(actor))
     return false
@@ -177,13 +183,8 @@ export class Quiescence {
       calls.pending.some((one) => one.actor === actor && one.fate !== 'late') ||
       clock.timers.some((one) => one.actor === actor && one.timer.isSleep)
     return actors.all.filter((actor) => {
-      if (
-        actor.status !== 'running' ||
-        actor.borrowing > 0 ||
-        actor.process === actors.pendingCrash ||
-        isVisible(actor)
-      )
-        return false
+      if (actor.status !== 'running' || actor.process === actors.pendingCrash) return false
+      if (actor.borrowing > 0 || isVisible(actor)) return false
       // The first actor of a process loads it for the others.
       if (actor.process.loaded === null)
         return !actors.all.some((other) => other.process === actor.process && isVisible(other))

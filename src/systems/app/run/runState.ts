@@ -4,9 +4,11 @@ import type { Check } from '../../../core/app/check/readCheck.ts'
 import type { RaceEvent, RaceEventBody } from '../../../core/base/app/race.ts'
 import type { LocalizableText } from '../../../core/base/localizableText.ts'
 import type { SourceLine } from '../../../core/base/sourceLine.ts'
-import type { Activity } from '../runtime/activity.ts'
+import type { Activity, Problem } from '../runtime/activity.ts'
 import type { Server } from '../runtime/call.ts'
 import type { Connections } from '../runtime/connections.ts'
+import type { Jobs } from '../runtime/jobs.ts'
+import { locateError } from '../runtime/stack.ts'
 import type { Actor } from './actor.ts'
 import type { Chooser } from './choice.ts'
 import type { Subject } from './subject.ts'
@@ -45,7 +47,9 @@ export class CheckContext {
 }
 
 export class RunState {
+  readonly subject: Subject
   readonly check: Check
+  readonly jobs: Jobs
   readonly events: RaceEvent[] = []
   readonly faults: { [kind in FaultKind]: number } = { crashes: 0, timeouts: 0, pauses: 0, duplicates: 0 }
   phase: 'setup' | 'race' | 'afterwards' = 'setup'
@@ -61,7 +65,21 @@ export class RunState {
     readonly context: CheckContext,
     readonly chooser: Chooser,
   ) {
+    this.subject = context.subject
     this.check = context.subject.check
+    this.jobs = context.activity.jobs
+  }
+
+  get isStopped(): boolean {
+    return this.context.activity.problem !== null
+  }
+
+  stop(kind: Problem['kind'], text: LocalizableText, place?: SourceLine | null): void {
+    this.context.activity.stop(kind, text, place)
+  }
+
+  locateError(error: unknown): SourceLine | null {
+    return locateError(this.context.activity.sources, error)
   }
 
   /** Returns the index of the event. The setup is left out of the record. */
@@ -92,7 +110,7 @@ export class RunState {
 
   /** Identifies the committed data of all servers. */
   async fingerprint(): Promise<string> {
-    const { servers } = this.context.subject
+    const { servers } = this.subject
     for (const server of servers)
       if (!this.fingerprints.has(server)) this.fingerprints.set(server, await server.fingerprint())
     return JSON.stringify(servers.map((server) => this.fingerprints.get(server)))

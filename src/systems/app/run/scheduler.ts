@@ -10,7 +10,7 @@ import {
   type Move,
   type RunParts,
 } from './moves.ts'
-import { listDueSleeps, listPauses, listTimeMoves } from './timeMoves.ts'
+import { listDueSleeps, listPauses, listTimeMoves, type TimeLimits } from './timeMoves.ts'
 
 const END: Move = { kind: 'end', actor: null, detail: '', take() {} }
 
@@ -39,23 +39,22 @@ export class Scheduler {
   }
 
   /** Returns null if the phase is over. With `useDefault`, the chooser isn't asked. */
-  async chooseMove(useDefault: boolean): Promise<Move | null> {
+  async chooseMove({ useDefault = false } = {}): Promise<Move | null> {
     const { run, actors } = this.parts
     if (actors.all.some(({ kind }) => kind === 'worker')) this.noteData(await run.fingerprint())
     const victims = listVictims(this.parts)
-    const [moves, options] =
-      victims.length > 0 ? [victims, victims.map((one) => describe(one, false))] : this.listMoves()
-    const isPolling = (move: Move | null): boolean =>
-      move?.kind === 'wait' || move?.actor?.history.isPolling === true
-    const isRepetition = isPolling(moves[0]!) && isPolling(this.last)
-    run.context.hasPolled ||= isRepetition && moves[0]!.kind !== 'wait'
-    const move = moves[useDefault || run.phase === 'setup' ? 0 : run.chooser.choose(options, isRepetition)]!
-    return move === END ? null : move
+    const moves = victims.length > 0 ? victims : this.listMoves()
+    const first = moves[0]!
+    const isRepetition = isPoll(first) && this.last !== null && isPoll(this.last)
+    run.context.hasPolled ||= isRepetition && first.kind !== 'wait'
+    const index =
+      useDefault || run.phase === 'setup' ? 0 : run.chooser.choose(moves.map(toOption), isRepetition)
+    const move = moves[index]!
+    return move.kind === 'end' ? null : move
   }
 
   async take(move: Move): Promise<void> {
     const { run, actors, clock, quiescence } = this.parts
-    const { actor, kind } = move
     run.step++
     clock.isRead = false
     for (const { process } of actors.all) process.isResumed = false
@@ -63,20 +62,25 @@ export class Scheduler {
     await move.take()
     await quiescence.reach()
     this.last = move
-    if (kind === 'start' && clock.isRead) run.context.earlyClockReaders.add(actor!.name)
-    const isTime = kind === 'wake' || kind === 'wait'
-    if (isTime) this.fruitlessWaits++
-    if (actor?.history.isPolling || kind === 'wait') return
-    if (!isTime) this.fruitlessWaits = 0
-    // A worker's progress shows in the data.
-    if (actor?.kind !== 'worker' || !['start', 'send', 'commit', 'receive', 'wake'].includes(kind))
-      this.noteProgress()
+    if (move.kind === 'start' && clock.isRead) run.context.earlyClockReaders.add(move.actor!.name)
+    this.trackProgress(move)
   }
 
   /** Makes every worker run another round. */
   noteProgress(): void {
     this.lastProgress = this.parts.run.step
     for (const actor of this.parts.actors.all) actor.quietSince = actor.history.length
+  }
+
+  private trackProgress(move: Move): void {
+    const { actor, kind } = move
+    const isTime = kind === 'wake' || kind === 'wait'
+    if (isTime) this.fruitlessWaits++
+    if (isPoll(move)) return
+    if (!isTime) this.fruitlessWaits = 0
+    // A worker's progress shows in the data.
+    if (actor?.kind !== 'worker' || !['start', 'send', 'commit', 'receive', 'wake'].includes(kind))
+      this.noteProgress()
   }
 
   /** A round that ends with other data than it began with may have left work for the other workers. */
@@ -87,62 +91,69 @@ export class Scheduler {
     if (round !== undefined && round.fingerprint !== fingerprint) this.noteProgress()
   }
 
-  private listMoves(): [Move[], Option[]] {
+  private listMoves(): Move[] {
     const { parts } = this
-    const { run, actors, clock } = parts
-    const { check } = run
-    const ready = [...listCallMoves(parts), ...listDueSleeps(parts), ...this.listStarts(false)]
-    const isDeferrable = ({ kind, actor, pending }: Move): boolean =>
-      kind === 'start'
-        ? actor!.kind === 'request'
-        : kind === 'send' && !check.fastCalls && !!pending!.call.isReady
-    const hasUnstarted = ready.some(({ kind, actor }) => kind === 'start' && actor!.kind === 'request')
-    const timeMoves = listTimeMoves(parts, {
+    const enabled = this.listEnabledMoves()
+    const free = this.selectFreeMoves(enabled)
+    const first = free[0] ?? enabled[0]!
+    const withFaults = (move: Move): Move[] => {
+      const isPreemption = move !== first && !free.includes(move)
+      return [move, ...listFaults(parts, move)].map((one) => ({ ...one, isPreemption }))
+    }
+    const ordered = [first, ...enabled.filter((move) => move !== first)]
+    if (this.isAtomicWithStart(first))
+      return ordered.filter(({ actor }) => actor === first.actor).flatMap(withFaults)
+    const arrivals = listArrivals(parts).map((move) => ({ ...move, isPreemption: first !== END }))
+    const otherFaults = first === END ? [] : [...listPauses(parts), ...listDuplicates(parts)]
+    return [...ordered.flatMap(withFaults), ...arrivals, ...otherFaults]
+  }
+
+  private listEnabledMoves(): Move[] {
+    const { parts } = this
+    const { all } = parts.actors
+    const ready = [
+      ...listCallMoves(parts),
+      ...listDueSleeps(parts),
+      ...this.listStarts({ isPhaseEnding: false }),
+    ]
+    const rank = ({ actor }: Move): number =>
+      all.indexOf(actor!) + (actor!.history.isPolling ? all.length : 0)
+    ready.sort((a, b) => rank(a) - rank(b))
+    const enabled = [...ready, ...listTimeMoves(parts, this.findTimeLimits(ready))]
+    if (enabled.length > 0) return enabled
+    const lastRounds = this.listStarts({ isPhaseEnding: true })
+    return lastRounds.length > 0 ? lastRounds : [END]
+  }
+
+  private findTimeLimits(ready: readonly Move[]): TimeLimits {
+    const { run, clock } = this.parts
+    const { fastCalls, startWithinMs } = run.check
+    const startsRequest = ({ kind, actor }: Move): boolean => kind === 'start' && actor!.kind === 'request'
+    const isDeferrable = (move: Move): boolean => startsRequest(move) || (takesMessage(move) && !fastCalls)
+    return {
       isBusy: !ready.every(isDeferrable),
       hasDeferrable: ready.length > 0,
-      maxMs: hasUnstarted ? this.beganAt + (check.startWithinMs ?? Infinity) - clock.now : Infinity,
+      maxMs: ready.some(startsRequest) ? this.beganAt + (startWithinMs ?? Infinity) - clock.now : Infinity,
       fruitlessWaits: this.fruitlessWaits,
-    })
-    const rank = ({ actor }: Move): number =>
-      actors.all.indexOf(actor!) + (actor!.history.isPolling ? actors.all.length : 0)
-    const steps = [...ready.sort((a, b) => rank(a) - rank(b)), ...timeMoves]
-    if (steps.length === 0) steps.push(...this.listStarts(true))
-    if (steps.length === 0) steps.push(END)
+    }
+  }
 
-    const next = this.findContinuation(steps)
-    const isFree = (move: Move): boolean => {
-      if (next !== undefined) return move === next
-      const yields =
-        move.actor?.history.isPolling &&
-        steps.some((other) => !other.isUnusual && !other.actor?.history.isPolling)
-      return !move.isUnusual && !yields && steps.find(({ actor }) => actor === move.actor) === move
-    }
-    const first = steps.find(isFree) ?? steps[0]!
-    const ordered = this.isAtomicWithStart(first) ? steps.filter(({ actor }) => actor === first.actor) : steps
-    const moves: Move[] = []
-    const options: Option[] = []
-    const add = (move: Move, isPreemption: boolean): void => {
-      moves.push(move)
-      options.push(describe(move, isPreemption))
-    }
-    for (const step of new Set([first, ...ordered]))
-      for (const move of [step, ...listFaults(parts, step)]) add(move, step !== first && !isFree(step))
-    if (this.isAtomicWithStart(first)) return [moves, options]
-    for (const move of listArrivals(parts)) add(move, first !== END)
-    if (first !== END) for (const move of [...listPauses(parts), ...listDuplicates(parts)]) add(move, false)
-    return [moves, options]
+  private selectFreeMoves(enabled: readonly Move[]): Move[] {
+    const continuation = this.findContinuation(enabled)
+    if (continuation !== undefined) return [continuation]
+    const hasOtherWork = enabled.some(({ actor, isUnusual }) => !isUnusual && !actor?.history.isPolling)
+    return enabled.filter((move) => {
+      const mustYield = hasOtherWork && move.actor?.history.isPolling
+      return !move.isUnusual && !mustYield && enabled.find(({ actor }) => actor === move.actor) === move
+    })
   }
 
   /** A service carries on for its caller, and the caller for its service. */
-  private findContinuation(steps: readonly Move[]): Move | undefined {
+  private findContinuation(enabled: readonly Move[]): Move | undefined {
     const last = this.last?.actor
     if (!last || last.history.isPolling) return undefined
-    const own = steps.filter(
-      ({ actor, kind, pending, ms = 0 }) =>
-        actor?.root === last.root &&
-        kind !== 'start' &&
-        ms === 0 &&
-        !(kind === 'send' && pending!.call.isReady),
+    const own = enabled.filter(
+      (move) => move.actor?.root === last.root && move.kind !== 'start' && !move.ms && !takesMessage(move),
     )
     return own.find(({ actor }) => actor === last) ?? own[0]
   }
@@ -156,8 +167,8 @@ export class Scheduler {
   }
 
   /** A worker runs again if the data has changed. Before the end, it does if anything else has happened. */
-  private listStarts(isPhaseEnding: boolean): Move[] {
-    const { run, actors } = this.parts
+  private listStarts({ isPhaseEnding }: { isPhaseEnding: boolean }): Move[] {
+    const { actors } = this.parts
     const hasWork = (actor: Actor): boolean => {
       const round = this.rounds.get(actor)
       if (round === undefined || actors.retrying.has(actor)) return true
@@ -165,22 +176,27 @@ export class Scheduler {
     }
     return actors.all
       .filter((actor) => actor.status === 'waiting' && hasWork(actor))
-      .map((actor) => ({
-        kind: 'start',
-        actor,
-        detail: '',
-        take: () => {
-          if (actor.kind === 'worker')
-            this.rounds.set(actor, { fingerprint: this.fingerprint, step: run.step })
-          else run.record(actor, null, { kind: 'start', matters: actor.process.isShared })
-          actors.retrying.delete(actor)
-          actor.recentCalls = []
-          actor.begin()
-        },
-      }))
+      .map((actor) => ({ kind: 'start', actor, detail: '', take: () => this.start(actor) }))
+  }
+
+  private start(actor: Actor): void {
+    const { run, actors } = this.parts
+    if (actor.kind === 'worker') this.rounds.set(actor, { fingerprint: this.fingerprint, step: run.step })
+    else run.record(actor, null, { kind: 'start', matters: actor.process.isShared })
+    actors.retrying.delete(actor)
+    actor.recentCalls = []
+    actor.begin()
   }
 }
 
-function describe({ kind, actor, detail, ms = 0 }: Move, isPreemption: boolean): Option {
+function isPoll({ kind, actor }: Move): boolean {
+  return kind === 'wait' || actor?.history.isPolling === true
+}
+
+function takesMessage({ kind, pending }: Move): boolean {
+  return kind === 'send' && pending!.call.isReady !== undefined
+}
+
+function toOption({ kind, actor, detail, isPreemption = false, ms = 0 }: Move): Option {
   return { kind, actor: actor?.name ?? null, detail, isPreemption, ms }
 }

@@ -26,8 +26,8 @@ export interface TimeLimits {
 }
 
 export function listDueSleeps(parts: RunParts): Move[] {
-  return listSleeps(parts).flatMap((active) =>
-    active.timer.at <= parts.clock.now ? makeWake(parts, active, 0) : [],
+  return listSleeps(parts).flatMap((sleep) =>
+    sleep.timer.at <= parts.clock.now ? makeWake(parts, sleep, 0) : [],
   )
 }
 
@@ -38,12 +38,12 @@ export function listTimeMoves(parts: RunParts, limits: TimeLimits): Move[] {
   const moves: Move[] = []
   if (limits.isBusy) {
     if (run.check.fastCalls || run.phase === 'setup') return []
-    for (const active of sleeps) {
-      const ms = active.timer.at - clock.now
-      if (ms < (deadline?.inMs ?? Infinity)) moves.push({ ...makeWake(parts, active, ms), isUnusual: true })
+    for (const sleep of sleeps) {
+      const ms = sleep.timer.at - clock.now
+      if (ms < (deadline?.inMs ?? Infinity)) moves.push({ ...makeWake(parts, sleep, ms), isUnusual: true })
     }
   } else {
-    const next = findNextTime(parts, sleeps, limits)
+    const next = findNextTimerMove(parts, sleeps, limits)
     if (next !== null) moves.push(next)
     if (limits.hasDeferrable && deadline !== undefined && deadline.inMs < (next?.ms ?? Infinity))
       moves.push({ ...makeWait(parts, deadline.inMs), isUnusual: true })
@@ -80,12 +80,10 @@ export function makeWait({ run, clock }: RunParts, ms: number): Move {
 /** The sleeps of one process end in order, so this returns the first of each. */
 function listSleeps({ clock }: RunParts): ActiveTimer[] {
   const sleeps = clock.timers.filter(({ timer, actor }) => timer.isSleep && !actor.isIdle)
-  return sleeps.filter(
-    (active) => sleeps.find(({ actor }) => actor.process === active.actor.process) === active,
-  )
+  return sleeps.filter((sleep) => sleeps.find(({ actor }) => actor.process === sleep.actor.process) === sleep)
 }
 
-function findNextTime(
+function findNextTimerMove(
   parts: RunParts,
   sleeps: readonly ActiveTimer[],
   { fruitlessWaits }: TimeLimits,
@@ -94,14 +92,14 @@ function findNextTime(
   const [next] = clock.timers
   const isAwaited = sleeps.length > 0 || actors.all.some((actor) => actor.isAwaited)
   if (next === undefined || !isAwaited || clock.now > FOREVER_MS) return null
-  const events = [
+  const unskippable = [
     ...clock.deadlines.map(({ inMs }) => inMs),
     ...clock.timers.flatMap(({ timer, actor }) =>
       timer.request.isInterval || (timer.isSleep && actor.history.isPolling) ? [] : timer.at - clock.now,
     ),
   ]
   const stretched = fruitlessWaits > WAITS_BEFORE_DOUBLING ? 2 ** (fruitlessWaits - WAITS_BEFORE_DOUBLING) : 0
-  const ms = Math.max(next.timer.at - clock.now, Math.min(stretched, ...events))
+  const ms = Math.max(next.timer.at - clock.now, Math.min(stretched, ...unskippable))
   return next.timer.isSleep ? makeWake(parts, next, ms) : makeWait(parts, ms)
 }
 

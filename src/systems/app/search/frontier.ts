@@ -77,7 +77,7 @@ export class PrefixChooser implements Chooser {
       return this.isDifferent ? 0 : planned.index
     }
     const { preemptions = 0, faults = 0 } = this.latest ?? {}
-    const [ordinary, ...others] = options.map((option, index) => ({
+    const [first, ...others] = options.map((option, index) => ({
       earlier: this.latest,
       options: text,
       index,
@@ -85,7 +85,7 @@ export class PrefixChooser implements Chooser {
       faults: faults + Number(isFault(option)),
     }))
     this.alternatives.push(...others)
-    this.latest = ordinary!
+    this.latest = first!
     return 0
   }
 }
