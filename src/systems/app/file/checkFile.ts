@@ -1,4 +1,7 @@
-/** A file of checks on real servers. Its first evaluation declares the servers, and each later one is a copy of the application. */
+/**
+ * A file of checks on real servers. Its first evaluation, the outline, only declares the servers and the checks. Each
+ * later evaluation is a copy of the application, whose nth declaration refers to the outline's nth server.
+ */
 import type { CheckOptions } from '../../../core/app/check/checkOptions.ts'
 import { type Check, type CheckFunctions, readCheck } from '../../../core/app/check/readCheck.ts'
 import { Refusal, reject } from '../../../core/app/refusal.ts'
@@ -62,11 +65,11 @@ export class CheckFile {
     this.modules = redirectDrivers(drivers, (kind) => this.findAddress(kind))
   }
 
-  /** Lists the file's checks and servers, without running any of them. Call this in a turn. */
+  /** Lists the file's checks and servers, without running any of them. Call this inside `takeTurn`. */
   async outline(): Promise<Problem | null> {
     const { sources } = this.compiled
     const activity = new Activity('check', new Map([[NOWHERE.port, new ApiServer('', {})]]), sources)
-    // Its calls are never answered. They run when each later copy loads.
+    // The outline's calls are never answered. Each later copy makes them again when it loads.
     const process = { state: 'dead', connections: new Connections(false) } as const
     const caller: Caller = { role: 'migration', process, submit: () => new Promise(() => {}) }
     await withGates(activity, async () => {
@@ -81,7 +84,7 @@ export class CheckFile {
     return activity.problem
   }
 
-  /** Call this in a turn. */
+  /** Starts the declared real servers that aren't running yet. Call this inside `takeTurn`. */
   async startServers(): Promise<Problem | null> {
     for (const one of this.declared) {
       if (one.real === null || one.started !== null) continue
@@ -97,7 +100,7 @@ export class CheckFile {
     return null
   }
 
-  /** Call this in a turn, once the servers have started. */
+  /** Runs one check. Call this inside `takeTurn`, once the servers have started. */
   run(name: string, options: SearchOptions): Promise<AppResult> {
     const { check, place } = this.checks.find((one) => one.check.name === name)!
     const { compiled, declared } = this

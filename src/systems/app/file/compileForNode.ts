@@ -1,4 +1,4 @@
-/** Compiles a file of checks into a function that evaluates its modules afresh. Packages stay outside, and load once. */
+/** Compiles a file of checks into a function that evaluates its modules afresh. Packages load only once. */
 import { readFileSync } from 'node:fs'
 import { createRequire, SourceMap, type SourceMapping } from 'node:module'
 import { basename, dirname } from 'node:path'
@@ -34,6 +34,7 @@ export interface CompiledFile {
 const BUNDLE = 'splitbrain-checks.cjs'
 const API_NAMES = Object.keys(API)
 
+/** Bundles the file with its relative imports, without running it. A compile error is returned, not thrown. */
 export async function compileForNode({
   path,
   text,

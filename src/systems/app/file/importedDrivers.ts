@@ -1,4 +1,4 @@
-/** The drivers that a file of checks imports. As in the simulation, they connect to the file's server, whatever address they get. */
+/** The drivers that a file of checks imports. As in the simulation, any address leads to the file's own server. */
 import { randomUUID } from 'node:crypto'
 import { isRecord } from '../../../core/base/collections.ts'
 import type { PrivateServer } from '../../lab/privateServer.ts'
@@ -23,7 +23,7 @@ export async function loadDrivers(): Promise<Drivers> {
   return { pg, mysql, Redis }
 }
 
-/** Returns the modules by their names. */
+/** Returns replacement modules by package name, whose clients connect to the address from `findAddress`. */
 export function redirectDrivers(
   { pg, mysql, Redis }: Drivers,
   findAddress: FindAddress,

@@ -1,4 +1,4 @@
-/** The process that runs checks on real servers. The program itself can't, because its sandbox freezes what the gates replace. */
+/** The child process that runs checks on real servers. The program's sandbox freezes what the gates must patch. */
 import process from 'node:process'
 import { inspect } from 'node:util'
 import { Worker } from 'node:worker_threads'
@@ -63,7 +63,7 @@ function refuse({ text, place, kind }: PlacedText & Partial<Problem>): RealReply
   return { kind: 'error', isUnsupported: kind === 'unsupported', text, place, race: null }
 }
 
-/** Such an error would end a real server, so it must not pass unnoticed. */
+/** An unhandled error would end the application's process in production, so it stops the check. */
 function stopCheck(error: unknown): void {
   const activity = getActivity()
   if (activity === null) return crash(error)

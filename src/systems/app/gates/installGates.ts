@@ -72,10 +72,12 @@ interface Class {
 /** The classes of our own copies, which are bundled, and so unknown to Node. */
 const bundled = new Map<Part, Class>()
 
+/** Registers the classes of a driver that we ship, because `installGates` can't find them in Node's module cache. */
 export function addBundledDriver(classes: { readonly [part in keyof typeof PARTS]?: Class }): void {
   for (const [name, found] of Object.entries(classes)) bundled.set(PARTS[name as keyof typeof PARTS], found)
 }
 
+/** Patches the supported drivers until the activity ends. Using an unsupported version of one stops the check. */
 export function installGates(activity: Activity): void {
   const gated = new Set<object>()
   const gate = (part: Part, { prototype }: Class, version: string | null = null): void => {

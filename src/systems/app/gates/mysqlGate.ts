@@ -37,6 +37,7 @@ interface ResultHeader {
   readonly serverStatus?: number
 }
 
+/** This and `AUTOCOMMIT` are bits of the status that the server sends with a result. */
 const IN_TRANSACTION = 1
 const AUTOCOMMIT = 2
 const ER_LOCK_DEADLOCK = 1213
@@ -47,7 +48,7 @@ class MysqlSession implements SqlSession {
   user: string | null = null
   isTainted = false
   hasLocks = false
-  /** BEGIN would release these locks. */
+  /** Set after LOCK TABLES. A write then can't be wrapped in a transaction, because BEGIN would release the locks. */
   hasLockedTables = false
   private status = AUTOCOMMIT
 
@@ -76,7 +77,7 @@ class MysqlSession implements SqlSession {
     return this.exchange((callback) => this.connection.query(sql, callback))
   }
 
-  /** The value is the pair of a result and its fields. */
+  /** Calls `send` as the checker, and tracks the transaction's status. The value is a result and its fields. */
   exchange(send: (callback: Method) => void): Promise<Settled> {
     return new Promise((resolve) =>
       runAsChecker(() =>
@@ -109,6 +110,7 @@ class MysqlSession implements SqlSession {
   }
 }
 
+/** Patches `addCommand` so that a statement is submitted as a call. Other commands go straight to the driver. */
 export function gateMysqlConnection(activity: Activity, prototype: object): void {
   const sessions = new SessionTable<Connection, MysqlSession>(
     activity,

@@ -35,14 +35,16 @@ interface QueryConfig {
 
 const DEADLOCK = { code: '40P01', message: 'deadlock detected' }
 const QUERY_CANCELED = '57014'
-/** Errors of this class mean that the statement is wrong, except that two requests may race to create one object. */
+/** SQLSTATE class 42 means that a statement is wrong, except for duplicate objects, which a race can cause. */
 const MISTAKE = /^42(?!P0[467]|7[12][03]|701)/
 
 class PgSession implements SqlSession {
   user: string | null = null
   isTainted = false
+  /** Whether it may hold an advisory lock, which outlasts a transaction. */
   hasLocks = false
   private isInTransaction = false
+  /** Set by `cancel`, so that `run` reports the cancellation as the deadlock error that PostgreSQL would send. */
   private isVictim = false
   private onReady: (() => void)[] = []
 
@@ -125,6 +127,10 @@ function forgetListener(source: WeakRef<EventEmitter>, handler: WeakRef<Method>)
   if (listener !== undefined) source.deref()?.off('readyForQuery', listener)
 }
 
+/**
+ * Patches `pg.Client` so that `query` submits a call instead of sending it, and so that a move waits for `connect` and
+ * `end`. The driver's own `query` runs later, when `PgSession.run` calls it again as the checker.
+ */
 export function gatePgClient(activity: Activity, prototype: object): void {
   const { patches, jobs } = activity
   const sessions = new SessionTable<Client, PgSession>(
@@ -206,7 +212,7 @@ function describe(settled: Settled, isCommit: boolean): CallResult {
   )
 }
 
-/** `pg` takes a callback wherever it could return a promise. */
+/** Returns the promise, or passes its outcome to the callback if there is one, as the methods of `pg` do. */
 function answer(promise: Promise<unknown>, callback: Method | undefined): Promise<unknown> | undefined {
   if (typeof callback !== 'function') return promise
   void settle(promise).then((settled) =>

@@ -73,13 +73,14 @@ class RedisSession implements Session {
   }
 }
 
+/** Patches `sendCommand` to submit a call for each command, or one for a whole pipeline from MULTI to EXEC. */
 export function gateRedisClient(activity: Activity, prototype: object): void {
   const sessions = new SessionTable<Client, RedisSession>(
     activity,
     ({ options: { host, port, path } }) => ({ host, port, path }),
     (client, server) => new RedisSession(client, server as RedisServer),
   )
-  /** The driver sends a command a second time when it flushes its offline queue. */
+  /** The commands already let through, which pass the gate again when the driver flushes its offline queue. */
   const admitted = new WeakSet<Command>()
   /** The commands of each pipeline since its MULTI. */
   const transactions = new WeakMap<object, Command[]>()

@@ -8,7 +8,7 @@ import type { Connections } from '../runtime/connections.ts'
 import type { Method } from '../runtime/patches.ts'
 import { type Address, blockAddress, findServer } from './socketGuard.ts'
 
-/** A `direct` call goes to the driver as if there were no gate. */
+/** A call is submitted on a session, fails with an error, or goes `direct` to the driver as if there were no gate. */
 export type Route<Kind extends Session> = Kind | Error | 'direct'
 
 export class SessionTable<Client extends object, Kind extends Session> {
@@ -20,7 +20,7 @@ export class SessionTable<Client extends object, Kind extends Session> {
     private readonly open: (client: Client, server: Server) => Kind,
   ) {}
 
-  /** A connection belongs to the copy of the application that opens it. */
+  /** Call this when a client connects. It assigns the connection to the copy of the application that is running. */
   adopt(client: Client): void {
     const server = findServer(this.activity, this.readAddress(client))
     const owner = getCaller()?.process?.connections
@@ -34,6 +34,7 @@ export class SessionTable<Client extends object, Kind extends Session> {
     return this.entries.get(client)?.session
   }
 
+  /** Our own calls and a migration's go direct. An unknown address, or another copy's connection, stops the check. */
   route(client: Client): Route<Kind> {
     const { activity } = this
     const caller = getCaller()
@@ -58,8 +59,8 @@ export class SessionTable<Client extends object, Kind extends Session> {
 }
 
 /**
- * A pool calls a waiter back from whichever request has released a connection, so the callback needs its own context.
- * `borrow` is the pool's method, which takes a callback, or else returns a promise.
+ * Wraps a pool's method for borrowing a connection, to count the waits in `Caller.borrowing`. A pool runs a waiter's
+ * callback from whichever request has released a connection, so the callback is bound to the waiter's context.
  */
 export function gatePool(borrow: Method): Method {
   return function (callback) {

@@ -20,11 +20,12 @@ export interface Address {
 
 export const SUPPORTED_DRIVERS = data('pg 8, ioredis 5, ioredis 6, mysql2 3')
 
+/** Returns the check's own server at an address, or undefined if the address is anyone else's. */
 export function findServer({ ports }: Activity, { host, port, path }: Address): Server | undefined {
   return !path && host === HOST ? ports.get(Number(port)) : undefined
 }
 
-/** Returns the error for a connection to another server. */
+/** Stops the check because of an attempt to reach a foreign address, and returns the error for the caller. */
 export function blockAddress(activity: Activity, { host = 'localhost', port, path }: Address): Error {
   const address = data(path || `${host}:${port}`)
   return activity.stop(
@@ -33,6 +34,7 @@ export function blockAddress(activity: Activity, { host = 'localhost', port, pat
   )
 }
 
+/** Blocks foreign addresses until the activity ends, and refuses an actor's writes through a driver without a gate. */
 export function guardSockets(activity: Activity): void {
   const { patches } = activity
   patches.replace<Method<Socket>>(

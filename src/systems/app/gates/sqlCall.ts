@@ -1,4 +1,7 @@
-/** Turns a statement of PostgreSQL or MySQL into a call. An autocommit write takes two steps, because it isn't atomic. */
+/**
+ * Turns a statement of PostgreSQL or MySQL into a call. A write outside a transaction takes two moves, because another
+ * request can run between the statement and its commit. We imitate that by wrapping it in BEGIN and COMMIT.
+ */
 import { describeCommand } from '../../../core/app/replay/describeCall.ts'
 import type { CallResult } from '../../../core/base/app/race.ts'
 import type { Call, Reply, Session, Settled } from '../runtime/call.ts'
@@ -13,8 +16,9 @@ export interface Statement {
   readonly text: string
   /** The values of `$1`, `$2` and so on. */
   readonly values: readonly unknown[]
-  /** Finds the names of the database's own functions that may write. */
+  /** Matches a call of one of the database's own functions that may write. */
   readonly writers: RegExp | null
+  /** Sends it through the real driver. */
   run(): Promise<Settled>
   describe(settled: Settled, isCommit: boolean): CallResult
   isMistake(error: unknown): boolean
@@ -36,6 +40,7 @@ const ROUTINE =
   /^(?:(?:SET|SHOW)\b[^;]*;?\s*)+$|^SELECT (?:1|(?:\* FROM )?(?:version|current_schema|current_database)\(\))(?: AS \S+)?;?$|^(?:SELECT|WITH)\b.*\bFROM pg_type\b/is
 const SERVER_CLOCK = /\b(?:(?:now|sysdate|\w+_timestamp)\s*\(|current_timestamp\b|localtimestamp\b)/i
 
+/** Classifies a statement by its text, without parsing or sending it. */
 export function makeSqlCall(session: SqlSession, statement: Statement): Call {
   const { server } = session
   const described = describeCommand({ kind: 'postgres', name: server.name }, [
@@ -89,13 +94,14 @@ export function makeSqlCall(session: SqlSession, statement: Statement): Call {
   }
 }
 
-/** An ORM may ask for each row as an array. */
+/** Turns rows that an ORM has requested as arrays into objects, for the trace. */
 export function nameColumns(rows: readonly object[], fields: readonly (Field | undefined)[]): object[] {
   return rows.map((row) =>
     Array.isArray(row) ? Object.fromEntries(row.map((value, i) => [fields[i]?.name ?? i, value])) : row,
   )
 }
 
+/** Guesses whether a statement compares the server's time, by looking for a comparison operator anywhere in it. */
 function classifyClock(sql: string): 'reads' | 'compares' {
   return /[<>]|\bBETWEEN\b/i.test(sql.replace(/[-#]>>?|<>|=>|@>|<@/g, '')) ? 'compares' : 'reads'
 }

@@ -2,7 +2,7 @@
 import type { Server } from '../runtime/call.ts'
 
 export interface SqlServer extends Server {
-  /** Finds the names of the database's own functions that may write. */
+  /** Matches a call of one of the database's own functions that may write. */
   readonly writers: RegExp | null
   /** Tells it about a statement that may write. */
   noteWrite?(sql: string): void
@@ -10,6 +10,7 @@ export interface SqlServer extends Server {
   cancel(connection: number): Promise<void>
 }
 
+/** Returns a pattern that matches a call of any of these SQL functions, or null if there are none. */
 export function matchAnyName(names: readonly string[]): RegExp | null {
   const words = names.map((name) => name.replace(/\W/g, '.'))
   return names.length === 0 ? null : new RegExp(`\\b(?:${words.join('|')})\\b["\`]?\\s*\\(`, 'i')

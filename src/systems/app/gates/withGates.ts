@@ -6,16 +6,20 @@ import { virtualizeTime } from '../runtime/virtualTime.ts'
 import { installGates } from './installGates.ts'
 import { guardSockets } from './socketGuard.ts'
 
+/** The end of the queue of turns. It never rejects. */
 let previous: Promise<unknown> = Promise.resolve()
 
-/** Runs the work after all that was queued before it. Even starting a server must wait, because the guard would block it. */
+/**
+ * Runs the work as the checker, once all earlier turns have ended. Turns must not overlap, because the gates patch the
+ * whole process. Even starting a server needs one, since another check's guard would block its connections.
+ */
 export function takeTurn<Result>(work: () => Promise<Result>): Promise<Result> {
   const result = previous.then(() => keepAlive(runAsChecker(work)))
   previous = result.catch(() => {})
   return result
 }
 
-/** Call this in a turn. */
+/** Call this inside `takeTurn`. Every patch is undone when the work settles. */
 export async function withGates<Result>(activity: Activity, work: () => Promise<Result>): Promise<Result> {
   setActivity(activity)
   try {

@@ -9,12 +9,14 @@ import type { Timer, TimerRequest } from '../runtime/timer.ts'
 import { History } from './history.ts'
 import type { Copy } from './subject.ts'
 
+/** The memory and the connections that a crash destroys. Its actors all run the same copy of the application. */
 export class Process implements AppProcess {
   state: AppProcess['state'] = 'running'
+  /** Null until `Processes.load` begins to load the copy. */
   copy: Promise<Copy> | null = null
   /** The copy, once it has loaded. */
   loaded: Copy | null = null
-  /** Whether the current step has resumed any of its code. */
+  /** Cleared before each move, and set when we start an actor, deliver a reply or fire a timer in this process. */
   isResumed = false
 
   constructor(
@@ -25,7 +27,7 @@ export class Process implements AppProcess {
   ) {}
 }
 
-/** The parts of a run that serve an actor's code. */
+/** Connects an actor to the call table and the clock of its run. `Actors` implements it. */
 export interface ActorHooks {
   hold(actor: Actor, call: Call): Promise<unknown>
   startTimer(actor: Actor, request: TimerRequest): Timer
@@ -35,29 +37,32 @@ export interface ActorHooks {
   noteError(actor: Actor, error: unknown): void
 }
 
+/** The number of values that the seeded `Math.random()` can return. */
 const FRACTIONS = 2 ** 32
 
+/** An actor is also the `Caller` of its code, so the gates and the virtual timers reach the run through it. */
 export class Actor implements Caller {
   readonly role = 'actor'
   readonly history = new History()
   borrowing = 0
-  /** A `waiting` request hasn't started, and a `waiting` worker is between two rounds. */
+  /** A `waiting` request hasn't started, and a `waiting` worker is between rounds. A retry is a new actor. */
   status: 'waiting' | 'running' | 'done' = 'waiting'
-  /** Its number of history entries when something last happened that could end its polling. */
+  /** The length of its history when the run last made progress. Set by `Scheduler.noteProgress`. */
   quietSince = 0
-  /** Its latest calls. They tell whether an idle worker is waiting for a time. */
+  /** The latest answered calls of its current or last round. They show whether it is waiting for time to pass. */
   recentCalls: { readonly call: Call; readonly text: string; readonly place: SourceLine | null }[] = []
-  /** Runs its code, or its next round. */
+  /** Starts a request, or a worker's next round. `Actors` assigns this and `abort` when it creates the actor. */
   begin: () => void = () => {}
-  /** Ends it with the error of a crash. */
+  /** Reacts to a crash: a request fails or is retried, a service fails its caller's call, and a worker restarts. */
   abort: (error: Error) => void = () => {}
   private readonly random: ReturnType<typeof randomStream>
 
   constructor(
     readonly name: string,
+    /** A `background` actor owns the timers and calls that a copy starts while it loads. It is always `done`. */
     readonly kind: 'setup' | 'request' | 'worker' | 'service' | 'background',
     readonly process: Process,
-    /** Tells it apart from earlier actors of its name. */
+    /** Seeds its `Math.random()`, so that a retry draws other values than the first attempt. */
     number: number,
     private readonly hooks: ActorHooks,
   ) {
@@ -69,11 +74,12 @@ export class Actor implements Caller {
     return findRootActor(this.name)
   }
 
-  /** Whether the run can't end before it does. */
+  /** Whether the phase must wait for it to finish. A worker may run forever, so it is never awaited. */
   get isAwaited(): boolean {
     return this.status === 'running' && this.kind !== 'worker'
   }
 
+  /** Whether it has polled in vain for so long that it no longer keeps the phase from ending. */
   get isIdle(): boolean {
     return !this.isAwaited && this.history.isIdle(this.history.length - this.quietSince)
   }

@@ -1,4 +1,4 @@
-/** Loads the copies of the application, and starts, retries, crashes and ends their actors. */
+/** Creates the actors of a run, and starts, retries, crashes and ends them. */
 
 import { formatValue } from '../../../core/app/process/formatValue.ts'
 import { Refusal } from '../../../core/app/refusal.ts'
@@ -17,14 +17,15 @@ import type { RunState } from './runState.ts'
 import type { Copy } from './subject.ts'
 
 export class Actors {
-  /** In the order in which a search tries them. */
+  /** Every actor so far, finished or not, in the order in which the scheduler lists their moves. */
   readonly all: Actor[] = []
-  /** What each finished request has returned, or its `Error`. */
+  /** Each finished request's value or `Error`. An attempt that is retried leaves no result. */
   readonly results = new Map<string, unknown>()
-  /** The workers whose last round has thrown, after one that didn't. */
+  /** The workers that get another round because their last one threw. A second failure in a row earns none. */
   readonly retrying = new Set<Actor>()
-  /** A process that has chosen to crash instead of responding. */
+  /** A process that is to crash instead of responding. `Quiescence.reach` crashes it within the same move. */
   pendingCrash: Process | null = null
+  /** The number of times that each request has been retried, up to `clientRetries`. */
   private readonly retries = new Map<string, number>()
   private readonly hooks: ActorHooks
 
@@ -49,7 +50,7 @@ export class Actors {
     }
   }
 
-  /** Adds actors, and loads their copies of the application while nothing else runs. */
+  /** Adds waiting actors, and loads their copies of the application one at a time. It starts none of them. */
   async prepare(kind: 'setup' | 'request' | 'worker', names: readonly string[]): Promise<void> {
     for (const name of names) {
       const { process } = kind === 'worker' ? this.addWorker(name) : this.addRequest(name, kind)
@@ -58,7 +59,10 @@ export class Actors {
     }
   }
 
-  /** The process's code never runs again, not even a `finally`. */
+  /**
+   * Kills a process: its code never runs again, not even a `finally`, and its transactions roll back. Its actors end
+   * last, because their successors may take over its connections.
+   */
   async crash(process: Process): Promise<void> {
     const { run, calls } = this
     const victims = this.all.filter((actor) => actor.process === process && actor.status !== 'done')
@@ -86,7 +90,7 @@ export class Actors {
   private add(name: string, kind: Actor['kind'], process: Process): Actor {
     const actor = new Actor(name, kind, process, this.all.length, this.hooks)
     if (kind === 'background') actor.status = 'done'
-    // A successor takes its predecessor's place in the order.
+    // A retry, a restarted worker or a service is placed right after the other actors of its request or worker.
     const earlier = this.all.findLastIndex((other) => other.root === actor.root)
     this.all.splice(earlier < 0 ? this.all.length : earlier + 1, 0, actor)
     return actor
@@ -126,6 +130,7 @@ export class Actors {
     return actor
   }
 
+  /** Starts an actor that serves a call of an `ownService`, and returns its name. Its result is the call's reply. */
   private serve({ actor: caller, call }: PendingCall, answer: (reply: Reply) => void): string {
     const { server, served } = call
     const isTaken = (name: string): boolean =>
@@ -145,6 +150,7 @@ export class Actors {
     return name
   }
 
+  /** Runs `start` in the actor's async context, and passes its outcome to `finish`, unless the process dies first. */
   private launch(actor: Actor, start: (copy: Copy) => unknown, finish: (settled: Settled) => void): void {
     const { process } = actor
     actor.status = 'running'
@@ -177,13 +183,14 @@ export class Actors {
     this.run.record(actor, next?.place ?? null, { kind: 'crash', call: next?.call.described ?? null })
   }
 
+  /** A request that hadn't started yet moves to a new process, without using up a retry. */
   private endCrashed(actor: Actor): void {
     if (actor.status === 'waiting' && actor.kind === 'request') this.addRequest(actor.name, actor.kind)
     else actor.abort(makeFaultError('ECONNRESET', 'the server crashed'))
     actor.status = 'done'
   }
 
-  /** A request may have done all of its work, and still crash before it responds. */
+  /** Asks the chooser whether an actor that has done its work crashes before responding, and sets `pendingCrash`. */
   private chooseCrashBeforeResponse(actor: Actor): boolean {
     const hasCallAtServer = this.calls
       .listByProcess(actor.process)
@@ -204,6 +211,7 @@ export class Actors {
     this.run.stop('invalid', sentence`setup threw ${data(formatValue(settled.error))}`, place)
   }
 
+  /** Records an error that a worker survives. A pass warns about it, unless a fault may have caused it. */
   private noteWorkerError(actor: Actor, error: unknown): void {
     const { workerErrors } = this.run.context
     const text = quoteValue(error)
@@ -214,7 +222,7 @@ export class Actors {
     if (!hasFault && !workerErrors.has(actor.name)) workerErrors.set(actor.name, text)
   }
 
-  /** A request that always fails with such an error would pass without having been tested. */
+  /** Such an error must stop the check, because a request that always threw it would pass without being tested. */
   private stopOnProgrammingError(error: unknown): void {
     if (!(error instanceof TypeError || error instanceof ReferenceError || error instanceof Refusal)) return
     const text = error instanceof Refusal ? error.localizable : data(`${error.name}: ${messageOf(error)}`)

@@ -1,4 +1,9 @@
-/** Holds each call at the gate until the scheduler sends it, and each reply until its caller may have it. */
+/**
+ * Tracks each call from the moment a gate intercepts it until its caller gets a result.
+ *
+ * The usual path is `hold`, `send`, `complete`, `deliver`. A move calls `send`, and `Quiescence` calls `complete` once
+ * the server has replied. The caller's promise stays pending until `deliver`.
+ */
 import { describeFailure } from '../../../core/app/replay/describeCall.ts'
 import { data, type LocalizableText, sentence } from '../../../core/base/localizableText.ts'
 import type { SourceLine } from '../../../core/base/sourceLine.ts'
@@ -12,32 +17,47 @@ export interface PendingCall {
   readonly call: Call
   readonly actor: Actor
   readonly place: SourceLine | null
-  /** An `uncommitted` write awaits its second step, and an `answered` call only its delivery. */
+  /**
+   * Where it is on its way to the server and back:
+   * - `held`: it waits for a `send` move, and has no effect until then.
+   * - `sent`: it is running or blocked at the server, or `complete` hasn't processed its reply yet.
+   * - `uncommitted`: a write outside a transaction has run, and holds its locks until a `commit` move.
+   * - `answered`: the server has finished, and the reply waits for a `receive` move.
+   */
   state: 'held' | 'sent' | 'uncommitted' | 'answered'
   /** The server's latest reply. It is null while the server works or waits. */
   reply: Reply | null
-  /** Resolves when the reply is there. */
+  /** Resolves when `reply` is set. Null before `send`, and for a call of an `ownService`, which an actor serves. */
   replied: Promise<void> | null
-  /** The index of its `send` event. */
+  /** The index of its `send` event, or -1 if it has none: it is unsent, routine, or part of the setup. */
   sendIndex: number
-  /** The sessions for whose locks it waits. */
+  /** The sessions whose locks it waits for, as `Quiescence` last saw them. Null unless it is known to be blocked. */
   blockers: readonly Session[] | null
-  /** What happens to its reply. A `late` call's sender has given up before it was sent. */
+  /**
+   * What `complete` does with the reply:
+   * - `delivered`: passes it to the caller. This is the default.
+   * - `lost`: discards it, and fails the call with ETIMEDOUT. Set by a `loseReply` move.
+   * - `resent`: discards it, and holds the call again. Set by a `resend` move.
+   * - `late`: discards it, because the caller has already timed out or crashed.
+   */
   fate: 'delivered' | 'lost' | 'resent' | 'late'
+  /** Settles the promise that `hold` has returned, which resumes the application. */
   deliver(settled: Settled): void
 }
 
-/** Beyond this, the application's clock and an SQL server's disagree noticeably. */
+/** Once more virtual time than this has passed, a comparison with SQL's `now()` can no longer be trusted. */
 const MAX_SKEW_MS = 1000
+/** The number of calls that `Actor.recentCalls` keeps in addition to the newest. */
 const RECENT_CALLS = 12
 
 export class CallTable {
-  /** In the order in which they were made. */
+  /** The calls that have been neither delivered nor dropped, oldest first. `isNext` relies on this order. */
   readonly pending: PendingCall[] = []
-  /** The calls of simulated servers that have timed out, and may still arrive. */
+  /** The unsent calls without a session whose callers have timed out or crashed. An `arrive` move may send each. */
   readonly late: PendingCall[] = []
-  /** Starts the actor that serves a call of an `ownService`, and returns its name. */
+  /** Starts the actor that serves a call of an `ownService`, and returns its name. `Actors` assigns this. */
   serve: (pending: PendingCall, answer: (reply: Reply) => void) => string = () => ''
+  /** Numbers the sessions by first use, because the servers' own ids differ between runs. */
   private readonly sessionNames = new Map<Session, string>()
 
   constructor(
@@ -50,6 +70,10 @@ export class CallTable {
     return [...this.sessionNames.keys()]
   }
 
+  /**
+   * Adds a call without sending it, and returns the promise that its caller awaits. A dead process's promise never
+   * settles, and a process that is loading or closing has its calls sent at once.
+   */
   hold(actor: Actor, call: Call): Promise<unknown> {
     const { run } = this
     const { state } = actor.process
@@ -69,7 +93,7 @@ export class CallTable {
     return promise.then(unwrap)
   }
 
-  /** Code that runs although we haven't resumed it would escape the schedule. */
+  /** Stops the check if code runs in a process that this move hasn't resumed, as no schedule could repeat that. */
   requireResumed({ name, process }: Actor): void {
     if (process.isResumed) return
     this.run.stop(
@@ -78,7 +102,7 @@ export class CallTable {
     )
   }
 
-  /** Tells whether no earlier call on its connection is in the way. */
+  /** Tells whether it is first in line on its session, which sends calls in order and delivers replies in order. */
   isNext(pending: PendingCall): boolean {
     const { session } = pending.call
     const isAhead = (other: PendingCall): boolean =>
@@ -90,7 +114,7 @@ export class CallTable {
     return this.pending.filter(({ actor }) => actor.process === process)
   }
 
-  /** Takes a call one step further at its server. */
+  /** Sends a held call, or commits an uncommitted one. It returns at once, and `pending.reply` is set later. */
   send(pending: PendingCall): void {
     const { run } = this
     const { call, actor } = pending
@@ -119,7 +143,7 @@ export class CallTable {
     this.send(late)
   }
 
-  /** Deals with the reply that a call has got. */
+  /** Processes a reply that has arrived: records it, and then acts on the call's `fate`. */
   async complete(pending: PendingCall): Promise<void> {
     const { run } = this
     const { call, actor, place } = pending
@@ -149,13 +173,17 @@ export class CallTable {
     }
   }
 
+  /** Delivers the reply of an `answered` call. */
   receive(pending: PendingCall): void {
     const { actor, place, sendIndex, reply } = pending
     if (sendIndex >= 0) this.run.record(actor, place, { kind: 'receive', sent: sendIndex })
     this.deliver(pending, reply!.settled)
   }
 
-  /** Fails a call with ETIMEDOUT. An SQL connection is lost with it, whereas `ioredis` would reconnect. */
+  /**
+   * Fails a call with ETIMEDOUT, whether or not it has been sent, and releases its session. An SQL connection also
+   * closes, which fails the calls queued on it. A Redis connection stays open, because `ioredis` would reconnect.
+   */
   async timeOut(pending: PendingCall): Promise<void> {
     const { call, actor, place, sendIndex, state } = pending
     const { session, described } = call
@@ -173,6 +201,7 @@ export class CallTable {
     for (const one of lost) this.deliver(one, { error: makeFaultError('ETIMEDOUT', 'the call timed out') })
   }
 
+  /** Makes the server treat a session's client as gone. A rollback appears in the trace under `user`. */
   async release(session: Session, user: Actor): Promise<void> {
     const hadTransaction = await session.release()
     if (session.server.version === null) this.run.noteChange(session.server)
@@ -181,6 +210,7 @@ export class CallTable {
       this.run.record(user, null, { kind: 'disconnect', connection })
   }
 
+  /** Handles a call whose process has crashed. If it has been sent, it finishes, but nobody gets the reply. */
   abandon(pending: PendingCall): void {
     if (pending.state === 'sent') pending.fate = 'late'
     else this.drop(pending)
@@ -198,7 +228,10 @@ export class CallTable {
     pending.deliver(settled)
   }
 
-  /** A reply is a step of its own if other code in its process could run before it. */
+  /**
+   * A reply needs a `receive` move only if other code in its process could run first. Otherwise nobody could observe a
+   * delay, so it is delivered in the move that has produced it.
+   */
   private mayBeOvertaken(pending: PendingCall): boolean {
     const { actor, call } = pending
     const others = this.listByProcess(actor.process).filter(
@@ -233,6 +266,7 @@ export class CallTable {
     })
   }
 
+  /** Adds a reply to the trace, and to the history that shows whether its caller is polling. */
   private recordReply(pending: PendingCall, { result, hasWritten }: Reply): void {
     const { run } = this
     const { call, actor, place, sendIndex: sent } = pending
@@ -246,6 +280,7 @@ export class CallTable {
     actor.recentCalls = [...actor.recentCalls.slice(-RECENT_CALLS), { call, text, place }]
   }
 
+  /** Stops the check if a statement uses the SQL server's clock although virtual time may diverge from it. */
   private requireSameClock({ serverClock, described }: Call): void {
     const isSkewed = serverClock === 'compares' && this.clock.now > MAX_SKEW_MS
     if (serverClock !== undefined && (this.run.check.faults.pauses > 0 || isSkewed))
@@ -260,6 +295,7 @@ export function describeServerClock(verb: string): LocalizableText {
 /** The errors of the faults that we have injected. */
 export const faultErrors = new WeakSet<object>()
 
+/** Creates the error of an injected fault, which `faultErrors` can tell from the application's own errors. */
 export function makeFaultError(code: string, message: string): Error {
   const error = Object.assign(new Error(message), { code })
   faultErrors.add(error)

@@ -1,38 +1,48 @@
-/** Defines the decisions of a run. A schedule is the list of their outcomes. */
+/** The interface between a run, which offers options at each decision, and a search, which picks one of them. */
 
 export type OptionKind =
   /** A request starts, or a worker begins another round. */
   | 'start'
-  /** A call reaches its server, an autocommit write commits, or a reply that was held back reaches its caller. */
+  /** A held call reaches its server. */
   | 'send'
+  /** A write outside a transaction commits. Its statement has run in an earlier `send`. */
   | 'commit'
+  /** A reply that was held back reaches its caller. */
   | 'receive'
-  /** A call of a simulated server takes effect after its sender has given up. */
+  /** A call reaches a simulated server after its sender has timed out or crashed. */
   | 'arrive'
-  /** A sleep ends, or time passes until a timer or a deadline. */
+  /** A sleep ends. The clock first advances to its end, if need be. */
   | 'wake'
+  /** Time passes until a TTL expires, or until a timer that isn't a sleep is due. */
   | 'wait'
-  /** The phase is over. */
+  /** No actor can move, so the phase ends. */
   | 'end'
+  /** PostgreSQL aborts this actor's statement to break a deadlock. */
   | 'victim'
-  /** A `oneOf`, the order of messages, or a request that responds instead of crashing. */
+  /** A choice inside a move: the value of a `oneOf`, the next message, or responding instead of crashing. */
   | 'value'
-  /** A call times out without an effect, or with one. */
+  /** A lost request: the caller gets ETIMEDOUT, and the call hasn't reached its server. */
   | 'timeout'
+  /** A lost reply: the call takes effect, but the caller gets ETIMEDOUT. */
   | 'loseReply'
+  /** A Redis command takes effect, its reply is lost, and `ioredis` will send it again. */
   | 'resend'
+  /** The actor's process dies, just before a call or just before it responds. */
   | 'crash'
+  /** All processes stall while the clock jumps, so a TTL can expire in the middle of a request. */
   | 'pause'
+  /** A queue makes a message available for another delivery. */
   | 'duplicate'
 
+/** A move or a value as a chooser sees it: plain data that can be compared between runs. */
 export interface Option {
   readonly kind: OptionKind
   readonly actor: string | null
-  /** Identifies it without the call's values, which may be random. */
+  /** Tells an actor's options apart. It omits a call's values, which may differ between runs. */
   readonly detail: string
-  /** Whether it interrupts an actor that could have carried on. */
+  /** Whether it counts against the preemption bound, usually because it interrupts an actor that could continue. */
   readonly isPreemption: boolean
-  /** The time that passes. */
+  /** The virtual time that passes in a `wake`, a `wait` or a `pause`. */
   readonly ms?: number
 }
 
@@ -43,11 +53,11 @@ export function isFault({ kind }: Option): boolean {
 }
 
 export interface Chooser {
-  /** Whether the run has reached a state that no earlier one had. */
+  /** False while the run replays an earlier run's decisions, whose states have already been checked. */
   readonly isNew: boolean
   /**
-   * Returns the index of an option. The first is neither a fault nor a preemption. If it `isForced`, the others lead
-   * nowhere new.
+   * Returns the index of an option. Index 0 is the default, which is neither a fault nor a preemption. `isForced` means
+   * that the run is only polling, so a search should take the default without branching.
    */
   choose(options: readonly Option[], isForced: boolean): number
 }

@@ -1,4 +1,4 @@
-/** The virtual time of one run. The application's clock is the real one, plus all the time that the scheduler has let pass. */
+/** The virtual time of one run. The application sees the real clock plus the time that moves have let pass. */
 import type { SourceLine } from '../../../core/base/sourceLine.ts'
 import type { Deadline } from '../runtime/call.ts'
 import { runAs, runAsChecker } from '../runtime/caller.ts'
@@ -7,6 +7,7 @@ import { Timer, type TimerRequest } from '../runtime/timer.ts'
 import type { Actor } from './actor.ts'
 import type { RunState } from './runState.ts'
 
+/** A timer that is due to fire, with the actor and the line that have set it. */
 export interface ActiveTimer {
   readonly timer: Timer
   readonly actor: Actor
@@ -16,9 +17,9 @@ export interface ActiveTimer {
 }
 
 export class Clock {
-  /** The virtual time since the run began. */
+  /** The virtual milliseconds since the run began. Only `advance` changes it. */
   now = 0
-  /** Whether the current step has read the clock, other than in a pool. */
+  /** Whether the current move has read the clock. A pool's reads, while it lends a connection, don't count. */
   isRead = false
   private readonly active = new Map<Timer, ActiveTimer>()
   private lastReading: { readonly actor: Actor; readonly at: number } | null = null
@@ -31,7 +32,7 @@ export class Clock {
     return running.sort((a, b) => a.timer.at - b.timer.at)
   }
 
-  /** In ascending order. */
+  /** The TTLs of all servers' keys, shortest first. */
   get deadlines(): Deadline[] {
     const all = this.run.subject.servers.flatMap((server) => server.listDeadlines?.() ?? [])
     return all.sort((a, b) => a.inMs - b.inMs)
@@ -43,6 +44,7 @@ export class Clock {
       arm: (timer) => {
         const { state } = actor.process
         const ms = Math.max(request.ms, Number(request.isInterval))
+        // A package's timer of at most 1 ms only yields to the event loop, so it is due at once.
         timer.at = this.now + (request.isOwn || request.isInterval || ms > 1 ? ms : 0)
         const isReal = state === 'loading' || state === 'closing'
         const real = isReal ? runAsChecker(() => setRealTimeout(() => timer.fire(), ms)) : null
@@ -63,7 +65,10 @@ export class Clock {
     }
   }
 
-  /** Two actors never read the same millisecond, because whether they did would be chance. */
+  /**
+   * Returns `now`. If another request or worker has read the real clock in this millisecond, this first spins until the
+   * next one, because a tie between their timestamps would depend on chance.
+   */
   readOffset(actor: Actor): number {
     const last = this.lastReading
     while (last !== null && last.actor.root !== actor.root && readRealClock() === last.at);
@@ -77,7 +82,7 @@ export class Clock {
     runAs(actor, () => timer.fire())
   }
 
-  /** Fires the first timer that is due and isn't a step of its own. Returns whether there was one. */
+  /** Fires the first due timer that isn't a sleep, and so needs no move. Returns whether there was one. */
   fireBackgroundTimer(): boolean {
     const due =
       this.active.size > 0 && this.timers.find(({ timer }) => timer.at <= this.now && !timer.isSleep)
@@ -85,6 +90,7 @@ export class Clock {
     return Boolean(due)
   }
 
+  /** Moves the clock forward and expires the keys whose TTL has passed. It fires no timer. */
   async advance(ms: number): Promise<void> {
     const { run } = this
     if (ms <= 0) return

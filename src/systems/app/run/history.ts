@@ -1,16 +1,17 @@
-/** Remembers what an actor has done, to tell when it is only polling. */
+/** Detects that an actor is polling, by looking for a repeating cycle at the end of its calls and sleeps. */
 
+/** The longest cycle that is detected, in calls and sleeps. */
 const MAX_PERIOD = 12
-/** After this many equal rounds, further ones aren't preempted. */
+/** After this many equal rounds of a cycle, the actor counts as polling, and the search stops branching on it. */
 const POLLING_ROUNDS = 3
-/** After this many, a loop is taken for endless, and no longer keeps a run from ending. */
+/** After this many, the loop is assumed to be endless. */
 const IDLE_ROUNDS = 24
 
 const SLEEP = 'sleep'
 
 export class History {
   private readonly entries: string[] = []
-  /** For each period, the number of latest entries that equal the one a period earlier. */
+  /** `repeats[p]` is the number of consecutive latest entries that each equal the entry `p` places earlier. */
   private readonly repeats: number[] = Array(MAX_PERIOD + 1).fill(0)
 
   get latest(): string {
@@ -22,7 +23,7 @@ export class History {
     return this.hasRounds(POLLING_ROUNDS)
   }
 
-  /** `steps` is the number of its latest steps during which nothing else has happened. */
+  /** Whether the loop looks endless, and the last `steps` entries, made since any progress, exceed two rounds. */
   isIdle(steps: number): boolean {
     return this.hasRounds(IDLE_ROUNDS) && steps > 2 * this.findPeriod(IDLE_ROUNDS)
   }
@@ -35,7 +36,7 @@ export class History {
     this.add(SLEEP)
   }
 
-  /** Times and ids differ in every round. */
+  /** Masks timestamps and ids, which differ in every round. A write or a failure isn't repeatable, and ends a cycle. */
   addCall(text: string, isRepeatable: boolean): void {
     this.add(text.replace(/[\w.:…-]*\d[\w.:-]{7,}|…\w{4}/g, '#'))
     if (!isRepeatable) this.repeats.fill(0)
@@ -51,6 +52,7 @@ export class History {
     return this.findPeriod(rounds) > 0
   }
 
+  /** Returns the length of the shortest cycle that has just occurred `rounds` times in a row, or -1. */
   private findPeriod(rounds: number): number {
     return this.repeats.findIndex((count, period) => period > 0 && count >= (rounds - 1) * period)
   }

@@ -1,4 +1,4 @@
-/** Evaluates invariants between two steps, on connections of their own, which see only committed data. */
+/** Evaluates invariants between two moves, on connections of their own, which see only committed data. */
 
 import { isProbed } from '../../../core/app/process/clients/sendCall.ts'
 import { formatValue } from '../../../core/app/process/formatValue.ts'
@@ -16,20 +16,23 @@ import type { Processes } from './processes.ts'
 import type { Copy } from './subject.ts'
 
 export interface InvariantResult {
+  /** Also true if the invariant itself is faulty, because that stops the check and isn't a violation. */
   readonly holds: boolean
+  /** What it has read, which a counterexample shows. */
   readonly readings: readonly Reading[]
   /** Whether it has changed any data, which a later invariant must not see. */
   readonly hasWritten: boolean
 }
 
+/** How long we wait, in real time, for an invariant's copy to load, and then for the invariant to return. */
 const LIMIT_MS = 30_000
 
-/** The calls of one evaluation. */
+/** Sends the calls of one evaluation at once, without scheduling them, and remembers what they read and may write. */
 class InvariantCalls {
   readonly readings = new Map<string, Reading>()
-  /** The data of each server before the first call that may write to it. */
+  /** Each server's fingerprint before the first call that may write to it. */
   readonly before = new Map<Server, Promise<string>>()
-  /** The number of calls that have been answered. */
+  /** The number of answered calls. If it grows after the invariant has returned, an `await` is missing. */
   answers = 0
 
   constructor(private readonly offsetMs: number) {}
@@ -59,6 +62,7 @@ class InvariantCalls {
 }
 
 export class InvariantEvaluator {
+  /** Owns the invariants' connections. The run's first evaluation creates it. */
   private process: Process | undefined
 
   constructor(
@@ -66,7 +70,7 @@ export class InvariantEvaluator {
     private readonly processes: Processes,
   ) {}
 
-  /** A mistake in the invariant stops the check. */
+  /** Runs an invariant on the live data. Call this only while the run is quiescent. */
   async evaluate(name: string): Promise<InvariantResult> {
     const { run, clock } = this.parts
     const calls = new InvariantCalls(clock.now)
@@ -103,6 +107,7 @@ export class InvariantEvaluator {
     }
   }
 
+  /** Returns false, and stops the check, unless the invariant has awaited its calls and returned a boolean. */
   private validate(name: string, settled: Settled | null, hasUnawaitedCall: boolean): boolean {
     const { run } = this.parts
     const mistake = describeMistake(name, settled) ?? (hasUnawaitedCall ? describeMissingAwait(name) : null)
@@ -111,7 +116,7 @@ export class InvariantEvaluator {
     return mistake === null
   }
 
-  /** An invariant of a file may read the variables that the requests share. Otherwise it gets fresh ones. */
+  /** Returns a test's invariants, or else the copy that the requests share, or else a fresh copy. */
   private findCopy(): Copy | Promise<Copy> {
     const { run, actors } = this.parts
     const { subject } = run
@@ -119,6 +124,7 @@ export class InvariantEvaluator {
     return subject.invariants ?? (shared?.state === 'running' ? shared.loaded : null) ?? subject.load()
   }
 
+  /** Builds an invariant's argument: the requests' results by name. It notes each read, and rejects unknown names. */
   private exposeResults(calls: InvariantCalls): object {
     const { run, actors } = this.parts
     const names = [...run.check.requests, ...run.check.afterwards.requests]

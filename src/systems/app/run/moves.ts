@@ -1,6 +1,6 @@
 /**
- * Lists what can happen next in a run. The first move is the ordinary one, which lets the last actor carry on. Any move of
- * another actor is then a preemption.
+ * Lists the moves that concern calls and servers, including their faults. Listing a move changes nothing.
+ * `timeMoves.ts` has the moves that let time pass, and `Scheduler` puts all of them in order.
  */
 import type { RaceCall } from '../../../core/base/app/race.ts'
 import type { Actor } from './actor.ts'
@@ -11,22 +11,26 @@ import type { Clock } from './clock.ts'
 import type { Quiescence } from './quiescence.ts'
 import type { RunState } from './runState.ts'
 
+/** One thing that can happen next. Its `kind`, `detail`, `ms` and `isPreemption` are those of an `Option`. */
 export interface Move {
   readonly kind: Option['kind']
+  /** Null if it belongs to no actor: `wait`, `pause`, `duplicate` and `end`. */
   readonly actor: Actor | null
   readonly detail: string
   /** The call that it concerns. */
   readonly pending?: PendingCall
   readonly ms?: number
-  /** Set if it counts as a preemption even when no actor could carry on. */
+  /** Set if it lets time pass although another move is ready. Choosing it always counts as a preemption. */
   readonly isUnusual?: boolean
+  /** Set by `Scheduler.listMoves`, because it depends on the other moves. */
   readonly isPreemption?: boolean
+  /** Starts the move. Its consequences are complete only once `Quiescence.reach` has returned. */
   take(): Promise<void> | void
 }
 
 type Fault = Pick<Move, 'kind' | 'take'>
 
-/** The parts of one run. */
+/** The objects that make up one run. `playSchedule` creates them afresh for each. */
 export interface RunParts {
   readonly run: RunState
   readonly calls: CallTable
@@ -35,6 +39,7 @@ export interface RunParts {
   readonly quiescence: Quiescence
 }
 
+/** Lists the next `send`, `commit` or `receive` of each pending call that can advance. */
 export function listCallMoves({ calls }: RunParts): Move[] {
   return calls.pending.flatMap((pending): Move | Move[] => {
     const { actor, call, state } = pending
@@ -46,7 +51,7 @@ export function listCallMoves({ calls }: RunParts): Move[] {
   })
 }
 
-/** If statements wait for each other in a cycle, any of them may be aborted. */
+/** If PostgreSQL has a deadlock, lists a move for each statement in the cycle, which aborts that statement. */
 export function listVictims({ calls, quiescence }: RunParts): Move[] {
   const waiting = calls.pending.filter(
     ({ blockers, call }) => blockers !== null && !call.server.choosesVictim,
@@ -71,6 +76,7 @@ export function listVictims({ calls, quiescence }: RunParts): Move[] {
   }))
 }
 
+/** Lists a move for each late call, which finally sends it. A run may also end without taking it. */
 export function listArrivals({ calls }: RunParts): Move[] {
   return calls.late.map((pending) => ({
     kind: 'arrive',
@@ -80,13 +86,17 @@ export function listArrivals({ calls }: RunParts): Move[] {
   }))
 }
 
-/** Lists the faults that can strike instead of a move. */
+/**
+ * Lists the faults that can happen instead of a `send` or a `commit`, within the check's budget. Other moves have none,
+ * and neither has a consumer's wait for a message.
+ */
 export function listFaults(parts: RunParts, { pending, detail }: Move): Move[] {
   if (pending === undefined || pending.state === 'answered' || pending.call.isReady) return []
   const faults = [...listCrashes(parts, pending), ...listTimeouts(parts, pending)]
   return faults.map((fault) => ({ ...fault, actor: pending.actor, detail, pending }))
 }
 
+/** A process can crash just before an actor's next call, unless it has a statement running or about to commit. */
 function listCrashes({ calls, actors }: RunParts, pending: PendingCall): Fault[] {
   const { actor } = pending
   const own = calls.listByProcess(actor.process)
@@ -98,6 +108,7 @@ function listCrashes({ calls, actors }: RunParts, pending: PendingCall): Fault[]
   return [{ kind: 'crash', take: () => actors.crash(actor.process) }]
 }
 
+/** Lists the ways in which the network can fail a call. Each counts against `faults.timeouts`. */
 function listTimeouts({ run, calls }: RunParts, pending: PendingCall): Fault[] {
   const { call, state } = pending
   if (!run.allows('timeouts') || run.check.mayTimeOut?.includes(call.server.name) === false) return []
@@ -116,6 +127,8 @@ function listTimeouts({ run, calls }: RunParts, pending: PendingCall): Fault[] {
 
   const faults: Fault[] = []
   if (state === 'held') faults.push({ kind: 'timeout', take: loseRequest })
+  // Without a session, the caller times out first, and the call then runs without it. With a session, a lost reply is
+  // worth trying only if the call commits something, because the timeout rolls back everything else.
   if (call.session === null) faults.push({ kind: 'loseReply', take: timeOutThenSend })
   else if (state === 'uncommitted' || call.isDurable())
     faults.push({ kind: 'loseReply', take: () => sendWithFate('lost') })
@@ -129,6 +142,7 @@ function listTimeouts({ run, calls }: RunParts, pending: PendingCall): Fault[] {
   }))
 }
 
+/** Lists a fault for each message that a queue could deliver again, within the check's budget. */
 export function listDuplicates({ run }: RunParts): Move[] {
   if (!run.allows('duplicates')) return []
   return run.subject.servers.flatMap((server) =>
@@ -145,7 +159,7 @@ export function listDuplicates({ run }: RunParts): Move[] {
   )
 }
 
-/** Names a call without its values, and without the names that an ORM numbers. */
+/** Names a call in the same way in every run: without its values, and without the aliases that an ORM numbers. */
 function identifyCall({ verb, isSql, targets }: RaceCall): string {
   return isSql ? `${verb} ${targets.join().replace(/\w*\d\w*/g, '#')}` : verb
 }

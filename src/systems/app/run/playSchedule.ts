@@ -1,4 +1,4 @@
-/** Plays one schedule from the initial data, and judges it. */
+/** Plays one schedule from the initial data, and checks its invariants. `playPhase` has the main loop. */
 import { countFaults } from '../../../core/app/check/faultWords.ts'
 import { NEVER_STUCK, SETUP } from '../../../core/app/check/readCheck.ts'
 import type { Race, Reading } from '../../../core/base/app/race.ts'
@@ -18,22 +18,29 @@ import { DAY_MS, makeWait } from './timeMoves.ts'
 import { watchLines } from './watchLines.ts'
 
 export interface Outcome {
+  /** The trace, with the violation if there is one. */
   readonly race: Race
   readonly results: ReadonlyMap<string, unknown>
-  /** The number of invariants in `atEnd` that have been judged. After one that writes, the rest need another run. */
+  /** How many invariants in `atEnd` have been checked so far. After one that writes, the rest need another run. */
   readonly checkedAtEnd: number
 }
 
 export interface PlayOptions {
+  /** Whether events get their source lines. That is slow, so only the replay of a failure asks for it. */
   readonly withLines?: boolean
-  /** The number of invariants in `atEnd` to leave out. */
+  /** How many invariants in `atEnd` to skip, because an earlier run of this schedule has checked them. */
   readonly checkedAtEnd?: number
 }
 
+/** A run with this many moves is assumed never to end, and the check is inconclusive. */
 const MAX_STEPS = 2000
+/** Matches milliseconds since the epoch, or an ISO date. */
 const TIMESTAMP = /\d{13}|\d{4}-\d\d-\d\d/
 
-/** If the run meets a problem, that is left in the activity. */
+/**
+ * Resets the servers and plays the schedule that `chooser` picks. A problem doesn't make it throw, so test
+ * `context.activity.problem` before trusting the outcome.
+ */
 export async function playSchedule(
   context: CheckContext,
   chooser: Chooser,
@@ -51,7 +58,7 @@ export async function playSchedule(
   }
 }
 
-/** Many applications create their tables when they start, and those belong to the initial data. */
+/** Loads and closes one copy before the initial data is saved, because many applications create tables on startup. */
 export async function loadOnce(context: CheckContext): Promise<void> {
   if (context.subject.isKept) return
   const player = new SchedulePlayer(new RunState(context, { isNew: false, choose: () => 0 }), 0)
@@ -59,8 +66,9 @@ export async function loadOnce(context: CheckContext): Promise<void> {
   await player.end()
 }
 
+/** Restores the initial data of every server that may have lost it. */
 export async function resetServers({ dirtyServers, subject }: CheckContext): Promise<void> {
-  // A key's TTL runs out in real time.
+  // A server with a TTL is reset even if nobody has used it, because the TTL also runs out in real time.
   const stale = subject.servers.filter(
     (server) => dirtyServers.has(server) || server.listDeadlines?.().length,
   )
@@ -100,7 +108,7 @@ class SchedulePlayer {
     return { race, results: new Map(actors.results), checkedAtEnd: this.checkedAtEnd }
   }
 
-  /** Frees every lock and connection. An application that is kept must first get to the end of its requests. */
+  /** Frees every lock and connection. A kept application first finishes its requests, as the next run reuses it. */
   async end(): Promise<void> {
     const { run, actors, quiescence } = this.parts
     while (run.subject.isKept && !run.isStopped && run.step < 2 * MAX_STEPS) {
@@ -112,7 +120,10 @@ class SchedulePlayer {
     await this.processes.closeAll((process) => actors.all.find((actor) => actor.process === process)!)
   }
 
-  /** Returns the run's record if it ends within the phase. */
+  /**
+   * Adds the phase's actors, and takes moves until none is left. Returns the trace if a violation or a problem ends the
+   * run, and null if the run can go on. Without arguments, it continues the current phase.
+   */
   private async playPhase(
     phase = this.parts.run.phase,
     requests: readonly string[] = [],
@@ -144,6 +155,7 @@ class SchedulePlayer {
     return this.conclude(null)
   }
 
+  /** Checks the invariants in `always`, unless nothing has changed or an earlier run has checked this state. */
   private async checkAlways(): Promise<Race | null> {
     const { run } = this.parts
     if (!run.hasChanged || !run.chooser.isNew) return null
@@ -159,6 +171,10 @@ class SchedulePlayer {
     return null
   }
 
+  /**
+   * Call this when no move is left. An unfinished request or a blocked statement violates `NEVER_STUCK`, but only if
+   * shared memory, a pool, polling or a lock explains a wait. Otherwise the check is inconclusive.
+   */
   private async checkStuck(): Promise<Race | null> {
     const { run, actors, calls, quiescence } = this.parts
     const findCall = (actor: Actor) =>
@@ -182,7 +198,10 @@ class SchedulePlayer {
     return this.conclude(NEVER_STUCK)
   }
 
-  /** A worker may be waiting for a lease to end. So a violation counts only if a day later, the workers still do nothing. */
+  /**
+   * Checks the invariants in `atEnd`. A worker might still repair a violation once a lease has expired. So if a worker
+   * has recently looked at a time or a TTL, a day passes and the workers run again before the violation counts.
+   */
   private async checkFinalState(): Promise<Race> {
     const { run, actors, clock } = this.parts
     const first = this.checkedAtEnd
@@ -215,6 +234,7 @@ class SchedulePlayer {
     return this.conclude(null)
   }
 
+  /** Stops the check if an actor may be waiting for SQL's `now()` to advance, which virtual time can't bring about. */
   private requireMovableClock(actors: readonly Actor[]): void {
     const waiting = actors
       .flatMap(({ recentCalls }) => recentCalls)
@@ -223,6 +243,7 @@ class SchedulePlayer {
       this.parts.run.stop('unsupported', describeServerClock(waiting.call.described.verb), waiting.place)
   }
 
+  /** Returns the finished trace. `invariant` names the violated one, and is ignored if the check has been stopped. */
   private conclude(invariant: string | null, readings: readonly Reading[] = []): Race {
     const { run, clock } = this.parts
     run.context.isTimed ||= clock.deadlines.length > 0

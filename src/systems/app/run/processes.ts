@@ -1,4 +1,4 @@
-/** Gives each request and worker of a run its copy of the application, and disposes of the copies afterwards. */
+/** Creates the processes of a run, loads a copy of the application into each, and disposes of them afterwards. */
 import { formatValue } from '../../../core/app/process/formatValue.ts'
 import { Refusal } from '../../../core/app/refusal.ts'
 import { data, sentence } from '../../../core/base/localizableText.ts'
@@ -12,11 +12,13 @@ import type { Clock } from './clock.ts'
 import type { RunState } from './runState.ts'
 import type { Copy } from './subject.ts'
 
-/** A `close` that waits for a leaked connection never returns. We close the connections ourselves anyway. */
+/** How long the application's `close` may take. It hangs on a leaked connection, which we then close ourselves. */
 const CLOSE_MS = 200
 
 export class Processes {
+  /** The processes that haven't been discarded. */
   readonly all: Process[] = []
+  /** The latest process of each group, which may be dead. */
   private readonly shared = new Map<string, Process>()
 
   constructor(
@@ -24,7 +26,10 @@ export class Processes {
     private readonly clock: Clock,
   ) {}
 
-  /** Under `processes: 'one'`, the actors of a `group` share a process. The requests' group is the empty string. */
+  /**
+   * Returns a new process for an actor, or under `processes: 'one'`, the live process of its group. The group is the
+   * empty string for a request, the service's name for a service, and null for a worker, which never shares.
+   */
   assign(name: string, group: string | null): Process {
     const { context, check } = this.run
     const isShared = group !== null && check.processes === 'one'
@@ -35,6 +40,7 @@ export class Processes {
     return process
   }
 
+  /** Creates a process without loading it. With `isKept`, it has the same connections in every run. */
   add(name: string, isShared: boolean, isKept: boolean): Process {
     const { keptConnections, spareConnections } = this.run.context
     if (isKept && !keptConnections.has(name)) keptConnections.set(name, new Connections(false))
@@ -46,7 +52,7 @@ export class Processes {
     return process
   }
 
-  /** The caller's context decides whether the calls that it makes while loading are scheduled. */
+  /** Loads the process's copy, once. A failure stops the check, unless an injected timeout may have caused it. */
   load(process: Process): Promise<Copy> {
     const { run } = this
     process.copy ??= (async () => run.subject.load())().then(
@@ -82,6 +88,7 @@ export class Processes {
     process.isResumed = true
   }
 
+  /** Marks a process as dead. Its own connections become spares if they are reusable, and are closed otherwise. */
   discard(process: Process): void {
     const { connections } = process
     process.state = 'dead'
@@ -91,7 +98,10 @@ export class Processes {
     else connections.close()
   }
 
-  /** Call this once no statement is running. `findCaller` returns the context in which a process closes. */
+  /**
+   * Releases all locks, calls each copy's `close` in the context that `findCaller` returns, and discards every process.
+   * Call this once no statement is running.
+   */
   async closeAll(findCaller: (process: Process) => Caller): Promise<void> {
     const { run } = this
     for (const process of this.all) process.state = 'closing'

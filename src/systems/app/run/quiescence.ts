@@ -1,4 +1,7 @@
-/** Waits after each step, until every server has answered or waits for a lock, and all of the application's code waits for us. */
+/**
+ * Waits after each move until nothing more can happen without another one: every statement has finished or is blocked
+ * on a lock, and all of the application's code is waiting for us. This is what makes a schedule repeatable.
+ */
 import { data, sentence } from '../../../core/base/localizableText.ts'
 import type { Server, Session } from '../runtime/call.ts'
 import { LIMIT_MS } from '../runtime/jobs.ts'
@@ -9,15 +12,17 @@ import type { CallTable, PendingCall } from './callTable.ts'
 import type { Clock } from './clock.ts'
 import type { RunState } from './runState.ts'
 
-/** A statement has this long to finish before we ask whether it waits. That only saves questions. */
-const POLL_AFTER_MS = { first: 2, most: 50 }
-/** An actor that is nowhere to be seen has this long to appear. It may be in native code, or wait for an ORM's pool. */
+/** How long we wait for a reply before asking the server whether the statement is blocked. It affects only speed. */
+const ASK_AFTER_MS = { first: 2, most: 50 }
+/** How long a missing actor has to reappear. It may be in native code, or waiting for an ORM's own pool. */
 const APPEAR_MS = 1000
+/** If this many timers fire in a row without a move, the application is assumed never to come to rest. */
 const MAX_BACKGROUND_TIMERS = 10_000
 
 export class Quiescence {
-  /** The waiting statements whose server processes are suspended, each with the function that resumes it. */
+  /** The blocked statements whose PostgreSQL backends are suspended, each with the function that resumes it. */
   private readonly suspended = new Map<PendingCall, () => void>()
+  /** The actors whose current wait for a pooled connection is already in the trace. */
   private readonly poolWaiters = new Set<Actor>()
 
   constructor(
@@ -27,7 +32,10 @@ export class Quiescence {
     private readonly clock: Clock,
   ) {}
 
-  /** Waiters that one step wakes would race inside the server, so they are resumed one at a time. Call this before the step. */
+  /**
+   * Call this before a move. If it unblocked several statements at once, they would race inside the server. So their
+   * backends are suspended, and `waitForServers` resumes them one at a time.
+   */
   suspendWaiters(): void {
     const waiters = this.listOpen().filter(({ call }) => call.session?.suspend !== undefined)
     if (waiters.length > 1) for (const one of waiters) this.suspended.set(one, one.call.session!.suspend!())
@@ -38,6 +46,10 @@ export class Quiescence {
     this.suspended.delete(pending)
   }
 
+  /**
+   * Returns once the run is quiescent or stopped. Each pass of the loop waits for the servers, handles at most one
+   * event that needs no decision, and lets the application react to it.
+   */
   async reach(): Promise<void> {
     const { calls, actors, run } = this
     let hasWaitedForCode = false
@@ -57,15 +69,16 @@ export class Quiescence {
     this.recordPoolWaits()
   }
 
-  /** Gives the awaited actors one more chance, before they count as stuck. */
+  /** Gives the actors that seem to be stuck one more chance to move, in case they are only slow. */
   async confirmStuck(): Promise<void> {
     await waitAtMost(APPEAR_MS)
     await this.reach()
   }
 
-  /** Makes all running statements fail, without telling their callers. */
+  /** Cancels the statements that are still at a server when the run ends. Their callers never get the errors. */
   async cancelAll(): Promise<void> {
     this.resumeAll()
+    // A cancellation is lost if it arrives before the statement has started, so repeat it every 100 ms.
     for (const pending of this.listOpen())
       while (pending.reply === null) {
         await pending.call.session?.cancel?.(false)
@@ -77,11 +90,13 @@ export class Quiescence {
     for (const pending of [...this.suspended.keys()]) this.resume(pending)
   }
 
+  /** Finds a reply to process. A call that wasn't blocked goes first, because it is what has unblocked the others. */
   private findAnswered(): PendingCall | undefined {
     const answered = this.calls.pending.filter(({ state, reply }) => state === 'sent' && reply !== null)
     return answered.find(({ blockers }) => blockers === null) ?? answered[0]
   }
 
+  /** Finds a held call of a driver's or an ORM's housekeeping, which is sent without a move. */
   private findRoutine(): PendingCall | undefined {
     const { calls } = this
     return calls.pending.find((one) => one.call.isRoutine && one.state === 'held' && calls.isNext(one))
@@ -93,18 +108,21 @@ export class Quiescence {
     return !hasCall && this.actors.pendingCrash === null && this.listMissing().length === 0
   }
 
+  /** Lists the calls that a server has received and not yet answered, apart from those of an `ownService`. */
   private listOpen(): PendingCall[] {
     return this.calls.pending.filter(({ state, reply, replied }) => state === 'sent' && !reply && replied)
   }
 
+  /** Returns once every open call has a reply or is blocked on a lock, and no backend is suspended. */
   private async waitForServers(): Promise<void> {
     const limit = readRealClock() + LIMIT_MS
-    let polls = 0
+    let asks = 0
     for (;;) {
       const open = this.listOpen().filter((one) => !this.suspended.has(one))
-      const mayFinish = open.some(({ blockers }) => polls > 0 || blockers === null)
-      if (mayFinish && (await this.waitForReply(open, polls))) {
-        polls = 0
+      // If all of them were blocked before this move, they probably still are, so ask without waiting first.
+      const mayFinish = open.some(({ blockers }) => asks > 0 || blockers === null)
+      if (mayFinish && (await this.waitForReply(open, asks))) {
+        asks = 0
       } else if (await this.areAllBlocked(open)) {
         const [next] = this.suspended.keys()
         if (next === undefined) return
@@ -113,13 +131,14 @@ export class Quiescence {
         const { call, place } = open[0]!
         const text = sentence`${data(call.described.verb)} neither finishes nor waits for a lock`
         return this.run.stop('unsupported', text, place)
-      } else polls++
+      } else asks++
     }
   }
 
-  private waitForReply(open: readonly PendingCall[], polls: number): Promise<boolean> {
-    const { first, most } = POLL_AFTER_MS
-    const ms = this.mayBeBlocked(open) ? Math.min(first * 2 ** polls, most) : most
+  /** Returns whether any of the calls gets a reply before it is time to ask the server whether they are blocked. */
+  private waitForReply(open: readonly PendingCall[], asks: number): Promise<boolean> {
+    const { first, most } = ASK_AFTER_MS
+    const ms = this.mayBeBlocked(open) ? Math.min(first * 2 ** asks, most) : most
     return waitAtMost(ms, Promise.race(open.map(({ replied }) => replied)))
   }
 
@@ -130,6 +149,7 @@ export class Quiescence {
     return this.calls.sessions.some(isRival)
   }
 
+  /** Asks the servers whether all of the calls are blocked, and if so, updates their `blockers`. True for no calls. */
   private async areAllBlocked(open: readonly PendingCall[]): Promise<boolean> {
     const found = new Map<PendingCall, Session[]>()
     for (const [server, own] of Map.groupBy(open, ({ call }): Server => call.server)) {
@@ -141,6 +161,7 @@ export class Quiescence {
       if (!blockers) return false
       for (const [i, pending] of own.entries()) found.set(pending, blockers[i]!)
     }
+    // A reply may have arrived while we were asking.
     if (open.some(({ reply }) => reply !== null)) return false
     for (const [pending, blockers] of found) {
       if (pending.blockers === null) this.recordBlock(pending, blockers)
@@ -155,6 +176,7 @@ export class Quiescence {
     this.run.record(actor, place, { kind: 'block', sent, holder, written: [] })
   }
 
+  /** Lets the application run until it has no promise callback, background job or due background timer left. */
   private async waitForCode(): Promise<void> {
     const { run } = this
     for (let fired = 0; fired < MAX_BACKGROUND_TIMERS && (await run.jobs.waitUntilDone()); fired++)
@@ -162,7 +184,7 @@ export class Quiescence {
     run.stop('unsupported', sentence`the application keeps working without making a call`, null)
   }
 
-  /** Returns whether anyone has appeared. This is the only wait whose length can affect a schedule. */
+  /** Returns whether a missing actor reappears in time. This is the only wait whose length can affect a schedule. */
   private async waitForMissing(): Promise<boolean> {
     const { knownWaits } = this.run.context
     const missing = this.listMissing()
@@ -177,6 +199,10 @@ export class Quiescence {
     return false
   }
 
+  /**
+   * Lists the running actors that wait for something we can't see: neither a call, nor a sleep, nor a gated pool. Such
+   * an actor may be about to make a call, so the moves can't be listed yet.
+   */
   private listMissing(): Actor[] {
     const { calls, clock, actors, run } = this
     const isVisible = (actor: Actor): boolean =>
@@ -185,7 +211,7 @@ export class Quiescence {
     return actors.all.filter((actor) => {
       if (actor.status !== 'running' || actor.process === actors.pendingCrash) return false
       if (actor.borrowing > 0 || isVisible(actor)) return false
-      // The first actor of a process loads it for the others.
+      // While a process loads, one actor makes its calls, and the others wait for that one.
       if (actor.process.loaded === null)
         return !actors.all.some((other) => other.process === actor.process && isVisible(other))
       return !run.context.knownWaits.has(identifyWait(actor))
@@ -202,6 +228,7 @@ export class Quiescence {
   }
 }
 
+/** Identifies the place where an actor waits, across runs, by its latest call or sleep. */
 function identifyWait({ name, history }: Actor): string {
   return `${name} ${history.latest}`
 }

@@ -1,4 +1,9 @@
-/** Chooses and takes the next move of a run. */
+/**
+ * Lists the moves that a run can make next, lets the chooser pick one, and takes it.
+ *
+ * The first move is the default, which lets the last actor continue if it can. The search bounds the number of
+ * preemptions, so the scheduler also decides which of the other moves count as one.
+ */
 import type { Actor } from './actor.ts'
 import type { Option } from './choice.ts'
 import {
@@ -14,20 +19,23 @@ import { listDueSleeps, listPauses, listTimeMoves, type TimeLimits } from './tim
 
 const END: Move = { kind: 'end', actor: null, detail: '', take() {} }
 
+/** When a worker's latest round began, and the data at that time. */
 interface Round {
-  /** The data at its beginning. */
   readonly fingerprint: string
   readonly step: number
 }
 
 export class Scheduler {
-  /** The time at which the phase began. */
+  /** The virtual time at which the phase began, from which `startWithinMs` counts. */
   private beganAt = 0
+  /** The previous move, or null at the beginning of a phase. */
   private last: Move | null = null
+  /** Maintained by `trackProgress`, for `TimeLimits.fruitlessWaits`. */
   private fruitlessWaits = 0
-  /** The last step that was more than a fruitless poll. */
+  /** The step of the latest `noteProgress`. A worker that hasn't begun a round since then may have work to do. */
   private lastProgress = 0
   private readonly rounds = new Map<Actor, Round>()
+  /** The servers' data before the current move. Only workers need it, so it stays empty without them. */
   private fingerprint = ''
 
   constructor(private readonly parts: RunParts) {}
@@ -38,13 +46,17 @@ export class Scheduler {
     this.noteProgress()
   }
 
-  /** Returns null if the phase is over. With `useDefault`, the chooser isn't asked. */
+  /**
+   * Returns the next move, or null if the phase is over. A deadlock must be broken before anything else can happen.
+   * With `useDefault`, and during the setup, the chooser isn't asked.
+   */
   async chooseMove({ useDefault = false } = {}): Promise<Move | null> {
     const { run, actors } = this.parts
     if (actors.all.some(({ kind }) => kind === 'worker')) this.noteData(await run.fingerprint())
     const victims = listVictims(this.parts)
     const moves = victims.length > 0 ? victims : this.listMoves()
     const first = moves[0]!
+    // Branching between one poll and the next would only multiply equivalent schedules.
     const isRepetition = isPoll(first) && this.last !== null && isPoll(this.last)
     run.context.hasPolled ||= isRepetition && first.kind !== 'wait'
     const index =
@@ -53,6 +65,7 @@ export class Scheduler {
     return move.kind === 'end' ? null : move
   }
 
+  /** Takes a move, and returns once the run is quiescent again or has been stopped. */
   async take(move: Move): Promise<void> {
     const { run, actors, clock, quiescence } = this.parts
     run.step++
@@ -66,7 +79,7 @@ export class Scheduler {
     this.trackProgress(move)
   }
 
-  /** Makes every worker run another round. */
+  /** Notes that a poll might now get another answer, so every worker and polling loop gets another round. */
   noteProgress(): void {
     this.lastProgress = this.parts.run.step
     for (const actor of this.parts.actors.all) actor.quietSince = actor.history.length
@@ -78,12 +91,12 @@ export class Scheduler {
     if (isTime) this.fruitlessWaits++
     if (isPoll(move)) return
     if (!isTime) this.fruitlessWaits = 0
-    // A worker's progress shows in the data.
+    // A worker's ordinary moves are progress only if its round changes the data, which `noteData` detects.
     if (actor?.kind !== 'worker' || !['start', 'send', 'commit', 'receive', 'wake'].includes(kind))
       this.noteProgress()
   }
 
-  /** A round that ends with other data than it began with may have left work for the other workers. */
+  /** Counts it as progress if the last move has ended a worker's round, and the data has changed since it began. */
   private noteData(fingerprint: string): void {
     const { actor } = this.last ?? {}
     this.fingerprint = fingerprint
@@ -91,6 +104,10 @@ export class Scheduler {
     if (round !== undefined && round.fingerprint !== fingerprint) this.noteProgress()
   }
 
+  /**
+   * Lists all moves, with the default first and each move's faults right after it. A fault is a preemption only if the
+   * move that it replaces would be one. The order must be the same in every run, because a prefix stores indexes.
+   */
   private listMoves(): Move[] {
     const { parts } = this
     const enabled = this.listEnabledMoves()
@@ -108,6 +125,7 @@ export class Scheduler {
     return [...ordered.flatMap(withFaults), ...arrivals, ...otherFaults]
   }
 
+  /** Lists the moves of actors and of time, without faults. Polling actors come after the others. Never empty. */
   private listEnabledMoves(): Move[] {
     const { parts } = this
     const { all } = parts.actors
@@ -138,6 +156,10 @@ export class Scheduler {
     }
   }
 
+  /**
+   * Selects the moves that aren't preemptions. If the last actor can continue, that is the only one. Otherwise each
+   * actor's first move is free, but a polling actor must yield to any that isn't polling.
+   */
   private selectFreeMoves(enabled: readonly Move[]): Move[] {
     const continuation = this.findContinuation(enabled)
     if (continuation !== undefined) return [continuation]
@@ -148,7 +170,7 @@ export class Scheduler {
     })
   }
 
-  /** A service carries on for its caller, and the caller for its service. */
+  /** Finds the move that continues the last actor's work without a wait. A caller and its services count as one. */
   private findContinuation(enabled: readonly Move[]): Move | undefined {
     const last = this.last?.actor
     if (!last || last.history.isPolling) return undefined
@@ -158,7 +180,10 @@ export class Scheduler {
     return own.find(({ actor }) => actor === last) ?? own[0]
   }
 
-  /** Nobody can tell whether an actor has started before its first call, unless it shares memory or has read the clock. */
+  /**
+   * Tells whether no other actor may run between the last move, a start, and that actor's first call. This prunes
+   * equivalent schedules: a start is unobservable, unless the actor shares memory or has read the clock.
+   */
   private isAtomicWithStart(next: Move): boolean {
     const { last } = this
     const isPrivate =
@@ -166,7 +191,10 @@ export class Scheduler {
     return last?.kind === 'start' && next.kind === 'send' && next.actor === last.actor && isPrivate
   }
 
-  /** A worker runs again if the data has changed. Before the end, it does if anything else has happened. */
+  /**
+   * Lists the starts of waiting actors. A worker runs again if it is retrying, or if the data has changed since its
+   * last round began. When the phase would otherwise end, any progress since then is reason enough.
+   */
   private listStarts({ isPhaseEnding }: { isPhaseEnding: boolean }): Move[] {
     const { actors } = this.parts
     const hasWork = (actor: Actor): boolean => {
@@ -193,6 +221,7 @@ function isPoll({ kind, actor }: Move): boolean {
   return kind === 'wait' || actor?.history.isPolling === true
 }
 
+/** Tells whether a move is a consumer's `receive` on a queue, which is the only call that has `isReady`. */
 function takesMessage({ kind, pending }: Move): boolean {
   return kind === 'send' && pending!.call.isReady !== undefined
 }

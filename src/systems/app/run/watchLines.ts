@@ -5,7 +5,10 @@ import { getCaller } from '../runtime/caller.ts'
 import { listOwnLines } from '../runtime/stack.ts'
 import type { RunState } from './runState.ts'
 
-/** Each `await` creates a promise while its function is on the stack. Returns the function that stops watching. */
+/**
+ * Replaces `run.locate`, and returns the function that stops watching. Each `await` creates a promise while its
+ * function is on the stack, so a promise hook can remember the latest line of each actor.
+ */
 export function watchLines(run: RunState): () => void {
   const { sources } = run.context.activity
   const latest = new WeakMap<object, { readonly line: SourceLine; readonly callers: string[] }>()
@@ -19,7 +22,7 @@ export function watchLines(run: RunState): () => void {
     const caller = getCaller()
     if (caller?.role !== 'actor') return
     const [line, ...callers] = listOwnLines(sources)
-    // A caller's `await` comes after its callee's, and says less.
+    // When an async function first waits, its callers reach their own `await` next. Keep the innermost line.
     if (line !== undefined && !latest.get(caller)?.callers.includes(formatLine(line)))
       latest.set(caller, { line, callers: callers.map(formatLine) })
   })

@@ -1,4 +1,4 @@
-/** The migration or check that is under way. Only one can be, because the gates and the guard affect the whole process. */
+/** The migration or check that is under way. There is at most one, because the gates patch the whole Node process. */
 import type { PlacedText } from '../../../core/base/app/appResult.ts'
 import { type LocalizableText, sentence } from '../../../core/base/localizableText.ts'
 import type { SourceLine } from '../../../core/base/sourceLine.ts'
@@ -10,15 +10,16 @@ import { listOwnLines, type Sources } from './stack.ts'
 
 /** Stops a check, even if the application catches the error that reports it. */
 export interface Problem extends PlacedText {
-  /** `invalid` is the user's mistake, `unsupported` is our limit, and `inconclusive` ends the search without a verdict. */
+  /** `invalid` is the user's mistake, `unsupported` is our limit, and `inconclusive` means no verdict is possible. */
   readonly kind: 'invalid' | 'unsupported' | 'inconclusive'
 }
 
 export class Activity {
   readonly patches = new Patches()
   readonly jobs = new Jobs()
-  /** The sockets that belong to gated drivers. */
+  /** The sockets that belong to gated drivers. The guard lets their writes through. */
   readonly gatedSockets = new WeakSet<object>()
+  /** The first problem that `stop` was given. Only the search clears it, in order to replay the run. */
   problem: Problem | null = null
 
   constructor(
@@ -28,7 +29,7 @@ export class Activity {
     readonly sources: Sources,
   ) {}
 
-  /** Keeps the first problem. Returns an error for the code that has caused it. */
+  /** Records a problem, unless there already is one. Returns an error that a gate can pass to the application. */
   stop(kind: Problem['kind'], text: LocalizableText, place: SourceLine | null = this.findLine()): Error {
     this.problem ??= { kind, text, place }
     return new Error(text.text)
@@ -41,6 +42,7 @@ export class Activity {
 
 let current: Activity | null = null
 
+/** Returns null outside `withGates`. */
 export function getActivity(): Activity | null {
   return current
 }
@@ -49,12 +51,15 @@ export function setActivity(activity: Activity | null): void {
   current = activity
 }
 
-/** Reports a mistake in the application's code, inside or outside a check. */
+/** Throws for a mistake in the application's code. It also stops the current check, in case the error is caught. */
 export function rejectCode(text: LocalizableText): never {
   throw current?.stop('invalid', text) ?? new Error(text.text)
 }
 
-/** Hands a call to the scheduler, or sends it at once if its caller isn't scheduled. */
+/**
+ * The entry point for every intercepted call. An actor's call is held, and an invariant's is sent at once. So is our
+ * own, and any call outside a check. Any other call can't be scheduled, and stops the check.
+ */
 export function submit(call: Call): Promise<unknown> {
   const caller = getCaller()
   if (caller?.submit !== undefined) return caller.submit(call)
@@ -70,6 +75,7 @@ export function describeStrayCall(text: string): LocalizableText {
   return sentence`no request of this check has made the call ${text}; stop whatever runs in the background, or start it in "app"`
 }
 
+/** Sends a call without scheduling it, and settles as the driver would have. */
 export async function sendAtOnce(call: Call): Promise<unknown> {
   const { settled } = await call.send({ isScheduled: false, choose: () => 0, offsetMs: 0 })
   return unwrap(settled)

@@ -4,15 +4,16 @@ import type { CallResult, RaceCall } from '../../../core/base/app/race.ts'
 /** Returns an index below `count`. A search tries each of them. */
 export type Choose = (count: number) => number
 
+/** A real or simulated server, as a run needs it. It omits the optional members that don't apply to it. */
 export interface Server {
-  /** The name of its variable. */
+  /** The name of the variable that holds its client, such as `db`. */
   readonly name: string
   /** Such as `PostgreSQL 15.18`. Null for a simulated server. */
   readonly version: string | null
   /** Takes its present data as the initial data of every run. */
   save(): Promise<void>
   reset(): Promise<void>
-  /** Identifies its committed data. */
+  /** Returns a string that changes when its committed data does. */
   fingerprint(): Promise<string>
   /** Returns the name of something that a reset has failed to restore, if there is any. */
   findUnrestored?(): Promise<string | null>
@@ -22,11 +23,11 @@ export interface Server {
   listDeadlines?(): readonly Deadline[]
   /** Lets time pass, and returns the keys that have expired. */
   age?(ms: number): Promise<readonly string[]>
-  /** Asks the server for which of the sessions each call waits. Returns null unless all of the calls wait. */
+  /** Returns, for each call, those of `sessions` that block it. Returns null unless all of the calls are blocked. */
   findBlockers?(calls: readonly Call[], sessions: readonly Session[]): Promise<Session[][] | null>
   /** Set if it breaks a deadlock at once, so that we can't choose the victim. */
   readonly choosesVictim?: boolean
-  /** Returns the ways in which it could deliver a message again. */
+  /** Returns a function for each message that it could deliver again, which makes that happen. */
   listRedeliveries?(): readonly (() => void)[]
 }
 
@@ -40,16 +41,16 @@ export interface Session {
   readonly server: Server
   /** The server's number for it. */
   readonly id: number
-  /** The request or worker that has used it last. */
+  /** The actor that last sent a call on it. `CallTable` sets this, so that the trace can name a lock's holder. */
   user: string | null
-  /** Whether it has state, such as a setting, that `release` doesn't clear. */
+  /** Whether it has state that `release` doesn't clear, such as a setting. If so, it never becomes a spare. */
   readonly isTainted: boolean
   readonly isClosed: boolean
   /** False while its statements don't commit by themselves. */
   readonly isAutocommit?: boolean
   /** Whether it has a transaction open, or has asked for a lock that outlasts one. */
   readonly mayHoldLocks: boolean
-  /** Ends its transaction and frees its locks, as the server does when a client is gone. Returns whether it had a transaction. */
+  /** Rolls back and frees its locks as if the client were gone, but stays open. Returns whether it rolled back. */
   release(): Promise<boolean>
   /** Closes it without an `error` event. */
   close(): void
@@ -59,29 +60,33 @@ export interface Session {
   suspend?(): () => void
 }
 
+/** An intercepted statement, command or method call. Nothing reaches the server until `send` is called. */
 export interface Call {
   readonly server: Server
+  /** Null for a call that needs no connection: one to a `fakeApi` or an `ownService`, or a queue's `publish`. */
   readonly session: Session | null
+  /** How it appears in the trace. */
   readonly described: RaceCall
   /** Whether it is known to change nothing. */
   readonly isRead: boolean
-  /** Whether it only sets up its connection, and so needs no step of its own. */
+  /** Whether it is a driver's or an ORM's housekeeping, such as `SET` or `PING`, which is sent without a move. */
   readonly isRoutine?: boolean
   /** Whether its client would send it again after losing the reply. */
   readonly mayResend?: boolean
   /** How it uses the clock of an SQL server, which we can't move. */
   readonly serverClock?: 'reads' | 'compares' | undefined
-  /** Whether sending it now would commit something in a single step. */
+  /** Whether sending it now would commit something in a single move, as `COMMIT` or a Redis write does. */
   isDurable(): boolean
-  /** Whether it can be sent. A queue's `receive` waits for a message. */
+  /** Whether it can be sent now. Only a queue's `receive` has this method, because it waits for a message. */
   isReady?(): boolean
-  /** Never rejects. Only a scheduled call may be split into two steps. */
+  /** Performs the call. A server's error is part of the reply, so a rejection means that the check can't go on. */
   send(options: SendOptions): Promise<Reply>
   /** Set for a call of an `ownService`, which another copy of the application serves. */
   readonly served?: { readonly method: string; readonly args: readonly unknown[] }
 }
 
 export interface SendOptions {
+  /** Whether a move is sending it. Only then may the reply have a `commit`, which takes a second move. */
   readonly isScheduled: boolean
   readonly choose: Choose
   /** How far the application's clock is ahead. */
@@ -91,18 +96,20 @@ export interface SendOptions {
 export type Settled = { readonly value: unknown } | { readonly error: unknown }
 
 export interface Reply {
+  /** What the caller gets. `result` describes the same outcome for the trace. */
   readonly settled: Settled
   readonly result: CallResult
   /** Whether it is known to have changed something. */
   readonly hasWritten?: boolean
   /** Whether its error means that the call could never succeed, as with a misspelled column. */
   readonly isMistake?: boolean
-  /** Whether it came from a cache that later runs will find filled, such as Redis's cache of scripts. */
+  /** Whether it has missed a cache that later runs will find filled, such as Redis's cache of scripts. */
   readonly isColdStart?: boolean
-  /** The second step of an autocommit write. The client gets no reply before it. */
+  /** Set if a write outside a transaction has yet to commit. The caller gets the reply that this returns. */
   commit?(): Promise<Reply>
 }
 
+/** Captures a promise's outcome as a value, so the result never rejects. */
 export function settle(promise: Promise<unknown>): Promise<Settled> {
   return promise.then(
     (value) => ({ value }),
@@ -110,6 +117,7 @@ export function settle(promise: Promise<unknown>): Promise<Settled> {
   )
 }
 
+/** The inverse of `settle`: returns the value, or throws the error. */
 export function unwrap(settled: Settled): unknown {
   if ('error' in settled) throw settled.error
   return settled.value

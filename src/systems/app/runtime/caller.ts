@@ -1,4 +1,4 @@
-/** Tells who is running. Node's async context follows a request through its driver, its pool and its ORM. */
+/** Tracks whose code is running. Node's async context follows a request through its ORM, its pool and its driver. */
 import { AsyncLocalStorage } from 'node:async_hooks'
 import type { Reading } from '../../../core/base/app/race.ts'
 import type { Call, Choose } from './call.ts'
@@ -12,12 +12,17 @@ export interface AppProcess {
   readonly connections: Connections
 }
 
-/** A caller without `submit` reaches the servers directly, and one without `startTimer` has real timers. */
+/**
+ * The owner of the running code. The patched drivers and globals delegate to it. Without `startTimer` it has real
+ * timers, without `readOffset` the real clock, and without `drawFraction` the real `Math.random()`.
+ */
 export interface Caller {
+  /** The `checker` is our own code, and `api` is a method of a `fakeApi`. */
   readonly role: 'checker' | 'migration' | 'actor' | 'invariant' | 'api'
   readonly process?: AppProcess
+  /** Picks the value of a `oneOf`. Only an `api` has it. */
   readonly choose?: Choose
-  /** The number of connections that it has asked a pool for, and not yet got. */
+  /** The number of connections that it is waiting to get from a pool. `gatePool` keeps the count. */
   borrowing?: number
   submit?(call: Call): Promise<unknown>
   startTimer?(request: TimerRequest): Timer
@@ -39,11 +44,12 @@ export function getCaller(): Caller | undefined {
   return callers.getStore()
 }
 
+/** Makes `caller` the result of `getCaller` in `work`, and in every callback and promise that `work` starts. */
 export function runAs<Result>(caller: Caller, work: () => Result): Result {
   return callers.run(caller, work)
 }
 
-/** The gates let the checker's own calls through. */
+/** Runs our own code, whose calls the gates pass straight to the driver. */
 export function runAsChecker<Result>(work: () => Result): Result {
   return callers.run(CHECKER, work)
 }

@@ -5,7 +5,7 @@ import type { Session } from './call.ts'
 /** A pool or a client that we have created for the application. */
 export interface Loan<Client = unknown> {
   readonly client: Client
-  /** Returns the number of its open connections, or null if the application has left a trace in it. */
+  /** Returns the number of its connections, or null if it can't be reused, as when one of them is still in use. */
   countIdle(): number | null
   end(): void
 }
@@ -17,12 +17,13 @@ export class Connections {
   /** If they aren't `isExclusive`, code outside the check may use them too, so we never close them. */
   constructor(readonly isExclusive: boolean) {}
 
+  /** Returns this copy's client for the server that `key` identifies, and creates it on first use. */
   borrow<Client>(key: unknown, create: () => Loan<Client>): Client {
     if (!this.loans.has(key)) this.loans.set(key, create())
     return this.loans.get(key)!.client as Client
   }
 
-  /** Whether the next run may have them, which saves it from connecting. That requires all of them to be ours, and idle. */
+  /** Whether another process may take them over: all must belong to our loans, and be idle, open and untainted. */
   get isReusable(): boolean {
     const counts = [...this.loans.values()].map((loan) => loan.countIdle())
     return (

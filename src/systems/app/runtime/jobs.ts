@@ -1,13 +1,13 @@
-/** Tracks the work that Node does in the background for the application, such as reading a file or hashing a password. */
+/** Tracks Node's background work for the application, such as reading a file, so that a move can wait for it. */
 import { createHook } from 'node:async_hooks'
 import { getCaller } from './caller.ts'
 import type { Method, Patches } from './patches.ts'
 import { readRealClock, setRealImmediate, waitAtMost } from './realTime.ts'
 
-/** Only ends a check that has gone wrong, so it leaves room for a busy machine. */
+/** The real time after which a wait counts as hung. It only ends a broken check, so it allows for a busy machine. */
 export const LIMIT_MS = 60_000
 
-/** Most jobs end within a few turns of the event loop. */
+/** Most jobs end within this many turns of the event loop. After that, we sleep between turns. */
 const EAGER_TURNS = 10
 
 interface Resource {
@@ -21,6 +21,7 @@ export class Jobs {
   private readonly resources = new Map<number, () => boolean>()
   private readonly promises = new Set<Promise<unknown>>()
 
+  /** Tracks the file operations, immediates and cryptography that actors start, until the patches are restored. */
   watch(patches: Patches): void {
     const callbacks = {
       init: (id: number, type: string, _: number, resource: Resource) => this.add(id, type, resource),
@@ -44,6 +45,7 @@ export class Jobs {
       )
   }
 
+  /** Makes `waitUntilDone` wait for a promise, which it returns unchanged. */
   track<Result>(promise: Promise<Result>): Promise<Result> {
     const forget = (): void => void this.promises.delete(promise)
     this.promises.add(promise)

@@ -19,7 +19,7 @@ export function waitAtMost(ms: number, event?: Promise<unknown>): Promise<boolea
   })
 }
 
-/** Our servers and their connections don't keep Node running, so whoever waits for them must. */
+/** Keeps Node from exiting until the work settles. Our servers and sockets are unreferenced, so they wouldn't. */
 export async function keepAlive<Result>(work: Promise<Result>): Promise<Result> {
   const timer = setRealTimeout(() => timer.refresh(), 60_000)
   try {

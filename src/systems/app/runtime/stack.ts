@@ -34,6 +34,7 @@ export function isCalledByOwnCode(sources: Sources, callee: (...args: never[]) =
   return locateFrames(sources, captureStack(1, callee)).length > 0
 }
 
+/** Returns the innermost line of the application in an error's stack, or null if there is none. */
 export function locateError(sources: Sources, error: unknown): SourceLine | null {
   return locateFrames(sources, error instanceof Error ? (error.stack ?? '') : '')[0] ?? null
 }

@@ -8,13 +8,13 @@ export interface TimerRequest {
   run(): void
 }
 
-/** The owner of some timers. */
+/** Tracks the timers that have yet to fire. `arm` must set the timer's `at`. */
 export interface TimerOwner {
   arm(timer: Timer): void
   disarm(timer: Timer): void
 }
 
-/** A package's longer timers are timeouts or housekeeping, and its shortest ones only yield. */
+/** The delays for which a package's timer is a sleep. Longer ones are timeouts, and shorter ones only yield. */
 const SLEEP_OF_PACKAGE_MS = { min: 2, max: 1000 }
 
 export class Timer {
@@ -29,7 +29,7 @@ export class Timer {
     owner.arm(this)
   }
 
-  /** A sleep is a step of its own. Any other timer fires only when time passes for another reason, or nothing else can run. */
+  /** A sleep ends in a `wake` move of its own. Any other timer fires as soon as some move has made it due. */
   get isSleep(): boolean {
     const { ms, isInterval, isOwn } = this.request
     const isShort = ms >= SLEEP_OF_PACKAGE_MS.min && ms <= SLEEP_OF_PACKAGE_MS.max

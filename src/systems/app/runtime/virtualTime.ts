@@ -14,6 +14,7 @@ import { Timer } from './timer.ts'
 /** Node fires a longer timer at once. */
 const MAX_DELAY_MS = 2 ** 31 - 1
 
+/** Patches timers, clocks and `Math.random` to delegate to the current `Caller`, until the activity ends. */
 export function virtualizeTime(activity: Activity): void {
   const { patches } = activity
   // This is undone last, once the modules have their own functions back.

@@ -1,29 +1,32 @@
 /**
- * The schedules that a search has yet to run. Each is a prefix of decisions, after which the run takes the ordinary option.
- * A run adds every alternative that it passes, so each schedule runs exactly once.
+ * The schedules that a search has yet to run. Each is a prefix of decisions, after which the run takes the default
+ * option every time. Each option that it passes over becomes another prefix, so no schedule is explored twice.
  */
 import { type Chooser, isFault, type Option } from '../run/choice.ts'
 
 /** A pass must cover at least this many preemptions. */
 export const MIN_BOUND = 2
 
+/** One choice of a run. Through `earlier`, it also stands for the prefix that ends with it. */
 interface Decision {
   readonly earlier: Decision | null
   /** Identifies the options, which must be the same when the prefix runs again. */
   readonly options: string
+  /** The option that is taken. */
   readonly index: number
   /** The totals up to and including this decision. */
   readonly preemptions: number
   readonly faults: number
 }
 
-/** Null is the schedule with only ordinary decisions. */
+/** Null is the empty prefix, whose run takes only defaults. */
 export type Prefix = Decision | null
 
 export class Frontier {
+  /** Queues of prefixes by priority, which `add` computes. The lowest level runs first. */
   private readonly levels = new Map<number, Prefix[]>([[0, [null]]])
 
-  /** The most preemptions for which no schedule is left, or Infinity. */
+  /** The highest preemption bound whose schedules have all been taken: -1 at first, and Infinity once none is left. */
   get bound(): number {
     return Math.min(...this.listLevels().map(([, [first]]) => first?.preemptions ?? 0)) - 1
   }
@@ -33,7 +36,10 @@ export class Frontier {
     return this.listLevels()[0]?.[1].shift()
   }
 
-  /** Within the minimum bound, the fewest faults come first, so that a counterexample has none that it doesn't need. */
+  /**
+   * Up to `MIN_BOUND` preemptions, prefixes are ordered by faults and then by preemptions, so that a counterexample has
+   * no needless fault. All others come later, ordered by preemptions first. The factors only encode that order.
+   */
   add(decision: Decision): void {
     const { preemptions, faults } = decision
     const level = preemptions <= MIN_BOUND ? faults * 10 + preemptions : preemptions * 10_000 + faults
@@ -46,10 +52,13 @@ export class Frontier {
   }
 }
 
+/** Replays a prefix, and then takes the default at every decision while collecting the alternatives. */
 export class PrefixChooser implements Chooser {
-  /** The prefixes that branch off after this one. */
+  /** One new prefix for each option that the run has passed over after the end of its own prefix. */
   readonly alternatives: Decision[] = []
+  /** Set once a replayed decision has offered other options than it did originally. */
   private isDifferent = false
+  /** The decisions made so far. Those that were forced or had a single option are left out. */
   private latest: Prefix = null
   /** The decisions to repeat, the next one last. */
   private readonly planned: Decision[] = []
@@ -62,7 +71,7 @@ export class PrefixChooser implements Chooser {
     return this.planned.length === 0
   }
 
-  /** After the run, tells whether it had other options than the one that found its prefix. */
+  /** After the run, tells whether it has failed to replay its prefix, in which case it must be discarded. */
   get hasDiverged(): boolean {
     return this.isDifferent || !this.isNew
   }

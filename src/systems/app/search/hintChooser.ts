@@ -1,8 +1,9 @@
-/** Steers a run along the simulation's counterexample. That is only a hint, because the simulation has other steps. */
+/** Steers a run along the simulation's counterexample. That is only a hint, because the simulation's moves differ. */
 import type { RaceEvent } from '../../../core/base/app/race.ts'
 import { findLoss } from '../../../core/draw/race/missedWrites.ts'
 import type { Chooser, Option, OptionKind } from '../run/choice.ts'
 
+/** A move to look for among the options. */
 interface Hint {
   readonly kind: OptionKind
   readonly actor: string | null
@@ -11,17 +12,19 @@ interface Hint {
 
 /** An actor may need these moves before the one that a hint names. */
 const PREPARATIONS: readonly OptionKind[] = ['start', 'commit', 'receive', 'wake']
+/** A hint that still can't be followed after this many preparations is skipped. */
 const MAX_PREPARATIONS = 4
+/** How much shorter than the simulation's pause ours may be. */
 const SLACK_MS = 200
 
 export class HintChooser implements Chooser {
   readonly isNew = true
-  /** The number of values at each choice that the counterexample says nothing about. */
+  /** The number of options at each choice of a value or a victim so far, which the hints don't cover. */
   readonly counts: number[] = []
   private readonly hints: Hint[]
   private preparations = 0
 
-  /** `picks` has the first values to choose. */
+  /** `simulated` names the servers that aren't real. `picks` answers the first choices of a value or a victim. */
   constructor(
     events: readonly RaceEvent[],
     simulated: ReadonlySet<string>,
@@ -50,6 +53,7 @@ export class HintChooser implements Chooser {
     return 0
   }
 
+  /** Answers whether an actor crashes instead of responding: 1 if its next hint is a crash, and otherwise 0. */
   private takeCrash(actor: string | null): number {
     const at = this.hints.findIndex(
       (hint) => hint.actor === actor && hint.kind !== 'commit' && hint.kind !== 'receive',
@@ -68,6 +72,7 @@ function findOption(options: readonly Option[], { kind, actor, ms = 0 }: Hint): 
   return index < 0 ? options.findLastIndex(isMatch) : index
 }
 
+/** Returns the moves that should reproduce one event of the simulation's trace. */
 function translate(events: readonly RaceEvent[], index: number, simulated: ReadonlySet<string>): Hint[] {
   const event = events[index]!
   const { actor } = event

@@ -10,7 +10,7 @@ import type { Activity } from '../runtime/activity.ts'
 import { type SearchOptions, searchSchedules } from './searchSchedules.ts'
 import { conclude, type Finding, measureCoverage } from './verdict.ts'
 
-/** Call this in a turn. `place` is the line of the check. */
+/** Call this inside `takeTurn`. `place` is the check's line, at which an error without a line is reported. */
 export async function runRealCheck(
   subject: Subject,
   activity: Activity,

@@ -1,4 +1,7 @@
-/** Runs the schedules of a check, with more and more preemptions, until one fails or the budget is spent. */
+/**
+ * Runs the schedules of a check, with more and more preemptions, until one fails or the budget is spent. This is
+ * stateless model checking with a preemption bound: no state is stored, so every run starts from the initial data.
+ */
 import { requireKnown } from '../../../core/app/refusal.ts'
 import type { Race } from '../../../core/base/app/race.ts'
 import { data, joined, sentence } from '../../../core/base/localizableText.ts'
@@ -16,14 +19,15 @@ export interface SearchOptions {
   onProgress?(schedules: number): void
 }
 
-/** The default budget, and how far it stretches to complete the minimum bound. */
+/** The default budget, and the larger one that applies until every schedule within `MIN_BOUND` has run. */
 const SCHEDULES = { usual: 1000, most: 10_000 }
 const MAX_HINTED_RUNS = 16
-/** A schedule that differs from its prefix gets this many tries, because a TTL or a server's timeout may have run out. */
+/** The attempts at a schedule. A run may diverge from its prefix because a TTL or a timeout ran out in real time. */
 const TRIES = 3
-/** The reset is compared with the initial data after this many schedules, and then ever less often. */
+/** The reset is verified after this many schedules, and then at every power of two. */
 const FIRST_AUDIT = 2
 
+/** Saves the servers' current data as the initial data, searches, and restores it. Call this inside `withGates`. */
 export async function searchSchedules(context: CheckContext, options: SearchOptions): Promise<Finding> {
   const { subject, activity, spareConnections, keptConnections } = context
   const { check, servers, services } = subject
@@ -48,6 +52,7 @@ export async function searchSchedules(context: CheckContext, options: SearchOpti
 
 class Search {
   private readonly frontier = new Frontier()
+  /** The number of explored schedules, indexed by their preemptions. Hinted and repeated runs don't count. */
   private readonly counts: number[] = []
   private total = 0
 
@@ -77,7 +82,7 @@ class Search {
     return maxSchedules ?? (this.frontier.bound < MIN_BOUND ? SCHEDULES.most : SCHEDULES.usual)
   }
 
-  /** The counterexample doesn't say which value each `oneOf` took, so this tries a few combinations. */
+  /** Tries the simulation's counterexample. It doesn't say which value each `oneOf` took, so this tries several. */
   private async followHint(): Promise<Finding | null> {
     const { hint } = this.options
     if (!hint) return null
@@ -97,7 +102,7 @@ class Search {
     return null
   }
 
-  /** Memory that outlives a run usually shows as a difference between the first two. */
+  /** Runs the default schedule twice, because memory that outlives a run usually makes the second one differ. */
   private async repeatFirst(): Promise<Finding | null> {
     const makeChooser = (): PrefixChooser => new PrefixChooser(null)
     const runs: string[][] = []
@@ -112,6 +117,7 @@ class Search {
     return at < 0 ? null : reportDivergence(`${first[at] ?? '∅'} ≠ ${second[at] ?? '∅'}`)
   }
 
+  /** Runs one prefix and adds its alternatives to the frontier. Returns null if the search should go on. */
   private async explore(prefix: Prefix): Promise<Finding | null> {
     const makeChooser = (): PrefixChooser => new PrefixChooser(prefix)
     for (let tries = 0; tries < TRIES; tries++) {
@@ -127,7 +133,10 @@ class Search {
     return (await this.auditReset()) ?? reportDivergence()
   }
 
-  /** A run that has filled a server's cache is discarded, because no other would be like it. */
+  /**
+   * Plays one schedule, which can take several runs, each with a new chooser: a run that has warmed a server's cache is
+   * repeated, and so is one in which an invariant changed data before the others were checked.
+   */
   private async play<Kind extends Chooser>(
     makeChooser: () => Kind,
     withLines = false,
@@ -149,7 +158,7 @@ class Search {
     return { ...outcome, chooser }
   }
 
-  /** Replays a failure, which also finds its lines. Returns null if the run hasn't failed. */
+  /** Returns null if the run has passed. Otherwise replays it, to find its lines and see that the failure repeats. */
   private async confirm({ race }: Outcome, makeChooser: () => Chooser): Promise<Finding | null> {
     const { activity, subject } = this.context
     const { problem } = activity
@@ -175,6 +184,7 @@ class Search {
     )
   }
 
+  /** Resets the servers, and reports a problem if any of them then differs from its initial data. */
   private async auditReset(): Promise<Finding | null> {
     await resetServers(this.context)
     for (const server of this.context.subject.servers) {
@@ -187,7 +197,7 @@ class Search {
   }
 }
 
-/** The length of a loop that polls until a deadline may vary. */
+/** Lists a run's calls for comparison. Only ten of a kind count, since a loop that polls until a deadline may vary. */
 function identifyCalls({ events }: Race): string[] {
   const calls = events.flatMap((event) => (event.kind === 'send' ? `${event.actor} ${event.call.verb}` : []))
   return calls.filter((call, i) => calls.slice(0, i).filter((other) => other === call).length < 10)

@@ -1,4 +1,4 @@
-/** Words what a search on real servers has found. A pass states its bound. */
+/** Turns the finding of a search into the verdict that the user reads. A pass always states its bound. */
 import { quoteValue } from '../../../core/app/replay/describeCall.ts'
 import { groupResults, listAllowedFaults, listOmissions } from '../../../core/app/search/scope.ts'
 import type { AppVerdict, Coverage, PlacedText } from '../../../core/base/app/appResult.ts'
@@ -22,12 +22,13 @@ import { MIN_BOUND } from './frontier.ts'
 export type Finding =
   | { readonly kind: 'violated'; readonly race: Race }
   | { readonly kind: 'problem'; readonly problem: Problem; readonly race: Race | null }
-  /** No schedule has failed. `counts` has the number of those that have run, by their preemptions. */
+  /** No schedule has failed, and all with up to `bound` preemptions have run. `counts` is indexed by preemptions. */
   | { readonly kind: 'none'; readonly bound: number; readonly counts: readonly number[] }
 
-/** One more than a pass lists. */
+/** The distinct results kept for each request: one more than a pass lists, so that it can tell there are others. */
 const MAX_RESULTS = 6
 
+/** Adds the results of one run to those that a pass will list. */
 export function noteResults(context: CheckContext, results: ReadonlyMap<string, unknown>): void {
   for (const [request, result] of results) {
     const known = context.results.get(request) ?? new Map<string, LocalizableText>()
@@ -37,6 +38,7 @@ export function noteResults(context: CheckContext, results: ReadonlyMap<string, 
   }
 }
 
+/** Counts only the schedules within the completed bound. `preemptions` is null if all have run, or one has failed. */
 export function measureCoverage({ subject, calledServers }: CheckContext, finding: Finding): Coverage {
   const servers = [
     ...new Set(subject.servers.flatMap((one) => (calledServers.has(one) && one.version) || [])),
@@ -47,7 +49,7 @@ export function measureCoverage({ subject, calledServers }: CheckContext, findin
   return { schedules, preemptions: bound === Infinity ? null : bound, servers }
 }
 
-/** `hint` is the simulation's counterexample. */
+/** A search without a failure passes only if it covered `MIN_BOUND` and had no `hint`, the simulation's violation. */
 export function conclude(context: CheckContext, finding: Finding, hint: Race | null): AppVerdict {
   if (finding.kind === 'violated')
     return { kind: 'violated', invariant: finding.race.violation!.invariant, race: finding.race }
@@ -72,6 +74,7 @@ export function conclude(context: CheckContext, finding: Finding, hint: Race | n
   return { kind: 'gaveUp', reason, advice, race: null }
 }
 
+/** An error includes the trace only if the schedule may matter, because it has a fault or several actors. */
 export function reportProblem({ kind, text, place }: Problem, race: Race | null): AppVerdict {
   if (kind === 'inconclusive') return { kind: 'gaveUp', reason: text, advice: [], race }
   const isOrderRelevant =

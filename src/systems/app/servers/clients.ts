@@ -18,6 +18,7 @@ type Address = PrivateServer['address']
 /** These serve code outside a check, such as a test that seeds its data. */
 const outside = new Connections(false)
 
+/** Creates a pool whose idle connections never expire, and don't keep Node running. */
 export function lendPgPool(
   pg: Awaited<ReturnType<typeof loadPg>>,
   address: Address,
@@ -35,6 +36,7 @@ export function lendPgPool(
   }
 }
 
+/** Creates a pool with the promise API, whose connections don't keep Node running. */
 export function lendMysqlPool(
   mysql: Awaited<ReturnType<typeof loadMysql>>,
   address: Address,
@@ -55,6 +57,7 @@ export function lendMysqlPool(
   }
 }
 
+/** Creates a client that connects on first use, and never reconnects. */
 export function lendRedis(Client: typeof Redis, address: Address, options: RedisOptions): Loan<object> {
   const client = new Client({ ...options, ...address, lazyConnect: true, retryStrategy: () => null })
   client.on('error', () => {}).on('connect', () => client.stream.unref())
@@ -65,7 +68,10 @@ export function lendRedis(Client: typeof Redis, address: Address, options: Redis
   }
 }
 
-/** Returns an object whose methods are those of the caller's own client. `key` identifies that among the caller's clients. */
+/**
+ * Returns a proxy that forwards to the client of whichever copy is calling, so that one `db` can serve all copies
+ * without sharing connections. `lend` creates a copy's client on first use, and `key` identifies the server.
+ */
 export function makeClient(key: unknown, lend: () => Loan<object>, fields: object = {}): object {
   const find = (): object => {
     const connections = getCaller()?.process?.connections

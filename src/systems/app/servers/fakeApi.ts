@@ -42,6 +42,7 @@ export class ApiServer implements Server {
   }
 }
 
+/** Returns the client of a `fakeApi`. Each method runs in one move, and keeps its changes even if it throws. */
 export function connectApi(server: ApiServer, members: Members): object {
   return connect(server, members, (method, args) => {
     const send: Call['send'] = async ({ choose, offsetMs }) => {
@@ -62,7 +63,7 @@ export function connectApi(server: ApiServer, members: Members): object {
   })
 }
 
-/** An invariant runs alone, so it calls the method itself. */
+/** Returns the client of an `ownService`. A new actor serves a scheduled call, so only unscheduled ones use `send`. */
 export function connectService(server: ApiServer, members: Members): object {
   const [field] = Object.keys(server.fields)
   if (field !== undefined)
@@ -78,6 +79,7 @@ export function connectService(server: ApiServer, members: Members): object {
   })
 }
 
+/** Returns one of the values, and the search tries each of them. Only a method of a `fakeApi` may call it. */
 export function oneOf(...values: unknown[]): unknown {
   const choose = getCaller()?.choose
   if (choose === undefined) rejectCode(sentence`oneOf works only inside a method of a fakeApi`)
@@ -90,7 +92,7 @@ export function describeSettled(settled: Settled): CallResult {
   return settled.value === undefined ? { kind: 'done' } : { kind: 'value', text: quoteValue(settled.value) }
 }
 
-/** Reading a field is no step, so a request that did would see the data at no particular moment. */
+/** Returns a copy of a field's value. An actor may not read one, because a read isn't a move that we can schedule. */
 export function readField(server: Server, name: string, value: unknown): unknown {
   const caller = getCaller()
   if (caller?.role === 'actor' || caller?.role === 'api')

@@ -38,6 +38,7 @@ const WAITS_FOR_TABLE = /^Waiting for (?:.*metadata|global read|table level) loc
 /** MySQL looks for deadlocks in the background, whereas MariaDB does before a statement waits. */
 const DEADLOCK_SEARCH_MS = 20
 
+/** Imports our own copy of `mysql2`, and registers it with the gates. */
 export async function loadMysql(): Promise<typeof import('mysql2')> {
   const { default: mysql } = await import('mysql2')
   // Its types declare these classes as interfaces.

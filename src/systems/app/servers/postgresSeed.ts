@@ -1,6 +1,6 @@
 /**
- * Writes the SQL that saves a PostgreSQL database in the schema `splitbrain`, and restores it. A trigger marks each table
- * that is written, so a reset takes no longer in a database with many tables.
+ * Writes the SQL that saves a PostgreSQL database in the schema `splitbrain`, and restores it. A trigger marks each
+ * table that is written, so a reset takes no longer in a database with many tables.
  */
 
 export interface Table {
@@ -45,7 +45,10 @@ export function hashRows(name: string): string {
   return `(SELECT md5(coalesce(string_agg(row_.*::text, ' ' ORDER BY row_.*::text), '')) FROM ONLY ${name} row_)`
 }
 
-/** A mark is a sequence, because that survives a rollback, and takes no lock for which anyone could wait. */
+/**
+ * Returns the SQL that copies the tables, and defines `empty()`, `refill()` and `fingerprint()`. Each table's mark is a
+ * sequence, because setting one survives a rollback, and takes no lock for which anyone could wait.
+ */
 export function writeSeed(tables: readonly Table[], sequences: readonly Sequence[]): string {
   const forEach = (write: (table: Table, seed: string, mark: string) => string): string =>
     tables.map((table, i) => write(table, `splitbrain.seed${i}`, `splitbrain.mark${i}`)).join('\n')

@@ -23,6 +23,7 @@ const OWN_SETTINGS = `SET session_replication_role = replica; SET lock_timeout =
 const LIST_BLOCKERS =
   'SELECT pg_blocking_pids(pid) || pg_safe_snapshot_blocking_pids(pid) AS pids FROM unnest($1::int[]) pid'
 
+/** Imports our own copy of `pg`, and registers it with the gates. */
 export async function loadPg(): Promise<typeof import('pg').default> {
   const { default: pg } = await import('pg')
   addBundledDriver({ pgClient: pg.Client, pgPool: pg.Pool })
@@ -33,6 +34,7 @@ export class PostgresServer implements SqlServer {
   writers: RegExp | null = null
   readonly version: string
   readonly url: string
+  /** The initial result of `readContents`, with which `findUnrestored` compares. */
   private contents = new Map<string, string>()
 
   private constructor(
@@ -117,7 +119,7 @@ export class PostgresServer implements SqlServer {
     return rows[0]
   }
 
-  /** Identifies the contents of every relation, without relying on the marks. */
+  /** Hashes every relation by reading it, so it also sees the changes that the seed's triggers miss. */
   private async readContents(): Promise<Map<string, string>> {
     const contents = new Map<string, string>()
     for (const { name, kind, isPopulated } of await this.select<Relation>(seed.LIST_RELATIONS)) {
@@ -135,7 +137,9 @@ interface Relation {
   readonly isPopulated: boolean
 }
 
-/** Returns a SCRAM secret with a single iteration, because a check connects thousands of times. The password is random. */
+/**
+ * Returns a SCRAM secret with one iteration. A check connects thousands of times, and the password is random anyway.
+ */
 function hashQuickly(password: string): string {
   const salt = randomBytes(16)
   const salted = pbkdf2Sync(password, salt, 1, 32, 'sha256')

@@ -87,6 +87,7 @@ export class QueueServer implements Server {
   }
 }
 
+/** Returns the client of a queue, whose `publish` and `consume` submit calls. */
 export function connectQueue(server: QueueServer): object {
   const read = (name: 'pending' | 'deadLetters'): unknown =>
     readField(server, name, server.broker.view(server.state, EPOCH)[name])

@@ -21,9 +21,10 @@ type Entry = readonly [key: Buffer, expiresAt: number, ttl: number, dump: Buffer
 
 /** A little real time has passed before we read a new TTL, so it is rounded up to a multiple of this. */
 const GRAIN_MS = 50
-/** Two readings of one expiry differ by less. */
+/** Two readings of a key's expiry that differ by less than this mean that its TTL hasn't been set again. */
 const TOLERANCE_MS = 5
 
+/** Imports our own copy of `ioredis`, and registers it with the gates. */
 export async function loadIoredis(): Promise<typeof Redis> {
   const { Redis } = (await import('ioredis')).default
   addBundledDriver({ redisClient: Redis })
@@ -71,7 +72,7 @@ export class RedisServer implements Server {
     return entries.map(([key, , ttl, dump]) => `${key} ${ttl > 0} ${dump.toString('base64')}`).join()
   }
 
-  /** Call this right after a write. */
+  /** Picks up new and changed TTLs. Call this right after a write, before much real time has passed. */
   async readDeadlines(): Promise<void> {
     const read = (await this.listKeys(false)).map(([name, expiresAt, ttl]) => {
       const key = name.toString('latin1')
