@@ -20,8 +20,8 @@ export interface Move {
   /** The call that it concerns. */
   readonly pending?: PendingCall
   readonly ms?: number
-  /** Set if it lets time pass although another move is ready. Choosing it always counts as a preemption. */
-  readonly isUnusual?: boolean
+  /** Set if it lets time pass although another move is ready, which delays that move's actor. */
+  readonly isAlwaysPreemption?: boolean
   /** Set by `Scheduler.listMoves`, because it depends on the other moves. */
   readonly isPreemption?: boolean
   /** Starts the move. Its consequences are complete only once `Quiescence.reach` has returned. */

@@ -163,10 +163,14 @@ export class Scheduler {
   private selectFreeMoves(enabled: readonly Move[]): Move[] {
     const continuation = this.findContinuation(enabled)
     if (continuation !== undefined) return [continuation]
-    const hasOtherWork = enabled.some(({ actor, isUnusual }) => !isUnusual && !actor?.history.isPolling)
+    const hasOtherWork = enabled.some(
+      ({ actor, isAlwaysPreemption }) => !isAlwaysPreemption && !actor?.history.isPolling,
+    )
     return enabled.filter((move) => {
       const mustYield = hasOtherWork && move.actor?.history.isPolling
-      return !move.isUnusual && !mustYield && enabled.find(({ actor }) => actor === move.actor) === move
+      return (
+        !move.isAlwaysPreemption && !mustYield && enabled.find(({ actor }) => actor === move.actor) === move
+      )
     })
   }
 

@@ -45,13 +45,14 @@ export function listTimeMoves(parts: RunParts, limits: TimeLimits): Move[] {
     if (run.check.fastCalls || run.phase === 'setup') return []
     for (const sleep of sleeps) {
       const ms = sleep.timer.at - clock.now
-      if (ms < (deadline?.inMs ?? Infinity)) moves.push({ ...makeWake(parts, sleep, ms), isUnusual: true })
+      if (ms < (deadline?.inMs ?? Infinity))
+        moves.push({ ...makeWake(parts, sleep, ms), isAlwaysPreemption: true })
     }
   } else {
     const next = findNextTimerMove(parts, sleeps, limits)
     if (next !== null) moves.push(next)
     if (limits.hasDeferrable && deadline !== undefined && deadline.inMs < (next?.ms ?? Infinity))
-      moves.push({ ...makeWait(parts, deadline.inMs), isUnusual: true })
+      moves.push({ ...makeWait(parts, deadline.inMs), isAlwaysPreemption: true })
   }
   return moves.filter(({ ms }) => ms! <= limits.maxMs)
 }
