@@ -172,6 +172,25 @@ describe('memory', () => {
     expect(await race(run, { app: undefined, close: undefined, processes: 'one' })).toMatch(/^\? test/)
   })
 
+  test.each([
+    ['starts', async () => {}],
+    ['wakes from a sleep that takes no time', () => sleep(0)],
+  ])('is judged by an always invariant when a request %s', async (_, before) => {
+    let inside = 0
+    const run = async () => {
+      await before()
+      inside++
+      await redis.get('stock')
+      inside--
+    }
+    const report = await runReport({
+      processes: 'one',
+      requests: { ann: run },
+      always: { Out: () => inside === 0 },
+    })
+    expect(report).toMatch(/Out is violated/)
+  })
+
   test('is lost in a crash, and no finally runs', async () => {
     const app = () => ({ isBusy: false })
     const run = async (copy) => {

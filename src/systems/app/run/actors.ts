@@ -154,7 +154,7 @@ export class Actors {
   private launch(actor: Actor, start: (copy: Copy) => unknown, finish: (settled: Settled) => void): void {
     const { process } = actor
     actor.status = 'running'
-    process.isResumed = true
+    this.run.noteResumed(process)
     const work = runAs(actor, async () => start(await this.processes.load(process)))
     void settle(work).then((settled) => {
       if (process.state !== 'running') return

@@ -223,8 +223,7 @@ export class CallTable {
 
   private deliver(pending: PendingCall, settled: Settled): void {
     this.drop(pending)
-    pending.actor.process.isResumed = true
-    this.run.hasChanged ||= pending.actor.process.isShared
+    this.run.noteResumed(pending.actor.process)
     pending.deliver(settled)
   }
 

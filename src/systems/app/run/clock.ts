@@ -78,7 +78,7 @@ export class Clock {
   }
 
   fire({ timer, actor }: ActiveTimer): void {
-    actor.process.isResumed = true
+    this.run.noteResumed(actor.process)
     runAs(actor, () => timer.fire())
   }
 

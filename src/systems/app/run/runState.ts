@@ -9,7 +9,7 @@ import type { Server } from '../runtime/call.ts'
 import type { Connections } from '../runtime/connections.ts'
 import type { Jobs } from '../runtime/jobs.ts'
 import { locateError } from '../runtime/stack.ts'
-import type { Actor } from './actor.ts'
+import type { Actor, Process } from './actor.ts'
 import type { Chooser } from './choice.ts'
 import type { Subject } from './subject.ts'
 
@@ -62,7 +62,7 @@ export class RunState {
   phase: 'setup' | 'race' | 'afterwards' = 'setup'
   /** The number of moves so far, including the one in progress. */
   step = 0
-  /** Whether `checkAlways` must run again. Set by a commit, a crash, a result, time, or a reply to a shared process. */
+  /** Whether `checkAlways` must run again. Set by a commit, a crash, a result, time, or code in a shared process. */
   hasChanged = true
   /** Finds the line that an actor is running. That is slow, so it returns null unless `watchLines` has replaced it. */
   locate: (actor: Actor) => SourceLine | null = () => null
@@ -112,6 +112,12 @@ export class RunState {
       isPreemption: false,
     }))
     return this.chooser.choose(options, false)
+  }
+
+  /** Call this before any of a process's code runs. An invariant can read a shared process's memory, which may then change. */
+  noteResumed(process: Process): void {
+    process.isResumed = true
+    this.hasChanged ||= process.isShared
   }
 
   /** Call this whenever a server's committed data may have changed. */
