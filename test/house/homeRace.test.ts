@@ -7,7 +7,7 @@ import { readText } from './source.ts'
 
 test("the home page shows the README's race as the checker finds it today", async () => {
   const [, source] = /<!-- example: seats\.ts -->\n```ts\n(.*?)\n```/s.exec(readText('README.md'))
-  const [{ replayPath: _, ...result }] = await checkText(source)
+  const [{ trail: _, ...result }] = await checkText(source)
   await expect(`${JSON.stringify({ source, result }, null, 2)}\n`).toMatchFileSnapshot(
     '../../src/teaching/export/home/seatRace.json',
   )

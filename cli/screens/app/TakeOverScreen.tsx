@@ -36,7 +36,7 @@ export function TakeOverScreen({ model, where }: TakeOverProps) {
       const { offer, group } = selectionIn(model.own!)
       const move = listOffers(model.own!, group)[index ?? offer]
       if (move === undefined) notify(t('Nothing here has this number.'))
-      return move?.replayPath ?? null
+      return move?.trail ?? null
     })
   const rewind = (chooseFrame: (count: number) => number): void =>
     void model.play(() => {

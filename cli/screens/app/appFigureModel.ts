@@ -37,8 +37,8 @@ export class AppFigureModel extends Store {
   /** Replaces the run by hand, unless `choosePath` returns null. */
   play(choosePath: () => ReplayPath | null): Promise<void> {
     return this.#enqueue(async () => {
-      const replayPath = choosePath()
-      if (replayPath !== null) this.own = (await this.#ask(this.index, replayPath)) ?? this.own
+      const trail = choosePath()
+      if (trail !== null) this.own = (await this.#ask(this.index, trail)) ?? this.own
     })
   }
 
@@ -47,10 +47,10 @@ export class AppFigureModel extends Store {
     return this.#latest
   }
 
-  async #ask(index: number, replayPath: ReplayPath | null): Promise<Playback | null> {
+  async #ask(index: number, trail: ReplayPath | null): Promise<Playback | null> {
     const { cell, checks } = this
     const outcome = await new Promise<Outcome>((done) =>
-      this.kernel.ask({ kind: 'app', cell, checks, index, replayPath }, { done }),
+      this.kernel.ask({ kind: 'app', cell, checks, index, trail }, { done }),
     )
     if (outcome.kind !== 'done') {
       this.problem = outcome.kind === 'ended' ? outcome.says : outcome.problem.message

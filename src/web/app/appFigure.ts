@@ -24,13 +24,13 @@ export class AppFigure {
   }
 
   /** The chosen check and the beginning of its run, where a reader takes over, or null if the check has no run. */
-  get position(): { readonly index: number; readonly name: string; readonly replayPath: ReplayPath } | null {
+  get position(): { readonly index: number; readonly name: string; readonly trail: ReplayPath } | null {
     const { index } = this
     const check = this.block.checks[index]
     if (!check?.run) return null
     const { name, run } = check
-    const choices = run.replayPath.choices.slice(0, run.frames[0]?.step)
-    return { index, name, replayPath: { ...run.replayPath, choices } }
+    const path = run.trail.path.slice(0, run.frames[0]?.step)
+    return { index, name, trail: { ...run.trail, path } }
   }
 
   /** Stays with the chosen check, if the block still has one of that name. */

@@ -23,7 +23,7 @@ interface Block {
 export interface AppJobs {
   setup(setup: Setup): Promise<void>
   check(block: Block): Promise<BlockResult & { readonly problemLine: number | null; readonly ms: number }>
-  play(request: Block & { readonly index: number; readonly replayPath: ReplayPath }): Promise<Playback>
+  play(request: Block & { readonly index: number; readonly trail: ReplayPath }): Promise<Playback>
 }
 
 const runner = new AppRunner(once(async () => loadSqlParserFrom(await unpackWasm(packedParser))))
@@ -50,7 +50,7 @@ serveJobs<AppJobs>({
     const playbacks = checks.map((_, index) => showRun(app, checks, index))
     return { checks, playbacks, problem: findCheckProblem(checks), problemLine: null, ms }
   },
-  play: async (request) => playPath(await openAgain(request), request.index, request.replayPath),
+  play: async (request) => playPath(await openAgain(request), request.index, request.trail),
 })
 
 /** Opens a block that has loaded before, here or in the export. */

@@ -21,7 +21,7 @@ export class HandPlay {
   constructor(
     private readonly check: string,
     private readonly code: HTMLElement,
-    private readonly go: (replayPath: ReplayPath) => void,
+    private readonly go: (trail: ReplayPath) => void,
   ) {
     this.element.append(this.run, this.choices, this.announcement)
   }
@@ -60,8 +60,8 @@ export class HandPlay {
 
   private offer(title: string, groups: readonly (readonly NamedMove[])[], look: string): HTMLElement | null {
     if (groups.flat().length === 0) return null
-    const toButton = ({ text, note, replayPath }: NamedMove): HTMLElement => {
-      const choice = button(say(text), () => this.go(replayPath), look)
+    const toButton = ({ text, note, trail }: NamedMove): HTMLElement => {
+      const choice = button(say(text), () => this.go(trail), look)
       if (note !== null) choice.append(' ', el('small', {}, say(note)))
       return choice
     }

@@ -67,9 +67,9 @@ export class LiveBlock {
     const hand: HandPlay = new HandPlay(
       position.name,
       code,
-      (replayPath) => void this.move(hand, position.index, replayPath),
+      (trail) => void this.move(hand, position.index, trail),
     )
-    await this.move(hand, position.index, position.replayPath)
+    await this.move(hand, position.index, position.trail)
   }
 
   editOrReset(): Promise<void> {
@@ -104,17 +104,13 @@ export class LiveBlock {
   }
 
   /** The first move replaces the figure with `hand`. */
-  private async move(hand: HandPlay, index: number, replayPath: ReplayPath): Promise<void> {
+  private async move(hand: HandPlay, index: number, trail: ReplayPath): Promise<void> {
     if (this.isMoving) return
     const { data, figure, element, footerStatus, takeOverButton } = this.controls
     const { hand: before, shownSource: source } = this
     this.isMoving = true
     try {
-      const playback = await kernel.ask(
-        'play',
-        { id: data.id, source, index, replayPath },
-        { compiles: true },
-      )
+      const playback = await kernel.ask('play', { id: data.id, source, index, trail }, { compiles: true })
       footerStatus.textContent = ''
       // Meanwhile, the reader may have gone back to the figure, or run another text.
       if (this.hand !== before || this.shownSource !== source) return

@@ -29,11 +29,11 @@ async function open(opening) {
   const opened = await opening
   const results = runChecks(opened)
   const show = (index) => showRun(opened.app, results, index)
-  const play = (index, replayPath) => playPath(opened.app, index, replayPath)
+  const play = (index, trail) => playPath(opened.app, index, trail)
   /** Takes over at the start, and makes the moves whose texts begin with these words. */
   const choose = (index, ...texts) =>
     texts.reduce(
-      (playback, text) => play(index, findMove(playback, text).replayPath),
+      (playback, text) => play(index, findMove(playback, text).trail),
       play(index, cutPath(show(index), 0)),
     )
   return { results, show, play, choose }
@@ -145,9 +145,9 @@ test('a run by hand goes on when it reaches a clock that the search never read',
         always: { Good: async () => !(await redis.get('bad')) },
       })`),
   )
-  const { replayPath, frames } = choose(0, 'bob runs line 3', 'bob runs line 4', 'bob runs line 5')
+  const { trail, frames } = choose(0, 'bob runs line 3', 'bob runs line 4', 'bob runs line 5')
 
-  expect([results[0].replayPath.observables, replayPath.observables]).toEqual([[], ['clock']])
+  expect([results[0].trail.senses, trail.senses]).toEqual([[], ['clock']])
   expect(frames.map(({ caption }) => caption.text).slice(1)).toEqual([
     'bob starts',
     'bob runs line 3: GET a',

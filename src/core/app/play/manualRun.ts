@@ -27,8 +27,8 @@ export class ManualRun {
     this.replay = new Replay(model, [])
   }
 
-  get replayPath(): ReplayPath {
-    return { observables: [...this.model.observables], choices: this.taken.map(({ choice }) => choice) }
+  get trail(): ReplayPath {
+    return { senses: [...this.model.observables], path: this.taken.map(({ choice }) => choice) }
   }
 
   /** Returns an option for each outcome of each possible move, or none once the run has met a problem. */

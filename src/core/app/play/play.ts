@@ -21,10 +21,10 @@ interface RunOutcome {
  * the nearest counterexample among the `results`, which are those of all checks. Returns null if there is no run.
  */
 export function showRun(app: App, results: readonly AppResult[], index: number): Playback | null {
-  const { verdict, replayPath } = results[index]!
+  const { verdict, trail } = results[index]!
   if (verdict.kind !== 'held') {
     if (verdict.race === null) return null
-    const playback = { ...playPath(app, index, replayPath), race: verdict.race }
+    const playback = { ...playPath(app, index, trail), race: verdict.race }
     // Only a search can tell that a request spins forever.
     return verdict.kind === 'violated'
       ? { ...playback, outcome: reportViolation(verdict.invariant).outcome }
@@ -32,25 +32,25 @@ export function showRun(app: App, results: readonly AppResult[], index: number):
   }
   const bugs = results.flatMap((result, i) => (result.verdict.kind === 'violated' ? i : []))
   const bug = bugs.findLast((i) => i < index) ?? bugs[0]
-  const guide = bug === undefined ? null : follow(app, bug, results[bug]!.replayPath)
-  const run = new ManualRun(new AppModel(app, app.checks[index]!, replayPath.observables))
+  const guide = bug === undefined ? null : follow(app, bug, results[bug]!.trail)
+  const run = new ManualRun(new AppModel(app, app.checks[index]!, trail.senses))
   playExample(run, guide?.taken.slice(guide.frames[0]?.step) ?? [])
-  return playPath(app, index, run.replayPath)
+  return playPath(app, index, run.trail)
 }
 
 /**
  * Returns the run along a replay path of the check at `index`, with the moves that may follow. If the model gains an
  * observable on the way, the result's replay path differs from the given one, so always continue from the result's.
  */
-export function playPath(app: App, index: number, replayPath: ReplayPath): Playback {
-  let run = follow(app, index, replayPath)
-  let { length: observables } = replayPath.observables
+export function playPath(app: App, index: number, trail: ReplayPath): Playback {
+  let run = follow(app, index, trail)
+  let { length: observables } = trail.senses
   for (;;) {
     const { outcome, invariant } = findOutcome(run)
     const options = outcome.kind === 'open' || outcome.kind === 'ended' ? run.listOptions() : []
     if (run.model.observables.size === observables)
       return {
-        replayPath: run.replayPath,
+        trail: run.trail,
         race: run.replay.record(invariant),
         frames: run.frames,
         outcome,
@@ -62,9 +62,9 @@ export function playPath(app: App, index: number, replayPath: ReplayPath): Playb
   }
 }
 
-function follow(app: App, index: number, { observables, choices }: ReplayPath): ManualRun {
-  const run = new ManualRun(new AppModel(app, app.checks[index]!, observables))
-  for (const choice of choices) run.take(run.listOptions()[choice]!)
+function follow(app: App, index: number, { senses, path }: ReplayPath): ManualRun {
+  const run = new ManualRun(new AppModel(app, app.checks[index]!, senses))
+  for (const choice of path) run.take(run.listOptions()[choice]!)
   run.finishSetup()
   return run
 }
@@ -115,13 +115,13 @@ function groupMoves(
   run: ManualRun,
   options: readonly MoveOption[],
 ): Pick<Playback, 'moves' | 'faults' | 'faultsLeft'> {
-  const { replayPath, model, replay } = run
+  const { trail, model, replay } = run
   const toMove = (option: MoveOption): NamedMove => ({
     text: option.text,
     note: annotate(run, option, options),
     actor: option.actor,
     place: option.place,
-    replayPath: { ...replayPath, choices: [...replayPath.choices, option.choice] },
+    trail: { ...trail, path: [...trail.path, option.choice] },
   })
   const rank = ({ actor }: MoveOption): number => (actor === null ? Infinity : model.rankSlot(actor))
   const sorted = options.toSorted((a, b) => (rank(a) === rank(b) ? 0 : rank(a) - rank(b)))

@@ -31,11 +31,8 @@ export function runCheck(app: App, check: App['checks'][number], options: AppSea
       const finding = search.run()
       if (finding.kind !== 'problem') requireOwnMemory(search)
       const verdict = conclude(search, finding)
-      const replayPath = {
-        observables: [...model.observables],
-        choices: 'path' in finding ? finding.path : [],
-      }
-      return { ...heading, states: search.states, verdict, replayPath }
+      const trail = { senses: [...model.observables], path: 'path' in finding ? finding.path : [] }
+      return { ...heading, states: search.states, verdict, trail }
     })
   } catch (error) {
     if (!(error instanceof AppProblem)) throw error
@@ -43,7 +40,7 @@ export function runCheck(app: App, check: App['checks'][number], options: AppSea
       ...heading,
       states: 0,
       verdict: reportProblem(app.program, error),
-      replayPath: { observables: [], choices: [] },
+      trail: { senses: [], path: [] },
     }
   }
 }

@@ -28,10 +28,13 @@ export type AppVerdict =
   /** It has a race only if the order may matter. */
   | (PlacedText & { readonly kind: 'error'; readonly isUnsupported: boolean; readonly race: Race | null })
 
-/** What it takes to replay a run: the model's observables, and the index of each step among the possible ones. */
+/**
+ * What it takes to replay a run: the model's observables (`senses`), and the index of each step among the possible ones.
+ * Its members, and the fields called `trail` that hold one, keep their older names because they have been released.
+ */
 export interface ReplayPath {
-  readonly observables: readonly ('clock' | 'locks' | 'results')[]
-  readonly choices: readonly number[]
+  readonly senses: readonly ('clock' | 'locks' | 'results')[]
+  readonly path: readonly number[]
 }
 
 /** What a search on real servers has covered. */
@@ -51,7 +54,7 @@ export interface AppResult {
   readonly expect: string
   readonly states: number
   readonly verdict: AppVerdict
-  readonly replayPath: ReplayPath
+  readonly trail: ReplayPath
   /** Set if the check has run on real servers, which have neither states nor a replay path. */
   readonly coverage?: Coverage
 }

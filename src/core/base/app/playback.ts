@@ -7,7 +7,7 @@ import type { ReplayPath } from './appResult.ts'
 import type { Race } from './race.ts'
 
 export interface Playback {
-  readonly replayPath: ReplayPath
+  readonly trail: ReplayPath
   readonly race: Race
   /** The first frame is the state in which the requests begin, and the last is the end of the replay path. */
   readonly frames: readonly Frame[]
@@ -48,7 +48,7 @@ export interface NamedMove {
   readonly actor: string | null
   readonly place: SourceLine | null
   /** Play this replay path to make the move. */
-  readonly replayPath: ReplayPath
+  readonly trail: ReplayPath
 }
 
 /** A run that has `ended` may still have moves, such as the late arrival of a call. */
@@ -57,6 +57,6 @@ export type Outcome =
   | { readonly kind: 'ended' | 'violated' | 'error'; readonly text: LocalizableText }
 
 /** Returns the replay path that ends at one of a run's frames. */
-export function cutPath({ replayPath, frames }: Playback, frame: number): ReplayPath {
-  return { ...replayPath, choices: replayPath.choices.slice(0, frames[frame]!.step) }
+export function cutPath({ trail, frames }: Playback, frame: number): ReplayPath {
+  return { ...trail, path: trail.path.slice(0, frames[frame]!.step) }
 }

@@ -41,10 +41,10 @@ export class AppRunner {
   }
 
   /** Returns null if the check has no run to show. */
-  async play({ cell, checks, index, replayPath }: KernelRequest & { kind: 'app' }): Promise<Playback | null> {
+  async play({ cell, checks, index, trail }: KernelRequest & { kind: 'app' }): Promise<Playback | null> {
     const opened = await this.open(cell)
     if (opened.kind === 'error') return null
-    return replayPath === null ? showRun(opened.app, checks, index) : playPath(opened.app, index, replayPath)
+    return trail === null ? showRun(opened.app, checks, index) : playPath(opened.app, index, trail)
   }
 
   /**

@@ -17,7 +17,7 @@ export async function withPlaybacks(
     }
     const playbacks: (Playback | null)[] = []
     for (const index of checks.keys())
-      playbacks.push(await play({ kind: 'app', cell, checks, index, replayPath: null }))
+      playbacks.push(await play({ kind: 'app', cell, checks, index, trail: null }))
     completed.push({ ...state, playbacks })
   }
   return completed

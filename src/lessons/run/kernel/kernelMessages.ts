@@ -43,7 +43,7 @@ export type KernelRequest =
       readonly cell: TypeScriptCell
       readonly checks: readonly AppResult[]
       readonly index: number
-      readonly replayPath: ReplayPath | null
+      readonly trail: ReplayPath | null
     }
   /** Runs any lesson in full, with every setting of its controls, and likewise changes no cell. */
   | { readonly kind: 'export'; readonly lesson: Lesson }

@@ -37,7 +37,7 @@ export async function runRealCheck(
     place,
     expect,
     states: 0,
-    replayPath: { observables: [], choices: [] },
+    trail: { senses: [], path: [] },
     verdict: verdict.kind === 'error' ? { ...verdict, place: verdict.place ?? place } : verdict,
     coverage: measureCoverage(context, finding),
   }

@@ -25,10 +25,10 @@ export function describeBlock({ checks = [], playbacks = [], problem }: BlockRes
   return { checks: shown, problemHtml: outputHtml([], problem, '') }
 }
 
-export function describePlayback({ replayPath, race, frames, outcome }: Playback): ShownPlayback {
+export function describePlayback({ trail, race, frames, outcome }: Playback): ShownPlayback {
   const view = drawRace(race, outcome.kind === 'violated' || outcome.kind === 'error')
   return {
-    replayPath,
+    trail,
     isExample: false,
     isViolated: outcome.kind === 'violated',
     // The block's own code is right above.

@@ -15,7 +15,7 @@ export interface ShownCheck {
 }
 
 export interface ShownPlayback {
-  readonly replayPath: ReplayPath
+  readonly trail: ReplayPath
   /** Whether the run is one of many in which the invariants hold. */
   readonly isExample: boolean
   readonly isViolated: boolean
