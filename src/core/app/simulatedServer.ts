@@ -42,8 +42,8 @@ export interface Action {
   readonly isFault: boolean
 }
 
-/** The work in progress, for the picture of a race. */
-export interface Activity {
+/** The uncommitted writes and the waits for locks, for the picture of a race. */
+export interface WorkInProgress {
   /** `before` is null for an insert, and `after` for a delete. */
   readonly uncommitted: readonly {
     readonly connection: string
@@ -73,7 +73,7 @@ export interface SimulatedServer<State, Command, Result, View> {
   view(state: State, now: number): View
   /** Returns the ordinary answer that a command would get if it ran alone on the committed data. */
   ask(state: State, command: Command, now: number): Answer<Result>
-  inspect(state: State): Activity
+  inspect(state: State): WorkInProgress
 }
 
 /** Carries a `Failure` to the end of a command. It isn't an `Error`, because stack traces are slow. */

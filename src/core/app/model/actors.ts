@@ -131,12 +131,12 @@ export function resume(draft: Draft, process: Process, index: number, reply: Set
 
 /** Moves a process along an edge, and applies the edge's effects. `settled` and `reply` are as in `Observer.ran`. */
 function takeEdge(draft: Draft, from: Process, edge: Edge, settled?: Operation, reply?: Settlement): void {
-  const { to, kept, effects } = edge
+  const { to, previousIndexes, effects } = edge
   draft.observer.ran?.(edge, settled, reply)
   const hasTimerFired = settled !== undefined && settled.kind !== 'call'
   const statuses = hasTimerFired ? from.statuses : chooseDelay(draft, from, edge)
   const findStatus = (operation: Operation, i: number): Status =>
-    kept[i]! < 0 ? startOperation(draft, from, operation) : statuses[kept[i]!]!
+    previousIndexes[i]! < 0 ? startOperation(draft, from, operation) : statuses[previousIndexes[i]!]!
   const hasExited = to.operations.length + to.actors.length === 0 && !to.isShared
   if (hasExited) draft.removeProcess(to)
   else draft.setProcess(to, to.operations.map(findStatus))
@@ -157,10 +157,12 @@ function takeEdge(draft: Draft, from: Process, edge: Edge, settled?: Operation, 
  * whether the timers that it starts fire before the older ones. So this picks among no delay, the longest one, and each at
  * which a new timer ties with an old one. Returns the old statuses after that delay.
  */
-function chooseDelay(draft: Draft, { statuses }: Process, { to, kept }: Edge): readonly Status[] {
+function chooseDelay(draft: Draft, { statuses }: Process, { to, previousIndexes }: Edge): readonly Status[] {
   if (draft.model.isTimed || !statuses.some(isTimer)) return statuses
-  const dues = kept.map((i) => statuses[i]).filter(isTimer)
-  const lengths = to.operations.flatMap((one, i) => (one.kind !== 'call' && kept[i]! < 0 ? one.ms : []))
+  const dues = previousIndexes.map((i) => statuses[i]).filter(isTimer)
+  const lengths = to.operations.flatMap((one, i) =>
+    one.kind !== 'call' && previousIndexes[i]! < 0 ? one.ms : [],
+  )
   if (dues.length === 0 || lengths.length === 0) return statuses
   const longest = Math.min(...dues)
   const ties = dues.flatMap((due) => lengths.map((ms) => due - ms)).filter((ms) => ms > 0 && ms < longest)

@@ -36,7 +36,7 @@ export interface ServerOutcome {
   readonly replies: readonly { readonly channel: string; readonly reply: Settlement }[]
   readonly unusual: readonly ChoiceLabel[]
   /** The later times at which the step might have gone differently, where `DeadlineFinder` looks first. */
-  readonly hints: readonly number[]
+  readonly candidateDeadlines: readonly number[]
 }
 
 /** An encoded command from a client, or null if its channel has closed. */
@@ -135,7 +135,7 @@ export class CachedServer {
         to: this.intern(state),
         replies: settled,
         unusual,
-        hints: deadlines.map((time) => time - EPOCH),
+        candidateDeadlines: deadlines.map((time) => time - EPOCH),
       }
     })
   }

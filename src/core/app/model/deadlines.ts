@@ -39,7 +39,7 @@ interface Trial {
   behavior: string
   usesClock: boolean
   /** The times at which a server's steps might have gone differently. */
-  hints: number[]
+  candidateDeadlines: number[]
   /** How long after its start each sleep ends. A loop's sleeps are all alike, so they are left out. */
   wakesAfterMs: number[]
   /** How long after its start each deadline that it sets on a server falls. */
@@ -155,10 +155,16 @@ export class DeadlineFinder {
    * Returns each time at which the behavior changes. It misses a change that is undone before the next time that it
    * tries.
    */
-  private findChanges(now: number, { behavior, hints }: Trial, tryAt: (time: number) => Trial): number[] {
+  private findChanges(
+    now: number,
+    { behavior, candidateDeadlines }: Trial,
+    tryAt: (time: number) => Trial,
+  ): number[] {
     const deadlines: number[] = []
     let earlier = { time: now, behavior }
-    for (const later of sortTimes([...hints, ...DISTANCES_MS.map((ms) => now + ms)].map(roundUp))) {
+    for (const later of sortTimes(
+      [...candidateDeadlines, ...DISTANCES_MS.map((ms) => now + ms)].map(roundUp),
+    )) {
       const laterBehavior = tryAt(later).behavior
       while (earlier.behavior !== laterBehavior) {
         this.isPartial ||= deadlines.length === MAX_DEADLINES
@@ -195,7 +201,13 @@ function runTrial(
   request: string | null,
   time: number,
 ): Trial {
-  const trial: Trial = { behavior: '', usesClock: false, hints: [], wakesAfterMs: [], expiresAfterMs: [] }
+  const trial: Trial = {
+    behavior: '',
+    usesClock: false,
+    candidateDeadlines: [],
+    wakesAfterMs: [],
+    expiresAfterMs: [],
+  }
   const context = { model, observer: observeTrial(model, trial, time), isTrial: true }
   let state = applyMove(context, from, { kind: 'wait', at: time })
   let move: Move | undefined =
@@ -215,8 +227,8 @@ function observeTrial(model: AppModel, trial: Trial, time: number): Observer {
     sent({ command }) {
       trial.usesClock ||= USES_CLOCK.test(command)
     },
-    stepped(server, before, after, hints) {
-      trial.hints.push(...hints)
+    stepped(server, before, after, candidateDeadlines) {
+      trial.candidateDeadlines.push(...candidateDeadlines)
       const cached = model.servers[server]!
       const earlier = cached.getMoment(before, time).deadlines
       for (const deadline of cached.getMoment(after, time).deadlines)

@@ -132,19 +132,19 @@ export class Draft implements AppState {
       if (error instanceof LockProbed) model.requireObservable('locks')
       throw error
     }
-    const { to, replies, unusual, hints } = outcomes[this.pick(outcomes.length)]!
+    const { to, replies, unusual, candidateDeadlines } = outcomes[this.pick(outcomes.length)]!
     const hasReadClock =
       cached.declaration.kind === 'postgres' && (to.data as PostgresState).clock.pace !== null
     if (hasReadClock || cached.getMoment(to, now).deadlines.length > 0) model.requireObservable('clock')
     if (unusual.length > 0) this.unusual = [...this.unusual, ...unusual]
-    this.setServer(server, to, hints)
+    this.setServer(server, to, candidateDeadlines)
     return replies
   }
 
-  setServer(server: number, state: ServerState, hints: readonly number[] = NONE): void {
+  setServer(server: number, state: ServerState, candidateDeadlines: readonly number[] = NONE): void {
     const before = this.servers[server]!
     if (state !== before) this.servers = this.servers.with(server, state)
-    this.observer.stepped?.(server, before, state, hints)
+    this.observer.stepped?.(server, before, state, candidateDeadlines)
   }
 
   /** Moves the clock forward, but never back. It fires no timer. */

@@ -52,7 +52,12 @@ export function listTimeouts(model: AppModel, state: AppState, process: Process)
   for (let index = 0; index < statuses.length; index++) {
     const call = snapshot.operations[index]!
     const status = statuses[index]!
-    if (call.kind !== 'call' || isAnswered(status) || isReceive(call) || !isNextOnConnection(process, index))
+    if (
+      call.kind !== 'call' ||
+      isAnswered(status) ||
+      isQueueReceive(call) ||
+      !isNextOnConnection(process, index)
+    )
       continue
     if (model.check.mayTimeOut?.includes(model.app.servers[call.server]!.name) === false) continue
     // Without a clock, this has the same outcomes as timing out while `unsent`, and arriving late.
@@ -81,14 +86,14 @@ export function canCrash({ check, requests }: AppModel, { snapshot }: Process): 
 }
 
 /** Tells whether a call asks a queue for a message. A `fakeApi` may have a method of that name, but has no connection. */
-export function isReceive({ command, connection }: Call): boolean {
+export function isQueueReceive({ command, connection }: Call): boolean {
   return command === RECEIVE && connection !== ''
 }
 
 /** Tells whether a call is a `receive` that has nothing to take. It stays `unsent` until there is a message. */
 function isQueueEmpty({ servers }: AppState, call: Call): boolean {
   return (
-    isReceive(call) &&
+    isQueueReceive(call) &&
     (servers[call.server]!.data as QueueState).pending.every(({ holder }) => holder !== null)
   )
 }

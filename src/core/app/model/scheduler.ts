@@ -10,7 +10,14 @@ import { lookAhead } from './applyMove.ts'
 import type { AppModel } from './appModel.ts'
 import { DeadlineFinder } from './deadlines.ts'
 import { type Polling, PollingDetector } from './polling.ts'
-import { canCrash, type Firing, findNextTimer, isReceive, listSteps, listTimeouts } from './processMoves.ts'
+import {
+  canCrash,
+  type Firing,
+  findNextTimer,
+  isQueueReceive,
+  listSteps,
+  listTimeouts,
+} from './processMoves.ts'
 import type { Process } from './snapshots.ts'
 import type { AppState, Move } from './state.ts'
 import { isTimer } from './status.ts'
@@ -31,7 +38,7 @@ const CACHE_ENTRY_BYTES = 200
 export class Scheduler implements TimeContext {
   readonly deadlines: DeadlineFinder
   /** The actors whose spare rounds have run out in some state. */
-  readonly bounded = new Set<string>()
+  readonly actorsOutOfRounds = new Set<string>()
   /** For the site of each timer that runs beside a call of its actor, whether it could ever fire before the reply. */
   readonly timerRaces = new Map<number, boolean>()
   private readonly polling: PollingDetector
@@ -70,7 +77,7 @@ export class Scheduler implements TimeContext {
     if (move.kind !== 'fire' && move.kind !== 'send') return [move]
     const { slot, operations } = move.process.snapshot
     if (facts.count(`spareRounds ${slot}`) < MAX_SPARE_ROUNDS) return [{ ...move, isSpare: true }]
-    this.bounded.add(operations[move.index]!.actor)
+    this.actorsOutOfRounds.add(operations[move.index]!.actor)
     return []
   }
 
@@ -176,7 +183,7 @@ export class Scheduler implements TimeContext {
 
 /** Tells whether a move hands a queue's message to a consumer. */
 function isDelivery(move: Move): boolean {
-  return move.kind === 'send' && isReceive(move.process.snapshot.operations[move.index] as Call)
+  return move.kind === 'send' && isQueueReceive(move.process.snapshot.operations[move.index] as Call)
 }
 
 /**

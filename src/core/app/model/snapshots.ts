@@ -69,7 +69,7 @@ export interface Process {
 export interface Edge {
   readonly to: Snapshot
   /** For each operation of `to`, its index in the previous snapshot, or -1 if it is new. */
-  readonly kept: readonly number[]
+  readonly previousIndexes: readonly number[]
   readonly effects: Effects
 }
 
@@ -193,7 +193,7 @@ export class Snapshots {
       }
       if (effects.problem === null) this.intern(key, to, live)
     }
-    return { to, kept: pending.map((one) => before.indexOf(one)), effects }
+    return { to, previousIndexes: pending.map((one) => before.indexOf(one)), effects }
   }
 
   private intern(key: string, snapshot: Snapshot, live: LiveProcess): void {

@@ -86,8 +86,13 @@ export type UnusualChoice = ChoiceLabel | 'sameMillisecond'
 export interface Observer {
   /** A call has reached its server. For a call of a service, `channel` is the name of the callee. */
   sent?(call: Call, channel: string): void
-  /** A server has taken a step, which may have changed nothing. `hints` are as in `ServerOutcome`. */
-  stepped?(server: number, before: ServerState, after: ServerState, hints: readonly number[]): void
+  /** A server has taken a step, which may have changed nothing. `candidateDeadlines` are as in `ServerOutcome`. */
+  stepped?(
+    server: number,
+    before: ServerState,
+    after: ServerState,
+    candidateDeadlines: readonly number[],
+  ): void
   /** A server or a callee has replied, whether or not anybody still waits on the channel. */
   answered?(channel: string, reply: Settlement): void
   /** The application's code has run. `settled` is the call or timer that resumed it, unless it has just started. */

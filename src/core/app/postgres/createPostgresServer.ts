@@ -21,7 +21,7 @@ import { type ParseSql, parseStatements } from '../sql/parseTree.ts'
 import { defineSchema } from '../sql/schema/schema.ts'
 import { startClock } from './clock.ts'
 import { attempt, disconnect, resume, settleWaits, submit, timeOut } from './connections.ts'
-import { inspectActivity, listActions, listDeadlines, type Tables, viewTables } from './observe.ts'
+import { inspectWorkInProgress, listActions, listDeadlines, type Tables, viewTables } from './observe.ts'
 import { type IsolationLevel, type PostgresState, SESSION_DEPTH } from './state.ts'
 import { type SqlCommand, startStatement } from './statements.ts'
 import { beginTransaction, endTransaction } from './transactions.ts'
@@ -88,7 +88,7 @@ export function createPostgresServer(parse: ParseSql, options: PostgresOptions =
     view: (state) => viewTables(catalog, state),
     ask: (state, command, now) =>
       askAlone(database, state, now, (step) => submit(step, '', command, read(command.text))),
-    inspect: (state) => inspectActivity(catalog, state),
+    inspect: (state) => inspectWorkInProgress(catalog, state),
   }
 }
 

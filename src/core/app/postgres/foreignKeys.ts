@@ -22,15 +22,18 @@ export function queueForeignKeyChecks(
   after: Tuple | null,
 ): void {
   const before = readLatest(row, owner)
-  for (const [end, { foreignKey, role }] of table.foreignKeyEnds.entries()) {
-    const { column } = foreignKey[role]
-    const key = (role === 'parent' ? before : after)?.[column] ?? null
+  for (const [endIndex, { foreignKey, ownSide }] of table.foreignKeyEnds.entries()) {
+    const { column } = foreignKey[ownSide]
+    const key = (ownSide === 'parent' ? before : after)?.[column] ?? null
     // PostgreSQL checks an unchanged child again if the same transaction has written it before.
-    const isNeeded = before?.[column] !== after?.[column] || (role === 'child' && isWrittenBy(row, owner))
+    const isNeeded = before?.[column] !== after?.[column] || (ownSide === 'child' && isWrittenBy(row, owner))
     if (key === null || !isNeeded) continue
     const action = after === null ? foreignKey.onDelete : foreignKey.onUpdate
-    const side = role === 'child' || action === 'NO ACTION' ? 'parent' : 'child'
-    running.foreignKeyChecks = [...running.foreignKeyChecks, { end, key, action, side, candidates: null }]
+    const searchIn = ownSide === 'child' || action === 'NO ACTION' ? 'parent' : 'child'
+    running.foreignKeyChecks = [
+      ...running.foreignKeyChecks,
+      { endIndex, key, action, searchIn, candidates: null },
+    ]
   }
 }
 
@@ -38,18 +41,18 @@ export function queueForeignKeyChecks(
 export function checkForeignKeys(execution: Execution, table: Table): void {
   const { running } = execution
   while (running.foreignKeyChecks.length > 0) {
-    const { end, side, action } = running.foreignKeyChecks[0]!
-    const { foreignKey, role } = table.foreignKeyEnds[end]!
+    const { endIndex, searchIn, action } = running.foreignKeyChecks[0]!
+    const { foreignKey, ownSide } = table.foreignKeyEnds[endIndex]!
     const { name, child } = foreignKey
     pause(execution)
-    const isFound = lockKey(execution, foreignKey[side], role === 'child')
-    if (role === 'child' && !isFound)
+    const isFound = lockKey(execution, foreignKey[searchIn], ownSide === 'child')
+    if (ownSide === 'child' && !isFound)
       fail(
         '23503',
         `insert or update on table "${table.name}" violates foreign key constraint "${name}"`,
         name,
       )
-    if (side === 'child' && isFound) {
+    if (searchIn === 'child' && isFound) {
       // From version 18 on, RESTRICT has its own code.
       const code = action === 'RESTRICT' && execution.choose?.(2, 'serverVersion') === 1 ? '23001' : '23503'
       fail(
@@ -58,7 +61,7 @@ export function checkForeignKeys(execution: Execution, table: Table): void {
         name,
       )
     }
-    if (side === 'parent' && !isFound) updateCheck(execution, { side: 'child', candidates: null })
+    if (searchIn === 'parent' && !isFound) updateCheck(execution, { searchIn: 'child', candidates: null })
     else {
       running.foreignKeyChecks = running.foreignKeyChecks.slice(1)
       running.hasPaused = false
@@ -79,7 +82,7 @@ function lockKey(
 ): boolean {
   const { running, session, owner } = execution
   const rows = execution.listRows(table)
-  const { key, action, side, candidates: left } = running.foreignKeyChecks[0]!
+  const { key, action, searchIn, candidates: remaining } = running.foreignKeyChecks[0]!
   const hasKey = (tuple: Tuple | null): boolean =>
     isSame(tuple?.[column] ?? null, key, table.columns[column]!.type)
   const read = (row: Row): Tuple | null =>
@@ -90,9 +93,9 @@ function lockKey(
     const first = ids.length > 1 ? (execution.choose?.(ids.length, 'rowOrder') ?? 0) : 0
     return updateCheck(execution, { candidates: [...ids.slice(first), ...ids.slice(0, first)] }).candidates!
   }
-  if (left === null) trackLookup(execution, table)
-  let candidates = left ?? chooseNext([...rows.keys()].filter((id) => hasKey(read(rows[id]!))))
-  if (side === 'child' && candidates.length > 0 && action !== 'NO ACTION' && action !== 'RESTRICT')
+  if (remaining === null) trackLookup(execution, table)
+  let candidates = remaining ?? chooseNext([...rows.keys()].filter((id) => hasKey(read(rows[id]!))))
+  if (searchIn === 'child' && candidates.length > 0 && action !== 'NO ACTION' && action !== 'RESTRICT')
     refuse(`ON ${execution.plan.statement.command === 'DELETE' ? 'DELETE' : 'UPDATE'} ${action}`)
   for (; candidates.length > 0; candidates = chooseNext(candidates.slice(1))) {
     const id = candidates[0]!

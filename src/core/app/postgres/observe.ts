@@ -1,5 +1,5 @@
 /** Reports on a state, for the search, its invariants and the picture of a race. */
-import { type Action, type Activity, sortDeadlines } from '../simulatedServer.ts'
+import { type Action, sortDeadlines, type WorkInProgress } from '../simulatedServer.ts'
 import type { Catalog } from '../sql/plan.ts'
 import { formatRow } from '../sql/values/convert.ts'
 import { computeDeadline } from './clock.ts'
@@ -46,7 +46,7 @@ export function viewTables({ tables }: Catalog, state: PostgresState): Tables {
   )
 }
 
-export function inspectActivity({ tables }: Catalog, state: PostgresState): Activity {
+export function inspectWorkInProgress({ tables }: Catalog, state: PostgresState): WorkInProgress {
   const written = [...tables.values()].flatMap(({ id, name, columns }) =>
     state.tables[id]!.filter((row) => row.uncommitted.length > 0).map(({ committed, uncommitted }) => {
       const { owner, tuple } = uncommitted.at(-1)!

@@ -126,12 +126,12 @@ export interface Wait extends Owned {
 
 export interface ForeignKeyCheck {
   /** A position in the table's `foreignKeyEnds`. */
-  readonly end: number
+  readonly endIndex: number
   readonly key: Tuple[number]
   /** What a parent's change does to its children. */
   readonly action: string
   /** The side on which the key is being looked for, and the ids of the rows that may have it. */
-  readonly side: 'parent' | 'child'
+  readonly searchIn: 'parent' | 'child'
   readonly candidates: readonly number[] | null
 }
 

@@ -8,7 +8,7 @@ import { applyMove } from '../model/applyMove.ts'
 import type { AppModel } from '../model/appModel.ts'
 import type { ServerState } from '../model/cachedServer.ts'
 import type { Draft } from '../model/draft.ts'
-import { isReceive } from '../model/processMoves.ts'
+import { isQueueReceive } from '../model/processMoves.ts'
 import type { Edge, Process, Snapshot } from '../model/snapshots.ts'
 import type { AppState, Move, Observer } from '../model/state.ts'
 import {
@@ -160,8 +160,8 @@ export class Recorder implements Observer {
     if (sent.hasWritten || isRejection(reply)) sent.isCurrent = false
   }
 
-  ran({ to, kept, effects }: Edge, settled?: Operation): void {
-    const started = to.operations.filter((_, i) => kept[i]! < 0)
+  ran({ to, previousIndexes, effects }: Edge, settled?: Operation): void {
+    const started = to.operations.filter((_, i) => previousIndexes[i]! < 0)
     const actor = settled?.actor ?? started[0]?.actor ?? effects.finished[0]?.actor ?? to.slot
     const last = this.events.at(-1)
     if (last?.kind === 'start' && last.step === this.step) {
@@ -209,7 +209,7 @@ export class Recorder implements Observer {
         if (this.model.isTimed) this.recordExpiriesUntil(move.at)
         if (timer.kind === 'round') return
         const call = operations.find(
-          (one): one is Call => one.kind === 'call' && one.actor === timer.actor && !isReceive(one),
+          (one): one is Call => one.kind === 'call' && one.actor === timer.actor && !isQueueReceive(one),
         )
         return void this.add(timer, {
           kind: 'wake',
@@ -243,7 +243,8 @@ export class Recorder implements Observer {
     if (victims.size === 0) this.add(null, { kind: 'crash', call: null })
     for (const actor of victims) {
       const call = operations.find(
-        (one, i): one is Call => one.actor === actor && statuses[i] === 'unsent' && !isReceive(one as Call),
+        (one, i): one is Call =>
+          one.actor === actor && statuses[i] === 'unsent' && !isQueueReceive(one as Call),
       )
       const context = call ?? operations.find((one) => one.actor === actor) ?? { actor, site: NO_SITE }
       this.add(context, { kind: 'crash', call: call === undefined ? null : this.describe(call) })

@@ -65,10 +65,12 @@ function describeResult(result: Settlement): LocalizableText {
 export function listAssumptions({ model, scheduler, evidence }: AppSearch): LocalizableText[] {
   const { check, app, isTimed } = model
   const hasQueue = app.servers.some(({ kind }, i) => kind === 'queue' && evidence.serverStates[i]!.size > 1)
-  const { bounded } = scheduler
+  const { actorsOutOfRounds } = scheduler
   return [
     ...listOmissions(check, { isTimed, hasQueue }),
-    ...(bounded.size > 0 ? [sentence`at most one spare round of ${listed([...bounded])}`] : []),
+    ...(actorsOutOfRounds.size > 0
+      ? [sentence`at most one spare round of ${listed([...actorsOutOfRounds])}`]
+      : []),
   ]
 }
 

@@ -23,7 +23,8 @@ export interface Table {
   /** Each of these lists is in the order in which PostgreSQL checks it. */
   readonly checks: { readonly name: string; readonly condition: Expression }[]
   readonly uniqueIndexes: UniqueIndex[]
-  readonly foreignKeyEnds: { readonly foreignKey: ForeignKey; readonly role: 'parent' | 'child' }[]
+  /** The foreign keys that involve this table. One that refers to its own table appears twice, once for each side. */
+  readonly foreignKeyEnds: { readonly foreignKey: ForeignKey; readonly ownSide: 'parent' | 'child' }[]
 }
 
 export interface Column extends SizedType {

@@ -132,7 +132,7 @@ export class Actors {
 
   /** Starts an actor that serves a call of an `ownService`, and returns its name. Its result is the call's reply. */
   private serve({ actor: caller, call }: PendingCall, answer: (reply: Reply) => void): string {
-    const { server, served } = call
+    const { server, serviceRequest } = call
     const isTaken = (name: string): boolean =>
       this.all.some((other) => other.name === name && other.status === 'running')
     const name = nameCallee(caller.name, server.name, isTaken)
@@ -144,7 +144,8 @@ export class Actors {
     actor.abort = (error) => finish({ error })
     this.launch(
       actor,
-      async (copy) => structuredClone(await copy.serve!(server, served!.method, served!.args)),
+      async (copy) =>
+        structuredClone(await copy.serve!(server, serviceRequest!.method, serviceRequest!.args)),
       finish,
     )
     return name

@@ -123,8 +123,8 @@ export class CallTable {
       pending.reply = reply
     }
     Object.assign(pending, { state: 'sent', reply: null, replied: null, blockers: null })
-    if (commit === undefined) this.recordSend(pending, call.served && this.serve(pending, answer))
-    if (call.served !== undefined) return
+    if (commit === undefined) this.recordSend(pending, call.serviceRequest && this.serve(pending, answer))
+    if (call.serviceRequest !== undefined) return
     const choose = (count: number): number => run.chooseValue(actor, count)
     const reply = runAsChecker(
       async () => commit?.() ?? call.send({ isScheduled: true, choose, offsetMs: this.clock.now }),

@@ -22,7 +22,7 @@ export type OptionKind =
   /** A choice inside a move: the value of a `oneOf`, the next message, or responding instead of crashing. */
   | 'value'
   /** A lost request: the caller gets ETIMEDOUT, and the call hasn't reached its server. */
-  | 'timeout'
+  | 'loseRequest'
   /** A lost reply: the call takes effect, but the caller gets ETIMEDOUT. */
   | 'loseReply'
   /** A Redis command takes effect, its reply is lost, and `ioredis` will send it again. */
@@ -46,7 +46,7 @@ export interface Option {
   readonly ms?: number
 }
 
-const FAULTS: readonly OptionKind[] = ['timeout', 'loseReply', 'resend', 'crash', 'pause', 'duplicate']
+const FAULTS: readonly OptionKind[] = ['loseRequest', 'loseReply', 'resend', 'crash', 'pause', 'duplicate']
 
 export function isFault({ kind }: Option): boolean {
   return FAULTS.includes(kind)

@@ -55,7 +55,7 @@ class InvariantCalls {
       offsetMs: this.offsetMs,
     })
     if (!call.isRoutine) this.answers++
-    if (described.role === undefined && !call.isRoutine && !call.served)
+    if (described.role === undefined && !call.isRoutine && !call.serviceRequest)
       this.note({ kind: 'call', call: described, result })
     return unwrap(settled)
   }

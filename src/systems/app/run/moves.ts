@@ -101,7 +101,7 @@ function listCrashes({ calls, actors }: RunParts, pending: PendingCall): Fault[]
   const { actor } = pending
   const own = calls.listByProcess(actor.process)
   const hasCallAtServer = own.some(
-    ({ call, state }) => !call.served && (state === 'sent' || state === 'uncommitted'),
+    ({ call, state }) => !call.serviceRequest && (state === 'sent' || state === 'uncommitted'),
   )
   const firstHeld = own.find((one) => one.actor === actor && one.state === 'held')
   if (!actors.mayCrash(actor) || hasCallAtServer || pending !== firstHeld) return []
@@ -114,7 +114,7 @@ function listTimeouts({ run, calls }: RunParts, pending: PendingCall): Fault[] {
   if (!run.allows('timeouts') || run.check.mayTimeOut?.includes(call.server.name) === false) return []
   const loseRequest = async (): Promise<void> => {
     await calls.timeOut(pending)
-    if (call.session === null && !call.served) calls.late.push(pending)
+    if (call.session === null && !call.serviceRequest) calls.late.push(pending)
   }
   const timeOutThenSend = async (): Promise<void> => {
     await calls.timeOut(pending)
@@ -126,7 +126,7 @@ function listTimeouts({ run, calls }: RunParts, pending: PendingCall): Fault[] {
   }
 
   const faults: Fault[] = []
-  if (state === 'held') faults.push({ kind: 'timeout', take: loseRequest })
+  if (state === 'held') faults.push({ kind: 'loseRequest', take: loseRequest })
   // Without a session, the caller times out first, and the call then runs without it. With a session, a lost reply is
   // worth trying only if the call commits something, because the timeout rolls back everything else.
   if (call.session === null) faults.push({ kind: 'loseReply', take: timeOutThenSend })

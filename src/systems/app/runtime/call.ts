@@ -82,7 +82,7 @@ export interface Call {
   /** Performs the call. A server's error is part of the reply, so a rejection means that the check can't go on. */
   send(options: SendOptions): Promise<Reply>
   /** Set for a call of an `ownService`, which another copy of the application serves. */
-  readonly served?: { readonly method: string; readonly args: readonly unknown[] }
+  readonly serviceRequest?: { readonly method: string; readonly args: readonly unknown[] }
 }
 
 export interface SendOptions {

@@ -93,7 +93,7 @@ function translate(events: readonly RaceEvent[], index: number, simulated: Reado
       return hint(event.kind)
     // A real server gets a late call at once, or never.
     case 'timeout':
-      if (!arrives || simulated.has(event.call.server)) return hint('timeout')
+      if (!arrives || simulated.has(event.call.server)) return hint('loseRequest')
       return event.call.isSql && event.call.role === undefined ? hint('send', 'loseReply') : hint('loseReply')
     case 'crash':
       return arrives && !simulated.has(event.call!.server) ? hint('send', 'commit', 'crash') : hint('crash')

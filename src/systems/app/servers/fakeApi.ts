@@ -75,7 +75,7 @@ export function connectService(server: ApiServer, members: Members): object {
       )
       return { settled, result: describeSettled(settled) }
     }
-    return { ...describeCall(server, method, args), isRead: true, served: { method, args }, send }
+    return { ...describeCall(server, method, args), isRead: true, serviceRequest: { method, args }, send }
   })
 }
 

@@ -110,8 +110,8 @@ function addForeignKey(constraint: Constraint, table: Table, catalog: Catalog): 
   const [own, other] = [table.columns[foreignKey.child.column]!.type, parent.columns[key[0]!]!.type]
   if (findCommonType(own, other) === null || (own === NUMERIC && other !== NUMERIC))
     reject(`foreign key constraint "${foreignKey.name}" cannot be implemented`)
-  parent.foreignKeyEnds.push({ foreignKey, role: 'parent' })
-  table.foreignKeyEnds.push({ foreignKey, role: 'child' })
+  parent.foreignKeyEnds.push({ foreignKey, ownSide: 'parent' })
+  table.foreignKeyEnds.push({ foreignKey, ownSide: 'child' })
 }
 
 export function addIndex(index: IndexStmt, catalog: Catalog): void {
