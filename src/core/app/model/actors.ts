@@ -156,6 +156,10 @@ function takeEdge(draft: Draft, from: Process, edge: Edge, settled?: Operation, 
  * Without a clock, a reply or a request may come at any time before the process's next timer is due, and that decides
  * whether the timers that it starts fire before the older ones. So this picks among no delay, the longest one, and each at
  * which a new timer ties with an old one. Returns the old statuses after that delay.
+ *
+ * If an old timer has 100 ms left and the code starts one of 30 ms, the delays are 0, 70 and 100. The new timer fires
+ * first after 0, and second after the others. Skipping the delays in between is a heuristic: they give these timers no
+ * other order, but might do so for one that starts later.
  */
 function chooseDelay(draft: Draft, { statuses }: Process, { to, previousIndexes }: Edge): readonly Status[] {
   if (draft.model.isTimed || !statuses.some(isTimer)) return statuses

@@ -18,7 +18,8 @@ export const GRAIN_MS = 50
 const HOUR_MS = 3_600_000
 /**
  * How far ahead we look for a change of behavior. A condition may hold only for a while, so there are several
- * distances.
+ * distances. They aren't whole seconds, minutes, hours and days, because code that depends on the time modulo such a
+ * period would behave the same after a whole number of them. The values are a heuristic.
  */
 const DISTANCES_MS = [2150, 95_150, 2.3 * HOUR_MS, 9613 * HOUR_MS]
 /** Stands for "much later", when code reads the clock but has no deadline that we can find. */
@@ -100,7 +101,9 @@ export class DeadlineFinder {
       isSameList(state.servers, this.model.empty.servers) &&
       !this.model.app.servers.some(({ settings }) => HAS_DEADLINE.test(settings))
     const wakes = this.listWakes(state)
-    // Either a deadline falls into one of the request's sleeps, or its own falls just after another request wakes.
+    // We can't try every start, so this heuristic picks two kinds. At `deadline - ms`, an existing deadline passes just
+    // as one of the request's sleeps ends. At `wake + 1 - ms`, a deadline that the request sets, such as a TTL, falls
+    // 1 ms after another process wakes, so that process may see the key and then lose it.
     const times = this.listWaiting(state).flatMap(({ wakesAfterMs, expiresAfterMs, isOpenEnded }) => [
       ...deadlines.flatMap((deadline) => wakesAfterMs.map((ms) => deadline - ms)),
       ...wakes.flatMap((wake) => expiresAfterMs.map((ms) => wake + 1 - ms)),

@@ -151,14 +151,15 @@ export class Draft implements AppState {
   advance(time: number): void {
     if (time <= this.now) return
     this.now = time
-    // Any step of Redis removes its expired keys, which must not distinguish two states. Closing no connection is one.
+    // States that differ only in expired keys are equivalent, since no command can see those. Redis removes them in
+    // every step, so we give it a step that does nothing else: closing the channel '', which doesn't exist.
     this.servers = this.servers.map((state, i) => {
       const cached = this.model.servers[i]!
       return cached.declaration.kind === 'redis'
         ? cached.listOutcomes(state, time, cached.getMessage('', null))[0]!.to
         : state
     })
-    // Nor does it matter how long a lone timer has been overdue.
+    // It doesn't matter how long a lone timer has been overdue, so those states are merged too.
     for (const { snapshot, statuses } of this.processes)
       if (statuses.length === 1 && isTimer(statuses[0]) && statuses[0] <= time) this.setProcess(snapshot, [0])
   }

@@ -38,7 +38,8 @@ export class PollingDetector {
     const polling = this.runAlone(state, name)
     const due = findNextTimer(process)?.at ?? 0
     if (polling === null || !model.isTimed || due <= state.now) return polling
-    // A heartbeat changes nothing now, but will when its time has come.
+    // A solo run doesn't move the clock, so a heartbeat that renews a lease may write the same expiry again, and look like
+    // polling. We therefore repeat the test at the time when its timer is due. Trying only that time is a heuristic.
     return this.runAlone(lookAhead(model, state, due), name)
   }
 

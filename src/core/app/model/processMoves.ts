@@ -43,8 +43,9 @@ export function findNextTimer(process: Process): Firing | null {
 }
 
 /**
- * Returns a `timeOut` for each call that still lacks its reply, and a `resend` where the client would retry by
- * itself.
+ * Returns a `timeOut` for the calls that still lack their replies, and a `resend` where the client would retry by itself.
+ * It skips a consumer's wait for a message, a call behind another on its connection, a call to a server that
+ * `mayTimeOut` leaves out, and, without a clock, a call that is `sent`.
  */
 export function listTimeouts(model: AppModel, state: AppState, process: Process): Move[] {
   const { snapshot, statuses } = process
@@ -60,7 +61,8 @@ export function listTimeouts(model: AppModel, state: AppState, process: Process)
     )
       continue
     if (model.check.mayTimeOut?.includes(model.app.servers[call.server]!.name) === false) continue
-    // Without a clock, this has the same outcomes as timing out while `unsent`, and arriving late.
+    // Another run covers this one: the call times out while `unsent`, and an `arrive` takes the place of its `send`.
+    // The server does the same work, and the code gets the same error, only earlier, which it takes a clock to notice.
     if (status === 'sent' && !model.isTimed) continue
     moves.push({ kind: 'timeOut', process, index })
     // Repeating a read changes nothing, unless the reconnection loses a WATCH.

@@ -24,7 +24,10 @@ export interface AppState {
   readonly problem: AppProblem | null
 }
 
-/** A connection whose client has timed out, closed it or crashed, although its server hasn't noticed yet. */
+/**
+ * A connection whose client has timed out, closed it or crashed, although its server hasn't noticed yet. It may also hold
+ * a single call that needs no connection, such as one to a `fakeApi`.
+ */
 export interface Abandoned {
   readonly id: number
   readonly server: number
@@ -78,7 +81,7 @@ export const FAULT_OF_MOVE: { readonly [kind in Move['kind']]?: FaultKind } = {
 
 /**
  * Labels a choice within a move that didn't take its ordinary option. The search tries such runs later, and a
- * counterexample says which of them it needs.
+ * counterexample says which of them it needs. `oneOf` and `chooseDelay` have no labels.
  */
 export type UnusualChoice = ChoiceLabel | 'sameMillisecond'
 

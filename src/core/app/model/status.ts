@@ -7,7 +7,7 @@
 import { isSettlement, type Settlement } from '../process/values.ts'
 
 export type Status =
-  /** A timer, which is due at this value of `AppState.now`. */
+  /** A timer, which is due at this value of `AppState.now`. Without a clock, this is the time that remains. */
   | number
   /** The code has made the call, and it is in the network. Its server hasn't seen it. */
   | 'unsent'

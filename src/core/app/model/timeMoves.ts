@@ -4,7 +4,9 @@
  * - While no call is under way, time passes freely, from one deadline or timer to the next. A request that hasn't started
  *   doesn't hold it up, and neither does a message that waits in a queue.
  * - A call may be slower than any sleep, unless the check assumes `fastCalls`.
- * - But only a pause takes the clock past a deadline in the middle of a request, unless the deadline is a moment away.
+ * - But only a pause takes the clock past a deadline in the middle of a request, unless the deadline is **near**, which
+ *   means at most `GRAIN_MS` away. A request that starts just before a lease ends can outlast it without any fault, but
+ *   if every call could outlast a whole lease, no code that uses one would pass. This is an assumption, not a reduction.
  */
 import type { AppModel } from './appModel.ts'
 import { type DeadlineFinder, GRAIN_MS } from './deadlines.ts'
@@ -53,7 +55,8 @@ interface Horizon {
 export function listTimeMoves(context: TimeContext, state: AppState, work: Work): Move[] {
   // Without a clock, nothing relates the timers of two processes, so either may fire first.
   if (!context.model.isTimed) return work.timers
-  // Finding deadlines is costly, and the clock can't have been moved up to one yet.
+  // With work under way and no timer, the only possible move is a wait past a near deadline. Finding deadlines is costly,
+  // so we assume that none is near until the clock has moved. This heuristic ignores one within the first `GRAIN_MS`.
   if (work.urgent.length > 0 && work.timers.length === 0 && state.now < GRAIN_MS) return []
   const horizon = findHorizon(context, state, work)
   return [...listFirings(context, state, work, horizon), ...listWaits(context, state, work, horizon)]
@@ -86,8 +89,8 @@ function listFirings(
     if (allowsSlowCalls) context.noteTimerRace(timer, timer.at <= stop)
     if (timer.at > Math.min(stop, lastStart)) return []
     if (urgent.length === 0 && timer.at === firstTimer) return [timer]
-    // This timer would overtake a call or an earlier timer. That delay must not bring a deadline near, because the
-    // deadline could then pass in the middle of a request without a pause.
+    // This timer would overtake a call or an earlier timer. It must not move the clock to `stop`, where the next deadline
+    // becomes near, because a `wait` could then pass that deadline, and a slow call would have done the work of a pause.
     if (!allowsSlowCalls || (timer.at === stop && !isNear)) return []
     // An interval could overtake a slow call any number of times.
     const isInterval = timer.process.snapshot.operations[timer.index]!.kind === 'interval'

@@ -33,7 +33,10 @@ export interface Call extends Context {
   readonly connection: string
   /** An encoded `Command`. */
   readonly command: string
-  /** True only if the call is known to change nothing. A call that may be a write counts as one. */
+  /**
+   * Whether it can be dropped once nobody waits for its reply, because it is known to change nothing. A queue's `receive`
+   * counts too, since a message that is delivered to a closed connection only returns to the queue.
+   */
   readonly isRead: boolean
   /** Whether the client sends it again after a lost reply, as `ioredis` does, so that it may run twice. */
   readonly mayResend: boolean

@@ -23,7 +23,11 @@ export class History {
     return this.hasRounds(POLLING_ROUNDS)
   }
 
-  /** Whether the loop looks endless, and the last `steps` entries, made since any progress, exceed two rounds. */
+  /**
+   * Whether the loop can be assumed to repeat forever. `steps` counts its entries since the run last made progress. They
+   * must exceed two rounds, so that a whole round has begun after that progress, and has still got the same replies.
+   * This is a heuristic, which misjudges a loop that would give up after more than `IDLE_ROUNDS`.
+   */
   isIdle(steps: number): boolean {
     return this.hasRounds(IDLE_ROUNDS) && steps > 2 * this.findPeriod(IDLE_ROUNDS)
   }

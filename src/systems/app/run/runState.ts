@@ -17,7 +17,10 @@ import type { Subject } from './subject.ts'
 export class CheckContext {
   /** The idle connections of discarded processes. A new process takes them over, which saves connecting. */
   readonly spareConnections: Connections[] = []
-  /** By process name, the connections that stay open between runs: a kept application's, and a test's invariants'. */
+  /**
+   * By process name, the connections that stay open between runs, because their code can't be loaded again and still
+   * refers to them. That code is a test's invariants, or an application that `Subject.isKept`.
+   */
   readonly keptConnections = new Map<string, Connections>()
   /** The servers that may differ from their initial data. `resetServers` restores them and empties the set. */
   readonly dirtyServers = new Set<Server>()

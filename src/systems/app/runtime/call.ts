@@ -67,7 +67,10 @@ export interface Call {
   readonly session: Session | null
   /** How it appears in the trace. */
   readonly described: RaceCall
-  /** Whether it is known to change nothing. */
+  /**
+   * Whether it is known to change no data. That includes a queue's `receive`, whose message stays until it is
+   * acknowledged, and every call of an `ownService`, whose callee makes any change through calls of its own.
+   */
   readonly isRead: boolean
   /** Whether it is a driver's or an ORM's housekeeping, such as `SET` or `PING`, which is sent without a move. */
   readonly isRoutine?: boolean
@@ -75,7 +78,10 @@ export interface Call {
   readonly mayResend?: boolean
   /** How it uses the clock of an SQL server, which we can't move. */
   readonly serverClock?: 'reads' | 'compares' | undefined
-  /** Whether sending it now would commit something in a single move, as `COMMIT` or a Redis write does. */
+  /**
+   * Whether sending it now may have a lasting effect in a single move, as `COMMIT` or a Redis write does. It errs towards
+   * true, and so includes a `WATCH`, and an advisory lock outside a transaction.
+   */
   isDurable(): boolean
   /** Whether it can be sent now. Only a queue's `receive` has this method, because it waits for a message. */
   isReady?(): boolean

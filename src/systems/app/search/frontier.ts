@@ -1,6 +1,7 @@
 /**
  * The schedules that a search has yet to run. Each is a prefix of decisions, after which the run takes the default
- * option every time. Each option that it passes over becomes another prefix, so no schedule is explored twice.
+ * option every time. Each option that it passes over becomes another prefix, so no schedule is explored twice. The
+ * exception is a forced decision, between two polls, whose other options are never tried.
  */
 import { type Chooser, isFault, type Option } from '../run/choice.ts'
 

@@ -35,6 +35,7 @@ export class HintChooser implements Chooser {
 
   choose(options: readonly Option[]): number {
     const [{ kind, actor, detail }] = options as [Option]
+    // `Actors.chooseCrashBeforeResponse` marks its choice with this detail. It looks like a value, but has a hint.
     if (detail === 'responds') return this.takeCrash(actor)
     if (kind === 'value' || kind === 'victim') return this.picks[this.counts.push(options.length) - 1] ?? 0
     for (let hint = this.hints[0]; hint !== undefined; hint = this.hints[0]) {
@@ -91,7 +92,8 @@ function translate(events: readonly RaceEvent[], index: number, simulated: Reado
     case 'resend':
     case 'wake':
       return hint(event.kind)
-    // A real server gets a late call at once, or never.
+    // In the simulation, a call may arrive long after its sender has timed out or crashed. We can't delay one to a real
+    // server like that, so if it ever arrives, we let it take effect before the fault. That may not reproduce the bug.
     case 'timeout':
       if (!arrives || simulated.has(event.call.server)) return hint('loseRequest')
       return event.call.isSql && event.call.role === undefined ? hint('send', 'loseReply') : hint('loseReply')
