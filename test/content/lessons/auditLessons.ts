@@ -20,7 +20,7 @@ import { documentWriter } from '../../../src/teaching/export/documentWriter.ts'
 import { partsOf, partsWithPicture } from '../../../src/teaching/export/exportInput.ts'
 import { lessonHtml } from '../../../src/teaching/export/lessonHtml.ts'
 import { lessonTimeFlaws } from '../../core/draw/timeFlaws.ts'
-import { stageFlaws } from '../../teaching/html/tileDiagramFlaws.ts'
+import { tileDiagramFlaws } from '../../teaching/html/tileDiagramFlaws.ts'
 import { CI_LESSONS } from '../ciSample.ts'
 import { partOf } from '../parts.ts'
 import { linkFlaws } from './linkFlaws.ts'
@@ -83,7 +83,7 @@ export function auditLessons(part: string): void {
       const stages = cells.filter(({ figure }) => figure?.picture === 'stage' && !figure.spaceTime)
       const flaws = stages.flatMap(({ cell, figure }) => {
         const shown = figure!.steps.map(({ scene }) => scene)
-        return stageFlaws(figure!.scenes, shown).map((flaw) => `${cell.id}: ${flaw}`)
+        return tileDiagramFlaws(figure!.scenes, shown).map((flaw) => `${cell.id}: ${flaw}`)
       })
       expect(flaws).toEqual([])
       expect(lessonTimeFlaws(lesson, cells, variants)).toEqual([])
