@@ -61,7 +61,7 @@ export class RecordingKernel implements KernelClient {
       if (!isCutShort) this.#record(line, shown, from)
       callbacks.done(this.#storeSavedRun(line, shown))
     }
-    this.inner.ask({ kind: 'line', line, isInteractive: true }, { ...callbacks, done })
+    this.inner.ask({ kind: 'line', line, audience: 'screen' }, { ...callbacks, done })
   }
 
   revise(...args: Parameters<KernelClient['revise']>): void {

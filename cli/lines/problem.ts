@@ -4,13 +4,13 @@ import { say, t } from '../../src/core/base/language.ts'
 import type { LocalizableText } from '../../src/core/base/localizableText.ts'
 import { type Line, lineText, plain, toned } from '../../src/core/base/view.ts'
 import { breakableJson } from '../../src/core/draw/breakableJson.ts'
-import { cutLine, graphemes, textWidth } from '../../src/core/draw/wrap.ts'
-import type { ScenarioProblem } from '../../src/core/scenario/problem.ts'
+import { cutLine, graphemes, indentBy, padLine, textWidth } from '../../src/core/draw/wrap.ts'
+import type { Offer, ScenarioProblem } from '../../src/core/scenario/problem.ts'
 import { wrapAfter } from './wrapAfter.ts'
 
 /** An error in a line. `column` is zero-based. */
 export type LineMistake = Pick<ScenarioProblem, 'column' | 'message' | 'suggestion'> &
-  Pick<LocalizableText, 'marking'>
+  Pick<LocalizableText, 'marking'> & { readonly offers?: readonly Offer[] }
 
 /**
  * Renders the lines to print under the offending line, whose text starts at column `indent`. If the offending
@@ -26,13 +26,26 @@ export function problemLines(line: string, problem: LineMistake, width: number, 
   const message = say({ text: problem.message, marking: problem.marking })
   const isCramped = at > width / 2 || textWidth(message) > 3 * (width - at)
   const margin = ' '.repeat(isCramped ? indent : at)
+  const { offers = [] } = problem
+  // With offers, an error at the start is about the whole line.
+  const hasCaret = offers.length === 0 || problem.column > 0
   return [
     ...(fits ? [] : [[...plain(' '.repeat(indent)), ...toned('dim', label), ...plain(row)]]),
-    [...plain(' '.repeat(at)), ...toned('bad', '^')],
+    ...(hasCaret ? [[...plain(' '.repeat(at)), ...toned('bad', '^')]] : []),
     ...[breakableJson(message, width / 2), ...advice].flatMap((text) =>
       wrapAfter(margin, toned('bad', text), width),
     ),
+    ...indentBy(indent, offerLines(offers, width - indent)),
   ]
+}
+
+/** Lists lines that would work, each with what it does if there is room. */
+export function offerLines(offers: readonly Offer[], width: number): Line[] {
+  const column = Math.max(0, ...offers.map(({ line }) => textWidth(line))) + 3
+  return offers.map(({ line, says }) => {
+    const bare = toned('code', line)
+    return column > width / 2 ? bare : cutLine([...padLine(bare, column), ...toned('dim', say(says))], width)
+  })
 }
 
 export function isOneRow(line: string, width: number, indent: number): boolean {

@@ -5,21 +5,20 @@ import { type Line, plain, toned } from '../../src/core/base/view.ts'
 import { textWidth } from '../../src/core/draw/wrap.ts'
 import { examplesOf } from '../../src/core/scenario/examples.ts'
 import { isFunctionName } from '../../src/core/scenario/functionHelp.ts'
+import { findVerb, listVerbs, writeUsage } from '../../src/core/scenario/prompt/verbs.ts'
 import { findCommand, type Session } from '../../src/core/scenario/session.ts'
 import { completeTypeScript } from '../../src/lessons/run/completion.ts'
 import { settingsLines } from './settingsLines.ts'
 import { wrapAfter } from './wrapAfter.ts'
 
 const TOPICS: readonly (readonly [topic: string, commands: string])[] = [
-  [phrase('Clients'), 'request  client  show history'],
   [phrase('Advance'), 'run  step  deliver  fire  watch'],
-  [phrase('Faults'), 'crash  partition  drop  dup  delay  pause  clock'],
-  [phrase('Random faults'), 'simulate loss=10% crashes=1'],
+  [phrase('Faults'), 'crash  partition  drop  dup  delay  pause  clock  simulate'],
   [phrase('Repairs'), 'restart  heal  resume'],
-  [phrase('Inspect'), 'show cluster  show timeline  show network  show code'],
-  [phrase('Rewind'), 'back  goto  save  load'],
-  [phrase('Verify'), 'check  explore  fuzz'],
-  [phrase('Set up'), 'cluster  settings  protocols  edit'],
+  [phrase('Inspect'), 'status  leader  log  messages  timeline  why  show code'],
+  [phrase('Rewind'), 'undo  back  reset  save  load'],
+  [phrase('Verify'), 'check  break  find  explore  fuzz'],
+  [phrase('Set up'), 'cluster  protocols  settings  edit  servers'],
 ]
 
 export const GLOBALS: ReadonlyMap<string, string> = new Map([
@@ -34,7 +33,7 @@ export function withoutHelpSyntax(line: string, session: Session): string {
   const name = (/^([\w$.[\]-]+) ?\?\??$/.exec(line) ?? /^help\(([\w$.-]*)\)$/.exec(line))?.[1]
   if (name === undefined) return line
   if (name === '' || GLOBALS.has(name) || findCommand(session.commands, name)) return `help ${name}`.trim()
-  if (name === 'experiments' || isFunctionName(name)) return `help ${name}`
+  if (findVerb(session, name) || name === 'experiments' || isFunctionName(name)) return `help ${name}`
   if (propertyMeaning(name, session) !== null) return `help ${name}`
   const { rules, params } = session.run?.model.protocol ?? {}
   if (Object.hasOwn({ ...rules, ...params }, name.replace(/^rule\./, ''))) return `settings ${name}`
@@ -51,7 +50,7 @@ export function promptHelp(line: string, session: Session, width: number): Line[
   const [first = '', name, ...rest] = line.trim().split(/\s+/)
   if (first === 'settings' && rest.length === 0) return settingsLines(session, name ?? '', width)
   if (findCommand(session.commands, first)?.name !== 'help' || rest.length > 0) return null
-  if (name === undefined) return overview(width)
+  if (name === undefined) return overview(session, width)
   if (name === 'settings') return settingsLines(session, '', width)
   const meaning = GLOBALS.get(name)
   if (meaning !== undefined)
@@ -60,7 +59,7 @@ export function promptHelp(line: string, session: Session, width: number): Line[
   if (property !== null)
     return wrapAfter('', [...toned('code', name), ...plain(` · ${say(property)}`)], width)
   const command = findCommand(session.commands, name)
-  if (command === undefined) return null
+  if (command === undefined || command.name === 'reset') return null
   const { usage, says, shorthands } = command
   return [
     ...wrapAfter('', toned('strong', usage), width),
@@ -79,16 +78,21 @@ export function exampleLines(line: string, session: Session, width: number): Lin
   )
 }
 
-function overview(width: number): Line[] {
-  const column = Math.max(...TOPICS.map(([topic]) => textWidth(t(topic)))) + 2
+function overview(session: Session, width: number): Line[] {
+  const verbs = listVerbs(session).map(writeUsage)
+  const requests = [phrase('Requests'), [...verbs, `send ${verbs[0]?.split(' ')[0]} …`].join(' · ')] as const
+  const topics = verbs.length > 0 ? [requests, ...TOPICS] : TOPICS
+  const column = Math.max(...topics.map(([topic]) => textWidth(t(topic)))) + 2
+  const notes = [
+    t('help WORD explains one of these, and help all lists every command.'),
+    t("A node's name shows its state, and a line that starts with # is a note."),
+    t('You can also type TypeScript, such as nodes. See help experiments.'),
+  ]
   return [
-    ...TOPICS.flatMap(([topic, commands]) =>
+    ...topics.flatMap(([topic, commands]) =>
       wrapAfter(t(topic) + ' '.repeat(column - textWidth(t(topic))), toned('code', commands), width),
     ),
-    [],
-    ...wrapAfter('', plain(t('help request explains one command, and help all lists every one.')), width),
-    ...wrapAfter('', plain(t('Any other line is TypeScript on a copy of the state, such as nodes.')), width),
-    ...wrapAfter('', plain(t('help experiments shows how to run many seeds, and plot the results.')), width),
+    ...notes.flatMap((note) => wrapAfter('', toned('dim', note), width)),
   ]
 }
 

@@ -4,12 +4,11 @@ import { type Line, plain, toned } from '../../src/core/base/view.ts'
 import { wrapSpans } from '../../src/core/draw/wrap.ts'
 
 const EXAMPLE: readonly (readonly [command: string, says: string])[] = [
-  ['cluster raft-log', phrase('start three Raft nodes')],
-  ['run 500ms', phrase('let them elect a leader')],
-  ['request ann leader submit command=a', phrase('send a client request')],
-  ['run 100ms', phrase('replicate it')],
+  ['cluster raft-kv', phrase('start three Raft nodes')],
+  ['write x 1', phrase('send a request, and wait for the reply')],
   ['crash leader', phrase('inject a fault')],
-  ['show cluster', phrase('see the roles and logs')],
+  ['read x', phrase('see that the write has survived')],
+  ['status', phrase('see the roles and logs')],
   ['watch', phrase('play the next election live')],
   ['edit', phrase("change the protocol's code")],
 ]
@@ -58,10 +57,8 @@ export function answerGreeting(
     ...text(t('This cluster runs {file}, and restarts when you save.', { file })),
     ...exampleLines(width, [
       ['watch', phrase('play it live, and inject faults')],
-      ['run 500ms', phrase('let time pass')],
       ...(property === null ? [] : searches),
     ]),
-    ...text(t('help lists the other commands, such as request, crash and partition.')),
     ...(tip === null ? [] : text(tip)),
   ]
 }

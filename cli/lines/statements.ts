@@ -4,8 +4,9 @@ import { tokenizer } from 'acorn'
 
 const KEYWORD =
   /^\s*(?:const|let|var|function|class|if|else|for|while|do|throw|new|typeof|switch|try|type|interface|enum)\b/
-/** Matches a note, a request for help, and a word with arguments, which no statement begins with. */
-const NOT_CODE = /^\s*(?:#|[\w$.[\]-]* ?\?\??\s*$|\p{L}[\p{L}\w-]*(?: +[^\s=+*/<>?|&%(.,`-]| +\*\s*$))/u
+/** Matches a note, a request for help, a shell's path, and a word with arguments, which no statement begins with. */
+const NOT_CODE =
+  /^\s*(?:#|(?:ls|cd) +[/.]|[\w$.[\]-]* ?\?\??\s*$|\p{L}[\p{L}\w-]*(?: +[^\s=+*/<>?|&%(.,`-]| +\*\s*$))/u
 const NEEDS_OPERAND = /^(?:[-+*/%=,.?:|&]|[-+*/%|&]=|[=!]==?|=>|\?\.|\?\?|&&|\|\||\*\*|else|do)$/
 const CONTINUES = /^\s*(?:\??\.(?![.\d])|[?:*+=] |\/[/ ]|&&|\|\||\?\?|(?:else|catch|finally)\b)|^\s+[-|&] /
 

@@ -6,7 +6,9 @@ import { sessionWalk } from '../../cli/course/walk.ts'
 import { toned, type View } from '../../src/core/base/view.ts'
 import { storyOf, tokenOf } from '../../src/core/run/trace/token.ts'
 import { ScenarioProblem } from '../../src/core/scenario/problem.ts'
+import { answerLine } from '../../src/core/scenario/prompt/answerLine.ts'
 import { replayRun } from '../../src/core/scenario/replayRun.ts'
+import type { Result } from '../../src/core/scenario/session.ts'
 import type { CheckReport, CheckResult, Exercise } from '../../src/exercises/format/exercise.ts'
 import { NO_PROGRESS, type Progress } from '../../src/learner/workspace/progress.ts'
 import type { ResultStore } from '../../src/learner/workspace/resultsFile.ts'
@@ -16,6 +18,8 @@ import { cellsOf, type Lesson, type ScenarioCell } from '../../src/lessons/forma
 import { parseLesson } from '../../src/lessons/format/parseLesson.ts'
 import { recordFigure } from '../../src/lessons/run/figure/recordFigure.ts'
 import type { KernelClient } from '../../src/lessons/run/kernel/kernel.ts'
+import type { KernelRequest } from '../../src/lessons/run/kernel/kernelMessages.ts'
+import type { LessonRun } from '../../src/lessons/run/lessonRun.ts'
 import {
   NO_RESULTS,
   readResults,
@@ -207,6 +211,13 @@ export interface FakeCourse extends Course {
   readonly stories: Map<string, string>
 }
 
+/** Answers a line as the real kernel does, except that it has no TypeScript. */
+function runLine(notebook: LessonRun, { line, audience }: KernelRequest & { kind: 'line' }): Result {
+  return audience === undefined || notebook.record.challenge !== null
+    ? notebook.prompt(line)
+    : answerLine(notebook.session, line, audience)
+}
+
 /** Creates a kernel that runs synchronously on the current thread. */
 function directKernel(lesson: Lesson): KernelClient {
   const notebook = newLessonRun(lesson)
@@ -219,7 +230,7 @@ function directKernel(lesson: Lesson): KernelClient {
     restart: () => notebook.restart(),
     ask(ask, { done }) {
       try {
-        const result = ask.kind === 'line' ? notebook.prompt(ask.line) : null
+        const result = ask.kind === 'line' ? runLine(notebook, ask) : null
         if (ask.kind === 'cell') notebook.run(ask.id)
         if (ask.kind === 'next') notebook.runNext(ask.batch)
         const challenge = notebook.challengeState()

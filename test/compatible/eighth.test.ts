@@ -81,7 +81,7 @@ test.each([
 
 test("the prompt loads the session's saved trace", FULL, async () => {
   const terminal = open(['repl'])
-  await terminal.sees('Type a command')
+  await terminal.sees('? more')
   terminal.type(`load committed${KEYS.enter}`)
   await terminal.sees(/tm +coordinator +commit.*at step 9/s)
 })

@@ -87,7 +87,7 @@ test('the prompt offers to continue from a branch, but not from the original run
   await t.sees('✗ down')
   t.type('O')
   t.type('q')
-  await t.sees('help lists the commands')
+  await t.sees('Try ↓')
   expect(t.text()).not.toContain('› replay')
   t.type('\u0014')
   await t.sees('after step')

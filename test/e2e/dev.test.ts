@@ -26,7 +26,7 @@ test('opens a lesson from the map and runs fuzz at its prompt', { timeout: 200_0
   t.type('n')
   await t.sees(/\[Enter\] play |p play/, 60_000)
   t.type(':')
-  await t.sees('help lists the commands')
+  await t.sees('The lesson keeps your commands')
   t.type(`cluster two-phase-commit tm rm1 rm2${KEYS.enter}`)
   await t.sees('> cluster two-phase-commit tm rm1 rm2', 60_000)
   t.type(`request client tm begin${KEYS.enter}`)

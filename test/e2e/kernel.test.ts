@@ -20,7 +20,7 @@ async function searching(start: Partial<Start> = {}): Promise<Terminal> {
   const t = terminal
   await t.sees('? more')
   t.type(':')
-  await t.sees('help lists the commands')
+  await t.sees('The lesson keeps your commands')
   t.type(`cluster raft-log n1 n2 n3${KEYS.enter}`)
   await t.sees('> cluster raft-log n1 n2 n3')
   t.type(`${HEAVY}${KEYS.enter}`)

@@ -107,6 +107,23 @@ test('a line that fails declares nothing, so the session runs again from the top
   })
 })
 
+test('a session of verbs and short forms is saved as commands, and replays to its state', SLOW, async () => {
+  const { shelf, run, open } = newHome()
+  const prompt = open('repl', 'raft-kv')
+  await prompt.sees('raft-kv: n1')
+  prompt.type('write x 1\rwrite x 2\rundo\rhistory\rcrash leader\rread x\rbreak 1\rwrite y 3\r')
+  prompt.type("['at', now, nodes.n2.log.length, Object.values(nodes).includes(null)].join('/')\r")
+  const STATE = /at\/[\d.]+\/\d+\/true/
+  await prompt.sees(STATE)
+  const [state] = STATE.exec(prompt.text())!
+
+  const [name] = readdirSync(shelf)
+  const saved = readFileSync(join(shelf, name), 'utf8')
+  expect(saved).toMatch(/^cluster raft-kv .*rule\./m)
+  expect(saved).not.toMatch(/^(?:write|read|undo|break)\b/m)
+  expect(run(`notebook ${name} --plain`)).toMatchObject({ status: 0, stdout: expect.stringContaining(state) })
+})
+
 const fence = (info: string, text: string): string => `\`\`\`${info}\n${text}\n\`\`\`\n\n`
 const SVG = '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"></svg>'
 
@@ -159,7 +176,7 @@ test('a pipe is split into statements, repeats a run with a setting, and loads a
   expect(piped('run 1s\npreVote=true\nnow\nlet seed = 1\nseed=2\nsettings preVote\n').stdout).toMatch(
     /part at step 1.\nBefore:.*RequestVote.*Now:.*PreVote.*^1000\n2\n.*^preVote=true/ms,
   )
-  expect(piped('crsh n1\n').stderr).toMatch(/^> crsh n1\n {2}\^/)
+  expect(piped('crsh n1\n').stderr).toMatch(/^> crsh n1\n.*\n {2}crash n1 /)
 
   const token = /sb1\.\S+/.exec(piped('run 700ms\ntoken\n').stdout.replaceAll('\n', ''))![0]
   mkdirSync(join(shelf, '../stories'), { recursive: true })

@@ -155,7 +155,7 @@ test('the repl reads lines from a pipe', { tags: 'ci' }, () => {
   )
   expect(code).toBe(2)
   expect(out).toContain('prepare')
-  expect(err).toContain('Did you mean "crash"?')
+  expect(err).toMatch(/"crsh".*\bcrash\b/s)
 })
 
 test.each([
@@ -193,7 +193,7 @@ test('an unknown protocol is reported once, with a suggestion', () => {
 test('an error in piped repl input sets the exit code, and the next line still runs', { tags: 'ci' }, () => {
   const { code, out, err } = splitbrain(['repl', 'two-phase-commit'], 'crahs tm\nshow wire\n')
   expect(code).toBe(2)
-  expect(err).toContain('no command is called "crahs"')
+  expect(err).toMatch(/"crahs tm".*crash tm/s)
   expect(out).not.toBe('')
   expect(splitbrain(['repl', 'two-phase-commit'], 'crash tm\n').code).toBe(0)
 })

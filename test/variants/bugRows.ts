@@ -70,7 +70,7 @@ function found(variant: RuleOverride, search: VariantSearch): Found {
   return findBug(pairOf(variant, search), search)
 }
 
-function searchFor(name: string, { protocol }: RuleOverride): VariantSearch {
+export function searchFor(name: string, { protocol }: RuleOverride): VariantSearch {
   return (
     searches[name] ??
     searches[`${protocol}/`] ??
@@ -107,22 +107,28 @@ function referenceOf(base: Protocol, search: VariantSearch): Reference {
   return known
 }
 
-function modelOf(
+export function modelOf(
   protocol: Protocol,
   { names, clients, options, overrides, properties, params }: VariantSearch,
 ) {
-  const isRaft = protocol.name.startsWith('raft')
   return makeModel(protocol, {
     ...(names && { names }),
     ...(clients && { clients }),
     ...(options && { options }),
     ...(overrides && { overrides }),
     ...(properties && { properties }),
-    params: { ...(isRaft && FAST_ELECTIONS.params), ...params },
+    params: paramsFor(protocol.name, params),
   })
 }
 
-function protocolOf(name: string): Protocol {
+export function paramsFor(
+  protocol: string,
+  params: VariantSearch['params'],
+): NonNullable<VariantSearch['params']> {
+  return { ...(protocol.startsWith('raft') && FAST_ELECTIONS.params), ...params }
+}
+
+export function protocolOf(name: string): Protocol {
   const found = protocols.find((protocol) => protocol.name === name)
   if (found === undefined) throw new RangeError(`there is no protocol ${name}`)
   return found

@@ -6,6 +6,7 @@ import type { VariantSearch } from './variantSearch.ts'
 function after(where: string, script: string): VariantSearch {
   return {
     from: (model) => playScript(model.protocol, script).session.world,
+    script,
     where,
     limits: { crashes: 0, crashInside: 0, partitions: 0, lies: 0.5 },
   }

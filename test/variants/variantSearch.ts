@@ -10,6 +10,8 @@ export interface VariantSearch extends ModelInput {
   /** Returns the starting state, overriding `asks`. `where` describes that state in the bug table. */
   readonly from?: (model: Model) => World
   readonly where?: string
+  /** The scenario commands that `from` executes, if any, separated by semicolons or newlines. */
+  readonly script?: string
   /** The budgets for an exhaustive search. If omitted, the protocol is fuzzed instead. */
   readonly within?: Partial<Budgets>
   /** The liveness property to check when fuzzing. */

@@ -226,7 +226,7 @@ test('the prompt searches a variant, plays its counterexample, and can stop a se
     await button(page, 'Run').click()
   }
   await run('crsh tm')
-  await page.getByText(/did you mean crash/).waitFor()
+  await page.locator('.completions').getByRole('button', { name: 'crash tm', exact: true }).waitFor()
   await run('request client tm begin')
   await page
     .getByText(/client asks tm/)

@@ -68,6 +68,28 @@ test.each(protocols.map(({ name }) => name))('%s opens, plays, takes faults and 
   expect(copy.scene.nodes).toEqual(viewer.scene.nodes)
 })
 
+describe('the prompt', () => {
+  const listOffers = ({ offers }: PlayerReply) => offers!.map(({ line }) => line)
+
+  test('answers a verb, moves the scene, and offers lines that run', () => {
+    const viewer = new Viewer({ lines: ['cluster raft-kv'] })
+    expect(listOffers(viewer.ask({ kind: 'complete', line: '' }))[0]).toMatch(/^write /)
+    const reply = viewer.ask({ kind: 'execute', line: 'write x 1', width: 600 })
+    expect(JSON.stringify(reply.output)).toContain('write_ok')
+    expect(viewer.scene.at).toBeGreaterThan(0)
+    expect(listOffers(reply)).toContain('read x')
+    const read = viewer.ask({ kind: 'execute', line: 'read x', width: 600 })
+    expect(JSON.stringify(read.output)).toMatch(/read_ok.*value=1/)
+  })
+
+  test('offers the correction of a typo', () => {
+    const viewer = new Viewer({ lines: ['cluster raft-kv'] })
+    const reply = viewer.ask({ kind: 'execute', line: 'crsh n1', width: 600 })
+    expect(reply.problem).toBeDefined()
+    expect(listOffers(reply)[0]).toBe('crash n1')
+  })
+})
+
 test.each(gallery)(
   'the tour of $name plays to its end, and violates what it says',
   ({ name, steps, ignored }) => {

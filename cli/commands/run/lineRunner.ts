@@ -1,5 +1,6 @@
 /** Runs scenario lines one at a time outside any lesson and displays their progress. */
 
+import type { Audience } from '../../../src/core/scenario/prompt/answerLine.ts'
 import type { QueueAddress } from '../../../src/host/queue/queueAddress.ts'
 import type { KernelClient, Outcome } from '../../../src/lessons/run/kernel/kernel.ts'
 import { NO_LESSON, newKernel } from '../../course/newSession.ts'
@@ -29,13 +30,14 @@ export class LineRunner {
     return true
   }
 
-  line(line: string): Promise<Outcome> {
+  /** `audience` is set for a line from a prompt. */
+  line(line: string, audience?: Audience): Promise<Outcome> {
     const { io } = this
     if (this.stopped) return Promise.resolve({ kind: 'ended', cause: 'stopped', says: 'stopped by hand' })
     return new Promise((resolve) => {
       let shown = ''
       this.kernel.ask(
-        { kind: 'line', line },
+        { kind: 'line', line, ...(audience && { audience }) },
         {
           done: (outcome) => {
             if (shown !== '') io.err(`\r${' '.repeat(shown.length)}\r`, 'verbatim')

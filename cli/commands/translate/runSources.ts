@@ -82,8 +82,10 @@ export function runSources(families: readonly string[]): readonly TemplateSource
         'cli/lines/promptHints.ts',
         'src/lessons/run/puzzle/obeyTiming.ts',
       ],
-      except: /examples\.ts|measuredEvent/,
+      except: /examples\.ts|measuredEvent|scenario.prompt/,
     },
+    // Its other strings are commands, and the words that a learner may type.
+    { name: 'runs/answers', paths: inCore('scenario/prompt'), onlySentences: true },
     {
       name: 'runs/notebook',
       paths: [
@@ -99,7 +101,7 @@ export function runSources(families: readonly string[]): readonly TemplateSource
         'problem/historyWitness.ts',
         'problem/witnessView.ts',
       ].map((path) => `src/lessons/${path}`),
-      except: /printCode|outline/,
+      except: /printCode|outline|typescriptLines/,
     },
     { name: 'runs/problems', paths: ['src/lessons/problem/worked'] },
     {

@@ -19,7 +19,7 @@ import type { Exchange, SavedCell } from '../../../src/lessons/run/savedResults.
 import type { Course } from '../../course/course.ts'
 import { counterexamplesIn, type NamedWalk, sessionWalk } from '../../course/walk.ts'
 import { Store } from '../../hooks/store.ts'
-import { exchangeOf } from '../../lines/exchange.ts'
+import { exchangeOf, listKeptExchanges } from '../../lines/exchange.ts'
 import { describeFigure } from '../../lines/figure/describeFigure.ts'
 import { KernelQueue } from '../kernelQueue.ts'
 import {
@@ -342,7 +342,8 @@ export abstract class CellRuns extends Store {
     let skipped = 0
     if (!hasSucceeded) skipped = this.#queue.clear().length
     const exchange = exchangeOf(request.line, outcome, skipped, this.lineWidth)
-    if (hasSucceeded) this.#typed.set(cell, [...this.typed(cell), exchange])
+    if (hasSucceeded)
+      this.#typed.set(cell, [...this.typed(cell), ...listKeptExchanges(exchange, outcome.result)])
     onResult(exchange)
   }
 

@@ -36,11 +36,11 @@ export function cellJob(cell: string): Job {
 }
 
 export function newLineJob(cell: string, line: string, onResult: NewLineJob['onResult']): Job {
-  return { kind: 'newLine', cell, request: { kind: 'line', line, isInteractive: true }, onResult }
+  return { kind: 'newLine', cell, request: { kind: 'line', line, audience: 'screen' }, onResult }
 }
 
 export function rerunLineJob(cell: string, line: string, index: number): Job {
-  return { kind: 'rerunLine', cell, request: { kind: 'line', line, isInteractive: true }, index }
+  return { kind: 'rerunLine', cell, request: { kind: 'line', line, audience: 'screen' }, index }
 }
 
 /** Continues the session that the job before it has left, if that ran the cells above. */

@@ -29,12 +29,18 @@ export function playNext(model: Model, state: World, untilUs: number): Taken | n
   return taken
 }
 
-/** Describes the handler error or the new safety violation that a step caused, or returns null. */
-export function alarmOf(model: Model, before: World, { world, moment }: Taken): string | null {
+/** Describes the handler error or the new safety violation that a step caused, or returns null. It skips `ignored` properties. */
+export function alarmOf(
+  model: Model,
+  before: World,
+  { world, moment }: Taken,
+  ignored: readonly string[] = [],
+): string | null {
   if (moment.threw !== null) return moment.threw.message
   for (const property of defaultProperties(model)) {
     const at = model.properties.indexOf(property)
     if (property.judge.kind !== 'always' || before.folds[at] === world.folds[at]) continue
+    if (ignored.includes(property.name)) continue
     const why = currentViolation(model, world, property)
     if (why !== null && currentViolation(model, before, property) === null)
       return `${property.name} is violated: ${why}`

@@ -1,11 +1,16 @@
 /** Parses and runs scenarios and collects their output. */
+
 import type { AppResult } from '../base/app/appResult.ts'
+import { attempt } from '../base/errors.ts'
 import { inEnglish } from '../base/language.ts'
+import { joined, sentence } from '../base/localizableText.ts'
 import type { View } from '../base/view.ts'
 import { viewText } from '../draw/text.ts'
-import { ScenarioProblem } from './problem.ts'
-import type { Result, Session } from './session.ts'
+import { ProblemInProtocol, ScenarioProblem } from './problem.ts'
+import { translateLine } from './prompt/translateLine.ts'
+import { effectOf, type Result, type Session } from './session.ts'
 import type { Warning } from './warnings.ts'
+import { splitWords, textsOf } from './words.ts'
 
 /** Thrown for an invalid scenario line. Includes the line number. */
 export class LineProblem extends Error {
@@ -69,12 +74,37 @@ export function play(
         const threw = session.run?.moments.slice(stepsBefore).find((step) => step.threw !== null)?.threw
         if (threw) onWarning(line, { column: 0, message: threw.message })
       } catch (error) {
-        if (error instanceof ScenarioProblem) throw new LineProblem(line, text, error)
+        if (error instanceof ScenarioProblem)
+          throw new LineProblem(line, text, explainInFile(session, text, error))
         throw error
       }
     }
   })
   return { views, verdicts }
+}
+
+/** A file has only the scenario language, so a line that a prompt would accept gets its translation. */
+function explainInFile(session: Session, line: string, problem: ScenarioProblem): ScenarioProblem {
+  const mayBeShort = !(problem instanceof ProblemInProtocol) && !/^\s*undo\b/.test(line)
+  const commands = mayBeShort ? attempt(() => translateLine(session, line)?.commands, undefined) : undefined
+  const isSame = commands?.join('\n') === textsOf(splitWords(line)).join(' ')
+  if (!commands?.length || isSame || !attempt(() => tryCommands(session, commands), false)) return problem
+  const column = line.length - line.trimStart().length
+  return new ScenarioProblem(
+    column,
+    sentence`this line works only at a prompt; in a file, write ${joined(
+      commands.map((command) => `"${command}"`),
+      ', ',
+    )}`,
+  )
+}
+
+/** A search may take long, so it is trusted. */
+function tryCommands(session: Session, commands: readonly string[]): true {
+  const copy = session.copy()
+  for (const command of commands)
+    if (effectOf(command, session.commands) !== 'searches') copy.execute(command)
+  return true
 }
 
 /** Renders views for a golden file: 80 columns, no color, and a blank line between views. */

@@ -7,11 +7,19 @@ export interface Word {
   readonly column: number
 }
 
+/** A line that a prompt proposes. It runs as it stands. */
+export interface Offer {
+  readonly line: string
+  readonly says: LocalizableText
+}
+
 /** Thrown for an invalid line. Carries the column of the error and an optional suggestion. */
 export class ScenarioProblem extends Error {
   override readonly name = 'ScenarioProblem'
   /** The parts of the message. */
   readonly marking: Marking | undefined
+  /** The lines to try instead. Only a prompt sets them. */
+  offers: readonly Offer[] = []
   constructor(
     readonly column: number,
     message: string | LocalizableText,

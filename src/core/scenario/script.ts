@@ -7,7 +7,9 @@ export interface ScriptLine {
   readonly to: number
 }
 
+/** A history that is written by hand needs no cluster either, but it leaves the current one in place. */
 export const STARTS_RUN = /^\s*(?:(?:cluster|replay|load)\b|history\s*$)/
+export const REPLACES_RUN = /^\s*(?:cluster|replay|load)\b/
 export const REWINDS = /^\s*(?:back|goto|branch)\b/
 
 /** Returns the script after a command that has changed the run, and taken it `from` one number of steps `to` another. */
@@ -17,7 +19,9 @@ export function scriptAfter(
   from: number,
   to: number,
 ): readonly ScriptLine[] {
-  if (STARTS_RUN.test(line)) return [{ line: line.trim(), from: 0, to }]
+  // A handwritten history isn't part of the run, and in a notebook it would start a cell that has no cluster.
+  if (/^\s*history\b/.test(line)) return script
+  if (REPLACES_RUN.test(line)) return [{ line: line.trim(), from: 0, to }]
   if (!REWINDS.test(line)) return [...script, { line: line.trim(), from, to }]
   const kept = script.filter((one, i) => i === 0 || one.from < to || one.to === to)
   const last = kept.at(-1)?.to ?? 0

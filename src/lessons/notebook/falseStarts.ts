@@ -1,5 +1,5 @@
 /** Leaves the lines that the learner has taken back out of the copy of a session. */
-import { REWINDS, STARTS_RUN } from '../../core/scenario/script.ts'
+import { REPLACES_RUN, REWINDS } from '../../core/scenario/script.ts'
 import type { TypedBlock } from './promptCells.ts'
 
 /** A line that has succeeded, with the number of steps that the run had before and after it. */
@@ -11,12 +11,12 @@ export interface SessionEntry {
 
 /** Drops the commands that the new line undoes, and a cluster that it replaces before its first step. */
 export function withEntry(entries: readonly SessionEntry[], entry: SessionEntry): readonly SessionEntry[] {
-  const start = entries.findLastIndex((one) => matches(one, STARTS_RUN))
+  const start = entries.findLastIndex((one) => matches(one, REPLACES_RUN))
   // A note, a variable or a saved run may depend on everything above it.
   const fixed = entries.findLastIndex(({ blocks }) =>
     blocks.some(({ kind, text }) => kind !== 'scenario' || /^(?:save|branch)\b/.test(text)),
   )
-  if (matches(entry, STARTS_RUN)) {
+  if (matches(entry, REPLACES_RUN)) {
     const isUnused =
       start > fixed &&
       entries.slice(start).every(({ blocks, to }) => to === 0 && blocks.every(({ isOpen }) => isOpen))

@@ -5,6 +5,7 @@
 
 import type { Value } from '../../core/base/canonical.ts'
 import { FUNCTION_NAMES } from '../../core/scenario/functionHelp.ts'
+import { completePrompt } from '../../core/scenario/prompt/completePrompt.ts'
 import { findCommand, type Session } from '../../core/scenario/session.ts'
 import { LANGUAGE, UNAVAILABLE } from '../../host/sandbox/globals.ts'
 import { type Outline, outlineValue } from '../../host/sandbox/outlineValue.ts'
@@ -53,11 +54,12 @@ export function completeLine(
   variables: Outline = new Map(),
 ): readonly string[] {
   const first = /^\s*(\S+)\s/.exec(head)?.[1]
-  if (first !== undefined && findCommand(session.commands, first) !== undefined) return session.complete(head)
-  const commands = first === undefined ? session.complete(head) : []
+  const isCommand = first !== undefined && findCommand(session.commands, first) !== undefined
+  const words = completePrompt(session, head)
+  if (isCommand || (first !== undefined && words.length > 0)) return words
   const functions = FUNCTION_NAMES.filter((name) => name.startsWith(head.trim()))
-  return commands.length > 0
-    ? [...commands, ...functions]
+  return words.length > 0
+    ? [...new Set([...words, ...declared.filter((name) => name.startsWith(head.trim())), ...functions])]
     : completeTypeScript(session, head, declared, variables)
 }
 

@@ -13,6 +13,7 @@ import type { Marking } from '../../core/base/localizableText.ts'
 import { marking } from '../../core/base/schema.ts'
 import { isValidView } from '../../core/base/validateView.ts'
 import type { Line, View } from '../../core/base/view.ts'
+import type { Offer } from '../../core/scenario/problem.ts'
 import type { RunCell } from '../format/lesson.ts'
 import type { CellState, ChallengeState } from './cellState.ts'
 
@@ -24,6 +25,8 @@ export interface Exchange {
   /** The parts of the note. */
   readonly marking?: Marking | undefined
   readonly problem: readonly Line[] | null
+  /** The lines to try next, such as those that replace a failed one. They are never saved. */
+  readonly offers?: readonly Offer[]
 }
 
 /** The result of a cell, with the source that produced it. */

@@ -19,6 +19,7 @@ export function Prompt({ controller }: { readonly controller: Controller }): Rea
   const [line, setLine] = useState('')
   const [entries, setEntries] = useState<readonly Entry[]>([])
   const [completions, setCompletions] = useState<readonly string[]>([])
+  const [offers, setOffers] = useState<NonNullable<PlayerReply['offers']>>([])
   const input = useRef<HTMLInputElement>(null)
   const id = useId()
   useEffect(() => {
@@ -26,13 +27,24 @@ export function Prompt({ controller }: { readonly controller: Controller }): Rea
     void controller.ask({ kind: 'complete', line }).then((reply) => setCompletions(reply.completions ?? []))
   }, [controller, line])
 
-  const submit = async (): Promise<void> => {
+  const submit = async (line: string): Promise<void> => {
     if (line.trim() === '' || isRunning) return
     setLine('')
     const width = input.current!.form!.clientWidth - 24
     const reply = await controller.attempt({ kind: 'execute', line, width })
+    if (reply.problem === undefined) setOffers(reply.offers ?? [])
     setEntries((old) => [{ id: (old[0]?.id ?? 0) + 1, line, reply }, ...old].slice(0, MAX_ENTRIES))
   }
+  /** The visitor may have changed the run in the player since the last line. */
+  const refreshOffers = async (): Promise<void> => {
+    setOffers((await controller.ask({ kind: 'complete', line: '' })).offers ?? [])
+  }
+  const renderOffers = (some: PlayerReply['offers'] = []): ReactNode =>
+    some.map((offer) => (
+      <button key={offer.line} type="button" title={offer.says} onClick={() => void submit(offer.line)}>
+        {offer.line}
+      </button>
+    ))
   const complete = (word: string): void => {
     setLine(line.replace(/\S*$/, () => (word.endsWith('=') ? word : `${word} `)))
     input.current!.focus()
@@ -54,7 +66,7 @@ export function Prompt({ controller }: { readonly controller: Controller }): Rea
       <form
         onSubmit={(event) => {
           event.preventDefault()
-          void submit()
+          void submit(line)
         }}
       >
         <input
@@ -66,6 +78,7 @@ export function Prompt({ controller }: { readonly controller: Controller }): Rea
           autoComplete="off"
           spellCheck={false}
           onChange={({ target }) => setLine(target.value)}
+          onFocus={() => void refreshOffers()}
           onKeyDown={recall}
         />
         <button type="submit" disabled={isRunning}>
@@ -78,6 +91,7 @@ export function Prompt({ controller }: { readonly controller: Controller }): Rea
         )}
       </form>
       <div className="completions">
+        {line === '' && renderOffers(offers)}
         {completions.slice(0, MAX_COMPLETIONS).map((word) => (
           <button key={word} type="button" onClick={() => complete(word)}>
             {word}
@@ -85,10 +99,11 @@ export function Prompt({ controller }: { readonly controller: Controller }): Rea
         ))}
       </div>
       <div role="log">
-        {entries.map(({ id, line, reply: { output = [], problem, token, properties } }) => (
+        {entries.map(({ id, line, reply: { output = [], problem, offers: instead, token, properties } }) => (
           <div key={id} className="entry">
             <p className="line">› {line}</p>
             {problem && <p className="sbp-problem">{problem}</p>}
+            {problem && <div className="completions">{renderOffers(instead)}</div>}
             {token && (
               <button type="button" className="primary" onClick={() => playFound(token, properties)}>
                 {WORDS.playFound}

@@ -68,6 +68,8 @@ export interface PlayerReply {
   readonly token?: string
   /** The property that a search has found violated. */
   readonly properties?: readonly string[]
+  /** The lines to try next at the prompt, or instead of one that has failed. */
+  readonly offers?: readonly { readonly line: string; readonly says: string }[]
   readonly completions?: readonly string[]
 }
 

@@ -15,6 +15,7 @@ test.each([
   [['const f = (x) =>\n  x > 1\n    ? /[(]/\n    : 0', 'f(2)']],
   [['partition n1 |', 'run 1s', '# a note (', 'plot?', "don't", 'r1 KEYS *', 'request a n1 put v={', 'heal']],
   [['nodes.', 'run 1s']],
+  [['ls /', 'cd ..', 'run 1s']],
 ])('%j', async (statements) => {
   const text = statements.join('\n')
   expect(insertedLines(EMPTY_PROMPT, `${text}\n`).submitted).toEqual(statements)

@@ -56,7 +56,7 @@ test('neither the prompt nor the debugger runs a cell hidden by an unanswered qu
     expect(screen.text).toContain('The first run comes after the question')
   }
   await screen.type('2:')
-  expect(screen.text).toContain('help lists the commands')
+  expect(screen.text).toContain('The lesson keeps your commands')
 })
 
 describe('Enter', () => {
@@ -257,7 +257,7 @@ describe('the prompt', () => {
     expect(screen.lines[0]).toMatch(/Figure 9.1 .* 4 ms/)
     await screen.type('crash rm9<enter>')
     expect(screen.text).toMatch(/> crash rm9\n.*\^/)
-    expect(screen.text).toContain('Did you mean')
+    expect(screen.text).toMatch(/Try ↓ +crash rm1/)
     await screen.type('crash tm<enter>')
     expect(screen.text).toContain('> crash tm')
     await screen.type('<up>')
@@ -265,6 +265,23 @@ describe('the prompt', () => {
     await screen.type('<esc>:')
     expect(screen.text).toContain('> crash tm')
     expect(screen.text).not.toContain('crash rm9')
+  })
+
+  test('saves the commands that a verb stands for', async () => {
+    const course = fakeCourse()
+    const screen = await inLesson(course)
+    await screen.type('n<enter>:begin t2<enter>')
+    expect(screen.text).toMatch(/> begin t2\n.*begin_ok/s)
+    await screen.type('<esc>q')
+    const { typed } = course
+      .results(LESSON)
+      .read()
+      .cells.find(({ id }) => id === 'blocked')!
+    expect(typed.map(({ line }) => line)).toEqual([
+      expect.stringMatching(/^request \w+ tm begin tx=t2$/),
+      expect.stringMatching(/^run /),
+    ])
+    expect(typed.at(-1)).not.toHaveProperty('offers')
   })
 
   test('an error in a wrapped line is shown with an excerpt around it', async () => {

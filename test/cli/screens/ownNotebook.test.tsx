@@ -423,7 +423,7 @@ describe("Jupyter's habits", () => {
   })
 
   test.each([
-    ['', 'Type settings'],
+    ['help<enter>', 'protocols  settings'],
     ['settings no-op<enter>', 'firstEntry is now: no-op'],
     ['settings refusalCode<enter>', 'refusalCode is fixed in this protocol: 0'],
     ['cluster?<enter>', 'Starts a new cluster'],

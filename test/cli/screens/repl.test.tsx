@@ -17,6 +17,7 @@ async function typing(first: string | null = null, kernel?: KernelClient): Promi
   return Mounted.open(<Repl repl={repl} saveStory={course.saveStory} />)
 }
 
+const GREETING = 'Start a simulated cluster'
 const BEGUN = 'cluster dual-write orders inventory<enter>request client orders place tx=t1<enter>'
 
 describe('input', () => {
@@ -27,8 +28,7 @@ describe('input', () => {
     await host.type('request client tm begin<enter>deliver begin<enter>')
     expect(host.text).toContain('step 2 · 1 ms')
     await host.type('crsh tm<enter>')
-    expect(host.text).toMatch(/> crsh tm\n +\^\n/)
-    expect(host.text).toContain('Did you mean "crash"?')
+    expect(host.text).toMatch(/> crsh tm\n.*"crsh tm".*\n +crash tm /)
     await host.type('<up><up>')
     expect(host.text).toContain(' › deliver begin')
   })
@@ -36,9 +36,9 @@ describe('input', () => {
   test('scrolls by pages, and a new line jumps back to the end', async () => {
     const host = await typing('cluster two-phase-commit')
     await host.type('help all<enter>')
-    expect(host.text).not.toContain('help lists the commands')
+    expect(host.text).not.toContain(GREETING)
     await host.type('<pgup>'.repeat(20))
-    expect(host.text).toContain('help lists the commands')
+    expect(host.text).toContain(GREETING)
     expect(host.text).toContain('more lines below: PgDn')
     await host.type('step<enter>')
     expect(host.text).toContain('> step')
@@ -54,17 +54,16 @@ describe('input', () => {
     expect(host.text).toContain('╌╌╌')
   })
 
-  test('check accounts for the properties that its table leaves out', async () => {
+  test('check counts the properties that hold', async () => {
     const host = await typing('cluster raft-log')
     await host.type('check<enter>')
-    expect(host.text).toMatch(/also held so far: \w+; checked only by name:\s+\w+/)
+    expect(host.text).toMatch(/> check\n +✓ 6 properties/)
   })
 
   test('an error in pasted lines stops the remaining ones', async () => {
     const host = await typing()
     await host.paste('cluster two-phase-commit\nheal-all\ncrash tm\ndeli')
-    expect(host.text).toContain('no command is called "heal-all"')
-    expect(host.text).toContain('Did you mean "heal"?')
+    expect(host.text).toMatch(/> heal-all\n.*"heal-all".*\n +heal /)
     expect(host.text).toContain('one line after it did not run')
     expect(host.text).toContain(' › deli')
     expect(host.text).toContain('step 0')
@@ -90,28 +89,43 @@ describe('input', () => {
   })
 })
 
-describe('output', () => {
-  test('the suggestions follow the cluster, which stays on top, and later wait for Down', async () => {
-    const host = await typing()
-    await host.type('<down><enter>'.repeat(4))
-    expect(host.text).toMatch(/★ n1 leader T1 +\[1 x\].*> run 100ms/s)
-    expect(host.text).not.toContain('command=x2')
+describe('offers', () => {
+  test('one row lists them, and Down and Enter run the first', async () => {
+    const host = await typing('cluster raft-kv')
+    const [, first] = /Try ↓ {2}(write .+?) · /.exec(host.text)!
     await host.type('<down>')
-    expect(host.text).toContain('request client n1 submit command=x2')
-    await host.type('<down><down><enter><down>')
-    expect(host.text).toMatch(/n1 +down.*restart n1/s)
-    await host.type('<up><up>')
+    expect(host.text).toContain(` › ${first}`)
+    await host.type('<enter>')
+    expect(host.text).toMatch(new RegExp(`> ${first}\\n.*✓ write_ok.*Try ↓`, 's'))
+  })
+
+  test("typing a verb replaces them with the verb's arguments", async () => {
+    const host = await typing('cluster raft-kv')
+    await host.type('write ')
+    expect(host.text).toMatch(/› write *\n +write KEY VALUE \[at n1\]/)
+    expect(host.text).not.toContain('Try ↓')
+  })
+})
+
+describe('output', () => {
+  test('the offers follow the cluster, which stays on top', async () => {
+    const host = await typing()
+    await host.type('<down><enter>'.repeat(2))
+    expect(host.text).toMatch(/★ n1 leader T1 .*\[1 x=1\].*> write x 1.*Try ↓ +write x 2/s)
+    await host.type(`${'<down>'.repeat(4)}<enter>`)
+    expect(host.text).toMatch(/n1 +down.*Try ↓.*restart n1/s)
+    await host.type('<down><up><up>')
     expect(host.text).toContain(' › crash n1')
   })
 
   test("help and errors use the protocol's own messages and fields", async () => {
     const host = await typing('cluster leases')
     await host.type('request bob server put B<enter>')
-    expect(host.text).toMatch(/Did you mean "value=B"\?\n +For example: request client server put value=A/)
+    expect(host.text).toMatch(/put B\n +\^\n.*Try ↓ +request bob server put value=B · put A /s)
     await host.type('request bob server put value=B<enter>help drop<enter>')
     expect(host.text).toContain('For example: drop put server')
     await host.type('help<enter>')
-    expect(host.text).toMatch(/> help\n.*request.*help all/s)
+    expect(host.text).toMatch(/> help\n +Requests +put VALUE.*help all/s)
     expect(host.text).not.toContain('more lines below')
   })
 

@@ -52,8 +52,23 @@ export function lead(
     const chosen = typeof step === 'string' ? find(model, state, step) : step
     const applied = apply(model, state, chosen)
     if (applied.kind === 'refused') throw new Error(`${choiceText(chosen)}: ${applied.why}`)
+    traces.set(applied.world, [...traceTo(state), chosen])
     return applied.world
   }, from)
+}
+
+/** Returns the state without its messages in flight. */
+export function silence(state: World): World {
+  const silenced = { ...state, wire: [] }
+  traces.set(silenced, [...traceTo(state), ...state.wire.map((parcel): Choice => ({ kind: 'drop', parcel }))])
+  return silenced
+}
+
+const traces = new WeakMap<World, readonly Choice[]>()
+
+/** Returns the steps by which `lead` has reached a state. Steps that were applied in another way are missing. */
+export function traceTo(state: World): readonly Choice[] {
+  return traces.get(state) ?? []
 }
 
 /** Returns the reason why an invariant is violated in `state`, or null if it holds. */

@@ -14,8 +14,8 @@ import { Kernel } from '../../../src/lessons/run/kernel/kernel.ts'
 const kernel = newKernel(NO_LESSON)
 afterAll(() => kernel.close())
 
-const ask = (line, { isInteractive = true, on = kernel, seen } = {}) =>
-  new Promise((done) => on.ask({ kind: 'line', line, isInteractive }, { done, seen }))
+const ask = (line, { audience = 'screen', on = kernel, seen } = {}) =>
+  new Promise((done) => on.ask({ kind: 'line', line, audience }, { done, seen }))
 
 async function type(line, options) {
   const outcome = await ask(line, options)
@@ -25,7 +25,7 @@ async function type(line, options) {
 
 const value = async (code) =>
   JSON.parse(
-    await type(`JSON.stringify(${code})`, { isInteractive: false }).then((text) => text.replaceAll('\n', '')),
+    await type(`JSON.stringify(${code})`, { audience: 'pipe' }).then((text) => text.replaceAll('\n', '')),
   )
 
 function byHand(commands) {
@@ -82,10 +82,10 @@ test('a plot gives medians with their spread, offers the highest run first, and 
 test('a list of records is a table for a person, and prints as before in a pipe', async () => {
   for (const line of ['[{ b: 1, a: 2 }]', 'console.table([{ b: 1, a: 2 }])']) {
     expect(await type(line)).toBe('b  a\n1  2')
-    expect(await type(line, { isInteractive: false })).toBe('[{"a":2,"b":1}]')
+    expect(await type(line, { audience: 'pipe' })).toBe('[{"a":2,"b":1}]')
   }
   expect(
-    await type("sweep({ seed: 1 }, () => ({ now: trial('cluster zab').now }))", { isInteractive: false }),
+    await type("sweep({ seed: 1 }, () => ({ now: trial('cluster zab').now }))", { audience: 'pipe' }),
   ).toBe('row  seed  now\n0    1     0')
 })
 
@@ -111,7 +111,7 @@ test.each([
   ['simulate until=1s faults=2s', "at most the run's 1000 ms"],
   ["trial('cluster raft-election n1 n2 n3 preVote').now", 'preVote was read as the name of a node'],
   ['cluster zab nodes=5', 'list the names of its nodes'],
-  ['cluster zab 5', 'list the names of its nodes'],
+  ['cluster two-phase-commit 5', 'list the names of its nodes'],
   ['cluster zab loss=0.1', 'then type: simulate loss=0.1'],
   [
     "plot(sweep({ a: [1, 2], b: [1, 2] }, ({ a, b }) => ({ y: a + b })), { x: 'a', y: 'y' })",
@@ -173,7 +173,7 @@ test('help lists the parameters of a protocol, and suggests its name', async () 
     /^Outputs .*lists \{ member, status: .*suspect/m,
   ])
     expect(swim).toMatch(names)
-  expect((await ask('help raft-elction')).problem.suggestion).toBe('raft-election')
+  expect((await ask('help raft-elction')).problem.offers[0].line).toBe('help raft-election')
 })
 
 test("Tab completes the properties of the learner's values, without running their code", async () => {

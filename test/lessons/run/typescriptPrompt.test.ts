@@ -4,6 +4,7 @@ import { afterAll, expect, test } from 'vitest'
 import { viewText } from '../../../src/core/draw/text.ts'
 import { alternatives, protocols } from '../../../src/core/protocols/index.ts'
 import { commands } from '../../../src/core/scenario/commands/index.ts'
+import type { Audience } from '../../../src/core/scenario/prompt/answerLine.ts'
 import { kitFile } from '../../../src/host/files/kitFile.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
 import { Kernel, type Outcome } from '../../../src/lessons/run/kernel/kernel.ts'
@@ -26,10 +27,8 @@ const kernel = new Kernel(LESSON, { protocols, alternatives, commands }, kitFile
 afterAll(() => kernel.close())
 
 /** Evaluates a line and returns its output, or the column and message of its error. */
-async function type(line: string, isInteractive = false): Promise<string | null> {
-  const outcome = await new Promise<Outcome>((done) =>
-    kernel.ask({ kind: 'line', line, isInteractive }, { done }),
-  )
+async function type(line: string, audience: Audience = 'pipe'): Promise<string | null> {
+  const outcome = await new Promise<Outcome>((done) => kernel.ask({ kind: 'line', line, audience }, { done }))
   switch (outcome.kind) {
     case 'done':
       return outcome.result?.view ? viewText(outcome.result.view) : null
@@ -39,6 +38,9 @@ async function type(line: string, isInteractive = false): Promise<string | null>
       return outcome.says
   }
 }
+
+/** Matches the error for a line that is neither a command nor TypeScript. */
+const rejectionOf = (line: string): RegExp => new RegExp(`^0: .* doesn't understand "${line}"`)
 
 test('a line sees a copy of the current state and cannot modify the original', async () => {
   expect(await type('Object.keys(nodes)')).toBe('[]')
@@ -64,8 +66,8 @@ test('declared names persist, can be redeclared, and can shadow the globals', as
 })
 
 test('reports unknown commands and TypeScript errors with their column', async () => {
-  expect(await type('crsh')).toBe('0: no command is called "crsh"; type help for all of them')
-  expect(await type('who leads')).toBe('0: no command is called "who"; type help for all of them')
+  expect(await type('crsh')).toMatch(rejectionOf('crsh'))
+  expect(await type('who dances')).toMatch(rejectionOf('who dances'))
   expect(await type('const = 3')).toBe('6: Expected identifier but found "="')
   expect(await type('1 + missing')).toBe('4: missing is not defined')
   expect(await type('[1,\n2 +* 3]')).toBe('7: Unexpected "*"')
@@ -100,8 +102,8 @@ test('shows charts below the printed output, and rejects invalid ones', async ()
 })
 
 test('treats a hyphenated typo as an unknown command rather than a subtraction', async () => {
-  expect(await type('heal-all')).toBe('0: no command is called "heal-all"; type help for all of them')
-  expect(await type('heal-all; 3')).toMatch(/^0: no command is called "heal-all;"/)
+  expect(await type('heal-all')).toMatch(rejectionOf('heal-all'))
+  expect(await type('heal-all; 3')).toMatch(rejectionOf('heal-all; 3'))
   expect(await type('let heal = 5; let all = 2')).toBe(null)
   expect(await type('heal-all')).toBe('3')
 })
@@ -123,6 +125,13 @@ test.each([
   ['class Loop { self = this }; new Loop()', 'Loop{"self":<circular>}'],
   ['({ get a() { while (true); } })', '{"a":<getter>}'],
 ])('%s prints for a person, and is only described in a pipe', async (line, printed) => {
-  expect(await type(line, true)).toBe(printed)
+  expect(await type(line, 'screen')).toBe(printed)
   expect(await type(line)).toContain('not plain data')
+})
+
+test('the released field isInteractive still prints for a person', async () => {
+  const outcome = await new Promise<Outcome>((done) =>
+    kernel.ask({ kind: 'line', line: '[2n]', isInteractive: true }, { done }),
+  )
+  expect(outcome.kind === 'done' && viewText(outcome.result!.view!)).toBe('[2n]')
 })

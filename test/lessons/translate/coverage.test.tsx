@@ -84,6 +84,12 @@ test('no screen has any English left', FULL, async () => {
     'show disk',
     'simulate',
     'fuzz AC1 seeds=2',
+    'cluster two-phase-commit',
+    'begin t1',
+    'why',
+    'undo',
+    'check',
+    'break',
   ]
   const commands = newSession().commands.flatMap(({ name, example }) => [name, example])
   const screens = [

@@ -107,7 +107,7 @@ const WORKLOAD_MS = 5_000
 const PAYLOAD = ['value', 'command', 'tx', 'saga', 'order', 'text', 'element', 'item', 'node']
 
 /** Counts up from a payload, as in `x1`, `x2` or `A`, `B`, until it finds one that no request has carried. */
-function unusedValue(field: string, value: Json, used: ReadonlySet<Json | undefined>): Json {
+export function unusedValue(field: string, value: Json, used: ReadonlySet<Json | undefined>): Json {
   if (!PAYLOAD.includes(field)) return value
   while (used.has(value)) {
     if (typeof value === 'number') value++
@@ -119,7 +119,7 @@ function unusedValue(field: string, value: Json, used: ReadonlySet<Json | undefi
 }
 
 /** Returns the leader with the highest term among the nodes of a role. A deposed one may not know it yet. */
-function newestLeader(model: Model, state: World, role: string | undefined): string | undefined {
+export function newestLeader(model: Model, state: World, role: string | undefined): string | undefined {
   const termOf = (name: string): number => pictureOf(model, state, name).term ?? 0
   return leadersOf(model, state)
     .filter((name) => model.cluster.roleOf[name] === role)

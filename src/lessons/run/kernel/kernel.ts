@@ -285,9 +285,10 @@ export class Kernel implements KernelClient {
     this.code?.install()
     if (change !== null) applyChange(this.notebook, change, this.input)
     if (answered.kind === 'done') return this.settle(answered)
-    const { column, message: text, marking, suggestion } = answered
+    const { column, message: text, marking, suggestion, offers = [] } = answered
     const Problem = answered.isInProtocol ? ProblemInProtocol : ScenarioProblem
     const problem = new Problem(column, { text, marking }, suggestion)
+    problem.offers = offers
     this.settle({ kind: 'problem', problem })
   }
 

@@ -5,7 +5,8 @@ import type { Playback } from '../../../core/base/app/playback.ts'
 import type { FigureRun } from '../../../core/base/figure.ts'
 import type { Marking } from '../../../core/base/localizableText.ts'
 import { followRun } from '../../../core/draw/observed/observedTiles.ts'
-import { ProblemInProtocol, ScenarioProblem } from '../../../core/scenario/problem.ts'
+import { type Offer, ProblemInProtocol, ScenarioProblem } from '../../../core/scenario/problem.ts'
+import type { Audience } from '../../../core/scenario/prompt/answerLine.ts'
 import { createCluster } from '../../../core/scenario/replayRun.ts'
 import type { Result } from '../../../core/scenario/session.ts'
 import {
@@ -49,8 +50,14 @@ export type KernelRequest =
   | { readonly kind: 'export'; readonly lesson: Lesson }
   /** Work that only the thread's entry point understands. It answers with a `product`. */
   | { readonly kind: 'job'; readonly job: unknown }
-  /** The output of a line that `isInteractive` goes to a person, so it needn't match an earlier release's. */
-  | { readonly kind: 'line'; readonly line: string; readonly isInteractive?: boolean }
+  | {
+      readonly kind: 'line'
+      readonly line: string
+      /** A line without one comes from a file or from the program, so it gets none of a prompt's short forms. */
+      readonly audience?: Audience
+      /** Prints TypeScript's values for a person, as the audience `screen` does. Released, so it stays. */
+      readonly isInteractive?: boolean
+    }
 
 export interface LessonResults {
   readonly cells: readonly CellState[]
@@ -93,6 +100,7 @@ export type KernelAnswer =
       readonly message: string
       readonly marking?: Marking | undefined
       readonly suggestion: string | null
+      readonly offers?: readonly Offer[]
       readonly isInProtocol?: boolean
     }
 
@@ -166,13 +174,14 @@ function runOf(session: Session, before: Run | null, change: RunChange): Run {
 /** Serializes a `ScenarioProblem`. Rethrows any other error. */
 export function problemData(error: unknown): KernelAnswer {
   if (!(error instanceof ScenarioProblem)) throw error
-  const { column, message, marking, suggestion } = error
+  const { column, message, marking, suggestion, offers } = error
   return {
     kind: 'problem',
     column,
     message,
     marking,
     suggestion,
+    offers,
     ...(error instanceof ProblemInProtocol && { isInProtocol: true }),
   }
 }

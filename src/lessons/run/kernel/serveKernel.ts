@@ -7,6 +7,8 @@ import { getHeapStatistics } from 'node:v8'
 import { parentPort, workerData } from 'node:worker_threads'
 import type { FigureRun } from '../../../core/base/figure.ts'
 import { once } from '../../../core/base/once.ts'
+import { answerLine } from '../../../core/scenario/prompt/answerLine.ts'
+import { changeSettings, settingsIn } from '../../../core/scenario/prompt/changeSettings.ts'
 import { replayRun } from '../../../core/scenario/replayRun.ts'
 import type { Result, SearchObserver, SessionInput } from '../../../core/scenario/session.ts'
 import { Session } from '../../../core/scenario/session.ts'
@@ -19,7 +21,7 @@ import { withPlaybacks } from '../app/withPlaybacks.ts'
 import type { CellState } from '../cellState.ts'
 import { lessonVariants, recordFigure } from '../figure/recordFigure.ts'
 import { LessonRun } from '../lessonRun.ts'
-import { changeSettings, settingsIn } from '../prompt/changeSettings.ts'
+import { mayBeTypeScript, qualifyNode } from '../prompt/typescriptLines.ts'
 import type { TypeScriptRunner } from '../runSteps.ts'
 import type { TypeScriptPrompt } from '../typescriptPrompt.ts'
 import { keepKernelCode } from './keepKernelCode.ts'
@@ -147,7 +149,7 @@ export function serveKernel<Edited>(
     thrown = null
     isWholeLesson = ask.kind === 'all' || ask.kind === 'next'
     const { isNotebook = false } = ask.kind === 'export' ? ask.lesson : notebook.lesson
-    isInteractive = isNotebook || (ask.kind === 'line' && ask.isInteractive === true)
+    isInteractive = isNotebook || (ask.kind === 'line' && (ask.isInteractive ?? ask.audience === 'screen'))
     const answered = await answer(ask)
     const run = runChange(before, notebook.session.run)
     keepKernelCode(ask)
@@ -166,7 +168,7 @@ export function serveKernel<Edited>(
 
   async function answer(ask: KernelRequest): Promise<KernelAnswer> {
     try {
-      const result = ask.kind === 'line' ? await answerLine(ask.line) : null
+      const result = ask.kind === 'line' ? await runLine(ask) : null
       if (ask.kind === 'cell') await notebook.runWith(runner, ask.id, ask.continues)
       if (ask.kind === 'all') await notebook.runAllWith(runner)
       if (ask.kind === 'next') await notebook.runNextWith(runner, ask.batch)
@@ -208,11 +210,21 @@ export function serveKernel<Edited>(
     )
   }
 
-  async function answerLine(line: string): Promise<Result> {
-    const settings = settingsIn(line, notebook.session)
-    const isVariable = typescript?.declares(/[\w$]+/.exec(line)?.[0] ?? '')
-    if (settings !== null && !isVariable) return changeSettings(notebook.session, settings)
-    return (await evaluateTypeScript(line)) ?? notebook.prompt(line)
+  async function runLine({ line, audience }: KernelRequest & { kind: 'line' }): Promise<Result> {
+    const { session } = notebook
+    const isVariable = typescript?.declares(/[\w$]+/.exec(line)?.[0] ?? '') === true
+    const settings = isVariable ? null : settingsIn(line, session)
+    // A challenge is about choosing each step, so it keeps the long forms.
+    if (audience === undefined || notebook.record.challenge !== null)
+      return settings
+        ? changeSettings(session, settings)
+        : ((await evaluateTypeScript(line)) ?? notebook.prompt(line))
+    if (settings !== null || !(isVariable || mayBeTypeScript(line)))
+      return answerLine(session, line, audience)
+    const source = isVariable || typescript?.declares('nodes') ? line : qualifyNode(line, session)
+    const result = await evaluateTypeScript(source)
+    if (result === null) return answerLine(session, line, audience)
+    return source === line ? result : { ...result, commands: [source] }
   }
 
   /** Evaluates a line as TypeScript. Returns null if the line is empty, a command or a mistyped command. */

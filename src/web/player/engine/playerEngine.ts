@@ -6,9 +6,13 @@ import { ellipsize } from '../../../core/base/text.ts'
 import { toned, type View } from '../../../core/base/view.ts'
 import { previewOf } from '../../../core/draw/live/previewOf.ts'
 import { storyOf } from '../../../core/run/trace/token.ts'
-import { ScenarioProblem } from '../../../core/scenario/problem.ts'
+import { type Offer, ScenarioProblem } from '../../../core/scenario/problem.ts'
+import { answerLine } from '../../../core/scenario/prompt/answerLine.ts'
+import { completePrompt } from '../../../core/scenario/prompt/completePrompt.ts'
+import { findCounterexample } from '../../../core/scenario/prompt/findings.ts'
+import { listNextLines } from '../../../core/scenario/prompt/offers.ts'
 import { changedSince, replayRun } from '../../../core/scenario/replayRun.ts'
-import type { Run, Session } from '../../../core/scenario/session.ts'
+import { NOTHING, type Run, type Session } from '../../../core/scenario/session.ts'
 import { type PlayedPart, playPart } from '../../../lessons/gallery/playPart.ts'
 import type { PlayerReply, PlayerRequest, PlayerScene, Start } from '../messages.ts'
 import { WORDS } from '../words.ts'
@@ -57,6 +61,8 @@ export class PlayerEngine {
             }),
             600,
           ) + hint,
+        ...(error instanceof ScenarioProblem &&
+          error.offers.length > 0 && { offers: sayOffers(error.offers) }),
       }
     }
   }
@@ -85,7 +91,7 @@ export class PlayerEngine {
       case 'execute':
         return this.execute(request.line, request.width)
       case 'complete':
-        return { completions: this.sessionAtPlayhead().complete(request.line).slice(0, 100) }
+        return this.complete(request.line)
       case 'panel':
         return panelOf(request.name, this.playhead, request.width)
       case 'search':
@@ -141,10 +147,19 @@ export class PlayerEngine {
     return this.session
   }
 
+  /** An empty line gets the offers instead. */
+  private complete(line: string): PlayerReply {
+    const session = this.sessionAtPlayhead()
+    return line === ''
+      ? { offers: sayOffers(listNextLines(session)) }
+      : { completions: completePrompt(session, line).slice(0, 100) }
+  }
+
   private execute(line: string, width: number): PlayerReply {
     const session = this.sessionAtPlayhead()
     const before = session.run
-    const { view, note, marking } = session.execute(line)
+    const { answer, ...result } = answerLine(session, line, 'screen')
+    const { view, note, marking } = answer === undefined ? result : { ...NOTHING, view: answer }
     if (session.run !== before) {
       this.adoptRun()
       this.requestsLeft = 0
@@ -153,7 +168,12 @@ export class PlayerEngine {
       ...outputOf(view, width),
       ...(note === null ? [] : [{ lines: [toned('dim', say({ text: note, marking }))] }]),
     ]
-    return { ...(this.opened && this.frame()), output, ...counterexampleIn(view) }
+    return {
+      ...(this.opened && this.frame()),
+      output,
+      offers: sayOffers(result.offers ?? listNextLines(session)),
+      ...counterexampleIn(view),
+    }
   }
 
   private advance(ms: number, speed: number): void {
@@ -227,9 +247,13 @@ export class PlayerEngine {
   }
 }
 
+/** Leaves out the lines that only the terminal answers. */
+function sayOffers(offers: readonly Offer[]): NonNullable<PlayerReply['offers']> {
+  return offers.flatMap(({ line, says }) => (line === 'settings' ? [] : [{ line, says: say(says) }]))
+}
+
 /** Returns the first counterexample in a command's output. */
 function counterexampleIn(view: View | null): Pick<PlayerReply, 'token' | 'properties'> | undefined {
-  if (view?.kind === 'stack') return view.views.map(counterexampleIn).find((found) => found !== undefined)
-  if (view?.kind !== 'verdict' || view.token === null) return undefined
-  return { token: view.token, properties: [view.property] }
+  const found = findCounterexample(view)
+  return found && { token: found.token, properties: [found.property] }
 }

@@ -9,8 +9,8 @@ import type { Budgets } from '../../../../src/core/world/budgets.ts'
 import type { Choice } from '../../../../src/core/world/choice.ts'
 import type { Model } from '../../../../src/core/world/model.ts'
 import type { World } from '../../../../src/core/world/world.ts'
-import { brokenIn, lead, reading, searched } from '../traces.ts'
-import { alone, committed, led, silence, submit, twoAlone } from './zabStates.ts'
+import { brokenIn, lead, reading, searched, silence } from '../traces.ts'
+import { alone, committed, led, submit, twoAlone } from './zabStates.ts'
 
 /** Returns the commands in a server's history, in order. */
 const historyOf = (state: World, node: string) =>

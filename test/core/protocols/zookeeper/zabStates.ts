@@ -2,9 +2,7 @@
 import type { Choice } from '../../../../src/core/world/choice.ts'
 import type { Model } from '../../../../src/core/world/model.ts'
 import type { World } from '../../../../src/core/world/world.ts'
-import { lead } from '../traces.ts'
-
-export const silence = (state: World): World => ({ ...state, wire: [] })
+import { lead, silence } from '../traces.ts'
 
 export const submit = (to: string, command: string): (string | Choice)[] => [
   { kind: 'request', client: `client of ${command}`, to, body: { type: 'submit', command } },

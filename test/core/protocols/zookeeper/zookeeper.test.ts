@@ -7,8 +7,7 @@ import { simulate } from '../../../../src/core/run/simulate/simulate.ts'
 import { type Choice, linksBetween } from '../../../../src/core/world/choice.ts'
 import type { Model } from '../../../../src/core/world/model.ts'
 import type { World } from '../../../../src/core/world/world.ts'
-import { brokenIn, lead, reading } from '../traces.ts'
-import { silence } from './zabStates.ts'
+import { brokenIn, lead, reading, silence } from '../traces.ts'
 
 type Steps = readonly (string | Choice)[]
 

@@ -1,5 +1,6 @@
 /** Tests that the kernel behaves like a local notebook and can always be stopped. */
-import { afterEach, expect, test } from 'vitest'
+import { afterEach, describe, expect, test } from 'vitest'
+import { viewText } from '../../../../src/core/draw/text.ts'
 import { alternatives, protocols } from '../../../../src/core/protocols/index.ts'
 import { commands } from '../../../../src/core/scenario/commands/index.ts'
 import type { Progress } from '../../../../src/core/scenario/session.ts'
@@ -165,4 +166,49 @@ test('a line that is stopped mid-run reports it, and the next line runs', { tags
     says: 'interrupted; the cluster is unchanged',
   })
   expect((await next).kind).toBe('done')
+})
+
+describe.each(['screen', 'pipe'] as const)('at a prompt for a %s', { tags: 'full' }, (audience) => {
+  const type = (text: string) => ask({ kind: 'line', line: text, audience })
+  const countSteps = (): number => kernel.notebook.session.current.moments.length
+
+  async function print(text: string): Promise<string> {
+    const outcome = await type(text)
+    if (outcome.kind !== 'done') return outcome.kind
+    return viewText((outcome.result!.answer ?? outcome.result!.view)!)
+  }
+
+  test.each([
+    ['a verb', 'write', 'const write = 5', /write_ok/],
+    ['a node', 'n1', 'let n1 = 5', /^n1: follower/],
+    ["one of the prompt's words", 'status', 'const status = 5', /n1.*n2.*n3/s],
+  ])('a declared variable wins over %s', async (_, name, declaration, answer) => {
+    start()
+    await type('cluster raft-kv')
+    expect(await print(name === 'write' ? 'write x 1' : name)).toMatch(answer)
+    const steps = countSteps()
+    await type(declaration)
+    expect([await print(name), await print(`${name} + 1`)]).toEqual(['5', '6'])
+    expect(countSteps()).toBe(steps)
+  })
+
+  test("a node's field is read from the node until a variable takes its name", async () => {
+    start()
+    await type('cluster raft-kv')
+    expect(await type('n1.currentTerm')).toMatchObject({ result: { commands: ['nodes.n1.currentTerm'] } })
+    await type('const n1 = { currentTerm: 7 }')
+    expect(await print('n1.currentTerm')).toBe('7')
+  })
+
+  test('a challenge refuses a verb that another cell accepts, and takes its long form', async () => {
+    start()
+    await ask({ kind: 'cell', id: 'first' })
+    expect(await print('begin t2')).toContain('begin_ok')
+    await ask({ kind: 'cell', id: 'doubt' })
+    const steps = countSteps()
+    expect((await type('begin t2')).kind).toBe('problem')
+    expect(countSteps()).toBe(steps)
+    expect((await type('deliver begin')).kind).toBe('done')
+    expect(countSteps()).toBe(steps + 1)
+  })
 })

@@ -1,15 +1,15 @@
 /** Answers a line such as `preVote=true`, by repeating the current run's commands on a cluster with that setting. */
-import { canonicalText } from '../../../core/base/canonical.ts'
-import { catchError } from '../../../core/base/errors.ts'
-import { data, prose, sentence } from '../../../core/base/localizableText.ts'
-import { type Line, linesView, plain, toned } from '../../../core/base/view.ts'
-import { CLUSTER_WORDS } from '../../../core/scenario/commands/cluster.ts'
-import { noteOf } from '../../../core/scenario/commands/note.ts'
-import { ScenarioProblem } from '../../../core/scenario/problem.ts'
-import { NOTHING, type Result, type Run, type Session } from '../../../core/scenario/session.ts'
-import { parcelOf } from '../../../core/world/choice.ts'
-import { CORRECT, wordsOf } from '../../format/figure/parseControls.ts'
-import { choiceKey } from '../figure/fork.ts'
+
+import { canonicalText, type Json } from '../../base/canonical.ts'
+import { catchError } from '../../base/errors.ts'
+import { data, prose, sentence } from '../../base/localizableText.ts'
+import { type Line, linesView, plain, toned } from '../../base/view.ts'
+import { parcelOf } from '../../world/choice.ts'
+import { CLUSTER_WORDS } from '../commands/cluster.ts'
+import { noteOf } from '../commands/note.ts'
+import { ScenarioProblem } from '../problem.ts'
+import { NOTHING, type Result, type Run, type Session } from '../session.ts'
+import { splitWords, textsOf } from '../words.ts'
 
 /** Returns the words of a line that only assigns settings of the current cluster, or null for any other line. */
 export function settingsIn(line: string, { run }: Session): string[] | null {
@@ -35,11 +35,13 @@ export function changeSettings(session: Session, settings: readonly string[]): R
   if (!first.startsWith('cluster'))
     throw new ScenarioProblem(
       0,
-      'this run was loaded, so it has no commands to repeat; start it with cluster',
+      sentence`this run was loaded, so it has no commands to repeat; start it with cluster`,
     )
   const nameOf = (word: string): string | undefined => /^[^=]+=/.exec(word)?.[0]
-  const kept = wordsOf(first).filter((word) => !settings.some((one) => nameOf(one) === nameOf(word)))
-  const added = settings.filter((word) => !(word.startsWith('rule.') && word.endsWith(`=${CORRECT}`)))
+  const kept = textsOf(splitWords(first)).filter(
+    (word) => !settings.some((one) => nameOf(one) === nameOf(word)),
+  )
+  const added = settings.filter((word) => !(word.startsWith('rule.') && word.endsWith('=correct')))
   const commands = [[...kept, ...added].join(' '), ...rest]
 
   for (const [i, command] of commands.entries()) {
@@ -60,16 +62,21 @@ export function changeSettings(session: Session, settings: readonly string[]): R
   return { ...NOTHING, view: linesView(...partingLines(before, session.current)), commands }
 }
 
-/** Describes the first step that differs in its time, its event, or what it sends or outputs. */
-function partingLines(before: Run, now: Run): Line[] {
+/** Returns the index of the first step that differs in its time, its event, or what it sends or outputs, or else -1. */
+export function findFork(before: Run, now: Run): number {
   const keyOf = ({ moments }: Run, i: number): string => {
     const step = moments[i]
-    return step
-      ? choiceKey(step.choice) + canonicalText([step.timeUs, step.sent.map(parcelOf), step.outputs])
-      : ''
+    if (step === undefined) return ''
+    // The round trip drops the fields of a choice that are undefined.
+    const choice: Json = JSON.parse(JSON.stringify(step.choice))
+    return canonicalText([choice, step.timeUs, step.sent.map(parcelOf), step.outputs])
   }
   const longer = before.moments.length > now.moments.length ? before : now
-  const at = longer.moments.findIndex((_, i) => keyOf(before, i) !== keyOf(now, i))
+  return longer.moments.findIndex((_, i) => keyOf(before, i) !== keyOf(now, i))
+}
+
+function partingLines(before: Run, now: Run): Line[] {
+  const at = findFork(before, now)
   if (at < 0) return [plain(sentence`The setting changes nothing in this run.`)]
   const stepOf = ({ model, moments }: Run) =>
     moments[at]

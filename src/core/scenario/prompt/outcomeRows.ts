@@ -1,0 +1,57 @@
+/** Describes the results that no answer may leave out: the replies that clients got, and violations. */
+
+import { data, prose, sentence } from '../../base/localizableText.ts'
+import type { Operation } from '../../base/operation.ts'
+import { type Line, plain, toned } from '../../base/view.ts'
+import type { Body } from '../../node/node.ts'
+import { alarmOf } from '../../run/playback.ts'
+import type { StepRecord } from '../../world/draft.ts'
+import type { Model } from '../../world/model.ts'
+import { findTolerance } from '../faultModel.ts'
+import type { Run } from '../session.ts'
+import { listReplyWords, listRequestWords } from './formatBody.ts'
+
+/** Returns the operation that a step has answered, if it delivered a reply to a client. */
+export function findAnswered(
+  { model, worlds }: Run,
+  { choice, envelope }: StepRecord,
+): Operation | undefined {
+  if (choice.kind !== 'deliver' || envelope === null || model.cluster.names.includes(envelope.to))
+    return undefined
+  return worlds.at(-1)!.clients[envelope.to]?.find(({ n }) => n === envelope.op?.n)
+}
+
+/** `sentUs` is the time of the request if the same line has sent it. Otherwise the row repeats the request. */
+export function drawReply(
+  { envelope, timeUs }: StepRecord,
+  operation: Operation,
+  sentUs: number | null,
+): Line {
+  const { from, body } = envelope!
+  const request = listRequestWords(operation.request as Body).join(' ')
+  const origin =
+    sentUs === null
+      ? sentence`from ${from}, for ${request}`
+      : sentence`from ${from}, after ${Math.round((timeUs - sentUs) / 1000)} ms`
+  const detail = [...plain('  '), ...toned('dim', origin)]
+  if (body.type !== 'error') return [...toned('good', data(`✓ ${listReplyWords(body).join(' ')}`)), ...detail]
+  const reason = typeof body['text'] === 'string' ? prose(body['text']) : data(listReplyWords(body).join(' '))
+  const error = operation.outcome === 'fail' ? sentence`✗ error: ${reason}` : sentence`? error: ${reason}`
+  return [...toned('warn', error), ...detail]
+}
+
+/** Returns a row for the first handler error or violated invariant in the steps from `from` on, if there is one. */
+export function drawAlarm({ model, worlds, moments }: Run, from: number): Line[] {
+  const unpromised = listUnpromised(model)
+  for (let i = from; i < moments.length; i++) {
+    const taken = { kind: 'applied', world: worlds[i + 1]!, moment: moments[i]! } as const
+    const alarm = alarmOf(model, worlds[i]!, taken, unpromised)
+    if (alarm !== null) return [toned('bad', sentence`✗ ${prose(alarm)}`)]
+  }
+  return []
+}
+
+/** Returns the properties that a protocol has only to show what it gives up. Violating one is no news. */
+export function listUnpromised(model: Model): string[] {
+  return Object.keys(findTolerance(model)?.except ?? {})
+}

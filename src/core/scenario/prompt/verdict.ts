@@ -1,0 +1,68 @@
+/** Answers a bare `check` on a screen: in one line if all is well, and otherwise with what is violated. */
+import { type LocalizableText, listed, prose, sentence } from '../../base/localizableText.ts'
+import { type Line, linesView, plain, toned, type View } from '../../base/view.ts'
+import { judgeState } from '../../run/explore/evaluateProperties.ts'
+import type { AnyProperty } from '../../world/property.ts'
+import { defaultProperties } from '../../world/protocol.ts'
+import { judgeSoFar, type RunVerdict } from '../judgeSoFar.ts'
+import type { Run } from '../session.ts'
+import { listUnpromised } from './outcomeRows.ts'
+
+/** A liveness property takes a search of what can still happen. `check NAME` goes much further, but may take a minute. */
+const MAX_STATES = 3000
+/** Further names are only counted, so that the verdict keeps to one row. */
+const MAX_NAMES_LENGTH = 48
+
+/**
+ * Leaves out a property that only asks whether something can happen, because a run can't violate it. The saved command
+ * names the properties that were decided, so that a notebook gives the same verdict.
+ */
+export function giveVerdict(run: Run): { view: View; commands: string[] } {
+  const requirements = defaultProperties(run.model).filter(({ judge }) => judge.kind !== 'sometimes')
+  const verdicts = requirements.map((property) => judgeQuickly(run, property))
+  const decided = verdicts.flatMap(({ property, kind }) => (kind === 'gaveUp' ? [] : property))
+  return {
+    view: showVerdicts(run, verdicts),
+    commands: decided.length > 0 ? [`check ${decided.join(' ')}`] : [],
+  }
+}
+
+function showVerdicts(run: Run, verdicts: readonly RunVerdict[]): View {
+  if (verdicts.length === 0) return linesView(plain(sentence`This protocol has no property to check.`))
+  const listNames = (kind: RunVerdict['kind']): string[] =>
+    verdicts.flatMap((one) => (one.kind === kind ? one.property : []))
+  const [held, undecided] = [listNames('held'), listNames('gaveUp')]
+  const unpromised = listUnpromised(run.model)
+  const violations = verdicts.flatMap(({ property, kind, why }): Line[] => {
+    if (kind !== 'broken') return []
+    if (unpromised.includes(property))
+      return [
+        toned(
+          'warn',
+          sentence`! ${property} doesn't hold, but this protocol doesn't promise it: ${prose(why!)}`,
+        ),
+      ]
+    return [toned('bad', sentence`✗ ${property} is violated: ${prose(why!)}`)]
+  })
+  if (violations.length > 0) return linesView(...violations)
+  const rest =
+    undecided.length > 0 ? sentence`This leaves out a longer search: ${`check ${undecided.join(' ')}`}` : null
+  return linesView(
+    ...(held.length > 0 ? [toned('good', describePass(held))] : []),
+    ...(rest ? [toned('dim', rest)] : []),
+  )
+}
+
+function describePass(held: readonly string[]): LocalizableText {
+  if (held.length === 1) return sentence`✓ ${held[0]!} holds so far.`
+  const named = held.filter((_, i) => i === 0 || held.slice(0, i + 1).join(', ').length <= MAX_NAMES_LENGTH)
+  return named.length === held.length
+    ? sentence`✓ ${listed(held)} hold so far.`
+    : sentence`✓ ${named.join(', ')} and ${held.length - named.length} more hold so far.`
+}
+
+function judgeQuickly(run: Run, property: AnyProperty): RunVerdict {
+  const { kind } = property.judge
+  if (kind === 'always' || kind === 'atRest') return judgeSoFar(run, property)
+  return { property: property.name, ...judgeState(run.model, run.worlds.at(-1)!, property, MAX_STATES) }
+}

@@ -1,0 +1,58 @@
+/** Types lines at a prompt, and keeps the commands that a notebook would save for them. */
+import { newSession } from '../../../../cli/course/newSession.ts'
+import { viewText } from '../../../../src/core/draw/text.ts'
+import { ScenarioProblem } from '../../../../src/core/scenario/problem.ts'
+import { type Audience, answerLine } from '../../../../src/core/scenario/prompt/answerLine.ts'
+import { listNextLines } from '../../../../src/core/scenario/prompt/offers.ts'
+
+export class Typist {
+  readonly session = newSession()
+  readonly saved: string[] = []
+
+  constructor(
+    cluster: string | null,
+    private readonly audience: Audience = 'screen',
+  ) {
+    if (cluster !== null) this.type(`cluster ${cluster}`)
+  }
+
+  /** Returns the answer to the last line, unwrapped. */
+  type(...lines: string[]): string {
+    const answers = lines.map((line) => {
+      const result = answerLine(this.session, line, this.audience)
+      this.saved.push(...(result.commands ?? [line]))
+      const view = result.answer ?? result.view
+      return view === null ? (result.note ?? '') : viewText(view, { width: 200 })
+    })
+    return answers.at(-1)!
+  }
+
+  /** Returns the commands that the line stands for. */
+  translate(line: string): string[] {
+    const from = this.saved.length
+    this.type(line)
+    return this.saved.slice(from)
+  }
+
+  /** Types a line that must fail. */
+  fail(line: string): { message: string; offers: string[] } {
+    try {
+      this.type(line)
+    } catch (problem) {
+      if (!(problem instanceof ScenarioProblem)) throw problem
+      return { message: problem.message, offers: problem.offers.map((offer) => offer.line) }
+    }
+    throw new Error(`"${line}" did not fail`)
+  }
+
+  get offers(): string[] {
+    return listNextLines(this.session).map(({ line }) => line)
+  }
+
+  /** Returns the state that the saved commands lead to in the plain scenario language. */
+  replay() {
+    const session = newSession()
+    for (const command of this.saved) session.execute(command)
+    return session.world
+  }
+}

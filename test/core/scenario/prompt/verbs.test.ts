@@ -1,0 +1,129 @@
+/** Tests that a protocol's requests work as verbs, and say what became of them. */
+import { describe, expect, test } from 'vitest'
+import { protocols } from '../../../../src/core/protocols/index.ts'
+import { listVerbOffers } from '../../../../src/core/scenario/prompt/offers.ts'
+import { Typist } from './typist.ts'
+
+const lastRow = (answer: string) => answer.split('\n').at(-1)
+
+test('a write survives the crash of its leader', () => {
+  const typist = new Typist('raft-kv')
+  expect(typist.type('write x 1')).toMatchInlineSnapshot(`
+    "190 ms  n1           elected term=1, append index=1 command=no-op
+    201 ms  client → n1  write key=x value=1
+    202 ms  n1 → n2 n3   AppendEntries term=1 entries=[1 item] prevLogIndex=1
+    203 ms  n2 n3 → n1   AppendEntriesResult success=true term=1 answered=2
+    ✓ write_ok  from n1, after 4 ms"
+  `)
+  expect(typist.type('crash leader', 'read x')).toMatchInlineSnapshot(`
+    "430 ms  n3           elected term=2, append index=3 command=no-op
+    505 ms  client → n3  read key=x
+            n3 → n1 n2   AppendEntries term=2  didn't reach n1
+    507 ms  n2 → n3      AppendEntriesResult success=true term=2 answered=4
+    ✓ read_ok value=1  from n3, after 4 ms"
+  `)
+})
+
+test.each([
+  ['raft-kv', 'write x 1', 'request client n1 write'],
+  ['raft-kv', 'SET y 2', 'request client n1 write key=y value=2'],
+  ['raft-kv', 'put y=2', 'request client n1 write key=y value=2'],
+  ['raft-kv', 'write value=2 key=y', 'request client n1 write key=y value=2'],
+  ['raft-kv', 'write y "a b"', 'request client n1 write key=y value="a b"'],
+  ['raft-kv', 'write y 2 at n3', 'request client n3 write key=y value=2'],
+  ['raft-kv', 'get y @n2', 'request client n2 read key=y'],
+  ['raft-kv', 'n2.get y', 'request client n2 read key=y'],
+  ['raft-kv', 'n2 get y', 'request client n2 read key=y'],
+  ['raft-kv', 'cas y 1 2', 'request client n1 cas key=y from=1 to=2'],
+  ['raft-log', 'set y 2', 'request client n1 submit command=y=2'],
+  ['g-counter', 'INCR b', 'request client b add'],
+  ['gossip', 'put y 2 on b', 'request client b put key=y value=2'],
+])('on %s, %s sends its request', (protocol, line, request) => {
+  expect(new Typist(protocol).translate(line).join('\n')).toContain(request)
+})
+
+test.each([
+  ['write 5', 'a value is missing'],
+  ['write x 1 2', 'one value too many'],
+])('%s is refused, and changes nothing', (line, says) => {
+  const typist = new Typist('raft-kv')
+  const { run } = typist.session
+  expect(typist.fail(line).message).toContain(says)
+  expect(typist.session.run).toBe(run)
+})
+
+test('Paxos chooses the value that you propose, or says why not', () => {
+  const typist = new Typist('paxos')
+  expect(lastRow(typist.type('propose 42'))).toMatch(/^✓ propose_ok value=42/)
+  expect(lastRow(typist.type('propose 43'))).toMatchInlineSnapshot(
+    `"! Not your 43: p1 had already sent 42, in accept at 3 ms."`,
+  )
+})
+
+test('a key that the protocol has no place for is not dropped silently', () => {
+  expect(new Typist('abd').type('write x 5')).toMatch(/"x" is ignored/)
+})
+
+describe('a request without a reply', () => {
+  test.each([
+    [['crash n2', 'crash n3'], /^\? .*all of n1's AppendEntries .* down/],
+    [['isolate n1'], /^\? .*partition blocked all of n1's AppendEntries/],
+    [['pause n2', 'pause n3'], /^\? .*n2, which is paused/],
+  ])('says what it waits for after %j', (faults, says) => {
+    expect(lastRow(new Typist('raft-kv').type('write x 1', ...faults, 'write x 2 at n1'))).toMatch(says)
+  })
+
+  test('counts the messages that were lost', () => {
+    const typist = new Typist('raft-kv 5')
+    expect(typist.type('write x 1', 'crash n3 n4 n5', 'write x 2')).toMatch(/3 of n\d's 4 /)
+  })
+
+  test('prints its reply as soon as it comes, even after another request', () => {
+    const typist = new Typist('raft-kv')
+    typist.type('write x 1', 'crash n2', 'crash n3', 'write x 2', 'write y 3', 'restart all')
+    expect(typist.type('run 1s')).toMatch(/✓ write_ok .*key=x value=2/)
+  })
+})
+
+test('send stops before the first delivery, and is offered after the first verb', () => {
+  const typist = new Typist('raft-kv')
+  typist.type('write x 1')
+  const before = typist.session.world.timeUs
+  typist.type(typist.offers.find((line) => line.startsWith('send '))!)
+  expect(typist.session.world.timeUs).toBe(before)
+  expect(typist.offers[0]).toBe('step')
+  expect(typist.type('step')).toMatch(/n1 → n2 n3 +AppendEntries .*in flight/)
+  expect(lastRow(typist.type('run'))).toMatch(/^✓ write_ok/)
+})
+
+test.each([
+  ['saga', 'begin s1', /trip ⇄ flight.*\n.*trip ⇄ hotel.*\n.*trip ⇄ car/],
+  ['two-phase-commit', 'begin t1', /tm [→⇄] rm1 rm2 +prepare/],
+])('on %s, messages share a row only if they are concurrent', (protocol, line, rows) => {
+  expect(new Typist(protocol).type(line)).toMatch(rows)
+})
+
+test('a row shows no route that no message took', () => {
+  const answer = new Typist('gossip').type('isolate c', 'run 101ms')
+  expect(answer).toMatch(/c → \w +digest.*lost/)
+  expect(answer).not.toMatch(/a b c →/)
+})
+
+test('a protocol without requests says how it starts', () => {
+  expect(new Typist(null).type('cluster raft-election')).toMatch(/Type run/)
+})
+
+describe.each(protocols.map(({ name }) => name))('%s', { tags: 'full' }, (name) => {
+  test('answers each verb and offer in five rows, and saves commands that replay', () => {
+    const typist = new Typist(name)
+    expect(typist.type('check')).not.toContain('✗')
+    const verbs = listVerbOffers(typist.session).map(({ line }) => line)
+    for (const line of verbs) expect(typist.type(line).split('\n').length, line).toBeLessThanOrEqual(5)
+    for (const line of typist.offers.filter((one) => !['help', 'break'].includes(one))) {
+      const { run } = typist.session
+      expect(typist.type(line).split('\n').length, line).toBeLessThanOrEqual(5)
+      if (line !== 'undo' && typist.session.run !== run) typist.type('undo')
+    }
+    expect(typist.replay()).toEqual(typist.session.world)
+  })
+})
