@@ -19,6 +19,8 @@ export const RELEASE_1_2 = '94f74abd' satisfies (typeof RELEASES)[number]
 
 export const RELEASE_1_3 = '7f77237c' satisfies (typeof RELEASES)[number]
 
+export const RELEASE_1_4 = 'ca3a60aec' satisfies (typeof RELEASES)[number]
+
 /** The parts of a release that its build and its program read. */
 export const PARTS = [
   'cli',

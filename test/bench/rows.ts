@@ -24,6 +24,7 @@ import { parallelSearchRows } from './parallelSearch.ts'
 import { playerRows } from './player.ts'
 import { previewRows } from './preview.ts'
 import { projectRows } from './project.ts'
+import { promptRows } from './prompt.ts'
 import { realAppRows } from './realApp.ts'
 import { scenarioRows } from './scenario.ts'
 import { serverRows } from './servers.ts'
@@ -41,6 +42,7 @@ const rows: { readonly [name: string]: () => Figures | Promise<Figures> } = {
   ...fuzzRows,
   ...historyRows,
   ...scenarioRows,
+  ...promptRows,
   ...experimentRows,
   ...lessonRows,
   ...liveLessonRows,

@@ -17,7 +17,7 @@ import { type LineCache, Pages, type Place } from '../../cli/lines/pages.ts'
 import { LessonModel } from '../../cli/screens/lesson/lessonModel.ts'
 import { parseLesson } from '../../src/lessons/format/parseLesson.ts'
 import { fakeCourse } from '../cli/fakes.ts'
-import { BASELINE, besideRelease, releaseRoot } from './besideRelease.ts'
+import { BASELINE, besideRelease, RELEASE_1_4, releaseRoot } from './besideRelease.ts'
 import { type Figures, quantile } from './measure.ts'
 
 const STARTS = 6
@@ -98,7 +98,7 @@ export const terminalRows: { readonly [name: string]: () => Promise<Figures> } =
       await seat.shows(' prompt')
       const scrolled = await seat.keys(['k', 'j'])
       seat.pty.write(':')
-      await seat.shows('help lists the commands')
+      await seat.shows('The lesson keeps your commands')
       const typed = await seat.keys(['c', '\u007f'])
       return {
         ...latencies('scrolling', scrolled),
@@ -200,6 +200,7 @@ export const terminalRows: { readonly [name: string]: () => Promise<Figures> } =
 
   'beside the release: a key on the board, stepping': () => boardKeys(STEPPING),
   'beside the release: a key on the board, selecting': () => boardKeys([DOWN, DOWN, '\t', UP]),
+  'beside the release: a key at the prompt': promptKeys,
 
   async 'terminal: playback'() {
     const plain = await barePressed()
@@ -276,6 +277,26 @@ async function boardKeys(keys: readonly string[]): Promise<Figures> {
       const before = seat.cpuSeconds
       await seat.keys(isRelease ? STEPPING : keys)
       return (seat.cpuSeconds - before) / (KEYS + WARM_UP)
+    } finally {
+      seat.close()
+    }
+  })
+}
+
+/** Compares the CPU time from a key to its frame, while a verb and its values are typed and erased. */
+async function promptKeys(): Promise<Figures> {
+  if (process.platform !== 'linux') return { 'not measured': 'it needs Linux' }
+  const line = [...'write x 1']
+  return besideRelease({ name: RELEASE_1_4, unit: 'CPU ms' }, async (root) => {
+    const program = join(root, 'cli', 'splitbrain.cjs')
+    const seat = await Seat.open([program, 'repl', 'raft-kv n1 n2 n3 n4 n5'], 'raft-kv: n1')
+    try {
+      seat.pty.write('run 500ms\r')
+      await seat.wrote('★')
+      await seat.quiet()
+      const before = seat.cpuSeconds
+      await seat.keys([...line, ...line.map(() => '\u007f')])
+      return (1000 * (seat.cpuSeconds - before)) / (KEYS + WARM_UP)
     } finally {
       seat.close()
     }
