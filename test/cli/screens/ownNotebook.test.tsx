@@ -93,10 +93,10 @@ test('a notebook is created, written, renamed, found and published from the map,
   await screen.type('<up><enter>')
   await screen.sees('New notebook')
   await screen.type('<enter>Why<enter>#A question.<esc>:')
-  await screen.paste('cluster two-phase-commit\ncheck\nsave s\nhelp all\ncrash rm1\ncrsh\n')
+  await screen.paste('cluster two-phase-commit\ncheck AC1\nsave s\nhelp all\ncrash rm1\ncrsh\n')
   await screen.type('<esc>orest<tab><tab><ctrl-r> x<undo><undo><esc>?/title<enter> not<enter>')
   expect(stored().replace(/run-\w+/g, 'new')).toBe(
-    `# Why not\n\nA question.\n${cell('new', 'cluster two-phase-commit\ncheck\nsave s')}${cell('new', 'crash rm1')}${cell('new', 'restart rm1')}`,
+    `# Why not\n\nA question.\n${cell('new', 'cluster two-phase-commit\ncheck AC1\nsave s')}${cell('new', 'crash rm1')}${cell('new', 'restart rm1')}`,
   )
   expect(screen.text).not.toMatch(/run-|minutes|done yet|not run/)
   await screen.type('<esc>question<enter>?/publish<enter>y')

@@ -57,7 +57,7 @@ describe('input', () => {
   test('check counts the properties that hold', async () => {
     const host = await typing('cluster raft-log')
     await host.type('check<enter>')
-    expect(host.text).toMatch(/> check\n +✓ 6 properties/)
+    expect(host.text).toMatch(/> check\n +✓ ElectionSafety, .* 3 more/)
   })
 
   test('an error in pasted lines stops the remaining ones', async () => {

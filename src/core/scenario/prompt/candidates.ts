@@ -222,7 +222,7 @@ function listActions(session: Session, words: readonly string[]): Candidate[] {
       sentence`count the messages and the disk writes`,
       'count cost many number round fsync',
     ),
-    word('reset', 'clear over again new flush flushall'),
+    word('reset', 'clear over new flush flushall'),
     word('break', 'bug rule faulty variant disable mutate inject'),
     action(
       'settings',

@@ -52,12 +52,13 @@ export function offerMessages(session: Session, name: string): Offer[] {
 
 /**
  * Acts on the first message that the words describe, or on each after `all` or `every`. They may give its route, and
- * its type or any of its values. Throws `ScenarioProblem` if no such message is in flight.
+ * its type or any of its values. Throws `ScenarioProblem` at `column` if no such message is in flight.
  */
 export function translateMessageCommand(
   session: Session,
   name: string,
   args: readonly string[],
+  column: number,
 ): string[] | null {
   const run = session.current
   const time = args.find((arg) => /^[\d.]+m?s$/.test(arg))
@@ -76,8 +77,8 @@ export function translateMessageCommand(
   )
   if (matches.length === 0)
     throw new ScenarioProblem(
-      0,
-      sentence`${name} acts on a message that is in flight, and none fits "${args.join(' ')}"`,
+      column,
+      sentence`${name} acts on a message that is in flight, and there is no such message`,
     )
   const isAll = args.includes('all') || args.includes('every')
   const copy = session.copy()

@@ -89,7 +89,7 @@ export function translateCommand(session: Session, [typed = '', ...all]: readonl
     case 'drop':
     case 'dup':
     case 'delay':
-      return translateMessageCommand(session, name, all)
+      return translateMessageCommand(session, name, all, typed.length + 1)
     default:
       if (name === 'step' && args[0] === 'until' && args.length === 2) return planStepsUntil(run, args[1]!)
       // Ticks are steps to some people, and milliseconds to others.

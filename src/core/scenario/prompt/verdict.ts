@@ -14,16 +14,17 @@ const MAX_STATES = 3000
 const MAX_NAMES_LENGTH = 48
 
 /**
- * Leaves out a property that only asks whether something can happen, because a run can't violate it. The saved command
- * names the properties that were decided, so that a notebook gives the same verdict.
+ * Leaves out a property that only asks whether something can happen, because a run can't violate it. If any is left out,
+ * the saved command names the others, so that a notebook gives the same verdict.
  */
 export function giveVerdict(run: Run): { view: View; commands: string[] } {
   const requirements = defaultProperties(run.model).filter(({ judge }) => judge.kind !== 'sometimes')
   const verdicts = requirements.map((property) => judgeQuickly(run, property))
   const decided = verdicts.flatMap(({ property, kind }) => (kind === 'gaveUp' ? [] : property))
+  const names = decided.length === defaultProperties(run.model).length ? [] : decided
   return {
     view: showVerdicts(run, verdicts),
-    commands: decided.length > 0 ? [`check ${decided.join(' ')}`] : [],
+    commands: decided.length > 0 ? [['check', ...names].join(' ')] : [],
   }
 }
 
