@@ -8,7 +8,7 @@ import type { Envelope } from '../../world/world.ts'
 import type { Run } from '../session.ts'
 import { listCauses, listEffects } from './causes.ts'
 import { drawReplies } from './describeSteps.ts'
-import { chooseRows, drawRows, MAX_ROWS } from './eventRows.ts'
+import { chooseRows, countRows, drawRows, MAX_ROWS } from './eventRows.ts'
 import { listEvents, sortByRarity } from './events.ts'
 import { formatValue } from './formatBody.ts'
 import { drawAlarm, drawReply, findAnswered } from './outcomeRows.ts'
@@ -32,7 +32,7 @@ export function describeCall(run: Run, from: number, call: Call, plan: CallPlan)
       ? []
       : [sentence`From now on, no node will ${call.verb.name} by itself (${plan.setting}).`]),
     ...(call.caveat === null ? [] : [call.caveat]),
-  ]
+  ].map((text) => toned('warn', text))
   const outcomes = [
     ...drawReplies(run, start, moments.length - Number(isAnswered)).slice(-1),
     ...ending,
@@ -52,8 +52,10 @@ export function describeCall(run: Run, from: number, call: Call, plan: CallPlan)
     listEvents(model, otherSteps).filter(({ kind }) => kind === 'output'),
   ).slice(0, 1)
   const all = [...events, ...news].sort((a, b) => a.timeUs - b.timeUs)
-  const rows = chooseRows(all, Math.max(1, MAX_ROWS - notices.length - outcomes.length), { headlines: news })
-  return [...notices.map((text) => toned('warn', text)), ...drawRows(rows), ...outcomes]
+  const rows = chooseRows(all, Math.max(1, MAX_ROWS - countRows([...notices, ...outcomes])), {
+    headlines: news,
+  })
+  return [...notices, ...drawRows(rows), ...outcomes]
 }
 
 /** A reply may carry another value than the request did, as when Paxos has already chosen one. */

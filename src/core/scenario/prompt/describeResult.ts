@@ -7,7 +7,7 @@ import { splitWords } from '../words.ts'
 import { findFork, settingsIn } from './changeSettings.ts'
 import { drawOpenRequest } from './describeCall.ts'
 import { describeSteps } from './describeSteps.ts'
-import { MAX_ROWS } from './eventRows.ts'
+import { countRows, MAX_ROWS } from './eventRows.ts'
 import { listSides } from './faultForms.ts'
 import { drawVerbs, explainWord, showOwnWords } from './promptHelp.ts'
 import { continuesRun } from './undo.ts'
@@ -32,7 +32,7 @@ export function describeResult(
     const { protocol, cluster } = run.model
     const title = toned('strong', data(`${protocol.name}: ${cluster.names.join(' ')}`))
     const verbs = drawVerbs(session)
-    return linesView(...(verbs.length < MAX_ROWS ? [title] : []), ...verbs, ...drawWarnings(result))
+    return linesView(title, ...verbs, ...drawWarnings(result))
   }
   if (before !== null && settingsIn(command, session) !== null)
     return describeRepeat(session, before, command, result)
@@ -44,7 +44,7 @@ export function describeResult(
   const cut = name === 'partition' ? [toned('fault', describePartition(run, result))] : []
   const waiting = name === 'run' ? drawOpenRequest(run) : []
   const ending = [...cut, ...waiting, ...(notice.length > 0 ? notice : warnings)]
-  return linesView(...describeSteps(session, from, MAX_ROWS - ending.length), ...ending)
+  return linesView(...describeSteps(session, from, MAX_ROWS - countRows(ending)), ...ending)
 }
 
 /** Shows the repeated run from where the setting first makes a difference. */
@@ -61,7 +61,11 @@ function describeRepeat(session: Session, before: Run, setting: string, { view }
   const heading = plain(
     sentence`Repeated your run with ${setting.trim()}. From step ${fork + 1} on, it goes like this:`,
   )
-  return linesView(heading, ...describeSteps(session, fork, MAX_ROWS - 1 - stop.length), ...stop)
+  return linesView(
+    heading,
+    ...describeSteps(session, fork, MAX_ROWS - countRows([heading, ...stop])),
+    ...stop,
+  )
 }
 
 function describePartition(run: Run, { note, marking }: Result): LocalizableText {

@@ -3,7 +3,7 @@ import { sentence } from '../../base/localizableText.ts'
 import { type Line, toned } from '../../base/view.ts'
 import { dueInOrder } from '../../run/due.ts'
 import type { Run, Session } from '../session.ts'
-import { chooseRows, drawRows, MAX_ROWS } from './eventRows.ts'
+import { chooseRows, countRows, drawRows, MAX_ROWS } from './eventRows.ts'
 import { listEvents, sortByRarity } from './events.ts'
 import { identifyEvent } from './mergeEvents.ts'
 import { drawAlarm, drawReply, findAnswered } from './outcomeRows.ts'
@@ -23,13 +23,13 @@ export function describeSteps(session: Session, from: number, maxRows = MAX_ROWS
   const outcomes = [...drawReplies(run, from).slice(-MAX_REPLIES), ...drawAlarm(run, from)]
   if (events.length + outcomes.length === 0)
     return steps.at(-1)?.choice.kind === 'cut' ? [] : [explainSilence(session)]
-  const room = Math.max(1, maxRows - outcomes.length)
+  const room = Math.max(1, maxRows - countRows(outcomes))
   if (events.length < room && steps.length === 1) return [...drawRows(addChanges(run, events)), ...outcomes]
   if (events.length <= room) return [...drawRows(events), ...outcomes]
 
   const news = omitRoutine(run, from, events)
   const worthShowing = news.length > 0 ? news : events.filter(({ isInFlight }) => !isInFlight)
-  const hasFooter = outcomes.length === 0 && steps.length > 1
+  const hasFooter = outcomes.length === 0 && steps.length > 1 && room > 1
   const rank = (some: readonly RunEvent[]): RunEvent[] => sortByRarity(run, some)
   const headlines = rank(worthShowing.filter(({ kind }) => kind === 'output')).slice(0, 1)
   const rows = chooseRows(worthShowing, hasFooter ? room - 1 : room, { headlines, rank })

@@ -1,6 +1,9 @@
 /** Chooses the few events that tell the most, and lays them out, one to a row. */
+
+import { inEnglish } from '../../base/language.ts'
 import { data, type LocalizableText, sentence } from '../../base/localizableText.ts'
 import { type Line, plain, toned } from '../../base/view.ts'
+import { wrapSpans } from '../../draw/wrap.ts'
 import { fitWords } from './formatBody.ts'
 import { canShareRow, mergeWhere } from './mergeEvents.ts'
 import type { RunEvent } from './runEvent.ts'
@@ -9,6 +12,11 @@ import type { RunEvent } from './runEvent.ts'
 export const MAX_ROWS = 5
 const WIDTH = 75
 const MAX_NAMES = 4
+
+/** Counts the rows that the lines take in English, once they are wrapped. The choice of events then suits any language. */
+export function countRows(lines: readonly Line[]): number {
+  return inEnglish(() => lines.flatMap((line) => wrapSpans(line, WIDTH + 1)).length)
+}
 
 /** A message may share its row with the reply that it got. */
 export interface Row extends RunEvent {

@@ -3,6 +3,7 @@ import { data, type LocalizableText, prose, sentence } from '../../base/localiza
 import { ownValue } from '../../base/ownValue.ts'
 import { type Line, linesView, plain, toned, type View } from '../../base/view.ts'
 import type { Session } from '../session.ts'
+import { countRows, MAX_ROWS } from './eventRows.ts'
 import { formatValue } from './formatBody.ts'
 import { ALIASES } from './shortForms.ts'
 import {
@@ -35,10 +36,15 @@ export function drawVerbs(session: Session): Line[] {
   if (verbs.length === 0)
     return [plain(sentence`Its nodes act by themselves, without requests. Type run, or step.`)]
   const column = Math.max(...verbs.map((verb) => writeUsage(verb).length)) + 2
-  return verbs.map((verb) => [
+  const described = verbs.map((verb) => [
     ...toned('code', data(writeUsage(verb).padEnd(column))),
     ...toned('dim', prose(verb.says)),
   ])
+  if (countRows(described) < MAX_ROWS) return described
+  return [
+    toned('code', data(verbs.map(writeUsage).join(' · '))),
+    toned('dim', sentence`To have one explained, type: ${`help ${verbs[0]!.name}`}`),
+  ]
 }
 
 /** Lists what a prompt accepts besides the scenario language. */

@@ -8,6 +8,8 @@ import { listNextLines } from '../../../../src/core/scenario/prompt/offers.ts'
 export class Typist {
   readonly session = newSession()
   readonly saved: string[] = []
+  /** By default, nothing is wrapped. */
+  width = 200
 
   constructor(
     cluster: string | null,
@@ -16,13 +18,13 @@ export class Typist {
     if (cluster !== null) this.type(`cluster ${cluster}`)
   }
 
-  /** Returns the answer to the last line, unwrapped. */
+  /** Returns the answer to the last line. */
   type(...lines: string[]): string {
     const answers = lines.map((line) => {
       const result = answerLine(this.session, line, this.audience)
       this.saved.push(...(result.commands ?? [line]))
       const view = result.answer ?? result.view
-      return view === null ? (result.note ?? '') : viewText(view, { width: 200 })
+      return view === null ? (result.note ?? '') : viewText(view, { width: this.width })
     })
     return answers.at(-1)!
   }

@@ -115,7 +115,9 @@ test('a protocol without requests says how it starts', () => {
 
 describe.each(protocols.map(({ name }) => name))('%s', { tags: 'full' }, (name) => {
   test('answers each verb and offer in five rows, and saves commands that replay', () => {
-    const typist = new Typist(name)
+    const typist = new Typist(null)
+    typist.width = 76
+    expect(typist.type(`cluster ${name}`).split('\n').length).toBeLessThanOrEqual(5)
     expect(typist.type('check')).not.toContain('✗')
     const verbs = listVerbOffers(typist.session).map(({ line }) => line)
     for (const line of verbs) expect(typist.type(line).split('\n').length, line).toBeLessThanOrEqual(5)
