@@ -17,7 +17,9 @@ export const promptRows: { readonly [name: string]: () => Figures } = {
     const commands = answerVerb(elected.copy()).commands!
     const executeLongForm = (session: Session) =>
       commands.map((command) => answerLine(session, command, 'screen'))
+    const executeSilently = (session: Session) => commands.map((command) => session.execute(command))
     const measurePair = () => ({
+      silent: msPerLine(elected, executeSilently),
       long: msPerLine(elected, executeLongForm),
       verb: msPerLine(elected, answerVerb),
     })
@@ -29,6 +31,7 @@ export const promptRows: { readonly [name: string]: () => Figures } = {
       'the long form on five Raft servers, CPU ms': median(({ long }) => long),
       [`${VERB}, CPU ms`]: median(({ verb }) => verb),
       'times the long form [<= 2]': median(({ verb, long }) => verb / long),
+      'times the long form in a file': median(({ verb, silent }) => verb / silent),
     }
   },
 }
