@@ -20,7 +20,7 @@ export interface ServerState {
   readonly byTime: Map<number, Moment>
 }
 
-/** What a server can do in one state at one time. All times in this file count from the start of the simulation. */
+/** The actions open to a server in one state at one time. All times in this file count from the start of the simulation. */
 interface Moment {
   readonly actions: readonly Action[]
   /** The later times at which something expires or falls due, in ascending order. */

@@ -53,7 +53,7 @@ export interface Snapshot {
 interface Origin {
   readonly from: Snapshot
   readonly event: ProcessEvent
-  /** What the code read while it handled the event, such as the clock, in order. */
+  /** The inputs that the code read while it handled the event, such as the clock, in order. */
   readonly inputs: readonly InputValue[]
 }
 
@@ -65,7 +65,7 @@ export interface Process {
   readonly statuses: readonly Status[]
 }
 
-/** What the code does with one event, until all of it waits again. */
+/** A transition in which the code handles one event, and runs until all of it is waiting again. */
 export interface Edge {
   readonly to: Snapshot
   /** For each operation of `to`, its index in the previous snapshot, or -1 if it is new. */

@@ -27,7 +27,7 @@ export interface Work {
   readonly sleepingPolls: Move[]
 }
 
-/** What the rules of time need from the scheduler. */
+/** The scheduler's state and functions on which the advance of time depends. */
 export interface TimeContext {
   readonly model: AppModel
   readonly deadlines: DeadlineFinder

@@ -61,7 +61,7 @@ export type ProcessEvent =
   | { readonly kind: 'api'; readonly server: number; readonly command: string; readonly fields: string }
   | { readonly kind: 'settle'; readonly index: number; readonly reply: Settlement }
 
-/** What a process may read while it handles an event. The event and these values determine all that it does. */
+/** A value that a process may read while it handles an event. The event and these values determine all that it does. */
 export type Input =
   | { readonly kind: 'clock' | 'draws' }
   | { readonly kind: 'oneOf'; readonly count: number }

@@ -19,7 +19,7 @@ export type Access = 'read' | 'write'
  */
 export type KeyPositions = 'none' | 'first' | 'firstTwo' | 'all' | 'pairs' | 'counted'
 
-/** What the rest of the checker needs to know about a command without running it. */
+/** The properties of a command that the checker can look up without running it. */
 export type Traits = readonly [access: Access, keys: KeyPositions]
 
 /** A command that reads or writes data. */

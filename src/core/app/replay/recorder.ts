@@ -381,5 +381,5 @@ export class Recorder implements Observer {
   }
 }
 
-/** Stands in for the reply to a statement whose client has gone, since the server sends none. */
+/** A placeholder for the reply to a statement whose client has gone, since the server sends none. */
 const NO_ANSWER = fulfill({ command: '', rowCount: null, rows: [] })

@@ -27,7 +27,7 @@ export function answerLine(session: Session, line: string, audience: Audience): 
   const before: Checkpoint = { line: line.trim(), run: session.run, script: session.script }
   if (audience === 'screen' && session.run !== null && /^\s*(?:check|verify)\s*$/.test(line))
     return { ...NOTHING, ...giveVerdict(session.run) }
-  // In a notebook, a bare `history` would start a cell without the cluster. Only a second one has any effect there.
+  // Saving a bare `history` would start a cell without the cluster. A replay needs it only to clear an earlier history.
   const isUnsaved = line.trim() === 'history' && session.run !== null && session.written === null
   const released = catchError(ScenarioProblem, () => executeReleased(session, line))
   if (released instanceof ProblemInProtocol) throw released

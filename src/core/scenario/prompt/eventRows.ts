@@ -48,7 +48,7 @@ export function chooseRows(all: readonly RunEvent[], count: number, { headlines,
   const ranked = new Set([
     ...essential,
     ...putRepeatedKindsLast(rank?.(messages) ?? messages),
-    // What a node did last usually sums up what it did before.
+    // Later outputs come first, because one such as a commit usually implies the earlier ones.
     ...firsts.filter(({ kind }) => kind === 'output').reverse(),
     ...firsts,
     ...events,
@@ -111,7 +111,7 @@ function pairReplies(messages: readonly RunEvent[]): Map<RunEvent, RunEvent> {
 export function drawRows(rows: readonly Row[]): Line[] {
   if (rows.every(({ kind, timeUs }) => kind === 'fault' && timeUs === rows[0]!.timeUs))
     return rows.map(({ says }) => toned('fault', says!))
-  // What is in flight comes last, and has no time yet.
+  // Messages in flight come last, and have no arrival time yet.
   const times = rows.map(({ timeUs, isInFlight }, i) =>
     isInFlight && i > 0 ? '' : `${Math.round(timeUs / 1000)} ms`,
   )

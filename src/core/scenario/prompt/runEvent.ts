@@ -17,7 +17,7 @@ export interface RunEvent {
   readonly isInFlight: boolean
   /** The words of a message, or of each of one step's outputs. */
   readonly bodies: readonly (readonly string[])[]
-  /** What a timer or a fault did. */
+  /** The description of a timer or a fault. Other events have none. */
   readonly says: LocalizableText | null
   /** The first step that it stands for. A message in flight belongs to the step that sent it. */
   readonly step: StepRecord

@@ -12,7 +12,7 @@ export interface Trap {
   readonly notice: LocalizableText
   /** The lines that lead to what was probably meant. */
   readonly offers: readonly Offer[]
-  /** What the line was probably meant to show. */
+  /** The output that the user probably expected. */
   readonly view?: View
 }
 

@@ -102,7 +102,7 @@ export interface SendOptions {
 export type Settled = { readonly value: unknown } | { readonly error: unknown }
 
 export interface Reply {
-  /** What the caller gets. `result` describes the same outcome for the trace. */
+  /** The value or error that the caller receives. `result` describes the same outcome for the trace. */
   readonly settled: Settled
   readonly result: CallResult
   /** Whether it is known to have changed something. */

@@ -161,7 +161,7 @@ describe('a broken rule', () => {
     const typist = new Typist('deposit')
     typist.type('break 1')
     const [find, fix] = typist.offers
-    expect(typist.type(find!)).toMatch(/EffectOnce/)
+    expect(typist.type(find!)).toMatch(/EffectOnce +violated/)
     typist.type(fix!)
     expect(typist.session.current.origin.rules).toEqual([])
     expect(typist.replay()).toEqual(typist.session.world)
