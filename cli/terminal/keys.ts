@@ -3,6 +3,7 @@ import type { Binding } from './bindings/binding.ts'
 import { COURSE_KEYS } from './bindings/courseKeys.ts'
 import { DEBUGGER_KEYS } from './bindings/debuggerKeys.ts'
 import { DIALOG_KEYS } from './bindings/dialogKeys.ts'
+import { FIGURE_KEYS } from './bindings/figureKeys.ts'
 import { GALLERY_KEYS } from './bindings/galleryKeys.ts'
 import { INCIDENT_KEYS } from './bindings/incidentKeys.ts'
 import { INPUT_KEYS } from './bindings/inputKeys.ts'
@@ -16,6 +17,7 @@ export type { Binding }
 export const KEYS = {
   ...COURSE_KEYS,
   ...LESSON_KEYS,
+  ...FIGURE_KEYS,
   ...INPUT_KEYS,
   ...DEBUGGER_KEYS,
   ...PRACTICE_KEYS,
