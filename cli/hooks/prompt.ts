@@ -8,10 +8,14 @@ interface PromptOptions {
   /** The prompt history, oldest first. */
   readonly history: readonly string[]
   readonly examples?: readonly string[]
+  /** The text that the line starts with. */
+  readonly draft?: string | undefined
   /** Returns the completions for the last word of `head`. */
   readonly complete: (head: string) => readonly string[]
   /** Receives the entered line, or several lines after a paste. */
   readonly submit: (lines: readonly string[]) => void
+  /** Receives the text that Ctrl-C has cleared. */
+  readonly discard?: (text: string) => void
   readonly leave: () => void
   readonly pageUp: () => void
   readonly pageDown: () => void
@@ -19,7 +23,7 @@ interface PromptOptions {
 
 export function usePrompt(options: PromptOptions): readonly [Prompt, (text: string) => void] {
   const { isActive, complete, submit, leave, pageUp, pageDown } = options
-  const [typed, setTyped] = useState(EMPTY_PROMPT)
+  const [typed, setTyped] = useState(() => startPrompt(options.draft ?? ''))
   const prompt = { ...typed, history: options.history, examples: options.examples ?? [] }
   const take = ({ prompt: next, submitted }: Prompted): void => {
     setTyped(next)
@@ -46,9 +50,14 @@ export function usePrompt(options: PromptOptions): readonly [Prompt, (text: stri
   )
   useInterrupt(() => {
     if (!isActive || typed.text === '') return false
+    options.discard?.(typed.text)
     setTyped(EMPTY_PROMPT)
     return true
   })
 
-  return [prompt, (text) => setTyped({ ...EMPTY_PROMPT, text, cursor: text.length })]
+  return [prompt, (text) => setTyped(startPrompt(text))]
+}
+
+function startPrompt(text: string): Prompt {
+  return { ...EMPTY_PROMPT, text, cursor: text.length }
 }

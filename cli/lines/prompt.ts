@@ -6,6 +6,7 @@ import { autoIndent } from '../terminal/autoIndent.ts'
 import { applyEdit, type Caret, edgeAfter, insertAt } from '../terminal/caret.ts'
 import type { KeyPress } from '../terminal/keyPresses.ts'
 import { actionFor } from '../terminal/keys.ts'
+import { boxLines, textBox } from './lesson/textBox.ts'
 import { continues, isUnfinished } from './statements.ts'
 
 export interface Prompt {
@@ -97,26 +98,19 @@ export function promptLine(
   return { line, cursor: textWidth(mark) + textWidth(shown.slice(start, prompt.cursor)) }
 }
 
-/** Renders at most `height` of the input's lines, including the one with the cursor. */
+/** Renders at most `height` of the input's rows, including the one with the cursor. A long line wraps. */
 export function promptRows(
-  prompt: Prompt,
+  { text, cursor }: Prompt,
   width: number,
   height: number,
 ): { readonly lines: readonly Line[]; readonly x: number; readonly y: number } {
-  const above = prompt.text.slice(0, prompt.cursor).split('\n')
-  const row = above.length - 1
-  const rows = prompt.text
-    .split('\n')
-    .map((text, i) =>
-      promptLine(
-        { ...prompt, text, cursor: i === row ? above[row]!.length : 0 },
-        i === 0 ? ' › ' : ' · ',
-        width,
-      ),
-    )
-  const top = Math.max(0, row + 1 - height)
-  return { lines: rows.slice(top, top + height).map(({ line }) => line), x: rows[row]!.cursor, y: row - top }
+  const box = boxLines(textBox(text, cursor), width - MARK_WIDTH)
+  const rows = box.lines.map((line, i): Line => [{ text: i === 0 ? ' › ' : ' · ', tone: 'you' }, ...line])
+  const top = Math.max(0, box.cursor.y + 1 - height)
+  return { lines: rows.slice(top, top + height), x: MARK_WIDTH + box.cursor.x, y: box.cursor.y - top }
 }
+
+const MARK_WIDTH = 3
 
 /** Moves to the end of another line of the input. Returns null if there is none, or if the input was only recalled. */
 function onAdjacentRow(prompt: Prompt, by: 1 | -1): Prompt | null {

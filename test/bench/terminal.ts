@@ -90,6 +90,15 @@ export const terminalRows: { readonly [name: string]: () => Promise<Figures> } =
     }
   },
 
+  async 'terminal: a key at the end of a notebook'() {
+    const [empty, long] = [await typeAtEnd(0), await typeAtEnd(500)]
+    return {
+      'an empty notebook: key to frame, p50 ms': empty,
+      '500 cells: key to frame, p50 ms': long,
+      'times the empty one [<= 1.5]': long / empty,
+    }
+  },
+
   async 'terminal: a lesson'() {
     const plain = await barePressed()
     const seat = await Seat.open([PROGRAM, 'learn', '09'], ' more')
@@ -581,18 +590,39 @@ function lessonOf(cells: number): { readonly lines: number; readonly ms: number 
   return { lines, ms: quantile(ms, 0.5) }
 }
 
-/** Runs every cell of a notebook in which each has a note above it. */
-async function msPerCell(cells: number): Promise<number> {
+function msPerCell(cells: number): Promise<number> {
+  return withNotebook(cells, async (seat) => {
+    const before = seat.cpuSeconds
+    await runEveryCell(seat)
+    return (1000 * (seat.cpuSeconds - before)) / cells
+  })
+}
+
+function typeAtEnd(cells: number): Promise<number> {
+  return withNotebook(cells, async (seat) => {
+    if (cells > 0) {
+      await runEveryCell(seat)
+      seat.pty.write(':')
+    }
+    await seat.shows('select cells')
+    return quantile((await seat.keys(['c', '\u007f'])).ms, 0.5)
+  })
+}
+
+async function runEveryCell(seat: Seat): Promise<void> {
+  seat.pty.write('a')
+  await seat.wrote('Every cell has run', 600_000)
+}
+
+/** Opens a notebook in which each cell has a note above it. */
+async function withNotebook(cells: number, measure: (seat: Seat) => Promise<number>): Promise<number> {
   const folder = mkdtempSync(join(tmpdir(), 'splitbrain-'))
   const cell = (n: number): string =>
     `Note ${n}.\n\n\`\`\`scenario id=c${n}\ncluster two-phase-commit\nrequest ann tm begin tx=t${n}\ndeliver all\ncheck AC1\n\`\`\`\n\n`
   writeFileSync(join(folder, 'many.md'), Array.from({ length: cells }, (_, i) => cell(i)).join(''))
   const seat = await Seat.open([PROGRAM, 'notebook', join(folder, 'many.md')], ' more')
   try {
-    const before = seat.cpuSeconds
-    seat.pty.write('a')
-    await seat.wrote('Every cell has run', 600_000)
-    return (1000 * (seat.cpuSeconds - before)) / cells
+    return await measure(seat)
   } finally {
     seat.close()
     rmSync(folder, { recursive: true })

@@ -16,6 +16,7 @@ import type { ReviewStore } from '../../src/learner/workspace/reviewFile.ts'
 import { mergeReviews, NO_REVIEWS } from '../../src/learner/workspace/reviews.ts'
 import { cellsOf, type Lesson, type ScenarioCell } from '../../src/lessons/format/lesson.ts'
 import { parseLesson } from '../../src/lessons/format/parseLesson.ts'
+import { translateCell } from '../../src/lessons/notebook/translateCell.ts'
 import { recordFigure } from '../../src/lessons/run/figure/recordFigure.ts'
 import type { KernelClient } from '../../src/lessons/run/kernel/kernel.ts'
 import type { KernelRequest } from '../../src/lessons/run/kernel/kernelMessages.ts'
@@ -234,6 +235,8 @@ function directKernel(lesson: Lesson): KernelClient {
         if (ask.kind === 'cell') notebook.run(ask.id)
         if (ask.kind === 'next') notebook.runNext(ask.batch)
         const challenge = notebook.challengeState()
+        if (ask.kind === 'translate')
+          return done({ kind: 'done', result, challenge, translated: translateCell(newSession(), ask.typed) })
         if (ask.kind !== 'figure') return done({ kind: 'done', result, challenge })
         const cell = cellsOf(notebook.lesson).find(({ id }) => id === ask.id) as ScenarioCell
         const figure = recordFigure(notebook.lesson, cell, ask.setting, SESSION_INPUT)

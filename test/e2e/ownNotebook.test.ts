@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { KEYS, PROGRAM, Terminal } from './terminal.ts'
 
 const SLOW = { timeout: 120_000 }
@@ -52,7 +52,7 @@ test(
     await notebook.sees('Finished')
     notebook.type(KEYS.esc)
     await notebook.sees('? more')
-    notebook.type('c and unfinished')
+    notebook.type('e and unfinished')
     await notebook.sees('and unfinished')
     notebook.signal('SIGKILL')
     await notebook.ended()
@@ -123,6 +123,45 @@ test('a session of verbs and short forms is saved as commands, and replays to it
   expect(saved).not.toMatch(/^(?:write|read|undo|break)\b/m)
   expect(run(`notebook ${name} --plain`)).toMatchObject({ status: 0, stdout: expect.stringContaining(state) })
 })
+
+test(
+  'a note is typed at the end of its page, and a half-typed line survives being killed',
+  SLOW,
+  async () => {
+    const { shelf, run, open } = newHome()
+    const notebook = open('notebook', 'mine')
+    await notebook.sees('select cells')
+    notebook.type('cluster raft-kv\rwrite x 1\rconst six = 6\rsix.foo.bar\r')
+    await notebook.sees(/six\.foo\.bar +not a cell\n.*\^ Cannot read/)
+    notebook.type('sixx\r')
+    await notebook.sees('sixx is not defined')
+    notebook.type('six * 7\rn1.log.length\r')
+    await notebook.sees(/│ six \* 7\n│ +42\n\n│ nodes\.n1\.log\.length\n│ +2$/m)
+    notebook.type('read x at')
+    await vi.waitFor(
+      () =>
+        expect(
+          readdirSync(join(shelf, '.drafts')).some((name) =>
+            readFileSync(join(shelf, '.drafts', name), 'utf8').includes('read x at'),
+          ),
+        ).toBe(true),
+      60_000,
+    )
+    notebook.signal('SIGKILL')
+    await notebook.ended()
+
+    const again = open('notebook', 'mine')
+    await again.sees('┃ › read x at')
+    again.type(' n1\r')
+    await again.sees('✓ read_ok')
+    again.type(KEYS.esc)
+    await again.sees('q quit')
+    again.type(KEYS.esc)
+    await again.sees('Press q to quit')
+    expect(readFileSync(join(shelf, 'mine.md'), 'utf8')).not.toContain('foo')
+    expect(run('notebook mine --plain')).toMatchObject({ status: 0, stdout: expect.stringMatching(/ 42$/m) })
+  },
+)
 
 const fence = (info: string, text: string): string => `\`\`\`${info}\n${text}\n\`\`\`\n\n`
 const SVG = '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"></svg>'
@@ -195,7 +234,7 @@ test("the list says where another course's notebooks are", SLOW, () => {
 })
 
 test(
-  "an experiment runs a course's protocol, and Enter opens its highest run below the cells that use it",
+  "an experiment runs a course's protocol, and → opens its highest run below the cells that use it",
   SLOW,
   async () => {
     const { home, run, open } = newHome()
@@ -220,9 +259,9 @@ test(
     notebook.type('a')
     await notebook.sees('Every cell has run')
     notebook.type('\t')
-    await notebook.sees('open a run')
-    notebook.type('\r')
-    await notebook.sees('below Figure 2')
+    await notebook.sees('opens one of its runs')
+    notebook.type(KEYS.right)
+    await notebook.sees('The run becomes a figure')
     notebook.type('\r')
     await notebook.sees(/Figure 3 +ms=3000 seed=3.*heartbeat/s)
     expect(notebook.text()).not.toContain('no current result')

@@ -59,7 +59,7 @@ export function problemText(problem: string, width: number): Line[] {
  * reading.
  */
 export function exchangeLines({ line, output, note, marking, problem }: Exchange, width: number): Passage {
-  const view = output && tidied(output, width - 2)
+  const view = output && tidyView(output, width - 2)
   return passageOf(
     [
       plain(''),
@@ -71,12 +71,12 @@ export function exchangeLines({ line, output, note, marking, problem }: Exchange
   )
 }
 
-function tidied(view: View, width: number): View {
+export function tidyView(view: View, width: number): View {
   if (view.kind === 'timeline') return foldRepeats(view)
   if (view.kind === 'stack')
     return {
       ...view,
-      views: view.views.map((part) => (part.kind === 'timeline' ? part : tidied(part, width))),
+      views: view.views.map((part) => (part.kind === 'timeline' ? part : tidyView(part, width))),
     }
   const isPrinted = view.kind === 'lines' && view.values !== undefined
   return isPrinted ? withIndentedValues(view, width) : withBreakableJson(view, width)
@@ -107,7 +107,7 @@ export function commandSummary(commands: readonly { readonly text: string }[], w
   }
   const lines = rows.flatMap((row) => wrapAfter(toned('dim', '> '), row, width))
   if (lines.length <= SUMMARY_ROWS) return lines
-  const rest = t('… c shows all {n} commands', { n: commands.length })
+  const rest = t('… e shows all {n} commands', { n: commands.length })
   return [...lines.slice(0, SUMMARY_ROWS - 1), toned('dim', `  ${rest}`)]
 }
 

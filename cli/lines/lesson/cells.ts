@@ -38,6 +38,7 @@ import {
   wholeLines,
 } from './figureCell.ts'
 import { labLines } from './labCell.ts'
+import { isPlainCell, plainCellLines } from './notebookCell.ts'
 import { predictLines } from './predictCell.ts'
 import { questionLines } from './questionCell.ts'
 
@@ -77,6 +78,8 @@ function contentOf(props: CellProps, width: number): CellLines {
   switch (cell.kind) {
     case 'scenario':
     case 'ts':
+      if (props.isInNotebook && !props.isPlain && isPlainCell(props.state))
+        return plainCellLines(cell, props, width)
       return props.figure ? figureLines(props.figure, props, width) : runLines(cell, props, width)
     case 'predict':
       return predictLines(cell, props, width)

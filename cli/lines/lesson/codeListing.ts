@@ -1,4 +1,4 @@
-/** Highlights the shown code of a TypeScript cell. */
+/** Highlights the code of a cell. */
 import { type Line, plain, toned } from '../../../src/core/base/view.ts'
 import { highlight } from '../../../src/core/draw/markdown/highlight.ts'
 import { wrapCode } from '../../../src/core/draw/markdown/markdown.ts'
@@ -18,4 +18,9 @@ export function listCode(cell: RunCell, width: number): Line[] {
       ...row,
     ])
   })
+}
+
+export function highlightCommand(line: string): Line {
+  const [, command = '', rest = '', comment = ''] = /^(\s*[^\s#]*)([^#]*)(.*)$/.exec(line) ?? []
+  return [...toned('code', command), ...plain(rest), ...toned('dim', comment)]
 }

@@ -13,6 +13,8 @@ import { dimLine } from '../figure/playing.ts'
 import { ownOutcomeLines } from './cellOutput.ts'
 import type { CellProps } from './cellParts.ts'
 import { innerWidth, withBar } from './cells.ts'
+import { highlightCommand } from './codeListing.ts'
+import { isPlainCell, plainResultLines } from './notebookCell.ts'
 import { type BoxLines, boxLines, type TextBox } from './textBox.ts'
 
 export type TextKind = 'scenario' | 'ts' | 'protocol' | 'text' | 'title'
@@ -24,6 +26,8 @@ export interface EditorProps {
   readonly isChanged: boolean
   /** The saved cell, or null for text and for a cell that is new. */
   readonly cell: CellProps | null
+  /** A notebook's cell is edited in place, without a title, and above a row for the prompt's hint. */
+  readonly isInNotebook?: boolean
 }
 
 const NAMES: { readonly [kind in TextKind]: string } = {
@@ -52,14 +56,16 @@ export function editorLines(props: EditorProps, width: number, height: number): 
   const title = justify(name, isChanged ? toned('warn', t('changed')) : [], inner)
   const text =
     box.text === ''
-      ? placeholder(kind, inner - MARGIN).slice(0, height - 1)
+      ? placeholder(props, inner - MARGIN).slice(0, height - 1)
       : visibleText(props, width, height).lines
-  const editor = [title, ...indentBy(MARGIN, text)]
+  const hintRow = kind === 'scenario' || kind === 'ts' ? [plain('')] : []
+  const editor = props.isInNotebook ? [...text, ...hintRow] : [title, ...indentBy(MARGIN, text)]
   const result = cell === null ? [] : resultLines(cell, isChanged, inner, height - editor.length)
   return withBar([...editor, ...result], width)
 }
 
-function placeholder(kind: TextKind, width: number): Line[] {
+function placeholder({ kind, isInNotebook }: EditorProps, width: number): Line[] {
+  if (isInNotebook && kind === 'scenario') return [toned('dim', t('Commands, one per line, or TypeScript'))]
   const first = toned('dim', t(PLACEHOLDERS[kind]))
   if (kind !== 'ts') return [first]
   const [question = [], ...example] = renderView(linesView(...experimentLines().slice(0, -1)), {
@@ -88,10 +94,11 @@ function resultLines(cell: CellProps, isChanged: boolean, width: number, height:
 const pictures = new WeakMap<FigureRun, { readonly size: string; readonly lines: readonly Line[] }>()
 
 function pictureOrOutput(
-  { figure, recording, state }: CellProps,
+  { figure, recording, state, isInNotebook }: CellProps,
   width: number,
   height: number,
 ): readonly Line[] {
+  if (isInNotebook && isPlainCell(state)) return plainResultLines(state, width).lines
   if (!figure || recording === undefined) return ownOutcomeLines(state, width).lines.slice(1)
   const size = `${width} ${height}`
   const drawn = pictures.get(recording)
@@ -112,17 +119,25 @@ function pictureOrOutput(
 /** Returns the cursor's position within `editorLines`. */
 export function editorCursor(props: EditorProps, width: number, height: number): BoxLines['cursor'] {
   const { cursor } = visibleText(props, width, height)
-  return { x: width - boxWidth(width) + cursor.x, y: 1 + cursor.y }
+  return {
+    x: width - boxWidth(width, props.isInNotebook) + cursor.x,
+    y: cursor.y + (props.isInNotebook ? 0 : 1),
+  }
+}
+
+/** Returns the index of the row that a notebook's editor leaves for a hint. */
+export function findHintRow(props: EditorProps, width: number, height: number): number {
+  return visibleText(props, width, height).lines.length
 }
 
 /** Returns the width of the text in an editor of this width. */
-export function boxWidth(width: number): number {
-  return innerWidth(width) - MARGIN
+export function boxWidth(width: number, isInNotebook = false): number {
+  return innerWidth(width) - (isInNotebook ? 0 : MARGIN)
 }
 
 /** Returns the rows around the cursor. The first and the last one count the rows that are out of view. */
-function visibleText({ box, kind }: EditorProps, width: number, height: number): BoxLines {
-  const { lines, cursor } = boxLines(box, boxWidth(width), syntaxTones(box.text, kind))
+function visibleText({ box, kind, isInNotebook }: EditorProps, width: number, height: number): BoxLines {
+  const { lines, cursor } = boxLines(box, boxWidth(width, isInNotebook), syntaxTones(box.text, kind))
   const rows = Math.max(3, height - 5)
   const above = Math.max(0, Math.min(cursor.y - Math.floor(rows / 2), lines.length - rows))
   const below = lines.length - above - rows
@@ -136,14 +151,9 @@ function visibleText({ box, kind }: EditorProps, width: number, height: number):
 function syntaxTones(text: string, kind: TextKind): Tone[] {
   if (kind === 'text' || kind === 'title') return []
   const source = text.replaceAll('\t', ' ')
-  const lines = kind === 'scenario' ? source.split('\n').map(commandTones) : highlight(source, 'ts')
+  const lines = kind === 'scenario' ? source.split('\n').map(highlightCommand) : highlight(source, 'ts')
   return lines.flatMap((line) => [
     ...line.flatMap((span) => Array<Tone>(span.text.length).fill(span.tone)),
     'plain',
   ])
-}
-
-function commandTones(line: string): Line {
-  const [, command = '', rest = '', comment = ''] = /^(\s*[^\s#]*)([^#]*)(.*)$/.exec(line) ?? []
-  return [...toned('code', command), ...plain(rest), ...toned('dim', comment)]
 }

@@ -1,26 +1,30 @@
-/** Renders the end of a notebook's page, which says how to fill an empty one. */
-import { phrase, t } from '../../../src/core/base/language.ts'
+/** Renders the end of a notebook's page down to its prompt: the answer to a line that didn't become a cell, and the lines that wait. */
+import { t } from '../../../src/core/base/language.ts'
 import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { justify, lineWidth } from '../../../src/core/draw/wrap.ts'
+import type { Exchange } from '../../../src/lessons/run/savedResults.ts'
 import { wrapAfter } from '../wrapAfter.ts'
+import { exchangeLines } from './cellOutput.ts'
 
-const KEY_GUIDE = [
-  [':', phrase('Type commands or TypeScript. The lines that work become cells.')],
-  ['#', phrase('Write text.')],
-  ['v', phrase('Open the file in your editor. This page follows each save.')],
-  ['?', phrase('Add or delete a cell, change the title, or publish a web page.')],
-] as const
+export interface NotebookEnd {
+  readonly isEmpty: boolean
+  readonly answer: Exchange | null
+  readonly waitingLines: readonly string[]
+}
 
-export function notebookEnd(isEmpty: boolean, width: number): Line[] {
-  if (!isEmpty) return [toned('dim', ` ${t('End of the notebook: new cells go here')}`)]
-  const guide = KEY_GUIDE.flatMap(([key, says]) =>
-    wrapAfter(toned('code', `   ${key}   `), plain(t(says)), width),
-  )
-  const paragraph = (text: string): Line[] => wrapAfter(' ', plain(text), width)
-  return [
-    ...paragraph(t('This notebook is empty. It is a Markdown file, saved after every change.')),
-    [],
-    ...guide,
-    [],
-    ...paragraph(t('To start from a figure of a lesson, press ? there and choose "Add to a notebook".')),
+export function notebookEnd({ isEmpty, answer, waitingLines }: NotebookEnd, width: number): Line[] {
+  const waiting = waitingLines.map((line): Exchange => ({ line, output: null, note: null, problem: null }))
+  const lines = [
+    ...(answer === null ? [] : answerLines(answer, width)),
+    ...waiting.flatMap((one) => exchangeLines(one, width).lines.slice(1)),
   ]
+  if (lines.length > 0) return [...lines, plain('')]
+  const greeting = toned('dim', t('Type commands or TypeScript, and they become cells. # starts a text.'))
+  return isEmpty ? [...wrapAfter(' ', greeting, width), plain('')] : []
+}
+
+function answerLines(answer: Exchange, width: number): Line[] {
+  const [, typed = [], ...rest] = exchangeLines(answer, width).lines
+  const label = toned('dim', t('not a cell'))
+  return [lineWidth(typed) + lineWidth(label) + 2 > width ? typed : justify(typed, label, width), ...rest]
 }

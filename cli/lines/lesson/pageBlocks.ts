@@ -40,6 +40,8 @@ export interface PageProps {
   readonly editor?: (EditorProps & { readonly id: string }) | null
   /** Why the protocols of a notebook didn't load. */
   readonly codeProblem?: LoadProblem | null
+  /** The number of rows that `end` leaves for a notebook's prompt. */
+  readonly promptRows?: number | undefined
   look(cell: Cell): CellProps
   end(width: number, id: string): readonly Line[]
 }
@@ -83,7 +85,7 @@ function depsOf(piece: Piece, page: PageProps, isOpen: boolean): readonly unknow
     case 'older':
       return [piece.saved]
     case 'end':
-      return [page.version]
+      return [page.version, page.promptRows]
   }
 }
 

@@ -15,11 +15,13 @@ import { Page } from '../../components/Page.tsx'
 import { QueryBar } from '../../components/QueryBar.tsx'
 import type { Course } from '../../course/course.ts'
 import { useBeforeKeys, useInterrupt } from '../../hooks/keys.tsx'
+import { useNavigation } from '../../hooks/navigation.ts'
 import { useNotice } from '../../hooks/notice.ts'
 import { SizeContext, useRoom } from '../../hooks/room.ts'
 import { useStore } from '../../hooks/store.ts'
 import { isRoomy, ruleLine } from '../../lines/frame.ts'
 import { withHeavyBar } from '../../lines/lesson/cells.ts'
+import { findHintRow } from '../../lines/lesson/editorLines.ts'
 import { lessonEnd } from '../../lines/lesson/lessonEnd.ts'
 import { notebookEnd } from '../../lines/lesson/notebookEnd.ts'
 import { END } from '../../lines/lesson/pieces.ts'
@@ -28,7 +30,10 @@ import { markSelected } from '../../lines/panes.ts'
 import { progressLine } from '../../lines/progressLine.ts'
 import { lastName } from '../../lines/promptHints.ts'
 import { type Binding, KEYS } from '../../terminal/keys.ts'
+import { NotebookPrompt, type PromptLayout } from '../notebook/NotebookPrompt.tsx'
 import { aboveWords, notebookHint, notebookKeys, shownPath } from '../notebook/notebookFrame.ts'
+import { NotebookModel } from '../notebook/notebookModel.ts'
+import { labelInputKeys } from '../repl/inputKeys.tsx'
 import { withCursor } from './cardCursor.ts'
 import type { DocumentModel } from './documentModel.ts'
 import { LessonMargin } from './LessonMargin.tsx'
@@ -58,40 +63,49 @@ export function Lesson({ lesson, course }: LessonProps) {
   useStore(lesson)
   const size = use(SizeContext)
   const { columns } = size
+  const { depth } = useNavigation()
   const [notice, notify] = useNotice()
   const [search, setSearch] = useState<Search | null>(null)
   if (search !== null && lesson.writing !== null) setSearch(null)
   const isTypingQuery = search?.isTyping === true
+  const [prompt, setPrompt] = useState<PromptLayout>({ rows: 0, hasOpenList: false })
 
   const problem = lesson.fileProblem(columns)
   const { height } = useRoom(problem.length + (isTypingQuery ? 1 : 0))
   const width = Math.min(columns, lesson instanceof LessonModel ? PAGE_WIDTH : NOTEBOOK_WIDTH)
   const marginWidth = Math.min(columns - width, MARGIN_WIDTH.max)
+  const abovePrompt = notebookEndOf(lesson, width - 2)
   const page = useLessonPage(lesson, {
     width,
     height,
     isWhole: search !== null,
     showsCommands: search?.isInCommands === true,
+    promptRows: prompt.rows,
     end(room, id, pieces) {
       if (id === PLAN_END) return planEndLines(lesson.plan?.next ?? null, room)
       if (lesson instanceof LessonModel) return lessonEnd(summaryOf(lesson, course, pieces), room)
-      // In the editor, the keys that the ending lists would only be typed.
-      return lesson.writing === null
-        ? notebookEnd(lesson.text.parts.length === 0 && problem.length === 0, room)
-        : []
+      // The prompt draws itself over the last rows.
+      return [...abovePrompt, ...Array.from({ length: 1 + prompt.rows }, () => [])]
     },
   })
   const state = useLessonState({ lesson, course, page, search, setSearch, notify })
   useEffect(() => lesson.enter(), [lesson])
 
   useBeforeKeys(() => lesson.notify(null))
-  useLessonActions(state, !isTypingQuery && lesson.writing === null && state.confirming === null)
+  const hasKeys = !isTypingQuery && lesson.writing === null && state.confirming === null
+  const { notebook } = state
+  const isAtPrompt = hasKeys && notebook !== null && search === null && page.current?.id === END
+  const listEntries = useLessonActions(state, hasKeys && !isAtPrompt)
   // Registered after the lesson's keys, so that Tab goes to the next match during a search.
   const found = useLessonSearch(page, search, setSearch, notify)
   useInterrupt(() => lesson.stop())
 
   const { cursor } = state.own
   const titleHeight = isRoomy(size) ? 2 : 1
+  const promptAt = page.rows.findIndex(
+    ({ block, offset }) => notebook !== null && block === END && offset === abovePrompt.length,
+  )
+  const pageHeight = promptAt < 0 ? height : promptAt
   return (
     <Frame
       where={breadcrumbs(state, columns)}
@@ -99,7 +113,9 @@ export function Lesson({ lesson, course }: LessonProps) {
       progress={lessonProgress(state, columns)}
       below={belowWords(state, columns)}
       isBusy={lesson.activity !== null}
-      keys={footerKeys(state)}
+      keys={
+        isAtPrompt ? labelInputKeys(prompt.hasOpenList, t('select cells')) : footerKeys(state, depth() === 1)
+      }
       notice={urgentNotice(state, notice, problem.length > 0)}
       bar={
         <>
@@ -110,7 +126,19 @@ export function Lesson({ lesson, course }: LessonProps) {
       }
     >
       <Box height={height}>
-        <Page lines={markedLines(state, found)} top={0} width={width} height={height} margin={0} />
+        <Box flexDirection="column" width={width} overflowY="hidden">
+          <Page lines={markedLines(state, found)} top={0} width={width} height={pageHeight} margin={0} />
+          {notebook !== null && (
+            <NotebookPrompt
+              state={state}
+              notebook={notebook}
+              isActive={isAtPrompt}
+              y={promptAt < 0 ? null : titleHeight + promptAt}
+              listEntries={listEntries}
+              onLayout={setPrompt}
+            />
+          )}
+        </Box>
         {marginWidth >= MARGIN_WIDTH.min && lesson instanceof LessonModel && (
           <LessonMargin lesson={lesson} course={course} page={page} width={marginWidth} height={height} />
         )}
@@ -119,11 +147,27 @@ export function Lesson({ lesson, course }: LessonProps) {
   )
 }
 
+function notebookEndOf(lesson: DocumentModel, width: number): Line[] {
+  if (!(lesson instanceof NotebookModel)) return []
+  const { answer, waitingLines } = lesson.typedTexts
+  return notebookEnd(
+    { isEmpty: lesson.text.parts.length === 0 && lesson.writing === null, answer, waitingLines },
+    width,
+  )
+}
+
 /** Returns the visible lines, with the matches of the search and the focused piece marked. */
-function markedLines({ page, card, enter, search }: LessonState, found: readonly Found[]): Line[] {
+function markedLines(
+  { lesson, page, own, card, enter, search }: LessonState,
+  found: readonly Found[],
+): Line[] {
   const { current } = page
+  const { editor } = lesson
+  const hintRow =
+    editor !== null && own.hint.length > 0 ? findHintRow(editor, page.cellWidth, page.height) : -1
   const lines = page.rows.map((row) => {
-    const line = search === null ? row.line : withMatches(row, found, search.at)
+    const marked = search === null ? row.line : withMatches(row, found, search.at)
+    const line = row.block === editor?.id && row.offset === hintRow ? [...marked, ...own.hint] : marked
     if (row.block !== current?.id) return line
     const isClosedFold = current.kind === 'fold' && !page.isOpen(current.id)
     const isSelectable = isClosedFold && row.offset === 0 && search === null
@@ -145,7 +189,7 @@ function statusWords(state: LessonState, columns: number): string {
   const { lesson, notebook } = state
   const { top } = state.page
   if (lesson.writing !== null) return t('editing')
-  const name = top.offset > 0 ? lesson.figureName(top.block) : null
+  const name = top.offset > 0 && notebook === null ? lesson.figureName(top.block) : null
   if (name !== null) return t('{name}, continued', { name })
   const path = notebook === null ? '' : shownPath(notebook)
   return textWidth(` ${breadcrumbs(state, columns).join('')}  ${path} `) <= columns ? path : ''
@@ -173,26 +217,27 @@ function lessonProgress({ lesson, page }: LessonState, columns: number): Line {
 /** Returns the label for the bottom rule, which describes the current activity or the content below. */
 function belowWords({ lesson, notebook, page, card, own }: LessonState, columns: number): string {
   if (lesson.activity !== null) return lesson.activity
-  if (lesson.writing !== null) return own.completions.map(lastName).join('  ')
+  if (lesson.writing !== null) return notebook !== null ? '' : own.completions.map(lastName).join('  ')
   if (card.isOpening) return t('running ...')
+  if (notebook !== null) return notebookHint(notebook, page)
   const isCardCut = cellsInView(page).some(({ kind, id }) => kind === 'algorithm' && !page.isRead(id))
   if (isCardCut) return `↓ ${t('the card continues')}`
   const isAnswerCut = cellsInView(page).some(({ kind, id }) => kind === 'predict' && !page.isRead(id))
-  if ((page.endsEarly || isAnswerCut) && notebook === null) return `↓ ${t('more')}`
-  const withheld = page.withheld === null ? '' : `↓ ${lesson.figureName(page.withheld) ?? t('more')}`
-  if (notebook !== null) return [withheld, notebookHint(notebook, page)].filter(Boolean).join(' · ')
-  if (withheld !== '') return withheld
+  if (page.endsEarly || isAnswerCut) return `↓ ${t('more')}`
+  if (page.withheld !== null) return `↓ ${lesson.figureName(page.withheld) ?? t('more')}`
   if (page.question === null || !page.isRead(page.question.id)) return ''
   if (page.question.kind === 'challenge') return t('solve or skip it to continue')
   return columns < WIDE_LABELS ? t('answer to continue') : t('the lesson continues once you answer')
 }
 
-function footerKeys(state: LessonState): readonly Binding[] {
+function footerKeys(state: LessonState, isRoot: boolean): readonly Binding[] {
   const { lesson, notebook, page, card, enter, search, confirming } = state
   if (confirming !== null) return KEYS.confirm
   if (lesson.writing !== null) return state.own.keys
   if (search !== null) return search.isTyping ? KEYS.search : KEYS.found
-  return withFoldKey(notebook === null ? lessonKeys(lesson, page, enter, card) : notebookKeys(state), page)
+  return notebook === null
+    ? withFoldKey(lessonKeys(lesson, page, enter, card), page)
+    : notebookKeys(state, isRoot)
 }
 
 /** Chooses the one message that the screen has room for. */

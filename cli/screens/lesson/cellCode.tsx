@@ -18,12 +18,11 @@ import { type Navigation, useNavigation } from '../../hooks/navigation.ts'
 import type { Notify } from '../../hooks/notice.ts'
 import { describeFigure } from '../../lines/figure/describeFigure.ts'
 import { nameOf } from '../../lines/lesson/cellParts.ts'
+import { END } from '../../lines/lesson/pieces.ts'
 import { Debugger } from '../Debugger.tsx'
 import { showFigure } from '../figure/FigureScreen.tsx'
 import { FigureModel } from '../figure/figureModel.ts'
 import type { Opening } from '../figure/figureState.ts'
-import { NotebookModel } from '../notebook/notebookModel.ts'
-import { showNotebookPrompt } from '../notebook/notebookPrompt.tsx'
 import { Repl } from '../Repl.tsx'
 import { CellPrompt } from './cellPrompt.ts'
 import { challengeScreen } from './challengeScreen.tsx'
@@ -188,7 +187,7 @@ function openChallenge({ model, show, notify }: CellHost, id: string, types: boo
 
 function openPrompt(host: CellHost, id: string): void {
   const { model, course, show } = host
-  if (model instanceof NotebookModel) return showNotebookPrompt(host, model, id)
+  if (model.text.isNotebook) return model.select(END)
   const prompt = new CellPrompt(model, id)
   const [title, name] = titleOf(model, id)
   const cell = { name, lesson: model.lesson, spoiler: spoilerOf(host) }

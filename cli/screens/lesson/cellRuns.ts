@@ -15,6 +15,7 @@ import { cellsOf, chainTo, isRun, type RunCell } from '../../../src/lessons/form
 import { isNote } from '../../../src/lessons/notebook/notes.ts'
 import type { CellState, ChallengeState } from '../../../src/lessons/run/cellState.ts'
 import type { KernelClient, Outcome } from '../../../src/lessons/run/kernel/kernel.ts'
+import type { KernelRequest } from '../../../src/lessons/run/kernel/kernelMessages.ts'
 import type { Exchange, SavedCell } from '../../../src/lessons/run/savedResults.ts'
 import type { Course } from '../../course/course.ts'
 import { counterexamplesIn, type NamedWalk, sessionWalk } from '../../course/walk.ts'
@@ -54,7 +55,7 @@ export abstract class CellRuns extends Store {
   /** The width at which error messages for prompt lines are wrapped. */
   lineWidth = 74
   /** Whether the learner has stopped a run, and hasn't started one since. */
-  protected wasStopped = false
+  wasStopped = false
   readonly #queue: KernelQueue<Job>
   readonly #typed = new Map<string, readonly Exchange[]>()
   readonly #goals = new Map<string, ChallengeState>()
@@ -145,6 +146,9 @@ export abstract class CellRuns extends Store {
     const [job] = jobs
     const batch = this.#batchWithProgress
     if (job === undefined || batch === null) return null
+    // Most cells of a notebook show no name.
+    if (this.kernel.notebook.lesson.isNotebook)
+      return t('running {at} of {all} · Ctrl-C stops', { at: batch.size - jobs.length + 1, all: batch.size })
     const what = job.request.kind === 'line' ? job.request.line : this.#nameOf(job.cell)
     return t('running {at} of {all}: {what} · Ctrl-C stops', {
       at: batch.size - jobs.length + 1,
@@ -216,22 +220,9 @@ export abstract class CellRuns extends Store {
     })
   }
 
-  /** Lends the idle kernel, without its run and its names, so that no trial runs twice. Closing returns it. */
-  protected lendKernel(): KernelClient {
-    const { kernel } = this
-    this.#loaded = null
-    kernel.restart(true)
-    return {
-      notebook: kernel.notebook,
-      get busy() {
-        return kernel.busy
-      },
-      ask: (request, callbacks) => kernel.ask(request, callbacks),
-      revise: (lesson, kept) => kernel.revise(lesson, kept),
-      restart: () => kernel.restart(),
-      stop: (timeoutMs) => kernel.stop(timeoutMs),
-      close: () => kernel.restart(true),
-    }
+  /** Queues a request that changes no cell. `cell` looks busy meanwhile. An aborted request gets no outcome. */
+  ask(request: KernelRequest, cell: string, onOutcome: (outcome: Outcome) => void): void {
+    this.#run([{ kind: 'request', cell, request, onOutcome }])
   }
 
   isLoaded(id: string): boolean {
@@ -324,7 +315,8 @@ export abstract class CellRuns extends Store {
   }
 
   #onDone(job: Job, outcome: Outcome): void {
-    if (job.kind === 'cell' && outcome.kind !== 'done') {
+    if (job.kind === 'request') job.onOutcome(outcome)
+    else if (job.kind === 'cell' && outcome.kind !== 'done') {
       this.#abandonBatch(
         outcome.kind === 'ended' ? `${this.#nameOf(job.cell)}: ${outcome.says}` : outcome.problem.message,
       )
@@ -353,7 +345,7 @@ export abstract class CellRuns extends Store {
   }
 
   /** Returns whether a finished job leaves its cell loaded. Lines that are waiting to be rerun count as run. */
-  #isLoadedAfter(job: Job): boolean {
+  #isLoadedAfter(job: Exclude<Job, { kind: 'request' }>): boolean {
     if (job.kind === 'newLine') return true
     if (job.kind === 'cell' && this.state(job.cell).cell.kind === 'claim') return false
     const linesRun = job.kind === 'cell' ? 0 : job.index + 1
@@ -420,7 +412,7 @@ export abstract class CellRuns extends Store {
   }
 
   #resultOf(state: CellState): SavedCell | null {
-    const { cell, status, output, verdicts, problem, chosen, older } = state
+    const { cell, status, output, summary, verdicts, problem, chosen, older } = state
     const typed = this.typed(cell.id)
     const goal = this.goal(cell.id)
     const isEmpty = status === 'idle' && goal === null && typed.length === 0
@@ -431,7 +423,19 @@ export abstract class CellRuns extends Store {
     const option = cell.kind === 'predict' && chosen !== null ? cell.answers[chosen] : undefined
     const answer = option?.original ?? option?.text ?? null
     const above = this.kernel.notebook.aboveOf(cell)
-    return { id: cell.id, source: cell.source, above, status, output, verdicts, problem, answer, goal, typed }
+    return {
+      id: cell.id,
+      source: cell.source,
+      above,
+      status,
+      output,
+      ...(summary && { summary }),
+      verdicts,
+      problem,
+      answer,
+      goal,
+      typed,
+    }
   }
 }
 

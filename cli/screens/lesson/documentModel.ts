@@ -25,7 +25,7 @@ import { newKernel } from '../../course/newSession.ts'
 import type { PlanLink } from '../../hooks/navigation.ts'
 import { describeFigure } from '../../lines/figure/describeFigure.ts'
 import type { CellProps } from '../../lines/lesson/cellParts.ts'
-import type { EditorProps } from '../../lines/lesson/editorLines.ts'
+import type { EditorProps, TextKind } from '../../lines/lesson/editorLines.ts'
 import { piecesOf } from '../../lines/lesson/pieces.ts'
 import type { SectionStart } from '../../lines/lesson/sectionStart.ts'
 import type { TextBox } from '../../lines/lesson/textBox.ts'
@@ -300,11 +300,28 @@ export abstract class DocumentModel extends CellRuns {
   /** Whether closing the editor runs a changed cell, even one that searches. */
   abstract get runsEdits(): boolean
 
+  /** Returns the language of the text in the editor. */
+  languageOf({ target }: Writing): TextKind {
+    return target.kind
+  }
+
+  /** Runs a cell that the editor has saved. */
+  runEdited(id: string): void {
+    this.rerun(id)
+  }
+
   get editor(): (EditorProps & { readonly id: string }) | null {
     if (this.writing === null) return null
     const { id, target, box } = this.writing
     const cell = isRunnable(target) ? this.book.runCell(id) : null
-    return { id, kind: target.kind, box, isChanged: isEdited(this.writing), cell: cell && this.look(cell) }
+    return {
+      id,
+      kind: this.languageOf(this.writing),
+      box,
+      isChanged: isEdited(this.writing),
+      cell: cell && this.look(cell),
+      isInNotebook: this.text.isNotebook === true,
+    }
   }
 
   /** Typing changes no cell, so their rendered lines are kept. */
@@ -317,6 +334,16 @@ export abstract class DocumentModel extends CellRuns {
   write(writing: Writing): void {
     this.writing = writing
     this.focusRequest = { id: writing.id }
+    this.changed()
+  }
+
+  selectBelow(id: string): void {
+    const pieces = piecesOf(this.text)
+    this.select(pieces[pieces.findIndex((piece) => piece.id === id) + 1]?.id ?? id)
+  }
+
+  select(id: string): void {
+    this.focusRequest = { id }
     this.changed()
   }
 

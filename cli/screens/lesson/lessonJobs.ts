@@ -1,9 +1,10 @@
 /** The jobs that a lesson queues for its kernel. Each belongs to the cell with the id `cell`. */
 import { chainTo, type Lesson, type RunCell } from '../../../src/lessons/format/lesson.ts'
+import type { Outcome } from '../../../src/lessons/run/kernel/kernel.ts'
 import type { KernelRequest } from '../../../src/lessons/run/kernel/kernelMessages.ts'
 import type { Exchange } from '../../../src/lessons/run/savedResults.ts'
 
-export type Job = CellJob | NewLineJob | RerunLineJob
+export type Job = CellJob | NewLineJob | RerunLineJob | RequestJob
 
 type LineRequest = Extract<KernelRequest, { kind: 'line' }>
 
@@ -29,6 +30,14 @@ export interface RerunLineJob {
   readonly request: LineRequest
   /** The line's index among the cell's lines. */
   readonly index: number
+}
+
+/** Sends a request that leaves every cell and the kernel's run as they are. */
+interface RequestJob {
+  readonly kind: 'request'
+  readonly cell: string
+  readonly request: KernelRequest
+  readonly onOutcome: (outcome: Outcome) => void
 }
 
 export function cellJob(cell: string): Job {

@@ -89,6 +89,8 @@ interface PageOptions {
   readonly isWhole: boolean
   /** Whether figures and challenges show their commands. */
   readonly showsCommands: boolean
+  /** The number of rows that `end` leaves for a notebook's prompt. */
+  readonly promptRows?: number
   /** Renders the closing summary, or the end of a section of the plan. */
   readonly end: (width: number, id: string, pieces: readonly Piece[]) => readonly Line[]
 }
@@ -123,12 +125,17 @@ export function useLessonPage(lesson: DocumentModel, options: PageOptions): Less
   const pages = pagesOf(blocks, options.showsCommands)
   const size = { cellWidth: options.width - 1, height: options.height }
   const viewport = new Viewport(pages, options.height, target, {
+    isContinuous: text.isNotebook === true,
     isAlgorithm: (id) => algorithmTitle(shown, id) !== null,
     isUnplayed: (id) =>
       shown.some((piece) => piece.id === id && piece.kind === 'cell' && isUnplayed(lesson, size, piece.cell)),
   })
   const { top } = viewport
-  const current = focusedStop(shown, focus, viewport)
+  // A notebook's prompt keeps the keys while the learner scrolls back.
+  const isAtPrompt = text.isNotebook === true && focus === END
+  const current = isAtPrompt
+    ? shown.filter(isStop).find(({ id }) => id === END)!
+    : focusedStop(shown, focus, viewport)
   useLayoutEffect(() => {
     lesson.place = { ...top, focus: current?.id ?? null }
     // A search opens folds for every prefix of its query, so a fold counts only if it is in view afterward.
@@ -153,11 +160,7 @@ export function useLessonPage(lesson: DocumentModel, options: PageOptions): Less
     ...pageMoves(state),
     pieces,
     top,
-    // In a notebook, an empty rest of the page would look as if the cells below were gone.
-    rows: withPinned(
-      text.isNotebook ? pages.rows(top, options.height) : viewport.drawnRows,
-      pages.laneNamesAt(top),
-    ),
+    rows: withPinned(viewport.drawnRows, pages.laneNamesAt(top)),
     withheld: viewport.withheld,
     endsEarly: viewport.endsEarly,
     current,
@@ -201,7 +204,7 @@ function usePageLook(
   lesson: DocumentModel,
   pieces: readonly Piece[],
   openFolds: ReadonlySet<string>,
-  { height, isWhole, showsCommands, end }: PageOptions,
+  { height, isWhole, showsCommands, promptRows, end }: PageOptions,
 ): { readonly look: PageProps; pan(by: 1 | -1): void } {
   const { text } = lesson
   const [pan, setPan] = useState(0)
@@ -217,6 +220,7 @@ function usePageLook(
     opensCards: isWhole,
     isOpen: (fold) => openFolds.has(fold),
     height,
+    promptRows,
     editor: lesson.editor,
     look: (cell) => ({ ...lesson.look(cell), height }),
     end: (room, id) => end(room, id, pieces),

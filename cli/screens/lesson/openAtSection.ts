@@ -23,7 +23,7 @@ export function headingPlace({ piece, before }: SectionStart, look: PageProps, w
 /** Returns the piece to focus, so that Enter doesn't act on a cell that is visible above the section. */
 export function firstStopIn(start: SectionStart | null, pieces: readonly Piece[]): string | null {
   if (start === null) return null
-  if (start.piece.kind === 'cell') return start.piece.id
+  if (start.piece.kind === 'cell' || start.piece.kind === 'end') return start.piece.id
   const rest = pieces.slice(pieces.findIndex(({ id }) => id === start.piece.id) + 1)
   return rest.find(isEnterStop)?.id ?? null
 }

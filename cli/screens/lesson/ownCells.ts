@@ -49,13 +49,14 @@ export function useOwnCells(
   const focused = current && lesson.editable(current.id)
   /** Where the page was before a new cell opened, in case that stays empty. */
   const origin = useRef({ top: page.top, current })
-  const finish = (runs: boolean): void => {
+  const finish = (runs: boolean, movesOn = false): void => {
     if (lesson.writing === null) return
     const { id, target, box } = lesson.writing
     const result = lesson.finishWriting()
     const saved = result.kind === 'saved' ? lesson.book.runCell(result.id ?? id) : null
-    if (runs && saved !== null) lesson.rerun(saved.id)
+    if (runs && saved !== null) lesson.runEdited(saved.id)
     else redrawSaved(lesson, result)
+    if (movesOn && result.kind === 'saved' && box.text.trim() !== '') lesson.selectBelow(result.id ?? id)
     if (box.text.trim() !== '') return
     if (id !== DRAFT) return askToRemove(removalOf(lesson, target))
     page.goTo(origin.current.top)

@@ -11,6 +11,8 @@ const OVERLAP = 2
 
 /** The kinds of cell at which a page breaks in a special way. */
 export interface BreakRules {
+  /** Whether there are no page breaks. In a notebook, an empty rest of the page would look as if cells were gone. */
+  readonly isContinuous?: boolean
   isAlgorithm(id: string): boolean
   /** Returns true for a figure that has yet to be played. The text below it usually tells its outcome. */
   isUnplayed(id: string): boolean
@@ -34,9 +36,9 @@ export class Viewport {
     readonly pages: Pages,
     readonly height: number,
     target: ScrollTarget,
-    { isAlgorithm, isUnplayed }: BreakRules,
+    { isContinuous = false, isAlgorithm, isUnplayed }: BreakRules,
   ) {
-    const isPaged = target.kind !== 'top' && target.kind !== 'line'
+    const isPaged = !isContinuous && target.kind !== 'top' && target.kind !== 'line'
     const { top, withheld } = isPaged
       ? breakPage(target, pages, height)
       : { top: topFor(target, pages, height), withheld: null }

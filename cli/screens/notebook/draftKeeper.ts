@@ -7,7 +7,7 @@ import type { DocumentModel } from '../lesson/documentModel.ts'
 import { isEdited, type Writing } from '../lesson/editing/editable.ts'
 
 /** Syncing a file after every key would slow down typing. */
-const DELAY_MS = 300
+export const DRAFT_DELAY_MS = 300
 
 export class DraftKeeper {
   readonly #drafts: Drafts
@@ -22,7 +22,7 @@ export class DraftKeeper {
     this.#drafts = new Drafts(workspace, path)
     model.subscribe(() => {
       if (model.writing === null) this.flush()
-      else this.#timer ??= setTimeout(() => this.flush(), DELAY_MS).unref()
+      else this.#timer ??= setTimeout(() => this.flush(), DRAFT_DELAY_MS).unref()
     })
   }
 

@@ -4,14 +4,15 @@ import { existsSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
 import { catchError, ignoreError } from '../../../src/core/base/errors.ts'
 import type { FigureRun } from '../../../src/core/base/figure.ts'
-import { t } from '../../../src/core/base/language.ts'
+import { t, tn } from '../../../src/core/base/language.ts'
 import { type Line, toned } from '../../../src/core/base/view.ts'
 import type { LoadProblem } from '../../../src/host/protocolLoader/loadedProtocols.ts'
 import { changeMarkdown, NotebookProblem } from '../../../src/learner/workspace/notebooks/markdownFile.ts'
 import { cellHash } from '../../../src/learner/workspace/notebooks/outputCache.ts'
 import { shelfOf } from '../../../src/learner/workspace/notebooks/shelf.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
-import { type Cell, cellsOf, isNamed, isRun, type RunCell } from '../../../src/lessons/format/lesson.ts'
+import { type Cell, cellsOf, isAppCell, isRun, type RunCell } from '../../../src/lessons/format/lesson.ts'
+import { chooseCellLanguage, findFirstStatement } from '../../../src/lessons/notebook/cellLanguage.ts'
 import {
   type EditedNotebook,
   languageOfBlock,
@@ -19,32 +20,43 @@ import {
   type NotebookEdit,
 } from '../../../src/lessons/notebook/editNotebook.ts'
 import { type NotebookDocument, parseNotebook } from '../../../src/lessons/notebook/parseNotebook.ts'
-import { type AppliedEdit, applyEdit, revertEdit } from '../../../src/lessons/notebook/reversibleEdits.ts'
+import {
+  type AppliedEdit,
+  applyEdit,
+  joinEdits,
+  revertEdit,
+} from '../../../src/lessons/notebook/reversibleEdits.ts'
+import type { CellText } from '../../../src/lessons/notebook/translateCell.ts'
+import { foldTyped, unfoldTyped } from '../../../src/lessons/notebook/typedLines.ts'
 import { INTRO } from '../../../src/lessons/run/applyEdits.ts'
-import type { KernelClient } from '../../../src/lessons/run/kernel/kernel.ts'
 import type { SavedCell } from '../../../src/lessons/run/savedResults.ts'
 import type { Course } from '../../course/course.ts'
 import { notebookSource, openDocument } from '../../course/documentSource.ts'
 import { edit } from '../../course/editor.ts'
-import { LiveProtocols } from '../../course/liveProtocols.ts'
-import { NO_LESSON, newKernel } from '../../course/newSession.ts'
+import type { LiveProtocols } from '../../course/liveProtocols.ts'
+import { newSession } from '../../course/newSession.ts'
 import type { NotebookStorage } from '../../course/notebookStorage.ts'
-import { END } from '../../lines/lesson/pieces.ts'
+import type { TextKind } from '../../lines/lesson/editorLines.ts'
+import { DRAFT, END } from '../../lines/lesson/pieces.ts'
+import { textBox } from '../../lines/lesson/textBox.ts'
 import { designLine } from '../../lines/lesson/verdictSummaries.ts'
-import { failureWords, notSavedWords, returnWords } from '../../lines/notebookWords.ts'
+import { notSavedWords, returnWords } from '../../lines/notebookWords.ts'
 import { DocumentModel } from '../lesson/documentModel.ts'
-import type { Editable, SaveResult } from '../lesson/editing/editable.ts'
+import { listNamesAbove } from '../lesson/editing/codeAbove.ts'
+import { type Editable, isEdited, type SaveResult, type Writing } from '../lesson/editing/editable.ts'
 import { blockOfPiece, pieceOfBlock } from './blockPieces.ts'
 import { DraftKeeper } from './draftKeeper.ts'
 import { FIRST_PROTOCOL } from './firstProtocol.ts'
+import { PromptDraft } from './promptDraft.ts'
+import { type EditedDocument, TypedTexts } from './typedTexts.ts'
 
-export class NotebookModel extends DocumentModel {
+export class NotebookModel extends DocumentModel implements EditedDocument {
   /** The file alone says what the cells are. */
   readonly older: readonly SavedCell[] = []
-  /** Called when a protocol has been saved, unless a prompt is open. */
+  /** Called when a protocol has been saved. */
   onNewCode = (): void => {}
-  /** The `reload` of the open prompt, or null. */
-  #reloadPrompt: (() => void) | null = null
+  readonly typedTexts: TypedTexts
+  readonly promptDraft: PromptDraft
   readonly #reload: () => void
   readonly #code: LiveProtocols
   readonly #draft: DraftKeeper
@@ -54,7 +66,7 @@ export class NotebookModel extends DocumentModel {
   #hasChanged = false
   /** Whether the searches must run again too, because a save has changed what they check. */
   #isDesignChanged = false
-  /** The page doesn't follow the file during a prompt, whose own lines are saves too. */
+  /** The code that `onNewCode` was last called for, which the page may not show yet. */
   #noticedHash: string | undefined
   #shownText: string
   /** The latest summary of the cells' results. */
@@ -75,7 +87,11 @@ export class NotebookModel extends DocumentModel {
     this.#isLive = this.runnable.some(({ id, problem }) => !problem && this.state(id).status !== 'idle')
     this.#shownText = contentOf(this.lesson)
     this.#noticedHash = this.lesson.notebook.codeHash
-    this.startAtPiece(this.book.saved.focus ?? INTRO)
+    this.typedTexts = new TypedTexts(this)
+    this.promptDraft = new PromptDraft(storage.workspace, path, () => this.typedTexts.waitingLines)
+    this.subscribe(() => this.promptDraft.keep())
+    const startsAtPrompt = this.promptDraft.text !== '' || (read !== null && this.text.parts.length === 0)
+    this.startAtPiece(startsAtPrompt ? END : (this.book.saved.focus ?? INTRO))
     this.#draft = new DraftKeeper(this, storage.workspace, path)
     const recovered = this.#draft.recover()
     if (recovered === null) return
@@ -149,12 +165,17 @@ export class NotebookModel extends DocumentModel {
   editable(id: string): Editable | null {
     const block = blockOfPiece(this.lesson, id)
     if (block === null) return null
-    const save = (text: string): SaveResult =>
-      this.#apply(text === '' ? { kind: 'remove', block } : { kind: 'replace', block, text })
+    const save = (text: string): SaveResult => {
+      const language = this.#chooseLanguage(id, null, languageOfBlock(block), text)
+      if (text === '') return this.#apply({ kind: 'remove', block })
+      const stored = language === 'scenario' ? unfoldTyped(text, block.text) : text
+      return this.#apply({ kind: 'replace', block, text: stored, language })
+    }
     if (block.kind === 'title') return { kind: 'title', text: block.text, removal: null, save }
     const { file, line } = this.codeProblem ?? {}
     const row = file === this.lesson.file && line ? line - 1 - block.body.from : -1
-    return { kind: languageOfBlock(block), text: block.text, removal: '', save, ...(row >= 0 && { row }) }
+    const text = block.kind === 'scenario' ? foldTyped(block.text) : block.text
+    return { kind: languageOfBlock(block), text, removal: '', save, ...(row >= 0 && { row }) }
   }
 
   newEditable(id: string, kind: NewBlock['kind']): Editable {
@@ -164,8 +185,101 @@ export class NotebookModel extends DocumentModel {
       text: '',
       ...(kind === 'protocol' && this.lesson.notebook.protocol === null && { draft: FIRST_PROTOCOL }),
       removal: null,
-      save: (text) => this.#apply({ kind: 'insert', below, added: { kind, text } }),
+      save: (text) =>
+        this.#apply({
+          kind: 'insert',
+          below,
+          added: { kind: this.#chooseLanguage(DRAFT, id, kind, text), text },
+        }),
     }
+  }
+
+  override languageOf({ id, below, target, box }: Writing): TextKind {
+    return target.kind === 'title' ? 'title' : this.#chooseLanguage(id, below, target.kind, box.text)
+  }
+
+  /** A cell keeps its language for as long as it keeps its first statement. */
+  #chooseLanguage(id: string, below: string | null, kind: NewBlock['kind'], text: string): NewBlock['kind'] {
+    const cell = this.book.runCell(id)
+    if ((kind !== 'scenario' && kind !== 'ts') || isAppCell(cell)) return kind
+    if (findFirstStatement(text) === findFirstStatement(foldTyped(cell?.source ?? ''))) return kind
+    return chooseCellLanguage(text, newSession(), listNamesAbove(this.text, id, below))
+  }
+
+  /** A cell that works and has no typed lines runs as it stands, so that its text stays the same. */
+  override runEdited(id: string): void {
+    const { cell, status } = this.state(id)
+    if ((status === 'done' && !hasTypedLines(cell)) || isAppCell(cell)) this.rerun(id)
+    else this.typedTexts.translateCells([id], () => this.rerun(id))
+  }
+
+  override runAll(last: string | null = null): void {
+    const typed = this.runnable.filter(hasTypedLines).map(({ id }) => id)
+    if (typed.length === 0) super.runAll(last)
+    else this.typedTexts.translateCells(typed, () => super.runAll(last))
+  }
+
+  typeLines(lines: readonly string[]): void {
+    for (const line of lines) this.course.remember(line)
+    this.wasStopped = false
+    this.focusRequest = { id: END }
+    this.typedTexts.type(lines)
+  }
+
+  append(added: NewBlock): string | null {
+    const [title] = this.lesson.blocks
+    const isTitle = added.kind === 'text' && !/^#|\n/.test(added.text) && this.#isUntitled
+    const result = this.#apply(
+      isTitle ? { kind: 'replace', block: title!, text: added.text } : { kind: 'insert', below: null, added },
+    )
+    if (isTitle) this.message = toned('plain', t('That is now the title. The next line with # becomes text.'))
+    if (result.kind === 'refused') this.message = toned('bad', result.says)
+    return result.kind === 'saved' ? result.id : null
+  }
+
+  /** A notebook that is created by its name gets that name as its title. */
+  get #isUntitled(): boolean {
+    return this.text.parts.length === 0 && this.lesson.title === basename(this.path, '.md')
+  }
+
+  takeBack(id: string): boolean {
+    const { path } = this
+    const latest = this.#edits.undo.at(-1)
+    if (latest?.edit.kind !== 'insert' || latest.block.id !== id) return false
+    if (
+      !ignoreError(NotebookProblem, () => changeMarkdown(path, (source) => revertEdit(path, source, latest)))
+    )
+      return false
+    this.#edits.undo.pop()
+    this.#reload()
+    return true
+  }
+
+  rewrite(id: string, typed: string, { kind, text }: CellText): void {
+    const block = blockOfPiece(this.lesson, id)
+    const { writing } = this
+    if (block === null || foldTyped(block.text) !== typed || (writing !== null && isEdited(writing))) return
+    // Without a run, the screen can't tell a setting or a verb from TypeScript. So only that guess is corrected.
+    const language = kind === 'scenario' && text !== typed ? kind : languageOfBlock(block)
+    if (kind !== language || text === block.text) return
+    // The file is read again only while no editor is open.
+    this.writing = null
+    this.#apply({ kind: 'replace', block, text, language })
+    const [first, second] = this.#edits.undo.slice(-2)
+    if (
+      second?.before === first?.source &&
+      first?.block.id === block.id &&
+      first !== undefined &&
+      second !== undefined
+    )
+      this.#edits.undo.splice(-2, 2, joinEdits(first, second))
+    const target = writing && this.editable(id)
+    if (target !== null) this.write({ id, below: null, target, box: textBox(target.text) })
+  }
+
+  undoLine(): void {
+    this.revert('undo')
+    this.select(END)
   }
 
   #apply(change: NotebookEdit): SaveResult {
@@ -233,28 +347,6 @@ export class NotebookModel extends DocumentModel {
     return problem
   }
 
-  /** While a prompt writes to the file, the page doesn't follow it. */
-  beginPrompt(reload: () => void): KernelClient {
-    this.#reloadPrompt = reload
-    if (!this.isRunning) return this.lendKernel()
-    return this.course.spareKernel(NO_LESSON, (empty) => newKernel(empty, null, new LiveProtocols(this.path)))
-  }
-
-  /** Draws the cells that the prompt has added, and moves to the `last` of them. */
-  finishPrompt(last: EditedNotebook | null): void {
-    this.#reloadPrompt = null
-    if (last === null) return this.settle()
-    const known = this.runnable.map(({ id }) => id)
-    this.abort()
-    this.#reload()
-    this.#select(last)
-    this.runCells(this.waiting.filter(({ id }) => isNamed(id) && !known.includes(id)))
-  }
-
-  protected override isBusy(): boolean {
-    return this.#reloadPrompt !== null || super.isBusy()
-  }
-
   override close(): void {
     this.#isLive = false
     const aboveDraft = this.writing?.below
@@ -264,6 +356,11 @@ export class NotebookModel extends DocumentModel {
     this.#hasChanged = false
     super.close()
     this.#draft.flush()
+    this.promptDraft.flush()
+    const { waitingLines } = this.typedTexts
+    if (waitingLines.length > 0)
+      this.storage.unsaved.push(t("These lines didn't become cells:"), ...waitingLines)
+    this.typedTexts.close()
     // The editor is still open only if the file has refused its text.
     if (this.writing !== null)
       this.storage.unsaved.push(t("This text couldn't be saved:"), this.writing.box.text)
@@ -280,7 +377,7 @@ export class NotebookModel extends DocumentModel {
     const { lesson } = this
     const { codeHash, protocol } = saved.notebook!
     const isNewCode = codeHash !== lesson.notebook.codeHash
-    if (codeHash !== this.#noticedHash) (this.#reloadPrompt ?? this.onNewCode)()
+    if (codeHash !== this.#noticedHash) this.onNewCode()
     this.#noticedHash = codeHash
     if (!isNewCode && (protocol === null || cellsText(saved) === cellsText(lesson))) return
     this.abort()
@@ -303,7 +400,7 @@ export class NotebookModel extends DocumentModel {
 
   protected override settle(): void {
     super.settle()
-    if (!this.#hasChanged || this.isRunning) return
+    if (!this.#hasChanged || this.isRunning || this.typedTexts.hasWaitingCell) return
     const runsSearches = this.#isDesignChanged
     this.#hasChanged = this.#isDesignChanged = false
     // It describes the earlier text, and would hide the progress of a search.
@@ -332,11 +429,15 @@ export class NotebookModel extends DocumentModel {
   }
 
   #summarize(): Line {
-    const failure = failureWords(this.text, this.kernel.notebook.cells)
-    if (failure !== null) return toned('bad', failure)
+    const failed = this.kernel.notebook.cells.filter(({ status }) => status === 'failed').length
+    if (failed > 0) return toned('bad', tn(failed, "{n} cell couldn't run.", "{n} cells couldn't run."))
     if (this.lesson.notebook.protocol === null) return toned('good', t('Every cell has run.'))
     return designLine(this.text, this.kernel.notebook.cells)
   }
+}
+
+function hasTypedLines({ source }: Cell): boolean {
+  return foldTyped(source) !== source
 }
 
 function contentOf({ blocks, notebook }: NotebookDocument): string {

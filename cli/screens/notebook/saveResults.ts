@@ -32,7 +32,7 @@ export function saveEntries(notebook: NotebookModel, id: string, confirm: Confir
     const save = (): void => void saveFiles(notebook, notebook.state(id), format, confirm)
     // A result from an earlier visit lacks the recording that a scenario's figure is drawn from.
     const needsRun = cell.kind === 'scenario' && notebook.state(id).figure === undefined
-    return { group: t('Here'), says, run: needsRun ? () => notebook.rerun(id, save) : save }
+    return { says, run: needsRun ? () => notebook.rerun(id, save) : save }
   }
   return [
     ...(hasFigure ? [entry(t('Save the figure as SVG'), 'svg')] : []),

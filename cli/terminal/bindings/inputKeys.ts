@@ -21,7 +21,8 @@ export type EditingAction = (typeof EDITING_KEYS)[number]['action']
 export const INPUT_KEYS = {
   edit: [
     { action: 'runIt', keys: ['ctrl-r'], aliases: ['ctrl-enter'], label: 'run' },
-    { action: 'runAndLeave', keys: ['shift-enter', 'alt-enter'] },
+    // Many terminals send a plain Enter for the other two. In a shell, Ctrl-O runs a line and fetches the next.
+    { action: 'runAndLeave', keys: ['ctrl-o', 'shift-enter', 'alt-enter'] },
     { action: 'leave', keys: ['esc'], aliases: ['ctrl-s'], label: 'finish', isRight: true },
     { action: 'complete', keys: ['tab'], label: 'complete' },
     { action: 'undo', keys: ['ctrl-_'], aliases: ['ctrl-/'], label: 'undo' },

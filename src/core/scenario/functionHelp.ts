@@ -114,7 +114,7 @@ t.sent`,
   open: {
     usage: 'open(rows, 7)',
     says: [
-      sentence`makes row 7 the current run; in a notebook, press Enter`,
+      sentence`makes row 7 the current run; in a notebook, press →`,
       sentence`It also takes a trial, or any one row, such as the highest. Then Ctrl-T steps through the run.`,
     ],
     example: 'open(rows.toSorted((a, b) => b.firstMs - a.firstMs)[0])',

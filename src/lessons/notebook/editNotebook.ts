@@ -24,7 +24,13 @@ export type NotebookEdit =
   | { readonly kind: 'insert'; readonly below: SourceBlock | null; readonly added: NewBlock }
   /** Adds a command to a scenario, or to a new one below it if it has changed. */
   | { readonly kind: 'extend'; readonly block: SourceBlock; readonly line: string }
-  | { readonly kind: 'replace'; readonly block: SourceBlock; readonly text: string }
+  /** With `language`, a scenario becomes TypeScript, or the reverse. */
+  | {
+      readonly kind: 'replace'
+      readonly block: SourceBlock
+      readonly text: string
+      readonly language?: NewBlock['kind']
+    }
   | { readonly kind: 'remove'; readonly block: SourceBlock }
   /** Swaps a block with the one above or below it. */
   | { readonly kind: 'move'; readonly block: SourceBlock; readonly by: 1 | -1 }
@@ -71,16 +77,15 @@ function applyTo(file: Version, edit: NotebookEdit): Spliced {
     case 'extend':
       if (isUnchanged) return replace(file, block, `${block.text}\n${edit.line}`)
       return insert(file, block, { kind: 'scenario', text: edit.line })
-    case 'replace':
-      if (block !== null && (isUnchanged || block.text === edit.text)) return replace(file, block, edit.text)
-      return {
-        ...insert(file, block, {
-          kind: languageOfBlock(edit.block),
-          text: edit.text,
-          isApp: edit.block.isApp === true,
-        }),
-        isConflict: true,
-      }
+    case 'replace': {
+      const { text, language: kind = languageOfBlock(edit.block) } = edit
+      const added = { kind, text, isApp: edit.block.isApp === true }
+      if (block === null || !(isUnchanged || block.text === text))
+        return { ...insert(file, block, added), isConflict: true }
+      return kind === languageOfBlock(block)
+        ? replace(file, block, text)
+        : replaceWithFence(file, block, added)
+    }
     case 'remove':
       if (isUnchanged) return remove(file, block)
       return { source: file.source, line: (block ?? edit.block).from, isConflict: block !== null }
@@ -124,6 +129,12 @@ function replace(file: Version, { kind, from, to, body }: SourceBlock, text: str
   const lines = bareLines(file.source)
   requireClosed(file, from, [...lines.slice(from, body.from), ...written, ...lines.slice(body.to, to)])
   return { source: spliceLines(file.source, body, written), line: from }
+}
+
+/** The cell keeps its id. A recorded output goes, because it belongs to the other language. */
+function replaceWithFence(file: Version, block: SourceBlock, added: NewBlock): Spliced {
+  const markdown = blockMarkdown(added, block.id ?? newId(file, block.from, added))
+  return { source: spliceLines(file.source, block, markdown.split('\n')), line: block.from }
 }
 
 /** The blank lines above the block go too, unless they are needed to separate the neighbors. */

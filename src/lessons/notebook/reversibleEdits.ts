@@ -15,6 +15,11 @@ export function applyEdit(path: string, before: string, edit: NotebookEdit): App
   return { ...edited, before, edit, inverse: inverseOf(edit, edited) }
 }
 
+/** Makes two edits one, so that they are undone together. The `second` must have replaced the block that the `first` left. */
+export function joinEdits(first: AppliedEdit, second: AppliedEdit): AppliedEdit {
+  return { ...second, before: first.before, edit: first.edit, inverse: inverseOf(first.edit, second) }
+}
+
 /** Restores the exact bytes if the file is as the edit left it. Reverting the result redoes the edit. */
 export function revertEdit(path: string, source: string, applied: AppliedEdit): AppliedEdit {
   const { before, edit, inverse } = applied
@@ -40,6 +45,8 @@ function inverseOf(edit: NotebookEdit, { block, isConflict }: EditedNotebook): N
     case 'extend':
     case 'replace':
       // After a conflict, the edit's text is in a block of its own.
-      return isConflict ? { kind: 'remove', block } : { kind: 'replace', block, text: edit.block.text }
+      return isConflict
+        ? { kind: 'remove', block }
+        : { kind: 'replace', block, text: edit.block.text, language: languageOfBlock(edit.block) }
   }
 }

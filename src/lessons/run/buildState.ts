@@ -11,13 +11,14 @@ import { matchCell } from './matchCell.ts'
 export interface CellPlay {
   readonly played: Played | LineProblem | null
   readonly figure?: FigureRun
+  readonly summary?: View
 }
 
 /** The status is `done` if the cell ran to its end, whatever its verdicts, and otherwise `failed`. */
 export function buildState(
   lesson: Lesson,
   cell: RunCell,
-  { played, figure }: CellPlay,
+  { played, figure, summary }: CellPlay,
   protocols: readonly Protocol[],
 ): CellState {
   if (played instanceof LineProblem) return failedState(cell, played)
@@ -32,6 +33,7 @@ export function buildState(
     ...(played?.absent && { absent: played.absent }),
     ...(played?.checks && { checks: played.checks }),
     ...(figure && { figure }),
+    ...(summary && { summary }),
   }
   const problem = played?.checks ? findCheckProblem(played.checks) : null
   return { cell, ...IDLE, status: problem === null ? 'done' : 'failed', ...result, problem }

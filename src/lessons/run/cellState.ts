@@ -14,6 +14,8 @@ export interface CellState {
   readonly output: View | null
   /** The recording that a scenario's figure plays. It isn't saved, so a restored cell has none. */
   readonly figure?: FigureRun
+  /** The prompt's rows for a notebook's scenario, which the screen shows unless the cell asks for a picture. */
+  readonly summary?: View | undefined
   /** Whether the output matches the expected output, or null if the lesson specifies none. */
   readonly matches: boolean | null
   /** Set if the output matches the expected output except for its wording, or for what `matchChecks` ignores. */

@@ -61,15 +61,15 @@ function restoreCell(
     case 'challenge':
     case 'ts':
     case 'scenario': {
-      const { status, output, verdicts, problem } = saved
+      const { status, output, summary, verdicts, problem } = saved
       if (isRun(cell) && !saved.above.endsWith(lesson.notebook?.codeHash ?? '')) return { cell, ...IDLE }
       if (!same || !isSameSource(saved.above, identifyAbove(lesson, cell)))
-        return { cell, ...IDLE, output, older: { answer: null } }
+        return { cell, ...IDLE, output, ...(summary && { summary }), older: { answer: null } }
       const match =
         isRun(cell) && status === 'done'
           ? matchCell(lesson, cell, cell.kind === 'ts' && output ? [output] : viewsOf(output), protocols)
           : {}
-      return { cell, ...IDLE, status, output, ...match, verdicts, problem }
+      return { cell, ...IDLE, status, output, ...(summary && { summary }), ...match, verdicts, problem }
     }
   }
 }

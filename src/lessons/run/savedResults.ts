@@ -38,6 +38,7 @@ export interface SavedCell {
   readonly above: string
   readonly status: CellState['status']
   readonly output: View | null
+  readonly summary?: View | undefined
   readonly verdicts: CellState['verdicts']
   readonly problem: string | null
   /** For a prediction, the text of the chosen answer. */
@@ -135,8 +136,10 @@ function withoutControls(_: string, value: unknown): unknown {
   return typeof value === 'string' ? value.replace(/[\u0000-\u0008\u000b-\u001f\u007f-\u009f]/g, '') : value
 }
 
-function isDrawable({ output, typed }: SavedCell): boolean {
-  return [output, ...typed.map((one) => one.output)].every((view) => view === null || isValidView(view))
+function isDrawable({ output, summary, typed }: SavedCell): boolean {
+  return [output, summary ?? null, ...typed.map((one) => one.output)].every(
+    (view) => view === null || isValidView(view),
+  )
 }
 
 const NEWER = v.looseObject({ schemaVersion: v.pipe(v.number(), v.minValue(2)) })

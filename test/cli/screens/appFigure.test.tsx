@@ -77,7 +77,7 @@ test('the learner takes over from the page, also while reading the text below th
   const text = 'Try it.\n\n'.repeat(30)
   const { screen } = await runBlock(`${appBlock('seats', BUG)}${text}The end.\n`)
   await screen.sees('Every cell has run')
-  await screen.type('<end>')
+  await screen.type('<end><esc><pgdn><pgdn><pgdn><pgdn>')
   await screen.sees('The end.')
   await screen.type('x')
   await screen.sees('your run')

@@ -29,6 +29,7 @@ const SEQUENCES: { readonly [name: string]: string } = {
   pgdn: '\u001b[6~',
   'ctrl-c': '\u0003',
   'ctrl-d': '\u0004',
+  'ctrl-o': '\u000f',
   'ctrl-r': '\u0012',
   'ctrl-t': '\u0014',
   'ctrl-w': '\u0017',

@@ -29,6 +29,7 @@ import { ResultsFile } from '../../../src/learner/workspace/resultsFile.ts'
 import { cellsOf } from '../../../src/lessons/format/lesson.ts'
 import { parseNotebook } from '../../../src/lessons/notebook/parseNotebook.ts'
 import { figureBlocks } from '../../../src/lessons/notebook/promptCells.ts'
+import { markTyped } from '../../../src/lessons/notebook/typedLines.ts'
 import { withScratch } from '../../../src/lessons/run/savedResults.ts'
 import { fakeCourse, LESSON } from '../fakes.ts'
 import { Mounted } from './mounted.tsx'
@@ -92,16 +93,16 @@ test('a notebook is created, written, renamed, found and published from the map,
   const screen = await onMap(course)
   await screen.type('<up><enter>')
   await screen.sees('New notebook')
-  await screen.type('<enter>Why<enter>#A question.<esc>:')
-  await screen.paste('cluster two-phase-commit\ncheck AC1\nsave s\nhelp all\ncrash rm1\ncrsh\n')
-  await screen.type('<esc>orest<tab><tab><ctrl-r> x<undo><undo><esc>?/title<enter> not<enter>')
+  await screen.type('<enter>Why<enter>#A question.<enter>')
+  await screen.paste('cluster two-phase-commit\nhelp all\ncheck AC1\ncrash rm1\ncrsh\n')
+  await screen.type('<esc>orest<tab><tab><ctrl-r> x<undo><undo><esc><home><enter> not<enter>')
   expect(stored().replace(/run-\w+/g, 'new')).toBe(
-    `# Why not\n\nA question.\n${cell('new', 'cluster two-phase-commit\ncheck AC1\nsave s')}${cell('new', 'crash rm1')}${cell('new', 'restart rm1')}`,
+    `# Why not\n\nA question.\n${cell('new', 'cluster two-phase-commit')}${cell('new', 'check AC1')}${cell('new', 'crash rm1')}${cell('new', 'restart rm1')}`,
   )
   expect(screen.text).not.toMatch(/run-|minutes|done yet|not run/)
-  await screen.type('<esc>question<enter>?/publish<enter>y')
+  await screen.type('<esc>question<enter>?/web page<enter>y')
   await screen.sees('any browser')
-  expect(readFileSync(path.replace('.md', '-not.html'), 'utf8')).toMatch(/A question.*Figure 3.*<svg/s)
+  expect(readFileSync(path.replace('.md', '-not.html'), 'utf8')).toMatch(/A question.*Figure 4.*<svg/s)
   expect({ ...course.progress, last: null }).toEqual(NO_PROGRESS)
 })
 
@@ -130,7 +131,7 @@ test('a notebook that is saved while its switches are being recorded is not publ
 
 test('emptying a cell removes it', async () => {
   const screen = await opened(SOURCE)
-  await screen.type('<tab>c<ctrl-u><esc>')
+  await screen.type('<tab>e<ctrl-u><esc>')
   expect(stored()).toBe(SOURCE.replace('\nA question.\n', ''))
 })
 
@@ -139,7 +140,7 @@ test('a save reruns the cells below it, but a search waits', async () => {
   const screen = await opened(source)
   await screen.type('a')
   writeFileSync(path, source.replace('two-phase-commit', 'two-phase-commit tm rm1 rm7'))
-  await screen.sees(/Figure 2.*rm7.*Figure 3 +out of date/s)
+  await screen.sees(/rm1 rm7\n.*rm1 rm7.*Figure 3 +out of date/s)
 })
 
 test("opening, reloading and annotating a stranger's file run nothing, and its lab never starts", async () => {
@@ -165,14 +166,14 @@ describe('no text is lost', () => {
     const source = `\ufeff${SOURCE.replaceAll('\n', '\r\n')}`
     const screen = await opened(source)
     chmodSync(path, 0o600)
-    await screen.type('a<tab>c!<esc>')
+    await screen.type('a<tab>e!<esc>')
     expect(stored()).toBe(source.replace('question.', 'question.!'))
     expect(statSync(path).mode & 0o777).toBe(0o600)
   })
 
   test('to an outside edit of the open cell, with a new cell above it', async () => {
     const screen = await opened(SOURCE)
-    await screen.type('<tab><tab>c seed=1')
+    await screen.type('<tab><tab>e seed=1')
     writeFileSync(
       path,
       SOURCE.replace('commit', 'commit seed=2').replace(
@@ -205,7 +206,7 @@ describe('no text is lost', () => {
   test('to a process that dies with its editor open', async () => {
     const screen = await opened(SOURCE)
     const drafts = join(dirname(path), '.drafts')
-    await screen.type('<tab>c Mine')
+    await screen.type('<tab>e Mine')
     await vi.waitFor(
       () => expect(readFileSync(join(drafts, readdirSync(drafts)[0]), 'utf8')).toContain('Mine'),
       30_000,
@@ -225,8 +226,8 @@ describe('no text is lost', () => {
 
   test('to a second instance', async () => {
     const [one, other] = [await opened(SOURCE), await opened(null)]
-    await one.type('<tab>c One')
-    await other.type('<tab>c Other<esc>')
+    await one.type('<tab>e One')
+    await other.type('<tab>e Other<esc>')
     await one.type('<esc>')
     await other.sees(/question\. Other.*question\. One/s)
   })
@@ -241,10 +242,10 @@ describe('no text is lost', () => {
     await screen.type('<esc>:')
     disk.isFull = true
     await screen.paste('cluster zab\n')
-    expect(screen.text).toContain('Not saved')
+    expect(screen.text).toMatch(/> cluster zab.*Not saved/s)
     disk.isFull = false
     await screen.paste('step\n')
-    expect(stored()).toMatch(/Mine.*cluster zab\nstep/s)
+    expect(stored()).toMatch(/Mine.*cluster zab\n.*step/s)
   })
 
   test.each([
@@ -259,6 +260,127 @@ describe('no text is lost', () => {
     await screen.type('<esc><ctrl-c>')
     expect(existsSync(path) ? readFileSync(path) : null).toEqual(bytes)
     expect(storage.unsaved).toContain('Mine')
+  })
+})
+
+describe('the prompt at the end of the page', () => {
+  const cells = (): string[] =>
+    parseNotebook(path, stored())
+      .blocks.slice(1)
+      .map(({ kind, text }) => `${kind}: ${text}`)
+  const WRITE = markTyped('write x 1', [
+    'run 200ms',
+    'request client n1 write key=x value=1',
+    'run until reply=write_ok',
+  ]).join('\n')
+
+  test('makes a cell of each line that works, with the rows that the prompt prints', async () => {
+    const screen = await opened('# Why\n')
+    await screen.paste(
+      '# A question.\ncluster raft-kv\nwrite x 1\npartition leader\nwrite x 2\nstatus\ncheck\n',
+    )
+    expect(cells().slice(0, 4)).toEqual([
+      'text: A question.',
+      'scenario: cluster raft-kv',
+      `scenario: ${WRITE}`,
+      'scenario: partition leader',
+    ])
+    expect(screen.text).toMatch(
+      /│ write x 1\n.*✓ write_ok.*split: n1 \| n2 n3.*elected term=2.*No reply yet.*leader T2.*hold so far.*┃ ›/s,
+    )
+    expect(screen.text).not.toMatch(/Figure|heartbeat|request/)
+    await screen.type('<esc><up><up><right>')
+    expect(screen.text).toContain('Figure 4')
+  })
+
+  test('answers a question or a mistake without a cell, and stops a paste there', async () => {
+    const screen = await opened(SOURCE)
+    await screen.type(':tm<enter>')
+    expect(screen.text).toMatch(/> tm +not a cell/)
+    await screen.paste('explore Nothing\nheal\n')
+    expect(screen.text).toMatch(/> explore Nothing +not a cell.*one line after it did not run/s)
+    expect(stored()).toBe(SOURCE)
+  })
+
+  test('takes back the last cell on undo', async () => {
+    const screen = await opened(SOURCE)
+    await screen.type(':restart tm<enter>undo<enter>x')
+    expect([stored(), screen.text]).toEqual([SOURCE, expect.stringContaining('┃ › x')])
+  })
+
+  test('keeps its keys while the page is scrolled back, and a half-typed line across visits', async () => {
+    const screen = await opened(`# Why\n${'\nText.\n'.repeat(60)}`)
+    await screen.type(':<pgup>dod')
+    expect(screen.text).toContain('┃ › dod')
+    screen.close()
+    expect((await opened(null)).text).toContain('┃ › dod')
+  })
+
+  test('verbs in a cell become commands, and one undo takes back the whole edit', async () => {
+    const source = `# Why\n${cell('a', 'cluster   raft-kv # mine')}${cell('b', 'heal')}`
+    const screen = await opened(source)
+    await screen.type('r<down>r<enter><end><enter>write x')
+    expect(screen.text).toContain('write KEY VALUE')
+    await screen.type(' 1<ctrl-o>')
+    expect(stored()).toBe(source.replace('# mine', `# mine\n${WRITE}`))
+    expect(screen.text).toMatch(/✓ write_ok.*┃ heal/s)
+    await screen.type('z')
+    expect(stored()).toBe(source)
+  })
+
+  test('a verb is shown as its commands once somebody has changed those', async () => {
+    const screen = await opened(
+      `# Why\n${cell('a', `cluster raft-kv\n${WRITE.replace('value=1', 'value=5')}`)}`,
+    )
+    await screen.type('a')
+    expect(screen.text).toMatch(/│ request client n1 write key=x value=5.*✓ write_ok/s)
+    expect(stored()).toContain('value=5')
+  })
+
+  test('a verb keeps its commands when a cell above changes, and says so until it is run', async () => {
+    const screen = await opened(`# Why\n${cell('a', 'cluster raft-kv')}${cell('b', WRITE)}`)
+    await screen.type('a<down><enter><enter>run 1s<enter>crash n1<esc>')
+    expect([stored(), screen.text]).toEqual([
+      expect.stringContaining(WRITE),
+      expect.stringContaining('! Out of date'),
+    ])
+    await screen.type('a')
+    expect(stored()).toMatch(/#> write x 1.*request client n[23] write/s)
+    expect(screen.text).toMatch(/│ write x 1\n(?!.*Out of date).*✓ write_ok/s)
+  })
+
+  test('the first text of an untitled notebook is its title, and Ctrl-C leaves a line in the history', async () => {
+    const screen = await opened('# why\n')
+    await screen.type('# A title<enter># A text<enter>half<ctrl-c><up>')
+    expect([stored(), screen.text]).toEqual(['# A title\n\nA text\n', expect.stringContaining('› half')])
+  })
+
+  test("a cell's text decides its language, and a line that can't be translated stays", async () => {
+    const screen = await opened(SOURCE)
+    await screen.type('<end><esc><enter><ctrl-u>2+2<esc>')
+    expect(stored()).toBe(SOURCE.replace('scenario id=second\ncrash tm', 'ts id=second\n2+2'))
+    await screen.type('z')
+    expect(stored()).toBe(SOURCE)
+    await screen.type('okill tm<enter>why<enter>kill rm1<ctrl-o>')
+    expect(cells().at(-1)).toBe('scenario: kill tm\nwhy\nkill rm1')
+  })
+
+  test('a result that is out of date says so, and a double d deletes one cell', async () => {
+    const screen = await opened(SOURCE + cell('search', 'explore AC1') + cell('last', 'restart tm'))
+    await screen.type('a<home><down><down><enter> seed=2<esc>')
+    expect(screen.text).toMatch(/out of date/)
+    await screen.type('dd')
+    expect(cells()).toHaveLength(4)
+  })
+
+  test('the menu has about twelve entries', async () => {
+    const screen = await opened(SOURCE)
+    await screen.type('<down><down>?')
+    const rows = screen.lines
+      .slice(screen.lines.findIndex((line) => line.includes('This cell')) + 1)
+      .filter((line) => line.startsWith('│'))
+    expect(rows.length).toBeGreaterThan(5)
+    expect(rows.length).toBeLessThan(10)
   })
 })
 
@@ -330,7 +452,7 @@ test('the list finds a note in a lesson, and opens the lesson there', async () =
 describe("Jupyter's habits", () => {
   test('a deletion takes one note, selects the next, and can be undone and redone like any edit', async () => {
     const screen = await opened(SOURCE)
-    await screen.type('#AAA<esc>#BBB<esc>c!<esc>d')
+    await screen.type('#AAA<esc>#BBB<esc>e!<esc>d')
     expect(screen.text).toMatch(/AAA\s+┃ A question.*z brings it back/s)
     await screen.type('z')
     expect(screen.text).toContain('┃ BBB!')
@@ -351,17 +473,17 @@ describe("Jupyter's habits", () => {
 
   test('undo keeps outside edits', async () => {
     const screen = await opened(SOURCE)
-    await screen.type('<tab>c Mine<esc><tab>d')
+    await screen.type('<tab>e Mine<esc><tab>d')
     writeFileSync(path, stored().replace('Mine', 'Theirs'))
     await screen.type('zz')
     expect(stored()).toMatch(/Theirs\s+A question\.\n.*cluster two-phase-commit.*crash tm/s)
   })
 
-  test.each(['esc', 'shift-enter', 'ctrl-enter', 'alt-enter'])(
+  test.each(['esc', 'ctrl-o', 'shift-enter', 'ctrl-enter', 'alt-enter'])(
     '%s runs a new search, and shows its warnings',
     async (key) => {
       const screen = await opened('# Why\n')
-      await screen.type('b')
+      await screen.type('<esc>b')
       await screen.paste('cluster two-phase-commit\ngoto 0 drops=2\nexplore AC1')
       expect(screen.text).toContain('Esc save and run')
       await screen.type(`<${key}>`)
@@ -371,19 +493,19 @@ describe("Jupyter's habits", () => {
 
   test('quitting at the prompt keeps the place, and the published page explains log entries', async () => {
     const screen = await opened(SOURCE)
-    await screen.type('<end>:')
+    await screen.type('<end>')
     await screen.paste('cluster raft-reads\nrun\nshow cluster\n')
     screen.close()
     const again = await opened(null)
-    await again.sees('┃ Figure 3')
-    await again.type('?/publish<enter>y')
+    await again.sees(/show cluster.*┃ ›/s)
+    await again.type('?/web page<enter>y')
     await again.sees('any browser')
     expect(readFileSync(path.replace('.md', '.html'), 'utf8')).toContain('not known to be committed</span>')
   })
 
   test('quitting in the editor of a new note keeps the place', async () => {
     const screen = await opened(SOURCE)
-    await screen.type('<end>#Mine')
+    await screen.type('<end><esc>#Mine')
     screen.close()
     expect((await opened(null)).text).toContain('┃ Mine')
   })
@@ -397,7 +519,7 @@ describe("Jupyter's habits", () => {
     await screen.type('?/notebook<enter>Why<enter>')
     expect(stored()).toMatch(/My note.*cluster two-phase-commit\nrequest.*explore/s)
     const notebook = await opened(null)
-    await notebook.type('a?/publish<enter>y')
+    await notebook.type('a?/web page<enter>y')
     await notebook.sees('any browser')
     expect(readFileSync(path.replace('.md', '.html'), 'utf8').replaceAll('<', ' <')).toMatch(cautions)
   })
@@ -459,7 +581,7 @@ test('a switch can be added from the menu, and the published page has the code a
   const screen = await opened(`# Why\n${cell('a', 'cluster raft-election\nrun 300ms')}`)
   await screen.type('<tab>?/switch<enter>preVote<enter>')
   expect(stored()).toContain('# Controls: preVote=false|true\ncluster raft-election preVote=false\n')
-  await screen.type('?/publish<enter>y')
+  await screen.type('?/web page<enter>y')
   await screen.sees('any browser')
   expect(readFileSync(path.replace('.md', '.html'), 'utf8').replace(/.*<main>/s, '')).toMatch(
     /run 300ms.*preVote: off.*RequestVote.*<details class="fig-all-steps">.*preVote: on.*PreVote/s,
@@ -484,7 +606,7 @@ test("a copy of a lesson's figure keeps its title and its switch", () => {
 test('the editor grows with its cell, and a deleted file gets a notice', async () => {
   const screen = await opened(`# Why\n${cell('a', `cluster zab${'\nstep'.repeat(9)}\nheal`)}`)
   await screen.resize(80, 24)
-  await screen.type('<tab>c')
+  await screen.type('<tab>e')
   expect(screen.text).toMatch(/cluster zab.*heal/s)
   await screen.type('<esc>')
   rmSync(path)

@@ -64,7 +64,8 @@ function describeWords(): string[] {
 |---|---|---|
 | typed on a screen | work | one row for each event, with its time and route |
 | piped into \`repl\` | work | its ordinary output, which scripts can rely on |
-| a \`.scenario\` file, or a cell of a lesson or notebook | are an error, which gives the commands to write instead | its ordinary output |
+| typed into a notebook's cell | work, and the file gets their commands | one row for each event, unless the cell asks for a picture |
+| a \`.scenario\` file, a lesson's cell, or a notebook written in another editor | are an error, which gives the commands to write instead | its ordinary output |
 | a challenge | aren't available, because its point is to choose each step | its ordinary output |`,
     'On a screen, a bare `check` gives a one-line verdict unless a property is violated, and a notebook repeats it for the same properties. Where a command is easily misread, as with a bare `history` or with `run until` and the name of a message, the screen says so, and offers what you probably meant.',
     'A session saves the scenario commands that each line stood for. They name the node that received a request, which may not be the leader if you later change the seed.',

@@ -1,64 +1,53 @@
 /** A hook that completes the word at the editor's cursor, as the prompt would after the commands above it. */
-import { useRef } from 'react'
+import { useMemo } from 'react'
 import { attempt } from '../../../../src/core/base/errors.ts'
-import { effectOf, type Session } from '../../../../src/core/scenario/session.ts'
-import type { Lesson } from '../../../../src/lessons/format/lesson.ts'
-import { cellsInEffect } from '../../../../src/lessons/notebook/cellsInEffect.ts'
-import { completeTypeScript } from '../../../../src/lessons/run/completion.ts'
-import { newSession, SESSION_INPUT } from '../../../course/newSession.ts'
+import type { Line } from '../../../../src/core/base/view.ts'
+import type { Session } from '../../../../src/core/scenario/session.ts'
+import { completeLine, completeTypeScript } from '../../../../src/lessons/run/completion.ts'
 import { declaredIn } from '../../../lines/exchange.ts'
-import { cellsDownTo } from '../../../lines/lesson/pieces.ts'
+import { promptHints } from '../../../lines/promptHints.ts'
 import type { DocumentModel } from '../documentModel.ts'
+import { readAbove, SessionCache } from './codeAbove.ts'
 import { isRunnable, type Writing } from './editable.ts'
 
-/** Returns a function that lists the completions. No command runs until it is called. */
-export function useCellCompletion(lesson: DocumentModel): (writing: Writing) => readonly string[] {
-  const cache = useRef<{ readonly key: string; readonly session: Session } | null>(null)
-  return (writing) => {
-    const { target, box } = writing
-    if (!isRunnable(target)) return []
-    const lines = box.text.slice(0, box.cursor).split('\n')
-    const head = lines.pop() ?? ''
-    if (head.trimStart().startsWith('#')) return []
-    const commands = [...commandsAbove(lesson.text, writing), ...(target.kind === 'scenario' ? lines : [])]
-    const key = commands.join('\n')
-    if (cache.current?.key !== key) cache.current = { key, session: sessionAfter(commands) }
-    const { session } = cache.current
-    return attempt(
-      () =>
-        target.kind === 'ts'
-          ? completeTypeScript(
-              session,
-              head,
-              [
-                ...namesAbove(lesson.text, writing),
-                ...declaredIn([{ line: lines.join('\n'), problem: null }]),
-              ],
-              lesson.kernel.notebook.variables,
-            )
-          : session.complete(head),
-      [],
-    )
-  }
+/** No command runs until one of these functions is called. */
+export interface CellCompletion {
+  listWords(writing: Writing): readonly string[]
+  /** Returns the row that the prompt would show below the cursor's line. */
+  drawHint(writing: Writing, width: number): Line
 }
 
-function namesAbove(lesson: Lesson, { id, below }: Writing): string[] {
-  const code = cellsDownTo(lesson, below ?? id).filter((cell) => cell.kind === 'ts' && !cell.isApp)
-  return declaredIn(code.map(({ source }) => ({ line: source, problem: null })))
-}
-
-function commandsAbove(lesson: Lesson, { id, below }: Writing): string[] {
-  const above = cellsDownTo(lesson, below ?? id).filter((cell) => cell.id !== id)
-  const cells = cellsInEffect(lesson, above, SESSION_INPUT.commands).filter(
-    (cell) => cell.kind === 'scenario',
+export function useCellCompletion(lesson: DocumentModel): CellCompletion {
+  const { text, writing } = lesson
+  const sessions = useMemo(() => new SessionCache(), [text, writing?.id])
+  const above = useMemo(
+    () => (writing === null ? null : readAbove(text, writing.id, writing.below)),
+    [text, writing?.id, writing?.below],
   )
-  return cells.flatMap(({ commands }) => commands.map(({ text }) => text))
-}
-
-/** This runs on the screen's thread, so it skips searches and simulations. It also skips lines with mistakes. */
-function sessionAfter(lines: readonly string[]): Session {
-  const session = newSession()
-  for (const line of lines)
-    if (effectOf(line, session.commands) === 'changes') attempt(() => session.execute(line), null)
-  return session
+  /** Returns the line up to the cursor, the session before that line, and its completions. */
+  const readLine = (open: Writing): { head: string; session: Session; words: readonly string[] } | null => {
+    const lines = open.box.text.slice(0, open.box.cursor).split('\n')
+    const head = lines.pop() ?? ''
+    if (above === null || !isRunnable(open.target) || head.trimStart().startsWith('#')) return null
+    const isScenario = lesson.languageOf(open) === 'scenario'
+    const session = sessions.play([...above.commands.flat(), ...(isScenario ? lines : [])])
+    const names = [...above.declared, ...declaredIn([{ line: lines.join('\n'), problem: null }])]
+    const { variables } = lesson.kernel.notebook
+    const complete = (): readonly string[] => {
+      // In a notebook, the first line still decides the language.
+      if (text.isNotebook && (isScenario || lines.length === 0))
+        return completeLine(session, head, names, variables)
+      return isScenario ? session.complete(head) : completeTypeScript(session, head, names, variables)
+    }
+    return { head, session, words: attempt(complete, []) }
+  }
+  return {
+    listWords: (open) => readLine(open)?.words ?? [],
+    drawHint(open, width) {
+      const line = readLine(open)
+      if (line === null) return []
+      const caret = { text: line.head, cursor: line.head.length }
+      return promptHints(caret, line.session, () => line.words, { width, height: 1 })[0] ?? []
+    },
+  }
 }

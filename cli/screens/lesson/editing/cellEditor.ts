@@ -2,6 +2,7 @@
 
 import { useState } from 'react'
 import { t } from '../../../../src/core/base/language.ts'
+import type { Line } from '../../../../src/core/base/view.ts'
 import { everyAction, useBeforeKeys, useKeys } from '../../../hooks/keys.tsx'
 import { useNavigation } from '../../../hooks/navigation.ts'
 import { boxWidth, editorCursor } from '../../../lines/lesson/editorLines.ts'
@@ -20,19 +21,21 @@ export interface CellEditor {
   readonly keys: readonly Binding[]
   /** The words that could complete the one at the cursor. */
   readonly completions: readonly string[]
+  /** In a notebook, the prompt's hint for the cursor's line. */
+  readonly hint: Line
   /** The cursor's position on the page, or null if it is not visible. */
   readonly cursor: BoxLines['cursor'] | null
 }
 
-/** `finish` closes the editor, and then `runs` its cell. */
+/** `finish` closes the editor. It then `runs` the cell, and selects the next if it `movesOn`. */
 export function useCellEditor(
   lesson: DocumentModel,
   page: LessonPage,
-  finish: (runs: boolean) => void,
+  finish: (runs: boolean, movesOn?: boolean) => void,
 ): CellEditor {
   const { writing } = lesson
   const { show } = useNavigation()
-  const completionsIn = useCellCompletion(lesson)
+  const { listWords, drawHint } = useCellCompletion(lesson)
   const [hasPressedTab, setPressedTab] = useState(false)
   const [isListClosed, setListClosed] = useState(false)
   useBeforeKeys(() => {
@@ -47,27 +50,31 @@ export function useCellEditor(
   }
   const insert = (text: string): void => change((box) => insertText(box, text))
   const type = (text: string): void =>
-    writing !== null && isTypeScript(writing.target)
+    writing !== null && isTypeScript({ kind: lesson.languageOf(writing) })
       ? change((box) => insertText(...autoIndent(box, text)))
       : insert(text)
   const listsWords = writing !== null && (hasPressedTab || (lesson.completesUnasked && isEdited(writing)))
-  const completions = listsWords && !isListClosed ? completionsIn(writing) : []
+  const completions = listsWords && !isListClosed ? listWords(writing) : []
   const hasOpenList = hasPressedTab && completions.length > 1
+  const hint =
+    listsWords && !isListClosed && lesson.text.isNotebook ? drawHint(writing, page.cellWidth - 2) : []
   useKeys(
     'edit',
     {
-      ...everyAction('edit', (key) => change((box) => pressedBox(box, key, boxWidth(page.cellWidth)))),
+      ...everyAction('edit', (key) =>
+        change((box) => pressedBox(box, key, boxWidth(page.cellWidth, lesson.text.isNotebook))),
+      ),
       leave: () => (hasOpenList ? setListClosed(true) : finish(runsOnLeaving(lesson))),
-      runAndLeave: () => finish(writing !== null && hasCode(writing)),
+      runAndLeave: () => finish(writing !== null && hasCode(writing), lesson.text.isNotebook),
       complete() {
         if (writing === null) return
-        const words = completionsIn(writing)
+        const words = listWords(writing)
         const crowded = hasOpenList ? crowdedCompletions(writing.box, words) : []
         if (crowded.length > 0)
           return show(completionScreen(writing.box, crowded, lesson.kernel.notebook.session, insert))
         const added = completionAt(writing.box, () => words)
         setPressedTab(true)
-        if (writing.target.kind === 'scenario') insert(added)
+        if (lesson.languageOf(writing) === 'scenario') insert(added)
         else insert(words.length === 0 ? '  ' : added.trimEnd())
       },
       newline: () => (writing?.target.kind === 'title' ? finish(false) : type('\n')),
@@ -80,7 +87,7 @@ export function useCellEditor(
     },
     { isActive: writing !== null, typed: type, pasted: insert },
   )
-  return { completions, cursor, keys: editorKeys(lesson, hasOpenList) }
+  return { completions, hint, cursor, keys: editorKeys(lesson, hasOpenList) }
 }
 
 function hasCode({ target, box }: Writing): boolean {
@@ -93,13 +100,13 @@ function runsOnLeaving({ writing, runsEdits }: DocumentModel): boolean {
 
 /** The editor stays open, on the cell that now has its text. */
 function saveAndRun(lesson: DocumentModel, writing: Writing): void {
-  if (!isEdited(writing)) return lesson.rerun(writing.id)
+  if (!isEdited(writing)) return lesson.runEdited(writing.id)
   const result = lesson.finishWriting()
   if (result.kind === 'refused' || result.id === null) return
   const target = lesson.editable(result.id)
   if (target === null || !isRunnable(target)) return
   lesson.write({ id: result.id, below: null, target, box: writing.box })
-  lesson.rerun(result.id)
+  lesson.runEdited(result.id)
 }
 
 function cursorOn(page: LessonPage, { editor }: DocumentModel): CellEditor['cursor'] {
@@ -112,8 +119,10 @@ function cursorOn(page: LessonPage, { editor }: DocumentModel): CellEditor['curs
 function editorKeys(lesson: DocumentModel, hasOpenList: boolean): readonly Binding[] {
   const target = lesson.writing?.target
   return relabelBindings('edit', {
+    ...(lesson.text.isNotebook && { runIt: '', runAndLeave: t('run and move on') }),
     ...(target && !isRunnable(target) && { runIt: '', complete: '' }),
-    ...(target?.kind === 'title' && { newline: '' }),
+    ...(lesson.text.isNotebook && target && !isRunnable(target) && { runAndLeave: t('save and move on') }),
+    ...(target?.kind === 'title' && { newline: '', runAndLeave: '' }),
     ...(runsOnLeaving(lesson) && { leave: t('save and run') }),
     ...(hasOpenList && { leave: t('close the list') }),
   })

@@ -35,7 +35,7 @@ export function isRunnable({ kind }: Editable): boolean {
   return kind === 'scenario' || kind === 'ts'
 }
 
-export function isTypeScript({ kind }: Editable): boolean {
+export function isTypeScript({ kind }: Pick<Editable, 'kind'>): boolean {
   return kind === 'ts' || kind === 'protocol'
 }
 

@@ -96,7 +96,9 @@ export function drawOpenRequest(run: Run): Line[] {
   const request = run.moments[sentAt]?.sent[0]
   if (request === undefined || run.worlds.at(-1)!.clients[request.from]!.at(-1)!.outcome !== 'open') return []
   const obstacle = findObstacle(run, listEffects(run, sentAt))
-  return obstacle === null ? [] : [toned('warn', sentence`? Still open: ${obstacle}.`)]
+  return obstacle === null
+    ? []
+    : [toned('warn', sentence`? ${request.body.type} still has no reply: ${obstacle}.`)]
 }
 
 /** Explains why an open request has no reply. `sentAt` is the index of the step that sent it. */

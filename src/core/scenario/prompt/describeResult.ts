@@ -68,14 +68,17 @@ function describeRepeat(session: Session, before: Run, setting: string, { view }
   )
 }
 
-function describePartition(run: Run, { note, marking }: Result): LocalizableText {
+export function describePartition(run: Run, { note, marking }: Result): LocalizableText {
   const sides = listSides(run)?.map((side) => side.join(' '))
   return sides === undefined
     ? { text: note!, marking }
     : sentence`The network is split: ${sides.join(' | ')}. Messages that cross are lost.`
 }
 
-function drawWarnings({ warnings = [], cautions = [] }: Result, omitted = ''): Line[] {
+export function drawWarnings(
+  { warnings = [], cautions = [] }: Pick<Result, 'warnings' | 'cautions'>,
+  omitted = '',
+): Line[] {
   const texts = [...warnings.map(({ message }) => message.replace(omitted, '')), ...cautions]
   return texts.map((text) => toned('warn', sentence`! ${prose(text)}`))
 }

@@ -117,7 +117,7 @@ function planWait({ model }: Run, steps: readonly StepRecord[]): string[] {
 }
 
 /** Protocols don't declare which requests they answer, so this tries the request at the start of the run. */
-function isAnsweredWithoutFaults(session: Session, call: Call): boolean {
+export function isAnsweredWithoutFaults(session: Session, call: Call): boolean {
   const fresh = session.copy()
   fresh.goto(0)
   sendRequest(fresh, { ...call, node: null })

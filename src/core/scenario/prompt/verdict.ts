@@ -54,7 +54,7 @@ function showVerdicts(run: Run, verdicts: readonly RunVerdict[]): View {
   )
 }
 
-function describePass(held: readonly string[]): LocalizableText {
+export function describePass(held: readonly string[]): LocalizableText {
   if (held.length === 1) return sentence`✓ ${held[0]!} holds so far.`
   const named = held.filter((_, i) => i === 0 || held.slice(0, i + 1).join(', ').length <= MAX_NAMES_LENGTH)
   return named.length === held.length

@@ -6,7 +6,6 @@ import {
   editNotebook,
   type NotebookEdit,
 } from '../../../lessons/notebook/editNotebook.ts'
-import type { SourceBlock } from '../../../lessons/notebook/parseNotebook.ts'
 import type { TypedBlock } from '../../../lessons/notebook/promptCells.ts'
 import { changeMarkdown, explainNotebookErrors, NotebookProblem } from './markdownFile.ts'
 import { cellHash, outputCache } from './outputCache.ts'
@@ -22,11 +21,8 @@ export class NotebookWriter {
   readonly #writtenIds = new Set<string | null>()
   #isOpen = false
 
-  /** `open` returns the file's path. The first block goes `below` another, or at the end if that is null. */
-  constructor(
-    private readonly open: () => string,
-    private readonly below: SourceBlock | null = null,
-  ) {}
+  /** `open` returns the file's path. The first block goes at its end. */
+  constructor(private readonly open: () => string) {}
 
   get unwrittenText(): string {
     return this.#unwritten.map(({ text }) => text).join('\n')
@@ -57,7 +53,7 @@ export class NotebookWriter {
   #write(added: TypedBlock): void {
     const path = this.path ?? explainNotebookErrors('', this.open)
     this.path = path
-    const above = this.latest?.block ?? this.below
+    const above = this.latest?.block ?? null
     const isPostscript = added.isPostscript === true && this.latest?.block.kind === 'scenario'
     const joins = isPostscript || (this.#isOpen && added.continues)
     const edit: NotebookEdit =

@@ -1,15 +1,21 @@
 /** Plays a lesson's scenario, with its figure and its warnings. */
+import { sentence } from '../../../core/base/localizableText.ts'
+import { linesView, toned } from '../../../core/base/view.ts'
 import { LineProblem } from '../../../core/scenario/play.ts'
+import { describeCommands } from '../../../core/scenario/prompt/describeCommands.ts'
 import type { Session } from '../../../core/scenario/session.ts'
 import { algorithmFor } from '../../format/algorithm/lessonAlgorithms.ts'
 import { initialSetting } from '../../format/figure/controls.ts'
 import { figureSpecOf } from '../../format/figure/figureSpec.ts'
 import type { Lesson, ScenarioCell } from '../../format/lesson.ts'
+import { hasCurrentTranslation } from '../../notebook/translateCell.ts'
 import type { CellPlay } from '../buildState.ts'
 import { withWarningViews } from '../cellWarnings.ts'
 import { figureOf } from './figureOf.ts'
 import { hasOnlyIncidentalVerdicts } from './openedTrial.ts'
 import { playCell } from './playCell.ts'
+
+const OUTDATED_COMMANDS = sentence`! Out of date, because a cell above has changed. r runs it, and a runs all.`
 
 /** A cell that isn't drawn runs only for its verdicts, so it gets neither a figure nor warnings. */
 export function playScenario(
@@ -18,13 +24,16 @@ export function playScenario(
   cell: ScenarioCell,
   isDrawn: boolean,
 ): CellPlay {
+  const isCurrent = !lesson.isNotebook || !isDrawn || hasCurrentTranslation(session, cell.source)
   const all = playCell(session, cell.commands, cell.occurs)
   if (all.played instanceof LineProblem || !isDrawn) return all
   const figure = figureOf(cell, algorithmFor(lesson, cell), session, all)
   const asWritten = { ...all, cell, setting: initialSetting(figureSpecOf(cell).controls) }
   const played = hasOnlyIncidentalVerdicts(cell, all.commands) ? { ...all.played, verdicts: [] } : all.played
+  const rows = lesson.isNotebook ? describeCommands(session, all.before.steps, all.commands) : null
   return {
     played: withWarningViews(played, lesson, asWritten),
     figure: withWarningViews(figure, lesson, asWritten),
+    ...(rows && { summary: linesView(...(isCurrent ? [] : [toned('warn', OUTDATED_COMMANDS)]), ...rows) }),
   }
 }

@@ -20,6 +20,7 @@ import {
 import type { QueueAddress } from '../../../host/queue/queueAddress.ts'
 import type { Setting } from '../../format/figure/controls.ts'
 import type { Lesson, TypeScriptCell } from '../../format/lesson.ts'
+import type { CellText, TypedText } from '../../notebook/translateCell.ts'
 import type { CellState, ChallengeState } from '../cellState.ts'
 import type { FigureVariants } from '../figure/recordFigure.ts'
 import type { CellBatch, LessonRun, RunRecord } from '../lessonRun.ts'
@@ -48,6 +49,8 @@ export type KernelRequest =
     }
   /** Runs any lesson in full, with every setting of its controls, and likewise changes no cell. */
   | { readonly kind: 'export'; readonly lesson: Lesson }
+  /** Translates a notebook's typed text on a session of its own. It changes no cell. */
+  | { readonly kind: 'translate'; readonly typed: TypedText }
   /** Work that only the thread's entry point understands. It answers with a `product`. */
   | { readonly kind: 'job'; readonly job: unknown }
   | {
@@ -79,7 +82,6 @@ export interface KernelStart<Edited = unknown> {
 
 export type ToKernelThread =
   | { readonly ask: KernelRequest }
-  | { readonly clear: true }
   | { readonly revise: { readonly lesson: Lesson; readonly kept: readonly SavedCell[] } }
 
 export type KernelAnswer =
@@ -92,6 +94,7 @@ export type KernelAnswer =
       readonly figure?: FigureRun
       readonly playback?: Playback | null
       readonly results?: LessonResults
+      readonly translated?: CellText
       readonly product?: unknown
     }
   | {

@@ -16,6 +16,7 @@ import { fuzzPool } from '../../../host/parallel/fuzzPool.ts'
 import { searchThreads } from '../../../host/parallel/searchThreads.ts'
 import { spareMemoryMb } from '../../../host/sandbox/memoryLimits.ts'
 import { cellsOf, type Lesson } from '../../format/lesson.ts'
+import { type CellText, type TypedText, translateCell } from '../../notebook/translateCell.ts'
 import type { AppRunner } from '../app/appRunner.ts'
 import { withPlaybacks } from '../app/withPlaybacks.ts'
 import type { CellState } from '../cellState.ts'
@@ -134,10 +135,6 @@ export function serveKernel<Edited>(
   flushCompileCache()
   parentPort!.on('message', (request: ToKernelThread) => {
     if ('ask' in request) return void handleRequest(request.ask)
-    if ('clear' in request) {
-      notebook.restart()
-      return typescript?.begin()
-    }
     notebook.revise(request.revise.lesson, request.revise.kept)
     sent = new Set(notebook.cells)
   })
@@ -157,7 +154,7 @@ export function serveKernel<Edited>(
       kind: 'answer',
       answered,
       change:
-        answered.kind === 'problem' || ['figure', 'app', 'export', 'job'].includes(ask.kind)
+        answered.kind === 'problem' || ['figure', 'app', 'export', 'translate', 'job'].includes(ask.kind)
           ? null
           : {
               record: { ...notebook.record, states: changedStates(), variables: typescript?.variables },
@@ -179,6 +176,7 @@ export function serveKernel<Edited>(
         ...(ask.kind === 'figure' && { figure: figureAt(ask) }),
         ...(ask.kind === 'app' && { playback: await (await loadAppRunner()).play(ask) }),
         ...(ask.kind === 'export' && { results: await resultsOf(ask.lesson) }),
+        ...(ask.kind === 'translate' && { translated: translate(ask.typed) }),
         ...(ask.kind === 'job' && { product: await runJob?.(ask.job) }),
         ...(thrown !== null && { thrown }),
       }
@@ -195,6 +193,12 @@ export function serveKernel<Edited>(
     await whole.runAllWith(runner)
     const cells = await withPlaybacks(whole.cells, async (request) => (await loadAppRunner()).play(request))
     return { cells, variants: lessonVariants(exported, input, alone) }
+  }
+
+  function translate(typed: TypedText): CellText {
+    const scratch = new Session(input)
+    scratch.onlooker = observer
+    return translateCell(scratch, typed)
   }
 
   function figureAt({ id, setting, asWritten }: KernelRequest & { kind: 'figure' }): FigureRun {

@@ -114,7 +114,7 @@ test('one variable is printed in full, for one node or for all', () => {
 })
 
 test('run says that a request is still open', () => {
-  expect(afterWrite().type('crash n2 n3', 'send write x 2', 'run')).toMatch(/^\? Still open/m)
+  expect(afterWrite().type('crash n2 n3', 'send write x 2', 'run')).toMatch(/^\? write still has no reply/m)
 })
 
 test('why traces a reply back to its request', () => {

@@ -1,0 +1,102 @@
+/** Gives commands that have already been played the rows that a prompt prints, such as those of a notebook's cell. */
+import { data } from '../../base/localizableText.ts'
+import { type Line, toned } from '../../base/view.ts'
+import { REPLACES_RUN, REWINDS } from '../script.ts'
+import type { Result, Session } from '../session.ts'
+import { describeCall, drawOpenRequest } from './describeCall.ts'
+import { describePartition, drawWarnings } from './describeResult.ts'
+import { describeSteps } from './describeSteps.ts'
+import { countRows, MAX_ROWS } from './eventRows.ts'
+import type { Call } from './parseCall.ts'
+import { isAnsweredWithoutFaults } from './planCall.ts'
+import { findVerb } from './verbs.ts'
+import { describePass } from './verdict.ts'
+
+export interface FinishedCommand {
+  readonly words: readonly string[]
+  readonly result: Result
+  /** The number of steps that the run had afterward. */
+  readonly steps: number
+}
+
+/**
+ * `session` is as the commands left it, and `from` is the number of steps that it had before them. Returns null if one of
+ * them has printed more than a pass, because rows can't replace a search's report, a violation or a picture.
+ */
+export function describeCommands(
+  session: Session,
+  from: number,
+  commands: readonly FinishedCommand[],
+): Line[] | null {
+  const { run } = session
+  if (run === null || commands.some(({ words, result }) => result.view !== null && !isPass(words, result)))
+    return null
+  // The steps before the last new run or rewind are gone.
+  const restart = commands.findLastIndex(
+    ({ words }) => REPLACES_RUN.test(words[0]!) || REWINDS.test(words[0]!),
+  )
+  let start = commands[restart]?.steps ?? from
+  const rows = splitAfterRequests(commands.slice(restart + 1)).flatMap((stretch) => {
+    const [before, after] = [start, stretch.at(-1)!.steps]
+    start = after
+    return describeStretch(rewind(session, after), before, stretch)
+  })
+  const { protocol, cluster } = run.model
+  const isBareCluster = rows.length === 0 && commands[restart]?.words[0] === 'cluster'
+  const held = commands.flatMap(({ result }) => result.verdicts.map(({ property }) => property))
+  return [
+    ...(isBareCluster ? [toned('dim', data(`${protocol.name}: ${cluster.names.join(' ')}`))] : []),
+    ...rows,
+    ...(held.length > 0 ? [toned('good', describePass([...new Set(held)]))] : []),
+    // A notebook adds the warnings by itself.
+    ...commands.flatMap(({ result: { cautions = [] } }) => drawWarnings({ cautions })),
+  ]
+}
+
+function isPass([name]: readonly string[], { verdicts }: Result): boolean {
+  const isLook = name === 'check' || name === 'expect'
+  return isLook && verdicts.length > 0 && verdicts.every(({ kind }) => kind === 'held')
+}
+
+/** A stretch ends with a request and the `run` commands that follow it, as the translation of a verb does. */
+function splitAfterRequests(commands: readonly FinishedCommand[]): FinishedCommand[][] {
+  const stretches: FinishedCommand[][] = []
+  for (const command of commands) {
+    const last = stretches.at(-1)
+    if (last === undefined || (isCall(last) && command.words[0] !== 'run')) stretches.push([command])
+    else last.push(command)
+  }
+  return stretches
+}
+
+function isCall(stretch: readonly FinishedCommand[]): boolean {
+  return stretch.at(-1)!.words[0] === 'run' && findLastAction(stretch)?.words[0] === 'request'
+}
+
+function findLastAction(stretch: readonly FinishedCommand[]): FinishedCommand | undefined {
+  return stretch.findLast(({ words }) => words[0] !== 'run')
+}
+
+function rewind(session: Session, steps: number): Session {
+  if (steps === session.current.moments.length) return session
+  const copy = session.copy()
+  copy.goto(steps)
+  return copy
+}
+
+function describeStretch(session: Session, from: number, stretch: readonly FinishedCommand[]): Line[] {
+  const run = session.current
+  const { words, result } = stretch.at(-1)!
+  const verb = isCall(stretch) ? findVerb(session, findLastAction(stretch)!.words[3]!) : undefined
+  if (verb !== undefined) {
+    const call: Call = { verb, node: null, fields: new Map(), isSendOnly: false, caveat: null }
+    const expectsReply = isAnsweredWithoutFaults(session, call)
+    return describeCall(run, from, call, { commands: [], setting: null, expectsReply })
+  }
+  if (run.moments.length === from && words[0] !== 'run' && words[0] !== 'step') return []
+  const ending = [
+    ...(words[0] === 'partition' ? [toned('fault', describePartition(run, result))] : []),
+    ...(words[0] === 'run' ? drawOpenRequest(run) : []),
+  ]
+  return [...describeSteps(session, from, MAX_ROWS - countRows(ending)), ...ending]
+}
