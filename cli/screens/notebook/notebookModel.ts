@@ -64,6 +64,8 @@ export class NotebookModel extends DocumentModel implements EditedDocument {
   #isLive: boolean
   /** Whether the file has changed since the cells were last brought up to date. */
   #hasChanged = false
+  /** Whether that change was made on this screen. Only then may the commands of the verbs below it be rewritten. */
+  #isEditedHere = false
   /** Whether the searches must run again too, because a save has changed what they check. */
   #isDesignChanged = false
   /** The code that `onNewCode` was last called for, which the page may not show yet. */
@@ -264,14 +266,12 @@ export class NotebookModel extends DocumentModel implements EditedDocument {
     if (kind !== language || text === block.text) return
     // The file is read again only while no editor is open.
     this.writing = null
-    this.#apply({ kind: 'replace', block, text, language })
+    const change: NotebookEdit = { kind: 'replace', block, text, language }
+    const wasEditedHere = this.#isEditedHere
+    this.#apply(change)
+    this.#isEditedHere = wasEditedHere
     const [first, second] = this.#edits.undo.slice(-2)
-    if (
-      second?.before === first?.source &&
-      first?.block.id === block.id &&
-      first !== undefined &&
-      second !== undefined
-    )
+    if (first !== undefined && second?.before === first.source && second.edit === change)
       this.#edits.undo.splice(-2, 2, joinEdits(first, second))
     const target = writing && this.editable(id)
     if (target !== null) this.write({ id, below: null, target, box: textBox(target.text) })
@@ -289,6 +289,7 @@ export class NotebookModel extends DocumentModel implements EditedDocument {
       changeMarkdown(path, (source) => applyEdit(path, source, change)),
     )
     if (edited instanceof NotebookProblem) return { kind: 'refused', says: notSavedWords(edited) }
+    this.#isEditedHere = true
     this.#reload()
     const isDeleted = change.kind === 'remove' && !edited.isConflict
     if (edited.source !== edited.before) this.#edits.undo.push(edited)
@@ -326,6 +327,7 @@ export class NotebookModel extends DocumentModel implements EditedDocument {
     this.#edits[kind].pop()
     if (edited.source !== edited.before) this.#edits[isUndo ? 'redo' : 'undo'].push(edited)
     this.abort()
+    this.#isEditedHere = true
     this.#reload()
     this.#select(edited)
     const done = isUndo ? t('Undid your last edit. Ctrl-Y redoes it.') : t('Redid your edit.')
@@ -401,6 +403,14 @@ export class NotebookModel extends DocumentModel implements EditedDocument {
   protected override settle(): void {
     super.settle()
     if (!this.#hasChanged || this.isRunning || this.typedTexts.hasWaitingCell) return
+    const typed = this.#isEditedHere && this.#isLive ? this.waiting.filter(hasTypedLines) : []
+    this.#isEditedHere = false
+    // Their commands name a node and a reply, which the edit may have changed.
+    if (typed.length > 0)
+      return this.typedTexts.translateCells(
+        typed.map(({ id }) => id),
+        () => this.settle(),
+      )
     const runsSearches = this.#isDesignChanged
     this.#hasChanged = this.#isDesignChanged = false
     // It describes the earlier text, and would hide the progress of a search.

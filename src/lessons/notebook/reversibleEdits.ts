@@ -15,9 +15,16 @@ export function applyEdit(path: string, before: string, edit: NotebookEdit): App
   return { ...edited, before, edit, inverse: inverseOf(edit, edited) }
 }
 
-/** Makes two edits one, so that they are undone together. The `second` must have replaced the block that the `first` left. */
+/** Makes two successive edits one, so that they are undone together. The `second` must only have replaced a block's text. */
 export function joinEdits(first: AppliedEdit, second: AppliedEdit): AppliedEdit {
-  return { ...second, before: first.before, edit: first.edit, inverse: inverseOf(first.edit, second) }
+  const isSameBlock = first.block.index === second.block.index
+  const joined = {
+    ...first,
+    source: second.source,
+    notebook: second.notebook,
+    block: isSameBlock ? second.block : first.block,
+  }
+  return { ...joined, inverse: inverseOf(first.edit, joined) }
 }
 
 /** Restores the exact bytes if the file is as the edit left it. Reverting the result redoes the edit. */

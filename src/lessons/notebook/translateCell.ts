@@ -1,5 +1,5 @@
 /** Translates what a learner has typed into the text of a notebook's cell, because a file has no short forms. */
-import { attempt, catchError } from '../../core/base/errors.ts'
+import { attempt, catchError, ignoreError } from '../../core/base/errors.ts'
 import { sentence } from '../../core/base/localizableText.ts'
 import { nearest } from '../../core/base/text.ts'
 import type { View } from '../../core/base/view.ts'
@@ -49,10 +49,25 @@ export function translateCell(session: Session, typed: TypedText): CellText {
   return { kind: 'scenario', text: storeLine(line, result).join('\n'), result }
 }
 
-/** Returns false if a typed line of the scenario would now stand for other commands, as when another node leads. */
-export function hasCurrentTranslation(session: Session, source: string): boolean {
+export interface Retranslation {
+  /** False if a typed line would now stand for other commands, as when another node leads. */
+  readonly isCurrent: boolean
+  /** The prompt's answer, if the whole scenario is one typed line that is current. */
+  readonly answer: View | null
+}
+
+/** Translates the typed lines of a scenario again, on a copy of the session in which it is about to run. */
+export function retranslateCell(session: Session, source: string): Retranslation {
   const typed = foldTyped(source)
-  return typed === source || translateLines(session.copy(), typed.split('\n')).join('\n') === source
+  if (typed === source) return { isCurrent: true, answer: null }
+  if (typed.includes('\n'))
+    return {
+      isCurrent: translateLines(session.copy(), typed.split('\n')).join('\n') === source,
+      answer: null,
+    }
+  const result = ignoreError(ScenarioProblem, () => answerWithoutSearch(session.copy(), typed, 'screen'))
+  const isCurrent = result !== null && storeLine(typed, result).join('\n') === source
+  return { isCurrent, answer: (isCurrent && result.answer) || null }
 }
 
 function explainMisspelledName(line: string, declared: readonly string[]): ScenarioProblem | null {

@@ -337,16 +337,29 @@ describe('the prompt at the end of the page', () => {
     expect(stored()).toContain('value=5')
   })
 
-  test('a verb keeps its commands when a cell above changes, and says so until it is run', async () => {
-    const screen = await opened(`# Why\n${cell('a', 'cluster raft-kv')}${cell('b', WRITE)}`)
+  test('a verb follows an edit above it, but keeps its commands after an outside save until it is run', async () => {
+    const source = `# Why\n${cell('a', 'cluster raft-kv')}${cell('b', WRITE)}`
+    const FOLLOWED = /#> write x 1.*request client n[23] write/s
+    const screen = await opened(source)
     await screen.type('a<down><enter><enter>run 1s<enter>crash n1<esc>')
-    expect([stored(), screen.text]).toEqual([
-      expect.stringContaining(WRITE),
-      expect.stringContaining('! Out of date'),
-    ])
+    expect(stored()).toMatch(FOLLOWED)
+    expect(screen.text).toMatch(/│ write x 1\n(?!.*of date).*✓ write_ok/s)
+    await screen.type('z')
+    expect(stored()).toBe(source)
+
+    writeFileSync(path, source.replace('raft-kv', 'raft-kv\nrun 1s\ncrash n1'))
+    await screen.sees('! Out of date')
+    expect(stored()).toContain(WRITE)
     await screen.type('a')
-    expect(stored()).toMatch(/#> write x 1.*request client n[23] write/s)
-    expect(screen.text).toMatch(/│ write x 1\n(?!.*Out of date).*✓ write_ok/s)
+    expect(stored()).toMatch(FOLLOWED)
+  })
+
+  test('a cell that runs on after a reply shows that reply, and no stall', async () => {
+    const screen = await opened(
+      `# Why\n${cell('a', 'cluster raft-kv\nrun\nrequest ann leader write\nrun 1s')}`,
+    )
+    await screen.type('a')
+    expect(screen.text).toMatch(/✓ write_ok(?!.*no reply)/is)
   })
 
   test('the first text of an untitled notebook is its title, and Ctrl-C leaves a line in the history', async () => {

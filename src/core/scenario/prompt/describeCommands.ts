@@ -2,11 +2,12 @@
 import { data } from '../../base/localizableText.ts'
 import { type Line, toned } from '../../base/view.ts'
 import { REPLACES_RUN, REWINDS } from '../script.ts'
-import type { Result, Session } from '../session.ts'
+import type { Result, Run, Session } from '../session.ts'
 import { describeCall, drawOpenRequest } from './describeCall.ts'
 import { describePartition, drawWarnings } from './describeResult.ts'
 import { describeSteps } from './describeSteps.ts'
 import { countRows, MAX_ROWS } from './eventRows.ts'
+import { findAnswered } from './outcomeRows.ts'
 import type { Call } from './parseCall.ts'
 import { isAnsweredWithoutFaults } from './planCall.ts'
 import { findVerb } from './verbs.ts'
@@ -77,6 +78,13 @@ function findLastAction(stretch: readonly FinishedCommand[]): FinishedCommand | 
   return stretch.findLast(({ words }) => words[0] !== 'run')
 }
 
+/** Returns true if the latest request was answered before the run's last step. */
+function hasRunPastReply(run: Run): boolean {
+  const { from: client } = run.moments.findLast(({ choice }) => choice.kind === 'request')!.sent[0]!
+  const isOpen = run.worlds.at(-1)!.clients[client]!.at(-1)!.outcome === 'open'
+  return !isOpen && findAnswered(run, run.moments.at(-1)!)?.client !== client
+}
+
 function rewind(session: Session, steps: number): Session {
   if (steps === session.current.moments.length) return session
   const copy = session.copy()
@@ -88,7 +96,7 @@ function describeStretch(session: Session, from: number, stretch: readonly Finis
   const run = session.current
   const { words, result } = stretch.at(-1)!
   const verb = isCall(stretch) ? findVerb(session, findLastAction(stretch)!.words[3]!) : undefined
-  if (verb !== undefined) {
+  if (verb !== undefined && !hasRunPastReply(run)) {
     const call: Call = { verb, node: null, fields: new Map(), isSendOnly: false, caveat: null }
     const expectsReply = isAnsweredWithoutFaults(session, call)
     return describeCall(run, from, call, { commands: [], setting: null, expectsReply })
