@@ -11,9 +11,9 @@ import { foldTyped } from '../../../src/lessons/notebook/typedLines.ts'
 import { type CellState, viewsOf } from '../../../src/lessons/run/cellState.ts'
 import { isWarningView } from '../../../src/lessons/run/cellWarnings.ts'
 import { dimLine } from '../figure/playing.ts'
-import { type Passage, passageOf } from '../passage.ts'
+import { type Passage, passageOf, viewPassage } from '../passage.ts'
 import { ownOutcomeLines, tidyView, withShortToken } from './cellOutput.ts'
-import type { CellLines, CellProps } from './cellParts.ts'
+import { type CellLines, type CellProps, indent } from './cellParts.ts'
 import { highlightCommand } from './codeListing.ts'
 
 /**
@@ -39,18 +39,19 @@ export function plainCellLines(cell: RunCell, props: CellProps, width: number): 
 }
 
 export function plainResultLines(state: CellState, width: number): Passage {
-  const warnings = viewsOf(state.output).filter(isWarningView)
-  const rows = [state.summary ?? [], warnings]
-    .flat()
-    .flatMap((view) => (view.kind === 'lines' ? view.lines : []))
-  const printed = state.cell.kind === 'ts' ? state.output : state.output && tidyView(state.output, width - 2)
-  const output = state.summary === undefined ? printed : { kind: 'lines' as const, lines: rows }
-  const { lines, headings = [] } = ownOutcomeLines({ ...state, output }, width)
+  const { cell, summary } = state
+  const output = summary ?? state.output
+  const tidied = cell.kind === 'ts' ? output : output && tidyView(output, width - 2)
+  const { lines, headings = [] } = ownOutcomeLines({ ...state, output: tidied }, width)
+  const warnings = summary === undefined ? [] : viewsOf(state.output).filter(isWarningView)
   // Those lines begin with a blank one.
-  return {
-    lines: lines.slice(1),
-    headings: headings.map((one) => ({ ...one, at: one.at - 1, end: one.end - 1 })),
-  }
+  return passageOf(
+    {
+      lines: lines.slice(1),
+      headings: headings.map((one) => ({ ...one, at: one.at - 1, end: one.end - 1 })),
+    },
+    indent(warnings.flatMap((view) => viewPassage(view, width - 2).lines)),
+  )
 }
 
 function codeLines(cell: RunCell, width: number): Line[] {

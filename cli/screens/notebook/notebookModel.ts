@@ -27,7 +27,7 @@ import {
   revertEdit,
 } from '../../../src/lessons/notebook/reversibleEdits.ts'
 import type { CellText } from '../../../src/lessons/notebook/translateCell.ts'
-import { foldTyped, unfoldTyped } from '../../../src/lessons/notebook/typedLines.ts'
+import { foldTyped, repeatsRun, unfoldTyped } from '../../../src/lessons/notebook/typedLines.ts'
 import { INTRO } from '../../../src/lessons/run/applyEdits.ts'
 import type { SavedCell } from '../../../src/lessons/run/savedResults.ts'
 import type { Course } from '../../course/course.ts'
@@ -49,6 +49,9 @@ import { DraftKeeper } from './draftKeeper.ts'
 import { FIRST_PROTOCOL } from './firstProtocol.ts'
 import { PromptDraft } from './promptDraft.ts'
 import { type EditedDocument, TypedTexts } from './typedTexts.ts'
+
+/** One short line, which is neither a heading of its own nor a sentence. */
+const TITLE = /^(?!#)(?!.*(?:\.\s|\.$|。)).{1,60}$/
 
 export class NotebookModel extends DocumentModel implements EditedDocument {
   /** The file alone says what the cells are. */
@@ -230,7 +233,7 @@ export class NotebookModel extends DocumentModel implements EditedDocument {
 
   append(added: NewBlock): string | null {
     const [title] = this.lesson.blocks
-    const isTitle = added.kind === 'text' && !/^#|\n/.test(added.text) && this.#isUntitled
+    const isTitle = added.kind === 'text' && TITLE.test(added.text) && this.#isUntitled
     const result = this.#apply(
       isTitle ? { kind: 'replace', block: title!, text: added.text } : { kind: 'insert', below: null, added },
     )
@@ -403,7 +406,10 @@ export class NotebookModel extends DocumentModel implements EditedDocument {
   protected override settle(): void {
     super.settle()
     if (!this.#hasChanged || this.isRunning || this.typedTexts.hasWaitingCell) return
-    const typed = this.#isEditedHere && this.#isLive ? this.waiting.filter(hasTypedLines) : []
+    const mayDiffer = ({ id, source }: RunCell): boolean =>
+      this.state(id).status === 'idle' || repeatsRun(source)
+    const typed =
+      this.#isEditedHere && this.#isLive ? this.runnable.filter(hasTypedLines).filter(mayDiffer) : []
     this.#isEditedHere = false
     // Their commands name a node and a reply, which the edit may have changed.
     if (typed.length > 0)

@@ -11,7 +11,7 @@ import { changesRun, effectOf, NOTHING, type Result, type Session } from '../../
 import type { RunCell } from '../format/lesson.ts'
 import { qualifyNode } from '../run/prompt/typescriptLines.ts'
 import { chooseCellLanguage } from './cellLanguage.ts'
-import { foldTyped, markTyped } from './typedLines.ts'
+import { foldTyped, markTyped, repeatsRun } from './typedLines.ts'
 
 export interface TypedText {
   readonly text: string
@@ -59,7 +59,8 @@ export interface Retranslation {
 /** Translates the typed lines of a scenario again, on a copy of the session in which it is about to run. */
 export function retranslateCell(session: Session, source: string): Retranslation {
   const typed = foldTyped(source)
-  if (typed === source) return { isCurrent: true, answer: null }
+  // The cells above don't run before one that starts a new run, so its session can't translate it.
+  if (typed === source || repeatsRun(source)) return { isCurrent: true, answer: null }
   if (typed.includes('\n'))
     return {
       isCurrent: translateLines(session.copy(), typed.split('\n')).join('\n') === source,

@@ -3,6 +3,7 @@
  * commands, and the screen shows the line instead. The comment has their checksum, so it lapses once someone changes them.
  */
 import { hashText } from '../../core/base/random.ts'
+import { REPLACES_RUN } from '../../core/scenario/script.ts'
 
 const TYPED = /^#> (.+) \((\d+):([0-9a-f]{6})\)$/
 
@@ -21,6 +22,11 @@ export function foldTyped(source: string): string {
   return listShownLines(source)
     .map(({ text }) => text)
     .join('\n')
+}
+
+/** Returns true if a scenario begins with a typed line that plays the whole run again, as a setting or `break` does. */
+export function repeatsRun(source: string): boolean {
+  return REPLACES_RUN.test(listShownLines(source)[0]!.stored[1] ?? '')
 }
 
 /** Gives each line of an edited `text` the commands that it had in `source`, if it is still there. */

@@ -302,6 +302,14 @@ describe('the prompt at the end of the page', () => {
     expect(stored()).toBe(SOURCE)
   })
 
+  test('a line that repeats the run says so, and follows an edit above it', async () => {
+    const screen = await opened('# Why\n')
+    await screen.paste('cluster raft-kv\nwrite x 1\nbreak 1\n')
+    expect(screen.text).toMatch(/│ break 1\n│ +Repeated your run on: cluster raft-kv rule\.(?!.*of date)/s)
+    await screen.type('<esc><up><enter>7<esc>')
+    expect(stored().match(/value=17/g)).toHaveLength(2)
+  })
+
   test('takes back the last cell on undo', async () => {
     const screen = await opened(SOURCE)
     await screen.type(':restart tm<enter>undo<enter>x')
