@@ -55,11 +55,10 @@ export function FirstStart({ course, language }: FirstStartProps) {
       back()
       visit({ kind: 'lesson', id: lesson.id })
     }
-    const demo = { saveStory: course.saveStory, button, next }
-    const loading = import('./debugger/CrashedLeader.tsx').then(({ CrashedLeader }) => {
+    const loading = import('./opening/Opening.tsx').then(({ Opening }) => {
       // On the way back, Enter begins the first path.
       if (at === CRASH) setAt(0)
-      return <CrashedLeader {...demo} />
+      return <Opening button={button} next={next} />
     })
     browse(loading)
   }

@@ -137,7 +137,7 @@ function widePage(welcome: Welcome, width: number, height: number): Line[] {
 }
 
 const DEMO = phrase(
-  'Watch the followers time out and elect a new leader. You can then restart the old one, split the network and send requests.',
+  'Watch the followers time out and elect a new leader. Then break one rule of the election, and get two leaders at once.',
 )
 
 function choiceRows({ paths, hidden, at, progress }: Welcome, width: number): Line[] {
@@ -166,8 +166,12 @@ function heroLines(width: number, links: number): Line[] {
   const question = toned('strong', t(QUESTION))
   if (places === null || lineWidth(question) > width) return []
   const canvas = new Canvas(width + 3, TILE_HEIGHT + links)
-  paintTiles(canvas, ELECTED.view, places)
-  paintLinks(canvas, ELECTED.view, places)
+  // A newcomer doesn't know yet what a term is.
+  const nodes = ELECTED.view.nodes.map((node) => ({ ...node, term: null }))
+  const inFlight = ELECTED.view.inFlight.map((message) => ({ ...message, label: t('heartbeat') }))
+  const view = { ...ELECTED.view, nodes, inFlight }
+  paintTiles(canvas, view, places, { hasDigit: () => false })
+  paintLinks(canvas, view, places)
   const cluster = canvas
     .lines()
     .map(([first, ...rest]): Line => (first ? [{ ...first, text: first.text.slice(2) }, ...rest] : []))

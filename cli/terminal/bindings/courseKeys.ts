@@ -1,5 +1,5 @@
 /** The key bindings of the screens that lead to a lesson: the first start, paths, the map and the search. */
-import { BACK, FIRST, type KeyTables, LAST, MENU, SELECT } from './binding.ts'
+import { BACK, DIGITS, FIRST, type KeyTables, LAST, MENU, SELECT } from './binding.ts'
 import { FILTERED_LIST } from './dialogKeys.ts'
 
 const LANGUAGE = { action: 'language', keys: ['L'], says: 'Switch the language' } as const
@@ -15,31 +15,45 @@ export const COURSE_KEYS = {
     { action: 'quit', keys: [], aliases: ['q'], says: 'Quit' },
     MENU,
   ],
+  crashedLeader: [
+    { action: 'next', keys: ['enter'] },
+    { action: 'power', ...DIGITS, label: 'crash or restart' },
+    BACK,
+    MENU,
+  ],
+  rivalElection: [
+    { action: 'next', keys: ['enter'] },
+    { action: 'break', keys: ['x'], says: 'Restore or break the rule' },
+    { action: 'right', keys: ['right'] },
+    { action: 'left', keys: ['left'] },
+    BACK,
+    MENU,
+  ],
   paths: [{ action: 'pick', keys: ['enter'], label: 'follow this path' }, ...SELECT, BACK, MENU],
   crashCourse: [
     { action: 'open', keys: ['enter'], label: 'read' },
     ...SELECT,
-    { action: 'test', keys: [], aliases: ['t'], says: 'Take the placement test' },
+    { action: 'test', keys: [], says: 'Take the placement test' },
     { action: 'interview', keys: [], aliases: ['r'], says: 'Take a mock interview' },
-    { action: 'cheatSheet', keys: [], aliases: ['c'], says: 'Read the cheat sheet' },
+    { action: 'cheatSheet', keys: [], says: 'Read the cheat sheet' },
     { ...BACK, label: 'map' },
     MENU,
   ],
   map: [
     { action: 'open', keys: ['enter'], label: 'open' },
     ...SELECT,
-    { action: 'prompt', keys: [':'], label: 'prompt', says: 'Type commands at the prompt', group: 'Study' },
-    { action: 'unit', keys: ['tab', 'right'], aliases: ['l'], label: 'unit' },
+    { action: 'prompt', keys: [':'], says: 'Type commands at the prompt', group: 'Study' },
+    { action: 'unit', keys: ['tab', 'right'], aliases: ['l'] },
     { action: 'unitBefore', keys: ['shift-tab', 'left'] },
     { action: 'pageUp', keys: ['pgup'] },
     { action: 'pageDown', keys: ['pgdn'] },
-    { ...FIRST, aliases: [] },
+    FIRST,
     LAST,
     { action: 'review', keys: [], aliases: ['r'], says: 'Review, or take a mock interview', group: 'Study' },
     { action: 'notebooks', keys: [], aliases: ['n'], says: 'Your notebooks', group: 'Study' },
     { action: 'incidents', keys: [], says: 'Investigate an incident', group: 'Study' },
     { action: 'path', keys: [], says: 'Choose a path', group: 'Study' },
-    { action: 'gallery', keys: [], aliases: ['w'], says: 'Watch and break a protocol', group: 'Study' },
+    { action: 'gallery', keys: [], says: 'Watch and break a protocol', group: 'Study' },
     {
       action: 'find',
       keys: ['/'],
@@ -49,7 +63,7 @@ export const COURSE_KEYS = {
       group: 'Look up',
     },
     { action: 'glossary', keys: ['g'], says: 'Glossary', group: 'Look up' },
-    { action: 'cheatSheet', keys: [], aliases: ['c'], says: 'Read the cheat sheet', group: 'Look up' },
+    { action: 'cheatSheet', keys: [], says: 'Read the cheat sheet', group: 'Look up' },
     { ...LANGUAGE, group: 'Help' },
     { action: 'quit', keys: ['q'], label: 'quit', isRight: true },
     MENU,

@@ -129,6 +129,8 @@ export interface TileOptions {
   readonly filler?: TileOptions['body']
   /** Whether a digit crashes or restarts the node. If this is given, the tile also says what the digit does. */
   readonly hasDigit?: ((node: string) => boolean) | undefined
+  /** Whether a lane starts at the bottom of each tile. Default: true. */
+  readonly hasLanes?: boolean
   /** The node at which the selection is, and whether that is the tile itself. */
   readonly focus?: { readonly node: string | null; readonly isTile: boolean } | undefined
 }
@@ -164,7 +166,7 @@ function tileLines(
   { tileWidth: width, tileHeight }: Places,
   options: TileOptions,
 ): Line[] {
-  const { focus, hasDigit } = options
+  const { focus, hasDigit, hasLanes = true } = options
   const { border, edge: usualEdge } = LOOKS[node.mood]
   const hasFocus = focus?.node === node.name
   const edge = hasFocus ? 'you' : usualEdge
@@ -182,7 +184,7 @@ function tileLines(
       ...padLine(rows[i] ?? [], innerWidth),
       ...toned(edge, `${' '.repeat(pad)}${side}`),
     ]),
-    bottomBorder(digitLabel(node, key, width, hasDigit), frame),
+    bottomBorder(digitLabel(node, key, width, hasDigit), frame, hasLanes),
   ]
 }
 
@@ -204,11 +206,11 @@ function topBorder(node: LiveNode, { border, edge, width, pad }: Frame, isSelect
 }
 
 /** The node's lane starts in the middle of the bottom, unless the label covers that place. */
-function bottomBorder(label: Line, { border, edge, width }: Frame): Line {
+function bottomBorder(label: Line, { border, edge, width }: Frame, hasLane: boolean): Line {
   const [, , bottomLeft, bottomRight, across = '', , tee] = border
   const rule = (length: number): string => across.repeat(Math.max(0, length))
   const lane = Math.floor(width / 2)
-  const afterCorner = `${rule(lane - 2)}${tee}${rule(width - lane - 2)}${bottomRight}`
+  const afterCorner = `${rule(lane - 2)}${hasLane ? tee : across}${rule(width - lane - 2)}${bottomRight}`
   return [
     ...toned(edge, `${bottomLeft}${across}`),
     ...label,
