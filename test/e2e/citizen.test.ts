@@ -70,7 +70,7 @@ test('a crashing screen restores the terminal, reports the error, and exits with
   const t = new Terminal({ columns: 80, rows: 24, run: [NODE, '--import', 'tsx', file] })
   terminal = t
   await t.sees('step 2 of 2')
-  t.type('g')
+  t.type(KEYS.home)
   expect(await t.ended()).toBe(70)
   expect(isGivenBack(t)).toBe(true)
   expect(t.written.slice(t.written.lastIndexOf('\u001b[?1049l'))).toContain(

@@ -37,7 +37,7 @@ export const PAGES = [
   { action: 'pageUp', keys: ['pgup'], aliases: ['b'] },
   { action: 'pageDown', keys: ['pgdn'], aliases: ['space', 'f'] },
 ] as const
-export const FIRST = { action: 'first', keys: ['home'], aliases: ['g'] } as const
+export const FIRST = { action: 'first', keys: ['home'] } as const
 export const LAST = { action: 'last', keys: ['end'], aliases: ['G'] } as const
 /** The bindings that `scrollActions` handles. */
 export const SCROLL = [UP, DOWN, ...PAGES, FIRST, LAST] as const

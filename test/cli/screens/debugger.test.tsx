@@ -29,7 +29,7 @@ test('the board still shows a violation after a recovery, but not before it happ
   expect(screen.text).toContain('✗ NonBlocking  rm1 voted on t1 and is in doubt: it cannot decide until a')
   await screen.type('1')
   expect(screen.text).toContain('✗ violated earlier: NonBlocking')
-  await screen.type('g')
+  await screen.type('<home>')
   expect(screen.text).toContain('properties hold in this state')
 })
 
@@ -42,7 +42,7 @@ describe('navigation', () => {
   test('opens at the last step and moves with letters and arrow keys', async () => {
     const screen = await open()
     expect(screen.text).toMatch(/step (\d+) of \1/)
-    await screen.type('g')
+    await screen.type('<home>')
     expect(screen.text).toContain('─── before the first step ─')
     await screen.type('l<right>')
     expect(screen.text).toContain('─── after step 2: tm receives “begin”')
@@ -52,7 +52,7 @@ describe('navigation', () => {
 
   test("a selected card shows its node's memory and disk, and Esc drops the selection", async () => {
     const screen = await open()
-    await screen.type('glll')
+    await screen.type('<home>lll')
     await downTo(screen, 'Moves of rm1')
     expect(screen.text).toMatch(/t1 prepared.*disk · .*Moves of rm1/s)
     await screen.type('<esc>')
@@ -84,7 +84,7 @@ describe('navigation', () => {
 
   test('jumps between faults, between the events of one node, and to the violation', async () => {
     const screen = await open()
-    await screen.type('g?/next fault<enter>')
+    await screen.type('<home>?/next fault<enter>')
     expect(screen.text).toContain('after step 4: tm crashes')
     await screen.type('?/next fault<enter>')
     expect(screen.text).toContain("“yes” from rm1 can't reach tm")
@@ -131,7 +131,7 @@ describe('filters', () => {
     expect(screen.lines[0]).toContain('faults only')
     expect(screen.text).toContain('· 3 steps')
     expect(screen.text).not.toContain('─begin─')
-    await screen.type('g<left>l')
+    await screen.type('<home><left>l')
     expect(screen.text).toContain('after step 4')
     await screen.type('F')
     expect(screen.text).toContain('─begin─')
@@ -164,7 +164,7 @@ describe('filters', () => {
 describe('branches', () => {
   test('acting on the selection branches, and O returns to the original', async () => {
     const screen = await open()
-    await screen.type('gllll<down>x')
+    await screen.type('<home>llll<down>x')
     expect(screen.text).toMatch(/branch 1, from step 4.*step 5 of 5.*tm restarts/s)
     await downTo(screen, 'Fire the “inquire t1” timer of rm1')
     await screen.type('<enter>')
@@ -190,7 +190,7 @@ describe('branches', () => {
   test('a branch can be saved as a replayable file, and its token can be copied', async () => {
     const course = fakeCourse()
     const screen = await open(undefined, played(), course)
-    await screen.type('gllll<down>x')
+    await screen.type('<home>llll<down>x')
     await screen.type('safter-restart<enter>')
     expect(screen.text).toContain('Saved: after-restart')
     const file = JSON.parse(course.stories.get('after-restart')!)

@@ -80,7 +80,7 @@ test('a tour narrates an earlier step, and plays on its picture instead of a car
   await screen.type('/hashed onto a ring<enter><enter>')
   await screen.sees(/The new node, n5, took over.*A ring of 5 nodes/s)
   expect(screen.text).not.toContain('Just now')
-  await screen.type('g')
+  await screen.type('<home>')
   await screen.sees(/Four nodes share 10,000 keys.*A ring of 4 nodes/s)
 })
 

@@ -14,7 +14,7 @@ test('V draws the trace up to the current step, and the debugger continues from 
   )
   await screen.type('V')
   expect(screen.text).toMatch(/▸ votes[\s\S]*ballot 0 p1 .*A chosen/)
-  await screen.type('gll')
+  await screen.type('<home>ll')
   expect(screen.text).toMatch(/ballot 0 p1 +○ +· +· +no quorum/)
   await screen.type('<tab><tab>')
   expect(screen.text).toMatch(/▸ state[\s\S]*promised .*~ ballot 0/)
