@@ -60,27 +60,12 @@ export async function showCourse(
   const place = options.at ?? lastItem(course)
   const path = chosenPath(course.progress.path, course.lessons)
   const homes = homeScreens(course, stack, setting.ascii)
-  const storage = new NotebookStorage(setting)
   stack.show(homes.map(place))
-  if (options.at === undefined && (await reopenNotebook(stack, course, storage)))
-    return show(stack, setting, storage)
   // Open the lesson or exercise before the first render, so that the course map doesn't flash on the screen.
   if (options.at === undefined && path.digest !== undefined) stack.show(await crashCourseScreen(course, path))
   else if (place !== null) await stack.open(place)
   else if (isUntouched(course.progress)) stack.show(homes.welcome())
-  return show(stack, setting, storage)
-}
-
-/** Returns false unless the learner was last in a notebook that still exists. */
-async function reopenNotebook(
-  stack: ScreenStack,
-  course: Course,
-  storage: NotebookStorage,
-): Promise<boolean> {
-  const name = course.progress.last?.notebook
-  if (name === undefined) return false
-  const { showShelved } = await import('./notebook/Notebooks.tsx')
-  return showShelved(stack, course, storage, name)
+  return show(stack, setting)
 }
 
 function isUntouched({ lessons, exercises, incidents }: Progress): boolean {

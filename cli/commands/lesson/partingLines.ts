@@ -19,8 +19,7 @@ export function partingLines(course: OpenedCourse, workspace: string): Line[] {
   const saved = plain(
     t('Your progress and answers are saved in {folder}', { folder: displayPath(workspace) }),
   )
-  // A notebook has already said how to come back to it.
-  const next = course.progress.last?.notebook === undefined ? nextStep(course) : undefined
+  const next = nextStep(course)
   if (next === undefined) return [saved]
   return [saved, plain(t('Next: {name}', { name: next.name })), toned('strong', `  ${next.command}`)]
 }

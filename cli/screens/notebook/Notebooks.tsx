@@ -76,18 +76,6 @@ export function showNotebook(
   notebook.onNewCode = () => navigation.backTo(depth)
 }
 
-/** Shows the notebook of the workspace that has this file name. Returns false if there is none. */
-export function showShelved(
-  navigation: Navigation,
-  course: Course,
-  storage: NotebookStorage,
-  name: string,
-): boolean {
-  const found = listNotebooks(storage.workspace).find(({ path }) => basename(path) === name)
-  if (found !== undefined) showNotebook(navigation, course, storage, found.path)
-  return found !== undefined
-}
-
 function entriesOn(
   storage: NotebookStorage,
   course: Course,

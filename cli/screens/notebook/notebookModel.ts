@@ -1,7 +1,6 @@
 /** The state of an open notebook, whose text is the learner's own file. */
 
 import { existsSync } from 'node:fs'
-import { basename, dirname } from 'node:path'
 import { catchError, ignoreError } from '../../../src/core/base/errors.ts'
 import type { FigureRun } from '../../../src/core/base/figure.ts'
 import { t } from '../../../src/core/base/language.ts'
@@ -9,7 +8,6 @@ import { type Line, toned } from '../../../src/core/base/view.ts'
 import type { LoadProblem } from '../../../src/host/protocolLoader/loadedProtocols.ts'
 import { changeMarkdown, NotebookProblem } from '../../../src/learner/workspace/notebooks/markdownFile.ts'
 import { cellHash } from '../../../src/learner/workspace/notebooks/outputCache.ts'
-import { shelfOf } from '../../../src/learner/workspace/notebooks/shelf.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
 import { type Cell, cellsOf, isNamed, isRun, type RunCell } from '../../../src/lessons/format/lesson.ts'
 import {
@@ -89,21 +87,10 @@ export class NotebookModel extends DocumentModel {
   /** Draws the cells that the learner has already run at a prompt. */
   override enter(): void {
     super.enter()
-    this.#recordVisit()
     const { prompted } = this.book.saved
     if (!Array.isArray(prompted) || this.isBusy()) return
     this.book.file.change((saved) => ({ ...saved, prompted: undefined }))
     this.runCells(this.waiting.filter((cell) => prompted.includes(cellHash(this.text, cell))))
-  }
-
-  /** Progress is handed in and imported, so it names no file outside the workspace. */
-  #recordVisit(): void {
-    const [first] = this.course.lessons
-    if (first === undefined || dirname(this.path) !== shelfOf(this.storage.workspace)) return
-    this.course.record((progress) => {
-      const last = progress.last ?? { kind: 'lesson', id: first.id }
-      return { ...progress, last: { ...last, notebook: basename(this.path) } }
-    })
   }
 
   /** The book only ever gets what `parseNotebook` has returned. */

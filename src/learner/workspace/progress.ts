@@ -77,8 +77,6 @@ export interface LastPlace {
   readonly id: string
   /** The id of an incident that the learner has gone on to. */
   readonly incident?: string | undefined
-  /** The file name of a notebook in the workspace that the learner has gone on to. */
-  readonly notebook?: string | undefined
 }
 
 export interface Progress {
@@ -231,7 +229,6 @@ const LAST = v.looseObject({
   kind: v.picklist(['lesson', 'exercise']),
   id: v.string(),
   incident: v.optional(v.string()),
-  notebook: v.optional(v.string()),
 })
 
 const PROGRESS: v.GenericSchema<unknown, Progress> = v.looseObject({

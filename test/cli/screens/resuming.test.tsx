@@ -1,14 +1,14 @@
 /** Tests that the course leads back to where the learner was, and on to a lesson's incident. */
 // @module-tag full
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { basename, join } from 'node:path'
+import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { partingLines } from '../../../cli/commands/lesson/partingLines.ts'
 import { NotebookStorage } from '../../../cli/course/notebookStorage.ts'
 import { lastItem } from '../../../cli/lines/map/mapProgress.ts'
 import { CourseMap } from '../../../cli/screens/CourseMap.tsx'
-import { showNotebook, showShelved } from '../../../cli/screens/notebook/Notebooks.tsx'
+import { showNotebook } from '../../../cli/screens/notebook/Notebooks.tsx'
 import { placesOf } from '../../../cli/screens/places.ts'
 import { lineText } from '../../../src/core/base/view.ts'
 import { createNotebook } from '../../../src/learner/workspace/notebooks/shelf.ts'
@@ -70,21 +70,18 @@ test('without the incident, as in an earlier release, the course resumes in its 
   expect(lastItem({ ...fakeCourse(), progress })).toEqual({ kind: 'lesson', id: 'two-phase-commit' })
 })
 
-test('the course resumes in a notebook only if the workspace has it', async () => {
+test('a notebook never takes the place of the lesson, even if an earlier release recorded one', async () => {
   const workspace = mkdtempSync(join(tmpdir(), 'splitbrain-'))
   onTestFinished(() => rmSync(workspace, { recursive: true }))
   const [course, storage] = [newCourse(), new NotebookStorage({ workspace })]
   const screen = await onMap(course, storage)
-  const outside = join(workspace, 'outside.md')
-  writeFileSync(outside, '# Elsewhere\n')
-  showNotebook(screen.stack, course, storage, outside)
-  await screen.sees('Elsewhere')
-  expect(showShelved(screen.stack, course, storage, '../outside.md')).toBe(false)
-
-  const name = basename(createNotebook(workspace, 'My quorums'))
+  showNotebook(screen.stack, course, storage, createNotebook(workspace, 'My quorums'))
+  await screen.sees('My quorums')
   expect(course.progress.last).toBeNull()
-  expect(showShelved(screen.stack, course, storage, name)).toBe(true)
-  await expect.poll(() => course.progress.last?.notebook).toBe(name)
+
+  const last = { kind: 'lesson', id: 'recovery', notebook: 'my-quorums.md' } as const
+  const { progress, state } = readStoredProgress(progressText({ ...course.progress, last }))
+  expect([state, lastItem({ ...course, progress })]).toEqual(['whole', { kind: 'lesson', id: 'recovery' }])
 })
 
 test('the map selects a lesson that was opened from the search', async () => {

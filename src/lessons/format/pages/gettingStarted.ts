@@ -98,7 +98,7 @@ const takeLesson = (id: string): readonly string[] => [
   `## ${t('Take a lesson')}`,
   commands(`npx splitbrain learn ${id}`),
   t(
-    'The lesson runs its cells and asks its questions one at a time, and the last line of the screen says what you can\ndo next. Your progress is saved as you go. `npx splitbrain` on its own opens the course map.',
+    'The lesson runs its cells and asks its questions one at a time, and the last line of the screen says what you can\ndo next. Your progress is saved as you go. `npx splitbrain` on its own returns to where you stopped.',
   ),
 ]
 
