@@ -5,7 +5,7 @@ import { toned } from '../../src/core/base/view.ts'
 import { glossaryOf } from '../../src/lessons/format/glossary.ts'
 import { Reading } from '../components/Reading.tsx'
 import type { Course } from '../course/course.ts'
-import { glossaryLines, termsWith } from '../lines/map/glossary.ts'
+import { glossaryLines, inReadersLanguage, termsWith } from '../lines/map/glossary.ts'
 
 interface GlossaryProps {
   readonly course: Course
@@ -20,9 +20,11 @@ export function Glossary({ course, word: first, onScreen }: GlossaryProps) {
     (width: number, word: string) => {
       const terms = termsWith(glossaryOf(course.lessons), word)
       const seen = [...new Set(onScreen)].flatMap((name) => terms.filter(({ term }) => term === name))
-      const all = glossaryLines(terms, course.lessons, width)
+      const lessons = course.lessons.map(({ id, number, title }) => ({ id, number, name: title }))
+      const linesOf = (some: typeof terms) => glossaryLines(some.map(inReadersLanguage), lessons, width)
+      const all = linesOf(terms)
       if (word !== '' || seen.length === 0) return all
-      const top = [toned('accent', t('Terms on this screen')), ...glossaryLines(seen, course.lessons, width)]
+      const top = [toned('accent', t('Terms on this screen')), ...linesOf(seen)]
       return [...top, toned('accent', t('All terms')), ...all]
     },
     [course, onScreen],

@@ -1,6 +1,6 @@
 /** Renders glossary entries, each with its definition and the lessons that cover it. */
 
-import { t } from '../../../src/core/base/language.ts'
+import { currentLanguage, t } from '../../../src/core/base/language.ts'
 import { type Line, plain, toned } from '../../../src/core/base/view.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
@@ -8,13 +8,23 @@ import type { Term } from '../../../src/lessons/format/glossary.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
 import { chineseName, keyOf } from '../../../src/lessons/format/termLabel.ts'
 
+/** A lesson is called by its `name`, or else by its id. */
+type NamedLesson = Pick<Lesson, 'id' | 'number'> & { readonly name?: string }
+
 export function glossaryLines(
   terms: readonly Term[],
-  lessons: readonly Pick<Lesson, 'id' | 'number'>[],
+  lessons: readonly NamedLesson[],
   width: number,
 ): Line[] {
   if (terms.length === 0) return [plain(t('No term in the glossary matches.'))]
   return terms.flatMap((term) => [...termLines(term, lessons, width), plain('')])
+}
+
+/** Keeps only a term's names in the reader's language. */
+export function inReadersLanguage(entry: Term): Term {
+  const isChinese = currentLanguage() === 'zh-CN'
+  const aliases = (entry.aliases ?? []).filter((alias) => /\p{sc=Han}/u.test(alias) === isChinese)
+  return { ...entry, term: chineseName(entry) ?? entry.term, chinese: '', aliases }
 }
 
 /** Returns the terms that have `word` as a name or alias, ignoring case, spaces and punctuation. */
@@ -44,12 +54,12 @@ function separateWords(name: string): string {
     .trim()
 }
 
-function termLines(entry: Term, lessons: readonly Pick<Lesson, 'id' | 'number'>[], width: number): Line[] {
+function termLines(entry: Term, lessons: readonly NamedLesson[], width: number): Line[] {
   const { term, chinese, aliases = [], says, lessons: ids } = entry
   const [name, other] = chineseName(entry) === null ? [term, chinese] : [chinese, term]
   const places = ids.map((id) => {
     const lesson = lessons.find((one) => one.id === id)
-    return lesson === undefined ? id : `${lessonNumber(lesson)} ${id}`
+    return lesson === undefined ? id : `${lessonNumber(lesson)} ${lesson.name ?? id}`
   })
   const margin = { first: plain('  '), rest: plain('  ') }
   return [

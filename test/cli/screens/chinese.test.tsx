@@ -1,5 +1,5 @@
 /** Tests that the main screens fit 80 columns in Chinese. */
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { setLanguage } from '../../../cli/course/chooseLanguage.ts'
 import { readLessons } from '../../../cli/course/readLessons.ts'
 import { matchesIn } from '../../../cli/lines/lesson/searching.ts'
@@ -54,4 +54,14 @@ test('the lessons that a frame shows follow a change of language', async () => {
   await setLanguage('en')
   expect(currentLessons()[0]!.title).not.toMatch(/\p{sc=Han}/u)
   await setLanguage('zh-CN')
+})
+
+test("the glossary has only the reader's language", { tags: 'full' }, async () => {
+  const open = () => Mounted.open(<Glossary course={fakeCourse(readLessons().lessons, [])} word="failover" />)
+  expect((await open()).lines.slice(2, 8).join('\n')).toMatch(/^ 故障转移\n(?!.*fail)/s)
+  await setLanguage('en')
+  onTestFinished(() => setLanguage('zh-CN'))
+  const { text } = await open()
+  expect(text).toContain('also: fail over')
+  expect(text).not.toMatch(/\p{sc=Han}/u)
 })
