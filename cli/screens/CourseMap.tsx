@@ -1,13 +1,13 @@
 /** The course map screen, which lists all lessons and exercises with the learner's progress. */
 
 import { type ReactElement, use, useMemo, useState } from 'react'
-import { phrase, t } from '../../src/core/base/language.ts'
+import { t } from '../../src/core/base/language.ts'
 import { type Line, plain, toned } from '../../src/core/base/view.ts'
-import { justify, wrapSpans } from '../../src/core/draw/wrap.ts'
+import { cutLine, indentBy, padLine, wrapSpans } from '../../src/core/draw/wrap.ts'
 import type { Progress } from '../../src/learner/workspace/progress.ts'
 import { currentCourse } from '../../src/lessons/format/currentCourse.ts'
 import { runsOfUnits } from '../../src/lessons/format/lesson.ts'
-import { Frame } from '../components/Frame.tsx'
+import { Frame, Lines } from '../components/Frame.tsx'
 import { Panes } from '../components/Panes.tsx'
 import type { Course } from '../course/course.ts'
 import { useIsFront } from '../hooks/front.ts'
@@ -21,7 +21,7 @@ import { useTop } from '../hooks/scroll.ts'
 import { assignmentRows } from '../lines/exercise/assignmentLines.ts'
 import { itemDetail, previewTitle } from '../lines/map/itemDetail.ts'
 import { mapColumns } from '../lines/map/mapColumns.ts'
-import { isSameItem, type MapItem, mapItems } from '../lines/map/mapItems.ts'
+import { isSameItem, listedItems, type MapItem, mapItems } from '../lines/map/mapItems.ts'
 import { openLabel } from '../lines/map/mapLines.ts'
 import { isDone, itemAfter, nextItem } from '../lines/map/mapProgress.ts'
 import { duration, minutesOf } from '../lines/map/pathLines.ts'
@@ -40,17 +40,24 @@ interface CourseMapProps {
   readonly language?: LanguageSwitch | undefined
 }
 
-/** The width from which the list has a preview beside it, and the limits of the preview's width. */
-const TWO_PANES = 76
-const PREVIEW = { min: 32, max: 52 }
+/** The width from which the list has a preview beside it, and the limit of the preview's width. */
+const TWO_PANES = 112
+const MAX_PREVIEW = 52
+const TOOL_TITLE_WIDTH = 16
 
-/** The index of the row above the first lesson. */
-const NOTEBOOKS_ROW = -1
+/** A row below the last unit. */
+interface Tool {
+  readonly title: string
+  readonly about: string
+  open(): void
+}
 
 export function CourseMap({ course, start, language }: CourseMapProps) {
   const progress = useProgress(course)
   const { show, visit, browse, load, leave } = useNavigation()
-  const [notice, notify] = useNotice(course.problems[0] ?? course.saveWarning ?? language?.notice)
+  const [notice, notify] = useNotice(
+    course.problems[0] ?? course.saveWarning ?? language?.notice ?? emptyNotice(course),
+  )
   const review = useReview(course, notify)
   const storage = useNotebookStorage()
   const showOnceLoaded = useShowOnceLoaded()
@@ -58,17 +65,22 @@ export function CourseMap({ course, start, language }: CourseMapProps) {
   // The map lies under the first screen, whose first frame shouldn't wait for it.
   const hasBeenInFront = useHasBeenInFront()
   const items = useMemo(() => mapItems({ ...course, progress }), [course, progress])
-  const { at, markAt } = useMarkedItem(items, start, progress.path)
-  const marked = items[at]
+  const listed = useMemo(() => listedItems(items, start), [items, start])
 
   const openPrompt = (): void =>
     load(
       import('./repl/sessionScreen.tsx').then(({ sessionScreen }) => sessionScreen(course, storage, notify)),
     )
   const openNotebooks = (): void => browse(notebooksScreen(course))
+  const tools: Tool[] = [
+    { title: t('Flashcards'), about: review.hint, open: review.open },
+    { title: t('Notebooks'), about: t('Your own notes and experiments'), open: openNotebooks },
+    { title: t('Prompt'), about: t('Type commands to any protocol'), open: openPrompt },
+  ].filter(({ about }) => about !== '')
+  const { at, markAt } = useMarkedItem(listed, tools.length, start, progress.path)
+  const marked = listed[at]
   const open = (): void => {
-    if (at === NOTEBOOKS_ROW) return openNotebooks()
-    if (marked === undefined) return notify(t('This course has no lessons yet.'))
+    if (marked === undefined) return tools[at - listed.length]?.open()
     markAt(at)
     visit(marked)
   }
@@ -78,12 +90,12 @@ export function CourseMap({ course, start, language }: CourseMapProps) {
       open,
       up: () => markAt(at - 1),
       down: () => markAt(at + 1),
-      unit: () => markAt(unitStart(items, at, 1)),
-      unitBefore: () => markAt(unitStart(items, at, -1)),
+      unit: () => markAt(unitStart(listed, at, 1)),
+      unitBefore: () => markAt(unitStart(listed, at, -1)),
       pageUp: () => markAt(Math.max(0, at - 10)),
       pageDown: () => markAt(at + 10),
       first: () => markAt(0),
-      last: () => markAt(items.length - 1),
+      last: () => markAt(listed.length - 1),
       find: () => showSearch(course, { browse }),
       incidents: () => showSearch(course, { browse }, t('Incident')),
       path: () => show(<ChoosePath course={course} target={marked?.lesson} />),
@@ -105,26 +117,33 @@ export function CourseMap({ course, start, language }: CourseMapProps) {
     },
   )
 
+  const languageKey = language === undefined ? '' : `L: ${language.label}`
   return (
     <Frame
       where={[t(currentCourse().title)]}
       status={courseStatus(items, width)}
       keys={relabelBindings('map', { open: marked === undefined ? 'open' : openLabel(marked, width) })}
       notice={notice}
-      hasPanes
+      below={[review.hint, languageKey].filter(Boolean).join(' · ')}
+      hasPanes={width >= TWO_PANES}
     >
       {hasBeenInFront && (
         <MapPanes
           all={items}
-          marked={marked}
-          isOnNotebooks={at === NOTEBOOKS_ROW}
+          listed={listed}
+          tools={tools}
+          at={at}
           progress={progress}
           note={review.hint}
-          keys={language === undefined ? '' : `L: ${language.label}`}
+          keys={languageKey}
         />
       )}
     </Frame>
   )
+}
+
+function emptyNotice({ lessons }: Course): string | null {
+  return lessons.length === 0 ? t('This course has no lessons yet.') : null
 }
 
 function useHasBeenInFront(): boolean {
@@ -134,32 +153,36 @@ function useHasBeenInFront(): boolean {
   return hasBeenInFront
 }
 
-/** Tracks the index of the selected item, which follows the learner. Choosing another path selects its next item. */
+/**
+ * Tracks the index of the selected row, which follows the learner. The `toolCount` rows of the tools come after
+ * the items. Choosing another path selects its next item.
+ */
 function useMarkedItem(
   items: readonly MapItem[],
+  toolCount: number,
   start: Place | null,
   path: Progress['path'],
 ): { readonly at: number; markAt(index: number): void } {
   const [chosen, choose] = useState(() => items.find((item) => isSameItem(item, start)) ?? nextItem(items))
-  const [isOnNotebooks, setOnNotebooks] = useState(false)
+  const [tool, setTool] = useState<number | null>(null)
   const [previousPath, setPreviousPath] = useState(path)
   if (previousPath !== path) {
     setPreviousPath(path)
-    setOnNotebooks(false)
+    setTool(null)
     choose(nextItem(items))
   }
   const left = useNavigation().lastLeft()
   const [before, setBefore] = useState({ left, items })
   if (before.left !== left) {
     setBefore({ left, items })
-    setOnNotebooks(false)
+    setTool(null)
     // The item as it was before the visit tells `markedAt` whether the visit has completed it.
     choose(before.items.find((item) => isSameItem(item, left)) ?? chosen)
   }
   return {
-    at: isOnNotebooks ? NOTEBOOKS_ROW : markedAt(items, chosen),
+    at: tool === null ? markedAt(items, chosen) : items.length + Math.min(tool, toolCount - 1),
     markAt(index) {
-      setOnNotebooks(index <= NOTEBOOKS_ROW)
+      setTool(index < items.length ? null : index - items.length)
       choose(items[Math.max(0, Math.min(items.length - 1, index))])
     },
   }
@@ -192,9 +215,11 @@ async function notebooksScreen(course: Course): Promise<ReactElement> {
 }
 
 interface MapPanesProps {
-  readonly isOnNotebooks: boolean
   readonly all: readonly MapItem[]
-  readonly marked: MapItem | undefined
+  readonly listed: readonly MapItem[]
+  readonly tools: readonly Tool[]
+  /** The index of the marked row, among the listed items and then the tools. */
+  readonly at: number
   readonly progress: Progress
   /** The label in the list's bottom border. */
   readonly note: string
@@ -202,66 +227,47 @@ interface MapPanesProps {
   readonly keys: string
 }
 
-function MapPanes({ all, marked, isOnNotebooks, progress, note, keys }: MapPanesProps) {
-  const { width, paneHeight: height } = useRoom()
-  const previewWidth =
-    width < TWO_PANES ? 0 : Math.max(PREVIEW.min, Math.min(PREVIEW.max, Math.floor(width * 0.3)))
-  const listWidth = width - previewWidth
-  const listHeight = height - 3
-  const layout = mapColumns(all, marked, listWidth - 2, listHeight)
-  const top = useTop(Math.max(0, layout.marked.row), layout.columns[layout.marked.column]!.length, listHeight)
-  const rows = layout.columns.reduce(
-    (left: readonly Line[], column, i) =>
-      beside(left, i * layout.columnWidth, column.slice(i === layout.marked.column ? top : 0)),
+function MapPanes({ all, listed, tools, at, progress, note, keys }: MapPanesProps) {
+  const { width, height, paneHeight } = useRoom()
+  const hasPreview = width >= TWO_PANES
+  const previewWidth = Math.min(MAX_PREVIEW, Math.floor(width * 0.3))
+  const textWidth = hasPreview ? previewWidth - 4 : width - 2
+  const due = assignmentRows(currentCourse().assignments ?? [], progress, textWidth)
+  const listWidth = hasPreview ? width - previewWidth - 2 : width
+  const listHeight = hasPreview ? paneHeight - 2 : Math.max(1, height - due.length)
+
+  const [marked, tool] = [listed[at], tools[at - listed.length]]
+  const layout = mapColumns(listed, marked, listWidth, listHeight - tools.length - 1, hasPreview)
+  const units = layout.columns.reduce(
+    (left: readonly Line[], column, i) => beside(left, i * layout.columnWidth, column),
     [],
   )
-  const list = pane([notebooksRow(isOnNotebooks, listWidth - 2), ...rows], {
-    title: t('Everything'),
-    note,
-    width: listWidth,
-    height,
-    tone: 'you',
-    padding: 0,
+  const rows = [...units, [], ...tools.map((one) => toolRow(one, one === tool, listWidth))]
+  const row = tool === undefined ? layout.markedRow : units.length + 1 + tools.indexOf(tool)
+  // The row below the marked one may describe it, so it stays in view too.
+  const top = useTop(Math.max(0, row), rows.length - 1, listHeight - 1)
+  const shown = rows.slice(top, top + listHeight)
+  if (!hasPreview) return <Lines lines={[...indentBy(1, due), ...shown]} />
+
+  const frame = { title: t('Everything'), note, width: listWidth + 2, height: paneHeight }
+  const list = pane(shown, { ...frame, tone: 'you', padding: 0 })
+  const room = Math.max(0, paneHeight - 2 - (due.length > 0 ? due.length + 1 : 0))
+  const detail = marked
+    ? itemDetail(marked, all, textWidth, room)
+    : wrapSpans(plain(tool?.about ?? ''), textWidth)
+  const preview = pane([...Array.from({ length: room + 1 }, (_, i) => detail[i] ?? []), ...due], {
+    title: marked ? previewTitle(marked) : (tool?.title ?? ''),
+    note: keys,
+    width: previewWidth,
+    height: paneHeight,
   })
-  const preview = previewWidth === 0 ? [] : previewPane(marked, all, progress, keys, previewWidth, height)
   return <Panes left={list} right={preview} />
 }
 
-function notebooksRow(isMarked: boolean, width: number): Line {
-  const row = justify(
-    plain(` ${isMarked ? '▸' : '#'} ${t('Notebooks')}`),
-    toned('dim', t('n opens them   : prompt')),
-    width - 1,
-  )
+function toolRow({ title, about }: Tool, isMarked: boolean, width: number): Line {
+  const name = padLine(plain(` ${isMarked ? '▸' : ' '} ${title}`), TOOL_TITLE_WIDTH)
+  const row = cutLine([...name, ...toned('dim', about)], width)
   return isMarked ? markSelected(row, width) : row
-}
-
-const ABOUT_NOTEBOOKS = phrase(
-  'Keep your own notes and experiments, and publish them as web pages. Your notes in lessons and your sessions at the prompt are here too.',
-)
-
-/** Previews the marked item, above the assignments that are due. */
-function previewPane(
-  marked: MapItem | undefined,
-  all: readonly MapItem[],
-  progress: Progress,
-  note: string,
-  width: number,
-  height: number,
-): Line[] {
-  const due = assignmentRows(currentCourse().assignments ?? [], progress, width - 4)
-  const room = Math.max(0, height - 2 - (due.length > 0 ? due.length + 1 : 0))
-  const detail =
-    marked === undefined
-      ? wrapSpans(plain(t(ABOUT_NOTEBOOKS)), width - 4)
-      : itemDetail(marked, all, width - 4, room)
-  const lines = [...Array.from({ length: room + 1 }, (_, i) => detail[i] ?? []), ...due]
-  return pane(lines, {
-    title: marked === undefined ? t('Notebooks') : previewTitle(marked),
-    note,
-    width,
-    height,
-  })
 }
 
 /**
@@ -304,6 +310,7 @@ function courseStatus(all: readonly MapItem[], width: number): string {
   const time = minutes === 0 ? t('all read') : t('{time} left', { time: duration(minutes) })
   if (lessons.length > 0 && lessons.every(({ isOnPath }) => isOnPath))
     return t('your path: {lessons} lessons · {time} without exercises', { lessons: done(lessons), time })
+  if (!exercises.some(isDone)) return t('{lessons} lessons · {time}', { lessons: done(lessons), time })
   return t('{lessons} lessons · {exercises} exercises · {time}', {
     lessons: done(lessons),
     exercises: done(exercises),

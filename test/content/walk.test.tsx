@@ -102,9 +102,7 @@ describe('from the first lesson to the last', { tags: 'full' }, () => {
   const all = mapItems(course)
 
   test('at first nothing is done', async () => {
-    expect(await mapStatus(course)).toMatch(
-      `0 of ${lessons.length} lessons · 0 of ${exercises.length} exercises`,
-    )
+    expect(await mapStatus(course)).toMatch(`0 of ${lessons.length} lessons · `)
     expect(resumeCommand(course.progress)).toMatch(commandFor(all[0]!))
   })
 

@@ -1,34 +1,41 @@
 /** Arranges the units of the course map in columns, and opens as many of them as there is room for. */
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { type Line, lineText, plain, toned } from '../../../src/core/base/view.ts'
 import { meter } from '../../../src/core/draw/live/paintTiles.ts'
-import { cutLine, justify, lineWidth } from '../../../src/core/draw/wrap.ts'
+import { cutLine, justify, lineWidth, padLine, textWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { runsOfUnits } from '../../../src/lessons/format/lesson.ts'
 import { markSelected } from '../panes.ts'
+import { openingOf } from './itemDetail.ts'
 import { type MapItem, questionOf, type Unit } from './mapItems.ts'
-import { itemLine } from './mapLines.ts'
+import { itemLine, titleOf } from './mapLines.ts'
 import { isDone } from './mapProgress.ts'
 
 export interface MapColumns {
   readonly columns: readonly (readonly Line[])[]
   readonly columnWidth: number
-  /** The position of the marked item. */
-  readonly marked: { readonly column: number; readonly row: number }
+  /** The marked item's row in its column, or -1. */
+  readonly markedRow: number
 }
 
 const MIN_COLUMN = 50
+/** The widest name with which the texts beside the other units' names are aligned. */
+const MAX_NAME = 24
+/** The indentation of a lesson's title. */
+const TITLE_COLUMN = 8
 
 /** The levels of detail for units without the marked item. The first that fits is used. */
 const DETAILS = ['everything', 'lessons', 'nothing'] as const
 type Detail = (typeof DETAILS)[number]
 
+/** Without a preview beside the list, the marked item's first sentence goes under it. */
 export function mapColumns(
   items: readonly MapItem[],
   marked: MapItem | undefined,
   width: number,
   height: number,
+  hasPreview: boolean,
 ): MapColumns {
   const units = runsOfUnits(items)
-  const most = Math.max(1, Math.floor(width / MIN_COLUMN))
+  const most = hasPreview ? Math.max(1, Math.floor(width / MIN_COLUMN)) : 1
   const plans = DETAILS.flatMap((detail) =>
     Array.from({ length: most }, (_, i) => ({ detail, groups: balanceColumns(units, detail, i + 1) })),
   )
@@ -36,29 +43,26 @@ export function mapColumns(
   const { detail, groups } =
     plans.find((plan) => plan.groups.every((group) => tallest(group, plan.detail) <= height)) ?? plans.at(-1)!
   const columnWidth = Math.floor(width / groups.length)
+  const nameWidth = Math.min(MAX_NAME, Math.max(...units.map(({ name }) => textWidth(name))))
   const columns = groups.map((group) =>
     group.flatMap((unit, i): { readonly line: Line; readonly item?: MapItem }[] => {
       const isOpen = marked !== undefined && unit.items.includes(marked)
-      const rows = (isOpen ? unit.items : shownItems(unit, detail)).map((item) => {
+      const rows = (isOpen ? unit.items : shownItems(unit, detail)).flatMap((item) => {
         const line = [...plain(' '), ...itemLine(item, item === marked, columnWidth - 2)]
-        return { line: item === marked ? markSelected(line, columnWidth) : line, item }
+        if (item !== marked) return [{ line, item }]
+        const teaser = hasPreview ? [] : [{ line: teaserLine(item, columnWidth - 1) }]
+        return [{ line: markSelected(line, columnWidth), item }, ...teaser]
       })
-      const gap = i > 0 && detail !== 'nothing' ? [{ line: [] }] : []
-      const question = isOpen ? questionOf(unit.items) : null
-      const asked =
-        question === null ? [] : [{ line: cutLine(toned('accent', `   ${question}`), columnWidth - 1) }]
-      return [...gap, { line: unitLine(unit, detail, isOpen, columnWidth - 1) }, ...asked, ...rows]
+      const hasGap = (isOpen || detail !== 'nothing') && i < group.length - 1
+      const heading = unitLine(unit, { detail, isOpen, nameWidth }, columnWidth - 1)
+      return [{ line: heading }, ...rows, ...(hasGap ? [{ line: [] }] : [])]
     }),
   )
   const rows = columns.map((column) => column.findIndex(({ item }) => item !== undefined && item === marked))
-  const column = Math.max(
-    0,
-    rows.findIndex((row) => row >= 0),
-  )
   return {
     columns: columns.map((one) => one.map(({ line }) => line)),
     columnWidth,
-    marked: { column, row: rows[column] ?? 0 },
+    markedRow: Math.max(...rows),
   }
 }
 
@@ -90,13 +94,40 @@ function balanceColumns(units: readonly Unit[], detail: Detail, count: number): 
   return groups.size === 0 ? [[]] : [...groups.values()]
 }
 
-/** Renders a unit's name, and how many of its lessons are done. */
-function unitLine({ name, items }: Unit, detail: Detail, isOpen: boolean, width: number): Line {
+function teaserLine(item: MapItem, width: number): Line {
+  return cutLine(toned('dim', ' '.repeat(TITLE_COLUMN) + (openingOf(item)[0] ?? '')), width)
+}
+
+interface UnitLook {
+  readonly detail: Detail
+  readonly isOpen: boolean
+  readonly nameWidth: number
+}
+
+/** Renders a unit's name, its question or the titles that it hides, and once it is begun, how much is done. */
+function unitLine({ name, items }: Unit, { detail, isOpen, nameWidth }: UnitLook, width: number): Line {
   const lessons = items.filter(({ kind }) => kind === 'lesson')
   const counted = lessons.length > 0 ? lessons : items
   const done = counted.filter(isDone).length
-  const progress = [...meter(done / counted.length, 8, 'good'), ...toned('dim', ` ${done}/${counted.length}`)]
+  const progress = items.some((item) => item.progress !== null)
+    ? [...meter(done / counted.length, 8, 'good'), ...toned('dim', ` ${done}/${counted.length}`)]
+    : []
+  const isClosed = !isOpen && detail === 'nothing'
   const sign = detail !== 'nothing' ? ' ' : isOpen ? ' ▾ ' : ' › '
-  const title = [...toned('dim', sign), ...toned(isOpen || detail !== 'nothing' ? 'strong' : 'plain', name)]
-  return justify(cutLine(title, width - lineWidth(progress) - 1), progress, width)
+  const title = [...toned('dim', sign), ...toned(isClosed ? 'plain' : 'strong', `${name}  `)]
+  const padded = padLine(title, Math.max(lineWidth(title), sign.length + nameWidth + 2))
+  const room = width - lineWidth(progress) - 1
+  const question = isOpen ? (questionOf(items) ?? '') : ''
+  const aside = isClosed
+    ? toned('dim', listTitles(lessons.map(titleOf), room - lineWidth(padded)))
+    : toned('accent', lineWidth(padded) + textWidth(question) <= room ? question : '')
+  return justify(cutLine(lineWidth(aside) === 0 ? title : [...padded, ...aside], room), progress, width)
+}
+
+/** Joins the titles, up to the last word that fits. */
+function listTitles(titles: readonly string[], width: number): string {
+  const all = titles.join(' · ')
+  if (textWidth(all) <= width) return all
+  const [start = []] = wrapSpans(plain(all), Math.max(2, width - 2))
+  return `${lineText(start).replace(/ ·$/, '')} …`
 }

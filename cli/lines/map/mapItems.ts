@@ -158,6 +158,16 @@ function exercisesWithoutLesson({ lessons, exercises, stages = [], progress }: M
   return [...unplaced, ...(showsProject ? stages : [])].sort((a, b) => (a.stage ?? 0) - (b.stage ?? 0))
 }
 
+/** A newcomer sees only the lessons, without their exercises and incidents, unless there is homework. */
+export function listedItems(
+  items: readonly MapItem[],
+  start: Pick<MapItem, 'kind'> | null,
+): readonly MapItem[] {
+  const hasBegun = items.some(({ progress }) => progress !== null) || (start?.kind ?? 'lesson') !== 'lesson'
+  if (hasBegun || (currentCourse().assignments ?? []).length > 0) return items
+  return items.filter((item) => item.kind === 'lesson' || item.lesson === undefined || item.isOnPath)
+}
+
 export function isSameItem(a: Pick<MapItem, 'kind' | 'id'>, b: Pick<MapItem, 'kind' | 'id'> | null): boolean {
   return a.kind === b?.kind && a.id === b.id
 }

@@ -1,13 +1,13 @@
 /** A hook that connects the course map to review, without loading any of it before the first frame. */
 import { use, useEffect, useState } from 'react'
-import { t, tn } from '../../../src/core/base/language.ts'
+import { tn } from '../../../src/core/base/language.ts'
 import type { Course } from '../../course/course.ts'
 import { useIsFront } from '../../hooks/front.ts'
 import { FrontContext, useNavigation } from '../../hooks/navigation.ts'
 import type { Notify } from '../../hooks/notice.ts'
 
 interface MapReview {
-  /** The label for the bottom border of the map. */
+  /** The number of flashcards that are due, in words. Empty if there is none. */
   readonly hint: string
   open(): void
 }
@@ -40,9 +40,6 @@ export function useReview(course: Course, notify: Notify): MapReview {
     const session = await startReview(course, 'due')
     if (isFront()) show(<Review first={session} />)
   }
-  const hint =
-    due === 0
-      ? t('?: paths, review, gallery')
-      : tn(due, '{n} flashcard due: press ? to review', '{n} flashcards due: press ? to review')
+  const hint = due === 0 ? '' : tn(due, '{n} flashcard to review', '{n} flashcards to review')
   return { hint, open: () => void open() }
 }

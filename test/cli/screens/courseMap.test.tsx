@@ -27,9 +27,9 @@ describe('the course map', () => {
     const course = fakeCourse(LESSONS)
     course.record((progress) => withLesson(progress, 'first', { finished: true }))
     const map = await Mounted.open(<CourseMap course={course} start={null} />)
-    expect(map.text).toMatch(/1 of 3 lessons · 0 of 1 exercises · 45 min left/)
-    expect(map.text).toMatch(/│ Tools +━━━━──── 1\/2 /)
-    expect(map.text).toMatch(/│ Atomic commit +─{8} 0\/1 /)
+    expect(map.text).toMatch(/1 of 3 lessons · 45 min left/)
+    expect(map.text).toMatch(/ Tools .*━━━━──── 1\/2/)
+    expect(map.text).toMatch(/^ Atomic commit *$/m)
     expect(map.text).toMatch(/▸ ○ 02 Order +20 min/)
     expect(map.text).toContain('[Enter] begin 02 Order')
     expect(map.text).toContain('A bank loses one')
@@ -49,20 +49,24 @@ describe('the course map', () => {
   })
 
   test('arrow keys move between items and between units', { tags: 'full' }, async () => {
-    const map = await Mounted.open(<CourseMap course={fakeCourse(LESSONS)} start={null} />)
-    await map.type('<right>')
+    const course = fakeCourse(LESSONS)
+    const map = await Mounted.open(<CourseMap course={course} start={null} />)
+    expect(map.text).not.toContain('Exercise')
+    course.record((progress) => withLesson(progress, 'order', {}))
+    await map.type('g<esc><right>')
     expect(map.text).toMatch(/▸ ○ 09 Two-phase commit/)
     await map.type('j')
     expect(map.text).toMatch(/▸ +○ Exercise: Two-phase commit +\d+ min/)
-    expect(map.text).toContain('3 checks')
     expect(map.text).not.toContain('Is it true that')
     expect(map.lines.at(-1)).toMatch(/\[Enter\] begin the exercise .*\/ search {3}q quit {3}\? more/)
     await map.resize(44, 14)
     expect(map.lines.at(-1)).toMatch(/q quit {3}\? more/)
     await map.resize(80, 24)
-    await map.type('<left>k')
+    await map.type('j')
     expect(map.text).toContain('▸ Notebooks')
-    await map.type('kj')
+    await map.type('jjj')
+    expect(map.text).toContain('▸ Prompt')
+    await map.type('kk<left>k')
     expect(map.text).toMatch(/▸ ○ 01 First faults/)
   })
 
@@ -78,7 +82,7 @@ describe('the course map', () => {
   test('shortens a long title, never its duration', { tags: 'full' }, async () => {
     const long = named('03-long.md', 'Snapshots, batching, sharding and several other long words', 'Tools')
     const map = await Mounted.open(<CourseMap course={fakeCourse([...LESSONS, long])} start={null} />)
-    for (const columns of [40, 80, 100]) {
+    for (const columns of [40, 60]) {
       await map.resize(columns, 24)
       expect(map.text).toMatch(/○ 03 Snapshots, batch.*… +20 min/)
     }
@@ -89,7 +93,8 @@ describe('the course map', () => {
       columns: 40,
       rows: 20,
     })
-    expect(map.lines[1]).toMatch(/^╭─ Everything ─+╮$/)
+    await map.resize(111, 24)
+    expect(map.text).not.toContain('╭')
     await map.resize(120, 40)
     expect(map.lines[1]).toMatch(/^╭─ Everything ─+╮╭─ 01 First faults ─+╮$/)
   })
@@ -100,6 +105,9 @@ describe('the course map', () => {
     const lessons = currentLessons()
     const map = await Mounted.open(<CourseMap course={fakeCourse(lessons, [])} start={null} />)
     expect(map.text).toMatch(/▾ Tools.*○ 04 .*› Trade-offs/s)
+    expect(map.lines[3]).toContain('▸ ○ 01 ')
+    for (const name of ['CAP', 'Two-phase commit', 'Paxos', 'Raft', 'Byzantine', 'Spanner'])
+      expect(map.text).toContain(name)
     expect(map.text).not.toContain('○ 05 ')
     await map.resize(160, 45)
     for (const { number, minutes } of lessons)

@@ -28,7 +28,8 @@ test('p offers the route to the marked lesson, which the map then shows first', 
   tags: 'full',
 }, async () => {
   const course = courseOn('everything', ['first-faults'])
-  const screen = await Mounted.open(<CourseMap course={course} start={{ kind: 'lesson', id: 'tcc' }} />)
+  const map = <CourseMap course={course} start={{ kind: 'lesson', id: 'tcc' }} />
+  const screen = await Mounted.open(map, { columns: 112, rows: 24 })
   expect(screen.text).toMatch(/Builds on.*\n.*○ 13 /)
   await screen.type('?/path<enter><down><enter>')
   expect(course.progress.path).toBe('tcc')
