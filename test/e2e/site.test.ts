@@ -185,14 +185,14 @@ describe.each([400, 1200])('at %i pixels', (width) => {
       'Getting started',
       'Playground',
       'Assignments',
+      'Manual',
+      '01 Tickets',
+      'Exercise: Tickets',
       'Exercises',
       'Paths',
       'Cheat sheet',
       'Glossary',
       'Search',
-      'Manual',
-      '01 Tickets',
-      'Exercise: Tickets',
     ])
     await sidebar.getByText('Assignments').click()
     await page.waitForURL(urlOf('assignments.html'))

@@ -1,5 +1,5 @@
 /** Defines the gallery's entry for a protocol, as plain data that the website and the terminal share. */
-import { say, t } from '../../core/base/language.ts'
+import { phrase, say, t } from '../../core/base/language.ts'
 
 export interface GalleryEntry {
   /** The name of the protocol. */
@@ -99,3 +99,8 @@ export const HOME_CLUSTER: readonly string[] = [
   'watch 400ms',
   ...['x1', 'x2', 'x3'].flatMap((command) => [`request client n1 submit command=${command}`, 'watch 100ms']),
 ]
+
+/** Explains the labels of that cluster's messages. */
+export const HOME_LEGEND = phrase(
+  'T1 is term 1, which began with the first election. “Append T1 3+x4” asks a follower to add the command x4 after entry 3, and “ok T1 to 4” confirms every entry up to 4.',
+)

@@ -24,12 +24,18 @@ export function listManualPages(course: SiteCourse): readonly IndexedPage[] {
 
 function renderContents(course: SiteCourse): IndexedPage {
   const title = t('Manual')
-  const lists = course.manual!.map((part) => {
-    const items = part.pages.map(
-      (page) => `<li><a href="${manualPageName(page)}">${escapeXml(page.title)}</a></li>`,
-    )
-    return `<h2>${escapeXml(part.title)}</h2>\n<ul>\n${items.join('\n')}\n</ul>`
-  })
+  const tutorials = listPages(course.manual!).filter(({ topic }) => topic.startsWith('tutorials/'))
+  const lists = [{ title: t('Start with a tutorial'), pages: tutorials }, ...course.manual!].map(
+    (part, i) => {
+      const items = part.pages.map(
+        (page) => `<li><a href="${manualPageName(page)}">${escapeXml(page.title)}</a></li>`,
+      )
+      const [heading, list] = [escapeXml(part.title), `<ul>\n${items.join('\n')}\n</ul>`]
+      return i === 0
+        ? `<h2>${heading}</h2>\n${list}`
+        : `<details><summary>${heading}</summary>\n${list}</details>`
+    },
+  )
   const opening = fill(
     t(
       'Each page takes you through one task in the terminal. In a clone of the repository, type {npx} wherever a page has {name}.',

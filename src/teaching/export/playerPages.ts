@@ -14,7 +14,7 @@ import {
   PLAYGROUND_PAGE,
   START_PAGE,
 } from '../../lessons/format/pages/siteNames.ts'
-import { type GalleryEntry, HOME_CLUSTER } from '../../lessons/gallery/galleryEntry.ts'
+import { type GalleryEntry, HOME_CLUSTER, HOME_LEGEND } from '../../lessons/gallery/galleryEntry.ts'
 import { sceneWords } from '../figure/sceneWords.ts'
 import { logsHtml } from '../html/figure/logsHtml.ts'
 import { surveyScenes } from '../html/figure/tileDiagram/survey.ts'
@@ -91,7 +91,7 @@ export function stillHtml(): string {
     `<div class="home-grid"><div class="home-intro"><p>${fill(t('Five servers run Raft in your browser, and {node} is their leader.', { node }))}</p>`,
     `<div class="stand-in"><span class="button primary" aria-disabled="true">${fill(t('Crash the leader'))}</span> ${fill(t('Starting the cluster…'))}</div></div>`,
     `<div class="home-stage" role="img" aria-label="${escapeXml(sceneWords(scene))}"><div class="st-frame">${diagrams.join('')}</div></div>`,
-    `<div class="home-side" aria-hidden="true">${logsHtml([{ ...scene, messages: [] }], 0)}</div></div>`,
+    `<div class="home-side" aria-hidden="true"><p class="facts">${fill(t(HOME_LEGEND))}</p>${logsHtml([{ ...scene, messages: [] }], 0)}</div></div>`,
   ].join('')
 }
 

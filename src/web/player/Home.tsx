@@ -1,6 +1,7 @@
 /** The home page's cluster: Raft at work, with a button that crashes its leader. */
 import { type ReactNode, useEffect } from 'react'
-import { HOME_CLUSTER } from '../../lessons/gallery/galleryEntry.ts'
+import { t } from '../../core/base/language.ts'
+import { HOME_CLUSTER, HOME_LEGEND } from '../../lessons/gallery/galleryEntry.ts'
 import { type Controller, usePlayerState } from './controller.ts'
 import { Events } from './Events.tsx'
 import { LiveTileDiagram } from './LiveTileDiagram.tsx'
@@ -56,6 +57,7 @@ export function Home({ controller, still }: HomeProps): ReactNode {
         <LiveTileDiagram controller={controller} tool="crash" />
       </div>
       <div className="home-side">
+        <p className="facts">{t(HOME_LEGEND)}</p>
         <Logs scene={scene} />
         <Events scene={scene} />
       </div>
