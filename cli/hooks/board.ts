@@ -167,8 +167,6 @@ function captionOf(piece: Piece, width: number): Line {
   if (kind === 'node' && 'options' in main && !main.effects)
     return [...own, ...toned('dim', `: ${main.options.map((option) => option.label).join(' · ')}`)]
   if (kind === 'node' || more.length === 0) return own
-  const offer = [t('press ? for “{move}”', { move: more[0]!.label }), t('press ? for more')]
-    .map((words) => ` ── ${words}`)
-    .find((words) => textWidth(main.label + words) <= width)
-  return [...own, ...toned('dim', offer ?? '')]
+  const offer = ` ── ${t('in the menu: {move}', { move: more[0]!.label })}`
+  return textWidth(main.label + offer) <= width ? [...own, ...toned('dim', offer)] : own
 }

@@ -114,7 +114,6 @@ function footerKeys(state: ExerciseState, page: ExercisePage, width: number): re
     hint: state.hinting.hasMore ? t('hint') : '',
     story: failed?.trace && !isTask ? t('debug') : '',
     play: hasPassed && state.isWatchable ? t('watch it live') : '',
-    menu: menuLabel(state, width),
   })
 }
 
@@ -141,11 +140,6 @@ function onwardLabel({ onward }: ExerciseState, width: number): string {
   if (onward.next === undefined) return t('course map')
   const named = t('next: {name}', { name: nameOf(onward.next) })
   return textWidth(named) > width / 2 ? t('next') : named
-}
-
-function menuLabel({ checks, isTask }: ExerciseState, width: number): string {
-  if (checks.report === null || width < 60) return t('more')
-  return isTask ? t('verdict and more') : t('task and more')
 }
 
 /** Returns the message that is shown for as long as it is true, rather than until the next key. */

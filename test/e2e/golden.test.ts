@@ -113,8 +113,13 @@ test('a check that fails', { timeout: 120_000 }, async () => {
   await terminal.sees(/0 of \d+ lessons/)
   terminal.type('ll')
   await terminal.sees('▸ ○ 09')
+  // The map lists exercises once a lesson is begun.
+  terminal.type(KEYS.enter)
+  await terminal.sees(/^ 09 Two-phase commit/)
+  terminal.type('q')
+  await terminal.sees('Exercise: ')
   terminal.type(KEYS.down)
-  await terminal.sees('20 checks')
+  await terminal.sees('begin the exercise')
   terminal.type(KEYS.enter)
   await terminal.sees('Start here')
   const forgets = readFileSync(SOLUTION, 'utf8').replaceAll('ctx.disk.sync()', 'void ctx')
@@ -126,7 +131,7 @@ test('a check that fails', { timeout: 120_000 }, async () => {
   utimesSync(answer, SAVED, SAVED)
   await t.sees(/saved 14:02 +\d+ of \d+ checks held/, 60_000)
   await golden('check', t, async () => {
-    t.type('c')
+    t.type('?/it now\r')
     await t.sees('checking')
     await t.sees(/\d+ of \d+ checks held/, 60_000)
   })

@@ -1,5 +1,5 @@
 /** Stacks blocks of lines into one column, and finds the page that starts at any of its rows. */
-import type { Line } from '../../../src/core/base/view.ts'
+import { type Line, lineText } from '../../../src/core/base/view.ts'
 
 export interface Block {
   readonly lines: readonly Line[]
@@ -34,6 +34,8 @@ export interface ColumnPage {
 }
 
 const MIN_SPLIT = 6
+/** The rows that a last page gets, if it would otherwise have a single one. */
+const MIN_LAST_PAGE = 3
 
 /** Separates the blocks by a blank line, and leaves out the empty ones. */
 export function columnOf(all: readonly Block[]): Column {
@@ -60,13 +62,23 @@ export function pageAt(
   const movesOn = ({ start, end, minSplit = MIN_SPLIT }: PlacedBlock): boolean =>
     start > top && start <= limit && end > limit && limit - start < minSplit
   const isFilled = isScrolled || limit >= lines.length
-  const bottom = isFilled ? limit : (blocks.find(movesOn)?.start ?? limit)
+  const latest = isFilled ? limit : (blocks.find(movesOn)?.start ?? limit)
+  const leavesOneLine = !isFilled && lines.slice(latest).filter((line) => lineText(line) !== '').length === 1
+  const bottom = leavesOneLine ? earlierBreak(lines, top, latest) : latest
   const following = blocks.find(({ end }) => end > bottom)
   return {
     lines: [...heading, ...lines.slice(top, bottom)],
     blocks: blocks.filter(({ start, end }) => start < bottom && end > top),
     next: following === undefined ? null : Math.max(bottom, following.start),
   }
+}
+
+/** Returns the start of a paragraph in the lower half of the page, or else a row that leaves enough for the last page. */
+function earlierBreak(lines: readonly Line[], top: number, bottom: number): number {
+  const middle = Math.ceil((top + bottom) / 2)
+  const latest = Math.max(middle, lines.length - MIN_LAST_PAGE)
+  const blank = lines.slice(0, latest).findLastIndex((line) => lineText(line) === '')
+  return blank >= middle ? blank + 1 : latest
 }
 
 /** Returns the first row of each page that Enter turns to. */

@@ -65,7 +65,7 @@ function offers({ isWatchable, nextName, hasMap = true, isProjectDone, ...option
   return [
     markSelected(plain(` ▸ ${next}`), width),
     cutLine(
-      [...toned('code', ' p '), ...plain(t('Watch your answer live, and crash a node yourself'))],
+      [...toned('code', ' w '), ...plain(t('Watch your answer live, and crash a node yourself'))],
       width,
     ),
     ...(isProjectDone === true ? projectEnding(exercise, width) : []),

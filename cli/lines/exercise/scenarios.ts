@@ -26,9 +26,9 @@ export function scenarioLines(scenarios: readonly ScenarioResult[], options: Rep
 }
 
 /** Renders the section heading, on two lines if it doesn't fit on one. */
-function headline({ keys, width }: ReportOptions): Line[] {
+function headline({ width }: ReportOptions): Line[] {
   const title = toned('strong', t('Your scenarios'))
-  const words = toned('dim', say(keys ? 'worth no points · ? debugs them' : 'worth no points'))
+  const words = toned('dim', say('worth no points'))
   return lineWidth(title) + lineWidth(words) < width ? [justify(title, words, width)] : [title, words]
 }
 

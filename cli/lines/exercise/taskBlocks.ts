@@ -1,8 +1,6 @@
 /** Lays out a task, with a first page that says where to start. */
 import { join } from 'node:path'
-import type { Algorithm } from '../../../src/core/base/algorithm.ts'
 import { t } from '../../../src/core/base/language.ts'
-import { commaList } from '../../../src/core/base/phrasing.ts'
 import { type Line, plain, toned } from '../../../src/core/base/view.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
@@ -14,26 +12,23 @@ import type { Block } from './column.ts'
 /** Only a tall terminal has this much room for the rest of the task on the first page. */
 const MIN_ROWS_OF_RULES = 15
 
-export function taskBlocks(
-  exercise: Exercise,
-  file: string,
-  hasEditor: boolean,
-  width: number,
-  cards: readonly Algorithm[] = [],
-): Block[] {
+export function taskBlocks(exercise: Exercise, file: string, hasEditor: boolean, width: number): Block[] {
   // The title bar has the task's heading.
   const task = exercise.task.replace(/^\s*# .*/, '')
   const linkTargets = task.match(/^\[[^\]]+\]: .*$/gm) ?? []
   const render = (markdown: string): Line[] =>
     renderMarkdown([markdown, ...linkTargets].join('\n\n'), width, { imageFolder: exercise.folder })
   const answer = pathLines(t('Your answer'), file, width)
-  const references = referenceLines(exercise, file, cards, width)
+  const references = referenceLines(exercise, file, width)
   const parts = divideTask(exercise, task)
   if (parts === null) {
     const how = hasEditor
       ? t('It is checked whenever you save.')
       : t('Open it in your editor. It is checked whenever you save.')
-    return [{ lines: [...answer, ...wrapSpans(plain(how), width), ...references] }, { lines: render(task) }]
+    return [
+      { lines: [...answer, ...wrapSpans(toned('dim', how), width), ...references] },
+      { lines: render(task) },
+    ]
   }
   return [
     { lines: render(parts.introduction) },
@@ -45,20 +40,10 @@ export function taskBlocks(
 }
 
 /** A stage has a guide instead of the reference. */
-function referenceLines(
-  exercise: Exercise,
-  file: string,
-  cards: readonly Algorithm[],
-  width: number,
-): Line[] {
+function referenceLines(exercise: Exercise, file: string, width: number): Line[] {
+  if (exercise.stage !== undefined) return []
   const reference = chooseReference(exercise)
-  const path = join(file, '../../..', reference.file)
-  const titles = commaList(cards.map(({ title }) => title))
-  const offer = t('Press ? to see the algorithm: {titles}', { titles })
-  return [
-    ...(exercise.stage === undefined ? pathLines(reference.title, path, width) : []),
-    ...(cards.length === 0 ? [] : wrapSpans(plain(offer), width)),
-  ]
+  return pathLines(reference.title, join(file, '../../..', reference.file), width)
 }
 
 function pathLines(label: string, path: string, width: number): Line[] {

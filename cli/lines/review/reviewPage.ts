@@ -14,7 +14,7 @@ export function reviewPage(session: ReviewSession, width: number, height: number
   const prompt = [[], ...promptLines(flashcard, layout).slice(1), []]
   if (phase === 'asking') return { lines: [...prompt, ...optionLines(flashcard, layout)], resultAt: 0 }
   const offersRun = flashcard.run !== null && session.ratings.get(flashcard) === 'again'
-  const offer = offersRun ? [[], ...note(t('Press ? to see the run that shows why.'), width)] : []
+  const offer = offersRun ? [[], ...note(t('Press s to see the run that shows why.'), width)] : []
   const answer = [...answerLines(flashcard, chosen, layout), ...offer]
   if (flashcard.generated === undefined) return { lines: [...prompt, ...answer], resultAt: 0 }
   const question = [[], ...prose(flashcard.question, layout)]

@@ -103,7 +103,7 @@ function belowBoard(content: LiveContent, { width, height }: LiveRoom): Line[] {
 
 function statePane({ view, look }: LiveContent, width: number, height: number): Line[] {
   const all = look.details?.(width) ?? stateLines(view, width)
-  const more = cell('dim', t('… {n} more lines (? Whole state)', { n: all.length - height + 1 }), width)
+  const more = cell('dim', t('… {n} more lines', { n: all.length - height + 1 }), width)
   const shown = all.length > height ? [...all.slice(0, height - 1), more] : all
   const hasLegend = look.details === undefined && shown.length < height
   return [...shown, ...(hasLegend ? legend(view) : [])].map((line) => cutLine(line, width))

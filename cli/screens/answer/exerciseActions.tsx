@@ -110,12 +110,9 @@ function useAnswerEditor({ checks: { session }, notify }: ExerciseState): () => 
 
 /** The keys that open the task, the lesson and its algorithms. */
 function readingActions(state: ExerciseState, { show, visit }: Navigation) {
-  const { checks, course, exercise, algorithms, notify } = state
+  const { course, exercise, algorithms, notify } = state
   return {
-    task(): void {
-      if (checks.report === null) notify(t('There is no verdict yet. Saving your answer checks it.'))
-      else state.setTask(!state.isTask)
-    },
+    task: (): void => state.setTask(!state.isTask),
     lesson(): void {
       if (exercise.stage !== undefined) return show(<BriefLinks stage={exercise} course={course} />)
       const section = state.failed?.section ?? undefined

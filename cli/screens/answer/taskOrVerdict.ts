@@ -19,7 +19,7 @@ export interface ExercisePage extends PagedColumn {
 const TASK: Shown = { view: 'task', subject: '', edition: 0 }
 
 export function useExercisePage(state: ExerciseState, { width, height, textWidth }: Room): ExercisePage {
-  const { checks, course, exercise, progress, algorithms, onward, isTask, isWatchable } = state
+  const { checks, course, exercise, progress, onward, isTask, isWatchable } = state
   const { session, report } = checks
   const { hints } = state.hinting
   const hasMap = useNavigation().depth() > 1
@@ -31,7 +31,7 @@ export function useExercisePage(state: ExerciseState, { width, height, textWidth
       const isUnderWay = (progress.exercises[exercise.id]?.held ?? 0) > 0 && session.isEdited
       const { firstGoal: _, ...withoutGoal } = exercise
       const task = wordedFor(session.file, isUnderWay ? withoutGoal : exercise)
-      return columnOf(taskBlocks(task, session.shown, session.editor !== null, textWidth, algorithms))
+      return columnOf(taskBlocks(task, session.shown, session.editor !== null, textWidth))
     }
     return verdictPage(report, {
       width: textWidth,

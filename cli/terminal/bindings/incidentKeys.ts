@@ -14,7 +14,7 @@ export const INCIDENT_KEYS = {
     { action: 'filter', keys: ['/'], says: 'Find in all logs' },
     { action: 'hint', keys: ['h'], says: 'Hint' },
     { action: 'another', keys: [], aliases: ['n'], says: 'Investigate another night' },
-    { action: 'ticket', keys: [], aliases: ['t'], says: 'Read the ticket' },
+    { action: 'ticket', keys: [], says: 'Read the ticket' },
     { action: 'logs', keys: [], aliases: ['l'], says: 'Read the logs' },
     { action: 'figure', keys: [], aliases: ['f'], says: 'Play the search of your fix' },
     { action: 'lesson', keys: [], aliases: ['o'], says: 'Open its lesson' },

@@ -7,15 +7,15 @@ const READ = { keys: [], group: 'Look up' } as const
 export const PRACTICE_KEYS = {
   exercise: [
     { action: 'go', keys: ['enter'], label: 'open in editor' },
-    { action: 'readOn', keys: ['tab'], aliases: ['v'] },
+    { action: 'readOn', keys: [], aliases: ['v'] },
     { ...ANSWER, action: 'edit', keys: ['e'], says: 'Open it in your editor' },
-    { ...READ, action: 'task', aliases: ['t'], says: 'Show the task' },
+    { ...READ, action: 'task', says: 'Show the task' },
     { ...READ, action: 'hint', keys: ['h'], label: 'hint', says: 'Show a hint' },
     { ...READ, action: 'lesson', aliases: ['l'], says: 'Read the lesson' },
     { ...READ, action: 'algorithm', aliases: ['a'], says: 'Show the algorithm' },
     { ...READ, action: 'next', aliases: ['n'], says: 'Go on with the course' },
-    { ...ANSWER, action: 'check', aliases: ['c'], says: 'Check it now' },
-    { ...ANSWER, action: 'play', keys: ['p'], aliases: ['w'], says: 'Watch it live, and break it' },
+    { ...ANSWER, action: 'check', says: 'Check it now' },
+    { ...ANSWER, action: 'play', keys: ['w'], says: 'Watch it live, and break it' },
     {
       ...ANSWER,
       action: 'story',
@@ -33,7 +33,7 @@ export const PRACTICE_KEYS = {
   review: [
     { action: 'proceed', keys: ['enter'] },
     { action: 'answer', ...DIGITS },
-    { action: 'run', keys: [], aliases: ['s'], says: 'See the run that shows why' },
+    { action: 'run', keys: ['s'], says: 'See the run that shows why' },
     { action: 'lesson', keys: [], aliases: ['l'], says: 'Read the lesson' },
     { action: 'skip', keys: ['tab'], aliases: ['n'], says: 'Skip it for now; it stays due' },
     UP,

@@ -1,5 +1,7 @@
 /** Tests how a column of blocks is divided into pages, and the first page of every task. */
-import { expect, test } from 'vitest'
+// isolated: changes the language
+import { expect, onTestFinished, test } from 'vitest'
+import { setLanguage } from '../../../cli/course/chooseLanguage.ts'
 import { type Block, columnOf, pageAt, pageStarts } from '../../../cli/lines/exercise/column.ts'
 import { taskBlocks } from '../../../cli/lines/exercise/taskBlocks.ts'
 import { lineText, plain } from '../../../src/core/base/view.ts'
@@ -48,6 +50,26 @@ test('the first page of every task says where to start, and where the answer is'
     expect(first, exercise.id).toMatch(/Start here\nYour first goal: .*Your answer {2}~/s)
     expect(first, exercise.id).not.toMatch(/^Messages|Reference for ctx|undefined/m)
   }
+})
+
+test.each(['en', 'zh-CN'])(
+  'no page of a task has a single line in %s',
+  { tags: 'full' },
+  async (language) => {
+    await setLanguage(language)
+    onTestFinished(() => setLanguage('en'))
+    for (const exercise of loadExercises())
+      for (const hasEditor of [true, false])
+        for (const page of pagesOf(
+          taskBlocks(exercise, '~/splitbrain/answers/a/start.ts', hasEditor, 78),
+          20,
+        ))
+          expect(page.filter(Boolean).length, `${exercise.id}: ${page}`).toBeGreaterThan(1)
+  },
+)
+
+test('a last line takes some others along to its page', () => {
+  expect(pagesOf([block('a', 11)], 10).at(-1)).toEqual(['a continued', 'a8', 'a9', 'a10'])
 })
 
 test("the first goal is the task's own, or else what the first shown check expects", { tags: 'full' }, () => {

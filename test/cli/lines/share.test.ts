@@ -64,7 +64,7 @@ test('a pass lists what was not shown and compares the cost with the reference',
   expect(render({ messages: 3, syncs: 0 }, { ...reference, syncs: 0 })).not.toContain('forced')
 })
 
-test('a narrow report still shows key hints and wraps text to the full width', () => {
+test('a narrow report wraps text to the full width', () => {
   const options = {
     width: 36,
     ascii: false,
@@ -76,8 +76,7 @@ test('a narrow report still shows key hints and wraps text to the full width', (
     next: [],
   }
   const lines = reportLines(reportOf(false), options).map(lineText)
-  expect(lines).toContain('Your scenarios')
-  expect(lines).toContain('worth no points · ? debugs them')
+  expect(lines).toContain('Your scenarios       worth no points')
   expect(lines).toContain('  Expected: After its restart rm1')
   expect(lines).toContain('    still knows that it voted yes')
   for (const line of lines) expect(textWidth(line), line).toBeLessThanOrEqual(36)

@@ -131,8 +131,7 @@ test("an exercise's task leads to its lesson's card", async () => {
   const screen = await Mounted.open(
     <Exercise checks={checks} course={course} problem={null} walk={() => {}} watchLive={() => {}} />,
   )
-  expect(screen.text).toContain('Press ? to see the algorithm: Voting <b>twice</b>')
-  await screen.type('a')
+  await screen.type('?/algorithm<enter>')
   expect(screen.text).toMatch(/2 +send PREPARE to \*every\* participant/)
 })
 

@@ -100,7 +100,7 @@ test('← undoes and → redoes, and without a step left, the footer says how to
 test("a crash slides through a handler's effects, which show the written values", async () => {
   const screen = await builtIn('tcc')
   await screen.type('<tab><tab>')
-  expect(screen.text).toContain('from tm to bank ── press ? for “Crash bank partway”')
+  expect(screen.text).toContain('from tm to bank ── in the menu: Crash bank partway')
   await screen.type('?<enter><down>')
   expect(screen.text).toMatch(
     /✓ writes .*tried.*spent 30.*\n.*✓ syncs.*\n.*✗ the power fails here.*\n │ {3}writes .*confirmed[\s\S]*Left on its disk: .*tried/,

@@ -41,7 +41,7 @@ async function checked(passes: boolean, size?: Size): Promise<Opened> {
   const course = fakeCourse()
   course.passes = passes
   const opened = await open(course, size)
-  await opened.screen.type('c')
+  await opened.screen.type('?/it now<enter>')
   await opened.screen.sees('held')
   return opened
 }
@@ -50,7 +50,7 @@ async function checked(passes: boolean, size?: Size): Promise<Opened> {
 async function reported(report: CheckReport, course = fakeCourse()): Promise<Opened> {
   const session = { ...course.openExercise(EXERCISE), check: async () => report }
   const opened = await open(Object.assign(course, { openExercise: () => session }))
-  await opened.screen.type('c')
+  await opened.screen.type('?/it now<enter>')
   await expect.poll(() => opened.checks.finishedReport).toBe(report)
   await opened.screen.sees('your answer, saved')
   return opened
@@ -83,8 +83,8 @@ test.each([
   await screen.stack.open({ kind: 'exercise', id: EXERCISE.id })
   await screen.sees(isChecked ? '✗ a yes vote' : 'Write a participant')
   expect(screen.lines[0]).toContain(shows)
-  await screen.type('t')
-  expect(screen.text.includes('There is no verdict yet')).toBe(!isChecked)
+  await screen.type('?')
+  expect(/Show the (task|verdict)/.test(screen.text)).toBe(isChecked)
 })
 
 test.each([true, false])('a task has a first goal until the work is under way: %s', async (isEdited) => {
@@ -164,7 +164,7 @@ describe('a failure', () => {
     )
     const session = { ...course.openExercise(EXERCISE), check: async () => ({ ...report, checks }) }
     const { screen } = await open({ ...course, openExercise: () => session })
-    await screen.type('c')
+    await screen.type('?/it now<enter>')
     await screen.sees('the last one')
     expect(screen.text).toMatch(/1 to \d+ +prepare t0, /)
     expect(screen.lines[2]).toContain('✗ a yes vote survives a crash')
@@ -179,11 +179,11 @@ describe('a failure', () => {
     expect(screen.lines[1]!.match(/✗/g)).toHaveLength(1)
   })
 
-  test('t toggles between the verdict and the task', async () => {
+  test('the menu toggles between the verdict and the task', async () => {
     const { screen } = await checked(false)
-    await screen.type('t')
+    await screen.type('?/show the<enter>')
     expect(screen.text).toContain('Write a participant')
-    await screen.type('t')
+    await screen.type('?/show the<enter>')
     expect(screen.text).toContain('✗ a yes vote survives a crash')
   })
 })
@@ -196,8 +196,8 @@ describe('a pass', () => {
     expect(screen.text).toMatch(/Untested +two coordinators at once/)
     expect(screen.text).toMatch(/Atomic commit {2}○ {2}0 of 1 lesson, 1 of 1 exercise/)
     expect(screen.text).not.toMatch(/correct|Every check/)
-    expect(screen.text).toMatch(/▸ Next: 09 Two-phase commit.*p Watch your answer live/s)
-    await screen.type('p')
+    expect(screen.text).toMatch(/▸ Next: 09 Two-phase commit.*w Watch your answer live/s)
+    await screen.type('w')
     expect(watched).toHaveLength(1)
     await screen.type('<enter>')
     expect(screen.visited).toMatchObject([{ kind: 'lesson', id: 'two-phase-commit' }])
@@ -261,10 +261,10 @@ test('says so when the failure on screen has passed in a run that is still going
   const runs = [async () => failing, (onResult) => new Promise(() => onResult(fixed))]
   const session = { ...course.openExercise(EXERCISE), check: (onResult) => runs.shift()!(onResult) }
   const { screen } = await open(Object.assign(course, { openExercise: () => session }))
-  await screen.type('c')
+  await screen.type('?/it now<enter>')
   await screen.sees('1 of 3 checks held')
   expect(screen.text).not.toContain('passes now')
-  await screen.type('c')
+  await screen.type('?/it now<enter>')
   await screen.sees('The check above passes now')
 })
 
@@ -309,7 +309,7 @@ test.each([
 ])('in %i columns and %i rows no line is too long', { tags: 'full' }, async (columns, rows) => {
   for (const passes of [true, false]) {
     const { screen } = await checked(passes, { columns, rows })
-    for (const keys of ['', 'h', '<pgdn>', '<end>', 't', 'r']) {
+    for (const keys of ['', 'h', '<pgdn>', '<end>', '?/show the<enter>', 'r']) {
       await screen.type(keys)
       expect(screen.lines).toHaveLength(rows)
       for (const line of screen.lines) expect(line.length, line).toBeLessThanOrEqual(columns)
@@ -325,7 +325,7 @@ test('passing the last stage counts for the skipped ones, and leads to the real 
     <Exercise checks={checks} course={course} problem={null} walk={() => {}} watchLive={() => {}} />,
     { columns: 80, rows: 40 },
   )
-  await screen.type('c')
+  await screen.type('?/it now<enter>')
   await screen.sees('3 of 3 stages')
   expect(screen.text).toMatch(/project run\b.*project export FOLDER/s)
   await screen.type('n')

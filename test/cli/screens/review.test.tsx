@@ -22,7 +22,7 @@ test('a round asks each kind of card, shows the run after a mistake, and ends wi
   expect(screen.text).toMatch(/1 of 3.*\[2\] Twice.*Press a number from 1 to 2/s)
   expect(course.reviews().reviews.cards).toEqual({})
   await screen.type('1')
-  expect(screen.text).toMatch(/You chose: Once.*The answer: Twice.*Press \? to see the run/s)
+  expect(screen.text).toMatch(/You chose: Once.*The answer: Twice.*Press s to see the run/s)
   await screen.type('s')
   await screen.sees(/the run careless.*> explore EffectOnce dups=1.*EffectOnce/s)
   await screen.type('<esc><enter>2')
@@ -50,11 +50,11 @@ test('the map counts the due cards, and again after a review', async () => {
   const course = fakeCourse([RETRIES], [])
   course.record((progress) => withLesson(progress, 'retries', { finished: true }))
   const map = await Mounted.open(<CourseMap course={course} start={null} />)
-  await map.sees('3 flashcards due')
+  await map.sees('3 flashcards to review')
   await map.type('r')
   await map.sees('How often is it applied?')
   await map.type('2qq')
-  await map.sees('2 flashcards due')
+  await map.sees('2 flashcards to review')
 })
 
 test("the cards that the learner never reached don't count as skipped", async () => {

@@ -61,7 +61,7 @@ async function screenOf(
     />,
     size,
   )
-  await screen.type('c')
+  await screen.type('?/it now<enter>')
   await screen.sees('held')
   return { screen, walks }
 }
@@ -89,24 +89,21 @@ describe('an answer of several files', () => {
     expect(screen.text).not.toMatch(/3 ┃/)
   })
 
-  test.each(['<enter>', 'v', '<tab>'])(
-    '%s reads each function once, and comes back to the top',
-    async (key) => {
-      const { screen } = await screenOf(failed)
-      const first = screen.text
-      let read = ''
-      for (let pages = 0; pages < 9 && !read.includes('[Enter] to the top'); pages++) {
-        await screen.type(key)
-        read += `${screen.text}\n`
-      }
-      const places = read.match(/\S+(?=, ran at step)/g)!
-      expect([places.length, new Set(places).size]).toEqual([5, 5])
-      expect(read).toMatch(/11 ┃ +state\.log\.push.*log\[1] = \{by: ann, value: b}/s)
-      expect(read).toMatch(/arms\s+timer\s+beat/)
+  test.each(['<enter>', 'v'])('%s reads each function once, and comes back to the top', async (key) => {
+    const { screen } = await screenOf(failed)
+    const first = screen.text
+    let read = ''
+    for (let pages = 0; pages < 9 && !read.includes('[Enter] to the top'); pages++) {
       await screen.type(key)
-      expect(screen.text).toBe(first)
-    },
-  )
+      read += `${screen.text}\n`
+    }
+    const places = read.match(/\S+(?=, ran at step)/g)!
+    expect([places.length, new Set(places).size]).toEqual([5, 5])
+    expect(read).toMatch(/11 ┃ +state\.log\.push.*log\[1] = \{by: ann, value: b}/s)
+    expect(read).toMatch(/arms\s+timer\s+beat/)
+    await screen.type(key)
+    expect(screen.text).toBe(first)
+  })
 
   test.each(['<left>', '<right>'])('%s opens the debugger', async (key) => {
     const { screen, walks } = await screenOf(failed)
@@ -130,12 +127,12 @@ describe('an answer of several files', () => {
     const { screen } = await screenOf(failed, undefined, later)
     await screen.type('<enter>')
     const heading = screen.lines[2]
-    await screen.type('c')
+    await screen.type('?/it now<enter>')
     await screen.sees('no brace')
-    await screen.type('c')
+    await screen.type('?/it now<enter>')
     await screen.sees('Still fails: It is wrong again')
     expect(screen.lines[2]).toBe(heading)
-    await screen.type('c')
+    await screen.type('?/it now<enter>')
     await screen.sees('✗ other')
   })
 
