@@ -1,6 +1,8 @@
 /** Groups the rows of a failed trace's timeline into the steps that a failure's diagram draws. */
 
-import { joined } from '../../../src/core/base/localizableText.ts'
+import { t } from '../../../src/core/base/language.ts'
+import { data, joined } from '../../../src/core/base/localizableText.ts'
+import { commaList } from '../../../src/core/base/phrasing.ts'
 import type { TimelineRow, TimelineView } from '../../../src/core/base/view.ts'
 import { withEarlierSends } from '../../../src/core/draw/timeline/earlierSends.ts'
 import { isLateNote } from '../../../src/core/draw/timeline/lateSteps.ts'
@@ -28,6 +30,8 @@ export interface TimelineFocus {
   readonly handler: number
   /** The node that ran that handler. */
   readonly node: string | null
+  /** The nodes that run the learner's code. They are labeled, and at least one is drawn. */
+  readonly own?: readonly string[] | undefined
   readonly width: number
   readonly height: number
 }
@@ -49,6 +53,33 @@ export function drawnSteps(view: TimelineView, wrong: number, pinned: readonly n
   return steps.filter(
     (one, i) => one.step === wrong || pinned.includes(one.step) || !isDeliveredAtOnce(one, steps[i + 1]),
   )
+}
+
+/** Returns the nodes that crash before the step `wrong` and do nothing else, as when a check isolates one node. */
+export function bystandersIn(all: readonly DrawnStep[], wrong: number): string[] {
+  const events = all.flatMap(({ rows }) => rows)
+  const crashed = all.flatMap(({ step, rows: [first] }) => (step < wrong && isCrash(first) ? first.lane : []))
+  return crashed.filter((node) => events.filter((what) => lanesOfEvent(what).includes(node)).length === 1)
+}
+
+/** Replaces consecutive crashes of bystanders with one note, so that they need no lanes. */
+export function withBystandersFolded(all: readonly DrawnStep[], wrong: number): DrawnStep[] {
+  const bystanders = bystandersIn(all, wrong)
+  const bystanderOf = ({ rows: [what] }: DrawnStep): string | undefined =>
+    isCrash(what) && bystanders.includes(what.lane) ? what.lane : undefined
+  const folded: DrawnStep[] = []
+  let down: string[] = []
+  for (const [i, one] of all.entries()) {
+    const node = bystanderOf(one)
+    down = node === undefined ? [] : [...down, node]
+    if (down.length < 2) folded.push(one)
+    else {
+      const note = data(t('{nodes} are down', { nodes: commaList(down) }))
+      const label = `${all[i + 1 - down.length]!.label}-${one.label}`
+      folded[folded.length - 1] = { step: one.step, label, rows: [{ kind: 'note', ...note }] }
+    }
+  }
+  return folded
 }
 
 /** Such a request needs no row of its own, because the arrow in the next step says the same. */
@@ -100,8 +131,13 @@ export function lanesOfEvent(what: RowEvent): readonly string[] {
   return lanesOf({ label: '', step: 0, what })
 }
 
-/** Returns the lanes that the steps use, in the view's order. */
-export function lanesIn({ lanes }: TimelineView, steps: readonly DrawnStep[]): string[] {
+/** Returns the lanes that the steps use, in the view's order. One of the learner's is always among them. */
+export function lanesIn(
+  { lanes }: TimelineView,
+  steps: readonly DrawnStep[],
+  { own = [], node }: TimelineFocus,
+): string[] {
   const used = new Set(steps.flatMap(({ rows }) => rows.flatMap(lanesOfEvent)))
+  if (!own.some((lane) => used.has(lane))) used.add(own.find((lane) => lane === node) ?? own[0] ?? '')
   return lanes.filter((lane) => used.has(lane))
 }

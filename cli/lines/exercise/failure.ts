@@ -22,7 +22,7 @@ import { learnCommand } from '../learnCommand.ts'
 import { REPORT_ROWS, tracePicture } from '../trace/tracePicture.ts'
 import { wrapAfter } from '../wrapAfter.ts'
 import type { Block } from './column.ts'
-import { drawnSteps } from './drawnSteps.ts'
+import { bystandersIn, drawnSteps, withBystandersFolded } from './drawnSteps.ts'
 import { checkLines, type ReportOptions, renderLabelled } from './reportOptions.ts'
 import { spokenSteps } from './spokenSteps.ts'
 import { stepLogs } from './stepLogs.ts'
@@ -105,7 +105,9 @@ function diagramLines(check: CheckResult, room: number, options: ReportOptions):
   }
   const view = withMarkedFields(picture, check)
   const marked = scene.steps[wrong - scene.first]
-  return stepTimeline(view, drawnSteps(view, wrong, listed), {
+  const all = drawnSteps(view, wrong, listed)
+  return stepTimeline(view, withBystandersFolded(all, wrong), {
+    own: scene.ownNodes?.filter((node) => !bystandersIn(all, wrong).includes(node)),
     wrong,
     named,
     listed,
@@ -163,8 +165,7 @@ function section({ section: name }: CheckResult, options: ReportOptions): Line[]
     number: lessonNumber(text ?? { id: lesson, number }),
     heading: heading ?? name,
   })
-  if (options.keys)
-    return renderLabelled(t('Read'), [...plain(place), ...toned('dim', `   ${t('? opens it')}`)], options)
+  if (options.keys) return renderLabelled(t('Read'), plain(place), options)
   // Put the command on its own line so that it is easy to copy.
   return [
     ...renderLabelled(t('Read'), plain(place), options),

@@ -1,5 +1,5 @@
 /** Draws a selection of a trace's steps on the lanes that they use, with a summary line for each gap. */
-import { say, sayEvent, t } from '../../../src/core/base/language.ts'
+import { phrase, say, sayEvent, t } from '../../../src/core/base/language.ts'
 import { count } from '../../../src/core/base/verdict.ts'
 import {
   type Line,
@@ -13,7 +13,7 @@ import {
 import { Canvas } from '../../../src/core/draw/paint/canvas.ts'
 import { withSendRemark } from '../../../src/core/draw/timeline/earlierSends.ts'
 import { MARKS } from '../../../src/core/draw/timeline/marks.ts'
-import { cutLine, textWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
+import { cutLine, lineWidth, textWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import {
   type DrawnStep,
   isCrash,
@@ -27,6 +27,7 @@ import {
 
 export const WRONG_SIGN = '✗'
 const MARKED_SIGN = '▶'
+const OWN_LABELS = [phrase('(your code)'), phrase('(you)')]
 
 /** The distance between two lanes, in columns. */
 const LANE_GAP = { min: 10, max: 30 }
@@ -84,7 +85,7 @@ export class StepGrid {
     /** Whether a gap gets no row of its own, so that only the labels show it. */
     private readonly isDense = false,
   ) {
-    const lanes = lanesIn(view, chosen)
+    const lanes = lanesIn(view, chosen, focus)
     const isSpecification = view.gap !== undefined
     this.left = GUTTER_WITHOUT_LABEL + Math.max(MIN_LABEL_WIDTH, ...chosen.map(({ label }) => label.length))
     this.maxContinued = isSpecification ? MAX_CONTINUED.specification : MAX_CONTINUED.protocol
@@ -125,14 +126,23 @@ export class StepGrid {
     return [cutLine(summary, this.focus.width)]
   }
 
+  /** Names the lanes, with the longest label for the learner's that leaves every name whole. */
   private heading(): Line {
+    const headings = [...OWN_LABELS.map((label) => t(label)), ''].map((label) => this.laneNames(label))
+    const fitting = headings.find((names) => names.every(({ name, room }) => lineWidth(name) <= room))
     const canvas = new Canvas(this.focus.width, 1)
-    const starts = [...this.columns].map(([lane, x]) => Math.min(x, this.focus.width - textWidth(lane)))
-    for (const [i, lane] of [...this.columns.keys()].entries()) {
-      const room = (starts[i + 1] ?? Number.POSITIVE_INFINITY) - starts[i]! - 1
-      canvas.put(starts[i]!, 0, cutLine(toned('strong', lane), Math.max(2, room)))
-    }
+    for (const { name, x, room } of fitting ?? headings.at(-1)!)
+      canvas.put(x, 0, cutLine(name, Math.max(2, room)))
     return canvas.lines()[0]!
+  }
+
+  private laneNames(label: string): { readonly name: Line; readonly x: number; readonly room: number }[] {
+    const { own = [], width } = this.focus
+    const placed = [...this.columns].map(([lane, x]) => {
+      const name = own.includes(lane) ? toned('you', `${lane} ${label}`.trim()) : toned('strong', lane)
+      return { name, x: Math.min(x, width - lineWidth(name)) }
+    })
+    return placed.map((one, i) => ({ ...one, room: (placed[i + 1]?.x ?? Infinity) - one.x - 1 }))
   }
 
   private row(one: DrawnStep, index: number, longTexts: LongTexts): Line[] {
@@ -210,6 +220,8 @@ export class StepGrid {
   private noteRoom(note: RowEvent, { rows: [event] }: DrawnStep): Room {
     const wholeRow = { x: this.left, width: this.focus.width - this.left, isRightAligned: false }
     const x = this.columns.get(lanesOfEvent(event!).at(-1) ?? '')
+    // A note would otherwise cover all there is of a single lane.
+    if (this.columns.size === 1) return this.beside(this.left, this.left)[0]!
     if (!isDiskNote(note) || x === undefined) return wholeRow
     return bestRoom([...this.beside(x, x), wholeRow], note.text)
   }

@@ -90,8 +90,8 @@ function isClutter(
   chosen: readonly DrawnStep[],
   candidate: DrawnStep,
 ): boolean {
-  const allowedLanes = Math.max(maxLanes(focus.width), lanesIn(view, chosen).length)
-  if (lanesIn(view, [...chosen, candidate]).length > allowedLanes) return true
+  const allowedLanes = Math.max(maxLanes(focus.width), lanesIn(view, chosen, focus).length)
+  if (lanesIn(view, [...chosen, candidate], focus).length > allowedLanes) return true
   return foldsRepeats && chosen.map(contentKey).includes(contentKey(candidate))
 }
 

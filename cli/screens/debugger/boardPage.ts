@@ -1,12 +1,14 @@
 /** A hook for the debugger's board: what it shows at a step, and the node whose state it lists. */
 
 import { useMemo, useState } from 'react'
-import type { Line } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/language.ts'
+import { type Line, plain } from '../../../src/core/base/view.ts'
 import { chronicleAt } from '../../../src/core/draw/live/chronicle.ts'
 import { liveViewOf, withClocks } from '../../../src/core/draw/live/liveViewOf.ts'
 import { paintPicture } from '../../../src/core/draw/pictures/paintPicture.ts'
 import { paintWaves } from '../../../src/core/draw/spaceTime/paintWaves.ts'
 import { saySpaceTime } from '../../../src/core/draw/spaceTime/spaceTimeWords.ts'
+import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import type { Idea } from '../../../src/core/ideas/idea.ts'
 import { ideaOf } from '../../../src/core/ideas/ideaOf.ts'
 import { defaultProperties } from '../../../src/core/world/protocol.ts'
@@ -118,20 +120,29 @@ function boardLook({ open, playback, tour }: BoardPageProps, board: BoardPage['b
     isMoving: playback.isPlaying,
     hasTimers: !playback.isPlaying && (tour === undefined || board.selected !== null),
     showsValues: walk.run === undefined,
-    details: node === null ? undefined : (width) => nodeFacts(walk.sightAt(at), node, width),
+    details: node === null ? undefined : (width) => nodeDetails(walk, at, node, width),
     ...(tour && { isFilled: true, client: clients.length === 1 ? clients[0] : undefined }),
   }
 }
 
+function nodeDetails(walk: Walk, at: number, node: string, width: number): Line[] {
+  if (!walk.scripted?.includes(node)) return nodeFacts(walk.sightAt(at), node, width)
+  return wrapSpans(plain(t("The check sends {node}'s messages, so {node} has no state.", { node })), width)
+}
+
 /**
  * Returns the node whose state is listed below the board: the selected one or, because a trace from another
- * process has no picture of its state, the one that acted last.
+ * process has no picture of its state, the running one that acted last.
  */
-function detailedNode({ run, steps, nodes }: Walk, at: number, selected: Piece | null): string | null {
+function detailedNode(walk: Walk, at: number, selected: Piece | null): string | null {
+  const { run, steps, nodes, scripted = [] } = walk
   if (selected?.kind === 'node') return selected.at
   if (run !== undefined) return null
-  const latest = steps.slice(0, at).findLast(({ node }) => node !== null && nodes.includes(node))
-  return latest?.node ?? nodes[0] ?? null
+  const running = walk
+    .sightAt(at)
+    .nodes.flatMap(({ name, status }) => (status === 'down' || scripted.includes(name) ? [] : name))
+  const latest = steps.slice(0, at).findLast(({ node }) => node !== null && running.includes(node))
+  return latest?.node ?? running[0] ?? nodes[0] ?? null
 }
 
 /** Returns null if the part has no diagram, or if that doesn't fit or doesn't cover the step. */

@@ -51,9 +51,9 @@ export function choiceOffers(walk: Walk, step: number, choices: readonly Choice[
   const moves = possible.map((move) => ({ ...move, ...wordsOf(position, move) }))
   return [
     ...cluster.wire.flatMap((message) => messageOffers(position, message, moves)),
-    ...cluster.nodes.flatMap(({ name, timers }) =>
-      timers.flatMap((timer) => timerOffers(position, name, timer, moves)),
-    ),
+    ...cluster.nodes
+      .filter(({ name }) => !walk.scripted?.includes(name))
+      .flatMap(({ name, timers }) => timers.flatMap((timer) => timerOffers(position, name, timer, moves))),
     ...cluster.nodes.flatMap(({ name }) => nodeOffers(position, name, moves)),
   ]
 }

@@ -1,13 +1,14 @@
 /** A hook that lays out the debugger's body: the open view, between a tour's text and any violation. */
-import type { Line } from '../../../src/core/base/view.ts'
+import { type Line, toned } from '../../../src/core/base/view.ts'
 import type { ListedFunction } from '../../../src/lessons/code/stepCode.ts'
 import { beside } from '../../lines/panes.ts'
 import { type LiveRoom, timelineRoom } from '../../lines/trace/livePage.ts'
+import { wrapAfter } from '../../lines/wrapAfter.ts'
 import { type BoardPage, useBoardPage } from './boardPage.ts'
 import { useCodePage } from './codePage.ts'
 import type { DebuggerState } from './debuggerState.ts'
 import { cueAt, useGuidePanel } from './guidePanel.ts'
-import { padToHeight, type TracePage, useStatePage, useTimeline } from './tracePage.ts'
+import { padToHeight, stepText, type TracePage, useStatePage, useTimeline } from './tracePage.ts'
 
 export interface DebuggerBody {
   readonly lines: readonly Line[]
@@ -38,7 +39,12 @@ export function useDebuggerBody(state: DebuggerState, { width, height }: LiveRoo
     width,
     notify,
   })
-  const room = { width, height: Math.max(1, height - guide.above.length - guide.below.length) }
+  const isMarked = at === walk.wrongStep && (view === 'board' || view === 'timeline')
+  const below = [
+    ...(isMarked ? wrapAfter(' ', toned('bad', stepText(walk, at)), width - 1) : []),
+    ...guide.below,
+  ]
+  const room = { width, height: Math.max(1, height - guide.above.length - below.length) }
   const panes = timelineRoom(room, tour?.hasTiles !== false)
 
   // Hooks can't be skipped, so every view is called, and those that are closed compute nothing.
@@ -47,7 +53,7 @@ export function useDebuggerBody(state: DebuggerState, { width, height }: LiveRoo
     playback,
     mark: views.mark,
     isShown: view === 'board',
-    isJudged: guide.below.length > 0,
+    isJudged: below.length > 0,
     tour,
     notify,
     ...panes.board,
@@ -64,7 +70,7 @@ export function useDebuggerBody(state: DebuggerState, { width, height }: LiveRoo
   const isSideBySide = panes.board.width < width
   const viewLines = isSideBySide ? beside(main, panes.board.width + 1, side) : [...main, ...side]
   return {
-    lines: [...guide.above, ...viewLines, ...guide.below],
+    lines: [...guide.above, ...viewLines, ...below],
     page,
     board: boardPage.board,
     isWaiting: boardPage.isWaiting,

@@ -1,4 +1,5 @@
 /** Derives the board's view from the details of a step, for a trace from another process. Its nodes have no pictures. */
+import { t } from '../../../src/core/base/language.ts'
 import type { LiveEvent, LiveMessage, LiveNode, LiveView } from '../../../src/core/base/liveView.ts'
 import type { StepDetails } from '../../../src/core/draw/inspect.ts'
 import type { MessageDetails, NodeDetails } from '../../../src/core/world/clusterDetails.ts'
@@ -9,10 +10,15 @@ const RECENT_STEPS = 20
 export function sightView(walk: Walk, at: number): LiveView {
   const details = walk.sightAt(at)
   const count = Math.min(at, RECENT_STEPS)
+  // The message that led to the mistake has arrived, but it is the one to see.
+  const decisive = at === walk.wrongStep && details.handled !== null ? [details.handled] : []
   return {
     timeUs: details.timeUs,
-    nodes: details.nodes.map((node) => liveNode(node, details)),
-    inFlight: details.wire.map(liveMessage),
+    nodes: details.nodes.map((node) => {
+      const tile = liveNode(node, details)
+      return walk.scripted?.includes(node.name) ? { ...tile, role: t('scripted'), values: [] } : tile
+    }),
+    inFlight: [...decisive, ...details.wire].map(liveMessage),
     events: Array.from({ length: count }, (_, i) => stepEvent(walk, at - count + i + 1)),
     hasClients: walk.picture.lanes.length > details.nodes.length,
     ring: null,

@@ -53,7 +53,8 @@ export function useStatePage(
   const [top, setTop] = useState(0)
   const state = useMemo(() => {
     if (!isShown) return null
-    const { lines, headings } = sightPage(walk.sightAt(at), walk.nodes, filter.hiddenNodes, width - 2, false)
+    const hidden = new Set([...filter.hiddenNodes, ...(walk.scripted ?? [])])
+    const { lines, headings } = sightPage(walk.sightAt(at), walk.nodes, hidden, width - 2, false)
     const { run } = walk
     const pictures = run
       ? [[], ...stateLines({ ...liveViewOf(run, at), idea: ideaOf(run, at) }, width - 2)]

@@ -68,9 +68,10 @@ export function bottomLabel(state: DebuggerState, body: DebuggerBody): Line | st
   return parts.join(' · ')
 }
 
-/** The state and code views name the step themselves, and a tour narrates its own steps. */
+/** The state and code views name the step themselves, the marked step is in the body, and a tour narrates its own. */
 function describesStep({ open, playback, views, tour }: DebuggerState): boolean {
   if (playback.isPlaying || views.current === 'state' || views.current === 'code') return false
+  if (open.trace.at === open.trace.walk.wrongStep) return false
   return tour === undefined || open.trace.isBranch
 }
 

@@ -99,6 +99,7 @@ export const STEP_DETAILS: v.GenericSchema<unknown, StepDetails> = v.object({
 export const TRACE_WALK: v.GenericSchema<unknown, StoryWalk> = v.object({
   picture: TIMELINE,
   nodes: texts,
+  scripted: v.optional(texts),
   steps: v.array(STEP),
   sights: v.array(STEP_DETAILS),
   next: v.array(v.custom<Choice>(isChoice)),

@@ -20,13 +20,15 @@ import type { Timer, World } from '../../core/world/world.ts'
 import { soloIn } from './conformance/soloModel.ts'
 import { REACH } from './listSteps.ts'
 import { partsOf, readable, type StateChange, stateChanges } from './readableState.ts'
-import { type HandlerCall, type ReplayedTrace, withSafeLabels } from './trace.ts'
+import { type HandlerCall, type ReplayedTrace, scriptedNodes, withSafeLabels } from './trace.ts'
 import type { Effect, WrongStep } from './wrongStep.ts'
 
 export interface FailureScene {
   /** The number of the first step in `steps`, counted from 1. A long trace is described only in part. */
   readonly first: number
   readonly steps: readonly SceneStep[]
+  /** The nodes that run the answer, without those that the check plays. Older stored results lack them. */
+  readonly ownNodes?: readonly string[] | undefined
   /** The wrong message or output, if there is one. */
   readonly effect: Effect | null
   /** The wrong message, or else the last that the wrong step sent, with all its fields. */
@@ -138,11 +140,21 @@ export function sceneOf(
   return {
     first,
     steps,
+    ownNodes: answeringNodes(model, replayed),
     sent: fieldsSent(model, moments[ranAt - 1]!, wrong.effect),
     ...(moments.length > wrong.step && { lastSent: sentAsOutput(model, moments.at(-1)!) }),
     ...(inFlight.length > 0 && { inFlight }),
     effect: isOwn || wrong.effect?.kind === 'write' ? wrong.effect : null,
   }
+}
+
+/** A node that starts without running any of the answer's statements still counts once it has run a handler. */
+function answeringNodes(model: Model, { moments, handlers, ownNodes }: ReplayedTrace): string[] {
+  const ran = moments.flatMap(({ choice }, i) => (handlers[i]?.step === i + 1 ? handlerOwnerOf(choice) : []))
+  const scripted = scriptedNodes(model, moments)
+  return model.cluster.names.filter(
+    (node) => (ownNodes.includes(node) || ran.includes(node)) && !scripted.includes(node),
+  )
 }
 
 function receivedIn({ choice }: StepRecord): SceneStep['received'] {
