@@ -88,14 +88,14 @@ export function editText(text: string, extension: string): EditedText {
     const file = join(folder, `cell${extension}`)
     writeFileSync(file, `${text}\n`)
     const says = edit(file)
-    if (says !== null) return { kind: 'problem', says: `${says}. Press c to edit the cell without it.` }
+    if (says !== null) return { kind: 'problem', says: `${says}. Press e to edit the cell without it.` }
     return { kind: 'text', text: decodeText(readFileSync(file)).replace(/\r\n?/g, '\n').trimEnd() }
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException
     if (code === undefined && !(error instanceof MachineProblem)) throw error
     return {
       kind: 'problem',
-      says: `The cell cannot be opened in your editor: ${message}. Press c to edit it here.`,
+      says: `The cell cannot be opened in your editor: ${message}. Press e to edit it here.`,
     }
   } finally {
     if (folder !== '') rmSync(folder, { recursive: true, force: true })

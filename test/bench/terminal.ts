@@ -605,6 +605,7 @@ function typeAtEnd(cells: number): Promise<number> {
       seat.pty.write(':')
     }
     await seat.shows('select cells')
+    seat.pty.write('show ')
     return quantile((await seat.keys(['c', '\u007f'])).ms, 0.5)
   })
 }

@@ -132,7 +132,7 @@ test(
     const notebook = open('notebook', 'mine')
     await notebook.sees('select cells')
     notebook.type('cluster raft-kv\rwrite x 1\rconst six = 6\rsix.foo.bar\r')
-    await notebook.sees(/six\.foo\.bar +not a cell\n.*\^ Cannot read/)
+    await notebook.sees(/six\.foo\.bar +↑ to correct it\n.*\^ Cannot read/)
     notebook.type('sixx\r')
     await notebook.sees('sixx is not defined')
     notebook.type('six * 7\rn1.log.length\r')

@@ -273,7 +273,7 @@ function setupLines(cell: RunCell, isPlain: boolean, width: number): Line[] {
     cell.kind === 'ts'
       ? tn(setup.length, '{n} line', '{n} lines')
       : tn(setup.length, '{n} command', '{n} commands')
-  const note = toned('dim', ` ${isPlain ? t('({size})', { size }) : t('({size}; c to edit)', { size })}`)
+  const note = toned('dim', ` ${isPlain ? t('({size})', { size }) : t('({size}; e to edit)', { size })}`)
   return wrapSpans([...inlineMarkdown(setup.says), ...note], width, {
     first: toned('dim', '▸ '),
     rest: plain('  '),

@@ -1,27 +1,16 @@
-/** Renders the end of a lesson, with a summary of the learner's results and suggested next steps. */
-import { t, tn } from '../../../src/core/base/language.ts'
-import { andList, commaList, sentences } from '../../../src/core/base/phrasing.ts'
+/** Renders the end of a lesson, which is one list of the places where the learner can go next. */
+import { t } from '../../../src/core/base/language.ts'
 import { type Line, plain, toned } from '../../../src/core/base/view.ts'
 import { stackBlocks } from '../../../src/core/draw/pictures/cells.ts'
-import { justify, padLine, wrapSpans } from '../../../src/core/draw/wrap.ts'
+import { cutLine, justify, textWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { wrapAfter } from '../wrapAfter.ts'
 
 export interface LessonSummary {
   readonly title: string
-  /** The names of the unfinished cells. A cell that isn't a figure is identified by its kind and its section's title. */
-  readonly missing: readonly string[]
-  /** The solved challenges, each with its number of steps. */
-  readonly solved: readonly string[]
-  /** For each claim that the learner judged, whether the verdict was right. */
-  readonly claims: readonly boolean[]
-  readonly predictions: number
-  /** The number of unanswered problems, which a lesson that is done still offers. */
-  readonly openProblems: number
-  /** The titles of the sections in which the learner's prediction was wrong. */
-  readonly surprises: readonly string[]
-  readonly next: readonly NextPlace[]
-  /** The learner's progress in the current unit. */
-  readonly unit: readonly Line[]
+  readonly isDone: boolean
+  /** Set once every lesson of the course is done. */
+  readonly farewell: string | null
+  readonly rows: readonly EndRow[]
 }
 
 /** A suggested next lesson or exercise. */
@@ -36,75 +25,45 @@ export interface NextPlace {
   readonly says: string
 }
 
-export function lessonEnd(summary: LessonSummary, width: number): Line[] {
-  const { title, missing, next, unit } = summary
-  const head: Line[] =
-    missing.length === 0
-      ? [[...toned('good', '✓ '), ...toned('strong', t('{title} is done.', { title }))]]
-      : [
-          toned('strong', t("{title} isn't done yet.", { title })),
-          ...wrapSpans(plain(t('Left: {cells}.', { cells: leftWords(missing) })), width),
-        ]
+/** A row leads to another part of the course, back to a cell of this lesson, or to an optional part. */
+export type EndRow =
+  | { readonly kind: 'place'; readonly place: NextPlace }
+  | { readonly kind: 'cell'; readonly id: string; readonly title: string; readonly size: string }
+  | { readonly kind: 'fold'; readonly id: string; readonly title: string }
+
+/** Begins the link that identifies a row on the page. Its index follows. */
+export const END_LINK = 'end:'
+
+const MARGIN = '  '
+
+export function lessonEnd({ title, isDone, farewell, rows }: LessonSummary, width: number): Line[] {
+  const head = isDone
+    ? [...toned('good', '✓ '), ...toned('strong', t('{title} is done.', { title }))]
+    : toned('strong', t("{title} isn't done yet.", { title }))
+  const draw = (kind: EndRow['kind']): Line[] =>
+    rows.flatMap((row, index) => (row.kind === kind ? rowLines(row, index, width) : []))
+  const folds = draw('fold')
   const blocks = [
-    head,
-    factsOf(summary).flatMap(([name, text]) => wrapAfter(padLine(plain(name), COLUMN), plain(text), width)),
-    next.flatMap((place, i) => (i === 0 ? nextLines(place, width) : [alternativeLine(place, width)])),
-    unit.flatMap((line) => wrapSpans(line, width)),
+    [...wrapSpans(head, width), ...(farewell === null ? [] : wrapSpans(plain(farewell), width))],
+    draw('place'),
+    draw('cell'),
+    folds.length === 0 ? [] : [toned('dim', t('Optional')), ...folds],
   ]
   return stackBlocks(blocks.filter((lines) => lines.length > 0))
 }
 
-function leftWords(missing: readonly string[]): string {
-  return missing.length > 6
-    ? t('{list} and {n} more', { list: commaList(missing.slice(0, 5)), n: missing.length - 5 })
-    : andList(missing)
-}
-
-/** Returns the rows of the summary table, omitting empty ones. */
-function factsOf(summary: LessonSummary): (readonly [name: string, text: string])[] {
-  const { solved, claims, predictions, surprises, openProblems } = summary
-  const right = predictions - surprises.length
-  const surprise =
-    surprises[0] === undefined ? '' : t('First miss: {section} (? goes there).', { section: surprises[0] })
-  return [
-    [t('You solved'), andList(solved)],
-    [
-      t('You judged'),
-      claims.length === 0
-        ? ''
-        : tn(claims.length, '{right} of {n} claim correctly.', '{right} of {n} claims correctly.', {
-            right: claims.filter(Boolean).length,
-          }),
-    ],
-    [
-      t('You predicted'),
-      predictions === 0
-        ? ''
-        : sentences([
-            tn(predictions, '{right} of {n} outcome.', '{right} of {n} outcomes.', { right }),
-            surprise,
-          ]),
-    ],
-    [
-      t('Still to try'),
-      openProblems > 0 ? tn(openProblems, '{n} problem above (↑).', '{n} problems above (↑).') : '',
-    ],
-  ].filter((row): row is [string, string] => row[1] !== '')
-}
-
-const COLUMN = 17
-
-const LABEL_WIDTH = 7
-
-function nextLines({ title, size, says }: NextPlace, width: number): Line[] {
-  const head = [...padLine(plain(t('Next')), LABEL_WIDTH), ...toned('strong', title)]
-  return [
-    justify(head, toned('dim', size), width),
-    ...(says === '' ? [] : wrapAfter(' '.repeat(LABEL_WIDTH), plain(says), width)),
-  ]
-}
-
-function alternativeLine({ title, size }: NextPlace, width: number): Line {
-  const head = [...padLine(plain(t('Or')), LABEL_WIDTH), ...toned('strong', title)]
-  return justify([...head, ...toned('dim', ` ${t('(? goes there)')}`)], toned('dim', size), width)
+/** Only the first row is described, because Enter takes it. */
+function rowLines(row: EndRow, index: number, width: number): Line[] {
+  const { title, size = '' }: { readonly title: string; readonly size?: string } =
+    row.kind === 'place' ? row.place : row
+  const name = toned(row.kind === 'place' ? 'strong' : 'plain', title)
+  // A link is underlined, so an empty span has it.
+  const link: Line = [...plain(MARGIN), { text: '', tone: 'plain', href: `${END_LINK}${index}` }]
+  const line = justify(
+    [...link, ...cutLine(name, width - textWidth(`${MARGIN} ${size}`))],
+    toned('dim', size),
+    width,
+  )
+  const says = index === 0 && row.kind === 'place' ? row.place.says : ''
+  return [line, ...(says === '' ? [] : wrapAfter(MARGIN.repeat(2), plain(says), width))]
 }

@@ -19,12 +19,12 @@ export function notebookEnd({ isEmpty, answer, waitingLines }: NotebookEnd, widt
     ...waiting.flatMap((one) => exchangeLines(one, width).lines.slice(1)),
   ]
   if (lines.length > 0) return [...lines, plain('')]
-  const greeting = toned('dim', t('Type commands or TypeScript, and they become cells. # starts a text.'))
+  const greeting = toned('dim', t('Commands and TypeScript become cells. # starts a title or a text.'))
   return isEmpty ? [...wrapAfter(' ', greeting, width), plain('')] : []
 }
 
 function answerLines(answer: Exchange, width: number): Line[] {
   const [, typed = [], ...rest] = exchangeLines(answer, width).lines
-  const label = toned('dim', t('not a cell'))
+  const label = toned('dim', answer.problem === null ? t('not a cell') : t('↑ to correct it'))
   return [lineWidth(typed) + lineWidth(label) + 2 > width ? typed : justify(typed, label, width), ...rest]
 }

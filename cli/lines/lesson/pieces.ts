@@ -115,6 +115,12 @@ export function withDraft(pieces: readonly Piece[], below: string | null): reado
 /** The id of the closing summary, which is followed only by optional parts. */
 export const END = '#end'
 
+/** Returns the optional parts below the ending, which lists them. */
+export function listClosingFolds(pieces: readonly Piece[]): Extract<Piece, { kind: 'fold' }>[] {
+  const below = pieces.slice(pieces.findIndex(({ id }) => id === END) + 1)
+  return below.filter((piece) => piece.kind === 'fold').filter(({ fold }) => fold === null)
+}
+
 /** Returns the ids of a fold and of those around it. The id of a nested fold begins with that of its parent. */
 export function foldChain(fold: string | null): string[] {
   const names = fold?.split(/(?=#)/) ?? []

@@ -19,6 +19,7 @@ import { useNavigation } from '../../hooks/navigation.ts'
 import { useNotice } from '../../hooks/notice.ts'
 import { SizeContext, useRoom } from '../../hooks/room.ts'
 import { useStore } from '../../hooks/store.ts'
+import { dimLine } from '../../lines/figure/playing.ts'
 import { isRoomy, ruleLine } from '../../lines/frame.ts'
 import { withHeavyBar } from '../../lines/lesson/cells.ts'
 import { findHintRow } from '../../lines/lesson/editorLines.ts'
@@ -36,6 +37,7 @@ import { NotebookModel } from '../notebook/notebookModel.ts'
 import { labelInputKeys } from '../repl/inputKeys.tsx'
 import { withCursor } from './cardCursor.ts'
 import type { DocumentModel } from './documentModel.ts'
+import { withSelectedRow } from './endList.ts'
 import { LessonMargin } from './LessonMargin.tsx'
 import { useLessonActions } from './lessonActions.tsx'
 import { cellsInView, lessonKeys, showsCursor, withFoldKey } from './lessonKeys.ts'
@@ -68,7 +70,7 @@ export function Lesson({ lesson, course }: LessonProps) {
   const [search, setSearch] = useState<Search | null>(null)
   if (search !== null && lesson.writing !== null) setSearch(null)
   const isTypingQuery = search?.isTyping === true
-  const [prompt, setPrompt] = useState<PromptLayout>({ rows: 0, hasOpenList: false })
+  const [prompt, setPrompt] = useState<PromptLayout>({ rows: 0, hasOpenList: false, isEmpty: true })
 
   const problem = lesson.fileProblem(columns)
   const { height } = useRoom(problem.length + (isTypingQuery ? 1 : 0))
@@ -83,7 +85,7 @@ export function Lesson({ lesson, course }: LessonProps) {
     promptRows: prompt.rows,
     end(room, id, pieces) {
       if (id === PLAN_END) return planEndLines(lesson.plan?.next ?? null, room)
-      if (lesson instanceof LessonModel) return lessonEnd(summaryOf(lesson, course, pieces), room)
+      if (lesson instanceof LessonModel) return lessonEnd(summaryOf(lesson, pieces), room)
       // The prompt draws itself over the last rows.
       return [...abovePrompt, ...Array.from({ length: 1 + prompt.rows }, () => [])]
     },
@@ -113,9 +115,7 @@ export function Lesson({ lesson, course }: LessonProps) {
       progress={lessonProgress(state, columns)}
       below={belowWords(state, columns)}
       isBusy={lesson.activity !== null}
-      keys={
-        isAtPrompt ? labelInputKeys(prompt.hasOpenList, t('select cells')) : footerKeys(state, depth() === 1)
-      }
+      keys={isAtPrompt ? labelInputKeys(prompt, t('select cells')) : footerKeys(state, depth() === 1)}
       notice={urgentNotice(state, notice, problem.length > 0)}
       bar={
         <>
@@ -158,14 +158,17 @@ function notebookEndOf(lesson: DocumentModel, width: number): Line[] {
 
 /** Returns the visible lines, with the matches of the search and the focused piece marked. */
 function markedLines(
-  { lesson, page, own, card, enter, search }: LessonState,
+  { lesson, page, own, card, enter, list, search }: LessonState,
   found: readonly Found[],
 ): Line[] {
   const { current } = page
   const { editor } = lesson
   const hintRow =
     editor !== null && own.hint.length > 0 ? findHintRow(editor, page.cellWidth, page.height) : -1
-  const lines = page.rows.map((row) => {
+  const lines = page.rows.map((row, i) => {
+    // The rows that the previous page had are dimmed, so that the learner sees where to go on.
+    const isRead = i < page.readRows && row.block !== current?.id && !lesson.text.isNotebook
+    if (isRead && search === null) return dimLine(row.line)
     const marked = search === null ? row.line : withMatches(row, found, search.at)
     const line = row.block === editor?.id && row.offset === hintRow ? [...marked, ...own.hint] : marked
     if (row.block !== current?.id) return line
@@ -173,6 +176,7 @@ function markedLines(
     const isSelectable = isClosedFold && row.offset === 0 && search === null
     return isSelectable ? markSelected(line, page.cellWidth) : withHeavyBar(line)
   })
+  if (enter.isList && search === null) return withSelectedRow(lines, list, page.cellWidth)
   if (card.selected === null || search !== null || !showsCursor(page, enter)) return lines
   return withCursor(lines, card.selected, page)
 }
@@ -236,7 +240,7 @@ function footerKeys(state: LessonState, isRoot: boolean): readonly Binding[] {
   if (lesson.writing !== null) return state.own.keys
   if (search !== null) return search.isTyping ? KEYS.search : KEYS.found
   return notebook === null
-    ? withFoldKey(lessonKeys(lesson, page, enter, card), page)
+    ? withFoldKey(lessonKeys(lesson, page, enter, card), page, card)
     : notebookKeys(state, isRoot)
 }
 

@@ -12,7 +12,6 @@ import {
 } from '../../../src/lessons/format/algorithm/breakingFigures.ts'
 import type { AlgorithmCell } from '../../../src/lessons/format/lesson.ts'
 import { useIsFront } from '../../hooks/front.ts'
-import { useBeforeKeys } from '../../hooks/keys.tsx'
 import type { Notify } from '../../hooks/notice.ts'
 import { LINE_LINK } from '../../lines/algorithm/algorithmLines.ts'
 import { PART_LINK } from '../../lines/algorithm/wholeCard.ts'
@@ -55,7 +54,7 @@ interface PendingRun {
 export interface CardCursor {
   /** Null unless a part or a breakable line is on the screen. */
   readonly selected: Target | null
-  /** The selection, if Enter acts on it: the card's suggested line, or whatever the learner has just moved to. */
+  /** The selection, if it is the card's suggested line, which Enter plays. */
   readonly offered: Target | null
   /** Whether the selected line's run is still being recorded. */
   readonly isOpening: boolean
@@ -63,7 +62,7 @@ export interface CardCursor {
   move(by: 1 | -1): boolean
   /** Breaks the selected line, or opens or closes the selected part. */
   activate(): void
-  /** Activates the offered target. After the run of a suggested line, the lesson goes on. */
+  /** Breaks the offered line. After its run, the lesson goes on. */
   accept(): void
   /** Withdraws the offer, and reads on. */
   decline(): void
@@ -78,9 +77,6 @@ export function useCardCursor(
 ): CardCursor {
   const [chosen, choose] = useState<string | null>(null)
   const [warned, setWarned] = useState<string | null>(null)
-  // Whether the last key was an arrow, even one that only scrolled.
-  const [hasMoved, setHasMoved] = useState(false)
-  useBeforeKeys(() => setHasMoved(false))
   // Each target is offered only once, so that Enter never gets stuck on it.
   const [handled, setHandled] = useState<readonly string[]>([])
   const [opening, setOpening] = useState<PendingRun | null>(null)
@@ -122,12 +118,11 @@ export function useCardCursor(
   }
   return {
     selected,
-    offered: hasMoved || selected === suggested ? selected : null,
+    offered: selected === suggested ? selected : null,
     isOpening: opening !== null,
     move(by) {
       const next = selected && targets[targets.indexOf(selected) + by]
       choose((next ?? selected)?.key ?? null)
-      setHasMoved(true)
       return Boolean(next)
     },
     activate() {
@@ -135,7 +130,7 @@ export function useCardCursor(
       else activate(selected, {})
     },
     accept() {
-      if (selected !== null) activate(selected, hasMoved ? {} : { readOn: () => readOn(selected) })
+      if (selected !== null) activate(selected, { readOn: () => readOn(selected) })
     },
     decline() {
       if (selected === null) return

@@ -89,7 +89,10 @@ export function numberedOn(lesson: DocumentModel, page: LessonPage): Numbered | 
   return figures.find(({ count }) => count > 0) ?? null
 }
 
-/** The first hint says what Enter does, unless the page waits for an answer. An empty label hides a hint. */
+/**
+ * The first hint says what Enter does, unless the page waits for an answer. An empty label hides a hint. The first lesson
+ * shows only the keys that it needs, and leaves the others to the menu.
+ */
 export function lessonKeys(
   lesson: DocumentModel,
   page: LessonPage,
@@ -105,28 +108,27 @@ export function lessonKeys(
   const hasPrompt = hasRun && !lesson.isHistory(cell.id) && !isRecorded(cell) && !isAppCell(cell)
   const isOwn = page.current?.kind === 'prose' || (cell !== null && isRun(cell) && cell.own !== null)
   const hasEvidence = cell !== null && cell.kind !== 'question' && surpriseWords(lesson, cell) !== ''
-  const numbered = numberedOn(lesson, page)
+  const numbered = enter.isList ? null : numberedOn(lesson, page)
   const offersTerms = !isPlayable && numbered === null && selected === null && termsInView(page).length > 0
-
-  const block = selected === null && !enter.isQuestion ? appBlockInReach(page) : null
+  const block = selected === null && !enter.isQuestion && !enter.isList ? appBlockInReach(page) : null
   const offersTakeOver =
     block !== null && (lesson.state(block.id).status === 'done' || lesson.isDone(block.id))
+  const isBreakable = selected?.kind === 'line' && offered === null && showsCursor(page, enter)
 
   const labeled = relabelBindings('lesson', {
     run: enter.isQuestion ? '' : enter.label,
-    play: isPlayable ? t('play') : '',
     firstStep: isPlayable ? t('step') : '',
     number: numbered === null ? '' : digitsLabel(numbered.cell),
     next: tabLabel(page, enter),
-    previous: page.closedFold === -1 ? t('optional parts') : hasFigureAbove(page) ? t('figure above') : '',
-    break: selected === null || offered !== null || !showsCursor(page, enter) ? '' : cursorLabel(selected),
-    ...(offersTakeOver && { break: t('take over') }),
-    ...(selected !== null && { up: t('select') }),
-    prompt: hasPrompt ? t('prompt') : '',
-    glossary: offersTerms ? t('terms') : '',
-    commands: isOwn || (hasRun && !isRecorded(cell)) ? t('edit') : '',
-    note: numbered === null && selected === null && page.closedFold === null ? t('note') : '',
-    menu: hasEvidence ? t('evidence and more') : t('more'),
+    break: isBreakable ? cursorLabel(selected) : '',
+    up: selected !== null || enter.isList ? t('select') : '',
+    edit: isOwn ? t('edit') : '',
+    watch: offersTakeOver ? t('take over') : '',
+    ...(lesson.lesson.id !== lesson.course.lessons[0]?.id && {
+      prompt: hasPrompt ? t('prompt') : '',
+      glossary: offersTerms && !enter.isList ? t('terms') : '',
+      surprise: hasEvidence ? t('evidence') : '',
+    }),
   })
   return withDigits(labeled, numbered?.count ?? 0)
 }
@@ -136,27 +138,25 @@ export function showsCursor({ cell }: LessonPage, enter: EnterAct): boolean {
   return enter.isQuestion !== true || cell?.kind === 'algorithm'
 }
 
-/** Up only scrolls a lesson, so a learner who wants to edit that figure needs another key. */
-function hasFigureAbove({ pieces, cell, isWhole }: LessonPage): boolean {
-  if (cell === null || !isRun(cell)) return false
-  const above = pieces.slice(
-    0,
-    pieces.findIndex(({ id }) => id === cell.id),
-  )
-  return above.some((piece) => piece.kind === 'cell' && isRun(piece.cell) && isWhole(piece.id))
-}
-
-/** Returns what the right arrow opens instead of a figure: the focused fold, or else a folded card on the screen. */
-export function foldInReach(page: LessonPage): { readonly label: string; open(): void } | null {
+/** Returns what the right arrow opens instead of a figure: the focused fold, the selected part of a card, or a folded card. */
+export function foldInReach(
+  page: LessonPage,
+  { selected, activate }: CardCursor,
+): { readonly label: string; open(): void } | null {
   const { closedFold, current, cell } = page
   if (closedFold === 0) return { label: t('open this optional part'), open: () => page.open(current!.id) }
   if (cell !== null && hasSteps(cell)) return null
+  if (selected?.kind === 'part') return { label: cursorLabel(selected), open: activate }
   const card = cellsInView(page).find((one) => one.kind === 'algorithm' && !isOpenOn(page, one))
   return card === undefined ? null : { label: t('expand'), open: () => page.openCard(card) }
 }
 
-export function withFoldKey(keys: readonly Binding[], page: LessonPage): readonly Binding[] {
-  const fold = foldInReach(page)
+export function withFoldKey(
+  keys: readonly Binding[],
+  page: LessonPage,
+  card: CardCursor,
+): readonly Binding[] {
+  const fold = foldInReach(page, card)
   if (fold === null) return keys
   return keys.map((key) => (key.action === 'firstStep' ? { ...key, shown: '→', label: fold.label } : key))
 }
@@ -164,7 +164,7 @@ export function withFoldKey(keys: readonly Binding[], page: LessonPage): readonl
 function tabLabel({ closedFold }: LessonPage, enter: EnterAct): string {
   if (enter.decline !== undefined) return enter.decline.label
   if (closedFold === 0) return t('next')
-  return closedFold === 1 ? t('optional parts') : ''
+  return closedFold === 1 ? t('optional part') : ''
 }
 
 function digitsLabel({ kind }: Cell): string {
@@ -187,14 +187,14 @@ export function lessonMenu(lesson: DocumentModel, page: LessonPage): KeyLabels<'
     surprise: surpriseWords(lesson, cell),
     ...((card === null || isOpenOn(page, card)) && { wholeCard: '' }),
     ...(run?.kind !== 'scenario' && { play: '', fullScreen: '' }),
-    ...(!hasCluster && { timeline: '', watch: '', edit: '' }),
+    ...(!hasCluster && { timeline: '', watch: '', editProtocol: '' }),
     ...(isAppCell(run) && { play: t('Play the figure'), watch: t('Run the requests by hand') }),
     ...(!isFaulty && { flaw: '' }),
-    ...(run === null && { commands: '', clip: '', editor: '', rerun: '' }),
-    ...(page.current?.kind === 'prose' && { commands: t('Edit your note') }),
+    ...(run === null && { edit: '', clip: '', editor: '', rerun: '' }),
+    ...(page.current?.kind === 'prose' && { edit: t('Edit your note') }),
     ...(cell === null && { copy: '' }),
     ...(cell?.kind !== 'lab' && page.nearestRun() === null && { prompt: '' }),
-    ...(isRecorded(cell) && { commands: '', editor: '', rerun: '', prompt: '', add: '' }),
+    ...(isRecorded(cell) && { edit: '', editor: '', rerun: '', prompt: '', add: '' }),
     ...(!hasWideDrawing && { pan: '' }),
     ...(lesson.lesson.exercises.length === 0 && { exercise: '' }),
   }

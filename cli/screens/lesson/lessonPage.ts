@@ -11,6 +11,7 @@ import { termMarker } from '../../../src/lessons/search/termLinks.ts'
 import { inReadingOrder, type PageProps, pieceBlock } from '../../lines/lesson/pageBlocks.ts'
 import {
   END,
+  listClosingFolds,
   type Piece,
   partFolds,
   piecesOf,
@@ -27,7 +28,7 @@ import { firstStopIn, foldsAround, headingPlace } from './openAtSection.ts'
 import { initiallyOpenParts } from './openParts.ts'
 import { BEGINNING, closedFoldInReach, type PageMoves, type PageState, pageMoves } from './pageMoves.ts'
 import { sameStop, sameTarget } from './samePlace.ts'
-import { pageAt, startOf } from './scrollTarget.ts'
+import { pageAt, type ScrollTarget, startOf } from './scrollTarget.ts'
 import {
   idsBefore,
   isEnterStop,
@@ -44,6 +45,8 @@ export interface LessonPage extends PageMoves {
   /** The position of the first visible line. */
   readonly top: Place
   readonly rows: readonly Row[]
+  /** The number of rows at the top that were already on the previous page. */
+  readonly readRows: number
   /** The id of the cell that is left for the next page, because this one would cut it. */
   readonly withheld: string | null
   /** Whether the page ends above a drawing that it would cut, or below an unplayed figure. */
@@ -118,7 +121,10 @@ export function useLessonPage(lesson: DocumentModel, options: PageOptions): Less
 
   const reachable = options.isWhole ? pieces : withinPlan(pieces, lesson, target)
   const question = options.isWhole ? null : openQuestion(reachable, lesson, skipped, openFolds)
-  const shown = shownPieces(reachable, question, openFolds)
+  const listed = text.isNotebook ? [] : listClosingFolds(pieces).filter(({ id }) => !openFolds.has(id))
+  const shown = shownPieces(reachable, question, openFolds).filter(
+    (piece) => !listed.some(({ id }) => id === piece.id),
+  )
   const blocks = shown.map((piece) => pieceBlock(piece, look))
   const pagesOf = (some: readonly Block[], showsCommands: boolean): Pages =>
     new Pages(some, options.width, showsCommands ? commandsCache : cache)
@@ -161,6 +167,7 @@ export function useLessonPage(lesson: DocumentModel, options: PageOptions): Less
     pieces,
     top,
     rows: withPinned(viewport.drawnRows, pages.laneNamesAt(top)),
+    readRows: countReadRows(viewport, target),
     withheld: viewport.withheld,
     endsEarly: viewport.endsEarly,
     current,
@@ -192,6 +199,13 @@ export function useLessonPage(lesson: DocumentModel, options: PageOptions): Less
       return nearest === undefined ? -1 : ids.indexOf(nearest.id)
     },
   }
+}
+
+function countReadRows({ rows, pages }: Viewport, target: ScrollTarget): number {
+  const read = 'read' in target ? target.read : undefined
+  const isTurned = read !== undefined && (target.kind !== 'page' || target.place !== read)
+  const unread = isTurned ? rows.findIndex((row) => pages.isAbove(read, row)) : 0
+  return Math.max(0, unread)
 }
 
 function arranged(pieces: readonly Piece[], { text, plan, start, course }: DocumentModel): readonly Piece[] {
@@ -253,9 +267,10 @@ function useReadingPlace(lesson: DocumentModel, pieces: readonly Piece[], look: 
   return { target, setTarget, focus, setFocus }
 }
 
-/** A long card forgets which parts were open, so a place inside it becomes the top of its core. */
+/** A long card forgets which parts were open, so a place inside it becomes the top of its core. A closed fold is in the ending. */
 function resumedPlace(saved: Place | null, pieces: readonly Piece[]): Place {
   const piece = pieces.find(({ id }) => id === saved?.block)
+  if (listClosingFolds(pieces).some(({ id }) => id === piece?.id)) return startOf(END)
   const isInLongCard = piece?.kind === 'cell' && partFolds(piece.cell).length > 0
   return isInLongCard ? startOf(piece.id) : (saved ?? BEGINNING)
 }

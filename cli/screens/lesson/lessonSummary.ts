@@ -2,39 +2,73 @@
 
 import { t, tn } from '../../../src/core/base/language.ts'
 import { sentences } from '../../../src/core/base/phrasing.ts'
-import { type Line, plain } from '../../../src/core/base/view.ts'
 import { exerciseMinutes } from '../../../src/exercises/format/exerciseMinutes.ts'
 import { citedEvidence } from '../../../src/lessons/format/evidence.ts'
 import { type Cell, cellsOf, isProblemCell } from '../../../src/lessons/format/lesson.ts'
 import type { Course } from '../../course/course.ts'
-import type { Navigation, Place } from '../../hooks/navigation.ts'
-import type { LessonSummary, NextPlace } from '../../lines/lesson/lessonEnd.ts'
-import { type Piece, sectionOf, sectionsOf } from '../../lines/lesson/pieces.ts'
+import type { Place } from '../../hooks/navigation.ts'
+import type { EndRow, LessonSummary, NextPlace } from '../../lines/lesson/lessonEnd.ts'
+import { listClosingFolds, type Piece, sectionOf, sectionsOf } from '../../lines/lesson/pieces.ts'
 import { openingOf } from '../../lines/map/itemDetail.ts'
-import { isOptional, isSameItem, type MapItem, mapItems, unitOf } from '../../lines/map/mapItems.ts'
-import { numberOf, titleOf, unitSummary } from '../../lines/map/mapLines.ts'
+import { isOptional, isSameItem, type MapItem, mapItems } from '../../lines/map/mapItems.ts'
+import { numberOf, titleOf } from '../../lines/map/mapLines.ts'
 import { INCIDENT_MINUTES, isDone, itemAfter } from '../../lines/map/mapProgress.ts'
-import type { MenuEntry } from '../../terminal/menu.ts'
 import type { DocumentModel } from './documentModel.ts'
 import type { LessonModel } from './lessonModel.ts'
 
-export function summaryOf(lesson: LessonModel, course: Course, pieces: readonly Piece[]): LessonSummary {
-  const { title, id } = lesson.lesson
-  const sections = sectionsOf(pieces)
-  const sectionAround = (cellId: string): string => sectionOf(cellId, sections) ?? title
-  const cells = pieces.flatMap((piece) => (piece.kind === 'cell' ? [piece.cell] : []))
-  const answered = cells.filter((cell) => cell.kind === 'predict' && lesson.state(cell.id).chosen !== null)
+export function summaryOf(lesson: LessonModel, pieces: readonly Piece[]): LessonSummary {
+  const { lessons, progress } = lesson.course
+  const isCourseDone = lessons.every(({ id }) => progress.lessons[id]?.finished === true)
   return {
-    title,
-    missing: missingCells(lesson).map((cellId) => missingText(lesson, cellId, sectionAround(cellId))),
-    solved: cells.flatMap((cell) => solvedText(lesson, cell, sectionAround(cell.id)) ?? []),
-    claims: cells.flatMap((cell) => isJudgedRight(lesson, cell) ?? []),
-    predictions: answered.length,
-    openProblems: cells.filter((cell) => isProblemCell(cell) && !answered.includes(cell)).length,
-    surprises: surprisesIn(lesson).map(sectionAround),
-    next: nextPlaces(lesson, course),
-    unit: unitLines(id, course),
+    title: lesson.lesson.title,
+    isDone: missingCells(lesson).length === 0,
+    farewell: isCourseDone
+      ? tn(
+          lessons.length,
+          'You have done all {n} lesson of the course.',
+          'You have done all {n} lessons of the course.',
+        )
+      : null,
+    rows: listEndRows(lesson, pieces),
   }
+}
+
+export function listEndRows(lesson: LessonModel, pieces: readonly Piece[]): EndRow[] {
+  return [
+    ...nextPlaces(lesson, lesson.course).map((place): EndRow => ({ kind: 'place', place })),
+    ...listCellRows(lesson, pieces),
+    ...listClosingFolds(pieces).map(({ id, title }): EndRow => ({ kind: 'fold', id, title })),
+  ]
+}
+
+/** Each row leads to the first cell of its kind: one that is unfinished, a wrong prediction, or an open problem. */
+function listCellRows(lesson: LessonModel, pieces: readonly Piece[]): EndRow[] {
+  const sections = sectionsOf(pieces)
+  const sectionAround = (id: string): string => sectionOf(id, sections) ?? lesson.lesson.title
+  const cells = cellsOf(lesson.text)
+  const answered = cells.filter(({ id, kind }) => kind === 'predict' && lesson.state(id).chosen !== null)
+  const [missing, ...othersMissing] = missingCells(lesson)
+  const misses = surprisesIn(lesson)
+  const problems = cells.filter((cell) => isProblemCell(cell) && !answered.includes(cell))
+  const rows: EndRow[] = []
+  if (missing !== undefined) {
+    const title = t('Left: {cell}', { cell: missingText(lesson, missing, sectionAround(missing)) })
+    const size = othersMissing.length > 0 ? t('+{n} more', { n: othersMissing.length }) : ''
+    rows.push({ kind: 'cell', id: missing, title, size })
+  }
+  if (misses[0] !== undefined) {
+    const title = t('First miss: {section}', { section: sectionAround(misses[0]) })
+    const size = t('{right} of {n} predictions right', {
+      right: answered.length - misses.length,
+      n: answered.length,
+    })
+    rows.push({ kind: 'cell', id: misses[0], title, size })
+  }
+  if (problems[0] !== undefined) {
+    const title = tn(problems.length, '{n} problem to try', '{n} problems to try')
+    rows.push({ kind: 'cell', id: problems[0].id, title, size: '' })
+  }
+  return rows
 }
 
 function missingText(lesson: DocumentModel, id: string, section: string): string {
@@ -42,25 +76,6 @@ function missingText(lesson: DocumentModel, id: string, section: string): string
   if (kind === 'predict') return t('the question in "{section}"', { section })
   if (kind === 'challenge') return t('the challenge in "{section}"', { section })
   return lesson.figureName(id) ?? t('the run in "{section}"', { section })
-}
-
-/** Returns null unless the cell is a challenge that the learner solved without seeing its solution. */
-function solvedText(lesson: DocumentModel, cell: Cell, section: string): string | null {
-  const goal = lesson.goal(cell.id)
-  if (cell.kind !== 'challenge' || goal?.done !== true || lesson.isRevealed(cell.id)) return null
-  return tn(
-    goal.steps,
-    'the challenge in "{section}", in {n} step',
-    'the challenge in "{section}", in {n} steps',
-    { section },
-  )
-}
-
-/** Returns null unless the cell is a claim that the learner has judged, and whose verdict is in. */
-function isJudgedRight(lesson: DocumentModel, cell: Cell): boolean | null {
-  const given = lesson.claims.verdictGiven(cell.id)
-  if (cell.kind !== 'claim' || given === undefined || !lesson.isDone(cell.id)) return null
-  return given.verdicts.includes(cell.verdict)
 }
 
 /** Returns the ids of the required cells that are not done yet. */
@@ -107,15 +122,6 @@ function nextItems(id: string, items: readonly MapItem[]): readonly MapItem[] {
   return staysOnPath ? [next, ...exercises] : [...exercises, next]
 }
 
-/** Returns the menu entries for the suggestions that Enter doesn't take. */
-export function alternativeEntries(next: readonly NextPlace[], { goOn }: Navigation): MenuEntry[] {
-  return next.slice(1).map((place) => ({
-    says: t('Go to {name}', { name: place.title }),
-    detail: place.says,
-    run: () => goOn(place),
-  }))
-}
-
 /** Returns the following lesson on the map, regardless of progress. */
 export function followingLesson({ lesson }: DocumentModel, course: Course): Place | null {
   const lessons = mapItems(course).filter(({ kind }) => kind === 'lesson')
@@ -134,27 +140,12 @@ function titleAndSize(item: MapItem): Pick<NextPlace, 'title' | 'size'> {
     case 'lesson':
       return { title: `${numberOf(item)} ${title}`, size: t('{n} min', { n: item.lesson.minutes }) }
     case 'incident':
-      return { title: t('the incident {title}', { title }), size: t('{n} min', { n: INCIDENT_MINUTES }) }
+      return { title: t('Incident: {title}', { title }), size: t('{n} min', { n: INCIDENT_MINUTES }) }
     case 'exercise': {
       const counts = { checks: item.exercise.checks.length, n: exerciseMinutes(item.exercise) }
-      return { title: t('the exercise {title}', { title }), size: t('{checks} checks · {n} min', counts) }
+      return { title: t('Exercise: {title}', { title }), size: t('{checks} checks · {n} min', counts) }
     }
   }
-}
-
-/** Renders the progress of a lesson's path or unit, and says when the whole course is done. */
-function unitLines(id: string, course: Course): Line[] {
-  const unit = unitOf({ kind: 'lesson', id }, course)
-  if (unit === undefined) return []
-  const counts = unitSummary({ ...unit, name: t('Across {unit}', { unit: unit.name }) })
-  const isCourseDone = course.lessons.every((one) => course.progress.lessons[one.id]?.finished === true)
-  if (!isCourseDone) return [counts]
-  const farewell = tn(
-    course.lessons.length,
-    'You have done all {n} lesson of the course.',
-    'You have done all {n} lessons of the course.',
-  )
-  return [counts, plain(farewell)]
 }
 
 /** Returns the id of the run that demonstrates the answer to a question or supports a claim, or null. */

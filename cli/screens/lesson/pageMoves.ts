@@ -1,6 +1,6 @@
 /** The ways to move through a lesson's page: by line, by page, or from one focusable piece to the next. */
 import type { Cell } from '../../../src/lessons/format/lesson.ts'
-import { END, foldChain, type Piece, partFolds } from '../../lines/lesson/pieces.ts'
+import { END, foldChain, listClosingFolds, type Piece, partFolds } from '../../lines/lesson/pieces.ts'
 import type { Place } from '../../lines/pages.ts'
 import { pageAt, type ScrollTarget, startOf } from './scrollTarget.ts'
 import { type CellPiece, idsBefore, isEnterStop, isStop, isUnfolded, type Stop } from './shownPieces.ts'
@@ -86,7 +86,7 @@ export function pageMoves(page: PageState): PageMoves {
 
 export function closedFoldInReach(page: PageState): 0 | 1 | -1 | null {
   const isInReach = (piece: Stop | null): boolean =>
-    isClosedFold(page, piece) && (page.viewport.isSeen(piece!.id) || page.current?.id === END)
+    isClosedFold(page, piece) && page.viewport.isSeen(piece!.id)
   if (isClosedFold(page, page.current)) return 0
   if (isInReach(followingStop(page))) return 1
   return isInReach(precedingStop(page)) ? -1 : null
@@ -128,13 +128,14 @@ function readOn(page: PageState): void {
   if (!endsByNextPage || needsOwnPage) return turnForward(page)
   page.setFocus(next.id)
   if (viewport.isRead(next.id)) return
-  if (next.id !== END) return page.setTarget({ kind: 'end', id: next.id, from: viewport.top })
-  // The ending moves up as far as it can, so that the optional parts below it appear too.
+  if (next.id !== END)
+    return page.setTarget({ kind: 'end', id: next.id, from: viewport.top, read: viewport.lastDrawn })
+  // The ending moves up as far as it can, so that its whole list appears.
   const turned = viewport.turnedTop(1)
   page.setTarget({
     kind: 'page',
     place: pages.isAbove(turned, startOf(END)) ? turned : startOf(END),
-    read: viewport.bottom,
+    read: viewport.lastDrawn,
   })
 }
 
@@ -147,8 +148,10 @@ function turnForward(page: PageState): void {
   }
   const unread = viewport.firstUnread()
   if (unread === undefined) return
-  if (unread.offset === 0 && isCell(unread.block)) showCell(page, unread.block)
-  else page.setTarget({ kind: 'page', place: viewport.turnedTop(1), read: viewport.bottom })
+  if (unread.offset > 0 || !isCell(unread.block))
+    return page.setTarget({ kind: 'page', place: viewport.turnedTop(1), read: viewport.lastDrawn })
+  page.setFocus(unread.block)
+  page.setTarget({ kind: 'cell', id: unread.block, from: viewport.top, read: viewport.lastDrawn })
 }
 
 function stepForward(page: PageState): void {
@@ -205,7 +208,8 @@ function showCell(page: PageState, id: string): void {
 
 function showLine(page: PageState, place: Place): void {
   const piece = page.pieces.find(({ id }) => id === place.block)
-  if (piece !== undefined) unfold(page, piece, piece.kind === 'cell' ? partFolds(piece.cell) : [])
+  const listed = listClosingFolds(page.pieces).flatMap(({ id }) => (id === piece?.id ? id : []))
+  if (piece !== undefined) unfold(page, piece, piece.kind === 'cell' ? partFolds(piece.cell) : listed)
   if (piece !== undefined && isStop(piece)) page.setFocus(piece.id)
   page.setTarget({ kind: 'line', place, from: page.viewport.top })
 }

@@ -4,7 +4,7 @@ import type { Pages, Place } from '../../lines/pages.ts'
 /**
  * The content that should be visible. `from` is the previous scroll position, and the page scrolls as little
  * as possible from there. The actual position is recomputed on every render, so it stays correct when output
- * arrives or the terminal is resized.
+ * arrives or the terminal is resized. `read` is the last line of the previous page, if the learner has turned it.
  */
 export type ScrollTarget =
   /** A line to show at the top of the screen. */
@@ -12,9 +12,9 @@ export type ScrollTarget =
   /** A page that starts at about `place`. Everything up to `read` has been on the screen. */
   | { readonly kind: 'page'; readonly place: Place; readonly read: Place }
   /** A whole cell, or its start if it doesn't fit. A notebook's chart is shown rather than its code. */
-  | { readonly kind: 'cell'; readonly id: string; readonly from: Place }
+  | { readonly kind: 'cell'; readonly id: string; readonly from: Place; readonly read?: Place }
   /** The last line of a cell. */
-  | { readonly kind: 'end'; readonly id: string; readonly from: Place }
+  | { readonly kind: 'end'; readonly id: string; readonly from: Place; readonly read?: Place }
   /** A cell's result. All of it is shown if it fits, and otherwise its beginning. */
   | { readonly kind: 'result'; readonly id: string; readonly from: Place }
   /** A line to show anywhere on the screen, such as a match or the editor's cursor. */

@@ -61,6 +61,10 @@ export class Viewport {
     return this.#stranded === null ? this.rows : this.rows.slice(0, this.rows.indexOf(this.#stranded))
   }
 
+  get lastDrawn(): Row {
+    return lastRow(this.drawnRows)
+  }
+
   get bottom(): Row {
     return lastRow(this.rows)
   }
@@ -84,7 +88,7 @@ export class Viewport {
   /** Returns the top of the next or previous page. */
   turnedTop(by: 1 | -1): Place {
     const { pages } = this
-    if (by > 0 && this.endsEarly) return pages.move(lastRow(this.drawnRows), 1)
+    if (by > 0 && this.endsEarly) return pages.move(this.lastDrawn, 1)
     const top = pages.turn(this.top, by, this.height, OVERLAP, (place) => pages.laneNamesAt(place))
     const heading = this.#stranded
     return heading && pages.isAbove(heading, top) ? pages.move(heading, 0) : top
@@ -92,7 +96,7 @@ export class Viewport {
 
   /** Returns the lowest top of the next page. Prose gives up its overlap if that makes room for a whole cell. */
   furthestTop(): Place {
-    const last = lastRow(this.drawnRows)
+    const last = this.lastDrawn
     return isCell(last.block) ? this.turnedTop(1) : this.pages.move(last, 1)
   }
 

@@ -19,6 +19,7 @@ export interface PromptLayout {
   /** The number of rows below the first. */
   readonly rows: number
   readonly hasOpenList: boolean
+  readonly isEmpty: boolean
 }
 
 interface NotebookPromptProps {
@@ -47,7 +48,7 @@ export function NotebookPrompt({ state, notebook, isActive, y, listEntries, onLa
     else code.walk(above.last.id, watches)
   }
   const width = page.cellWidth - 1
-  const { prompt, hints, rows, hasOpenList } = useInputLine(
+  const { prompt, hints, rows, hasOpenList, isEmpty } = useInputLine(
     {
       title: text.title,
       session,
@@ -57,6 +58,7 @@ export function NotebookPrompt({ state, notebook, isActive, y, listEntries, onLa
       history: notebook.course,
       draft: notebook.promptDraft.text,
       isActive,
+      keepsLine: true,
       isLoading: !isReady || !isActive,
       isBusy: notebook.isRunning,
       offers: typedTexts.offers,
@@ -79,7 +81,7 @@ export function NotebookPrompt({ state, notebook, isActive, y, listEntries, onLa
   )
   const input = promptRows(prompt, width, page.height - 1)
   const height = isActive ? Math.max(1 + rows, input.lines.length + 1) : input.lines.length
-  useLayoutEffect(() => onLayout({ rows: height - 1, hasOpenList }), [height, hasOpenList])
+  useLayoutEffect(() => onLayout({ rows: height - 1, hasOpenList, isEmpty }), [height, hasOpenList, isEmpty])
   useLayoutEffect(() => {
     notebook.promptDraft.keep(prompt.back === 0 ? prompt.text : prompt.draft)
     if (isActive && y === null) page.showCell(END)

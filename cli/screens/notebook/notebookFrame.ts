@@ -31,7 +31,7 @@ export function notebookHint(notebook: NotebookModel, { current, cell }: LessonP
       '{n} cell has no current result · a runs all',
       '{n} cells have no current result · a runs all',
     )
-  if (cell !== null && hasSteps(cell)) return t('→ opens its figure')
+  if (cell !== null && hasSteps(cell)) return t('→ draws it step by step')
   return cell !== null && runsIn(notebook.state(cell.id).output).length > 0
     ? t('→ opens one of its runs')
     : ''

@@ -1,6 +1,7 @@
 /** The state of an open notebook, whose text is the learner's own file. */
 
 import { existsSync } from 'node:fs'
+import { basename } from 'node:path'
 import { catchError, ignoreError } from '../../../src/core/base/errors.ts'
 import type { FigureRun } from '../../../src/core/base/figure.ts'
 import { t, tn } from '../../../src/core/base/language.ts'
@@ -92,6 +93,7 @@ export class NotebookModel extends DocumentModel implements EditedDocument {
     this.#noticedHash = this.lesson.notebook.codeHash
     this.typedTexts = new TypedTexts(this)
     this.promptDraft = new PromptDraft(storage.workspace, path, () => this.typedTexts.waitingLines)
+    for (const line of this.promptDraft.older) course.remember(line)
     this.subscribe(() => this.promptDraft.keep())
     const startsAtPrompt = this.promptDraft.text !== '' || (read !== null && this.text.parts.length === 0)
     this.startAtPiece(startsAtPrompt ? END : (this.book.saved.focus ?? INTRO))

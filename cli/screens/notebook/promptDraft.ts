@@ -5,6 +5,8 @@ import { DRAFT_DELAY_MS } from './draftKeeper.ts'
 
 export class PromptDraft {
   text: string
+  /** The lines that other processes left earlier, oldest first. They belong in the history. */
+  readonly older: readonly string[]
   readonly #drafts: Drafts
   #stored: string
   #timer: NodeJS.Timeout | undefined
@@ -17,7 +19,9 @@ export class PromptDraft {
   ) {
     // The editor may be open too, and has a draft of its own.
     this.#drafts = new Drafts(workspace, `${path}${END}`)
-    this.text = this.#stored = this.#drafts.recover()?.text ?? ''
+    const [latest = '', ...older] = this.#drafts.recoverAll().map(({ text }) => text)
+    this.text = this.#stored = latest
+    this.older = older.toReversed()
   }
 
   keep(text = this.text): void {

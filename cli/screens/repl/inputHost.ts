@@ -23,6 +23,8 @@ export interface InputHost {
   readonly draft?: string
   /** Whether the line takes the keys. */
   readonly isActive: boolean
+  /** Whether the line is still there after `leave`, so that Esc needn't first close a list that came unasked. */
+  readonly keepsLine?: boolean
   /** Whether `session` still holds some other cluster. */
   readonly isLoading: boolean
   readonly isBusy: boolean

@@ -88,8 +88,14 @@ function searchHistory(
 }
 
 /** Interleaves the input line's hints with the screen's, so that a narrow footer keeps the most useful ones. */
-export function labelInputKeys(hasOpenList: boolean, leave: string): Binding[] {
+export function labelInputKeys(
+  { hasOpenList, isEmpty }: Pick<TypedLine, 'hasOpenList' | 'isEmpty'>,
+  leave: string,
+): Binding[] {
   const [submit, complete, history] = KEYS.prompt
-  const own = relabelBindings('repl', { leave: hasOpenList ? t('close the list') : leave })
+  const own = relabelBindings('repl', {
+    leave: hasOpenList ? t('close the list') : leave,
+    ...(!isEmpty && { menu: '' }),
+  })
   return [{ ...submit, label: 'run' }, complete, ...own, history]
 }

@@ -86,7 +86,11 @@ export function useInputLine(host: InputHost, width: number): InputLine {
   const words = complete(head)
   const crowded = isExpanded ? crowdedCompletions(prompt, words) : []
   const hasOpenList =
-    !isEmpty && !listsOffers && closedAt === null && words.some((word) => !head.endsWith(word))
+    (isExpanded || !host.keepsLine) &&
+    !isEmpty &&
+    !listsOffers &&
+    closedAt === null &&
+    words.some((word) => !head.endsWith(word))
   const showList = (isOpen: boolean): void => {
     setClosedAt(isOpen ? null : prompt.text)
     setExpanded(isOpen)

@@ -8,9 +8,11 @@ import {
   mkdtempSync,
   readdirSync,
   readFileSync,
+  renameSync,
   rmSync,
   statSync,
   symlinkSync,
+  utimesSync,
   writeFileSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -298,7 +300,7 @@ describe('the prompt at the end of the page', () => {
     await screen.type(':tm<enter>')
     expect(screen.text).toMatch(/> tm +not a cell/)
     await screen.paste('explore Nothing\nheal\n')
-    expect(screen.text).toMatch(/> explore Nothing +not a cell.*one line after it did not run/s)
+    expect(screen.text).toMatch(/> explore Nothing +↑ to correct it.*one line after it did not run/s)
     expect(stored()).toBe(SOURCE)
   })
 
@@ -322,6 +324,26 @@ describe('the prompt at the end of the page', () => {
     expect(screen.text).toContain('┃ › dod')
     screen.close()
     expect((await opened(null)).text).toContain('┃ › dod')
+  })
+
+  test('restores the latest of several half-typed lines, and has the others in its history', async () => {
+    const drafts = new Drafts(storage.workspace, `${path}#end`)
+    const folder = join(dirname(path), '.drafts')
+    // No process has such an id.
+    for (const [pid, text, seconds] of [
+      [99_999_998, 'older', 1],
+      [99_999_999, 'newer', 2],
+    ] as const) {
+      drafts.store({ piece: '#end', kind: 'scenario', original: null, text })
+      const own = readdirSync(folder).find((name) => name.endsWith(`-${process.pid}.json`))
+      const left = join(folder, own.replace(`-${process.pid}.`, `-${pid}.`))
+      renameSync(join(folder, own), left)
+      utimesSync(left, seconds, seconds)
+    }
+    const screen = await opened(SOURCE)
+    expect([screen.text, readdirSync(folder).length]).toEqual([expect.stringContaining('┃ › newer'), 1])
+    await screen.type('<ctrl-u><up>')
+    expect(screen.text).toContain('┃ › older')
   })
 
   test('verbs in a cell become commands, and one undo takes back the whole edit', async () => {

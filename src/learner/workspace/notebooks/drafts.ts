@@ -1,5 +1,5 @@
 /** Keeps a copy of the text in a notebook's editor, so that it outlasts a killed process or a refused save. */
-import { rmSync } from 'node:fs'
+import { rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
 import * as v from 'valibot'
@@ -19,6 +19,12 @@ const DRAFT = v.object({
 })
 
 export type Draft = v.InferOutput<typeof DRAFT>
+
+interface StoredDraft {
+  readonly name: string
+  readonly draft: Draft
+  readonly changedMs: number
+}
 
 /** Each process has a file of its own. Failing to write one loses nothing yet, so that isn't reported. */
 export class Drafts {
@@ -43,19 +49,39 @@ export class Drafts {
     }, false)
   }
 
-  /** Takes over a draft that no running editor has, if there is one. */
+  /** Takes over the latest draft that no running editor has, if there is one. */
   recover(): Draft | null {
-    for (const name of tryReadFolder(this.#folder)
-      .filter((one) => one.startsWith(this.#prefix))
-      .sort()) {
+    const [latest] = this.#listAbandoned()
+    return latest === undefined ? null : this.#takeOver([latest])[0]!
+  }
+
+  /** Takes over all such drafts, and returns them with the latest first. Only that one stays stored. */
+  recoverAll(): Draft[] {
+    return this.#takeOver(this.#listAbandoned())
+  }
+
+  #takeOver(found: readonly StoredDraft[]): Draft[] {
+    if (found[0] !== undefined && this.store(found[0].draft))
+      for (const { name } of found)
+        if (name !== this.#ownName) attempt(() => rmSync(join(this.#folder, name)), null)
+    return found.map(({ draft }) => draft)
+  }
+
+  #listAbandoned(): StoredDraft[] {
+    const isAbandoned = (name: string): boolean =>
+      name === this.#ownName || hasExited(Number.parseInt(name.slice(this.#prefix.length), 10))
+    const read = (name: string): StoredDraft => {
       const file = join(this.#folder, name)
-      if (name !== this.#ownName && !hasExited(Number.parseInt(name.slice(this.#prefix.length), 10))) continue
-      const draft = attempt(() => v.parse(DRAFT, JSON.parse(tryReadText(file) ?? '')), null)
-      if (draft === null) continue
-      if (name !== this.#ownName && this.store(draft)) attempt(() => rmSync(file), null)
-      return draft
+      return {
+        name,
+        draft: v.parse(DRAFT, JSON.parse(tryReadText(file) ?? '')),
+        changedMs: statSync(file).mtimeMs,
+      }
     }
-    return null
+    return tryReadFolder(this.#folder)
+      .filter((name) => name.startsWith(this.#prefix) && isAbandoned(name))
+      .flatMap((name) => attempt(() => [read(name)], []))
+      .sort((a, b) => b.changedMs - a.changedMs)
   }
 
   get #ownName(): string {
