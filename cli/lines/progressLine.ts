@@ -5,29 +5,15 @@ import { mergeCells } from '../../src/core/draw/wrap.ts'
 /** The status of one lesson, cell, check or step. */
 export type Part = 'done' | 'open' | 'broken'
 
-/**
- * Renders a bar `width` columns wide, with a marker on part `at`. Unfinished parts are drawn as thin
- * segments. A diamond marks the part `fork`, beside any other sign that it has.
- */
-export function progressLine(
-  parts: readonly Part[],
-  at: number | null,
-  width: number,
-  fork: number | null = null,
-): Line {
-  const centerOf = (part: number | null): number =>
-    part === null || parts.length === 0 ? -1 : Math.floor(((part + 0.5) * width) / parts.length)
-  const here = centerOf(at)
-  const diamond = centerOf(fork) - 1
+/** Renders a bar `width` columns wide, with a marker on part `at`. Unfinished parts are drawn as thin segments. */
+export function progressLine(parts: readonly Part[], at: number | null, width: number): Line {
+  const here = at === null || parts.length === 0 ? -1 : Math.floor(((at + 0.5) * width) / parts.length)
   return mergeCells(
-    Array.from({ length: width }, (_, x) =>
-      x === here ? HERE : x === diamond ? FORK : SIGNS[partAt(parts, x, width)],
-    ),
+    Array.from({ length: width }, (_, x) => (x === here ? HERE : SIGNS[partAt(parts, x, width)])),
   )
 }
 
 const HERE: Span = { text: '●', tone: 'strong' }
-const FORK: Span = { text: '◆', tone: 'accent' }
 
 const SIGNS: { readonly [part in Part]: Span } = {
   done: { text: '━', tone: 'accent' },

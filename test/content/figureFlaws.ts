@@ -7,7 +7,7 @@ import { figureScreenLines } from '../../cli/lines/figure/figureScreenLines.ts'
 import { layoutOf } from '../../cli/lines/figure/figureTimeline.ts'
 import type { FigureRun } from '../../src/core/base/figure.ts'
 import { lineText } from '../../src/core/base/view.ts'
-import { blocksAt, hasRun } from '../../src/core/draw/algorithm/algorithmAtStep.ts'
+import { blocksAt } from '../../src/core/draw/algorithm/algorithmAtStep.ts'
 import { stepAt } from '../../src/core/draw/spaceTime/events.ts'
 import { figureNumbers } from '../../src/lessons/format/figure/figureNumbers.ts'
 import { cellsOf, type Lesson } from '../../src/lessons/format/lesson.ts'
@@ -31,36 +31,27 @@ export function playedFigures(lesson: Lesson): PlayedFigure[] {
 }
 
 export function screenAt({ figure, run }: PlayedFigure, index: number): string[] {
-  const playing = { run, index, panel: panelAsWritten(figure), place: 'player' } as const
+  const playing = {
+    run,
+    index,
+    panel: { ...panelAsWritten(figure), hasDigits: true },
+    place: 'player',
+  } as const
   return figureScreenLines(figure, playing, WIDTH, HEIGHT).lines.map(lineText)
 }
 
-/** The strip must have a line, only lines that the step lit, and a count of those that it leaves out. */
+/** The strip under the picture must have only lines that the step lit. */
 export function stripFlaws(played: PlayedFigure): string[] {
   const { figure, run } = played
   const card = cardOf(figure, run)
   if (card === null) return []
-  const title = `── ${card.algorithm.title.replaceAll('`', '').slice(0, 20)}`
   return run.steps.flatMap(({ lit = [] }, index) => {
-    const screen = screenAt(played, index)
-    const top = screen.findIndex((row) => row.startsWith(title))
-    if (top < 0) return []
-    const below = screen.slice(top + 1)
-    const strip = below.slice(
-      0,
-      below.findIndex((row) => /^(?:\s*$|\d+\/\d+ )/.test(row)),
-    )
+    const strip = screenAt(played, index).filter((row) => /^[▌╎]/.test(row))
     const numbers = strip.flatMap((row) => /^.\s?(\d+) /.exec(row)?.[1] ?? []).map(Number)
     const lines = blocksAt(card, run, index).flatMap((block) => block.lines)
     const shown = lines.filter(({ number }) => number !== null && numbers.includes(number))
-    const hidden = lines.filter((line) => hasRun(line) && line.number !== null && !shown.includes(line))
-    const counted = Number(/(\d+) more lines? ran/.exec(screen[top]!)?.[1] ?? 0)
-    const isRight =
-      strip.length > 0 &&
-      lit.length > 0 &&
-      shown.every(({ id }) => lit.some(({ line }) => line === id)) &&
-      counted >= hidden.length
-    return isRight ? [] : `${figure.name}, step ${index}:\n${[screen[top], ...strip].join('\n')}`
+    const isRight = shown.every(({ id }) => lit.some(({ line }) => line === id))
+    return isRight ? [] : `${figure.name}, step ${index}:\n${strip.join('\n')}`
   })
 }
 

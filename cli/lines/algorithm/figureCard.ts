@@ -52,8 +52,7 @@ function switchTag(panel: ControlPanel, control: number): Line {
   const off = label(t('off'))
   const text = isOn ? on : off
   const padding = Math.max(textWidth(on), textWidth(off)) - textWidth(text)
-  const usualTone = isOn ? 'good' : 'fault'
-  const tone = panel.selected === control ? 'go' : usualTone
+  const tone = isOn ? 'good' : 'fault'
   return [...plain(' '.repeat(padding)), ...digitOf(panel, control), ...toned(tone, text)]
 }
 
@@ -105,11 +104,11 @@ export function brokenRulesOf(figure: Figure, run: FigureRun): string[] {
   return card === null ? [] : brokenRules(blocksAt(card, run, run.rest))
 }
 
-/** Says what a figure's first control does to its line, or returns null if it has no numbered line. */
-export function switchLabel(card: FigureAlgorithm, setting: Setting): string | null {
-  const number = numberOfSwitch(card, 0)
+/** Says what a control does to its line, or returns null if it has no numbered line. */
+export function switchLabel(card: FigureAlgorithm, setting: Setting, control: number): string | null {
+  const number = numberOfSwitch(card, control)
   if (number === null) return null
-  return setting[0] === CORRECT
+  return setting[control] === CORRECT
     ? t('break line {number}', { number })
     : t('restore line {number}', { number })
 }

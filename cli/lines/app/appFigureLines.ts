@@ -88,7 +88,7 @@ function drawSwitch({ checks, check }: AppFigure, width: number): Line[] {
     endsAtNodes: false,
     options,
   }
-  const panel = { controls: [control], setting: [String(check)], selected: null, hasDigits: true }
+  const panel = { controls: [control], setting: [String(check)], hasDigits: true }
   return controlLines({ ...panel, runAt: () => undefined }, width)
 }
 

@@ -14,8 +14,6 @@ export interface ControlPanel {
   readonly setting: Setting
   /** Whether each control is labeled with the digit that changes it. */
   readonly hasDigits?: boolean
-  /** The index of the control that Enter changes, or null. */
-  readonly selected: number | null
   /** Returns the recording for a setting, if there is one yet. */
   runAt(setting: Setting): FigureRun | undefined
 }
@@ -47,12 +45,9 @@ export function digitOf({ hasDigits }: ControlPanel, index: number): Line {
 
 /** Renders `Sync: off` or `Timeouts: ( ) 0  (•) 1`, which need no color. An option stays with its button. */
 function controlRows(panel: ControlPanel, index: number, width: number): Line[] {
-  const { controls, setting, selected } = panel
+  const { controls, setting } = panel
   const { kind, label, options } = controls[index]!
-  const name = [
-    ...digitOf(panel, index),
-    ...cell(index === selected ? 'go' : 'plain', t('{text}:', { text: label })),
-  ]
+  const name = [...digitOf(panel, index), ...cell('plain', t('{text}:', { text: label }))]
   const [first = [], ...others] =
     kind === 'switch'
       ? [switchPosition(setting[index] === options[1]!.value)]

@@ -27,7 +27,7 @@ const PAGE_HEIGHT = 30
 /** Plain text can't step back, so it cuts only a very long run. */
 const PRINTED_HEIGHT = 80
 /** The fewest rows of a timeline that are worth showing. */
-const MIN_TIMELINE = { onStage: 4, withOtherParts: 6, besideCard: 7 }
+const MIN_TIMELINE = { onStage: 4, withOtherParts: 6 }
 /** The messages in flight take one row, and a partition another. */
 const MAX_NETWORK_ROWS = 2
 /** The most messages in flight that a reader can follow through a few rows of a timeline. */
@@ -122,28 +122,36 @@ function stillPicture(run: FigureRun, index: number, width: number, use: 'still'
   return [...timelineLines(run, index, width, room, use), ...state]
 }
 
-/** The network gets only rows that the step's own events don't need. */
+/** The network gets only rows that the diagram doesn't need or, if it is cut anyway, the step's own events. */
 function playedDiagram(run: FigureRun, index: number, width: number, height: number): Line[] {
   const whole = timelineHeight(run, width) + networkHeight(run)
   const rows = Math.min(whole, Math.max(height, MIN_TIMELINE.onStage))
-  const spare = rows - Math.max(heightsAt(run, index, width).own, 2)
+  const { own, soFar } = heightsAt(run, index, width)
+  const spare = rows - Math.max(soFar <= rows ? soFar : own, 2)
   const network = networkAt(run, index, width).slice(0, Math.max(0, spare))
   return [...timelineLines(run, index, width, rows - network.length, 'played'), ...network]
 }
 
-/** Returns the heights between which a diagram can trade rows with the card at a step, or null for another picture. */
-export function diagramHeights(
-  recorded: FigureRun,
-  index: number,
-  width: number,
-): { least: number; most: number } | null {
-  const run = translated(recorded)
+/** Returns the height that the picture needs up to a step, if no row of a diagram is to be left out. */
+export function leastHeight(run: FigureRun, index: number, width: number): number {
+  const rows = diagramHeight(translated(run), index, width)
+  if (rows === null) return pictureLines(run, index, width, run.spaceTime ? PAGE_HEIGHT : 0).length
+  return (
+    rows +
+    tallestStep(translated(run), `marks ${width}`, (step) => looseMarkLines(translated(run), step, width))
+  )
+}
+
+/** Returns how many rows of a diagram a picture of this height leaves out. Any other picture is never cut. */
+export function countHiddenRows(run: FigureRun, index: number, width: number, height: number): number {
+  if (diagramHeight(translated(run), index, width) === null) return 0
+  return Math.max(0, leastHeight(run, index, width) - height)
+}
+
+/** Returns null unless the picture is a diagram in which time runs down. */
+function diagramHeight(run: FigureRun, index: number, width: number): number | null {
   if (!run.spaceTime || waveLines(run, index, width, null) !== null) return null
-  const { own, soFar } = heightsAt(run, index, width)
-  return {
-    least: Math.max(own, Math.min(soFar, MIN_TIMELINE.besideCard)),
-    most: Math.max(MIN_TIMELINE.onStage, soFar + networkAt(run, index, width).length),
-  }
+  return heightsAt(run, index, width).soFar
 }
 
 function playedPicture(run: FigureRun, index: number, width: number, height: number): Line[] {
@@ -192,7 +200,7 @@ function compactPicture(
   if (run.picture === 'idea')
     return steady('bare', (step) => bareIdea(sceneOfStep(run, step), run.scenes, width))
   if (run.picture === 'lanes') {
-    const tight = withoutGaps(stateAt(index))
+    const tight = steady('tight', (step) => withoutGaps(stateAt(step)))
     if (tight.length <= height) return tight
   }
   if (run.picture === 'lanes' || run.picture === 'quorums')

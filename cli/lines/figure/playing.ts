@@ -2,6 +2,10 @@
 import type { FigureRun } from '../../../src/core/base/figure.ts'
 import type { Line } from '../../../src/core/base/view.ts'
 import type { ControlPanel } from './controlLines.ts'
+import type { Figure } from './describeFigure.ts'
+
+/** From this height on, a figure also has room for its card, its other setting and the violated property. */
+export const ROOMY_HEIGHT = 30
 
 export interface Playing {
   readonly run: FigureRun
@@ -12,10 +16,22 @@ export interface Playing {
   readonly place?: 'page' | 'player'
   /** The lines under the caption. */
   readonly intro?: readonly Line[]
+  /** The sentence about the setup, which follows them if there is room. */
+  readonly situation?: readonly Line[]
   /** Whether the verdict's rows stay empty, because the reader hasn't reached the outcome. */
   readonly hidesVerdict?: boolean
   /** Replaces the verdict while the run belongs to an earlier setting. */
   readonly waiting?: string | null
+}
+
+/** A figure in the room that it has. */
+export interface Player {
+  readonly figure: Figure
+  readonly playing: Playing
+  readonly width: number
+  readonly height: number
+  /** Whether the caller draws the caption and the card. */
+  readonly hasCardBeside: boolean
 }
 
 /** Dims a part of a run that belongs to an earlier setting. */

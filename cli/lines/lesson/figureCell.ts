@@ -13,18 +13,21 @@ import { isNarrated, stepSentence } from '../../../src/lessons/run/figure/figure
 import { withShownNames } from '../../../src/lessons/run/figure/shownNames.ts'
 import { cardText } from '../algorithm/algorithmLines.ts'
 import { brokenRulesOf } from '../algorithm/figureCard.ts'
-import { controlLines } from '../figure/controlLines.ts'
 import type { Figure } from '../figure/describeFigure.ts'
 import {
   briefVerdictLines,
   captionLines,
+  damageLines,
+  numberedLines,
   panelAsWritten,
   sentenceLines,
   situationLines,
   verdictLines,
 } from '../figure/figureLines.ts'
 import { figureScreenLines } from '../figure/figureScreenLines.ts'
+import { switchLines } from '../figure/headingLines.ts'
 import { legendLines, pictureLines } from '../figure/pictureLines.ts'
+import { ROOMY_HEIGHT } from '../figure/playing.ts'
 import { type Passage, passageOf, viewPassage } from '../passage.ts'
 import { wrapAfter } from '../wrapAfter.ts'
 import { type CellProps, indent, inlineMarkdown } from './cellParts.ts'
@@ -43,10 +46,10 @@ export function pageLines(
   const shown =
     warnings.length === 0 ? run : { ...run, views: run.views.filter((view) => !isWarningView(view)) }
   const situation = restsOnSetup(figure, run) ? [] : situationLines(figure, width)
-  const intro = [...notes, ...warnings, ...situation]
+  const intro = [...notes, ...warnings]
   return figureScreenLines(
     figure,
-    { run: shown, index: run.rest, panel, place: 'page', intro },
+    { run: shown, index: run.rest, panel, place: 'page', intro, situation },
     width,
     height,
   )
@@ -59,21 +62,20 @@ export function pageLines(
 export function wholeLines(figure: Figure, run: FigureRun, width: number, height = 40): Passage | null {
   if (run.steps.length <= 2) return pageLines(figure, run, [], width, height)
   if (forgetsPast(run)) return null
-  const parts = [
-    [
-      ...captionLines(figure, width),
-      ...situationLines(figure, width),
-      ...controlLines({ ...panelAsWritten(figure), hasDigits: true }, width),
-    ],
-    printedPicture(withShownNames(figure.cell, run), width),
-    allStepLines(figure, run, width),
-    briefVerdictLines(run, width),
-    ...run.views.map((view) => viewPassage(view, width).lines),
-  ].filter((lines) => lines.length > 0)
-  const spare = height - parts.flat().length
-  return spare < 0
-    ? null
-    : { lines: parts.flatMap((lines, i) => (i > 0 && i <= spare ? [[], ...lines] : lines)) }
+  const playing = { run, index: run.rest, panel: { ...panelAsWritten(figure), hasDigits: true } }
+  const heading = [
+    ...captionLines(figure, width),
+    ...situationLines(figure, width),
+    ...switchLines(figure, playing, width),
+  ]
+  const picture = printedPicture(withShownNames(figure.cell, run), width)
+  const steps = allStepLines(figure, run, width)
+  const verdict = damageLines(figure, run, run.steps.length, width, height >= ROOMY_HEIGHT)
+  const views = run.views.map((view) => viewPassage(view, width).lines)
+  const lines = [[steps, verdict], [[...steps, ...verdict]]]
+    .map((words) => stackBlocks([heading, picture, ...words, ...views].filter((block) => block.length > 0)))
+    .find((form) => form.length <= height)
+  return lines === undefined ? null : { lines }
 }
 
 /** Stands in for a figure that doesn't fit, so that the reader doesn't see its last step first. */
@@ -162,7 +164,7 @@ function restsOnSetup({ cell }: Figure, run: FigureRun): boolean {
 function allStepLines(figure: Figure, run: FigureRun, width: number): Line[] {
   return [...run.steps.keys()]
     .slice(firstToldStep(figure, run))
-    .flatMap((n) => wrapAfter(`${n}. `, inlineMarkdown(stepSentence(figure.cell, run, n)), width))
+    .flatMap((n) => numberedLines(figure, run, n, width))
 }
 
 /** Lists the sentences that the author wrote, below a cell that is shown as a script. */

@@ -52,8 +52,12 @@ export function AppFigureScreen({ model, where, opening }: AppFigureProps) {
   const linesBelow = lines.findLastIndex((one) => lineText(one).trim() !== '') + 1 - top - room.height
   const hasUnread = !showsCode && index === last && linesBelow > 0
 
-  const switchCheck = (by: 1 | -1): void =>
-    checks.length === 1 ? notify(t('This block has only one check.')) : void model.switchCheck(by)
+  const switchCheck = (): void =>
+    checks.length === 1 ? notify(t('This block has only one check.')) : void model.switchCheck(1)
+  const skip = (): void => {
+    back()
+    opening.readOn?.()
+  }
   async function takeOver(): Promise<void> {
     if (run === null || step === undefined) return notify(t('This figure has no run to continue.'))
     go(index)
@@ -65,18 +69,16 @@ export function AppFigureScreen({ model, where, opening }: AppFigureProps) {
     proceed() {
       if (hasUnread) return scroll(room.height - 1)
       if (index < last) return go(index + 1)
-      back()
-      opening.readOn?.()
+      skip()
     },
+    skip,
     play: transport.toggle,
     next: () => go(index + 1),
     previous: () => go(index - 1),
     first: () => go(0),
     last: () => go(last),
-    number: (key) => (key.name === '1' ? switchCheck(1) : notify(t('No control has this number.'))),
-    nextCheck: () => switchCheck(1),
-    previousCheck: () => switchCheck(-1),
-    break: () => void takeOver(),
+    number: (key) => (key.name === '1' ? switchCheck() : notify(t('No control has this number.'))),
+    takeOver: () => void takeOver(),
     code: () => setShowsCode(!showsCode),
     up: () => scroll(-1),
     down: () => scroll(1),
@@ -90,7 +92,7 @@ export function AppFigureScreen({ model, where, opening }: AppFigureProps) {
     number: checks.length > 1 ? t('next check') : '',
     ...(transport.isPlaying && { play: t('pause') }),
     ...(showsCode && { code: t('figure') }),
-    ...(run === null && { play: '', next: '', break: '' }),
+    ...(run === null && { next: '', takeOver: '' }),
   })
   const isViolated = run?.outcome.kind === 'violated'
   const marks = steps.map((_, i) => (i === last && isViolated ? 'broken' : i <= index ? 'done' : 'open'))

@@ -42,10 +42,10 @@ export interface FigureState extends FigureProps {
   /** True from a start at the beginning until the reader reaches the outcome, or changes a control. */
   readonly hidesVerdict: boolean
   readonly card: ReturnType<typeof cardOf>
-  /** The controls, their values and the one that is selected. */
   readonly panel: ControlPanel
-  select(control: number | null): void
-  /** Whether the cell's commands replace the picture. */
+  /** The index of the control that breaks or restores a rule, or -1. */
+  readonly breaker: number
+  /** Whether the page of details replaces the figure. */
   readonly showsCommands: boolean
   setShowsCommands(showsCommands: boolean): void
   readonly isFull: boolean
@@ -67,7 +67,6 @@ export function useFigureState(props: FigureProps, notify: Notify): FigureState 
     },
     { index: plays || startsFull ? 0 : step, plays },
   )
-  const [selected, select] = useState<number | null>(null)
   const [showsCommands, setShowsCommands] = useState(false)
   const [isFull, setFull] = useState(startsFull)
   const [opened] = useState(setting)
@@ -83,8 +82,8 @@ export function useFigureState(props: FigureProps, notify: Notify): FigureState 
     transport,
     hidesVerdict: !knowsOutcome,
     card: cardOf(figure, run),
-    panel: { controls: figure.controls, setting, selected, runAt, hasDigits: true },
-    select,
+    panel: { controls: figure.controls, setting, runAt, hasDigits: true },
+    breaker: figure.controls.findIndex(({ kind }) => kind === 'switch'),
     showsCommands,
     setShowsCommands,
     isFull,

@@ -2,21 +2,24 @@
 import { BACK, DIGITS, DOWN, FIRST, FULL_SCREEN, type KeyTables, LAST, MENU, SELECT, UP } from './binding.ts'
 import { CLIP, HERE, PLAY, PROMPT, QUIT } from './lessonKeys.ts'
 
+const PLAY_FIGURE = { ...PLAY, says: 'Play the figure', ...HERE } as const
+const SKIP = { action: 'skip', keys: ['tab'], says: 'Skip the figure', ...HERE } as const
+const TAKE_OVER = { action: 'takeOver', keys: ['w'], says: 'Take over from this step', ...HERE } as const
+
 export const FIGURE_KEYS = {
   figure: [
     { action: 'proceed', keys: ['enter'], label: 'read on' },
-    { ...PLAY, label: 'play' },
     { action: 'next', keys: ['right', 'pgdn'], aliases: ['l'], shown: '←→', label: 'step' },
     { action: 'previous', keys: ['left', 'pgup'] },
     { action: 'number', ...DIGITS },
-    { action: 'nextControl', keys: ['tab'] },
-    { action: 'previousControl', keys: ['shift-tab'] },
-    { action: 'change', keys: [], aliases: ['space'] },
+    { action: 'break', keys: ['x'] },
+    { action: 'commands', keys: ['c'], says: 'Details and commands', ...HERE },
+    PLAY_FIGURE,
+    SKIP,
     PROMPT,
-    { action: 'commands', keys: ['c'], says: 'Commands, and verdict in detail', ...HERE },
     { action: 'algorithm', keys: [], aliases: ['a', 'A'], says: 'Whole algorithm', ...HERE },
     { action: 'timeline', keys: ['t'], says: 'Timeline', ...HERE },
-    { action: 'takeOver', keys: [], aliases: ['w'], says: 'Take over from this step', ...HERE },
+    TAKE_OVER,
     CLIP,
     { ...FULL_SCREEN, ...HERE },
     QUIT,
@@ -33,18 +36,10 @@ export const FIGURE_KEYS = {
     { action: 'next', keys: ['right', 'pgdn'], aliases: ['l'], shown: '←→', label: 'step' },
     { action: 'previous', keys: ['left', 'pgup'] },
     { action: 'number', ...DIGITS },
-    {
-      action: 'break',
-      keys: ['x'],
-      aliases: ['w'],
-      label: 'take over',
-      says: 'Take over from this step',
-      ...HERE,
-    },
-    { ...PLAY, label: 'play' },
+    { ...TAKE_OVER, label: 'take over' },
     { action: 'code', keys: ['c'], label: 'code', says: 'Show or hide the code', ...HERE },
-    { action: 'nextCheck', keys: ['tab'], aliases: ['space'] },
-    { action: 'previousCheck', keys: ['shift-tab'] },
+    PLAY_FIGURE,
+    SKIP,
     QUIT,
     UP,
     DOWN,

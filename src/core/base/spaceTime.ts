@@ -62,4 +62,8 @@ export interface DrawOptions {
   /** The types of the messages that their receivers refuse. */
   readonly refused: readonly string[]
   readonly phases: readonly { readonly name: string; readonly types: readonly string[] }[]
+  /** The rows to leave out: timers and waits, or the status that a node shows without being asked. */
+  readonly omitted?: readonly string[]
+  /** Whether the arrows have the protocol's long labels. */
+  readonly hasLongLabels?: boolean
 }

@@ -11,8 +11,8 @@ import type { Model } from '../world/model.ts'
 import type { World } from '../world/world.ts'
 
 /** Returns the label for a message's arrow, or the whole message if it lacks a field that the label shows. */
-export function labelOf(model: Model, body: Body): string {
-  const { label } = model.protocol
+export function labelOf(model: Model, body: Body, isLong = false): string {
+  const label = (isLong ? model.protocol.longLabel : undefined) ?? model.protocol.label
   if (label === undefined) return body.type
   const text = label(body, (by, value, signature) => {
     if (typeof signature !== 'string' || !model.cluster.names.includes(by)) return false
@@ -27,8 +27,8 @@ export function labelOf(model: Model, body: Body): string {
  * A message's label is data in every language, because it mixes the protocol's names with values. Only our
  * placeholder for a missing value is translated.
  */
-export function messageLabel(model: Model, body: Body): LocalizableText {
-  const text = labelOf(model, body)
+export function messageLabel(model: Model, body: Body, isLong = false): LocalizableText {
+  const text = labelOf(model, body, isLong)
   if (!text.includes(EMPTY_TEXT)) return data(text)
   const parts = text.split(EMPTY_TEXT).flatMap((part, i) => (i === 0 ? [part] : [label(EMPTY_TEXT), part]))
   return joined(parts, '')

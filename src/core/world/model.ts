@@ -186,6 +186,8 @@ export interface ProtocolDefinition<Rules extends RuleSet<Rules> = AnyRules> {
    * callback that verifies a signature, so that the label can flag forgeries.
    */
   label?(body: Body, fits?: (by: string, value: Json, signature: Json) => boolean): string
+  /** Spells out a `label` that can't be read without a key. A figure asks for it with `# Draw: long labels`. */
+  longLabel?(body: Body, fits?: (by: string, value: Json, signature: Json) => boolean): string
   /**
    * Selects the state fields that diagrams show, for all roles. Prefer `view` in `defineNode`, where the
    * state is typed.

@@ -72,8 +72,23 @@ function fieldsOf(value: Value): (readonly [string, Value])[] {
     .filter(([key, one]) => one !== undefined && !isHiddenField(key))
 }
 
-/** Fills in an author's name for a message, such as `add {id}`. Braces that name no field stay as they are. */
+/**
+ * Fills in an author's name for a message, such as `add {id}`. `{entries.command}` lists that field of each entry.
+ * Braces that name no field stay as they are.
+ */
 export function withFieldValues(name: string, body: Body): string {
   const fields = new Map(fieldsOf(body as Value).flatMap(([field, value]) => withFields(field, value)))
-  return name.replace(/\{([\w.]+)\}/g, (written, field: string) => fields.get(field) ?? written)
+  return name
+    .replace(/\{([\w.]+)\}/g, (written, path: string) => {
+      const [list = '', field = ''] = path.split('.')
+      const items = body[list]
+      const listed = Array.isArray(items)
+        ? items.map((item) => new Map(fieldsOf(item as Value)).get(field))
+        : null
+      return (
+        fields.get(path) ??
+        (listed?.every((one) => one !== undefined) ? listed.map((one) => brief(one)).join(' ') : written)
+      )
+    })
+    .trim()
 }

@@ -47,7 +47,9 @@ export function recordArrows(
       from: envelope.from,
       to: envelope.to,
       label: shortened(
-        name ? data(withFieldValues(name, envelope.body)) : messageLabel(trace.model, envelope.body),
+        name
+          ? data(withFieldValues(name, envelope.body))
+          : messageLabel(trace.model, envelope.body, options?.hasLongLabels),
         MAX_LABEL,
       ),
       sent,

@@ -44,17 +44,21 @@ export function recordSpaceTime(trace: Trace, plan: SpaceTimePlan): SpaceTime {
     const scene = withStoppedAsDown(sceneAt(trace, from + i))
     return selection === null ? scene : shownScene(selection, trace, from + i, scene)
   })
-  const values = valueNotes(trace, scenes, from, selection)
+  const values = valueNotes(trace, scenes, from, selection, !options?.omitted?.includes('status'))
   const events = eventNotes(trace, { from, to, isSelected: selection !== null, hasAllTimers, arrows, values })
   const periods = lanes.flatMap((lane, i) => periodsOf(scenes, from, lane, lanes[i + 1]))
   const notes = [...events, ...values, ...downNotes(periods, events), ...violationNotes(plan, lanes)]
   const waits = plan.isTimed ? waitNotes(trace, from, arrows, notes) : []
+  const isOmitted = ({ kind }: Note): boolean =>
+    (kind === 'timer' || kind === 'wait') && options?.omitted?.includes('timers') === true
   return {
     direction: options?.form === 'across' ? 'across' : 'down',
     lanes,
     start: from,
     arrows,
-    notes: [...waits, ...notes].filter(({ lane }) => lane === '' || lanes.includes(lane)).sort(inOrderOfTime),
+    notes: [...waits, ...notes]
+      .filter((note) => !isOmitted(note) && (note.lane === '' || lanes.includes(note.lane)))
+      .sort(inOrderOfTime),
     periods,
   }
 }

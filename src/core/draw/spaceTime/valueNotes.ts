@@ -33,6 +33,7 @@ export function valueNotes(
   scenes: readonly Scene[],
   from: number,
   selection: Selection | null,
+  hasStatus = true,
 ): Note[] {
   const sightings = scenes.flatMap((scene, i) => scene.nodes.map((node) => ({ node, scene, at: from + i })))
   const byNode = Map.groupBy(sightings, ({ node }) => node.name)
@@ -40,12 +41,13 @@ export function valueNotes(
   const limit = trace.model.protocol.strict ? Number.POSITIVE_INFINITY : MAX_VARIABLES
   const notes = [...byNode.values()].flatMap((own) => {
     const histories = historiesOf(own, selection !== null)
+    if (!hasStatus) histories.delete(STATUS)
     return selection === null ? mostTelling(histories, from, limit) : selected(histories, own, selection)
   })
   return notes.map((note) => beforeCrash(trace, from, note))
 }
 
-function historiesOf(sightings: readonly Sighting[], isSelected: boolean): Histories {
+function historiesOf(sightings: readonly Sighting[], isSelected: boolean): Map<string, Note[]> {
   const histories = new Map<string, Note[]>()
   for (const { node, scene, at } of sightings) {
     const values = valuesOf(node, scene)

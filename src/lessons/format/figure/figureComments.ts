@@ -1,9 +1,9 @@
-/** Reads the comments that turn a cell into a figure: `# Figure:`, `# Controls:`, `# Show:`, `# Draw:`, `# If:` and `#:`. */
+/** Reads the comments that turn a cell into a figure: `# Figure:`, `# Controls:`, `#:` and their kin. */
 
 import { isTypoOf } from '../typos.ts'
 
 const COMMENT =
-  /^ *(?:#|\/\/)(?: (?<topic>Figure|Controls|Show|Draw|If)(?<when>(?<=If)(?: [\w.=/+-]+)+)?|(?<step>\d*)(?<rests>!?))(?:(?<=Figure|[#/!\d])\((?<only>[\w.=/+-]+(?: [\w.=/+-]+)*)\))?: +(?<text>\S.*?) *$/
+  /^ *(?:#|\/\/)(?: (?<topic>Figure|Damage|Controls|Show|Draw|If)(?<when>(?<=If)(?: [\w.=/+-]+)+)?|(?<step>\d*)(?<rests>!?))(?:(?<=Figure|Damage|[#/!\d])\((?<only>[\w.=/+-]+(?: [\w.=/+-]+)*)\))?: +(?<text>\S.*?) *$/
 
 export interface Narration {
   readonly text: string
@@ -25,6 +25,8 @@ export interface Outcome {
 /** The caption and the sentences for one setting. */
 export interface Narrative {
   readonly caption: string | null
+  /** What goes wrong in the run, in place of the violation's own message. */
+  readonly damage: string | null
   /** The sentence of `#0:`, which describes the state in which the figure opens. */
   readonly opening: string | null
   readonly narration: readonly Narration[]
@@ -42,12 +44,13 @@ export interface FigureComments extends Narrative {
 
 interface Draft {
   readonly captions: string[]
+  readonly damages: string[]
   readonly sentences: Narration[]
 }
 
 /** A comment continues on the next line if that is of the same kind. */
 export function figureComments(source: string): FigureComments {
-  const drafts = new Map<string, Draft>([['', { captions: [], sentences: [] }]])
+  const drafts = new Map<string, Draft>([['', { captions: [], damages: [], sentences: [] }]])
   const controls: FigureComments['controls'][number][] = []
   const shows: FigureComments['shows'][number][] = []
   const draws: FigureComments['draws'][number][] = []
@@ -57,9 +60,10 @@ export function figureComments(source: string): FigureComments {
   let open: Narration[] | null = null
   for (const [i, line] of source.split('\n').entries()) {
     const { topic, when, step, rests, only = '', text = '' } = COMMENT.exec(line)?.groups ?? {}
-    if (!drafts.has(only)) drafts.set(only, { captions: [], sentences: [] })
-    const { captions, sentences } = drafts.get(only)!
+    if (!drafts.has(only)) drafts.set(only, { captions: [], damages: [], sentences: [] })
+    const { captions, damages, sentences } = drafts.get(only)!
     if (topic === 'Figure') captions.push(text)
+    else if (topic === 'Damage') damages.push(text)
     else if (topic === 'Controls') controls.push({ text, line: i + 1 })
     else if (topic === 'Show') shows.push({ text, line: i + 1 })
     else if (topic === 'Draw') draws.push({ text, line: i + 1 })
@@ -89,9 +93,10 @@ export function figureComments(source: string): FigureComments {
   }
 }
 
-function narrativeOf({ captions, sentences }: Draft): Narrative {
+function narrativeOf({ captions, damages, sentences }: Draft): Narrative {
   return {
     caption: captions.join(' ') || null,
+    damage: damages.join(' ') || null,
     opening: sentences.find(({ steps }) => steps === 0)?.text ?? null,
     narration: sentences.filter(({ steps }) => steps !== 0),
   }

@@ -68,6 +68,7 @@ export function commentsAt(cell: RunCell, setting: Setting): Narrative {
   const all = variationsAt(cell, setting)
   return {
     caption: all.find(({ caption }) => caption !== null)?.caption ?? null,
+    damage: all.find(({ damage }) => damage !== null)?.damage ?? null,
     opening: all.find(({ opening }) => opening !== null)?.opening ?? null,
     narration: all.find(({ narration }) => narration.length > 0)?.narration ?? [],
   }
@@ -84,16 +85,25 @@ export function figureText({ figureSays = {} }: RunCell, english: string): strin
 
 /** Returns the English texts of the cell's figure comments, for the catalogs. */
 export function figureTexts(cell: RunCell): string[] {
-  const { caption, opening, narration, outcomes, variations, controls: lines } = figureComments(cell.source)
+  const {
+    caption,
+    damage,
+    opening,
+    narration,
+    outcomes,
+    variations,
+    controls: lines,
+  } = figureComments(cell.source)
   const { controls } = cell.kind === 'scenario' ? parseControls(cell, lines) : { controls: [] }
   const labels = controls.flatMap(({ label, options }) => [
     label,
     ...options.filter((one) => one.label !== one.value).map((one) => one.label),
   ])
-  const texts = [caption, ...labels, opening, ...[...narration, ...outcomes].map(({ text }) => text)]
+  const texts = [caption, ...labels, opening, ...[...narration, ...outcomes].map(({ text }) => text), damage]
   const varied = variations.flatMap((one) => [
     one.caption,
     one.opening,
+    one.damage,
     ...one.narration.map(({ text }) => text),
   ])
   // A message's name is data.

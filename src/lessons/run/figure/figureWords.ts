@@ -64,9 +64,14 @@ export function verdictLine(verdict: FigureVerdict, checks: FigureRun['checks'] 
 }
 
 /** A violation of liveness ends with the messages that it needs to be lost, in the model checker's shorthand. */
-function reasonWords(why: string, owners: FigureRun['owners']): string {
+export function splitReason(why: string): { readonly reason: string; readonly lost: string | undefined } {
   const [, reason = why, lost] =
     /^(.*?)(?:; permanently lost: ([^;]*))?(?:; no duplicate of .*)?$/s.exec(why) ?? []
+  return { reason, lost }
+}
+
+function reasonWords(why: string, owners: FigureRun['owners']): string {
+  const { reason, lost } = splitReason(why)
   return sentences([
     asSentence(reason, owners),
     lost === undefined
@@ -112,7 +117,13 @@ function stated(outcome: string, properties: readonly FigureProperty[], words = 
 }
 
 /** The first word may be a name or a value, so a reason that starts in lower case gets a label instead of a capital. */
-function asSentence(text: string, owners: FigureRun['owners'] = {}): string {
+function asSentence(text: string, owners: FigureRun['owners']): string {
+  const reason = translateReason(text, owners)
+  return /^\p{Ll}/u.test(text) ? t('Reason: {reason}', { reason }) : reason
+}
+
+/** Adds a period, and the node that ran each transaction. */
+export function translateReason(text: string, owners: FigureRun['owners'] = {}): string {
   let reason = withCurlyQuotes(say(text.replace(/(?<![.?!])$/, '.')))
   for (const [id, node] of Object.entries(owners)) {
     const words = reason.split(/([\w-]+)/)
@@ -121,8 +132,7 @@ function asSentence(text: string, owners: FigureRun['owners'] = {}): string {
       reason = words.with(first, t('{transaction} ({node})', { transaction: id, node })).join('')
   }
   // A full-width parenthesis includes its own space.
-  reason = reason.replaceAll('） ', '）')
-  return /^\p{Ll}/u.test(text) ? t('Reason: {reason}', { reason }) : reason
+  return reason.replaceAll('） ', '）')
 }
 
 function outcomeWords({ kind, steps, bound, isReached, neverAtRest }: FigureVerdict): string {
