@@ -30,14 +30,14 @@ export function playedFigures(lesson: Lesson): PlayedFigure[] {
   })
 }
 
-export function screenAt({ figure, run }: PlayedFigure, index: number): string[] {
+export function screenAt({ figure, run }: PlayedFigure, index: number, height = HEIGHT): string[] {
   const playing = {
     run,
     index,
     panel: { ...panelAsWritten(figure), hasDigits: true },
     place: 'player',
   } as const
-  return figureScreenLines(figure, playing, WIDTH, HEIGHT).lines.map(lineText)
+  return figureScreenLines(figure, playing, WIDTH, height).lines.map(lineText)
 }
 
 /** The strip under the picture must have only lines that the step lit. */

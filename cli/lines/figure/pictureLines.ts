@@ -124,7 +124,9 @@ function stillPicture(run: FigureRun, index: number, width: number, use: 'still'
 
 /** The network gets only rows that the diagram doesn't need or, if it is cut anyway, the step's own events. */
 function playedDiagram(run: FigureRun, index: number, width: number, height: number): Line[] {
-  const whole = timelineHeight(run, width) + networkHeight(run)
+  const whole = tallestStep(run, `diagram ${width}`, (step) =>
+    padRows([], heightsAt(run, step, width).soFar + networkAt(run, step, width).length),
+  )
   const rows = Math.min(whole, Math.max(height, MIN_TIMELINE.onStage))
   const { own, soFar } = heightsAt(run, index, width)
   const spare = rows - Math.max(soFar <= rows ? soFar : own, 2)

@@ -47,20 +47,19 @@ function litNumbers({ text }: Mounted): number[] {
 }
 
 describe('a figure', { tags: 'full' }, () => {
-  test('at 80x24 keeps its control and the line that it strikes out, and follows the lit block', async () => {
+  test('at 80x24 names the line that it breaks, and once that is restored, shows the lit lines that fit', async () => {
     const screen = await inFigure({ columns: 80, rows: 24 })
+    expect(screen.text).toMatch(/\[1\] Durable votes \(line 6\): off.*x restore line 6/s)
+    expect(litNumbers(screen)).toEqual([])
+    await screen.type('c<enter>')
     expect(screen.text).toMatch(/6 +fsync before voting +\[1\] off\n ▌ +✗ skip the disk/)
-    expect(screen.text).toContain('1 restore line 6')
-    expect(screen.text).toMatch(/\[1\] Durable votes: off/)
-    expect(screen.text).not.toContain('on BEGIN')
-    await screen.type('1')
-    await screen.sees(/6 +fsync before voting +\[1\] on/)
-    expect(screen.text).not.toContain('skip the disk')
-    const row = screen.lines.findIndex((line) => line.includes('2/3'))
+    await screen.type('cx')
+    await screen.sees(/Durable votes \(line 6\): on.*x break line 6/s)
+    const row = screen.lines.findIndex((line) => line.startsWith(' Both'))
     await screen.type('<right>')
-    expect(screen.text).toMatch(/▌ 8.*▌ 9.*▌10/s)
-    expect(screen.lines[row]).toContain('3/3')
-    expect(screen.text).toMatch(/Durable votes: on/)
+    expect(screen.lines[row]).toContain('tm decides')
+    await screen.resize(80, 32)
+    expect(litNumbers(screen)).toEqual([8, 9, 10])
     await screen.type('a')
     expect(screen.text).toMatch(/on BEGIN.*▌ 8 Coordinator, on the last vote +tm/s)
   })
@@ -68,7 +67,7 @@ describe('a figure', { tags: 'full' }, () => {
   test('at 140x45 has the whole card beside it', async () => {
     const screen = await inFigure({ columns: 140, rows: 45 })
     expect(litNumbers(screen)).toEqual([3, 5, 6, 7])
-    expect(screen.text).toMatch(/1\/3 +The client asks.*2\/3 +Both.*3\/3 +tm decides/s)
+    expect(screen.text).toMatch(/1\. The client asks.*2\. Both.*3\. tm decides/s)
     expect(screen.text).toMatch(/│ +phase +how far.*on PREPARE +rm1 rm2.*│ +12 +ask the coordinator again/s)
   })
 
@@ -80,11 +79,11 @@ describe('a figure', { tags: 'full' }, () => {
     expect(litNumbers(screen)).toEqual([8, 9, 10])
   })
 
-  test('has the card on a slide too', async () => {
+  test('names its line on a slide too', async () => {
     const model = new PresentationModel(fakeCourse([LESSON], []).kernel(LESSON))
     const screen = await Mounted.open(<Presentation model={model} saveStory={() => []} />)
     await screen.type('<end><enter>')
-    await screen.sees(/▌ 6 +fsync before voting/)
+    await screen.sees('Durable votes (line 6): off')
   })
 })
 
@@ -101,7 +100,7 @@ test('x breaks the selected line once its prediction is answered, and Esc return
   await screen.sees(/▶ +12 .*break it/)
   const card = screen.text.replace(/ +break it/g, '')
   await screen.type('x')
-  await screen.sees(/Breaking line 12 +Giving up/)
+  await screen.sees(/Giving up/)
   expect(screen.text).not.toContain('Violated')
   await screen.type('<end>')
   await screen.sees('Violated')
@@ -201,20 +200,15 @@ describe('as text', () => {
   })
 })
 
-test("PBFT's quorums fit 80x24 with the line that defines them, and the verdict", {
+test("PBFT's quorums fit 80x24 with their switch and the damage", {
   tags: 'full',
 }, () => {
   const lesson = readLessons().lessons.find(({ id }) => id === 'pbft')!
   const cell = cellsOf(lesson).find(({ source }) => source.includes('rule.quorum=two-f-plus-one'))!
   const figure = describeFigure(lesson, cell)!
   const run = newLessonRun(lesson).run(cell.id).figure!
-  const { lines } = figureScreenLines(
-    figure,
-    { run, index: run.fork!, panel: panelAsWritten(figure) },
-    78,
-    20,
-  )
-  expect(lines.slice(0, 20).map(lineText).join('\n')).toMatch(/▌ +quorum.*Violated.*”$/s)
+  const { lines } = figureScreenLines(figure, { run, index: run.rest, panel: panelAsWritten(figure) }, 78, 20)
+  expect(lines.slice(0, 20).map(lineText).join('\n')).toMatch(/quorum.*✗ Correct replicas disagree/s)
 })
 
 describe('a card with parts', { tags: 'full' }, () => {

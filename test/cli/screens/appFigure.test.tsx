@@ -53,7 +53,7 @@ test('stepping changes the table and the marked line, and a digit switches to th
 
 test('the learner causes the race by hand, undoes it, and avoids it', async () => {
   const screen = await openFigure(BUG)
-  await screen.type('x')
+  await screen.type('w')
   await screen.sees('your run')
   await screen.type('1211')
   await screen.sees('✗ OneWinner is violated')
@@ -79,7 +79,7 @@ test('the learner takes over from the page, also while reading the text below th
   await screen.sees('Every cell has run')
   await screen.type('<end>')
   await screen.sees('The end.')
-  await screen.type('x')
+  await screen.type('w')
   await screen.sees('your run')
 })
 

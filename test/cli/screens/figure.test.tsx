@@ -66,7 +66,7 @@ test.each(['FZ', 'Z'])(
   async (keys) => {
     const screen = await afterRun(fakeCourse([NARRATED], []))
     await screen.type(`${keys}<pgdn> <right><pgup>`)
-    expect(screen.text).toMatch(/2\/3 +Both participants prepare.*Esc leaves/s)
+    expect(screen.text).toMatch(/Both participants prepare.*Esc leaves/s)
     expect(screen.text).not.toContain('09 Votes')
     await screen.type('<esc>')
     expect(screen.text).toMatch(/09 Votes.*step 2 of 3/)
@@ -77,9 +77,9 @@ test("in a presentation, a remote steps through a slide's figure", async () => {
   const model = new PresentationModel(fakeCourse([NARRATED], []).kernel(NARRATED))
   const screen = await Mounted.open(<Presentation model={model} saveStory={() => []} />)
   await screen.type('<pgdn><pgdn>')
-  await screen.sees('0/3')
+  await screen.sees('The coordinator crashes.')
   await screen.type('<pgdn><pgdn><pgup>')
-  expect(screen.text).toMatch(/1\/3 +The client asks to commit/)
+  expect(screen.text).toMatch(/The client asks to commit/)
 })
 
 /** Holds back the kernel's answers to changes of a control, until the test releases them one by one. */
@@ -107,7 +107,7 @@ describe('on the page', () => {
       /Figure 9\.1 +Which writes.*\n. \[1\] fsync before voting: off {3}\[2\] Crashes: \( \) 0 {2}\(•\) 1/,
     )
     expect(screen.text).toMatch(
-      /●──prepare.* 1\. .* 7\. .*Violated in 7 steps: “everyone reaches the same decision”\n.*Votes is done.*p play {3}←→ step {3}1-2 change/s,
+      /●──prepare.* 1\. .* 7\. .*✗ t1 was committed by one process and aborted by another\.\n.*Votes is done.*p play {3}←→ step {3}1-2 change/s,
     )
     expect(screen.text).not.toMatch(/cluster two|Figure:|Controls:/)
   })
@@ -138,10 +138,10 @@ describe('playing', () => {
     await screen.type('<left>')
     expect(screen.text).toContain('step 2 of 3')
     await screen.type('<right>')
-    expect(screen.text).toMatch(/■ t1: collecting.*✗ crash.*3\/3 {2}Nobody hears/s)
-    const row = screen.lines.findIndex((line) => line.includes('3/3'))
+    expect(screen.text).toMatch(/■ t1: collecting.*✗ crash.*\n Nobody hears/s)
+    const row = screen.lines.findIndex((line) => line.includes('Nobody hears'))
     await screen.type('<left><left>')
-    expect(screen.lines[row]).toContain('1/3  The client asks to commit.')
+    expect(screen.lines[row]).toContain('The client asks to commit.')
     expect(screen.text).not.toMatch(/✗|prepared/)
     await screen.type('<right>')
     expect(screen.text).toMatch(/t1: prepared.*t1: prepared/s)
@@ -160,15 +160,51 @@ describe('playing', () => {
       await vi.advanceTimersToNextTimerAsync()
       await screen.sees(`step ${step} of 3`)
     }
-    expect(screen.text).toContain('p play')
+    expect(screen.text).not.toContain('p pause')
   })
 
   test('→ opens a figure paused at its start, and Enter goes on with the lesson after the last step', async () => {
     const screen = await afterRun(fakeCourse([NARRATED], []))
     await screen.type('<right>')
-    expect(screen.text).toMatch(/· Figure 9\.1 +step 0 of 3.*p play/s)
+    expect(screen.text).toMatch(/· Figure 9\.1 +step 0 of 3.*next step/s)
     await screen.type('<enter><enter><enter><enter>')
     expect(screen.text).toContain('Votes is done.')
+  })
+
+  test('Tab skips the rest of the figure', async () => {
+    const screen = await afterRun(fakeCourse([VOTE], []))
+    await screen.type('<right><tab>')
+    expect(screen.text).toContain('Votes is done.')
+  })
+
+  test('the damage appears with the violation, and c has the property', async () => {
+    const screen = await afterRun(fakeCourse([VOTE], []))
+    await screen.type('<left>')
+    expect(screen.text).not.toContain('✗ t1')
+    await screen.type('<right>')
+    expect(screen.text).toMatch(/✗ t1 was committed.*x switch on {3}c details/s)
+    expect(screen.text).not.toContain('everyone reaches')
+    await screen.type('c<enter>')
+    expect(screen.text).toContain('everyone reaches')
+  })
+
+  test('a tall terminal has the property under the damage', async () => {
+    const screen = await afterRun(fakeCourse([VOTE], []), { columns: 80, rows: 34 })
+    await screen.type('<left><right>')
+    expect(screen.text).toMatch(/✗ t1 was committed.*\n +Violated in 7 steps: “everyone reaches/)
+  })
+
+  test('a short terminal counts the rows that it hides', async () => {
+    const screen = await afterRun(fakeCourse([VOTE], []))
+    await screen.type('<left><right>')
+    await screen.resize(80, 18)
+    expect(screen.text).toMatch(/⋮ omitted.*─ ⋮ \d+ hidden rows ─/s)
+  })
+
+  test("the first lesson's footer has no key for details or for playing", async () => {
+    const screen = await afterRun(fakeCourse([{ ...VOTE, number: '01' }], []))
+    await screen.type('<right>')
+    expect(screen.lines.at(-1)).toMatch(/^ \[Enter\] next step +←→ step +x switch on +Esc back +\? more/)
   })
 
   test('a step that draws nothing shares the label of the next row', async () => {
@@ -194,27 +230,25 @@ describe('playing', () => {
     vi.stubEnv('SPLITBRAIN_MOTION', 'off')
     const screen = await afterRun(fakeCourse([NARRATED], []))
     await screen.type('pp')
-    expect(screen.text).toMatch(/step 1 of 3.*p play/s)
+    expect(screen.text).toMatch(/step 1 of 3.*next step/s)
   })
 })
 
 describe('controls', () => {
-  test('Space changes the verdict, its bound and the commands, but not the page', async () => {
+  test('x changes the verdict, its bound and the commands, but not the page', async () => {
     const screen = await afterRun(fakeCourse([VOTE], []))
-    await screen.type('<left><right> ')
-    expect(screen.text).toMatch(
-      /step 2 of .*With “fsync before voting” on\n.*◆.*✓ Holds in all [\d,]+ states/s,
-    )
+    await screen.type('<left><right>x')
+    expect(screen.text).toMatch(/step 2 of .*voting: on.*✓ Holds in all [\d,]+ states/s)
     expect(screen.text).not.toMatch(/allowing|AC1/)
     await screen.type('c')
     expect(screen.text).toMatch(/\(AC1\).*allowing\s+1\s+crash/s)
-    await screen.type('c1<tab><tab><enter>')
+    await screen.type('cx2')
     expect(screen.text).toMatch(/voting: off.*Crashes: \(•\) 0 {2}\( \) 1.*✓ Holds in all/s)
     expect(screen.text).not.toContain('allowings+1s+crash')
     await screen.type('c')
     expect(screen.text).toContain('> explore AC1 crashes=0')
-    await screen.type('<esc><esc>')
-    expect(screen.text).toMatch(/\[2\] Crashes: \( \) 0 {2}\(•\) 1.*Violated in/s)
+    await screen.type('<esc>')
+    expect(screen.text).toMatch(/\[2\] Crashes: \( \) 0 {2}\(•\) 1.*✗ t1 was/s)
   })
 
   test("a control's digit changes it from the lesson's page", async () => {
@@ -229,19 +263,19 @@ describe('controls', () => {
     const course = fakeCourse([VOTE], [])
     const { held, stop } = holdFigures(course)
     const screen = await afterRun(course)
-    await screen.type('<left> <left>')
+    await screen.type('<left>x<left>')
     expect(screen.text).toMatch(/step 5 of 7.*voting: on.*exploring +1,234 states/s)
     expect(screen.text).not.toContain('violated')
     await screen.type('<esc>')
     expect(stop).toHaveBeenCalledOnce()
     held.shift()!()
-    await screen.sees(/voting: off.*Violated in/s)
+    await screen.sees(/step 5 of 7.*voting: off/s)
 
     // The stopped search's result is discarded, and a complete one is kept.
-    await screen.type(' ')
+    await screen.type('x')
     held.shift()!()
     await screen.sees('Holds in all')
-    await screen.type('  ')
+    await screen.type('xx')
     expect(screen.text).toContain('Holds in all')
     expect(held).toEqual([])
   })
@@ -258,7 +292,7 @@ describe('controls', () => {
 
   test('taking over continues from the step and the setting, and Esc comes back', async () => {
     const screen = await afterRun(fakeCourse([VOTE], []))
-    await screen.type('<left> <home><right><right><right>w')
+    await screen.type('<left>x<home><right><right><right>w')
     expect(screen.text).toMatch(/step 4 of 4/)
     // A prepared participant survives a restart only with the changed rule.
     await screen.type('22')
@@ -274,10 +308,10 @@ describe('controls', () => {
     await screen.type('<enter>')
     expect(screen.text).toContain('Figure 9.1  Which writes')
     await screen.type('<enter>')
-    expect(screen.text).toMatch(/7\/7.*Violated in.*Tab steps and controls/s)
+    expect(screen.text).toMatch(/✗ t1 was.*Tab steps and controls/s)
     await screen.type('<tab><left>')
-    expect(screen.text).toContain('6/7')
-    await screen.type(' ')
+    expect(screen.text).toContain('step 6 of 7')
+    await screen.type('x')
     expect(screen.text).toContain('Holds in all')
   })
 })

@@ -321,9 +321,9 @@ test('a figure looks the same on the next visit, and is not marked as running', 
   expect(figures(again.text)).toBe(before)
 })
 
-test('a figure that rests before its violation names the property', async () => {
+test('a figure that rests before its violation names the damage', async () => {
   const { screen } = await afterRunning(LOST_PAYMENT)
-  expect(screen.text).toMatch(/✗ Violated in step 3: “every requested payment/)
+  expect(screen.text).toMatch(/✗ a client requested payment o1, but it is never booked/)
 })
 
 test('a figure that only draws a violation names its property', async () => {

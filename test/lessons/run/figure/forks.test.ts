@@ -234,7 +234,7 @@ test("a check's verdict is about the whole run, wherever the figure rests", () =
   const { cell, figure } = played(SCRIPT)
   for (const rest of [figure.fork, figure.rest]) {
     const { verdicts } = describeRun(cell, { ...figure, rest }, { title: '' })
-    expect(verdicts.map(({ headline }) => headline.split(':')[0])).toEqual(['Violated in step 4'])
+    expect(verdicts.map(({ headline }) => headline)).toEqual([expect.stringMatching(/^t1 was committed/)])
   }
 })
 
