@@ -37,6 +37,7 @@ const MEANINGS: { readonly [key: string]: readonly string[] } = {
   down: ['down', 'right', 'newer'],
   p: ['play'],
   x: ['crash', 'break'],
+  w: ['takeOver'],
   h: ['hint'],
   e: ['edit'],
   '/': ['find', 'filter'],
