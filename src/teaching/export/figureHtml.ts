@@ -23,6 +23,7 @@ import { figureSpecOf, isCodeShown } from '../../lessons/format/figure/figureSpe
 import { outcomeWords } from '../../lessons/format/figure/settingWords.ts'
 import { cellsOf, isNamed, type PredictCell, type RunCell } from '../../lessons/format/lesson.ts'
 import { cellRemarks } from '../../lessons/notebook/cellRemarks.ts'
+import { damageWords } from '../../lessons/run/figure/damageWords.ts'
 import { allVerdicts, verdictWords } from '../../lessons/run/figure/figureWords.ts'
 import { firstFrame, previewedCell } from '../../lessons/run/figure/firstFrame.ts'
 import { figureAlgorithmHtml } from '../figure/algorithmHtml.ts'
@@ -162,8 +163,9 @@ function resultHtml(cell: RunCell, run: FigureRun, setting: Setting): string {
   const outcome = outcomeWords(cell, setting, worstVerdict(run))
   if (verdict === undefined) return sentenceHtml(outcome ?? '')
   const { headline, detail } = verdictWords(verdict, run)
-  const mark = `<b class="fig-mark ${VERDICT_CLASS[verdict.kind]}">${escapeXml(headline)}</b> `
-  return mark + (outcome === null ? escapeXml(detail) : sentenceHtml(outcome))
+  const damage = damageWords(cell, run, verdict)
+  const mark = `<b class="fig-mark ${VERDICT_CLASS[verdict.kind]}">${escapeXml(damage ?? headline)}</b> `
+  return mark + (outcome === null ? escapeXml(damage === null ? detail : headline) : sentenceHtml(outcome))
 }
 
 /** Stands in for a setting whose run was stopped by a limit. */

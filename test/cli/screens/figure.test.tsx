@@ -245,7 +245,7 @@ describe('controls', () => {
     await screen.type('cx2')
     expect(screen.text).toMatch(/voting: off.*Crashes: \(•\) 0 {2}\( \) 1.*✓ Holds in all/s)
     expect(screen.text).not.toContain('allowings+1s+crash')
-    await screen.type('c')
+    await screen.type('c<enter>')
     expect(screen.text).toContain('> explore AC1 crashes=0')
     await screen.type('<esc>')
     expect(screen.text).toMatch(/\[2\] Crashes: \( \) 0 {2}\(•\) 1.*✗ t1 was/s)

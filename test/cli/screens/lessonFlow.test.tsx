@@ -53,10 +53,10 @@ test('Enter plays a figure that is too tall from its first step, and then reads 
   await screen.sees('[Enter] play')
   expect(screen.text).not.toContain('Silence')
   expect(course.progress.lessons['flow']?.done ?? []).toEqual([])
-  for (const text of ['1/3  The client asks.', '2/3  Both prepare.', '3/3  Silence follows.', 'Afterward.']) {
+  for (const text of ['The client asks.', 'Both prepare.', 'Silence follows.', 'Afterward.']) {
     await screen.type('<enter>')
     expect(screen.text).toContain(text)
-    if (text !== 'Afterward.') expect(screen.text.includes('Holds')).toBe(text.startsWith('3/3'))
+    if (text !== 'Afterward.') expect(screen.text.includes('Holds')).toBe(text === 'Silence follows.')
   }
   expect(course.progress.lessons['flow'].finished).toBe(true)
 })

@@ -72,7 +72,7 @@ test('the home page has a card with the verdicts of both settings of its switch,
   tags: 'full',
 }, () => {
   const html = homeCardHtml(readLessons().lessons).join('')
-  for (const part of ['model checker', 'fig-algo', 'Violated in step', 'Holds in all'])
+  for (const part of ['model checker', 'fig-algo', 'Ann was charged twice.', 'Holds in all'])
     expect(html).toContain(part)
   expect(homeCardHtml([])).toEqual([])
 })
