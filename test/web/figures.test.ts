@@ -76,7 +76,7 @@ test('a figure rests on its violation, and steps by button, key and segment at o
     'Figure 1.1 One crash blocks </script> a participant',
   )
   await expectStory(/Step 3 of 4\s+tm crashes\.\s*$/)
-  expect(await verdict(figure)).toMatch(/Violated in step 3: “.*”/)
+  expect(await verdict(figure)).toMatch(/^rm1 voted on t1 and is in doubt/)
   expect(await figure.locator('.fig-picture').innerText()).toContain('crash')
   await click(figure, 'Previous step')
   await expectStory(/Step 2 of 4\s+rm1 votes <i>yes<\/i>\.\s*$/)
@@ -125,7 +125,7 @@ test('a control changes the verdict, the run and the commands, and loads nothing
   const { page, requests } = await openLesson()
   const figure = page.locator('#run-fsync')
   const violated = await verdict(figure)
-  expect(violated).toMatch(/^Violated in \d+ steps: “[^”]*”$/)
+  expect(violated).toMatch(/^t1 was committed by one process/)
   expect(await story(figure)).toMatch(/Step (\d) of \1/)
   await figure.locator('.fig-segments i').nth(1).click()
   expect(await story(figure)).toMatch(/Step 2 of \d: .*\s+“fsync before voting” makes the difference/)

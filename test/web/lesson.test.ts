@@ -199,7 +199,7 @@ test('a cell is edited, stopped in a search, remembered and reset', async () => 
     cell,
     'cluster dual-write orders inventory\nrequest client orders place tx=t1\ndeliver place\ndeliver deduct\ndrop deducted\nrun 200ms',
   )
-  expect(await run(next)).toMatch(/Violated in step 5: “/)
+  expect(await run(next)).toMatch(/t1 was committed by one process/)
   await page.reload()
   expect(await cell.getByRole('textbox').innerText()).toContain('drop deducted')
   await click(cell, 'Reset')

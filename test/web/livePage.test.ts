@@ -68,7 +68,7 @@ async function rerun(figure: Locator, commands: string): Promise<string> {
 test('a colleague steps, flips the fix, takes over, edits and downloads, and nothing is stored', async () => {
   const page = await open('seats.html', { viewport: { width: 390, height: 800 } })
   const figure = page.locator('#run-race.is-live')
-  expect(await verdict(figure)).toContain('Violated in 2 steps')
+  expect(await verdict(figure)).toBe('oversold.')
   await click(figure, 'Previous step')
   expect(await figure.locator('.fig-story').innerText()).toMatch(
     /^Step 1 of 2\s+server receives “book” from ann/,
@@ -113,7 +113,7 @@ test('without scripts, and in print, it has the result of each setting and no co
   await printed.locator('.take-over').waitFor()
   await printed.emulateMedia({ media: 'print' })
   for (const page of [printed, await open('seats.html', { javaScriptEnabled: false })]) {
-    expect(await page.locator('main').innerText()).toMatch(/seats: off\s+Violated.*seats: on\s+Holds.*42/s)
+    expect(await page.locator('main').innerText()).toMatch(/seats: off\s+oversold.*seats: on\s+Holds.*42/s)
     expect(await page.locator('button:visible, input:visible').count()).toBe(0)
   }
 })

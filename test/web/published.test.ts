@@ -66,7 +66,7 @@ test('the figure that answers a question has its commands, but no scene, verdict
     runs: { '': expect.objectContaining({ scenes: [], steps: [], verdicts: [], token: null }) },
   })
   expect(figureOf('task-1')).toContain('explore AC1 crashes=1 timeouts=0')
-  expect(figureOf('task-1')).not.toMatch(/Violated|Holds in/)
+  expect(figureOf('task-1')).not.toMatch(/Violated|Holds in|is-broken/)
 })
 
 test("no file has a private protocol, or one that no lesson runs, or the instructor's path", () => {
