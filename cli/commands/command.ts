@@ -33,6 +33,12 @@ export function exitForVerdicts(kinds: readonly VerdictKind[]): number {
   return kinds.includes('gaveUp') ? EXIT.gaveUp : EXIT.good
 }
 
+/** Returns the lowest code of a failure, so that a wrong verdict is never reported as inconclusive. */
+export function combineExitCodes(codes: readonly number[]): number {
+  const failures = codes.filter((code) => code !== EXIT.good)
+  return failures.length > 0 ? Math.min(...failures) : EXIT.good
+}
+
 /** The input, output and environment available to a command. */
 export interface Io {
   /**
@@ -82,6 +88,8 @@ export interface Io {
    * can report a partial result.
    */
   onInterrupt(stop: (() => boolean) | null): void
+  /** Lets a closed pipe end the program at once. Only a command whose exit code is no verdict may call this. */
+  endWithOutput(): void
   /** Runs long synchronous work, during which Ctrl-C exits immediately without any cleanup. */
   compute<T>(work: () => T): T
   /**

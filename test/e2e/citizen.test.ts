@@ -4,6 +4,7 @@
  */
 
 import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -108,6 +109,20 @@ test('a pipe that closes early ends the program silently', async () => {
   const ended = new Promise<number | null>((resolve) => program.on('exit', resolve))
   program.stdout.once('data', () => program.stdout.destroy())
   expect([await ended, program.signalCode, said]).toEqual([0, null, ''])
+})
+
+test.each([
+  [['check', '01'], ''],
+  [['repl', 'two-phase-commit'], 'request ann tm begin\nnonsense\n'],
+])('a closed pipe leaves the exit code of %j as it is', { timeout: 120_000 }, async (words, input) => {
+  const findCode = async (isClosed: boolean) => {
+    const program = spawn(NODE, [PROGRAM, '--workspace', scratch(), ...words])
+    for (const stream of [program.stdout, program.stderr]) isClosed ? stream.destroy() : stream.resume()
+    program.stdin.end(input)
+    return (await once(program, 'exit'))[0]
+  }
+  const code = await findCode(false)
+  expect([code > 0, await findCode(true)]).toEqual([true, code])
 })
 
 test('the debugger and the prompt follow the terminal as it grows and shrinks', {

@@ -53,6 +53,35 @@ test('a notebook needs --trust, and its errors have the lines of its file', asyn
   })
 })
 
+test.each([
+  ['without an id', 'ts app', ['--fail-on-warning'], 1],
+  ['without an id', 'ts app', [], 0],
+  ['that is malformed', 'ts id=second app', [], 2],
+])('a block %s is reported as in the simulation', async (_, fence, flags, code) => {
+  const good = `const redis = createRedis()
+    const check = (ann) => ({ requests: { ann, bob: () => redis.incr('n') }, atEnd: { Two: async () => (await redis.get('n')) === '2' } })
+    checkApp('bug', { ...check(() => redis.set('n', 1)), expect: 'Two' })
+    checkApp('fix', check(() => redis.incr('n')))`
+  const file = write('note.md', `\`\`\`ts app id=first\n${good}\n\`\`\`\n\n\`\`\`${fence}\n${good}\n\`\`\`\n`)
+  const simulated = await start(['run', file, ...flags]).ended
+  const [note] = /^\S*note\.md.*$/m.exec(simulated.output)
+  expect(simulated.code).toBe(code)
+  expect(await start(['run', file, '--real', '--trust', ...flags]).ended).toEqual({
+    code,
+    output: expect.stringContaining(note),
+  })
+})
+
+test("a closed pipe doesn't hide a later violation", async () => {
+  const file = write(
+    'two.ts',
+    `${withRedis('')}\ncheckApp('bad', { requests: { ann: () => redis.get('a') }, atEnd: { No: () => false } })`,
+  )
+  const { child, ended, temporary } = start(['run', file, '--real'])
+  child.stdout.destroy()
+  expect([await ended, labFolders(temporary)]).toEqual([{ code: 1, output: '' }, []])
+})
+
 test("a counterexample that doesn't reproduce is no pass", async () => {
   const file = write(
     'order.ts',

@@ -16,6 +16,7 @@ export async function checkWatch(
   options: CheckOptions,
   show: (report: CheckReport) => void,
 ): Promise<number> {
+  io.endWithOutput()
   const checker = Checker.watching(exercise)
   let run: AbortController | null = null
   let again = false

@@ -8,7 +8,7 @@ import type { CellState } from '../../../src/lessons/run/cellState.ts'
 import { ownFileOf } from '../../course/liveProtocols.ts'
 import { newLessonRunner, newSession } from '../../course/newSession.ts'
 import { paint } from '../../terminal/theme.ts'
-import { EXIT, type Io } from '../command.ts'
+import { combineExitCodes, EXIT, type Io } from '../command.ts'
 import { failOnWarning } from '../options/failOnWarning.ts'
 import { ProgressMeter } from '../run/progressMeter.ts'
 import { exitForCells, listOmissions, requireNotebook, requireProtocols } from './givenNotebook.ts'
@@ -45,10 +45,8 @@ export async function testNotebook(io: Io, file: string, failsOnWarning: boolean
   const codes = [...results.map(({ outcome }) => OUTCOMES[outcome].code), exitForCells(io, notebook, plain)]
   const hasWarned = results.some(({ warnings }) => warnings.length > 0) || listOmissions(notebook).length > 0
   if (failsOnWarning && hasWarned) codes.push(failOnWarning(io))
-  // The codes are in the order of their precedence, so a wrong verdict is never reported as inconclusive.
-  const failures = codes.filter((code) => code !== EXIT.good)
-  if (failures.length > 0) return Math.min(...failures)
-  if (results.some(({ outcome }) => outcome === 'passed')) return EXIT.good
+  const code = combineExitCodes(codes)
+  if (code !== EXIT.good || results.some(({ outcome }) => outcome === 'passed')) return code
   io.err(`${t('{file} checks nothing: none of its cells has an explore, fuzz, check or expect', { file })}\n`)
   return EXIT.failed
 }

@@ -6,7 +6,7 @@ import { t } from '../../../src/core/base/language.ts'
 import { linesView, toned, type View } from '../../../src/core/base/view.ts'
 import { renderView } from '../../../src/core/draw/text.ts'
 import { UsageProblem } from '../../errors.ts'
-import { EXIT, type Io, print } from '../command.ts'
+import { combineExitCodes, EXIT, type Io, print } from '../command.ts'
 import { failOnWarning } from '../options/failOnWarning.ts'
 
 export interface RunOptions {
@@ -41,7 +41,10 @@ export function requireSelection<Kind extends Check>(checks: readonly Kind[], on
 export function suggestRealServers(io: Io, verdicts: readonly AppVerdict[]): void {
   if (verdicts.some((verdict) => verdict.kind === 'error' && verdict.isUnsupported))
     showViews(io, [
-      linesView('', toned('dim', t('With --real, the checks run on real servers, which accept all SQL.'))),
+      linesView(
+        '',
+        toned('dim', t('With --real, the checks run on Node itself and real servers, which support more.')),
+      ),
     ])
 }
 
@@ -56,9 +59,8 @@ export function concludeChecks(
     return EXIT.failed
   }
   const results = reported.map(({ result }) => result)
-  // The codes are in the order of their precedence, so a wrong verdict is never reported as inconclusive.
-  const failures = results.map(chooseExitCode).filter((code) => code !== EXIT.good)
-  if (failures.length > 0) return Math.min(...failures)
+  const code = combineExitCodes(results.map(chooseExitCode))
+  if (code !== EXIT.good) return code
   const untested = new Set(reported.flatMap(({ check, siblings }) => listUntested(check, siblings)))
   if (untested.size > 0) showViews(io, [linesView('', toned('warn', `! ${describeUntested([...untested])}`))])
   const hasWarned =

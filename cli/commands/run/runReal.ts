@@ -14,8 +14,9 @@ import { cellsOf, isAppCell } from '../../../src/lessons/format/lesson.ts'
 import type { CheckSource } from '../../../src/systems/app/file/compileForNode.ts'
 import { RealRunner } from '../../../src/systems/app/file/realRunner.ts'
 import { limitMainThread } from '../../course/protocolBuilds.ts'
-import { EXIT, type Io } from '../command.ts'
-import { requireNotebook } from '../notebook/givenNotebook.ts'
+import { combineExitCodes, EXIT, type Io } from '../command.ts'
+import { exitForCells, listOmissions, requireNotebook } from '../notebook/givenNotebook.ts'
+import { failOnWarning } from '../options/failOnWarning.ts'
 import { concludeChecks, type Reported, type RunOptions, requireSelection, showViews } from './appReport.ts'
 import { ProgressMeter } from './progressMeter.ts'
 
@@ -27,7 +28,7 @@ export function runRealFile(io: Io, file: string, text: string, options: RunOpti
 }
 
 /** Runs the notebook's `ts app` blocks, with the lines that they have in its file. */
-export function runRealNotebook(io: Io, file: string, options: RunOptions): Promise<number> {
+export async function runRealNotebook(io: Io, file: string, options: RunOptions): Promise<number> {
   const { path, notebook } = requireNotebook(io, file)
   const cells = cellsOf(notebook).filter(({ kind }) => kind === 'ts' || kind === 'scenario')
   if (!cells.every(isAppCell)) io.err(`${t('--real runs only the blocks marked "ts app".')}\n`)
@@ -36,7 +37,10 @@ export function runRealNotebook(io: Io, file: string, options: RunOptions): Prom
     text: '\n'.repeat(line) + source,
     blockName: basename(path),
   }))
-  return runSources(io, file, sources, options)
+  const codes = [await runSources(io, file, sources, options), exitForCells(io, notebook, [])]
+  if (codes[0] === EXIT.interrupted) return EXIT.interrupted
+  if (options.failsOnWarning && listOmissions(notebook).length > 0) codes.push(failOnWarning(io))
+  return combineExitCodes(codes)
 }
 
 async function runSources(

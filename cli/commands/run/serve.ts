@@ -43,6 +43,7 @@ export const serve: CliCommand = {
   async run(io, [what, file], options) {
     const settings = typeof options['set'] === 'string' ? options['set'] : ''
     const served = await openServed(io, what!, file, settings, options)
+    io.endWithOutput()
     try {
       await serveNode(
         served.engine,

@@ -48,6 +48,7 @@ async function runDebug(word: string, options: Options = {}, some: Partial<Io> =
     writeFile: () => {},
     requireWritable: () => {},
     onInterrupt: () => {},
+    endWithOutput: () => {},
     async *lines() {},
     ...some,
   }

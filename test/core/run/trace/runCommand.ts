@@ -29,6 +29,7 @@ export async function runCommand(
     },
     requireWritable() {},
     onInterrupt() {},
+    endWithOutput() {},
     async *lines() {},
   }
   const code = await command.run(io, [word, undefined], options)
