@@ -402,3 +402,44 @@ test('a picture shows the replies in a Redis transaction as words', async () => 
   })
   expect(report).toContain('[bytes: OK]')
 })
+
+test('PG* variables neither keep a server from starting, nor apply unmentioned', async () => {
+  vi.stubEnv('PGSSLMODE', 'require')
+  vi.stubEnv('PGOPTIONS', '-c default_transaction_isolation=serializable')
+  onTestFinished(() => void vi.unstubAllEnvs())
+  await createPostgres('CREATE TABLE other (n int)')
+  const report = await race((pool) => inTransaction(pool, addOnce).catch(({ code }) => code))
+  expect([report, process.env['PGSSLMODE']]).toEqual([
+    expect.stringMatching(/^✓.*'40001'.*PGOPTIONS/s),
+    'require',
+  ])
+})
+
+test("a hash field's TTL ends in a pause, and not before", async ({ skip }) => {
+  const [known] = await redis.call('COMMAND', 'INFO', 'HPEXPIRE')
+  skip(known === null, 'fields have TTLs since Redis 7.4')
+  await redis.hset('leases', 'seeded', 1, 'lasting', 1)
+  await redis.call('HPEXPIRE', 'leases', 3_600_000, 'FIELDS', 1, 'seeded')
+  onTestFinished(() => redis.del('leases'))
+  const hold = (field) => async () => {
+    if (field === 'own')
+      await redis
+        .multi()
+        .hset('leases', field, 1)
+        .call('HPEXPIRE', 'leases', 60_000, 'FIELDS', 1, field)
+        .exec()
+    await redis.get('stock')
+    return redis.hexists('leases', field)
+  }
+  const run = (field, pauses) =>
+    runReport({
+      processes: 'one',
+      requests: { ann: hold(field) },
+      faults: { pauses },
+      atEnd: { Held: ({ ann }) => ann === 1 },
+    })
+  expect(await run('own', 0)).toMatch(HELD)
+  expect(await run('own', 1)).toMatch(/^✗.*leases own expires/s)
+  expect(await run('seeded', 0)).toMatch(/^✗.*60 min later · leases seeded expires/s)
+  expect(await run('lasting', 1)).toMatch(HELD)
+})

@@ -25,6 +25,8 @@ export async function withGates<Result>(activity: Activity, work: () => Promise<
   try {
     guardSockets(activity)
     installGates(activity)
+    // Our servers have no TLS, so these variables could only keep the application from connecting.
+    for (const name of ['PGSSLMODE', 'PGSSLNEGOTIATION']) activity.patches.hideVariable(name)
     if (activity.kind === 'check') {
       activity.jobs.watch(activity.patches)
       virtualizeTime(activity)

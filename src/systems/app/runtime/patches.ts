@@ -1,4 +1,5 @@
 /** Replaces properties of drivers and of Node, and restores them all afterwards. */
+import process from 'node:process'
 
 // biome-ignore lint/suspicious/noExplicitAny: A patch forwards whatever its driver accepts and returns.
 export type Method<This = unknown> = (this: This, ...args: any[]) => any
@@ -20,6 +21,13 @@ export class Patches {
         ? Reflect.deleteProperty(target, key)
         : Object.defineProperty(target, key, descriptor),
     )
+  }
+
+  /** Unsets an environment variable. */
+  hideVariable(name: string): void {
+    const value = process.env[name]
+    delete process.env[name]
+    if (value !== undefined) this.onRestore(() => Object.assign(process.env, { [name]: value }))
   }
 
   onRestore(undo: () => void): void {

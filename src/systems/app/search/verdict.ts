@@ -1,4 +1,5 @@
 /** Turns the finding of a search into the verdict that the user reads. A pass always states its bound. */
+import process from 'node:process'
 import { quoteValue } from '../../../core/app/replay/describeCall.ts'
 import { groupResults, listAllowedFaults, listOmissions } from '../../../core/app/search/scope.ts'
 import type { AppVerdict, Coverage, PlacedText } from '../../../core/base/app/appResult.ts'
@@ -118,7 +119,9 @@ function reportPass(context: CheckContext, { schedules, servers }: Coverage, tot
       ? [sentence`${counted(total - schedules, 'schedule')} beyond that bound, but not all`]
       : []
   const hasQueue = [...context.calledServers].some((server) => server.listRedeliveries !== undefined)
+  const pgOptions = servers.some((one) => one.startsWith('PostgreSQL')) && process.env['PGOPTIONS']
   const assumptions = [
+    !!pgOptions && data(`PGOPTIONS=${pgOptions}`),
     ...listOmissions(check, { isTimed: context.isTimed, hasQueue }),
     servers.length > 0 && sentence`no race inside a statement`,
     servers.length > 0 &&

@@ -7,6 +7,7 @@ import type { PoolConfig } from 'pg'
 import type { RedisOptions } from '../../../core/app/process/clients/ioredis.ts'
 import { isProbed } from '../../../core/app/process/clients/sendCall.ts'
 import type { PrivateServer } from '../../lab/privateServer.ts'
+import { OWN_LOGIN } from '../../lab/servers/postgres.ts'
 import { getCaller } from '../runtime/caller.ts'
 import { Connections, type Loan } from '../runtime/connections.ts'
 import { keepAlive } from '../runtime/realTime.ts'
@@ -24,7 +25,8 @@ export function lendPgPool(
   address: Address,
   options: PoolConfig,
 ): Loan<object> {
-  const login = { user: 'lab', database: 'postgres', ssl: false }
+  // PGOPTIONS applies, as it does to the application's own pools, because it may set their search path.
+  const login = { ...OWN_LOGIN, options: undefined }
   const pool = new pg.Pool({ ...options, ...address, ...login, idleTimeoutMillis: 0, allowExitOnIdle: true })
   pool.on('error', () => {})
   const isIdle = (): boolean =>

@@ -3,6 +3,7 @@ import { createHash, createHmac, pbkdf2Sync, randomBytes } from 'node:crypto'
 import type { Socket } from 'node:net'
 import type { Client } from 'pg'
 import { type PrivateServer, startPrivateServer } from '../../lab/privateServer.ts'
+import { OWN_LOGIN } from '../../lab/servers/postgres.ts'
 import { addBundledDriver } from '../gates/installGates.ts'
 import { findDifference, matchAnyName, type SqlServer } from '../gates/sqlServer.ts'
 import type { Call, Session } from '../runtime/call.ts'
@@ -49,7 +50,7 @@ export class PostgresServer implements SqlServer {
 
   static async start(name: string, isolation: string | undefined): Promise<PostgresServer> {
     const [pg, { address, version }] = await Promise.all([loadPg(), startPrivateServer('postgres')])
-    const client = new pg.Client({ ...address, user: 'lab', database: 'postgres', ssl: false })
+    const client = new pg.Client({ ...address, ...OWN_LOGIN })
     await client.on('error', () => {}).connect()
     ;(client.connection.stream as Socket).unref()
     const isolated = isolation === undefined ? [] : [`default_transaction_isolation = '${isolation}'`]

@@ -35,6 +35,15 @@ const WAITS = `WITH RECURSIVE blockers(pid) AS (
     UNION SELECT unnest(pg_blocking_pids(pid)) FROM blockers)
   SELECT 1 FROM blockers HAVING count(*) > 0 AND NOT bool_or(pid = $1)`
 
+/** `pg` would take `ssl` and `options` from `PG*` variables, which are meant for the user's own database. */
+export const OWN_LOGIN = {
+  user: 'lab',
+  database: 'postgres',
+  ssl: false,
+  sslnegotiation: 'postgres',
+  options: '-c application_name=splitbrain',
+} as const
+
 /** A connection to each server for questions about the other connections. */
 const observers = new WeakMap<Server, Client>()
 
@@ -107,7 +116,7 @@ async function open({ port, password }: Server): Promise<Client> {
   const { default: pg } = await import('pg')
   // Show values as the server sends them, so that dates don't depend on the local time zone.
   const types = { getTypeParser: () => (text: string) => text }
-  const client = new pg.Client({ host: HOST, port, user: 'lab', password, database: 'postgres', types })
+  const client = new pg.Client({ ...OWN_LOGIN, host: HOST, port, password, types })
   await client.on('error', () => {}).connect()
   return client
 }
