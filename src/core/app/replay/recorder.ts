@@ -11,6 +11,7 @@ import type { Draft } from '../model/draft.ts'
 import { isQueueReceive } from '../model/processMoves.ts'
 import type { Edge, Process, Snapshot } from '../model/snapshots.ts'
 import type { AppState, Move, Observer } from '../model/state.ts'
+import { LiveProcess } from '../process/liveProcess.ts'
 import {
   type Call,
   type Context,
@@ -162,7 +163,8 @@ export class Recorder implements Observer {
 
   ran({ to, previousIndexes, effects }: Edge, settled?: Operation): void {
     const started = to.operations.filter((_, i) => previousIndexes[i]! < 0)
-    const actor = settled?.actor ?? started[0]?.actor ?? effects.finished[0]?.actor ?? to.slot
+    const starter = this.move.kind === 'start' ? this.move.request : to.actors.at(-1)
+    const actor = settled?.actor ?? started[0]?.actor ?? effects.finished[0]?.actor ?? starter ?? to.slot
     const last = this.events.at(-1)
     if (last?.kind === 'start' && last.step === this.step) {
       const matters = to.isShared || effects.now !== null || started.some(({ kind }) => kind !== 'call')
@@ -261,7 +263,14 @@ export class Recorder implements Observer {
     )
     for (const name of new Set([...earlier!.keys(), ...later!.keys()]))
       if (earlier!.get(name) !== later!.get(name))
-        this.add({ actor, site: NO_SITE }, { kind: 'assign', name, value: later!.get(name) ?? null })
+        this.add(
+          { actor, site: NO_SITE },
+          {
+            kind: 'assign',
+            name,
+            value: later!.get(name) ?? new LiveProcess(this.model.app.program, to.name).quoteVariable(name),
+          },
+        )
   }
 
   /** Records the statements that now wait for a lock, and whatever has ended because its client is gone. */

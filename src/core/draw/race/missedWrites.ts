@@ -32,6 +32,11 @@ function examineRead(events: readonly RaceEvent[], read: number): StaleRead | nu
   const uncommitted = findUncommitted(events, by, send)
   const { calls, end } = followReader(events, read)
   if ((change.kind === 'write' ? findOrigin(events, uncommitted ?? change.sent) : by) > end) return null
+  if (
+    change.kind === 'write' &&
+    findCommit(events, read) < findOrigin(events, findBegin(events, change.sent))
+  )
+    return null
 
   const getSend = (i: number): Send => events[i] as Send
   const writes = hasWritten(events, read)
@@ -81,19 +86,37 @@ function followReader(events: readonly RaceEvent[], read: number): { calls: numb
   return { calls, end: Infinity }
 }
 
+/** Returns the COMMIT of the transaction that a call is part of, if that has written anything, and else infinity. */
+function findCommit(events: readonly RaceEvent[], sent: number): number {
+  const later = listOnConnection(events, sent).filter((i) => i > sent)
+  const end = later.find((i) => getRole(events, i) !== undefined) ?? Infinity
+  return getRole(events, end) === 'commit' && hasWritten(events, end) ? end : Infinity
+}
+
+/** Returns the BEGIN of a COMMIT, and any other call itself. */
+function findBegin(events: readonly RaceEvent[], sent: number): number {
+  const begin = listOnConnection(events, sent).findLast((i) => i < sent && getRole(events, i) === 'begin')
+  return getRole(events, sent) === 'commit' ? (begin ?? sent) : sent
+}
+
+function listOnConnection(events: readonly RaceEvent[], sent: number): number[] {
+  const { connection } = events[sent] as Send
+  return events.flatMap((event, i) => (event.kind === 'send' && event.connection === connection ? i : []))
+}
+
+function getRole(events: readonly RaceEvent[], sent: number): Send['call']['role'] {
+  return (events[sent] as Send | undefined)?.call.role
+}
+
 function findUncommitted(events: readonly RaceEvent[], by: number, read: Send): number | undefined {
   const change = events[by]!
   if (change.kind !== 'write') return undefined
   const commit = events[change.sent] as Send
   if (commit.call.role !== 'commit') return undefined
-  let first: number | undefined
-  for (let i = change.sent - 1; i >= 0; i--) {
-    const event = events[i]!
-    if (event.kind !== 'send' || event.connection !== commit.connection) continue
-    if (event.call.role === 'begin') break
-    if (hasWritten(events, i) && sharesTarget(event, read)) first = i
-  }
-  return first
+  const begin = findBegin(events, change.sent)
+  return listOnConnection(events, change.sent).find(
+    (i) => i > begin && i < change.sent && hasWritten(events, i) && sharesTarget(events[i] as Send, read),
+  )
 }
 
 export function hasWritten(events: readonly RaceEvent[], sent: number): boolean {

@@ -32,3 +32,35 @@ checkApp('long value', {
   requests: { ann: () => append('A'), bob: () => append('B') },
   atEnd: { HasBoth: async () => /A B|B A/.test(await redis.get('notice')) },
 })
+
+/** The first request has committed before the second begins, so its count isn't stale. */
+async function admit(id) {
+  const tx = await db.connect()
+  await tx.query('BEGIN')
+  const { rows } = await tx.query('SELECT count(*) FROM seats WHERE id <> $1', [id])
+  if (Number(rows[0].count) < 3) await tx.query('INSERT INTO seats VALUES ($1)', [id])
+  await tx.query('COMMIT')
+  tx.release()
+  await redis.set('visitor', id)
+}
+
+checkApp('earlier commit', {
+  requests: { ann: () => admit(1), bob: () => admit(2), eve: () => admit(3) },
+  always: { AtMostThree: async () => (await db.query('SELECT id FROM seats')).rowCount <= 3 },
+})
+
+const waiting = []
+let isOpen = false
+
+checkApp('only memory', {
+  processes: 'one',
+  requests: {
+    async ann() {
+      await redis.get('visitor')
+      isOpen = true
+      waiting.shift()?.('woken')
+    },
+    bob: () => isOpen || new Promise((resolve) => waiting.push(resolve)),
+  },
+  atEnd: { NeverWaits: ({ bob }) => bob !== 'woken' },
+})
