@@ -42,6 +42,13 @@ test.each([
 test.each([
   ['const ms = Math.random() * 100; await sleep(ms)', false],
   ['await sleep(Math.min(Math.random() * 100, 50)); await sleep(10)', false],
+  [
+    'const backOff = (n) => Math.floor(n * Math.random()); await new Promise((r) => setTimeout(r, backOff(9)))',
+    false,
+  ],
+  ['const code = Math.floor(Math.random() * 100); await sleep(100); await redis.set("code", code)', true],
+  ['const code = Math.floor(Math.random() * 100); await sleep(Math.random() * 100)', true],
+  ['const ms = Math.random() * 100; await Promise.all([sleep(ms), redis.set("code", ms)])', true],
   ['const isLucky = Math.random() < 0.5; await sleep(10)', true],
   ['if (Math.random() < 1e-9) await redis.del("hits")', true],
   ['sleep(1000); await redis.set("shard", Math.floor(Math.random() * 2))', true],
@@ -79,6 +86,132 @@ test.each([
     expect([verdict.kind, verdict.warnings?.map(({ place }) => place.line) ?? []]).toEqual([kind, lines])
   },
 )
+
+test.each([
+  ["await Promise.race([redis.get('a'), sleep(200)])", false],
+  ["await Promise.race([redis.get('a').then(() => redis.get('b')), sleep(200)])", false],
+  ["await Promise.any([redis.get('a'), redis.duplicate().get('a')])", false],
+  ["await new Promise((done) => { setTimeout(done, 200); redis.get('a').then(done) })", false],
+  ["redis.set('a', 1)", true],
+  ["redis.set('a', 1); await sleep(200)", true],
+  ["Promise.race([redis.get('a'), sleep(200)])", true],
+  ["await Promise.race([redis.get('a'), sleep(200)]); redis.set('a', 1)", true],
+])('an unfinished call gets a warning unless it has lost a race: %s', async (code, isWarned) => {
+  const [{ verdict }] = await checkText(`const redis = createRedis()
+    async function hit() { const hits = await redis.incr('hits'); ${code}; return hits }
+    checkApp('hits', { requests: { ann: hit, bob: hit }, atEnd: { Apart: ({ ann, bob }) => ann !== bob } })`)
+
+  expect(verdict.warnings.some(({ text }) => text.text.includes('await missing'))).toBe(isWarned)
+})
+
+test.each([
+  ['a cache', 'const kept = new Map()', "if (!kept.has(1)) kept.set(1, await redis.get('role'))", true],
+  ['a cached promise', 'let kept', "await (kept ??= redis.get('role'))", true],
+  [
+    'a cache with a TTL',
+    'let kept = 0',
+    "if (Date.now() > kept) { await redis.get('role'); kept = Date.now() + 60e3 }",
+    true,
+  ],
+  [
+    'a private cache',
+    "const kept = new (class { #role; async get() { this.#role ??= await redis.get('role') } })()",
+    'await kept.get()',
+    true,
+  ],
+  [
+    'a session',
+    'const kept = new Set()',
+    "if (name === 'ann') kept.add('ann'); else if (kept.has('ann')) return 'known'",
+    true,
+  ],
+  ['a counter', 'let kept = 0', "await redis.set('last', ++kept)", false],
+  ['a log', 'const kept = []', "kept.push([name, await redis.get('role')])", false],
+  ['metrics', 'const kept = new Map()', 'kept.set(name, (kept.get(name) ?? 0) + 1)', false],
+  [
+    'a lazily made client',
+    'let kept',
+    "if (!kept) { kept = new (require('pg').Client)(); await kept.connect() } await kept.query('SELECT 1')",
+    false,
+  ],
+  ['a lazily made pool', 'let kept', "await (kept ??= new (require('pg').Pool)()).query('SELECT 1')", false],
+  [
+    'a lazily made Redis client',
+    'let kept',
+    "await (kept ??= new (require('ioredis'))()).get('role')",
+    false,
+  ],
+])(
+  "under processes: 'many', memory gets a warning if a later request depends on it: %s",
+  async (_, memory, code, isWarned) => {
+    const [{ verdict }] = await checkText(`const redis = createRedis({ role: 'admin' }); createPostgres()
+    ${memory}
+    async function hit(name) { const hits = await redis.incr('hits'); ${code}; return hits }
+    checkApp('hits', {
+      requests: { ann: () => hit('ann'), bob: () => hit('bob') },
+      atEnd: { Apart: ({ ann, bob }) => ann !== bob },
+      processes: 'many',
+    })`)
+
+    const warnings = verdict.warnings
+      .map(({ text }) => text.text)
+      .filter((text) => !text.includes('never ran'))
+    expect(warnings).toEqual(isWarned ? [expect.stringContaining('"kept"')] : [])
+  },
+)
+
+test.each([
+  ["new URL('http://shop')", true],
+  ["Buffer.from('a')", true],
+  ['AbortSignal.timeout(1)', true],
+  ['new Intl.NumberFormat()', true],
+  ['new URLs()', false],
+])("%s is refused as unsupported only if it is Node's, wherever it runs", async (code, isUnsupported) => {
+  const check = (body) =>
+    `checkApp('a', { requests: { async ann() { ${body} } }, atEnd: { Any: () => true } })`
+  for (const text of [check(code), check(`try { ${code} } catch {}`), `${code}; ${check('')}`])
+    expect((await checkText(text))[0].verdict).toMatchObject({
+      kind: 'error',
+      isUnsupported,
+      place: { line: 1 },
+    })
+})
+
+test.each([
+  ['', 'held'],
+  ['CREATE INDEX ON users (name)', 'held'],
+  ['CREATE INDEX ON users (name, email)', 'violated'],
+  ['CREATE UNIQUE INDEX ON users (email, name)', 'violated'],
+])(
+  'looking first under SERIALIZABLE avoids a 23505, unless another index may serve the read: %s',
+  async (index, kind) => {
+    const [{ verdict }] = await checkText(`const db = createPostgres(
+      'CREATE TABLE users (id serial PRIMARY KEY, email text UNIQUE, name text); ${index}', { isolation: 'serializable' })
+    async function signUp() {
+      const tx = await db.connect()
+      await tx.query('BEGIN')
+      const { rowCount } = await tx.query("SELECT id, name FROM users WHERE email = 'a'")
+      if (rowCount === 0) await tx.query("INSERT INTO users (email) VALUES ('a')")
+      await tx.query('COMMIT')
+    }
+    checkApp('look first', {
+      requests: { ann: signUp, bob: signUp },
+      atEnd: { NoDuplicate: ({ ann, bob }) => ![ann?.code, bob?.code].includes('23505') },
+    })`)
+
+    expect(verdict.kind).toBe(kind)
+  },
+)
+
+test('a tag gets the text of its template as written', async () => {
+  const [{ verdict }] =
+    await checkText(`const tags = { name: 'tags', list(parts, ...values) { return [this.name, parts, parts.raw, values] } }
+    const ann = () => JSON.stringify([String.raw\`a --> \\d \${(1, 2) > 1} import(\`, tags.list\`<!--\\n\${\`-->\`}\\u\`])
+    const written = ${JSON.stringify(JSON.stringify(['a --> \\d true import(', ['tags', ['<!--\n', null], ['<!--\\n', '\\u'], ['-->']]]))}
+    checkApp('raw', { requests: { ann }, atEnd: { AsWritten: ({ ann }) => ann === written } })`)
+
+  expect(verdict.kind).toBe('held')
+})
 
 test('an invariant sees what a package has cached in the shared process', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'splitbrain-package-'))

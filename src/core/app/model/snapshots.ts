@@ -50,7 +50,7 @@ export interface Snapshot {
 }
 
 /** Everything that determines one run of the code. */
-interface Origin {
+export interface Origin {
   readonly from: Snapshot
   readonly event: ProcessEvent
   /** The inputs that the code read while it handled the event, such as the clock, in order. */
@@ -67,6 +67,7 @@ export interface Process {
 
 /** A transition in which the code handles one event, and runs until all of it is waiting again. */
 export interface Edge {
+  readonly origin: Origin
   readonly to: Snapshot
   /** For each operation of `to`, its index in the previous snapshot, or -1 if it is new. */
   readonly previousIndexes: readonly number[]
@@ -84,6 +85,13 @@ type EdgeTree = Map<InputValue, Edge | { readonly input: Input; readonly subtree
 /** The number of live processes to keep. Beyond it, the oldest is dropped, and rebuilt if it is needed again. */
 const MAX_LIVE = 200
 const EDGE_BYTES = 2500
+
+/** Returns the steps by which a snapshot was first reached from a fresh process. */
+export function listHistory(snapshot: Snapshot): Origin[] {
+  const history: Origin[] = []
+  for (let { origin } = snapshot; origin !== null; origin = origin.from.origin) history.unshift(origin)
+  return history
+}
 
 export class Snapshots {
   /** An estimate of the memory in use, for the search's limit. */
@@ -193,7 +201,7 @@ export class Snapshots {
       }
       if (effects.problem === null) this.intern(key, to, live)
     }
-    return { to, previousIndexes: pending.map((one) => before.indexOf(one)), effects }
+    return { origin, to, previousIndexes: pending.map((one) => before.indexOf(one)), effects }
   }
 
   private intern(key: string, snapshot: Snapshot, live: LiveProcess): void {
@@ -203,11 +211,9 @@ export class Snapshots {
   }
 
   /** Replays a snapshot's history in a fresh copy of the modules. Throws an `AppProblem` if that ends elsewhere. */
-  private rebuild(snapshot: Snapshot): LiveProcess {
-    const history: Origin[] = []
-    for (let { origin } = snapshot; origin !== null; origin = origin.from.origin) history.unshift(origin)
+  rebuild(snapshot: Snapshot): LiveProcess {
     const live = new LiveProcess(this.program, snapshot.name, this.checkName, snapshot.isShared)
-    for (const { event, inputs } of history) {
+    for (const { event, inputs } of listHistory(snapshot)) {
       const left = [...inputs]
       live.handle(event, () => left.shift()!)
     }

@@ -52,7 +52,7 @@ function trackRead(execution: Execution, read: Read): void {
     writes.some(({ table }) => read.tables.includes(table)),
   )
   for (const [i, writer] of writers.entries())
-    detectDependency(execution, own, [read], writer, writers.slice(0, i), true)
+    detectDependency(execution, own, [read], writer, writers.slice(0, i), () => true)
 }
 
 /** Records a write, if the transaction is serializable. Fails with 40001 if that completes a dangerous structure. */
@@ -66,14 +66,14 @@ export function trackWrite(
   if (own === undefined) return
   own.hasWritten = true
   own.writes = [...own.writes, { table: id, before, after, depth: execution.depth }]
-  checkPredicateLocks(execution, false)
+  checkPredicateLocks(execution, () => false)
 }
 
 /**
  * Checks the latest write against concurrent reads. PostgreSQL checks the table's locks first, and an index's when the
- * row enters it, so a conflict is certain only once `isIndexed` is set.
+ * row enters it, so a conflict with a read is certain only if `isChecked` says that all of its locks have been.
  */
-export function checkPredicateLocks(execution: Execution, isIndexed: boolean): void {
+export function checkPredicateLocks(execution: Execution, isChecked: (read: Read) => boolean): void {
   const own = findSerializable(execution.state, execution.owner)
   if (own === undefined) return
   if (own.isDoomed) failSerialization()
@@ -83,7 +83,7 @@ export function checkPredicateLocks(execution: Execution, isIndexed: boolean): v
     const others = listConcurrent(execution.state, reader).filter(
       (other) => other !== own && other.snapshot < (reader.commit ?? Infinity),
     )
-    if (reads.length > 0) detectDependency(execution, reader, reads, own, others, isIndexed)
+    if (reads.length > 0) detectDependency(execution, reader, reads, own, others, isChecked)
   }
 }
 
@@ -97,7 +97,7 @@ function detectDependency(
   reads: readonly Read[],
   writer: SerializableTransaction,
   others: readonly SerializableTransaction[],
-  isIndexed: boolean,
+  isChecked: (read: Read) => boolean,
 ): void {
   const { state, step, owner } = execution
   if (hasMissed(state, reader, writer)) return
@@ -111,7 +111,7 @@ function detectDependency(
         isChangedBy(read, [...ignored, ...writer.writes]) &&
         !isChangedBy(read, ignored)),
   )
-  const isCertain = isIndexed && changed.some(({ isFinished }) => isFinished)
+  const isCertain = changed.some((read) => read.isFinished && isChecked(read))
   if (isCertain || chooseConflict(execution, changed.length > 0))
     addDependency(state, reader.owner === owner ? reader : writer, reader, writer)
 }

@@ -12,7 +12,7 @@ import type { Execution } from './execution.ts'
 import { pause } from './pauses.ts'
 import { checkPredicateLocks } from './predicateLocks.ts'
 import { isWrittenBy, readLatest } from './snapshots.ts'
-import type { Row } from './state.ts'
+import type { Read, Row } from './state.ts'
 
 /** Returns null for a row that the index leaves out, or whose key has a NULL and so equals no other. */
 function computeKey(
@@ -86,13 +86,30 @@ export function enterIndexes(execution: Execution, statement: Insert | Modificat
     const version = row.uncommitted.at(-1)!
     if (canDeadlock(execution, statement, row, index)) pause(execution)
     if (version.tuple !== null && findDuplicate(execution, table, index, version.tuple, id) >= 0) {
-      checkPredicateLocks(execution, false)
+      checkPredicateLocks(execution, (read) => !mayUseOtherIndex(execution, read, table, index))
       failDuplicate(index)
     }
     row.uncommitted = row.uncommitted.with(-1, { ...version, indexed: version.indexed + 1 })
     execution.running.hasPaused = false
   }
-  checkPredicateLocks(execution, true)
+  checkPredicateLocks(execution, () => true)
+}
+
+/** A duplicate key is reported after the predicate locks on its table and its index are checked, but not all others. */
+function mayUseOtherIndex(
+  { step }: Execution,
+  { query }: Read,
+  table: Table,
+  violated: UniqueIndex,
+): boolean {
+  if (query === null) return true
+  const { searchedColumns } = step.database.plan(query.text)
+  const unique = table.uniqueIndexes
+    .filter((index) => index !== violated)
+    .map(({ columns }) => columns?.map((column) => table.columns[column]!.name))
+  return [...unique, ...table.plainIndexes].some(
+    (names) => names?.some((name) => searchedColumns.includes(name)) ?? true,
+  )
 }
 
 /**

@@ -32,6 +32,13 @@ const hash = primitives.sha256After('')
 /** Stops a cycle of built-in callbacks, which the sandbox's step limit doesn't count. */
 const MAX_JOBS = 100_000
 
+/** The globals that Node has and the sandbox lacks. They stay undefined, because packages test for them with `typeof`. */
+const NODE_GLOBALS = `Abort(?:Controller|Signal) Atomics Blob BroadcastChannel Buffer (?:Dec|C)ompressionStream
+  CustomEvent DOMException Event(?:Target)? File FinalizationRegistry FormData Function Headers Intl Message(?:Channel|Port)
+  (?:Readable|Transform|Writable)Stream Request Response SharedArrayBuffer URL(?:SearchParams)? WeakRef WebAssembly
+  WebSocket __dirname __filename global navigator`
+const NODE_GLOBAL = new RegExp(`^(${NODE_GLOBALS.replace(/\s+/g, '|')}) is not (?:defined|available here)`)
+
 let running: EventLoop | null = null
 
 /** Returns the loop of the process that is running. Valid only during `EventLoop.run`. */
@@ -64,6 +71,8 @@ export class EventLoop implements Context {
   /** The `TypeError`s that the application has constructed itself, and that therefore aren't typos. */
   readonly intended = new WeakSet<object>()
   findPrototype: FindPrototype = () => undefined
+  /** What `Math.random` returns at one site, while a trial finds out what depends on it. */
+  forcedFraction: { readonly site: number; readonly value: number } | null = null
   private readInput: ReadInput = ({ kind }) => (kind === 'clock' ? EPOCH : 0)
 
   constructor(
@@ -90,6 +99,7 @@ export class EventLoop implements Context {
         this.drain()
       })
     } catch (error) {
+      this.reportMissingGlobal(error as Error)
       this.report(
         'invalid',
         error instanceof Refusal ? error.localizable : { text: (error as Error).message },
@@ -196,6 +206,7 @@ export class EventLoop implements Context {
   /** Stops the check at a `TypeError` or `ReferenceError`, so that a typo can't pass for a request that failed. */
   inspectError(error: unknown): void {
     if (!(error instanceof Error) || this.intended.has(error)) return
+    if (error instanceof ReferenceError) this.reportMissingGlobal(error)
     if ([TypeError.prototype, ReferenceError.prototype].includes(Object.getPrototypeOf(error)))
       this.report('thrown', data(`${error.name}: ${error.message}`))
   }
@@ -214,6 +225,11 @@ export class EventLoop implements Context {
       if (error instanceof Refusal) this.refuse(error.localizable, error.kind)
       throw error
     }
+  }
+
+  private reportMissingGlobal({ message }: Error): void {
+    const [, name] = NODE_GLOBAL.exec(message) ?? []
+    if (name !== undefined) this.report('unsupported', sentence`the simulation doesn't support ${data(name)}`)
   }
 
   private report(kind: AppProblem['kind'], text: LocalizableText, site = this.site): void {

@@ -8,7 +8,7 @@ import { reportWorkerError } from './clients/queue.ts'
 import { selectFields } from './clients/remote.ts'
 import { makeStrict } from './clients/sendCall.ts'
 import { type Declarations, getDeclarations } from './declarations.ts'
-import { EventLoop } from './eventLoop.ts'
+import { EventLoop, type Pending } from './eventLoop.ts'
 import { formatValue } from './formatValue.ts'
 import { getClasses } from './globals.ts'
 import { LoopTracker } from './loop.ts'
@@ -45,6 +45,8 @@ export class LiveProcess {
   private readonly idleStates: LoopTracker
   /** The worker that this process runs in rounds, if any. */
   private worker: string | null = null
+  /** The warning for each actor that has returned before its calls have finished. */
+  private readonly unawaited = new Map<string, Warning>()
 
   /** Throws an `AppProblem` if the top level fails. */
   constructor(
@@ -91,17 +93,27 @@ export class LiveProcess {
     loop.beginEvent(JSON.stringify(event), readInput)
     loop.run(() => this.dispatch(event))
     if (event.kind === 'api') loop.run(() => this.saveFields(event.server))
+    this.warnAboutUnawaited()
     const isIdle = loop.pending.length === 0 && this.actors.size === 0
     if (isIdle && (loop.isShared || this.worker !== null)) loop.run(() => this.becomeIdle())
     return loop.effects
   }
 
   listChanges(): readonly ChangedVariable[] {
-    let changes: readonly ChangedVariable[] = []
+    return this.inspect(() => this.memory.listChanges()) ?? []
+  }
+
+  quoteVariable(name: string): string | null {
+    return this.inspect(() => this.memory.quote(name))
+  }
+
+  /** Returns null if reading the memory has failed. */
+  private inspect<Result>(read: () => Result): Result | null {
+    let result: Result | null = null
     this.loop.run(() => {
-      changes = this.memory.listChanges()
+      result = read()
     })
-    return changes
+    return result
   }
 
   private dispatch(event: ProcessEvent): void {
@@ -155,7 +167,7 @@ export class LiveProcess {
     this.actors.add(actor)
     SyncPromise.try(run).then(
       (value) => {
-        this.warnIfUnawaited(actor)
+        this.noteUnawaited(actor)
         finish(() => fulfill(value))
       },
       (error: unknown) =>
@@ -177,13 +189,27 @@ export class LiveProcess {
     })
   }
 
-  private warnIfUnawaited(actor: string): void {
+  private findCall(actor: string): Pending | undefined {
+    return this.loop.pending.find(({ operation }) => operation.actor === actor && operation.kind === 'call')
+  }
+
+  private noteUnawaited(actor: string): void {
     const { loop } = this
-    const call = loop.pending.find(({ operation }) => operation.actor === actor && operation.kind === 'call')
+    const call = this.findCall(actor)
     if (call === undefined) return
     const text = sentence`${data(actor)} can return before this call has finished; is an await missing?`
     if (loop.role === 'invariant') loop.refuse(text)
-    loop.warn(text, call.operation.site)
+    this.unawaited.set(actor, { text, site: call.operation.site })
+  }
+
+  /** Warns once an actor's last call has finished, unless that has turned out to be the loser of a race. */
+  private warnAboutUnawaited(): void {
+    const { loop } = this
+    for (const [actor, { text, site }] of this.unawaited) {
+      if (this.findCall(actor) !== undefined) continue
+      this.unawaited.delete(actor)
+      if (!loop.effects.hasLostRace) loop.warn(text, site)
+    }
   }
 
   private saveFields(server: number): void {

@@ -25,6 +25,11 @@ export class ModuleMemory {
     return this.variables.find(({ name, read }) => name !== '' && matches(tryToRead(read)))
   }
 
+  quote(variable: string): string | null {
+    const found = this.variables.find(({ name }) => name === variable)
+    return found === undefined ? null : formatValue(tryToRead(found.read))
+  }
+
   /** Returns the variables that have been assigned another value, or from which a changed object can be reached. */
   listChanges(): ChangedVariable[] {
     const { initial } = this

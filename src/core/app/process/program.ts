@@ -123,10 +123,10 @@ export class Effects {
   /** The number of random values that the process drew before this event. Null unless this event draws one. */
   earlierDraws: number | null = null
   draws = 0
-  /** The site of a call of `Math.random`, unless a timer has taken the value for its delay. */
-  randomAt: number | null = null
-  /** The value of `comparisons` at the first such call. */
-  comparisonsAtRandom: string | null = null
+  /** The sites of the calls of `Math.random`. */
+  readonly randomSites: number[] = []
+  /** Whether the code has tried to settle a promise a second time, as the loser of a `Promise.race` does. */
+  hasLostRace = false
   /** The encoded fields of a `fakeApi` after its method. */
   fields = ''
   /** The first problem of this event. Once it is set, no further job runs. */

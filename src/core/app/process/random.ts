@@ -18,9 +18,9 @@ export function randomBytes(size: number): object {
 /** Implements `Math.random`. The search tries only this one value, so the call is recorded for a warning. */
 export function drawFraction(): number {
   const loop = getLoop()
-  loop.effects.randomAt = loop.site
-  loop.effects.comparisonsAtRandom ??= loop.effects.comparisons
-  return Number.parseInt(loop.draw().slice(0, 13), 16) / 16 ** 13
+  loop.effects.randomSites.push(loop.site)
+  const drawn = Number.parseInt(loop.draw().slice(0, 13), 16) / 16 ** 13
+  return loop.forcedFraction?.site === loop.site ? loop.forcedFraction.value : drawn
 }
 
 /** Supports only SHA-256 of strings, with a hexadecimal digest. Anything else stops the check. */

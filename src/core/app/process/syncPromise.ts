@@ -30,6 +30,7 @@ export class SyncPromise {
     const allowOnce =
       (settle: Settle): Settle =>
       (value) => {
+        getLoop().effects.hasLostRace ||= isResolved
         if (isResolved) return
         isResolved = true
         settle(value)

@@ -4,7 +4,7 @@ import { requireValid } from '../requireOptions.ts'
 import { getLoop, type Pending } from './eventLoop.ts'
 import { isObject } from './heap.ts'
 import { LoopTracker } from './loop.ts'
-import type { Effects, Timer } from './program.ts'
+import type { Timer } from './program.ts'
 import { SyncPromise } from './syncPromise.ts'
 
 type Callback = (...args: unknown[]) => void
@@ -36,7 +36,6 @@ export function startTimer(
   const wanted = Math.trunc(Number(delay))
   const ms = wanted > 0 && wanted <= MAX_DELAY_MS ? wanted : 0
   const timer: Timer = { kind, ms, actor: loop.actor, site: loop.site }
-  if (kind !== 'round') allowJitter(loop.effects)
   const handle = new Timeout()
   const repeats = new LoopTracker(loop)
   const fire = (): void => {
@@ -49,17 +48,6 @@ export function startTimer(
   const arm = (): void => void armed.set(handle, loop.wait(timer, fire))
   arm()
   return handle
-}
-
-/**
- * Withdraws the warning about `Math.random` when a timer starts, on the assumption that the value was its delay. That
- * is harmless, because a sleep may end at any time anyway. The warning stays if a comparison has run since the draw,
- * because the value may then have chosen a branch.
- */
-function allowJitter(effects: Effects): void {
-  if (effects.comparisonsAtRandom !== effects.comparisons) return
-  effects.randomAt = null
-  effects.comparisonsAtRandom = null
 }
 
 /** Like Node's, it ignores a timer that has already fired, and any value that isn't a timer. */

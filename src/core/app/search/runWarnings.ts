@@ -8,6 +8,8 @@ import { formatValue } from '../process/formatValue.ts'
 import type { Warning } from '../process/program.ts'
 import { isRejection, readSettlement, type Settlement } from '../process/values.ts'
 import type { QueueState } from '../queue/broker.ts'
+import { findUnseenMemory } from './memoryWarnings.ts'
+import { findRandomBranches } from './randomWarnings.ts'
 import type { AppSearch } from './searchApp.ts'
 
 /** Call it only after a complete search, since most of these warnings claim that something never happens. */
@@ -18,6 +20,7 @@ export function listRunWarnings(search: AppSearch): Warning[] {
     ...app.warnings,
     ...[...search.evidence.edges.keys()].flatMap(({ effects }) => effects.warnings),
     ...findRandomBranches(search),
+    ...findUnseenMemory(search),
     ...findSkippedAwaits(search),
     ...findIneffectiveCalls(search),
     ...findOutrunTimers(search),
@@ -117,17 +120,6 @@ function findIneffectiveCalls({ model, evidence }: AppSearch): Warning[] {
     })
     return changesNothing ? { site, text: sentence`this statement never changes a row` } : []
   })
-}
-
-function findRandomBranches({ evidence }: AppSearch): Warning[] {
-  return [...evidence.edges.keys()].flatMap(({ effects: { randomAt } }) =>
-    randomAt === null
-      ? []
-      : {
-          site: randomAt,
-          text: sentence`Math.random() returns one arbitrary value, so other branches weren't tried; choose with oneOf in a fakeApi, or make an id with randomUUID`,
-        },
-  )
 }
 
 function findOutrunTimers({ model, scheduler }: AppSearch): Warning[] {

@@ -23,6 +23,8 @@ export interface Table {
   /** Each of these lists is in the order in which PostgreSQL checks it. */
   readonly checks: { readonly name: string; readonly condition: Expression }[]
   readonly uniqueIndexes: UniqueIndex[]
+  /** The names of the columns of each other index. Null for one that is partial or has an expression. */
+  readonly plainIndexes: (readonly string[] | null)[]
   /** The foreign keys that involve this table. One that refers to its own table appears twice, once for each side. */
   readonly foreignKeyEnds: { readonly foreignKey: ForeignKey; readonly ownSide: 'parent' | 'child' }[]
 }
@@ -205,6 +207,8 @@ export interface Plan {
   readonly constants: readonly Expression[]
   /** Has an entry for each time that a table is read. */
   readonly scans: readonly Table[]
+  /** The names of the columns that it filters, joins, groups or sorts by, for which an index could be chosen. */
+  readonly searchedColumns: readonly string[]
   /** The one query that has FOR UPDATE or the like. It runs before the rest. */
   readonly lockingQuery: Query | null
   /** Whether the statement reads only the row with one unique key, and if so, whether it has further conditions. */

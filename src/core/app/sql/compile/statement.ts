@@ -7,7 +7,7 @@ import type { Catalog, Expression, Plan, Query, Statement } from '../plan.ts'
 import { INTERVAL } from '../values/types.ts'
 import { compileAdvisory } from './advisory.ts'
 import { beginCompilation } from './compilation.ts'
-import { isVolatile, listConjuncts } from './expressionTree.ts'
+import { isVolatile, listConjuncts, listParts } from './expressionTree.ts'
 import { findLockingQuery } from './lockingQuery.ts'
 import type { Scope } from './scope.ts'
 import { compileSubquery } from './select.ts'
@@ -20,12 +20,13 @@ export function planStatement(node: Node, catalog: Catalog): Plan {
   const { parameters, queries, withQueries } = scope.compilation
   const columns = statement.outputs.map(({ name, value }) => ({ name, type: value.type }))
   if (columns.some(({ type }) => type === INTERVAL)) refuse(sentence`returning an interval`)
-  for (const query of queries) {
+  const clauses = queries.flatMap((query) => {
     const outputs =
       query === statement.query && !query.isDistinct ? [] : query.outputs.map(({ value }) => value)
-    if ([...listClauses(query), ...outputs].some(isVolatile))
-      refuse(sentence`nextval() or gen_random_uuid() where the plan decides how often it is called`)
-  }
+    return [...listClauses(query), ...outputs]
+  })
+  if (clauses.some(isVolatile))
+    refuse(sentence`nextval() or gen_random_uuid() where the plan decides how often it is called`)
   return {
     statement,
     columns,
@@ -34,6 +35,7 @@ export function planStatement(node: Node, catalog: Catalog): Plan {
     scans: queries.flatMap(({ sources }) =>
       sources.flatMap(({ relation }) => ('sources' in relation ? [] : relation)),
     ),
+    searchedColumns: clauses.flatMap(listParts).flatMap(({ place }) => place?.name ?? []),
     lockingQuery: findLockingQuery(statement, queries, withQueries),
     lookup: queries.length === 1 && statement.command !== 'INSERT' ? classifyLookup(statement.query) : null,
   }

@@ -124,7 +124,9 @@ export function addIndex(index: IndexStmt, catalog: Catalog): void {
     reject(`relation "${idxname}" already exists`)
   }
   if (idxname !== undefined) catalog.indexNames.add(idxname)
-  if (!index.unique) return
+  const names = elements.flatMap(({ name }) => name ?? [])
+  if (!index.unique)
+    return void table.plainIndexes.push(whereClause || names.length < elements.length ? null : names)
 
   const keys = elements.map((element) => compileIndexKey(element, catalog, table))
   const predicate = whereClause === undefined ? null : compilePredicate(whereClause, table, catalog)

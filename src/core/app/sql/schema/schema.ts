@@ -67,6 +67,7 @@ function createTable({ relation, tableElts = [], if_not_exists }: CreateStmt, ca
     columns: [],
     checks: [],
     uniqueIndexes: [],
+    plainIndexes: [],
     foreignKeyEnds: [],
   }
   catalog.tables.set(name, table)
