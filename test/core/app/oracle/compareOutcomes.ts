@@ -87,7 +87,8 @@ checkApp('generated', {
 })`
 }
 
-async function searchOutcomes(text: string, alterMoves?: AlterMoves): Promise<Set<string>> {
+/** Returns what the invariants of a check log, and any finding other than a pass. */
+export async function searchOutcomes(text: string, alterMoves?: AlterMoves): Promise<Set<string>> {
   const opened = await openText(text)
   if (opened.kind === 'error') return new Set([opened.text.text])
   const model = new AppModel(opened.app, opened.app.checks[0]!)
