@@ -19,6 +19,10 @@ export interface Failure {
   readonly code: string
   readonly message: string
   readonly constraint?: string
+  readonly schema?: string
+  readonly table?: string
+  readonly column?: string
+  readonly detail?: string
 }
 
 export type Answer<Result> = { readonly ok: Result } | { readonly error: Failure }
@@ -82,8 +86,8 @@ export class ServerError {
 }
 
 /** Ends a command with an error that the real server would send. Unlike a `Refusal`, it reaches the application. */
-export function fail(code: string, message: string, constraint?: string): never {
-  throw new ServerError(constraint === undefined ? { code, message } : { code, message, constraint })
+export function fail(code: string, message: string, fields?: Omit<Failure, 'code' | 'message'>): never {
+  throw new ServerError({ code, message, ...fields })
 }
 
 /** Returns the distinct times after `now`, in ascending order. */

@@ -6,6 +6,7 @@
 import { isCallee, isSharedSlot, nameChannel } from '../../base/app/names.ts'
 import { data, sentence } from '../../base/localizableText.ts'
 import { SETUP } from '../check/readCheck.ts'
+import { HANDSHAKE_DONE } from '../process/clients/handshake.ts'
 import { DISCONNECTED, TIMED_OUT } from '../process/clients/sendCall.ts'
 import { formatValue } from '../process/formatValue.ts'
 import { AppProblem, type Call, NO_SITE, type Operation, type ProcessEvent } from '../process/program.ts'
@@ -129,6 +130,36 @@ export function resume(draft: Draft, process: Process, index: number, reply: Set
   )
 }
 
+/**
+ * Performs a `receive`. Redis may have put the next replies in the same packet. `ioredis` then resolves them all before
+ * any code runs, so that their callers interleave at every await. That can't matter if the first resumes no code.
+ */
+export function receive(draft: Draft, process: Process, index: number): void {
+  const { snapshot, statuses } = process
+  const call = snapshot.operations[index] as Call
+  const event = { kind: 'settle', index, reply: statuses[index] as Settlement } as const
+  let edge = draft.follow(snapshot, event)
+  if (
+    statuses.length > 1 &&
+    draft.model.app.servers[call.server]!.kind === 'redis' &&
+    edge.effects.sites.size > 0
+  ) {
+    const next = statuses.flatMap((reply, i) =>
+      i > index && isAnswered(reply) && sharesConnection(call, snapshot.operations[i]!)
+        ? { index: i, reply }
+        : [],
+    )
+    const followers = next.slice(0, draft.pick(next.length + 1))
+    if (followers.length > 0) {
+      draft.unusual = [...draft.unusual, 'samePacket']
+      for (const { index: i, reply } of followers)
+        draft.observer.joined?.(snapshot.operations[i] as Call, reply)
+      edge = draft.follow(snapshot, { ...event, followers })
+    }
+  }
+  takeEdge(draft, process, edge, call, event.reply)
+}
+
 /** Moves a process along an edge, and applies the edge's effects. `settled` and `reply` are as in `Observer.ran`. */
 function takeEdge(draft: Draft, from: Process, edge: Edge, settled?: Operation, reply?: Settlement): void {
   const { to, previousIndexes, effects } = edge
@@ -181,6 +212,7 @@ function startOperation(
   operation: Operation,
 ): Status {
   if (operation.kind === 'call') {
+    if (operation.handshake !== undefined) return HANDSHAKE_DONE
     // The client may not have heard yet that this connection is lost.
     const isLost = (other: Operation, i: number): boolean =>
       (statuses[i] === TIMED_OUT || statuses[i] === DISCONNECTED) && sharesConnection(operation, other)

@@ -1,9 +1,9 @@
 /** Applies one move to a state. */
 import { AppProblem, NO_SITE } from '../process/program.ts'
-import { fulfill, type Settlement } from '../process/values.ts'
+import { fulfill } from '../process/values.ts'
 import { Refusal } from '../refusal.ts'
 import type { Action } from '../simulatedServer.ts'
-import { beginPhase, deliverReplies, disconnect, findSender, resume, startActor } from './actors.ts'
+import { beginPhase, deliverReplies, disconnect, findSender, receive, resume, startActor } from './actors.ts'
 import type { AppModel } from './appModel.ts'
 import { send, sendLate } from './calls.ts'
 import { Draft, type MoveContext } from './draft.ts'
@@ -79,7 +79,7 @@ function perform(draft: Draft, move: Move): void {
     case 'send':
       return send(draft, move.process, move.index)
     case 'receive':
-      return resume(draft, move.process, move.index, move.process.statuses[move.index] as Settlement)
+      return receive(draft, move.process, move.index)
     case 'fire':
       return fire(draft, move.process, move.index, move.at)
     case 'act':

@@ -2,6 +2,7 @@
 import type { Json } from '../../base/canonical.ts'
 import { createPostgresServer } from '../postgres/createPostgresServer.ts'
 import type { Pauses, QueryResult } from '../postgres/workingCopy.ts'
+import { ReplyError } from '../process/clients/ioredisSurface.ts'
 import type { Command, ServerDeclaration } from '../process/program.ts'
 import { decode, fulfill, rejectWith, type Settlement } from '../process/values.ts'
 import { createQueueServer } from '../queue/createQueueServer.ts'
@@ -34,7 +35,7 @@ export function createBackend(
     case 'postgres':
       return {
         server: createPostgresServer(parse, { ...options, pauses }),
-        translate: ([, text, values]) => [{ text, values }],
+        translate: ([, text, values, settings, fault]) => [{ text, values, settings, ...(fault as object) }],
         settle: settleQuery,
       }
     case 'redis':
@@ -42,7 +43,7 @@ export function createBackend(
         server: createRedisServer(options),
         translate: (command) =>
           command[0] === 'multi' ? [['MULTI'], ...command.slice(1), ['EXEC']] : [command],
-        settle: settleCommand,
+        settle: (answer, command) => settleCommand(answer, command, 'ReplyError'),
       }
     case 'queue':
       return { server: createQueueServer(options), translate: translateForQueue, settle: settleCommand }
@@ -51,24 +52,30 @@ export function createBackend(
   }
 }
 
-/** `pg` returns a timestamp as a `Date`, whereas the server's plain data has a string. */
 function settleQuery(answer: Answer<QueryResult>): Settlement {
-  if ('error' in answer) return rejectWith(answer.error, 'DatabaseError')
-  const { dates = [], rows, ...rest } = answer.ok
+  return 'error' in answer ? rejectWith(answer.error, 'DatabaseError') : fulfill(restoreDates(answer.ok))
+}
+
+/** `pg` returns a timestamp as a `Date`, whereas the server's plain data has a string. */
+function restoreDates({ dates = [], rows, byPosition, ...rest }: QueryResult): object {
   const convert = ([column, value]: [string, Json]) => [
     column,
     dates.includes(column) && value !== null ? new Date(value as string) : value,
   ]
-  return fulfill({ ...rest, rows: rows.map((row) => Object.fromEntries(Object.entries(row).map(convert))) })
+  return {
+    ...rest,
+    rows: rows.map((row) => Object.fromEntries(Object.entries(row).map(convert))),
+    ...(byPosition && { byPosition: restoreDates(byPosition) }),
+  }
 }
 
 /** For a MULTI, `ioredis` returns `[error]` or `[null, result]` for each command. */
-function settleCommand(answer: Answer<Json>, command?: Command): Settlement {
-  if ('error' in answer) return rejectWith({ message: answer.error.message })
+function settleCommand(answer: Answer<Json>, command?: Command, errorClass = 'Error'): Settlement {
+  if ('error' in answer) return rejectWith({ message: answer.error.message }, errorClass)
   if (command?.[0] !== 'multi' || !Array.isArray(answer.ok)) return fulfill(answer.ok)
   return fulfill(
     answer.ok.map(([failure, result]: [Failure | null, Json]) =>
-      failure ? [new Error(failure.message)] : [null, result],
+      failure ? [Object.setPrototypeOf(new Error(failure.message), ReplyError.prototype)] : [null, result],
     ),
   )
 }

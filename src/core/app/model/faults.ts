@@ -1,8 +1,9 @@
 /** Performs the faults that strike a process: a timeout, a resent command and a crash. */
 import { findConnection, isOrphan } from '../../base/app/names.ts'
-import { CRASHED, TIMED_OUT } from '../process/clients/sendCall.ts'
-import { type Call, NO_SITE } from '../process/program.ts'
-import { abandon, answer, disconnect, finishActor, leaveInFlight, startActor } from './actors.ts'
+import { CRASHED, GAVE_UP, TIMED_OUT } from '../process/clients/sendCall.ts'
+import { type Call, type Command, NO_SITE } from '../process/program.ts'
+import { decode, encode } from '../process/values.ts'
+import { abandon, answer, disconnect, finishActor, leaveInFlight, resume, startActor } from './actors.ts'
 import { execute } from './calls.ts'
 import type { Draft } from './draft.ts'
 import type { Process, Snapshot } from './snapshots.ts'
@@ -13,9 +14,19 @@ import { FROZEN } from './status.ts'
  * Fails a call with `ETIMEDOUT`, and leaves it in the network if it is an `unsent` write. This one move covers three
  * failures, which a client can't tell apart: the reply was lost if `arrive` comes next, the server was slow if `arrive`
  * comes later, and the request was lost if it never comes.
+ *
+ * A client's own time limits add two outcomes, in which the connection survives. Its driver may give up while the call
+ * goes on, and PostgreSQL may cancel a statement, which then has no effect.
  */
-export function timeOut(draft: Draft, { snapshot, statuses }: Process, index: number): void {
+export function timeOut(draft: Draft, process: Process, index: number): void {
+  const { snapshot, statuses } = process
   const call = snapshot.operations[index] as Call
+  if (call.mayGiveUp && draft.pick(2) === 1) return resume(draft, process, index, GAVE_UP)
+  if (call.mayCancel && statuses[index] === 'unsent' && draft.pick(2) === 1) {
+    draft.setStatus(process, index, 'sent')
+    const command = encode([...decode<Command>(call.command), { isCanceled: true }])
+    return execute(draft, { ...call, command }, getChannel(snapshot, call))
+  }
   if (call.connection !== '') abandon(draft, snapshot, call.server, call.connection, TIMED_OUT)
   else if (statuses[index] === 'unsent') leaveInFlight(draft, call.server, getChannel(snapshot, call), [call])
   answer(draft, draft.getProcess(snapshot.name), index, TIMED_OUT)

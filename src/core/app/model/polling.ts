@@ -5,6 +5,7 @@
 
 import { isSameList } from '../../base/collections.ts'
 import { SETUP } from '../check/readCheck.ts'
+import { HANDSHAKE_DONE } from '../process/clients/handshake.ts'
 import { listSuccessors, lookAhead } from './applyMove.ts'
 import type { AppModel } from './appModel.ts'
 import type { Draft, MoveContext } from './draft.ts'
@@ -111,6 +112,8 @@ class CycleSearch {
 /** Returns the head that a process has just passed, unless one of its calls has moved on since. */
 function findLoopHead(process: Process | undefined): string | null {
   if (process === undefined) return null
-  const isAtHead = process.statuses.every((status) => status === 'unsent' || isTimer(status))
+  const isAtHead = process.statuses.every(
+    (status) => status === 'unsent' || status === HANDSHAKE_DONE || isTimer(status),
+  )
   return isAtHead ? process.snapshot.loopHead : null
 }

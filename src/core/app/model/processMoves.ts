@@ -1,6 +1,7 @@
 /** Lists what one process can do next. */
 
 import { findSlotService, SHARED_SLOT } from '../../base/app/names.ts'
+import { HANDSHAKE_DONE } from '../process/clients/handshake.ts'
 import type { Call } from '../process/program.ts'
 import { encode } from '../process/values.ts'
 import type { QueueState } from '../queue/broker.ts'
@@ -55,7 +56,7 @@ export function listTimeouts(model: AppModel, state: AppState, process: Process)
     const status = statuses[index]!
     if (
       call.kind !== 'call' ||
-      isAnswered(status) ||
+      (isAnswered(status) && !(status === HANDSHAKE_DONE && call.handshake === 'mayFail')) ||
       isQueueReceive(call) ||
       !isNextOnConnection(process, index)
     )

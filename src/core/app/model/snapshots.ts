@@ -140,7 +140,10 @@ export class Snapshots {
    */
   follow(from: Snapshot, event: ProcessEvent, readInput: ReadInput): Edge {
     let tree = from.edges[event.kind === 'settle' ? event.index + 1 : 0]!
-    let key: InputValue = event.kind === 'settle' ? event.reply : Object.values(event).join('\n')
+    let key: InputValue =
+      event.kind === 'settle'
+        ? event.reply + (event.followers ? JSON.stringify(event.followers) : '')
+        : Object.values(event).join('\n')
     const inputs: InputValue[] = []
     for (let known = tree.get(key); known !== undefined; known = tree.get(key)) {
       if ('to' in known) return known

@@ -83,7 +83,7 @@ export const FAULT_OF_MOVE: { readonly [kind in Move['kind']]?: FaultKind } = {
  * Labels a choice within a move that didn't take its ordinary option. The search tries such runs later, and a
  * counterexample says which of them it needs. `oneOf` and `chooseDelay` have no labels.
  */
-export type UnusualChoice = ChoiceLabel | 'sameMillisecond'
+export type UnusualChoice = ChoiceLabel | 'sameMillisecond' | 'samePacket'
 
 /** Is told what happens within a move, in order. A search gathers its warnings this way, and a replay its picture. */
 export interface Observer {
@@ -98,6 +98,8 @@ export interface Observer {
   ): void
   /** A server or a callee has replied, whether or not anybody still waits on the channel. */
   answered?(channel: string, reply: Settlement): void
+  /** A reply reaches the code together with that of the move's own call. */
+  joined?(call: Call, reply: Settlement): void
   /** The application's code has run. `settled` is the call or timer that resumed it, unless it has just started. */
   ran?(edge: Edge, settled?: Operation, reply?: Settlement): void
   /** An actor has returned or thrown. */

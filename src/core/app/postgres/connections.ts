@@ -13,9 +13,12 @@ import { requireHealthy, runSet, runTransactionCommand } from './transactionCont
 import { beginTransaction, commit, endTransaction, release, stopWaiting } from './transactions.ts'
 import { findSession, type QueryResult, renameOwner, type Step } from './workingCopy.ts'
 
+const DEADLOCK_TIMEOUT_MS = 1000
+
 /** Starts a command, in a new transaction if none is open. The connection must have had the reply to its last one. */
 export function submit(step: Step, owner: string, command: SqlCommand, node: Node): void {
-  const session = findSession(step.state, owner) ?? beginTransaction(step, owner)
+  const session =
+    findSession(step.state, owner) ?? Object.assign(beginTransaction(step, owner), command.settings)
   if (session.running !== null)
     throw new Error(`${owner} has sent a statement before the reply to its last one`)
   const tag = (name: string): QueryResult =>
@@ -27,6 +30,7 @@ export function submit(step: Step, owner: string, command: SqlCommand, node: Nod
       return tag(runTransactionCommand(step.state, session, node.TransactionStmt))
     if ('VariableSetStmt' in node) return tag(runSet(session, node.VariableSetStmt))
     requireHealthy(session)
+    if (command.isCanceled) cancelStatement()
     return startStatement(step, session, command, () => step.database.plan(command.text))
   })
 }
@@ -37,7 +41,15 @@ export function resume(step: Step, session: Session): void {
 }
 
 export function timeOut(step: Step, session: Session): void {
-  attempt(step, session, () => fail('55P03', 'canceling statement due to lock timeout'))
+  const { lockTimeoutMs, statementTimeoutMs = Infinity } = session
+  const isLockTimeout = lockTimeoutMs > 0 && lockTimeoutMs < statementTimeoutMs
+  attempt(step, session, () =>
+    isLockTimeout ? fail('55P03', 'canceling statement due to lock timeout') : cancelStatement(),
+  )
+}
+
+function cancelStatement(): never {
+  return fail('57014', 'canceling statement due to statement timeout')
 }
 
 /**
@@ -89,7 +101,9 @@ export function settleWaits(step: Step): void {
     if (deadlocked.length === 0) return
     const victim = findSession(state, deadlocked[choose?.(deadlocked.length, 'deadlockVictim') ?? 0]!)!
     // A real server waits a second before it looks for a cycle, so a lock timeout may come first.
-    if (victim.lockTimeoutMs > 0 && choose?.(2, 'deadlockVictim') === 1) timeOut(step, victim)
+    const mayTimeOut =
+      victim.lockTimeoutMs > 0 || (victim.statementTimeoutMs ?? Infinity) <= DEADLOCK_TIMEOUT_MS
+    if (mayTimeOut && choose?.(2, 'deadlockVictim') === 1) timeOut(step, victim)
     else attempt(step, victim, () => fail('40P01', 'deadlock detected'))
   }
 }

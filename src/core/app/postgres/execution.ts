@@ -44,13 +44,14 @@ export class Execution implements Backend, Owned {
 
   /** Suspends the statement until the holder, which is the first argument, releases its lock. */
   waitFor({ owner, depth }: Owned, kind: Wait['kind'], resource = ''): never {
-    const { lockTimeoutMs } = this.session
+    const { lockTimeoutMs, statementTimeoutMs = Infinity } = this.session
+    const limitMs = Math.min(lockTimeoutMs || Infinity, statementTimeoutMs)
     this.running.wait = {
       owner,
       depth,
       kind,
       resource,
-      timesOutAt: lockTimeoutMs > 0 ? this.step.now + lockTimeoutMs : null,
+      timesOutAt: limitMs < Infinity ? this.step.now + limitMs : null,
     }
     this.state.waiting = [...this.state.waiting, this.owner]
     return this.suspend()

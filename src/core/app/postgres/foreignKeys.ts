@@ -7,6 +7,7 @@ import { fail } from '../simulatedServer.ts'
 import type { ForeignKey, Table } from '../sql/plan.ts'
 import { isSame } from '../sql/values/compare.ts'
 import type { Tuple } from '../sql/values/types.ts'
+import { describeKey, describeViolation } from './errorFields.ts'
 import type { Execution } from './execution.ts'
 import { pause } from './pauses.ts'
 import { trackLookup } from './predicateLocks.ts'
@@ -41,16 +42,22 @@ export function queueForeignKeyChecks(
 export function checkForeignKeys(execution: Execution, table: Table): void {
   const { running } = execution
   while (running.foreignKeyChecks.length > 0) {
-    const { endIndex, searchIn, action } = running.foreignKeyChecks[0]!
+    const { endIndex, searchIn, action, key } = running.foreignKeyChecks[0]!
     const { foreignKey, ownSide } = table.foreignKeyEnds[endIndex]!
-    const { name, child } = foreignKey
+    const { name, child, parent } = foreignKey
+    const describe = (problem: string): ReturnType<typeof describeViolation> =>
+      describeViolation(
+        child.table,
+        `${describeKey([table.columns[foreignKey[ownSide].column]!], [key])} ${problem}.`,
+        { constraint: name },
+      )
     pause(execution)
     const isFound = lockKey(execution, foreignKey[searchIn], ownSide === 'child')
     if (ownSide === 'child' && !isFound)
       fail(
         '23503',
         `insert or update on table "${table.name}" violates foreign key constraint "${name}"`,
-        name,
+        describe(`is not present in table "${parent.table.name}"`),
       )
     if (searchIn === 'child' && isFound) {
       // From version 18 on, RESTRICT has its own code.
@@ -58,7 +65,7 @@ export function checkForeignKeys(execution: Execution, table: Table): void {
       fail(
         code,
         `update or delete on table "${table.name}" violates foreign key constraint "${name}" on table "${child.table.name}"`,
-        name,
+        describe(`is still referenced from table "${child.table.name}"`),
       )
     }
     if (searchIn === 'parent' && !isFound) updateCheck(execution, { searchIn: 'child', candidates: null })

@@ -79,6 +79,8 @@ export interface Session {
   isOrphan: boolean
   /** 0 means no timeout. */
   lockTimeoutMs: number
+  /** Only a wait for a lock can outlast it, because a statement takes no time otherwise. */
+  statementTimeoutMs?: number
   /** The open savepoints, outermost first, each with the settings that a rollback to it restores. */
   savepoints: readonly {
     readonly name: string

@@ -18,7 +18,15 @@ import { runWrite } from './writes.ts'
 export interface SqlCommand {
   readonly text: string
   readonly values?: readonly unknown[] | undefined
+  readonly settings?: SessionSettings | undefined
+  /** Makes it fail as if it had outlasted `statement_timeout`. */
+  readonly isCanceled?: boolean
 }
+
+/** The defaults of a connection. An idle one leaves no trace in the state, so each of its commands carries them. */
+export type SessionSettings = Readonly<
+  Partial<Pick<Session, 'isolation' | 'lockTimeoutMs' | 'statementTimeoutMs'>>
+>
 
 /** Returns the result, or throws `SUSPEND`. The snapshot precedes `compile`, as even an invalid statement takes one. */
 export function startStatement(
@@ -80,7 +88,16 @@ function execute(execution: Execution): QueryResult {
     running.hasPaused = false
     if (takesLocks(plan)) pauseBeforeCommit(execution)
   }
-  const { command } = statement
+  const result = formatResult(execution, columns)
+  const names = columns.map(({ name }) => name)
+  if (names.every((name, i) => names.indexOf(name) === i && !/^\d+$/.test(name))) return result
+  const numbered = columns.map((column, i) => ({ ...column, name: `${i}` }))
+  return { ...result, byPosition: formatResult(execution, numbered) }
+}
+
+function formatResult(execution: Execution, columns: Plan['columns']): QueryResult {
+  const { plan, running } = execution
+  const { command } = plan.statement
   const rows =
     command === 'SELECT' || columns.length > 0 ? running.output.map((tuple) => formatRow(columns, tuple)) : []
   const result = { command, rowCount: running.output.length, rows }

@@ -8,6 +8,7 @@ import { isTrue } from '../sql/evaluate.ts'
 import type { Insert, Modification, Table, UniqueIndex } from '../sql/plan.ts'
 import { isSame } from '../sql/values/compare.ts'
 import type { Tuple } from '../sql/values/types.ts'
+import { describeKey, describeViolation } from './errorFields.ts'
 import type { Execution } from './execution.ts'
 import { pause } from './pauses.ts'
 import { checkPredicateLocks } from './predicateLocks.ts'
@@ -35,8 +36,15 @@ function matchKey(execution: Execution, index: UniqueIndex, tuple: Tuple): (othe
       true
 }
 
-function failDuplicate({ name }: UniqueIndex): never {
-  return fail('23505', `duplicate key value violates unique constraint "${name}"`, name)
+function failDuplicate(execution: Execution, table: Table, index: UniqueIndex, tuple: Tuple): never {
+  const { name, keys, keyNames } = index
+  const columns = keys.map(({ type }, i) => ({ name: keyNames[i]!, type }))
+  const detail = `${describeKey(columns, computeKey(execution, index, tuple)!)} already exists.`
+  return fail(
+    '23505',
+    `duplicate key value violates unique constraint "${name}"`,
+    describeViolation(table, detail, { constraint: name }),
+  )
 }
 
 /** Returns the id of another row with the same key, or -1. It first waits for anyone who is writing such a row. */
@@ -87,7 +95,7 @@ export function enterIndexes(execution: Execution, statement: Insert | Modificat
     if (canDeadlock(execution, statement, row, index)) pause(execution)
     if (version.tuple !== null && findDuplicate(execution, table, index, version.tuple, id) >= 0) {
       checkPredicateLocks(execution, false)
-      failDuplicate(index)
+      failDuplicate(execution, table, index, version.tuple)
     }
     row.uncommitted = row.uncommitted.with(-1, { ...version, indexed: version.indexed + 1 })
     execution.running.hasPaused = false
@@ -110,7 +118,8 @@ export function findConflict(execution: Execution, { table, arbiters }: Insert, 
       .flatMap((row) => [readLatest(row, owner), row.uncommitted.at(-1)?.tuple ?? null])
       .some(matchKey(execution, index, tuple))
   if (running.isSpeculative && arbiters.some(isTaken)) {
-    for (const index of others) if (findDuplicate(execution, table, index, tuple) >= 0) failDuplicate(index)
+    for (const index of others)
+      if (findDuplicate(execution, table, index, tuple) >= 0) failDuplicate(execution, table, index, tuple)
     running.isSpeculative = false
   }
   for (const index of arbiters) {

@@ -7,6 +7,7 @@ import { MAX_ROWS } from '../sql/limits.ts'
 import type { Assignment, Insert, LockMode, Modification, Table } from '../sql/plan.ts'
 import type { Tuple } from '../sql/values/types.ts'
 import { recheck, visitMatches } from './cursor.ts'
+import { describeFailingRow, describeViolation } from './errorFields.ts'
 import type { Execution } from './execution.ts'
 import { checkForeignKeys, queueForeignKeyChecks } from './foreignKeys.ts'
 import { pauseBeforeRow, requireAllPauses } from './pauses.ts'
@@ -136,10 +137,15 @@ function checkRow({ environment }: Execution, table: Table, tuple: Tuple): Tuple
     fail(
       '23502',
       `null value in column "${missing.name}" of relation "${table.name}" violates not-null constraint`,
+      describeViolation(table, describeFailingRow(table, tuple), { column: missing.name }),
     )
   for (const { name, condition } of table.checks)
     if (condition.evaluate({ ...environment, tuples: [tuple] }) === false)
-      fail('23514', `new row for relation "${table.name}" violates check constraint "${name}"`, name)
+      fail(
+        '23514',
+        `new row for relation "${table.name}" violates check constraint "${name}"`,
+        describeViolation(table, describeFailingRow(table, tuple), { constraint: name }),
+      )
   return tuple
 }
 

@@ -15,14 +15,12 @@ export interface DeclaredServer extends Omit<ServerDeclaration, 'name'> {
 export interface Declarations {
   readonly servers: DeclaredServer[]
   readonly checks: { readonly check: Check; readonly functions: CheckFunctions; readonly site: number }[]
-  /** The site of a pool that has a `max`. */
-  limitedPoolAt: number | null
 }
 
 const byProcess = new WeakMap<EventLoop, Declarations>()
 
 export function getDeclarations(loop = getLoop()): Declarations {
-  if (!byProcess.has(loop)) byProcess.set(loop, { servers: [], checks: [], limitedPoolAt: null })
+  if (!byProcess.has(loop)) byProcess.set(loop, { servers: [], checks: [] })
   return byProcess.get(loop)!
 }
 

@@ -19,8 +19,10 @@ import {
 import type { FindPrototype, Settlement } from './values.ts'
 
 export interface Pending {
-  readonly operation: Operation
+  operation: Operation
   settle(reply: Settlement): void
+  /** Set if it may end within the same event, provided that nothing else in the process could run meanwhile. */
+  skip?(): void
 }
 
 /** A queued callback. It runs as the actor, and at the site, that created it. */
@@ -51,8 +53,14 @@ export class EventLoop implements Context {
   /** The calls and timers that haven't settled, oldest first. A `settle` event refers to one by its index. */
   pending: Pending[] = []
   readonly jobs: Job[] = []
-  /** The callbacks of `process.nextTick`. One runs only when `jobs` is empty. */
+  /** The callbacks of `process.nextTick`. */
   readonly ticks: Job[] = []
+  /** The events that clients have emitted while the modules loaded. They fire before the first request. */
+  readonly earlyEvents: Job[] = []
+  /** The clients that are checked out of a pool, each with the site of its `connect`. */
+  readonly borrowed = new Map<object, number>()
+  /** The least time that has passed, as far as the timers that have fired can tell. */
+  slept = 0
   /** The connection names that are in use. */
   readonly connections = new Set<string>()
   /** The number of promises created so far. Each takes the next number, so a lower one means an older promise. */
@@ -64,6 +72,7 @@ export class EventLoop implements Context {
   /** The `TypeError`s that the application has constructed itself, and that therefore aren't typos. */
   readonly intended = new WeakSet<object>()
   findPrototype: FindPrototype = () => undefined
+  private isStarting = false
   private readInput: ReadInput = ({ kind }) => (kind === 'clock' ? EPOCH : 0)
 
   constructor(
@@ -99,9 +108,19 @@ export class EventLoop implements Context {
     }
   }
 
+  /** Runs the listeners of `earlyEvents`. No request owns their calls, so those get a warning and no reply. */
+  finishLoading(): void {
+    this.isStarting = true
+    this.run(() => this.ticks.push(...this.earlyEvents.splice(0)))
+    this.isStarting = false
+  }
+
+  /** Like Node, it empties the queue of ticks and then that of promise jobs, in turn, until both are empty. */
   private drain(): void {
+    let queue = this.ticks
     for (let count = 0; this.effects.problem === null; count++) {
-      const job = this.jobs.shift() ?? this.ticks.shift()
+      if (queue.length === 0) queue = queue === this.ticks ? this.jobs : this.ticks
+      const job = queue.shift() ?? this.takeSkippable()
       if (job === undefined) break
       if (count > MAX_JOBS) this.refuse(sentence`this code keeps awaiting, but never makes a call or sleeps`)
       this.switchTo(job)
@@ -117,6 +136,12 @@ export class EventLoop implements Context {
     }
   }
 
+  private takeSkippable(): Job | undefined {
+    const [only] = this.pending
+    if (this.isShared || this.pending.length !== 1 || only?.skip === undefined) return undefined
+    return { ...only.operation, run: only.skip }
+  }
+
   switchTo({ actor, site }: Context): void {
     this.actor = actor
     this.site = site
@@ -128,6 +153,12 @@ export class EventLoop implements Context {
 
   /** Registers a call or a timer. The search decides when it completes, and `settle` then gets the reply. */
   wait(operation: Operation, settle: Pending['settle']): Pending {
+    if (this.isStarting) {
+      this.warn(
+        sentence`a listener waits for something before the first request, which isn't simulated; move that into setup`,
+      )
+      return { operation, settle }
+    }
     if (this.role === 'loading')
       this.refuse(
         sentence`a call or a timer at the top level; move it into a function, such as setup or a request`,
@@ -150,7 +181,11 @@ export class EventLoop implements Context {
   /** Closes a connection. Returns whether its name may be reused, which it may not while a call on it is pending. */
   close(server: number, connection: string): boolean {
     this.effects.closed.push({ server, connection })
-    return !this.pending.some(
+    return !this.isUsing(connection)
+  }
+
+  isUsing(connection: string): boolean {
+    return this.pending.some(
       ({ operation }) => operation.kind === 'call' && operation.connection === connection,
     )
   }
@@ -191,6 +226,15 @@ export class EventLoop implements Context {
   warn(text: LocalizableText, site = this.site): void {
     if (!this.effects.warnings.some((other) => other.site === site))
       this.effects.warnings.push({ text, site })
+  }
+
+  /** An invariant claims nothing, because it may use another client than the application does. */
+  claim(topic: string, value: string, text: LocalizableText): void {
+    if (this.role === 'application') this.effects.claims.push({ topic, value, text, site: this.site })
+  }
+
+  noteSharedState(): void {
+    this.effects.sharedChanges.push({ actor: this.actor, site: this.site })
   }
 
   /** Stops the check at a `TypeError` or `ReferenceError`, so that a typo can't pass for a request that failed. */

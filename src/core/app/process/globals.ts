@@ -3,18 +3,22 @@
 import { sentence } from '../../base/localizableText.ts'
 import { once } from '../../base/once.ts'
 import { refuse } from '../refusal.ts'
-import { createRedis, Redis } from './clients/ioredis.ts'
-import { Client, createPostgres, Pool } from './clients/pg.ts'
+import { createRedis, Pipeline, Redis } from './clients/ioredis.ts'
+import { MISSING_EXPORTS, ReplyError } from './clients/ioredisSurface.ts'
+import { createPostgres, Pool } from './clients/pg.ts'
+import { Client } from './clients/pgClient.ts'
+import { DatabaseError, escapeIdentifier, escapeLiteral, Result } from './clients/pgSurface.ts'
 import { createQueue } from './clients/queue.ts'
 import { fakeApi, oneOf, ownService } from './clients/remote.ts'
 import { isProbed } from './clients/sendCall.ts'
+import { refuseUse } from './clients/surface.ts'
 import { makeDateClass } from './date.ts'
 import { checkApp } from './declarations.ts'
 import { getLoop } from './eventLoop.ts'
 import { formatValue } from './formatValue.ts'
 import { createHash, drawFraction, randomBytes, randomUUID } from './random.ts'
 import { SyncPromise } from './syncPromise.ts'
-import { clearTimer, sleep, startTimer, Timeout } from './timers.ts'
+import { clearTimer, sleep, startImmediate, startTimer, Timeout } from './timers.ts'
 
 type Callback = (...args: unknown[]) => void
 
@@ -31,27 +35,22 @@ export const API = {
 }
 
 /** The classes that we supply, by name, so that a decoded date or database error gets the right prototype. */
-export const getClasses = once((): ReadonlyMap<string, { readonly prototype: object }> => {
-  // It doesn't extend the real class, through which the application could read the host's stack.
-  function DatabaseError(): void {}
-  Object.setPrototypeOf(DatabaseError.prototype, Error.prototype)
-  return new Map([
-    ['Date', makeDateClass()],
-    ['DatabaseError', DatabaseError],
-  ])
-})
+export const getClasses = once(
+  (): ReadonlyMap<string, { readonly prototype: object }> =>
+    new Map(Object.entries({ Date: makeDateClass(), DatabaseError, ReplyError })),
+)
 
 export const getModules = once((): { readonly [name: string]: object } => {
   const crypto = refuseOthers('crypto', { randomUUID, randomBytes, createHash })
   const timers = refuseOthers('timers', {
     setTimeout: sleep,
-    setImmediate: (value: unknown) => sleep(0, value),
+    setImmediate: (value: unknown) => new SyncPromise((resolve) => startImmediate(resolve, value)),
   })
-  const types = refuseOthers('pg.types', { builtins: {} })
+  const types = refuseOthers('pg.types', { builtins: refuseOthers('pg.types.builtins', {}) })
   return {
     'splitbrain/app': refuseOthers('splitbrain/app', API),
-    pg: { Pool, Client, DatabaseError: getClasses().get('DatabaseError'), types },
-    ioredis: Object.assign(Redis, { Redis }),
+    pg: refuseOthers('pg', { Pool, Client, DatabaseError, types, escapeIdentifier, escapeLiteral }),
+    ioredis: addRedisExports(),
     uuid: refuseOthers('uuid', { v4: randomUUID }),
     crypto,
     'node:crypto': crypto,
@@ -76,7 +75,7 @@ export const getGlobals = once((): { readonly [name: string]: unknown } => {
     queueMicrotask: (run: Callback) => defer('jobs', () => run()),
     setTimeout: (run: Callback, ...args: unknown[]) => startTimer('timeout', run, ...args),
     setInterval: (run: Callback, ...args: unknown[]) => startTimer('interval', run, ...args),
-    setImmediate: (run: Callback, ...args: unknown[]) => startTimer('timeout', run, 0, ...args),
+    setImmediate: startImmediate,
     clearTimeout: clearTimer,
     clearInterval: clearTimer,
     clearImmediate: clearTimer,
@@ -88,12 +87,19 @@ export const getGlobals = once((): { readonly [name: string]: unknown } => {
 
 /** Lists the objects that all processes share. The sandbox freezes them, so that no state leaks between processes. */
 export function listShared(): unknown[] {
-  return [getGlobals(), getModules(), Timeout]
+  return [getGlobals(), getModules(), Timeout, Pipeline, Result]
 }
 
 /** Returns a `require` that knows only `modules`, and stops the check at any other name. */
 export function makeRequire(modules: { readonly [name: string]: object }): (name: string) => unknown {
   return (name) => (Object.hasOwn(modules, name) ? modules[name] : refuseUse(`require('${name}')`))
+}
+
+/** The module of `ioredis` is its class, so the exports that we lack can't be left to `refuseOthers`. */
+function addRedisExports(): object {
+  for (const name of MISSING_EXPORTS)
+    Object.defineProperty(Redis, name, { get: () => refuseUse(`ioredis.${name}`), enumerable: true })
+  return Object.assign(Redis, { Redis, ReplyError, default: Redis })
 }
 
 function createMysql(): never {
@@ -125,8 +131,4 @@ export function refuseOthers(owner: string, members: object, refuseMember = refu
     },
   )
   return Object.setPrototypeOf({ ...members }, fallback)
-}
-
-function refuseUse(name: string): never {
-  return getLoop().guard(() => refuse(name))
 }

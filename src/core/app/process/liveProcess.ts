@@ -6,7 +6,7 @@ import { data, sentence } from '../../base/localizableText.ts'
 import type { Check } from '../check/readCheck.ts'
 import { reportWorkerError } from './clients/queue.ts'
 import { selectFields } from './clients/remote.ts'
-import { makeStrict } from './clients/sendCall.ts'
+import { GAVE_UP, makeStrict } from './clients/sendCall.ts'
 import { type Declarations, getDeclarations } from './declarations.ts'
 import { EventLoop } from './eventLoop.ts'
 import { formatValue } from './formatValue.ts'
@@ -16,6 +16,7 @@ import { type ChangedVariable, ModuleMemory } from './moduleMemory.ts'
 import {
   type Command,
   type Effects,
+  isAwaitedCall,
   NO_SITE,
   type ProcessEvent,
   type Program,
@@ -24,14 +25,13 @@ import {
   type Warning,
 } from './program.ts'
 import { SyncPromise } from './syncPromise.ts'
-import { startTimer } from './timers.ts'
+import { orderImmediates, startTimer } from './timers.ts'
 import { decode, encode, fulfill, rejectWithError, type Settlement } from './values.ts'
 
 /** What an application declares at its top level. */
 export interface Outline {
   readonly servers: readonly ServerDeclaration[]
   readonly checks: readonly (Check & { readonly site: number })[]
-  readonly limitedPoolAt: number | null
   readonly warnings: readonly Warning[]
 }
 
@@ -59,6 +59,7 @@ export class LiveProcess {
     this.idleStates = new LoopTracker(loop, null)
     loop.findPrototype = (type) => this.findPrototype(type)
     loop.run(() => program.evaluate())
+    if (loop.earlyEvents.length > 0) loop.finishLoading()
     loop.run(() => {
       this.memory = new ModuleMemory(loop.heap)
     })
@@ -67,7 +68,7 @@ export class LiveProcess {
 
   /** Names each server after the variable that holds its client, or else after its kind. Call it before any event. */
   outline(): Outline {
-    const { servers, checks, limitedPoolAt } = this.declarations
+    const { servers, checks } = this.declarations
     const named: ServerDeclaration[] = []
     this.loop.run(() => {
       for (const { kind, site, settings, client } of servers) {
@@ -80,7 +81,6 @@ export class LiveProcess {
     return {
       servers: named,
       checks: checks.map(({ check, site }) => ({ ...check, site })),
-      limitedPoolAt,
       warnings,
     }
   }
@@ -89,9 +89,12 @@ export class LiveProcess {
   handle(event: ProcessEvent, readInput: ReadInput): Effects {
     const { loop } = this
     loop.beginEvent(JSON.stringify(event), readInput)
+    const isAfterIo = event.kind === 'settle' && loop.pending[event.index]!.operation.kind === 'call'
     loop.run(() => this.dispatch(event))
+    orderImmediates(loop, { isAfterIo })
     if (event.kind === 'api') loop.run(() => this.saveFields(event.server))
     const isIdle = loop.pending.length === 0 && this.actors.size === 0
+    if (isIdle && loop.borrowed.size > 0) loop.run(() => this.warnOfLeaks())
     if (isIdle && (loop.isShared || this.worker !== null)) loop.run(() => this.becomeIdle())
     return loop.effects
   }
@@ -107,9 +110,16 @@ export class LiveProcess {
   private dispatch(event: ProcessEvent): void {
     const { loop } = this
     if (event.kind === 'settle') {
-      const { operation, settle } = loop.pending.splice(event.index, 1)[0]!
-      loop.switchTo(operation)
-      return settle(event.reply)
+      const arrivals = [event, ...(event.followers ?? [])].map(({ index, reply }) => ({
+        pending: loop.pending[index]!,
+        reply,
+      }))
+      for (const { pending, reply } of arrivals) {
+        if (reply !== GAVE_UP) loop.pending = loop.pending.filter((other) => other !== pending)
+        loop.switchTo(pending.operation)
+        pending.settle(reply)
+      }
+      return
     }
     loop.role = event.kind === 'invariant' || event.kind === 'api' ? event.kind : 'application'
     loop.switchTo({ actor: 'actor' in event ? event.actor : '', site: NO_SITE })
@@ -177,9 +187,17 @@ export class LiveProcess {
     })
   }
 
+  /** A client that a top-level variable still leads to may be kept on purpose, as for a leader's lock. */
+  private warnOfLeaks(): void {
+    const { loop } = this
+    for (const [client, site] of loop.borrowed)
+      if (!this.memory.reaches(client))
+        loop.warn(sentence`this client may never be released, so the pool would run out of connections`, site)
+  }
+
   private warnIfUnawaited(actor: string): void {
     const { loop } = this
-    const call = loop.pending.find(({ operation }) => operation.actor === actor && operation.kind === 'call')
+    const call = loop.pending.find(({ operation }) => operation.actor === actor && isAwaitedCall(operation))
     if (call === undefined) return
     const text = sentence`${data(actor)} can return before this call has finished; is an await missing?`
     if (loop.role === 'invariant') loop.refuse(text)

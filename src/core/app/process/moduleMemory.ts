@@ -25,6 +25,10 @@ export class ModuleMemory {
     return this.variables.find(({ name, read }) => name !== '' && matches(tryToRead(read)))
   }
 
+  reaches(object: object): boolean {
+    return this.heap.takeImage(this.variables).objects.includes(object)
+  }
+
   /** Returns the variables that have been assigned another value, or from which a changed object can be reached. */
   listChanges(): ChangedVariable[] {
     const { initial } = this

@@ -40,6 +40,13 @@ export interface Call extends Context {
   readonly isRead: boolean
   /** Whether the client sends it again after a lost reply, as `ioredis` does, so that it may run twice. */
   readonly mayResend: boolean
+  /** Set if the driver has a timeout of its own, after which the call goes on without its caller. */
+  readonly mayGiveUp?: boolean
+  readonly isGivenUp?: boolean
+  /** Set if the server has a `statement_timeout` for it. */
+  readonly mayCancel?: boolean
+  /** Set if it only opens or closes a connection, which no server notices. `clients/handshake.ts` makes these. */
+  readonly handshake?: 'certain' | 'mayFail'
 }
 
 export interface Timer extends Context {
@@ -51,6 +58,11 @@ export interface Timer extends Context {
 /** Something that a process waits for. */
 export type Operation = Call | Timer
 
+/** Tells whether it is a call that a server answers, and for whose reply its caller has a promise. */
+export function isAwaitedCall(operation: Operation): boolean {
+  return operation.kind === 'call' && operation.handshake === undefined && !operation.isGivenUp
+}
+
 /** A method and its arguments, such as `['query', 'SELECT 1', []]` or `['GET', 'stock']`. */
 export type Command = readonly [method: string, ...args: unknown[]]
 
@@ -59,7 +71,13 @@ export type ProcessEvent =
   | { readonly kind: 'request' | 'worker' | 'invariant'; readonly actor: string }
   | { readonly kind: 'service'; readonly actor: string; readonly server: number; readonly command: string }
   | { readonly kind: 'api'; readonly server: number; readonly command: string; readonly fields: string }
-  | { readonly kind: 'settle'; readonly index: number; readonly reply: Settlement }
+  | ({ readonly kind: 'settle'; readonly followers?: readonly Arrival[] } & Arrival)
+
+/** The reply to the pending operation at `index`. Its `followers` arrive in the same packet, before any code runs. */
+export interface Arrival {
+  readonly index: number
+  readonly reply: Settlement
+}
 
 /** A value that a process may read while it handles an event. The event and these values determine all that it does. */
 export type Input =
@@ -87,6 +105,12 @@ export interface Warning {
   readonly site: number
 }
 
+/** Something that must have one `value` throughout a check, such as the clients' database. If not, it is a warning. */
+export interface Claim extends Warning {
+  readonly topic: string
+  readonly value: string
+}
+
 /** Stops a check. A `thrown` error depends on the schedule, which is therefore shown with it. */
 export class AppProblem extends Error {
   constructor(
@@ -110,6 +134,11 @@ export class Effects {
   readonly closed: { readonly server: number; readonly connection: string }[] = []
   readonly annotations: Annotation[] = []
   readonly warnings: Warning[] = []
+  readonly claims: Claim[] = []
+  /** Where the code has changed a top-level client in a way that other requests in its process would notice. */
+  readonly sharedChanges: Context[] = []
+  /** The number of requests like this one that a small pool could serve at once. */
+  poolRoom = Infinity
   /** The sites that ran, in the order of their first visit. */
   readonly sites = new Set<number>()
   /** A 0 or a 1 for the result of each comparison, which reveals whether a random value may have been tested. */

@@ -1,7 +1,7 @@
 /** Simulates Node's timers. The search decides when each one fires. */
 import { refuse } from '../refusal.ts'
 import { requireValid } from '../requireOptions.ts'
-import { getLoop, type Pending } from './eventLoop.ts'
+import { type EventLoop, getLoop, type Pending } from './eventLoop.ts'
 import { isObject } from './heap.ts'
 import { LoopTracker } from './loop.ts'
 import type { Effects, Timer } from './program.ts'
@@ -13,6 +13,8 @@ type Callback = (...args: unknown[]) => void
 const MAX_DELAY_MS = 2 ** 31 - 1
 
 const armed = new WeakMap<object, Pending>()
+/** The timers of `setImmediate`, each with the event that started it. */
+const immediates = new WeakMap<Pending, Effects>()
 
 export class Timeout {
   ref(): this {
@@ -34,21 +36,51 @@ export function startTimer(
   const loop = getLoop()
   loop.guard(() => requireValid(typeof callback === 'function', 'callback', '() => ...'))
   const wanted = Math.trunc(Number(delay))
-  const ms = wanted > 0 && wanted <= MAX_DELAY_MS ? wanted : 0
+  // Node rounds 0 up to 1, so such a timer doesn't overtake one of 1 ms.
+  const least = loop.pending.some(({ operation }) => operation.kind === 'timeout' && operation.ms === 1)
+    ? 1
+    : 0
+  const ms = wanted > 0 && wanted <= MAX_DELAY_MS ? wanted : kind === 'timeout' ? least : 0
   const timer: Timer = { kind, ms, actor: loop.actor, site: loop.site }
   if (kind !== 'round') allowJitter(loop.effects)
   const handle = new Timeout()
   const repeats = new LoopTracker(loop)
+  let due = 0
   const fire = (): void => {
+    loop.slept = Math.max(loop.slept, due)
     if (kind === 'interval') {
       repeats.passHead(() => args)
       arm()
     }
     callback(...args)
   }
-  const arm = (): void => void armed.set(handle, loop.wait(timer, fire))
+  const arm = (): void => {
+    due = loop.slept + ms
+    armed.set(handle, loop.wait(timer, fire))
+  }
   arm()
   return handle
+}
+
+export function startImmediate(callback: Callback, ...args: unknown[]): Timeout {
+  const handle = startTimer('timeout', callback, 0, ...args)
+  const pending = armed.get(handle)!
+  pending.operation = { ...(pending.operation as Timer), ms: 0 }
+  immediates.set(pending, getLoop().effects)
+  return handle
+}
+
+/**
+ * Call this after each event. Timers that tie fire in the order of `pending`, so it moves the new immediates before or
+ * behind the timers of 0 ms. After I/O, Node runs an immediate first, and otherwise either order is possible.
+ */
+export function orderImmediates(loop: EventLoop, { isAfterIo }: { isAfterIo: boolean }): void {
+  const isNew = (pending: Pending): boolean => immediates.get(pending) === loop.effects
+  const isRival = (pending: Pending): boolean =>
+    pending.operation.kind !== 'call' && pending.operation.ms === 0 && !immediates.has(pending)
+  if (!loop.pending.some(isNew) || !loop.pending.some(isRival)) return
+  const isLast = isAfterIo || loop.read({ kind: 'oneOf', count: 2 }) === 0 ? isRival : isNew
+  loop.pending = loop.pending.toSorted((a, b) => Number(isLast(a)) - Number(isLast(b)))
 }
 
 /**

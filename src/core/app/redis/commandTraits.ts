@@ -24,8 +24,18 @@ export function isRedisRead(name: string): boolean {
   return access === 'read'
 }
 
+/** Returns the positions of the keys among `args`. */
+export function listRedisKeyIndexes(name: string, args: readonly string[]): number[] {
+  return selectKeys(name, [...args.keys()], Number(args[1]))
+}
+
 /** Returns the keys among `args`, which need not be valid for the command. */
 export function listRedisKeys(name: string, args: readonly string[]): string[] {
+  return selectKeys(name, args, Number(args[1]))
+}
+
+/** `count` is the number of keys that the command states, if it is one like `EVAL`. */
+function selectKeys<Item>(name: string, args: readonly Item[], count: number): Item[] {
   const [_access, keys] = ownValue(REDIS_COMMANDS, name) ?? []
   switch (keys ?? ownValue(UNSIMULATED_KEYS, name) ?? 'first') {
     case 'none':
@@ -39,6 +49,6 @@ export function listRedisKeys(name: string, args: readonly string[]): string[] {
     case 'pairs':
       return args.filter((_, i) => i % 2 === 0)
     case 'counted':
-      return args.slice(2, 2 + Number(args[1]))
+      return args.slice(2, 2 + count)
   }
 }

@@ -33,7 +33,7 @@ export function describeCommand(declaration: NamedServer, command: Command): Rac
   const common = { server, isSql: kind === 'postgres', targets: findTargets(declaration, command) }
   if (kind === 'redis')
     return { ...common, verb: method.toUpperCase(), text: abbreviate(formatRedisCommand(command)) }
-  if (kind === 'postgres') {
+  if (kind === 'postgres' && method === 'query') {
     const text = abbreviate(fillInSql(args[0] as string, args[1] as unknown[]))
     const role = SQL_ROLES.find(([pattern]) => pattern.test(text))?.[1]
     return { ...common, verb: /\w*/.exec(text)![0].toUpperCase(), text, ...(role && { role }) }

@@ -95,7 +95,7 @@ export class Recorder implements Observer {
   sent(call: Call, channel: string): void {
     const { kind } = this.model.app.servers[call.server]!
     const described = this.describe(call)
-    const isLate = this.move.kind === 'arrive'
+    const isLate = this.move.kind === 'arrive' || call.isGivenUp === true
     const index = this.add(call, {
       kind: 'send',
       call: described,
@@ -160,6 +160,11 @@ export class Recorder implements Observer {
     if (sent.hasWritten || isRejection(reply)) sent.isCurrent = false
   }
 
+  joined(call: Call, reply: Settlement): void {
+    const sent = this.findSent(call, reply)
+    if (sent !== undefined && !call.isGivenUp) this.add(call, { kind: 'receive', sent: sent.index })
+  }
+
   ran({ to, previousIndexes, effects }: Edge, settled?: Operation): void {
     const started = to.operations.filter((_, i) => previousIndexes[i]! < 0)
     const actor = settled?.actor ?? started[0]?.actor ?? effects.finished[0]?.actor ?? to.slot
@@ -218,9 +223,8 @@ export class Recorder implements Observer {
         })
       }
       case 'receive': {
-        const call = move.process.snapshot.operations[move.index] as Call
-        const sent = this.findSent(call, move.process.statuses[move.index] as Settlement)
-        return void (sent && this.add(call, { kind: 'receive', sent: sent.index }))
+        const { snapshot, statuses } = move.process
+        return this.joined(snapshot.operations[move.index] as Call, statuses[move.index] as Settlement)
       }
       case 'timeOut':
         return this.addFault('timeout', move.process, move.index)

@@ -17,6 +17,8 @@ export function listRunWarnings(search: AppSearch): Warning[] {
   return [
     ...app.warnings,
     ...[...search.evidence.edges.keys()].flatMap(({ effects }) => effects.warnings),
+    ...findConflictingClaims(search),
+    ...findUnsharedClients(search),
     ...findRandomBranches(search),
     ...findSkippedAwaits(search),
     ...findIneffectiveCalls(search),
@@ -62,11 +64,12 @@ function findIdleOptions({ model, evidence }: AppSearch): LocalizableText[] {
 
 /** Finds where the search has covered less than the check's author probably expects. */
 function findModelGaps({ model, evidence, scheduler }: AppSearch): LocalizableText[] {
-  const { check, app } = model
+  const { check } = model
   const warnings: LocalizableText[] = []
   if (!evidence.hasBranched)
     warnings.push(sentence`there was only one order to try; add a second request or a fault`)
-  if (app.limitedPoolAt !== null && check.processes === null)
+  const isPoolSmall = evidence.listRaceEdges().some(({ effects }) => effects.poolRoom < check.requests.length)
+  if (isPoolSmall && check.processes === null)
     warnings.push(
       sentence`the requests never compete for the pool, because each has its own; add ${data("processes: 'one'")}`,
     )
@@ -117,6 +120,25 @@ function findIneffectiveCalls({ model, evidence }: AppSearch): Warning[] {
     })
     return changesNothing ? { site, text: sentence`this statement never changes a row` } : []
   })
+}
+
+/** Reports each claim that disagrees with the first one on its topic. A setup may use a client of its own. */
+function findConflictingClaims({ evidence }: AppSearch): Warning[] {
+  const claims = evidence.listRaceEdges().flatMap(({ effects }) => effects.claims)
+  return [...Map.groupBy(claims, ({ topic }) => topic).values()].flatMap(
+    (all) => all.find(({ value }) => value !== all[0]!.value) ?? [],
+  )
+}
+
+function findUnsharedClients({ model: { check, requests }, evidence }: AppSearch): Warning[] {
+  if (check.processes !== null || requests.length < 2) return []
+  const text = sentence`this affects every request that shares the client, but here each has its own; add ${data("processes: 'one'")}`
+  return evidence
+    .listRaceEdges()
+    .flatMap(({ effects }) => effects.sharedChanges)
+    .filter(({ actor }) => check.requests.includes(actor))
+    .slice(0, 1)
+    .map(({ site }) => ({ site, text }))
 }
 
 function findRandomBranches({ evidence }: AppSearch): Warning[] {

@@ -39,6 +39,8 @@ export interface UniqueIndex {
   readonly name: string
   readonly origin: 'primaryKey' | 'constraint' | 'index'
   readonly keys: readonly Expression[]
+  /** How an error names each key, as in `lower(email)`. */
+  readonly keyNames: readonly string[]
   readonly predicate: Expression | null
   /** Null for an index that is partial or has an expression, since no foreign key can refer to one. */
   readonly columns: readonly number[] | null

@@ -1,39 +1,53 @@
-/** Simulates the package `ioredis`. */
+/** Simulates the client of `ioredis` and its pipelines, and declares its server. */
 import { isRecord } from '../../../base/collections.ts'
-import { isRedisRead } from '../../redis/commandTraits.ts'
-import { refuse } from '../../refusal.ts'
 import { requireOptions, requireValid } from '../../requireOptions.ts'
 import { declareServer, findOnlyServer, refuseMore } from '../declarations.ts'
 import { getLoop } from '../eventLoop.ts'
 import type { Command } from '../program.ts'
-import { refuseUnawaited, SyncPromise } from '../syncPromise.ts'
-import { refuseCallback } from './pg.ts'
-import { isProbed, sendCall } from './sendCall.ts'
+import { SyncPromise } from '../syncPromise.ts'
+import { announce, Emitter } from './emitter.ts'
+import {
+  COMMAND_METHODS,
+  PIPELINE_MEMBERS,
+  REDIS_MEMBERS,
+  REDIS_OPTIONS,
+  type RedisConfig,
+  readConfig,
+  type Script,
+} from './ioredisSurface.ts'
+import { buildCommand, RedisConnection } from './redisConnection.ts'
+import { completePrototype, refuseCallback, refuseUse, warnOfOptions } from './surface.ts'
 
 export interface RedisOptions {
   readonly autoResendUnfulfilledCommands?: boolean
 }
 
-/** Only the first makes a difference here. */
-const OPTIONS =
-  `autoResendUnfulfilledCommands host port username password tls family connectionName lazyConnect
-  connectTimeout commandTimeout retryStrategy maxRetriesPerRequest enableReadyCheck enableOfflineQueue`.split(
-    /\s+/,
-  )
-const TAKES_OBJECT = /^(?:HM?SET|MSET|MSETNX)$/
+const CONNECT_EVENTS = ['connecting', 'connect', 'ready']
+
+/** The connection of each client and of each pipeline. */
+const connections = new WeakMap<object, RedisConnection>()
+
+/** The argument with which we construct a client ourselves. */
+class Target {
+  constructor(
+    readonly config: RedisConfig,
+    readonly findServer: () => number,
+  ) {}
+}
 
 export function createRedis(keys: object = {}, options: RedisOptions = {}, ...more: unknown[]): object {
   refuseMore(more)
   getLoop().guard(() => requireRedisArguments(keys, options))
-  const mayResend = options.autoResendUnfulfilledCommands !== false
-  return declareServer('redis', { setup: buildSetupCommands(keys) }, (server) =>
-    connect(() => server, mayResend),
+  return declareServer(
+    'redis',
+    { setup: buildSetupCommands(keys) },
+    (server) => new Redis(new Target(options, () => server)),
   )
 }
 
 export function requireRedisArguments(keys: object, options: RedisOptions): void {
   requireValid(isRecord(keys), 'keys', "{ stock: '1' }")
-  requireOptions(options, OPTIONS.slice(0, 1))
+  requireOptions(options, ['autoResendUnfulfilledCommands'])
 }
 
 /** Returns the commands that create the initial keys. */
@@ -44,99 +58,157 @@ export function buildSetupCommands(keys: object): Command[] {
   })
 }
 
-/** A constructor, whose arguments may be a URL, a port, a host and options. */
-export function Redis(...args: unknown[]): object {
-  const options: RedisOptions = args.find(isRecord) ?? {}
-  getLoop().guard(() => requireOptions(options, OPTIONS))
-  return connect(
-    () => findOnlyServer('redis', 'createRedis'),
-    options.autoResendUnfulfilledCommands !== false,
-  )
+export class Redis extends Emitter {
+  readonly #connection: RedisConnection
+
+  /** The arguments may be a URL, a port, a host and options. */
+  constructor(...args: unknown[]) {
+    super((event) => CONNECT_EVENTS.includes(event) && this.#connection.observe())
+    const { config, findServer } =
+      args[0] instanceof Target
+        ? args[0]
+        : new Target(readConfig(args), () => findOnlyServer('redis', 'createRedis'))
+    const isObserved = (): boolean => CONNECT_EVENTS.some((event) => this.listenerCount(event) > 0)
+    const connection = new RedisConnection(config, findServer, (event) => announce(this, event), isObserved)
+    this.#connection = connection
+    connections.set(this, connection)
+    getLoop().heap.reveal(this, () => connection.describe())
+    if (!config.lazyConnect) connection.open()
+  }
+
+  static createClient(...args: unknown[]): Redis {
+    return new Redis(...args)
+  }
+
+  get status(): string {
+    this.#connection.observe()
+    return this.#connection.status
+  }
+
+  get options(): object {
+    return { host: 'localhost', port: 6379, db: 0, keyPrefix: '', ...this.#connection.config }
+  }
+
+  get isCluster(): boolean {
+    return false
+  }
+
+  get mode(): string {
+    return 'normal'
+  }
+
+  connect(...more: unknown[]): SyncPromise {
+    refuseCallback(more)
+    return this.#connection.connect()
+  }
+
+  quit(...more: unknown[]): SyncPromise {
+    refuseCallback(more)
+    return this.#connection.quit()
+  }
+
+  disconnect(reconnect = false): void {
+    this.#connection.disconnect()
+    if (reconnect) this.#connection.open()
+  }
+
+  end(): void {
+    this.disconnect()
+  }
+
+  /** Like the real one, it copies the options, but not the commands that `defineCommand` has added. */
+  duplicate(overrides: RedisConfig = {}): Redis {
+    const { config, findServer } = this.#connection
+    warnOfOptions(overrides ?? {}, REDIS_OPTIONS.unsimulated)
+    return new Redis(new Target({ ...config, ...overrides }, findServer))
+  }
+
+  defineCommand(name: string, { lua, numberOfKeys }: Script): void {
+    this.#connection.scripts.set(name, numberOfKeys === undefined ? { lua } : { lua, numberOfKeys })
+  }
+
+  multi(commands: readonly Command[] = []): Pipeline {
+    if (!Array.isArray(commands)) refuseUse('multi({ pipeline: false })')
+    return new Pipeline(this.#connection, commands, { isTransaction: true })
+  }
+
+  pipeline(commands: readonly Command[] = []): Pipeline {
+    return new Pipeline(this.#connection, commands, { isTransaction: false })
+  }
 }
 
-function connect(findServer: () => number, mayResend: boolean): object {
-  const loop = getLoop()
-  /** Null once the application has closed it. */
-  let connection: string | null = loop.nameConnection()
-  let latest: SyncPromise | null = null
-  /** The first arguments of `EVAL` for each command that `defineCommand` has added. */
-  const scripts = new Map<string, unknown[]>()
+/** The commands that each pipeline has collected. */
+const batches = new WeakMap<object, Command[]>()
 
-  const translate = (name: string, args: readonly unknown[]): Command =>
-    scripts.has(name) ? buildCommand('EVAL', [...scripts.get(name)!, ...args]) : buildCommand(name, args)
-  function send(command: Command): SyncPromise {
-    const used = connection
-    if (used === null) return SyncPromise.reject(new Error('Connection is closed.'))
-    const onReply = (isLost: boolean): void => {
-      if (isLost && connection === used) connection = `${used}'`
-      if (latest === reply) latest = null
-    }
-    const reply = sendCall(findServer(), command, {
-      connection: used,
-      isRead: isRedisRead(command[0]),
-      mayResend,
-      onReply,
-    })
-    latest = reply
-    return reply
-  }
-  function disconnect(): string {
-    if (connection !== null && loop.close(findServer(), connection)) loop.connections.delete(connection)
-    connection = null
-    return 'OK'
-  }
-  function startBatch(given: readonly Command[] = [], run: (commands: Command[]) => SyncPromise): object {
-    if (!Array.isArray(given)) loop.guard(() => refuse('multi({ pipeline: false })'))
-    const commands = Array.from(given, ([name, ...args]) => translate(name, args))
-    const batch = addCommands({ exec: () => run(commands) }, (name, args) => {
-      commands.push(translate(name, args))
-      return batch
-    })
-    loop.heap.reveal(batch, () => commands)
-    return batch
-  }
-  const sendInPipeline = (command: Command): SyncPromise =>
-    send(command).then(
-      (value) => [null, value],
-      (error) => [error],
-    )
+export class Pipeline {
+  readonly #isTransaction: boolean
 
-  const methods = {
-    status: 'ready',
-    on: () => client,
-    connect: () => SyncPromise.resolve(),
-    duplicate: () => connect(findServer, mayResend),
-    disconnect,
-    quit: () => SyncPromise.resolve(latest).then(disconnect, disconnect),
-    defineCommand(name: string, { lua, numberOfKeys }: { lua: string; numberOfKeys?: number }): void {
-      scripts.set(name, numberOfKeys === undefined ? [lua] : [lua, numberOfKeys])
+  constructor(
+    connection: RedisConnection,
+    given: readonly Command[],
+    { isTransaction }: { isTransaction: boolean },
+  ) {
+    const commands = Array.from(given, ([name, ...args]) => connection.translate(name, args))
+    this.#isTransaction = isTransaction
+    connections.set(this, connection)
+    batches.set(this, commands)
+    getLoop().heap.reveal(this, () => commands)
+  }
+
+  /** A transaction's MULTI counts too. */
+  get length(): number {
+    return batches.get(this)!.length + Number(this.#isTransaction)
+  }
+
+  exec(callback?: (error: unknown, replies?: unknown) => void): SyncPromise {
+    const loop = getLoop()
+    const connection = connections.get(this)!
+    const commands = batches.get(this)!
+    const send = (command: Command): SyncPromise =>
+      connection.send(command).then(
+        (value) => [null, value],
+        (error) => [error],
+      )
+    const replies = this.#isTransaction
+      ? connection.send(['multi', ...commands])
+      : SyncPromise.all(commands.map(send))
+    if (typeof callback === 'function') replies.then((value) => callback(null, value), callback)
+    else if (callback !== undefined) loop.guard(() => requireValid(false, 'callback', '() => ...'))
+    return replies
+  }
+}
+
+completePrototype('redis', Redis.prototype, REDIS_MEMBERS)
+addCommands(Redis.prototype, (client, command, method) => {
+  const reply = connections.get(client)!.send(command)
+  // `ioredis` turns a hash into an object only if the command is spelled in lower case.
+  return command[0] === 'HGETALL' && method !== 'hgetall'
+    ? reply.then((hash: object) => Object.entries(hash).flat())
+    : reply
+})
+completePrototype('pipeline', Pipeline.prototype, PIPELINE_MEMBERS)
+addCommands(Pipeline.prototype, (pipeline, command) => {
+  batches.get(pipeline)!.push(command)
+  return pipeline
+})
+
+/** Makes a class inherit a method for each command of Redis, and for each script of its connection. */
+function addCommands(
+  prototype: object,
+  run: (owner: object, command: Command, method: string) => unknown,
+): void {
+  const commands = new Proxy(Object.create(Object.getPrototypeOf(prototype)), {
+    get(target, name, receiver) {
+      const isCommand =
+        typeof name === 'string' &&
+        (COMMAND_METHODS.has(name.replace(/Buffer$/, '')) || connections.get(receiver)?.scripts.has(name))
+      if (!isCommand) return Reflect.get(target, name, receiver)
+      return function (this: object, ...args: unknown[]): unknown {
+        const connection = connections.get(this)
+        if (connection === undefined) throw new TypeError(`${name} is called without its client`)
+        return run(this, connection.translate(name, args), name === 'call' ? String(args[0]) : name)
+      }
     },
-    multi: (given?: Command[]) => startBatch(given, (commands) => send(['multi', ...commands])),
-    pipeline: (given?: Command[]) =>
-      startBatch(given, (commands) => SyncPromise.all(commands.map(sendInPipeline))),
-  }
-  const client: object = addCommands(methods, (name, args) => send(translate(name, args)))
-  loop.heap.revealClient(client, () => [connection, scripts])
-  return client
-}
-
-/** Any other name is a command, which the server may refuse. */
-function addCommands(methods: object, send: (name: string, args: unknown[]) => unknown): object {
-  return new Proxy(methods, {
-    get: (target, name) =>
-      name in target || isProbed(name) ? Reflect.get(target, name) : (...args: unknown[]) => send(name, args),
   })
-}
-
-/** Converts the arguments to strings, as `ioredis` does. */
-function buildCommand(method: string, args: readonly unknown[]): Command {
-  if (method === 'call') return buildCommand(String(args[0]), args.slice(1))
-  refuseCallback(args)
-  const name = `${method}`.toUpperCase()
-  const words = args.flat().flatMap((arg) => {
-    if (arg instanceof SyncPromise) refuseUnawaited()
-    if (!TAKES_OBJECT.test(name) || !isRecord(arg) || arg instanceof Date) return [arg]
-    return (arg instanceof Map ? [...arg] : Object.entries(arg)).flat()
-  })
-  return [name, ...words.map((word) => String(word ?? ''))]
+  Object.setPrototypeOf(prototype, commands)
 }

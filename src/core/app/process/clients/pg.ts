@@ -1,31 +1,27 @@
-/** Simulates the package `pg`. */
-import { nameReplacement } from '../../../base/app/names.ts'
+/** Simulates `pg.Pool`, and declares its server. */
 import { data, sentence } from '../../../base/localizableText.ts'
-import type { QueryResult } from '../../postgres/workingCopy.ts'
-import { refuse } from '../../refusal.ts'
 import { requireOptions, requireValid } from '../../requireOptions.ts'
-import { declareServer, findOnlyServer, getDeclarations, refuseMore } from '../declarations.ts'
+import { declareServer, refuseMore } from '../declarations.ts'
 import { getLoop, type Job } from '../eventLoop.ts'
+import type { Effects } from '../program.ts'
 import { SyncPromise } from '../syncPromise.ts'
 import { clearTimer, startTimer } from '../timers.ts'
-import { readSettlement } from '../values.ts'
-import { DISCONNECTED, makeStrict, sendCall } from './sendCall.ts'
+import { announce, Emitter } from './emitter.ts'
+import { startHandshake } from './handshake.ts'
+import { Client, findPostgres } from './pgClient.ts'
+import { Connection, readQuery } from './pgConnection.ts'
+import { type PgConfig, POOL_MEMBERS, readConfig } from './pgSurface.ts'
+import { completePrototype, refuseCallback } from './surface.ts'
 
-interface Query {
-  readonly text: string
-  readonly values?: readonly unknown[] | undefined
-  readonly rowMode?: string | undefined
+/** One of a pool's open connections. Like `pg`, the pool hands out the same client for it every time. */
+interface Member {
+  readonly connection: Connection
+  readonly client: Client
+  readonly release: (error?: unknown) => void
+  isNew: boolean
 }
 
-interface PoolOptions {
-  readonly max?: number
-  readonly connectionTimeoutMillis?: number
-}
-
-/** Only the first two have an effect. The others are ignored, since the check decides whether calls may time out. */
-const OPTIONS =
-  `max connectionTimeoutMillis connectionString host port user password database ssl application_name min
-  keepAlive idleTimeoutMillis allowExitOnIdle query_timeout statement_timeout`.split(/\s+/)
+const DEFAULT_MAX = 10
 const MAX_CONNECTIONS = 20
 /** Matches the statements that make sense only if later ones use the same connection. */
 const NEEDS_SESSION = /^\s*(?:BEGIN|START|COMMIT|ROLLBACK)\b|\bpg_(?:try_)?advisory_(?:un)?lock\b/i
@@ -49,77 +45,79 @@ export function createPostgres(
   })
 }
 
-/** One checkout of a connection, which the application never sees. Once it is `lost`, every query on it fails. */
-class Connection {
-  status: 'open' | 'lost' | 'released' = 'open'
-
-  constructor(
-    private readonly owner: object,
-    readonly name: string,
-  ) {}
-
-  private get server(): number {
-    return servers.get(this.owner) ?? findOnlyServer('postgres', 'createPostgres')
-  }
-
-  send({ text, values, rowMode }: Query): SyncPromise {
-    const loop = getLoop()
-    if (this.status === 'released') loop.refuse(sentence`this client has been released; is an await missing?`)
-    if (this.status === 'lost') return SyncPromise.reject(readSettlement(DISCONNECTED))
-    const isRead = /^\s*SELECT\b/i.test(text) && !/\b(?:FOR\b|nextval|pg_)/i.test(text)
-    const onReply = (isLost: boolean): void => {
-      if (isLost && this.status === 'open') this.status = 'lost'
-    }
-    const shape: ((row: object) => object) | null =
-      rowMode === 'array' ? Object.values : loop.role === 'invariant' ? makeStrict : null
-    return sendCall(this.server, ['query', text, values], { connection: this.name, isRead, onReply }).then(
-      (result: QueryResult) => {
-        const shaped = shape === null ? result : { ...result, rows: result.rows.map((row) => shape(row)) }
-        return loop.role === 'invariant' && rowMode === undefined ? makeStrict(shaped) : shaped
-      },
-    )
-  }
-
-  /** Returns the name for the connection's next user: a new one, if a call may still arrive under the old name. */
-  release({ destroy }: { destroy: boolean }): string {
-    if (this.status === 'released') getLoop().refuse(sentence`this client has already been released`)
-    const isReusable = this.status === 'open' && (!destroy || getLoop().close(this.server, this.name))
-    this.status = 'released'
-    return isReusable ? this.name : nameReplacement(this.name)
-  }
-}
-
-export class Pool {
-  /** The names of the free connections, as a stack. */
-  readonly #idle: string[]
+export class Pool extends Emitter {
+  readonly #config: PgConfig & { readonly max: number }
+  readonly #isTopLevel = getLoop().role === 'loading'
+  readonly #findServer = (): number => servers.get(this) ?? findPostgres()
+  /** The names of the free connections, open or not, as a stack. */
+  readonly #free: string[]
+  readonly #members = new Map<string, Member>()
   readonly #waiters = new Set<(name: string) => void>()
-  readonly #timeoutMs: number
+  /** Each ends the handshake of a `connect` that has been called since the last tick. */
+  readonly #connecting: (() => void)[] = []
+  /** The event in which an open connection was last taken. */
+  #lastReuse: Effects | null = null
+  /** Resolves the promise of `end`. Null until that is called. */
+  #onEnded: (() => void) | null = null
 
-  constructor(options: PoolOptions = {}) {
+  constructor(options: PgConfig = {}) {
+    super()
     const loop = getLoop()
-    loop.guard(() => requireOptions(options, OPTIONS))
-    const { max = 10, connectionTimeoutMillis = 0 } = options
+    const config = readConfig(options)
+    const wanted = config.max ?? config.poolSize ?? DEFAULT_MAX
+    const max = Number.isNaN(wanted) ? DEFAULT_MAX : wanted
     loop.guard(() => requireValid(Number.isInteger(max) && max > 0, 'max', '10'))
-    if (max < 10) getDeclarations().limitedPoolAt = loop.site
+    this.#config = { ...config, max }
     const name = loop.nameConnection()
-    this.#idle = Array.from({ length: Math.min(max, MAX_CONNECTIONS) }, (_, i) => `${name}.${i}`).reverse()
-    this.#timeoutMs = Number(connectionTimeoutMillis)
-    loop.heap.revealClient(this, () => [this.#idle.join(), ...this.#waiters])
+    this.#free = Array.from({ length: Math.min(max, MAX_CONNECTIONS) }, (_, i) => `${name}.${i}`).reverse()
+    // An idle connection may close at any time, so it doesn't matter to a loop which ones are open.
+    loop.heap.reveal(this, () => [this.#free.join(), this.ending, ...this.#waiters])
+  }
+
+  get options(): object {
+    return { min: 0, idleTimeoutMillis: 10_000, ...this.#config }
+  }
+
+  get totalCount(): number {
+    return this.#members.size
+  }
+
+  get idleCount(): number {
+    return this.#free.filter((name) => this.#members.has(name)).length
+  }
+
+  get waitingCount(): number {
+    return this.#waiters.size
+  }
+
+  get expiredCount(): number {
+    return 0
+  }
+
+  get ending(): boolean {
+    return this.#onEnded !== null
+  }
+
+  get ended(): boolean {
+    return this.ending && this.#members.size === 0
   }
 
   connect(...more: unknown[]): SyncPromise {
     refuseCallback(more)
-    return this.#acquire((connection) => {
-      const client = {
-        query: (...args: unknown[]) => connection.send(readQuery(args)),
-        release: (error?: unknown) => this.#release(connection, { destroy: Boolean(error) }),
-        on: () => client,
-      }
-      getLoop().heap.revealClient(client, () => [this, connection.name, connection.status])
+    const loop = getLoop()
+    const { site } = loop
+    const lend = ({ client }: Member): Client => {
+      if (loop.role === 'application') loop.borrowed.set(client, site)
       return client
-    })
+    }
+    return this.#acquire((member, hasWaited) =>
+      hasWaited && !member.isNew
+        ? this.#checkOut(member, lend)
+        : this.#shakeHands(member).then(() => this.#checkOut(member, lend)),
+    )
   }
 
+  /** It has no handshake, because the search may delay its statement for as long as one would take. */
   query(...args: unknown[]): SyncPromise {
     const loop = getLoop()
     const query = readQuery(args)
@@ -129,104 +127,152 @@ export class Pool {
       loop.refuse(
         sentence`${data(word.trim())} is sent to a pool, where each query may get another connection; use a client from connect()`,
       )
-    return this.#acquire((connection) =>
-      connection.send(query).then(
+    const send = ({ connection, release }: Member): SyncPromise =>
+      connection.send(query, { isQueued: true }).then(
         (result) => {
-          this.#release(connection, { destroy: false })
+          release()
           return result
         },
         (error) => {
-          this.#release(connection, { destroy: loop.isShared })
+          release(loop.isShared || connection.isBusy ? error : undefined)
           throw error
         },
-      ),
-    )
+      )
+    return this.#acquire((member) => this.#checkOut(member, send))
   }
 
-  on(): this {
-    return this
-  }
-
-  end(): SyncPromise {
-    return SyncPromise.resolve()
+  /** Waits for the clients that are checked out. As in `pg`, a caller that still waits for one never gets it. */
+  end(...more: unknown[]): SyncPromise {
+    refuseCallback(more)
+    const loop = getLoop()
+    if (this.ending) return SyncPromise.reject(new Error('Called end on pool more than once'))
+    if (this.#isTopLevel) loop.noteSharedState()
+    const idle = this.#free.flatMap((name) => this.#members.get(name) ?? [])
+    if (this.#lastReuse === loop.effects && idle.length < this.#members.size)
+      loop.warn(
+        sentence`the pool ends before it has served an earlier call, which would never finish; is an await missing?`,
+      )
+    return new SyncPromise((resolve) => {
+      this.#onEnded = () => startHandshake({ method: 'end', findServer: this.#findServer }, () => resolve())
+      for (const member of idle) this.#remove(member)
+      if (this.ended) this.#onEnded()
+    })
   }
 
   /** Calls `use` with a connection, once one is free. An invariant always gets a new one, so it never waits. */
-  #acquire(use: (connection: Connection) => unknown): SyncPromise {
+  #acquire(use: (member: Member, hasWaited: boolean) => unknown): SyncPromise {
     const loop = getLoop()
-    const free = loop.role === 'invariant' ? loop.nameConnection() : this.#idle.pop()
-    if (free !== undefined) return SyncPromise.resolve(use(new Connection(this, free)))
+    const { max, connectionTimeoutMillis: timeoutMs = 0 } = this.#config
+    if (loop.role === 'invariant') return SyncPromise.resolve(use(this.#open(loop.nameConnection()), false))
+    if (this.ending) return SyncPromise.reject(new Error('Cannot use a pool after calling end on the pool'))
+    if (max < DEFAULT_MAX && this.#isTopLevel) {
+      const holdsOne = this.#members.values().some(({ client }) => loop.borrowed.has(client))
+      loop.effects.poolRoom = Math.min(loop.effects.poolRoom, holdsOne ? 1 : max)
+    }
+    const free = this.#free.pop()
+    if (free !== undefined) {
+      if (this.#members.has(free)) this.#lastReuse = loop.effects
+      return SyncPromise.resolve(use(this.#open(free), false))
+    }
     loop.annotate('poolWait')
     const granted = new SyncPromise((resolve, reject) => {
       const giveUp: Job['run'] = () => {
         this.#waiters.delete(grant)
         reject(new Error('timeout exceeded when trying to connect'))
       }
-      const timer = this.#timeoutMs > 0 && startTimer('timeout', giveUp, this.#timeoutMs)
+      const timer = timeoutMs > 0 && startTimer('timeout', giveUp, timeoutMs)
       const grant = (name: string): void => {
         clearTimer(timer)
-        resolve(name)
+        resolve(this.#open(name))
       }
       this.#waiters.add(grant)
     })
-    return granted.then((name: string) => use(new Connection(this, name)))
+    return granted.then((member: Member) => use(member, true))
   }
 
-  #release(connection: Connection, options: { destroy: boolean }): void {
-    const name = connection.release(options)
+  #open(name: string): Member {
+    const known = this.#members.get(name)
+    if (known !== undefined) return known
+    const connection = new Connection(name, this.#config, this.#findServer)
+    const release = (error?: unknown): void => this.#release(member, error)
+    const member: Member = { connection, client: new Client(connection), release, isNew: true }
+    if (getLoop().role !== 'invariant') this.#members.set(name, member)
+    return member
+  }
+
+  /**
+   * Any checkout may have to connect, because idle connections expire. But the pool may also have been in use before the
+   * check, and then it serves all of a tick's checkouts together, so that their callers interleave at every await.
+   */
+  #shakeHands(member: Member): SyncPromise {
+    const loop = getLoop()
+    const mayFail = Boolean(this.#config.connectionTimeoutMillis)
+    const serveTogether = (): void => {
+      const all = this.#connecting.splice(0)
+      if (all.length > 1 && loop.read({ kind: 'oneOf', count: 2 }) === 0) for (const finish of all) finish()
+    }
+    if (this.#connecting.length === 0) loop.ticks.push(loop.makeJob(serveTogether))
+    return new SyncPromise((resolve, reject) => {
+      const finish = (hasFailed: boolean): void => {
+        if (!hasFailed) return resolve()
+        this.#passOn(this.#remove(member))
+        reject(new Error('Connection terminated due to connection timeout'))
+      }
+      this.#connecting.push(
+        startHandshake({ method: 'connect', findServer: this.#findServer, mayFail }, finish),
+      )
+    })
+  }
+
+  #checkOut(member: Member, use: (member: Member) => unknown): unknown {
+    const { connection, client, release, isNew } = member
+    const { onConnect } = this.#config
+    const proceed = (): unknown => {
+      if (isNew) announce(this, 'connect', client)
+      announce(this, 'acquire', client)
+      return use(member)
+    }
+    member.isNew = false
+    connection.status = 'open'
+    connection.isPreparing = isNew && (onConnect !== undefined || this.listenerCount('connect') > 0)
+    Object.assign(client, { release })
+    if (!isNew || onConnect === undefined || getLoop().role === 'invariant') return proceed()
+    return SyncPromise.try(() => onConnect(client)).then(proceed, (error) => {
+      release(error)
+      throw error
+    })
+  }
+
+  #release(member: Member, error: unknown): void {
+    const loop = getLoop()
+    const { connection, client } = member
+    if (connection.status === 'released') loop.refuse(sentence`this client has already been released`)
+    loop.borrowed.delete(client)
+    announce(this, 'release', error, client)
+    const isKept = !error && connection.status === 'open' && !this.ending
+    const leftover = isKept ? connection.holdings.describeLeftover() : null
+    if (leftover !== null) loop.warn(leftover)
+    const name = isKept ? connection.name : this.#remove(member)
+    connection.status = 'released'
+    if (loop.role !== 'invariant') this.#passOn(name)
+  }
+
+  /** Closes a connection, and returns the name for the one that may replace it. */
+  #remove({ connection, client }: Member): string {
+    this.#members.delete(connection.name)
+    const name = connection.close()
+    announce(client, 'end')
+    announce(this, 'remove', client)
+    return name
+  }
+
+  #passOn(name: string): void {
     const [grant] = this.#waiters
-    if (grant === undefined || getLoop().role === 'invariant') return void this.#idle.push(name)
+    if (this.ended) this.#onEnded!()
+    if (grant === undefined || this.ending) return void this.#free.push(name)
     this.#waiters.delete(grant)
     grant(name)
   }
 }
 
-export class Client {
-  readonly #connection = new Connection(this, getLoop().nameConnection())
-
-  constructor(options: object | string = {}) {
-    const loop = getLoop()
-    if (typeof options !== 'string') loop.guard(() => requireOptions(options, OPTIONS))
-    loop.heap.revealClient(this, () => [this.#connection.name, this.#connection.status])
-  }
-
-  connect(...more: unknown[]): SyncPromise {
-    refuseCallback(more)
-    return SyncPromise.resolve()
-  }
-
-  query(...args: unknown[]): SyncPromise {
-    return this.#connection.send(readQuery(args))
-  }
-
-  end(): SyncPromise {
-    getLoop().connections.delete(this.#connection.release({ destroy: true }))
-    return SyncPromise.resolve()
-  }
-
-  on(): this {
-    return this
-  }
-}
-
-/** Also moves the current site to the line with the SQL text, so that reports don't point at a helper that sends it. */
-function readQuery(args: readonly unknown[]): Query {
-  const loop = getLoop()
-  refuseCallback(args)
-  refuseMore(args.slice(2))
-  const query = (typeof args[0] === 'string' ? { text: args[0] } : (args[0] ?? {})) as Query
-  const { text, rowMode } = query
-  const values = args[1] ?? query.values ?? []
-  loop.guard(() => {
-    requireValid(typeof text === 'string', 'text', "'SELECT 1'")
-    requireValid(Array.isArray(values), 'values', '[id]')
-  })
-  const hasText = (site: number): boolean => loop.program.sites[site]?.strings.includes(text) === true
-  if (!hasText(loop.site)) loop.site = [...loop.effects.sites].findLast(hasText) ?? loop.site
-  return { text, values: values as unknown[], rowMode }
-}
-
-export function refuseCallback(args: readonly unknown[]): void {
-  if (args.some((arg) => typeof arg === 'function'))
-    getLoop().guard(() => refuse(sentence`callbacks; use await`))
-}
+completePrototype('pool', Pool.prototype, POOL_MEMBERS)

@@ -81,6 +81,7 @@ function addKey({ contype, conname, keys }: Constraint, table: Table, catalog: C
     name: conname ?? (isPrimary ? chooseName(table, [], 'pkey') : chooseName(table, names, 'key')),
     origin: isPrimary ? 'primaryKey' : 'constraint',
     keys: names.map((name) => compileIndexKey({ name }, catalog, table)),
+    keyNames: names,
     predicate: null,
     columns,
   })
@@ -141,7 +142,16 @@ export function addIndex(index: IndexStmt, catalog: Catalog): void {
       ),
     origin: 'index',
     keys,
+    keyNames: elements.map(({ name, expr }, i) => name ?? nameExpression(table, expr!, keys[i]!)),
     predicate,
     columns: isPlain ? keys.map(({ place }) => place!.column) : null,
   })
+}
+
+/** Names an index's expression by its function and its columns, as in `lower(email)`. */
+function nameExpression({ columns }: Table, node: Node, key: Expression): string {
+  const names = listParts(key).flatMap(({ place }) =>
+    place === undefined ? [] : columns[place.column]!.name,
+  )
+  return `${findOwnName(node, key) ?? ''}(${names.join(', ')})`
 }

@@ -1,0 +1,191 @@
+/** One connection of `pg`, which the application never sees. It sends the queries of a client or a pool. */
+import { nameReplacement } from '../../../base/app/names.ts'
+import { data, sentence } from '../../../base/localizableText.ts'
+import type { SessionSettings } from '../../postgres/statements.ts'
+import type { QueryResult } from '../../postgres/workingCopy.ts'
+import { refuse } from '../../refusal.ts'
+import { requireValid } from '../../requireOptions.ts'
+import { refuseMore } from '../declarations.ts'
+import { getLoop } from '../eventLoop.ts'
+import type { Command } from '../program.ts'
+import { SyncPromise } from '../syncPromise.ts'
+import { isRejection, readSettlement, type Settlement } from '../values.ts'
+import { Holdings } from './holdings.ts'
+import { type PgConfig, Result, UNSIMULATED_QUERY_KEYS } from './pgSurface.ts'
+import { DISCONNECTED, makeStrict, sendCall } from './sendCall.ts'
+import { claimAddress, refuseCallback, refuseUse, warnOfOptions, warnUnsimulated } from './surface.ts'
+
+export interface Query {
+  readonly text: string
+  /** The application's own array, which it may still change. */
+  readonly values: readonly unknown[]
+  readonly rowMode?: string | undefined
+  readonly name?: string | undefined
+  readonly query_timeout?: number | undefined
+}
+
+const QUERY_CANCELED = '57014'
+const ISOLATION =
+  /^(?:CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL|default_transaction_isolation (?:=|TO)) '?(READ COMMITTED|REPEATABLE READ|SERIALIZABLE)'?$/i
+const TIME_LIMIT = /^(statement|lock)_timeout (?:=|TO) '?(\d+) ?(ms|s|min)?'?$/i
+const HARMLESS_SETTING =
+  /^(?:application_name .*|search_path (?:=|TO) ["']?public["']?|(?:TIME ZONE|timezone (?:=|TO)) ["']?UTC["']?)$/i
+const UNIT_MS: { readonly [unit: string]: number } = { ms: 1, s: 1000, min: 60_000 }
+
+export class Connection {
+  /** A pool's connection is `released` between two checkouts. Once one is `lost`, every query on it fails. */
+  status: 'open' | 'lost' | 'released' | 'ended' = 'open'
+  readonly holdings = new Holdings()
+  /** True from a pool's `connect` event until the first query that is no SET. */
+  isPreparing = false
+  private settings: SessionSettings = {}
+  private idleSince = 0
+
+  constructor(
+    readonly name: string,
+    readonly config: PgConfig,
+    readonly findServer: () => number,
+  ) {
+    this.limitTime('statement', Number(config.statement_timeout))
+    this.limitTime('lock', Number(config.lock_timeout))
+  }
+
+  /** Whether a query is still under way, as after `query_timeout`. */
+  get isBusy(): boolean {
+    return getLoop().isUsing(this.name)
+  }
+
+  /** Lists the state that the application could notice. */
+  describe(): unknown[] {
+    return [this.name, this.status, this.holdings.isInTransaction]
+  }
+
+  /** `isQueued` means that `pg` can't write the query yet, and so reads its values later. */
+  send(query: Query, { isQueued }: { isQueued: boolean }): SyncPromise {
+    const loop = getLoop()
+    const { text, values, rowMode } = query
+    if (this.status === 'released') loop.refuse(sentence`this client has been released; is an await missing?`)
+    if (this.status === 'lost') return SyncPromise.reject(readSettlement(DISCONNECTED))
+    if (this.status === 'ended')
+      return SyncPromise.reject(new Error('Client was closed and is not queryable'))
+    this.isPreparing &&= /^\s*SET\b/i.test(text)
+    if (this.isPreparing) return this.prepare(text)
+    const server = this.findServer()
+    this.inspect(server, query)
+
+    // No timer stands for `query_timeout`, so the server has to tell us when a wait for a lock has outlasted it.
+    const patience = Number(query.query_timeout || this.config.query_timeout) || Infinity
+    const givesUpFirst = patience < (this.settings.statementTimeoutMs ?? Infinity)
+    const settings = givesUpFirst ? { ...this.settings, statementTimeoutMs: patience } : this.settings
+    const extra = Object.keys(settings).length > 0 ? [settings] : []
+    const readCommand = (): Command => ['query', text, values.map(convertValue), ...extra]
+    const noteRows = this.holdings.noteStatement(text)
+    const onReply = (isLost: boolean, reply: Settlement): void => {
+      if (isLost && this.status === 'open') this.status = 'lost'
+      this.idleSince = loop.slept
+      noteRows(isRejection(reply) ? null : readSettlement<QueryResult>(reply).rows)
+    }
+    const isControl = /^\s*(?:BEGIN|START|COMMIT|END|ROLLBACK|SAVEPOINT|RELEASE|SET)\b/i.test(text)
+    return sendCall(server, readCommand(), {
+      connection: this.name,
+      isRead: /^\s*SELECT\b/i.test(text) && !/\b(?:FOR\b|nextval|pg_)/i.test(text),
+      onReply,
+      ...(isQueued && values.length > 0 && { readLater: readCommand }),
+      ...(patience < Infinity && { timeoutMessage: 'Query read timeout' }),
+      ...(this.settings.statementTimeoutMs !== undefined &&
+        !givesUpFirst &&
+        !isControl && { mayCancel: true }),
+    }).then(
+      (result: QueryResult) => shapeResult(result, rowMode),
+      (error: { code?: string }) => {
+        if (!givesUpFirst || error.code !== QUERY_CANCELED) throw error
+        loop.warn(
+          sentence`this statement can wait for a lock beyond ${data('query_timeout')}, and would then still run; use ${data('statement_timeout')}`,
+        )
+        throw new Error('Query read timeout')
+      },
+    )
+  }
+
+  /** Closes it. Returns the name for its successor: a new one, if a call may still arrive under the old name. */
+  close(): string {
+    const isReusable = this.status !== 'lost' && getLoop().close(this.findServer(), this.name)
+    this.status = 'ended'
+    return isReusable ? this.name : nameReplacement(this.name)
+  }
+
+  /** Reports whatever would make this query behave differently on a real connection. */
+  private inspect(server: number, { name, text }: Query): void {
+    const loop = getLoop()
+    const { host, port, database, idle_in_transaction_session_timeout: idleLimit } = this.config
+    claimAddress(server, { host, port, database })
+    if (name)
+      loop.claim(
+        `statement ${name}`,
+        text,
+        sentence`two different statements are called "${data(name)}", which fails once they share a connection`,
+      )
+    if (this.holdings.isInTransaction && loop.slept - this.idleSince >= (Number(idleLimit) || Infinity))
+      loop.guard(() =>
+        refuse(sentence`a transaction that is idle beyond ${data('idle_in_transaction_session_timeout')}`),
+      )
+  }
+
+  /** Applies a SET that configures a new connection. The simulated server has no settings, so each query carries them. */
+  private prepare(text: string): SyncPromise {
+    const statement = text
+      .replace(/\s*=\s*/g, ' = ')
+      .replace(/\s+/g, ' ')
+      .replace(/^ |[ ;]+$/g, '')
+    const setting = statement.replace(/^SET (?:SESSION )?/i, '')
+    const [, isolation] = ISOLATION.exec(setting) ?? []
+    const [, limit, count, unit = 'ms'] = TIME_LIMIT.exec(setting) ?? []
+    if (isolation !== undefined)
+      this.settings = { ...this.settings, isolation: isolation.toLowerCase() as 'serializable' }
+    else if (limit !== undefined)
+      this.limitTime(limit.toLowerCase(), Number(count) * UNIT_MS[unit.toLowerCase()]!)
+    else if (!HARMLESS_SETTING.test(setting)) warnUnsimulated(statement)
+    return SyncPromise.resolve(shapeResult({ command: 'SET', rowCount: null, rows: [] }, undefined))
+  }
+
+  /** Zero means no limit. */
+  private limitTime(kind: string, ms: number): void {
+    const key = kind === 'lock' ? 'lockTimeoutMs' : 'statementTimeoutMs'
+    const { [key]: _, ...others } = this.settings
+    this.settings = ms > 0 ? { ...others, [key]: ms } : others
+  }
+}
+
+function convertValue(value: unknown): unknown {
+  const { toPostgres } = Object(value)
+  return typeof toPostgres === 'function' ? convertValue(toPostgres.call(value, convertValue)) : value
+}
+
+function shapeResult({ byPosition, ...result }: QueryResult, rowMode: string | undefined): object {
+  const isStrict = getLoop().role === 'invariant' && rowMode !== 'array'
+  const rows =
+    rowMode === 'array'
+      ? (byPosition ?? result).rows.map(Object.values)
+      : result.rows.map((row) => (isStrict ? makeStrict(row) : row))
+  const shaped = Object.assign(new Result(), result, { rows })
+  return isStrict ? makeStrict(shaped) : shaped
+}
+
+/** Also moves the current site to the line with the SQL text, so that reports don't point at a helper that sends it. */
+export function readQuery(args: readonly unknown[]): Query {
+  const loop = getLoop()
+  refuseCallback(args)
+  refuseMore(args.slice(2))
+  const query = (typeof args[0] === 'string' ? { text: args[0] } : (args[0] ?? {})) as Query
+  if ('submit' in Object(query)) refuseUse('query.submit')
+  const { text, rowMode, name, query_timeout } = query
+  const values = args[1] ?? query.values ?? []
+  loop.guard(() => {
+    requireValid(typeof text === 'string', 'text', "'SELECT 1'")
+    requireValid(Array.isArray(values), 'values', '[id]')
+  })
+  const hasText = (site: number): boolean => loop.program.sites[site]?.strings.includes(text) === true
+  if (!hasText(loop.site)) loop.site = [...loop.effects.sites].findLast(hasText) ?? loop.site
+  warnOfOptions(query, UNSIMULATED_QUERY_KEYS)
+  return { text, values: values as unknown[], rowMode, name, query_timeout }
+}

@@ -1,0 +1,189 @@
+/** The connection of one `ioredis` client, which the application never sees: its status, and the commands that it sends. */
+import { nameReplacement } from '../../../base/app/names.ts'
+import { isRecord } from '../../../base/collections.ts'
+import { isRedisRead, listRedisKeyIndexes } from '../../redis/commandTraits.ts'
+import { getLoop } from '../eventLoop.ts'
+import { type Command, Effects } from '../program.ts'
+import { refuseUnawaited, SyncPromise } from '../syncPromise.ts'
+import { startHandshake } from './handshake.ts'
+import type { RedisConfig, Script } from './ioredisSurface.ts'
+import { sendCall } from './sendCall.ts'
+import { claimAddress, refuseCallback } from './surface.ts'
+
+const TAKES_OBJECT = /^(?:HM?SET|MSET|MSETNX)$/
+const CLOSED = 'Connection is closed.'
+
+export class RedisConnection {
+  status: 'wait' | 'connecting' | 'ready' | 'end' = 'wait'
+  readonly scripts: Map<string, Script>
+  /** Null while it is closed, or closing. */
+  private name: string | null = null
+  private latest: SyncPromise | null = null
+  /** Ends the handshake under way. It is null while nothing could tell when that ends, which saves states. */
+  private finishConnecting: (() => void) | null = null
+  private onReady: (() => void) | null = null
+  private readonly reconnects: boolean
+  private readonly isTopLevel = getLoop().role === 'loading'
+
+  constructor(
+    readonly config: RedisConfig,
+    readonly findServer: () => number,
+    private readonly emit: (event: string) => void,
+    private readonly isObserved: () => boolean,
+  ) {
+    this.scripts = new Map(Object.entries(config.scripts ?? {}))
+    this.reconnects = willReconnect(config)
+  }
+
+  describe(): unknown[] {
+    return [this.name, this.status, this.scripts]
+  }
+
+  open(): void {
+    this.name ??= getLoop().nameConnection()
+    this.status = 'connecting'
+    if (getLoop().role !== 'application' || this.config.enableOfflineQueue === false || this.isObserved())
+      this.observe()
+  }
+
+  /** Call this when the application could notice the moment at which the connection becomes ready. */
+  observe(): void {
+    if (this.status !== 'connecting') return
+    const options = { method: 'connect', findServer: this.findServer }
+    this.finishConnecting ??= startHandshake(options, () => this.becomeReady())
+  }
+
+  connect(): SyncPromise {
+    if (this.status === 'connecting' || this.status === 'ready')
+      return SyncPromise.reject(new Error('Redis is already connecting/connected'))
+    if (this.isTopLevel) getLoop().noteSharedState()
+    return new SyncPromise((resolve) => {
+      this.onReady = resolve
+      this.open()
+      this.observe()
+    })
+  }
+
+  /** Converts a method and its arguments to the strings that `ioredis` would send. */
+  translate(method: string, args: readonly unknown[]): Command {
+    const { lua, numberOfKeys } = this.scripts.get(method) ?? {}
+    const head = numberOfKeys === undefined ? [lua] : [lua, numberOfKeys]
+    const [name, ...words] =
+      lua === undefined ? buildCommand(method, args) : buildCommand('EVAL', [...head, ...args])
+    const { keyPrefix } = this.config
+    const keys = keyPrefix ? listRedisKeyIndexes(name, words as string[]) : []
+    return [name, ...words.map((word, i) => (keys.includes(i) ? `${keyPrefix}${word}` : word))]
+  }
+
+  send(command: Command): SyncPromise {
+    const { config } = this
+    const isInvariant = getLoop().role === 'invariant'
+    if (this.status === 'wait' || (isInvariant && this.name === null)) this.open()
+    const used = this.name
+    if (used === null) return SyncPromise.reject(new Error(CLOSED))
+    if (this.status !== 'ready' && config.enableOfflineQueue === false && !isInvariant)
+      return SyncPromise.reject(new Error("Stream isn't writeable and enableOfflineQueue options is false"))
+    const server = this.findServer()
+    claimAddress(server, { host: config.host, port: config.port, db: config.db ?? 0 })
+    const onReply = (isLost: boolean): void => {
+      if (this.latest === reply) this.latest = null
+      if (this.name !== used) return
+      this.becomeReady()
+      if (isLost) this.reconnect(used)
+    }
+    const reply = sendCall(server, command, {
+      connection: used,
+      isRead: isRedisRead(command[0]),
+      mayResend:
+        this.reconnects &&
+        config.autoResendUnfulfilledCommands !== false &&
+        config.maxRetriesPerRequest !== 0,
+      onReply,
+      ...(typeof config.commandTimeout === 'number' && { timeoutMessage: 'Command timed out' }),
+    })
+    this.latest = reply
+    return reply
+  }
+
+  /** Closes it after the replies to the earlier commands. A later command fails. */
+  quit(): SyncPromise {
+    const { name } = this
+    if (name === null && this.status !== 'wait') return SyncPromise.reject(new Error(CLOSED))
+    this.name = null
+    const close = (): SyncPromise =>
+      new SyncPromise((resolve) => {
+        this.close(name)
+        startHandshake({ method: 'quit', findServer: this.findServer }, () => {
+          resolve('OK')
+          this.announceEnd()
+        })
+      })
+    return SyncPromise.resolve(this.latest).then(close, close)
+  }
+
+  disconnect(): void {
+    if (this.status === 'end') return
+    this.close(this.name)
+    this.name = null
+    this.announceEnd()
+  }
+
+  private close(name: string | null): void {
+    const loop = getLoop()
+    if (this.isTopLevel) loop.noteSharedState()
+    if (name !== null && loop.role !== 'loading' && loop.close(this.findServer(), name))
+      loop.connections.delete(name)
+  }
+
+  /** Listeners hear of it in a later tick, so that one may still be added after `disconnect`. */
+  private announceEnd(): void {
+    const loop = getLoop()
+    this.status = 'end'
+    this.finishConnecting?.()
+    this.finishConnecting = null
+    loop.ticks.push(...['close', 'end'].map((event) => loop.makeJob(() => this.emit(event))))
+  }
+
+  private becomeReady(): void {
+    if (this.status !== 'connecting') return
+    this.status = 'ready'
+    this.finishConnecting?.()
+    this.finishConnecting = null
+    for (const event of ['connecting', 'connect', 'ready']) this.emit(event)
+    this.onReady?.()
+  }
+
+  /** Replaces a lost connection, at once, unless `retryStrategy` says to give up. */
+  private reconnect(lost: string): void {
+    this.name = this.reconnects ? nameReplacement(lost) : null
+    if (!this.reconnects) return this.announceEnd()
+    for (const event of ['close', 'reconnecting', 'connecting', 'connect', 'ready']) this.emit(event)
+  }
+}
+
+/** Asks `retryStrategy` about the first attempt. Its logs and its jitter are dropped, since no run has made that call. */
+function willReconnect({ retryStrategy }: RedisConfig): boolean {
+  if (typeof retryStrategy !== 'function') return retryStrategy === undefined
+  const loop = getLoop()
+  const { effects, site } = loop
+  loop.effects = new Effects()
+  try {
+    return typeof retryStrategy(1) === 'number'
+  } finally {
+    loop.effects = effects
+    loop.site = site
+  }
+}
+
+/** Converts the arguments to strings, as `ioredis` does. */
+export function buildCommand(method: string, args: readonly unknown[]): Command {
+  if (method === 'call') return buildCommand(String(args[0]), args.slice(1))
+  refuseCallback(args)
+  const name = `${method}`.toUpperCase()
+  const words = args.flat().flatMap((arg) => {
+    if (arg instanceof SyncPromise) refuseUnawaited()
+    if (!TAKES_OBJECT.test(name) || !isRecord(arg) || arg instanceof Date) return [arg]
+    return (arg instanceof Map ? [...arg] : Object.entries(arg)).flat()
+  })
+  return [name, ...words.map((word) => String(word ?? ''))]
+}
