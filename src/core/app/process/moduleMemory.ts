@@ -30,6 +30,10 @@ export class ModuleMemory {
     return found === undefined ? null : formatValue(tryToRead(found.read))
   }
 
+  reaches(object: object): boolean {
+    return this.heap.takeImage(this.variables).objects.includes(object)
+  }
+
   /** Returns the variables that have been assigned another value, or from which a changed object can be reached. */
   listChanges(): ChangedVariable[] {
     const { initial } = this

@@ -4,9 +4,10 @@
  */
 import { data, listed, sentence } from '../../base/localizableText.ts'
 import { listHistory, type Snapshot } from '../model/snapshots.ts'
+import { HANDSHAKE_DONE } from '../process/clients/handshake.ts'
 import { LiveProcess } from '../process/liveProcess.ts'
-import { type Call, EPOCH, type ProcessEvent, type Warning } from '../process/program.ts'
-import { fulfill, type Settlement } from '../process/values.ts'
+import { type Call, EPOCH, isAwaitedCall, type ProcessEvent, type Warning } from '../process/program.ts'
+import type { Settlement } from '../process/values.ts'
 import type { AppSearch } from './searchApp.ts'
 
 /** The number of different runs of each request to try. The search finds those without faults first. */
@@ -55,7 +56,7 @@ function sampleRuns(ends: readonly Snapshot[]): Snapshot[] {
 
 function listReplies(end: Snapshot): AnsweredSite[] {
   return listHistory(end).flatMap(({ from, event }) =>
-    event.kind === 'settle' && from.operations[event.index]!.kind === 'call'
+    event.kind === 'settle' && isAwaitedCall(from.operations[event.index]!)
       ? { site: from.operations[event.index]!.site, reply: event.reply }
       : [],
   )
@@ -73,10 +74,11 @@ function replayRequest(live: LiveProcess, end: Snapshot): string {
     const { finished, problem } = live.handle(event, ({ kind }) => (kind === 'clock' ? EPOCH : 0))
     trace.push(...finished.map(({ result }) => result))
     const operations = live.loop.pending.map(({ operation }) => operation)
-    const call = operations.find((one): one is Call => one.kind === 'call')
+    const call = operations.find((one): one is Call => isAwaitedCall(one))
     if (problem !== null || (call === undefined && (live.actors.size === 0 || operations.length === 0))) break
     if (call === undefined) {
-      event = { kind: 'settle', index: operations.length - 1, reply: fulfill(undefined) }
+      // The newest operation is a handshake or a timer, which ignores its reply.
+      event = { kind: 'settle', index: operations.length - 1, reply: HANDSHAKE_DONE }
       continue
     }
     trace.push(call.command)
