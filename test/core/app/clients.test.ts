@@ -3,6 +3,7 @@
 /** Tests that the simulated clients behave like `pg` and `ioredis`, and hand out nothing of the host. */
 import { expect, test } from 'vitest'
 import { checkText, summarize } from './checkText.ts'
+import { CLIENT_CASES, HELPERS, SCHEMA } from './clientCases.ts'
 
 const SERVERS = `
 import pg from 'pg'
@@ -67,6 +68,16 @@ test.each([
   ['return bank.answer()', '1 | 2'],
 ])('%s', async (body, results) => {
   expect(await listResults(body, "processes: 'many'")).toBe(results)
+})
+
+test.each(Object.entries(CLIENT_CASES))('%s', async (_, [body, results]) => {
+  const [result] = await checkText(`
+    import pg from 'pg'
+    import Redis from 'ioredis'
+    const db = createPostgres(${JSON.stringify(SCHEMA)}), redis = createRedis({ n: 0 }), PG = {}, REDIS = {}
+    async function ann() { ${HELPERS}\n${body} }
+    checkApp('one', { requests: { ann }, atEnd: { Any: () => true } })`)
+  expect(result.verdict.results?.[0].text ?? summarize(result)).toBe(`ann: ${results}`)
 })
 
 test('ioredis may send a command twice, unless that is turned off', async () => {

@@ -176,7 +176,9 @@ function takeEdge(draft: Draft, from: Process, edge: Edge, settled?: Operation, 
     requireBoundedHistory(to)
     requireProcessesOption(draft, edge)
   }
-  for (const { server, connection } of effects.closed) abandon(draft, to, server, connection, DISCONNECTED)
+  for (const { server, connection, wasIdle } of effects.closed)
+    if (wasIdle) disconnect(draft, server, nameChannel(to.name, connection))
+    else abandon(draft, to, server, connection, DISCONNECTED)
   for (const ending of effects.finished) {
     draft.observer.finished?.(ending)
     finishActor(draft, ending.actor, ending.result, ending.site)

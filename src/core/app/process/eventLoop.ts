@@ -180,8 +180,9 @@ export class EventLoop implements Context {
 
   /** Closes a connection. Returns whether its name may be reused, which it may not while a call on it is pending. */
   close(server: number, connection: string): boolean {
-    this.effects.closed.push({ server, connection })
-    return !this.isUsing(connection)
+    const wasIdle = !this.isUsing(connection)
+    this.effects.closed.push({ server, connection, wasIdle })
+    return wasIdle
   }
 
   isUsing(connection: string): boolean {

@@ -131,7 +131,8 @@ export interface Annotation extends Context {
 /** What a process did while it handled one event. */
 export class Effects {
   readonly finished: (Context & { readonly result: Settlement })[] = []
-  readonly closed: { readonly server: number; readonly connection: string }[] = []
+  /** The name of one that was idle may already belong to a new connection, whose calls the close doesn't affect. */
+  readonly closed: { readonly server: number; readonly connection: string; readonly wasIdle: boolean }[] = []
   readonly annotations: Annotation[] = []
   readonly warnings: Warning[] = []
   readonly claims: Claim[] = []

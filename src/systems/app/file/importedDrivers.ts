@@ -1,5 +1,6 @@
 /** The drivers that a file of checks imports. As in the simulation, any address leads to the file's own server. */
 import { randomUUID } from 'node:crypto'
+import { parseUrl } from '../../../core/app/process/clients/surface.ts'
 import { isRecord } from '../../../core/base/collections.ts'
 import type { PrivateServer } from '../../lab/privateServer.ts'
 import { loadMysql } from '../servers/mysqlServer.ts'
@@ -18,6 +19,22 @@ export interface Drivers {
 
 const NO_ADDRESS = { connectionString: undefined, uri: undefined, socketPath: undefined, path: undefined }
 
+/** The options of a connection string that change what a statement does. */
+const PG_SETTINGS = /^(?:options|\w+_timeout)$/
+
+function readPgUrl(config: unknown): object {
+  const url: unknown = isRecord(config) ? config['connectionString'] : config
+  const query = new URLSearchParams(typeof url === 'string' ? url.split('?')[1] : '')
+  return Object.fromEntries([...query].filter(([name]) => PG_SETTINGS.test(name)))
+}
+
+/** Every client gets database 0, so the gate needs the one that the URL has named, to warn if two of them differ. */
+function readRedisUrl(url: unknown): object {
+  if (typeof url !== 'string') return {}
+  const { path, query } = parseUrl(url)
+  return { namedDb: path ?? query['db'], ...(query['keyPrefix'] && { keyPrefix: query['keyPrefix'] }) }
+}
+
 export async function loadDrivers(): Promise<Drivers> {
   const [pg, mysql, Redis] = await Promise.all([loadPg(), loadMysql(), loadIoredis()])
   return { pg, mysql, Redis }
@@ -35,7 +52,7 @@ export function redirectDrivers(
     ...login,
   })
   const toPostgres = (args: unknown[]): object =>
-    redirect('postgres', args, { user: 'lab', database: 'postgres', ssl: false })
+    redirect('postgres', args, { ...readPgUrl(args[0]), user: 'lab', database: 'postgres', ssl: false })
   const toMysql = (args: unknown[]): object =>
     redirect('mysql', args, { user: 'lab', database: 'lab', ssl: undefined })
 
@@ -53,7 +70,14 @@ export function redirectDrivers(
     static Redis = RedirectedRedis
 
     constructor(...args: unknown[]) {
-      super(redirect('redis', args, { username: undefined, tls: undefined, lazyConnect: true }))
+      super(
+        redirect('redis', args, {
+          ...readRedisUrl(args[0]),
+          username: undefined,
+          tls: undefined,
+          lazyConnect: true,
+        }),
+      )
     }
   }
   const createPool = (...args: unknown[]) => mysql.createPool(toMysql(args))

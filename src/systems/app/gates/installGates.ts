@@ -7,7 +7,7 @@ import { data, sentence } from '../../../core/base/localizableText.ts'
 import type { Activity } from '../runtime/activity.ts'
 import type { Method } from '../runtime/patches.ts'
 import { gateMysqlConnection } from './mysqlGate.ts'
-import { gatePgClient } from './pgGate.ts'
+import { gatePgClient, gatePgPool } from './pgGate.ts'
 import { gateRedisClient } from './redisGate.ts'
 import { gatePool } from './sessionTable.ts'
 import { SUPPORTED_DRIVERS } from './socketGuard.ts'
@@ -24,9 +24,6 @@ interface Part {
   gate(activity: Activity, prototype: object): void
 }
 
-const gateBorrowing = (method: string) => (activity: Activity, prototype: object) =>
-  activity.patches.replace(prototype, method, gatePool)
-
 const PARTS = {
   pgClient: {
     packageName: 'pg',
@@ -40,7 +37,7 @@ const PARTS = {
     file: 'index.js',
     versions: [2, 3],
     method: 'connect',
-    gate: gateBorrowing('connect'),
+    gate: gatePgPool,
   },
   redisClient: {
     packageName: 'ioredis',
@@ -61,7 +58,7 @@ const PARTS = {
     file: 'lib/pool.js',
     versions: [3],
     method: 'getConnection',
-    gate: gateBorrowing('getConnection'),
+    gate: (activity, prototype) => activity.patches.replace(prototype, 'getConnection', gatePool),
   },
 } satisfies Record<string, Part>
 

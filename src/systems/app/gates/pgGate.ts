@@ -2,6 +2,7 @@
 import type { EventEmitter } from 'node:events'
 import process from 'node:process'
 import type { QueryResult } from '../../../core/app/postgres/workingCopy.ts'
+import { Holdings } from '../../../core/app/process/clients/holdings.ts'
 import { describeFailure, describeQueryResult } from '../../../core/app/replay/describeCall.ts'
 import type { CallResult } from '../../../core/base/app/race.ts'
 import { sentence } from '../../../core/base/localizableText.ts'
@@ -10,7 +11,10 @@ import { type Activity, submit } from '../runtime/activity.ts'
 import { type Settled, settle } from '../runtime/call.ts'
 import { getCaller, runAsChecker } from '../runtime/caller.ts'
 import type { Method } from '../runtime/patches.ts'
-import { SessionTable } from './sessionTable.ts'
+import { isCalledByOwnCode } from '../runtime/stack.ts'
+import { holdHandshake } from './handshake.ts'
+import { gatePool, SessionTable } from './sessionTable.ts'
+import { findServer } from './socketGuard.ts'
 import { type Field, makeSqlCall, nameColumns, type SqlSession } from './sqlCall.ts'
 import type { SqlServer } from './sqlServer.ts'
 
@@ -21,11 +25,21 @@ interface Client extends EventEmitter {
   readonly processID: number
   readonly connection: EventEmitter & { readonly stream: object }
   readonly _ending: boolean
+  readonly connectionParameters: { readonly [option: string]: unknown }
   query(...args: unknown[]): Promise<unknown>
   end(): Promise<void>
 }
 
+/** The members of a `pg.Pool` that the gate needs. */
+interface Pool {
+  readonly totalCount: number
+  readonly idleCount: number
+  readonly waitingCount: number
+  readonly options: { readonly max: number }
+}
+
 interface QueryConfig {
+  readonly query_timeout?: number
   readonly text?: string
   readonly name?: string
   readonly values?: unknown[]
@@ -37,6 +51,10 @@ const DEADLOCK = { code: '40P01', message: 'deadlock detected' }
 const QUERY_CANCELED = '57014'
 /** SQLSTATE class 42 means that a statement is wrong, except for duplicate objects, which a race can cause. */
 const MISTAKE = /^42(?!P0[467]|7[12][03]|701)/
+const WAIT_LIMITS = ['statement_timeout', 'lock_timeout', 'query_timeout']
+
+/** What the application's own statements have left on each client. */
+const holdings = new WeakMap<Client, Holdings>()
 
 class PgSession implements SqlSession {
   user: string | null = null
@@ -49,7 +67,7 @@ class PgSession implements SqlSession {
   private onReady: (() => void)[] = []
 
   constructor(
-    private readonly client: Client,
+    readonly client: Client,
     readonly server: SqlServer,
     { patches }: Activity,
   ) {
@@ -102,6 +120,7 @@ class PgSession implements SqlSession {
   async release(): Promise<boolean> {
     const { isInTransaction, hasLocks } = this
     this.isInTransaction = this.hasLocks = false
+    holdings.delete(this.client)
     if (this.isClosed) return false
     if (isInTransaction || hasLocks) await this.run('ROLLBACK; SELECT pg_advisory_unlock_all()')
     return isInTransaction
@@ -142,11 +161,14 @@ export function gatePgClient(activity: Activity, prototype: object): void {
     prototype,
     'connect',
     (connect) =>
-      function (callback) {
+      function gatedConnect(callback) {
         if (getCaller()?.process?.state === 'dead') return answer(new Promise(() => {}), callback)
         activity.gatedSockets.add(this.connection.stream)
         sessions.adopt(this)
-        return answer(jobs.track(connect.call(this)), callback)
+        const connected = jobs.track(connect.call(this))
+        // A library's pool may connect in one run and not in the next, so that can't be a step.
+        const isOwn = isCalledByOwnCode(activity.sources, gatedConnect)
+        return answer(isOwn ? holdHandshake(connected, sessions.find(this)?.server) : connected, callback)
       },
   )
   patches.replace<Method<Client>>(
@@ -181,6 +203,31 @@ export function gatePgClient(activity: Activity, prototype: object): void {
   )
 }
 
+/** Patches `pg.Pool` so that a checkout is a step, unless it waits for another's client, and inspects each release. */
+export function gatePgPool(activity: Activity, prototype: object): void {
+  activity.patches.replace<Method<Pool>>(prototype, 'connect', (original) => {
+    const connect = gatePool(original as Method)
+    return function (callback) {
+      const isFull = this.totalCount - this.idleCount + this.waitingCount >= this.options.max
+      const borrowed: Promise<Client> = connect.call(this, callback)
+      if (isFull || typeof callback === 'function' || !getCaller()?.process?.isShared) return borrowed
+      return borrowed.then((client) => holdHandshake(Promise.resolve(client), findServer(activity, client)))
+    }
+  })
+  if (!Object.hasOwn(prototype, '_release')) return
+  activity.patches.replace<Method<Pool>>(
+    prototype,
+    '_release',
+    (release) =>
+      function (client: Client, listener, error) {
+        const isKept = !error && !client._ending && getCaller()?.role === 'actor'
+        const leftover = isKept ? holdings.get(client)?.describeLeftover() : null
+        if (leftover) activity.warn(leftover)
+        return release.call(this, client, listener, error)
+      },
+  )
+}
+
 function submitQuery(
   session: PgSession,
   config: QueryConfig,
@@ -195,7 +242,27 @@ function submitQuery(
   }
   const { writers } = session.server
   const statement = { text, values: values ?? config.values ?? [], writers, run, describe, isMistake }
-  return submit(makeSqlCall(session, statement))
+  const { client } = session
+  const limits = client.connectionParameters
+  const noteRows = holdings
+    .set(client, holdings.get(client) ?? new Holdings())
+    .get(client)!
+    .noteStatement(text)
+  const reply = submit({
+    ...makeSqlCall(session, statement),
+    timeoutMessage: config.query_timeout || limits['query_timeout'] ? 'Query read timeout' : undefined,
+    waitLimit: WAIT_LIMITS.find((name) => limits[name]),
+  })
+  return reply.then(
+    (result) => {
+      noteRows(([result].flat() as QueryResult[]).flatMap(({ rows }) => rows))
+      return result
+    },
+    (error: unknown) => {
+      noteRows(null)
+      throw error
+    },
+  )
 }
 
 function isMistake(error: unknown): boolean {

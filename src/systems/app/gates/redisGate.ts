@@ -1,5 +1,6 @@
 /** Gates the package `ioredis`. Each command is one step, and so is a MULTI with its commands. */
 import type { EventEmitter } from 'node:events'
+import { describeConflict } from '../../../core/app/process/clients/surface.ts'
 import type { Command as Words } from '../../../core/app/process/program.ts'
 import { isRedisRead } from '../../../core/app/redis/commandTraits.ts'
 import { describeCommand, describeFailure, quoteValue } from '../../../core/app/replay/describeCall.ts'
@@ -10,6 +11,8 @@ import { type Activity, submit } from '../runtime/activity.ts'
 import { type Call, type Reply, type Server, type Session, type Settled, settle } from '../runtime/call.ts'
 import { getCaller, runAsChecker } from '../runtime/caller.ts'
 import type { Method } from '../runtime/patches.ts'
+import { isCalledByOwnCode } from '../runtime/stack.ts'
+import { holdHandshake } from './handshake.ts'
 import { SessionTable } from './sessionTable.ts'
 
 /** The members of a client that the gate needs. */
@@ -19,7 +22,10 @@ interface Client extends EventEmitter {
     readonly port?: number
     readonly path?: string | null
     readonly db?: number
+    /** The database of a URL that `importedDrivers.ts` has redirected. */
+    readonly namedDb?: string
     readonly autoResendUnfulfilledCommands?: boolean
+    readonly commandTimeout?: number
   }
   readonly status: string
   readonly stream?: object
@@ -84,15 +90,19 @@ export function gateRedisClient(activity: Activity, prototype: object): void {
   const admitted = new WeakSet<Command>()
   /** The commands of each pipeline since its MULTI. */
   const transactions = new WeakMap<object, Command[]>()
+  const databases = new Set<string>()
 
   activity.patches.replace<Method<Client>>(
     prototype,
     'connect',
     (connect) =>
-      function (callback) {
+      function gatedConnect(callback) {
         if (getCaller()?.process?.state === 'dead') return new Promise(() => {})
         sessions.adopt(this)
-        return activity.jobs.track(connect.call(this, callback))
+        const connected = activity.jobs.track(connect.call(this, callback))
+        return isCalledByOwnCode(activity.sources, gatedConnect)
+          ? holdHandshake(connected, sessions.find(this)?.server)
+          : connected
       },
   )
   activity.patches.replace<Method<Client>>(
@@ -115,13 +125,16 @@ export function gateRedisClient(activity: Activity, prototype: object): void {
           return sendCommand.call(this, command, pipeline)
         }
 
+        const isRequest = getCaller()?.role === 'actor'
+        if (isRequest && databases.add(this.options.namedDb ?? '0').size > 1)
+          activity.warn(describeConflict('db'))
         const name = command.name.toLowerCase()
         if (pipeline !== undefined && name === 'multi') transactions.set(pipeline, [])
         const batch = (pipeline && transactions.get(pipeline)) ?? []
         batch.push(command)
         if (pipeline !== undefined && name === 'exec') transactions.delete(pipeline)
         if (pipeline === undefined || !transactions.has(pipeline))
-          submitBatch(route, batch, (one) => {
+          submitBatch(route, batch, pipeline ?? command, (one) => {
             admitted.add(one)
             runAsChecker(() => sendCommand.call(this, one))
           })
@@ -140,10 +153,11 @@ function findRefusal(activity: Activity, { options }: Client, { name, args }: Co
 function submitBatch(
   session: RedisSession,
   batch: readonly Command[],
+  pipeline: object,
   send: (command: Command) => void,
 ): void {
   const callbacks = batch.map(({ resolve, reject }) => ({ resolve, reject }))
-  void settle(submit(makeCall(session, batch, send))).then((settled) => {
+  void settle(submit({ ...makeCall(session, batch, send), pipeline })).then((settled) => {
     for (const [i, { resolve, reject }] of callbacks.entries()) {
       const own = 'error' in settled ? settled : (settled.value as Settled[])[i]!
       if ('error' in own) reject(own.error)
@@ -166,6 +180,7 @@ function makeCall(session: RedisSession, batch: readonly Command[], send: (comma
     isRead,
     isRoutine,
     mayResend: client.options.autoResendUnfulfilledCommands !== false,
+    timeoutMessage: typeof client.options.commandTimeout === 'number' ? 'Command timed out' : undefined,
     isDurable: () => !isRead,
     async send(): Promise<Reply> {
       session.isWatching ||= words[0] === 'WATCH'

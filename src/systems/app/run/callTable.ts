@@ -88,8 +88,16 @@ export class CallTable {
     this.requireSameClock(call)
     const { promise, resolve } = Promise.withResolvers<Settled>()
     const place = run.locate(actor)
-    const progress = { reply: null, replied: null, sendIndex: -1, blockers: null }
-    this.pending.push({ call, actor, place, state: 'held', ...progress, fate: 'delivered', deliver: resolve })
+    const progress = { reply: call.earlyReply ?? null, replied: null, sendIndex: -1, blockers: null }
+    this.pending.push({
+      call,
+      actor,
+      place,
+      state: call.earlyReply ? 'answered' : 'held',
+      ...progress,
+      fate: 'delivered',
+      deliver: resolve,
+    })
     return promise.then(unwrap)
   }
 
@@ -158,9 +166,13 @@ export class CallTable {
     this.recordReply(pending, reply)
     switch (pending.fate) {
       case 'delivered':
-        if (this.mayBeOvertaken(pending)) pending.state = 'answered'
-        else this.deliver(pending, reply.settled)
-        return
+        if (this.mayBeOvertaken(pending)) {
+          pending.state = 'answered'
+          return
+        }
+        if (!call.isRoutine && this.listBehind(pending).length > 0)
+          run.context.activity.assume(sentence`one request's replies from Redis arrive one at a time`)
+        return this.deliver(pending, reply.settled)
       case 'lost':
         return this.timeOut(pending)
       case 'resent':
@@ -173,16 +185,28 @@ export class CallTable {
     }
   }
 
-  /** Delivers the reply of an `answered` call. */
+  /** Delivers the reply of an `answered` call. Redis may have put the next ones in the same packet. */
   receive(pending: PendingCall): void {
-    const { actor, place, sendIndex, reply } = pending
-    if (sendIndex >= 0) this.run.record(actor, place, { kind: 'receive', sent: sendIndex })
-    this.deliver(pending, reply!.settled)
+    const next = this.listBehind(pending).filter(({ state }) => state === 'answered')
+    const count = next.length === 0 ? 0 : this.run.chooseValue(pending.actor, next.length + 1)
+    for (const one of [pending, ...next.slice(0, count)]) {
+      if (one.sendIndex >= 0) this.run.record(one.actor, one.place, { kind: 'receive', sent: one.sendIndex })
+      this.deliver(one, one.reply!.settled)
+    }
+  }
+
+  /** Lists the other commands on a call's connection to Redis, apart from those of its own pipeline. */
+  private listBehind(pending: PendingCall): PendingCall[] {
+    const { pipeline } = pending.call
+    const isBehind = ({ call }: PendingCall): boolean =>
+      call.session === pending.call.session && call.pipeline !== pipeline
+    return pipeline === undefined ? [] : this.pending.filter(isBehind)
   }
 
   /**
    * Fails a call with ETIMEDOUT, whether or not it has been sent, and releases its session. An SQL connection also
    * closes, which fails the calls queued on it. A Redis connection stays open, because `ioredis` would reconnect.
+   * If the driver has a timeout of its own, the call may instead fail with that error, and the session is left as it is.
    */
   async timeOut(pending: PendingCall): Promise<void> {
     const { call, actor, place, sendIndex, state } = pending
@@ -193,6 +217,8 @@ export class CallTable {
       sent: state === 'held' || sendIndex < 0 ? null : sendIndex,
     })
     actor.history.addCall(described.text, false)
+    if (call.timeoutMessage !== undefined && this.run.chooseValue(actor, 2) === 1)
+      return this.deliver(pending, { error: makeFaultError(null, call.timeoutMessage) })
     const lost = this.pending.filter(
       (other) => other === pending || (described.isSql && other.call.session === session),
     )
@@ -295,8 +321,8 @@ export function describeServerClock(verb: string): LocalizableText {
 export const faultErrors = new WeakSet<object>()
 
 /** Creates the error of an injected fault, which `faultErrors` can tell from the application's own errors. */
-export function makeFaultError(code: string, message: string): Error {
-  const error = Object.assign(new Error(message), { code })
+export function makeFaultError(code: string | null, message: string): Error {
+  const error = Object.assign(new Error(message), code !== null && { code })
   faultErrors.add(error)
   return error
 }

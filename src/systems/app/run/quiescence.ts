@@ -166,6 +166,9 @@ export class Quiescence {
     for (const [pending, blockers] of found) {
       if (pending.blockers === null) this.recordBlock(pending, blockers)
       pending.blockers = blockers
+      const { waitLimit } = pending.call
+      if (waitLimit)
+        this.run.context.activity.assume(sentence`no wait for a lock outlasts ${data(waitLimit)}`)
     }
     return true
   }

@@ -19,6 +19,9 @@ export class Activity {
   readonly jobs = new Jobs()
   /** The sockets that belong to gated drivers. The guard lets their writes through. */
   readonly gatedSockets = new WeakSet<object>()
+  /** What a pass must mention, by its text: the warnings of the gates, and what the schedules have left out. */
+  readonly warnings = new Map<string, PlacedText>()
+  readonly omissions = new Map<string, LocalizableText>()
   /** The first problem that `stop` was given. Only the search clears it, in order to replay the run. */
   problem: Problem | null = null
 
@@ -33,6 +36,14 @@ export class Activity {
   stop(kind: Problem['kind'], text: LocalizableText, place: SourceLine | null = this.findLine()): Error {
     this.problem ??= { kind, text, place }
     return new Error(text.text)
+  }
+
+  warn(text: LocalizableText): void {
+    if (!this.warnings.has(text.text)) this.warnings.set(text.text, { text, place: this.findLine() })
+  }
+
+  assume(text: LocalizableText): void {
+    this.omissions.set(text.text, text)
   }
 
   findLine(): SourceLine | null {

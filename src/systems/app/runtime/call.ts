@@ -76,6 +76,14 @@ export interface Call {
   readonly isRoutine?: boolean
   /** Whether its client would send it again after losing the reply. */
   readonly mayResend?: boolean
+  /** Set only for Redis: its pipeline, or else an object of its own. No code runs between one pipeline's replies. */
+  readonly pipeline?: object
+  /** Set for a handshake, which has already happened. Only the delivery of this reply is left to schedule. */
+  readonly earlyReply?: Reply
+  /** Set if its driver has a timeout of its own, which fails with this message and leaves the connection open. */
+  readonly timeoutMessage?: string | undefined
+  /** The option that limits its wait for a lock, if one is set. It goes by the real clock, so no schedule tries it. */
+  readonly waitLimit?: string | undefined
   /** How it uses the clock of an SQL server, which we can't move. */
   readonly serverClock?: 'reads' | 'compares' | undefined
   /**

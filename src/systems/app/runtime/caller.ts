@@ -10,6 +10,7 @@ export interface AppProcess {
   /** Only the calls of a `running` process are scheduled. The code of a `dead` one is never resumed. */
   state: 'loading' | 'running' | 'closing' | 'dead'
   readonly connections: Connections
+  readonly isShared?: boolean
 }
 
 /**

@@ -124,6 +124,7 @@ function reportPass(context: CheckContext, { schedules, servers }: Coverage, tot
     servers.length > 0 &&
       check.faults.timeouts + check.faults.crashes > 0 &&
       sentence`a lost call reaches a real server at once, or never`,
+    ...context.activity.omissions.values(),
     context.hasPolled && sentence`a loop that polls is preempted only in its first rounds`,
     context.usesRandom && sentence`one sequence of Math.random()`,
     isKept && sentence`the application remembers nothing from one run to the next`,
@@ -136,7 +137,7 @@ function reportPass(context: CheckContext, { schedules, servers }: Coverage, tot
     tried: joined([joined(tried), ...beyond], '; '),
     results: groupResults(requests, listResults),
     assumptions: assumptions.filter((assumption) => assumption !== false),
-    warnings: listWarnings(context, requests),
+    warnings: [...context.activity.warnings.values(), ...listWarnings(context, requests)],
   }
 }
 
@@ -159,5 +160,5 @@ function listWarnings(
 
 function describeResult(result: unknown): LocalizableText {
   if (!faultErrors.has(Object(result))) return data(ellipsize(quoteValue(result), 60))
-  return (result as NodeJS.ErrnoException).code === 'ETIMEDOUT' ? sentence`a timeout` : sentence`a crash`
+  return (result as NodeJS.ErrnoException).code === 'ECONNRESET' ? sentence`a crash` : sentence`a timeout`
 }

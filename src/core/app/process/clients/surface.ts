@@ -2,7 +2,7 @@
  * The one rule of the simulated clients: whatever an application reads from one or passes to one is modeled, is harmless,
  * or is reported by name. Something that the code can run on without gets a warning, and anything else is refused.
  */
-import { data, sentence } from '../../../base/localizableText.ts'
+import { data, type LocalizableText, sentence } from '../../../base/localizableText.ts'
 import { refuse } from '../../refusal.ts'
 import { requireOptions } from '../../requireOptions.ts'
 import { getLoop } from '../eventLoop.ts'
@@ -72,7 +72,7 @@ export function parseUrl(url: string): ParsedUrl {
     host: host || undefined,
     port: port || undefined,
     path: path || undefined,
-    query: Object.fromEntries(query.split('&').map((pair) => pair.split('='))),
+    query: Object.fromEntries(new URLSearchParams(query)),
   }
 }
 
@@ -83,8 +83,12 @@ export function claimAddress(server: number, parts: { readonly [part: string]: u
       getLoop().claim(
         `${server} ${part}`,
         String(value).replace('127.0.0.1', 'localhost'),
-        sentence`two clients differ in their ${data(`"${part}"`)}, but here all of them reach the same data`,
+        describeConflict(part),
       )
+}
+
+export function describeConflict(part: string): LocalizableText {
+  return sentence`two clients differ in their ${data(`"${part}"`)}, but here all of them reach the same data`
 }
 
 /** Completes a class's prototype with its `missing` members, and lets an instance replace any method, as in Node. */
