@@ -50,6 +50,10 @@ export const CLIENT_CASES: { readonly [name: string]: readonly [body: string, re
     "await new Promise(setImmediate); setImmediate(note('i')); setTimeout(note('t')); await sleep(20); return log.join()",
     "'i,t' | 't,i'",
   ],
+  'or one of 1 ms': [
+    "await new Promise(setImmediate); setImmediate(note('i')); setTimeout(note('t'), 1); await sleep(20); return log.join()",
+    "'i,t' | 't,i'",
+  ],
   'a timer of 0 ms is one of 1 ms': [
     'setTimeout(note(1), 1); setTimeout(note(0), 0); await sleep(20); return log',
     '[1, 0]',
@@ -118,6 +122,18 @@ export const CLIENT_CASES: { readonly [name: string]: readonly [body: string, re
      const both = [db, c].map((one) => one.query('SELECT $1::int AS n', values)); values[0] = 2
      const results = await Promise.all(both); c.release(); return results.map(({ rows }) => rows[0].n)`,
     '[2, 1]',
+  ],
+  "a pool reads a query's configuration late": [
+    `const query = { text: 'SELECT $1::int AS n', values: [1] }; const result = db.query(query); query.values = [2]
+     return (await result).rows`,
+    '[{n: 2}]',
+  ],
+  "a listener's second SET follows the first query": [
+    `const pool = new pg.Pool(PG)
+     pool.on('connect', async (c) => { await c.query("SET application_name = 'a'"); log.push('set') })
+     const c = await pool.connect(); log.push('out'); await c.query('SELECT 1'); log.push('read')
+     c.release(); await pool.end(); return log.join()`,
+    "'out,set,read'",
   ],
   'rowMode keeps columns of one name': [
     `return (await db.query({ text: 'SELECT 7 AS n, 8 AS n, 9 AS "0"', rowMode: 'array' })).rows`,

@@ -71,6 +71,20 @@ test.each([
     `${ONE}, afterwards: { requests: { stop } }`,
   ],
   [
+    'a pool that ends on a signal',
+    "const pool = new Pool(); process.on('SIGTERM', () => pool.end()); const run = () => pool.query(ADD)",
+    '',
+  ],
+  [
+    'a wait for a client that may not be ready',
+    `const redis = new Redis({ enableOfflineQueue: false })
+     async function run() {
+       if (redis.status !== 'ready') await new Promise((resolve) => redis.once('ready', resolve))
+       await redis.incr('n')
+     }`,
+    ONE,
+  ],
+  [
     'a pool for each request',
     'async function run() { const pool = new Pool({ max: 1 }); try { await pool.query(ADD) } finally { await pool.end() } }',
     '',
@@ -222,6 +236,59 @@ test.each([
      const run = () => inTransaction(pool, (client) => client.query(ADD))`,
     '',
     /^Counted$/,
+  ],
+  [
+    'a setting that comes after the first transaction',
+    `const pool = new Pool()
+     pool.on('connect', async (client) => {
+       await client.query("SET application_name = 'api'")
+       await client.query('SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL SERIALIZABLE')
+     })
+     const add = async (client) => client.query('UPDATE t SET n = $1', [(await client.query('SELECT n FROM t')).rows[0].n + 1])
+     const run = () => inTransaction(pool, add).catch(() => db.query(ADD))`,
+    '',
+    /^Counted$/,
+  ],
+  [
+    'a first command without an offline queue',
+    `const redis = new Redis({ enableOfflineQueue: false }).on('ready', () => console.log('ready'))
+     const run = () => redis.incr('n')`,
+    '',
+    /^Counted$/,
+  ],
+  [
+    'a wait for an event that has passed',
+    `async function run() {
+       const redis = new Redis()
+       await db.query('SELECT 1')
+       await new Promise((resolve) => redis.once('ready', resolve))
+       await redis.incr('n')
+     }`,
+    '',
+    /^NeverStuck$/,
+  ],
+  [
+    'a closed connection that is taken for a lost request',
+    `const redis = new Redis({ retryStrategy: () => null })
+     const run = () => redis.incr('n').catch((error) => { if (error.message !== 'Connection is closed.') throw error })`,
+    TIMEOUT,
+    /^Counted$/,
+  ],
+  [
+    'a quit that overtakes a command',
+    `async function run() {
+       const redis = new Redis({ enableAutoPipelining: true })
+       await Promise.all([redis.incr('n'), redis.quit()])
+     }`,
+    '',
+    /^enableAutoPipelining/,
+  ],
+  [
+    'a resend after an error',
+    `const redis = new Redis({ reconnectOnError: () => 2 })
+     const run = async () => { await redis.incr('n'); await Promise.allSettled([redis.lpush('n', 1)]) }`,
+    '',
+    /reconnectOnError/,
   ],
   [
     "a URL's statement_timeout",

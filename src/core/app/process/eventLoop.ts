@@ -72,6 +72,8 @@ export class EventLoop implements Context {
   /** The `TypeError`s that the application has constructed itself, and that therefore aren't typos. */
   readonly intended = new WeakSet<object>()
   findPrototype: FindPrototype = () => undefined
+  /** Whether the first request may come before the top level's connections are open, because nothing waits for them. */
+  mayBeCold = true
   private isStarting = false
   private readInput: ReadInput = ({ kind }) => (kind === 'clock' ? EPOCH : 0)
 
@@ -110,9 +112,20 @@ export class EventLoop implements Context {
 
   /** Runs the listeners of `earlyEvents`. No request owns their calls, so those get a warning and no reply. */
   finishLoading(): void {
+    const describeMemory = (): string => {
+      let text = ''
+      this.run(() => {
+        const { values, contents } = this.heap.takeImage(this.heap.variables)
+        text = `${values} ${contents}`
+      })
+      return text
+    }
+    const before = describeMemory()
     this.isStarting = true
     this.run(() => this.ticks.push(...this.earlyEvents.splice(0)))
     this.isStarting = false
+    // A listener that changes no memory can't have told anybody that its client is ready.
+    this.mayBeCold = describeMemory() === before
   }
 
   /** Like Node, it empties the queue of ticks and then that of promise jobs, in turn, until both are empty. */
@@ -196,6 +209,11 @@ export class EventLoop implements Context {
     const value = this.readInput(input)
     this.remember(value)
     return value
+  }
+
+  /** Makes the search try both false and true. */
+  chooseEither(): boolean {
+    return this.read({ kind: 'oneOf', count: 2 }) === 1
   }
 
   readClock(): number {

@@ -71,7 +71,13 @@ export const getGlobals = once((): { readonly [name: string]: unknown } => {
     performance: { now: readClock },
     crypto: getModules()['crypto'],
     console: { log, info: log, warn: log, error: log, debug: log, assert },
-    process: { env: {}, nextTick: (run: Callback, ...args: unknown[]) => defer('ticks', () => run(...args)) },
+    // No signal ever comes, so a listener that would close the clients never runs.
+    process: {
+      env: {},
+      on() {},
+      once() {},
+      nextTick: (run: Callback, ...args: unknown[]) => defer('ticks', () => run(...args)),
+    },
     queueMicrotask: (run: Callback) => defer('jobs', () => run()),
     setTimeout: (run: Callback, ...args: unknown[]) => startTimer('timeout', run, ...args),
     setInterval: (run: Callback, ...args: unknown[]) => startTimer('interval', run, ...args),

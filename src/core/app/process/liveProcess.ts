@@ -64,6 +64,8 @@ export class LiveProcess {
       this.memory = new ModuleMemory(loop.heap)
     })
     if (loop.effects.problem !== null) throw loop.effects.problem
+    // A setup stands for the start of every process, although it runs in only one.
+    if (checkName !== '' && this.declared?.check.hasSetup && !isShared) loop.mayBeCold = false
   }
 
   /** Names each server after the variable that holds its client, or else after its kind. Call it before any event. */

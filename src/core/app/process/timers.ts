@@ -65,21 +65,28 @@ export function startTimer(
 export function startImmediate(callback: Callback, ...args: unknown[]): Timeout {
   const handle = startTimer('timeout', callback, 0, ...args)
   const pending = armed.get(handle)!
-  pending.operation = { ...(pending.operation as Timer), ms: 0 }
-  immediates.set(pending, getLoop().effects)
+  const loop = getLoop()
+  const previous = loop.pending.findLast((other) => immediates.has(other))?.operation as Timer | undefined
+  pending.operation = { ...(pending.operation as Timer), ms: previous?.ms ?? 0 }
+  immediates.set(pending, loop.effects)
   return handle
 }
 
 /**
  * Call this after each event. Timers that tie fire in the order of `pending`, so it moves the new immediates before or
- * behind the timers of 0 ms. After I/O, Node runs an immediate first, and otherwise either order is possible.
+ * behind the timers of 0 or 1 ms. After I/O, Node runs an immediate first, and otherwise either order is possible.
  */
 export function orderImmediates(loop: EventLoop, { isAfterIo }: { isAfterIo: boolean }): void {
   const isNew = (pending: Pending): boolean => immediates.get(pending) === loop.effects
   const isRival = (pending: Pending): boolean =>
-    pending.operation.kind !== 'call' && pending.operation.ms === 0 && !immediates.has(pending)
+    pending.operation.kind !== 'call' && pending.operation.ms <= 1 && !immediates.has(pending)
   if (!loop.pending.some(isNew) || !loop.pending.some(isRival)) return
-  const isLast = isAfterIo || loop.read({ kind: 'oneOf', count: 2 }) === 0 ? isRival : isNew
+  const isLast = isAfterIo || !loop.chooseEither() ? isRival : isNew
+  if (isLast === isNew) {
+    const ms = Math.max(...loop.pending.filter(isRival).map(({ operation }) => (operation as Timer).ms))
+    for (const pending of loop.pending.filter(isNew))
+      pending.operation = { ...(pending.operation as Timer), ms }
+  }
   loop.pending = loop.pending.toSorted((a, b) => Number(isLast(a)) - Number(isLast(b)))
 }
 

@@ -90,6 +90,7 @@ completePrototype('EventEmitter', Emitter.prototype, {
 /** Emits one of a client's own events. An invariant causes none, and those of the top level follow its last line. */
 export function announce(client: Emitter, event: string, ...args: unknown[]): void {
   const loop = getLoop()
+  if (client.listenerCount(event) === 0) return
   if (loop.role === 'loading') loop.earlyEvents.push(loop.makeJob(() => client.emit(event, ...args)))
   else if (loop.role !== 'invariant') client.emit(event, ...args)
 }

@@ -38,11 +38,11 @@ class Target {
 export function createRedis(keys: object = {}, options: RedisOptions = {}, ...more: unknown[]): object {
   refuseMore(more)
   getLoop().guard(() => requireRedisArguments(keys, options))
-  return declareServer(
-    'redis',
-    { setup: buildSetupCommands(keys) },
-    (server) => new Redis(new Target(options, () => server)),
-  )
+  return declareServer('redis', { setup: buildSetupCommands(keys) }, (server) => {
+    const client = new Redis(new Target(options, () => server))
+    connections.get(client)!.isAssumedReady = false
+    return client
+  })
 }
 
 export function requireRedisArguments(keys: object, options: RedisOptions): void {
@@ -164,6 +164,7 @@ export class Pipeline {
     const loop = getLoop()
     const connection = connections.get(this)!
     const commands = batches.get(this)!
+    connection.noteOrder({ isSingle: false })
     const send = (command: Command): SyncPromise =>
       connection.send(command).then(
         (value) => [null, value],
@@ -180,7 +181,9 @@ export class Pipeline {
 
 completePrototype('redis', Redis.prototype, REDIS_MEMBERS)
 addCommands(Redis.prototype, (client, command, method) => {
-  const reply = connections.get(client)!.send(command)
+  const connection = connections.get(client)!
+  connection.noteOrder({ isSingle: true })
+  const reply = connection.send(command)
   // `ioredis` turns a hash into an object only if the command is spelled in lower case.
   return command[0] === 'HGETALL' && method !== 'hgetall'
     ? reply.then((hash: object) => Object.entries(hash).flat())

@@ -80,6 +80,8 @@ export interface RedisConfig {
   readonly autoResendUnfulfilledCommands?: boolean
   readonly commandTimeout?: number
   readonly enableOfflineQueue?: boolean
+  readonly enableAutoPipelining?: boolean
+  readonly reconnectOnError?: ((error: unknown) => unknown) | null
   readonly keyPrefix?: string
   readonly lazyConnect?: boolean
   readonly maxRetriesPerRequest?: number | null

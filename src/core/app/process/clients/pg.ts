@@ -9,7 +9,7 @@ import { clearTimer, startTimer } from '../timers.ts'
 import { announce, Emitter } from './emitter.ts'
 import { startHandshake } from './handshake.ts'
 import { Client, findPostgres } from './pgClient.ts'
-import { Connection, readQuery } from './pgConnection.ts'
+import { Connection, readPoolQuery } from './pgConnection.ts'
 import { type PgConfig, POOL_MEMBERS, readConfig } from './pgSurface.ts'
 import { completePrototype, refuseCallback } from './surface.ts'
 
@@ -120,7 +120,7 @@ export class Pool extends Emitter {
   /** It has no handshake, because the search may delay its statement for as long as one would take. */
   query(...args: unknown[]): SyncPromise {
     const loop = getLoop()
-    const query = readQuery(args)
+    const query = readPoolQuery(args)
     const [word] = NEEDS_SESSION.exec(query.text) ?? []
     // A request that has a pool to itself would always get the same connection, and so pass.
     if (word !== undefined && !loop.isShared)
@@ -209,7 +209,7 @@ export class Pool extends Emitter {
     const mayFail = Boolean(this.#config.connectionTimeoutMillis)
     const serveTogether = (): void => {
       const all = this.#connecting.splice(0)
-      if (all.length > 1 && loop.read({ kind: 'oneOf', count: 2 }) === 0) for (const finish of all) finish()
+      if (all.length > 1 && !loop.chooseEither()) for (const finish of all) finish()
     }
     if (this.#connecting.length === 0) loop.ticks.push(loop.makeJob(serveTogether))
     return new SyncPromise((resolve, reject) => {
@@ -234,7 +234,8 @@ export class Pool extends Emitter {
     }
     member.isNew = false
     connection.status = 'open'
-    connection.isPreparing = isNew && (onConnect !== undefined || this.listenerCount('connect') > 0)
+    if (isNew && (onConnect !== undefined || this.listenerCount('connect') > 0))
+      connection.preparedIn = getLoop().effects
     Object.assign(client, { release })
     if (!isNew || onConnect === undefined || getLoop().role === 'invariant') return proceed()
     return SyncPromise.try(() => onConnect(client)).then(proceed, (error) => {

@@ -7,9 +7,10 @@ import { refuse } from '../../refusal.ts'
 import { requireValid } from '../../requireOptions.ts'
 import { refuseMore } from '../declarations.ts'
 import { getLoop } from '../eventLoop.ts'
-import type { Command } from '../program.ts'
+import type { Command, Effects } from '../program.ts'
 import { SyncPromise } from '../syncPromise.ts'
 import { isRejection, readSettlement, type Settlement } from '../values.ts'
+import { startHandshake } from './handshake.ts'
 import { Holdings } from './holdings.ts'
 import { type PgConfig, Result, UNSIMULATED_QUERY_KEYS } from './pgSurface.ts'
 import { DISCONNECTED, makeStrict, sendCall } from './sendCall.ts'
@@ -19,12 +20,15 @@ export interface Query {
   readonly text: string
   /** The application's own array, which it may still change. */
   readonly values: readonly unknown[]
+  /** False for bare text. */
+  readonly mayChange: boolean
   readonly rowMode?: string | undefined
   readonly name?: string | undefined
   readonly query_timeout?: number | undefined
 }
 
 const QUERY_CANCELED = '57014'
+const SESSION_SET = /^\s*SET\s+(?!LOCAL\b|TRANSACTION\b)/i
 const ISOLATION =
   /^(?:CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL|default_transaction_isolation (?:=|TO)) '?(READ COMMITTED|REPEATABLE READ|SERIALIZABLE)'?$/i
 const TIME_LIMIT = /^(statement|lock)_timeout (?:=|TO) '?(\d+) ?(ms|s|min)?'?$/i
@@ -36,8 +40,10 @@ export class Connection {
   /** A pool's connection is `released` between two checkouts. Once one is `lost`, every query on it fails. */
   status: 'open' | 'lost' | 'released' | 'ended' = 'open'
   readonly holdings = new Holdings()
-  /** True from a pool's `connect` event until the first query that is no SET. */
-  isPreparing = false
+  /** The event in which a pool's `connect` listener runs, or continues after a SET. Only then is a SET simulated. */
+  preparedIn: Effects | null = null
+  /** Resolves the SETs that are ahead of a query under way. */
+  private readonly beforeReply: (() => void)[] = []
   private settings: SessionSettings = {}
   private idleSince = 0
 
@@ -63,13 +69,12 @@ export class Connection {
   /** `isQueued` means that `pg` can't write the query yet, and so reads its values later. */
   send(query: Query, { isQueued }: { isQueued: boolean }): SyncPromise {
     const loop = getLoop()
-    const { text, values, rowMode } = query
+    const { text, rowMode } = query
     if (this.status === 'released') loop.refuse(sentence`this client has been released; is an await missing?`)
     if (this.status === 'lost') return SyncPromise.reject(readSettlement(DISCONNECTED))
     if (this.status === 'ended')
       return SyncPromise.reject(new Error('Client was closed and is not queryable'))
-    this.isPreparing &&= /^\s*SET\b/i.test(text)
-    if (this.isPreparing) return this.prepare(text)
+    if (this.preparedIn === loop.effects && SESSION_SET.test(text)) return this.prepare(text)
     const server = this.findServer()
     this.inspect(server, query)
 
@@ -78,11 +83,12 @@ export class Connection {
     const givesUpFirst = patience < (this.settings.statementTimeoutMs ?? Infinity)
     const settings = givesUpFirst ? { ...this.settings, statementTimeoutMs: patience } : this.settings
     const extra = Object.keys(settings).length > 0 ? [settings] : []
-    const readCommand = (): Command => ['query', text, values.map(convertValue), ...extra]
+    const readCommand = (): Command => ['query', query.text, query.values.map(convertValue), ...extra]
     const noteRows = this.holdings.noteStatement(text)
     const onReply = (isLost: boolean, reply: Settlement): void => {
       if (isLost && this.status === 'open') this.status = 'lost'
       this.idleSince = loop.slept
+      for (const finish of this.beforeReply.splice(0)) finish()
       noteRows(isRejection(reply) ? null : readSettlement<QueryResult>(reply).rows)
     }
     const isControl = /^\s*(?:BEGIN|START|COMMIT|END|ROLLBACK|SAVEPOINT|RELEASE|SET)\b/i.test(text)
@@ -90,7 +96,7 @@ export class Connection {
       connection: this.name,
       isRead: /^\s*SELECT\b/i.test(text) && !/\b(?:FOR\b|nextval|pg_)/i.test(text),
       onReply,
-      ...(isQueued && values.length > 0 && { readLater: readCommand }),
+      ...(isQueued && query.mayChange && { readLater: readCommand }),
       ...(patience < Infinity && { timeoutMessage: 'Query read timeout' }),
       ...(this.settings.statementTimeoutMs !== undefined &&
         !givesUpFirst &&
@@ -145,7 +151,18 @@ export class Connection {
     else if (limit !== undefined)
       this.limitTime(limit.toLowerCase(), Number(count) * UNIT_MS[unit.toLowerCase()]!)
     else if (!HARMLESS_SETTING.test(setting)) warnUnsimulated(statement)
-    return SyncPromise.resolve(shapeResult({ command: 'SET', rowCount: null, rows: [] }, undefined))
+    const loop = getLoop()
+    return new SyncPromise((resolve) => {
+      const finish = (): void => {
+        this.preparedIn = loop.effects
+        resolve(shapeResult({ command: 'SET', rowCount: null, rows: [] }, undefined))
+      }
+      const wait = (): unknown =>
+        this.isBusy
+          ? this.beforeReply.push(finish)
+          : startHandshake({ method: 'set', findServer: this.findServer }, finish)
+      loop.ticks.push(loop.makeJob(wait))
+    })
   }
 
   /** Zero means no limit. */
@@ -187,5 +204,22 @@ export function readQuery(args: readonly unknown[]): Query {
   const hasText = (site: number): boolean => loop.program.sites[site]?.strings.includes(text) === true
   if (!hasText(loop.site)) loop.site = [...loop.effects.sites].findLast(hasText) ?? loop.site
   warnOfOptions(query, UNSIMULATED_QUERY_KEYS)
-  return { text, values: values as unknown[], rowMode, name, query_timeout }
+  const mayChange = typeof args[0] !== 'string' || args[1] !== undefined
+  return { text, values: values as unknown[], mayChange, rowMode, name, query_timeout }
+}
+
+/** Like `readQuery`, for a pool, which keeps the application's own configuration until it has a connection. */
+export function readPoolQuery(args: readonly unknown[]): Query {
+  const query = readQuery(args)
+  const config = args[0] as Partial<Query>
+  if (typeof config === 'string') return query
+  return {
+    ...query,
+    get text() {
+      return String(config.text)
+    },
+    get values() {
+      return args[1] === undefined ? Array.from(config.values ?? []) : query.values
+    },
+  }
 }

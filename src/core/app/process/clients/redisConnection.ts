@@ -5,13 +5,16 @@ import { isRedisRead, listRedisKeyIndexes } from '../../redis/commandTraits.ts'
 import { getLoop } from '../eventLoop.ts'
 import { type Command, Effects } from '../program.ts'
 import { refuseUnawaited, SyncPromise } from '../syncPromise.ts'
+import { isRejection, readSettlement, type Settlement } from '../values.ts'
 import { startHandshake } from './handshake.ts'
 import type { RedisConfig, Script } from './ioredisSurface.ts'
-import { sendCall } from './sendCall.ts'
-import { claimAddress, refuseCallback } from './surface.ts'
+import { isFaultReply, sendCall } from './sendCall.ts'
+import { claimAddress, refuseCallback, warnUnsimulated } from './surface.ts'
 
 const TAKES_OBJECT = /^(?:HM?SET|MSET|MSETNX)$/
 const CLOSED = 'Connection is closed.'
+const NO_RETRIES =
+  'Reached the max retries per request limit (which is 0). Refer to "maxRetriesPerRequest" option for details.'
 
 export class RedisConnection {
   status: 'wait' | 'connecting' | 'ready' | 'end' = 'wait'
@@ -22,6 +25,11 @@ export class RedisConnection {
   /** Ends the handshake under way. It is null while nothing could tell when that ends, which saves states. */
   private finishConnecting: (() => void) | null = null
   private onReady: (() => void) | null = null
+  private openedIn: Effects | null = null
+  /** Set while we take a top-level client to be ready, although the application has no evidence of that. */
+  isAssumedReady = false
+  /** The actor that has last sent a single command, and the event in which it did. */
+  private lastSingle: readonly [actor: string, event: Effects] | null = null
   private readonly reconnects: boolean
   private readonly isTopLevel = getLoop().role === 'loading'
 
@@ -42,15 +50,22 @@ export class RedisConnection {
   open(): void {
     this.name ??= getLoop().nameConnection()
     this.status = 'connecting'
-    if (getLoop().role !== 'application' || this.config.enableOfflineQueue === false || this.isObserved())
-      this.observe()
+    this.openedIn = getLoop().effects
+    this.isAssumedReady = getLoop().role === 'loading' && this.onReady === null
+    if (getLoop().role !== 'application' || this.isObserved()) this.observe()
   }
 
   /** Call this when the application could notice the moment at which the connection becomes ready. */
   observe(): void {
-    if (this.status !== 'connecting') return
+    const loop = getLoop()
+    if (loop.role === 'application' && this.isAssumedReady) {
+      this.isAssumedReady = false
+      if (this.status === 'ready' && loop.mayBeCold && loop.chooseEither()) this.open()
+    }
+    if (this.status !== 'connecting' || this.finishConnecting !== null) return
+    if (this.openedIn !== loop.effects && !loop.chooseEither()) return this.becomeReady()
     const options = { method: 'connect', findServer: this.findServer }
-    this.finishConnecting ??= startHandshake(options, () => this.becomeReady())
+    this.finishConnecting = startHandshake(options, () => this.becomeReady())
   }
 
   connect(): SyncPromise {
@@ -81,12 +96,16 @@ export class RedisConnection {
     if (this.status === 'wait' || (isInvariant && this.name === null)) this.open()
     const used = this.name
     if (used === null) return SyncPromise.reject(new Error(CLOSED))
+    if (config.enableOfflineQueue === false) this.observe()
     if (this.status !== 'ready' && config.enableOfflineQueue === false && !isInvariant)
       return SyncPromise.reject(new Error("Stream isn't writeable and enableOfflineQueue options is false"))
     const server = this.findServer()
     claimAddress(server, { host: config.host, port: config.port, db: config.db ?? 0 })
-    const onReply = (isLost: boolean): void => {
+    const onReply = (isLost: boolean, answer: Settlement): void => {
       if (this.latest === reply) this.latest = null
+      this.isAssumedReady = false
+      if (isRejection(answer) && !isFaultReply(answer) && config.reconnectOnError?.(readSettlement(answer)))
+        warnUnsimulated('reconnectOnError')
       if (this.name !== used) return
       this.becomeReady()
       if (isLost) this.reconnect(used)
@@ -99,15 +118,29 @@ export class RedisConnection {
         config.autoResendUnfulfilledCommands !== false &&
         config.maxRetriesPerRequest !== 0,
       onReply,
+      lossMessage: !this.reconnects ? CLOSED : config.maxRetriesPerRequest === 0 ? NO_RETRIES : undefined,
       ...(typeof config.commandTimeout === 'number' && { timeoutMessage: 'Command timed out' }),
     })
     this.latest = reply
     return reply
   }
 
+  /** Automatic pipelining holds a single command back until the next turn, so a batch or a `quit` would overtake it. */
+  noteOrder({ isSingle }: { isSingle: boolean }): void {
+    const { actor, effects } = getLoop()
+    if (isSingle) this.lastSingle = [actor, effects]
+    else if (
+      this.config.enableAutoPipelining &&
+      this.lastSingle?.[0] === actor &&
+      this.lastSingle[1] === effects
+    )
+      warnUnsimulated('enableAutoPipelining')
+  }
+
   /** Closes it after the replies to the earlier commands. A later command fails. */
   quit(): SyncPromise {
     const { name } = this
+    this.noteOrder({ isSingle: false })
     if (name === null && this.status !== 'wait') return SyncPromise.reject(new Error(CLOSED))
     this.name = null
     const close = (): SyncPromise =>

@@ -13,13 +13,15 @@ export const GAVE_UP = rejectWith({ message: 'the driver gave up' })
 
 /** The messages of the drivers' own timeouts, which have no code. */
 const DRIVER_TIMEOUT =
-  /^(?:Query read timeout|Command timed out|timeout expired)$|due to (?:connection|statement) timeout$/
+  /^(?:Query read timeout|Command timed out|timeout expired|Connection is closed\.)$|^Reached the max retries|due to (?:connection|statement) timeout$/
 
 interface CallOptions extends Partial<Pick<Call, 'connection' | 'isRead' | 'mayResend' | 'mayCancel'>> {
   /** Runs before the application sees the reply. `isLost` means that the connection is no longer usable. */
   onReply?(isLost: boolean, reply: Settlement): void
   /** Set if the driver has a timeout of its own, which fails with this message. */
   readonly timeoutMessage?: string
+  /** Set if the driver doesn't resend after a lost connection, and fails the call with this message. */
+  readonly lossMessage?: string | undefined
   /** Set if the driver reads the arguments no sooner than the next tick. It returns the command as it is by then. */
   readLater?(): Command
 }
@@ -35,6 +37,7 @@ export function sendCall(server: number, command: Command, options: CallOptions 
     mayCancel,
     onReply,
     timeoutMessage,
+    lossMessage,
     readLater,
   } = options
   const write = (current: Command): string => loop.guard(() => encode(current))
@@ -61,6 +64,8 @@ export function sendCall(server: number, command: Command, options: CallOptions 
           sentence`the values of this query change while it is under way, and pg may not have read them yet; pass a copy`,
         )
       onReply?.(reply === TIMED_OUT || reply === DISCONNECTED, reply)
+      if (reply === TIMED_OUT && lossMessage !== undefined && loop.chooseEither())
+        return reject(new Error(lossMessage))
       const settle = isRejection(reply) ? reject : resolve
       settle(readSettlement(reply, loop.findPrototype))
     })
