@@ -81,6 +81,8 @@ export class EventLoop implements Context {
   findPrototype: FindPrototype = () => undefined
   /** What `Math.random` returns at one site, while a trial finds out what depends on it. */
   forcedFraction: { readonly site: number; readonly value: number } | null = null
+  /** Whether the first request may come before the top level's connections are open, because nothing waits for them. */
+  mayBeCold = true
   private isStarting = false
   private readInput: ReadInput = ({ kind }) => (kind === 'clock' ? EPOCH : 0)
 
@@ -120,9 +122,20 @@ export class EventLoop implements Context {
 
   /** Runs the listeners of `earlyEvents`. No request owns their calls, so those get a warning and no reply. */
   finishLoading(): void {
+    const describeMemory = (): string => {
+      let text = ''
+      this.run(() => {
+        const { values, contents } = this.heap.takeImage(this.heap.variables)
+        text = `${values} ${contents}`
+      })
+      return text
+    }
+    const before = describeMemory()
     this.isStarting = true
     this.run(() => this.ticks.push(...this.earlyEvents.splice(0)))
     this.isStarting = false
+    // A listener that changes no memory can't have told anybody that its client is ready.
+    this.mayBeCold = describeMemory() === before
   }
 
   /** Like Node, it empties the queue of ticks and then that of promise jobs, in turn, until both are empty. */
@@ -190,8 +203,9 @@ export class EventLoop implements Context {
 
   /** Closes a connection. Returns whether its name may be reused, which it may not while a call on it is pending. */
   close(server: number, connection: string): boolean {
-    this.effects.closed.push({ server, connection })
-    return !this.isUsing(connection)
+    const wasIdle = !this.isUsing(connection)
+    this.effects.closed.push({ server, connection, wasIdle })
+    return wasIdle
   }
 
   isUsing(connection: string): boolean {
@@ -205,6 +219,11 @@ export class EventLoop implements Context {
     const value = this.readInput(input)
     this.remember(value)
     return value
+  }
+
+  /** Makes the search try both false and true. */
+  chooseEither(): boolean {
+    return this.read({ kind: 'oneOf', count: 2 }) === 1
   }
 
   readClock(): number {
