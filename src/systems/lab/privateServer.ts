@@ -5,10 +5,10 @@ import { Cluster } from './host/cluster.ts'
 import { Host } from './host/host.ts'
 import { describeMissing, HOST } from './serverKind.ts'
 import { mysql } from './servers/mysql.ts'
-import { postgres } from './servers/postgres.ts'
+import { OWN_LOGIN, postgres } from './servers/postgres.ts'
 import { redis } from './servers/redis.ts'
 
-export { HOST }
+export { HOST, OWN_LOGIN }
 
 const KINDS = { postgres, mysql, redis }
 

@@ -47,9 +47,9 @@ export const POSTGRES: Record<string, Fragment> = {
       .catch((error) => see([error, error instanceof pg.DatabaseError, error.severity, error.schema]))`,
   "a pool's events": `const ownPool = openPool()
     for (const event of ['connect', 'acquire', 'release']) ownPool.on(event, () => see(event))
-    ownPool.on('remove', () => { memory.hasRemoved = true })
+    const removed = new Promise((done) => ownPool.once('remove', done))
     for (const _ of [1, 2]) { const client = await ownPool.connect(); see('has'); client.release(«¦true») }
-    await ownPool.end(); await sleep(50); see(memory.hasRemoved)`,
+    await ownPool.end(); await removed`,
   "a connection's settings": `const prepare = (client) => client.query('SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL SERIALIZABLE')
     const client = await «openPool().on('connect', prepare)¦openPool({ onConnect: prepare })».connect()
     await client.query('BEGIN'); await client.query('SELECT n FROM t')

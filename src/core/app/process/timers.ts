@@ -4,7 +4,7 @@ import { requireValid } from '../requireOptions.ts'
 import { type EventLoop, getLoop, type Pending } from './eventLoop.ts'
 import { isObject } from './heap.ts'
 import { LoopTracker } from './loop.ts'
-import type { Timer } from './program.ts'
+import type { Effects, Timer } from './program.ts'
 import { SyncPromise } from './syncPromise.ts'
 
 type Callback = (...args: unknown[]) => void
