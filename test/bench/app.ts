@@ -1,9 +1,10 @@
 /** Measures application checks beside a hand-written protocol, an exercise's checks and a notebook. */
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
+import { sum } from '../../src/core/base/collections.ts'
 import { explore, makeModel } from '../../src/index.ts'
 import { checkoutProtocol, SHOPS } from './app/checkoutProtocol.ts'
-import { besideRelease, RELEASE_1_3, releaseRoot } from './besideRelease.ts'
+import { besideRelease, RELEASE_1_3, RELEASE_1_4, releaseRoot } from './besideRelease.ts'
 import { measureCheck, measurePass } from './check.ts'
 import { type Figures, quantile, timed } from './measure.ts'
 import { programCost } from './programCost.ts'
@@ -11,6 +12,13 @@ import { programCost } from './programCost.ts'
 /** The bench runs as `.build/bench.mjs`. */
 const ROOT = join(import.meta.dirname, '..')
 const PAIRS = 7
+/** These use transactions on checked-out clients, single queries, Redis and faults. */
+const SEPARATE_PROCESSES = [
+  'test/bench/app/checkout.ts',
+  'test/bench/app/intentTable.ts',
+  'test/core/app/corpus/doubleBooking.ts',
+  'test/core/app/corpus/expiredLock.ts',
+]
 
 const measureRun = (name, exitCode = 0) => programCost(['run', join(ROOT, name)], '', ROOT, exitCode).seconds
 
@@ -40,6 +48,11 @@ export const appRows = {
   'application checks: a table of intents, beside raft-log in 1.3.0': () =>
     besideRelease({ name: RELEASE_1_3, target: 0.5 }, (root, isRelease) =>
       isRelease ? measurePass(root, '24-raft-log') : measureRun('test/bench/app/intentTable.ts'),
+    ),
+
+  'application checks: a process for each request, beside 1.4.0': () =>
+    besideRelease({ name: RELEASE_1_4, target: 1.1 }, (root) =>
+      sum(SEPARATE_PROCESSES.map((name) => programCost(['run', join(ROOT, name)], '', root).seconds)),
     ),
 
   'application checks: the seat race, beside a notebook'(): Figures {

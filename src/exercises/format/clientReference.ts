@@ -12,7 +12,7 @@ servers, in every order in which their calls can interleave. You may change the 
 
 As in \`pg\`, a \`bigint\` arrives as a string, and so does \`count(*)\`. An error has a \`code\`: \`23505\` for a duplicate key, \`40001\` for a
 serialization failure, \`40P01\` for a deadlock, \`55P03\` for a lock that isn't available, and \`ETIMEDOUT\` for a call that timed out.
-Such a call may have taken effect, or may do so later.
+Such a call may have taken effect, or may do so later. Outside these exercises, a timeout may have no code.
 
 | area | what the simulation supports |
 |---|---|

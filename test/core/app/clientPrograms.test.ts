@@ -230,6 +230,32 @@ test.each([
     /^Counted$/,
   ],
   [
+    'a flag that is set only between two awaits',
+    `let isLogging = false
+     async function run() {
+       await store.get('config')
+       if (isLogging) return
+       isLogging = true
+       await null
+       isLogging = false
+       await store.incr('n')
+     }`,
+    ONE,
+    /^Counted$/,
+  ],
+  [
+    'a variable that is read after a checkout',
+    `let current
+     async function run(id) {
+       current = id
+       const client = await db.connect()
+       const mine = current
+       await client.query('UPDATE t SET n = n + 1 WHERE $1', [mine === id]).finally(client.release)
+     }`,
+    ONE,
+    /^Counted$/,
+  ],
+  [
     'an isolation level that a listener sets',
     `const pool = new Pool()
      pool.on('connect', (client) => client.query("SET default_transaction_isolation='repeatable read'"))
@@ -453,4 +479,19 @@ test.each([
   ],
 ])('%s is reported', async (_, code, options, report) => {
   expect(await judge(code, options)).toMatch(report)
+})
+
+test.each([
+  [
+    34,
+    'const client = new Client(); await client.connect(); try { await client.query(ADD) } finally { await client.end() }',
+  ],
+  [182, "await store.get('a'); await store.set('x', 1); await store.incr('n'); await store.get('n')"],
+])('without shared memory, only calls interleave, in %i states', async (states, body) => {
+  const [result] = await checkText(
+    `${PRELUDE}
+     async function run() { ${body} }
+     checkApp('add', { ${ONE}, requests: { ann: run, bob: run }, atEnd: { ${BOTH} } })`,
+  )
+  expect(result.states).toBe(states)
 })

@@ -13,6 +13,7 @@ import { AppProblem, type Call, NO_SITE, type Operation, type ProcessEvent } fro
 import { isRejection, readSettlement, type Settlement } from '../process/values.ts'
 import type { ServerOutcome } from './cachedServer.ts'
 import type { Draft } from './draft.ts'
+import { findPrivateHandshake, isNoticeable, isSameInTurn } from './interleavings.ts'
 import type { Edge, Process, Snapshot } from './snapshots.ts'
 import { getChannel } from './state.ts'
 import type { Phase } from './stateFacts.ts'
@@ -149,12 +150,17 @@ export function receive(draft: Draft, process: Process, index: number): void {
         ? { index: i, reply }
         : [],
     )
-    const followers = next.slice(0, draft.pick(next.length + 1))
-    if (followers.length > 0) {
+    const packets = next.flatMap((_, i) => {
+      const followers = next.slice(0, i + 1)
+      const joint = draft.follow(snapshot, { ...event, followers })
+      return isSameInTurn(draft, snapshot, [event, ...followers], joint) ? [] : { followers, joint }
+    })
+    const packet = packets[draft.pick(packets.length + 1) - 1]
+    if (packet !== undefined) {
       draft.unusual = [...draft.unusual, 'samePacket']
-      for (const { index: i, reply } of followers)
+      for (const { index: i, reply } of packet.followers)
         draft.observer.joined?.(snapshot.operations[i] as Call, reply)
-      edge = draft.follow(snapshot, { ...event, followers })
+      edge = packet.joint
     }
   }
   takeEdge(draft, process, edge, call, event.reply)
@@ -183,6 +189,19 @@ function takeEdge(draft: Draft, from: Process, edge: Edge, settled?: Operation, 
     draft.observer.finished?.(ending)
     finishActor(draft, ending.actor, ending.result, ending.site)
   }
+  if (to.memory !== '' && !draft.isTrial) draft.model.noteSharing('change')
+  if (effects.finished.length === 0) skipHandshake(draft, edge)
+}
+
+/** Ends a handshake in the move that has begun it, unless something could tell. */
+function skipHandshake(draft: Draft, begun: Edge): void {
+  const { to } = begun
+  const index = findPrivateHandshake(draft, begun)
+  const process = index < 0 ? undefined : draft.findProcess(to.name)
+  if (process?.snapshot !== to) return
+  const edge = draft.follow(to, { kind: 'settle', index, reply: HANDSHAKE_DONE })
+  if (!isTimingVisible(draft, edge) && !isNoticeable(draft, to, edge))
+    takeEdge(draft, process, edge, to.operations[index], HANDSHAKE_DONE)
 }
 
 /**

@@ -26,8 +26,9 @@ export interface App extends Outline {
  * - `clock`: the time, once the code reads it or something can expire.
  * - `locks`: that an autocommit write holds its locks for a moment, once a statement probes one, as NOWAIT does.
  * - `results`: the moment at which a request returns, once an `always` invariant reads its result.
+ * - `memory`: that others can run during a handshake, once requests that share a process change its memory.
  */
-export type Observable = 'clock' | 'locks' | 'results'
+export type Observable = 'clock' | 'locks' | 'results' | 'memory'
 
 /** Thrown when the model gains an observable. The states found so far are then too coarse, so the search starts again. */
 export class ModelRefined extends Error {}
@@ -44,6 +45,7 @@ export class AppModel {
   readonly observables: Set<Observable>
   /** Numbers the values of `now`, which are too large to be ids themselves. */
   readonly timeIds = new Map<number, number>()
+  private readonly sharing = new Set<string>()
   private readonly abandoned = new Map<string, Abandoned>()
   /** Finds the usual kind of abandoned connection, with a single call, without building its key. */
   private readonly abandonedByCall = new Map<Call, Abandoned>()
@@ -90,6 +92,11 @@ export class AppModel {
       for (const server of this.servers)
         server.replaceBackend(createBackend(server.declaration, this.app.parseSql, 'observable'))
     throw new ModelRefined()
+  }
+
+  /** The observable `memory` needs both a change of shared memory and a handshake, which a search may meet in any order. */
+  noteSharing(sign: 'change' | 'handshake'): void {
+    if (this.sharing.add(sign).size === 2) this.requireObservable('memory')
   }
 
   /** Returns where an actor runs: in a slot of its own, unless the check has `processes: 'one'`. Workers never share. */

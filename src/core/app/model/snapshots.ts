@@ -35,6 +35,8 @@ export interface Snapshot {
   readonly actors: readonly string[]
   /** The top-level variables that differ from those of a fresh process. */
   readonly changes: readonly ChangedVariable[]
+  /** Identifies the contents of those variables. Empty if there are none, or if the process isn't shared. */
+  readonly memory: string
   /** Whether it has ever passed the head of a loop, and so may be polling. */
   readonly isLooping: boolean
   /** Identifies its state at the head of a loop, if the event that led here passed one. */
@@ -110,6 +112,7 @@ export class Snapshots {
         operations: [],
         actors: [],
         changes: [],
+        memory: '',
         isLooping: false,
         loopHead: null,
         origin: null,
@@ -182,13 +185,15 @@ export class Snapshots {
     let to = this.interned.get(key)
     if (to === undefined || effects.problem !== null) {
       const { loopHead } = effects
+      const changes = live.listChanges()
       to = {
         ...from,
         operations,
         actors,
         origin,
         loopHead,
-        changes: live.listChanges(),
+        changes,
+        memory: from.isShared && changes.length > 0 ? live.hashMemory() : '',
         isLooping: from.isLooping || loopHead !== null,
         depth: from.depth + 1,
         edges: Array.from({ length: operations.length + 1 }, () => new Map()),

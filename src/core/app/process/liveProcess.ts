@@ -109,6 +109,14 @@ export class LiveProcess {
     return changes
   }
 
+  hashMemory(): string {
+    let hash = ''
+    this.loop.run(() => {
+      hash = this.memory.hash()
+    })
+    return hash
+  }
+
   private dispatch(event: ProcessEvent): void {
     const { loop } = this
     if (event.kind === 'settle') {

@@ -1,4 +1,5 @@
 /** Finds the variables that outlive a request and have changed since the modules were loaded. */
+import { primitives } from '#primitives'
 import { push } from '../../base/collections.ts'
 import { formatValue } from './formatValue.ts'
 import { type Heap, type HeapImage, tryToRead, type Variable } from './heap.ts'
@@ -23,6 +24,11 @@ export class ModuleMemory {
 
   findVariable(matches: (value: unknown) => boolean): Variable | undefined {
     return this.variables.find(({ name, read }) => name !== '' && matches(tryToRead(read)))
+  }
+
+  hash(): string {
+    const { values, contents } = this.heap.takeImage(this.variables)
+    return primitives.sha256After('')(`${values} ${contents.join('\n')}`)
   }
 
   reaches(object: object): boolean {

@@ -45,8 +45,8 @@ export interface Call extends Context {
   readonly isGivenUp?: boolean
   /** Set if the server has a `statement_timeout` for it. */
   readonly mayCancel?: boolean
-  /** Set if it only opens or closes a connection, which no server notices. `clients/handshake.ts` makes these. */
-  readonly handshake?: 'certain' | 'mayFail'
+  /** Set if it only opens or closes a connection, which no server notices. `clients/handshake.ts` makes these. A `visible` one changes what other requests read from the client. */
+  readonly handshake?: 'certain' | 'mayFail' | 'visible'
 }
 
 export interface Timer extends Context {

@@ -10,8 +10,7 @@ interface HandshakeOptions {
   /** The client's method, such as `connect`. */
   readonly method: string
   findServer(): number
-  /** Whether a timeout may strike it. */
-  readonly mayFail?: boolean
+  readonly kind?: NonNullable<Call['handshake']>
 }
 
 /**
@@ -19,7 +18,7 @@ interface HandshakeOptions {
  * invariant's at once. Returns a function that ends the handshake early, and does nothing after it has ended.
  */
 export function startHandshake(
-  { method, findServer, mayFail = false }: HandshakeOptions,
+  { method, findServer, kind = 'certain' }: HandshakeOptions,
   finish: (hasFailed: boolean) => void,
 ): () => void {
   const loop = getLoop()
@@ -44,9 +43,9 @@ export function startHandshake(
     command: encode([method]),
     isRead: true,
     mayResend: false,
-    handshake: mayFail ? 'mayFail' : 'certain',
+    handshake: kind,
   }
   const pending = loop.wait(call, settle)
-  if (!mayFail) pending.skip = succeed
+  if (kind !== 'mayFail') pending.skip = succeed
   return succeed
 }

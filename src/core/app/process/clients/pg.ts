@@ -206,7 +206,7 @@ export class Pool extends Emitter {
    */
   #shakeHands(member: Member): SyncPromise {
     const loop = getLoop()
-    const mayFail = Boolean(this.#config.connectionTimeoutMillis)
+    const kind = this.#config.connectionTimeoutMillis ? 'mayFail' : 'certain'
     const serveTogether = (): void => {
       const all = this.#connecting.splice(0)
       if (all.length > 1 && !loop.chooseEither()) for (const finish of all) finish()
@@ -218,9 +218,7 @@ export class Pool extends Emitter {
         this.#passOn(this.#remove(member))
         reject(new Error('Connection terminated due to connection timeout'))
       }
-      this.#connecting.push(
-        startHandshake({ method: 'connect', findServer: this.#findServer, mayFail }, finish),
-      )
+      this.#connecting.push(startHandshake({ method: 'connect', findServer: this.#findServer, kind }, finish))
     })
   }
 

@@ -58,7 +58,7 @@ export class Client extends Emitter {
       return SyncPromise.reject(new Error('Client has already been connected. You cannot reuse a client.'))
     this.#phase = 'connecting'
     return new SyncPromise((resolve, reject) => {
-      const options = { method: 'connect', findServer: connection.findServer, mayFail: true }
+      const options = { method: 'connect', findServer: connection.findServer, kind: 'mayFail' } as const
       this.#finishConnecting = startHandshake(options, (hasFailed) => {
         this.#phase = 'connected'
         if (hasFailed) {

@@ -64,7 +64,7 @@ export class RedisConnection {
     }
     if (this.status !== 'connecting' || this.finishConnecting !== null) return
     if (this.openedIn !== loop.effects && !loop.chooseEither()) return this.becomeReady()
-    const options = { method: 'connect', findServer: this.findServer }
+    const options = { method: 'connect', findServer: this.findServer, kind: 'visible' } as const
     this.finishConnecting = startHandshake(options, () => this.becomeReady())
   }
 
