@@ -121,6 +121,14 @@ export class LiveProcess {
     return result
   }
 
+  hashMemory(): string {
+    let hash = ''
+    this.loop.run(() => {
+      hash = this.memory.hash()
+    })
+    return hash
+  }
+
   private dispatch(event: ProcessEvent): void {
     const { loop } = this
     if (event.kind === 'settle') {

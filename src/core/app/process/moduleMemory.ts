@@ -1,4 +1,5 @@
 /** Finds the variables that outlive a request and have changed since the modules were loaded. */
+import { primitives } from '#primitives'
 import { push } from '../../base/collections.ts'
 import { formatValue } from './formatValue.ts'
 import { type Heap, type HeapImage, tryToRead, type Variable } from './heap.ts'
@@ -28,6 +29,11 @@ export class ModuleMemory {
   quote(variable: string): string | null {
     const found = this.variables.find(({ name }) => name === variable)
     return found === undefined ? null : formatValue(tryToRead(found.read))
+  }
+
+  hash(): string {
+    const { values, contents } = this.heap.takeImage(this.variables)
+    return primitives.sha256After('')(`${values} ${contents.join('\n')}`)
   }
 
   reaches(object: object): boolean {
