@@ -24,6 +24,14 @@ export const HELPERS = `
     return result
   }`
 
+/** Counts the promise jobs from a GET's reply to that of the next call. It gives 30 if they arrive apart. */
+function countJobs(next: string): string {
+  return `let jobs = 0
+    const count = () => void (++jobs < 30 && Promise.resolve().then(count))
+    redis.defineCommand('one', { lua: 'return 1', numberOfKeys: 0 })
+    return (await Promise.all([redis.get('n').then(count), ${next}.then(() => jobs)]))[1]`
+}
+
 export const CLIENT_CASES: { readonly [name: string]: readonly [body: string, results: string] } = {
   'ticks precede promise jobs in a callback': [
     `setTimeout(() => { Promise.resolve().then(note('job')); process.nextTick(note('tick')) })
@@ -186,6 +194,26 @@ export const CLIENT_CASES: { readonly [name: string]: readonly [body: string, re
      await r.connect(); log.push(await r.get('n')); r.disconnect(); return log`,
     "['Redis is already', 'Connection is closed.', '0']",
   ],
+  'a command that is written before disconnect gets its reply': [
+    `const r = new Redis(REDIS); await r.get('n'); const late = r.get('n'); r.disconnect()
+     const other = new Redis(REDIS); const queued = fail(other.get('n')); other.disconnect(); return [await late, await queued]`,
+    "['0', 'Connection is closed.']",
+  ],
+  'end interrupts a query': [
+    "const c = new pg.Client(PG); await c.connect(); const late = fail(c.query('SELECT 1')); await c.end(); return late",
+    "'Connection terminated'",
+  ],
+  "a URL's parts": [
+    `const { port, db: index } = new Redis('redis://127.0.0.1:1/2', { lazyConnect: true }).options
+     const { user, database } = new pg.Client('postgres://bob:pw@127.0.0.1:2/bank'); return [port, index, user, database]`,
+    "[1, 2, 'bob', 'bank']",
+  ],
+  'a pipeline resolves one promise job later than a command': [
+    countJobs("redis.pipeline().get('n').exec()"),
+    '2 | 30',
+  ],
+  'a transaction resolves two later': [countJobs("redis.multi().get('n').exec()"), '3 | 30'],
+  'a script resolves one later': [countJobs('redis.one()'), '2 | 30'],
   'a command after quit fails': [
     "const r = new Redis(REDIS); await r.get('n'); const bye = r.quit(); return [await fail(r.get('n')), await bye]",
     "['Connection is closed.', 'OK']",

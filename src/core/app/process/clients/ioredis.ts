@@ -86,7 +86,8 @@ export class Redis extends Emitter {
   }
 
   get options(): object {
-    return { host: 'localhost', port: 6379, db: 0, keyPrefix: '', ...this.#connection.config }
+    const { port = 6379, db = 0, ...others } = this.#connection.config
+    return { host: 'localhost', keyPrefix: '', ...others, port: Number(port), db: Number(db) }
   }
 
   get isCluster(): boolean {
@@ -165,18 +166,33 @@ export class Pipeline {
     const connection = connections.get(this)!
     const commands = batches.get(this)!
     connection.noteOrder({ isSingle: false })
-    const send = (command: Command): SyncPromise =>
-      connection.send(command).then(
-        (value) => [null, value],
-        (error) => [error],
-      )
+    // Each takes as many promise jobs as the real one, which decides how replies in one packet interleave.
     const replies = this.#isTransaction
-      ? connection.send(['multi', ...commands])
-      : SyncPromise.all(commands.map(send))
+      ? connection
+          .send(['multi', ...commands])
+          .then()
+          .then()
+      : sendEach(connection, commands)
     if (typeof callback === 'function') replies.then((value) => callback(null, value), callback)
     else if (callback !== undefined) loop.guard(() => requireValid(false, 'callback', '() => ...'))
     return replies
   }
+}
+
+/** Never rejects: the reply to each command is `[error]` or `[null, result]`. */
+function sendEach(connection: RedisConnection, commands: readonly Command[]): SyncPromise {
+  return new SyncPromise((resolve) => {
+    const replies: unknown[] = []
+    let left = commands.length
+    if (left === 0) resolve(replies)
+    for (const [i, command] of commands.entries()) {
+      const keep = (...reply: unknown[]): void => {
+        replies[i] = reply
+        if (--left === 0) resolve(replies)
+      }
+      connection.send(command).then((value) => keep(null, value), keep)
+    }
+  })
 }
 
 completePrototype('redis', Redis.prototype, REDIS_MEMBERS)
@@ -184,6 +200,7 @@ addCommands(Redis.prototype, (client, command, method) => {
   const connection = connections.get(client)!
   connection.noteOrder({ isSingle: true })
   const reply = connection.send(command)
+  if (connection.scripts.has(method)) return reply.then()
   // `ioredis` turns a hash into an object only if the command is spelled in lower case.
   return command[0] === 'HGETALL' && method !== 'hgetall'
     ? reply.then((hash: object) => Object.entries(hash).flat())

@@ -85,11 +85,12 @@ export class Connection {
     const extra = Object.keys(settings).length > 0 ? [settings] : []
     const readCommand = (): Command => ['query', query.text, query.values.map(convertValue), ...extra]
     const noteRows = this.holdings.noteStatement(text)
-    const onReply = (isLost: boolean, reply: Settlement): void => {
+    const onReply = (isLost: boolean, reply: Settlement): string | undefined => {
       if (isLost && this.status === 'open') this.status = 'lost'
       this.idleSince = loop.slept
       for (const finish of this.beforeReply.splice(0)) finish()
       noteRows(isRejection(reply) ? null : readSettlement<QueryResult>(reply).rows)
+      return reply === DISCONNECTED && this.status === 'ended' ? 'Connection terminated' : undefined
     }
     const isControl = /^\s*(?:BEGIN|START|COMMIT|END|ROLLBACK|SAVEPOINT|RELEASE|SET)\b/i.test(text)
     return sendCall(server, readCommand(), {

@@ -48,17 +48,17 @@ export interface PgConfig {
   readonly host?: string | undefined
   readonly port?: number | string | undefined
   readonly database?: string | undefined
-  readonly user?: string
+  readonly user?: string | undefined
 }
 
 /** Validates the options of a pool or a client. As in `pg`, the connection string overrides the others. */
 export function readConfig(options: PgConfig): PgConfig {
   requireClientOptions(options, PG_OPTIONS)
   if (!options.connectionString) return { ...options }
-  const { host, port, path, query } = parseUrl(String(options.connectionString))
+  const { user, host, port, path, query } = parseUrl(String(options.connectionString))
   warnOfOptions(query, PG_OPTIONS.unsimulated)
   const { max: _, ...ofClient } = query
-  return { ...options, host, port, database: path, ...ofClient }
+  return { ...options, user, host, port, database: path, ...ofClient }
 }
 
 /** The prototype of a query's result. */

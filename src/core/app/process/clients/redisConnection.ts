@@ -8,7 +8,7 @@ import { refuseUnawaited, SyncPromise } from '../syncPromise.ts'
 import { isRejection, readSettlement, type Settlement } from '../values.ts'
 import { startHandshake } from './handshake.ts'
 import type { RedisConfig, Script } from './ioredisSurface.ts'
-import { isFaultReply, sendCall } from './sendCall.ts'
+import { DISCONNECTED, isFaultReply, sendCall } from './sendCall.ts'
 import { claimAddress, refuseCallback, warnUnsimulated } from './surface.ts'
 
 const TAKES_OBJECT = /^(?:HM?SET|MSET|MSETNX)$/
@@ -25,6 +25,8 @@ export class RedisConnection {
   /** Ends the handshake under way. It is null while nothing could tell when that ends, which saves states. */
   private finishConnecting: (() => void) | null = null
   private onReady: (() => void) | null = null
+  /** Each closes an earlier connection, once its last command has a reply. */
+  private readonly closers = new WeakMap<SyncPromise, () => void>()
   private openedIn: Effects | null = null
   /** Set while we take a top-level client to be ready, although the application has no evidence of that. */
   isAssumedReady = false
@@ -101,14 +103,19 @@ export class RedisConnection {
       return SyncPromise.reject(new Error("Stream isn't writeable and enableOfflineQueue options is false"))
     const server = this.findServer()
     claimAddress(server, { host: config.host, port: config.port, db: config.db ?? 0 })
-    const onReply = (isLost: boolean, answer: Settlement): void => {
+    const onReply = (isLost: boolean, answer: Settlement): string | undefined => {
       if (this.latest === reply) this.latest = null
+      this.closers.get(reply)?.()
       this.isAssumedReady = false
       if (isRejection(answer) && !isFaultReply(answer) && config.reconnectOnError?.(readSettlement(answer)))
         warnUnsimulated('reconnectOnError')
-      if (this.name !== used) return
+      if (this.name !== used) return answer === DISCONNECTED && this.name === null ? CLOSED : undefined
       this.becomeReady()
-      if (isLost) this.reconnect(used)
+      if (!isLost) return undefined
+      this.reconnect(used)
+      const givesUp = !this.reconnects || config.maxRetriesPerRequest === 0
+      if (!givesUp || !getLoop().chooseEither()) return undefined
+      return this.reconnects ? NO_RETRIES : CLOSED
     }
     const reply = sendCall(server, command, {
       connection: used,
@@ -118,7 +125,6 @@ export class RedisConnection {
         config.autoResendUnfulfilledCommands !== false &&
         config.maxRetriesPerRequest !== 0,
       onReply,
-      lossMessage: !this.reconnects ? CLOSED : config.maxRetriesPerRequest === 0 ? NO_RETRIES : undefined,
       ...(typeof config.commandTimeout === 'number' && { timeoutMessage: 'Command timed out' }),
     })
     this.latest = reply
@@ -154,9 +160,13 @@ export class RedisConnection {
     return SyncPromise.resolve(this.latest).then(close, close)
   }
 
+  /** The commands that it has written still get their replies, whereas those of the offline queue fail. */
   disconnect(): void {
+    const { name, latest } = this
     if (this.status === 'end') return
-    this.close(this.name)
+    if (latest !== null) this.observe()
+    if (latest !== null && this.status === 'ready') this.closers.set(latest, () => this.close(name))
+    else this.close(name)
     this.name = null
     this.announceEnd()
   }

@@ -16,12 +16,13 @@ const DRIVER_TIMEOUT =
   /^(?:Query read timeout|Command timed out|timeout expired|Connection is closed\.)$|^Reached the max retries|due to (?:connection|statement) timeout$/
 
 interface CallOptions extends Partial<Pick<Call, 'connection' | 'isRead' | 'mayResend' | 'mayCancel'>> {
-  /** Runs before the application sees the reply. `isLost` means that the connection is no longer usable. */
-  onReply?(isLost: boolean, reply: Settlement): void
+  /**
+   * Runs before the application sees the reply. `isLost` means that the connection is no longer usable. It may return the
+   * message of an error that the driver throws instead.
+   */
+  onReply?(isLost: boolean, reply: Settlement): unknown
   /** Set if the driver has a timeout of its own, which fails with this message. */
   readonly timeoutMessage?: string
-  /** Set if the driver doesn't resend after a lost connection, and fails the call with this message. */
-  readonly lossMessage?: string | undefined
   /** Set if the driver reads the arguments no sooner than the next tick. It returns the command as it is by then. */
   readLater?(): Command
 }
@@ -37,7 +38,6 @@ export function sendCall(server: number, command: Command, options: CallOptions 
     mayCancel,
     onReply,
     timeoutMessage,
-    lossMessage,
     readLater,
   } = options
   const write = (current: Command): string => loop.guard(() => encode(current))
@@ -63,9 +63,8 @@ export function sendCall(server: number, command: Command, options: CallOptions 
         loop.warn(
           sentence`the values of this query change while it is under way, and pg may not have read them yet; pass a copy`,
         )
-      onReply?.(reply === TIMED_OUT || reply === DISCONNECTED, reply)
-      if (reply === TIMED_OUT && lossMessage !== undefined && loop.chooseEither())
-        return reject(new Error(lossMessage))
+      const message = onReply?.(reply === TIMED_OUT || reply === DISCONNECTED, reply)
+      if (typeof message === 'string') return reject(new Error(message))
       const settle = isRejection(reply) ? reject : resolve
       settle(readSettlement(reply, loop.findPrototype))
     })

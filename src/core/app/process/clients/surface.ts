@@ -22,6 +22,7 @@ export interface MissingMembers {
 }
 
 export interface ParsedUrl {
+  readonly user: string | undefined
   readonly host: string | undefined
   readonly port: string | undefined
   readonly path: string | undefined
@@ -65,10 +66,11 @@ function listSet(options: object, names: readonly string[]): string[] {
 /** Splits a connection string. The path of a Unix socket counts as its host. */
 export function parseUrl(url: string): ParsedUrl {
   const [location = '', query = ''] = url.split('?')
-  const [, host, port, path] = /^\/(?!\/)/.test(location)
-    ? [location, location]
-    : (/^(?:[\w+]*:?\/\/)?(?:.*@)?(\[.*\]|[^:/]*)(?::(\d*))?(?:\/(.*))?$/.exec(location) ?? [])
+  const [, user, host, port, path] = /^\/(?!\/)/.test(location)
+    ? [location, '', location]
+    : (/^(?:[\w+]*:?\/\/)?(?:([^:]*).*@)?(\[.*\]|[^:/]*)(?::(\d*))?(?:\/(.*))?$/.exec(location) ?? [])
   return {
+    user: user || undefined,
     host: host || undefined,
     port: port || undefined,
     path: path || undefined,

@@ -1,0 +1,62 @@
+/** Tests that `run --real` interleaves the requests of one process as Node does, and reports misused clients. */
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test, vi } from 'vitest'
+import { newFolder, start } from './startProgram.ts'
+
+vi.setConfig({ testTimeout: 300_000 })
+
+async function runReal(text: string) {
+  const file = join(newFolder(), 'app.ts')
+  writeFileSync(file, `import { Client, Pool } from 'pg'\nimport Redis from 'ioredis'\n${text}`)
+  return start(['run', file, '--real']).ended
+}
+
+test('requests interleave while one connects, and after replies that arrive together', async () => {
+  const { code } = await runReal(`
+    const db = createPostgres('CREATE TABLE t (n int)'), redis = createRedis()
+    let isDone = false, runs = 0
+    const once = (before, between) => async () => {
+      await before()
+      if (isDone) return
+      await between()
+      isDone = true
+      runs++
+      await redis.get('n')
+    }
+    const check = (name, run) =>
+      checkApp(name, { processes: 'one', requests: { ann: run, bob: run }, atEnd: { Once: () => runs === 1 }, expect: 'Once' })
+    check('client', once(() => {}, () => new Client().connect()))
+    check('pool', once(() => {}, async () => (await db.connect()).release()))
+    check('packet', once(() => redis.get('n'), () => {}))`)
+  expect(code).toBe(0)
+})
+
+test("a driver's own timeout has no code", async () => {
+  const { code } = await runReal(`
+    createPostgres('CREATE TABLE t (n int)'), createRedis()
+    const pool = new Pool({ connectionString: 'postgres://db/shop?query_timeout=60000' })
+    const redis = new Redis({ commandTimeout: 60_000 })
+    for (const [name, call] of Object.entries({ pg: () => pool.query('SELECT n FROM t'), ioredis: () => redis.get('n') }))
+      checkApp(name, {
+        requests: { ann: () => call().then(() => true, (error) => error.code === 'ETIMEDOUT') },
+        faults: { timeouts: 1 },
+        atEnd: { Recognized: ({ ann }) => ann },
+        expect: 'Recognized',
+      })`)
+  expect(code).toBe(0)
+})
+
+test('a pass warns about a release inside a transaction, and about two databases', async () => {
+  const { output } = await runReal(`
+    const db = createPostgres(''), redis = createRedis(), other = new Redis('redis://cache/1')
+    async function ann() {
+      const client = await db.connect()
+      await client.query('BEGIN')
+      client.release()
+      await redis.get('n')
+      await other.get('n')
+    }
+    checkApp('test', { requests: { ann }, atEnd: { Any: () => true } })`)
+  expect(output).toContain('with 2 warnings')
+})
