@@ -22,7 +22,7 @@ import { FRAGMENTS, generateProgram, type Program, SCHEMA } from './clients/gene
 const SAMPLE = 2 * FRAGMENTS.length
 const { RUNS = SAMPLE, FIRST_SEED = 0 } = process.env
 const SEEDS = Array.from({ length: Number(RUNS) }, (_, i) => Number(FIRST_SEED) + i)
-const REPEATS = 3
+const DELAYS_MS = [0, 1, 3, 20]
 const MAX_STATES = 1500
 /** Matches the getter of a member that isn't modeled. */
 const REPORTS_ITSELF = /\$\{owner\}\.\$\{name\}/
@@ -35,13 +35,8 @@ test('the simulation allows every outcome of the real clients', { timeout: 3_600
     const { code, simulated } = await simulate(program)
     const random = randomStream(seed, 'delays')
     const real = new Set<string>()
-    for (let i = 0; i < REPEATS; i++)
-      real.add(
-        await runOnNode(
-          code,
-          [0, 0].map(() => (i === 0 ? 0 : random.choose([0, 1, 3, 20]))),
-        ),
-      )
+    const drawDelays = (): number[] => [random.choose(DELAYS_MS), random.choose(DELAYS_MS)]
+    for (const delays of [[0, 0], drawDelays(), drawDelays()]) real.add(await runOnNode(code, delays))
     const missed = [...real.difference(simulated)]
     if (missed.length > 0)
       disagreements.push({ seed, featured: program.featured, code, missed, simulated: [...simulated] })

@@ -18,6 +18,10 @@ export const SCHEDULING: Record<string, Fragment> = {
   'shared promise': `await (memory.ready ??= «pool.query('SELECT 1')¦redis.get('n')»); mark(); await null; mark()`,
   timers: `await «redis.get('n')¦pool.query('SELECT 1')¦null»
     see(await new Promise((done) => { setTimeout(done, 0, 'timer'); setImmediate(done, 'immediate') })); mark()`,
+  ticks: `await «redis.get('n')¦pool.query('SELECT 1')¦sleep(1)»
+    await new Promise((done) => { process.nextTick(() => done(mark())); queueMicrotask(mark); Promise.resolve().then(() => see('job')) })`,
+  'a reply and an immediate': `see(await Promise.race([«redis.get('n')¦pool.query('SELECT 1')».then(() => 'reply'), new Promise((done) => setImmediate(done, 'immediate'))]))`,
+  'waiters of a pool': `const client = await pool.connect(); mark(); await «null¦client.query('SELECT 1')»; client.release(); await null; mark()`,
   sleep: `await «sleep(1)¦new Promise(setImmediate)¦new Promise(process.nextTick)»; mark()`,
 }
 
