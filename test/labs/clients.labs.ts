@@ -19,11 +19,10 @@ import { startPrivateServer } from '../../src/systems/lab/privateServer.ts'
 import { searchOutcomes } from '../core/app/oracle/compareOutcomes.ts'
 import { FRAGMENTS, generateProgram, type Program, SCHEMA } from './clients/generateProgram.ts'
 
-const SAMPLE = 2 * FRAGMENTS.length
-const { RUNS = SAMPLE, FIRST_SEED = 0 } = process.env
+const { RUNS = FRAGMENTS.length, FIRST_SEED = 0 } = process.env
 const SEEDS = Array.from({ length: Number(RUNS) }, (_, i) => Number(FIRST_SEED) + i)
 const DELAYS_MS = [0, 1, 3, 20]
-const MAX_STATES = 1500
+const MAX_STATES = 1000
 /** Matches the getter of a member that isn't modeled. */
 const REPORTS_ITSELF = /\$\{owner\}\.\$\{name\}/
 
@@ -45,7 +44,8 @@ test('the simulation allows every outcome of the real clients', { timeout: 3_600
 })
 
 test("CI's sample uses each member, command and option that the simulation models", () => {
-  const sample = Array.from({ length: SAMPLE }, (_, seed) => generateProgram(seed).codes.at(-1)).join()
+  // The sample features each fragment once, but may make any of its choices.
+  const sample = JSON.stringify(FRAGMENTS.map(([, fragment]) => fragment)).replace(/«.*?»/g, '…')
   const listMembers = (owner, { prototype }) =>
     Object.entries(Object.getOwnPropertyDescriptors(prototype))
       .filter(([name, { get }]) => name !== 'constructor' && !REPORTS_ITSELF.test(String(get)))

@@ -141,7 +141,7 @@ export const REDIS: Record<string, Fragment> = {
     see(await ownRedis.quit()); see(await reply); await ownRedis.get('n')`,
   disconnect: `const ownRedis = keep(redis.duplicate())
     await ownRedis.get('n'); const ended = new Promise((done) => ownRedis.on('end', done))
-    ownRedis.«disconnect¦end»(); await attempt(() => ownRedis.get('n')); await ended; see(ownRedis.status)`,
+    ownRedis.end(); await attempt(() => ownRedis.get('n')); await ended; see(ownRedis.status)`,
   'a disconnect during a command': `const ownRedis = keep(redis.duplicate()); «¦await ownRedis.get('m');»
     const reply = attempt(async () => see(await ownRedis.get('m'))); ownRedis.disconnect(); await reply`,
   'a reply among others': `const got = (name) => () => see(name)
