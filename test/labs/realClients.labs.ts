@@ -53,6 +53,8 @@ test('a pass warns about a release inside a transaction, and about two databases
     async function ann() {
       const client = await db.connect()
       await client.query('BEGIN')
+      // The simulation refuses this, so it adds no warnings of its own.
+      await client.query('SELECT rank() OVER ()')
       client.release()
       await redis.get('n')
       await other.get('n')

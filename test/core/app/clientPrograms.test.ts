@@ -244,6 +244,17 @@ test.each([
     /^Counted$/,
   ],
   [
+    'a flag on a client',
+    `async function run() {
+       if (db.isPrepared) return store.incr('n')
+       const client = await db.connect()
+       db.isPrepared = true
+       await client.query('UPDATE t SET n = n + 1 WHERE n = 0').finally(client.release)
+     }`,
+    ONE,
+    /^Counted$/,
+  ],
+  [
     'a variable that is read after a checkout',
     `let current
      async function run(id) {

@@ -35,7 +35,7 @@ export interface Snapshot {
   readonly actors: readonly string[]
   /** The top-level variables that differ from those of a fresh process. */
   readonly changes: readonly ChangedVariable[]
-  /** Identifies the contents of those variables. Empty if there are none, or if the process isn't shared. */
+  /** Identifies its top-level memory. Empty if that is as in a fresh process, or if the process isn't shared. */
   readonly memory: string
   /** Whether it has ever passed the head of a loop, and so may be polling. */
   readonly isLooping: boolean
@@ -193,7 +193,7 @@ export class Snapshots {
         origin,
         loopHead,
         changes,
-        memory: from.isShared && changes.length > 0 ? live.hashMemory() : '',
+        memory: from.isShared ? live.hashMemory({ hasChanged: changes.length > 0 }) : '',
         isLooping: from.isLooping || loopHead !== null,
         depth: from.depth + 1,
         edges: Array.from({ length: operations.length + 1 }, () => new Map()),

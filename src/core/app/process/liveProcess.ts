@@ -109,10 +109,10 @@ export class LiveProcess {
     return changes
   }
 
-  hashMemory(): string {
+  hashMemory(options: { hasChanged: boolean }): string {
     let hash = ''
     this.loop.run(() => {
-      hash = this.memory.hash()
+      hash = this.memory.hash(options)
     })
     return hash
   }

@@ -1,6 +1,6 @@
 /** Finds the variables that outlive a request and have changed since the modules were loaded. */
 import { primitives } from '#primitives'
-import { push } from '../../base/collections.ts'
+import { isSameList, push } from '../../base/collections.ts'
 import { formatValue } from './formatValue.ts'
 import { type Heap, type HeapImage, tryToRead, type Variable } from './heap.ts'
 
@@ -16,18 +16,25 @@ const CONTAINERS: readonly unknown[] = [null, Object.prototype, Array.prototype,
 export class ModuleMemory {
   private readonly variables: readonly Variable[]
   private readonly initial: HeapImage
+  private readonly clients: readonly object[]
+  private readonly initialFields: readonly unknown[]
 
   constructor(private readonly heap: Heap) {
     this.variables = [...heap.variables]
     this.initial = heap.takeImage(this.variables)
+    this.clients = this.initial.objects.filter((object) => heap.isClient(object))
+    this.initialFields = this.clients.flatMap(Object.entries).flat()
   }
 
   findVariable(matches: (value: unknown) => boolean): Variable | undefined {
     return this.variables.find(({ name, read }) => name !== '' && matches(tryToRead(read)))
   }
 
-  hash(): string {
-    const { values, contents } = this.heap.takeImage(this.variables)
+  /** Identifies the memory, with any field that the application has added to a client. Empty if nothing has changed. */
+  hash({ hasChanged }: { hasChanged: boolean }): string {
+    const fields = this.clients.flatMap(Object.entries).flat()
+    if (!hasChanged && isSameList(fields, this.initialFields)) return ''
+    const { values, contents } = this.heap.takeImage([...this.variables, { name: '', read: () => fields }])
     return primitives.sha256After('')(`${values} ${contents.join('\n')}`)
   }
 
