@@ -6,12 +6,14 @@
 import { isCallee, isSharedSlot, nameChannel } from '../../base/app/names.ts'
 import { data, sentence } from '../../base/localizableText.ts'
 import { SETUP } from '../check/readCheck.ts'
+import { HANDSHAKE_DONE } from '../process/clients/handshake.ts'
 import { DISCONNECTED, TIMED_OUT } from '../process/clients/sendCall.ts'
 import { formatValue } from '../process/formatValue.ts'
 import { AppProblem, type Call, NO_SITE, type Operation, type ProcessEvent } from '../process/program.ts'
 import { isRejection, readSettlement, type Settlement } from '../process/values.ts'
 import type { ServerOutcome } from './cachedServer.ts'
 import type { Draft } from './draft.ts'
+import { findPrivateHandshake, isNoticeable, isSameInTurn } from './interleavings.ts'
 import type { Edge, Process, Snapshot } from './snapshots.ts'
 import { getChannel } from './state.ts'
 import type { Phase } from './stateFacts.ts'
@@ -129,6 +131,41 @@ export function resume(draft: Draft, process: Process, index: number, reply: Set
   )
 }
 
+/**
+ * Performs a `receive`. Redis may have put the next replies in the same packet. `ioredis` then resolves them all before
+ * any code runs, so that their callers interleave at every await. That can't matter if the first resumes no code.
+ */
+export function receive(draft: Draft, process: Process, index: number): void {
+  const { snapshot, statuses } = process
+  const call = snapshot.operations[index] as Call
+  const event = { kind: 'settle', index, reply: statuses[index] as Settlement } as const
+  let edge = draft.follow(snapshot, event)
+  if (
+    statuses.length > 1 &&
+    draft.model.app.servers[call.server]!.kind === 'redis' &&
+    edge.effects.sites.size > 0
+  ) {
+    const next = statuses.flatMap((reply, i) =>
+      i > index && isAnswered(reply) && sharesConnection(call, snapshot.operations[i]!)
+        ? { index: i, reply }
+        : [],
+    )
+    const packets = next.flatMap((_, i) => {
+      const followers = next.slice(0, i + 1)
+      const joint = draft.follow(snapshot, { ...event, followers })
+      return isSameInTurn(draft, snapshot, [event, ...followers], joint) ? [] : { followers, joint }
+    })
+    const packet = packets[draft.pick(packets.length + 1) - 1]
+    if (packet !== undefined) {
+      draft.unusual = [...draft.unusual, 'samePacket']
+      for (const { index: i, reply } of packet.followers)
+        draft.observer.joined?.(snapshot.operations[i] as Call, reply)
+      edge = packet.joint
+    }
+  }
+  takeEdge(draft, process, edge, call, event.reply)
+}
+
 /** Moves a process along an edge, and applies the edge's effects. `settled` and `reply` are as in `Observer.ran`. */
 function takeEdge(draft: Draft, from: Process, edge: Edge, settled?: Operation, reply?: Settlement): void {
   const { to, previousIndexes, effects } = edge
@@ -145,11 +182,26 @@ function takeEdge(draft: Draft, from: Process, edge: Edge, settled?: Operation, 
     requireBoundedHistory(to)
     requireProcessesOption(draft, edge)
   }
-  for (const { server, connection } of effects.closed) abandon(draft, to, server, connection, DISCONNECTED)
+  for (const { server, connection, wasIdle } of effects.closed)
+    if (wasIdle) disconnect(draft, server, nameChannel(to.name, connection))
+    else abandon(draft, to, server, connection, DISCONNECTED)
   for (const ending of effects.finished) {
     draft.observer.finished?.(ending)
     finishActor(draft, ending.actor, ending.result, ending.site)
   }
+  if (to.memory !== '' && !draft.isTrial) draft.model.noteSharing('change')
+  if (effects.finished.length === 0) skipHandshake(draft, edge)
+}
+
+/** Ends a handshake in the move that has begun it, unless something could tell. */
+function skipHandshake(draft: Draft, begun: Edge): void {
+  const { to } = begun
+  const index = findPrivateHandshake(draft, begun)
+  const process = index < 0 ? undefined : draft.findProcess(to.name)
+  if (process?.snapshot !== to) return
+  const edge = draft.follow(to, { kind: 'settle', index, reply: HANDSHAKE_DONE })
+  if (!isTimingVisible(draft, edge) && !isNoticeable(draft, to, edge))
+    takeEdge(draft, process, edge, to.operations[index], HANDSHAKE_DONE)
 }
 
 /**
@@ -181,6 +233,7 @@ function startOperation(
   operation: Operation,
 ): Status {
   if (operation.kind === 'call') {
+    if (operation.handshake !== undefined) return HANDSHAKE_DONE
     // The client may not have heard yet that this connection is lost.
     const isLost = (other: Operation, i: number): boolean =>
       (statuses[i] === TIMED_OUT || statuses[i] === DISCONNECTED) && sharesConnection(operation, other)

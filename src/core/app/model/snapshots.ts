@@ -35,6 +35,8 @@ export interface Snapshot {
   readonly actors: readonly string[]
   /** The top-level variables that differ from those of a fresh process. */
   readonly changes: readonly ChangedVariable[]
+  /** Identifies its top-level memory. Empty if that is as in a fresh process, or if the process isn't shared. */
+  readonly memory: string
   /** Whether it has ever passed the head of a loop, and so may be polling. */
   readonly isLooping: boolean
   /** Identifies its state at the head of a loop, if the event that led here passed one. */
@@ -50,7 +52,7 @@ export interface Snapshot {
 }
 
 /** Everything that determines one run of the code. */
-interface Origin {
+export interface Origin {
   readonly from: Snapshot
   readonly event: ProcessEvent
   /** The inputs that the code read while it handled the event, such as the clock, in order. */
@@ -67,6 +69,7 @@ export interface Process {
 
 /** A transition in which the code handles one event, and runs until all of it is waiting again. */
 export interface Edge {
+  readonly origin: Origin
   readonly to: Snapshot
   /** For each operation of `to`, its index in the previous snapshot, or -1 if it is new. */
   readonly previousIndexes: readonly number[]
@@ -84,6 +87,13 @@ type EdgeTree = Map<InputValue, Edge | { readonly input: Input; readonly subtree
 /** The number of live processes to keep. Beyond it, the oldest is dropped, and rebuilt if it is needed again. */
 const MAX_LIVE = 200
 const EDGE_BYTES = 2500
+
+/** Returns the steps by which a snapshot was first reached from a fresh process. */
+export function listHistory(snapshot: Snapshot): Origin[] {
+  const history: Origin[] = []
+  for (let { origin } = snapshot; origin !== null; origin = origin.from.origin) history.unshift(origin)
+  return history
+}
 
 export class Snapshots {
   /** An estimate of the memory in use, for the search's limit. */
@@ -110,6 +120,7 @@ export class Snapshots {
         operations: [],
         actors: [],
         changes: [],
+        memory: '',
         isLooping: false,
         loopHead: null,
         origin: null,
@@ -140,7 +151,10 @@ export class Snapshots {
    */
   follow(from: Snapshot, event: ProcessEvent, readInput: ReadInput): Edge {
     let tree = from.edges[event.kind === 'settle' ? event.index + 1 : 0]!
-    let key: InputValue = event.kind === 'settle' ? event.reply : Object.values(event).join('\n')
+    let key: InputValue =
+      event.kind === 'settle'
+        ? event.reply + (event.followers ? JSON.stringify(event.followers) : '')
+        : Object.values(event).join('\n')
     const inputs: InputValue[] = []
     for (let known = tree.get(key); known !== undefined; known = tree.get(key)) {
       if ('to' in known) return known
@@ -179,13 +193,15 @@ export class Snapshots {
     let to = this.interned.get(key)
     if (to === undefined || effects.problem !== null) {
       const { loopHead } = effects
+      const changes = live.listChanges()
       to = {
         ...from,
         operations,
         actors,
         origin,
         loopHead,
-        changes: live.listChanges(),
+        changes,
+        memory: from.isShared ? live.hashMemory({ hasChanged: changes.length > 0 }) : '',
         isLooping: from.isLooping || loopHead !== null,
         depth: from.depth + 1,
         edges: Array.from({ length: operations.length + 1 }, () => new Map()),
@@ -193,7 +209,7 @@ export class Snapshots {
       }
       if (effects.problem === null) this.intern(key, to, live)
     }
-    return { to, previousIndexes: pending.map((one) => before.indexOf(one)), effects }
+    return { origin, to, previousIndexes: pending.map((one) => before.indexOf(one)), effects }
   }
 
   private intern(key: string, snapshot: Snapshot, live: LiveProcess): void {
@@ -203,11 +219,9 @@ export class Snapshots {
   }
 
   /** Replays a snapshot's history in a fresh copy of the modules. Throws an `AppProblem` if that ends elsewhere. */
-  private rebuild(snapshot: Snapshot): LiveProcess {
-    const history: Origin[] = []
-    for (let { origin } = snapshot; origin !== null; origin = origin.from.origin) history.unshift(origin)
+  rebuild(snapshot: Snapshot): LiveProcess {
     const live = new LiveProcess(this.program, snapshot.name, this.checkName, snapshot.isShared)
-    for (const { event, inputs } of history) {
+    for (const { event, inputs } of listHistory(snapshot)) {
       const left = [...inputs]
       live.handle(event, () => left.shift()!)
     }

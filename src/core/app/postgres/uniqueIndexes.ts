@@ -8,11 +8,12 @@ import { isTrue } from '../sql/evaluate.ts'
 import type { Insert, Modification, Table, UniqueIndex } from '../sql/plan.ts'
 import { isSame } from '../sql/values/compare.ts'
 import type { Tuple } from '../sql/values/types.ts'
+import { describeKey, describeViolation } from './errorFields.ts'
 import type { Execution } from './execution.ts'
 import { pause } from './pauses.ts'
 import { checkPredicateLocks } from './predicateLocks.ts'
 import { isWrittenBy, readLatest } from './snapshots.ts'
-import type { Row } from './state.ts'
+import type { Read, Row } from './state.ts'
 
 /** Returns null for a row that the index leaves out, or whose key has a NULL and so equals no other. */
 function computeKey(
@@ -35,8 +36,15 @@ function matchKey(execution: Execution, index: UniqueIndex, tuple: Tuple): (othe
       true
 }
 
-function failDuplicate({ name }: UniqueIndex): never {
-  return fail('23505', `duplicate key value violates unique constraint "${name}"`, name)
+function failDuplicate(execution: Execution, table: Table, index: UniqueIndex, tuple: Tuple): never {
+  const { name, keys, keyNames } = index
+  const columns = keys.map(({ type }, i) => ({ name: keyNames[i]!, type }))
+  const detail = `${describeKey(columns, computeKey(execution, index, tuple)!)} already exists.`
+  return fail(
+    '23505',
+    `duplicate key value violates unique constraint "${name}"`,
+    describeViolation(table, detail, { constraint: name }),
+  )
 }
 
 /** Returns the id of another row with the same key, or -1. It first waits for anyone who is writing such a row. */
@@ -86,13 +94,30 @@ export function enterIndexes(execution: Execution, statement: Insert | Modificat
     const version = row.uncommitted.at(-1)!
     if (canDeadlock(execution, statement, row, index)) pause(execution)
     if (version.tuple !== null && findDuplicate(execution, table, index, version.tuple, id) >= 0) {
-      checkPredicateLocks(execution, false)
-      failDuplicate(index)
+      checkPredicateLocks(execution, (read) => !mayUseOtherIndex(execution, read, table, index))
+      failDuplicate(execution, table, index, version.tuple)
     }
     row.uncommitted = row.uncommitted.with(-1, { ...version, indexed: version.indexed + 1 })
     execution.running.hasPaused = false
   }
-  checkPredicateLocks(execution, true)
+  checkPredicateLocks(execution, () => true)
+}
+
+/** A duplicate key is reported after the predicate locks on its table and its index are checked, but not all others. */
+function mayUseOtherIndex(
+  { step }: Execution,
+  { query }: Read,
+  table: Table,
+  violated: UniqueIndex,
+): boolean {
+  if (query === null) return true
+  const { searchedColumns } = step.database.plan(query.text)
+  const unique = table.uniqueIndexes
+    .filter((index) => index !== violated)
+    .map(({ columns }) => columns?.map((column) => table.columns[column]!.name))
+  return [...unique, ...table.plainIndexes].some(
+    (names) => names?.some((name) => searchedColumns.includes(name)) ?? true,
+  )
 }
 
 /**
@@ -110,7 +135,8 @@ export function findConflict(execution: Execution, { table, arbiters }: Insert, 
       .flatMap((row) => [readLatest(row, owner), row.uncommitted.at(-1)?.tuple ?? null])
       .some(matchKey(execution, index, tuple))
   if (running.isSpeculative && arbiters.some(isTaken)) {
-    for (const index of others) if (findDuplicate(execution, table, index, tuple) >= 0) failDuplicate(index)
+    for (const index of others)
+      if (findDuplicate(execution, table, index, tuple) >= 0) failDuplicate(execution, table, index, tuple)
     running.isSpeculative = false
   }
   for (const index of arbiters) {

@@ -19,8 +19,10 @@ import {
 import type { FindPrototype, Settlement } from './values.ts'
 
 export interface Pending {
-  readonly operation: Operation
+  operation: Operation
   settle(reply: Settlement): void
+  /** Set if it may end within the same event, provided that nothing else in the process could run meanwhile. */
+  skip?(): void
 }
 
 /** A queued callback. It runs as the actor, and at the site, that created it. */
@@ -31,6 +33,13 @@ export interface Job extends Context {
 const hash = primitives.sha256After('')
 /** Stops a cycle of built-in callbacks, which the sandbox's step limit doesn't count. */
 const MAX_JOBS = 100_000
+
+/** The globals that Node has and the sandbox lacks. They stay undefined, because packages test for them with `typeof`. */
+const NODE_GLOBALS = `Abort(?:Controller|Signal) Atomics Blob BroadcastChannel Buffer (?:Dec|C)ompressionStream
+  CustomEvent DOMException Event(?:Target)? File FinalizationRegistry FormData Function Headers Intl Message(?:Channel|Port)
+  (?:Readable|Transform|Writable)Stream Request Response SharedArrayBuffer URL(?:SearchParams)? WeakRef WebAssembly
+  WebSocket __dirname __filename global navigator`
+const NODE_GLOBAL = new RegExp(`^(${NODE_GLOBALS.replace(/\s+/g, '|')}) is not (?:defined|available here)`)
 
 let running: EventLoop | null = null
 
@@ -51,8 +60,14 @@ export class EventLoop implements Context {
   /** The calls and timers that haven't settled, oldest first. A `settle` event refers to one by its index. */
   pending: Pending[] = []
   readonly jobs: Job[] = []
-  /** The callbacks of `process.nextTick`. One runs only when `jobs` is empty. */
+  /** The callbacks of `process.nextTick`. */
   readonly ticks: Job[] = []
+  /** The events that clients have emitted while the modules loaded. They fire before the first request. */
+  readonly earlyEvents: Job[] = []
+  /** The clients that are checked out of a pool, each with the site of its `connect`. */
+  readonly borrowed = new Map<object, number>()
+  /** The least time that has passed, as far as the timers that have fired can tell. */
+  slept = 0
   /** The connection names that are in use. */
   readonly connections = new Set<string>()
   /** The number of promises created so far. Each takes the next number, so a lower one means an older promise. */
@@ -64,6 +79,11 @@ export class EventLoop implements Context {
   /** The `TypeError`s that the application has constructed itself, and that therefore aren't typos. */
   readonly intended = new WeakSet<object>()
   findPrototype: FindPrototype = () => undefined
+  /** What `Math.random` returns at one site, while a trial finds out what depends on it. */
+  forcedFraction: { readonly site: number; readonly value: number } | null = null
+  /** Whether the first request may come before the top level's connections are open, because nothing waits for them. */
+  mayBeCold = true
+  private isStarting = false
   private readInput: ReadInput = ({ kind }) => (kind === 'clock' ? EPOCH : 0)
 
   constructor(
@@ -90,6 +110,7 @@ export class EventLoop implements Context {
         this.drain()
       })
     } catch (error) {
+      this.reportMissingGlobal(error as Error)
       this.report(
         'invalid',
         error instanceof Refusal ? error.localizable : { text: (error as Error).message },
@@ -99,9 +120,30 @@ export class EventLoop implements Context {
     }
   }
 
+  /** Runs the listeners of `earlyEvents`. No request owns their calls, so those get a warning and no reply. */
+  finishLoading(): void {
+    const describeMemory = (): string => {
+      let text = ''
+      this.run(() => {
+        const { values, contents } = this.heap.takeImage(this.heap.variables)
+        text = `${values} ${contents}`
+      })
+      return text
+    }
+    const before = describeMemory()
+    this.isStarting = true
+    this.run(() => this.ticks.push(...this.earlyEvents.splice(0)))
+    this.isStarting = false
+    // A listener that changes no memory can't have told anybody that its client is ready.
+    this.mayBeCold = describeMemory() === before
+  }
+
+  /** Like Node, it empties the queue of ticks and then that of promise jobs, in turn, until both are empty. */
   private drain(): void {
+    let queue = this.ticks
     for (let count = 0; this.effects.problem === null; count++) {
-      const job = this.jobs.shift() ?? this.ticks.shift()
+      if (queue.length === 0) queue = queue === this.ticks ? this.jobs : this.ticks
+      const job = queue.shift() ?? this.takeSkippable()
       if (job === undefined) break
       if (count > MAX_JOBS) this.refuse(sentence`this code keeps awaiting, but never makes a call or sleeps`)
       this.switchTo(job)
@@ -117,6 +159,12 @@ export class EventLoop implements Context {
     }
   }
 
+  private takeSkippable(): Job | undefined {
+    const [only] = this.pending
+    if (this.isShared || this.pending.length !== 1 || only?.skip === undefined) return undefined
+    return { ...only.operation, run: only.skip }
+  }
+
   switchTo({ actor, site }: Context): void {
     this.actor = actor
     this.site = site
@@ -128,6 +176,12 @@ export class EventLoop implements Context {
 
   /** Registers a call or a timer. The search decides when it completes, and `settle` then gets the reply. */
   wait(operation: Operation, settle: Pending['settle']): Pending {
+    if (this.isStarting) {
+      this.warn(
+        sentence`a listener waits for something before the first request, which isn't simulated; move that into setup`,
+      )
+      return { operation, settle }
+    }
     if (this.role === 'loading')
       this.refuse(
         sentence`a call or a timer at the top level; move it into a function, such as setup or a request`,
@@ -149,8 +203,13 @@ export class EventLoop implements Context {
 
   /** Closes a connection. Returns whether its name may be reused, which it may not while a call on it is pending. */
   close(server: number, connection: string): boolean {
-    this.effects.closed.push({ server, connection })
-    return !this.pending.some(
+    const wasIdle = !this.isUsing(connection)
+    this.effects.closed.push({ server, connection, wasIdle })
+    return wasIdle
+  }
+
+  isUsing(connection: string): boolean {
+    return this.pending.some(
       ({ operation }) => operation.kind === 'call' && operation.connection === connection,
     )
   }
@@ -160,6 +219,11 @@ export class EventLoop implements Context {
     const value = this.readInput(input)
     this.remember(value)
     return value
+  }
+
+  /** Makes the search try both false and true. */
+  chooseEither(): boolean {
+    return this.read({ kind: 'oneOf', count: 2 }) === 1
   }
 
   readClock(): number {
@@ -193,9 +257,19 @@ export class EventLoop implements Context {
       this.effects.warnings.push({ text, site })
   }
 
+  /** An invariant claims nothing, because it may use another client than the application does. */
+  claim(topic: string, value: string, text: LocalizableText): void {
+    if (this.role === 'application') this.effects.claims.push({ topic, value, text, site: this.site })
+  }
+
+  noteSharedState(): void {
+    this.effects.sharedChanges.push({ actor: this.actor, site: this.site })
+  }
+
   /** Stops the check at a `TypeError` or `ReferenceError`, so that a typo can't pass for a request that failed. */
   inspectError(error: unknown): void {
     if (!(error instanceof Error) || this.intended.has(error)) return
+    if (error instanceof ReferenceError) this.reportMissingGlobal(error)
     if ([TypeError.prototype, ReferenceError.prototype].includes(Object.getPrototypeOf(error)))
       this.report('thrown', data(`${error.name}: ${error.message}`))
   }
@@ -214,6 +288,11 @@ export class EventLoop implements Context {
       if (error instanceof Refusal) this.refuse(error.localizable, error.kind)
       throw error
     }
+  }
+
+  private reportMissingGlobal({ message }: Error): void {
+    const [, name] = NODE_GLOBAL.exec(message) ?? []
+    if (name !== undefined) this.report('unsupported', sentence`the simulation doesn't support ${data(name)}`)
   }
 
   private report(kind: AppProblem['kind'], text: LocalizableText, site = this.site): void {

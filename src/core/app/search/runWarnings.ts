@@ -8,6 +8,8 @@ import { formatValue } from '../process/formatValue.ts'
 import type { Warning } from '../process/program.ts'
 import { isRejection, readSettlement, type Settlement } from '../process/values.ts'
 import type { QueueState } from '../queue/broker.ts'
+import { findUnseenMemory } from './memoryWarnings.ts'
+import { findRandomBranches } from './randomWarnings.ts'
 import type { AppSearch } from './searchApp.ts'
 
 /** Call it only after a complete search, since most of these warnings claim that something never happens. */
@@ -17,7 +19,10 @@ export function listRunWarnings(search: AppSearch): Warning[] {
   return [
     ...app.warnings,
     ...[...search.evidence.edges.keys()].flatMap(({ effects }) => effects.warnings),
+    ...findConflictingClaims(search),
+    ...findUnsharedClients(search),
     ...findRandomBranches(search),
+    ...findUnseenMemory(search),
     ...findSkippedAwaits(search),
     ...findIneffectiveCalls(search),
     ...findOutrunTimers(search),
@@ -62,11 +67,12 @@ function findIdleOptions({ model, evidence }: AppSearch): LocalizableText[] {
 
 /** Finds where the search has covered less than the check's author probably expects. */
 function findModelGaps({ model, evidence, scheduler }: AppSearch): LocalizableText[] {
-  const { check, app } = model
+  const { check } = model
   const warnings: LocalizableText[] = []
   if (!evidence.hasBranched)
     warnings.push(sentence`there was only one order to try; add a second request or a fault`)
-  if (app.limitedPoolAt !== null && check.processes === null)
+  const isPoolSmall = evidence.listRaceEdges().some(({ effects }) => effects.poolRoom < check.requests.length)
+  if (isPoolSmall && check.processes === null)
     warnings.push(
       sentence`the requests never compete for the pool, because each has its own; add ${data("processes: 'one'")}`,
     )
@@ -119,15 +125,23 @@ function findIneffectiveCalls({ model, evidence }: AppSearch): Warning[] {
   })
 }
 
-function findRandomBranches({ evidence }: AppSearch): Warning[] {
-  return [...evidence.edges.keys()].flatMap(({ effects: { randomAt } }) =>
-    randomAt === null
-      ? []
-      : {
-          site: randomAt,
-          text: sentence`Math.random() returns one arbitrary value, so other branches weren't tried; choose with oneOf in a fakeApi, or make an id with randomUUID`,
-        },
+/** Reports each claim that disagrees with the first one on its topic. A setup may use a client of its own. */
+function findConflictingClaims({ evidence }: AppSearch): Warning[] {
+  const claims = evidence.listRaceEdges().flatMap(({ effects }) => effects.claims)
+  return [...Map.groupBy(claims, ({ topic }) => topic).values()].flatMap(
+    (all) => all.find(({ value }) => value !== all[0]!.value) ?? [],
   )
+}
+
+function findUnsharedClients({ model: { check, requests }, evidence }: AppSearch): Warning[] {
+  if (check.processes !== null || requests.length < 2) return []
+  const text = sentence`this affects every request that shares the client, but here each has its own; add ${data("processes: 'one'")}`
+  return evidence
+    .listRaceEdges()
+    .flatMap(({ effects }) => effects.sharedChanges)
+    .filter(({ actor }) => check.requests.includes(actor))
+    .slice(0, 1)
+    .map(({ site }) => ({ site, text }))
 }
 
 function findOutrunTimers({ model, scheduler }: AppSearch): Warning[] {

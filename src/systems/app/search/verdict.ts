@@ -1,4 +1,5 @@
 /** Turns the finding of a search into the verdict that the user reads. A pass always states its bound. */
+import process from 'node:process'
 import { quoteValue } from '../../../core/app/replay/describeCall.ts'
 import { groupResults, listAllowedFaults, listOmissions } from '../../../core/app/search/scope.ts'
 import type { AppVerdict, Coverage, PlacedText } from '../../../core/base/app/appResult.ts'
@@ -118,12 +119,15 @@ function reportPass(context: CheckContext, { schedules, servers }: Coverage, tot
       ? [sentence`${counted(total - schedules, 'schedule')} beyond that bound, but not all`]
       : []
   const hasQueue = [...context.calledServers].some((server) => server.listRedeliveries !== undefined)
+  const pgOptions = servers.some((one) => one.startsWith('PostgreSQL')) && process.env['PGOPTIONS']
   const assumptions = [
+    !!pgOptions && data(`PGOPTIONS=${pgOptions}`),
     ...listOmissions(check, { isTimed: context.isTimed, hasQueue }),
     servers.length > 0 && sentence`no race inside a statement`,
     servers.length > 0 &&
       check.faults.timeouts + check.faults.crashes > 0 &&
       sentence`a lost call reaches a real server at once, or never`,
+    ...context.activity.omissions.values(),
     context.hasPolled && sentence`a loop that polls is preempted only in its first rounds`,
     context.usesRandom && sentence`one sequence of Math.random()`,
     isKept && sentence`the application remembers nothing from one run to the next`,
@@ -136,7 +140,7 @@ function reportPass(context: CheckContext, { schedules, servers }: Coverage, tot
     tried: joined([joined(tried), ...beyond], '; '),
     results: groupResults(requests, listResults),
     assumptions: assumptions.filter((assumption) => assumption !== false),
-    warnings: listWarnings(context, requests),
+    warnings: [...context.activity.warnings.values(), ...listWarnings(context, requests)],
   }
 }
 
@@ -159,5 +163,5 @@ function listWarnings(
 
 function describeResult(result: unknown): LocalizableText {
   if (!faultErrors.has(Object(result))) return data(ellipsize(quoteValue(result), 60))
-  return (result as NodeJS.ErrnoException).code === 'ETIMEDOUT' ? sentence`a timeout` : sentence`a crash`
+  return (result as NodeJS.ErrnoException).code === 'ECONNRESET' ? sentence`a crash` : sentence`a timeout`
 }
