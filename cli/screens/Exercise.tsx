@@ -113,7 +113,7 @@ function footerKeys(state: ExerciseState, page: ExercisePage, width: number): re
     edit: hasPassed || isEnterEditing ? '' : edit,
     hint: state.hinting.hasMore ? t('hint') : '',
     story: failed?.trace && !isTask ? t('debug') : '',
-    play: hasPassed && state.isWatchable ? t('watch it live') : '',
+    takeOver: hasPassed && state.isWatchable ? t('watch it live') : '',
   })
 }
 

@@ -76,7 +76,7 @@ function take(course: FakeCourse, lesson: Lesson) {
   }
   const end = {
     left: missingCells(model),
-    next: nextPlaces(model, course).map(({ title }) => title),
+    next: nextPlaces(model, course).map(({ title }) => title.replace('Exercise:', 'the exercise')),
   }
   model.close()
   return end

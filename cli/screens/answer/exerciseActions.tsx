@@ -59,7 +59,7 @@ export function useExerciseActions(state: ExerciseState, page: ExercisePage, opt
       edit,
       check: checks.start,
       reset: options.askToReset,
-      play: options.watchLive,
+      takeOver: options.watchLive,
       story: () => traces.walkFailure(state.failed?.trace ?? null),
       scenario: traces.walkScenario,
       next() {
@@ -137,7 +137,7 @@ function menuLabels(state: ExerciseState): KeyLabels<'exercise'> {
     ...(!state.hinting.hasMore && { hint: '' }),
     ...(state.algorithms.length === 0 && { algorithm: '' }),
     ...(!state.progress.exercises[state.exercise.id]?.passed && { next: '' }),
-    ...(!state.isWatchable && { play: '' }),
+    ...(!state.isWatchable && { takeOver: '' }),
     ...(trace === null && { story: '' }),
     ...(!report?.scenarios.length && { scenario: '' }),
   }

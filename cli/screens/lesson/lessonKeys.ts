@@ -123,11 +123,11 @@ export function lessonKeys(
     break: isBreakable ? cursorLabel(selected) : '',
     up: selected !== null || enter.isList ? t('select') : '',
     edit: isOwn ? t('edit') : '',
-    watch: offersTakeOver ? t('take over') : '',
+    takeOver: offersTakeOver ? t('take over') : '',
     ...(lesson.lesson.id !== lesson.course.lessons[0]?.id && {
       prompt: hasPrompt ? t('prompt') : '',
       glossary: offersTerms && !enter.isList ? t('terms') : '',
-      surprise: hasEvidence ? t('evidence') : '',
+      evidence: hasEvidence ? t('evidence') : '',
     }),
   })
   return withDigits(labeled, numbered?.count ?? 0)
@@ -184,11 +184,11 @@ export function lessonMenu(lesson: DocumentModel, page: LessonPage): KeyLabels<'
   )
   const card = latestCard(page)
   return {
-    surprise: surpriseWords(lesson, cell),
+    evidence: surpriseWords(lesson, cell),
     ...((card === null || isOpenOn(page, card)) && { wholeCard: '' }),
     ...(run?.kind !== 'scenario' && { play: '', fullScreen: '' }),
-    ...(!hasCluster && { timeline: '', watch: '', editProtocol: '' }),
-    ...(isAppCell(run) && { play: t('Play the figure'), watch: t('Run the requests by hand') }),
+    ...(!hasCluster && { timeline: '', takeOver: '', editProtocol: '' }),
+    ...(isAppCell(run) && { play: t('Play the figure'), takeOver: t('Run the requests by hand') }),
     ...(!isFaulty && { flaw: '' }),
     ...(run === null && { edit: '', clip: '', editor: '', rerun: '' }),
     ...(page.current?.kind === 'prose' && { edit: t('Edit your note') }),

@@ -18,7 +18,7 @@ import { publication } from './publishPage.ts'
 import { saveEntries } from './saveResults.ts'
 
 /** The handlers of a lesson's keys that a notebook's keys and menu use too. */
-export type SharedActions = Record<'runAll' | 'find' | 'timeline' | 'watch' | 'copy' | 'clip', () => void>
+export type SharedActions = Record<'runAll' | 'find' | 'timeline' | 'takeOver' | 'copy' | 'clip', () => void>
 
 /** Returns a function that lists the menu's entries. Call it after a lesson's `useKeys`, so that these keys take priority. */
 export function useNotebookActions(
@@ -133,7 +133,7 @@ function listCellEntries(
           ...(run.kind === 'scenario'
             ? [
                 { says: t('Timeline'), key: 't', run: actions.timeline },
-                { says: t('Watch it live, and break it'), key: 'w', run: actions.watch },
+                { says: t('Watch it live, and break it'), key: 'w', run: actions.takeOver },
                 { says: t('Add a switch'), run: () => addSwitch(show, notebook, run) },
               ]
             : []),

@@ -131,7 +131,7 @@ function useReviewActions({ session, setSession, kernelFor, notify }: ReviewStat
       if (store.warning !== earlierWarning) notify(store.warning)
       redraw()
     },
-    run(): void {
+    evidence(): void {
       if (flashcard === null || session.phase === 'asking')
         return notify(t('Answer a flashcard first: its run gives the answer away.'))
       if (flashcard.run === null) return notify(t('No single run shows this, but the lesson explains it.'))
@@ -163,7 +163,7 @@ function canShowRun({ flashcard, phase }: ReviewSession): boolean {
 /** Returns the menu entries that can't run now, with an empty text. */
 function menuLabels(session: ReviewSession): KeyLabels<'review'> {
   return {
-    ...(!canShowRun(session) && { run: '' }),
+    ...(!canShowRun(session) && { evidence: '' }),
     ...(session.flashcard === null && { lesson: '', skip: '' }),
   }
 }

@@ -15,7 +15,7 @@ export const PRACTICE_KEYS = {
     { ...READ, action: 'algorithm', aliases: ['a'], says: 'Show the algorithm' },
     { ...READ, action: 'next', aliases: ['n'], says: 'Go on with the course' },
     { ...ANSWER, action: 'check', says: 'Check it now' },
-    { ...ANSWER, action: 'play', keys: ['w'], says: 'Watch it live, and break it' },
+    { ...ANSWER, action: 'takeOver', keys: ['w'], says: 'Watch it live, and break it' },
     {
       ...ANSWER,
       action: 'story',
@@ -33,7 +33,7 @@ export const PRACTICE_KEYS = {
   review: [
     { action: 'proceed', keys: ['enter'] },
     { action: 'answer', ...DIGITS },
-    { action: 'run', keys: ['s'], says: 'See the run that shows why' },
+    { action: 'evidence', keys: ['s'], says: 'See the run that shows why' },
     { action: 'lesson', keys: [], aliases: ['l'], says: 'Read the lesson' },
     { action: 'skip', keys: ['tab'], aliases: ['n'], says: 'Skip it for now; it stays due' },
     UP,

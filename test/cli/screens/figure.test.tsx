@@ -107,16 +107,16 @@ describe('on the page', () => {
       /Figure 9\.1 +Which writes.*\n. \[1\] fsync before voting: off {3}\[2\] Crashes: \( \) 0 {2}\(•\) 1/,
     )
     expect(screen.text).toMatch(
-      /●──prepare.* 1\. .* 7\. .*✗ t1 was committed by one process and aborted by another\.\n.*Votes is done.*p play {3}←→ step {3}1-2 change/s,
+      /●──prepare.* 1\. .* 7\. .*✗ t1 was committed by one process and aborted by another\.\n.*Votes is done.*\[Enter\] open/s,
     )
     expect(screen.text).not.toMatch(/cluster two|Figure:|Controls:/)
   })
 
-  test('c and a search show the commands', async () => {
+  test('e and a search show the commands', async () => {
     const screen = await afterRun(fakeCourse([VOTE], []))
     await screen.type('/crashes=1')
     expect(screen.text).toMatch(/match 1 of 1.*> explore AC1 crashes=1/s)
-    await screen.type('<esc>c')
+    await screen.type('<esc>e')
     expect(screen.text).toContain('request client tm begin tx=t1')
   })
 
@@ -124,11 +124,11 @@ describe('on the page', () => {
     const course = fakeCourse([NARRATED], [])
     ;(await afterRun(course)).close()
     const screen = await inLesson(course)
-    expect(screen.text).toMatch(/The coordinator crashes\..*●──prepare.*Nobody hears.*p play/s)
+    expect(screen.text).toMatch(/The coordinator crashes\..*●──prepare.*Nobody hears.*←→ step/s)
     await screen.type('<left>')
     await screen.sees(/step 2 of 3.*Both participants prepare/s)
     await screen.type('<esc>')
-    expect(screen.text).toMatch(/Nobody hears.*p play/s)
+    expect(screen.text).toMatch(/Nobody hears.*←→ step/s)
   })
 })
 

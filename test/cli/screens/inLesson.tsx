@@ -13,6 +13,6 @@ const TALL: Size = { columns: 80, rows: 70 }
 export async function inLesson(course: FakeCourse = fakeCourse(), size: Size = TALL): Promise<Mounted> {
   const screen = await Mounted.open(<CourseMap course={course} start={null} />, size, placesOf(course))
   await screen.stack.open({ kind: 'lesson', id: course.lessons[0]!.id })
-  await screen.sees(/\[.+\] .*\? .*more/)
+  await screen.sees(/\[.+\] .*\? /)
   return screen
 }

@@ -133,7 +133,7 @@ describe('Enter', () => {
 
 /** Returns the visible lines of the page, ignoring which cell has the focus. */
 const bodyOf = (screen: Mounted): string[] =>
-  screen.lines.slice(2, -2).map((line) => line.replace('┃', '│').trimEnd())
+  screen.lines.slice(2, -2).map((line) => line.replace('┃', '│').replace(/^ ▸ /, '   ').trimEnd())
 
 test('pressing only Enter displays every line, for any lesson and terminal height', async () => {
   const text = fc.integer({ min: 1, max: 45 }).map((count) => ({ kind: 'text', count }) as const)
@@ -155,11 +155,11 @@ test('pressing only Enter displays every line, for any lesson and terminal heigh
         })
         const screen = await inLesson(lessonOf(...source), { columns: 80, rows })
         const seen = new Set(bodyOf(screen))
-        for (let i = 0; i < 200 && !enter(screen).includes('next: the exercise'); i++) {
+        for (let i = 0; i < 200 && !screen.text.includes('▸ Exercise'); i++) {
           await screen.type(enter(screen).includes('answer') ? '1' : '<enter>')
           for (const one of bodyOf(screen)) seen.add(one)
         }
-        expect(enter(screen)).toContain('next: the exercise')
+        expect(enter(screen)).toBe('Enter] open')
         await screen.type('<home>')
         const all = new Set<string>()
         for (let before = ''; before !== screen.text; ) {
@@ -346,7 +346,7 @@ test('→ expands a collapsed section', async () => {
 test('Enter passes a collapsed section without skipping the text after it', async () => {
   const fold = '<details><summary>Aside</summary>\n\nHidden.\n\n</details>'
   const screen = await inLesson(lessonOf(fold, numbered(60)), SMALL)
-  expect(screen.lines.at(-1)).toContain('Tab optional parts')
+  expect(screen.lines.at(-1)).toContain('Tab optional part')
   await screen.type('<enter>')
   expect(screen.text).toContain('line 20 of')
 })
@@ -372,10 +372,10 @@ test('Tab selects among optional parts in a row', async () => {
   expect(screen.text).toMatch(/▾ B.*In B\..*▸ C/s)
 })
 
-test('the footer names scrolling and going back, and p ignores a figure that is out of view', async () => {
+test('the footer of a text has only Enter and going back, and p ignores a figure that is out of view', async () => {
   const screen = await inLesson(lessonOf(RUN, numbered(90)), SMALL)
   await screen.type('<enter><pgdn><pgdn><pgdn>')
-  expect(screen.lines.at(-1)).toMatch(/↑↓ scroll +Esc back/)
+  expect(screen.lines.at(-1)).toMatch(/^ \[Enter\] read on +Esc back/)
   await screen.type('p')
   expect(screen.text).toContain('No figure is on the screen.')
 })
@@ -494,13 +494,12 @@ describe('the end of a lesson', () => {
     ),
   ]
 
-  test('lists the unfinished cells, and Enter goes to the first', async () => {
+  test('has a row for the unfinished cells, which goes to the first', async () => {
     const screen = await inLesson(fakeCourse(lessons(), []))
     await screen.type('nnn<end>')
     expect(screen.text).toContain("First isn't done yet.")
-    expect(screen.text).toContain('Left: the question in "First" and Figure 1.1.')
-    expect(enter(screen)).toBe('Enter] go to the first part that is left')
-    await screen.type('<enter>')
+    expect(screen.text).toMatch(/▸ 02 Second.*Left: the question in "First" +\+1 more/s)
+    await screen.type('<down><enter>')
     expect(enter(screen)).toBe('1-2] answer')
   })
 
@@ -513,7 +512,7 @@ describe('the end of a lesson', () => {
     expect(screen.text).not.toContain('As you saw')
     await screen.type('<tab><end>')
     expect(screen.text).toMatch(/\[2\] False.*As you saw/s)
-    expect(screen.text).not.toContain('You judged')
+    expect(screen.text).not.toContain('Your verdict')
   })
 
   test('a verdict is graded before its evidence has run, even if the claim is taller than the screen', async () => {
@@ -548,7 +547,6 @@ describe('the end of a lesson', () => {
     )
     const { text } = await inLesson(again)
     expect(text).toMatch(/✗ Incorrect\. Your verdict: True\.\n.*The answer: False\./)
-    expect(text).toContain('0 of 1 claim correctly.')
   })
 
   test('summarizes the results, and Enter replaces the lesson with the next one', {
@@ -565,11 +563,10 @@ describe('the end of a lesson', () => {
     await screen.type('<end>')
     for (const part of [
       '✓ First is done.',
-      'You judged       1 of 1 claim correctly.',
-      'You predicted    0 of 1 outcome. First miss: First (? goes there).',
-      'Next   02 Second',
+      'First miss: First',
+      '0 of 1 predictions right',
+      '▸ 02 Second',
       'Ann asks, “Full. Delete it?”',
-      'Across Tools  ✓○  1 of 2 lessons',
     ])
       expect(screen.text).toContain(part)
     await screen.type('<enter>')
@@ -618,7 +615,7 @@ test('a wide terminal shows a sidebar with the sections', async () => {
   })
   expect(screen.text).toMatch(/In this lesson ─+╮\n.*A first run +[○●] │\n/)
   expect(Math.max(...screen.lines.slice(2, -2).map(textWidth))).toBe(120)
-  await screen.type('n<enter>')
+  await screen.type('<enter>')
   expect(screen.text).toMatch(/A first run +●/)
 })
 

@@ -81,13 +81,16 @@ test('a claim explains itself without running its proof', async () => {
   const ask = vi.spyOn(course.kernel(lesson), 'ask')
   const screen = await inLesson(course)
   await screen.type('1')
-  expect(screen.text).toMatch(/Nobody decides alone.*1 of 1 claim.*\[Enter\] next: the exercise/s)
+  expect(screen.text).toMatch(/Nobody decides alone.*▸ Exercise.*\[Enter\] open/s)
   expect(ask).not.toHaveBeenCalled()
 })
 
 test.each([
-  ['everything', /Remember.*Which problem.*Flow is done.*▸ Interview questions \(1\).*▸ Sources \(1\)/s],
-  ['interview', /Remember.*Why block.*Which problem.*Flow is done.*▸ Sources/s],
+  [
+    'everything',
+    /Remember.*Which problem.*Flow is done.*Optional.*Interview questions \(1\).*Sources \(1\)/s,
+  ],
+  ['interview', /Remember.*Why block.*Which problem.*Flow is done.*Optional\s+Sources/s],
 ])('orders the end of a lesson for the path %s', async (path, order) => {
   const course = fakeCourse([lessonOf(...ENDING)])
   course.record((progress) => ({ ...progress, path }))

@@ -93,7 +93,7 @@ async function atPrompt(lines: string): Promise<Mounted> {
 test('a notebook is created, written, renamed, found and published from the map, and completes nothing', async () => {
   const course = fakeCourse()
   const screen = await onMap(course)
-  await screen.type('<up><enter>')
+  await screen.type('n')
   await screen.sees('New notebook')
   await screen.type('<enter>Why<enter>#A question.<enter>')
   await screen.paste('cluster two-phase-commit\nhelp all\ncheck AC1\ncrash rm1\ncrsh\n')

@@ -120,11 +120,11 @@ test.each(['/incidents', '?/incid<enter>'])('%s on the map lists the incidents f
   await screen.sees('▸ Incident · Half a transfer')
 })
 
-test('the end of a lesson offers its incident, which the menu opens', async () => {
+test('the end of a lesson lists its incident', async () => {
   const screen = await onMap(newCourse())
   await screen.stack.open({ kind: 'lesson', id: 'two-phase-commit' })
   await screen.type('<end>')
-  await screen.sees(/Next +10 Recovery.*Or +the incident Half a transfer \(\? goes there\)/s)
-  await screen.type('?<enter>')
+  await screen.sees(/▸ 10 Recovery.*Incident: Half a transfer/s)
+  await screen.type('<down><enter>')
   expect(screen.visited.at(-1)).toMatchObject(INCIDENT)
 })

@@ -45,6 +45,7 @@ const MEANINGS: { readonly [key: string]: readonly string[] } = {
   t: ['timeline'],
   c: ['code', 'commands'],
   r: ['request'],
+  s: ['evidence'],
   ':': ['prompt'],
   v: ['editor'],
   '#': ['note'],
@@ -59,9 +60,19 @@ const MEANINGS: { readonly [key: string]: readonly string[] } = {
   q: ['back', 'quit'],
 }
 const TWELVE = /^(?:enter|esc|up|down|left|right|tab|shift-tab|[1-9pxhe/?])$/
+const SHORTCUTS = /^[cw:gt#y]$/
 
-/** A question's y and n, a suspect's letter and the `?` that closes a menu are labels rather than shortcuts. */
-const LABELS = ['confirm yes', 'confirm no', 'incident cite', 'menu back']
+/** A question's y and n, a suspect's letter and the `?` that closes a menu are labels, and a notebook has Jupyter's keys. */
+const LABELS = [
+  'confirm yes',
+  'confirm no',
+  'incident cite',
+  'menu back',
+  'notebook run',
+  'notebook add',
+  'notebook moveUp',
+  'notebook moveDown',
+]
 
 describe.each(screens)('the keys of %s', (screen, bindings) => {
   test('mean what they mean everywhere, unless they are silent aliases', () => {
@@ -74,8 +85,12 @@ describe.each(screens)('the keys of %s', (screen, bindings) => {
     expect(strays).toEqual([])
   })
 
-  test('have no alias among the twelve keys', () => {
-    expect(bindings.flatMap(({ aliases = [] }) => aliases.filter((key) => TWELVE.test(key)))).toEqual([])
+  test('have no alias among the twelve keys, nor one that gives a shortcut of every screen another meaning', () => {
+    const isStray = (action: string, key: string): boolean =>
+      TWELVE.test(key) || (SHORTCUTS.test(key) && !MEANINGS[key].includes(action) && screen !== 'notebook')
+    expect(
+      bindings.flatMap(({ action, aliases = [] }) => aliases.filter((key) => isStray(action, key))),
+    ).toEqual([])
   })
 
   test('name no alias in the footer, and fit a column of the menu', () => {
