@@ -141,6 +141,8 @@ interface KeysOptions<S extends ScreenName> {
   readonly isModal?: boolean
   /** The menu entries that differ from the table's now. An empty one leaves out an action that can't run. */
   readonly says?: KeyLabels<S>
+  /** Whether the menu ends with the keys of every screen, which a notebook replaces by Jupyter's. */
+  readonly listsCommonKeys?: boolean
   /** Returns the entries that come first in the menu, which are the moves of the selection. */
   readonly moves?: () => readonly MenuEntry[]
   /**
@@ -173,7 +175,11 @@ export function useKeys<S extends ScreenName>(
   const openMenu = (): void => {
     const says: { readonly [action: string]: string | undefined } = options.says ?? {}
     const bindings = KEYS[table].map((one: Binding) => ({ ...one, says: says[one.action] ?? one.says ?? '' }))
-    const entries = [...(options.moves?.() ?? []), ...entriesOf(bindings, run), keysEntry()]
+    const entries = [
+      ...(options.moves?.() ?? []),
+      ...entriesOf(bindings, run),
+      ...(options.listsCommonKeys === false ? [] : [keysEntry()]),
+    ]
     showMenu({ title: t('More'), entries })
   }
   const press = useEffectEvent((key: KeyPress): boolean => {

@@ -3,6 +3,7 @@
 import { attempt } from '../../src/core/base/errors.ts'
 import { currentLanguage, t, tn } from '../../src/core/base/language.ts'
 import { andList } from '../../src/core/base/phrasing.ts'
+import { type Line, plain, toned } from '../../src/core/base/view.ts'
 import { displayPath } from '../../src/host/files/displayPath.ts'
 import { programName } from '../../src/host/files/programName.ts'
 import { shellWord } from '../../src/host/files/shellWord.ts'
@@ -57,6 +58,21 @@ export function failureWords(notebook: Lesson, states: readonly CellState[]): st
   const failed = states.filter(({ status }) => status === 'failed')
   const names = failed.flatMap(({ cell }) => describeFigure(notebook, cell)?.name ?? [])
   return names.length === 0 ? null : t("{names} couldn't run.", { names: andList(names) })
+}
+
+/** Counts the cells that were out of date `before`, and now fail or have another result. It is empty if there are none. */
+export function describeChanges(before: readonly CellState[], now: readonly CellState[]): Line {
+  const resultOf = ({ summary, output }: CellState): string => JSON.stringify(summary ?? output)
+  const earlier = new Map(
+    before.filter(({ older }) => older !== null).map((one) => [one.cell.id, resultOf(one)]),
+  )
+  const rerun = now.filter(({ cell }) => earlier.has(cell.id))
+  const failed = rerun.filter(({ status }) => status === 'failed').length
+  if (failed > 0) return toned('bad', tn(failed, "{n} cell couldn't run.", "{n} cells couldn't run."))
+  const changed = rerun.filter(
+    (one) => one.status === 'done' && resultOf(one) !== earlier.get(one.cell.id),
+  ).length
+  return changed === 0 ? [] : plain(tn(changed, '{n} result has changed.', '{n} results have changed.'))
 }
 
 /** Returns a date such as `31 December`. */

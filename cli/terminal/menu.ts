@@ -22,12 +22,12 @@ const TWELVE_KEYS = [
   ['Esc q', phrase('Go back')],
   ['↑ ↓', phrase('Select, or scroll')],
   ['← →', phrase('Step through a run')],
-  ['Tab', phrase('Next node, unit or figure')],
+  ['Tab', phrase('Skip to the next item')],
   ['1-9', phrase('Press what has this number')],
   ['p', phrase('Play or pause')],
-  ['x', phrase('Break what is selected')],
+  ['x', phrase('Break or restore')],
   ['h', phrase('Hint')],
-  ['e', phrase('Edit the code')],
+  ['e', phrase('Edit what is selected')],
   ['/', phrase('Find')],
   ['?', phrase('Everything else')],
 ] as const
@@ -54,6 +54,8 @@ export function keysEntry(): MenuEntry {
   const entries = [
     ...TWELVE_KEYS.map(([key, says]) => ({ key, says: t(says), group: t('On every screen') })),
     ...[
+      { key: 'c', says: t('Details and code') },
+      { key: 'w', says: t('Take over by hand') },
       { key: 'PgUp PgDn', says: t('Turn the page') },
       { key: 'Home End', says: t('The beginning, the end') },
       ...entriesOf(KEYS.everywhere),

@@ -11,14 +11,15 @@ import { inLesson } from '../cli/screens/inLesson.tsx'
 const FIRST = 'first-faults'
 const EIGHT_KEYS = /^(?:Enter|Tab|↑↓|←?→|1(?:-\d)?|x|Esc|\?)$/
 
-/** Plays every figure, answers every question and skips every challenge. Returns each screen's rows. */
+/** Plays every figure, answers every question and skips challenges and TypeScript. Returns each screen's rows. */
 async function readThrough(id: string): Promise<(readonly string[])[]> {
   const screen = await inLesson(fakeCourse([findLesson(id)], []), { columns: 80, rows: 24 })
   const screens = [screen.lines]
   for (let presses = 0; !screen.lines.at(-1).includes(`[Enter] ${t('open')} `); presses++) {
     expect(presses, screen.text).toBeLessThan(600)
     const footer = screen.lines.at(-1)
-    if (footer.includes(`[Enter] ${t('begin')}`)) await screen.type('<tab>')
+    if ([t('begin'), t('run')].some((label) => footer.includes(`[Enter] ${label} `)))
+      await screen.type('<tab>')
     else await screen.type(footer.startsWith(' [1') ? '1' : '<enter>')
     screens.push(screen.lines)
   }

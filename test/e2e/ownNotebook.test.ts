@@ -137,7 +137,15 @@ test(
     await notebook.sees('sixx is not defined')
     notebook.type('six * 7\rn1.log.length\r')
     await notebook.sees(/│ six \* 7\n│ +42\n\n│ nodes\.n1\.log\.length\n│ +2$/m)
-    notebook.type('read x at')
+    notebook.type(`nodes\r`)
+    await notebook.sees('more lines: →')
+    notebook.type(KEYS.esc)
+    await notebook.sees('q quit')
+    notebook.type(KEYS.right)
+    await notebook.sees('The whole value')
+    notebook.type(KEYS.esc)
+    await notebook.sees('q quit')
+    notebook.type(':read x at')
     await vi.waitFor(
       () =>
         expect(
@@ -259,7 +267,7 @@ test(
     notebook.type('a')
     await notebook.sees('Every cell has run')
     notebook.type('\t')
-    await notebook.sees('opens one of its runs')
+    await notebook.sees('open one of its runs')
     notebook.type(KEYS.right)
     await notebook.sees('The run becomes a figure')
     notebook.type('\r')

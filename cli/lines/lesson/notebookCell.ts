@@ -29,7 +29,8 @@ export function isPlainCell({ cell, status, output, summary }: CellState): boole
 
 export function plainCellLines(cell: RunCell, props: CellProps, width: number): CellLines {
   const code = withStatus(codeLines(cell, width), statusOf(props), width)
-  const result = plainResultLines(props.state, width)
+  const whole = plainResultLines(props.state, width)
+  const result = isFolded(props.state, width) ? foldValue(whole) : whole
   const shown = props.state.older === null ? result : { lines: result.lines.map(dimLine) }
   // A value would otherwise look like one more line of code.
   const gap = cell.kind === 'ts' && code.length > 1 && shown.lines.length > 0 ? [plain('')] : []
@@ -52,6 +53,20 @@ export function plainResultLines(state: CellState, width: number): Passage {
     },
     indent(warnings.flatMap((view) => viewPassage(view, width - 2).lines)),
   )
+}
+
+/** A value may take a few rows more than this, because folding them would save nothing. */
+const FOLDED_ROWS = 10
+
+/** Returns true if the page shows only the beginning of the cell's value. A chart or a table is never folded. */
+export function isFolded(state: CellState, width: number): boolean {
+  const isValue = state.cell.kind === 'ts' && state.output?.kind === 'lines' && isPlainCell(state)
+  return isValue && plainResultLines(state, width).lines.length > FOLDED_ROWS + 3
+}
+
+function foldValue({ lines }: Passage): Passage {
+  const rest = t('… {n} more lines: → shows them', { n: lines.length - FOLDED_ROWS })
+  return { lines: [...lines.slice(0, FOLDED_ROWS), toned('dim', `  ${rest}`)] }
 }
 
 function codeLines(cell: RunCell, width: number): Line[] {

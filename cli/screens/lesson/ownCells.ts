@@ -76,7 +76,7 @@ export function useOwnCells(
     change(id = current?.id ?? '') {
       const target = lesson.editable(id)
       if (target === null) notify(toned('warn', t(NOT_EDITABLE)))
-      else lesson.write({ id, below: null, target, box: openingBox(target) })
+      else lesson.write({ id, below: null, target, box: openingBox(target, lesson.text.isNotebook === true) })
     },
     changeInEditor() {
       if (focused === null) return notify(toned('warn', t(NOT_EDITABLE)))

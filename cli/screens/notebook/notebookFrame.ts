@@ -31,9 +31,9 @@ export function notebookHint(notebook: NotebookModel, { current, cell }: LessonP
       '{n} cell has no current result · a runs all',
       '{n} cells have no current result · a runs all',
     )
-  if (cell !== null && hasSteps(cell)) return t('→ draws it step by step')
+  if (cell !== null && hasSteps(cell)) return t('press → to see it step by step')
   return cell !== null && runsIn(notebook.state(cell.id).output).length > 0
-    ? t('→ opens one of its runs')
+    ? t('press → to open one of its runs')
     : ''
 }
 

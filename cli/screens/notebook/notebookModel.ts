@@ -5,7 +5,7 @@ import { basename } from 'node:path'
 import { catchError, ignoreError } from '../../../src/core/base/errors.ts'
 import type { FigureRun } from '../../../src/core/base/figure.ts'
 import { t, tn } from '../../../src/core/base/language.ts'
-import { type Line, toned } from '../../../src/core/base/view.ts'
+import { type Line, plain, toned } from '../../../src/core/base/view.ts'
 import type { LoadProblem } from '../../../src/host/protocolLoader/loadedProtocols.ts'
 import { changeMarkdown, NotebookProblem } from '../../../src/learner/workspace/notebooks/markdownFile.ts'
 import { cellHash } from '../../../src/learner/workspace/notebooks/outputCache.ts'
@@ -28,6 +28,7 @@ import {
 import type { CellText } from '../../../src/lessons/notebook/translateCell.ts'
 import { foldTyped, repeatsRun, unfoldTyped } from '../../../src/lessons/notebook/typedLines.ts'
 import { INTRO } from '../../../src/lessons/run/applyEdits.ts'
+import type { CellState } from '../../../src/lessons/run/cellState.ts'
 import type { SavedCell } from '../../../src/lessons/run/savedResults.ts'
 import type { Course } from '../../course/course.ts'
 import { notebookSource, openDocument } from '../../course/documentSource.ts'
@@ -39,7 +40,7 @@ import type { TextKind } from '../../lines/lesson/editorLines.ts'
 import { DRAFT, END } from '../../lines/lesson/pieces.ts'
 import { textBox } from '../../lines/lesson/textBox.ts'
 import { designLine } from '../../lines/lesson/verdictSummaries.ts'
-import { notSavedWords, returnWords } from '../../lines/notebookWords.ts'
+import { describeChanges, notSavedWords, returnWords } from '../../lines/notebookWords.ts'
 import { DocumentModel } from '../lesson/documentModel.ts'
 import { listNamesAbove } from '../lesson/editing/codeAbove.ts'
 import { type Editable, isEdited, type SaveResult, type Writing } from '../lesson/editing/editable.ts'
@@ -411,8 +412,10 @@ export class NotebookModel extends DocumentModel implements EditedDocument {
     // It describes the earlier text, and would hide the progress of a search.
     if (this.message === this.#summary) this.message = null
     if (!this.#isLive || this.wasStopped) return
+    const before = this.waiting.map(({ id }) => this.state(id))
     const report = (): void => {
       if (runsSearches && this.codeProblem === null && this.runnable.length > 0) this.message = this.verdict()
+      else this.#reportChanges(before)
     }
     this.runCells(
       this.waiting.filter((cell) => runsSearches || this.isQuickToUpdate(cell)),
@@ -421,6 +424,13 @@ export class NotebookModel extends DocumentModel implements EditedDocument {
     // An error in a block appears even if no cell uses its protocol yet.
     if (!this.isRunning && this.lesson.notebook.protocol !== null)
       void this.#code.load().then(() => this.changed())
+  }
+
+  /** Adds to the message about an edit, because the cells that ran again may be out of view. */
+  #reportChanges(before: readonly CellState[]): void {
+    const words = describeChanges(before, this.kernel.notebook.cells)
+    if (words.length > 0)
+      this.message = [...(this.message === null ? [] : [...this.message, ...plain(' ')]), ...words]
   }
 
   protected override save(): void {

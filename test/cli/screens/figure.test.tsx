@@ -107,7 +107,7 @@ describe('on the page', () => {
       /Figure 9\.1 +Which writes.*\n. \[1\] fsync before voting: off {3}\[2\] Crashes: \( \) 0 {2}\(•\) 1/,
     )
     expect(screen.text).toMatch(
-      /●──prepare.* 1\. .* 7\. .*✗ t1 was committed by one process and aborted by another\.\n.*Votes is done.*\[Enter\] open/s,
+      /●──prepare.* 1\. .* 7\. .*✗ t1 was committed by one process and aborted by another\.\n.*Votes is done.*1-2 change {3}←→ step/s,
     )
     expect(screen.text).not.toMatch(/cluster two|Figure:|Controls:/)
   })

@@ -373,7 +373,7 @@ describe('the prompt at the end of the page', () => {
     const screen = await opened(source)
     await screen.type('a<down><enter><enter>run 1s<enter>crash n1<esc>')
     expect(stored()).toMatch(FOLLOWED)
-    expect(screen.text).toMatch(/│ write x 1\n(?!.*of date).*✓ write_ok/s)
+    expect(screen.text).toMatch(/│ write x 1\n(?!.*of date).*✓ write_ok.*1 result has changed/s)
     await screen.type('z')
     expect(stored()).toBe(source)
 

@@ -39,11 +39,12 @@ export function isTypeScript({ kind }: Pick<Editable, 'kind'>): boolean {
   return kind === 'ts' || kind === 'protocol'
 }
 
-/** Code opens at the end of its error or its first command, and text at its end. */
-export function openingBox(target: Editable): TextBox {
+/** Code opens at the end of its error or its first command. Text opens at its end, and so does a notebook's cell. */
+export function openingBox(target: Editable, isInNotebook: boolean): TextBox {
   const rows = target.text.split('\n')
   if (target.row !== undefined && target.row < rows.length)
     return textBox(target.text, rows.slice(0, target.row + 1).join('\n').length)
+  if (isInNotebook && isRunnable(target)) return textBox(target.text)
   const first = isRunnable(target) || isTypeScript(target) ? /^ *[^\s#].*/m.exec(target.text) : null
   return textBox(target.text, first === null ? target.text.length : first.index + first[0].length)
 }

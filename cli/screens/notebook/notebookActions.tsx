@@ -5,8 +5,11 @@ import { runsIn } from '../../../src/core/draw/records/recordTable.ts'
 import { displayPath } from '../../../src/host/files/displayPath.ts'
 import { isRun } from '../../../src/lessons/format/lesson.ts'
 import { INTRO } from '../../../src/lessons/run/applyEdits.ts'
+import { Reading } from '../../components/Reading.tsx'
 import { useBeforeKeys, useKeys, useLend } from '../../hooks/keys.tsx'
 import { useNavigation } from '../../hooks/navigation.ts'
+import { innerWidth } from '../../lines/lesson/cells.ts'
+import { isFolded, plainResultLines } from '../../lines/lesson/notebookCell.ts'
 import { END } from '../../lines/lesson/pieces.ts'
 import type { MenuEntry } from '../../terminal/menu.ts'
 import { hasSteps } from '../lesson/lessonKeys.ts'
@@ -53,9 +56,14 @@ export function useNotebookActions(
     moveDown: () => notebook?.move(current?.id ?? '', 1),
     remove: own.remove,
     open(): boolean {
-      const { cell } = page
-      if (cell?.kind !== 'ts' || runsIn(state.lesson.state(cell.id).output).length === 0) return false
-      chooseRun(show, state.lesson, cell.id, (id) => state.lesson.rerun(id))
+      const result = page.cell?.kind === 'ts' ? state.lesson.state(page.cell.id) : null
+      if (result !== null && runsIn(result.output).length > 0)
+        chooseRun(show, state.lesson, result.cell.id, (id) => state.lesson.rerun(id))
+      else if (result !== null && isFolded(result, innerWidth(page.cellWidth)))
+        show(
+          <Reading title={t('The whole value')} linesAt={(width) => plainResultLines(result, width).lines} />,
+        )
+      else return false
       return true
     },
     prompt: () => page.showCell(END),
@@ -93,7 +101,7 @@ export function useNotebookActions(
         return ends && notify(t('Everything is saved. Press q to quit.'))
       },
     },
-    { isActive: isActive && notebook !== null, moves: listEntries },
+    { isActive: isActive && notebook !== null, moves: listEntries, listsCommonKeys: false },
   )
   return listEntries
 }
@@ -169,8 +177,7 @@ function listNotebookEntries(
   const pages: MenuEntry[] = [
     { says: t('Publish as a web page'), run: () => confirm(publication(notebook, 'static')) },
     {
-      says: t('Publish live, with the source'),
-      detail: t('Its readers can change the cells and run them.'),
+      says: t('Publish live: readers can run it'),
       run: () => confirm(publication(notebook, 'live')),
     },
   ]
