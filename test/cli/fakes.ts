@@ -16,7 +16,6 @@ import type { ReviewStore } from '../../src/learner/workspace/reviewFile.ts'
 import { mergeReviews, NO_REVIEWS } from '../../src/learner/workspace/reviews.ts'
 import { cellsOf, type Lesson, type ScenarioCell } from '../../src/lessons/format/lesson.ts'
 import { parseLesson } from '../../src/lessons/format/parseLesson.ts'
-import { translateCell } from '../../src/lessons/notebook/translateCell.ts'
 import { recordFigure } from '../../src/lessons/run/figure/recordFigure.ts'
 import type { KernelClient } from '../../src/lessons/run/kernel/kernel.ts'
 import type { KernelRequest } from '../../src/lessons/run/kernel/kernelMessages.ts'
@@ -27,6 +26,7 @@ import {
   resultsText,
   type SavedResults,
 } from '../../src/lessons/run/savedResults.ts'
+import { translateCell } from '../../src/lessons/run/typed/translateCell.ts'
 import type { ScenarioResult } from '../../src/library/kit/checkFacts.ts'
 import type { StoryWalk } from '../../src/library/kit/trace.ts'
 import { LOST_COORDINATOR, sessionAfter } from './lostCoordinator.ts'

@@ -11,7 +11,6 @@ import { changeMarkdown, NotebookProblem } from '../../../src/learner/workspace/
 import { cellHash } from '../../../src/learner/workspace/notebooks/outputCache.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
 import { type Cell, cellsOf, isAppCell, isRun, type RunCell } from '../../../src/lessons/format/lesson.ts'
-import { chooseCellLanguage, findFirstStatement } from '../../../src/lessons/notebook/cellLanguage.ts'
 import {
   type EditedNotebook,
   languageOfBlock,
@@ -25,11 +24,12 @@ import {
   joinEdits,
   revertEdit,
 } from '../../../src/lessons/notebook/reversibleEdits.ts'
-import type { CellText } from '../../../src/lessons/notebook/translateCell.ts'
-import { foldTyped, repeatsRun, unfoldTyped } from '../../../src/lessons/notebook/typedLines.ts'
 import { INTRO } from '../../../src/lessons/run/applyEdits.ts'
 import type { CellState } from '../../../src/lessons/run/cellState.ts'
 import type { SavedCell } from '../../../src/lessons/run/savedResults.ts'
+import { chooseCellLanguage, findFirstStatement } from '../../../src/lessons/run/typed/cellLanguage.ts'
+import type { CellText } from '../../../src/lessons/run/typed/translateCell.ts'
+import { foldTyped, repeatsRun, unfoldTyped } from '../../../src/lessons/run/typed/typedLines.ts'
 import type { Course } from '../../course/course.ts'
 import { notebookSource, openDocument } from '../../course/documentSource.ts'
 import { edit } from '../../course/editor.ts'

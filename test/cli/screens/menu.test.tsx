@@ -15,7 +15,7 @@ function Recorder() {
     'lesson',
     { ...everyAction('lesson', did('other')), menu() {}, copy: did('copy'), runAll: did('runAll') },
     {
-      says: { copy: 'Copy it', timeline: '', watch: '', flaw: '', glossary: '', wholeCard: '' },
+      says: { copy: 'Copy it', timeline: '', takeOver: '', flaw: '', glossary: '', wholeCard: '' },
       moves: () => [
         { says: 'Crash it', group: 'n2', run: did('crash') },
         { says: 'Pause it', group: 'n2', detail: 'pause n2', run: did('pause') },

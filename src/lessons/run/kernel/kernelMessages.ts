@@ -20,11 +20,11 @@ import {
 import type { QueueAddress } from '../../../host/queue/queueAddress.ts'
 import type { Setting } from '../../format/figure/controls.ts'
 import type { Lesson, TypeScriptCell } from '../../format/lesson.ts'
-import type { CellText, TypedText } from '../../notebook/translateCell.ts'
 import type { CellState, ChallengeState } from '../cellState.ts'
 import type { FigureVariants } from '../figure/recordFigure.ts'
 import type { CellBatch, LessonRun, RunRecord } from '../lessonRun.ts'
 import type { SavedCell } from '../savedResults.ts'
+import type { CellText, TypedText } from '../typed/translateCell.ts'
 
 /** A request to run one cell, all cells, or a line typed at the prompt. */
 export type KernelRequest =

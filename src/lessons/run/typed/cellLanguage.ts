@@ -1,9 +1,9 @@
 /** Decides from its text whether a notebook's code cell is a scenario or TypeScript. */
-import { settingsIn } from '../../core/scenario/prompt/changeSettings.ts'
-import { findVerb } from '../../core/scenario/prompt/verbs.ts'
-import { findCommand, type Session } from '../../core/scenario/session.ts'
-import type { RunCell } from '../format/lesson.ts'
-import { mayBeTypeScript } from '../run/prompt/typescriptLines.ts'
+import { settingsIn } from '../../../core/scenario/prompt/changeSettings.ts'
+import { findVerb } from '../../../core/scenario/prompt/verbs.ts'
+import { findCommand, type Session } from '../../../core/scenario/session.ts'
+import type { RunCell } from '../../format/lesson.ts'
+import { mayBeTypeScript } from '../prompt/typescriptLines.ts'
 
 /** Returns the first line that is neither blank nor a scenario's comment. */
 export function findFirstStatement(text: string): string {

@@ -2,8 +2,8 @@
  * Keeps a typed line, such as a verb, as a comment above the commands that it stands for. Every release runs those
  * commands, and the screen shows the line instead. The comment has their checksum, so it lapses once someone changes them.
  */
-import { hashText } from '../../core/base/random.ts'
-import { REPLACES_RUN } from '../../core/scenario/script.ts'
+import { hashText } from '../../../core/base/random.ts'
+import { REPLACES_RUN } from '../../../core/scenario/script.ts'
 
 const TYPED = /^#> (.+) \((\d+):([0-9a-f]{6})\)$/
 
