@@ -21,6 +21,8 @@ export const EXIT = {
   /** The terminal was closed. */
   hungUp: 129,
   interrupted: 130,
+  /** The output was closed, and the input went on. */
+  brokenPipe: 141,
   terminated: 143,
 } as const
 

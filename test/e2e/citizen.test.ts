@@ -125,6 +125,13 @@ test.each([
   expect([code > 0, await findCode(true)]).toEqual([true, code])
 })
 
+test('a closed pipe ends a prompt whose input never ends, and not as a success', async () => {
+  const program = spawn(NODE, [PROGRAM, '--workspace', scratch(), 'repl', 'raft-kv'])
+  program.stdout.destroy()
+  program.stdin.write('run 1ms\n')
+  expect((await once(program, 'exit'))[0]).toBe(141)
+})
+
 test('the debugger and the prompt follow the terminal as it grows and shrinks', {
   timeout: 60_000,
 }, async () => {
