@@ -420,6 +420,18 @@ test.each([
     /never compete for the pool/,
   ],
   [
+    'a forgotten await of a call that never ends',
+    `async function run(id) {
+       const client = new Client()
+       await client.connect()
+       await client.query(ADD)
+       await client.query('SELECT pg_advisory_lock($1)', [id])
+       db.query('SELECT pg_advisory_xact_lock($1)', [id])
+     }`,
+    ONE,
+    /is an await missing/,
+  ],
+  [
     'a client that never connects',
     'const run = () => new Client().query(ADD)',
     '',

@@ -189,7 +189,8 @@ function takeEdge(draft: Draft, from: Process, edge: Edge, settled?: Operation, 
     draft.observer.finished?.(ending)
     finishActor(draft, ending.actor, ending.result, ending.site)
   }
-  if (to.memory !== '' && !draft.isTrial) draft.model.noteSharing('change')
+  if (to.isShared && !draft.isTrial && (effects.sharesMemory || effects.sharedChanges.length > 0))
+    draft.model.noteSharing('use')
   if (effects.finished.length === 0) skipHandshake(draft, edge)
 }
 

@@ -26,7 +26,7 @@ export interface App extends Outline {
  * - `clock`: the time, once the code reads it or something can expire.
  * - `locks`: that an autocommit write holds its locks for a moment, once a statement probes one, as NOWAIT does.
  * - `results`: the moment at which a request returns, once an `always` invariant reads its result.
- * - `memory`: that others can run during a handshake, once requests that share a process change its memory.
+ * - `memory`: every handshake and joint reply, once the requests of one process share memory (`interleavings.ts`).
  */
 export type Observable = 'clock' | 'locks' | 'results' | 'memory'
 
@@ -94,8 +94,8 @@ export class AppModel {
     throw new ModelRefined()
   }
 
-  /** The observable `memory` needs both a change of shared memory and a handshake, which a search may meet in any order. */
-  noteSharing(sign: 'change' | 'handshake'): void {
+  /** The observable `memory` needs both a use of shared memory and an order to omit, which a search may meet in any order. */
+  noteSharing(sign: 'use' | 'omission'): void {
     if (this.sharing.add(sign).size === 2) this.requireObservable('memory')
   }
 

@@ -35,8 +35,6 @@ export interface Snapshot {
   readonly actors: readonly string[]
   /** The top-level variables that differ from those of a fresh process. */
   readonly changes: readonly ChangedVariable[]
-  /** Identifies its top-level memory. Empty if that is as in a fresh process, or if the process isn't shared. */
-  readonly memory: string
   /** Whether it has ever passed the head of a loop, and so may be polling. */
   readonly isLooping: boolean
   /** Identifies its state at the head of a loop, if the event that led here passed one. */
@@ -120,7 +118,6 @@ export class Snapshots {
         operations: [],
         actors: [],
         changes: [],
-        memory: '',
         isLooping: false,
         loopHead: null,
         origin: null,
@@ -183,7 +180,7 @@ export class Snapshots {
     const live = this.live.get(from) ?? this.rebuild(from)
     this.live.delete(from)
     const before = [...live.loop.pending]
-    const effects = live.handle(event, readInput)
+    const effects = live.handleAndWatch(event, readInput)
     const { id, pending } = live.loop
     const operations = pending.map(({ operation }) => operation)
     const actors = [...live.actors]
@@ -193,15 +190,13 @@ export class Snapshots {
     let to = this.interned.get(key)
     if (to === undefined || effects.problem !== null) {
       const { loopHead } = effects
-      const changes = live.listChanges()
       to = {
         ...from,
         operations,
         actors,
         origin,
         loopHead,
-        changes,
-        memory: from.isShared ? live.hashMemory({ hasChanged: changes.length > 0 }) : '',
+        changes: live.listChanges(),
         isLooping: from.isLooping || loopHead !== null,
         depth: from.depth + 1,
         edges: Array.from({ length: operations.length + 1 }, () => new Map()),

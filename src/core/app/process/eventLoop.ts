@@ -83,6 +83,8 @@ export class EventLoop implements Context {
   forcedFraction: { readonly site: number; readonly value: number } | null = null
   /** Whether the first request may come before the top level's connections are open, because nothing waits for them. */
   mayBeCold = true
+  /** Runs before a job whose actor differs from that of the last one. */
+  onActorChange: (() => void) | null = null
   private isStarting = false
   private readInput: ReadInput = ({ kind }) => (kind === 'clock' ? EPOCH : 0)
 
@@ -146,6 +148,7 @@ export class EventLoop implements Context {
       const job = queue.shift() ?? this.takeSkippable()
       if (job === undefined) break
       if (count > MAX_JOBS) this.refuse(sentence`this code keeps awaiting, but never makes a call or sleeps`)
+      if (job.actor !== this.actor) this.onActorChange?.()
       this.switchTo(job)
       job.run()
     }

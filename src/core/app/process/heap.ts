@@ -30,7 +30,7 @@ export class Heap {
   /** All variables that can outlive a synchronous call, oldest first. */
   readonly variables: Variable[] = []
   private readonly hidden = new WeakMap<object, (() => unknown)[]>()
-  private readonly clients = new WeakSet<object>()
+  private readonly clients = new WeakMap<object, () => unknown[]>()
 
   /** Adds state that reflection can't reach, such as private fields, to every later description of `object`. */
   reveal(object: object, read: () => unknown): void {
@@ -38,9 +38,14 @@ export class Heap {
   }
 
   /** Marks one of our own clients. Its state matters to a loop's identity, but isn't the application's memory. */
-  revealClient(client: object, read: () => unknown): void {
-    this.clients.add(client)
-    this.reveal(client, read)
+  revealClient(client: object, readListeners: () => unknown[]): void {
+    this.clients.set(client, readListeners)
+    this.reveal(client, readListeners)
+  }
+
+  /** Returns the fields and listeners that have been added to a client. */
+  listAttachments(client: object): unknown[] {
+    return [...Object.entries(client).filter(([key]) => key !== 'release'), ...this.clients.get(client)!()]
   }
 
   isClient(object: object): boolean {

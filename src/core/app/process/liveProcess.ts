@@ -63,7 +63,7 @@ export class LiveProcess {
     loop.run(() => program.evaluate())
     if (loop.earlyEvents.length > 0) loop.finishLoading()
     loop.run(() => {
-      this.memory = new ModuleMemory(loop.heap)
+      this.memory = new ModuleMemory(loop.heap, { isShared })
     })
     if (loop.effects.problem !== null) throw loop.effects.problem
     // A setup stands for the start of every process, although it runs in only one.
@@ -104,6 +104,20 @@ export class LiveProcess {
     return loop.effects
   }
 
+  /** Like `handle`, but also looks for changed memory wherever another request could see it. */
+  handleAndWatch(event: ProcessEvent, readInput: ReadInput): Effects {
+    const { loop } = this
+    if (!loop.isShared) return this.handle(event, readInput)
+    const watch = (): void => {
+      loop.effects.sharesMemory ||= this.memory.mayHaveChanged()
+    }
+    loop.onActorChange = watch
+    this.handle(event, readInput)
+    loop.onActorChange = null
+    loop.run(watch)
+    return loop.effects
+  }
+
   listChanges(): readonly ChangedVariable[] {
     return this.inspect(() => this.memory.listChanges()) ?? []
   }
@@ -119,14 +133,6 @@ export class LiveProcess {
       result = read()
     })
     return result
-  }
-
-  hashMemory(options: { hasChanged: boolean }): string {
-    let hash = ''
-    this.loop.run(() => {
-      hash = this.memory.hash(options)
-    })
-    return hash
   }
 
   private dispatch(event: ProcessEvent): void {
@@ -227,7 +233,9 @@ export class LiveProcess {
     if (call === undefined) return
     const text = sentence`${data(actor)} can return before this call has finished; is an await missing?`
     if (loop.role === 'invariant') loop.refuse(text)
-    this.unawaited.set(actor, { text, site: call.operation.site })
+    const warning = { text, site: call.operation.site }
+    this.unawaited.set(actor, warning)
+    loop.effects.unawaited.push(warning)
   }
 
   /** Warns once an actor's last call has finished, unless that has turned out to be the loser of a race. */
@@ -236,7 +244,8 @@ export class LiveProcess {
     for (const [actor, { text, site }] of this.unawaited) {
       if (this.findCall(actor) !== undefined) continue
       this.unawaited.delete(actor)
-      if (!loop.effects.hasLostRace) loop.warn(text, site)
+      if (loop.effects.hasLostRace) loop.effects.loserSites.push(site)
+      else loop.warn(text, site)
     }
   }
 

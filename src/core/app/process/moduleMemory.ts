@@ -1,6 +1,5 @@
 /** Finds the variables that outlive a request and have changed since the modules were loaded. */
-import { primitives } from '#primitives'
-import { isSameList, push } from '../../base/collections.ts'
+import { push } from '../../base/collections.ts'
 import { formatValue } from './formatValue.ts'
 import { type Heap, type HeapImage, tryToRead, type Variable } from './heap.ts'
 
@@ -17,13 +16,19 @@ export class ModuleMemory {
   private readonly variables: readonly Variable[]
   private readonly initial: HeapImage
   private readonly clients: readonly object[]
-  private readonly initialFields: readonly unknown[]
+  /** Null if we can't read all of the memory, or needn't because no requests share it. */
+  private readonly initialText: string | null
 
-  constructor(private readonly heap: Heap) {
+  constructor(
+    private readonly heap: Heap,
+    { isShared }: { isShared: boolean },
+  ) {
     this.variables = [...heap.variables]
     this.initial = heap.takeImage(this.variables)
     this.clients = this.initial.objects.filter((object) => heap.isClient(object))
-    this.initialFields = this.clients.flatMap(Object.entries).flat()
+    const isWeak = (object: object): boolean => object instanceof WeakMap || object instanceof WeakSet
+    const { isPartial, objects } = isShared ? this.takeFullImage() : this.initial
+    this.initialText = !isShared || isPartial || objects.some(isWeak) ? null : this.describe()
   }
 
   findVariable(matches: (value: unknown) => boolean): Variable | undefined {
@@ -35,12 +40,19 @@ export class ModuleMemory {
     return found === undefined ? null : formatValue(tryToRead(found.read))
   }
 
-  /** Identifies the memory, with any field that the application has added to a client. Empty if nothing has changed. */
-  hash({ hasChanged }: { hasChanged: boolean }): string {
-    const fields = this.clients.flatMap(Object.entries).flat()
-    if (!hasChanged && isSameList(fields, this.initialFields)) return ''
-    const { values, contents } = this.heap.takeImage([...this.variables, { name: '', read: () => fields }])
-    return primitives.sha256After('')(`${values} ${contents.join('\n')}`)
+  /** Unlike `listChanges`, this covers what the application has attached to a client. */
+  mayHaveChanged(): boolean {
+    return this.initialText === null || this.describe() !== this.initialText
+  }
+
+  private describe(): string {
+    const { values, contents } = this.takeFullImage()
+    return `${values} ${contents.join('\n')}`
+  }
+
+  private takeFullImage(): HeapImage {
+    const read = (): unknown => this.clients.map((client) => this.heap.listAttachments(client))
+    return this.heap.takeImage([...this.variables, { name: '', read }])
   }
 
   reaches(object: object): boolean {

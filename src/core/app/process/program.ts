@@ -138,6 +138,10 @@ export class Effects {
   readonly claims: Claim[] = []
   /** Where the code has changed a top-level client in a way that other requests in its process would notice. */
   readonly sharedChanges: Context[] = []
+  /** Whether requests may have seen each other's state, in a variable or in a property of a client. */
+  sharesMemory = false
+  /** Whether the code has used a top-level client of `pg`, or taken or returned a connection of a top-level pool. */
+  usesSharedPg = false
   /** The number of requests like this one that a small pool could serve at once. */
   poolRoom = Infinity
   /** The sites that ran, in the order of their first visit. */
@@ -157,6 +161,9 @@ export class Effects {
   readonly randomSites: number[] = []
   /** Whether the code has tried to settle a promise a second time, as the loser of a `Promise.race` does. */
   hasLostRace = false
+  /** A warning for each actor that has returned before a call, and the sites of calls that have ended as a race's loser. */
+  readonly unawaited: Warning[] = []
+  readonly loserSites: number[] = []
   /** The encoded fields of a `fakeApi` after its method. */
   fields = ''
   /** The first problem of this event. Once it is set, no further job runs. */

@@ -19,6 +19,7 @@ export function listRunWarnings(search: AppSearch): Warning[] {
   return [
     ...app.warnings,
     ...[...search.evidence.edges.keys()].flatMap(({ effects }) => effects.warnings),
+    ...findUnfinishedCalls(search),
     ...findConflictingClaims(search),
     ...findUnsharedClients(search),
     ...findRandomBranches(search),
@@ -167,4 +168,11 @@ function findUnconsumed({ model, evidence }: AppSearch): Warning[] {
 
 function quote(settlement: Settlement): LocalizableText {
   return data(formatValue(readSettlement(settlement)))
+}
+
+/** A process warns of a missing await only when the call ends, which a blocked one may never do. */
+function findUnfinishedCalls({ evidence }: AppSearch): Warning[] {
+  const effects = [...evidence.edges.keys()].map((edge) => edge.effects)
+  const losers = new Set(effects.flatMap(({ loserSites }) => loserSites))
+  return effects.flatMap(({ unawaited }) => unawaited).filter(({ site }) => !losers.has(site))
 }

@@ -81,6 +81,7 @@ export class Redis extends Emitter {
   }
 
   get status(): string {
+    getLoop().effects.sharesMemory = true
     this.#connection.observe()
     return this.#connection.status
   }

@@ -79,14 +79,17 @@ export class Pool extends Emitter {
   }
 
   get totalCount(): number {
+    getLoop().effects.sharesMemory = true
     return this.#members.size
   }
 
   get idleCount(): number {
+    getLoop().effects.sharesMemory = true
     return this.#free.filter((name) => this.#members.has(name)).length
   }
 
   get waitingCount(): number {
+    getLoop().effects.sharesMemory = true
     return this.#waiters.size
   }
 
@@ -165,6 +168,7 @@ export class Pool extends Emitter {
     const { max, connectionTimeoutMillis: timeoutMs = 0 } = this.#config
     if (loop.role === 'invariant') return SyncPromise.resolve(use(this.#open(loop.nameConnection()), false))
     if (this.ending) return SyncPromise.reject(new Error('Cannot use a pool after calling end on the pool'))
+    loop.effects.usesSharedPg ||= this.#isTopLevel
     if (max < DEFAULT_MAX && this.#isTopLevel) {
       const holdsOne = this.#members.values().some(({ client }) => loop.borrowed.has(client))
       loop.effects.poolRoom = Math.min(loop.effects.poolRoom, holdsOne ? 1 : max)
@@ -247,6 +251,8 @@ export class Pool extends Emitter {
     const { connection, client } = member
     if (connection.status === 'released') loop.refuse(sentence`this client has already been released`)
     loop.borrowed.delete(client)
+    loop.effects.usesSharedPg ||= this.#isTopLevel
+    loop.effects.sharesMemory ||= this.#isTopLevel && loop.heap.listAttachments(client).length > 0
     announce(this, 'release', error, client)
     const isKept = !error && connection.status === 'open' && !this.ending
     const leftover = isKept ? connection.holdings.describeLeftover() : null

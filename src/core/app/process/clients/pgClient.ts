@@ -54,6 +54,7 @@ export class Client extends Emitter {
   connect(...more: unknown[]): SyncPromise {
     refuseCallback(more)
     const connection = this.#connection
+    getLoop().effects.usesSharedPg ||= this.#isTopLevel
     if (this.#phase !== 'new')
       return SyncPromise.reject(new Error('Client has already been connected. You cannot reuse a client.'))
     this.#phase = 'connecting'
@@ -76,6 +77,7 @@ export class Client extends Emitter {
     const loop = getLoop()
     const connection = this.#connection
     const query = readQuery(args)
+    loop.effects.usesSharedPg ||= this.#isTopLevel
     if (loop.role === 'invariant' && connection.status !== 'open' && !this.#isPooled)
       return new Connection(loop.nameConnection(), connection.config, findPostgres).send(query, {
         isQueued: false,
