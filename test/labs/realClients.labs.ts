@@ -62,3 +62,42 @@ test('a pass warns about a release inside a transaction, and about two databases
     checkApp('test', { requests: { ann }, atEnd: { Any: () => true } })`)
   expect(output).toContain('with 2 warnings')
 })
+
+/** Returns the verdict on one request. The simulation refuses the schema, so it adds no warnings of its own. */
+async function judgeRequest(code: string, options = '') {
+  const { output } = await runReal(`
+    import mysql from 'mysql2/promise'
+    const db = createPostgres('CREATE TABLE t (n int); CREATE VIEW v AS SELECT rank() OVER ()'), redis = createRedis()
+    ${code.includes('mysql') ? "createMysql('CREATE TABLE t (n int)')" : ''}
+    async function ann() { await db.query('SELECT 1'); await redis.get('n'); ${code} }
+    checkApp('test', { requests: { ann }, atEnd: { Any: () => true }, ${options} })`)
+  return output.replace(/\s+/g, ' ')
+}
+
+const ONE = "processes: 'one'"
+const BY_CALLBACK = 'await new Promise((done) => db.connect((error, client, release) => done(release())))'
+
+test.each([
+  ['(await db.connect()).release(); await new Client().connect()', ONE, []],
+  [BY_CALLBACK, '', []],
+  [BY_CALLBACK, ONE, ['a library connects']],
+  ["await (await mysql.createConnection({})).query('SELECT 1')", ONE, ['a library connects']],
+  ['await new Promise((done) => setImmediate(done))', '', ['an immediate']],
+  ["await new Pool({ statement_timeout: 60000 }).query('SELECT 1')", '', ['outlasts statement_timeout']],
+])("a pass says what real servers haven't tried: %s, %s", async (code, options, expected) => {
+  const output = await judgeRequest(code, options)
+  expect(output).toContain('no race inside a statement')
+  expect(output.match(/a library connects|an immediate|outlasts statement_timeout/g) ?? []).toEqual(expected)
+})
+
+test.each([
+  ["await Promise.race([redis.get('a').then(() => redis.get('b')), sleep(200)])", false],
+  ["await Promise.any([redis.get('a'), db.query('SELECT 1')])", false],
+  ["redis.set('a', 1)", true],
+  ["Promise.race([redis.get('a'), sleep(200)])", true],
+  ["await Promise.race([redis.get('a'), sleep(200)]); redis.set('a', 1)", true],
+])('an unfinished call gets a warning unless it has lost a race: %s', async (code, isWarned) => {
+  const output = await judgeRequest(code)
+  expect(output).toContain('no race inside a statement')
+  expect(output.includes('await missing')).toBe(isWarned)
+})

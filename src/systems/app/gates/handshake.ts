@@ -1,5 +1,7 @@
 /** Makes the end of a `connect` a step, so that the requests that share a process can run meanwhile. */
 import { describeCommand } from '../../../core/app/replay/describeCall.ts'
+import { sentence } from '../../../core/base/localizableText.ts'
+import type { Activity } from '../runtime/activity.ts'
 import type { Reply, Server } from '../runtime/call.ts'
 import { getCaller } from '../runtime/caller.ts'
 
@@ -22,4 +24,11 @@ export function holdHandshake<Result>(
       send: async () => reply,
     }) as Promise<Result>
   })
+}
+
+/** Call this for a connect that is no step. A pass then says so, if other requests could have run meanwhile. */
+export function noteInstantConnect(activity: Activity): void {
+  const { role, process } = getCaller() ?? {}
+  if (role === 'actor' && process?.isShared && process.state === 'running')
+    activity.assume(sentence`no other request runs while a library connects`)
 }

@@ -8,6 +8,7 @@ import { type Activity, submit } from '../runtime/activity.ts'
 import { type Settled, settle } from '../runtime/call.ts'
 import { getCaller, runAsChecker } from '../runtime/caller.ts'
 import type { Method } from '../runtime/patches.ts'
+import { noteInstantConnect } from './handshake.ts'
 import { SessionTable } from './sessionTable.ts'
 import { type Field, makeSqlCall, nameColumns, type SqlSession } from './sqlCall.ts'
 import type { SqlServer } from './sqlServer.ts'
@@ -125,7 +126,10 @@ export function gateMysqlConnection(activity: Activity, prototype: object): void
         if (getCaller()?.process?.state === 'dead') return command
         // The constructor adds the handshake.
         const isHandshake = this.threadId === null && 'handshake' in command
-        if (isHandshake) sessions.adopt(this)
+        if (isHandshake) {
+          sessions.adopt(this)
+          noteInstantConnect(activity)
+        }
         const route = isHandshake ? 'direct' : sessions.route(this)
         if (route instanceof Error) return fail(command, route)
         activity.gatedSockets.add(this.stream)

@@ -12,7 +12,7 @@ import { type Settled, settle } from '../runtime/call.ts'
 import { getCaller, runAsChecker } from '../runtime/caller.ts'
 import type { Method } from '../runtime/patches.ts'
 import { isCalledByOwnCode } from '../runtime/stack.ts'
-import { holdHandshake } from './handshake.ts'
+import { holdHandshake, noteInstantConnect } from './handshake.ts'
 import { gatePool, SessionTable } from './sessionTable.ts'
 import { findServer } from './socketGuard.ts'
 import { type Field, makeSqlCall, nameColumns, type SqlSession } from './sqlCall.ts'
@@ -51,7 +51,7 @@ const DEADLOCK = { code: '40P01', message: 'deadlock detected' }
 const QUERY_CANCELED = '57014'
 /** SQLSTATE class 42 means that a statement is wrong, except for duplicate objects, which a race can cause. */
 const MISTAKE = /^42(?!P0[467]|7[12][03]|701)/
-const WAIT_LIMITS = ['statement_timeout', 'lock_timeout', 'query_timeout']
+const WAIT_LIMITS = ['lock_timeout', 'query_timeout']
 
 /** What the application's own statements have left on each client. */
 const holdings = new WeakMap<Client, Holdings>()
@@ -168,6 +168,7 @@ export function gatePgClient(activity: Activity, prototype: object): void {
         const connected = jobs.track(connect.call(this))
         // A library's pool may connect in one run and not in the next, so that can't be a step.
         const isOwn = isCalledByOwnCode(activity.sources, gatedConnect)
+        if (!isOwn && !getCaller()?.borrowing) noteInstantConnect(activity)
         return answer(isOwn ? holdHandshake(connected, sessions.find(this)?.server) : connected, callback)
       },
   )
@@ -198,6 +199,9 @@ export function gatePgClient(activity: Activity, prototype: object): void {
         const callback = args.find((arg) => typeof arg === 'function') ?? config.callback
         if (route instanceof Error) return answer(Promise.reject(route), callback)
         const values = typeof args[1] === 'function' ? undefined : args[1]
+        const { statement_timeout: limit, options } = this.connectionParameters
+        if (limit || /statement_timeout/i.test(`${options} ${config.text}`))
+          activity.assume(sentence`no statement outlasts statement_timeout`)
         return answer(submitQuery(route, config, values), callback)
       },
   )
@@ -205,10 +209,26 @@ export function gatePgClient(activity: Activity, prototype: object): void {
 
 /** Patches `pg.Pool` so that a checkout is a step, unless it waits for another's client, and inspects each release. */
 export function gatePgPool(activity: Activity, prototype: object): void {
+  // The checkout of `pool.query` needs no step, because its statement is one.
+  let isQuerying = false
+  activity.patches.replace<Method<Pool>>(
+    prototype,
+    'query',
+    (query) =>
+      function (...args) {
+        isQuerying = true
+        try {
+          return query.apply(this, args)
+        } finally {
+          isQuerying = false
+        }
+      },
+  )
   activity.patches.replace<Method<Pool>>(prototype, 'connect', (original) => {
     const connect = gatePool(original as Method)
     return function (callback) {
       const isFull = this.totalCount - this.idleCount + this.waitingCount >= this.options.max
+      if (typeof callback === 'function' && !isQuerying) noteInstantConnect(activity)
       const borrowed: Promise<Client> = connect.call(this, callback)
       if (isFull || typeof callback === 'function' || !getCaller()?.process?.isShared) return borrowed
       return borrowed.then((client) => holdHandshake(Promise.resolve(client), findServer(activity, client)))

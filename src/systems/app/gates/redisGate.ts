@@ -12,7 +12,7 @@ import { type Call, type Reply, type Server, type Session, type Settled, settle 
 import { getCaller, runAsChecker } from '../runtime/caller.ts'
 import type { Method } from '../runtime/patches.ts'
 import { isCalledByOwnCode } from '../runtime/stack.ts'
-import { holdHandshake } from './handshake.ts'
+import { holdHandshake, noteInstantConnect } from './handshake.ts'
 import { SessionTable } from './sessionTable.ts'
 
 /** The members of a client that the gate needs. */
@@ -90,6 +90,8 @@ export function gateRedisClient(activity: Activity, prototype: object): void {
   const admitted = new WeakSet<Command>()
   /** The commands of each pipeline since its MULTI. */
   const transactions = new WeakMap<object, Command[]>()
+  /** The clients whose first command has connected them. That needs no step, because the command is one. */
+  const connectedOnDemand = new WeakSet<Client>()
   const databases = new Set<string>()
 
   activity.patches.replace<Method<Client>>(
@@ -100,9 +102,10 @@ export function gateRedisClient(activity: Activity, prototype: object): void {
         if (getCaller()?.process?.state === 'dead') return new Promise(() => {})
         sessions.adopt(this)
         const connected = activity.jobs.track(connect.call(this, callback))
-        return isCalledByOwnCode(activity.sources, gatedConnect)
-          ? holdHandshake(connected, sessions.find(this)?.server)
-          : connected
+        if (isCalledByOwnCode(activity.sources, gatedConnect))
+          return holdHandshake(connected, sessions.find(this)?.server)
+        if (!connectedOnDemand.has(this)) noteInstantConnect(activity)
+        return connected
       },
   )
   activity.patches.replace<Method<Client>>(
@@ -112,7 +115,10 @@ export function gateRedisClient(activity: Activity, prototype: object): void {
       function (command: Command, pipeline?: object) {
         const isInternal =
           admitted.has(command) || (this.status === 'connect' && HANDSHAKE.test(command.name))
-        if (!isInternal && this.status === 'wait') this.connect().catch(() => {})
+        if (!isInternal && this.status === 'wait') {
+          connectedOnDemand.add(this)
+          this.connect().catch(() => {})
+        }
         const route = isInternal ? 'direct' : sessions.route(this)
         const refusal = route instanceof RedisSession ? findRefusal(activity, this, command) : route
         if (refusal instanceof Error) {

@@ -3,6 +3,7 @@ import { type Activity, setActivity } from '../runtime/activity.ts'
 import { runAsChecker } from '../runtime/caller.ts'
 import { keepAlive } from '../runtime/realTime.ts'
 import { virtualizeTime } from '../runtime/virtualTime.ts'
+import { watchRaces } from '../runtime/watchScheduling.ts'
 import { installGates } from './installGates.ts'
 import { guardSockets } from './socketGuard.ts'
 
@@ -30,6 +31,7 @@ export async function withGates<Result>(activity: Activity, work: () => Promise<
     if (activity.kind === 'check') {
       activity.jobs.watch(activity.patches)
       virtualizeTime(activity)
+      watchRaces(activity)
     }
     return await work()
   } finally {

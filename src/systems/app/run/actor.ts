@@ -33,6 +33,7 @@ export interface ActorHooks {
   startTimer(actor: Actor, request: TimerRequest): Timer
   readOffset(actor: Actor): number
   noteRandom(): void
+  noteLostRace(actor: Actor): void
   noteLog(actor: Actor, text: string): void
   noteError(actor: Actor, error: unknown): void
 }
@@ -47,6 +48,10 @@ export class Actor implements Caller {
   borrowing = 0
   /** A `waiting` request hasn't started, and a `waiting` worker is between rounds. A retry is a new actor. */
   status: 'waiting' | 'running' | 'done' = 'waiting'
+  /** Whether it has returned before one of its calls, which hasn't turned out to be the loser of a race. */
+  hasReturnedEarly = false
+  /** The step that has delivered its latest reply. */
+  repliedAt = -1
   /** The length of its history when the run last made progress. Set by `Scheduler.noteProgress`. */
   quietSince = 0
   /** The latest answered calls of its current or last round. They show whether it is waiting for time to pass. */
@@ -99,6 +104,10 @@ export class Actor implements Caller {
   drawFraction(): number {
     this.hooks.noteRandom()
     return this.random.integer(0, FRACTIONS - 1) / FRACTIONS
+  }
+
+  noteLostRace(): void {
+    this.hooks.noteLostRace(this)
   }
 
   noteLog(text: string): void {

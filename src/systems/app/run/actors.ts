@@ -40,6 +40,10 @@ export class Actors {
       hold: (actor, call) => calls.hold(actor, call),
       startTimer: (actor, request) => clock.startTimer(actor, request),
       readOffset: (actor) => clock.readOffset(actor),
+      // An early return is no mistake if the actor's last reply only ends the loser of a race.
+      noteLostRace: (actor) => {
+        if (actor.repliedAt === run.step && !this.hasOpenCall(actor)) actor.hasReturnedEarly = false
+      },
       noteRandom() {
         run.context.usesRandom = true
       },
@@ -170,13 +174,15 @@ export class Actors {
   }
 
   private recordResponse(actor: Actor, settled: Settled): void {
-    const { run, calls } = this
+    const { run } = this
     if ('error' in settled)
       return void run.record(actor, null, { kind: 'throw', text: quoteValue(toError(settled.error)) })
-    const isUnawaited = (one: PendingCall): boolean =>
-      one.actor === actor && one.fate !== 'late' && !one.call.isRoutine
-    if (calls.pending.some(isUnawaited)) run.context.returnedEarly.add(actor.name)
+    actor.hasReturnedEarly = this.hasOpenCall(actor)
     run.record(actor, null, { kind: 'return', text: quoteValue(settled.value) })
+  }
+
+  private hasOpenCall(actor: Actor): boolean {
+    return this.calls.pending.some((one) => one.actor === actor && one.fate !== 'late' && !one.call.isRoutine)
   }
 
   private recordCrash(actor: Actor, open: readonly PendingCall[]): void {

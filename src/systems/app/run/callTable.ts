@@ -250,6 +250,7 @@ export class CallTable {
   private deliver(pending: PendingCall, settled: Settled): void {
     this.drop(pending)
     this.run.noteResumed(pending.actor.process)
+    pending.actor.repliedAt = this.run.step
     pending.deliver(settled)
   }
 

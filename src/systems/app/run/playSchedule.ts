@@ -105,6 +105,8 @@ class SchedulePlayer {
     const { requests, workers } = check.afterwards
     if (requests.length + workers.length > 0) race ??= await this.playPhase('afterwards', requests, workers)
     race ??= await this.checkFinalState()
+    for (const { name, hasReturnedEarly, process } of actors.all)
+      if (hasReturnedEarly && process.state !== 'dead') run.context.returnedEarly.add(name)
     return { race, results: new Map(actors.results), checkedAtEnd: this.checkedAtEnd }
   }
 

@@ -26,6 +26,7 @@ export interface Caller {
   /** The number of connections that it is waiting to get from a pool. `gatePool` keeps the count. */
   borrowing?: number
   submit?(call: Call): Promise<unknown>
+  noteLostRace?(): void
   startTimer?(request: TimerRequest): Timer
   /** Returns how far its clock is ahead of the real one. */
   readOffset?(): number

@@ -10,6 +10,7 @@ import type { Method } from './patches.ts'
 import { setRealTimeout } from './realTime.ts'
 import { isCalledByOwnCode } from './stack.ts'
 import { Timer } from './timer.ts'
+import { watchImmediates } from './watchScheduling.ts'
 
 /** Node fires a longer timer at once. */
 const MAX_DELAY_MS = 2 ** 31 - 1
@@ -34,6 +35,7 @@ export function virtualizeTime(activity: Activity): void {
         (original) => (timer) => (timer instanceof Timer ? void timer.close() : original(timer)),
       )
   }
+  watchImmediates(activity)
   syncBuiltinESMExports()
 
   const shift = (read: () => number) => (): number => {
