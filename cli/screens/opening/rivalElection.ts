@@ -1,7 +1,8 @@
 /** Runs an election in which two candidates ask the same follower for its vote. */
 import { currentViolation } from '../../../src/core/run/explore/evaluateProperties.ts'
+import type { Run } from '../../../src/core/scenario/session.ts'
 import { newSession } from '../../course/newSession.ts'
-import type { ElectionStep } from '../../lines/map/openingLines.ts'
+import type { ElectionStep, VoteMessage } from '../../lines/map/openingLines.ts'
 import { snapshotOf } from './snapshotOf.ts'
 
 /** The commands of each step. `openingLines.ts` narrates them in the same order. */
@@ -21,7 +22,18 @@ export function runRivalElection(isBroken: boolean): ElectionStep[] {
     const property = run.model.properties.find(({ name }) => name === 'ElectionSafety')!
     return {
       ...snapshotOf(run),
-      violation: currentViolation(run.model, run.worlds.at(-1)!, property),
+      messages: voteMessages(run),
+      isSplit: currentViolation(run.model, run.worlds.at(-1)!, property) !== null,
     }
   })
+}
+
+/** Leaves out what the candidates send each other, which the schedule never delivers. */
+function voteMessages({ moments }: Run): VoteMessage[] {
+  return moments
+    .flatMap(({ sent }) => sent)
+    .flatMap(({ from, to, body }): VoteMessage[] => {
+      if (body.type === 'RequestVoteResult') return [{ from, to, kind: body['voteGranted'] ? 'yes' : 'no' }]
+      return body.type === 'RequestVote' && to === 'n2' ? [{ from, to, kind: 'request' }] : []
+    })
 }

@@ -25,8 +25,8 @@ async function afterCrash(size = { columns: 80, rows: 24 }): Promise<Mounted> {
 const leadersOn = ({ text }: Mounted): number => text.split('★').length - 1
 
 test.each([
-  ['en', 'two leaders in term 1: n1 and n3'],
-  ['zh-CN', '两个 Leader：n1 和 n3'],
+  ['en', 'One election has two winners: n1 and n3'],
+  ['zh-CN', '两个获胜者：n1 和 n3'],
 ])('five Enters from a first start reach two leaders in %s', async (language, verdict) => {
   await setLanguage(language)
   const screen = await afterCrash()
@@ -34,6 +34,17 @@ test.each([
   expect([leadersOn(screen), screen.text.includes(verdict)]).toEqual([2, true])
   await screen.type('x')
   expect([leadersOn(screen), screen.text.includes('✗')]).toEqual([1, false])
+})
+
+test('the election draws the requests, and then each reply', async () => {
+  const screen = await afterCrash()
+  await screen.type('<enter><enter>')
+  expect(screen.text).toMatch(/●──vote for me\?─+▶│◀─+vote for me\?──●\n +│ +│ +│\n/)
+  await screen.type('<enter><enter>')
+  expect(screen.text).toMatch(/│◀─+yes──●──yes─+▶│/)
+  expect(screen.text).not.toContain('term')
+  await screen.type('x')
+  expect(screen.text).toMatch(/│◀─+yes──●──no─+▶│/)
 })
 
 test('the caption follows the visitor, even when no majority is left', async () => {
@@ -72,7 +83,7 @@ test.each([
   const screen = await afterCrash()
   await screen.resize(columns, rows)
   await screen.type('<enter>'.repeat(4))
-  expect(screen.text).toContain('two leaders in term 1')
+  expect(screen.text).toContain('two winners')
   expect(screen.lines).toHaveLength(rows)
   for (const line of screen.lines) expect(textWidth(line)).toBeLessThanOrEqual(columns)
 })
