@@ -20,7 +20,7 @@ import { useRoom } from '../hooks/room.ts'
 import { useTop } from '../hooks/scroll.ts'
 import { assignmentRows } from '../lines/exercise/assignmentLines.ts'
 import { itemDetail, previewTitle } from '../lines/map/itemDetail.ts'
-import { mapColumns } from '../lines/map/mapColumns.ts'
+import { type MapPlan, mapColumns, planMap, selectableItems } from '../lines/map/mapColumns.ts'
 import { isSameItem, listedItems, type MapItem, mapItems } from '../lines/map/mapItems.ts'
 import { openLabel } from '../lines/map/mapLines.ts'
 import { isDone, itemAfter, nextItem } from '../lines/map/mapProgress.ts'
@@ -79,8 +79,29 @@ export function CourseMap({ course, start, language }: CourseMapProps) {
   ].filter(({ about }) => about !== '')
   const { at, markAt } = useMarkedItem(listed, tools.length, start, progress.path)
   const marked = listed[at]
+  const size = useMapSize(progress)
+  const plan = planMap(listed, size.listWidth, size.listHeight - tools.length - 1, size.hasPreview)
+  // The open unit is that of the marked item, unless the keys have moved the mark, so that no row moves with it.
+  const [moved, setMoved] = useState<{ readonly to: number; readonly opened: MapItem | undefined } | null>(
+    null,
+  )
+  const opened = moved?.to === at ? listed.find((item) => isSameItem(item, moved.opened ?? null)) : marked
+  const stops = [
+    ...selectableItems(plan, opened).map((item) => listed.indexOf(item)),
+    ...tools.map((_, i) => listed.length + i),
+  ]
+  const moveTo = (index: number): void => {
+    setMoved({ to: index, opened })
+    markAt(index)
+  }
+  const moveBy = (rows: number): void =>
+    moveTo(stops[Math.max(0, Math.min(stops.length - 1, stops.findLastIndex((stop) => stop <= at) + rows))]!)
+  const isInClosedUnit = marked !== undefined && marked.unit !== opened?.unit && plan.detail !== 'everything'
+  const isOnUnit = isInClosedUnit && (plan.detail === 'nothing' || marked.kind !== 'lesson')
   const open = (): void => {
     if (marked === undefined) return tools[at - listed.length]?.open()
+    setMoved(null)
+    if (isOnUnit) return
     markAt(at)
     visit(marked)
   }
@@ -88,14 +109,15 @@ export function CourseMap({ course, start, language }: CourseMapProps) {
     'map',
     {
       open,
-      up: () => markAt(at - 1),
-      down: () => markAt(at + 1),
-      unit: () => markAt(unitStart(listed, at, 1)),
-      unitBefore: () => markAt(unitStart(listed, at, -1)),
-      pageUp: () => markAt(Math.max(0, at - 10)),
-      pageDown: () => markAt(at + 10),
-      first: () => markAt(0),
-      last: () => markAt(listed.length - 1),
+      up: () => moveBy(-1),
+      down: () => moveBy(1),
+      unit: ({ name }) =>
+        name === 'right' && isInClosedUnit ? setMoved(null) : moveTo(unitStart(listed, at, 1)),
+      unitBefore: () => moveTo(unitStart(listed, at, -1)),
+      pageUp: () => moveBy(-10),
+      pageDown: () => moveBy(10),
+      first: () => moveTo(0),
+      last: () => moveTo(stops.findLast((stop) => stop < listed.length) ?? 0),
       find: () => showSearch(course, { browse }),
       incidents: () => showSearch(course, { browse }, t('Incident')),
       path: () => show(<ChoosePath course={course} target={marked?.lesson} />),
@@ -118,13 +140,15 @@ export function CourseMap({ course, start, language }: CourseMapProps) {
   )
 
   const languageKey = language === undefined ? '' : `L: ${language.label}`
+  const reviewKey = review.hint === '' ? '' : `r: ${review.hint}`
+  const enter = marked === undefined ? 'open' : isOnUnit ? t('open this unit') : openLabel(marked, width)
   return (
     <Frame
       where={[t(currentCourse().title)]}
       status={courseStatus(items, width)}
-      keys={relabelBindings('map', { open: marked === undefined ? 'open' : openLabel(marked, width) })}
+      keys={relabelBindings('map', { open: enter })}
       notice={notice}
-      below={[review.hint, languageKey].filter(Boolean).join(' · ')}
+      below={[reviewKey, languageKey].filter(Boolean).join(' · ')}
       hasPanes={width >= TWO_PANES}
     >
       {hasBeenInFront && (
@@ -133,8 +157,10 @@ export function CourseMap({ course, start, language }: CourseMapProps) {
           listed={listed}
           tools={tools}
           at={at}
-          progress={progress}
-          note={review.hint}
+          opened={opened}
+          plan={plan}
+          size={size}
+          note={reviewKey}
           keys={languageKey}
         />
       )}
@@ -220,14 +246,16 @@ interface MapPanesProps {
   readonly tools: readonly Tool[]
   /** The index of the marked row, among the listed items and then the tools. */
   readonly at: number
-  readonly progress: Progress
+  readonly opened: MapItem | undefined
+  readonly plan: MapPlan
+  readonly size: ReturnType<typeof useMapSize>
   /** The label in the list's bottom border. */
   readonly note: string
   /** The keys that are listed under the preview. */
   readonly keys: string
 }
 
-function MapPanes({ all, listed, tools, at, progress, note, keys }: MapPanesProps) {
+function useMapSize(progress: Progress) {
   const { width, height, paneHeight } = useRoom()
   const hasPreview = width >= TWO_PANES
   const previewWidth = Math.min(MAX_PREVIEW, Math.floor(width * 0.3))
@@ -235,9 +263,17 @@ function MapPanes({ all, listed, tools, at, progress, note, keys }: MapPanesProp
   const due = assignmentRows(currentCourse().assignments ?? [], progress, textWidth)
   const listWidth = hasPreview ? width - previewWidth - 2 : width
   const listHeight = hasPreview ? paneHeight - 2 : Math.max(1, height - due.length)
+  return { hasPreview, previewWidth, textWidth, due, listWidth, listHeight, paneHeight }
+}
 
+function MapPanes({ all, listed, tools, at, opened, plan, size, note, keys }: MapPanesProps) {
+  const { hasPreview, previewWidth, textWidth, due, listWidth, listHeight, paneHeight } = size
   const [marked, tool] = [listed[at], tools[at - listed.length]]
-  const layout = mapColumns(listed, marked, listWidth, listHeight - tools.length - 1, hasPreview)
+  const layout = mapColumns(
+    plan,
+    { marked, opened, teased: hasPreview ? undefined : nextItem(listed) },
+    listWidth,
+  )
   const units = layout.columns.reduce(
     (left: readonly Line[], column, i) => beside(left, i * layout.columnWidth, column),
     [],

@@ -1,4 +1,4 @@
-/** Arranges the units of the course map in columns, and opens as many of them as there is room for. */
+/** Arranges the units of the course map in columns, with as much of each as there is room for. */
 import { type Line, lineText, plain, toned } from '../../../src/core/base/view.ts'
 import { meter } from '../../../src/core/draw/live/paintTiles.ts'
 import { cutLine, justify, lineWidth, padLine, textWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
@@ -22,40 +22,70 @@ const MAX_NAME = 24
 /** The indentation of a lesson's title. */
 const TITLE_COLUMN = 8
 
-/** The levels of detail for units without the marked item. The first that fits is used. */
+/** The levels of detail for the units that aren't open. The first that fits is used. */
 const DETAILS = ['everything', 'lessons', 'nothing'] as const
 type Detail = (typeof DETAILS)[number]
 
-/** Without a preview beside the list, the marked item's first sentence goes under it. */
-export function mapColumns(
+export interface MapPlan {
+  readonly detail: Detail
+  /** The units of each column. */
+  readonly groups: readonly (readonly Unit[])[]
+}
+
+export interface MapSelection {
+  readonly marked: MapItem | undefined
+  /** An item of the unit that is open. */
+  readonly opened: MapItem | undefined
+  /** The item whose first sentence goes under it. */
+  readonly teased: MapItem | undefined
+}
+
+/** The plan doesn't depend on the marked item, or the map would rearrange itself as the learner moves. */
+export function planMap(
   items: readonly MapItem[],
-  marked: MapItem | undefined,
   width: number,
   height: number,
   hasPreview: boolean,
-): MapColumns {
+): MapPlan {
   const units = runsOfUnits(items)
   const most = hasPreview ? Math.max(1, Math.floor(width / MIN_COLUMN)) : 1
   const plans = DETAILS.flatMap((detail) =>
     Array.from({ length: most }, (_, i) => ({ detail, groups: balanceColumns(units, detail, i + 1) })),
   )
-  // The plan must not depend on the marked item, or the map would rearrange itself as the learner moves.
-  const { detail, groups } =
+  return (
     plans.find((plan) => plan.groups.every((group) => tallest(group, plan.detail) <= height)) ?? plans.at(-1)!
+  )
+}
+
+/** Returns the items that have a row. The name of a unit that shows none stands for its first. */
+export function selectableItems({ detail, groups }: MapPlan, opened: MapItem | undefined): MapItem[] {
+  return groups.flat().flatMap((unit) => {
+    const shown = opened !== undefined && unit.items.includes(opened) ? unit.items : shownItems(unit, detail)
+    return shown.length > 0 ? shown : unit.items.slice(0, 1)
+  })
+}
+
+export function mapColumns(
+  { detail, groups }: MapPlan,
+  { marked, opened, teased }: MapSelection,
+  width: number,
+): MapColumns {
+  const units = groups.flat()
   const columnWidth = Math.floor(width / groups.length)
   const nameWidth = Math.min(MAX_NAME, Math.max(...units.map(({ name }) => textWidth(name))))
   const columns = groups.map((group) =>
     group.flatMap((unit, i): { readonly line: Line; readonly item?: MapItem }[] => {
-      const isOpen = marked !== undefined && unit.items.includes(marked)
+      const isOpen = opened !== undefined && unit.items.includes(opened)
       const rows = (isOpen ? unit.items : shownItems(unit, detail)).flatMap((item) => {
         const line = [...plain(' '), ...itemLine(item, item === marked, columnWidth - 2)]
-        if (item !== marked) return [{ line, item }]
-        const teaser = hasPreview ? [] : [{ line: teaserLine(item, columnWidth - 1) }]
-        return [{ line: markSelected(line, columnWidth), item }, ...teaser]
+        const teaser = item === teased ? [{ line: teaserLine(item, columnWidth - 1) }] : []
+        return [{ line: item === marked ? markSelected(line, columnWidth) : line, item }, ...teaser]
       })
       const hasGap = (isOpen || detail !== 'nothing') && i < group.length - 1
-      const heading = unitLine(unit, { detail, isOpen, nameWidth }, columnWidth - 1)
-      return [{ line: heading }, ...rows, ...(hasGap ? [{ line: [] }] : [])]
+      const isMarked = rows.length === 0 && marked !== undefined && unit.items.includes(marked)
+      const line = unitLine(unit, { detail, isOpen, isMarked, nameWidth }, columnWidth - 1)
+      const heading = isMarked ? { line: markSelected(line, columnWidth), item: marked } : { line }
+      return [heading, ...rows, ...(hasGap ? [{ line: [] }] : [])]
     }),
   )
   const rows = columns.map((column) => column.findIndex(({ item }) => item !== undefined && item === marked))
@@ -101,11 +131,16 @@ function teaserLine(item: MapItem, width: number): Line {
 interface UnitLook {
   readonly detail: Detail
   readonly isOpen: boolean
+  readonly isMarked: boolean
   readonly nameWidth: number
 }
 
 /** Renders a unit's name, its question or the titles that it hides, and once it is begun, how much is done. */
-function unitLine({ name, items }: Unit, { detail, isOpen, nameWidth }: UnitLook, width: number): Line {
+function unitLine(
+  { name, items }: Unit,
+  { detail, isOpen, isMarked, nameWidth }: UnitLook,
+  width: number,
+): Line {
   const lessons = items.filter(({ kind }) => kind === 'lesson')
   const counted = lessons.length > 0 ? lessons : items
   const done = counted.filter(isDone).length
@@ -113,7 +148,7 @@ function unitLine({ name, items }: Unit, { detail, isOpen, nameWidth }: UnitLook
     ? [...meter(done / counted.length, 8, 'good'), ...toned('dim', ` ${done}/${counted.length}`)]
     : []
   const isClosed = !isOpen && detail === 'nothing'
-  const sign = detail !== 'nothing' ? ' ' : isOpen ? ' ▾ ' : ' › '
+  const sign = isMarked ? ' ▸ ' : detail !== 'nothing' ? ' ' : isOpen ? ' ▾ ' : ' › '
   const title = [...toned('dim', sign), ...toned(isClosed ? 'plain' : 'strong', `${name}  `)]
   const padded = padLine(title, Math.max(lineWidth(title), sign.length + nameWidth + 2))
   const room = width - lineWidth(progress) - 1

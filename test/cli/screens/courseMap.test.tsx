@@ -113,6 +113,22 @@ describe('the course map', () => {
     for (const { number, minutes } of lessons)
       expect(map.text).toMatch(new RegExp(`○ ${number === '34' ? '★' : number} .* ${minutes} min`))
   })
+
+  test('the arrows move no row, and Enter opens the selected unit', { tags: 'full' }, async () => {
+    const map = await Mounted.open(<CourseMap course={fakeCourse(currentLessons(), [])} start={null} />)
+    const rows = () => map.lines.slice(2, -2).map((line) => line.slice(3).trimEnd())
+    const before = rows()
+    for (let down = 0; down < 6; down++) {
+      await map.type('<down>')
+      expect(rows()).toEqual(before)
+    }
+    expect(map.text).toContain('▸ Business transactions')
+    await map.type('<up><enter>')
+    expect(map.visited).toEqual([])
+    expect(map.text).toMatch(/› Tools.*▸ ○ 09 /s)
+    await map.type('<enter>')
+    expect(map.visited).toMatchObject([{ kind: 'lesson', id: 'two-phase-commit' }])
+  })
 })
 
 describe('the links of a lesson', () => {
