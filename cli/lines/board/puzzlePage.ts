@@ -7,6 +7,7 @@ import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import { cell } from '../../../src/core/draw/pictures/cells.ts'
 import { cutLine, indentBy, justify } from '../../../src/core/draw/wrap.ts'
 import type { PuzzlePosition } from '../../../src/lessons/run/puzzle/puzzle.ts'
+import { dimLine } from '../figure/playing.ts'
 import { toneOf } from '../figure/sceneLines.ts'
 import { padRows } from '../figure/tallestStep.ts'
 import { problemText } from '../lesson/cellOutput.ts'
@@ -84,7 +85,13 @@ function pageLines(position: PuzzlePosition, page: PuzzlePage, width: number, he
   const tiles = board.slice(0, tileHeight(rows))
   if (page.slider !== null) return withCrashPane([header, tiles], page.slider, width, height)
   if (!position.done) return [...header, ...board, ...indentBy(1, footer)]
-  return [...header, ...tiles, ...indentBy(1, [...latestSteps(position, textWidth, lanes), ...footer])]
+  // The outcome stands right under the tiles that show it, and the steps only recall how it came about.
+  return [
+    ...header,
+    ...tiles,
+    [],
+    ...indentBy(1, [...footer, ...latestSteps(position, textWidth, lanes - 1)]),
+  ]
 }
 
 /** Uses the extent of the whole solution rather than the current position, so that the board keeps its size. */
@@ -130,11 +137,11 @@ function shortTask(goal: string, width: number): Line[] {
   return lines.with(-1, justify(lines.at(-1)!, more, width))
 }
 
-/** Returns as many of the last steps as fit in `height` lines, with a blank line on each side. */
+/** Returns as many of the last steps as fit in `height` lines, after a blank line. */
 function latestSteps(position: PuzzlePosition, width: number, height: number): Line[] {
   const steps = storyLines(position, width)
   while (steps.length > 0 && steps.flat().length > height - 1) steps.shift()
-  return [...(steps.flat().length < height - 1 ? [[]] : []), ...steps.flat(), []]
+  return [[], ...steps.flat().map(dimLine)]
 }
 
 function extraLines({ pieces, selected }: Selection, width: number): Line[] {

@@ -62,7 +62,7 @@ test('is solved with the arrows and Enter, without a command on the screen', { t
   expect(screen.text).toMatch(/╭─ shop .*╭─ bank .*○ retry o1.*●━+ add ▶│.*Deliver “add” from shop to bank/s)
   expect(screen.text).not.toMatch(/EffectOnce|rule\.|cluster/)
   await screen.type('<up><enter><enter><enter>')
-  expect(flowed(screen)).toContain('Solved in 4 steps, which makes par. o1 at bank took effect twice.')
+  expect(flowed(screen)).toContain('o1 at bank took effect twice. ✓ Solved in 4 steps, which makes par. 1. ')
   expect(course.progress.lessons['first']!.finished).toBe(true)
   await screen.type('y')
   expect(screen.text).toContain('replays your run')
