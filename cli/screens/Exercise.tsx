@@ -7,7 +7,6 @@ import { textWidth } from '../../src/core/draw/wrap.ts'
 import { happenedText } from '../../src/exercises/check/reportWords.ts'
 import { Frame } from '../components/Frame.tsx'
 import { Page } from '../components/Page.tsx'
-import { moreLines } from '../components/Reading.tsx'
 import type { Course } from '../course/course.ts'
 import { useNotice } from '../hooks/notice.ts'
 import { useRoom } from '../hooks/room.ts'
@@ -94,8 +93,8 @@ function bottomLabel({ checks, failed, isTask }: ExerciseState, page: ExercisePa
     const counts = { done: checks.results.length, all: checks.total, seconds }
     return t('checking: {done} of {all}, {seconds} s · Ctrl-C stops', counts)
   }
-  if (isTask || failed === null)
-    return page.next === null ? '' : moreLines(page.column.lines.length - page.next)
+  // A page may end early to keep a block whole, and a count of lines would look wrong under its blank rows.
+  if (isTask || failed === null) return page.next === null ? '' : `↓ ${t('more')}`
   // The reader has stayed on the code, so the first page's news would go unseen.
   if (page.isRenewed && page.top > 0)
     return t('Still fails: {happened}', { happened: happenedText(failed) ?? '' })

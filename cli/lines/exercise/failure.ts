@@ -1,6 +1,6 @@
 /** Lays out a failed check as one column: what happened, the diagram, the rule, and then the code that ran. */
 
-import { say, t } from '../../../src/core/base/language.ts'
+import { say, t, tn } from '../../../src/core/base/language.ts'
 import { commaList } from '../../../src/core/base/phrasing.ts'
 import { count } from '../../../src/core/base/verdict.ts'
 import { type Line, plain, toned } from '../../../src/core/base/view.ts'
@@ -184,19 +184,25 @@ function others({ checks }: CheckReport, failed: CheckResult, options: ReportOpt
   const broken = rest.filter(({ verdict }) => verdict === 'failed' || verdict === 'error')
   const open = rest.filter(({ verdict }) => verdict === 'skipped' || verdict === 'gaveUp')
   const words = [
-    ...(broken.length === 0 ? [] : [t('{n} more: {names}', { n: broken.length, names: namesOf(broken) })]),
+    ...(broken.length === 0
+      ? []
+      : [
+          tn(broken.length, '{n} other check fails: {names}', '{n} other checks fail: {names}', {
+            names: namesOf(broken),
+          }),
+        ]),
     ...(open.length === 0 ? [] : [say(`${count(open.length, 'check')} without a verdict yet`)]),
   ]
-  return renderLabelled(t('Then'), words.length === 0 ? null : plain(words.join('; ')), options)
+  return renderLabelled(t('Also'), words.length === 0 ? null : plain(words.join('; ')), options)
 }
 
 /**
  * Names the first two checks and only counts the rest, because later checks often fail for the same reason.
  */
 function namesOf(checks: readonly CheckResult[]): string {
-  const shown = checks.slice(0, 2).map((check) => say(check.name))
+  const shown = checks.slice(0, 2).map((check) => t('“{meaning}”', { meaning: say(check.name) }))
   const more = checks.length - shown.length
-  return shown.join(' · ') + (more > 0 ? ` · ${say(`and ${more} more`)}` : '')
+  return commaList(more > 0 ? [...shown, say(`and ${more} more`)] : shown)
 }
 
 function hints(check: CheckResult, options: ReportOptions): Line[] {

@@ -125,7 +125,7 @@ function resultLines(report: CheckReport, summary: string, score: string, option
   const boxWidth = Math.min(codeWidth, MAX_BOX)
   const isBoxed = keys && width >= MIN_BOXED
   const run = indentBy(2, survivedLines(report, isBoxed ? boxWidth - 6 : width - 2, aloud))
-  if (!isBoxed || run.length === 0)
+  if (!isBoxed)
     return [
       [...tick, ...toned('strong', score === '' ? summary : t('{summary} {score}.', { summary, score }))],
       ...run,

@@ -30,7 +30,7 @@ const MARKED_SIGN = '▶'
 const OWN_LABELS = [phrase('(your code)'), phrase('(you)')]
 
 /** The distance between two lanes, in columns. */
-const LANE_GAP = { min: 10, max: 30 }
+const LANE_GAP = { min: 10, max: 28 }
 /** The gutter holds a sign, a space, the step's label and another space. */
 const GUTTER_WITHOUT_LABEL = 3
 const MIN_LABEL_WIDTH = 2
@@ -42,14 +42,14 @@ const MAX_CONTINUED = { protocol: 1, specification: 3 }
 const CONTINUED_INDENT = 2
 
 /**
- * This timeline points out one mistake, so it departs from the usual `MARKS`: only the mistake and injected faults
- * have a color, and an output gets no check mark, because it may be the mistake. The marks that aren't listed look
- * like a log entry.
+ * This timeline points out one mistake, so it departs from the usual `MARKS`: only the mistake is red, and an output
+ * looks like a value in a lesson's figure, because it may be the mistake. The marks that aren't listed look like a
+ * log entry.
  */
 const FAILURE_MARKS: { readonly [mark in Mark]?: { readonly sign: string; readonly tone: Tone } } = {
   crash: { ...MARKS.crash, tone: 'fault' },
   lie: { ...MARKS.lie, tone: 'fault' },
-  output: { sign: '•', tone: 'plain' },
+  output: { sign: '■', tone: 'plain' },
   restart: { ...MARKS.restart, tone: 'plain' },
   pause: { ...MARKS.pause, tone: 'fault' },
   resume: { ...MARKS.resume, tone: 'plain' },
@@ -65,6 +65,7 @@ interface Room {
   readonly x: number
   readonly width: number
   readonly isRightAligned: boolean
+  readonly isOnArrow?: boolean
 }
 
 export function maxLanes(width: number): number {
@@ -170,10 +171,13 @@ export class StepGrid {
     return step === this.focus.wrong ? toned('bad', `${MARKED_SIGN} ${padded}`) : toned('dim', `  ${padded}`)
   }
 
-  /** Paints a text with a space on either side, which separates it from the arrow or the lanes under it. */
+  /** Paints a text on its arrow, or else with a space on either side, which separates it from the lanes under it. */
   private paintText(canvas: Canvas, text: string, room: Room, tone: Tone): void {
-    const x = room.isRightAligned ? room.x + room.width - textWidth(text) : room.x
+    const spare = room.width - textWidth(text)
+    const inset = room.isOnArrow && spare > 1 ? 1 : 0
+    const x = room.x + (room.isRightAligned ? spare - inset : inset)
     canvas.put(x, 0, toned(tone, text))
+    if (room.isOnArrow) return
     if (x > this.left) canvas.set(x - 1, 0, ' ', tone)
     canvas.set(x + textWidth(text), 0, ' ', tone)
   }
@@ -196,9 +200,9 @@ export class StepGrid {
     const [low, high] = from < to ? [from, to] : [to, from]
     for (let x = low + 1; x < high; x++) canvas.set(x, 0, canvas.at(x, 0) === '│' ? '┼' : '─', tone)
     const head = from < to ? '▶' : '◀'
-    canvas.set(to, 0, what.fate === 'lost' ? '✗' : head, tone)
+    canvas.set(to + Math.sign(from - to), 0, what.fate === 'lost' ? '✗' : head, tone)
     canvas.set(from, 0, '●', tone)
-    const inside = { x: low + 2, width: high - low - 3, isRightAligned: from > to }
+    const inside = { x: low + 2, width: high - low - 3, isRightAligned: from > to, isOnArrow: true }
     const rooms = [inside, ...this.beside(low, high)]
     return bestRoom(rooms, remarked(what, Math.max(...rooms.map(({ width }) => width))))
   }
@@ -277,7 +281,7 @@ function withoutPartialWord(head: string, text: string): string {
 }
 
 function toneOf(what: RowEvent): Tone {
-  if (what.kind === 'message') return what.fate === 'lost' ? 'fault' : 'plain'
+  if (what.kind === 'message') return what.fate === 'lost' ? 'fault' : 'accent'
   return what.kind === 'note' ? 'dim' : lookOf(what.mark).tone
 }
 

@@ -20,11 +20,9 @@ const STYLES: { readonly [kind in RunSpan['kind']]: readonly [sign: string, fill
   owned: ['▸', '═', 'code'],
 }
 
-/** Returns no lines if the report has no run, as in grading, or only runs whose lanes would be empty. */
+/** Returns no lines if the report has no run, as in grading, or only runs whose lanes would say nothing. */
 export function survivedLines({ checks }: CheckReport, width: number, aloud: boolean): Line[] {
-  const runs = checks
-    .flatMap(({ survived }) => survived ?? [])
-    .filter(({ spans, outputs }) => spans.length + outputs.length > 0)
+  const runs = checks.flatMap(({ survived }) => survived ?? []).filter(isTelling)
   const run = runs.toSorted((a, b) => rankOf(b) - rankOf(a))[0]
   if (run === undefined) return []
   const total = (field: 'runs' | 'states' | 'moved'): number =>
@@ -48,6 +46,11 @@ export function survivedLines({ checks }: CheckReport, width: number, aloud: boo
   ]
 }
 
+/** A scripted fault says nothing without the work that it has interrupted. */
+function isTelling({ isRandom, spans, outputs }: SurvivedRun): boolean {
+  return outputs.length > 0 || spans.some(({ kind }) => isRandom || kind === 'leads' || kind === 'owned')
+}
+
 /** Prefers an eventful random run whose nodes all fit, and in stage 8 one with shards. */
 function rankOf({ interest, isRandom, nodes, spans }: SurvivedRun): number {
   const hasShards = spans.some(({ kind }) => kind === 'owned')
@@ -67,7 +70,7 @@ function picture(run: SurvivedRun, width: number): Line[] {
     canvas.put(0, y, cutLine(plain(lane), left - 2))
     if (lane !== '') canvas.put(left, y, toned('dim', '─'.repeat(width - left)))
     const spans = run.spans.filter(({ node }) => node === lane)
-    const outputs = (run.sent ?? run.outputs).filter(({ node }) => node === lane)
+    const outputs = run.outputs.filter(({ node }) => node === lane)
     for (const { kind, from, to } of spans) {
       const [, fill, tone] = STYLES[kind]
       canvas.put(column(from), y, toned(tone, fill.repeat(column(to) - column(from) + 1)))
@@ -101,10 +104,7 @@ function sentenceOf({ kind, node, text }: RunSpan): string {
   return `${node} ${{ leads: 'is elected', down: 'crashes', paused: 'is paused' }[kind]}.`
 }
 
-function factsOf(
-  { spans, outputs, sent = [], lost, duplicated, steps }: SurvivedRun,
-  aloud: boolean,
-): string {
+function factsOf({ spans, outputs, lost, duplicated, steps }: SurvivedRun, aloud: boolean): string {
   const of = (kind: RunSpan['kind']): number => spans.filter((span) => span.kind === kind).length
   const facts: readonly (readonly [number, string, string?])[] = [
     [of('down'), 'crash', 'crashes'],
@@ -115,8 +115,7 @@ function factsOf(
     [of('leads'), 'election'],
   ]
   const counted = facts.filter(([n]) => n > 0).map(([n, one, many]) => count(n, one, many))
-  const dot = sent.length > 0 ? t(' • is a sent message.') : t(' • is an output.')
-  const legend = outputs.length + sent.length > 0 && !aloud ? dot : ''
+  const legend = outputs.length > 0 && !aloud ? t(' • is an output.') : ''
   const values = { faults: say(englishList(counted)), steps: say(count(steps, 'step')) }
   return (counted.length === 0 ? t('{steps}.', values) : t('{faults} in {steps}.', values)) + legend
 }

@@ -11,7 +11,7 @@ test('a long message type is continued at a capital, and not inside a word', () 
   const view = { kind: 'timeline', lanes: ['n1', 'n2'], rows: [{ label: '1', step: 0, what }] }
   const focus = { wrong: 1, handler: 1, node: 'n1', width: 20, height: 5 }
   const text = stepTimeline(view, drawnSteps(view, 1), focus).map(lineText).join('\n')
-  expect(text).toMatch(/ Append .*\n +Result T1$/)
+  expect(text).toMatch(/─Append─.*\n +Result T1$/)
 })
 
 test('a crash is drawn with all that it lost, or named if it has no room', () => {
@@ -86,5 +86,5 @@ test("a note about a disk is beside its node's lane, and the last step shows the
   const view = withMarkedFields({ kind: 'timeline', lanes: ['tm', 'rm1'], rows }, check)
   const focus = { wrong: 1, handler: 1, node: 'rm1', width: 80, height: 9 }
   const text = stepTimeline(view, drawnSteps(view, 1), focus).map(lineText).join('\n')
-  expect(text).toMatch(/│ +│ no sync.*\n.*\n.*• sends no to tm/)
+  expect(text).toMatch(/│ +│ no sync.*\n.*\n.*■ sends no to tm/)
 })

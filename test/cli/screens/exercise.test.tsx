@@ -191,7 +191,7 @@ describe('a failure', () => {
 describe('a pass', () => {
   test('says what was shown, what was not, and what comes next', async () => {
     const { screen, watched } = await checked(true)
-    expect(screen.lines[2]).toBe(' ✓ All 3 checks held.')
+    expect(screen.lines[3]).toContain('│ ✓ All 3 checks held. ')
     expect(screen.text).toMatch(/Tested +all 41,302 states up to depth 14/)
     expect(screen.text).toMatch(/Untested +two coordinators at once/)
     expect(screen.text).toMatch(/Atomic commit {2}○ {2}0 of 1 lesson, 1 of 1 exercise/)
@@ -209,7 +209,7 @@ describe('a pass', () => {
     const checks = report.checks.with(2, { ...report.checks[2]!, bounds })
     const { screen } = await reported({ ...report, checks })
     expect(screen.lines[0]).toContain('3 of 3 passed')
-    expect(screen.lines[2]).toContain('No check failed.')
+    expect(screen.lines[3]).toContain('No check failed.')
     expect(screen.text.replace(/\s+/g, ' ')).toMatch(
       /Undecided ".*" found no violation in .*400,000 states, then gave up/,
     )
