@@ -8,6 +8,8 @@ export interface SpaceTime {
   /** The direction in which time runs. */
   readonly direction: 'down' | 'across'
   readonly lanes: readonly string[]
+  /** The headings that replace the names of some lanes, in a picture in which time runs down. */
+  readonly headings?: ReadonlyMap<string, string>
   /** The time of the opening state. */
   readonly start: number
   /** In the order in which they were sent. */

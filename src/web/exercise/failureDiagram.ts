@@ -35,3 +35,8 @@ export function failureDiagram(
     notes: diagram.notes.map(marked),
   }
 }
+
+/** Labels the lanes of the nodes that run the learner's code. */
+export function withOwnLanes(diagram: SpaceTime, ownNodes: readonly string[] = []): SpaceTime {
+  return { ...diagram, headings: new Map(ownNodes.map((node) => [node, `${node} ${t('(your code)')}`])) }
+}

@@ -1,9 +1,12 @@
 /** Renders a failed check: what happened, the diagram, the rule, and then the code that ran. */
 
+import { withLabelValues } from '../../compat/views/labelValues.ts'
 import type { RaceView } from '../../core/base/app/raceView.ts'
 import { say, sayView } from '../../core/base/language.ts'
 import { commaList } from '../../core/base/phrasing.ts'
+import type { SpaceTime } from '../../core/base/spaceTime.ts'
 import type { TimelineView, View } from '../../core/base/view.ts'
+import { timelineDiagram } from '../../core/draw/spaceTime/timelineDiagram.ts'
 import { fittedSvg } from '../../core/draw/svg/svg.ts'
 import { viewText } from '../../core/draw/text.ts'
 import { withInvolvedLanes } from '../../core/draw/timeline/involvedLanes.ts'
@@ -25,7 +28,7 @@ import { isDiagram, spaceTimeHtml, timelineHtml } from '../../teaching/html/figu
 import { raceHtml } from '../../teaching/html/raceHtml.ts'
 import { button, el, fill } from '../page/element.ts'
 import type { AnswerEditor } from './answerEditor.ts'
-import { failureDiagram } from './failureDiagram.ts'
+import { failureDiagram, withOwnLanes } from './failureDiagram.ts'
 import { codeColumns, codeView, facts, placeLink, withCode } from './reportView.ts'
 import { serverLogs } from './serverLogs.ts'
 import { WORDS } from './words.ts'
@@ -100,8 +103,10 @@ function traceView(check: CheckResult, editor: AnswerEditor, logsView: HTMLEleme
   const stops = [...new Set(picture.rows.map(({ step }) => step + 1))].filter((step) => step <= steps)
   const [title, shown] = [el('h3', ''), el('div', '')]
   const detailed = withMarkedFields(picture, check)
-  const wrongStepHtml = (view: TimelineView): string =>
-    spaceTimeHtml(failureDiagram(view, wrongStep, check.scene?.inFlight))
+  const diagramAt = (step: number, view: TimelineView): SpaceTime =>
+    step === wrongStep
+      ? failureDiagram(view, wrongStep, check.scene?.inFlight)
+      : timelineDiagram(withLabelValues(view))
   const show = (step: number): void => {
     slider.value = String(stops.indexOf(step))
     title.textContent = WORDS.stepOf(step, steps, step === wrongStep)
@@ -114,7 +119,7 @@ function traceView(check: CheckResult, editor: AnswerEditor, logsView: HTMLEleme
     const note = step === wrongStep ? [] : stepNote(check, step, codeColumns())
     fill(
       shown,
-      drawing(view, step === wrongStep ? wrongStepHtml : timelineHtml),
+      drawing(view, (said) => spaceTimeHtml(withOwnLanes(diagramAt(step, said), check.scene?.ownNodes))),
       note.length > 0 && codeView(note),
     )
     fill(

@@ -28,7 +28,13 @@ export class DownPlan {
     this.events = eventsOf(diagram)
     this.gap = Math.min(MAX_GAP, width / diagram.lanes.length)
     this.names = diagram.lanes.map((lane) =>
-      layout.drop(layout.centered({ ...textLabel(lane, 0, MAX_NAME), look: 'sd-name' }, this.x(lane), 1)),
+      layout.drop(
+        layout.centered(
+          { ...textLabel(diagram.headings?.get(lane) ?? lane, 0, MAX_NAME), look: 'sd-name' },
+          this.x(lane),
+          1,
+        ),
+      ),
     )
     this.top = layout.bottom + 3
     for (const event of this.events) {
