@@ -1,7 +1,6 @@
 /** Fits the picture of a figure into a height: its timeline, the state of its nodes, and the network. */
 
 import type { FigureRun } from '../../../src/core/base/figure.ts'
-import { currentLanguage, sayPicture, sayScene, sayView } from '../../../src/core/base/language.ts'
 import type { Scene, SceneMessage } from '../../../src/core/base/scene.ts'
 import type { Arrow } from '../../../src/core/base/spaceTime.ts'
 import { type Line, lineText, plain } from '../../../src/core/base/view.ts'
@@ -9,7 +8,6 @@ import { stepScenes } from '../../../src/core/draw/figure/figureSteps.ts'
 import { paintPicture } from '../../../src/core/draw/pictures/paintPicture.ts'
 import { paintChanges } from '../../../src/core/draw/shown/paintVariables.ts'
 import { paintWaves } from '../../../src/core/draw/spaceTime/paintWaves.ts'
-import { saySpaceTime } from '../../../src/core/draw/spaceTime/spaceTimeWords.ts'
 import { peakInFlight } from '../../../src/core/draw/spaceTime/text/timelineRows.ts'
 import { bareDiagram } from '../../../src/core/draw/spaceTime/timelineDiagram.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
@@ -18,6 +16,7 @@ import { arrowsAhead, heightsAt, timelineHeight, timelineLines } from './figureT
 import { logLegend, networkLines, roundLines } from './sceneLines.ts'
 import { ideaLines, looseMarkLines, type StepPainter, showsVariables, statePainter } from './statePainter.ts'
 import { padRows, tallestStep } from './tallestStep.ts'
+import { translated } from './wordedRun.ts'
 
 /** A number of rows in a player, `whole` in plain text, or null on a lesson's page. */
 type PictureHeight = number | 'whole' | null
@@ -261,26 +260,5 @@ const runsWithoutTimeline = new WeakMap<FigureRun, FigureRun>()
 function withoutTimeline(run: FigureRun): FigureRun {
   const result = runsWithoutTimeline.get(run) ?? { ...run, timeline: null }
   runsWithoutTimeline.set(run, result)
-  return result
-}
-
-const translations = new WeakMap<FigureRun, { readonly language: string; readonly run: FigureRun }>()
-
-/** Returns the run in the learner's language, as the same object each time, so that its measurements are cached. */
-function translated(run: FigureRun): FigureRun {
-  const language = currentLanguage()
-  if (language === 'en' && !run.spaceTime) return run
-  const known = translations.get(run)
-  if (known?.language === language) return known.run
-
-  const spaceTime = run.spaceTime && saySpaceTime(run.spaceTime)
-  const result = {
-    ...run,
-    scenes: run.scenes.map(sayScene),
-    spans: run.spans && sayPicture(run.spans),
-    timeline: run.timeline && sayView(run.timeline),
-    ...(spaceTime && { spaceTime }),
-  }
-  translations.set(run, { language, run: result })
   return result
 }

@@ -157,9 +157,12 @@ function figureLines(figure: Figure, props: CellProps, width: number): CellLines
   if (form.isBookStyle && props.isRunning && !form.isScript)
     return withExchanges(passageOf(head), 0, exchanges, width)
   const outcome = figure.isOwn ? ownOutcomeLines : outcomeLines
+  const { output } = state
+  const shown =
+    !isPlain && output?.kind === 'curve' ? { ...state, output: { ...output, namesLines: true } } : state
   const whole = passageOf(
     head,
-    run === undefined ? outcome(state, width) : printedLines(figure, run, width, isPlain),
+    run === undefined ? outcome(shown, width) : printedLines(figure, run, width, isPlain),
     form.isPrintedScript && recording !== undefined ? narrationLines(figure, recording, width) : [],
     isPlain && !form.isPrintedScript ? outcomeList(figure, width) : [],
   )

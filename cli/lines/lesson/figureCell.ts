@@ -28,6 +28,7 @@ import { figureScreenLines } from '../figure/figureScreenLines.ts'
 import { switchLines } from '../figure/headingLines.ts'
 import { legendLines, pictureLines } from '../figure/pictureLines.ts'
 import { ROOMY_HEIGHT } from '../figure/playing.ts'
+import { spelledOut } from '../figure/wordedRun.ts'
 import { type Passage, passageOf, viewPassage } from '../passage.ts'
 import { wrapAfter } from '../wrapAfter.ts'
 import { type CellProps, indent, inlineMarkdown } from './cellParts.ts'
@@ -61,14 +62,14 @@ export function pageLines(
  */
 export function wholeLines(figure: Figure, run: FigureRun, width: number, height = 40): Passage | null {
   if (run.steps.length <= 2) return pageLines(figure, run, [], width, height)
-  if (forgetsPast(run)) return null
+  if (forgetsPast(run) || run.picture === 'variables') return null
   const playing = { run, index: run.rest, panel: { ...panelAsWritten(figure), hasDigits: true } }
   const heading = [
     ...captionLines(figure, width),
     ...situationLines(figure, width),
     ...switchLines(figure, playing, width),
   ]
-  const picture = printedPicture(withShownNames(figure.cell, run), width)
+  const picture = printedPicture(spelledOut(withShownNames(figure.cell, run)), width)
   const steps = allStepLines(figure, run, width)
   const verdict = damageLines(figure, run, run.steps.length, width, height >= ROOMY_HEIGHT)
   const views = run.views.map((view) => viewPassage(view, width).lines)

@@ -77,13 +77,16 @@ export function useFigureState(props: FigureProps, notify: Notify): FigureState 
   const isAtOutcome = !model.isWaiting && transport.index >= outcomeAt
   if (!knowsOutcome && (isAtOutcome || !isSameList(setting, opened))) setKnowsOutcome(true)
   const room = useRoom(0, isFull)
+  const breaker = figure.controls.findIndex(({ kind }) => kind === 'switch')
+  // The footer offers either the digits or `x`, which is enough for a single switch.
+  const hasDigits = breaker < 0 || figure.controls.length > 1
   return {
     ...props,
     transport,
     hidesVerdict: !knowsOutcome,
     card: cardOf(figure, run),
-    panel: { controls: figure.controls, setting, runAt, hasDigits: true },
-    breaker: figure.controls.findIndex(({ kind }) => kind === 'switch'),
+    panel: { controls: figure.controls, setting, runAt, hasDigits },
+    breaker,
     showsCommands,
     setShowsCommands,
     isFull,

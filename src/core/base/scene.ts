@@ -49,6 +49,8 @@ export interface Scene {
   readonly levels?: SceneLevels
   /** Set if `# Show:` has reduced the scene. `log` names the logs, and `letter` precedes an entry's term. */
   readonly shown?: { readonly log: string | null; readonly letter: string }
+  /** Whether its log entries are drawn in words, as on a screen. Printed text keeps the released notation. */
+  readonly isSpelledOut?: boolean
 }
 
 export interface SceneLevels {

@@ -49,10 +49,10 @@ function litNumbers({ text }: Mounted): number[] {
 describe('a figure', { tags: 'full' }, () => {
   test('at 80x24 names the line that it breaks, and once that is restored, shows the lit lines that fit', async () => {
     const screen = await inFigure({ columns: 80, rows: 24 })
-    expect(screen.text).toMatch(/\[1\] Durable votes \(line 6\): off.*x restore line 6/s)
+    expect(screen.text).toMatch(/\n Durable votes \(line 6\): off.*x restore line 6/s)
     expect(litNumbers(screen)).toEqual([])
     await screen.type('c<enter>')
-    expect(screen.text).toMatch(/6 +fsync before voting +\[1\] off\n ▌ +✗ skip the disk/)
+    expect(screen.text).toMatch(/6 +fsync before voting +\[off\]\n ▌ +✗ skip the disk/)
     await screen.type('cx')
     await screen.sees(/Durable votes \(line 6\): on.*x break line 6/s)
     const row = screen.lines.findIndex((line) => line.startsWith(' Both'))

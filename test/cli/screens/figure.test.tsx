@@ -182,7 +182,7 @@ describe('playing', () => {
     await screen.type('<left>')
     expect(screen.text).not.toContain('✗ t1')
     await screen.type('<right>')
-    expect(screen.text).toMatch(/✗ t1 was committed.*x switch on {3}c details/s)
+    expect(screen.text).toMatch(/✗ t1 was committed.*1-2 change {3}c details/s)
     expect(screen.text).not.toContain('everyone reaches')
     await screen.type('c<enter>')
     expect(screen.text).toContain('everyone reaches')
@@ -204,7 +204,7 @@ describe('playing', () => {
   test("the first lesson's footer has no key for details or for playing", async () => {
     const screen = await afterRun(fakeCourse([{ ...VOTE, number: '01' }], []))
     await screen.type('<right>')
-    expect(screen.lines.at(-1)).toMatch(/^ \[Enter\] next step +←→ step +x switch on +Esc back +\? more/)
+    expect(screen.lines.at(-1)).toMatch(/^ \[Enter\] next step +←→ step +1-2 change +Esc back +\? more/)
   })
 
   test('a step that draws nothing shares the label of the next row', async () => {

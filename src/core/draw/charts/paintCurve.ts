@@ -73,10 +73,12 @@ export function paintCurve(view: CurveView, width: number, ascii: boolean): Line
   drawVerticalAxis(plot, layout.y)
   drawHorizontalAxis(plot, layout.x)
   const strokes = drawLines(plot, layout.lines, view.isSteps !== true)
-  const isShared = markLines(plot, layout.lines, strokes)
   const highest = shownHeight(view, layout)
   const ticksAbove = layout.y.ticks.map(({ at }) => rowOf(at)).filter((row) => row <= rowOf(highest))
   const firstRow = Math.max(0, ...ticksAbove)
+  if (view.namesLines && nameEachLine(plot, view, layout.lines, strokes, [firstRow, lastRow]))
+    return [...names, ...plot.canvas.lines().slice(firstRow)]
+  const isShared = markLines(plot, layout.lines, strokes)
   return [
     ...names,
     ...plot.canvas.lines().slice(firstRow),
@@ -179,6 +181,35 @@ function walk(from: Cell, to: Cell, touch: (cell: Cell, side: number) => void): 
       touch({ column, row }, down > 0 ? UP : DOWN)
     }
   }
+}
+
+/** Writes each name beside a level stretch of its line. Returns false, and writes nothing, unless all have room. */
+function nameEachLine(
+  { canvas, left }: Plot,
+  { series, headings }: CurveView,
+  lines: readonly PlacedLine[],
+  paths: readonly Stroke[][],
+  [firstRow, lastRow]: readonly [number, number],
+): boolean {
+  if (headings !== undefined || lines.some(({ dots }) => dots.length > 0)) return false
+  const taken = new Set(paths.flat().map(keyOf))
+  const places = series.map(({ name }, index) => {
+    const cellsFrom = ({ column, row }: Cell): string[] =>
+      Array.from({ length: textWidth(name) + 2 }, (_, i) => keyOf({ column: column + i - 1, row }))
+    const own = new Set(paths[index]!.filter((stroke) => stroke.lines.length === 1).map(keyOf))
+    const place = paths[index]!.filter((stroke) => cellsFrom(stroke).every((key) => own.has(key)))
+      .flatMap(({ column, row }) => [row + 1, row - 1].map((beside) => ({ column, row: beside })))
+      .findLast(
+        (cell) =>
+          cell.row >= firstRow && cell.row <= lastRow && !cellsFrom(cell).some((key) => taken.has(key)),
+      )
+    for (const key of place ? cellsFrom(place) : []) taken.add(key)
+    return place
+  })
+  if (places.includes(undefined)) return false
+  for (const [i, place] of places.entries())
+    canvas.put(left + place!.column, place!.row, toned(toneOf(lines[i]!), series[i]!.name))
+  return true
 }
 
 /** Puts each line's letter on its points, or else where it runs alone. Returns whether any point is shared. */

@@ -7,10 +7,11 @@ import type { NodeMark } from '../../base/statePicture.ts'
 import { type Line, lineText, plain, type Tone, toned } from '../../base/view.ts'
 import { logColumns } from '../live/paintState.ts'
 import { conflictsOf } from '../logChanges.ts'
-import { beside, cell, hueTone, legend } from '../pictures/cells.ts'
+import { beside, cell, hueTone, legend, padLine } from '../pictures/cells.ts'
 import { markSpan, withMarks } from '../pictures/nodeMarks.ts'
 import { lineWidth } from '../wrap.ts'
 import { type Cells, COLUMN_GAP, columnWidths, rowPainter, trimLine } from './fitColumns.ts'
+import { spellLogs } from './spellLogs.ts'
 import {
   cellTexts,
   discardedWords,
@@ -28,6 +29,7 @@ interface Table {
   readonly head: readonly Cells[]
   /** A row for each node at each step. */
   readonly rows: readonly TableRow[]
+  readonly legend: readonly Line[]
 }
 
 interface TableRow {
@@ -35,14 +37,16 @@ interface TableRow {
   readonly cells: Cells
   readonly isChanged: boolean
   readonly marks: readonly NodeMark[]
+  /** Set in the row of a log's terms, whose other columns are free for this text and for the marks. */
+  readonly remark?: string
 }
 
 /** Returns the table of each step, given the scene in which each ends. All have the same columns. */
 export function paintVariables(scenes: readonly Scene[], width: number): Line[][] {
-  const { head, rows } = tableOf(scenes, width)
+  const { head, rows, legend: key } = tableOf(scenes, width)
   const paint = rowPainter([...head, ...rows.map(({ cells }) => cells)], width)
   const painted = scenes.map((_, step) =>
-    rows.filter((row) => row.step === step).map(({ cells, marks }) => marked(paint(cells), marks, width)),
+    rows.filter((row) => row.step === step).map((row) => remarked(paint(row.cells), row, width)),
   )
   const heightOf = (node: number): number => Math.max(...painted.map((all) => all[node]!.length))
   return scenes.map((scene, step) => [
@@ -50,7 +54,7 @@ export function paintVariables(scenes: readonly Scene[], width: number): Line[][
     ...painted[step]!.flatMap((lines, node) =>
       Array.from({ length: heightOf(node) }, (_, i) => lines[i] ?? []),
     ),
-    ...entryLegend(scenes, width),
+    ...key,
     ...legend(conflictKey(scene), width).slice(1),
   ])
 }
@@ -71,6 +75,15 @@ export function paintChanges(scenes: readonly Scene[], width: number): Line[] {
     marked(paint(cells), changes[i - head.length]?.marks ?? [], width),
   )
   return [...lines, ...entryLegend(scenes, width)]
+}
+
+function remarked(lines: Line[], { marks, remark }: TableRow, width: number): Line[] {
+  if (remark === undefined) return marked(lines, marks, width)
+  const [terms = []] = lines
+  const start = terms.findIndex(({ text }) => text.trim() !== '')
+  const room = start < 0 ? width : lineWidth(terms.slice(0, start))
+  const [notes = []] = marked([[...plain('    '), ...cell('bad', remark)]], marks, Infinity)
+  return lineWidth(notes) < room ? [[...padLine(notes, room), ...terms.slice(start)]] : [terms, notes]
 }
 
 /** Ends a row with its marks, on a line of their own if it is full. `down` is beside the node's name instead. */
@@ -96,19 +109,29 @@ function tableOf(scenes: readonly Scene[], width: number): Table {
     return {
       head: [names],
       rows: rows.map((row) => ({ ...row, cells: row.values })),
+      legend: entryLegend(scenes, width),
     }
 
   const usedWidth = sum(
     columnWidths([names, ...rows.map(({ values }) => values)]).map((one) => one + COLUMN_GAP),
   )
-  const { indexes, entries } = paintLogs(rows, Math.max(width / 3, width - usedWidth))
   const nameRow = [...names, cell('dim', logName)]
+  const spelled = opening?.isSpelledOut ? spellLogs(rows, opening, width - usedWidth) : null
+  const { indexes, entries } = spelled ?? paintLogs(rows, Math.max(width / 3, width - usedWidth))
+  const rowsOf = (row: (typeof rows)[number], i: number): TableRow[] => {
+    if (spelled === null) return [{ ...row, cells: [...row.values, logCell(row, entries[i] ?? [])] }]
+    return [
+      { ...row, marks: [], cells: [...row.values, logCell({ ...row, discarded: [] }, entries[i]!)] },
+      { ...row, cells: [...names.map(() => []), spelled.terms[i]!], remark: discardedWords(row.discarded) },
+    ]
+  }
   return {
     head: indexes === null ? [nameRow] : [nameRow, [...names.map(() => []), indexes]],
-    rows: rows.map((row, i) => ({
-      ...row,
-      cells: [...row.values, logCell(row, entries[i] ?? [])],
-    })),
+    rows: rows.flatMap(rowsOf),
+    legend:
+      spelled === null
+        ? entryLegend(scenes, width)
+        : legend([[toned('strong', '✓'), t('known to be committed')]], width).slice(1),
   }
 }
 

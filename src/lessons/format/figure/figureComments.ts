@@ -3,7 +3,7 @@
 import { isTypoOf } from '../typos.ts'
 
 const COMMENT =
-  /^ *(?:#|\/\/)(?: (?<topic>Figure|Damage|Controls|Show|Draw|If)(?<when>(?<=If)(?: [\w.=/+-]+)+)?|(?<step>\d*)(?<rests>!?))(?:(?<=Figure|Damage|[#/!\d])\((?<only>[\w.=/+-]+(?: [\w.=/+-]+)*)\))?: +(?<text>\S.*?) *$/
+  /^ *(?:#|\/\/)(?: (?<topic>Figure|Damage|Checks|Controls|Show|Draw|If)(?<when>(?<=If)(?: [\w.=/+-]+)+)?|(?<step>\d*)(?<rests>!?))(?:(?<=Figure|Damage|[#/!\d])\((?<only>[\w.=/+-]+(?: [\w.=/+-]+)*)\))?: +(?<text>\S.*?) *$/
 
 export interface Narration {
   readonly text: string
@@ -35,6 +35,8 @@ export interface Narrative {
 export interface FigureComments extends Narrative {
   /** The comments with parentheses, such as `#3(correct):`, grouped by the words in them. */
   readonly variations: readonly (Narrative & Pick<Outcome, 'when'>)[]
+  /** What the cell checks, in place of the descriptions of its properties. */
+  readonly checks: string | null
   /** `line` counts from 1 within the cell. */
   readonly controls: readonly { readonly text: string; readonly line: number }[]
   readonly shows: FigureComments['controls']
@@ -55,6 +57,7 @@ export function figureComments(source: string): FigureComments {
   const shows: FigureComments['shows'][number][] = []
   const draws: FigureComments['draws'][number][] = []
   const outcomes: Outcome[] = []
+  const checks: string[] = []
   let command = 0
   /** The sentences that the previous line has added to, if any. */
   let open: Narration[] | null = null
@@ -64,6 +67,7 @@ export function figureComments(source: string): FigureComments {
     const { captions, damages, sentences } = drafts.get(only)!
     if (topic === 'Figure') captions.push(text)
     else if (topic === 'Damage') damages.push(text)
+    else if (topic === 'Checks') checks.push(text)
     else if (topic === 'Controls') controls.push({ text, line: i + 1 })
     else if (topic === 'Show') shows.push({ text, line: i + 1 })
     else if (topic === 'Draw') draws.push({ text, line: i + 1 })
@@ -86,6 +90,7 @@ export function figureComments(source: string): FigureComments {
   return {
     ...narrativeOf(drafts.get('')!),
     variations,
+    checks: checks.join(' ') || null,
     controls,
     shows,
     draws,

@@ -88,6 +88,7 @@ export function figureTexts(cell: RunCell): string[] {
   const {
     caption,
     damage,
+    checks,
     opening,
     narration,
     outcomes,
@@ -109,7 +110,7 @@ export function figureTexts(cell: RunCell): string[] {
   // A message's name is data.
   const headings = parseShow(cell).items.flatMap(({ name, heading }) => (name === 'send' ? [] : heading))
   const phases = parseDraw(cell).phases.map(({ name }) => name)
-  return [...new Set([...texts, ...headings, ...phases, ...varied].filter((text) => text !== null))]
+  return [...new Set([...texts, checks, ...headings, ...phases, ...varied].filter((text) => text !== null))]
 }
 
 function readSpec(cell: RunCell): FigureSpec {

@@ -1,10 +1,10 @@
-/** Says what went wrong in a figure's run, for the screen and the website. Recorded output keeps its own wording. */
+/** Says what went wrong or what held in a figure's run, for the screen and the website. Recorded output keeps its own wording. */
 import type { FigureRun, FigureVerdict } from '../../../core/base/figure.ts'
 import { currentLanguage } from '../../../core/base/language.ts'
 import { figureComments } from '../../format/figure/figureComments.ts'
 import { commentsAt, figureText } from '../../format/figure/figureSpec.ts'
 import type { RunCell } from '../../format/lesson.ts'
-import { allVerdicts, splitReason, translateReason } from './figureWords.ts'
+import { allVerdicts, splitReason, translateReason, verdictLine } from './figureWords.ts'
 
 /**
  * Returns the author's `# Damage:` for this setting, or else the violation's own message. Returns null for any other
@@ -17,6 +17,17 @@ export function damageWords(cell: RunCell, run: FigureRun, verdict: FigureVerdic
   if (damage !== null && allVerdicts(run)[0]!.properties[0]!.name === name) return figureText(cell, damage)
   const why = run.checks.find((check) => check.name === name && check.kind === 'broken')?.why
   return why ? capitalize(translateReason(splitReason(why).reason, run.owners), run) : null
+}
+
+/**
+ * States a verdict in the words of the author's `# Checks:`. They cover all of the cell's properties as written, so they
+ * apply only if those have one verdict, and never to a learner's edit.
+ */
+export function shownVerdictLine(cell: RunCell, run: FigureRun, verdict: FigureVerdict): string {
+  const { checks } = figureComments(cell.source)
+  if (checks === null || cell.own === 'changed' || cell.own === 'outdated' || allVerdicts(run).length > 1)
+    return verdictLine(verdict, run.checks)
+  return verdictLine(verdict, run.checks, () => figureText(cell, checks))
 }
 
 /** Leaves a name as it is, be it a node's or one such as `t1` or `x`. */

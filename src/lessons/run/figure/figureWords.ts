@@ -47,12 +47,16 @@ export function verdictWords(
 }
 
 /** States a verdict without its bound and the names of its properties. It never hides that a search stopped early. */
-export function verdictLine(verdict: FigureVerdict, checks: FigureRun['checks'] = []): string {
+export function verdictLine(
+  verdict: FigureVerdict,
+  checks: FigureRun['checks'] = [],
+  words = briefPropertyWords,
+): string {
   const { kind, bound, properties } = verdict
   // The line stays the same at every step, so it says which one it is about.
   const n = checks.find(({ name }) => name === properties[0]?.name)?.violatedAt
   if (kind === 'broken' && verdict.steps === null && n)
-    return stated(t('Violated in step {n}', { n }), properties, briefPropertyWords)
+    return stated(t('Violated in step {n}', { n }), properties, words)
   const outcome =
     kind === 'gaveUp' && bound.driver !== 'by hand'
       ? t('The search gave up, so this is not a pass')
@@ -60,7 +64,7 @@ export function verdictLine(verdict: FigureVerdict, checks: FigureRun['checks'] 
         ? t('{outcome}, but a larger search gave up', { outcome: outcomeWords(verdict) })
         : outcomeWords(verdict)
   const qualified = verdict.untried ? t('{outcome}, but some faults were never tried', { outcome }) : outcome
-  return stated(qualified, properties, briefPropertyWords)
+  return stated(qualified, properties, words)
 }
 
 /** A violation of liveness ends with the messages that it needs to be lost, in the model checker's shorthand. */

@@ -1,0 +1,71 @@
+/** Words the labels of a figure's picture: in the learner's language and, for a screen, without abbreviations. */
+import type { FigureRun } from '../../../src/core/base/figure.ts'
+import { currentLanguage, sayPicture, sayScene, sayView, t } from '../../../src/core/base/language.ts'
+import { data, type LocalizableText } from '../../../src/core/base/localizableText.ts'
+import { termName } from '../../../src/core/draw/shown/variableRows.ts'
+import { saySpaceTime } from '../../../src/core/draw/spaceTime/spaceTimeWords.ts'
+
+const translations = new WeakMap<FigureRun, { readonly language: string; readonly run: FigureRun }>()
+
+/** Returns the run in the learner's language, as the same object each time, so that its measurements are cached. */
+export function translated(run: FigureRun): FigureRun {
+  const language = currentLanguage()
+  if (language === 'en' && !run.spaceTime) return run
+  const known = translations.get(run)
+  if (known?.language === language) return known.run
+
+  const spaceTime = run.spaceTime && saySpaceTime(run.spaceTime)
+  const result = {
+    ...run,
+    scenes: run.scenes.map(sayScene),
+    spans: run.spans && sayPicture(run.spans),
+    timeline: run.timeline && sayView(run.timeline),
+    ...(spaceTime && { spaceTime }),
+  }
+  translations.set(run, { language, run: result })
+  return result
+}
+
+const spellings = new WeakMap<FigureRun, FigureRun>()
+
+/** Writes `T3` as `(term 3)`, `put_ok` as `put ok`, and `a✓ b✓` as `a b (committed)`. Like `translated`, it returns the same object each time. */
+export function spelledOut(recorded: FigureRun): FigureRun {
+  const run = translated(recorded)
+  if (!spellings.has(run)) spellings.set(run, spellOut(run))
+  return spellings.get(run)!
+}
+
+function spellOut(run: FigureRun): FigureRun {
+  const terms = run.scenes.flatMap(({ nodes }) => nodes.flatMap(({ term }) => term ?? []))
+  const letter = terms[0]?.letter ?? 'T'
+  // Without terms, `T1` would be the name of a transaction.
+  const spellTerm = (text: string): string =>
+    terms.length === 0 ? text : text.replace(new RegExp(`\\b${letter}(\\d+)$`), `(${termName(letter)} $1)`)
+  const spell = ({ text }: LocalizableText): LocalizableText =>
+    data(
+      spellTerm(text)
+        .replace(/✓(?!.*✓)/, ` (${t('committed')})`)
+        .replaceAll('✓', ''),
+    )
+  const scenes = run.scenes.map((scene) => ({
+    ...scene,
+    isSpelledOut: true,
+    nodes: scene.nodes.map(({ term, ...node }) => ({
+      ...node,
+      term: term && { ...term, text: spellTerm(term.text) },
+    })),
+  }))
+  const spaceTime = run.spaceTime && {
+    ...run.spaceTime,
+    arrows: run.spaceTime.arrows.map((arrow) => ({
+      ...arrow,
+      label: data(spellTerm(arrow.label.text).replace(/_ok\b/, ' ok')),
+    })),
+    notes: run.spaceTime.notes.map((note) =>
+      note.kind === 'value' ? { ...note, label: spell(note.label) } : note,
+    ),
+  }
+  const result = { ...run, scenes, ...(spaceTime && { spaceTime }) }
+  translations.set(result, { language: currentLanguage(), run: result })
+  return result
+}

@@ -1,0 +1,37 @@
+/** Draws the logs in a table of variables in words: each entry under its index, and above its term. */
+import { t } from '../../base/language.ts'
+import type { Scene } from '../../base/scene.ts'
+import { type Line, termTone, toned } from '../../base/view.ts'
+import { entryAt } from '../logChanges.ts'
+import { beside, cell, widest } from '../pictures/cells.ts'
+import { trimLine } from './fitColumns.ts'
+import { termName, type VariableRow } from './variableRows.ts'
+
+/** Each node takes two rows, so more of them would crowd out the words. */
+const MAX_NODES = 4
+
+/** Returns null if the logs don't fit, have no terms, or have gaps or snapshots, for which the short notation has signs. */
+export function spellLogs(
+  rows: readonly VariableRow[],
+  { nodes, shown }: Scene,
+  width: number,
+): { indexes: Line; entries: Line[]; terms: Line[] } | null {
+  const logs = rows.map(({ node }) => node.log ?? [])
+  const isPlain =
+    rows.every(({ node }) => node.logStart === 1) && logs.flat().every((entry) => entry?.term !== undefined)
+  const length = Math.max(...logs.map((log) => log.length))
+  if (!isPlain || length === 0 || nodes.length > MAX_NODES) return null
+  const columns = Array.from({ length }, (_, i) => [
+    toned('dim', t('index {n}', { n: i + 1 })),
+    ...rows.flatMap(({ node }): Line[] => {
+      const entry = entryAt(node, i + 1)
+      if (!entry) return [[], []]
+      const tone = node.mood === 'down' ? 'dim' : termTone(entry.term!, entry.committed)
+      const text = `[ ${entry.text}${entry.committed ? ' ✓' : ''} ]`
+      return [cell(tone, text), toned('dim', `${termName(shown?.letter ?? '')} ${entry.term}`)]
+    }),
+  ])
+  const [indexes = [], ...lines] = beside(columns, 1).map(trimLine)
+  if (widest([indexes, ...lines]) > width) return null
+  return { indexes, entries: lines.filter((_, i) => i % 2 === 0), terms: lines.filter((_, i) => i % 2 === 1) }
+}
