@@ -18,7 +18,7 @@ export interface DrawnBlock extends Passage {
   readonly resultAt?: number
   /** Whether the result matters more than what precedes it, if the screen can't show both. */
   readonly prefersResult?: boolean
-  /** The drawings, listings and tables in a block of prose. */
+  /** The paragraphs, list items, drawings, listings and tables in a block of prose. */
   readonly displays?: readonly Display[]
 }
 

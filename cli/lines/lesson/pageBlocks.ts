@@ -2,7 +2,7 @@
 
 import type { Token } from 'marked'
 import { t } from '../../../src/core/base/language.ts'
-import { type Line, plain, type Tone, toned } from '../../../src/core/base/view.ts'
+import { type Line, lineText, plain, type Tone, toned } from '../../../src/core/base/view.ts'
 import { parseReference } from '../../../src/core/draw/markdown/citations.ts'
 import { inlineSpans } from '../../../src/core/draw/markdown/inlineSpans.ts'
 import { lex, lexInline } from '../../../src/core/draw/markdown/lexer.ts'
@@ -122,8 +122,10 @@ function drawPiece(piece: Piece, page: PageProps, isOpen: boolean, width: number
       return { lines: indentBy(1, [foldLine(piece.title, isOpen)]) }
     case 'older':
       return { lines: indentBy(1, olderLines(piece.saved, room)) }
-    case 'end':
-      return { lines: indentBy(1, page.end(room, piece.id)) }
+    case 'end': {
+      const lines = indentBy(1, page.end(room, piece.id))
+      return { lines, displays: [{ first: 0, last: lines.length - 1 }] }
+    }
     case 'sources':
       // In a fold, its title replaces the heading.
       return { lines: indentBy(1, sourceLines(page.lesson, room).slice(piece.fold === null ? 0 : 1)) }
@@ -194,9 +196,16 @@ function proseBlock(blocks: readonly RenderedBlock[]): DrawnBlock {
     if (lines.length > 0) lines.push([])
     const first = lines.length
     lines.push(...block.lines)
-    if (block.type === 'code' || block.type === 'table') displays.push({ first, last: lines.length - 1 })
+    const starts = block.type === 'list' ? findItemStarts(block.lines) : [0]
+    const ends = [...starts.slice(1), block.lines.length]
+    displays.push(...starts.map((start, i) => ({ first: first + start, last: first + ends[i]! - 1 })))
   }
   return { lines: indentBy(1, lines), displays }
+}
+
+/** Returns the index of each item's first line, which is the only one that isn't indented. */
+function findItemStarts(list: readonly Line[]): number[] {
+  return list.flatMap((line, i) => (/^\S/.test(lineText(line)) ? [i] : []))
 }
 
 function foldLine(title: string, isOpen: boolean): Line {

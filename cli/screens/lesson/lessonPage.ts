@@ -49,7 +49,7 @@ export interface LessonPage extends PageMoves {
   readonly readRows: number
   /** The id of the cell that is left for the next page, because this one would cut it. */
   readonly withheld: string | null
-  /** Whether the page ends above a drawing that it would cut, or below an unplayed figure. */
+  /** Whether the page ends above a paragraph or drawing that it would cut, or below an unplayed figure. */
   readonly endsEarly: boolean
   /** The piece that has the focus. */
   readonly current: Stop | null
@@ -203,8 +203,8 @@ export function useLessonPage(lesson: DocumentModel, options: PageOptions): Less
 
 function countReadRows({ rows, pages }: Viewport, target: ScrollTarget): number {
   const read = 'read' in target ? target.read : undefined
-  const isTurned = read !== undefined && (target.kind !== 'page' || target.place !== read)
-  const unread = isTurned ? rows.findIndex((row) => pages.isAbove(read, row)) : 0
+  if (read === undefined) return 0
+  const unread = rows.findIndex((row) => pages.isAbove(read, row))
   return Math.max(0, unread)
 }
 

@@ -28,7 +28,7 @@ export interface PageState {
 export interface PageMoves {
   /** Goes to the piece after `from` or the focus, if that passes no unread text, and otherwise turns the page. */
   readOn(from?: Stop): void
-  /** Starts the page with whatever follows a piece, which no longer hides it. */
+  /** Goes on to whatever follows a piece, which no longer hides it. */
   readPast(id: string): void
   /** Moves the focus to the next or previous piece. */
   step(by: 1 | -1): void
@@ -180,13 +180,18 @@ function scroll(page: PageState, by: 1 | -1): void {
   page.setTarget({ kind: 'top', place: pages.clamp(pages.move(top, by), height) })
 }
 
-function readPast({ pieces, openFolds, skip, setFocus, setTarget }: PageState, id: string): void {
+function readPast(page: PageState, id: string): void {
+  const { pieces, openFolds, viewport, skip, setFocus, setTarget } = page
   const rest = pieces
     .slice(pieces.findIndex((one) => one.id === id) + 1)
     .filter((one) => isUnfolded(one, openFolds))
   skip([id])
   setFocus(rest.find(isEnterStop)?.id ?? END)
-  setTarget(pageAt(startOf(rest[0]?.id ?? END)))
+  const next = rest[0]?.id ?? END
+  if (!isCell(next)) return setTarget(pageAt(startOf(next)))
+  // A figure that has yet to be played has three lines, which would be alone on a page of their own.
+  const read = { block: id, offset: Number.POSITIVE_INFINITY }
+  setTarget({ kind: 'cell', id: next, from: viewport.top, read })
 }
 
 /** Goes to the ending, or to the question that hides it. */

@@ -16,7 +16,7 @@ export function sameTarget(
     case 'top':
       return { ...target, place: same(target.place) }
     case 'page':
-      return { ...target, place: same(target.place), read: same(target.read) }
+      return { ...target, place: same(target.place), ...(target.read && { read: same(target.read) }) }
     case 'line':
       return { ...target, place: same(target.place), from: same(target.from) }
     default:

@@ -9,8 +9,8 @@ import type { Pages, Place } from '../../lines/pages.ts'
 export type ScrollTarget =
   /** A line to show at the top of the screen. */
   | { readonly kind: 'top'; readonly place: Place }
-  /** A page that starts at about `place`. Everything up to `read` has been on the screen. */
-  | { readonly kind: 'page'; readonly place: Place; readonly read: Place }
+  /** A page that starts at about `place`. */
+  | { readonly kind: 'page'; readonly place: Place; readonly read?: Place }
   /** A whole cell, or its start if it doesn't fit. A notebook's chart is shown rather than its code. */
   | { readonly kind: 'cell'; readonly id: string; readonly from: Place; readonly read?: Place }
   /** The last line of a cell. */
@@ -21,7 +21,7 @@ export type ScrollTarget =
   | { readonly kind: 'line'; readonly place: Place; readonly from: Place }
 
 export function pageAt(place: Place): ScrollTarget {
-  return { kind: 'page', place, read: place }
+  return { kind: 'page', place }
 }
 
 /** Returns the first line of a screen of `height` rows that shows the target. */
@@ -64,9 +64,9 @@ function unclampedTop(target: ScrollTarget, pages: Pages, height: number): Place
 export function readUpTo(target: ScrollTarget, pages: Pages, height: number): Place {
   switch (target.kind) {
     case 'page':
-      return target.read
+      return target.read ?? target.place
     case 'end':
-      return pages.move(target.from, height - 1)
+      return target.read ?? pages.move(target.from, height - 1)
     case 'cell':
     case 'result':
       return startOf(target.id)

@@ -1,6 +1,6 @@
 /**
  * Chooses the rows of a lesson that are on the screen. Scrolling by lines may cut a cell anywhere. Every other
- * move breaks the page as a book would: outside cells and drawings, unless one is taller than the screen.
+ * move breaks the page as a book would: outside cells, paragraphs and drawings, unless one is taller than the screen.
  */
 import { lineText } from '../../../src/core/base/view.ts'
 import type { Pages, Place, Row } from '../../lines/pages.ts'
@@ -29,7 +29,7 @@ export class Viewport {
   readonly cutAlgorithm: string | null
   /** The first row of a heading that is left for the next page, because its text starts there. */
   readonly #stranded: Row | null
-  /** Whether the page ends above a drawing that it would cut, or below an unplayed figure. */
+  /** Whether the page ends above a paragraph or drawing that it would cut, or below an unplayed figure. */
   readonly endsEarly: boolean
 
   constructor(
@@ -112,22 +112,24 @@ export function isCell(id: string): boolean {
   return !id.startsWith('#')
 }
 
-/** Places a page so that it neither starts nor ends in the middle of a cell, and doesn't start in a drawing. */
+/** Places a page so that it neither starts nor ends in the middle of a cell, and doesn't start in a paragraph. */
 function breakPage(target: ScrollTarget, pages: Pages, height: number): Pick<Viewport, 'top' | 'withheld'> {
   const top = pastCutCell(topFor(target, pages, height), readUpTo(target, pages, height), pages)
   const withheld = cutCellAtEnd(pages.rows(top, height), pages)
-  const isTurned = target.kind === 'page' && pages.isAbove(target.place, target.read)
+  const isTurned = target.kind === 'page' && target.read !== undefined
   if (withheld === null || !isTurned) return { top, withheld }
   return { top: filledTop(top, withheld, pages, height), withheld }
 }
 
-/** Moves the top of a page past the last lines of a cell or drawing, if they are no further down than `read`. */
+/** Moves the top of a page past the last lines of a cell, paragraph or drawing, if they are no further down than `read`. */
 function pastCutCell(top: Place, read: Place, pages: Pages): Place {
   const { block, offset } = top
   const display = pages.displayAt(top)
   if (display !== undefined && offset > display.first) {
     const end = { block, offset: display.last }
-    return pages.isAbove(read, end) ? top : pages.move(end, 2)
+    if (pages.isAbove(read, end)) return top
+    const next = pages.rows(end, 3).slice(1).find(hasText)
+    return next === undefined ? top : pages.move(next, 0)
   }
   if (!isCell(block) || offset === 0 || block === pages.last.block) return top
   const hasUnreadLines = pages.isAbove(read, lastTextLine(pages, block))
@@ -157,7 +159,7 @@ function upToUnplayed(
   return figure ? rows.slice(0, rows.findLastIndex(({ block }) => block === figure.block) + 1) : rows
 }
 
-/** Leaves a drawing, listing or table for the next page, if this one would cut it and that one can hold it. */
+/** Leaves a paragraph, drawing, listing or table for the next page, if this one would cut it and that one can hold it. */
 function aboveCutDisplay(rows: Row[], pages: Pages, height: number): Row[] {
   const last = lastRow(rows)
   const display = pages.displayAt(last)

@@ -84,6 +84,31 @@ test('no page of the course ends inside a drawing, listing or table that a page 
   expect(moved).toBeGreaterThan(0)
 })
 
+test('pages break between paragraphs or list items, and leave none out', async () => {
+  const sentences = (name: string) => `Start${name} ${'word '.repeat(100)}End${name}.`
+  const names = [...'ABCDEFG']
+  const list = names.slice(3).map((name) => `- ${sentences(name)}`)
+  const screen = await inLesson(
+    courseOf(...names.slice(0, 3).map(sentences), list.join('\n'), text(40)),
+    SMALL,
+  )
+  const seen = new Set<string>()
+  for (let i = 0; i < 4; i++) {
+    const started = names.filter((name) => screen.text.includes(`Start${name}`))
+    expect(names.filter((name) => screen.text.includes(`End${name}`))).toEqual(started)
+    for (const name of started) seen.add(name)
+    await screen.type('<enter>')
+  }
+  expect([...seen]).toEqual(names)
+})
+
+test('a figure that follows a skipped challenge is not alone on its page', async () => {
+  const screen = await inLesson(courseOf(CHALLENGE, TALL_FIGURE, text(30)), SMALL)
+  await screen.type('<tab>')
+  await screen.sees('steps to play')
+  expect(screen.text).toContain('Block it.')
+})
+
 test.each(['<tab>', '<pgdn>', '<enter><end><enter>'])(
   'the text below an unplayed figure waits for %s',
   async (keys) => {
