@@ -85,8 +85,11 @@ export interface KernelClient {
    * Replaces the lesson and the saved results of its cells. Must not be called while a request is running.
    */
   revise(lesson: Lesson, kept: readonly SavedCell[]): void
-  /** Discards the current run, saved runs and declared names. Cell outputs remain visible. */
-  restart(): void
+  /**
+   * Discards the current run, saved runs and declared names. Cell outputs remain visible. With `keepsTrials`, an idle
+   * thread stays, and so do its finished trials.
+   */
+  restart(keepsTrials?: boolean): void
   /**
    * Cancels the running request, and terminates it if it hasn't stopped after `timeoutMs`. Returns false if
    * nothing is running.
@@ -169,8 +172,9 @@ export class Kernel implements KernelClient {
     this.worker?.postMessage({ revise: { lesson, kept } } satisfies ToKernelThread)
   }
 
-  restart(): void {
-    this.close()
+  restart(keepsTrials = false): void {
+    if (keepsTrials && !this.busy) this.worker?.postMessage({ clear: true } satisfies ToKernelThread)
+    else this.close()
     this.notebook.restart()
   }
 

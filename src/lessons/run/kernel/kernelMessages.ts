@@ -82,6 +82,7 @@ export interface KernelStart<Edited = unknown> {
 
 export type ToKernelThread =
   | { readonly ask: KernelRequest }
+  | { readonly clear: true }
   | { readonly revise: { readonly lesson: Lesson; readonly kept: readonly SavedCell[] } }
 
 export type KernelAnswer =

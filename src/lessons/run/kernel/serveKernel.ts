@@ -135,6 +135,10 @@ export function serveKernel<Edited>(
   flushCompileCache()
   parentPort!.on('message', (request: ToKernelThread) => {
     if ('ask' in request) return void handleRequest(request.ask)
+    if ('clear' in request) {
+      notebook.restart()
+      return typescript?.begin()
+    }
     notebook.revise(request.revise.lesson, request.revise.kept)
     sent = new Set(notebook.cells)
   })
