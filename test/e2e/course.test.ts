@@ -41,8 +41,8 @@ describe.each([
     t.type(KEYS.left)
     await t.sees('before the first step')
     t.type(KEYS.esc)
-    // The debugger offers to play too, and a key that follows Esc at once would be read together with it.
-    await t.sees(/^(?!.*before the first step).*p play/s)
+    // The debugger offers to step too, and a key that follows Esc at once would be read together with it.
+    await t.sees(/^(?!.*before the first step).*┃ Figure.*←→ step/s)
     t.type('q')
     await t.sees(/\d+ min left/)
     t.type('q')
@@ -93,7 +93,9 @@ test('answers a prediction, reports an error at the prompt, and completes a comm
   t.type(`crsh${KEYS.enter}`)
   await t.sees(/> crsh\n.*Try ↓ +crash /s)
   t.type(`cra${KEYS.tab}`)
-  await t.sees('› crash')
+  await t.sees('crash inventory')
+  t.type(KEYS.esc)
+  await t.sees('Esc back')
   t.type(KEYS.esc)
   await t.sees('? more')
 })
@@ -117,7 +119,7 @@ test('SIGTERM restores the terminal, and the next visit resumes at the same plac
     t.close()
     const again = open({ workspace })
     // The cell's output and the current cell are both restored.
-    await again.sees(/┃ Figure 9\.\d.*p play/s)
+    await again.sees(/┃ Figure 9\.\d.*←→ step/s)
   } finally {
     rmSync(workspace, { recursive: true, force: true })
   }

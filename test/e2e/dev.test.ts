@@ -24,7 +24,7 @@ test('opens a lesson from the map and runs fuzz at its prompt', { timeout: 200_0
   await t.sees('What do you expect?')
   // Skip the first question, because no cell runs until it is answered.
   t.type('n')
-  await t.sees(/\[Enter\] play |p play/, 60_000)
+  await t.sees(/\[Enter\] play |←→ step/, 60_000)
   t.type(':')
   await t.sees('The lesson keeps your commands')
   t.type(`cluster two-phase-commit tm rm1 rm2${KEYS.enter}`)

@@ -55,7 +55,7 @@ test('the welcome screen crashes a Raft leader with one key', { tags: 'ci' }, as
   terminal = new Terminal({ columns: 80, rows: 24, workspace })
   await terminal.sees('[Enter] crash n1')
   terminal.type(KEYS.enter)
-  await terminal.sees(/n1 crashes[\s\S]*n[23] is leader in T2/)
+  await terminal.sees(/You crashed n1, and the others elected n[23]/)
 })
 
 test('the map of the real course opens', async () => {
@@ -74,8 +74,8 @@ test('a lesson with a run', { tags: 'ci' }, async () => {
 })
 
 test.each([
-  ['card', 'en', 'Tab skip', 'p play', '· Figure 9.6'],
-  ['card.zh-CN', 'zh-CN', 'Tab 跳过', 'p 播放', '· 图 9.6'],
+  ['card', 'en', 'Tab skip', '←→ step', '· Figure 9.6'],
+  ['card.zh-CN', 'zh-CN', 'Tab 跳过', '←→ ', '· 图 9.6'],
 ])('a figure beside its %s', async (name, language, question, figure, stepping) => {
   const words = ['learn', '09', '--section', 'Durable votes and decisions', '--language', language]
   terminal = new Terminal({ columns: 140, rows: 40, workspace, words })

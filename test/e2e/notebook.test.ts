@@ -155,7 +155,7 @@ test('a change to the lesson file is shown immediately, and a parse error is sho
   begin()
   const t = await visit({ rows: 50 })
   t.type(KEYS.enter)
-  await t.sees('p play')
+  await t.sees('←→ step')
   writeFileSync(file(), LESSON.replace('deliver all', 'deliver all\nshow state').replace('The end.', 'Fin.'))
   await t.sees('Fin.')
   await t.sees('out of date')

@@ -141,7 +141,7 @@ export class Terminal {
   async toFirstRun(): Promise<void> {
     // Tab would skip a figure that is still being drawn.
     await this.sees(/^(?!.*play when ready).*\? more/s)
-    const atFigure = /\[Enter\] play {2}|p play/
+    const atFigure = /\[Enter\] play {2}|←→ step/
     const atCell = new RegExp(`${atFigure.source}|\\] answer`)
     if (!atCell.test(this.text())) this.type('n')
     await this.sees(atCell)
@@ -156,7 +156,7 @@ export class Terminal {
     this.type(KEYS.enter)
     await this.sees('[Enter] next step')
     this.type('q')
-    await this.sees(/┃ Figure.*p play/s)
+    await this.sees(/┃ Figure.*←→ step/s)
   }
 
   async ended(ms = 50_000): Promise<number> {

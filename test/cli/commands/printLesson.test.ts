@@ -48,6 +48,7 @@ const ioInto = (chunks: string[], aloud = false) => ({
   ascii: false,
   theme: PLAIN,
   out: (text: string) => void chunks.push(text),
+  endWithOutput: () => {},
 })
 
 test('evidence runs once, when a claim first cites it, and never otherwise', () => {

@@ -53,9 +53,7 @@ async function at(
 test('Enter breaks the suggested line, whose part is open, and then reads on', async () => {
   const course = fakeCourse([LESSON], [])
   const screen = await at('The algorithm', SMALL, course)
-  expect(screen.text).toMatch(
-    /▸ 1–7.*1 line to break.*▾ 8–12.*▶ +12 .*\[Enter\] break line 12 .*Tab read on/s,
-  )
+  expect(screen.text).toMatch(/▸ 1–7.*1 line to break.*▾ 8–12.*▶ +12 .*\[Enter\] break line 12 .*Tab skip/s)
   await screen.type('<enter>')
   await screen.sees('Breaking line 12')
   await screen.type('<end><enter>')
@@ -75,23 +73,23 @@ test('Tab declines the suggested line', async () => {
   expect(course.progress.lessons[LESSON.id]?.broken ?? []).toEqual([])
 })
 
-test('Enter acts once on what the learner has selected', async () => {
+test('the right arrow opens the selected part, and Enter reads on', async () => {
   const screen = await at('The algorithm', SMALL)
   await screen.type('<up><up>')
-  expect(screen.text).toMatch(/▶ ▸ 1–7.*\[Enter\] open this part/s)
-  await screen.type('<enter>')
+  expect(screen.text).toMatch(/▶ ▸ 1–7.*\[Enter\] read on +→ open this part/s)
+  await screen.type('<right>')
   expect(screen.text).toMatch(/▶ ▾ 1–7.*\[Enter\] read on/s)
 })
 
-test('Enter acts on a part that an arrow only scrolled to, or stopped at', async () => {
+test('the right arrow opens a part that an arrow only scrolled to, or stopped at', async () => {
   const screen = await at('The algorithm', SMALL)
   await screen.type('<up><up><up><up>')
-  expect(screen.text).toMatch(/▶ ▸ .*\[Enter\] open this part/s)
+  expect(screen.text).toMatch(/▶ ▸ .*→ open this part/s)
 })
 
 test('the right arrow expands a folded card', async () => {
   const screen = await at('The algorithm', SMALL)
-  expect(screen.lines.at(-1)).toMatch(/→ expand +Tab read on +↑↓ select/)
+  expect(screen.lines.at(-1)).toMatch(/→ expand +Tab skip +↑↓ select/)
   await screen.type('<right>')
   expect(screen.text).toMatch(/how far.*fsync before voting/s)
   expect(screen.text).not.toContain('→ expand')

@@ -146,10 +146,10 @@ test('after running all cells, opening the prompt replays the lines under its ce
 test('an edited cell is marked as changed, and the menu reverts it after confirmation', async () => {
   const course = small()
   const host = await inLesson(course)
-  await host.type('nnc<ctrl-u>crahs rm1<ctrl-r><esc>')
+  await host.type('nne<ctrl-u>crahs rm1<ctrl-r><esc>')
   expect(host.text).toMatch(/✗ Figure 9.2 +changed by you · stopped/)
-  expect(host.lines.at(-1)).toContain('c edit')
-  await host.type('c<ctrl-u>crash rm1<esc>')
+  expect(host.lines.at(-1)).toContain('e edit')
+  await host.type('e<ctrl-u>crash rm1<esc>')
   expect(host.text).toMatch(/• Figure 9.2 +changed by you · ran/)
   expect(host.text).toContain('> crash rm1')
   await host.type('q')
@@ -167,7 +167,7 @@ test('an unfinished edit is saved however the screen is closed', async () => {
   for (const leave of [(screen: Mounted) => screen.type('<ctrl-c>'), (screen: Mounted) => screen.close()]) {
     const course = small()
     const host = await inLesson(course)
-    await host.type('nnc<ctrl-u>crash rm2')
+    await host.type('nne<ctrl-u>crash rm2')
     await leave(host)
     expect((await inLesson(course)).text).toContain('> crash rm2')
   }
@@ -248,7 +248,7 @@ test('a parse error is shown with its line while the last valid version stays on
 test('a reload waits until the learner has finished editing', async () => {
   const course = small()
   const host = await inLesson(course)
-  await host.type('nnc<ctrl-u>crash rm1')
+  await host.type('nne<ctrl-u>crash rm1')
   course.author(changed('Both or neither.', 'Both, or neither.'))
   await host.sees('Both or neither.')
   await host.type('<esc>')
@@ -386,12 +386,12 @@ check AC1`
 
 test('repairing a figure redraws it with its switch but without the old narration, which returns with the old commands', async () => {
   const { screen } = await afterRunning(PRESUMED_COMMIT, '#: Half is applied.\ncrash rm1')
-  await screen.type('c')
+  await screen.type('e')
   expect(screen.text).not.toMatch(/# (Figure|Controls|Show|Draw|Setup)|#!/)
   await screen.type('<ctrl-w><ctrl-r><esc>a<home>')
   expect(screen.text).toMatch(/\[1\] Unknown transaction.*\(•\) abort.*rm1 +tm +rm2.*✓ Holds/s)
   expect(screen.text).not.toMatch(/commits it|One yes vote|before deciding|Half is|c0/)
-  await screen.type('crule.unknown=commit<esc>')
+  await screen.type('erule.unknown=commit<esc>')
   expect(screen.text).toContain('and commits it.')
 })
 
@@ -404,7 +404,7 @@ test('# adds a note anywhere, which is stored as the comments that earlier relea
   ])
   const again = await inLesson(course)
   expect(again.text).toMatch(/Your note.*A first note.*Figure: no.*Both or neither/s)
-  await again.type('c!<esc>')
+  await again.type('e!<esc>')
   expect(again.text).toContain('Figure: no!')
   await again.type('dy')
   expect(again.text).not.toContain('Your note')

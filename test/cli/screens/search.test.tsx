@@ -137,8 +137,8 @@ test('the sidebar defines an everyday word only in the lessons on its list', asy
 })
 
 test('g defines the underlined terms first', async () => {
-  const text = '---\ntitle: Title\nunit: Tools\nminutes: 5\n---\n\nA zxid is a number.\n'
-  const course = fakeCourse([parseLesson('01-zab.md', text)], [])
+  const text = `---\ntitle: Title\nunit: Tools\nminutes: 5\n---\n\nA zxid is a number.\n${'\nText.\n'.repeat(20)}`
+  const course = fakeCourse([parseLesson('01-first.md', text), parseLesson('02-zab.md', text)], [])
   const screen = await Mounted.open(<CourseMap course={course} start={null} />, undefined, placesOf(course))
   screen.stack.visit({ kind: 'lesson', id: 'zab' })
   await screen.sees('g terms')
