@@ -117,7 +117,8 @@ export function CourseMap({ course, start, language }: CourseMapProps) {
       pageUp: () => moveBy(-10),
       pageDown: () => moveBy(10),
       first: () => moveTo(0),
-      last: () => moveTo(stops.findLast((stop) => stop < listed.length) ?? 0),
+      // The first row after the units has the flashcards, if any are due.
+      last: () => moveTo(listed.length),
       find: () => showSearch(course, { browse }),
       incidents: () => showSearch(course, { browse }, t('Incident')),
       path: () => show(<ChoosePath course={course} target={marked?.lesson} />),
@@ -140,7 +141,7 @@ export function CourseMap({ course, start, language }: CourseMapProps) {
   )
 
   const languageKey = language === undefined ? '' : `L: ${language.label}`
-  const reviewKey = review.hint === '' ? '' : `r: ${review.hint}`
+  const reviewKey = review.hint === '' ? '' : `End: ${review.hint}`
   const enter = marked === undefined ? 'open' : isOnUnit ? t('open this unit') : openLabel(marked, width)
   return (
     <Frame

@@ -112,6 +112,7 @@ test(
     await check(page)
     expect(await page.locator('.trace .sd-wide .sd-note.h-bad').textContent()).toContain('shows')
     expect(await page.locator('.trace .sd-wide .sd-dashed').count()).toBe(1)
+    expect(await page.locator('.trace .sd-wide').textContent()).toMatch(/\(your\s*code\)/)
   },
 )
 

@@ -49,7 +49,7 @@ export const COURSE_KEYS = {
     { action: 'pageDown', keys: ['pgdn'] },
     FIRST,
     LAST,
-    { action: 'review', keys: ['r'], says: 'Review, or take a mock interview', group: 'Study' },
+    { action: 'review', keys: [], aliases: ['r'], says: 'Review, or take a mock interview', group: 'Study' },
     { action: 'notebooks', keys: [], aliases: ['n'], says: 'Your notebooks', group: 'Study' },
     { action: 'incidents', keys: [], says: 'Investigate an incident', group: 'Study' },
     { action: 'path', keys: [], says: 'Choose a path', group: 'Study' },
