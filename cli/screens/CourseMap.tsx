@@ -112,7 +112,7 @@ export function CourseMap({ course, start, language }: CourseMapProps) {
       up: () => moveBy(-1),
       down: () => moveBy(1),
       unit: ({ name }) =>
-        name === 'right' && isInClosedUnit ? setMoved(null) : moveTo(unitStart(listed, at, 1)),
+        name !== 'tab' && isInClosedUnit ? setMoved(null) : moveTo(unitStart(listed, at, 1)),
       unitBefore: () => moveTo(unitStart(listed, at, -1)),
       pageUp: () => moveBy(-10),
       pageDown: () => moveBy(10),

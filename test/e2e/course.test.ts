@@ -26,7 +26,7 @@ describe.each([
     await t.sees('[Enter] crash n1')
     t.type('m')
     await t.sees(/0 of \d+ lessons/)
-    t.type('ll')
+    t.type(`\t\t${KEYS.enter}`)
     await t.sees('▸ ○ 09')
     t.type(KEYS.enter)
     await t.sees(/^ 09 Two-phase commit/)

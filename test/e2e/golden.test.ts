@@ -111,7 +111,7 @@ test('a check that fails', { timeout: 120_000 }, async () => {
   await terminal.sees('Choose a path')
   terminal.type('m')
   await terminal.sees(/0 of \d+ lessons/)
-  terminal.type('ll')
+  terminal.type(`\t\t${KEYS.enter}`)
   await terminal.sees('▸ ○ 09')
   // The map lists exercises once a lesson is begun.
   terminal.type(KEYS.enter)
