@@ -33,7 +33,9 @@ test('the simulation allows every run of real Redis', { timeout: 1_800_000 }, as
 test('each command has the access and the keys that real Redis reports', async () => {
   const client = new Redis((await startPrivateServer('redis')).address)
   onTestFinished(() => client.disconnect())
-  for (const [name, [, , min, max]] of Object.entries(DATA_COMMANDS)) {
+  for (const [name, [, keys, min, max]] of Object.entries(DATA_COMMANDS)) {
+    // Redis calls a command read-only only if it reads a key.
+    if (keys === 'none') continue
     const [[, , flags]] = await client.call('COMMAND', 'INFO', name)
     expect.soft(isRedisRead(name), name).toBe(flags.includes('readonly'))
     // The arguments are distinct, and the second is a valid number of keys for a script.

@@ -40,6 +40,7 @@ export interface Mysql extends MysqlQueryable {
 type RedisReplies = Record<'get' | 'getset' | 'getdel' | 'hget' | 'lmove' | 'rpoplpush', string | null> &
   Record<'mset' | 'setex' | 'psetex' | 'hmset' | 'watch' | 'unwatch', 'OK'> &
   Record<'del' | 'unlink' | 'exists' | 'expire' | 'pexpire' | 'persist' | 'ttl' | 'pttl', number> &
+  Record<'ping', string> &
   Record<'setnx' | 'incr' | 'decr' | 'incrby' | 'decrby', number> &
   Record<'hexists' | 'hlen' | 'hset' | 'hsetnx' | 'hincrby' | 'hdel', number> &
   Record<'lpush' | 'rpush' | 'llen' | 'lrem' | 'sadd' | 'srem' | 'sismember' | 'scard', number> &

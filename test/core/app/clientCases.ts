@@ -151,6 +151,15 @@ export const CLIENT_CASES: { readonly [name: string]: readonly [body: string, re
     "return (await db.query('SELECT $1::int AS n', [{ toPostgres: () => '4' }])).rows",
     '[{n: 4}]',
   ],
+  'type parsers': [
+    `const { types } = pg, text = 'SELECT 1::bigint AS a, 1.5 AS b, NULL::bigint AS c, 2::text AS d'
+     types.setTypeParser(20, (digits) => parseInt(digits, 10)); types.setTypeParser(types.builtins.NUMERIC, 'text', parseFloat)
+     const rows = [(await db.query(text)).rows[0].a, ...(await db.query({ text, rowMode: 'array' })).rows[0]]
+     for (const oid of [20, 1700]) types.setTypeParser(oid, String)
+     return rows`,
+    "[1, 1, 1.5, null, '2']",
+  ],
+  ping: ["return [await redis.ping(), await redis.ping('hi')]", "['PONG', 'hi']"],
   escaping: [`return [pg.escapeLiteral("a'\\\\"), pg.escapeIdentifier('a"')].join()`, `' E'a''\\\\',"a"""'`],
   'a client connects once, and ends any number of times': [
     `const c = new pg.Client(PG); await c.connect(); const again = await fail(c.connect()); await c.end(); await c.end()

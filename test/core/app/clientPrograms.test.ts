@@ -312,6 +312,14 @@ test.each([
     /^Counted$/,
   ],
   [
+    'a retry without an offline queue, while the client reconnects',
+    `const redis = new Redis({ enableOfflineQueue: false })
+     const ready = new Promise((resolve) => redis.once('ready', resolve))
+     const run = async () => { await ready; await redis.get('n').catch(() => {}); await redis.incr('n').catch((error) => { if (error.code) throw error }) }`,
+    TIMEOUT,
+    /^Counted$/,
+  ],
+  [
     'a quit that overtakes a command',
     `async function run() {
        const redis = new Redis({ enableAutoPipelining: true })

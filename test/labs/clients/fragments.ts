@@ -107,7 +107,7 @@ export const POSTGRES: Record<string, Fragment> = {
 /** Each command once. Times are so long that only their sign is compared. */
 const COMMANDS =
   `set s 1|get s|getset s 2|setnx s 3|incr s|decr s|incrby s 2|decrby s 1|getdel s|mset s 1 u 2|mget s x
-  |exists s x|unlink u|del s|setex s 9000 1|psetex s 9000000 1|expire s 9000|pexpire s 9000000|persist s|ttl s|pttl x
+  |exists s x|unlink u|del s|setex s 9000 1|psetex s 9000000 1|expire s 9000|pexpire s 9000000|persist s|ttl s|pttl x|ping
   |hset h a 1|hsetnx h a 2|hmset h b 2|hget h a|hmget h a x|hgetall h|hexists h a|hlen h|hincrby h a 1|hdel h a
   |lpush l 1|rpush l 2 3 4 5|llen l|lrange l 0 -1|lrem l 0 2|lpop l|rpop l|lmove l k LEFT RIGHT|rpoplpush l k
   |sadd z a b|srem z a|sismember z b|scard z|smembers z|watch s|unwatch`

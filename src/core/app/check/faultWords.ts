@@ -10,7 +10,9 @@ const COUNTS: { readonly [kind in FaultKind]: (count: number) => LocalizableText
   duplicates: (count) => counted(count, 'duplicate'),
 }
 
-const UNUSUAL: { readonly [label in ChoiceLabel | 'sameMillisecond' | 'samePacket']: LocalizableText } = {
+const UNUSUAL: {
+  readonly [label in ChoiceLabel | 'sameMillisecond' | 'samePacket' | 'lateTimer']: LocalizableText
+} = {
   rowOrder: sentence`rows in another order, which only ORDER BY prevents`,
   evaluationOrder: sentence`conditions that are evaluated in another order`,
   deadlockVictim: sentence`another victim of a deadlock`,
@@ -19,6 +21,7 @@ const UNUSUAL: { readonly [label in ChoiceLabel | 'sameMillisecond' | 'samePacke
   clockPace: sentence`transactions that begin in the same millisecond`,
   sameMillisecond: sentence`readings of the clock in the same millisecond`,
   samePacket: sentence`replies of Redis that arrive together, so that their callers take turns at each await`,
+  lateTimer: sentence`a timer that runs late, so that another one fires first`,
   uuidOrder: sentence`UUIDs that sort in another order than they were made`,
   serverVersion: sentence`another version of the server`,
   memberOrder: sentence`the members of a set in another order`,

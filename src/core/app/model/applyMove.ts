@@ -81,6 +81,7 @@ function perform(draft: Draft, move: Move): void {
     case 'receive':
       return receive(draft, move.process, move.index)
     case 'fire':
+      if (move.overtakes) draft.unusual = ['lateTimer']
       return fire(draft, move.process, move.index, move.at)
     case 'act':
     case 'duplicate':
@@ -94,7 +95,7 @@ function perform(draft: Draft, move: Move): void {
     case 'pause':
       return draft.advance(move.at)
     case 'timeOut':
-      return timeOut(draft, move.process, move.index)
+      return move.exits ? crash(draft, move.process) : timeOut(draft, move.process, move.index)
     case 'resend':
       return resend(draft, move.process, move.index)
     case 'crash':

@@ -9,6 +9,7 @@ import type { Call } from '../process/program.ts'
 import { lookAhead } from './applyMove.ts'
 import type { AppModel } from './appModel.ts'
 import { DeadlineFinder } from './deadlines.ts'
+import { listOvertakings } from './lateTimers.ts'
 import { type Polling, PollingDetector } from './polling.ts'
 import {
   canCrash,
@@ -64,6 +65,7 @@ export class Scheduler implements TimeContext {
     for (const abandoned of state.abandoned)
       if (abandoned.calls.length > 0) moves.push({ kind: 'arrive', abandoned })
     for (const move of required) moves.push(move)
+    for (const move of required) if (move.kind === 'fire') moves.push(...listOvertakings(move))
     // With nothing left to happen, a pause would delay nothing.
     const mayPause = moves.length > 0
     for (const move of work.polls) moves.push(move)

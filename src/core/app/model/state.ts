@@ -55,16 +55,19 @@ export type Move =
   | { readonly kind: 'start'; readonly request: string }
   /** An `unsent` call reaches its server, or the reply to an answered call resumes the code. */
   | ({ readonly kind: 'send' | 'receive' } & OperationRef)
-  /** A timer fires, after the clock has moved to `at`. */
-  | ({ readonly kind: 'fire'; readonly at: number } & OperationRef)
+  /** A timer fires, after the clock has moved to `at`. If it `overtakes`, an earlier one of its process is late. */
+  | ({ readonly kind: 'fire'; readonly at: number; readonly overtakes?: boolean } & OperationRef)
   /** A server does something by itself, such as continuing a paused statement. */
   | { readonly kind: 'act'; readonly server: number; readonly action: Action }
   /** The next call of an abandoned connection reaches its server, or the server notices the close and loses the rest. */
   | { readonly kind: 'arrive' | 'close'; readonly abandoned: Abandoned }
   /** The clock moves to `at`. A `pause` is a fault, because it may pass a deadline in the middle of a request. */
   | { readonly kind: 'wait' | 'pause'; readonly at: number }
-  /** Faults: the client gives up on a call, or `ioredis` loses the reply and silently sends the command again. */
-  | ({ readonly kind: 'timeOut' | 'resend' } & OperationRef)
+  /**
+   * Faults: the client gives up on a call, or `ioredis` loses the reply and silently sends the command again. With
+   * `exits`, the broken connection ends the process instead.
+   */
+  | ({ readonly kind: 'timeOut' | 'resend'; readonly exits?: boolean } & OperationRef)
   /** A fault: the process's code never runs again. */
   | { readonly kind: 'crash'; readonly process: Process }
   /** A fault: a queue delivers a message again. */
@@ -83,7 +86,7 @@ export const FAULT_OF_MOVE: { readonly [kind in Move['kind']]?: FaultKind } = {
  * Labels a choice within a move that didn't take its ordinary option. The search tries such runs later, and a
  * counterexample says which of them it needs. `oneOf` and `chooseDelay` have no labels.
  */
-export type UnusualChoice = ChoiceLabel | 'sameMillisecond' | 'samePacket'
+export type UnusualChoice = ChoiceLabel | 'sameMillisecond' | 'samePacket' | 'lateTimer'
 
 /** Is told what happens within a move, in order. A search gathers its warnings this way, and a replay its picture. */
 export interface Observer {

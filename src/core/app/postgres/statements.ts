@@ -100,7 +100,7 @@ function formatResult(execution: Execution, columns: Plan['columns']): QueryResu
   const { command } = plan.statement
   const rows =
     command === 'SELECT' || columns.length > 0 ? running.output.map((tuple) => formatRow(columns, tuple)) : []
-  const result = { command, rowCount: running.output.length, rows }
+  const result = { command, rowCount: running.output.length, rows, ...describeDecimals(columns) }
   // Of two columns with one name, a row has the last.
   const dates = columns.filter(
     (column) =>
@@ -109,6 +109,12 @@ function formatResult(execution: Execution, columns: Plan['columns']): QueryResu
   if (dates.length === 0) return result
   if (rows.length > 0) execution.keepTimestamp()
   return { ...result, dates: dates.map(({ name }) => name) }
+}
+
+function describeDecimals(columns: Plan['columns']): Pick<QueryResult, 'decimals'> {
+  const types = new Map(columns.map(({ name, type }) => [name, type.name]))
+  const decimals = [...types].filter(([, type]) => type === 'bigint' || type === 'numeric')
+  return decimals.length === 0 ? {} : { decimals: Object.fromEntries(decimals) }
 }
 
 function runSelect(execution: Execution, { query, advisory }: Select): readonly Tuple[] {

@@ -11,6 +11,8 @@ export interface QueryResult {
   readonly rowCount: number | null
   readonly rows: readonly { readonly [column: string]: Json }[]
   readonly dates?: readonly string[]
+  /** The type of each `bigint` and `numeric` column, which an application may parse itself. */
+  readonly decimals?: { readonly [column: string]: string }
   /** The same result with numbers for names. It is set only if the rows lose a column, or the order of the columns. */
   readonly byPosition?: QueryResult
 }

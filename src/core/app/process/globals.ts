@@ -12,6 +12,7 @@ import { createQueue } from './clients/queue.ts'
 import { fakeApi, oneOf, ownService } from './clients/remote.ts'
 import { isProbed } from './clients/sendCall.ts'
 import { refuseUse } from './clients/surface.ts'
+import { BUILTINS, setTypeParser } from './clients/typeParsers.ts'
 import { makeDateClass } from './date.ts'
 import { checkApp } from './declarations.ts'
 import { getLoop } from './eventLoop.ts'
@@ -46,7 +47,10 @@ export const getModules = once((): { readonly [name: string]: object } => {
     setTimeout: sleep,
     setImmediate: (value: unknown) => new SyncPromise((resolve) => startImmediate(resolve, value)),
   })
-  const types = refuseOthers('pg.types', { builtins: refuseOthers('pg.types.builtins', {}) })
+  const types = refuseOthers('pg.types', {
+    setTypeParser,
+    builtins: refuseOthers('pg.types.builtins', BUILTINS),
+  })
   return {
     'splitbrain/app': refuseOthers('splitbrain/app', API),
     pg: refuseOthers('pg', { Pool, Client, DatabaseError, types, escapeIdentifier, escapeLiteral }),

@@ -45,6 +45,8 @@ export interface Call extends Context {
   readonly isGivenUp?: boolean
   /** Set if the server has a `statement_timeout` for it. */
   readonly mayCancel?: boolean
+  /** Set if its client has no `error` listener, so that a broken connection would end the process. */
+  readonly mayExit?: boolean
   /** Set if it only opens or closes a connection, which no server notices. `clients/handshake.ts` makes these. A `visible` one changes what other requests read from the client. */
   readonly handshake?: 'certain' | 'mayFail' | 'visible'
 }
@@ -53,6 +55,8 @@ export interface Timer extends Context {
   /** A `round` is the gap between two runs of a worker. */
   readonly kind: 'timeout' | 'interval' | 'round'
   readonly ms: number
+  /** Set if another timer's callback has started it. Two pending timers share it only if one callback started both. */
+  readonly chain?: number
 }
 
 /** Something that a process waits for. */

@@ -15,6 +15,8 @@ const MAX_DELAY_MS = 2 ** 31 - 1
 const armed = new WeakMap<object, Pending>()
 /** The timers of `setImmediate`, each with the event that started it. */
 const immediates = new WeakMap<Pending, Effects>()
+/** For each event in which a timer has fired, the `chain` of the timers that it starts. */
+const chains = new WeakMap<Effects, number>()
 
 export class Timeout {
   ref(): this {
@@ -47,6 +49,7 @@ export function startTimer(
   let due = 0
   const fire = (): void => {
     loop.slept = Math.max(loop.slept, due)
+    if (kind !== 'round') chains.set(loop.effects, findFreeChain(loop))
     if (kind === 'interval') {
       repeats.passHead(() => args)
       arm()
@@ -55,10 +58,18 @@ export function startTimer(
   }
   const arm = (): void => {
     due = loop.slept + ms
-    armed.set(handle, loop.wait(timer, fire))
+    const chain = kind === 'round' ? undefined : chains.get(loop.effects)
+    armed.set(handle, loop.wait(chain === undefined ? timer : { ...timer, chain }, fire))
   }
   arm()
   return handle
+}
+
+/** Returns the lowest free number, so that a loop of sleeps returns to the same state. */
+function findFreeChain({ pending }: EventLoop): number {
+  let chain = 0
+  while (pending.some(({ operation }) => operation.kind !== 'call' && operation.chain === chain)) chain++
+  return chain
 }
 
 export function startImmediate(callback: Callback, ...args: unknown[]): Timeout {

@@ -1,10 +1,11 @@
-/** The commands that apply to a key of any type. */
+/** The commands that apply to a key of any type, or to none. */
 import { refuse } from '../refusal.ts'
 import { parseInteger, requireSafe } from './arguments.ts'
 import type { CommandTable } from './commandTable.ts'
 import type { Keyspace } from './keyspace.ts'
 
 export const KEY_COMMANDS: CommandTable = {
+  PING: ['read', 'none', 0, 1, (_, message) => message ?? { status: 'PONG' }],
   DEL: ['write', 'all', 1, Infinity, removeKeys],
   UNLINK: ['write', 'all', 1, Infinity, removeKeys],
   EXISTS: ['read', 'all', 1, Infinity, (db, ...keys) => keys.filter((key) => db.find(key)).length],

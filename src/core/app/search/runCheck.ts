@@ -11,6 +11,7 @@ import { AppProblem, type Program, type Warning } from '../process/program.ts'
 import { isRejection, readSettlement } from '../process/values.ts'
 import { locateSite } from '../replay/describeCall.ts'
 import { Replay } from '../replay/replay.ts'
+import { findHarmfulExit } from './exitWarnings.ts'
 import { listStuck } from './invariants.ts'
 import { listInvariantWarnings, requireOwnMemory } from './invariantWarnings.ts'
 import { listMistakeWarnings } from './mistakeWarnings.ts'
@@ -93,6 +94,7 @@ function reportPass(search: AppSearch): AppVerdict {
   const warnings = [
     ...listInvariantWarnings(search),
     ...listMistakeWarnings(search),
+    ...findHarmfulExit(search),
     ...listRunWarnings(search),
   ]
   // Each line keeps only its first warning, but the check's own line keeps every distinct one.

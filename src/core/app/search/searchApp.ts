@@ -5,10 +5,11 @@ import { INTERRUPTED, memoryLimit, type SearchLimit, stateLimit } from '../../ru
 import { NEVER_STUCK } from '../check/readCheck.ts'
 import { listSuccessors } from '../model/applyMove.ts'
 import type { AppModel } from '../model/appModel.ts'
-import { Scheduler } from '../model/scheduler.ts'
+import { type NextMoves, Scheduler } from '../model/scheduler.ts'
 import { type AppState, FAULT_OF_MOVE, type Move } from '../model/state.ts'
 import { AppProblem } from '../process/program.ts'
 import { Evidence } from './evidence.ts'
+import { isExit } from './exitWarnings.ts'
 import { InvariantEvaluator, listStuck } from './invariants.ts'
 
 export type AppSearchOptions = Pick<ExploreOptions, 'maxBytes' | 'onProgress'>
@@ -34,11 +35,14 @@ export class AppSearch {
   readonly evaluator: InvariantEvaluator
   /** The number of visited states, indexed by the fewest faults that lead to them. */
   readonly statesByFaults: number[] = []
+  /** The calls at which a broken connection would end the process, as `exitWarnings.ts` explains. */
+  readonly exitSites = new Set<number>()
   private readonly frontier: CheapestFirst<AppState>
 
   constructor(
     readonly model: AppModel,
     private readonly options: AppSearchOptions,
+    private readonly triesExits = false,
   ) {
     this.evidence = new Evidence(model)
     this.scheduler = new Scheduler(model)
@@ -48,6 +52,19 @@ export class AppSearch {
 
   get states(): number {
     return this.frontier.visited
+  }
+
+  /** Returns a new search of the same model, in which a broken connection may end a process. */
+  withExits(): AppSearch {
+    return new AppSearch(this.model, this.options, true)
+  }
+
+  listMoves(state: AppState): NextMoves {
+    const next = this.scheduler.schedule(state)
+    const exits = next.moves.filter((move) => isExit(this.model, move))
+    for (const { process, index } of exits) this.exitSites.add(process.snapshot.operations[index]!.site)
+    if (!this.triesExits) return next
+    return { ...next, moves: [...next.moves, ...exits.map((move) => ({ ...move, exits: true }))] }
   }
 
   /**
@@ -82,7 +99,7 @@ export class AppSearch {
     if (state.problem !== null) throw state.problem
     const faults = Math.floor(frontier.cost / FAULT_COST)
     this.statesByFaults[faults] = (this.statesByFaults[faults] ?? 0) + 1
-    const { moves, isSettled } = this.scheduler.schedule(state)
+    const { moves, isSettled } = this.listMoves(state)
     this.addSuccessors(state, moves)
     if (isSettled) frontier.markGoal()
     if (isRacing(state)) evidence.addState(state, isSettled)

@@ -18,8 +18,18 @@ interface Process {
   readonly actors: readonly string[]
   readonly unsent: readonly Wait[]
   readonly replies: readonly { readonly id: number; readonly value: unknown }[]
-  /** In the order in which they fire. */
-  readonly timers: readonly { readonly id: number; readonly leftMs: number }[]
+  /** In the order in which they fire, if none is late. */
+  readonly timers: readonly Timer[]
+}
+
+interface Timer {
+  readonly id: number
+  readonly leftMs: number
+  /** Whether another timer's callback has started it, so that it inherits that one's lateness. */
+  readonly isChained: boolean
+  /** The older and longer timers that are due in the same tick, and that may fire after it. */
+  readonly ties: readonly number[]
+  readonly ms: number
 }
 
 interface World {
@@ -143,14 +153,16 @@ class Rules {
           { kind: 'resolve', ...reply },
         ),
       )
-    if (timers[0]?.leftMs === 0)
-      steps.push(
-        await this.handle(
-          world,
-          { ...process, timers: timers.slice(1) },
-          { kind: 'resolve', id: timers[0].id, value: null },
-        ),
-      )
+    for (const [place, timer] of timers.entries())
+      if (timer.leftMs === 0 && timers.slice(0, place).every(({ id }) => timer.ties.includes(id)))
+        steps.push(
+          await this.handle(
+            world,
+            { ...process, timers: without(timers, timer) },
+            { kind: 'resolve', id: timer.id, value: null },
+            true,
+          ),
+        )
     return steps
   }
 
@@ -226,12 +238,18 @@ class Rules {
     return this.handle(world, { ...process, actors: [...process.actors, actor] }, { kind: 'start', actor })
   }
 
-  private async handle(world: World, process: Process, event: Event): Promise<World> {
+  private async handle(world: World, process: Process, event: Event, isChained = false): Promise<World> {
     const { id, waits, results, hasReadClock } = await this.natives.extend(process.history, event, world.now)
     const [sleeps, calls] = [true, false].map((isSleep) =>
       waits.filter(({ method }) => (method === 'sleep') === isSleep),
     )
-    const timers = sleeps!.map(({ id, args }) => ({ id, leftMs: Number(args[0]) }))
+    const timers = sleeps!.map(({ id, args }) => {
+      const ms = Number(args[0])
+      const ties = process.timers.filter(
+        (old) => old.leftMs === ms && old.ms > ms && (isChained || old.isChained),
+      )
+      return { id, ms, leftMs: ms, isChained, ties: ties.map((old) => old.id) }
+    })
     const after = replace(hasReadClock ? { ...world, clockMattersMs: LONGEST_DEADLINE_MS } : world, {
       ...process,
       history: id,
@@ -252,7 +270,7 @@ class Rules {
 }
 
 function ageTimers(process: Process): Process {
-  return { ...process, timers: process.timers.map(({ id, leftMs }) => ({ id, leftMs: shorten(leftMs) })) }
+  return { ...process, timers: process.timers.map((timer) => ({ ...timer, leftMs: shorten(timer.leftMs) })) }
 }
 
 function shorten(ms: number): number {

@@ -26,7 +26,7 @@ const FORMS = {
   s: 'sadd K V V|sadd K V|srem K V|sismember K V|scard K|smembers K',
 }
 const FOR_ANY_TYPE = `del K K|unlink K|exists K K|expire K T|expire K T NX|pexpire K T|pexpire K T|pexpire K T xx
-  |persist K|ttl K|pttl K`
+  |persist K|ttl K|pttl K|ping|ping V`
 const RARE = `unwatch|unwatch|unwatch|exec|discard|del|watch|get K K|mset K V K|hset K V V V|set K V EX|lmove K K UP D
   |eval S 3 K|eval S -1`
 const KEYS = ['a', 'h', 'l', 's', '__proto__'] as const

@@ -1,4 +1,5 @@
 /** The `EventEmitter` that the simulated clients extend. */
+import { data, sentence } from '../../../base/localizableText.ts'
 import { getLoop } from '../eventLoop.ts'
 import { completePrototype } from './surface.ts'
 
@@ -93,4 +94,15 @@ export function announce(client: Emitter, event: string, ...args: unknown[]): vo
   if (client.listenerCount(event) === 0) return
   if (loop.role === 'loading') loop.earlyEvents.push(loop.makeJob(() => client.emit(event, ...args)))
   else if (loop.role !== 'invariant') client.emit(event, ...args)
+}
+
+/** Emits `error` for a broken connection. Node exits if that has no listener left, or if a listener throws or exits. */
+export function announceError(client: Emitter, error: unknown): void {
+  try {
+    client.emit('error', error)
+  } catch {
+    getLoop().warn(
+      sentence`if the connection breaks here, Node exits, because the client's ${data("'error'")} listener throws, exits or has been removed; check ${data('crashes: 1')}`,
+    )
+  }
 }

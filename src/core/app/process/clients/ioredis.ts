@@ -5,7 +5,7 @@ import { declareServer, findOnlyServer, refuseMore } from '../declarations.ts'
 import { getLoop } from '../eventLoop.ts'
 import type { Command } from '../program.ts'
 import { SyncPromise } from '../syncPromise.ts'
-import { announce, Emitter } from './emitter.ts'
+import { announce, announceError, Emitter } from './emitter.ts'
 import {
   COMMAND_METHODS,
   PIPELINE_MEMBERS,
@@ -69,7 +69,12 @@ export class Redis extends Emitter {
         ? args[0]
         : new Target(readConfig(args), () => findOnlyServer('redis', 'createRedis'))
     const isObserved = (): boolean => CONNECT_EVENTS.some((event) => this.listenerCount(event) > 0)
-    const connection = new RedisConnection(config, findServer, (event) => announce(this, event), isObserved)
+    // Without a listener, `ioredis` only logs an error.
+    const emit = (event: string, error?: unknown): void => {
+      if (event !== 'error') announce(this, event)
+      else if (this.listenerCount(event) > 0) announceError(this, error)
+    }
+    const connection = new RedisConnection(config, findServer, emit, isObserved)
     this.#connection = connection
     connections.set(this, connection)
     getLoop().heap.reveal(this, () => connection.describe())

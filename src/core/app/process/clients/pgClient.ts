@@ -4,7 +4,7 @@ import { findOnlyServer } from '../declarations.ts'
 import { getLoop } from '../eventLoop.ts'
 import { SyncPromise } from '../syncPromise.ts'
 import { readSettlement } from '../values.ts'
-import { announce, Emitter } from './emitter.ts'
+import { announce, announceError, Emitter } from './emitter.ts'
 import { startHandshake } from './handshake.ts'
 import { Connection, readQuery } from './pgConnection.ts'
 import { CLIENT_MEMBERS, escapeIdentifier, escapeLiteral, type PgConfig, readConfig } from './pgSurface.ts'
@@ -32,6 +32,7 @@ export class Client extends Emitter {
             readConfig(typeof options === 'string' ? { connectionString: options } : options),
             findPostgres,
           )
+    this.#connection.onLost = (error) => this.#reportLoss(error)
     loop.heap.reveal(this, () => [this.#phase, ...this.#connection.describe()])
   }
 
@@ -82,7 +83,10 @@ export class Client extends Emitter {
       return new Connection(loop.nameConnection(), connection.config, findPostgres).send(query, {
         isQueued: false,
       })
-    const reply = connection.send(query, { isQueued: this.#phase !== 'connected' || connection.isBusy })
+    const reply = connection.send(query, {
+      isQueued: this.#phase !== 'connected' || connection.isBusy,
+      mayExit: this.listenerCount('error') === 0,
+    })
     if (this.#isTopLevel && connection.holdings.isInTransaction) loop.noteSharedState()
     if (this.#phase === 'connected' || loop.role === 'invariant') return reply
     return reply.finally(() => {
@@ -120,6 +124,20 @@ export class Client extends Emitter {
   ref(): void {}
 
   unref(): void {}
+
+  /** The socket's error comes first. Its close is a second one, unless the code has ended or released the client by then. */
+  #reportLoss(error: unknown): void {
+    const loop = getLoop()
+    const isHeard = this.listenerCount('error') > 0
+    const reportClose = loop.makeJob(() => {
+      if (this.#connection.status !== 'lost') return
+      if (isHeard) announceError(this, new Error('Connection terminated unexpectedly'))
+      announce(this, 'end')
+    })
+    if (isHeard) announceError(this, error)
+    if (isHeard || this.listenerCount('end') > 0)
+      loop.jobs.push(loop.makeJob(() => loop.ticks.push(reportClose)))
+  }
 }
 
 completePrototype('client', Client.prototype, CLIENT_MEMBERS)
@@ -128,7 +146,7 @@ export function findPostgres(): number {
   return findOnlyServer('postgres', 'createPostgres')
 }
 
-/** `error`, `notice` and `notification` are harmless, because nothing that we simulate would emit them. */
+/** `notice` and `notification` are harmless, because nothing that we simulate would emit them. */
 function warnOfDrain(event: string): void {
   if (event === 'drain') warnUnsimulated("client.on('drain')")
 }

@@ -15,6 +15,7 @@ import { Holdings } from './holdings.ts'
 import { type PgConfig, Result, UNSIMULATED_QUERY_KEYS } from './pgSurface.ts'
 import { DISCONNECTED, makeStrict, sendCall } from './sendCall.ts'
 import { claimAddress, refuseCallback, refuseUse, warnOfOptions, warnUnsimulated } from './surface.ts'
+import { parseRows } from './typeParsers.ts'
 
 export interface Query {
   readonly text: string
@@ -42,6 +43,8 @@ export class Connection {
   readonly holdings = new Holdings()
   /** The event in which a pool's `connect` listener runs, or continues after a SET. Only then is a SET simulated. */
   preparedIn: Effects | null = null
+  /** Tells the client that the connection has broken. */
+  onLost: (error: unknown) => void = () => {}
   /** Resolves the SETs that are ahead of a query under way. */
   private readonly beforeReply: (() => void)[] = []
   private settings: SessionSettings = {}
@@ -66,8 +69,8 @@ export class Connection {
     return [this.name, this.status, this.holdings.isInTransaction]
   }
 
-  /** `isQueued` means that `pg` can't write the query yet, and so reads its values later. */
-  send(query: Query, { isQueued }: { isQueued: boolean }): SyncPromise {
+  /** `isQueued` means that `pg` can't write the query yet, and so reads its values later. `mayExit` is as in `Call`. */
+  send(query: Query, { isQueued, mayExit = false }: { isQueued: boolean; mayExit?: boolean }): SyncPromise {
     const loop = getLoop()
     const { text, rowMode } = query
     if (this.status === 'released') loop.refuse(sentence`this client has been released; is an await missing?`)
@@ -86,7 +89,10 @@ export class Connection {
     const readCommand = (): Command => ['query', query.text, query.values.map(convertValue), ...extra]
     const noteRows = this.holdings.noteStatement(text)
     const onReply = (isLost: boolean, reply: Settlement): string | undefined => {
-      if (isLost && this.status === 'open') this.status = 'lost'
+      if (isLost && this.status === 'open') {
+        this.status = 'lost'
+        this.onLost(readSettlement(reply))
+      }
       this.idleSince = loop.slept
       for (const finish of this.beforeReply.splice(0)) finish()
       noteRows(isRejection(reply) ? null : readSettlement<QueryResult>(reply).rows)
@@ -97,6 +103,7 @@ export class Connection {
       connection: this.name,
       isRead: /^\s*SELECT\b/i.test(text) && !/\b(?:FOR\b|nextval|pg_)/i.test(text),
       onReply,
+      mayExit,
       ...(isQueued && query.mayChange && { readLater: readCommand }),
       ...(patience < Infinity && { timeoutMessage: 'Query read timeout' }),
       ...(this.settings.statementTimeoutMs !== undefined &&
@@ -179,12 +186,13 @@ function convertValue(value: unknown): unknown {
   return typeof toPostgres === 'function' ? convertValue(toPostgres.call(value, convertValue)) : value
 }
 
-function shapeResult({ byPosition, ...result }: QueryResult, rowMode: string | undefined): object {
+function shapeResult(reply: QueryResult, rowMode: string | undefined): object {
+  const { byPosition = reply, decimals: _, ...result } = reply
   const isStrict = getLoop().role === 'invariant' && rowMode !== 'array'
   const rows =
     rowMode === 'array'
-      ? (byPosition ?? result).rows.map(Object.values)
-      : result.rows.map((row) => (isStrict ? makeStrict(row) : row))
+      ? parseRows(byPosition).map(Object.values)
+      : parseRows(reply).map((row) => (isStrict ? makeStrict(row) : row))
   const shaped = Object.assign(new Result(), result, { rows })
   return isStrict ? makeStrict(shaped) : shaped
 }

@@ -38,7 +38,7 @@ export class RedisConnection {
   constructor(
     readonly config: RedisConfig,
     readonly findServer: () => number,
-    private readonly emit: (event: string) => void,
+    private readonly emit: (event: string, error?: unknown) => void,
     private readonly isObserved: () => boolean,
   ) {
     this.scripts = new Map(Object.entries(config.scripts ?? {}))
@@ -112,6 +112,8 @@ export class RedisConnection {
       if (this.name !== used) return answer === DISCONNECTED && this.name === null ? CLOSED : undefined
       this.becomeReady()
       if (!isLost) return undefined
+      this.emit('error', readSettlement(answer))
+      if (this.name !== used) return undefined
       this.reconnect(used)
       const givesUp = !this.reconnects || config.maxRetriesPerRequest === 0
       if (!givesUp || !getLoop().chooseEither()) return undefined
@@ -196,11 +198,13 @@ export class RedisConnection {
     this.onReady?.()
   }
 
-  /** Replaces a lost connection, at once, unless `retryStrategy` says to give up. */
+  /** Replaces a lost connection, unless `retryStrategy` says to give up. */
   private reconnect(lost: string): void {
     this.name = this.reconnects ? nameReplacement(lost) : null
     if (!this.reconnects) return this.announceEnd()
-    for (const event of ['close', 'reconnecting', 'connecting', 'connect', 'ready']) this.emit(event)
+    this.status = 'connecting'
+    for (const event of ['close', 'reconnecting']) this.emit(event)
+    if (this.name !== null) this.open()
   }
 }
 

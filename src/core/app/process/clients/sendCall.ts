@@ -15,7 +15,8 @@ export const GAVE_UP = rejectWith({ message: 'the driver gave up' })
 const DRIVER_TIMEOUT =
   /^(?:Query read timeout|Command timed out|timeout expired|Connection is closed\.)$|^Reached the max retries|due to (?:connection|statement) timeout$/
 
-interface CallOptions extends Partial<Pick<Call, 'connection' | 'isRead' | 'mayResend' | 'mayCancel'>> {
+interface CallOptions
+  extends Partial<Pick<Call, 'connection' | 'isRead' | 'mayResend' | 'mayCancel' | 'mayExit'>> {
   /**
    * Runs before the application sees the reply. `isLost` means that the connection is no longer usable. It may return the
    * message of an error that the driver throws instead.
@@ -36,12 +37,17 @@ export function sendCall(server: number, command: Command, options: CallOptions 
     isRead = false,
     mayResend = false,
     mayCancel,
+    mayExit,
     onReply,
     timeoutMessage,
     readLater,
   } = options
   const write = (current: Command): string => loop.guard(() => encode(current))
-  const limits = { ...(timeoutMessage && { mayGiveUp: true }), ...(mayCancel && { mayCancel }) }
+  const limits = {
+    ...(timeoutMessage && { mayGiveUp: true }),
+    ...(mayCancel && { mayCancel }),
+    ...(mayExit && { mayExit }),
+  }
   let call: Call = {
     kind: 'call',
     actor,
