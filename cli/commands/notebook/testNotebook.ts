@@ -11,6 +11,7 @@ import { paint } from '../../terminal/theme.ts'
 import { combineExitCodes, EXIT, type Io } from '../command.ts'
 import { failOnWarning } from '../options/failOnWarning.ts'
 import { ProgressMeter } from '../run/progressMeter.ts'
+import { watchSearches } from '../run/watchSearches.ts'
 import { exitForCells, listOmissions, requireNotebook, requireProtocols } from './givenNotebook.ts'
 
 const OUTCOMES: { readonly [outcome in TestResult['outcome']]: { mark: string; tone: Tone; code: number } } =
@@ -33,9 +34,14 @@ export async function testNotebook(io: Io, file: string, failsOnWarning: boolean
   }
   for (const cell of cellsOf(notebook)) {
     if (cell.kind !== 'scenario' || cell.problem !== undefined) continue
-    io.compute(() => {
-      for (const result of testCell(notebook, cell, newSession)) report(result)
-    })
+    watchSearches(io, (onlooker, meter) =>
+      io.compute(() => {
+        for (const result of testCell(notebook, cell, () => Object.assign(newSession(), { onlooker }))) {
+          meter.clear()
+          report(result)
+        }
+      }),
+    )
   }
   const typed = await runTypeScript(io, notebook)
   for (const state of typed) (await judgeTypeScript(notebook, state)).forEach(report)

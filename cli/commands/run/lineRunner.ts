@@ -4,8 +4,8 @@ import type { Audience } from '../../../src/core/scenario/prompt/answerLine.ts'
 import type { QueueAddress } from '../../../src/host/queue/queueAddress.ts'
 import type { KernelClient, Outcome } from '../../../src/lessons/run/kernel/kernel.ts'
 import { NO_LESSON, newKernel } from '../../course/newSession.ts'
-import { progressText } from '../../lines/searchProgress.ts'
 import type { Io } from '../command.ts'
+import { ProgressMeter } from './progressMeter.ts'
 
 /** Runs lines on a worker thread, so that the main thread can still handle Ctrl-C. */
 export class LineRunner {
@@ -35,20 +35,15 @@ export class LineRunner {
     const { io } = this
     if (this.stopped) return Promise.resolve({ kind: 'ended', cause: 'stopped', says: 'stopped by hand' })
     return new Promise((resolve) => {
-      let shown = ''
+      const meter = new ProgressMeter(io, this.stopHint)
       this.kernel.ask(
         { kind: 'line', line, ...(audience && { audience }) },
         {
           done: (outcome) => {
-            if (shown !== '') io.err(`\r${' '.repeat(shown.length)}\r`, 'verbatim')
+            meter.clear()
             resolve(outcome)
           },
-          seen: (progress, ms) => {
-            if (!io.interactive) return
-            const text = progressText(progress, ms, this.stopHint).slice(0, io.columns - 1)
-            io.err(`\r${text.padEnd(shown.length)}`, 'verbatim')
-            shown = text
-          },
+          seen: (progress) => meter.show(progress),
         },
       )
     })

@@ -18,7 +18,7 @@ import {
   showViews,
   suggestRealServers,
 } from './appReport.ts'
-import { YOUNG_GENERATION_BYTES } from './isMemoryFull.ts'
+import { isMemoryFull, YOUNG_GENERATION_BYTES } from './isMemoryFull.ts'
 import { ProgressMeter } from './progressMeter.ts'
 
 export async function runApp(io: Io, file: string, text: string, options: RunOptions): Promise<number> {
@@ -52,6 +52,7 @@ function runWithProgress(io: Io, app: App, check: App['checks'][number]): AppRes
   const result = runCheck(app, check, {
     // The search only estimates its memory.
     maxBytes: (getHeapStatistics().heap_size_limit - YOUNG_GENERATION_BYTES) / 2,
+    isMemoryFull,
     onProgress(seen) {
       meter.show({ kind: 'explore', ...seen })
       return true

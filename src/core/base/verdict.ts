@@ -60,6 +60,8 @@ export type Verdict<Step = unknown> =
       readonly budget: string
       /** The kind of limit, if it is one that ended an exhaustive search. */
       readonly reason?: GiveUpReason
+      /** A field of a node's state that kept growing, such as `bob.balance`. */
+      readonly growing?: string
       readonly bound: Bound
     }
 

@@ -1,6 +1,6 @@
 /** Builds the view of a verdict, including the timeline of its counterexample. */
 
-import { counted, type LocalizableText, prose, sentence } from '../base/localizableText.ts'
+import { counted, data, type LocalizableText, prose, sentence } from '../base/localizableText.ts'
 import { boundSentence, limitText, type Verdict } from '../base/verdict.ts'
 import type { TimelineView, VerdictView } from '../base/view.ts'
 import { replay } from '../run/replay.ts'
@@ -44,11 +44,14 @@ export function verdictView(verdict: Verdict<Choice>, stage: Stage): VerdictView
   switch (verdict.kind) {
     case 'held':
       return view(sentence`held in ${boundSentence(verdict.bound)}`, null)
-    case 'gaveUp':
+    case 'gaveUp': {
+      const { growing } = verdict
+      const limit = sentence`gave up: ${prose(limitText(verdict.budget))}`
       return view(
-        sentence`gave up: ${prose(limitText(verdict.budget))}`,
+        growing === undefined ? limit : sentence`${limit}; ${data(growing)} keeps growing`,
         sentence`This is not a pass: a counterexample may exist beyond this limit. Checked ${boundSentence(verdict.bound)}.`,
       )
+    }
     case 'broken': {
       const why = prose(verdict.why)
       // A `sometimes` property fails because no state satisfies it, so it has no counterexample.

@@ -11,7 +11,12 @@ const COUNTS: { readonly [kind in FaultKind]: (count: number) => LocalizableText
 }
 
 const UNUSUAL: {
-  readonly [label in ChoiceLabel | 'sameMillisecond' | 'samePacket' | 'lateTimer']: LocalizableText
+  readonly [label in
+    | ChoiceLabel
+    | 'sameMillisecond'
+    | 'samePacket'
+    | 'lateTimer'
+    | 'boundary']: LocalizableText
 } = {
   rowOrder: sentence`rows in another order, which only ORDER BY prevents`,
   evaluationOrder: sentence`conditions that are evaluated in another order`,
@@ -22,6 +27,7 @@ const UNUSUAL: {
   sameMillisecond: sentence`readings of the clock in the same millisecond`,
   samePacket: sentence`replies of Redis that arrive together, so that their callers take turns at each await`,
   lateTimer: sentence`a timer that runs late, so that another one fires first`,
+  boundary: sentence`requests that start around a boundary of the clock, such as the end of a minute`,
   uuidOrder: sentence`UUIDs that sort in another order than they were made`,
   serverVersion: sentence`another version of the server`,
   memberOrder: sentence`the members of a set in another order`,

@@ -27,8 +27,9 @@ export interface App extends Outline {
  * - `locks`: that an autocommit write holds its locks for a moment, once a statement probes one, as NOWAIT does.
  * - `results`: the moment at which a request returns, once an `always` invariant reads its result.
  * - `memory`: every handshake and joint reply, once the requests of one process share memory (`interleavings.ts`).
+ * - `begin 59000`: a run that begins at that time, once the code has a deadline that makes it matter (`boundaries.ts`).
  */
-export type Observable = 'clock' | 'locks' | 'results' | 'memory'
+export type Observable = 'clock' | 'locks' | 'results' | 'memory' | `begin ${number}`
 
 /** Thrown when the model gains an observable. The states found so far are then too coarse, so the search starts again. */
 export class ModelRefined extends Error {}

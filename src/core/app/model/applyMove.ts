@@ -5,6 +5,7 @@ import { Refusal } from '../refusal.ts'
 import type { Action } from '../simulatedServer.ts'
 import { beginPhase, deliverReplies, disconnect, findSender, receive, resume, startActor } from './actors.ts'
 import type { AppModel } from './appModel.ts'
+import { beginLate } from './boundaries.ts'
 import { send, sendLate } from './calls.ts'
 import { Draft, type MoveContext } from './draft.ts'
 import { crash, resend, timeOut } from './faults.ts'
@@ -70,6 +71,7 @@ export function lookAhead(model: AppModel, state: AppState, at: number): AppStat
 function perform(draft: Draft, move: Move): void {
   switch (move.kind) {
     case 'begin':
+      if (move.at !== undefined) beginLate(draft, move.at)
       return beginPhase(draft, draft.model.check.hasSetup ? 'setup' : 'race')
     case 'afterwards':
       return beginPhase(draft, 'afterwards')

@@ -197,7 +197,7 @@ export class DeadlineFinder {
 }
 
 /** Moves the clock to `time`, and then runs one process alone, with the ordinary option at every choice. */
-function runTrial(
+export function runTrial(
   model: AppModel,
   from: AppState,
   name: string,

@@ -8,6 +8,7 @@ import { SETUP } from '../check/readCheck.ts'
 import type { Call } from '../process/program.ts'
 import { lookAhead } from './applyMove.ts'
 import type { AppModel } from './appModel.ts'
+import { listBeginnings } from './boundaries.ts'
 import { DeadlineFinder } from './deadlines.ts'
 import { listOvertakings } from './lateTimers.ts'
 import { type Polling, PollingDetector } from './polling.ts'
@@ -56,7 +57,7 @@ export class Scheduler implements TimeContext {
 
   schedule(state: AppState): NextMoves {
     const { phase } = state.facts.values
-    if (phase === undefined) return { moves: [{ kind: 'begin' }], isSettled: false }
+    if (phase === undefined) return { moves: listBeginnings(this.model), isSettled: false }
     const work = this.listWork(state)
     const required = this.listRequired(state, work)
 

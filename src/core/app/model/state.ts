@@ -50,7 +50,7 @@ interface OperationRef {
 /** One step of a run. `Scheduler` lists the possible ones, and `applyMove` performs them. */
 export type Move =
   /** The first move of every run, which begins the setup or the race, and the move that begins the last phase. */
-  | { readonly kind: 'begin' | 'afterwards' }
+  | { readonly kind: 'begin' | 'afterwards'; readonly at?: number }
   /** A waiting request runs until its first `await`. */
   | { readonly kind: 'start'; readonly request: string }
   /** An `unsent` call reaches its server, or the reply to an answered call resumes the code. */
@@ -86,7 +86,7 @@ export const FAULT_OF_MOVE: { readonly [kind in Move['kind']]?: FaultKind } = {
  * Labels a choice within a move that didn't take its ordinary option. The search tries such runs later, and a
  * counterexample says which of them it needs. `oneOf` and `chooseDelay` have no labels.
  */
-export type UnusualChoice = ChoiceLabel | 'sameMillisecond' | 'samePacket' | 'lateTimer'
+export type UnusualChoice = ChoiceLabel | 'sameMillisecond' | 'samePacket' | 'lateTimer' | 'boundary'
 
 /** Is told what happens within a move, in order. A search gathers its warnings this way, and a replay its picture. */
 export interface Observer {

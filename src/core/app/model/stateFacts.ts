@@ -10,6 +10,8 @@ type FactValues = { readonly [kind in FaultKind]: number } & {
   readonly phase: Phase
   /** When the phase began. It is 0 unless the check has `startWithinMs`, so that it distinguishes no states in vain. */
   readonly beganAt: number
+  /** Set in a run that doesn't begin at midnight. */
+  readonly beginsLate: true
   /** How far the clock moves each time that the application reads it: 1 or 0, chosen at the first reading of a run. */
   readonly tickMs: number
   /** The message of `AppState.problem`. */

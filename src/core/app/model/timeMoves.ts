@@ -55,9 +55,6 @@ interface Horizon {
 export function listTimeMoves(context: TimeContext, state: AppState, work: Work): Move[] {
   // Without a clock, nothing relates the timers of two processes, so either may fire first.
   if (!context.model.isTimed) return work.timers
-  // With work under way and no timer, the only possible move is a wait past a near deadline. Finding deadlines is costly,
-  // so we assume that none is near until the clock has moved. This heuristic ignores one within the first `GRAIN_MS`.
-  if (work.urgent.length > 0 && work.timers.length === 0 && state.now < GRAIN_MS) return []
   const horizon = findHorizon(context, state, work)
   return [...listFirings(context, state, work, horizon), ...listWaits(context, state, work, horizon)]
 }

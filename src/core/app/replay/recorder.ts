@@ -24,6 +24,7 @@ import { encode, fulfill, isRejection, readSettlement, type Settlement } from '.
 import type { QueueState } from '../queue/broker.ts'
 import { ask } from './askAgain.ts'
 import { describeCall, describeResult, describeRows, locateSite, quoteValue } from './describeCall.ts'
+import { findSlowCall } from './slowCall.ts'
 
 /** A call that has reached its server. */
 interface SentCall {
@@ -218,11 +219,11 @@ export class Recorder implements Observer {
         const call = operations.find(
           (one): one is Call => one.kind === 'call' && one.actor === timer.actor && !isQueueReceive(one),
         )
-        return void this.add(timer, {
-          kind: 'wake',
-          ms: timer.ms,
-          pending: call ? this.describe(call) : null,
-        })
+        const [pending, slow] = [
+          call ? this.describe(call) : null,
+          findSlowCall(this.model, this.state, move),
+        ]
+        return void this.add(timer, { kind: 'wake', ms: timer.ms, pending, ...(slow && { slow }) })
       }
       case 'receive': {
         const { snapshot, statuses } = move.process

@@ -2,8 +2,7 @@
 
 import type { AppResult, AppVerdict, PlacedText } from '../../base/app/appResult.ts'
 import { findRootActor } from '../../base/app/names.ts'
-import { counted, data, type LocalizableText, sentence } from '../../base/localizableText.ts'
-import type { SearchLimit } from '../../run/explore/searchLimit.ts'
+import { data, sentence } from '../../base/localizableText.ts'
 import { NEVER_STUCK } from '../check/readCheck.ts'
 import { type App, AppModel, retryAfterRefinement } from '../model/appModel.ts'
 import { formatValue } from '../process/formatValue.ts'
@@ -11,7 +10,8 @@ import { AppProblem, type Program, type Warning } from '../process/program.ts'
 import { isRejection, readSettlement } from '../process/values.ts'
 import { locateSite } from '../replay/describeCall.ts'
 import { Replay } from '../replay/replay.ts'
-import { findHarmfulExit } from './exitWarnings.ts'
+import { reportLimit } from './giveUp.ts'
+import { listHazardWarnings } from './hazards.ts'
 import { listStuck } from './invariants.ts'
 import { listInvariantWarnings, requireOwnMemory } from './invariantWarnings.ts'
 import { listMistakeWarnings } from './mistakeWarnings.ts'
@@ -94,7 +94,7 @@ function reportPass(search: AppSearch): AppVerdict {
   const warnings = [
     ...listInvariantWarnings(search),
     ...listMistakeWarnings(search),
-    ...findHarmfulExit(search),
+    ...listHazardWarnings(search),
     ...listRunWarnings(search),
   ]
   // Each line keeps only its first warning, but the check's own line keeps every distinct one.
@@ -109,28 +109,6 @@ function reportPass(search: AppSearch): AppVerdict {
     assumptions: listAssumptions(search),
     warnings: [...byLine.values()].map(([first]) => placeText(app.program, first!)),
   }
-}
-
-function reportLimit(search: AppSearch, { reason }: SearchLimit): AppVerdict {
-  const { maxStates } = search.model.check
-  const giveUp = (why: LocalizableText, ...advice: LocalizableText[]): AppVerdict => ({
-    kind: 'gaveUp',
-    reason: why,
-    advice,
-    race: null,
-  })
-  if (reason === 'interrupted') return giveUp(sentence`it was stopped by hand`)
-  if (reason === 'memory')
-    return giveUp(
-      sentence`it ran out of memory after ${counted(search.states, 'state')}`,
-      ...explainSize(search),
-      sentence`"run" uses more memory with ${data('NODE_OPTIONS=--max-old-space-size=16000')}`,
-    )
-  return giveUp(
-    sentence`it reached the limit of ${counted(maxStates, 'state')}`,
-    ...explainSize(search),
-    sentence`to raise the limit, add ${data(`maxStates: ${4 * maxStates}`)} to the check`,
-  )
 }
 
 function placeText(program: Program, { text, site }: Warning): PlacedText {

@@ -1,5 +1,5 @@
 /** Describes the scope of a search for its report: what it covered and assumed, or why it was too large. */
-import { sum } from '../../base/collections.ts'
+import type { AppSite } from '../../base/app/appSite.ts'
 import {
   counted,
   data,
@@ -101,34 +101,35 @@ export function listOmissions(
   ].filter((assumption) => assumption !== false)
 }
 
-/** Lists what has multiplied the states, each with its remedy. */
+/** Lists what has multiplied the states. */
 export function explainSize(search: AppSearch): LocalizableText[] {
-  const { model, evidence, statesByFaults } = search
-  const { app, check, timeIds } = model
-  const reached = new Set([...evidence.edges.keys()].map(({ to }) => to))
-  const snapshots = [...reached].filter(({ operations }) => operations.length > 0)
-  const sizes = countLocalStates(search, snapshots)
-  const deepest = snapshots.reduce((a, b) => (b.depth > a.depth ? b : a), snapshots[0]!)
-  const loop =
-    deepest?.isLooping && deepest.depth > LONG_RUN_EVENTS && app.program.sites[deepest.operations[0]!.site]
-  // The last number of faults was still being searched.
-  const finished = statesByFaults.slice(0, -1)
+  const { model, evidence } = search
+  const { check, timeIds } = model
+  const sizes = countLocalStates(search, listWaitingSnapshots(search))
+  const loop = findEndlessLoop(search)
   return [
     sizes.length > 0 &&
       sentence`the states of each part multiply: ${listed(sizes.slice(0, 6).map(([name, size]) => `${name} ${grouped(size)}`))}`,
-    finished.length > 0 &&
-      countFaults(check.faults).length > 1 &&
-      sentence`all runs with up to ${counted(finished.length - 1, 'fault')} took ${counted(sum(finished), 'state')}; allow one kind of fault in each check`,
     loop &&
       sentence`the loop at ${data(`${loop.file}:${loop.line}`)} keeps reaching new states; give it a small limit`,
-    !check.fastCalls &&
-      snapshots.some(({ operations }) => operations[0]!.kind === 'timeout') &&
-      sentence`a sleep may end at any moment; ${data('fastCalls: true')} assumes that it waits for other calls`,
     timeIds.size > MANY_TIMES && sentence`the clock has had ${grouped(timeIds.size)} values`,
     check.processes === 'one' && sentence`in one process, each order of replies is a state of its own`,
     evidence.choices.size > 0 &&
       sentence`the servers have choices: ${joined([...evidence.choices].map(describeUnusual), '; ')}`,
   ].filter((reason) => typeof reason === 'object')
+}
+
+/** Returns the place where a loop waits, if it has gone through many rounds without repeating a state. */
+export function findEndlessLoop(search: AppSearch): AppSite | undefined {
+  const snapshots = listWaitingSnapshots(search)
+  const deepest = snapshots.reduce((a, b) => (b.depth > a.depth ? b : a), snapshots[0]!)
+  const isEndless = deepest?.isLooping && deepest.depth > LONG_RUN_EVENTS
+  return isEndless ? search.model.app.program.sites[deepest.operations[0]!.site] : undefined
+}
+
+function listWaitingSnapshots({ evidence }: AppSearch): Snapshot[] {
+  const reached = new Set([...evidence.edges.keys()].map(({ to }) => to))
+  return [...reached].filter(({ operations }) => operations.length > 0)
 }
 
 /** Returns the number of states of each actor and server that has several, largest first. */

@@ -5,14 +5,19 @@ import { INTERRUPTED, memoryLimit, type SearchLimit, stateLimit } from '../../ru
 import { NEVER_STUCK } from '../check/readCheck.ts'
 import { listSuccessors } from '../model/applyMove.ts'
 import type { AppModel } from '../model/appModel.ts'
+import { requireBoundaries } from '../model/boundaries.ts'
 import { type NextMoves, Scheduler } from '../model/scheduler.ts'
 import { type AppState, FAULT_OF_MOVE, type Move } from '../model/state.ts'
 import { AppProblem } from '../process/program.ts'
 import { Evidence } from './evidence.ts'
-import { isExit } from './exitWarnings.ts'
+import { type Hazard, listHazards, type OperationMove } from './hazards.ts'
 import { InvariantEvaluator, listStuck } from './invariants.ts'
+import { countOverlap, LEAST_OVERLAP } from './overlap.ts'
 
-export type AppSearchOptions = Pick<ExploreOptions, 'maxBytes' | 'onProgress'>
+export type AppSearchOptions = Pick<ExploreOptions, 'maxBytes' | 'onProgress'> & {
+  /** Measures the memory that is really in use, whereas `maxBytes` limits an estimate. */
+  isMemoryFull?(): boolean
+}
 
 /** How a search ended. A path has the index of each step among the successors of its state. */
 export type Finding =
@@ -25,6 +30,10 @@ export type Finding =
 
 /** An unusual choice costs 1, so in practice a fault outweighs any number of them. */
 const FAULT_COST = 1024
+/** The cost of each further request that overlaps, which outweighs any number of faults. */
+const OVERLAP_COST = 64 * FAULT_COST
+/** A larger search starts again, with the fewest overlapping requests first. A smaller one needs the fewest faults. */
+const MAX_PLAIN_STATES = 5000
 /** The number of states between two checks of the memory limit and of `onProgress`. */
 const PROGRESS_INTERVAL = 16
 
@@ -33,38 +42,47 @@ export class AppSearch {
   readonly evidence: Evidence
   readonly scheduler: Scheduler
   readonly evaluator: InvariantEvaluator
-  /** The number of visited states, indexed by the fewest faults that lead to them. */
-  readonly statesByFaults: number[] = []
-  /** The calls at which a broken connection would end the process, as `exitWarnings.ts` explains. */
-  readonly exitSites = new Set<number>()
-  private readonly frontier: CheapestFirst<AppState>
+  /** The hazards that were possible in some state, each with its first move. */
+  readonly hazardsMet = new Map<Hazard, OperationMove>()
+  private readonly hazards: readonly Hazard[]
+  private frontier: CheapestFirst<AppState>
+  private ranksOverlap = false
 
   constructor(
     readonly model: AppModel,
-    private readonly options: AppSearchOptions,
-    private readonly triesExits = false,
+    readonly options: AppSearchOptions,
+    /** If set, the search takes this hazard's moves too. */
+    private readonly hazard: Hazard | null = null,
   ) {
     this.evidence = new Evidence(model)
     this.scheduler = new Scheduler(model)
     this.evaluator = new InvariantEvaluator(model, (name) => this.evidence.observeInvariant(name))
-    this.frontier = new CheapestFirst(model.empty, (state) => model.listIds(state))
+    this.hazards = hazard === null ? listHazards(this.scheduler) : []
+    this.frontier = createFrontier(model)
   }
 
   get states(): number {
     return this.frontier.visited
   }
 
-  /** Returns a new search of the same model, in which a broken connection may end a process. */
-  withExits(): AppSearch {
-    return new AppSearch(this.model, this.options, true)
+  /** The runs that it is trying now. `overlap` is null if it takes those with any number of requests together. */
+  get level(): { readonly overlap: number | null; readonly faults: number } {
+    const { cost } = this.frontier
+    return {
+      overlap: this.ranksOverlap ? LEAST_OVERLAP + Math.floor(cost / OVERLAP_COST) : null,
+      faults: Math.floor((cost % OVERLAP_COST) / FAULT_COST),
+    }
   }
 
-  listMoves(state: AppState): NextMoves {
-    const next = this.scheduler.schedule(state)
-    const exits = next.moves.filter((move) => isExit(this.model, move))
-    for (const { process, index } of exits) this.exitSites.add(process.snapshot.operations[index]!.site)
-    if (!this.triesExits) return next
-    return { ...next, moves: [...next.moves, ...exits.map((move) => ({ ...move, exits: true }))] }
+  withHazard(hazard: Hazard): AppSearch {
+    return new AppSearch(this.model, this.options, hazard)
+  }
+
+  /** The `added` moves are those of the search's hazard, and come last. */
+  listMoves(state: AppState): NextMoves & { readonly added: readonly OperationMove[] } {
+    const { moves, isSettled } = this.scheduler.schedule(state)
+    const added = this.hazard?.listMoves(state, moves) ?? []
+    return { moves: added.length === 0 ? moves : [...moves, ...added], isSettled, added }
   }
 
   /**
@@ -76,7 +94,20 @@ export class AppSearch {
     let unexpected: Finding | null = null
     for (const state of frontier.visit()) {
       const limit = this.findLimit()
-      if (limit !== null) return unexpected ?? { kind: 'limit', limit }
+      if (limit !== null) {
+        frontier.release()
+        return unexpected ?? { kind: 'limit', limit }
+      }
+      if (
+        !this.ranksOverlap &&
+        frontier.visited > MAX_PLAIN_STATES &&
+        this.gainsByOverlap() &&
+        unexpected === null
+      ) {
+        this.ranksOverlap = true
+        this.frontier = createFrontier(model)
+        return this.run()
+      }
       try {
         const invariant = this.visit(state)
         if (invariant === undefined) continue
@@ -93,13 +124,21 @@ export class AppSearch {
     return unexpected ?? (path === null ? { kind: 'held' } : { kind: 'trap', path })
   }
 
+  private gainsByOverlap(): boolean {
+    const { requests, afterwards } = this.model.check
+    return Math.max(requests.length, afterwards.requests.length) > LEAST_OVERLAP
+  }
+
   /** Expands a state, and returns the invariant that it violates, if any. Throws the state's `AppProblem`. */
   private visit(state: AppState): string | undefined {
     const { frontier, model, evidence } = this
     if (state.problem !== null) throw state.problem
-    const faults = Math.floor(frontier.cost / FAULT_COST)
-    this.statesByFaults[faults] = (this.statesByFaults[faults] ?? 0) + 1
     const { moves, isSettled } = this.listMoves(state)
+    requireBoundaries(model, this.scheduler.deadlines, state)
+    for (const hazard of this.hazards) {
+      const first = this.hazardsMet.has(hazard) ? undefined : hazard.listMoves(state, moves)[0]
+      if (first !== undefined) this.hazardsMet.set(hazard, first)
+    }
     this.addSuccessors(state, moves)
     if (isSettled) frontier.markGoal()
     if (isRacing(state)) evidence.addState(state, isSettled)
@@ -111,6 +150,7 @@ export class AppSearch {
   private addSuccessors(state: AppState, moves: readonly Move[]): void {
     const { frontier, model, evidence } = this
     const context = { model, observer: evidence.observer, isTrial: false }
+    const { overlap } = this.level
     let choice = 0
     for (const move of moves) {
       const fault = FAULT_OF_MOVE[move.kind]
@@ -119,7 +159,8 @@ export class AppSearch {
       const isFair = fault === undefined && move.kind !== 'arrive'
       for (const next of listSuccessors(context, state, move)) {
         for (const label of next.unusual) evidence.choices.add(label)
-        const cost = (fault === undefined ? 0 : FAULT_COST) + next.unusual.length
+        const beyond = overlap === null ? 0 : Math.max(0, countOverlap(model, next) - overlap)
+        const cost = beyond * OVERLAP_COST + (fault === undefined ? 0 : FAULT_COST) + next.unusual.length
         frontier.add(next, choice++, cost, isFair)
       }
     }
@@ -127,12 +168,17 @@ export class AppSearch {
 
   private findLimit(): SearchLimit | null {
     const { frontier, model } = this
-    const { maxBytes = Infinity, onProgress } = this.options
+    const { maxBytes = Infinity, onProgress, isMemoryFull } = this.options
     if (frontier.visited > model.check.maxStates) return stateLimit(model.check.maxStates)
     if (frontier.visited % PROGRESS_INTERVAL !== 0) return null
-    if (frontier.bytes + model.bytes + this.scheduler.bytes > maxBytes) return memoryLimit(maxBytes)
+    const bytes = frontier.bytes + model.bytes + this.scheduler.bytes
+    if (bytes > maxBytes || isMemoryFull?.()) return memoryLimit(Math.min(bytes, maxBytes))
     return onProgress?.({ worlds: frontier.visited, depth: frontier.depth }) === false ? INTERRUPTED : null
   }
+}
+
+function createFrontier(model: AppModel): CheapestFirst<AppState> {
+  return new CheapestFirst(model.empty, (state) => model.listIds(state))
 }
 
 /** Whether the setup is over. Faults, and the check's own invariants, apply only from then on. */

@@ -93,11 +93,23 @@ export type RaceEventBody =
   | { readonly kind: 'assign'; readonly name: string; readonly value: string | null }
   /** A worker has a `rest` after each round of its work. */
   | { readonly kind: 'rest' | 'retry' | 'poolWait' | 'stuck' | 'afterwards' }
-  /** `pending` is a call whose reply the actor still awaits. */
-  | { readonly kind: 'wake'; readonly ms: number; readonly pending: RaceCall | null }
+  /** `pending` is a call whose reply the actor still awaits, and `slow` one of another actor that the sleep has overtaken. */
+  | {
+      readonly kind: 'wake'
+      readonly ms: number
+      readonly pending: RaceCall | null
+      readonly slow?: SlowCall
+    }
   | { readonly kind: 'time'; readonly ms: number; readonly isPause: boolean }
   | { readonly kind: 'expire'; readonly server: string; readonly keys: readonly string[] }
   | { readonly kind: 'redeliver'; readonly server: string }
+
+/** A call that has been under way while the clock moved by `ms`, without any fault. */
+export interface SlowCall {
+  readonly actor: string
+  readonly verb: string
+  readonly ms: number
+}
 
 export interface WrittenRows {
   readonly actor: string

@@ -104,7 +104,11 @@ function nameCall({ actor, call }: Send): [actor: LocalizableText, verb: Localiz
   return [data(shortenActor(actor!)), data(call.verb)]
 }
 
-function listNeeds({ needs }: Race): NoteLine[] {
+function listNeeds({ needs: given, events }: Race): NoteLine[] {
+  const hasSlowCall = events.some((event) => event.kind === 'wake' && event.slow !== undefined)
+  const needs = hasSlowCall
+    ? [...given, sentence`a slow call, which ${data('fastCalls: true')} rules out`]
+    : given
   return needs.length === 0 ? [] : [[{ ...sentence`This run needs ${joined(needs, '; ')}.`, tone: 'plain' }]]
 }
 

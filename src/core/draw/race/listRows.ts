@@ -1,6 +1,6 @@
 /** Groups the events of a race into rows, and words them. */
 import { isCallee, shortenActor } from '../../base/app/names.ts'
-import type { Race, RaceCall, RaceEvent } from '../../base/app/race.ts'
+import type { Race, RaceCall, RaceEvent, SlowCall } from '../../base/app/race.ts'
 import type { RaceRow, RowPart } from '../../base/app/raceView.ts'
 import { wordDuration } from '../../base/app/wordDuration.ts'
 import { sum } from '../../base/collections.ts'
@@ -340,8 +340,9 @@ class RowList {
     else this.add([never], { sign: 'wait' })
   }
 
-  private takeWake({ ms, pending }: EventOf<'wake'>): void {
+  private takeWake({ ms, pending, slow }: EventOf<'wake'>): void {
     const note = pending === null ? [] : [part('note', sentence`(no reply to ${data(pending.verb)} yet)`)]
+    if (slow !== undefined) note.push(part('fault', wordSlowCall(slow)))
     this.add([part('quiet', sentence`wakes after ${wordDuration(ms)}`), ...note], { sign: 'timer' })
   }
 
@@ -379,4 +380,8 @@ function quote({ text }: RaceCall): RowPart {
 /** Refers to a call that an earlier row has spelled out. */
 function recall({ verb }: RaceCall): RowPart {
   return part('call', data(`…${verb}`))
+}
+
+function wordSlowCall({ actor, verb, ms }: SlowCall): LocalizableText {
+  return sentence`while ${data(shortenActor(actor))}'s ${data(verb)} takes ${wordDuration(ms)}`
 }

@@ -76,6 +76,12 @@ export class CheapestFirst<State> {
     level.push(index)
   }
 
+  /** Frees the states that are still to be visited, which ends the search. */
+  release(): void {
+    this.states.length = 0
+    this.levels.clear()
+  }
+
   markGoal(): void {
     this.goals.add(this.current)
   }

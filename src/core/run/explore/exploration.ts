@@ -45,7 +45,7 @@ export interface ExploreOptions {
    */
   onLevel?(depth: number, states: number): void
   /** Called periodically. Returning `false` stops the search, and undecided properties get `gaveUp`. */
-  onProgress?(seen: { readonly worlds: number; readonly depth: number }): boolean
+  onProgress?(seen: { readonly worlds: number; readonly depth: number; readonly growing?: string }): boolean
 }
 
 /** The verdicts and statistics of a search. */

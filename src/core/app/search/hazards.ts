@@ -1,0 +1,79 @@
+/**
+ * A **hazard** is a kind of move that the model leaves out, although it can happen in production. Many right programs have
+ * one, so after a pass we search again with those moves, and warn only if the check then fails.
+ */
+import { data, joined, type LocalizableText, sentence } from '../../base/localizableText.ts'
+import { listSuccessors } from '../model/applyMove.ts'
+import { canCrash } from '../model/processMoves.ts'
+import type { Scheduler } from '../model/scheduler.ts'
+import type { AppState, Move } from '../model/state.ts'
+import type { Call, Warning } from '../process/program.ts'
+import type { AppSearch } from './searchApp.ts'
+import { UnrelatedDeadlines } from './unrelatedDeadlines.ts'
+
+export type OperationMove = Extract<Move, { readonly index: number }>
+
+export interface Hazard {
+  readonly problem: LocalizableText
+  readonly remedy: LocalizableText
+  /** Returns the moves that it adds to those of a state. */
+  listMoves(state: AppState, moves: readonly Move[]): OperationMove[]
+}
+
+export function listHazards(scheduler: Scheduler): Hazard[] {
+  const { model } = scheduler
+  const unrelated = new UnrelatedDeadlines(scheduler)
+  const exit: Hazard = {
+    problem: sentence`if the connection breaks here, Node exits, because this client has no ${data("'error'")} listener`,
+    remedy: sentence`add one to the client, since the pool's covers only idle ones`,
+    // If the check lets the process crash, that covers the exit.
+    listMoves: (_, moves) =>
+      moves.flatMap((move) =>
+        move.kind === 'timeOut' &&
+        (move.process.snapshot.operations[move.index] as Call).mayExit &&
+        !(model.check.faults.crashes > 0 && canCrash(model, move.process))
+          ? { ...move, exits: true }
+          : [],
+      ),
+  }
+  const slowCall: Hazard = {
+    problem: sentence`a call may outlast this sleep, which an unrelated TTL has kept the search from trying`,
+    remedy: sentence`add ${data('pauses: 1')} to see the run`,
+    listMoves: (state, moves) => unrelated.listHeldBack(state, moves),
+  }
+  return [exit, slowCall]
+}
+
+/** Call it after a pass. It may throw `ModelRefined`. */
+export function listHazardWarnings(search: AppSearch): Warning[] {
+  return [...search.hazardsMet].flatMap(([hazard, first]): Warning | [] => {
+    const again = search.withHazard(hazard)
+    const finding = again.run()
+    if (finding.kind === 'held') return []
+    const harm =
+      finding.kind === 'violated'
+        ? sentence`that violates ${data(finding.invariant)}`
+        : sentence`the check doesn't pass with that`
+    const move = ('path' in finding ? findFirstUse(again, finding.path) : undefined) ?? first
+    return {
+      text: joined([hazard.problem, harm, hazard.remedy], '; '),
+      site: move.process.snapshot.operations[move.index]!.site,
+    }
+  })
+}
+
+/** Returns the first move of a path that only the search's hazard allows. */
+function findFirstUse(search: AppSearch, path: readonly number[]): OperationMove | undefined {
+  const context = { model: search.model, observer: {}, isTrial: false }
+  let state = search.model.empty
+  for (const choice of path) {
+    const { moves, added } = search.listMoves(state)
+    const { move, next } = moves.flatMap((move) =>
+      listSuccessors(context, state, move).map((next) => ({ move, next })),
+    )[choice]!
+    const use = added.find((one) => one === move)
+    if (use !== undefined) return use
+    state = next
+  }
+  return undefined
+}
