@@ -36,7 +36,7 @@ async function judge(work, faults = 'timeouts: 1', invariant = "(await redis.get
 const LISTEN = "(client) => client.on('error', console.log)"
 
 test.each([
-  ['await borrow()', /^8: .* has no 'error' listener, and that violates Undone/],
+  ['await borrow()', /^8: .* has no 'error' listener; that violates Undone/],
   ["db.on('error', console.log); await borrow()", /has no 'error' listener/],
   ['await open()', /^14: .* has no 'error' listener/],
   ["await open((client) => client.once('error', console.log))", /has been removed/],

@@ -1,4 +1,4 @@
-/** Reports a search that has reached a limit: the bound that it completed, and smaller checks that we have seen finish. */
+/** Reports a search that has reached a limit: the bound that it completed, and a smaller check that we have seen finish. */
 import type { AppVerdict } from '../../base/app/appResult.ts'
 import { counted, data, type LocalizableText, listed, sentence } from '../../base/localizableText.ts'
 import type { SearchLimit } from '../../run/explore/searchLimit.ts'
@@ -17,7 +17,6 @@ type Variant = readonly [change: Partial<Check>, text: LocalizableText]
 const VARIANT_SHARE = 0.1
 const MIN_VARIANT_STATES = 2000
 const MAX_VARIANT_STATES = 50_000
-const MAX_SUGGESTIONS = 2
 const NO_FAULTS = { crashes: 0, timeouts: 0, pauses: 0, duplicates: 0 }
 
 export function reportLimit(search: AppSearch, { reason }: SearchLimit): AppVerdict {
@@ -41,8 +40,8 @@ export function reportLimit(search: AppSearch, { reason }: SearchLimit): AppVerd
         ]
   // Each further request that may overlap multiplies the states by more than a higher limit would add.
   const isFarOff =
-    findEndlessLoop(search) !== undefined || (search.level.overlap ?? Infinity) + 1 < requests.length
-  return giveUp(why, ...suggestVariants(search), ...explainSize(search), ...(isFarOff ? [] : [more]))
+    findEndlessLoop(search) !== undefined || (search.level.overlap ?? Infinity) < requests.length
+  return giveUp(why, ...suggestVariant(search), ...explainSize(search), ...(isFarOff ? [] : [more]))
 }
 
 /** The search was in the middle of its `level`, so only the levels below that are complete. */
@@ -57,27 +56,30 @@ function describeBound({ level: { overlap, faults }, model }: AppSearch): Locali
     : sentence`no invariant failed in any run ${runs}`
 }
 
-function suggestVariants(search: AppSearch): LocalizableText[] {
-  const suggestions = listVariants(search)
-    .values()
-    .flatMap(([change, text]) => {
-      const states = measure(search, change)
-      return states === null ? [] : [sentence`${text}, the search needs about ${counted(states, 'state')}`]
-    })
-  return [...suggestions.take(MAX_SUGGESTIONS)]
+function suggestVariant(search: AppSearch): LocalizableText[] {
+  for (const [change, text] of listVariants(search)) {
+    const states = measure(search, change)
+    if (states !== null) return [sentence`${text}, the search needs about ${counted(states, 'state')}`]
+  }
+  return []
 }
 
 /** Those that keep the most of the check come first. */
 function listVariants({ model: { check, isTimed }, evidence }: AppSearch): Variant[] {
-  const { faults, requests, workers } = check
+  const { faults, requests, workers, mayCrash } = check
   const kinds = FAULT_KINDS.filter((kind) => faults[kind] > 0)
   const hasSeveralFaults = kinds.length > 1 || kinds.some((kind) => faults[kind] > 1)
   const sleeps = evidence.edges.keys().some(({ to }) => to.operations.some(({ kind }) => kind === 'timeout'))
-  const fewer = { requests: requests.slice(0, LEAST_OVERLAP), workers: workers.slice(0, LEAST_OVERLAP) }
+  const dropped = [...requests.slice(LEAST_OVERLAP), ...workers.slice(LEAST_OVERLAP)]
+  const isKept = (name: string): boolean => !dropped.includes(name)
+  const fewer = {
+    requests: requests.filter(isKept),
+    workers: workers.filter(isKept),
+    mayCrash: mayCrash?.filter(isKept) ?? null,
+  }
   const names = listed([...fewer.requests, ...fewer.workers])
-  const hasMany = Math.max(requests.length, workers.length) > LEAST_OVERLAP
   const variants: (Variant | false)[] = [
-    hasMany && [fewer, sentence`with only ${names}`],
+    dropped.length > 0 && [fewer, sentence`with only ${names}`],
     ...kinds.map(
       (kind): Variant | false =>
         hasSeveralFaults && [

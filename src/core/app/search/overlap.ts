@@ -1,8 +1,9 @@
 /** Counts the requests that overlap in a state. Most bugs need only two, so a large search tries those runs first. */
 import type { AppModel } from '../model/appModel.ts'
-import type { Process } from '../model/snapshots.ts'
+import type { Process, Snapshot } from '../model/snapshots.ts'
 import type { AppState } from '../model/state.ts'
-import { isTimer } from '../model/status.ts'
+import { isTimer, type Status } from '../model/status.ts'
+import { HANDSHAKE_DONE } from '../process/clients/handshake.ts'
 
 /** A search never tries fewer, because a race takes two. */
 export const LEAST_OVERLAP = 2
@@ -15,7 +16,15 @@ export function countOverlap({ requests }: AppModel, { processes }: AppState): n
   return count
 }
 
-/** Without a clock, every request runs up to its first call at once, although it could as well have started later. */
+/** Without a clock, every request runs up to its first call at once, and connects, although it could have started later. */
 function hasBegun({ snapshot, statuses }: Process): boolean {
-  return snapshot.isShared || snapshot.depth > 1 || statuses.some((one) => one !== 'unsent' && !isTimer(one))
+  const hasReachedServer = (status: Status): boolean =>
+    status !== 'unsent' && status !== HANDSHAKE_DONE && !isTimer(status)
+  return snapshot.isShared || statuses.some(hasReachedServer) || hasHadReply(snapshot)
+}
+
+function hasHadReply({ origin }: Snapshot): boolean {
+  if (origin === null) return false
+  const { event, from } = origin
+  return (event.kind === 'settle' && event.reply !== HANDSHAKE_DONE) || hasHadReply(from)
 }

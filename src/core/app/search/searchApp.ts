@@ -105,6 +105,7 @@ export class AppSearch {
         unexpected === null
       ) {
         this.ranksOverlap = true
+        frontier.release()
         this.frontier = createFrontier(model)
         return this.run()
       }

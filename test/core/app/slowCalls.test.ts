@@ -1,0 +1,58 @@
+// isolated: the sandbox locks down the process
+// @module-tag full
+/** Tests what a check says when a deadline limits how slow a call may be, and when a call is slow. */
+import { expect, test } from 'vitest'
+import { showResult } from '../../../src/core/draw/race/resultView.ts'
+import { viewText } from '../../../src/core/draw/text.ts'
+import { checkText } from './checkText.ts'
+
+/** The writer sleeps, so that a slow reader may finish before the cache is cleared. */
+async function checkCache(first, invariant, options = '') {
+  const [result] = await checkText(`
+    const redis = createRedis({ price: 10 })
+    async function read() { ${first}; await redis.set('cached', await redis.get('price')) }
+    async function write() { await redis.set('price', 20); await sleep(2000); await redis.del('cached') }
+    checkApp('cache', { requests: { read, write }, atEnd: { Fresh: async () => ${invariant} }, ${options} })`)
+  return result
+}
+
+const FRESH = "(await redis.get('cached')) !== '10'"
+const LIMIT = "await redis.set('rate', 1, 'EX', 1)"
+
+test('a pass warns if an unrelated TTL hides a violation, and its advice shows that', async () => {
+  const { warnings } = (await checkCache(LIMIT, FRESH)).verdict
+  expect(warnings).toMatchObject([
+    { place: { line: 4 }, text: { text: expect.stringMatching(/unrelated TTL.*pauses: 1/) } },
+  ])
+  expect((await checkCache(LIMIT, FRESH, 'faults: { pauses: 1 }')).verdict.kind).toBe('violated')
+})
+
+test('it says nothing if the TTL hides none', async () => {
+  expect((await checkCache(LIMIT, "(await redis.get('cached')) !== '30'")).verdict.warnings).toEqual([])
+})
+
+async function checkLease(more, options = '') {
+  const [result] = await checkText(`
+    const redis = createRedis({ n: 0 })
+    async function add() {
+      while (!(await redis.set('lock', 1, 'PX', 30_000, 'NX'))) await sleep(40_000)
+      const n = Number(await redis.get('n'))
+      ${more}
+      await redis.set('n', n + 1)
+      await redis.del('lock')
+    }
+    checkApp('lease', { requests: { ann: add, bob: add, cat: () => redis.get('n').then(() => sleep(15_000)) }, atEnd: { Two: async () => (await redis.get('n')) === '2' }, ${options} })`)
+  return result
+}
+
+test('a TTL that a request depends on still limits its calls', async () => {
+  expect((await checkLease('')).verdict).toMatchObject({ kind: 'held', warnings: [] })
+})
+
+test('a picture gives the duration of a slow call, and the option that rules it out', async () => {
+  const text = showResult(await checkLease('await sleep(20_000)'))
+    .map((view) => viewText(view))
+    .join('\n')
+  expect(text).toMatch(/'s GET takes 15 s.*fastCalls: true/s)
+  expect((await checkLease('await sleep(20_000)', 'fastCalls: true')).verdict.kind).toBe('held')
+})
