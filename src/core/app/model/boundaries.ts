@@ -5,7 +5,6 @@
  */
 import { EPOCH } from '../process/program.ts'
 import type { AppModel } from './appModel.ts'
-import type { DeadlineFinder } from './deadlines.ts'
 import type { Draft } from './draft.ts'
 import type { AppState, Move } from './state.ts'
 
@@ -19,13 +18,17 @@ export function listBeginnings({ observables }: AppModel): Move[] {
 }
 
 /** Throws `ModelRefined` if this state reveals a new boundary. */
-export function requireBoundaries(model: AppModel, finder: DeadlineFinder, state: AppState): void {
+export function requireBoundaries(
+  model: AppModel,
+  state: AppState,
+  listDeadlines: () => readonly number[],
+): void {
   const { startWithinMs } = model.check
   const { waiting, values } = state.facts
   // Only code that has read the clock itself can know the calendar.
   if (!startWithinMs || waiting.length === 0 || values.tickMs === undefined || values.beginsLate) return
   const lastStart = state.facts.count('beganAt') + startWithinMs
-  for (const deadline of finder.list(state))
+  for (const deadline of listDeadlines())
     if (deadline > lastStart && deadline % 1000 === 0 && listBeginnings(model).length <= MAX_BOUNDARIES)
       model.requireObservable(`begin ${deadline - lastStart}`)
 }

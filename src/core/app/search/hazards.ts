@@ -2,13 +2,11 @@
  * A **hazard** is a kind of move that the model leaves out, although it can happen in production. Many right programs have
  * one, so after a pass we search again with those moves, and warn only if the check then fails.
  */
-import { data, joined, type LocalizableText, sentence } from '../../base/localizableText.ts'
-import { listSuccessors } from '../model/applyMove.ts'
+import { data, type LocalizableText, sentence } from '../../base/localizableText.ts'
 import { canCrash } from '../model/processMoves.ts'
 import type { Scheduler } from '../model/scheduler.ts'
 import type { AppState, Move } from '../model/state.ts'
-import type { Call, Warning } from '../process/program.ts'
-import type { AppSearch } from './searchApp.ts'
+import type { Call } from '../process/program.ts'
 import { UnrelatedDeadlines } from './unrelatedDeadlines.ts'
 
 export type OperationMove = Extract<Move, { readonly index: number }>
@@ -42,38 +40,4 @@ export function listHazards(scheduler: Scheduler): Hazard[] {
     listMoves: (state, moves) => unrelated.listHeldBack(state, moves),
   }
   return [exit, slowCall]
-}
-
-/** Call it after a pass. It may throw `ModelRefined`. */
-export function listHazardWarnings(search: AppSearch): Warning[] {
-  return [...search.hazardsMet].flatMap(([hazard, first]): Warning | [] => {
-    const again = search.withHazard(hazard)
-    const finding = again.run()
-    if (finding.kind === 'held') return []
-    const harm =
-      finding.kind === 'violated'
-        ? sentence`that violates ${data(finding.invariant)}`
-        : sentence`the check doesn't pass with that`
-    const move = ('path' in finding ? findFirstUse(again, finding.path) : undefined) ?? first
-    return {
-      text: joined([hazard.problem, harm, hazard.remedy], '; '),
-      site: move.process.snapshot.operations[move.index]!.site,
-    }
-  })
-}
-
-/** Returns the first move of a path that only the search's hazard allows. */
-function findFirstUse(search: AppSearch, path: readonly number[]): OperationMove | undefined {
-  const context = { model: search.model, observer: {}, isTrial: false }
-  let state = search.model.empty
-  for (const choice of path) {
-    const { moves, added } = search.listMoves(state)
-    const { move, next } = moves.flatMap((move) =>
-      listSuccessors(context, state, move).map((next) => ({ move, next })),
-    )[choice]!
-    const use = added.find((one) => one === move)
-    if (use !== undefined) return use
-    state = next
-  }
-  return undefined
 }

@@ -135,7 +135,7 @@ export class AppSearch {
     const { frontier, model, evidence } = this
     if (state.problem !== null) throw state.problem
     const { moves, isSettled } = this.listMoves(state)
-    requireBoundaries(model, this.scheduler.deadlines, state)
+    requireBoundaries(model, state, () => this.scheduler.deadlines.list(state))
     for (const hazard of this.hazards) {
       const first = this.hazardsMet.has(hazard) ? undefined : hazard.listMoves(state, moves)[0]
       if (first !== undefined) this.hazardsMet.set(hazard, first)
