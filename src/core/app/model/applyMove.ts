@@ -5,6 +5,7 @@ import { Refusal } from '../refusal.ts'
 import type { Action } from '../simulatedServer.ts'
 import { beginPhase, deliverReplies, disconnect, findSender, receive, resume, startActor } from './actors.ts'
 import type { AppModel } from './appModel.ts'
+import { beginLate } from './boundaries.ts'
 import { send, sendLate } from './calls.ts'
 import { Draft, type MoveContext } from './draft.ts'
 import { crash, resend, timeOut } from './faults.ts'
@@ -70,6 +71,7 @@ export function lookAhead(model: AppModel, state: AppState, at: number): AppStat
 function perform(draft: Draft, move: Move): void {
   switch (move.kind) {
     case 'begin':
+      if (move.at !== undefined) beginLate(draft, move.at)
       return beginPhase(draft, draft.model.check.hasSetup ? 'setup' : 'race')
     case 'afterwards':
       return beginPhase(draft, 'afterwards')
@@ -81,6 +83,7 @@ function perform(draft: Draft, move: Move): void {
     case 'receive':
       return receive(draft, move.process, move.index)
     case 'fire':
+      if (move.overtakes) draft.unusual = ['lateTimer']
       return fire(draft, move.process, move.index, move.at)
     case 'act':
     case 'duplicate':
@@ -94,7 +97,7 @@ function perform(draft: Draft, move: Move): void {
     case 'pause':
       return draft.advance(move.at)
     case 'timeOut':
-      return timeOut(draft, move.process, move.index)
+      return move.exits ? crash(draft, move.process) : timeOut(draft, move.process, move.index)
     case 'resend':
       return resend(draft, move.process, move.index)
     case 'crash':
