@@ -1,5 +1,5 @@
 /** Summarizes a run of a passed check from its faults and outputs, since learners name their own state. */
-import { shownOutputs } from '../../core/draw/labels.ts'
+import { labelOf, shownOutputs } from '../../core/draw/labels.ts'
 import type { Choice } from '../../core/world/choice.ts'
 import type { StepRecord } from '../../core/world/draft.ts'
 import type { Model } from '../../core/world/model.ts'
@@ -14,6 +14,8 @@ export interface SurvivedRun {
   /** Positions are percentages of the run's time or, in a scripted run, of its steps. */
   readonly spans: readonly RunSpan[]
   readonly outputs: readonly { readonly node: string; readonly at: number; readonly text: string }[]
+  /** The messages that the nodes sent, if the run is short and has no outputs to show. */
+  readonly sent?: SurvivedRun['outputs'] | undefined
   readonly lost: number
   readonly duplicated: number
 }
@@ -31,6 +33,7 @@ export interface RunSpan {
 const ELECTED = 'elected'
 /** With more faults than this, a run no longer fits in a small picture. */
 const MAX_FAULTS = 5
+const MAX_SENT = 12
 /** Activity after the last fault or output is routine, so only this share of it is drawn. */
 const TAIL = 0.15
 
@@ -109,8 +112,14 @@ export function survivedRun(
       open('down', crashed, 'down')
     }
   }
-  const whole = isTimed ? endUs : moments.length
-  const end = Math.max(1, latest === 0 ? whole : Math.min(whole, latest * (1 + TAIL)))
+  const sent = moments.flatMap((moment, at) =>
+    moment.sent
+      .filter(({ from }) => model.cluster.names.includes(from))
+      .map(({ from, body }) => ({ node: from, at, body })),
+  )
+  const showsSent = !isRandom && sent.length <= MAX_SENT && moments.every((one) => one.outputs.length === 0)
+  const whole = isTimed ? endUs : moments.length + Number(showsSent)
+  const end = Math.max(1, latest === 0 || showsSent ? whole : Math.min(whole, latest * (1 + TAIL)))
   const percent = (at: number): number => Math.round(100 * Math.min(1, at / end))
   const placed = outputs.map((one) => ({ ...one, at: percent(one.at) }))
   const countOf = (kind: Choice['kind']): number => trace.filter((choice) => choice.kind === kind).length
@@ -121,6 +130,9 @@ export function survivedRun(
     nodes: model.cluster.names,
     spans: spans.map((span) => ({ ...span, from: percent(span.from), to: percent(span.to) })),
     outputs: [...new Map(placed.map((one) => [`${one.node} ${one.at}`, one])).values()],
+    ...(showsSent && {
+      sent: sent.map(({ node, at, body }) => ({ node, at: percent(at), text: labelOf(model, body) })),
+    }),
     lost: countOf('drop'),
     duplicated: countOf('duplicate'),
   }
