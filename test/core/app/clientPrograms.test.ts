@@ -187,6 +187,18 @@ test.each([
      const run = async () => { if ((await redis.incr('n')) > 2) process.exit() }`,
     TIMEOUT,
   ],
+  [
+    'a pool that logs its removals',
+    "db.on('remove', () => console.log('closed')); const run = () => db.query(ADD).then(() => db.query('SELECT 1'))",
+    ONE,
+  ],
+  [
+    'a timer that is refreshed',
+    `let pending = 0, timer
+     const flush = () => { const n = pending; pending = 0; timer = undefined; store.incrby('n', n) }
+     async function run() { pending++; timer = timer?.refresh() ?? setTimeout(flush, 100) }`,
+    ONE,
+  ],
 ])('%s passes without a warning', async (_, code, options) => {
   expect(await judge(code, options)).toBe('held')
 })
@@ -438,6 +450,47 @@ test.each([
      }`,
     ONE,
     /is an await missing/,
+  ],
+  [
+    'a command that is sent after connect, but before ready',
+    `async function run() {
+       const redis = new Redis({ enableOfflineQueue: false })
+       await new Promise((done) => redis.once('connect', done))
+       await redis.incr('n').catch(() => {})
+     }`,
+    '',
+    /^Counted$/,
+  ],
+  [
+    'load that is shed while a checkout waits for the next tick',
+    `async function run() {
+       await db.query('SELECT 1')
+       await Promise.all([db.query('SELECT 2'), db.waitingCount === 0 && db.query(ADD)])
+     }`,
+    '',
+    /^Counted$/,
+  ],
+  [
+    "an assignment to a client's options",
+    "async function run() { store.options.keyPrefix = 'other:'; await store.incr('n') }",
+    '',
+    /^options\.keyPrefix = … isn't simulated/,
+  ],
+  [
+    'an idle connection whose removal is taken for an outage',
+    `let isDown = false
+     db.on('remove', () => { isDown = true })
+     async function run() { await db.query('SELECT 1'); await store.get('n'); if (!isDown) await db.query(ADD) }`,
+    ONE,
+    /^Counted$/,
+  ],
+  [
+    'a setting that only the first connection gets',
+    `const pool = new Pool({ max: 1 }).once('connect', (client) => client.query("SET default_transaction_isolation = 'serializable'"))
+     const add = async (client) => client.query('UPDATE t SET n = $1', [(await client.query('SELECT n FROM t')).rows[0].n + 1])
+     async function run() { await pool.query('SELECT 1'); await store.get('n'); await inTransaction(pool, add).catch(() => db.query(ADD)) }`,
+    '',
+    /^Counted$/,
   ],
   [
     'a client that never connects',

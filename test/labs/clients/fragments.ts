@@ -69,6 +69,13 @@ export const POSTGRES: Record<string, Fragment> = {
     const count = () => see([ownPool.totalCount, ownPool.idleCount, ownPool.waitingCount, ownPool.expiredCount])
     const client = await ownPool.connect(), reply = ownPool.query('SELECT 1')
     count(); client.release(); await reply; count(); see([ownPool.options.max, ownPool.options.idleTimeoutMillis])`,
+  'the counts while an idle connection is handed out': `const ownPool = openPool()
+    await ownPool.query('SELECT 1')
+    const replies = [ownPool.query('SELECT 2'), «ownPool.query('SELECT 3')¦null»]
+    see([ownPool.idleCount, ownPool.waitingCount]); await Promise.all(replies); see(ownPool.waitingCount)`,
+  'an idle connection that expires': `const ownPool = openPool({ idleTimeoutMillis: 1, min: «0¦1» })
+    const removed = new Promise((done) => ownPool.once('remove', done))
+    await ownPool.query('SELECT 1'); await Promise.race([removed, new Promise((done) => setTimeout(done, 100))]); see(ownPool.totalCount)`,
   'a pool that ends': `const ownPool = openPool()
     await ownPool.query('SELECT 1'); await ownPool.end(); see([ownPool.ending, ownPool.ended])
     await «ownPool.query('SELECT 1')¦ownPool.connect()¦ownPool.end()»`,
@@ -149,7 +156,7 @@ export const REDIS: Record<string, Fragment> = {
   'automatic pipelines': `const ownRedis = keep(redis.duplicate({ enableAutoPipelining: true, reconnectOnError: () => false }))
     see(await Promise.all([ownRedis.incr('n'), ownRedis.get('n')])); await ownRedis.hget('n', 'a')`,
   connect: `const ownRedis = keep(new Redis({ ...REDIS, lazyConnect: true }))
-    for (const event of ['connect', 'ready']) ownRedis.on(event, () => see(event))
+    for (const event of ['connect', 'ready']) ownRedis.on(event, () => see([event, ownRedis.status]))
     see(ownRedis.status); await ownRedis.connect(); mark(); see(ownRedis.status); await ownRedis.connect()`,
   'no offline queue': `const ownRedis = keep(redis.duplicate({ enableOfflineQueue: false })); see(ownRedis.status)
     await attempt(() => ownRedis.get('n')); await new Promise((done) => ownRedis.once('ready', done)); see(await ownRedis.get('n'))`,

@@ -223,8 +223,11 @@ export class LiveProcess {
         loop.warn(sentence`this client may never be released, so the pool would run out of connections`, site)
   }
 
+  /** Returns the latest one, because an earlier one may merely have lost a race. */
   private findCall(actor: string): Pending | undefined {
-    return this.loop.pending.find(({ operation }) => operation.actor === actor && isAwaitedCall(operation))
+    return this.loop.pending.findLast(
+      ({ operation }) => operation.actor === actor && isAwaitedCall(operation),
+    )
   }
 
   private noteUnawaited(actor: string): void {

@@ -128,7 +128,7 @@ export class AppProblem extends Error {
 
 /** An event that the picture of a race shows, although no server takes part in it. */
 export interface Annotation extends Context {
-  readonly kind: 'log' | 'throw' | 'poolWait'
+  readonly kind: 'log' | 'throw' | 'poolWait' | 'idleClose'
   readonly text: string
 }
 

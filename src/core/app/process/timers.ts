@@ -13,6 +13,10 @@ type Callback = (...args: unknown[]) => void
 const MAX_DELAY_MS = 2 ** 31 - 1
 
 const armed = new WeakMap<object, Pending>()
+/** Each starts its timer again, from now. A timer that has been cleared has none. */
+const restarts = new WeakMap<object, () => void>()
+/** The timers that the application has passed to `unref`. It changes nothing here, since a server keeps running. */
+const unreferenced = new WeakSet<object>()
 /** The timers of `setImmediate`, each with the event that started it. */
 const immediates = new WeakMap<Pending, Effects>()
 /** For each event in which a timer has fired, the `chain` of the timers that it starts. */
@@ -20,10 +24,26 @@ const chains = new WeakMap<Effects, number>()
 
 export class Timeout {
   ref(): this {
+    unreferenced.delete(this)
     return this
   }
 
   unref(): this {
+    unreferenced.add(this)
+    return this
+  }
+
+  hasRef(): boolean {
+    return !unreferenced.has(this)
+  }
+
+  refresh(): this {
+    restarts.get(this)?.()
+    return this
+  }
+
+  close(): this {
+    clearTimer(this)
     return this
   }
 }
@@ -61,6 +81,10 @@ export function startTimer(
     const chain = kind === 'round' ? undefined : chains.get(loop.effects)
     armed.set(handle, loop.wait(chain === undefined ? timer : { ...timer, chain }, fire))
   }
+  restarts.set(handle, () => {
+    disarm(handle)
+    arm()
+  })
   arm()
   return handle
 }
@@ -102,8 +126,14 @@ export function orderImmediates(loop: EventLoop, { isAfterIo }: { isAfterIo: boo
 
 /** Like Node's, it ignores a timer that has already fired, and any value that isn't a timer. */
 export function clearTimer(handle: unknown): void {
+  if (!isObject(handle)) return
+  restarts.delete(handle)
+  disarm(handle)
+}
+
+function disarm(handle: object): void {
   const loop = getLoop()
-  if (isObject(handle)) loop.pending = loop.pending.filter((pending) => pending !== armed.get(handle))
+  loop.pending = loop.pending.filter((pending) => pending !== armed.get(handle))
 }
 
 export function sleep(ms = 0, value?: unknown, options?: { readonly signal?: unknown }): SyncPromise {

@@ -180,7 +180,7 @@ export class Recorder implements Observer {
     for (const { kind, text, actor, site } of effects.annotations)
       this.add(
         { actor: actor || this.running!.call.actor, site: kind === 'throw' ? NO_SITE : site },
-        kind === 'poolWait' ? { kind } : { kind, text },
+        kind === 'poolWait' || kind === 'idleClose' ? { kind } : { kind, text },
       )
     for (const { kind, actor } of started)
       if (kind === 'round') this.add({ actor, site: NO_SITE }, { kind: 'rest' })

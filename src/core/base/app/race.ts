@@ -92,7 +92,7 @@ export type RaceEventBody =
   /** A top-level variable has changed. Null is its initial value. */
   | { readonly kind: 'assign'; readonly name: string; readonly value: string | null }
   /** A worker has a `rest` after each round of its work. */
-  | { readonly kind: 'rest' | 'retry' | 'poolWait' | 'stuck' | 'afterwards' }
+  | { readonly kind: 'rest' | 'retry' | 'poolWait' | 'idleClose' | 'stuck' | 'afterwards' }
   /** `pending` is a call whose reply the actor still awaits, and `slow` one of another actor that the sleep has overtaken. */
   | {
       readonly kind: 'wake'

@@ -97,6 +97,10 @@ class RowList {
         return this.endRound()
       case 'poolWait':
         return this.add([part('wait', sentence`waits for a free connection`)], { sign: 'wait' })
+      case 'idleClose':
+        // The timer that has led here is the pool's own.
+        if (this.rows.at(-1)?.sign === 'timer') this.rows.pop()
+        return this.add([part('fault', sentence`the pool closes an idle connection`)], { sign: 'timer' })
       case 'stuck':
         return this.takeStuck()
       case 'wake':

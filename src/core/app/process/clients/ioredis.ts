@@ -15,14 +15,12 @@ import {
   readConfig,
   type Script,
 } from './ioredisSurface.ts'
-import { buildCommand, RedisConnection } from './redisConnection.ts'
-import { completePrototype, refuseCallback, refuseUse, warnOfOptions } from './surface.ts'
+import { buildCommand, CONNECT_EVENTS, RedisConnection } from './redisConnection.ts'
+import { completePrototype, exposeOptions, refuseCallback, refuseUse, warnOfOptions } from './surface.ts'
 
 export interface RedisOptions {
   readonly autoResendUnfulfilledCommands?: boolean
 }
-
-const CONNECT_EVENTS = ['connecting', 'connect', 'ready']
 
 /** The connection of each client and of each pipeline. */
 const connections = new WeakMap<object, RedisConnection>()
@@ -68,13 +66,13 @@ export class Redis extends Emitter {
       args[0] instanceof Target
         ? args[0]
         : new Target(readConfig(args), () => findOnlyServer('redis', 'createRedis'))
-    const isObserved = (): boolean => CONNECT_EVENTS.some((event) => this.listenerCount(event) > 0)
+    const isHeard = (event: string): boolean => this.listenerCount(event) > 0
     // Without a listener, `ioredis` only logs an error.
     const emit = (event: string, error?: unknown): void => {
       if (event !== 'error') announce(this, event)
-      else if (this.listenerCount(event) > 0) announceError(this, error)
+      else if (isHeard(event)) announceError(this, error)
     }
-    const connection = new RedisConnection(config, findServer, emit, isObserved)
+    const connection = new RedisConnection(config, findServer, emit, isHeard)
     this.#connection = connection
     connections.set(this, connection)
     getLoop().heap.reveal(this, () => connection.describe())
@@ -93,7 +91,7 @@ export class Redis extends Emitter {
 
   get options(): object {
     const { port = 6379, db = 0, ...others } = this.#connection.config
-    return { host: 'localhost', keyPrefix: '', ...others, port: Number(port), db: Number(db) }
+    return exposeOptions({ host: 'localhost', keyPrefix: '', ...others, port: Number(port), db: Number(db) })
   }
 
   get isCluster(): boolean {

@@ -5,13 +5,13 @@ import { declareServer, refuseMore } from '../declarations.ts'
 import { getLoop, type Job } from '../eventLoop.ts'
 import type { Effects } from '../program.ts'
 import { SyncPromise } from '../syncPromise.ts'
-import { clearTimer, startTimer } from '../timers.ts'
+import { clearTimer, startTimer, type Timeout } from '../timers.ts'
 import { announce, Emitter } from './emitter.ts'
 import { startHandshake } from './handshake.ts'
 import { Client, findPostgres } from './pgClient.ts'
 import { Connection, readPoolQuery } from './pgConnection.ts'
 import { type PgConfig, POOL_MEMBERS, readConfig } from './pgSurface.ts'
-import { completePrototype, refuseCallback } from './surface.ts'
+import { completePrototype, exposeOptions, refuseCallback, warnOfOptions } from './surface.ts'
 
 /** One of a pool's open connections. Like `pg`, the pool hands out the same client for it every time. */
 interface Member {
@@ -19,9 +19,12 @@ interface Member {
   readonly client: Client
   readonly release: (error?: unknown) => void
   isNew: boolean
+  /** Closes the connection if it stays idle. */
+  expiry?: Timeout
 }
 
 const DEFAULT_MAX = 10
+const DEFAULT_IDLE_MS = 10_000
 const MAX_CONNECTIONS = 20
 /** Matches the statements that make sense only if later ones use the same connection. */
 const NEEDS_SESSION = /^\s*(?:BEGIN|START|COMMIT|ROLLBACK)\b|\bpg_(?:try_)?advisory_(?:un)?lock\b/i
@@ -55,6 +58,8 @@ export class Pool extends Emitter {
   readonly #waiters = new Set<(name: string) => void>()
   /** Each ends the handshake of a `connect` that has been called since the last tick. */
   readonly #connecting: (() => void)[] = []
+  /** The checkouts that `pg` queues until the next tick, because they find an idle connection, and how many took one. */
+  #queued = { callers: 0, connections: 0 }
   /** The event in which an open connection was last taken. */
   #lastReuse: Effects | null = null
   /** Resolves the promise of `end`. Null until that is called. */
@@ -75,7 +80,7 @@ export class Pool extends Emitter {
   }
 
   get options(): object {
-    return { min: 0, idleTimeoutMillis: 10_000, ...this.#config }
+    return exposeOptions({ min: 0, idleTimeoutMillis: DEFAULT_IDLE_MS, ...this.#config })
   }
 
   get totalCount(): number {
@@ -85,12 +90,12 @@ export class Pool extends Emitter {
 
   get idleCount(): number {
     getLoop().effects.sharesMemory = true
-    return this.#free.filter((name) => this.#members.has(name)).length
+    return this.#free.filter((name) => this.#members.has(name)).length + this.#queued.connections
   }
 
   get waitingCount(): number {
     getLoop().effects.sharesMemory = true
-    return this.#waiters.size
+    return this.#waiters.size + this.#queued.callers
   }
 
   get expiredCount(): number {
@@ -175,7 +180,7 @@ export class Pool extends Emitter {
     }
     const free = this.#free.pop()
     if (free !== undefined) {
-      if (this.#members.has(free)) this.#lastReuse = loop.effects
+      this.#noteCheckout(this.#members.get(free))
       return SyncPromise.resolve(use(this.#open(free), false))
     }
     loop.annotate('poolWait')
@@ -192,6 +197,21 @@ export class Pool extends Emitter {
       this.#waiters.add(grant)
     })
     return granted.then((member: Member) => use(member, true))
+  }
+
+  /** `reused` is the idle connection that the checkout has taken, if any. */
+  #noteCheckout(reused: Member | undefined): void {
+    const loop = getLoop()
+    const { callers, connections } = this.#queued
+    if (reused === undefined && callers === 0) return
+    const dequeue = (): void => {
+      this.#queued = { callers: 0, connections: 0 }
+    }
+    if (callers === 0) loop.ticks.push(loop.makeJob(dequeue))
+    this.#queued = { callers: callers + 1, connections: connections + Number(reused !== undefined) }
+    if (reused === undefined) return
+    this.#lastReuse = loop.effects
+    clearTimer(reused.expiry)
   }
 
   #open(name: string): Member {
@@ -259,11 +279,34 @@ export class Pool extends Emitter {
     if (leftover !== null) loop.warn(leftover)
     const name = isKept ? connection.name : this.#remove(member)
     connection.status = 'released'
-    if (loop.role !== 'invariant') this.#passOn(name)
+    if (loop.role === 'invariant') return
+    if (isKept && this.#waiters.size === 0) this.#startExpiry(member)
+    this.#passOn(name)
+  }
+
+  /** An idle connection expires only if a listener could tell: one hears of that, or none would prepare its replacement. */
+  #startExpiry(member: Member): void {
+    const { idleTimeoutMillis: idleMs = DEFAULT_IDLE_MS, min = 0, onConnect } = this.#config
+    const isPreparedOnce =
+      member.connection.preparedIn !== null && onConnect === undefined && this.listenerCount('connect') === 0
+    if (!isPreparedOnce && this.listenerCount('remove') + member.client.listenerCount('end') === 0) return
+    warnOfOptions(this.#config, ['maxUses', 'maxLifetimeSeconds'])
+    const expire = (): void => {
+      if (this.#members.size <= min) return
+      getLoop().annotate('idleClose')
+      this.#free.splice(this.#free.indexOf(member.connection.name), 1)
+      const name = this.#remove(member)
+      // The pool prefers open connections, so those stay on top of the stack.
+      if (this.#waiters.size === 0) this.#free.unshift(name)
+      else this.#passOn(name)
+    }
+    // A timer of `idleMs` would have to fire before a run ends, and moving the clock that far could hide a leaked lock.
+    if (idleMs && getLoop().chooseEither()) member.expiry = startTimer('timeout', expire)
   }
 
   /** Closes a connection, and returns the name for the one that may replace it. */
-  #remove({ connection, client }: Member): string {
+  #remove({ connection, client, expiry }: Member): string {
+    clearTimer(expiry)
     this.#members.delete(connection.name)
     const name = connection.close()
     announce(client, 'end')

@@ -38,6 +38,8 @@ export const CLIENT_MEMBERS: MissingMembers = {
 export interface PgConfig {
   readonly max?: number
   readonly poolSize?: number
+  readonly min?: number
+  readonly idleTimeoutMillis?: number | null
   readonly connectionTimeoutMillis?: number
   readonly query_timeout?: number | string
   readonly statement_timeout?: number | string

@@ -11,13 +11,16 @@ import type { RedisConfig, Script } from './ioredisSurface.ts'
 import { DISCONNECTED, isFaultReply, sendCall } from './sendCall.ts'
 import { claimAddress, refuseCallback, warnUnsimulated } from './surface.ts'
 
+export const CONNECT_EVENTS = ['connecting', 'connect', 'ready']
+
 const TAKES_OBJECT = /^(?:HM?SET|MSET|MSETNX)$/
 const CLOSED = 'Connection is closed.'
 const NO_RETRIES =
   'Reached the max retries per request limit (which is 0). Refer to "maxRetriesPerRequest" option for details.'
 
 export class RedisConnection {
-  status: 'wait' | 'connecting' | 'ready' | 'end' = 'wait'
+  /** It is `connect` once the socket is open, while the client still checks that the server is ready. */
+  status: 'wait' | 'connecting' | 'connect' | 'ready' | 'end' = 'wait'
   readonly scripts: Map<string, Script>
   /** Null while it is closed, or closing. */
   private name: string | null = null
@@ -39,7 +42,7 @@ export class RedisConnection {
     readonly config: RedisConfig,
     readonly findServer: () => number,
     private readonly emit: (event: string, error?: unknown) => void,
-    private readonly isObserved: () => boolean,
+    private readonly isHeard: (event: string) => boolean,
   ) {
     this.scripts = new Map(Object.entries(config.scripts ?? {}))
     this.reconnects = willReconnect(config)
@@ -54,7 +57,7 @@ export class RedisConnection {
     this.status = 'connecting'
     this.openedIn = getLoop().effects
     this.isAssumedReady = getLoop().role === 'loading' && this.onReady === null
-    if (getLoop().role !== 'application' || this.isObserved()) this.observe()
+    if (getLoop().role !== 'application' || CONNECT_EVENTS.some(this.isHeard)) this.observe()
   }
 
   /** Call this when the application could notice the moment at which the connection becomes ready. */
@@ -66,12 +69,11 @@ export class RedisConnection {
     }
     if (this.status !== 'connecting' || this.finishConnecting !== null) return
     if (this.openedIn !== loop.effects && !loop.chooseEither()) return this.becomeReady()
-    const options = { method: 'connect', findServer: this.findServer, kind: 'visible' } as const
-    this.finishConnecting = startHandshake(options, () => this.becomeReady())
+    this.shakeHands(() => (this.isHeard('connect') ? this.awaitReadiness() : this.becomeReady()))
   }
 
   connect(): SyncPromise {
-    if (this.status === 'connecting' || this.status === 'ready')
+    if (this.status !== 'wait' && this.status !== 'end')
       return SyncPromise.reject(new Error('Redis is already connecting/connected'))
     if (this.isTopLevel) getLoop().noteSharedState()
     return new SyncPromise((resolve) => {
@@ -189,12 +191,26 @@ export class RedisConnection {
     loop.ticks.push(...['close', 'end'].map((event) => loop.makeJob(() => this.emit(event))))
   }
 
-  private becomeReady(): void {
+  private shakeHands(finish: () => void): void {
+    const options = { method: 'connect', findServer: this.findServer, kind: 'visible' } as const
+    this.finishConnecting = startHandshake(options, finish)
+  }
+
+  /** Only a listener for `connect` could notice this round trip between the open socket and `ready`. */
+  private awaitReadiness(): void {
     if (this.status !== 'connecting') return
+    this.status = 'connect'
+    this.shakeHands(() => this.becomeReady())
+    for (const event of ['connecting', 'connect']) this.emit(event)
+  }
+
+  private becomeReady(): void {
+    if (this.status !== 'connecting' && this.status !== 'connect') return
+    const events = this.status === 'connect' ? ['ready'] : CONNECT_EVENTS
     this.status = 'ready'
     this.finishConnecting?.()
     this.finishConnecting = null
-    for (const event of ['connecting', 'connect', 'ready']) this.emit(event)
+    for (const event of events) this.emit(event)
     this.onReady?.()
   }
 

@@ -59,6 +59,15 @@ export function warnOfOptions(options: object, names: readonly string[]): void {
   for (const name of listSet(options, names)) warnUnsimulated(name)
 }
 
+/** Returns a client's `options`. The real client would act on a change to them, so that gets a warning. */
+export function exposeOptions(options: object): object {
+  const warnOfChange = (_: object, name: string | symbol): boolean => {
+    warnUnsimulated(`options.${String(name)} = …`)
+    return true
+  }
+  return new Proxy(options, { set: warnOfChange, deleteProperty: warnOfChange })
+}
+
 function listSet(options: object, names: readonly string[]): string[] {
   return names.filter((name) => Boolean(Reflect.get(options, name)))
 }
