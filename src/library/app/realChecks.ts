@@ -1,6 +1,5 @@
 /** Checks an unchanged application on real servers, from its own tests. */
-import { readFileSync } from 'node:fs'
-import { basename, join, relative, sep } from 'node:path'
+import { basename } from 'node:path'
 import process from 'node:process'
 import type { CheckOptions } from '../../core/app/check/checkOptions.ts'
 import { describeUntested, listUntested } from '../../core/app/check/isShownToFail.ts'
@@ -8,17 +7,16 @@ import { type Check, readCheck } from '../../core/app/check/readCheck.ts'
 import { reject } from '../../core/app/refusal.ts'
 import { requireValid } from '../../core/app/requireOptions.ts'
 import { type AppResult, isExpected } from '../../core/base/app/appResult.ts'
-import { attempt } from '../../core/base/errors.ts'
-import { data, sentence } from '../../core/base/localizableText.ts'
+import { counted, data, sentence } from '../../core/base/localizableText.ts'
 import { showResult } from '../../core/draw/race/resultView.ts'
 import { viewText } from '../../core/draw/text.ts'
-import { packageRoot } from '../../host/files/packageRoot.ts'
 import { takeTurn, withGates } from '../../systems/app/gates/withGates.ts'
 import type { Copy } from '../../systems/app/run/subject.ts'
 import { Activity } from '../../systems/app/runtime/activity.ts'
 import { type Server, settle, unwrap } from '../../systems/app/runtime/call.ts'
 import { getCaller, runAs } from '../../systems/app/runtime/caller.ts'
-import { findVariable, listOwnLines, type Sources } from '../../systems/app/runtime/stack.ts'
+import { readRealClock } from '../../systems/app/runtime/realTime.ts'
+import { findVariable, listOwnLines } from '../../systems/app/runtime/stack.ts'
 import { runRealCheck } from '../../systems/app/search/runRealCheck.ts'
 import { makeClient } from '../../systems/app/servers/clients.ts'
 import { ApiServer, connectApi, type Members } from '../../systems/app/servers/fakeApi.ts'
@@ -28,6 +26,7 @@ import {
   requireDeclaration,
   startServer,
 } from '../../systems/app/servers/realServers.ts'
+import { SOURCES } from './projectSources.ts'
 
 export type Migrate = (url: string) => unknown
 
@@ -36,17 +35,14 @@ interface Lifecycle {
   readonly close?: (app: never) => unknown
 }
 
-const WIDTH = 100
-const OWN_FOLDERS = ['src', '.build'].map((folder) => join(packageRoot(), folder, sep))
-
-const SOURCES: Sources = {
-  locate({ file, line }) {
-    const isPackage =
-      file.includes(`${sep}node_modules${sep}`) || OWN_FOLDERS.some((one) => file.startsWith(one))
-    return isPackage || !file.startsWith(sep) ? null : { file: relative(process.cwd(), file), line }
-  },
-  read: (file) => attempt(() => readFileSync(file, 'utf8'), ''),
+interface TestOptions {
+  readonly failOnWarning?: boolean
+  readonly signal?: AbortSignal
 }
+
+const WIDTH = 100
+/** The real time between two lines of progress. */
+const PROGRESS_MS = 15_000
 
 /** Every check resets all servers that its test file has created. */
 const servers: Server[] = []
@@ -82,12 +78,13 @@ export function createSimulatedQueue(options: object = {}): object {
 /** Prints the report, or rejects with it. */
 export async function runCheck(
   name: string,
-  { app, close, failOnWarning = false, ...options }: CheckOptions & Lifecycle & { failOnWarning?: boolean },
+  { app, close, failOnWarning = false, signal, ...options }: CheckOptions & Lifecycle & TestOptions,
 ): Promise<void> {
   requireOutsideCheck()
   const { check, functions } = readCheck(name, options)
   requireLifecycle({ ...(app && { app }), ...(close && { close }) }, options)
   requireValid(typeof failOnWarning === 'boolean', 'failOnWarning', 'true')
+  requireValid(signal === undefined || signal instanceof AbortSignal, 'signal', 'AbortSignal.timeout(60_000)')
   const [place = null] = listOwnLines(SOURCES)
   const loaded = new WeakSet<object>()
   const load = async (): Promise<Copy> => {
@@ -112,9 +109,20 @@ export async function runCheck(
       invariants: { call: (invariant: string, results: unknown) => functions.get(invariant)!(results) },
       load,
     }
-    return runRealCheck(subject, new Activity('check', ports, SOURCES), place)
+    const activity = new Activity('check', ports, SOURCES, signal)
+    return runRealCheck(subject, activity, place, { onProgress: makeProgressPrinter(name) })
   })
   report(check, result, failOnWarning)
+}
+
+/** It writes to standard error, because some test runners hold back the console's output until the test ends. */
+function makeProgressPrinter(name: string): (schedules: number) => void {
+  let printedAt = readRealClock()
+  return (schedules) => {
+    if (readRealClock() - printedAt < PROGRESS_MS) return
+    printedAt = readRealClock()
+    process.stderr.write(`${name}: no violation in ${counted(schedules, 'schedule').text} so far\n`)
+  }
 }
 
 function report(check: Check, result: AppResult, failsOnWarning: boolean): void {

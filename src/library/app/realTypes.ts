@@ -37,6 +37,8 @@ export interface RealCheckOptions<App, Requests extends RealActors<App>, Later e
   readonly close?: (app: App) => unknown
   /** Rejects if a pass has a warning, such as that no earlier check has shown that its invariant can fail. */
   readonly failOnWarning?: boolean
+  /** Stops the check, which then rejects. Pass the test's own signal, so that the check ends with its test. */
+  readonly signal?: AbortSignal
   /** Runs first, without faults. */
   readonly setup?: (app: App) => unknown
   /** Each runs once, and may start at any time. */

@@ -36,6 +36,10 @@ const MIN_ROOM = 30
 /** A wider bracket would separate the labels from their calls. */
 const MAX_WIDTH = 100
 const CLAUSE = / (?=(?:WHERE|AND|OR|VALUES|ON CONFLICT|DO|RETURNING|ORDER BY|FOR UPDATE|FROM)\b|\(SELECT\b)/
+/** A plain column, as ORMs write it: qualified, quoted, cast or aliased. An expression may matter, so it stays. */
+const COLUMN = /[\w."`]+(?:::\w+)?(?: AS [\w."`]+)?/.source
+const COLUMN_LIST = new RegExp(`(?<=^|\\()SELECT (?!DISTINCT)${COLUMN}(?:, ?${COLUMN}){2,} FROM`, 'gi')
+const RETURNED_COLUMNS = new RegExp(`\\bRETURNING ${COLUMN}(?:, ?${COLUMN}){2,}$`, 'i')
 
 export function paintRace(view: RaceView, width: number, ascii: boolean): Line[] {
   const painter = new RacePainter(view, Math.min(width, MAX_WIDTH), ascii)
@@ -194,6 +198,8 @@ function flow(pieces: readonly Span[], width: number): Span[][] {
 function dropColumns(sql: string, ascii: boolean): string {
   const ellipsis = ascii ? '...' : '…'
   return sql
-    .replace(/^(INSERT INTO \S+) ?\([\w\s,"]{24,}\)/i, `$1 (${ellipsis})`)
-    .replace(/^SELECT (?!DISTINCT)[\w."]+(?:, [\w."]+){2,} FROM/i, `SELECT ${ellipsis} FROM`)
+    .replaceAll('"public".', '')
+    .replace(RETURNED_COLUMNS, `RETURNING ${ellipsis}`)
+    .replace(/^(INSERT INTO \S+) ?\([\w\s,"`]{24,}\)/i, `$1 (${ellipsis})`)
+    .replace(COLUMN_LIST, `SELECT ${ellipsis} FROM`)
 }

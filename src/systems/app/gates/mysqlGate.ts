@@ -8,7 +8,7 @@ import { type Activity, submit } from '../runtime/activity.ts'
 import { type Settled, settle } from '../runtime/call.ts'
 import { getCaller, runAsChecker } from '../runtime/caller.ts'
 import type { Method } from '../runtime/patches.ts'
-import { noteInstantConnect } from './handshake.ts'
+import { noteInstantConnect, orderHandshake } from './handshake.ts'
 import { SessionTable } from './sessionTable.ts'
 import { type Field, makeSqlCall, nameColumns, type SqlSession } from './sqlCall.ts'
 import type { SqlServer } from './sqlServer.ts'
@@ -129,6 +129,7 @@ export function gateMysqlConnection(activity: Activity, prototype: object): void
         if (isHandshake) {
           sessions.adopt(this)
           noteInstantConnect(activity)
+          holdConnectEvent(this, orderHandshake(activity))
         }
         const route = isHandshake ? 'direct' : sessions.route(this)
         if (route instanceof Error) return fail(command, route)
@@ -139,6 +140,17 @@ export function gateMysqlConnection(activity: Activity, prototype: object): void
         return addCommand.call(this, command)
       },
   )
+}
+
+/** The event `connect` is how a pool or the application learns that the handshake has ended. */
+function holdConnectEvent(connection: Connection, turn: Promise<void> | null): void {
+  if (turn === null) return
+  const emit = connection.emit.bind(connection)
+  connection.emit = (event: string, ...args: unknown[]): boolean => {
+    if (event !== 'connect') return emit(event, ...args)
+    void turn.then(() => emit(event, ...args))
+    return true
+  }
 }
 
 /** A handshake, a ping or the preparation of a statement needs no step, but the next step must wait for it. */

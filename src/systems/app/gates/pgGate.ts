@@ -12,7 +12,7 @@ import { type Settled, settle } from '../runtime/call.ts'
 import { getCaller, runAsChecker } from '../runtime/caller.ts'
 import type { Method } from '../runtime/patches.ts'
 import { isCalledByOwnCode } from '../runtime/stack.ts'
-import { holdHandshake, noteInstantConnect } from './handshake.ts'
+import { holdHandshake, noteInstantConnect, orderHandshake } from './handshake.ts'
 import { gatePool, SessionTable } from './sessionTable.ts'
 import { findServer } from './socketGuard.ts'
 import { type Field, makeSqlCall, nameColumns, type SqlSession } from './sqlCall.ts'
@@ -165,7 +165,8 @@ export function gatePgClient(activity: Activity, prototype: object): void {
         if (getCaller()?.process?.state === 'dead') return answer(new Promise(() => {}), callback)
         activity.gatedSockets.add(this.connection.stream)
         sessions.adopt(this)
-        const connected = jobs.track(connect.call(this))
+        const handshake = jobs.track(connect.call(this))
+        const connected = orderHandshake(activity)?.then(() => handshake) ?? handshake
         // A library's pool may connect in one run and not in the next, so that can't be a step.
         const isOwn = isCalledByOwnCode(activity.sources, gatedConnect)
         if (!isOwn && !getCaller()?.borrowing) noteInstantConnect(activity)

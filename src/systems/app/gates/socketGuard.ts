@@ -1,5 +1,5 @@
 /**
- * Keeps the application away from every server but ours. It is no sandbox: child processes, worker threads and native
+ * Keeps the application away from every server but ours and its own. It is no sandbox: child processes, worker threads and native
  * drivers have sockets of their own.
  */
 import { Socket as DatagramSocket } from 'node:dgram'
@@ -10,6 +10,8 @@ import type { Activity } from '../runtime/activity.ts'
 import type { Server } from '../runtime/call.ts'
 import { getCaller } from '../runtime/caller.ts'
 import type { Method } from '../runtime/patches.ts'
+import { findCallingPackage } from '../runtime/stack.ts'
+import { connectLocally, findListener, watchListeners } from './ownListeners.ts'
 
 export interface Address {
   readonly host?: string | undefined
@@ -37,6 +39,7 @@ export function blockAddress(activity: Activity, { host = 'localhost', port, pat
 /** Blocks foreign addresses until the activity ends, and refuses an actor's writes through a driver without a gate. */
 export function guardSockets(activity: Activity): void {
   const { patches } = activity
+  watchListeners(activity)
   patches.replace<Method<Socket>>(
     Socket.prototype,
     'connect',
@@ -45,6 +48,13 @@ export function guardSockets(activity: Activity): void {
         const address = readAddress(args)
         const isDead = getCaller()?.process?.state === 'dead'
         if (!isDead && findServer(activity, address) !== undefined) return connect.apply(this, args)
+        const listener = isDead || 'encrypted' in this ? undefined : findListener(address)
+        if (listener !== undefined) {
+          activity.assume(sentence`a connection to the application's own port neither waits nor fails`)
+          const onConnect = args.flat().at(-1)
+          connectLocally(this, listener)
+          return typeof onConnect === 'function' ? this.once('connect', onConnect) : this
+        }
         // This makes Node hold back whatever is written.
         Object.assign(this, { connecting: true })
         if (isDead) return this
@@ -58,8 +68,8 @@ export function guardSockets(activity: Activity): void {
       Socket.prototype,
       name,
       (write) =>
-        function (...args) {
-          const error = inspectWrite(activity, this)
+        function guardedWrite(...args) {
+          const error = inspectWrite(activity, this, guardedWrite)
           return error === null ? write.apply(this, args) : args.at(-1)(error)
         },
     )
@@ -69,16 +79,19 @@ export function guardSockets(activity: Activity): void {
 }
 
 /** A socket without a remote address is a pipe, such as standard output, or hasn't connected yet. */
-function inspectWrite(activity: Activity, socket: Socket): Error | null {
+function inspectWrite(activity: Activity, socket: Socket, write: Method<Socket>): Error | null {
   const caller = getCaller()
   if (caller?.role === 'checker' || activity.gatedSockets.has(socket)) return null
   const address = { host: socket.remoteAddress, port: socket.remotePort }
   if (address.host === undefined) return null
   if (findServer(activity, address) === undefined) return blockAddress(activity, address)
   if (activity.kind === 'migration' || caller?.role === 'invariant') return null
+  const driver = findCallingPackage(write)
   return activity.stop(
     'unsupported',
-    sentence`the application uses a driver whose calls can't be scheduled; use one of ${SUPPORTED_DRIVERS}, from node_modules`,
+    driver === null
+      ? sentence`the application uses a driver whose calls can't be scheduled; use one of ${SUPPORTED_DRIVERS}, from node_modules`
+      : sentence`the calls of ${data(`"${driver}"`)} can't be scheduled; use one of ${SUPPORTED_DRIVERS}`,
   )
 }
 

@@ -41,11 +41,12 @@ export class Clock {
   startTimer(actor: Actor, request: TimerRequest): Timer {
     const place = this.run.locate(actor)
     return new Timer(request, {
+      housekeeping: this.run.context.housekeeping,
       arm: (timer) => {
         const { state } = actor.process
         const ms = Math.max(request.ms, Number(request.isInterval))
         // A package's timer of at most 1 ms only yields to the event loop, so it is due at once.
-        timer.at = this.now + (request.isOwn || request.isInterval || ms > 1 ? ms : 0)
+        timer.at = this.now + (request.origin === null || request.isInterval || ms > 1 ? ms : 0)
         const isReal = state === 'loading' || state === 'closing'
         const real = isReal ? runAsChecker(() => setRealTimeout(() => timer.fire(), ms)) : null
         this.active.set(timer, { timer, actor, place, real })

@@ -30,6 +30,13 @@ export interface PlayOptions {
   readonly withLines?: boolean
   /** How many invariants in `atEnd` to skip, because an earlier run of this schedule has checked them. */
   readonly checkedAtEnd?: number
+  readonly probe?: TimerProbe
+}
+
+/** Makes the timers of one origin fire after every move. The run sets `hasEffect` if the application reacts. */
+interface TimerProbe {
+  readonly origin: string
+  hasEffect: boolean
 }
 
 /** A run with this many moves is assumed never to end, and the check is inconclusive. */
@@ -48,7 +55,7 @@ export async function playSchedule(
 ): Promise<Outcome> {
   await resetServers(context)
   context.hasWarmedCache = false
-  const player = new SchedulePlayer(new RunState(context, chooser), options.checkedAtEnd ?? 0)
+  const player = new SchedulePlayer(new RunState(context, chooser), options.checkedAtEnd ?? 0, options.probe)
   const stopWatching = options.withLines ? watchLines(player.parts.run) : null
   try {
     return await player.play()
@@ -85,6 +92,7 @@ class SchedulePlayer {
   constructor(
     run: RunState,
     private checkedAtEnd: number,
+    private readonly probe?: TimerProbe,
   ) {
     const clock = new Clock(run)
     const calls = new CallTable(run, clock)
@@ -153,8 +161,26 @@ class SchedulePlayer {
       const move = await this.scheduler.chooseMove()
       if (move === null) return this.checkStuck()
       await this.scheduler.take(move)
+      if (this.probe?.hasEffect === false) this.probe.hasEffect = await this.fireEarly(this.probe.origin)
     }
     return this.conclude(null)
+  }
+
+  /** Fires the timers of an origin without advancing the clock. Returns whether a call, a sleep or a request follows. */
+  private async fireEarly(origin: string): Promise<boolean> {
+    const { actors, calls, clock, quiescence } = this.parts
+    const listWork = (): unknown[] => [
+      ...calls.pending,
+      ...actors.all.map(({ status }) => status),
+      ...clock.timers.filter(({ timer }) => timer.isSleep),
+    ]
+    const before = listWork()
+    for (const active of clock.timers.filter(({ timer }) => timer.request.origin === origin)) {
+      if (clock.timers.includes(active)) clock.fire(active)
+      await quiescence.reach()
+    }
+    const after = listWork()
+    return after.length !== before.length || after.some((item, i) => item !== before[i])
   }
 
   /** Checks the invariants in `always`, unless nothing has changed or an earlier run has checked this state. */

@@ -94,6 +94,7 @@ export class Processes {
     process.state = 'dead'
     this.all.splice(this.all.indexOf(process), 1)
     if (!connections.isExclusive) return
+    connections.closeListeners()
     if (connections.isReusable) this.run.context.spareConnections.push(connections)
     else connections.close()
   }

@@ -6,6 +6,7 @@ import { data, sentence } from '../../../core/base/localizableText.ts'
 import type { Server, Session } from '../runtime/call.ts'
 import { LIMIT_MS } from '../runtime/jobs.ts'
 import { readRealClock, waitAtMost } from '../runtime/realTime.ts'
+import type { Timer } from '../runtime/timer.ts'
 import type { Actor } from './actor.ts'
 import type { Actors } from './actors.ts'
 import type { CallTable, PendingCall } from './callTable.ts'
@@ -204,13 +205,16 @@ export class Quiescence {
 
   /**
    * Lists the running actors that wait for something we can't see: neither a call, nor a sleep, nor a gated pool. Such
-   * an actor may be about to make a call, so the moves can't be listed yet.
+   * an actor may be about to make a call, so the moves can't be listed yet. A package's timer explains no wait while
+   * it may yet turn out to be housekeeping, because the actor could be in native code.
    */
   private listMissing(): Actor[] {
     const { calls, clock, actors, run } = this
+    const isKnownSleep = ({ isSleep, request: { origin } }: Timer): boolean =>
+      isSleep && (origin === null || run.context.isHousekeepingKnown)
     const isVisible = (actor: Actor): boolean =>
       calls.pending.some((one) => one.actor === actor && one.fate !== 'late') ||
-      clock.timers.some((one) => one.actor === actor && one.timer.isSleep)
+      clock.timers.some((one) => one.actor === actor && isKnownSleep(one.timer))
     return actors.all.filter((actor) => {
       if (actor.status !== 'running' || actor.process === actors.pendingCrash) return false
       if (actor.borrowing > 0 || isVisible(actor)) return false

@@ -26,6 +26,9 @@ export class CheckContext {
   readonly dirtyServers = new Set<Server>()
   /** The places where an actor has stayed missing for the whole time limit. `Quiescence` waits only once at each. */
   readonly knownWaits = new Set<string>()
+  /** The origins of the packages' timers that have fired as sleeps, and those that `findHousekeeping` has ruled out. */
+  readonly packageSleeps = new Set<string>()
+  readonly housekeeping = new Set<string>()
   /** The actors that have read the clock before their first call in any run, which makes their start observable. */
   readonly earlyClockReaders = new Set<string>()
   /** The requests and workers that have sent a call. A pass warns about any other request. */
@@ -38,11 +41,13 @@ export class CheckContext {
   readonly workerErrors = new Map<string, string>()
   /** The actors that have returned while one of their calls was pending, which suggests a missing `await`. */
   readonly returnedEarly = new Set<string>()
+  /** Set once `findHousekeeping` has finished. */
+  isHousekeepingKnown = false
   /** Whether the latest run has filled a server's cache. No later run would behave like it, so it is discarded. */
   hasWarmedCache = false
   /** Whether any request has ever returned. If all of them always throw, a pass would be vacuous. */
   hasSucceeded = false
-  /** Whether any run has ended a sleep or left a TTL. This and the next two flags add assumptions to a pass. */
+  /** Whether any run has ended a sleep of its own or left a TTL. This and the next two flags add assumptions to a pass. */
   isTimed = false
   hasPolled = false
   usesRandom = false

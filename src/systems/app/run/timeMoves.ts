@@ -120,7 +120,8 @@ function makeWake({ run, clock, calls }: RunParts, active: ActiveTimer, ms: numb
     const awaited = calls.pending.find(
       (one) => one.actor === actor && one.fate !== 'late' && !one.call.isReady,
     )
-    run.context.isTimed = true
+    if (timer.request.origin === null) run.context.isTimed = true
+    else run.context.packageSleeps.add(timer.request.origin)
     run.record(actor, place, {
       kind: 'wake',
       ms: timer.request.ms,

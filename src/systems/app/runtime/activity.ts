@@ -30,6 +30,8 @@ export class Activity {
     /** The real servers, by their ports on the loopback address. */
     readonly ports: ReadonlyMap<number, Server>,
     readonly sources: Sources,
+    /** Stops a check when its test ends. */
+    readonly signal?: AbortSignal,
   ) {}
 
   /** Records a problem, unless there already is one. Returns an error that a gate can pass to the application. */
@@ -75,6 +77,11 @@ export function submit(call: Call): Promise<unknown> {
   const caller = getCaller()
   if (caller?.submit !== undefined) return caller.submit(call)
   if (current?.kind !== 'check' || caller?.role === 'checker') return sendAtOnce(call)
+  // The next test has begun, and its calls must not see the data until the stopped check has restored it.
+  if (caller === undefined && current.signal?.aborted) {
+    const { patches } = current
+    return new Promise<void>((resolve) => patches.onRestore(resolve)).then(() => sendAtOnce(call))
+  }
   const text =
     caller?.role === 'api'
       ? sentence`a method of a fakeApi is one step, so it can't wait; use ownService for that`

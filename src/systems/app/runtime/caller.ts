@@ -11,6 +11,8 @@ export interface AppProcess {
   state: 'loading' | 'running' | 'closing' | 'dead'
   readonly connections: Connections
   readonly isShared?: boolean
+  /** Null while its copy loads. */
+  readonly loaded?: object | null
 }
 
 /**

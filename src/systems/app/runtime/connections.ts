@@ -1,4 +1,5 @@
 /** The connections of one copy of the application. */
+import type { Server } from 'node:net'
 import { sum } from '../../../core/base/collections.ts'
 import type { Session } from './call.ts'
 
@@ -12,6 +13,8 @@ export interface Loan<Client = unknown> {
 
 export class Connections {
   readonly sessions = new Set<Session>()
+  /** The servers that the copy itself has started, such as its HTTP server. */
+  readonly listeners = new Set<Server>()
   private readonly loans = new Map<unknown, Loan>()
 
   /** If they aren't `isExclusive`, code outside the check may use them too, so we never close them. */
@@ -31,6 +34,11 @@ export class Connections {
       sum(counts) === this.sessions.size &&
       [...this.sessions].every(({ isClosed, isTainted }) => !isClosed && !isTainted)
     )
+  }
+
+  closeListeners(): void {
+    for (const listener of this.listeners) if (listener.listening) listener.close()
+    this.listeners.clear()
   }
 
   close(): void {

@@ -20,6 +20,7 @@ export class Jobs {
   /** For each resource of Node, a test of whether its callback is still to come. */
   private readonly resources = new Map<number, () => boolean>()
   private readonly promises = new Set<Promise<unknown>>()
+  private readonly turns: (() => void)[] = []
 
   /** Tracks the file operations, immediates and cryptography that actors start, until the patches are restored. */
   watch(patches: Patches): void {
@@ -53,14 +54,21 @@ export class Jobs {
     return promise
   }
 
+  /** Resolves inside `waitUntilDone`, once every job has ended and the code of all earlier turns has come to rest. */
+  waitForTurn(): Promise<void> {
+    return new Promise((resolve) => this.turns.push(resolve))
+  }
+
   /** Waits until all promise callbacks have run and no job is left. Returns false if that takes too long. */
   async waitUntilDone(): Promise<boolean> {
     let turns = 0
     for (const limit = readRealClock() + LIMIT_MS; readRealClock() < limit; ) {
       await new Promise(setRealImmediate)
       for (const [id, isPending] of this.resources) if (!isPending()) this.resources.delete(id)
-      if (this.resources.size + this.promises.size === 0) return true
-      if (this.promises.size > 0) await waitAtMost(100, Promise.race(this.promises))
+      if (this.resources.size + this.promises.size === 0) {
+        if (this.turns.length === 0) return true
+        this.turns.shift()!()
+      } else if (this.promises.size > 0) await waitAtMost(100, Promise.race(this.promises))
       else if (++turns > EAGER_TURNS) await waitAtMost(1)
     }
     return false

@@ -14,6 +14,8 @@ export interface Sources {
   locate(frame: Frame): SourceLine | null
   /** Returns the text of a located file. */
   read(file: string): string
+  /** Whether a tool has written the file into the application's folder, which makes it count as a package. */
+  isGenerated?(file: string): boolean
 }
 
 const MAX_DEPTH = 60
@@ -31,7 +33,27 @@ export function listOwnLines(sources: Sources): SourceLine[] {
 
 /** Tells whether the application's own code has called the running function `callee`. */
 export function isCalledByOwnCode(sources: Sources, callee: (...args: never[]) => unknown): boolean {
-  return locateFrames(sources, captureStack(1, callee)).length > 0
+  return sources.locate(findCallSite(callee)) !== null
+}
+
+/** Returns the frame that has called the running function `callee`. It skips a test runner's slow source maps. */
+export function findCallSite(callee: (...args: never[]) => unknown): Frame {
+  const { prepareStackTrace } = Error
+  Error.prepareStackTrace = (_, [site]) => site
+  const site = captureStack(1, callee) as unknown as NodeJS.CallSite | undefined
+  Error.prepareStackTrace = prepareStackTrace
+  const file = toPath(site?.getScriptNameOrSourceURL() ?? '')
+  return { file, line: site?.getLineNumber() ?? 0, column: site?.getColumnNumber() ?? 0 }
+}
+
+/** Returns the innermost package among the callers of the running function `callee`, or null if there is none. */
+export function findCallingPackage(callee: (...args: never[]) => unknown): string | null {
+  return findPackage(captureStack(MAX_DEPTH, callee))
+}
+
+/** Returns the package of the first path in the text that is inside one. */
+export function findPackage(text: string): string | null {
+  return /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(text)?.[1] ?? null
 }
 
 /** Returns the innermost line of the application in an error's stack, or null if there is none. */
@@ -63,7 +85,10 @@ function locateFrames(sources: Sources, stack: string): SourceLine[] {
   return stack.split('\n').flatMap((text) => {
     const [, name, line, column] = FRAME.exec(text) ?? []
     if (name === undefined) return []
-    const file = name.startsWith('file:') ? fileURLToPath(name) : name
-    return sources.locate({ file, line: Number(line), column: Number(column) }) ?? []
+    return sources.locate({ file: toPath(name), line: Number(line), column: Number(column) }) ?? []
   })
+}
+
+function toPath(name: string): string {
+  return name.startsWith('file:') ? fileURLToPath(name) : name
 }

@@ -3,8 +3,8 @@
 export interface TimerRequest {
   readonly ms: number
   readonly isInterval: boolean
-  /** Whether the application's own code has set it, and not a package. */
-  readonly isOwn: boolean
+  /** The place in a package that has set it, as `file:line:column`. Null if the application's own code has. */
+  readonly origin: string | null
   run(): void
 }
 
@@ -12,10 +12,12 @@ export interface TimerRequest {
 export interface TimerOwner {
   arm(timer: Timer): void
   disarm(timer: Timer): void
+  /** The origins of the timers that are known not to be sleeps. */
+  readonly housekeeping: ReadonlySet<string>
 }
 
-/** The delays for which a package's timer is a sleep. Longer ones are timeouts, and shorter ones only yield. */
-const SLEEP_OF_PACKAGE_MS = { min: 2, max: 1000 }
+/** The delays for which a package's timer may be a sleep. Longer ones are timeouts, and shorter ones only yield. */
+export const SLEEP_OF_PACKAGE_MS = { min: 2, max: 1000 }
 
 export class Timer {
   /** The time at which it is due, since the run began. */
@@ -31,9 +33,10 @@ export class Timer {
 
   /** A sleep ends in a `wake` move of its own. Any other timer fires as soon as some move has made it due. */
   get isSleep(): boolean {
-    const { ms, isInterval, isOwn } = this.request
+    const { ms, isInterval, origin } = this.request
     const isShort = ms >= SLEEP_OF_PACKAGE_MS.min && ms <= SLEEP_OF_PACKAGE_MS.max
-    return this.isReferenced && !isInterval && (isOwn || isShort)
+    const isAwaited = origin === null || (isShort && !this.owner.housekeeping.has(origin))
+    return this.isReferenced && !isInterval && isAwaited
   }
 
   fire(): void {

@@ -1,15 +1,17 @@
 /** Gives the application virtual timers, a clock that can jump, and repeatable values of `Math.random`. */
 import { AsyncResource } from 'node:async_hooks'
 import { syncBuiltinESMExports } from 'node:module'
+import { basename } from 'node:path'
 import timers from 'node:timers'
 import timerPromises from 'node:timers/promises'
 import { promisify } from 'node:util'
+import { data, sentence } from '../../../core/base/localizableText.ts'
 import type { Activity } from './activity.ts'
 import { getCaller } from './caller.ts'
 import type { Method } from './patches.ts'
 import { setRealTimeout } from './realTime.ts'
-import { isCalledByOwnCode } from './stack.ts'
-import { Timer } from './timer.ts'
+import { findCallSite, findPackage } from './stack.ts'
+import { SLEEP_OF_PACKAGE_MS, Timer } from './timer.ts'
 import { watchImmediates } from './watchScheduling.ts'
 
 /** Node fires a longer timer at once. */
@@ -53,32 +55,61 @@ export function virtualizeTime(activity: Activity): void {
           Reflect.construct(target, args.length === 0 ? [Date.now()] : args, subclass),
       }),
   )
-  patches.replace<() => number>(
-    Math,
-    'random',
-    (original) => () => getCaller()?.drawFraction?.() ?? original(),
-  )
+  patches.replace<() => number>(Math, 'random', (original) => virtualizeRandom(activity, original))
+}
+
+/** Makes a pass say that the timers of an origin weren't tried between other steps. */
+export function assumeLateTimer(activity: Activity, origin: string): void {
+  const name = findPackage(origin) ?? basename(origin).replace(/:\d+:\d+$/, '')
+  activity.assume(sentence`a timer of ${data(name)} doesn't fire in the middle of a request`)
 }
 
 /** The `sleep` of `splitbrain/app`. */
 export function sleep(ms = 0): Promise<void> {
-  return new Promise((resolve) => startTimer(resolve, ms, false, true) ?? setRealTimeout(resolve, ms))
+  return new Promise((resolve) => startTimer(resolve, ms, false, null) ?? setRealTimeout(resolve, ms))
 }
 
-function startTimer(run: () => void, delay: unknown, isInterval: boolean, isOwn: boolean): Timer | undefined {
-  const wanted = Math.trunc(Number(delay))
-  const ms = wanted > 0 && wanted <= MAX_DELAY_MS ? wanted : 0
-  return getCaller()?.startTimer?.({ ms, isInterval, isOwn, run: AsyncResource.bind(run) })
-}
-
-function virtualizeTimer({ sources }: Activity, original: Method, isInterval: boolean): Method {
-  return function setTimer(callback, ms, ...args) {
-    if (getCaller()?.startTimer === undefined) return original(callback, ms, ...args)
-    return startTimer(() => callback(...args), ms, isInterval, isCalledByOwnCode(sources, setTimer))
+/**
+ * A package isn't loaded again, so what it draws while a copy loads outlives the run, as the ids of NestJS's modules
+ * do. Those values must not repeat. All others do, so that a schedule repeats.
+ */
+function virtualizeRandom({ sources }: Activity, original: () => number): () => number {
+  return function random() {
+    const caller = getCaller()
+    const isLasting = caller?.process?.loaded === null && sources.locate(findCallSite(random)) === null
+    return isLasting ? original() : (caller?.drawFraction?.() ?? original())
   }
 }
 
-function virtualizeSleep({ sources }: Activity, original: Method): Method {
+/** Returns a timer's `origin`. Generated code counts as a package, which a user may not expect, so a pass says so. */
+function findOrigin(activity: Activity, setTimer: Method, ms: number): string | null {
+  const site = findCallSite(setTimer)
+  if (activity.sources.locate(site) !== null) return null
+  const origin = `${site.file}:${site.line}:${site.column}`
+  if (ms > SLEEP_OF_PACKAGE_MS.max && activity.sources.isGenerated?.(site.file))
+    assumeLateTimer(activity, origin)
+  return origin
+}
+
+function startTimer(
+  run: () => void,
+  delay: unknown,
+  isInterval: boolean,
+  origin: string | null,
+): Timer | undefined {
+  const wanted = Math.trunc(Number(delay))
+  const ms = wanted > 0 && wanted <= MAX_DELAY_MS ? wanted : 0
+  return getCaller()?.startTimer?.({ ms, isInterval, origin, run: AsyncResource.bind(run) })
+}
+
+function virtualizeTimer(activity: Activity, original: Method, isInterval: boolean): Method {
+  return function setTimer(callback, ms, ...args) {
+    if (getCaller()?.startTimer === undefined) return original(callback, ms, ...args)
+    return startTimer(() => callback(...args), ms, isInterval, findOrigin(activity, setTimer, ms))
+  }
+}
+
+function virtualizeSleep(activity: Activity, original: Method): Method {
   return function setSleep(ms, value, options: { signal?: AbortSignal; ref?: boolean } = {}) {
     const { signal, ref = true } = options
     if (getCaller()?.startTimer === undefined || signal?.aborted) return original(ms, value, options)
@@ -92,7 +123,7 @@ function virtualizeSleep({ sources }: Activity, original: Method): Method {
       signal?.removeEventListener('abort', abort)
       resolve(value)
     }
-    const timer = startTimer(wake, ms, false, isCalledByOwnCode(sources, setSleep))!
+    const timer = startTimer(wake, ms, false, findOrigin(activity, setSleep, ms))!
     signal?.addEventListener('abort', abort)
     if (!ref) timer.unref()
     return promise

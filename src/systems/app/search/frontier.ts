@@ -57,8 +57,8 @@ export class Frontier {
 export class PrefixChooser implements Chooser {
   /** One new prefix for each option that the run has passed over after the end of its own prefix. */
   readonly alternatives: Decision[] = []
-  /** Set once a replayed decision has offered other options than it did originally. */
-  private isDifferent = false
+  /** Set once a replayed decision has offered other options than it did originally: the ones that it offers now. */
+  private unexpected: string | null = null
   /** The decisions made so far. Those that were forced or had a single option are left out. */
   private latest: Prefix = null
   /** The decisions to repeat, the next one last. */
@@ -72,19 +72,26 @@ export class PrefixChooser implements Chooser {
     return this.planned.length === 0
   }
 
-  /** After the run, tells whether it has failed to replay its prefix, in which case it must be discarded. */
-  get hasDiverged(): boolean {
-    return this.isDifferent || !this.isNew
+  /**
+   * After the run, returns null if it has replayed its prefix. Otherwise the run must be discarded, and this returns
+   * the options of the first decision that differs: the original ones, and then those of this run.
+   */
+  get divergence(): [string, string | undefined] | null {
+    if (this.unexpected !== null) return [this.latest!.options, this.unexpected]
+    return this.isNew ? null : [this.planned.at(-1)!.options, undefined]
   }
 
   choose(options: readonly Option[], isForced: boolean): number {
-    if (isForced || options.length === 1 || this.isDifferent) return 0
-    const text = options.map(({ actor, kind, detail }) => `${actor} ${kind} ${detail}`).join()
+    if (isForced || options.length === 1 || this.unexpected !== null) return 0
+    const text = options
+      .map(({ actor, kind, detail }) => `${actor ?? ''} ${kind} ${detail}`.trim())
+      .join(', ')
     const planned = this.planned.pop()
     if (planned !== undefined) {
-      this.isDifferent = planned.options !== text
       this.latest = planned
-      return this.isDifferent ? 0 : planned.index
+      if (planned.options === text) return planned.index
+      this.unexpected = text
+      return 0
     }
     const { preemptions = 0, faults = 0 } = this.latest ?? {}
     const [first, ...others] = options.map((option, index) => ({

@@ -1,6 +1,7 @@
 /** Runs one check on real servers, and reports its result as plain data. */
 import { Refusal } from '../../../core/app/refusal.ts'
 import type { AppResult } from '../../../core/base/app/appResult.ts'
+import { sentence } from '../../../core/base/localizableText.ts'
 import type { SourceLine } from '../../../core/base/sourceLine.ts'
 import { withGates } from '../gates/withGates.ts'
 import { loadOnce } from '../run/playSchedule.ts'
@@ -19,6 +20,7 @@ export async function runRealCheck(
 ): Promise<AppResult> {
   const context = new CheckContext(subject, activity)
   const finding = await withGates(activity, async (): Promise<Finding> => {
+    stopOnAbort(activity)
     try {
       await loadOnce(context)
       const { problem } = activity
@@ -41,4 +43,12 @@ export async function runRealCheck(
     verdict: verdict.kind === 'error' ? { ...verdict, place: verdict.place ?? place } : verdict,
     coverage: measureCoverage(context, finding),
   }
+}
+
+function stopOnAbort(activity: Activity): void {
+  const { signal, patches } = activity
+  const stop = (): void => void activity.stop('inconclusive', sentence`its signal has stopped it`, null)
+  if (signal?.aborted) stop()
+  signal?.addEventListener('abort', stop)
+  patches.onRestore(() => signal?.removeEventListener('abort', stop))
 }

@@ -6,11 +6,12 @@ import { requireKnown } from '../../../core/app/refusal.ts'
 import type { Race } from '../../../core/base/app/race.ts'
 import { data, joined, sentence } from '../../../core/base/localizableText.ts'
 import type { Chooser } from '../run/choice.ts'
-import { type Outcome, playSchedule, resetServers } from '../run/playSchedule.ts'
+import { type Outcome, type PlayOptions, playSchedule, resetServers } from '../run/playSchedule.ts'
 import type { CheckContext } from '../run/runState.ts'
 import type { Problem } from '../runtime/activity.ts'
 import { Frontier, MIN_BOUND, type Prefix, PrefixChooser } from './frontier.ts'
 import { HintChooser } from './hintChooser.ts'
+import { findHousekeeping, identifyCalls } from './housekeeping.ts'
 import { type Finding, noteResults } from './verdict.ts'
 
 export interface SearchOptions {
@@ -108,21 +109,26 @@ class Search {
     const runs: string[][] = []
     for (let run = 0; run < 2; run++) {
       const outcome = await this.play(makeChooser)
+      if (run === 0) await findHousekeeping(this.context, outcome, (probe) => this.play(makeChooser, probe))
       const finding = (await this.confirm(outcome, makeChooser)) ?? (await this.auditReset())
       if (finding !== null) return finding
       runs.push(identifyCalls(outcome.race))
     }
     const [first = [], second = []] = runs
     const at = [...first, ...second].findIndex((_, i) => first[i] !== second[i])
-    return at < 0 ? null : reportDivergence(`${first[at] ?? '∅'} ≠ ${second[at] ?? '∅'}`)
+    return at < 0 ? null : reportDivergence(first[at], second[at])
   }
 
   /** Runs one prefix and adds its alternatives to the frontier. Returns null if the search should go on. */
   private async explore(prefix: Prefix): Promise<Finding | null> {
     const makeChooser = (): PrefixChooser => new PrefixChooser(prefix)
-    for (let tries = 0; tries < TRIES; tries++) {
+    for (let tries = 1; ; tries++) {
       const { chooser, ...outcome } = await this.play(makeChooser)
-      if (chooser.hasDiverged && this.context.activity.problem === null) continue
+      const { divergence } = chooser
+      if (divergence !== null && this.context.activity.problem === null) {
+        if (tries < TRIES) continue
+        return (await this.auditReset()) ?? reportDivergence(...divergence)
+      }
       const preemptions = prefix?.preemptions ?? 0
       this.counts[preemptions] = (this.counts[preemptions] ?? 0) + 1
       this.total++
@@ -130,7 +136,6 @@ class Search {
       noteResults(this.context, outcome.results)
       return this.confirm(outcome, makeChooser)
     }
-    return (await this.auditReset()) ?? reportDivergence()
   }
 
   /**
@@ -139,22 +144,22 @@ class Search {
    */
   private async play<Kind extends Chooser>(
     makeChooser: () => Kind,
-    withLines = false,
+    options: PlayOptions = {},
   ): Promise<Outcome & { chooser: Kind }> {
     const { context } = this
     const { length } = context.subject.check.atEnd
     let [chooser, tries] = [makeChooser(), 1]
-    let outcome = await playSchedule(context, chooser, { withLines })
+    let outcome = await playSchedule(context, chooser, options)
     for (; context.hasWarmedCache && context.activity.problem === null && tries < TRIES; tries++) {
       chooser = makeChooser()
-      outcome = await playSchedule(context, chooser, { withLines })
+      outcome = await playSchedule(context, chooser, options)
     }
     while (
       outcome.race.violation === null &&
       context.activity.problem === null &&
       outcome.checkedAtEnd < length
     )
-      outcome = await playSchedule(context, makeChooser(), { withLines, checkedAtEnd: outcome.checkedAtEnd })
+      outcome = await playSchedule(context, makeChooser(), { ...options, checkedAtEnd: outcome.checkedAtEnd })
     return { ...outcome, chooser }
   }
 
@@ -167,7 +172,7 @@ class Search {
     if (problem !== null && (problem.place !== null || problem.kind === 'inconclusive' || subject.isKept))
       return { kind: 'problem', problem, race: null }
     activity.problem = null
-    const again = await this.play(makeChooser, true)
+    const again = await this.play(makeChooser, { withLines: true })
     const repeated = activity.problem as Problem | null
     if (problem !== null)
       return { kind: 'problem', problem: repeated ?? problem, race: repeated && again.race }
@@ -197,14 +202,8 @@ class Search {
   }
 }
 
-/** Lists a run's calls for comparison. Only ten of a kind count, since a loop that polls until a deadline may vary. */
-function identifyCalls({ events }: Race): string[] {
-  const calls = events.flatMap((event) => (event.kind === 'send' ? `${event.actor} ${event.call.verb}` : []))
-  return calls.filter((call, i) => calls.slice(0, i).filter((other) => other === call).length < 10)
-}
-
-function reportDivergence(difference?: string): Finding {
+function reportDivergence(first = '∅', second = '∅'): Finding {
   const reason = sentence`the same schedule made other calls when it ran again, so the code depends on chance, on real time, or on memory that outlives a run`
-  const text = difference === undefined ? reason : joined([reason, difference], ': ')
+  const text = joined([reason, data(`${first} ≠ ${second}`)], ': ')
   return { kind: 'problem', problem: { kind: 'inconclusive', text, place: null }, race: null }
 }

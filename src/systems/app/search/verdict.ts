@@ -120,9 +120,10 @@ function reportPass(context: CheckContext, { schedules, servers }: Coverage, tot
       : []
   const hasQueue = [...context.calledServers].some((server) => server.listRedeliveries !== undefined)
   const pgOptions = servers.some((one) => one.startsWith('PostgreSQL')) && process.env['PGOPTIONS']
+  const isTimed = context.isTimed || [...context.packageSleeps].some((one) => !context.housekeeping.has(one))
   const assumptions = [
     !!pgOptions && data(`PGOPTIONS=${pgOptions}`),
-    ...listOmissions(check, { isTimed: context.isTimed, hasQueue }),
+    ...listOmissions(check, { isTimed, hasQueue }),
     servers.length > 0 && sentence`no race inside a statement`,
     servers.length > 0 &&
       check.faults.timeouts + check.faults.crashes > 0 &&

@@ -1,0 +1,86 @@
+/**
+ * Lets a copy of the application connect to a port on which it listens itself, as supertest does. Such a connection is
+ * made in memory. So it can't reach anybody else, it takes no real time, and the server's handler runs in the async
+ * context of the request that has connected.
+ */
+import { subscribe, unsubscribe } from 'node:diagnostics_channel'
+import type { ServerResponse } from 'node:http'
+import { type AddressInfo, Server, Socket } from 'node:net'
+import process from 'node:process'
+import { HOST } from '../../lab/privateServer.ts'
+import type { Activity } from '../runtime/activity.ts'
+import { getCaller } from '../runtime/caller.ts'
+import type { Method } from '../runtime/patches.ts'
+import type { Address } from './socketGuard.ts'
+
+const ALL_INTERFACES = [null, '::', '0.0.0.0']
+const REQUEST_CHANNEL = 'http.server.request.start'
+
+/** Both ends of each connection in memory. */
+const localSockets = new WeakSet<object>()
+
+/** Assigns each new listener to the running copy, and binds it to the loopback address unless it names another. */
+export function watchListeners({ patches }: Activity): void {
+  // Node keeps `_listen2` for code that wraps it. Giving `listen` a host would delay the port, which supertest reads at once.
+  patches.replace<Method<Server>>(
+    Server.prototype,
+    '_listen2',
+    (listen) =>
+      function (host, port, family, ...rest) {
+        const listeners = getCaller()?.process?.connections.listeners
+        listeners?.add(this)
+        const isOpen = listeners !== undefined && port !== null && ALL_INTERFACES.includes(host)
+        return listen.call(this, isOpen ? HOST : host, port, isOpen ? 4 : family, ...rest)
+      },
+  )
+  // A handler runs as the request that has opened its connection, so no other request may reuse that.
+  const preventReuse = (message: unknown): void => {
+    const { socket, response } = message as { socket: Socket; response: ServerResponse }
+    if (localSockets.has(socket)) response.shouldKeepAlive = false
+  }
+  subscribe(REQUEST_CHANNEL, preventReuse)
+  patches.onRestore(() => unsubscribe(REQUEST_CHANNEL, preventReuse))
+}
+
+/** Returns the running copy's own listener at a loopback address, or undefined if there is none. */
+export function findListener({ host = 'localhost', port, path }: Address): Server | undefined {
+  const listeners = [...(getCaller()?.process?.connections.listeners ?? [])]
+  return listeners.find((listener) => {
+    const bound = listener.address() as AddressInfo | null
+    if (path || bound?.port !== Number(port)) return false
+    return [HOST, '::1'].includes(bound.address) && [bound.address, 'localhost'].includes(host)
+  })
+}
+
+/** Does what `client.connect` would, without a network. */
+export function connectLocally(client: Socket, listener: Server): void {
+  const accepted = new Socket({ allowHalfOpen: true })
+  const address = listener.address() as AddressInfo
+  forward(client, accepted, address)
+  forward(accepted, client, address)
+  process.nextTick(() => {
+    listener.emit('connection', accepted)
+    client.emit('connect')
+    client.emit('ready')
+  })
+}
+
+/** Replaces the methods with which a socket would use its handle. Data arrives on the next tick. */
+function forward(from: Socket, to: Socket, address: AddressInfo): void {
+  const send = (chunk: Buffer | null, done?: () => void): void =>
+    process.nextTick(() => {
+      if (!to.destroyed) to.push(chunk)
+      done?.()
+    })
+  localSockets.add(from)
+  from.once('close', () => send(null))
+  Object.assign(from, {
+    _peername: address,
+    _sockname: address,
+    _read() {},
+    _write: (chunk: string, encoding: BufferEncoding, done: () => void) =>
+      send(Buffer.from(chunk, encoding), done),
+    _writev: null,
+    _final: (done: () => void) => send(null, done),
+  })
+}
