@@ -1,10 +1,11 @@
 /** Tests that a check on real servers reaches no other server. The only others here are listeners that these tests start. */
 import { once } from 'node:events'
+import http from 'node:http'
 import { connect, createServer } from 'node:net'
 import { Redis } from 'ioredis'
 import mysql from 'mysql2/promise'
 import pg from 'pg'
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { createMysql, createPostgres, createRedis } from '../../src/real.ts'
 import { startPrivateServer } from '../../src/systems/lab/privateServer.ts'
 import { runReport } from './app/runReport.ts'
@@ -105,4 +106,91 @@ test('the address of an existing database is refused', async () => {
   ]
   for (const attempt of attempts) await expect(attempt()).rejects.toThrow('never uses an existing database')
   expect(seen.connections).toBe(0)
+})
+
+describe("a copy's own listener", () => {
+  /** Its handler has a race. */
+  async function serve(port = 0) {
+    const server = http.createServer(async (_, response) => {
+      const isFree = (await db.query('TABLE seats')).rowCount === 0
+      if (isFree) await db.query('INSERT INTO seats VALUES (1)')
+      response.end(isFree ? 'booked' : 'taken')
+    })
+    await once(server.listen(port, '127.0.0.1'), 'listening')
+    return { server, port: server.address().port }
+  }
+  const CLIENTS = {
+    fetch: async (port) => (await fetch(`http://127.0.0.1:${port}`)).text(),
+    async http(port) {
+      const [response] = await once(http.get({ host: '127.0.0.1', port }), 'response')
+      return (await response.toArray()).join('')
+    },
+  }
+  const OneWinner = ({ ann, bob }) => [ann, bob].sort().join() === 'booked,taken'
+  const check = (app, run, more = {}) =>
+    runReport({ app, requests: { ann: run, bob: run }, atEnd: { OneWinner }, ...more })
+
+  test.each(Object.keys(CLIENTS))(
+    'serves %s as part of the request, wherever it has started',
+    async (name) => {
+      const book = ({ port }) => CLIENTS[name](port)
+      const race = /OneWinner is violated.*ann +\d+ +TABLE seats.*bob +\d+ +TABLE seats/s
+      expect(await check(() => serve(), book)).toMatch(race)
+      expect(await check(() => serve(), book, { processes: 'one' })).toMatch(race)
+      expect(
+        await check(
+          () => ({}),
+          () => serve().then(book),
+        ),
+      ).toMatch(race)
+    },
+  )
+
+  test("doesn't let a request reuse another's connection", async () => {
+    const Idle = () => false
+    const more = { processes: 'one', atEnd: { Idle } }
+    expect(
+      await check(
+        () => serve(),
+        ({ port }) => CLIENTS.http(port),
+        more,
+      ),
+    ).toMatch(/bob +\d+ +TABLE seats/)
+  })
+
+  test('is closed with its copy, even after a crash', async () => {
+    const servers = []
+    const app = () => serve().then((copy) => servers.push(copy.server) && copy)
+    const more = { faults: { crashes: 1 }, atEnd: { Any: () => true }, maxSchedules: 30 }
+    await check(app, ({ port }) => CLIENTS.http(port), more)
+    expect(new Set(servers.map(({ listening }) => listening))).toEqual(new Set([false]))
+  })
+
+  test("opens no other port: neither the test's, nor another copy's, nor its own once closed", async () => {
+    const { seen, port } = await listen()
+    expect(
+      await check(
+        () => serve(),
+        () => CLIENTS.http(port),
+      ),
+    ).toContain(`reach 127.0.0.1:${port}`)
+    expect(seen.connections).toBe(0)
+
+    let latest = null
+    const app = async () => (latest = await serve())
+    expect(await check(app, () => CLIENTS.http(latest.port))).toContain('blocked')
+    const closeFirst = (copy) => copy.server.close() && CLIENTS.http(copy.port)
+    expect(await check(() => serve(), closeFirst)).toContain('blocked')
+  })
+
+  test("never reaches the port's real owner", async () => {
+    const { seen, port } = await listen()
+    expect(
+      await check(
+        () => serve(port),
+        () => CLIENTS.http(port),
+      ),
+    ).toMatch(/OneWinner is violated/)
+    expect(seen.connections).toBe(0)
+  })
 })

@@ -10,6 +10,10 @@ import { runCommand } from '../manual/runPage.ts'
 
 vi.setConfig({ testTimeout: 1_800_000 })
 
+// These keep Prisma's command from downloading an engine that it doesn't need here, and from reporting its use.
+vi.stubEnv('PRISMA_SCHEMA_ENGINE_BINARY', process.execPath)
+vi.stubEnv('CHECKPOINT_DISABLE', '1')
+
 const project = mkdtempSync(join(tmpdir(), 'splitbrain-orms-'))
 const installed = (...path) => join(project, 'node_modules', ...path)
 
@@ -24,7 +28,7 @@ beforeAll(() => {
 })
 afterAll(() => rmSync(project, { recursive: true, force: true }))
 
-test('Knex, Drizzle and Kysely are checked unchanged', () => {
+test('ORMs and drivers are checked unchanged', () => {
   const words = [
     'run',
     '--config=checks.config.ts',
@@ -37,7 +41,7 @@ test('Knex, Drizzle and Kysely are checked unchanged', () => {
     encoding: 'utf8',
   })
   expect(status, stdout + stderr).toBe(0)
-  expect(JSON.parse(readFileSync(join(project, 'report.json'), 'utf8')).numPassedTests).toBe(11)
+  expect(JSON.parse(readFileSync(join(project, 'report.json'), 'utf8')).numPassedTests).toBe(13)
 })
 
 test("a check that isn't awaited fails its run", () => {
@@ -47,4 +51,23 @@ test("a check that isn't awaited fails its run", () => {
 
 test("the manual's page works as written", () => {
   checkPage('cli/manual/app/real-application.md', project)
+})
+
+test("each of the manual's recipes passes, and shows the application's lines once it has a bug", () => {
+  checkPage('cli/manual/app/recipes.md', project)
+  const vitest = runCommand('BUG=1 npx vitest run .test.mjs --maxWorkers 1', project, 1)
+  const jest = runCommand(
+    'BUG=1 NODE_OPTIONS=--experimental-vm-modules npx jest --transform={} jest.spec',
+    project,
+    1,
+  )
+  const pictures = (vitest + jest).matchAll(/✗ (\w+): Once is violated.*\s+lines of (\S+)\s+● +ann +(\d+)/g)
+  expect(Array.from(pictures, ([, name, file, line]) => `${name} ${file}:${line}`).sort()).toEqual([
+    'Drizzle drizzle/coupons.ts:11',
+    'Express express/app.cjs:8',
+    'Jest express/app.cjs:8',
+    'NestJS nest/src/app.module.ts:14',
+    'Prisma prisma/coupons.ts:11',
+  ])
+  expect(vitest + jest).not.toContain('wakes')
 })

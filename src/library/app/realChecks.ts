@@ -116,12 +116,13 @@ export async function runCheck(
 }
 
 /** It writes to standard error, because some test runners hold back the console's output until the test ends. */
-function makeProgressPrinter(name: string): (schedules: number) => void {
+function makeProgressPrinter(name: string): (schedules: number, isEnough: boolean) => void {
   let printedAt = readRealClock()
-  return (schedules) => {
+  return (schedules, isEnough) => {
     if (readRealClock() - printedAt < PROGRESS_MS) return
     printedAt = readRealClock()
-    process.stderr.write(`${name}: no violation in ${counted(schedules, 'schedule').text} so far\n`)
+    const advice = isEnough ? `; maxSchedules: ${schedules} would be enough for a pass` : ''
+    process.stderr.write(`${name}: no violation in ${counted(schedules, 'schedule').text} so far${advice}\n`)
   }
 }
 

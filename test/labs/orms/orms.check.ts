@@ -1,4 +1,5 @@
 /** Sells the last unit through each ORM and driver, which get only a URL. */
+import bcrypt from 'bcrypt'
 import { drizzle } from 'drizzle-orm/node-postgres'
 import { integer, pgTable } from 'drizzle-orm/pg-core'
 import Redis from 'ioredis'
@@ -8,6 +9,8 @@ import mysql from 'mysql2'
 import pg from 'pg'
 import pg7 from 'pg-7'
 import oldestPg from 'pg-oldest'
+import postgres from 'postgres'
+import { Sequelize } from 'sequelize'
 import { checkApp, createMysql, createPostgres, createRedis } from 'splitbrain/app/real'
 import { expect, test } from 'vitest'
 
@@ -101,4 +104,26 @@ test("Knex's own timeout ends a wait for its exhausted pool", async () => {
 test('a version without a gate is refused', async () => {
   const app = () => withKysely(new PostgresDialect({ pool: new pg7.Pool({ connectionString: db.url }) }))
   await expect(checkApp('old', race(app, true))).rejects.toThrow('pg 7.18.2')
+})
+
+test('the refusal of another driver names it', async () => {
+  const app = () => {
+    const sql = postgres(db.url)
+    return { buy: () => sql`TABLE stock`, close: () => sql.end({ timeout: 0 }) }
+  }
+  await expect(checkApp('postgres.js', race(app, true))).rejects.toThrow('the calls of "postgres"')
+})
+
+test("a pool's timer hides no wait for native code, and isn't explored whatever its delay", async () => {
+  function app() {
+    const orm = new Sequelize(db.url, { logging: false, pool: { evict: 500, idle: 500 } })
+    async function buy() {
+      await orm.query('SELECT free FROM stock')
+      await bcrypt.hash('secret', 6)
+      const [rows] = await orm.query('UPDATE stock SET free = 0 WHERE free > 0 RETURNING id')
+      return rows.length === 1
+    }
+    return { buy, close: () => orm.close() }
+  }
+  await checkApp('Sequelize', { ...race(app), maxSchedules: 20 })
 })

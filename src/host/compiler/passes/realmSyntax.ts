@@ -50,7 +50,9 @@ function escapeTagged(text: MagicString, template: Syntax): void {
   const values = parts.map((part) => part['value'] as { raw: string; cooked: string | null })
   if (values.every(({ raw }) => hideFromSes(raw) === raw)) return
   const quote = (form: 'raw' | 'cooked'): string =>
-    values.map((value) => (value[form] === null ? 'void(0)' : hideFromSes(JSON.stringify(value[form])))).join()
+    values
+      .map((value) => (value[form] === null ? 'void(0)' : hideFromSes(JSON.stringify(value[form]))))
+      .join()
   const strings = `(s=>(s.raw=[${quote('raw')}],s))([${quote('cooked')}])`
   for (const [i, { start, end, tail }] of parts.entries())
     text.update(start - 1, end + (tail ? 1 : 2), `${i === 0 ? `(${strings}` : ')'}${tail ? ')' : ',('}`)

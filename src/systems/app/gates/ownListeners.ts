@@ -13,13 +13,16 @@ import { getCaller } from '../runtime/caller.ts'
 import type { Method } from '../runtime/patches.ts'
 import type { Address } from './socketGuard.ts'
 
-const ALL_INTERFACES = [null, '::', '0.0.0.0']
+const LOCAL_HOSTS = [HOST, 'localhost', '::1', '::', '0.0.0.0']
 const REQUEST_CHANNEL = 'http.server.request.start'
 
 /** Both ends of each connection in memory. */
 const localSockets = new WeakSet<object>()
 
-/** Assigns each new listener to the running copy, and binds it to the loopback address unless it names another. */
+/**
+ * Assigns each new listener to the running copy. Several copies may ask for the same port, so each really gets a free
+ * one, on the loopback address. A migration's listeners are closed when it ends.
+ */
 export function watchListeners({ patches }: Activity): void {
   // Node keeps `_listen2` for code that wraps it. Giving `listen` a host would delay the port, which supertest reads at once.
   patches.replace<Method<Server>>(
@@ -27,10 +30,13 @@ export function watchListeners({ patches }: Activity): void {
     '_listen2',
     (listen) =>
       function (host, port, family, ...rest) {
-        const listeners = getCaller()?.process?.connections.listeners
-        listeners?.add(this)
-        const isOpen = listeners !== undefined && port !== null && ALL_INTERFACES.includes(host)
-        return listen.call(this, isOpen ? HOST : host, port, isOpen ? 4 : family, ...rest)
+        const caller = getCaller()
+        const isOwned = caller?.process !== undefined || caller?.role === 'migration'
+        if (!isOwned || port === null || !LOCAL_HOSTS.includes(host ?? HOST))
+          return listen.call(this, host, port, family, ...rest)
+        if (caller.process === undefined) patches.onRestore(() => this.close())
+        else caller.process.connections.listeners.set(this, port)
+        return listen.call(this, HOST, 0, 4, ...rest)
       },
   )
   // A handler runs as the request that has opened its connection, so no other request may reuse that.
@@ -42,14 +48,14 @@ export function watchListeners({ patches }: Activity): void {
   patches.onRestore(() => unsubscribe(REQUEST_CHANNEL, preventReuse))
 }
 
-/** Returns the running copy's own listener at a loopback address, or undefined if there is none. */
+/** Returns the running copy's listener that has, or has asked for, a loopback port. Returns undefined if none has. */
 export function findListener({ host = 'localhost', port, path }: Address): Server | undefined {
-  const listeners = [...(getCaller()?.process?.connections.listeners ?? [])]
-  return listeners.find((listener) => {
+  if (path || !LOCAL_HOSTS.includes(host)) return undefined
+  for (const [listener, wanted] of getCaller()?.process?.connections.listeners ?? []) {
     const bound = listener.address() as AddressInfo | null
-    if (path || bound?.port !== Number(port)) return false
-    return [HOST, '::1'].includes(bound.address) && [bound.address, 'localhost'].includes(host)
-  })
+    if (bound !== null && [bound.port, wanted].includes(Number(port))) return listener
+  }
+  return undefined
 }
 
 /** Does what `client.connect` would, without a network. */

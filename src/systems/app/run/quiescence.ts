@@ -15,8 +15,10 @@ import type { RunState } from './runState.ts'
 
 /** How long we wait for a reply before asking the server whether the statement is blocked. It affects only speed. */
 const ASK_AFTER_MS = { first: 2, most: 50 }
-/** How long a missing actor has to reappear. It may be in native code, or waiting for an ORM's own pool. */
+/** How long a missing actor has to reappear. It may be waiting for an ORM's own pool. */
 const APPEAR_MS = 1000
+/** It has this long while a native addon is at work, because hashing a password is slow on purpose. */
+const NATIVE_MS = 15_000
 /** If this many timers fire in a row without a move, the application is assumed never to come to rest. */
 const MAX_BACKGROUND_TIMERS = 10_000
 
@@ -194,7 +196,8 @@ export class Quiescence {
     const missing = this.listMissing()
     if (missing.length === 0) return false
     const isLoading = missing.some(({ process }) => process.loaded === null)
-    for (const limit = readRealClock() + (isLoading ? LIMIT_MS : APPEAR_MS); readRealClock() < limit; ) {
+    const ms = isLoading ? LIMIT_MS : this.run.jobs.native.size > 0 ? NATIVE_MS : APPEAR_MS
+    for (const limit = readRealClock() + ms; readRealClock() < limit; ) {
       await waitAtMost(1)
       await this.waitForCode()
       if (this.listMissing().length < missing.length || this.run.isStopped) return true

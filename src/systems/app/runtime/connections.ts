@@ -13,8 +13,8 @@ export interface Loan<Client = unknown> {
 
 export class Connections {
   readonly sessions = new Set<Session>()
-  /** The servers that the copy itself has started, such as its HTTP server. */
-  readonly listeners = new Set<Server>()
+  /** The servers that the copy itself has started, such as its HTTP server, with the ports that they asked for. */
+  readonly listeners = new Map<Server, number>()
   private readonly loans = new Map<unknown, Loan>()
 
   /** If they aren't `isExclusive`, code outside the check may use them too, so we never close them. */
@@ -37,7 +37,7 @@ export class Connections {
   }
 
   closeListeners(): void {
-    for (const listener of this.listeners) if (listener.listening) listener.close()
+    for (const listener of this.listeners.keys()) if (listener.listening) listener.close()
     this.listeners.clear()
   }
 

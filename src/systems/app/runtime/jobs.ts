@@ -1,5 +1,5 @@
 /** Tracks Node's background work for the application, such as reading a file, so that a move can wait for it. */
-import { createHook } from 'node:async_hooks'
+import { AsyncResource, createHook } from 'node:async_hooks'
 import { getCaller } from './caller.ts'
 import type { Method, Patches } from './patches.ts'
 import { readRealClock, setRealImmediate, waitAtMost } from './realTime.ts'
@@ -9,6 +9,9 @@ export const LIMIT_MS = 60_000
 
 /** Most jobs end within this many turns of the event loop. After that, we sleep between turns. */
 const EAGER_TURNS = 10
+
+/** Node's own types of resource are in capitals, apart from these. A native addon chooses a name. */
+const BUILT_IN = /^(?:[A-Z\d_]+|Timeout|TickObject|Microtask)$/
 
 interface Resource {
   readonly _destroyed?: boolean
@@ -20,13 +23,18 @@ export class Jobs {
   /** For each resource of Node, a test of whether its callback is still to come. */
   private readonly resources = new Map<number, () => boolean>()
   private readonly promises = new Set<Promise<unknown>>()
+  /** The resources of native addons that haven't called back. Some never do, so `waitUntilDone` can't wait for them. */
+  readonly native = new Set<number>()
   private readonly turns: (() => void)[] = []
 
-  /** Tracks the file operations, immediates and cryptography that actors start, until the patches are restored. */
+  /** Tracks the file operations, name lookups, immediates and cryptography that actors start, until the patches are restored. */
   watch(patches: Patches): void {
     const callbacks = {
       init: (id: number, type: string, _: number, resource: Resource) => this.add(id, type, resource),
-      after: (id: number) => void this.resources.delete(id),
+      after: (id: number) => {
+        this.resources.delete(id)
+        this.native.delete(id)
+      },
       trackPromises: false,
     }
     const hook = createHook(callbacks).enable()
@@ -76,8 +84,9 @@ export class Jobs {
 
   private add(id: number, type: string, resource: Resource): void {
     if (type === 'PROMISE' || getCaller()?.role !== 'actor') return
-    if (/^FSREQ|^FILEHANDLECLOSEREQ$/.test(type)) this.resources.set(id, () => true)
+    if (/^FSREQ|^FILEHANDLECLOSEREQ$|^GETADDRINFO/.test(type)) this.resources.set(id, () => true)
     else if (type === 'Immediate') this.resources.set(id, () => !resource._destroyed)
     else if (/^[A-Z\d]+REQUEST$/.test(type)) this.resources.set(id, () => resource.ondone !== undefined)
+    else if (!BUILT_IN.test(type) && !(resource instanceof AsyncResource)) this.native.add(id)
   }
 }

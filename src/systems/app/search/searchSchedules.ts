@@ -17,7 +17,8 @@ import { type Finding, noteResults } from './verdict.ts'
 export interface SearchOptions {
   /** The simulation's counterexample. */
   readonly hint?: Race | null
-  onProgress?(schedules: number): void
+  /** `isEnough` tells whether the schedules so far cover the bound that a pass needs. */
+  onProgress?(schedules: number, isEnough: boolean): void
 }
 
 /** The default budget, and the larger one that applies until every schedule within `MIN_BOUND` has run. */
@@ -70,7 +71,7 @@ class Search {
       finding = await this.explore(prefix)
       if (this.total >= FIRST_AUDIT && Number.isInteger(Math.log2(this.total)))
         finding ??= await this.auditReset()
-      this.options.onProgress?.(this.total)
+      this.options.onProgress?.(this.total, this.frontier.bound >= MIN_BOUND)
     }
     return (
       finding ??
