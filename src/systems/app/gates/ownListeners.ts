@@ -7,11 +7,11 @@ import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import type { ServerResponse } from 'node:http'
 import { type AddressInfo, Server, Socket } from 'node:net'
 import process from 'node:process'
+import { sentence } from '../../../core/base/localizableText.ts'
 import { HOST } from '../../lab/privateServer.ts'
 import type { Activity } from '../runtime/activity.ts'
 import { getCaller } from '../runtime/caller.ts'
 import type { Method } from '../runtime/patches.ts'
-import type { Address } from './socketGuard.ts'
 
 const LOCAL_HOSTS = [HOST, 'localhost', '::1', '::', '0.0.0.0']
 const REQUEST_CHANNEL = 'http.server.request.start'
@@ -49,17 +49,18 @@ export function watchListeners({ patches }: Activity): void {
 }
 
 /** Returns the running copy's listener that has, or has asked for, a loopback port. Returns undefined if none has. */
-export function findListener({ host = 'localhost', port, path }: Address): Server | undefined {
-  if (path || !LOCAL_HOSTS.includes(host)) return undefined
+export function findListener(host: string, port: number): Server | undefined {
+  if (!LOCAL_HOSTS.includes(host)) return undefined
   for (const [listener, wanted] of getCaller()?.process?.connections.listeners ?? []) {
     const bound = listener.address() as AddressInfo | null
-    if (bound !== null && [bound.port, wanted].includes(Number(port))) return listener
+    if (bound !== null && [bound.port, wanted].includes(port)) return listener
   }
   return undefined
 }
 
 /** Does what `client.connect` would, without a network. */
-export function connectLocally(client: Socket, listener: Server): void {
+export function connectLocally(activity: Activity, client: Socket, listener: Server): void {
+  activity.assume(sentence`a connection to the application's own port neither waits nor fails`)
   const accepted = new Socket({ allowHalfOpen: true })
   const address = listener.address() as AddressInfo
   forward(client, accepted, address)

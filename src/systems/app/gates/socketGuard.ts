@@ -48,11 +48,11 @@ export function guardSockets(activity: Activity): void {
         const address = readAddress(args)
         const isDead = getCaller()?.process?.state === 'dead'
         if (!isDead && findServer(activity, address) !== undefined) return connect.apply(this, args)
-        const listener = isDead || 'encrypted' in this ? undefined : findListener(address)
+        const { host = 'localhost', port, path } = address
+        const listener = isDead || path || 'encrypted' in this ? undefined : findListener(host, Number(port))
         if (listener !== undefined) {
-          activity.assume(sentence`a connection to the application's own port neither waits nor fails`)
           const onConnect = args.flat().at(-1)
-          connectLocally(this, listener)
+          connectLocally(activity, this, listener)
           return typeof onConnect === 'function' ? this.once('connect', onConnect) : this
         }
         // This makes Node hold back whatever is written.

@@ -60,6 +60,27 @@ test('a picture in a narrow terminal, in ASCII, as sentences, and folded in a pl
   await expect(`${forms.join('\n\n')}\n`).toMatchFileSnapshot('pictures/forms.txt')
 })
 
+test.each([
+  [
+    'SELECT "U"."id" AS "U_id", "U"."name" AS "U_name", "U"."email" AS "U_email" FROM "users" "U"',
+    'SELECT … FROM "users" "U"',
+  ],
+  [
+    'UPDATE "public"."U" SET "n" = 1 RETURNING "public"."U"."id", "public"."U"."n", "public"."U"."role"::text',
+    'UPDATE "U" SET "n" = 1 RETURNING …',
+  ],
+  [
+    'SELECT "U"."id" AS "U_id", "U"."name" AS "U_name", sum(credit) AS "U_credit" FROM "users" "U"',
+    'sum(credit)',
+  ],
+])("an ORM's long statement loses only its plain columns: %s", (text, shown) => {
+  const race = races.get('old snapshot')
+  const events = race.events.map((one) =>
+    one.kind === 'send' ? { ...one, call: { ...one.call, text } } : one,
+  )
+  expect(viewText(drawRace({ ...race, events }), { width: 80 })).toContain(shown)
+})
+
 describe('every picture', () => {
   test('fits its width', () => {
     for (const view of views.values())
