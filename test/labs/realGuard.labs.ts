@@ -158,6 +158,13 @@ describe("a copy's own listener", () => {
     ).toMatch(/bob +\d+ +TABLE seats/)
   })
 
+  test("is ready for the first request, even if the application doesn't wait for it", async () => {
+    const { port } = await listen()
+    const app = () => http.createServer((_, response) => response.end('taken')).listen(port, 'localhost')
+    const book = () => CLIENTS.http(port).then((answer) => db.query('TABLE seats').then(() => answer))
+    expect(await check(app, book)).toMatch(/ann got 'taken'/)
+  })
+
   test('is closed with its copy, even after a crash', async () => {
     const servers = []
     const app = () => serve().then((copy) => servers.push(copy.server) && copy)

@@ -125,5 +125,5 @@ test("a pool's timer hides no wait for native code, and isn't explored whatever 
     }
     return { buy, close: () => orm.close() }
   }
-  await checkApp('Sequelize', { ...race(app), maxSchedules: 20 })
+  await checkApp('Sequelize', { ...race(app), maxSchedules: 50 })
 })
