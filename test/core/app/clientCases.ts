@@ -89,7 +89,8 @@ export const CLIENT_CASES: { readonly [name: string]: readonly [body: string, re
   "a pool's events": [
     `const pool = new pg.Pool(PG)
      for (const event of ['connect', 'acquire', 'release', 'remove']) pool.on(event, note(event.slice(0, 3)))
-     await pool.query('SELECT 1'); await pool.query('SELECT 1'); await pool.end(); await sleep(50); return log.join()`,
+     await pool.query('SELECT 1'); await pool.query('SELECT 1'); await pool.end()
+     await new Promise((resolve) => pool.once('remove', resolve)); return log.join()`,
     "'con,acq,rel,acq,rel,rem'",
   ],
   "a pool's counts": [
@@ -194,8 +195,9 @@ export const CLIENT_CASES: { readonly [name: string]: readonly [body: string, re
     `const r = new Redis({ ...REDIS, lazyConnect: true }); log.push(r.status)
      for (const event of ['connect', 'ready', 'close', 'end']) r.once(event, note(event))
      const opened = r.connect(); log.push(r.status); await opened
-     await r.quit(); await sleep(50); return log.join() + ' ' + r.status`,
-    "'wait,connecting,connect,ready,close,end end'",
+     await r.quit(); log.push(r.status)
+     await new Promise((resolve) => r.once('end', resolve)); return log.join() + ' ' + r.status`,
+    "'wait,connecting,connect,ready,ready,close,end end'",
   ],
   'connect fails on an open client, and reopens a closed one': [
     `const r = new Redis(REDIS); log.push((await fail(r.connect())).slice(0, 16)); await r.get('n')

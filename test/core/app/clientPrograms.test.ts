@@ -199,6 +199,19 @@ test.each([
      async function run() { pending++; timer = timer?.refresh() ?? setTimeout(flush, 100) }`,
     ONE,
   ],
+  [
+    'a wait for the end of a client and of a pool',
+    `async function run() {
+       const redis = new Redis(), pool = new Pool()
+       await redis.incr('n')
+       await redis.quit()
+       await new Promise((done) => redis.once('end', done))
+       await pool.query('SELECT 1')
+       await pool.end()
+       await new Promise((done) => pool.once('remove', done))
+     }`,
+    '',
+  ],
 ])('%s passes without a warning', async (_, code, options) => {
   expect(await judge(code, options)).toBe('held')
 })
@@ -491,6 +504,37 @@ test.each([
      async function run() { await pool.query('SELECT 1'); await store.get('n'); await inTransaction(pool, add).catch(() => db.query(ADD)) }`,
     '',
     /^Counted$/,
+  ],
+  ...['await redis.quit()', 'redis.disconnect()'].map((closing) => [
+    `a client that still looks ready after ${closing}`,
+    `async function run() {
+       let redis = new Redis()
+       await redis.get('n')
+       ${closing}
+       if (redis.status === 'end') redis = new Redis()
+       await redis.incr('n').catch(() => {})
+     }`,
+    '',
+    /^Counted$/,
+  ]),
+  [
+    'removals that are counted as soon as a pool has ended',
+    `async function run() {
+       let isClosed = false
+       const pool = new Pool().on('remove', () => { isClosed = true })
+       await pool.query('SELECT 1')
+       await pool.end()
+       if (isClosed) await db.query(ADD)
+     }`,
+    '',
+    /^Counted$/,
+  ],
+  [
+    "a request that waits for an early listener's command",
+    `const redis = new Redis(), seeded = new Promise((done) => redis.on('ready', () => redis.set('n', 0, 'NX').then(done)))
+     const run = () => seeded.then(() => redis.incr('n'))`,
+    ONE,
+    /^a listener waits for something before the first request/,
   ],
   [
     'a client that never connects',

@@ -76,6 +76,8 @@ export const POSTGRES: Record<string, Fragment> = {
   'an idle connection that expires': `const ownPool = openPool({ idleTimeoutMillis: 1, min: «0¦1» })
     const removed = new Promise((done) => ownPool.once('remove', done))
     await ownPool.query('SELECT 1'); await Promise.race([removed, new Promise((done) => setTimeout(done, 100))]); see(ownPool.totalCount)`,
+  'a removal after the end': `const ownPool = openPool(), removed = new Promise((done) => ownPool.once('remove', () => done(see('remove'))))
+    await ownPool.query('SELECT 1'); await ownPool.end(); see('ended'); await removed`,
   'a pool that ends': `const ownPool = openPool()
     await ownPool.query('SELECT 1'); await ownPool.end(); see([ownPool.ending, ownPool.ended])
     await «ownPool.query('SELECT 1')¦ownPool.connect()¦ownPool.end()»`,
@@ -145,10 +147,10 @@ export const REDIS: Record<string, Fragment> = {
     const ownRedis = keep(redis.duplicate({ scripts: { add } })); redis.defineCommand('add', add)
     see(await «redis¦ownRedis».«add('n', 2)¦pipeline().add('n', 2).exec()»)`,
   quit: `const ownRedis = keep(redis.duplicate()), reply = ownRedis.incr('n')
-    see(await ownRedis.quit()); see(await reply); await ownRedis.get('n')`,
+    see(await ownRedis.quit()); see(ownRedis.status); see(await reply); await ownRedis.get('n')`,
   disconnect: `const ownRedis = keep(redis.duplicate())
     await ownRedis.get('n'); const ended = new Promise((done) => ownRedis.on('end', done))
-    ownRedis.end(); await attempt(() => ownRedis.get('n')); await ended; see(ownRedis.status)`,
+    ownRedis.end(); see(ownRedis.status); await attempt(() => ownRedis.get('n')); await ended; see(ownRedis.status)`,
   'a disconnect during a command': `const ownRedis = keep(redis.duplicate()); «¦await ownRedis.get('m');»
     const reply = attempt(async () => see(await ownRedis.get('m'))); ownRedis.disconnect(); await reply`,
   'a reply among others': `const got = (name) => () => see(name)

@@ -41,6 +41,9 @@ const NODE_GLOBALS = `Abort(?:Controller|Signal) Atomics Blob BroadcastChannel B
   WebSocket __dirname __filename global navigator`
 const NODE_GLOBAL = new RegExp(`^(${NODE_GLOBALS.replace(/\s+/g, '|')}) is not (?:defined|available here)`)
 
+/** Warns of a call or timer that never completes, which may be the only reason for a violation. */
+export const EARLY_WAIT = sentence`a listener waits for something before the first request, which isn't simulated; move that into setup`
+
 let running: EventLoop | null = null
 
 /** Returns the loop of the process that is running. Valid only during `EventLoop.run`. */
@@ -180,9 +183,7 @@ export class EventLoop implements Context {
   /** Registers a call or a timer. The search decides when it completes, and `settle` then gets the reply. */
   wait(operation: Operation, settle: Pending['settle']): Pending {
     if (this.isStarting) {
-      this.warn(
-        sentence`a listener waits for something before the first request, which isn't simulated; move that into setup`,
-      )
+      this.warn(EARLY_WAIT)
       return { operation, settle }
     }
     if (this.role === 'loading')

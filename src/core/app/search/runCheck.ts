@@ -5,6 +5,7 @@ import { findRootActor } from '../../base/app/names.ts'
 import { data, sentence } from '../../base/localizableText.ts'
 import { NEVER_STUCK } from '../check/readCheck.ts'
 import { type App, AppModel, retryAfterRefinement } from '../model/appModel.ts'
+import { EARLY_WAIT } from '../process/eventLoop.ts'
 import { formatValue } from '../process/formatValue.ts'
 import { AppProblem, type Program, type Warning } from '../process/program.ts'
 import { isRejection, readSettlement } from '../process/values.ts'
@@ -62,8 +63,7 @@ function conclude(search: AppSearch, finding: Finding): AppVerdict {
     return reportProblem(model.app.program, finding.problem)
 
   const replay = new Replay(model, finding.path)
-  if (finding.kind === 'violated')
-    return { kind: 'violated', invariant: finding.invariant, race: replay.record(finding.invariant) }
+  if (finding.kind === 'violated') return reportViolation(model.app, replay, finding.invariant)
   if (finding.kind === 'problem') {
     const race = replay.record(null)
     const isOrderRelevant = race.needs.length > 0 || new Set(race.events.map(({ actor }) => actor)).size > 1
@@ -71,7 +71,7 @@ function conclude(search: AppSearch, finding: Finding): AppVerdict {
   }
   // Only a trap is left. It violates NeverStuck if a request is unfinished, and otherwise a worker is to blame.
   if (listStuck(model, replay.state).some(({ actor }) => model.requests.includes(findRootActor(actor))))
-    return { kind: 'violated', invariant: NEVER_STUCK, race: replay.record(NEVER_STUCK) }
+    return reportViolation(model.app, replay, NEVER_STUCK)
   const advice = [sentence`a worker must eventually stop changing data, or atEnd can't be judged`]
   return {
     kind: 'gaveUp',
@@ -79,6 +79,12 @@ function conclude(search: AppSearch, finding: Finding): AppVerdict {
     advice,
     race: replay.record(null),
   }
+}
+
+function reportViolation({ program, warnings }: App, replay: Replay, invariant: string): AppVerdict {
+  const doubts = warnings.filter(({ text }) => text === EARLY_WAIT).map((one) => placeText(program, one))
+  const race = replay.record(invariant)
+  return { kind: 'violated', invariant, race, ...(doubts.length > 0 && { warnings: doubts }) }
 }
 
 /** Throws an `AppProblem` if no request ever succeeds, because such a pass is vacuous. */

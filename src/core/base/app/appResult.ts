@@ -18,7 +18,13 @@ export type AppVerdict =
       readonly assumptions: readonly LocalizableText[]
       readonly warnings: readonly PlacedText[]
     }
-  | { readonly kind: 'violated'; readonly invariant: string; readonly race: Race }
+  | {
+      readonly kind: 'violated'
+      readonly invariant: string
+      readonly race: Race
+      /** Set if something that isn't simulated may have caused the violation. */
+      readonly warnings?: readonly PlacedText[]
+    }
   | {
       readonly kind: 'gaveUp'
       readonly reason: LocalizableText

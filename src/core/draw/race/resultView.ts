@@ -21,8 +21,10 @@ export function showResult(result: AppResult): View[] {
   switch (verdict.kind) {
     case 'held':
       return [headline, showPass(verdict)]
-    case 'violated':
-      return [headline, ...showRace(verdict.race)]
+    case 'violated': {
+      const warnings = verdict.warnings === undefined ? [] : [tabulate(listWarnings(verdict.warnings))]
+      return [headline, ...showRace(verdict.race), ...warnings]
+    }
     case 'gaveUp': {
       const advice = listUnder(' ', label('advice'), 'dim', verdict.advice)
       return [headline, ...showRace(verdict.race), ...(advice.length === 0 ? [] : [tabulate(advice)])]
@@ -88,8 +90,12 @@ function showPass({ tried, results, assumptions, warnings }: AppVerdict & { kind
     ...listUnder(' ', label('tried'), 'dim', [tried]),
     ...listUnder(' ', label('results'), 'dim', results),
     ...listUnder(' ', label('assumed'), 'dim', assumptions.length === 0 ? [] : [joined(assumptions, '; ')]),
-    ...listUnder('!', label('warning'), 'warn', warnings.map(prefixPlace)),
+    ...listWarnings(warnings),
   ])
+}
+
+function listWarnings(warnings: readonly PlacedText[]): ReturnType<typeof listUnder> {
+  return listUnder('!', label('warning'), 'warn', warnings.map(prefixPlace))
 }
 
 /** Only a warning repeats its heading, so that each one stands out. */

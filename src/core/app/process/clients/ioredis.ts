@@ -113,7 +113,7 @@ export class Redis extends Emitter {
   }
 
   disconnect(reconnect = false): void {
-    this.#connection.disconnect()
+    this.#connection.disconnect({ reconnects: reconnect })
     if (reconnect) this.#connection.open()
   }
 

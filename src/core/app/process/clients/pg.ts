@@ -58,6 +58,8 @@ export class Pool extends Emitter {
   readonly #waiters = new Set<(name: string) => void>()
   /** Each ends the handshake of a `connect` that has been called since the last tick. */
   readonly #connecting: (() => void)[] = []
+  /** The removed clients whose sockets are still closing. */
+  readonly #closing: Client[] = []
   /** The checkouts that `pg` queues until the next tick, because they find an idle connection, and how many took one. */
   #queued = { callers: 0, connections: 0 }
   /** The event in which an open connection was last taken. */
@@ -76,7 +78,7 @@ export class Pool extends Emitter {
     const name = loop.nameConnection()
     this.#free = Array.from({ length: Math.min(max, MAX_CONNECTIONS) }, (_, i) => `${name}.${i}`).reverse()
     // An idle connection may close at any time, so it doesn't matter to a loop which ones are open.
-    loop.heap.reveal(this, () => [this.#free.join(), this.ending, ...this.#waiters])
+    loop.heap.reveal(this, () => [this.#free.join(), this.ending, this.#closing.length, ...this.#waiters])
   }
 
   get options(): object {
@@ -161,7 +163,7 @@ export class Pool extends Emitter {
         sentence`the pool ends before it has served an earlier call, which would never finish; is an await missing?`,
       )
     return new SyncPromise((resolve) => {
-      this.#onEnded = () => startHandshake({ method: 'end', findServer: this.#findServer }, () => resolve())
+      this.#onEnded = resolve
       for (const member of idle) this.#remove(member)
       if (this.ended) this.#onEnded()
     })
@@ -289,7 +291,7 @@ export class Pool extends Emitter {
     const { idleTimeoutMillis: idleMs = DEFAULT_IDLE_MS, min = 0, onConnect } = this.#config
     const isPreparedOnce =
       member.connection.preparedIn !== null && onConnect === undefined && this.listenerCount('connect') === 0
-    if (!isPreparedOnce && this.listenerCount('remove') + member.client.listenerCount('end') === 0) return
+    if (!isPreparedOnce && !this.#isHeardClosing(member.client)) return
     warnOfOptions(this.#config, ['maxUses', 'maxLifetimeSeconds'])
     const expire = (): void => {
       if (this.#members.size <= min) return
@@ -309,9 +311,24 @@ export class Pool extends Emitter {
     clearTimer(expiry)
     this.#members.delete(connection.name)
     const name = connection.close()
-    announce(client, 'end')
-    announce(this, 'remove', client)
+    // After `end`, a listener may still be added in time.
+    if (this.ending || this.#isHeardClosing(client)) this.#announceLater(client)
     return name
+  }
+
+  #isHeardClosing(client: Client): boolean {
+    return this.listenerCount('remove') + client.listenerCount('end') > 0
+  }
+
+  /** Listeners hear of a removal only once the socket has closed, which even `end` doesn't wait for. */
+  #announceLater(client: Client): void {
+    if (getLoop().role === 'invariant' || this.#closing.push(client) > 1) return
+    startHandshake({ method: 'end', findServer: this.#findServer }, () => {
+      for (const closed of this.#closing.splice(0)) {
+        announce(closed, 'end')
+        announce(this, 'remove', closed)
+      }
+    })
   }
 
   #passOn(name: string): void {

@@ -158,21 +158,29 @@ export class RedisConnection {
         this.close(name)
         startHandshake({ method: 'quit', findServer: this.findServer }, () => {
           resolve('OK')
-          this.announceEnd()
+          this.awaitClose()
         })
       })
     return SyncPromise.resolve(this.latest).then(close, close)
   }
 
   /** The commands that it has written still get their replies, whereas those of the offline queue fail. */
-  disconnect(): void {
+  disconnect({ reconnects }: { reconnects: boolean }): void {
     const { name, latest } = this
     if (this.status === 'end') return
     if (latest !== null) this.observe()
     if (latest !== null && this.status === 'ready') this.closers.set(latest, () => this.close(name))
     else this.close(name)
     this.name = null
-    this.announceEnd()
+    if (this.status === 'ready' && !reconnects) this.awaitClose()
+    else this.announceEnd()
+  }
+
+  /** The status stays `ready` until the socket has closed, although every command already fails. */
+  private awaitClose(): void {
+    startHandshake({ method: 'close', findServer: this.findServer }, () => {
+      if (this.name === null && this.status !== 'end') this.announceEnd()
+    })
   }
 
   private close(name: string | null): void {
