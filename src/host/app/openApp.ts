@@ -37,7 +37,7 @@ export async function openProgram(program: Program, loadParser: () => Promise<Pa
     const outline = new LiveProcess(program, '').outline()
     const parseSql = outline.servers.some(({ kind }) => kind === 'postgres')
       ? await loadParser()
-      : () => ({ statements: [] })
+      : () => ({ statements: [], read: () => '' })
     return { kind: 'opened', app: { ...outline, program, parseSql } }
   } catch (error) {
     if (error instanceof AppProblem) return reportProblem(program, error)

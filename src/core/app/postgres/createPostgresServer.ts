@@ -7,18 +7,12 @@ import { sentence } from '../../base/localizableText.ts'
 import { memoize } from '../memoize.ts'
 import { refuse, reject, requireKnown } from '../refusal.ts'
 import { requireOptions, requireValid } from '../requireOptions.ts'
-import {
-  type Answer,
-  ServerError,
-  type SimulatedServer,
-  type Stepped,
-  sortDeadlines,
-} from '../simulatedServer.ts'
+import { type Answer, type SimulatedServer, type Stepped, sortDeadlines } from '../simulatedServer.ts'
 import { planStatement } from '../sql/compile/statement.ts'
-import { catchFailure } from '../sql/evaluationOrder.ts'
-import { MAX_SCHEMA_LENGTH, MAX_STATEMENT_LENGTH } from '../sql/limits.ts'
-import { type ParseSql, parseStatements } from '../sql/parseTree.ts'
+import { MAX_STATEMENT_LENGTH } from '../sql/limits.ts'
+import { checkSupported, type ParseSql, parseStatements } from '../sql/parseTree.ts'
 import { defineSchema } from '../sql/schema/schema.ts'
+import { quoteErrors, type SchemaStatement, splitSchema } from '../sql/schema/script.ts'
 import { startClock } from './clock.ts'
 import { attempt, disconnect, resume, settleWaits, submit, timeOut } from './connections.ts'
 import { inspectWorkInProgress, listActions, listDeadlines, type Tables, viewTables } from './observe.ts'
@@ -53,7 +47,7 @@ export function createPostgresServer(parse: ParseSql, options: PostgresOptions =
   requireValid(typeof schema === 'string', 'schema', "'CREATE TABLE seats (id int)'")
   requireKnown(String(isolation), ['read committed', 'repeatable read', 'serializable'])
   requireKnown(String(pauses), ['always', 'observable', 'unprobed'])
-  const { catalog, others } = readSchema(parse, schema)
+  const { catalog, others } = defineSchema(splitSchema(parse, schema))
   const read = memoize((text) => {
     const [node, ...more] = parseStatements(parse, text, MAX_STATEMENT_LENGTH)
     return node !== undefined && more.length === 0
@@ -92,11 +86,6 @@ export function createPostgresServer(parse: ParseSql, options: PostgresOptions =
   }
 }
 
-function readSchema(parse: ParseSql, schema: string): ReturnType<typeof defineSchema> {
-  const defined = catchFailure(() => defineSchema(parseStatements(parse, schema, MAX_SCHEMA_LENGTH)))
-  return defined instanceof ServerError ? reject(defined.failure.message) : defined
-}
-
 function change(
   database: Database,
   state: PostgresState,
@@ -110,7 +99,7 @@ function change(
   return step.deadlines.length === 0 ? stepped : { ...stepped, deadlines: sortDeadlines(step.deadlines, now) }
 }
 
-function fillTables(database: Database, statements: readonly Node[], now: number): PostgresState {
+function fillTables(database: Database, statements: readonly SchemaStatement[], now: number): PostgresState {
   const { catalog } = database
   const empty: PostgresState = {
     tables: [...catalog.tables].map(() => []),
@@ -123,17 +112,21 @@ function fillTables(database: Database, statements: readonly Node[], now: number
     clock: startClock(now),
   }
   return change(database, empty, { now, choose: null }, (step) => {
-    for (const node of statements) {
-      const session = beginTransaction(step, '')
-      session.timestamp = empty.clock.latest
-      attempt(step, session, () =>
-        startStatement(step, session, { text: '' }, () => planStatement(node, catalog)),
-      )
-      const reply = step.replies.pop()!
-      if ('error' in reply) reject(reply.error.message)
-    }
+    for (const statement of statements)
+      quoteErrors(statement, () => runSeed(step, statement.node, empty.clock.latest))
     disconnect(step, '')
   }).state
+}
+
+function runSeed(step: Step, node: Node, timestamp: number): void {
+  checkSupported(node)
+  const session = beginTransaction(step, '')
+  session.timestamp = timestamp
+  attempt(step, session, () =>
+    startStatement(step, session, { text: '' }, () => planStatement(node, step.database.catalog)),
+  )
+  const reply = step.replies.pop()!
+  if ('error' in reply) reject(reply.error.message)
 }
 
 function listConnections({ sessions, advisoryLocks }: PostgresState): string[] {

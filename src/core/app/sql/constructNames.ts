@@ -24,6 +24,8 @@ const KEYWORDS: { readonly [part: string]: string } = {
   'SQLValueFunction.op = SVFOP_CURRENT_DATE': 'CURRENT_DATE',
   'Constraint.exclusions': 'EXCLUDE',
   'Constraint.deferrable': 'DEFERRABLE',
+  CreateEnumStmt: 'CREATE TYPE',
+  CreateSeqStmt: 'CREATE SEQUENCE',
   CreateStmt: 'CREATE TABLE',
   CreateTrigStmt: 'CREATE TRIGGER',
   IndexStmt: 'CREATE INDEX',

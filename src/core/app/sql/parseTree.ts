@@ -10,9 +10,13 @@ import { nameConstruct } from './constructNames.ts'
 import { MAX_NESTING } from './limits.ts'
 
 /** The host provides this, because the parser is WebAssembly. */
-export type ParseSql = (
-  text: string,
-) => { readonly statements: readonly Node[] } | { readonly syntaxError: string }
+export type ParseSql = (text: string) => Parsed | { readonly syntaxError: string; readonly position: number }
+
+interface Parsed {
+  readonly statements: readonly Node[]
+  /** Returns the text of the statement at `index`, or the part of it between two locations. */
+  read(index: number, from?: number, to?: number): string
+}
 
 /** The fields of each node. `field=A|B` also restricts the field's values. */
 const HANDLED: { readonly [node: string]: string } = {
@@ -62,12 +66,8 @@ const HANDLED: { readonly [node: string]: string } = {
   ColumnDef: 'colname typeName constraints is_local',
   Constraint: `contype conname raw_expr keys generated_when options is_enforced initially_valid pktable fk_attrs pk_attrs
     fk_matchtype=s fk_upd_action fk_del_action`,
-  AlterTableStmt: 'relation cmds objtype=OBJECT_TABLE',
-  AlterTableCmd: 'subtype=AT_AddColumn|AT_AddConstraint def behavior missing_ok',
   IndexStmt: 'idxname relation indexParams whereClause unique concurrent if_not_exists accessMethod=btree',
   IndexElem: 'name expr ordering nulls_ordering',
-  CreateEnumStmt: 'typeName vals',
-  CreateSeqStmt: 'sequence options',
   DefElem: 'defname arg defaction',
 
   List: 'items',
@@ -81,7 +81,6 @@ const HANDLED: { readonly [node: string]: string } = {
 const UNWRAPPED: { readonly [field: string]: string } = {
   relation: 'RangeVar',
   pktable: 'RangeVar',
-  sequence: 'RangeVar',
   alias: 'Alias',
   typeName: 'TypeName',
   withClause: 'WithClause',
@@ -101,10 +100,12 @@ export function parseStatements(parse: ParseSql, text: string, maxLength: number
   if (text.length > maxLength) exceedLimit(sentence`${maxLength} characters of SQL`)
   const parsed = parse(text)
   if ('syntaxError' in parsed) return reject(parsed.syntaxError)
-  // An index that isn't unique changes only the plan, and every plan is allowed for.
-  for (const node of parsed.statements)
-    if (!('IndexStmt' in node) || node.IndexStmt.unique) checkWrapped(node, 0)
+  for (const node of parsed.statements) checkSupported(node)
   return parsed.statements
+}
+
+export function checkSupported(node: Node): void {
+  checkWrapped(node, 0)
 }
 
 function checkWrapped(node: object, depth: number): void {

@@ -1,5 +1,6 @@
 /** The compiled form of a schema and of a statement. Nothing here knows about transactions. */
 import type { Choose } from '../choices.ts'
+import type { Refusal } from '../refusal.ts'
 import type { SizedType, SqlType, Tuple, Value } from './values/types.ts'
 
 export interface Catalog {
@@ -7,6 +8,8 @@ export interface Catalog {
   readonly enums: Map<string, SqlType>
   readonly sequences: Map<string, Sequence>
   readonly indexNames: Set<string>
+  /** The definitions that we don't simulate, by keys such as `TABLE events`, `FUNCTION touch` and `DOMAIN email`. */
+  readonly refused: Map<string, Refusal>
 }
 
 export interface Sequence {
@@ -27,13 +30,16 @@ export interface Table {
   readonly plainIndexes: (readonly string[] | null)[]
   /** The foreign keys that involve this table. One that refers to its own table appears twice, once for each side. */
   readonly foreignKeyEnds: { readonly foreignKey: ForeignKey; readonly ownSide: 'parent' | 'child' }[]
+  /** The commands that would meet a trigger, or a constraint that we don't simulate. */
+  readonly refusedWrites: { [command in 'INSERT' | 'UPDATE' | 'DELETE']?: Refusal }
 }
 
 export interface Column extends SizedType {
   readonly name: string
   isRequired: boolean
   isGeneratedAlways: boolean
-  initial: Expression | null
+  /** The default. A refusal stands for one that we don't simulate. */
+  initial: Expression | Refusal | null
 }
 
 /** Its expressions, like those of a check, find their row in slot 0. */

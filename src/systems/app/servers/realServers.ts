@@ -6,6 +6,7 @@ import {
 } from '../../../core/app/process/clients/ioredis.ts'
 import { reject, requireKnown } from '../../../core/app/refusal.ts'
 import { requireOptions, requireValid } from '../../../core/app/requireOptions.ts'
+import { adaptDump, findLine, quoteSql } from '../../../core/app/sql/schema/script.ts'
 import { sentence } from '../../../core/base/localizableText.ts'
 import type { Loan } from '../runtime/connections.ts'
 import { lendMysqlPool, lendPgPool, lendRedis } from './clients.ts'
@@ -26,6 +27,10 @@ export interface StartedServer {
   readonly server: PostgresServer | MysqlServer | RedisServer
   /** Creates a pool or a client with the declared options. */
   lend(): Loan<object>
+}
+
+interface SqlClient {
+  query(sql: string): Promise<unknown>
 }
 
 const ADDRESS = /^\s*(?:[\w+]+:\/\/|(?:host|hostaddr|dbname)=)/
@@ -66,7 +71,7 @@ export async function startServer(name: string, declaration: RealDeclaration): P
   const { max = 10, isolation } = options
   if (kind === 'postgres') {
     const [pg, server] = await Promise.all([loadPg(), PostgresServer.start(name, isolation)])
-    await runSchema(lendPgPool(pg, server.address, {}), schema)
+    await runSchema(lendPgPool(pg, server.address, {}), adaptDump(schema), loadIntoPostgres)
     return { server, lend: () => lendPgPool(pg, server.address, { max }) }
   }
   const [mysql, server] = await Promise.all([loadMysql(), MysqlServer.start(name, isolation)])
@@ -74,10 +79,30 @@ export async function startServer(name: string, declaration: RealDeclaration): P
   return { server, lend: () => lendMysqlPool(mysql, server.address, { connectionLimit: max }) }
 }
 
-async function runSchema(loan: Loan<object>, schema: string): Promise<void> {
+async function runSchema(
+  loan: Loan<object>,
+  schema: string,
+  load = (client: SqlClient, sql: string): Promise<unknown> => client.query(sql),
+): Promise<void> {
   try {
-    if (schema.trim() !== '') await (loan.client as { query(sql: string): Promise<unknown> }).query(schema)
+    if (schema.trim() !== '') await load(loan.client as SqlClient, schema)
   } finally {
     loan.end()
+  }
+}
+
+/** A dump names its owners, but doesn't create them. A failed attempt leaves nothing, because it is one transaction. */
+async function loadIntoPostgres(client: SqlClient, schema: string): Promise<unknown> {
+  try {
+    return await client.query(schema)
+  } catch (thrown) {
+    const error = thrown as Error & { position?: string }
+    const role = /^role "([^"]+)" does not exist$/.exec(error.message)?.[1]
+    if (role !== undefined) {
+      await client.query(`CREATE ROLE "${role}"`)
+      return loadIntoPostgres(client, schema)
+    }
+    if (error.position) error.message += `, in: ${quoteSql(findLine(schema, Number(error.position) - 1))}`
+    throw error
   }
 }

@@ -58,6 +58,7 @@ export function requireType(expression: Expression, type: SqlType, context: stri
 
 /** Converts a value for storing, which may also narrow it or turn it into text. */
 export function assignTo(expression: Expression, column: Column): Expression {
+  if (column.type.refusal) throw column.type.refusal
   const { type } = expression
   if (type !== UNKNOWN && column.type.category !== 'string' && findCommonType(type, column.type) === null)
     reject(`column "${column.name}" is of type ${column.type.name} but expression is of type ${type.name}`)

@@ -47,6 +47,9 @@ export function readArguments({
 
 export function compileCall(call: FuncCall, scope: Scope): Expression {
   const name = readName(call.funcname, 'pg_catalog')
+  // The schema's function may be a better match than the built-in one.
+  const ownFunction = scope.compilation.catalog.refused.get(`FUNCTION ${name}`)
+  if (ownFunction) throw ownFunction
   if (['count', 'sum', 'min', 'max'].includes(name)) return compileAggregate(name, call, scope)
   const args = readArguments(call)
   const compileText = (): Expression => requireType(compile(args[0], scope), TEXT, name)
@@ -63,8 +66,12 @@ export function compileCall(call: FuncCall, scope: Scope): Expression {
     case 'length/1':
       return makeUnary(name, INTEGER, compileText(), (text) => [...(text as string)].length)
     case 'nextval/1': {
-      const named = unwrap(args[0], 'A_Const').sval?.sval ?? ''
-      const sequence = scope.compilation.catalog.sequences.get(named.toLowerCase().replace(/^public\./, ''))
+      const named =
+        unwrap('TypeCast' in args[0]! ? args[0].TypeCast.arg : args[0], 'A_Const').sval?.sval ?? ''
+      const local = named.replace(/^public\./i, '')
+      const sequence = scope.compilation.catalog.sequences.get(
+        /^"(.*)"$/.exec(local)?.[1] ?? local.toLowerCase(),
+      )
       return makeNextValue(sequence ?? refuse(`nextval('${named}')`))
     }
     default:

@@ -88,6 +88,11 @@ function compileAny(given: Expression, array: Node, scope: Scope): Expression {
   const cast = 'TypeCast' in array ? array.TypeCast : null
   const { arrayBounds, ...element } = cast?.typeName ?? {}
   if (cast !== null && (arrayBounds === undefined || element.typmods !== undefined)) refuse('ANY(TypeCast)')
+  // This is how pg_dump writes IN for a varchar.
+  if (cast !== null && 'A_ArrayExpr' in cast.arg! && cast.arg.A_ArrayExpr.elements) {
+    const elements = cast.arg.A_ArrayExpr.elements.map((arg) => ({ TypeCast: { arg, typeName: element } }))
+    return compileAny(given, { A_ArrayExpr: { elements } }, scope)
+  }
   const type = cast === null ? inferPartner(given.type) : readType(element, catalog).type
   const { number = 0 } = unwrap(cast?.arg ?? array, 'ParamRef')
   const read = parameters.referToArray(number, type)

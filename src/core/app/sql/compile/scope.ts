@@ -49,7 +49,8 @@ export function compileCondition(node: Node | undefined, scope: Scope, clause: s
   return node === undefined ? null : requireType(compile(node, scope), BOOLEAN, clause)
 }
 
-export function findTable({ relname = '' }: RangeVar, { tables }: Catalog): Table {
+export function findTable({ relname = '' }: RangeVar, { tables, refused }: Catalog): Table {
+  if (refused.has(`TABLE ${relname}`)) throw refused.get(`TABLE ${relname}`)
   if (!tables.has(relname) && relname.startsWith('pg_')) refuse(relname)
   return tables.get(relname) ?? reject(`relation "${relname}" does not exist`)
 }
@@ -90,6 +91,7 @@ export function findColumns(path: readonly string[], scope: Scope): readonly Out
   const candidates = alias === undefined ? scope.columns : (source?.columns ?? [])
   const found = name === '*' ? candidates : candidates.filter((column) => column.name === name)
   if (found.length > 1 && name !== '*') reject(`column reference "${name}" is ambiguous`)
+  for (const { value } of found) if (value.type.refusal) throw value.type.refusal
   if (found.length > 0) return found
 
   const isWholeRow = alias === undefined && scope.sources.some((one) => one.alias === name)

@@ -1,7 +1,7 @@
 /** Compiles INSERT, UPDATE and DELETE. */
 import type { DeleteStmt, InsertStmt, Node, OnConflictClause, RangeVar, UpdateStmt } from '@pgsql/types'
 import { sentence } from '../../../base/localizableText.ts'
-import { refuse, reject } from '../../refusal.ts'
+import { Refusal, refuse, reject } from '../../refusal.ts'
 import { unwrap } from '../parseTree.ts'
 import type {
   Assignment,
@@ -35,8 +35,9 @@ interface Target {
   readonly scope: Scope
 }
 
-function openTarget(range: RangeVar, empty: Scope): Target {
+function openTarget(command: keyof Table['refusedWrites'], range: RangeVar, empty: Scope): Target {
   const table = findTable(range, empty.compilation.catalog)
+  if (table.refusedWrites[command]) throw table.refusedWrites[command]
   const source = makeSource(empty.compilation, table, range.alias?.aliasname ?? table.name)
   return { table, slot: source.slot, scope: addSources(empty, [source]) }
 }
@@ -46,7 +47,11 @@ export function compileModification(
   node: UpdateStmt & DeleteStmt,
   outer: Scope,
 ): Modification {
-  const { table, slot, scope: alone } = openTarget(node.relation!, compileWith(node.withClause, outer))
+  const {
+    table,
+    slot,
+    scope: alone,
+  } = openTarget(command, node.relation!, compileWith(node.withClause, outer))
   const scope = compileFrom(node.fromClause ?? node.usingClause, alone)
   const where = compileCondition(node.whereClause, scope, 'WHERE')
   const outputs = resolveOutputs(compileOutputs(node.returningClause?.exprs, scope))
@@ -70,7 +75,10 @@ function compileValue(node: Node, scope: Scope): Expression | null {
 }
 
 function storeIn(column: Column, value: Expression | null, overridesIdentity = false): Expression {
-  if (value === null) return column.initial ?? makeConstant(null, column.type)
+  if (value === null) {
+    if (column.initial instanceof Refusal) throw column.initial
+    return column.initial ?? makeConstant(null, column.type)
+  }
   if (column.isGeneratedAlways && !overridesIdentity)
     reject(`column "${column.name}" can only be set to DEFAULT`)
   return assignTo(value, column)
@@ -85,7 +93,7 @@ function compileAssignments(nodes: readonly Node[], table: Table, scope: Scope):
 
 export function compileInsert(node: InsertStmt, outer: Scope): Insert {
   const empty = compileWith(node.withClause, outer)
-  const target = openTarget(node.relation!, empty)
+  const target = openTarget('INSERT', node.relation!, empty)
   const { table, slot, scope } = target
   const { rows, query } = compileRows(node, target, empty)
   const conflict = node.onConflictClause
@@ -159,6 +167,7 @@ function compileUpsert(
   { targetList, whereClause }: OnConflictClause,
   { table, scope }: Target,
 ): Insert['upsert'] {
+  if (table.refusedWrites.UPDATE) throw table.refusedWrites.UPDATE
   const excluded = makeSource(scope.compilation, table, 'excluded')
   const both = addSources(scope, [excluded])
   const assignments = compileAssignments(targetList!, table, both)

@@ -99,8 +99,11 @@ function addForeignKey(constraint: Constraint, table: Table, catalog: Catalog): 
     referenced.length === 0
       ? findPrimaryKey(parent)?.columns
       : referenced.map((name) => findColumnIndex(parent, name))
-  if (key?.length !== 1 || !parent.uniqueIndexes.some(({ columns }) => columns?.join() === key.join()))
+  if (key?.length !== 1 || !parent.uniqueIndexes.some(({ columns }) => columns?.join() === key.join())) {
+    // The key may be among the constraints that we don't simulate.
+    if (parent.refusedWrites.INSERT) throw parent.refusedWrites.INSERT
     reject(`there is no unique constraint matching given keys for referenced table "${parent.name}"`)
+  }
   const foreignKey = {
     name: constraint.conname ?? chooseName(table, names, 'fkey'),
     child: { table, column: findColumnIndex(table, names[0]!) },
@@ -109,6 +112,7 @@ function addForeignKey(constraint: Constraint, table: Table, catalog: Catalog): 
     onUpdate: ACTIONS[constraint.fk_upd_action!]!,
   }
   const [own, other] = [table.columns[foreignKey.child.column]!.type, parent.columns[key[0]!]!.type]
+  if (own.refusal) throw own.refusal
   if (findCommonType(own, other) === null || (own === NUMERIC && other !== NUMERIC))
     reject(`foreign key constraint "${foreignKey.name}" cannot be implemented`)
   parent.foreignKeyEnds.push({ foreignKey, ownSide: 'parent' })

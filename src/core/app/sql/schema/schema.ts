@@ -1,139 +1,104 @@
-/** Builds the catalog from the definitions in a schema. */
-import type { AlterTableStmt, ColumnDef, Constraint, CreateEnumStmt, CreateStmt, Node } from '@pgsql/types'
-import { refuse, reject } from '../../refusal.ts'
-import { assignTo, readType } from '../compile/coerce.ts'
-import { compileInSchema } from '../compile/compilation.ts'
-import { makeNextValue } from '../compile/functions.ts'
+/**
+ * Builds the catalog from the definitions in a schema. One that we don't simulate is skipped if it can't affect a run,
+ * and is otherwise refused: by the statements that depend on it, or at once if we can't tell which those are.
+ */
+import type { CreateEnumStmt, CreateTrigStmt } from '@pgsql/types'
+import type { Refusal } from '../../refusal.ts'
 import { findTable } from '../compile/scope.ts'
-import { readInteger, readName, readNames, unwrap } from '../parseTree.ts'
-import type { Catalog, Column, Sequence, Table } from '../plan.ts'
-import { BIGINT, INTEGER, SMALLINT } from '../values/types.ts'
-import { addConstraint, addIndex, chooseName } from './constraints.ts'
+import { checkSupported, readName, readNames } from '../parseTree.ts'
+import type { Catalog } from '../plan.ts'
+import { addIndex } from './constraints.ts'
+import { describeUnsupported, quoteErrors, type SchemaStatement, tryDefining } from './script.ts'
+import { createSequence, requireNewName } from './sequences.ts'
+import { alterTable, createTable, defineConstraint, isRefused, refuseRelation } from './tables.ts'
 
-const SERIALS = new Map(Object.entries({ smallserial: SMALLINT, serial: INTEGER, bigserial: BIGINT }))
+const DATA_STATEMENTS = ['InsertStmt', 'UpdateStmt', 'DeleteStmt', 'SelectStmt']
+
+/** Privileges don't restrict a check, and the types and functions of an extension are refused by name. */
+const SKIPPED =
+  `CommentStmt GrantStmt AlterOwnerStmt AlterDefaultPrivilegesStmt CreateExtensionStmt CompositeTypeStmt
+  CreateStatsStmt CreatePublicationStmt AlterPublicationStmt CreatePolicyStmt`.split(/\s+/)
+
+/** These last only while the schema loads, and don't change the meaning of its statements. */
+const SKIPPED_SETTINGS =
+  /^SET (?:\w+_timeout|client_\w+|check_function_bodies|xmloption|row_security|default_table\w+|standard_conforming_strings = on)\b/
+
+/** The bits of `CreateTrigStmt.events`. */
+const TRIGGER_EVENTS = [
+  ['INSERT', 4],
+  ['DELETE', 8],
+  ['UPDATE', 16],
+] as const
 
 /** Returns the catalog, and the schema's other statements, which are to run once everything is defined. */
-export function defineSchema(nodes: readonly Node[]): {
+export function defineSchema(statements: readonly SchemaStatement[]): {
   readonly catalog: Catalog
-  readonly others: readonly Node[]
+  readonly others: readonly SchemaStatement[]
 } {
   const catalog: Catalog = {
     tables: new Map(),
     enums: new Map(),
     sequences: new Map(),
     indexNames: new Set(),
+    refused: new Map(),
   }
-  const others: Node[] = []
-  for (const node of nodes)
-    if ('CreateStmt' in node) createTable(node.CreateStmt, catalog)
-    else if ('AlterTableStmt' in node) alterTable(node.AlterTableStmt, catalog)
-    else if ('IndexStmt' in node) addIndex(node.IndexStmt, catalog)
-    else if ('CreateEnumStmt' in node) createEnum(node.CreateEnumStmt, catalog)
-    else if ('CreateSeqStmt' in node)
-      createSequence(node.CreateSeqStmt.sequence!.relname!, node.CreateSeqStmt.options, catalog)
-    else others.push(node)
+  const others: SchemaStatement[] = []
+  for (const statement of statements) {
+    let isDefined = true
+    if (DATA_STATEMENTS.some((type) => type in statement.node)) others.push(statement)
+    else if (!isSkipped(statement))
+      quoteErrors(statement, () => {
+        isDefined = tryDefining(() => define(statement, catalog, others.length > 0)) !== null
+      })
+    if (!isDefined) throw describeUnsupported(statement.read())
+  }
   return { catalog, others }
 }
 
-function requireNewName(name: string, { tables, enums, sequences }: Catalog): void {
-  if (tables.has(name) || enums.has(name) || sequences.has(name)) reject(`"${name}" already exists`)
+function isSkipped({ node, read }: SchemaStatement): boolean {
+  if ('CreateSchemaStmt' in node) return node.CreateSchemaStmt.schemaElts === undefined
+  if ('AlterSeqStmt' in node)
+    return node.AlterSeqStmt.options!.every((one) => 'DefElem' in one && one.DefElem.defname === 'owned_by')
+  return SKIPPED.some((type) => type in node) || SKIPPED_SETTINGS.test(read())
+}
+
+function define(statement: SchemaStatement, catalog: Catalog, followsRows: boolean): void {
+  const { node } = statement
+  const refusal = describeUnsupported(statement.read())
+  if ('CreateStmt' in node) createTable(node.CreateStmt, statement, catalog)
+  else if ('AlterTableStmt' in node) alterTable(node.AlterTableStmt, statement, catalog, followsRows)
+  else if ('IndexStmt' in node) {
+    const { relation, unique } = node.IndexStmt
+    if (isRefused(relation!, catalog)) return
+    defineConstraint(findTable(relation!, catalog), refusal, () => {
+      // An index that isn't unique changes only the plan, and every plan is allowed for.
+      if (unique) checkSupported(node)
+      addIndex(node.IndexStmt, catalog)
+    })
+  } else if ('CreateTrigStmt' in node && node.CreateTrigStmt.row) {
+    if (!isRefused(node.CreateTrigStmt.relation!, catalog)) addTrigger(node.CreateTrigStmt, refusal, catalog)
+  } else if ('CreateEnumStmt' in node) createEnum(node.CreateEnumStmt, catalog)
+  else if ('CreateSeqStmt' in node) {
+    const { sequence, options } = node.CreateSeqStmt
+    if (!isRefused(sequence!, catalog))
+      tryDefining(() => createSequence(sequence!.relname!, options, catalog))
+  } else if ('ViewStmt' in node) refuseRelation(node.ViewStmt.view!, refusal, catalog)
+  else if ('CreateTableAsStmt' in node && node.CreateTableAsStmt.into!.skipData)
+    refuseRelation(node.CreateTableAsStmt.into!.rel!, refusal, catalog)
+  else if ('CreateDomainStmt' in node)
+    catalog.refused.set(`DOMAIN ${readName(node.CreateDomainStmt.domainname, 'public')}`, refusal)
+  else if ('CreateFunctionStmt' in node)
+    catalog.refused.set(`FUNCTION ${readNames(node.CreateFunctionStmt.funcname).at(-1)}`, refusal)
+  else throw refusal
+}
+
+function addTrigger({ relation, events = 0 }: CreateTrigStmt, refusal: Refusal, catalog: Catalog): void {
+  const { refusedWrites } = findTable(relation!, catalog)
+  for (const [command, bit] of TRIGGER_EVENTS) if (events & bit) refusedWrites[command] ??= refusal
 }
 
 function createEnum({ typeName, vals }: CreateEnumStmt, catalog: Catalog): void {
   const name = readName(typeName, 'public')
   requireNewName(name, catalog)
   catalog.enums.set(name, { name, category: 'enum', labels: readNames(vals) })
-}
-
-function createSequence(name: string, options: readonly Node[] | undefined, catalog: Catalog): Sequence {
-  requireNewName(name, catalog)
-  const sequence = { name, start: 1, increment: 1 }
-  for (const { defname, arg } of (options ?? []).map((node) => unwrap(node, 'DefElem'))) {
-    const value = (arg && readInteger(arg)) ?? 0
-    if ((defname !== 'start' && defname !== 'increment') || value < 1) refuse(`SEQUENCE ${defname}`)
-    sequence[defname] = value
-  }
-  catalog.sequences.set(name, sequence)
-  return sequence
-}
-
-function createTable({ relation, tableElts = [], if_not_exists }: CreateStmt, catalog: Catalog): void {
-  const name = relation!.relname!
-  if (if_not_exists && catalog.tables.has(name)) return
-  requireNewName(name, catalog)
-  const table = {
-    name,
-    id: catalog.tables.size,
-    columns: [],
-    checks: [],
-    uniqueIndexes: [],
-    plainIndexes: [],
-    foreignKeyEnds: [],
-  }
-  catalog.tables.set(name, table)
-  addElements(tableElts, table, catalog)
-}
-
-function alterTable({ relation, cmds = [] }: AlterTableStmt, catalog: Catalog): void {
-  const table = findTable(relation!, catalog)
-  const exists = (node: Node): boolean =>
-    table.columns.some(({ name }) => name === unwrap(node, 'ColumnDef').colname)
-  const commands = cmds.map((node) => unwrap(node, 'AlterTableCmd'))
-  addElements(
-    commands.flatMap(({ def, missing_ok }) => (missing_ok && exists(def!) ? [] : def!)),
-    table,
-    catalog,
-  )
-}
-
-/** Adds the columns first, then the primary key, and the foreign keys last, as they may refer to the table itself. */
-function addElements(nodes: readonly Node[], table: Table, catalog: Catalog): void {
-  const rank = ({ contype }: Constraint): number =>
-    Number(contype === 'CONSTR_FOREIGN') - Number(contype === 'CONSTR_PRIMARY')
-  const constraints = nodes.flatMap((node) =>
-    'ColumnDef' in node ? addColumn(node.ColumnDef, table, catalog) : unwrap(node, 'Constraint'),
-  )
-  for (const constraint of constraints.sort((a, b) => rank(a) - rank(b)))
-    addConstraint(constraint, table, catalog)
-}
-
-/** Returns those of the column's constraints that belong to the table. */
-function addColumn(
-  { colname: name = '', typeName, constraints = [] }: ColumnDef,
-  table: Table,
-  catalog: Catalog,
-): Constraint[] {
-  if (table.columns.some((other) => other.name === name)) reject(`column "${name}" specified more than once`)
-  const serial =
-    typeName!.arrayBounds || typeName!.typmods
-      ? undefined
-      : SERIALS.get(readName(typeName!.names, 'pg_catalog'))
-  const sized = serial === undefined ? readType(typeName!, catalog) : { type: serial, modifiers: [] }
-  const column: Column = { ...sized, name, isRequired: false, isGeneratedAlways: false, initial: null }
-  table.columns.push(column)
-  const attachSequence = (options?: readonly Node[]): void => {
-    if (column.type.bits === undefined) reject('identity column type must be smallint, integer, or bigint')
-    column.initial = assignTo(
-      makeNextValue(createSequence(chooseName(table, [name], 'seq'), options, catalog)),
-      column,
-    )
-    column.isRequired = true
-  }
-  if (serial !== undefined) attachSequence()
-
-  const own = [{ String: { sval: name } }]
-  const ofTable: Constraint[] = []
-  for (const constraint of constraints.map((node) => unwrap(node, 'Constraint'))) {
-    const { contype } = constraint
-    if (column.initial !== null && (contype === 'CONSTR_DEFAULT' || contype === 'CONSTR_IDENTITY'))
-      reject(`multiple default values specified for column "${name}"`)
-    if (contype === 'CONSTR_NOTNULL') column.isRequired = true
-    else if (contype === 'CONSTR_DEFAULT')
-      column.initial = assignTo(compileInSchema(constraint.raw_expr!, catalog, null), column)
-    else if (contype === 'CONSTR_IDENTITY') {
-      attachSequence(constraint.options)
-      column.isGeneratedAlways = constraint.generated_when === 'a'
-    } else if (contype !== 'CONSTR_NULL') ofTable.push({ ...constraint, keys: own, fk_attrs: own })
-  }
-  return ofTable
 }

@@ -1,4 +1,5 @@
 /** The SQL types, and the JavaScript values that stand for theirs. */
+import type { Refusal } from '../../refusal.ts'
 
 /**
  * `bigint` and `numeric` are decimal strings, and `jsonb` is its canonical text. Timestamps and intervals are numbers
@@ -28,6 +29,8 @@ export interface SqlType {
   readonly bits?: number
   /** The labels of an enum, in their order. */
   readonly labels?: readonly string[]
+  /** Set for a type that we don't simulate. A statement that reads or assigns such a column throws it. */
+  readonly refusal?: Refusal
 }
 
 /** A type as a column or a cast states it, such as `numeric(6, 2)`. */
