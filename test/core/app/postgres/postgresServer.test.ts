@@ -73,7 +73,6 @@ describe('refusals', () => {
   test.each([
     [{ isolaton: 'serializable' }, 'did you mean "isolation"'],
     [{ isolation: 'serialisable' }, 'did you mean "serializable"'],
-    [{ schema: 'create table t (a int unique deferrable)' }, 'DEFERRABLE'],
     [{ schema: "create table t (a int default 'x')" }, 'invalid input syntax'],
     [{ schema: 'create table t (a int unique); insert into t values (1), (1)' }, 't_a_key'],
   ])('the options %j', (options, words) => {

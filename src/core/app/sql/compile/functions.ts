@@ -68,7 +68,7 @@ export function compileCall(call: FuncCall, scope: Scope): Expression {
     case 'nextval/1': {
       const named =
         unwrap('TypeCast' in args[0]! ? args[0].TypeCast.arg : args[0], 'A_Const').sval?.sval ?? ''
-      const local = named.replace(/^public\./i, '')
+      const local = named.replace(/^"?public"?\./i, '')
       const sequence = scope.compilation.catalog.sequences.get(
         /^"(.*)"$/.exec(local)?.[1] ?? local.toLowerCase(),
       )

@@ -17,7 +17,7 @@ const DATA_STATEMENTS = ['InsertStmt', 'UpdateStmt', 'DeleteStmt', 'SelectStmt']
 /** Privileges don't restrict a check, and the types and functions of an extension are refused by name. */
 const SKIPPED =
   `CommentStmt GrantStmt AlterOwnerStmt AlterDefaultPrivilegesStmt CreateExtensionStmt CompositeTypeStmt
-  CreateStatsStmt CreatePublicationStmt AlterPublicationStmt CreatePolicyStmt`.split(/\s+/)
+  CreateRoleStmt CreateStatsStmt CreatePublicationStmt AlterPublicationStmt CreatePolicyStmt`.split(/\s+/)
 
 /** These last only while the schema loads, and don't change the meaning of its statements. */
 const SKIPPED_SETTINGS =
@@ -75,7 +75,7 @@ function define(statement: SchemaStatement, catalog: Catalog, followsRows: boole
       if (unique) checkSupported(node)
       addIndex(node.IndexStmt, catalog)
     })
-  } else if ('CreateTrigStmt' in node && node.CreateTrigStmt.row) {
+  } else if ('CreateTrigStmt' in node) {
     if (!isRefused(node.CreateTrigStmt.relation!, catalog)) addTrigger(node.CreateTrigStmt, refusal, catalog)
   } else if ('CreateEnumStmt' in node) createEnum(node.CreateEnumStmt, catalog)
   else if ('CreateSeqStmt' in node) {
@@ -89,12 +89,17 @@ function define(statement: SchemaStatement, catalog: Catalog, followsRows: boole
     catalog.refused.set(`DOMAIN ${readName(node.CreateDomainStmt.domainname, 'public')}`, refusal)
   else if ('CreateFunctionStmt' in node)
     catalog.refused.set(`FUNCTION ${readNames(node.CreateFunctionStmt.funcname).at(-1)}`, refusal)
+  else if ('DefineStmt' in node && node.DefineStmt.kind === 'OBJECT_AGGREGATE')
+    catalog.refused.set(`FUNCTION ${readNames(node.DefineStmt.defnames).at(-1)}`, refusal)
   else throw refusal
 }
 
-function addTrigger({ relation, events = 0 }: CreateTrigStmt, refusal: Refusal, catalog: Catalog): void {
+function addTrigger({ relation, row, events = 0 }: CreateTrigStmt, refusal: Refusal, catalog: Catalog): void {
   const { refusedWrites } = findTable(relation!, catalog)
-  for (const [command, bit] of TRIGGER_EVENTS) if (events & bit) refusedWrites[command] ??= refusal
+  const commands = TRIGGER_EVENTS.flatMap(([command, bit]) => (events & bit ? [command] : []))
+  // A cascade from another table fires a statement's trigger, even if it finds no row.
+  if (!row && commands.some((command) => command !== 'INSERT')) throw refusal
+  for (const command of commands) refusedWrites[command] ??= refusal
 }
 
 function createEnum({ typeName, vals }: CreateEnumStmt, catalog: Catalog): void {
