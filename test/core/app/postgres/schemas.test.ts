@@ -72,8 +72,9 @@ test.each([
   expect(() => connect(`${TABLE} ${definition}`)).toThrow(quoting(definition))
 })
 
-test('a dump may quote every name, and define roles and aggregates', () => {
-  const ask = connect(`create role clerk; create aggregate total(int) (sfunc = int4pl, stype = int);
+test('a dump may quote every name, and define roles, aggregates and materialized views', () => {
+  const ask = connect(`create role clerk; create materialized view m as select 1;
+    create aggregate total(int) (sfunc = int4pl, stype = int);
     create sequence "S" start 7; create table t (id int default "nextval"('"public"."S"'::"regclass"))`)
   expect(ask('insert into t default values returning id')).toBe('7')
 })

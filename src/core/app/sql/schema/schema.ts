@@ -83,7 +83,7 @@ function define(statement: SchemaStatement, catalog: Catalog, followsRows: boole
     if (!isRefused(sequence!, catalog))
       tryDefining(() => createSequence(sequence!.relname!, options, catalog))
   } else if ('ViewStmt' in node) refuseRelation(node.ViewStmt.view!, refusal, catalog)
-  else if ('CreateTableAsStmt' in node && node.CreateTableAsStmt.into!.skipData)
+  else if ('CreateTableAsStmt' in node && node.CreateTableAsStmt.objtype === 'OBJECT_MATVIEW')
     refuseRelation(node.CreateTableAsStmt.into!.rel!, refusal, catalog)
   else if ('CreateDomainStmt' in node)
     catalog.refused.set(`DOMAIN ${readName(node.CreateDomainStmt.domainname, 'public')}`, refusal)

@@ -31,7 +31,7 @@ const SERIALS = new Map(Object.entries({ smallserial: SMALLINT, serial: INTEGER,
 
 /** These concern only privileges, storage, statistics and replication. */
 const SKIPPED_CHANGES =
-  /^AT_(?:ChangeOwner|SetStatistics|SetStorage|SetRelOptions|ClusterOn|ReplicaIdentity)$/
+  /^AT_(?:ChangeOwner|SetStatistics|SetStorage|SetCompression|SetOptions|SetRelOptions|ClusterOn|ReplicaIdentity)$/
 
 /** Whether every statement that names the relation is refused, as it is for one outside the schema `public`. */
 export function isRefused({ schemaname = 'public', relname }: RangeVar, { refused }: Catalog): boolean {

@@ -28,7 +28,10 @@ export const SAMPLES = [
       ["update seats set tags = '{}'", 'tags text[]'],
       ["insert into customers (name) values ('bob')", 'DEFAULT public.uuid_generate_v4()'],
       ["update customers set name = 'bob'", 'CREATE TRIGGER touch_customer'],
-      ["insert into customers (id) values (gen_random_uuid()) on conflict (id) do update set name = ''", 'TRIGGER'],
+      [
+        "insert into customers (id) values (gen_random_uuid()) on conflict (id) do update set name = ''",
+        'TRIGGER',
+      ],
       ['insert into logins (n) values (1)', 'UNIQUE (email)'],
       ['insert into bookings (room) values (1)', 'EXCLUDE USING gist'],
       ['insert into lines (id) values (1)', 'quantity public.positive'],
