@@ -98,7 +98,8 @@ test("a counterexample that doesn't reproduce is no pass", async () => {
 test.each([
   ['an unhandled rejection', withRedis("Promise.reject(new Error('boom'))"), /boom/],
   ['a misspelled server', withRedis('', "faults: { timeouts: 1, mayTimeOut: ['redi'] }"), /"redis"/],
-  ['a mistake in the schema', `createPostgres('CREATE TABEL t ()')${withRedis('')}`, /:1: .*TABEL/],
+  ['a mistake in the schema', `createPostgres('CREATE TABEL t ()')${withRedis('')}`, /:1: .*CREATE TABEL t/],
+  ['an endless loop', withRedis('for (;;) console.log(1)'), /"test" was stopped/],
   ['an exit', withRedis('process.exit(7)'), /exit\(7\)/],
 ])('%s is an error', async (_, text, reason) => {
   const { ended, temporary } = start(['run', write('slip.ts', text), '--real'])
@@ -111,6 +112,28 @@ test("a missing server gets the labs' advice", async () => {
   symlinkSync(process.execPath, join(bin, 'node'))
   const { ended } = start(['run', write('redis.ts', withRedis('')), '--real'], { env: { PATH: bin } })
   expect(await ended).toEqual({ code: 3, output: expect.stringContaining('doctor') })
+})
+
+test("an unusable temporary folder is the machine's problem", async () => {
+  const env = { TMPDIR: join(newFolder(), 'missing') }
+  const { ended } = start(['run', write('seats.TS', withRedis('')), '--real'], { env })
+  expect(await ended).toEqual({ code: 2, output: expect.stringContaining('set TMPDIR') })
+})
+
+test.each([
+  ['is too old', '13.23', /14 or later.*13\.23/],
+  ['finds the disk full', '14.0', /full disk/],
+])("a PostgreSQL that %s is the machine's problem", async (_, version, reason) => {
+  const bin = newFolder()
+  const script = (name, line) => writeFileSync(join(bin, name), `#!/bin/sh\n${line}`, { mode: 0o755 })
+  script('postgres', `echo 'postgres (PostgreSQL) ${version}'`)
+  script('initdb', 'echo No space left on device; exit 1')
+  const file = write('old.ts', `createPostgres()${withRedis('')}`)
+  const { ended, temporary } = start(['run', file, '--real'], {
+    env: { PATH: `${bin}:${process.env['PATH']}` },
+  })
+  expect(await ended).toEqual({ code: 2, output: expect.stringMatching(reason) })
+  expect(labFolders(temporary)).toEqual([])
 })
 
 test.each(['SIGINT', 'SIGKILL'])(

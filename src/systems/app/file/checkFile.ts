@@ -10,6 +10,7 @@ import { messageOf } from '../../../core/base/errors.ts'
 import { data, prose, sentence } from '../../../core/base/localizableText.ts'
 import type { SourceLine } from '../../../core/base/sourceLine.ts'
 import { ScenarioProblem } from '../../../core/scenario/problem.ts'
+import { MachineProblem } from '../../../host/sandbox/machineProblem.ts'
 import { HOST } from '../../lab/privateServer.ts'
 import { withGates } from '../gates/withGates.ts'
 import type { Copy } from '../run/subject.ts'
@@ -92,6 +93,8 @@ export class CheckFile {
         one.started = await startServer(one.name, one.real)
         one.server = one.started.server
       } catch (error) {
+        if (error instanceof MachineProblem) throw error
+        if (error instanceof Refusal) return { kind: 'invalid', text: error.localizable, place: one.place }
         const isMissing = error instanceof ScenarioProblem
         const text = isMissing ? prose(error.message) : data(messageOf(error))
         return { kind: isMissing ? 'unsupported' : 'invalid', text, place: one.place }

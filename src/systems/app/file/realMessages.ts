@@ -13,4 +13,7 @@ export type RealReply =
   | { readonly kind: 'opened'; readonly checks: readonly Check[] }
   | { readonly kind: 'result'; readonly result: AppResult }
   | { readonly kind: 'progress'; readonly schedules: number }
+  /** Sent twice a second, unless the application is stuck in a loop. */
+  | { readonly kind: 'heartbeat' }
+  | { readonly kind: 'machineProblem'; readonly message: string; readonly next: string }
   | (AppVerdict & { readonly kind: 'error' })

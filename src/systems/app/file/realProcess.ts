@@ -5,6 +5,7 @@ import { Worker } from 'node:worker_threads'
 import { formatValue } from '../../../core/app/process/formatValue.ts'
 import type { PlacedText } from '../../../core/base/app/appResult.ts'
 import { data, sentence } from '../../../core/base/localizableText.ts'
+import { MachineProblem } from '../../../host/sandbox/machineProblem.ts'
 import { takeTurn } from '../gates/withGates.ts'
 import { getActivity, type Problem } from '../runtime/activity.ts'
 import { getCaller } from '../runtime/caller.ts'
@@ -20,10 +21,11 @@ let file: CheckFile | undefined
 
 // The labs' guard stops the servers after this process.
 for (const event of ['disconnect', 'SIGTERM']) process.on(event, () => process.exit())
-process.on('message', (request: RealRequest) => void takeTurn(() => answer(request)).then(send, crash))
+process.on('message', (request: RealRequest) => void takeTurn(() => answer(request)).then(send, fail))
 process.on('unhandledRejection', stopCheck).on('uncaughtException', stopCheck)
 
 watchParent()
+setInterval(() => send({ kind: 'heartbeat' }), 500).unref()
 for (const name of ['log', 'info', 'warn', 'error', 'debug'] as const) console[name] = log
 
 /** The event `disconnect` never comes if the application is stuck in a loop, so another thread watches as well. */
@@ -69,6 +71,12 @@ function stopCheck(error: unknown): void {
   if (activity === null) return crash(error)
   const text = sentence`nothing handles the error ${data(formatValue(error))}`
   activity.stop('invalid', text, locateError(activity.sources, error))
+}
+
+function fail(error: unknown): void {
+  if (error instanceof MachineProblem)
+    send({ kind: 'machineProblem', message: error.message, next: error.next })
+  else crash(error)
 }
 
 function crash(error: unknown): never {
