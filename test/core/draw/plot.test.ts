@@ -193,5 +193,6 @@ test('CSV keeps every digit, and keeps text as text in a spreadsheet', () => {
     '"a,""b""",3,false',
     '',
   ])
+  expect(datasetCsv({ columns: ['a\u202eb'], rows: [['\u200f=1']] })).toBe("ab\r\n'=1\r\n")
   expect(datasetCsv({ columns: ['延迟'], rows: [] })).toBe('\ufeff延迟\r\n')
 })

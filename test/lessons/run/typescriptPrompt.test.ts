@@ -88,6 +88,7 @@ test('shows charts below the printed output, and rejects invalid ones', async ()
   expect(await type('console.log("so:"); bars("terms", { n1: 1, n2: 2 }, "of 3")')).toMatch(
     /^so:\n\nterms\nn1 .* 1 of 3\nn2 .* 2 of 3$/,
   )
+  expect(await type('table([{ name: "two\\nlines" }])')).toContain('two lines')
   expect(await type('table([{ node: "n1", sent: 3 }, { node: "n2", sent: 12 }])')).toBe(
     'node  sent\nn1    3\nn2    12',
   )

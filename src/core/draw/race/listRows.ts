@@ -34,6 +34,9 @@ const MAX_RESULT = 56
 const MAX_UNREAD_RESULT = 24
 /** A longer call is spelled out only once. */
 const MAX_REPEATED_CALL = 160
+/** The number of logged lines to show at each end of a run. */
+const LOGS_PER_END = 10
+const MAX_LOG = 1000
 
 export function listRows(race: Race): DraftRow[] {
   const list = new RowList(race)
@@ -49,10 +52,13 @@ class RowList {
   private readonly merged = new Map<number, DraftRow>()
   /** The timeouts and crashes whose calls arrive later. */
   private readonly overtaken: ReadonlySet<number>
+  private readonly logCount: number
+  private logsTaken = 0
   private index = 0
 
   constructor(private readonly race: Race) {
     const { events } = race
+    this.logCount = events.filter(({ kind }) => kind === 'log').length
     this.overtaken = new Set(
       events.flatMap((event, i) => (event.kind === 'send' && event.isLate ? findLoss(events, i) : [])),
     )
@@ -85,7 +91,7 @@ class RowList {
       case 'throw':
         return this.takeThrow(event)
       case 'log':
-        return this.add([part('quiet', data(event.text))], { sign: 'log' })
+        return this.takeLog(event)
       case 'retry':
         if (this.own?.sign !== 'fault' && this.own !== undefined) this.own.sign = 'retry'
         return this.addAside(sentence`the client retries`, { sign: 'retry' })
@@ -318,6 +324,15 @@ class RowList {
     const next = this.race.events.find((event, i) => i > this.index && event.actor === actor)
     const isGivenBack = next?.kind === 'send' && next.call.role === 'nack'
     this.add([part('event', sentence`throws ${data(text)}`)], { isLast: !isGivenBack })
+  }
+
+  private takeLog({ text }: EventOf<'return' | 'throw' | 'log'>): void {
+    const omitted = this.logCount - 2 * LOGS_PER_END
+    const position = this.logsTaken++ - LOGS_PER_END
+    if (omitted < 2 || position < 0 || position >= omitted)
+      this.add([part('quiet', data(clip(text, MAX_LOG)))], { sign: 'log' })
+    else if (position === 0)
+      this.add([part('quiet', sentence`(${omitted} logged lines aren't shown)`)], { sign: 'log' })
   }
 
   private takeStart({ matters, actor }: EventOf<'start'>): void {

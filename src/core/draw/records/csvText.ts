@@ -1,4 +1,5 @@
 /** Writes comma-separated values (RFC 4180) for spreadsheets. */
+import { stripControls } from '../controlCharacters.ts'
 import { printable } from './printable.ts'
 
 export function csvText(rows: readonly (readonly string[])[], separator: string): string {
@@ -13,7 +14,7 @@ export function csvText(rows: readonly (readonly string[])[], separator: string)
  * could execute as a formula on the instructor's computer (CWE-1236).
  */
 export function spreadsheetText(raw: string): string {
-  // Clean first, because a control character could hide the start of a formula.
-  const text = printable(raw)
+  // Clean first, because a control character could hide the start of a formula. A cell may contain CR.
+  const text = printable(raw).split('\r').map(stripControls).join('\r')
   return /^\s*[=+\-@＝＋－＠]|^[\t\r\n]|^0\d|^\d{12,}$|^\d+(?:[eE]\d|[-/.:]\d)/.test(text) ? `'${text}` : text
 }

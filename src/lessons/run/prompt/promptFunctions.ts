@@ -117,8 +117,10 @@ export class PromptFunctions {
       throw new RangeError('it needs a list of records, one for each row')
     if (isRows(rows) && rows.every((row) => commandsOf(row) !== null)) return recordTable(rows, true)
     const columns = Object.keys(rows[0]!)
-    const cellOf = (value: Value | undefined) =>
-      this.showsTables ? data(textOf(value ?? '')) : { text: textOf(value ?? '') }
+    const cellOf = (value: Value | undefined) => {
+      const text = textOf(value ?? '').replace(/\s*\n\s*/g, ' ')
+      return this.showsTables ? data(text) : { text }
+    }
     const cells = rows.map((row: Row) => columns.map((column) => cellOf(row[column])))
     const dataset = isRows(rows) && { dataset: datasetOf(rows) }
     return { kind: 'table', columns, rows: cells, ...dataset, ...(this.showsTables && { isData: true }) }

@@ -12,7 +12,7 @@ import { showResult } from '../../../../src/core/draw/race/resultView.ts'
 import { renderView, viewText } from '../../../../src/core/draw/text.ts'
 import { lineWidth } from '../../../../src/core/draw/wrap.ts'
 import { viewHtml } from '../../../../src/teaching/html/viewHtml.ts'
-import { openFile, runChecks } from '../../app/checkText.ts'
+import { checkText, openFile, runChecks } from '../../app/checkText.ts'
 
 const FOLDER = join(import.meta.dirname, 'programs')
 const FILES = readdirSync(FOLDER)
@@ -35,6 +35,16 @@ function print(results, options = { width: 80 }) {
   const texts = results.map((result) => showResult(result).map((view) => viewText(view, options)))
   return `${texts.map((parts) => parts.join('\n')).join('\n\n')}\n`
 }
+
+test('a long log shows only its ends, and a count', async () => {
+  const [result] =
+    await checkText(`const ann = async () => { for (let i = 1; i <= 500; i++) console.log('line', i) }
+    checkApp('log', { requests: { ann }, atEnd: { Never: () => false } })`)
+  const text = print([result])
+  const shown = [...text.matchAll(/ line (\d+)/g)].map(([, number]) => Number(number))
+  expect([shown.length, shown[0], shown.at(-1)]).toEqual([20, 1, 500])
+  expect(text).toContain('480 logged lines')
+})
 
 function expectToFit(view, options) {
   const tooWide = renderView(view, options).filter((line) => lineWidth(line) > options.width)
