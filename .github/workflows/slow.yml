@@ -10,7 +10,7 @@ permissions:
 
 jobs:
   slow:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 360
     strategy:
       fail-fast: false

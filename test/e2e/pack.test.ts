@@ -4,6 +4,7 @@ import { execFileSync, spawnSync } from 'node:child_process'
 import {
   copyFileSync,
   cpSync,
+  lstatSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -97,6 +98,19 @@ describe('the tarball', { tags: 'ci' }, () => {
 describe('installed in an empty folder', () => {
   test('npx splitbrain --version', () => {
     expect(splitbrain('--version')).toMatchObject({ status: 0, stderr: '', stdout: `${version}\n` })
+  })
+
+  test('takes about as much space as the manual says', () => {
+    const [, all, alone] = /about (\d+) MB to (\d+)/.exec(readText('cli/manual/reference/settings.md'))
+    for (const [path, stated] of [
+      ['node_modules', all],
+      ['node_modules/splitbrain', alone],
+    ]) {
+      const entries = readdirSync(join(folder, path), { recursive: true, withFileTypes: true })
+      const sizes = entries.map(({ parentPath, name }) => lstatSync(join(parentPath, name)).size)
+      const megabytes = sizes.reduce((sum, size) => sum + size) / 2 ** 20
+      expect(Math.abs(megabytes / stated - 1), `${path} has ${megabytes} MB`).toBeLessThan(0.2)
+    }
   })
 
   test('npx with the tarball itself, and nothing installed', () => {
@@ -312,6 +326,19 @@ function npx(cwd: string, words: readonly string[]) {
   const run = spawnSync('npx', words, { cwd, encoding: 'utf8', env, stdio: ['ignore', 'pipe', 'pipe'] })
   return { status: run.status, stdout: run.stdout, stderr: run.stderr }
 }
+
+test('a project with BullMQ 5 installs the tarball, and only a queue asks for a newer one', () => {
+  const cwd = scratch()
+  writeFileSync(join(cwd, 'package.json'), JSON.stringify({ dependencies: { bullmq: '5', ioredis: '5' } }))
+  npm(cwd, ['install', '--save-dev', '--prefer-offline', '--no-audit', '--no-fund', tarball])
+  // The version is checked before the address is dialed.
+  expect(
+    npx(cwd, ['--no-install', 'splitbrain', 'worker', '--queue', 'redis://127.0.0.1:6390']),
+  ).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining('but found 5.'),
+  })
+})
 
 test("the manual's workflow installs the tarball, and checks a design", {
   tags: 'ci',

@@ -1,4 +1,5 @@
 /** Connects to a queue's Redis server. This is the only module that loads BullMQ and ioredis. */
+import { createRequire } from 'node:module'
 import process from 'node:process'
 import type { Redis } from 'ioredis'
 import { QueueProblem } from './queueProblem.ts'
@@ -85,6 +86,7 @@ export function placeOf(url: string): string {
 async function load() {
   try {
     const [bullmq, { Redis }] = await Promise.all([import('bullmq'), import('ioredis')])
+    requireVersion(createRequire(import.meta.url)('bullmq/package.json').version)
     return { bullmq, Redis }
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ERR_MODULE_NOT_FOUND') throw error
@@ -93,6 +95,16 @@ async function load() {
       'install it beside splitbrain: npm install bullmq@6 ioredis@6',
     )
   }
+}
+
+/** Our manifest accepts any version, so that a project with its own BullMQ can install the library. */
+function requireVersion(version: string): void {
+  const [major, minor = 0] = version.split('.').map(Number)
+  if (major !== 6 || minor < 9)
+    throw new QueueProblem(
+      `a queue needs BullMQ 6.9 or a later 6.x, but found ${version}`,
+      'install it beside splitbrain: npm install bullmq@6 ioredis@6',
+    )
 }
 
 function unreachable(host: string, reason: string): QueueProblem {

@@ -13,6 +13,7 @@ import {
   type Tools,
 } from '../serverKind.ts'
 import { sourceOf, splitStatements } from '../sql/tokens.ts'
+import { HOMEBREW, listBinFolders } from './installFolders.ts'
 import { rowsText } from './rowsText.ts'
 
 /** The prefix `--loose-` makes a release that lacks the option ignore it. */
@@ -43,7 +44,11 @@ const observers = new WeakMap<Server, Connection>()
 const FIRST_OWN_ERROR = 4000
 const mariaDbServers = new WeakSet<Server>()
 
-const programOf = ({ find }: Tools): string | null => find(['mariadbd', 'mysqld'])
+/** Homebrew's versioned packages aren't on the PATH, and neither is Oracle's in /usr/local/mysql. */
+function programOf({ find }: Tools): string | null {
+  const folders = listBinFolders([...HOMEBREW, '/usr/local'], /^(?:mariadb|mysql)(?:@[\d.]+)?$/)
+  return find(['mariadbd', 'mysqld'], folders)
+}
 
 async function versionOf(tools: Tools): Promise<string | null> {
   const program = programOf(tools)

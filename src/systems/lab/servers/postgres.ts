@@ -1,10 +1,11 @@
 /** PostgreSQL. The servers of a group are independent of each other. */
-import { existsSync, readdirSync, realpathSync, writeFileSync } from 'node:fs'
+import { realpathSync, writeFileSync } from 'node:fs'
+import { homedir } from 'node:os'
 import { dirname, join } from 'node:path'
 import type { Client } from 'pg'
 import type { Language } from '../labHistory.ts'
 import { HOST, replyError, type Server, type ServerKind, type Tools } from '../serverKind.ts'
-import { HOMEBREW } from './homebrew.ts'
+import { HOMEBREW, listBinFolders } from './installFolders.ts'
 import { rowsText } from './rowsText.ts'
 
 const SETTINGS = [
@@ -100,14 +101,11 @@ export const postgres: ServerKind & Language = {
   stopSignal: 'SIGQUIT',
 }
 
-/** Debian and Homebrew keep the server's programs outside the PATH, in one folder per version. */
+/** The packages of Debian, Red Hat and Homebrew, Postgres.app and EDB's installer all have one folder per version. */
 function programFolder({ find }: Tools): string | null {
-  const folders = ['/usr/lib/postgresql', ...HOMEBREW].flatMap((parent) =>
-    (existsSync(parent) ? readdirSync(parent) : [])
-      .filter((name) => /^(?:postgresql@)?\d+$/.test(name))
-      .sort((a, b) => b.localeCompare(a, 'en', { numeric: true }))
-      .map((name) => join(parent, name, 'bin')),
-  )
+  const apps = ['/', homedir()].map((root) => join(root, 'Applications/Postgres.app/Contents/Versions'))
+  const parents = ['/usr/lib/postgresql', '/usr', ...HOMEBREW, ...apps, '/Library/PostgreSQL']
+  const folders = listBinFolders(parents, /^(?:postgresql@|pgsql-)?\d+$/)
   const program = find('postgres', folders)
   return program === null ? null : dirname(realpathSync(program))
 }

@@ -4,7 +4,7 @@ import { delimiter, dirname, join } from 'node:path'
 import process from 'node:process'
 import { zookeeperMeaning } from '../meanings.ts'
 import { type Command, HOST, type Server, type ServerKind, type Tools } from '../serverKind.ts'
-import { HOMEBREW } from './homebrew.ts'
+import { HOMEBREW } from './installFolders.ts'
 import { roleOf, ZooKeeperClient } from './zookeeperClient.ts'
 
 const SETTINGS = [
