@@ -6,6 +6,7 @@ import { data, sentence } from '../../../core/base/localizableText.ts'
 import type { Server, Session } from '../runtime/call.ts'
 import { LIMIT_MS } from '../runtime/jobs.ts'
 import { readRealClock, waitAtMost } from '../runtime/realTime.ts'
+import type { Timer } from '../runtime/timer.ts'
 import type { Actor } from './actor.ts'
 import type { Actors } from './actors.ts'
 import type { CallTable, PendingCall } from './callTable.ts'
@@ -14,8 +15,10 @@ import type { RunState } from './runState.ts'
 
 /** How long we wait for a reply before asking the server whether the statement is blocked. It affects only speed. */
 const ASK_AFTER_MS = { first: 2, most: 50 }
-/** How long a missing actor has to reappear. It may be in native code, or waiting for an ORM's own pool. */
+/** How long a missing actor has to reappear. It may be waiting for an ORM's own pool. */
 const APPEAR_MS = 1000
+/** It has this long while a native addon is at work, because hashing a password is slow on purpose. */
+const NATIVE_MS = 15_000
 /** If this many timers fire in a row without a move, the application is assumed never to come to rest. */
 const MAX_BACKGROUND_TIMERS = 10_000
 
@@ -193,7 +196,8 @@ export class Quiescence {
     const missing = this.listMissing()
     if (missing.length === 0) return false
     const isLoading = missing.some(({ process }) => process.loaded === null)
-    for (const limit = readRealClock() + (isLoading ? LIMIT_MS : APPEAR_MS); readRealClock() < limit; ) {
+    const ms = isLoading ? LIMIT_MS : this.run.jobs.native.size > 0 ? NATIVE_MS : APPEAR_MS
+    for (const limit = readRealClock() + ms; readRealClock() < limit; ) {
       await waitAtMost(1)
       await this.waitForCode()
       if (this.listMissing().length < missing.length || this.run.isStopped) return true
@@ -204,13 +208,16 @@ export class Quiescence {
 
   /**
    * Lists the running actors that wait for something we can't see: neither a call, nor a sleep, nor a gated pool. Such
-   * an actor may be about to make a call, so the moves can't be listed yet.
+   * an actor may be about to make a call, so the moves can't be listed yet. A package's timer explains no wait while
+   * it may yet turn out to be housekeeping, because the actor could be in native code.
    */
   private listMissing(): Actor[] {
     const { calls, clock, actors, run } = this
+    const isKnownSleep = ({ isSleep, request: { origin } }: Timer): boolean =>
+      isSleep && (origin === null || run.context.isHousekeepingKnown)
     const isVisible = (actor: Actor): boolean =>
       calls.pending.some((one) => one.actor === actor && one.fate !== 'late') ||
-      clock.timers.some((one) => one.actor === actor && one.timer.isSleep)
+      clock.timers.some((one) => one.actor === actor && isKnownSleep(one.timer))
     return actors.all.filter((actor) => {
       if (actor.status !== 'running' || actor.process === actors.pendingCrash) return false
       if (actor.borrowing > 0 || isVisible(actor)) return false
