@@ -1,6 +1,7 @@
 /** Packs the package, installs it in an empty folder, and uses it there without a clone. */
 // @module-tag long
 import { execFileSync, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
 import {
   copyFileSync,
   cpSync,
@@ -12,6 +13,7 @@ import {
   rmSync,
   writeFileSync,
 } from 'node:fs'
+import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
@@ -327,13 +329,21 @@ function npx(cwd: string, words: readonly string[]) {
   return { status: run.status, stdout: run.stdout, stderr: run.stderr }
 }
 
-test('a project with BullMQ 5 installs the tarball, and only a queue asks for a newer one', () => {
+test('a project with BullMQ 5 installs the tarball, and only a queue asks for a newer one', async () => {
   const cwd = scratch()
   writeFileSync(join(cwd, 'package.json'), JSON.stringify({ dependencies: { bullmq: '5', ioredis: '5' } }))
   npm(cwd, ['install', '--save-dev', '--prefer-offline', '--no-audit', '--no-fund', tarball])
-  // The version is checked before the address is dialed.
+  const listener = createServer().listen(0, '127.0.0.1')
+  onTestFinished(() => void listener.close())
+  await once(listener, 'listening')
   expect(
-    npx(cwd, ['--no-install', 'splitbrain', 'worker', '--queue', 'redis://127.0.0.1:6390']),
+    npx(cwd, [
+      '--no-install',
+      'splitbrain',
+      'worker',
+      '--queue',
+      `redis://127.0.0.1:${listener.address().port}`,
+    ]),
   ).toMatchObject({
     status: 2,
     stderr: expect.stringContaining('but found 5.'),

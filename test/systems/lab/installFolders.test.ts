@@ -1,3 +1,4 @@
+/** Tests the search for the programs of a server that is not on the PATH. */
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
