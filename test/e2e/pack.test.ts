@@ -1,9 +1,11 @@
 /** Packs the package, installs it in an empty folder, and uses it there without a clone. */
 // @module-tag long
 import { execFileSync, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
 import {
   copyFileSync,
   cpSync,
+  lstatSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -11,6 +13,7 @@ import {
   rmSync,
   writeFileSync,
 } from 'node:fs'
+import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
@@ -97,6 +100,19 @@ describe('the tarball', { tags: 'ci' }, () => {
 describe('installed in an empty folder', () => {
   test('npx splitbrain --version', () => {
     expect(splitbrain('--version')).toMatchObject({ status: 0, stderr: '', stdout: `${version}\n` })
+  })
+
+  test('takes about as much space as the manual says', () => {
+    const [, all, alone] = /about (\d+) MB to (\d+)/.exec(readText('cli/manual/reference/settings.md'))
+    for (const [path, stated] of [
+      ['node_modules', all],
+      ['node_modules/splitbrain', alone],
+    ]) {
+      const entries = readdirSync(join(folder, path), { recursive: true, withFileTypes: true })
+      const sizes = entries.map(({ parentPath, name }) => lstatSync(join(parentPath, name)).size)
+      const megabytes = sizes.reduce((sum, size) => sum + size) / 2 ** 20
+      expect(Math.abs(megabytes / stated - 1), `${path} has ${megabytes} MB`).toBeLessThan(0.2)
+    }
   })
 
   test('npx with the tarball itself, and nothing installed', () => {
@@ -312,6 +328,27 @@ function npx(cwd: string, words: readonly string[]) {
   const run = spawnSync('npx', words, { cwd, encoding: 'utf8', env, stdio: ['ignore', 'pipe', 'pipe'] })
   return { status: run.status, stdout: run.stdout, stderr: run.stderr }
 }
+
+test('a project with BullMQ 5 installs the tarball, and only a queue asks for a newer one', async () => {
+  const cwd = scratch()
+  writeFileSync(join(cwd, 'package.json'), JSON.stringify({ dependencies: { bullmq: '5', ioredis: '5' } }))
+  npm(cwd, ['install', '--save-dev', '--prefer-offline', '--no-audit', '--no-fund', tarball])
+  const listener = createServer().listen(0, '127.0.0.1')
+  onTestFinished(() => void listener.close())
+  await once(listener, 'listening')
+  expect(
+    npx(cwd, [
+      '--no-install',
+      'splitbrain',
+      'worker',
+      '--queue',
+      `redis://127.0.0.1:${listener.address().port}`,
+    ]),
+  ).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining('but found 5.'),
+  })
+})
 
 test("the manual's workflow installs the tarball, and checks a design", {
   tags: 'ci',
