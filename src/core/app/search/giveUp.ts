@@ -87,9 +87,12 @@ function listVariants({ model: { check, isTimed }, evidence }: AppSearch): Varia
           sentence`with only ${data(`${kind}: 1`)}`,
         ],
     ),
-    sleeps && !check.fastCalls && [{ fastCalls: true }, sentence`with ${data('fastCalls: true')}`],
+    sleeps && !check.fastCalls && [{ fastCalls: true }, sentence`if you add ${data('fastCalls: true')}`],
     isTimed &&
-      check.startWithinMs === null && [{ startWithinMs: 0 }, sentence`with ${data('startWithinMs: 0')}`],
+      check.startWithinMs === null && [
+        { startWithinMs: 0 },
+        sentence`if you add ${data('startWithinMs: 0')}`,
+      ],
     kinds.length > 0 && [{ ...fewer, faults: NO_FAULTS }, sentence`with only ${names}, and no faults`],
   ]
   return variants.filter((variant) => variant !== false)
