@@ -7,7 +7,8 @@ import { chooseSeeds } from './seeds.ts'
 
 test('merging loses no outcome, and invents none', { timeout: 3_600_000 }, async () => {
   const comparisons = []
-  for (const seed of chooseSeeds(2000)) comparisons.push({ seed, ...(await compareSearches(generateProgram(seed))) })
+  for (const seed of chooseSeeds(2000))
+    comparisons.push({ seed, ...(await compareSearches(generateProgram(seed))) })
   const finished = comparisons.filter(({ exact }) => exact.kind === 'held')
 
   console.log(`${comparisons.length} programs, of which ${finished.length} finish without merging`)

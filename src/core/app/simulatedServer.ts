@@ -78,6 +78,37 @@ export interface SimulatedServer<State, Command, Result, View> {
   /** Returns the ordinary answer that a command would get if it ran alone on the committed data. */
   ask(state: State, command: Command, now: number): Answer<Result>
   inspect(state: State): WorkInProgress
+  /** Describes a state with its times counted from `now`. A server without times needs none. */
+  summarize?(state: State, now: number): unknown
+  readonly reduction?: Reduction<State>
+}
+
+/** What a database has learned from its statements so far, for a search that merges states. A label names a column. */
+export interface Reduction<State> {
+  /** Grows whenever it learns something, which invalidates the earlier results of the other functions. */
+  getVersion(): number
+  /** Whether anything can see the exact value of the server's clock. */
+  isClockExposed(): boolean
+  /** Whether a statement sorts or matches text or UUIDs, and so could look at the digits of a random id. */
+  ordersText(): boolean
+  /** Describes a state without the details that no statement could see. */
+  summarize(state: State, now: number): unknown
+  /** For each column that is compared with the clock, how long after its time a comparison changes its result. */
+  listOffsets(): ReadonlyMap<string, readonly number[]>
+  /** Returns the last millisecond before each deadline, given those offsets. */
+  listDueTimes(state: State, now: number, offsets: ReadonlyMap<string, readonly number[]>): readonly number[]
+  /** Returns the fields of a statement's result that are columns which nobody has read. */
+  listHiddenFields(
+    text: string,
+  ): readonly { readonly name: string; readonly label: string; readonly isTime: boolean }[]
+  /** False if the statement has never run, or only stores the parameter in a column that nobody has read. */
+  readsParameter(text: string, index: number): boolean
+  /** Notes that an invariant has sent this statement, and so gets its rows in only one order. */
+  noteListing(text: string): void
+  /** Makes a column count as read, or all of them. */
+  reveal(label?: string): void
+  /** Returns the connection whose new statement has paused, if nobody could tell whether it went on at once. */
+  findNeedlessPause(before: State, after: State): string | undefined
 }
 
 /** Carries a `Failure` to the end of a command. It isn't an `Error`, because stack traces are slow. */

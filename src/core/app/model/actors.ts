@@ -69,7 +69,14 @@ export function deliverReplies(draft: Draft, server: number, replies: ServerOutc
   for (const { channel, reply } of replies) {
     draft.observer.answered?.(channel, reply)
     const sender = findSender(draft.processes, server, channel)
-    if (sender !== null) answer(draft, sender.process, sender.index, reply)
+    if (sender === null) continue
+    const { process, index } = sender
+    answer(
+      draft,
+      process,
+      index,
+      draft.model.merger.hideFields(process.snapshot.operations[index] as Call, reply),
+    )
   }
 }
 
@@ -112,9 +119,11 @@ export function answer(draft: Draft, process: Process, index: number, reply: Set
  * move.
  */
 function isTimingVisible({ model }: Draft, { to, effects }: Edge): boolean {
-  const readsClock = effects.now !== null
+  const readsClock = effects.now !== null && !model.observables.has('storedTimes')
   // A timer that starts later may outlast a deadline, or another timer.
-  const startsTimer = model.check.faults.pauses > 0 && to.operations.some(({ kind }) => kind === 'timeout')
+  const startsTimer =
+    (model.check.faults.pauses > 0 || effects.now !== null) &&
+    to.operations.some(({ kind }) => kind === 'timeout')
   const showsResult = effects.finished.length > 0 && model.observables.has('results')
   return readsClock || startsTimer || showsResult || effects.closed.length > 0
 }

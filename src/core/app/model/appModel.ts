@@ -1,4 +1,5 @@
 /** Holds what all states of one check share: its options, its servers, and the caches of every step computed so far. */
+
 import { findRootActor, nameSharedSlot } from '../../base/app/names.ts'
 import { sum } from '../../base/collections.ts'
 import { estimateBytes } from '../../run/intern.ts'
@@ -10,6 +11,7 @@ import type { Action } from '../simulatedServer.ts'
 import type { ParseSql } from '../sql/parseTree.ts'
 import { createBackend } from './backends.ts'
 import { CachedServer } from './cachedServer.ts'
+import { Merger } from './merger.ts'
 import { Snapshots } from './snapshots.ts'
 import type { Abandoned, AppState } from './state.ts'
 import { StateFacts } from './stateFacts.ts'
@@ -27,8 +29,10 @@ export interface App extends Outline {
  * - `locks`: that an autocommit write holds its locks for a moment, once a statement probes one, as NOWAIT does.
  * - `results`: the moment at which a request returns, once an `always` invariant reads its result.
  * - `memory`: every handshake and joint reply, once the requests of one process share memory (`interleavings.ts`).
+ *
+ * `storedTimes` and the `due` entries are the opposite: a large search has them while it can (`storedTimes.ts`).
  */
-export type Observable = 'clock' | 'locks' | 'results' | 'memory'
+export type Observable = 'clock' | 'locks' | 'results' | 'memory' | 'storedTimes' | `due ${string}`
 
 /** Thrown when the model gains an observable. The states found so far are then too coarse, so the search starts again. */
 export class ModelRefined extends Error {}
@@ -41,10 +45,11 @@ export class AppModel {
   /** These two include those of `afterwards`. */
   readonly requests: readonly string[]
   readonly workers: readonly string[]
-  /** Only `requireObservable` adds to it, and nothing is ever removed. */
+  /** Only `requireObservable` and `setStoredTimes` change it. */
   readonly observables: Set<Observable>
   /** Numbers the values of `now`, which are too large to be ids themselves. */
   readonly timeIds = new Map<number, number>()
+  readonly merger: Merger = new Merger(this)
   private readonly sharing = new Set<string>()
   private readonly abandoned = new Map<string, Abandoned>()
   /** Finds the usual kind of abandoned connection, with a single call, without building its key. */
@@ -81,7 +86,12 @@ export class AppModel {
   /** An estimate of the memory in use, for the search's limit. */
   get bytes(): number {
     const factBytes = this.empty.facts.distinct * 3 * estimateBytes('')
-    return factBytes + this.snapshots.bytes + sum(this.servers.map(({ bytes }) => bytes))
+    return (
+      factBytes +
+      (this.merger.keys?.bytes ?? 0) +
+      this.snapshots.bytes +
+      sum(this.servers.map(({ bytes }) => bytes))
+    )
   }
 
   /** Returns only if the model already has the observable. Otherwise it adds it, and throws `ModelRefined`. */
@@ -127,8 +137,10 @@ export class AppModel {
   }
 
   /** Returns the key by which a search recognizes a state. */
-  listIds({ servers, processes, abandoned, facts, now }: AppState): number[] {
+  listIds(state: AppState): number[] {
+    const { servers, processes, abandoned, facts, now } = state
     if (!this.timeIds.has(now)) this.timeIds.set(now, this.timeIds.size)
+    if (this.merger.keys !== null) return this.merger.keys.listIds(state)
     const ids = [facts.id, this.timeIds.get(now)!, processes.length]
     for (const { id } of servers) ids.push(id)
     for (const { id } of processes) ids.push(id)
@@ -158,7 +170,7 @@ function locateRefusal<Result>(site: number, work: () => Result): Result {
   }
 }
 
-/** Repeats some work until it ends without `ModelRefined`. That can happen only once for each observable. */
+/** Repeats some work until it ends without `ModelRefined`. That happens only once for each detail that the code can see. */
 export function retryAfterRefinement<Result>(work: () => Result): Result {
   for (;;)
     try {

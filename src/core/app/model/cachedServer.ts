@@ -62,6 +62,8 @@ export class CachedServer {
   /** Keeps the states and their ids, but forgets every step, because the new backend may take other ones. */
   replaceBackend(backend: Backend): void {
     this.backend = backend
+    // It learns from the statements that fill its tables.
+    backend.server.start(EPOCH)
     for (const { byTime } of this.states.values()) byTime.clear()
   }
 

@@ -37,7 +37,11 @@ export function execute(draft: Draft, call: Call, channel: string): void {
   draft.observer.sent?.(call, channel)
   if (kind === 'service') startActor(draft, { kind, actor: channel, server, command })
   else if (kind === 'api') executeApiMethod(draft, call, channel)
-  else deliverReplies(draft, server, draft.stepServer(server, cached.getMessage(channel, command)))
+  else {
+    const replies = draft.stepServer(server, cached.getMessage(channel, command))
+    draft.model.merger.noteCall(call)
+    deliverReplies(draft, server, replies)
+  }
 }
 
 /** The method is the user's code. It runs in one step, in a fresh process that is given the API's current fields. */

@@ -11,6 +11,7 @@ import { Draft } from './draft.ts'
 import { findNextTimer, identifySolo, listSoloMoves } from './processMoves.ts'
 import type { AppState, Move, Observer } from './state.ts'
 import { isTimer } from './status.ts'
+import { StoredTimes } from './storedTimes.ts'
 
 /** Deadlines are rounded up to a multiple of this. It is also how much time may pass in mid-request without a pause. */
 export const GRAIN_MS = 50
@@ -65,12 +66,20 @@ export class DeadlineFinder {
   /** The deadlines of earlier states. Most are found again, so bisection tries them first. */
   private readonly found = new Set<number>()
 
-  constructor(private readonly model: AppModel) {}
+  private readonly storedTimes: StoredTimes | null
+
+  constructor(private readonly model: AppModel) {
+    this.storedTimes = model.observables.has('storedTimes') ? new StoredTimes(model) : null
+  }
 
   /** Returns the first time after each deadline, in ascending order. */
   list(state: AppState): number[] {
-    const { model } = this
+    const { model, storedTimes } = this
     if (!model.isTimed) return []
+    if (storedTimes !== null)
+      return sortTimes(
+        state.servers.flatMap((server, i) => storedTimes.list(i, server, state.now)).map(roundUp),
+      )
     return sortTimes([
       ...state.servers.flatMap((server, i) =>
         model.servers[i]!.getMoment(server, state.now).deadlines.map(roundUp),
@@ -142,6 +151,7 @@ export class DeadlineFinder {
     if (forecast === undefined) {
       const tryAt = (time: number): Trial => runTrial(this.model, state, name, request, time)
       const trial = tryAt(state.now)
+      trial.usesClock &&= this.storedTimes === null
       const deadlines = trial.usesClock ? this.findChanges(state.now, trial, tryAt) : []
       forecast = {
         deadlines,

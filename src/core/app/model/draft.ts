@@ -1,6 +1,8 @@
 /** The working copy of a state during one move, with the primitive changes from which moves are made. */
+
 import { LockProbed } from '../postgres/pauses.ts'
 import type { PostgresState } from '../postgres/state.ts'
+import { HIDDEN_TIME } from '../process/hiddenValues.ts'
 import { type AppProblem, EPOCH, type Input, NO_SITE, type ProcessEvent } from '../process/program.ts'
 import { encode, stripOutcome } from '../process/values.ts'
 import type { AppModel } from './appModel.ts'
@@ -96,7 +98,9 @@ export class Draft implements AppState {
 
   /** Returns what the application's code would do with an event. It may make choices, but doesn't change the state. */
   follow(from: Snapshot, event: ProcessEvent): Edge {
-    return this.model.snapshots.follow(from, event, (input) => this.readInput(from, input))
+    const edge = this.model.snapshots.follow(from, event, (input) => this.readInput(from, input))
+    this.model.merger.noteEdge(edge.effects)
+    return edge
   }
 
   /**
@@ -108,7 +112,7 @@ export class Draft implements AppState {
     if (effects.draws > 0) this.facts = this.facts.add(`draws ${to.name}`, effects.draws)
     if (effects.now === null) return
     this.model.requireObservable('clock')
-    if (this.isTrial) return
+    if (this.isTrial || this.model.observables.has('storedTimes')) return
     if (this.facts.values.tickMs === undefined) {
       // Usually two readings differ, but on a fast machine they may not.
       const isSameMillisecond = this.pick(2) === 1
@@ -136,6 +140,11 @@ export class Draft implements AppState {
     const hasReadClock =
       cached.declaration.kind === 'postgres' && (to.data as PostgresState).clock.pace !== null
     if (hasReadClock || cached.getMoment(to, now).deadlines.length > 0) model.requireObservable('clock')
+    // Redis reports a time that isn't an expiry if the command has read a TTL.
+    if (cached.declaration.kind === 'redis' && candidateDeadlines.length > 0) {
+      const expiries = [this.servers[server]!, to].flatMap((state) => cached.getMoment(state, now).deadlines)
+      if (candidateDeadlines.some((time) => !expiries.includes(time))) model.merger.exposeTime()
+    }
     if (unusual.length > 0) this.unusual = [...this.unusual, ...unusual]
     this.setServer(server, to, candidateDeadlines)
     return replies
@@ -167,7 +176,7 @@ export class Draft implements AppState {
   private readInput({ name }: Snapshot, input: Input): string | number {
     switch (input.kind) {
       case 'clock':
-        return EPOCH + this.now
+        return this.model.merger.hidesClock ? HIDDEN_TIME : EPOCH + this.now
       case 'draws':
         return this.facts.count(`draws ${name}`)
       case 'oneOf':

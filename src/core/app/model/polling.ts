@@ -45,7 +45,7 @@ export class PollingDetector {
   }
 
   private runAlone(state: AppState, name: string): Polling | null {
-    const key = identifySolo(state, name)
+    const key = this.model.merger.keys?.identifySolo(state, name) ?? identifySolo(state, name)
     let polling = this.cache.get(key)
     if (polling === undefined) {
       polling = new CycleSearch(this.model, state, name).run()
@@ -61,6 +61,8 @@ class CycleSearch {
   private readonly context: MoveContext
   /** The heads that have been reached with the servers unchanged. Reaching one again closes a cycle. */
   private readonly heads = new Set<string>()
+  /** The steps of the present solo run that have ended at a head with the servers changed. */
+  private readonly detours: { readonly head: string; readonly state: AppState }[] = []
   private hasEndedRequest = false
   private steps = 0
 
@@ -94,12 +96,33 @@ class CycleSearch {
     const hasSlept = move.kind === 'fire'
     this.polling.sleeps ||= hasSlept
     this.polling.isEndless ||= hasSlept && this.model.isTimed && !isUnchanged
-    const head = isUnchanged ? findLoopHead(next.findProcess(this.name)) : null
-    if (head !== null) {
+    const head = findLoopHead(next.findProcess(this.name))
+    if (head !== null && isUnchanged) {
       if (this.heads.has(head)) return true
       this.heads.add(head)
     }
-    return this.alwaysCycles(next, hasSlept ? sleeps + 1 : sleeps)
+    const isDetour = head !== null && !isUnchanged
+    if (isDetour && this.repeatsDetour(head, next)) return false
+    if (isDetour) this.detours.push({ head, state: next })
+    const cycles = this.alwaysCycles(next, hasSlept ? sleeps + 1 : sleeps)
+    if (isDetour) this.detours.pop()
+    return cycles
+  }
+
+  /** Tells whether the run has come round to where it already was, so that it would never return to its start. */
+  private repeatsDetour(head: string, state: AppState): boolean {
+    const earlier = this.detours.filter((one) => one.head === head).map((one) => one.state)
+    if (earlier.some(({ servers }) => isSameList(servers, state.servers))) return true
+    // A round that changes only hidden data would be work in one state, and polling in another with the same key.
+    const { keys } = this.model.merger
+    if (
+      this.heads.has(head) ||
+      head === findLoopHead(this.start.processes.find(({ snapshot }) => snapshot.name === this.name))
+    )
+      earlier.push(this.start)
+    if (keys !== null && earlier.some((one) => keys.identifyServers(one) === keys.identifyServers(state)))
+      this.model.merger.revealColumns()
+    return false
   }
 
   private noteEdge({ effects }: Edge): void {

@@ -142,7 +142,9 @@ export class Scheduler implements TimeContext {
     const steps = listSteps(model, state, process)
     const timer = findNextTimer(process)
     if (steps.length === 0 && timer === null) return
-    const polling = this.polling.detect(state, process)
+    // In the middle of a round, it makes no difference whether the process is polling.
+    const isMidRound = steps.length > 0 && process.snapshot.loopHead === null
+    const polling = isMidRound ? null : this.polling.detect(state, process)
     // Only the start of a fruitless round is optional. Once it has begun, it runs to its sleep or to the loop's head.
     if (polling !== null && (polling.sleeps ? steps.length === 0 : process.snapshot.loopHead !== null))
       return this.addPolls(work, state, polling, timer === null ? steps : [timer])

@@ -2,9 +2,11 @@
  * Runs the application's code once for each state of a process and each event, and remembers what it did. The result is
  * a graph of snapshots and edges, which the search then walks without running any code.
  */
-import { nameProcess } from '../../base/app/names.ts'
+
+import { nameProcess, stripReplacements } from '../../base/app/names.ts'
 import { sentence } from '../../base/localizableText.ts'
 import { estimateBytes } from '../../run/intern.ts'
+import { takeOpenedLabels } from '../process/hiddenValues.ts'
 import { LiveProcess } from '../process/liveProcess.ts'
 import type { ChangedVariable } from '../process/moduleMemory.ts'
 import {
@@ -27,6 +29,8 @@ export interface Snapshot {
   /** The process's name, such as `ann~0`. All of its snapshots have the same one. */
   readonly name: string
   readonly slot: string
+  /** Equal for snapshots that differ only in the numbers of restarts and of replaced connections. */
+  readonly likeness: string
   /** Whether several actors may run here, under `processes: 'one'`. A shared process outlives its actors. */
   readonly isShared: boolean
   /** The calls and timers that it waits for, oldest first. */
@@ -93,6 +97,12 @@ export function listHistory(snapshot: Snapshot): Origin[] {
   return history
 }
 
+function stripConnection(operation: Operation): Operation {
+  return operation.kind === 'call'
+    ? { ...operation, connection: stripReplacements(operation.connection) }
+    : operation
+}
+
 export class Snapshots {
   /** An estimate of the memory in use, for the search's limit. */
   bytes = 0
@@ -114,6 +124,7 @@ export class Snapshots {
       fresh = {
         name,
         slot,
+        likeness: slot,
         isShared,
         operations: [],
         actors: [],
@@ -180,18 +191,22 @@ export class Snapshots {
     const live = this.live.get(from) ?? this.rebuild(from)
     this.live.delete(from)
     const before = [...live.loop.pending]
+    takeOpenedLabels()
     const effects = live.handleAndWatch(event, readInput)
-    const { id, pending } = live.loop
+    effects.openedLabels = takeOpenedLabels()
+    const { id, replacements, pending } = live.loop
     const operations = pending.map(({ operation }) => operation)
     const actors = [...live.actors]
-    const key = JSON.stringify([id, operations, actors])
+    const key = JSON.stringify([from.name, id, replacements, operations, actors])
     this.bytes +=
       EDGE_BYTES + estimateBytes(key + JSON.stringify([event, effects.annotations, effects.finished]))
     let to = this.interned.get(key)
-    if (to === undefined || effects.problem !== null) {
+    const isSound = effects.problem === null && effects.openedLabels.length === 0
+    if (to === undefined || !isSound) {
       const { loopHead } = effects
       to = {
         ...from,
+        likeness: JSON.stringify([id, operations.map(stripConnection), actors]),
         operations,
         actors,
         origin,
@@ -202,7 +217,7 @@ export class Snapshots {
         edges: Array.from({ length: operations.length + 1 }, () => new Map()),
         processes: new Map(),
       }
-      if (effects.problem === null) this.intern(key, to, live)
+      if (isSound) this.intern(key, to, live)
     }
     return { origin, to, previousIndexes: pending.map((one) => before.indexOf(one)), effects }
   }

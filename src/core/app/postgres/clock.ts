@@ -12,6 +12,7 @@ import { findSession, type Step } from './workingCopy.ts'
 /** About a microsecond. A power of two keeps sums exact. */
 const TICK_MS = 2 ** -10
 const LAG_MS = 1
+const SCHEMA_LEAD_MS = LAG_MS + 1 - TICK_MS / 2
 
 /** A `timestamp(3)` rounds the fraction up at one pace, and down at the other. */
 const PACES = {
@@ -19,9 +20,9 @@ const PACES = {
   slow: { stepMs: TICK_MS, offsetMs: -LAG_MS },
 }
 
-/** The schema's rows get the timestamp `latest`, which precedes all others at either pace. */
+/** The schema's rows get the timestamp `latest`, which precedes all others at either pace, and has a fraction of its own. */
 export function startClock(now: number): Clock {
-  return { pace: null, latest: now - LAG_MS - 1 + TICK_MS, readings: 0, begun: [] }
+  return { pace: null, latest: now - SCHEMA_LEAD_MS, readings: 0, begun: [] }
 }
 
 /** Returns `now()` in milliseconds since 1970, without storing it. The first reading chooses the clock's pace. */
@@ -39,6 +40,18 @@ export function predictTimestamp(
 ): number {
   const { stepMs, offsetMs } = PACES[pace ?? 'fast']
   return timestamp ?? beganAt + offsetMs + stepMs * (readings + Math.max(1, begun.indexOf(owner) + 1))
+}
+
+/**
+ * Undoes `predictTimestamp`, for a timestamp plus any interval. The schema's timestamp counts as reading 0, and so does a
+ * time that is no reading at all.
+ */
+export function splitTimestamp({ pace }: Clock, time: number): { ms: number; reading: number } {
+  if (Number.isInteger(time)) return { ms: time, reading: 0 }
+  if (Number.isInteger(time + SCHEMA_LEAD_MS)) return { ms: time + SCHEMA_LEAD_MS, reading: 0 }
+  const { stepMs, offsetMs } = PACES[pace ?? 'fast']
+  const reading = ((time - offsetMs) % 1) / TICK_MS
+  return { ms: time - offsetMs - stepMs * reading, reading }
 }
 
 /**

@@ -2,6 +2,7 @@
  * The simulated PostgreSQL. To see how it isolates transactions, read `snapshots.ts`, `rowLocks.ts`, `deadlocks.ts` and
  * `serializability.ts`, in that order.
  */
+
 import type { Node } from '@pgsql/types'
 import { sentence } from '../../base/localizableText.ts'
 import { memoize } from '../memoize.ts'
@@ -21,6 +22,8 @@ import { type ParseSql, parseStatements } from '../sql/parseTree.ts'
 import { defineSchema } from '../sql/schema/schema.ts'
 import { startClock } from './clock.ts'
 import { attempt, disconnect, resume, settleWaits, submit, timeOut } from './connections.ts'
+import { createReduction } from './createReduction.ts'
+import { DataUse } from './dataUse.ts'
 import { inspectWorkInProgress, listActions, listDeadlines, type Tables, viewTables } from './observe.ts'
 import { type IsolationLevel, type PostgresState, SESSION_DEPTH } from './state.ts'
 import { type SqlCommand, startStatement } from './statements.ts'
@@ -67,6 +70,7 @@ export function createPostgresServer(parse: ParseSql, options: PostgresOptions =
     hasTimestamps: [...catalog.tables.values()].some(({ columns }) =>
       columns.some(({ type }) => type.category === 'time'),
     ),
+    use: new DataUse(catalog),
     plan: memoize((text) => planStatement(read(text), catalog)),
   }
   return {
@@ -88,6 +92,7 @@ export function createPostgresServer(parse: ParseSql, options: PostgresOptions =
     view: (state) => viewTables(catalog, state),
     ask: (state, command, now) =>
       askAlone(database, state, now, (step) => submit(step, '', command, read(command.text))),
+    reduction: createReduction(database),
     inspect: (state) => inspectWorkInProgress(catalog, state),
   }
 }

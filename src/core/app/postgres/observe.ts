@@ -1,6 +1,6 @@
 /** Reports on a state, for the search, its invariants and the picture of a race. */
 import { type Action, sortDeadlines, type WorkInProgress } from '../simulatedServer.ts'
-import type { Catalog } from '../sql/plan.ts'
+import type { Catalog, Column } from '../sql/plan.ts'
 import { formatRow } from '../sql/values/convert.ts'
 import { computeDeadline } from './clock.ts'
 import { findBlocker } from './deadlocks.ts'
@@ -23,15 +23,29 @@ export function listActions({ sessions }: PostgresState, now: number): Action[] 
 }
 
 /** Returns the lock timeouts, and every stored time in the future, because any of those may be the end of a lease. */
-export function listDeadlines({ tables }: Catalog, state: PostgresState, now: number): number[] {
-  const stored = [...tables.values()].flatMap(({ id, columns }) =>
-    state.tables[id]!.flatMap(({ committed, uncommitted }) => [committed, uncommitted.at(-1)?.tuple]).flatMap(
-      (tuple) => tuple?.filter((_, i) => columns[i]!.type.category === 'time') ?? [],
-    ),
-  )
-  const future = stored.map(Number).filter((time) => time > Math.ceil(state.clock.latest))
-  const timeouts = state.sessions.flatMap(({ running }) => running?.wait?.timesOutAt ?? [])
-  return sortDeadlines([...future.map(computeDeadline), ...timeouts], now)
+export function listDeadlines(catalog: Catalog, state: PostgresState, now: number): number[] {
+  const future = listStoredTimes(catalog, state).filter(({ time }) => time > Math.ceil(state.clock.latest))
+  return sortDeadlines([...future.map(({ time }) => computeDeadline(time)), ...listLockTimeouts(state)], now)
+}
+
+/** Returns the times in the committed rows, and in the latest uncommitted versions. */
+export function listStoredTimes(
+  { tables }: Catalog,
+  state: PostgresState,
+): { column: Column; time: number }[] {
+  const times: { column: Column; time: number }[] = []
+  for (const { id, columns } of tables.values())
+    for (const [i, column] of columns.entries()) {
+      if (column.type.category !== 'time') continue
+      for (const { committed, uncommitted } of state.tables[id]!)
+        for (const time of [committed?.[i], uncommitted.at(-1)?.tuple?.[i]])
+          if (typeof time === 'number') times.push({ column, time })
+    }
+  return times
+}
+
+export function listLockTimeouts({ sessions }: PostgresState): number[] {
+  return sessions.flatMap(({ running }) => running?.wait?.timesOutAt ?? [])
 }
 
 /** Returns the committed rows of each table, in an order that doesn't depend on the schedule. */

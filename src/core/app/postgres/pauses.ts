@@ -34,7 +34,7 @@ export function planPauses(
 }
 
 /** Returns whether a commit just after the statement's snapshot can have another effect than one just before it. */
-function canSnapshotAge(session: Session, { scans, lookup }: Plan, isFirst: boolean): boolean {
+export function canSnapshotAge(session: Session, { scans, lookup }: Plan, isFirst: boolean): boolean {
   if (scans.length > 1) return true
   if (keepsSnapshot(session)) return isFirst
   // READ COMMITTED rechecks a row's newest version, and no other row can take its unique key without changing it.

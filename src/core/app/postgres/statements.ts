@@ -58,6 +58,7 @@ export function startStatement(
     pausesBeforeCommit,
   }
   const execution = new Execution(step, session, plan)
+  step.database.use.noteStatement(execution)
   for (const constant of plan.constants) constant.evaluate(execution.environment)
   if (takesLocks(plan)) {
     if (session.isReadOnly)

@@ -1,8 +1,10 @@
 /** A step changes a copy of the state, and puts it in canonical form at its end. */
+
 import { byText, type Json } from '../../base/canonical.ts'
 import type { Choose } from '../choices.ts'
 import type { Reply } from '../simulatedServer.ts'
 import type { Catalog, Plan } from '../sql/plan.ts'
+import type { DataUse } from './dataUse.ts'
 import type { IsolationLevel, PostgresState, Row, Session } from './state.ts'
 
 /** A result as `pg` returns it, except that the columns named in `dates` hold ISO strings. */
@@ -22,12 +24,13 @@ export interface QueryResult {
  */
 export type Pauses = 'always' | 'observable' | 'unprobed'
 
-/** What never changes in a server. */
+/** What all states of a server share. */
 export interface Database {
   readonly catalog: Catalog
   readonly isolation: IsolationLevel
   readonly pauses: Pauses
   readonly hasTimestamps: boolean
+  readonly use: DataUse
   plan(text: string): Plan
 }
 

@@ -131,20 +131,24 @@ function assign(
 }
 
 /** A CHECK whose result is NULL passes. */
-function checkRow({ environment }: Execution, table: Table, tuple: Tuple): Tuple {
+function checkRow({ environment, step }: Execution, table: Table, tuple: Tuple): Tuple {
+  const showRow = (): string => {
+    step.database.use.readTable(table)
+    return describeFailingRow(table, tuple)
+  }
   const missing = table.columns.find(({ isRequired }, i) => isRequired && tuple[i] === null)
   if (missing)
     fail(
       '23502',
       `null value in column "${missing.name}" of relation "${table.name}" violates not-null constraint`,
-      describeViolation(table, describeFailingRow(table, tuple), { column: missing.name }),
+      describeViolation(table, showRow(), { column: missing.name }),
     )
   for (const { name, condition } of table.checks)
     if (condition.evaluate({ ...environment, tuples: [tuple] }) === false)
       fail(
         '23514',
         `new row for relation "${table.name}" violates check constraint "${name}"`,
-        describeViolation(table, describeFailingRow(table, tuple), { constraint: name }),
+        describeViolation(table, showRow(), { constraint: name }),
       )
   return tuple
 }
@@ -153,7 +157,9 @@ function addVersion(execution: Execution, table: Table, id: number, tuple: Tuple
   const { owner, depth } = execution
   const row = execution.listRows(table)[id]!
   execution.keepTimestamp()
-  trackWrite(execution, table, readLatest(row, owner), tuple)
+  const before = readLatest(row, owner)
+  trackWrite(execution, table, before, tuple)
+  execution.step.database.use.noteWrite(execution, table, before, tuple)
   queueForeignKeyChecks(execution, table, row, tuple)
   const isRekeyed = row.locks.some(({ mode }) => mode === 'update')
   row.uncommitted = [...row.uncommitted, { owner, depth, tuple, isRekeyed, indexed: 0, isFresh: true }]

@@ -1,5 +1,7 @@
 /** Simulates `Date` on a machine whose time zone is UTC. */
+
 import { getLoop } from './eventLoop.ts'
+import { CLOCK_LABEL, HIDDEN_TIME, hideDate } from './hiddenValues.ts'
 
 const UNITS = ['FullYear', 'Month', 'Date', 'Day', 'Hours', 'Minutes', 'Seconds', 'Milliseconds']
 const TEXTS = ['toString', 'toLocaleString']
@@ -8,6 +10,8 @@ const TEXTS = ['toString', 'toLocaleString']
 export function makeDateClass(): { readonly prototype: object } {
   const real: Record<string, unknown> = Object.getPrototypeOf(new Date(0))
   function SimulatedDate(...args: [number?, ...number[]]): Date | string {
+    const isPlainNow = args.length === 0 && (new.target as unknown) === SimulatedDate
+    if (isPlainNow && getLoop().peekClock() === HIDDEN_TIME) return hideDate(CLOCK_LABEL)
     const date = new Date(readTime(args))
     return new.target ? Object.setPrototypeOf(date, new.target.prototype) : date.toUTCString()
   }

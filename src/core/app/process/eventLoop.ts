@@ -1,9 +1,12 @@
 /** The event loop of one simulated Node process. Promises, timers and clients find it with `getLoop`. */
+
 import { primitives } from '#primitives'
+import { findChannelSlot } from '../../base/app/names.ts'
 import { data, type LocalizableText, sentence } from '../../base/localizableText.ts'
 import { Refusal } from '../refusal.ts'
 import { formatValue } from './formatValue.ts'
 import { Heap } from './heap.ts'
+import { CLOCK_LABEL, HIDDEN_TIME, noteOpened } from './hiddenValues.ts'
 import {
   type Annotation,
   AppProblem,
@@ -55,6 +58,8 @@ export class EventLoop implements Context {
   role: 'loading' | 'application' | 'invariant' | 'api' = 'loading'
   /** Identifies the process's state. It hashes all events and inputs so far, until a `LoopTracker` replaces it. */
   id: string
+  /** What `id` leaves out, apart from the name: which connections had been replaced at the heads of loops. */
+  replacements = ''
   effects = new Effects()
   readonly heap = new Heap()
   /** The calls and timers that haven't settled, oldest first. A `settle` event refers to one by its index. */
@@ -81,6 +86,8 @@ export class EventLoop implements Context {
   findPrototype: FindPrototype = () => undefined
   /** What `Math.random` returns at one site, while a trial finds out what depends on it. */
   forcedFraction: { readonly site: number; readonly value: number } | null = null
+  /** Changes each random value, while a trial finds out whether the code looks at its digits. */
+  replaceDigits = (digits: string): string => digits
   /** Whether the first request may come before the top level's connections are open, because nothing waits for them. */
   mayBeCold = true
   /** Runs before a job whose actor differs from that of the last one. */
@@ -93,7 +100,7 @@ export class EventLoop implements Context {
     private readonly name: string,
     readonly isShared: boolean,
   ) {
-    this.id = hash(name)
+    this.id = hash(findChannelSlot(name))
   }
 
   /** Begins the next event, which `key` identifies. */
@@ -230,6 +237,12 @@ export class EventLoop implements Context {
   }
 
   readClock(): number {
+    if (this.peekClock() === HIDDEN_TIME) noteOpened(CLOCK_LABEL)
+    return this.effects.now!
+  }
+
+  /** Like `readClock`, for a caller that doesn't pass `HIDDEN_TIME` on to the application. */
+  peekClock(): number {
     this.effects.now ??= Number(this.readInput({ kind: 'clock' }))
     this.remember(this.effects.now)
     return this.effects.now
@@ -239,7 +252,10 @@ export class EventLoop implements Context {
   draw(): string {
     const { effects } = this
     effects.earlierDraws ??= Number(this.readInput({ kind: 'draws' }))
-    const digits = hash(`${this.name} ${this.role} ${effects.earlierDraws + effects.draws++}`)
+    const digits = this.replaceDigits(
+      hash(`${this.name} ${this.role} ${effects.earlierDraws + effects.draws++}`),
+    )
+    effects.drawn.push(digits)
     this.remember(digits)
     if (this.role === 'loading')
       this.warn(sentence`a random value at the top level differs in each process, and in each invariant`)

@@ -1,4 +1,5 @@
 /** Formats a value on one line, as it would be written in JavaScript. */
+import { findHiddenLabel } from './hiddenValues.ts'
 
 const MAX_DEPTH = 5
 
@@ -7,6 +8,7 @@ export function formatValue(value: unknown, depth = 0): string {
   if (typeof value === 'string') return `'${value}'`
   if (typeof value === 'function') return '[function]'
   if (typeof value !== 'object' || value === null) return String(value)
+  if (findHiddenLabel(value) !== undefined) return '[date]'
   if (value instanceof Error) return `Error(${value.message})`
   if (value instanceof Date) return formatTime(value)
   if (ArrayBuffer.isView(value)) return formatBytes(value)

@@ -2,6 +2,7 @@
  * Describes the memory of a process as text, to tell whether it has changed. JavaScript hides a closure's variables and
  * an object's private fields, so the compiled code reports how to read them.
  */
+import { findHiddenLabel } from './hiddenValues.ts'
 
 export interface Variable {
   /** Empty for a library's variable. */
@@ -63,6 +64,7 @@ export class Heap {
     const refer = (value: unknown): string => {
       if (typeof value === 'string') return JSON.stringify(value).replaceAll('#', '\\x23')
       if (!isObject(value)) return `${typeof value} ${Object.is(value, -0) ? '-0' : String(value)}`
+      if (findHiddenLabel(value) !== undefined) return `hidden ${refer(findHiddenLabel(value))}`
       if (!numbers.has(value)) {
         numbers.set(value, objects.push(value) - 1)
         isPartial ||= typeof value === 'function' && earlier !== undefined

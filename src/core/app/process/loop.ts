@@ -5,6 +5,7 @@
  * head of this loop, the *baseline*, then the process can differ from the baseline only in its memory. So the baseline
  * and the memory identify it. When in doubt, we take a new baseline, which only costs states.
  */
+import { listReplacements, stripReplacements } from '../../base/app/names.ts'
 import { isSameList } from '../../base/collections.ts'
 import type { EventLoop, Pending } from './eventLoop.ts'
 import type { HeapImage, Variable } from './heap.ts'
@@ -13,6 +14,7 @@ import type { Effects } from './program.ts'
 /** The process as it was at one pass through the loop's head. `touchCount` is the length of `EventLoop.touched`. */
 interface Baseline {
   readonly id: string
+  readonly replacements: string
   readonly image: HeapImage
   readonly variables: readonly Variable[]
   readonly pending: readonly Pending[]
@@ -51,8 +53,10 @@ export class LoopTracker {
       image = readMemory(this.baseline)
     }
     events.id = this.baseline!.id
-    events.remember(`${image.values} ${image.contents.join('\n')} ${[...events.connections].sort()}`)
-    events.effects.loopHead = events.id
+    const memory = `${image.values} ${image.contents.join('\n')} ${[...events.connections].sort()}`
+    events.remember(stripReplacements(memory))
+    events.replacements = `${this.baseline!.replacements};${listReplacements(memory)}`
+    events.effects.loopHead = events.id + events.replacements
   }
 
   /** True if the same operations are pending as at the baseline, and no older promise has gained or woken a waiter. */
@@ -70,6 +74,7 @@ function takeBaseline(events: EventLoop, counters: readonly Variable[]): Baselin
   const { heap } = events
   return {
     id: events.id,
+    replacements: events.replacements,
     image: heap.takeImage([...heap.variables, ...counters], { includesClients: true }),
     variables: [...heap.variables],
     pending: [...events.pending],

@@ -157,6 +157,7 @@ export class Effects {
   /** The number of random values that the process drew before this event. Null unless this event draws one. */
   earlierDraws: number | null = null
   draws = 0
+  readonly drawn: string[] = []
   /** The sites of the calls of `Math.random`. */
   readonly randomSites: number[] = []
   /** Whether the code has tried to settle a promise a second time, as the loser of a `Promise.race` does. */
@@ -166,6 +167,8 @@ export class Effects {
   readonly loserSites: number[] = []
   /** The encoded fields of a `fakeApi` after its method. */
   fields = ''
+  /** The labels of the stand-ins that the code has looked at. If there are any, the other effects mean nothing. */
+  openedLabels: readonly string[] = []
   /** The first problem of this event. Once it is set, no further job runs. */
   problem: AppProblem | null = null
 }

@@ -4,9 +4,11 @@ import { refuse } from '../refusal.ts'
 import { getLoop } from './eventLoop.ts'
 
 export function randomUUID(): string {
-  return getLoop()
-    .draw()
-    .replace(/(.{8})(.{4})(.{3})(.{3})(.{12}).*/, '$1-$2-4$3-8$4-$5')
+  return formatUuid(getLoop().draw())
+}
+
+export function formatUuid(digits: string): string {
+  return digits.replace(/(.{8})(.{4})(.{3})(.{3})(.{12}).*/, '$1-$2-4$3-8$4-$5')
 }
 
 /** Returns a stand-in for a `Buffer` that has only `toString`, which gives hexadecimal digits in any encoding. */

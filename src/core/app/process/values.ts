@@ -1,6 +1,9 @@
 /** Encodes the values that leave a process as text, which can be compared, cached and decoded any number of times. */
+
 import { sentence } from '../../base/localizableText.ts'
 import { refuse, reject } from '../refusal.ts'
+import { findHiddenLabel, hideDate, hideField } from './hiddenValues.ts'
+import { EPOCH } from './program.ts'
 
 /** An encoded value after `+`, or an encoded error after `-`. */
 export type Settlement = `${'+' | '-'}${string}`
@@ -9,6 +12,9 @@ export type Settlement = `${'+' | '-'}${string}`
 export type FindPrototype = (name: string) => object | undefined
 
 const MAX_DEPTH = 40
+/** The tags of the stand-ins in `hiddenValues.ts`. Their `value` is a label. */
+export const HIDDEN_DATE = 'hiddenDate'
+export const HIDDEN_FIELD = 'hiddenField'
 
 /**
  * Like `JSON.stringify`, but keeps undefined, bigints, dates, maps, sets and errors. Throws a `Refusal` for a function,
@@ -67,6 +73,8 @@ function addTags(value: unknown, depth: number): unknown {
   if (typeof value === 'function' || typeof value === 'symbol')
     reject(sentence`a function or a symbol can't be a result or an argument here; was it meant to be called?`)
   if (typeof value !== 'object' || value === null) return value
+  const label = findHiddenLabel(value)
+  if (label !== undefined) return { $: HIDDEN_DATE, value: label }
   if (depth > MAX_DEPTH) refuse(sentence`sending a value that is circular or deeply nested`)
   if (ArrayBuffer.isView(value)) refuse(sentence`sending binary data`)
 
@@ -89,7 +97,10 @@ function addTags(value: unknown, depth: number): unknown {
 function removeTags(tagged: unknown, findPrototype: FindPrototype | undefined): unknown {
   if (typeof tagged !== 'object' || tagged === null) return tagged
   const fields = tagged as Record<string, unknown>
-  for (const key of Object.keys(fields)) fields[key] = removeTags(fields[key], findPrototype)
+  for (const [key, field] of Object.entries(fields) as [string, { $?: string; value: string } | null][])
+    if (field?.$ === HIDDEN_FIELD && findPrototype) hideField(fields, key, field.value)
+    else fields[key] = removeTags(field, findPrototype)
+  if (fields['$'] === undefined) return tagged
   const { $, type, value } = tagged as { $?: string; type: string; value: never }
   const adopt = (object: object, name: string): object =>
     Object.setPrototypeOf(object, findPrototype?.(name) ?? Object.getPrototypeOf(object))
@@ -102,6 +113,9 @@ function removeTags(tagged: unknown, findPrototype: FindPrototype | undefined): 
       return Number(value)
     case 'date':
       return adopt(new Date(value), 'Date')
+    case HIDDEN_DATE:
+      // Outside of a process, it is only shown, or stored where nothing reads it.
+      return findPrototype ? hideDate(value) : new Date(EPOCH)
     case 'map':
       return new Map(value)
     case 'set':

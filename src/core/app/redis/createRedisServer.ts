@@ -59,6 +59,14 @@ export function createRedisServer(options: RedisOptions = {}): RedisServer {
       return sortDeadlines(new Set(entries.flatMap(([, { expiresAt }]) => expiresAt ?? [])), now)
     },
     view: viewKeys,
+    summarize: ({ entries, transactions }, now) => [
+      entries.map(([key, { content, expiresAt }]) => [
+        key,
+        content,
+        expiresAt === null ? null : expiresAt - now,
+      ]),
+      transactions,
+    ],
     ask: ({ entries }, command, now) =>
       answerCommand(new Keyspace({ entries, transactions: [] }, now, null), '', parseWords(command)),
     inspect: () => ({ uncommitted: [], waits: [] }),

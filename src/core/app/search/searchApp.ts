@@ -1,17 +1,22 @@
 /** Searches the states of one check for a violation, with the fewest faults and unusual choices first. */
+
 import { CheapestFirst } from '../../run/explore/cheapestFirst.ts'
 import type { ExploreOptions } from '../../run/explore/exploration.ts'
 import { INTERRUPTED, memoryLimit, type SearchLimit, stateLimit } from '../../run/explore/searchLimit.ts'
 import { NEVER_STUCK } from '../check/readCheck.ts'
-import { listSuccessors } from '../model/applyMove.ts'
 import type { AppModel } from '../model/appModel.ts'
 import { Scheduler } from '../model/scheduler.ts'
 import { type AppState, FAULT_OF_MOVE, type Move } from '../model/state.ts'
 import { AppProblem } from '../process/program.ts'
 import { Evidence } from './evidence.ts'
 import { InvariantEvaluator, listStuck } from './invariants.ts'
+import { expandPath, listMergedSuccessors } from './mergedPaths.ts'
+import { dependsOnIdDigits } from './randomIds.ts'
 
-export type AppSearchOptions = Pick<ExploreOptions, 'maxBytes' | 'onProgress'>
+export type AppSearchOptions = Pick<ExploreOptions, 'maxBytes' | 'onProgress'> & {
+  /** The number of states after which the search starts again, and merges those that the code can't tell apart. */
+  readonly mergeAfter?: number
+}
 
 /** How a search ended. A path has the index of each step among the successors of its state. */
 export type Finding =
@@ -26,6 +31,7 @@ export type Finding =
 const FAULT_COST = 1024
 /** The number of states between two checks of the memory limit and of `onProgress`. */
 const PROGRESS_INTERVAL = 16
+const MERGE_AFTER = 2000
 
 /** One search, which can run only once. If `run` throws `ModelRefined`, start a new one on the same model. */
 export class AppSearch {
@@ -40,6 +46,7 @@ export class AppSearch {
     readonly model: AppModel,
     private readonly options: AppSearchOptions,
   ) {
+    model.merger.begin(options.mergeAfter === 0)
     this.evidence = new Evidence(model)
     this.scheduler = new Scheduler(model)
     this.evaluator = new InvariantEvaluator(model, (name) => this.evidence.observeInvariant(name))
@@ -55,6 +62,17 @@ export class AppSearch {
    * returned only if the search then finishes, or reaches a limit, without finding that one.
    */
   run(): Finding {
+    const { merger } = this.model
+    const finding = this.explore()
+    if (merger.isOn && finding.kind === 'held' && !merger.keepsDraws) {
+      merger.seesRandom = dependsOnIdDigits(this)
+      merger.requireCurrent(false)
+    }
+    merger.end()
+    return merger.isOn && 'path' in finding ? confirmFinding(this, finding) : finding
+  }
+
+  private explore(): Finding {
     const { frontier, model } = this
     let unexpected: Finding | null = null
     for (const state of frontier.visit()) {
@@ -62,12 +80,14 @@ export class AppSearch {
       if (limit !== null) return unexpected ?? { kind: 'limit', limit }
       try {
         const invariant = this.visit(state)
+        model.merger.requireCurrent(frontier.visited >= (this.options.mergeAfter ?? MERGE_AFTER))
         if (invariant === undefined) continue
         const finding: Finding = { kind: 'violated', invariant, path: frontier.tracePath() }
         if (['held', 'violated', invariant].includes(model.check.expect)) return finding
         unexpected ??= finding
       } catch (problem) {
         if (!(problem instanceof AppProblem)) throw problem
+        model.merger.requireCurrent(false)
         return { kind: 'problem', problem, path: frontier.tracePath() }
       }
     }
@@ -80,6 +100,7 @@ export class AppSearch {
   private visit(state: AppState): string | undefined {
     const { frontier, model, evidence } = this
     if (state.problem !== null) throw state.problem
+    model.merger.keys?.noteVisit(state)
     const faults = Math.floor(frontier.cost / FAULT_COST)
     this.statesByFaults[faults] = (this.statesByFaults[faults] ?? 0) + 1
     const { moves, isSettled } = this.scheduler.schedule(state)
@@ -100,7 +121,7 @@ export class AppSearch {
       if (fault !== undefined) evidence.faults.add(fault)
       // A fault or an abandoned call may never happen, so a run can't rely on one to leave a cycle.
       const isFair = fault === undefined && move.kind !== 'arrive'
-      for (const next of listSuccessors(context, state, move)) {
+      for (const next of listMergedSuccessors(context, state, move)) {
         for (const label of next.unusual) evidence.choices.add(label)
         const cost = (fault === undefined ? 0 : FAULT_COST) + next.unusual.length
         frontier.add(next, choice++, cost, isFair)
@@ -116,6 +137,29 @@ export class AppSearch {
     if (frontier.bytes + model.bytes + this.scheduler.bytes > maxBytes) return memoryLimit(maxBytes)
     return onProgress?.({ worlds: frontier.visited, depth: frontier.depth }) === false ? INTERRUPTED : null
   }
+}
+
+/** Returns a merging search's finding with the path of a real run. If there is none, the search starts again without merging. */
+function confirmFinding({ model }: AppSearch, finding: Finding & { path: readonly number[] }): Finding {
+  const scheduler = new Scheduler(model)
+  const run = expandPath(model, (state) => scheduler.schedule(state).moves, finding.path)
+  if (run === null) return model.merger.abandon()
+  const { state, path } = run
+  try {
+    if (state.problem !== null) throw state.problem
+    const invariant = findViolation(
+      model,
+      new InvariantEvaluator(model),
+      state,
+      scheduler.schedule(state).isSettled,
+    )
+    if (finding.kind === 'trap' || (finding.kind === 'violated' && finding.invariant === invariant))
+      return { ...finding, path }
+  } catch (problem) {
+    if (!(problem instanceof AppProblem)) throw problem
+    return { kind: 'problem', problem, path }
+  }
+  return model.merger.abandon()
 }
 
 /** Whether the setup is over. Faults, and the check's own invariants, apply only from then on. */

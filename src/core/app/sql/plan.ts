@@ -94,6 +94,8 @@ export interface Expression {
   evaluate(environment: Environment): Value
   /** Set for a column. */
   readonly place?: { readonly slot: number; readonly column: number; readonly name: string }
+  /** Set for `nextval`. */
+  readonly sequence?: Sequence
   /** Set for a subquery. */
   readonly query?: Query
   /** Set while the type is unknown. Returns the literal or parameter as a value of `type`. */
@@ -203,6 +205,8 @@ export type Statement = Select | Insert | Modification
 
 export interface Plan {
   readonly statement: Statement
+  /** All of its queries and subqueries, by their ids. */
+  readonly queries: readonly Query[]
   readonly parameterTypes: readonly { readonly type: SqlType; readonly isArray: boolean }[]
   readonly columns: readonly { readonly name: string; readonly type: SqlType }[]
   /** PostgreSQL evaluates these while it plans, so they fail even if no row matches. */

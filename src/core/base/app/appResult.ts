@@ -33,7 +33,7 @@ export type AppVerdict =
  * Its members, and the fields called `trail` that hold one, keep their older names because they have been released.
  */
 export interface ReplayPath {
-  readonly senses: readonly ('clock' | 'locks' | 'results' | 'memory')[]
+  readonly senses: readonly ('clock' | 'locks' | 'results' | 'memory' | 'storedTimes' | `due ${string}`)[]
   readonly path: readonly number[]
 }
 

@@ -107,6 +107,19 @@ export function nameReplacement(connection: string): string {
   return `${connection}'`
 }
 
+/** Matches the name of a connection that has replaced another, unless it is quoted, as in SQL. */
+const REPLACEMENT = /(?<!')\b(c\d+(?:\.\d+)?)'+/g
+
+/** Gives each connection in a text the name of the first one that it has replaced. */
+export function stripReplacements(text: string): string {
+  return text.replace(REPLACEMENT, '$1')
+}
+
+/** Returns what `stripReplacements` would lose. */
+export function listReplacements(text: string): string[] {
+  return Array.from(text.matchAll(REPLACEMENT), ({ 0: name, index }) => `${index} ${name}`)
+}
+
 /** Returns a name for a closed channel that isn't taken, so that the channel's own name is free again. */
 export function nameOrphan(channel: string, isTaken: (name: string) => boolean): string {
   let name = channel + ORPHAN

@@ -48,11 +48,11 @@ const CLAIMS = [
   `rows = await q("UPDATE jobs SET due_at = now() + interval '30 seconds', tries = tries + 1 WHERE NOT done AND due_at <= now() RETURNING *")`,
   `rows = await q("UPDATE jobs SET held_at = now(), note = $1 WHERE id = (SELECT id FROM jobs WHERE NOT done AND (held_at IS NULL OR held_at < now() - interval '20 seconds') ORDER BY COLUMN, name LIMIT 1 FOR UPDATE SKIP LOCKED) RETURNING *", me)`,
   `rows = await q("SELECT * FROM jobs WHERE NOT done AND due_at <= now() ORDER BY name")`,
-  `rows = await q("SELECT * FROM jobs WHERE NOT done ORDER BY name")
+  `rows = await q("SELECT * FROM jobs WHERE NOT done ORDER BY id")
    if (rows.length > 0 && !(await redis.set('lock', me, 'PX', TTL, 'NX'))) return`,
   `const token = randomUUID()
    if (!(await redis.set('lock', token, 'PX', TTL, 'NX'))) return
-   rows = await q("SELECT * FROM jobs WHERE NOT done ORDER BY name")
+   rows = await q("SELECT * FROM jobs WHERE NOT done ORDER BY id")
    if ((await redis.get('lock')) === token) await redis.del('lock')`,
 ]
 
@@ -97,14 +97,25 @@ export function generateProgram(seed: number): Program {
   const pick = (options) => options[random.integer(0, options.length - 1)]
   const fill = (code) => code.replace(/INTERVAL(?=\))|TTL|COLUMN|FIELD|TIME/g, (name) => pick(BLANKS[name]))
   const workerCount = pick([0, 0, 1, 1, 1, 2])
-  const makeRequest = () => fill(pick([[WRITES], [WRITES], [WRITES, READS], [WRITES, WRITES]]).map(pick).join('\n'))
-  const steps = pick([[EFFECTS, FINISHES], [EFFECTS, FINISHES], [FINISHES, EFFECTS]])
+  const makeRequest = () =>
+    fill(
+      pick([[WRITES], [WRITES], [WRITES, READS], [WRITES, WRITES]])
+        .map(pick)
+        .join('\n'),
+    )
+  const steps = pick([
+    [EFFECTS, FINISHES],
+    [EFFECTS, FINISHES],
+    [FINISHES, EFFECTS],
+  ])
   const worker = fill(`let rows\n${pick(CLAIMS)}\nfor (const row of rows) { ${steps.map(pick).join('\n')} }`)
   return {
     schema: SCHEMA + pick([...SEEDS, '']),
     requests: Array.from({ length: workerCount === 0 ? 2 : 1 }, makeRequest),
     workers: Array.from({ length: workerCount }, () => worker),
-    observe: fill(pick([pick(READS), "x = (await q('SELECT who FROM audit')).map((row) => row.who).join()", ''])),
+    observe: fill(
+      pick([pick(READS), "x = (await q('SELECT who FROM audit')).map((row) => row.who).join()", '']),
+    ),
     options: `faults: ${pick(FAULTS)}`,
   }
 }
@@ -115,7 +126,9 @@ export function writeProgram(
   forbidden = '',
 ): string {
   const declare = (prefix, bodies) =>
-    bodies.map((body, i) => `${prefix}${i}: async () => { const me = '${prefix}${i}'; let x = 0\n${body}\nreturn x }`)
+    bodies.map(
+      (body, i) => `${prefix}${i}: async () => { const me = '${prefix}${i}'; let x = 0\n${body}\nreturn x }`,
+    )
   return `
     import { randomUUID } from 'node:crypto'
     import { setTimeout as sleep } from 'node:timers/promises'

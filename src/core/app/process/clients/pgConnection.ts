@@ -1,4 +1,5 @@
 /** One connection of `pg`, which the application never sees. It sends the queries of a client or a pool. */
+
 import { nameReplacement } from '../../../base/app/names.ts'
 import { data, sentence } from '../../../base/localizableText.ts'
 import type { SessionSettings } from '../../postgres/statements.ts'
@@ -7,6 +8,7 @@ import { refuse } from '../../refusal.ts'
 import { requireValid } from '../../requireOptions.ts'
 import { refuseMore } from '../declarations.ts'
 import { getLoop } from '../eventLoop.ts'
+import { findHiddenLabel } from '../hiddenValues.ts'
 import type { Command, Effects } from '../program.ts'
 import { SyncPromise } from '../syncPromise.ts'
 import { isRejection, readSettlement, type Settlement } from '../values.ts'
@@ -175,6 +177,7 @@ export class Connection {
 }
 
 function convertValue(value: unknown): unknown {
+  if (findHiddenLabel(value) !== undefined) return value
   const { toPostgres } = Object(value)
   return typeof toPostgres === 'function' ? convertValue(toPostgres.call(value, convertValue)) : value
 }

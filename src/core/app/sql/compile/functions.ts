@@ -29,7 +29,10 @@ import { compile, compileCondition, type Scope } from './scope.ts'
 export const NOW: Expression = makeVariable('now', TIMESTAMPTZ, ({ backend }) => backend.readClock())
 
 export function makeNextValue(sequence: Sequence): Expression {
-  return makeVariable('nextval', BIGINT, ({ backend }) => String(backend.drawSerial(sequence)))
+  return {
+    ...makeVariable('nextval', BIGINT, ({ backend }) => String(backend.drawSerial(sequence))),
+    sequence,
+  }
 }
 
 /** Returns the arguments of a function that isn't an aggregate. */

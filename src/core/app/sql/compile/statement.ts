@@ -29,6 +29,7 @@ export function planStatement(node: Node, catalog: Catalog): Plan {
     refuse(sentence`nextval() or gen_random_uuid() where the plan decides how often it is called`)
   return {
     statement,
+    queries,
     columns,
     parameterTypes: parameters.finish(),
     constants: listExpressions(statement).flatMap(listConstants),
@@ -52,7 +53,7 @@ function compileStatement(node: Node, scope: Scope): Statement {
 }
 
 /** Lists a query's expressions other than its outputs. */
-function listClauses({ sources, where, grouping, order = [], offset, limit }: Query): Expression[] {
+export function listClauses({ sources, where, grouping, order = [], offset, limit }: Query): Expression[] {
   const ofGroups = grouping
     ? [...grouping.keys, ...grouping.aggregates.flatMap(({ inputs }) => inputs), grouping.having]
     : []

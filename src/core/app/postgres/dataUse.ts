@@ -1,0 +1,147 @@
+/**
+ * Records what the statements so far can tell about the data, so that `summarize.ts` may leave out the rest. It only
+ * grows. `statementUse.ts` examines each statement, and the server reports whatever depends on values.
+ */
+import { ServerError } from '../simulatedServer.ts'
+import { catchFailure } from '../sql/evaluationOrder.ts'
+import type { Catalog, Column, Sequence, Table } from '../sql/plan.ts'
+import type { Tuple } from '../sql/values/types.ts'
+import { predictTimestamp } from './clock.ts'
+import type { Execution } from './execution.ts'
+import { isTime, StatementUse } from './statementUse.ts'
+
+/** Far below the limit of any integer type, so that no hidden counter is about to overflow. */
+const MAX_HIDDEN_NUMBER = 10_000
+
+export class DataUse {
+  /** Grows whenever something is learned, which makes all earlier summaries too coarse. */
+  version = 0
+  /** The columns whose exact values matter. Of any other, a statement may still tell whether it is NULL. */
+  readonly read = new Set<Column>()
+  readonly readSequences = new Set<Sequence>()
+  /** The times that ORDER BY sorts, and those that may get a value before `now()`. */
+  readonly sorted = new Set<Column>()
+  readonly backdated = new Set<Column>()
+  /** For each time that is compared with `now()`, how many milliseconds after it a comparison changes its result. */
+  readonly offsets = new Map<Column, Set<number>>()
+  /** The columns that get a value from anything but their own sequence or `gen_random_uuid()`. */
+  readonly supplied = new Set<Column>()
+  /** The tables whose rows an invariant lists, which gets them in only one order. */
+  readonly listed = new Set<Table>()
+  /**
+   * `clock`: the exact value of `now()` matters. `transactionTime`: it matters when an explicit transaction began.
+   * `textOrder`: some statement sorts or matches text or UUIDs.
+   */
+  readonly flags = new Set<'clock' | 'transactionTime' | 'textOrder'>()
+  /** By their texts. Those of the schema have none, and get a number. */
+  readonly statements = new Map<string | number, StatementUse>()
+  private readonly inTransaction = new Set<StatementUse>()
+  private examinedVersion = 0
+  private readonly labels = new Map<Column, string>()
+
+  constructor(catalog: Catalog) {
+    for (const table of catalog.tables.values())
+      for (const column of table.columns) this.labels.set(column, JSON.stringify([table.name, column.name]))
+  }
+
+  /** Names a column outside the server. */
+  label(column: Column): string {
+    return this.labels.get(column)!
+  }
+
+  learn<Item>(set: Set<Item>, item: Item): void {
+    if (set.has(item)) return
+    set.add(item)
+    this.version++
+  }
+
+  /** Notes that code has looked at the columns with these labels, or at all columns. */
+  readColumns(isChosen: (label: string) => boolean = () => true): void {
+    for (const [column, label] of this.labels) if (isChosen(label)) this.learn(this.read, column)
+    this.examineAll()
+  }
+
+  /** An error's detail shows the whole row. */
+  readTable({ columns }: Table): void {
+    for (const column of columns) this.learn(this.read, column)
+    this.examineAll()
+  }
+
+  exposeClock(): void {
+    this.learn(this.flags, 'clock')
+  }
+
+  /** Call this as a statement starts. */
+  noteStatement({ plan, session, environment, running }: Execution): void {
+    const isSeed = running.text === ''
+    const key = isSeed ? this.statements.size : running.text
+    let use = this.statements.get(key)
+    if (use === undefined) {
+      use = new StatementUse(this, plan, this.statements.size)
+      this.statements.set(key, use)
+      use.examine()
+    }
+    // SSI compares whole rows, and evaluates statements again at their own times.
+    if (session.isolation === 'serializable') {
+      this.readColumns()
+      this.exposeClock()
+    }
+    if (session.isExplicit) this.inTransaction.add(use)
+    for (const { column, measureOffset } of use.comparisons) {
+      const offset = catchFailure(() => measureOffset(environment))
+      if (offset === null || offset instanceof ServerError) continue
+      this.learn(this.getOffsets(column), offset)
+    }
+    this.examineAll()
+  }
+
+  /** Call this when an invariant sends a statement. A single row of aggregates shows no order. */
+  noteListing(text: string): void {
+    const plan = this.statements.get(text)?.plan
+    if (plan === undefined || plan.statement.query?.grouping?.keys.length === 0) return
+    for (const table of plan.scans) this.learn(this.listed, table)
+  }
+
+  /** Call this for each new version of a row. */
+  noteWrite(
+    { state, session }: Execution,
+    { columns }: Table,
+    before: Tuple | null,
+    after: Tuple | null,
+  ): void {
+    for (const [i, value] of after?.entries() ?? []) {
+      const column = columns[i]!
+      if (value === null || value === before?.[i] || this.read.has(column)) continue
+      if (column.type.category === 'number' && Math.abs(Number(value)) > MAX_HIDDEN_NUMBER)
+        this.learn(this.read, column)
+      // Nothing is hidden yet when the schema inserts its rows.
+      const isPast =
+        isTime(column) && session.owner !== '' && Number(value) < predictTimestamp(state.clock, session)
+      if (isPast) this.learn(this.backdated, column)
+    }
+    this.examineAll()
+  }
+
+  getOffsets(column: Column): Set<number> {
+    if (!this.offsets.has(column)) {
+      this.offsets.set(column, new Set([0]))
+      this.version++
+    }
+    return this.offsets.get(column)!
+  }
+
+  /** Whether the column holds times that are sorted or compared with `now()`. */
+  isCompared(column: Column): boolean {
+    return this.sorted.has(column) || this.offsets.has(column)
+  }
+
+  /** Whatever is stored in a column matters once the column does, so one lesson may lead to others. */
+  private examineAll(): void {
+    while (this.examinedVersion !== this.version) {
+      this.examinedVersion = this.version
+      for (const use of this.statements.values()) use.examine()
+    }
+    if (this.inTransaction.values().some(({ seesClock }) => seesClock))
+      this.learn(this.flags, 'transactionTime')
+  }
+}
