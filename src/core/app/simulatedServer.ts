@@ -107,6 +107,8 @@ export interface Reduction<State> {
   noteListing(text: string): void
   /** Makes a column count as read, or all of them. */
   reveal(label?: string): void
+  /** Whether nobody could tell if the connection has a transaction open. */
+  holdsNothing(state: State, connection: string): boolean
   /** Returns the connection whose new statement has paused, if nobody could tell whether it went on at once. */
   findNeedlessPause(before: State, after: State): string | undefined
 }

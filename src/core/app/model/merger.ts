@@ -8,7 +8,6 @@ import type { Call, Effects } from '../process/program.ts'
 import { HIDDEN_DATE, HIDDEN_FIELD, isRejection, type Settlement, stripOutcome } from '../process/values.ts'
 import type { Reduction } from '../simulatedServer.ts'
 import { type AppModel, ModelRefined } from './appModel.ts'
-import type { AppState, Move } from './state.ts'
 import { StateKeys } from './stateKeys.ts'
 import { setStoredTimes } from './storedTimes.ts'
 
@@ -128,24 +127,6 @@ export class Merger {
     if (reduction === undefined) return reply
     const known = this.replies.get(call) ?? this.replies.set(call, new Map()).get(call)!
     return known.get(reply) ?? known.set(reply, hideFields(reduction, call, reply)).get(reply)!
-  }
-
-  /** Returns the move that continues a statement which `move` has begun, if nobody could tell that it has paused. */
-  findContinuation(before: AppState, move: Move, after: AppState): Move | undefined {
-    if (!this.isOn || (move.kind !== 'send' && move.kind !== 'arrive') || after.problem !== null)
-      return undefined
-    const { server } =
-      'process' in move ? (move.process.snapshot.operations[move.index] as Call) : move.abandoned
-    const target = this.findReduction(server)?.findNeedlessPause(
-      before.servers[server]!.data,
-      after.servers[server]!.data,
-    )
-    if (target === undefined) return undefined
-    return {
-      kind: 'act',
-      server,
-      action: this.model.listActions(after, server).find((one) => one.target === target)!,
-    }
   }
 
   private canHelp(): boolean {

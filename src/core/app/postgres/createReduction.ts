@@ -1,7 +1,7 @@
 /** Tells a large search which details of a PostgreSQL it may ignore. */
 import type { Reduction } from '../simulatedServer.ts'
 import { canSnapshotAge } from './pauses.ts'
-import type { PostgresState, Session } from './state.ts'
+import type { Owned, PostgresState, Session } from './state.ts'
 import { isTime } from './statementUse.ts'
 import { summarize } from './summarize.ts'
 import { listDueTimes } from './timeSummary.ts'
@@ -25,6 +25,8 @@ export function createReduction(database: Database): Reduction<PostgresState> {
     readsParameter: (text, index) => use.statements.get(text)?.readParameters.has(`$${index + 1}`) ?? false,
     noteListing: (text) => use.noteListing(text),
     reveal: (label) => use.readColumns((other) => label === undefined || other === label),
+    // Each transaction that has begun moves the clock on.
+    holdsNothing: (state, connection) => !use.flags.has('clock') && holdsNothing(state, connection),
     findNeedlessPause: (before, after) =>
       after.sessions.find(
         (session) =>
@@ -33,6 +35,17 @@ export function createReduction(database: Database): Reduction<PostgresState> {
           isPauseNeedless(database, session),
       )?.owner,
   }
+}
+
+function holdsNothing(state: PostgresState, connection: string): boolean {
+  const isOwn = ({ owner }: Owned): boolean => owner === connection
+  return (
+    !findSession(state, connection)?.running &&
+    !state.advisoryLocks.some(isOwn) &&
+    !state.tables.some((rows) =>
+      rows.some(({ locks, uncommitted }) => locks.some(isOwn) || uncommitted.some(isOwn)),
+    )
+  )
 }
 
 /**

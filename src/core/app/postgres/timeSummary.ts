@@ -54,6 +54,8 @@ export class TimeSummary {
     if (isPast) return use.sorted.has(column) ? this.addPast(column, time) : 0
     for (const offset of offsets) this.instants.add(ms + offset)
     if (use.sorted.has(column)) this.pivots.add(reading)
+    // A transaction that begins in a later millisecond also has a later reading.
+    else if (ms + Math.min(...offsets) > now) return ms - now
     return this.addRecent(ms, reading)
   }
 

@@ -3,27 +3,28 @@ import { listSuccessors } from '../model/applyMove.ts'
 import type { AppModel } from '../model/appModel.ts'
 import type { Draft, MoveContext } from '../model/draft.ts'
 import type { AppState, Move } from '../model/state.ts'
+import { findUnnoticeableMove } from '../model/unnoticeableMoves.ts'
 
-/** Like `listSuccessors`, but a statement goes on at once after a pause that nobody could notice. */
+interface Step {
+  readonly move: Move
+  readonly next: Draft
+}
+
+/** Like `listSuccessors`, but each is followed at once by the moves whose timing nobody could notice. */
 export function listMergedSuccessors(context: MoveContext, state: AppState, move: Move): Draft[] {
   const successors = listSuccessors(context, state, move)
   if (!context.model.merger.isOn) return successors
-  return successors.map((next) => skipPause(context, state, move, next)?.state ?? next)
+  return successors.map((next) => listFollowers(context, state, { move, next }).at(-1)?.next ?? next)
 }
 
-/** A continuation with several outcomes stays a step of its own. */
-function skipPause(
-  context: MoveContext,
-  state: AppState,
-  move: Move,
-  next: Draft,
-): { move: Move; state: Draft } | undefined {
-  const continuation = context.model.merger.findContinuation(state, move, next)
-  if (continuation === undefined) return undefined
-  const [only, ...others] = listSuccessors(context, next, continuation)
-  if (others.length > 0) return undefined
-  only!.unusual = [...next.unusual, ...only!.unusual]
-  return { move: continuation, state: only! }
+/** A move with several outcomes stays a step of its own. */
+function listFollowers(context: MoveContext, before: AppState, { move: last, next: state }: Step): Step[] {
+  const move = findUnnoticeableMove(context.model, before, last, state)
+  if (move === undefined) return []
+  const [next, ...others] = listSuccessors(context, state, move) as [Draft, ...Draft[]]
+  if (others.length > 0) return []
+  next.unusual = [...state.unusual, ...next.unusual]
+  return [{ move, next }, ...listFollowers(context, state, { move, next })]
 }
 
 /** Follows a merging search's path with real values, and adds the skipped steps. Returns null if a step is impossible. */
@@ -33,24 +34,25 @@ export function expandPath(
   merged: readonly number[],
 ): { path: number[]; state: AppState } | null {
   const context = { model, observer: {}, isTrial: false }
-  const listSteps = (from: AppState) =>
+  const listSteps = (from: AppState): Step[] =>
     listMoves(from).flatMap((move) => listSuccessors(context, from, move).map((next) => ({ move, next })))
   const path: number[] = []
   let state = model.empty
   for (const choice of merged) {
     const step = listSteps(state)[choice]
     if (step === undefined) return null
+    const followers = listFollowers(context, state, step)
     path.push(choice)
-    const skipped = skipPause(context, state, step.move, step.next)
-    state = skipped?.state ?? step.next
-    if (skipped === undefined) continue
-    const index = listSteps(step.next).findIndex(({ move }) => isSameAction(move, skipped.move))
-    if (index < 0) return null
-    path.push(index)
+    state = step.next
+    for (const { move, next } of followers) {
+      path.push(listSteps(state).findIndex((other) => isSameMove(other.move, move)))
+      state = next
+    }
   }
-  return { path, state }
+  return path.includes(-1) ? null : { path, state }
 }
 
-function isSameAction(one: Move, other: Move): boolean {
-  return one.kind === 'act' && other.kind === 'act' && one.action === other.action
+/** The parts of a move are interned. */
+function isSameMove(one: Move, other: Move): boolean {
+  return Object.entries(other).every(([key, part]) => Reflect.get(one, key) === part)
 }

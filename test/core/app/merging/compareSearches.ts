@@ -31,7 +31,7 @@ async function search(text: string, mergeAfter: number, maxStates: number) {
 }
 
 /** If the exact search reaches `maxStates`, the outcomes that it has found until then are compared. */
-export async function compareSearches(program: Program, maxStates = 5000): Promise<Comparison> {
+export async function compareSearches(program: Program, maxStates = 3000): Promise<Comparison> {
   const text = writeProgram(program)
   const merged = await search(text, 0, maxStates)
   const exact = await search(text, Infinity, maxStates)

@@ -94,7 +94,7 @@ export interface Program {
 
 export function generateProgram(seed: number): Program {
   const random = randomStream(seed, 'merging')
-  const pick = (options) => options[random.integer(0, options.length - 1)]
+  const pick = (options) => random.choose(options)
   const fill = (code) => code.replace(/INTERVAL(?=\))|TTL|COLUMN|FIELD|TIME/g, (name) => pick(BLANKS[name]))
   const workerCount = pick([0, 0, 1, 1, 1, 2])
   const makeRequest = () =>
@@ -116,6 +116,7 @@ export function generateProgram(seed: number): Program {
     observe: fill(
       pick([pick(READS), "x = (await q('SELECT who FROM audit')).map((row) => row.who).join()", '']),
     ),
+
     options: `faults: ${pick(FAULTS)}`,
   }
 }
