@@ -29,10 +29,18 @@ export interface App extends Outline {
  * - `locks`: that an autocommit write holds its locks for a moment, once a statement probes one, as NOWAIT does.
  * - `results`: the moment at which a request returns, once an `always` invariant reads its result.
  * - `memory`: every handshake and joint reply, once the requests of one process share memory (`interleavings.ts`).
+ * - `begin 59000`: a run that begins at that time, once the code has a deadline that makes it matter (`boundaries.ts`).
  *
  * `storedTimes` and the `due` entries are the opposite: a large search has them while it can (`storedTimes.ts`).
  */
-export type Observable = 'clock' | 'locks' | 'results' | 'memory' | 'storedTimes' | `due ${string}`
+export type Observable =
+  | 'clock'
+  | 'locks'
+  | 'results'
+  | 'memory'
+  | `begin ${number}`
+  | 'storedTimes'
+  | `due ${string}`
 
 /** Thrown when the model gains an observable. The states found so far are then too coarse, so the search starts again. */
 export class ModelRefined extends Error {}
@@ -101,6 +109,11 @@ export class AppModel {
     if (observable === 'locks')
       for (const server of this.servers)
         server.replaceBackend(createBackend(server.declaration, this.app.parseSql, 'observable'))
+    this.refine()
+  }
+
+  /** Makes the search start again. */
+  refine(): never {
     throw new ModelRefined()
   }
 

@@ -7,7 +7,7 @@ import { CLOCK_LABEL } from '../process/hiddenValues.ts'
 import type { Call, Effects } from '../process/program.ts'
 import { HIDDEN_DATE, HIDDEN_FIELD, isRejection, type Settlement, stripOutcome } from '../process/values.ts'
 import type { Reduction } from '../simulatedServer.ts'
-import { type AppModel, ModelRefined } from './appModel.ts'
+import type { AppModel } from './appModel.ts'
 import { StateKeys } from './stateKeys.ts'
 import { setStoredTimes } from './storedTimes.ts'
 
@@ -73,13 +73,13 @@ export class Merger {
   requireCurrent(isDue: boolean): void {
     if (this.isOn ? this.version === this.startVersion : !isDue || !this.canHelp()) return
     this.isOn = true
-    throw new ModelRefined()
+    this.model.refine()
   }
 
   /** Starts the search again, and never merges again. */
   abandon(): never {
     this.isAbandoned = true
-    throw new ModelRefined()
+    return this.model.refine()
   }
 
   exposeTime(): void {
@@ -97,7 +97,7 @@ export class Merger {
     this.seesRandom ||= randomSites.length > 0
     if (openedLabels.length === 0) return
     for (const label of openedLabels) this.reveal(label)
-    throw new ModelRefined()
+    this.model.refine()
   }
 
   /** Call this once a simulated server has begun a call. A hidden date may only be stored in a column that nobody reads. */
@@ -118,7 +118,7 @@ export class Merger {
     })
     if (labels.length === stored.length) return
     for (const label of labels) this.reveal(label)
-    throw new ModelRefined()
+    this.model.refine()
   }
 
   /** Returns a reply as its process gets it, without the values of the columns that nobody has read. */

@@ -12,7 +12,6 @@ import type { Process } from './snapshots.ts'
 import type { Abandoned, AppState } from './state.ts'
 import type { StateFacts } from './stateFacts.ts'
 import { isTimer } from './status.ts'
-import { StoredTimes } from './storedTimes.ts'
 
 /** What a run has used up: each kind of fault, and each worker's spare rounds. */
 interface Spending {
@@ -24,7 +23,7 @@ export class StateKeys {
   private textBytes = 0
   /** Whether all times count from now, because nothing can see the clock itself. */
   private readonly isRelative: boolean
-  private readonly storedTimes: StoredTimes
+
   private readonly budgets: readonly Parameters<StateFacts['count']>[0][]
   private readonly texts = new Map<string, number>()
   private readonly ids = new Map<object | string, number>()
@@ -36,7 +35,7 @@ export class StateKeys {
 
   constructor(private readonly model: AppModel) {
     this.isRelative = model.observables.has('storedTimes')
-    this.storedTimes = new StoredTimes(model)
+
     this.budgets = [...FAULT_KINDS, ...model.workers.map((worker) => `spareRounds ${worker}` as const)]
   }
 
@@ -56,6 +55,10 @@ export class StateKeys {
   noteVisit(state: AppState): void {
     const index = this.addRow(state)
     this.visits[index] = [...(this.visits[index] ?? []), this.getSpending(state.facts)]
+  }
+
+  forgetVisits(): void {
+    this.visits.length = 0
   }
 
   /** Like `identifySolo`, but equal for the solo runs that the code can't tell apart. */
@@ -121,13 +124,6 @@ export class StateKeys {
       (rest, channel, i) => rest.replaceAll(JSON.stringify(channel), `@${i}`),
       JSON.stringify(data),
     )
-    // `timeMoves.ts` treats the first moments of a run differently from later ones.
-    if (
-      this.isRelative &&
-      now < GRAIN_MS &&
-      this.storedTimes.list(index, state, now).some((at) => at < 2 * GRAIN_MS)
-    )
-      this.model.merger.exposeTime()
     // Without `storedTimes`, the scheduler's choice of times depends on these.
     const timing = this.isRelative
       ? ''
