@@ -2,12 +2,11 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { sum } from '../../src/core/base/collections.ts'
-import { explore, makeModel } from '../../src/index.ts'
-import { checkoutProtocol, SHOPS } from './app/checkoutProtocol.ts'
 import { besideRelease, RELEASE_1_3, RELEASE_1_4, releaseRoot } from './besideRelease.ts'
 import { measureCheck, measurePass } from './check.ts'
-import { type Figures, quantile, timed } from './measure.ts'
+import { type Figures, quantile } from './measure.ts'
 import { programCost } from './programCost.ts'
+import { measureCheckoutProtocol } from './workers.ts'
 
 /** The bench runs as `.build/bench.mjs`. */
 const ROOT = join(import.meta.dirname, '..')
@@ -31,10 +30,7 @@ function compareExercises(target, baseline, measure): Figures {
 export const appRows = {
   /** The protocol's figure is for its search alone, so the command's start is subtracted from ours. */
   'application checks: three requests of eight awaits'(): Figures {
-    const budgets = { crashes: 1, timeouts: 1, mayCrash: SHOPS }
-    const byHand = timed(() =>
-      explore(makeModel(checkoutProtocol), { budgets, maxWorlds: 2_000_000 }),
-    ).seconds
+    const byHand = measureCheckoutProtocol()
     const measureMedian = (run) => quantile([run(), run(), run()], 0.5)
     const whole = measureMedian(() => measureRun('test/bench/app/checkout.ts'))
     const start = measureMedian(() => programCost(['--version']).seconds)

@@ -33,6 +33,7 @@ import { storeRows } from './store.ts'
 import { terminalRows } from './terminal.ts'
 import { waitRows } from './waits.ts'
 import { watchRows } from './watch.ts'
+import { workerRows } from './workers.ts'
 
 const rows: { readonly [name: string]: () => Figures | Promise<Figures> } = {
   ...exploreRows,
@@ -55,6 +56,7 @@ const rows: { readonly [name: string]: () => Figures | Promise<Figures> } = {
   ...languageRows,
   ...serverRows,
   ...appRows,
+  ...workerRows,
   ...realAppRows,
   ...storeRows,
   ...waitRows,

@@ -94,6 +94,7 @@ export class Merger {
   /** Call this before an edge is used, because code that has looked at a stand-in does nothing meaningful. */
   noteEdge({ openedLabels, draws, randomSites }: Effects): void {
     this.hasDrawn ||= draws > 0
+    // `randomIds.ts` would notice this too, but only after a whole search.
     this.seesRandom ||= randomSites.length > 0
     if (openedLabels.length === 0) return
     for (const label of openedLabels) this.reveal(label)

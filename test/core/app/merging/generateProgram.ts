@@ -67,6 +67,7 @@ const FINISHES = [
 
 const FAULTS = [
   '{}',
+  '{}',
   '{ crashes: 1 }',
   '{ crashes: 1 }',
   '{ timeouts: 1 }',
@@ -135,7 +136,7 @@ export function writeProgram(
     import { setTimeout as sleep } from 'node:timers/promises'
     const db = createPostgres(${JSON.stringify(schema)})
     const redis = createRedis()
-    const api = fakeApi({ seen: [], add(one) { this.seen = [...this.seen, one].slice(0, 3) } })
+    const api = fakeApi({ seen: [], coin: () => oneOf(false, true), add(one) { this.seen = [...this.seen, one].slice(0, 3) } })
     const bind = (client) => async (text, ...values) => (await client.query(text, values)).rows
     const q = bind(db)
     async function inTransaction(work, begin = 'BEGIN') {

@@ -12,11 +12,18 @@ const stamp = (value = 'now()') =>
 const listIds = (rest) => `x = (await q("SELECT id FROM cell ${rest}")).map((row) => row.id).join()`
 const listLog = (rest) => `x = (await q('SELECT who FROM log ${rest}')).map((row) => row.who).join()`
 const twice = (body) => [body, body]
-/** A worker runs the code once, or again after a crash. */
-const inWorker = (body): Omit<Program, 'schema'> => ({
-  requests: ["await redis.set('go', 1)"],
-  workers: [`if (await redis.get('go')) { ${body}; await redis.del('go') }`],
-  options: 'faults: { crashes: 1 }',
+/** Only what the code leaves in the database shows whether it has run. */
+const maybe = (body) => `if (await api.coin()) { ${body} }`
+
+/** A worker draws a value, and another one if a timeout that leaves no trace ends its round. */
+const drawAgain = (draw, use): Program => ({
+  schema: '',
+  requests: ['await api.coin()'],
+  workers: [
+    `if (await redis.get('done')) return
+    const value = ${draw}; await q('SELECT 1'); ${use}; await redis.set('done', 1)`,
+  ],
+  options: "faults: { timeouts: 1, mayTimeOut: ['db'] }",
 })
 
 export const LOOKING_PROGRAMS: { readonly [name: string]: Program } = {
@@ -68,16 +75,15 @@ export const LOOKING_PROGRAMS: { readonly [name: string]: Program } = {
     observe: "x = await q('UPDATE cell SET n = NULL WHERE id = 1').catch((error) => error.detail)",
   },
   'a counter that overflows': {
-    schema: 'CREATE TABLE cell (n int); INSERT INTO cell VALUES (2147483645)',
-
-    ...inWorker("await q('UPDATE cell SET n = n + 1').catch(() => {})"),
+    schema: 'CREATE TABLE cell (n int); INSERT INTO cell VALUES (2147483646)',
+    requests: [maybe("await q('UPDATE cell SET n = n + 1')")],
     observe: "x = await q('UPDATE cell SET n = n + 1').then(() => 'ok', () => 'full')",
   },
   'the order of serial ids': { schema: LOG, requests: twice(ADD), observe: listLog('ORDER BY id') },
   "the order of an invariant's rows": { schema: LOG, requests: twice(ADD), observe: listLog('') },
   'a gap in a sequence': {
     schema: LOG,
-    ...inWorker(`await inTransaction(async (q) => { ${ADD}; await q('DELETE FROM log') })`),
+    requests: [maybe(`${ADD}; await q('DELETE FROM log')`)],
     observe: "x = (await q('INSERT INTO log DEFAULT VALUES RETURNING id'))[0].id",
   },
   'a serial id that commits late': {
@@ -93,7 +99,9 @@ export const LOOKING_PROGRAMS: { readonly [name: string]: Program } = {
   'the order of past times': { schema: CELL, requests: twice(stamp()), observe: listIds('ORDER BY at') },
   'the order of future times': {
     schema: CELL,
-    requests: twice(stamp("now() + interval \\'1 minute\\'")),
+    requests: [
+      `for (const id of (await api.coin()) ? [1, 2] : [2, 1]) await q("UPDATE cell SET at = now() + interval '1 minute' WHERE id = $1", id)`,
+    ],
     observe: listIds('ORDER BY at'),
   },
   'the order of a backdated time': {
@@ -128,18 +136,13 @@ export const LOOKING_PROGRAMS: { readonly [name: string]: Program } = {
     schema: CELL,
     requests: [`${stamp()}; x = (await q('SELECT * FROM cell'))[0].at.getTime()`],
   },
-  "the clock's pace, through rounding": {
-    schema: CELL.replace('at timestamptz', 'at timestamptz(3)'),
-    requests: twice(stamp()),
-    observe: "x = (await q('SELECT id FROM cell ORDER BY at DESC, id')).map((row) => row.id).join()",
-  },
   'a new date': { schema: '', requests: ['const a = new Date(); await api.add(1); x = new Date() - a'] },
   'the time': { schema: '', requests: ['const a = Date.now(); await api.add(1); x = Date.now() - a'] },
   'a new date in a condition': {
-    schema: CELL,
+    schema: '',
     requests: [
       "await redis.set('k', 1, 'PX', 9000)",
-      `x = (await q("SELECT id FROM cell WHERE at + interval '5 seconds' < $1", new Date())).length`,
+      `x = (await q("SELECT $1::timestamptz > '2030-01-01 00:00:05' AS late", new Date()))[0].late`,
     ],
   },
   'a TTL': {
@@ -149,18 +152,11 @@ export const LOOKING_PROGRAMS: { readonly [name: string]: Program } = {
       "const ttl = await redis.pttl('k'); x = ttl > 4000 && ttl < 6000",
     ],
   },
-  'a TTL that ends at the start': {
-    schema: '',
-    requests: [
-      "await redis.set('k', 1, 'PX', 9000); await redis.del('k')",
-      "await redis.set('short', 1, 'PX', 20); x = await redis.get('short')",
-    ],
-  },
   'an old version of a row': {
     schema: CELL,
     requests: [
-      "await q('UPDATE cell SET n = n + 1 WHERE id = 1')",
-      `await inTransaction(async (q) => { await q('SELECT 1'); await api.add(1); x = (await q('SELECT n FROM cell WHERE id = 1'))[0].n }, 'BEGIN ISOLATION LEVEL REPEATABLE READ')`,
+      "await q('UPDATE cell SET n = 1 WHERE id = 1'); await redis.set('k', 1)",
+      `await inTransaction(async (q) => { await q('SELECT 1'); x = (await redis.get('k')) + (await q('SELECT sum(n) FROM cell'))[0].sum }, 'BEGIN ISOLATION LEVEL REPEATABLE READ')`,
     ],
   },
   'a row that changes during a statement': {
@@ -170,14 +166,110 @@ export const LOOKING_PROGRAMS: { readonly [name: string]: Program } = {
       "x = (await q('UPDATE cell SET n = n + 10 WHERE n < 5 RETURNING n')).map((row) => row.n).join()",
     ],
   },
-  'the digits of a random id': {
+  'the digits of a random id': drawAgain('randomUUID()', 'await api.add(parseInt(value[0], 16))'),
+  'a random number': drawAgain('Math.random()', 'await api.add(value)'),
+  'the order of random ids': drawAgain(
+    'randomUUID()',
+    `const limits = [...'2468ace'].map((digit) => "$1::uuid < '" + digit.repeat(32) + "' AS below_" + digit); await api.add((await q('SELECT ' + limits, value).catch(() => []))[0])`,
+  ),
+  'a late write': {
+    schema: CELL,
+    requests: [`${SIGN}.catch(() => {}); x = (await q('SELECT who FROM cell'))[0].who`],
+    observe: listIds('WHERE who IS NULL'),
+    options: 'faults: { timeouts: 1 }',
+  },
+  "a crashed transaction's lock": {
+    schema: CELL,
+    requests: [
+      "await inTransaction(async (q) => { await q('SELECT id FROM cell WHERE id = 1 FOR UPDATE') }).catch(() => {}); x = (await q('SELECT id FROM cell WHERE id = 1 FOR UPDATE SKIP LOCKED')).length",
+    ],
+    options: 'faults: { timeouts: 1 }',
+  },
+  'a fault that is still to come': {
     schema: '',
-    ...inWorker("const id = randomUUID(); await redis.set('id', id[1] < '8'); await redis.get('id')"),
-    observe: "x = await redis.get('id')",
+    requests: ['await api.coin()'],
+    workers: [
+      `if (await redis.get('done')) return
+      if (await redis.set('first', 1, 'NX')) await q('SELECT 1')
+      else if (await redis.set('second', 1, 'NX')) await q('SELECT 1').catch(() => api.add('timeout'))
+      else await api.add('crash')
+      await redis.set('done', 1)`,
+    ],
+    options: "faults: { crashes: 1, timeouts: 1, mayTimeOut: ['db'] }",
+  },
+  'a snapshot that ages': {
+    schema: 'CREATE TABLE t (n int)',
+    requests: twice("await q('INSERT INTO t VALUES ((SELECT count(*) FROM t))')"),
+    observe: "x = (await q('SELECT sum(n) FROM t'))[0].sum",
+  },
+  'a serial id that is drawn before a conflict': {
+    schema: LOG.replace('who text', 'who text, key int UNIQUE'),
+    requests: twice(
+      "x = (await inTransaction((q) => q('INSERT INTO log (key) VALUES (1) ON CONFLICT (key) DO NOTHING RETURNING id')))[0]?.id",
+    ),
+  },
+  'a serial id that is drawn before a lock': {
+    schema: LOG.replace('who text', 'who text, key int UNIQUE'),
+    requests: twice(
+      "x = await inTransaction((q) => q('INSERT INTO log (key) VALUES (1) RETURNING id')).then(([row]) => row.id, () => 0)",
+    ),
+  },
+  'a conflict of serializable transactions': {
+    schema: `${CELL}; UPDATE cell SET who = 'old'`,
+    requests: [1, 2].map(
+      (
+        id,
+      ) => `const work = async (q) => { await q('SELECT id FROM cell WHERE id = ${3 - id}'); await api.add(1); await q("UPDATE cell SET who = 'new' WHERE id = ${id}"); await api.add(2) }
+      x = await inTransaction(work, 'BEGIN ISOLATION LEVEL SERIALIZABLE').then(() => 'ok', () => 'no')`,
+    ),
+    options: `setup: async () => { ${maybe(`await q("UPDATE cell SET who = 'new'")`)} }`,
   },
   'a write that a poll repeats': {
     schema: `${CELL}; UPDATE cell SET who = 'r0'`,
     requests: ['await api.add(1)'],
     workers: [SIGN],
+  },
+  'a reading of the clock that commits late': {
+    schema: CELL,
+    requests: [
+      "await q('UPDATE cell SET n = 1, other = now() WHERE id = 1')",
+      "x = (await q('SELECT now()'))[0].now.getTime() + ' ' + (await q('SELECT sum(n) FROM cell'))[0].sum",
+    ],
+  },
+  "the clock's readings": {
+    schema: CELL,
+    requests: [maybe(stamp())],
+    observe: "x = (await q('SELECT now()'))[0].now.getTime()",
+  },
+  "the clock's pace, through a fixed time": {
+    schema: CELL,
+    requests: [`await q('UPDATE cell SET other = now()'); await q("UPDATE cell SET at = '2030-01-01'")`],
+    observe: listIds('WHERE at < now()'),
+  },
+  'the end of a window of starts': {
+    schema: '',
+    requests: [
+      `if (await api.coin()) await sleep(900)
+      else for (let i = 0; i < 4; i++) await api.coin()
+      await redis.set('short', 1, 'PX', 500); await redis.set('long', 1)`,
+      "x = String(await redis.mget('short', 'long'))",
+    ],
+    options: 'startWithinMs: 1000, fastCalls: true',
+  },
+  'a pause before a time is stored': {
+    schema: CELL,
+    requests: [
+      `await inTransaction(async (q) => { await redis.set('k', 1, 'PX', 9000); await q("UPDATE cell SET at = now() + interval '1 minute'") })
+      ${listIds('WHERE at < now()')}; x += await redis.get('k')`,
+    ],
+    options: 'faults: { pauses: 1 }',
+  },
+  'an old version in a subquery': {
+    schema: `${CELL}; CREATE TABLE copy (n int)`,
+    requests: [
+      "await q('UPDATE cell SET n = 1 WHERE id = 1'); x = (await q('SELECT n FROM copy FOR UPDATE')).length",
+      "await q('INSERT INTO copy VALUES (5), ((SELECT n FROM cell WHERE id = 1))')",
+    ],
+    observe: "x = (await q('SELECT sum(n) FROM copy'))[0].sum",
   },
 }

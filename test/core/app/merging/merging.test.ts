@@ -1,7 +1,13 @@
 // isolated: the sandbox locks down the process
 // @module-tag full
 /** Tests that merging states loses no outcome. `test/slow/appMerging.slow.ts` tries many more random programs. */
+
+import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { AppModel } from '../../../../src/core/app/model/appModel.ts'
+import { Replay } from '../../../../src/core/app/replay/replay.ts'
+import { runCheck } from '../../../../src/core/app/search/runCheck.ts'
+import { openFile, openText, runChecks, summarize } from '../checkText.ts'
 import { compareSearches, isDisagreement } from './compareSearches.ts'
 import { generateProgram } from './generateProgram.ts'
 import { LOOKING_PROGRAMS } from './lookingPrograms.ts'
@@ -22,4 +28,38 @@ test('random programs have the same outcomes', async () => {
   expect(
     comparisons.some(({ exact, merged, outcomes }) => outcomes > 1 && merged.states < exact.states / 2),
   ).toBe(true)
+})
+
+const findProgram = (name) => new URL(`../../../bench/app/${name}`, import.meta.url).pathname
+
+test('a checkout takes a third of its states, although it starts again for the fewest overlapping requests', async () => {
+  const [result] = runChecks(await openFile(findProgram('auditedCheckout.ts')))
+
+  expect([summarize(result), result.states]).toEqual(['held', 24_335])
+})
+
+test('a counterexample has real values, and replays on a fresh model', async () => {
+  const text = readFileSync(findProgram('jobTable.ts'), 'utf8')
+    .replace(
+      "visible_at = now() + interval '5 minutes', updated_at = now()",
+      'visible_at = now(), updated_at = $1',
+    )
+    .replace('visible_at <= now()', "(attempts = 0 OR visible_at <= now() - interval '5 minutes')")
+    .replace('RETURNING id, account, attempts`', 'RETURNING *`, [new Date()]')
+  const { app } = await openText(text)
+  const { verdict, trail } = runCheck(app, app.checks[1], { mergeAfter: 0 })
+  const replay = new Replay(new AppModel(app, app.checks[1], trail.senses), trail.path)
+
+  expect(trail.senses).toContain('storedTimes')
+  expect(replay.record('AtMostOnce')).toEqual(verdict.race)
+  expect(JSON.stringify(verdict.race)).toContain('00:05:00')
+})
+
+test('a search stops merging if its counterexample is no real run', async () => {
+  const { app } = await openText(`
+    const db = createPostgres("CREATE TABLE t (name text); INSERT INTO t VALUES ('ann')")
+    const readName = async () => Object.getOwnPropertyDescriptor((await db.query('SELECT * FROM t')).rows[0], 'name').value
+    checkApp('test', { requests: { ann: readName }, atEnd: { Named: ({ ann }) => ann === 'ann' } })`)
+
+  expect(summarize(runCheck(app, app.checks[0], { mergeAfter: 0 }))).toBe('held')
 })
