@@ -2,20 +2,39 @@
  * Lets a large search merge the states that the code can't tell apart. It hides whatever no code has looked at so far, and
  * starts the search again as soon as some code does. `stateKeys.ts` identifies the states, and the README has the design.
  */
+
+import type { Check } from '../check/readCheck.ts'
 import type { QueryResult } from '../postgres/workingCopy.ts'
 import { CLOCK_LABEL } from '../process/hiddenValues.ts'
 import type { Call, Effects } from '../process/program.ts'
 import { HIDDEN_DATE, HIDDEN_FIELD, isRejection, type Settlement, stripOutcome } from '../process/values.ts'
 import type { Reduction } from '../simulatedServer.ts'
-import type { AppModel } from './appModel.ts'
-import { StateKeys } from './stateKeys.ts'
-import { setStoredTimes } from './storedTimes.ts'
+import type { AppState } from './state.ts'
+import { type ServerModel, setStoredTimes } from './storedTimes.ts'
+
+/** The part of `AppModel` that merging needs. */
+interface MergedModel extends ServerModel {
+  readonly check: Check
+  readonly workers: readonly string[]
+  readonly isTimed: boolean
+  refine(): never
+}
+
+/** `stateKeys.ts` has the implementation. */
+export interface MergedKeys {
+  readonly bytes: number
+  listIds(state: AppState): number[]
+  noteVisit(state: AppState): void
+  forgetVisits(): void
+  identifySolo(state: AppState, name: string): string
+  identifyServers(state: AppState): string
+}
 
 export class Merger {
   /** Whether the model's searches merge states. */
   isOn = false
   /** Set while such a search runs. Outside of one, as in a replay, nothing is hidden. */
-  keys: StateKeys | null = null
+  keys: MergedKeys | null = null
   /** Whether the code does more with a random value than to store it and test it for equality. */
   seesRandom = false
   private hasDrawn = false
@@ -26,7 +45,7 @@ export class Merger {
   private startVersion = 0
   private readonly replies = new Map<Call, Map<Settlement, Settlement>>()
 
-  constructor(private readonly model: AppModel) {}
+  constructor(private readonly model: MergedModel) {}
 
   /** Whether `new Date()` returns a stand-in. */
   get hidesClock(): boolean {
@@ -49,7 +68,7 @@ export class Merger {
   }
 
   /** Call this as a search begins, and `end` when it is over. `isDue` turns merging on. */
-  begin(isDue: boolean): void {
+  begin(isDue: boolean, createKeys: () => MergedKeys): void {
     const { model } = this
     this.isOn = !this.isAbandoned && (this.isOn || isDue)
     const { faults, startWithinMs } = model.check
@@ -62,7 +81,7 @@ export class Merger {
     setStoredTimes(model, this.isOn && hasOnlyStoredTimes)
     this.startVersion = this.version
     this.replies.clear()
-    this.keys = this.isOn ? new StateKeys(model) : null
+    this.keys = this.isOn ? createKeys() : null
   }
 
   end(): void {

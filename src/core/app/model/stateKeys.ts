@@ -1,4 +1,5 @@
 /** Gives one key to the states that the code can't tell apart. The keys are valid until it looks at something new. */
+
 import { findChannelSlot, findConnection, isOrphan, stripReplacements } from '../../base/app/names.ts'
 import { Row, RowSet } from '../../run/explore/rows.ts'
 import { estimateBytes } from '../../run/intern.ts'
@@ -7,6 +8,7 @@ import { EPOCH } from '../process/program.ts'
 import type { AppModel } from './appModel.ts'
 import type { ServerState } from './cachedServer.ts'
 import { GRAIN_MS } from './deadlines.ts'
+import type { MergedKeys } from './merger.ts'
 import { listCallTree } from './processMoves.ts'
 import type { Process } from './snapshots.ts'
 import type { Abandoned, AppState } from './state.ts'
@@ -19,7 +21,7 @@ interface Spending {
   readonly amounts: readonly number[]
 }
 
-export class StateKeys {
+export class StateKeys implements MergedKeys {
   private textBytes = 0
   /** Whether all times count from now, because nothing can see the clock itself. */
   private readonly isRelative: boolean

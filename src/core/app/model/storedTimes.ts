@@ -4,13 +4,18 @@
  */
 import { push } from '../../base/collections.ts'
 import { EPOCH } from '../process/program.ts'
-import type { AppModel } from './appModel.ts'
-import type { ServerState } from './cachedServer.ts'
+import type { CachedServer, ServerState } from './cachedServer.ts'
+
+/** The part of `AppModel` that knows the stored times. */
+export interface ServerModel {
+  readonly servers: readonly CachedServer[]
+  readonly observables: Set<string>
+}
 
 const DUE = 'due '
 
 /** What the statements compare goes among the observables too, so that a path replays on a fresh model. */
-export function setStoredTimes({ observables, servers }: AppModel, isOn: boolean): void {
+export function setStoredTimes({ observables, servers }: ServerModel, isOn: boolean): void {
   for (const one of observables) if (one === 'storedTimes' || one.startsWith(DUE)) observables.delete(one)
   if (!isOn) return
   observables.add('storedTimes')
@@ -23,7 +28,7 @@ export class StoredTimes {
   private readonly offsets: Map<string, number[]>[]
   private readonly cache = new Map<object, readonly number[]>()
 
-  constructor(private readonly model: AppModel) {
+  constructor(private readonly model: ServerModel) {
     this.offsets = model.servers.map(() => new Map())
     for (const one of model.observables) {
       if (!one.startsWith(DUE)) continue

@@ -4,16 +4,15 @@
  */
 import { ServerError } from '../simulatedServer.ts'
 import { catchFailure } from '../sql/evaluationOrder.ts'
-import type { Catalog, Column, Sequence, Table } from '../sql/plan.ts'
+import type { Catalog, Column, Environment, Plan, Sequence, Table } from '../sql/plan.ts'
 import type { Tuple } from '../sql/values/types.ts'
-import { predictTimestamp } from './clock.ts'
-import type { Execution } from './execution.ts'
-import { isTime, StatementUse } from './statementUse.ts'
+import type { Session } from './state.ts'
+import { type Findings, isTime, StatementUse } from './statementUse.ts'
 
 /** Far below the limit of any integer type, so that no hidden counter is about to overflow. */
 const MAX_HIDDEN_NUMBER = 10_000
 
-export class DataUse {
+export class DataUse implements Findings {
   /** Grows whenever something is learned, which makes all earlier summaries too coarse. */
   version = 0
   /** The columns whose exact values matter. Of any other, a statement may still tell whether it is NULL. */
@@ -72,9 +71,8 @@ export class DataUse {
   }
 
   /** Call this as a statement starts. */
-  noteStatement({ plan, session, environment, running }: Execution): void {
-    const isSeed = running.text === ''
-    const key = isSeed ? this.statements.size : running.text
+  noteStatement(plan: Plan, session: Session, environment: Environment): void {
+    const key = session.running!.text || this.statements.size
     let use = this.statements.get(key)
     if (use === undefined) {
       use = new StatementUse(this, plan, this.statements.size)
@@ -102,22 +100,14 @@ export class DataUse {
     for (const table of plan.scans) this.learn(this.listed, table)
   }
 
-  /** Call this for each new version of a row. */
-  noteWrite(
-    { state, session }: Execution,
-    { columns }: Table,
-    before: Tuple | null,
-    after: Tuple | null,
-  ): void {
+  /** Call this for each new version of a row. `timestamp` is the writer's `now()`. */
+  noteWrite({ columns }: Table, before: Tuple | null, after: Tuple | null, timestamp: number): void {
     for (const [i, value] of after?.entries() ?? []) {
       const column = columns[i]!
       if (value === null || value === before?.[i] || this.read.has(column)) continue
       if (column.type.category === 'number' && Math.abs(Number(value)) > MAX_HIDDEN_NUMBER)
         this.learn(this.read, column)
-      // Nothing is hidden yet when the schema inserts its rows.
-      const isPast =
-        isTime(column) && session.owner !== '' && Number(value) < predictTimestamp(state.clock, session)
-      if (isPast) this.learn(this.backdated, column)
+      if (isTime(column) && Number(value) < timestamp) this.learn(this.backdated, column)
     }
     this.examineAll()
   }

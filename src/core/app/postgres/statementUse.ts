@@ -5,8 +5,29 @@
 import { isVolatile } from '../sql/compile/expressionTree.ts'
 import { NOW } from '../sql/compile/functions.ts'
 import { listClauses } from '../sql/compile/statement.ts'
-import type { Assignment, Column, Environment, Expression, Insert, Plan, Table } from '../sql/plan.ts'
-import type { DataUse } from './dataUse.ts'
+import type {
+  Assignment,
+  Column,
+  Environment,
+  Expression,
+  Insert,
+  Plan,
+  Sequence,
+  Table,
+} from '../sql/plan.ts'
+
+/** The part of `DataUse` to which a statement adds. */
+export interface Findings {
+  readonly read: Set<Column>
+  readonly readSequences: Set<Sequence>
+  readonly sorted: Set<Column>
+  readonly supplied: Set<Column>
+  readonly flags: Set<'clock' | 'transactionTime' | 'textOrder'>
+  learn<Item>(set: Set<Item>, item: Item): void
+  exposeClock(): void
+  getOffsets(column: Column): Set<number>
+  isCompared(column: Column): boolean
+}
 
 /** A comparison of a column with `now()`, give or take constant intervals. */
 interface TimeComparison {
@@ -39,7 +60,7 @@ export class StatementUse {
   private tables: ReadonlyMap<number, Table>
 
   constructor(
-    private readonly data: DataUse,
+    private readonly data: Findings,
     readonly plan: Plan,
     readonly id: number,
   ) {

@@ -58,7 +58,7 @@ export function startStatement(
     pausesBeforeCommit,
   }
   const execution = new Execution(step, session, plan)
-  step.database.use.noteStatement(execution)
+  step.database.use.noteStatement(plan, session, execution.environment)
   for (const constant of plan.constants) constant.evaluate(execution.environment)
   if (takesLocks(plan)) {
     if (session.isReadOnly)

@@ -1,4 +1,5 @@
 /** Runs INSERT, UPDATE and DELETE. Each row is locked, gets a new version, and then enters the unique indexes. */
+
 import { sentence } from '../../base/localizableText.ts'
 import { exceedLimit } from '../refusal.ts'
 import { fail } from '../simulatedServer.ts'
@@ -6,6 +7,7 @@ import { isTrue, type Match, project, type Ranking, rankMatches, runQuery } from
 import { MAX_ROWS } from '../sql/limits.ts'
 import type { Assignment, Insert, LockMode, Modification, Table } from '../sql/plan.ts'
 import type { Tuple } from '../sql/values/types.ts'
+import { predictTimestamp } from './clock.ts'
 import { recheck, visitMatches } from './cursor.ts'
 import { describeFailingRow, describeViolation } from './errorFields.ts'
 import type { Execution } from './execution.ts'
@@ -159,7 +161,9 @@ function addVersion(execution: Execution, table: Table, id: number, tuple: Tuple
   execution.keepTimestamp()
   const before = readLatest(row, owner)
   trackWrite(execution, table, before, tuple)
-  execution.step.database.use.noteWrite(execution, table, before, tuple)
+  // The schema's rows are written before anything is hidden.
+  const timestamp = owner === '' ? -Infinity : predictTimestamp(execution.state.clock, execution.session)
+  execution.step.database.use.noteWrite(table, before, tuple, timestamp)
   queueForeignKeyChecks(execution, table, row, tuple)
   const isRekeyed = row.locks.some(({ mode }) => mode === 'update')
   row.uncommitted = [...row.uncommitted, { owner, depth, tuple, isRekeyed, indexed: 0, isFresh: true }]

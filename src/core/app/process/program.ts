@@ -15,8 +15,8 @@ export interface Program {
   enter(run: () => void): void
 }
 
-/** The simulation begins at midnight on 1 January 2030, UTC. */
-export const EPOCH = 1_893_456_000_000
+export { EPOCH } from './epoch.ts'
+
 export const NO_SITE = -1
 
 /** Who is running, and where. An actor is a request, a worker, or one call of an `ownService`. */

@@ -2,8 +2,8 @@
 
 import { sentence } from '../../base/localizableText.ts'
 import { refuse, reject } from '../refusal.ts'
+import { EPOCH } from './epoch.ts'
 import { findHiddenLabel, hideDate, hideField } from './hiddenValues.ts'
-import { EPOCH } from './program.ts'
 
 /** An encoded value after `+`, or an encoded error after `-`. */
 export type Settlement = `${'+' | '-'}${string}`

@@ -2,10 +2,12 @@
  * Finds out whether the code looks at the digits of a random id. If it only stores ids and tests them for equality, one
  * fresh id is as good as another, so a search that merges states needn't remember how many have been drawn.
  */
+
+import type { AppModel } from '../model/appModel.ts'
 import { type Edge, listHistory } from '../model/snapshots.ts'
 import { LiveProcess } from '../process/liveProcess.ts'
 import { formatUuid } from '../process/random.ts'
-import type { AppSearch } from './searchApp.ts'
+import type { Evidence } from './evidence.ts'
 
 const HEX_DIGITS = [...'0123456789abcdef']
 /** An id is recognized in a text by this many of its first digits. */
@@ -13,8 +15,7 @@ const PREFIX_LENGTH = 8
 const ID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|[\da-f]{8,}/g
 
 /** Repeats one step of each path through the code, with ids that consist mostly of one digit, for each digit. */
-export function dependsOnIdDigits(search: AppSearch): boolean {
-  const { edges, byInvariant } = search.evidence
+export function dependsOnIdDigits(model: AppModel, { edges, byInvariant }: Evidence): boolean {
   const all = [edges, ...byInvariant.values().map((one) => one.edges)].flatMap((one) => [...one.keys()])
   const prefixes = [...new Set(all.flatMap(({ effects }) => effects.drawn.map(getPrefix)))]
   if (prefixes.length === 0) return false
@@ -34,12 +35,12 @@ export function dependsOnIdDigits(search: AppSearch): boolean {
       const number = (order.indexOf(getPrefix(digits)) + 1).toString(16).padStart(4, '0')
       return `${digit}${digit}${number}`.padEnd(64, digit)
     }
-    return samples.some((edge) => !isSameWith(search, edge, replace, prefixes))
+    return samples.some((edge) => !isSameWith(model, edge, replace, prefixes))
   })
 }
 
 function isSameWith(
-  { model }: AppSearch,
+  model: AppModel,
   { origin, to, effects }: Edge,
   replace: (digits: string) => string,
   prefixes: readonly string[],

@@ -8,6 +8,7 @@ import type { AppModel } from '../model/appModel.ts'
 import { requireBoundaries } from '../model/boundaries.ts'
 import { type NextMoves, Scheduler } from '../model/scheduler.ts'
 import { type AppState, FAULT_OF_MOVE, type Move } from '../model/state.ts'
+import { StateKeys } from '../model/stateKeys.ts'
 import { AppProblem } from '../process/program.ts'
 import { Evidence } from './evidence.ts'
 import { type Hazard, listHazards, type OperationMove } from './hazards.ts'
@@ -60,7 +61,7 @@ export class AppSearch {
     /** If set, the search takes this hazard's moves too. */
     private readonly hazard: Hazard | null = null,
   ) {
-    model.merger.begin(options.mergeAfter === 0)
+    model.merger.begin(options.mergeAfter === 0, () => new StateKeys(model))
     this.evidence = new Evidence(model)
     this.scheduler = new Scheduler(model)
     this.evaluator = new InvariantEvaluator(model, (name) => this.evidence.observeInvariant(name))
@@ -100,7 +101,7 @@ export class AppSearch {
     const { merger } = this.model
     const finding = this.explore()
     if (merger.isOn && finding.kind === 'held' && !merger.keepsDraws) {
-      merger.seesRandom = dependsOnIdDigits(this)
+      merger.seesRandom = dependsOnIdDigits(this.model, this.evidence)
       merger.requireCurrent(false)
     }
     merger.end()

@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { AppModel } from '../../../../src/core/app/model/appModel.ts'
+import { StateKeys } from '../../../../src/core/app/model/stateKeys.ts'
 import { Replay } from '../../../../src/core/app/replay/replay.ts'
 import { runCheck } from '../../../../src/core/app/search/runCheck.ts'
 import { openFile, openText, runChecks, summarize } from '../checkText.ts'
@@ -62,4 +63,27 @@ test('a search stops merging if its counterexample is no real run', async () => 
     checkApp('test', { requests: { ann: readName }, atEnd: { Named: ({ ann }) => ann === 'ann' } })`)
 
   expect(summarize(runCheck(app, app.checks[0], { mergeAfter: 0 }))).toBe('held')
+})
+
+test('a visited state stands only for those that have spent at least as much of each budget', async () => {
+  const { app } = await openFile(findProgram('cron.ts'))
+  const model = new AppModel(app, app.checks[0])
+  const keys = new StateKeys(model)
+  const spend = (...budgets) => ({
+    ...model.empty,
+    facts: budgets.reduce((facts, one) => facts.add(one), model.empty.facts),
+  })
+  const visited = spend('crashes', 'spareRounds a')
+  keys.noteVisit(visited)
+  const others = [
+    spend('crashes', 'spareRounds a', 'timeouts'),
+    spend('crashes'),
+    spend('timeouts', 'spareRounds a'),
+  ]
+
+  expect(others.map((state) => `${keys.listIds(state)}` === `${keys.listIds(visited)}`)).toEqual([
+    true,
+    false,
+    false,
+  ])
 })
