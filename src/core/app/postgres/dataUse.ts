@@ -25,8 +25,7 @@ export class DataUse implements Findings {
   readonly offsets = new Map<Column, Set<number>>()
   /** The columns that get a value from anything but their own sequence or `gen_random_uuid()`. */
   readonly supplied = new Set<Column>()
-  /** The tables whose rows an invariant lists, which gets them in only one order. */
-  readonly listed = new Set<Table>()
+
   /**
    * `clock`: the exact value of `now()` matters. `transactionTime`: it matters when an explicit transaction began.
    * `textOrder`: some statement sorts or matches text or UUIDs.
@@ -93,11 +92,18 @@ export class DataUse implements Findings {
     this.examineAll()
   }
 
-  /** Call this when an invariant sends a statement. A single row of aggregates shows no order. */
+  /**
+   * Call this when an invariant sends a statement. It gets the rows only in the order of `compareRows`, which depends on
+   * every column up to the end of the primary key. A single row of aggregates shows no order.
+   */
   noteListing(text: string): void {
     const plan = this.statements.get(text)?.plan
     if (plan === undefined || plan.statement.query?.grouping?.keys.length === 0) return
-    for (const table of plan.scans) this.learn(this.listed, table)
+    for (const { columns, uniqueIndexes } of plan.scans) {
+      const key = uniqueIndexes.find(({ origin }) => origin === 'primaryKey')?.columns ?? [columns.length]
+      for (const column of columns.slice(0, Math.max(...key) + 1)) this.learn(this.read, column)
+    }
+    this.examineAll()
   }
 
   /** Call this for each new version of a row. `timestamp` is the writer's `now()`. */

@@ -36,7 +36,7 @@ class Summary {
     this.times.finish()
     return Object.values({
       ...state,
-      tables: rows.map((one, i) => (this.keepsPositions(tables[i]!) ? one : sortByText(one))),
+      tables: rows.map((one, i) => (this.isInUse(tables[i]!) ? one : sortByText(one))),
       sessions,
       sequences: [...use.readSequences].map(({ name }) => state.sequences[name]),
       clock: use.flags.has('clock') ? [state.clock, now] : null,
@@ -55,9 +55,9 @@ class Summary {
     )
   }
 
-  /** A running statement refers to rows by position, and an invariant sees them in their order. */
-  private keepsPositions(table: Table): boolean {
-    return this.database.use.listed.has(table) || this.state.sessions.some((one) => this.mayVisit(one, table))
+  /** A running statement refers to the rows of such a table by position. */
+  private isInUse(table: Table): boolean {
+    return this.state.sessions.some((one) => this.mayVisit(one, table))
   }
 
   private describeRows(table: Table): unknown[] {
@@ -66,7 +66,7 @@ class Summary {
       const session = findSession(state, owner)!
       return keepsSnapshot(session) || this.mayVisit(session, table)
     }
-    const isInUse = state.sessions.some((one) => this.mayVisit(one, table))
+    const isInUse = this.isInUse(table)
     return state.tables[table.id]!.flatMap(({ committed, older, uncommitted, locks }) => {
       const versions = [...older.filter(mayLookBack), ...uncommitted]
       if (!isInUse && committed === null && versions.length === 0) return []

@@ -272,4 +272,9 @@ export const LOOKING_PROGRAMS: { readonly [name: string]: Program } = {
     ],
     observe: "x = (await q('SELECT sum(n) FROM copy'))[0].sum",
   },
+  'the order of rows that were inserted together': {
+    schema: LOG,
+    requests: [ADD, `${ADD}; ${listLog('')}`],
+    observe: listLog(''),
+  },
 }
