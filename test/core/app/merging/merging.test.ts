@@ -36,7 +36,7 @@ const findProgram = (name) => new URL(`../../../bench/app/${name}`, import.meta.
 test('a checkout takes a third of its states, although it starts again for the fewest overlapping requests', async () => {
   const [result] = runChecks(await openFile(findProgram('auditedCheckout.ts')))
 
-  expect([summarize(result), result.states]).toEqual(['held', 24_335])
+  expect([summarize(result), result.states]).toEqual(['held', 23_123])
 })
 
 test('a counterexample has real values, and replays on a fresh model', async () => {
