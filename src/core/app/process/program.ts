@@ -15,8 +15,8 @@ export interface Program {
   enter(run: () => void): void
 }
 
-/** The simulation begins at midnight on 1 January 2030, UTC. */
-export const EPOCH = 1_893_456_000_000
+export { EPOCH } from './epoch.ts'
+
 export const NO_SITE = -1
 
 /** Who is running, and where. An actor is a request, a worker, or one call of an `ownService`. */
@@ -161,6 +161,7 @@ export class Effects {
   /** The number of random values that the process drew before this event. Null unless this event draws one. */
   earlierDraws: number | null = null
   draws = 0
+  readonly drawn: string[] = []
   /** The sites of the calls of `Math.random`. */
   readonly randomSites: number[] = []
   /** Whether the code has tried to settle a promise a second time, as the loser of a `Promise.race` does. */
@@ -170,6 +171,8 @@ export class Effects {
   readonly loserSites: number[] = []
   /** The encoded fields of a `fakeApi` after its method. */
   fields = ''
+  /** The labels of the stand-ins that the code has looked at. If there are any, the other effects mean nothing. */
+  openedLabels: readonly string[] = []
   /** The first problem of this event. Once it is set, no further job runs. */
   problem: AppProblem | null = null
 }

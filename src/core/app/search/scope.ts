@@ -68,6 +68,9 @@ export function listAssumptions({ model, scheduler, evidence }: AppSearch): Loca
   const { actorsOutOfRounds } = scheduler
   return [
     ...listOmissions(check, { isTimed, hasQueue }),
+    ...(isTimed && model.observables.has('storedTimes')
+      ? [sentence`stored times matter only to within 50 ms`]
+      : []),
     ...(actorsOutOfRounds.size > 0
       ? [sentence`at most one spare round of ${listed([...actorsOutOfRounds])}`]
       : []),

@@ -1,20 +1,25 @@
 /** Searches the states of one check for a violation, with the fewest faults and unusual choices first. */
+
 import { CheapestFirst } from '../../run/explore/cheapestFirst.ts'
 import type { ExploreOptions } from '../../run/explore/exploration.ts'
 import { INTERRUPTED, memoryLimit, type SearchLimit, stateLimit } from '../../run/explore/searchLimit.ts'
 import { NEVER_STUCK } from '../check/readCheck.ts'
-import { listSuccessors } from '../model/applyMove.ts'
 import type { AppModel } from '../model/appModel.ts'
 import { requireBoundaries } from '../model/boundaries.ts'
 import { type NextMoves, Scheduler } from '../model/scheduler.ts'
 import { type AppState, FAULT_OF_MOVE, type Move } from '../model/state.ts'
+import { StateKeys } from '../model/stateKeys.ts'
 import { AppProblem } from '../process/program.ts'
 import { Evidence } from './evidence.ts'
 import { type Hazard, listHazards, type OperationMove } from './hazards.ts'
 import { InvariantEvaluator, listStuck } from './invariants.ts'
+import { expandPath, listMergedSuccessors } from './mergedPaths.ts'
 import { countOverlap, LEAST_OVERLAP } from './overlap.ts'
+import { dependsOnIdDigits } from './randomIds.ts'
 
 export type AppSearchOptions = Pick<ExploreOptions, 'maxBytes' | 'onProgress'> & {
+  /** The number of states after which the search starts again, and merges those that the code can't tell apart. */
+  readonly mergeAfter?: number
   /** Measures the memory that is really in use, whereas `maxBytes` limits an estimate. */
   isMemoryFull?(): boolean
 }
@@ -36,6 +41,8 @@ const OVERLAP_COST = 64 * FAULT_COST
 const MAX_PLAIN_STATES = 5000
 /** The number of states between two checks of the memory limit and of `onProgress`. */
 const PROGRESS_INTERVAL = 16
+/** A smaller search compares states exactly. */
+const MERGE_AFTER = 2000
 
 /** One search, which can run only once. If `run` throws `ModelRefined`, start a new one on the same model. */
 export class AppSearch {
@@ -54,6 +61,7 @@ export class AppSearch {
     /** If set, the search takes this hazard's moves too. */
     private readonly hazard: Hazard | null = null,
   ) {
+    model.merger.begin(options.mergeAfter === 0, () => new StateKeys(model))
     this.evidence = new Evidence(model)
     this.scheduler = new Scheduler(model)
     this.evaluator = new InvariantEvaluator(model, (name) => this.evidence.observeInvariant(name))
@@ -90,6 +98,17 @@ export class AppSearch {
    * returned only if the search then finishes, or reaches a limit, without finding that one.
    */
   run(): Finding {
+    const { merger } = this.model
+    const finding = this.explore()
+    if (merger.isOn && finding.kind === 'held' && !merger.keepsDraws) {
+      merger.seesRandom = dependsOnIdDigits(this.model, this.evidence)
+      merger.requireCurrent(false)
+    }
+    merger.end()
+    return merger.isOn && 'path' in finding ? this.confirm(finding) : finding
+  }
+
+  private explore(): Finding {
     const { frontier, model } = this
     let unexpected: Finding | null = null
     for (const state of frontier.visit()) {
@@ -106,23 +125,52 @@ export class AppSearch {
       ) {
         this.ranksOverlap = true
         frontier.release()
+        model.merger.keys?.forgetVisits()
         this.frontier = createFrontier(model)
-        return this.run()
+        return this.explore()
       }
       try {
         const invariant = this.visit(state)
+        model.merger.requireCurrent(frontier.visited >= (this.options.mergeAfter ?? MERGE_AFTER))
         if (invariant === undefined) continue
         const finding: Finding = { kind: 'violated', invariant, path: frontier.tracePath() }
         if (['held', 'violated', invariant].includes(model.check.expect)) return finding
         unexpected ??= finding
       } catch (problem) {
         if (!(problem instanceof AppProblem)) throw problem
+        model.merger.requireCurrent(false)
         return { kind: 'problem', problem, path: frontier.tracePath() }
       }
     }
     const mayCycle = this.evidence.edges.keys().some(({ to }) => to.isLooping)
     const path = mayCycle ? frontier.findTrap() : null
     return unexpected ?? (path === null ? { kind: 'held' } : { kind: 'trap', path })
+  }
+
+  /** Returns the finding with the path of a real run. If there is none, the search starts again without merging. */
+  private confirm(finding: Extract<Finding, { path: unknown }>): Finding {
+    const { model, hazard } = this
+    const scheduler = new Scheduler(model)
+    const listMoves = (state: AppState): Move[] => {
+      const { moves } = scheduler.schedule(state)
+      return [...moves, ...(hazard?.listMoves(state, moves) ?? [])]
+    }
+    const { state, path } = expandPath(model, listMoves, finding.path) ?? model.merger.abandon()
+    if (state.problem !== null) return { kind: 'problem', problem: state.problem, path }
+    try {
+      const invariant = findViolation(
+        model,
+        new InvariantEvaluator(model),
+        state,
+        scheduler.schedule(state).isSettled,
+      )
+      const isSame =
+        finding.kind === 'trap' || (finding.kind === 'violated' && finding.invariant === invariant)
+      return isSame ? { ...finding, path } : model.merger.abandon()
+    } catch (problem) {
+      if (!(problem instanceof AppProblem)) throw problem
+      return { kind: 'problem', problem, path }
+    }
   }
 
   private gainsByOverlap(): boolean {
@@ -134,6 +182,7 @@ export class AppSearch {
   private visit(state: AppState): string | undefined {
     const { frontier, model, evidence } = this
     if (state.problem !== null) throw state.problem
+    model.merger.keys?.noteVisit(state)
     const { moves, isSettled } = this.listMoves(state)
     requireBoundaries(model, state, () => this.scheduler.deadlines.list(state))
     for (const hazard of this.hazards) {
@@ -158,7 +207,7 @@ export class AppSearch {
       if (fault !== undefined) evidence.faults.add(fault)
       // A fault or an abandoned call may never happen, so a run can't rely on one to leave a cycle.
       const isFair = fault === undefined && move.kind !== 'arrive'
-      for (const next of listSuccessors(context, state, move)) {
+      for (const next of listMergedSuccessors(context, state, move)) {
         for (const label of next.unusual) evidence.choices.add(label)
         const beyond = overlap === null ? 0 : Math.max(0, countOverlap(model, next) - overlap)
         const cost = beyond * OVERLAP_COST + (fault === undefined ? 0 : FAULT_COST) + next.unusual.length

@@ -39,7 +39,15 @@ export type AppVerdict =
  * Its members, and the fields called `trail` that hold one, keep their older names because they have been released.
  */
 export interface ReplayPath {
-  readonly senses: readonly ('clock' | 'locks' | 'results' | 'memory' | `begin ${number}`)[]
+  readonly senses: readonly (
+    | 'clock'
+    | 'locks'
+    | 'results'
+    | 'memory'
+    | `begin ${number}`
+    | 'storedTimes'
+    | `due ${string}`
+  )[]
   readonly path: readonly number[]
 }
 

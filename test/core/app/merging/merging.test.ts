@@ -1,0 +1,89 @@
+// isolated: the sandbox locks down the process
+// @module-tag full
+/** Tests that merging states loses no outcome. `test/slow/appMerging.slow.ts` tries many more random programs. */
+
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { AppModel } from '../../../../src/core/app/model/appModel.ts'
+import { StateKeys } from '../../../../src/core/app/model/stateKeys.ts'
+import { Replay } from '../../../../src/core/app/replay/replay.ts'
+import { runCheck } from '../../../../src/core/app/search/runCheck.ts'
+import { openFile, openText, runChecks, summarize } from '../checkText.ts'
+import { compareSearches, isDisagreement } from './compareSearches.ts'
+import { generateProgram } from './generateProgram.ts'
+import { LOOKING_PROGRAMS } from './lookingPrograms.ts'
+
+test.each(Object.entries(LOOKING_PROGRAMS))('the code can still see %s', async (_, program) => {
+  const { exact, merged, lost, unreal } = await compareSearches(program)
+
+  expect([exact.kind, merged.kind, lost, unreal]).toEqual(['held', 'held', [], []])
+})
+
+test('random programs have the same outcomes', async () => {
+  const first = Number(process.env.FIRST_SEED ?? 1)
+  const comparisons = []
+  for (let seed = first; seed < first + Number(process.env.SEEDS ?? 20); seed++)
+    comparisons.push({ seed, ...(await compareSearches(generateProgram(seed))) })
+
+  expect(comparisons.filter(isDisagreement)).toEqual([])
+  expect(
+    comparisons.some(({ exact, merged, outcomes }) => outcomes > 1 && merged.states < exact.states / 2),
+  ).toBe(true)
+})
+
+const findProgram = (name) => new URL(`../../../bench/app/${name}`, import.meta.url).pathname
+
+test('a checkout takes a third of its states, although it starts again for the fewest overlapping requests', async () => {
+  const [result] = runChecks(await openFile(findProgram('auditedCheckout.ts')))
+
+  expect([summarize(result), result.states]).toEqual(['held', 23_123])
+})
+
+test('a counterexample has real values, and replays on a fresh model', async () => {
+  const text = readFileSync(findProgram('jobTable.ts'), 'utf8')
+    .replace(
+      "visible_at = now() + interval '5 minutes', updated_at = now()",
+      'visible_at = now(), updated_at = $1',
+    )
+    .replace('visible_at <= now()', "(attempts = 0 OR visible_at <= now() - interval '5 minutes')")
+    .replace('RETURNING id, account, attempts`', 'RETURNING *`, [new Date()]')
+  const { app } = await openText(text)
+  const { verdict, trail } = runCheck(app, app.checks[1], { mergeAfter: 0 })
+  const replay = new Replay(new AppModel(app, app.checks[1], trail.senses), trail.path)
+
+  expect(trail.senses).toContain('storedTimes')
+  expect(replay.record('AtMostOnce')).toEqual(verdict.race)
+  expect(JSON.stringify(verdict.race)).toContain('00:05:00')
+})
+
+test('a search stops merging if its counterexample is no real run', async () => {
+  const { app } = await openText(`
+    const db = createPostgres("CREATE TABLE t (name text); INSERT INTO t VALUES ('ann')")
+    const readName = async () => Object.getOwnPropertyDescriptor((await db.query('SELECT * FROM t')).rows[0], 'name').value
+    checkApp('test', { requests: { ann: readName }, atEnd: { Named: ({ ann }) => ann === 'ann' } })`)
+
+  expect(summarize(runCheck(app, app.checks[0], { mergeAfter: 0 }))).toBe('held')
+})
+
+test('a visited state stands only for those that have spent at least as much of each budget', async () => {
+  const { app } = await openFile(findProgram('cron.ts'))
+  const model = new AppModel(app, app.checks[0])
+  const keys = new StateKeys(model)
+  const spend = (...budgets) => ({
+    ...model.empty,
+    facts: budgets.reduce((facts, one) => facts.add(one), model.empty.facts),
+  })
+  const visited = spend('crashes', 'spareRounds a')
+  keys.noteVisit(visited)
+  const others = [
+    spend('crashes', 'spareRounds a', 'timeouts'),
+    spend('crashes'),
+    spend('timeouts', 'spareRounds a'),
+  ]
+
+  expect(others.map((state) => `${keys.listIds(state)}` === `${keys.listIds(visited)}`)).toEqual([
+    true,
+    false,
+    false,
+  ])
+})
