@@ -140,8 +140,8 @@ export function CourseMap({ course, start, language }: CourseMapProps) {
     },
   )
 
-  const languageKey = language === undefined ? '' : `L: ${language.label}`
-  const reviewKey = review.hint === '' ? '' : `End: ${review.hint}`
+  const languageKey = language === undefined ? '' : `[L] ${language.label}`
+  const reviewKey = review.hint === '' ? '' : `[End] ${review.hint}`
   const enter = marked === undefined ? 'open' : isOnUnit ? t('open this unit') : openLabel(marked, width)
   return (
     <Frame

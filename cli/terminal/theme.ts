@@ -17,6 +17,8 @@ export interface Theme {
 const CYAN = '38;5;31'
 const YELLOW = '38;5;136'
 const GREEN = '38;5;28'
+/** The text of a filled cell. Reverse video would give it the background's color, which is too dark to read there. */
+const WHITE = '38;5;231'
 
 export const COLOR: Theme = {
   name: 'colour',
@@ -37,9 +39,9 @@ export const COLOR: Theme = {
     term0: '94',
     term1: CYAN,
     term2: '35',
-    fill0: '7;94',
-    fill1: `7;${CYAN}`,
-    fill2: '7;35',
+    fill0: `${WHITE};48;5;26`,
+    fill1: `${WHITE};48;5;23`,
+    fill2: `${WHITE};48;5;90`,
     struck: '2;9',
     violation: '1;7;31',
   },

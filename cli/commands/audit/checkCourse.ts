@@ -14,7 +14,7 @@ import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
 import { evidenceFile, placeOf } from '../../../src/lessons/format/evidence.ts'
 import { GLOSSARY_FILE } from '../../../src/lessons/format/glossary.ts'
 import { incidentsIn } from '../../../src/lessons/format/incident/loadIncidents.ts'
-import type { Lesson } from '../../../src/lessons/format/lesson.ts'
+import { isRun, type Lesson } from '../../../src/lessons/format/lesson.ts'
 import { lineOfProblem, mediaIssue, mediaOf } from '../../../src/lessons/format/media/mediaOf.ts'
 import { readCoursePages } from '../../../src/lessons/format/pages/coursePages.ts'
 import { LIST_PAGES } from '../../../src/lessons/format/pages/siteNames.ts'
@@ -130,7 +130,9 @@ export function runIssues(lesson: Lesson, { cells, variants }: LessonResults): L
       ...figureIssues(lesson, state, SESSION_INPUT, variants.get(state.cell.id)),
       ...proofIssues(lesson, state.cell, hasFailed ? [] : state.unproven),
     ])
-  const cards = algorithmsOf(lesson).flatMap(
+  // Some lines of a card light only in a figure's run, so a card can't be checked before all of those.
+  const hasRun = cells.every(({ cell, status }) => !isRun(cell) || status !== 'idle')
+  const cards = (hasRun ? algorithmsOf(lesson) : []).flatMap(
     (cell) => auditAlgorithm(lesson, cell, { cells, variants }, SESSION_INPUT).issues,
   )
   // The runs that cells have saved stay on the kernel's thread.

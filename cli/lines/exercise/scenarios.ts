@@ -27,7 +27,7 @@ export function scenarioLines(scenarios: readonly ScenarioResult[], options: Rep
 
 /** Renders the section heading, on two lines if it doesn't fit on one. */
 function headline({ width }: ReportOptions): Line[] {
-  const title = toned('strong', t('Your scenarios'))
+  const title = toned('strong', t('Scenario files'))
   const words = toned('dim', say('worth no points'))
   return lineWidth(title) + lineWidth(words) < width ? [justify(title, words, width)] : [title, words]
 }

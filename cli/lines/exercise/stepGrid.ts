@@ -148,9 +148,10 @@ export class StepGrid {
 
   private row(one: DrawnStep, index: number, longTexts: LongTexts): Line[] {
     const english = one.rows[index]!
-    const what = sayEvent(english)
+    const what = withLossNamed(sayEvent(english))
     const isFirst = index === 0
-    const tone = isFirst && one.step === this.focus.wrong ? 'bad' : toneOf(what)
+    const isCause = isDiskNote(what) && [this.focus.wrong, this.focus.handler].includes(one.step)
+    const tone = isCause || (isFirst && one.step === this.focus.wrong) ? 'bad' : toneOf(what)
     const canvas = new Canvas(this.focus.width, 1)
     for (const x of this.columns.values()) canvas.set(x, 0, '│', 'dim')
     if (isFirst) canvas.put(0, 0, this.gutter(one))
@@ -237,6 +238,12 @@ export class StepGrid {
       { x: this.left, width: low - 1 - this.left, isRightAligned: true },
     ]
   }
+}
+
+/** The note's own text is what `replay` prints, where it has no lane to say whose crash it was. */
+function withLossNamed(what: RowEvent): RowEvent {
+  if (what.kind !== 'note' || what.lostWrites === undefined) return what
+  return { ...what, text: t('the crash loses “{writes}”', { writes: what.lostWrites }) }
 }
 
 /** A remark is drawn on its lane here, so a caret would point at nothing. */

@@ -2,8 +2,12 @@
 import type { FigureRun } from '../../../src/core/base/figure.ts'
 import { currentLanguage, sayPicture, sayScene, sayView, t } from '../../../src/core/base/language.ts'
 import { data, type LocalizableText } from '../../../src/core/base/localizableText.ts'
+import type { Note } from '../../../src/core/base/spaceTime.ts'
 import { termName } from '../../../src/core/draw/shown/variableRows.ts'
 import { saySpaceTime } from '../../../src/core/draw/spaceTime/spaceTimeWords.ts'
+
+/** The time that a few messages take. */
+const MAX_ROUNDING_MS = 3
 
 const translations = new WeakMap<FigureRun, { readonly language: string; readonly run: FigureRun }>()
 
@@ -62,10 +66,18 @@ function spellOut(run: FigureRun): FigureRun {
       label: data(spellTerm(arrow.label.text).replace(/_ok\b/, ' ok')),
     })),
     notes: run.spaceTime.notes.map((note) =>
-      note.kind === 'value' ? { ...note, label: spell(note.label) } : note,
+      note.kind === 'value' ? { ...note, label: spell(note.label) } : withRoundedWait(note),
     ),
   }
   const result = { ...run, scenes, ...(spaceTime && { spaceTime }) }
   translations.set(result, { language: currentLanguage(), run: result })
   return result
+}
+
+/** A wait counts from the row above it, so a timer of 100 ms that was set a message earlier ends a wait of 99 ms. */
+function withRoundedWait(note: Note): Note {
+  const { ms = 0 } = note
+  const rounded = Math.ceil(ms / 50) * 50
+  const isNear = ms < rounded && rounded - ms <= MAX_ROUNDING_MS
+  return isNear ? { ...note, label: data(t('about {ms} ms later', { ms: rounded })) } : note
 }

@@ -1,6 +1,6 @@
 /** Renders a prediction cell, showing its options and, once one is chosen, the right answer. */
 
-import { sayScene, t } from '../../../src/core/base/language.ts'
+import { t } from '../../../src/core/base/language.ts'
 import type { Scene, SceneNode } from '../../../src/core/base/scene.ts'
 import { type Line, plain, toned } from '../../../src/core/base/view.ts'
 import { plainInline } from '../../../src/core/draw/markdown/inlineSpans.ts'
@@ -12,6 +12,7 @@ import { type ShownOption, shownOptions } from '../../../src/lessons/format/opti
 import { feedbackOn, hasWorking } from '../../../src/lessons/format/problem/feedback.ts'
 import { pictureLines } from '../figure/pictureLines.ts'
 import { networkLines, nodeLines } from '../figure/sceneLines.ts'
+import { spelledOut, translated } from '../figure/wordedRun.ts'
 import { type CellLines, type CellProps, gradeLine, INDENTED, indent, inlineMarkdown } from './cellParts.ts'
 import { answeredProblem, inOneRow, problemLines } from './problemLines.ts'
 
@@ -57,9 +58,10 @@ function optionLines(cell: PredictCell, props: CellProps, width: number): Line[]
   return cell.generated ? inOneRow(lines, width) : lines
 }
 
-function previewLines({ preview }: CellProps, width: number): Line[] {
-  if (!preview) return []
-  const scene = sayScene(preview.scenes[0]!)
+function previewLines({ preview: recorded, isPlain }: CellProps, width: number): Line[] {
+  if (!recorded) return []
+  const preview = isPlain ? translated(recorded) : spelledOut(recorded)
+  const scene = preview.scenes[0]!
   const picture =
     preview.picture === 'stage'
       ? [...nodeLines(withTellingNodes(scene), width - 2).flat(), ...networkLines(scene, 'stage', width - 2)]

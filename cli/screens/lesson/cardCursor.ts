@@ -16,6 +16,7 @@ import type { Notify } from '../../hooks/notice.ts'
 import { LINE_LINK } from '../../lines/algorithm/algorithmLines.ts'
 import { PART_LINK } from '../../lines/algorithm/wholeCard.ts'
 import { partFolds } from '../../lines/lesson/pieces.ts'
+import type { Row } from '../../lines/pages.ts'
 import { markSelected } from '../../lines/panes.ts'
 import type { Opening } from '../figure/figureState.ts'
 import type { CellCode } from './cellCode.tsx'
@@ -33,7 +34,7 @@ interface PartTarget {
   readonly row: number
 }
 
-/** A breakable line whose tag is on the screen. */
+/** A breakable line. */
 interface LineTarget {
   readonly kind: 'line'
   /** Identifies the line even after its lesson has been read again. */
@@ -41,7 +42,7 @@ interface LineTarget {
   readonly card: AlgorithmCell
   readonly line: AlgorithmLine
   readonly figure: BreakingFigure
-  /** The index of the tag's row on the screen. */
+  /** The index of the tag's row on the screen, which is negative for a suggested line above it. */
   readonly row: number
 }
 
@@ -81,7 +82,11 @@ export function useCardCursor(
   const [handled, setHandled] = useState<readonly string[]>([])
   const [opening, setOpening] = useState<PendingRun | null>(null)
   const isFront = useIsFront()
-  const targets = targetsOn(lesson, page)
+  // The line to suggest may be on the card's previous page.
+  const above = page.rowsAbove(page.top.block)
+  const targets = targetsOn(lesson, page, above).filter(
+    (one) => one.row >= 0 || isSuggested(lesson, page, one),
+  )
   const isLocked = (target: Target): boolean =>
     target.kind === 'line' && target.figure.question !== null && lesson.isOpenQuestion(target.figure.question)
   const picked = targets.find(({ key }) => key === chosen)
@@ -104,11 +109,7 @@ export function useCardCursor(
     choose(key)
     setHandled([...handled, key])
   }
-  const readOn = ({ row }: Target): void => {
-    const { block } = page.rows[row]!
-    if (page.isRead(block)) page.readPast(block)
-    else page.turn(1)
-  }
+  const readOn = ({ row }: Target): void => page.readPast(page.rows[Math.max(0, row)]!.block)
   const activate = (target: Target, options: Opening): void => {
     settle(target)
     if (target.kind === 'part') return page.togglePart(target.key, page.rows[target.row]!)
@@ -141,21 +142,22 @@ export function useCardCursor(
   }
 }
 
-/** A lesson suggests a line until the learner has broken it, or has gone on below its card. */
+/** A lesson suggests a line from the end of its card on, until the learner has broken it, or has gone on below. */
 function isSuggested(
   { text, progress }: DocumentModel,
-  { pieces, current }: LessonPage,
+  { pieces, current, isRead }: LessonPage,
   target: Target,
 ): boolean {
   if (text.isNotebook || target.kind !== 'line' || target.line.id !== suggestedLine(text, target.card))
     return false
   const isPassed =
     current !== null && pieces.indexOf(current) > pieces.findIndex(({ id }) => id === target.card.id)
-  return !isPassed && !progress.broken?.includes(breakingKey(target.figure))
+  return isRead(target.card.id) && !isPassed && !progress.broken?.includes(breakingKey(target.figure))
 }
 
-function targetsOn(lesson: DocumentModel, page: LessonPage): Target[] {
-  return page.rows.flatMap(({ block, line: spans }, row): Target[] => {
+function targetsOn(lesson: DocumentModel, page: LessonPage, above: readonly Row[]): Target[] {
+  return [...above, ...page.rows].flatMap(({ block, line: spans }, i): Target[] => {
+    const row = i - above.length
     const link = spans.find(isTag)?.href
     if (link === undefined) return []
     const card = lesson.state(block).cell as AlgorithmCell
@@ -175,7 +177,7 @@ function isTag({ href = '' }: Span): boolean {
 
 /** Returns the indexes of the first and last row of a target. A line that wraps has its tag on the last. */
 function rowsOf(target: Target, { rows }: LessonPage): readonly [first: number, last: number] {
-  if (target.kind === 'part') return [target.row, target.row]
+  if (target.kind === 'part' || target.row < 0) return [target.row, target.row]
   const { number, name } = target.line
   const first = rows.slice(0, target.row + 1).findLastIndex(({ line }) =>
     lineText(line.slice(1))

@@ -71,6 +71,8 @@ export interface LessonPage extends PageMoves {
   isWhole(id: string): boolean
   /** Returns true if no part of the piece is below the viewport. */
   isRead(id: string): boolean
+  /** Returns the rows of a piece that the top of the viewport cuts off. */
+  rowsAbove(id: string): readonly Row[]
   linesOf(piece: Piece, showsCommands: boolean): readonly Line[]
   /** Scrolls wide drawings to the right or left. */
   pan(by: 1 | -1): void
@@ -182,6 +184,7 @@ export function useLessonPage(lesson: DocumentModel, options: PageOptions): Less
     isSeen: (id) => viewport.isSeen(id),
     isWhole: (id) => viewport.isRead(id) && !viewport.startsAbove(id),
     isRead: (id) => viewport.isRead(id),
+    rowsAbove: (id) => pages.rows(startOf(id), id === top.block ? top.offset : 0),
     linesOf(piece, showsCommands) {
       const block = pieceBlock(piece, { ...look, showsCommands, opensCards: true })
       return pagesOf([block], showsCommands).linesOf(block)

@@ -43,6 +43,8 @@ export interface Note {
   readonly name?: LocalizableText
   /** Whether the name is a role, and the label its term. */
   readonly isTerm?: boolean
+  /** The length of a wait. */
+  readonly ms?: number
   /** The description of a violated property. Pictures leave it to the verdict. */
   readonly says?: string
   readonly label: LocalizableText
@@ -64,7 +66,7 @@ export interface DrawOptions {
   /** The types of the messages that their receivers refuse. */
   readonly refused: readonly string[]
   readonly phases: readonly { readonly name: string; readonly types: readonly string[] }[]
-  /** The rows to leave out: timers and waits, or the status that a node shows without being asked. */
+  /** What to leave out: timers and waits, the status that a node shows without being asked, or idle lanes. */
   readonly omitted?: readonly string[]
   /** Whether the arrows have the protocol's long labels. */
   readonly hasLongLabels?: boolean

@@ -1,7 +1,9 @@
 /** Checks which cells `preview` runs again after a lesson has changed. */
 import { expect, test } from 'vitest'
+import { runIssues } from '../../../cli/commands/audit/checkCourse.ts'
 import { CellResults } from '../../../cli/commands/preview/cellResults.ts'
 import { SESSION_INPUT } from '../../../cli/course/newSession.ts'
+import { findLesson } from '../../../cli/course/readLessons.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { lessonVariants } from '../../../src/lessons/run/figure/recordFigure.ts'
 import { LessonRun } from '../../../src/lessons/run/lessonRun.ts'
@@ -92,4 +94,9 @@ test('after any edit, the results are those of running the whole lesson', { tags
       variants: lessonVariants(lesson, SESSION_INPUT),
     })
   }
+})
+
+test('a card has no mistakes while the figures that light it have yet to run', { tags: 'full' }, () => {
+  const lesson = findLesson('raft-log')
+  expect(runIssues(lesson, new CellResults().of(lesson))).toEqual([])
 })

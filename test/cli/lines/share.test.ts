@@ -23,7 +23,7 @@ test('a shared failure includes its trace, token, seed and versions', () => {
     expect(text).toContain(part)
   const { trace } = report.checks.find((check) => check.trace !== null)!
   expect(text).toContain(`\nnpx --no-install splitbrain debug ${trace!.token}\n`)
-  expect(text).not.toContain('Your scenarios')
+  expect(text).not.toContain('Scenario files')
   expect(text).not.toContain('\u001b')
 })
 
@@ -76,7 +76,7 @@ test('a narrow report wraps text to the full width', () => {
     next: [],
   }
   const lines = reportLines(reportOf(false), options).map(lineText)
-  expect(lines).toContain('Your scenarios       worth no points')
+  expect(lines).toContain('Scenario files       worth no points')
   expect(lines).toContain('  Expected: After its restart rm1')
   expect(lines).toContain('    still knows that it voted yes')
   for (const line of lines) expect(textWidth(line), line).toBeLessThanOrEqual(36)

@@ -88,3 +88,22 @@ test("a note about a disk is beside its node's lane, and the last step shows the
   const text = stepTimeline(view, drawnSteps(view, 1), focus).map(lineText).join('\n')
   expect(text).toMatch(/│ +│ no sync.*\n.*\n.*■ sends no to tm/)
 })
+
+test('a missing sync is as prominent as its step, and a crash names what it lost', () => {
+  const events = [
+    [
+      { kind: 'message', from: 'n2', to: 'n1', text: 'add', fate: 'delivered' },
+      { kind: 'note', about: 'disk', text: 'too early' },
+    ],
+    [
+      { kind: 'mark', lane: 'n1', mark: 'crash', text: 'crash' },
+      { kind: 'note', about: 'disk', text: 'for replay', lostWrites: 'x=1' },
+    ],
+  ]
+  const rows = events.flatMap((own, step) => own.map((what) => ({ label: String(step + 1), step, what })))
+  const view = { kind: 'timeline', lanes: ['n1', 'n2'], rows }
+  const focus = { wrong: 1, handler: 1, node: 'n1', width: 70, height: 9 }
+  const spans = stepTimeline(view, drawnSteps(view, 1), focus).flat()
+  expect(spans.find(({ text }) => text.includes('too early')).tone).toBe('bad')
+  expect(lineText(spans)).toContain('“x=1”')
+})

@@ -2,6 +2,7 @@
 // @module-tag full
 
 import { expect, test } from 'vitest'
+import { findLesson } from '../../../cli/course/readLessons.ts'
 import type { Size } from '../../../cli/lines/frame.ts'
 import { originalLesson } from '../../../src/lessons/format/course.ts'
 import { joinSource } from '../../../src/lessons/format/evidence.ts'
@@ -62,6 +63,21 @@ test('Enter breaks the suggested line, whose part is open, and then reads on', a
   expect(broken).toHaveLength(1)
   expect(done).not.toContain('gives-up')
   expect((await at('The algorithm', SMALL, course)).text).toMatch(/✓ break it.*\[Enter\] read on/s)
+})
+
+test('Enter breaks a line only at the end of a card that takes two pages', async () => {
+  const lesson = findLesson('first-faults')
+  const screen = await inLesson(fakeCourse([lesson], []), { columns: 80, rows: 24 })
+  await screen.stack.open({ kind: 'lesson', id: lesson.id, section: 'Crashes and durability' })
+  await screen.sees('[1-3] answer')
+  await screen.type('1<enter>')
+  await screen.sees('the card continues')
+  expect(screen.text).toContain('[Enter] read on')
+  await screen.type('<enter>')
+  await screen.sees('[Enter] break line 3')
+  expect(screen.text).toContain('Bank, on a restart')
+  await screen.type('<enter>')
+  await screen.sees('[off]')
 })
 
 test('Tab declines the suggested line', async () => {

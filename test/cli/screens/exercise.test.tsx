@@ -140,7 +140,7 @@ describe('a failure', () => {
   test("lists the learner's scenarios, which s opens in the debugger", async () => {
     const { screen, walked } = await checked(false)
     await screen.type('<end>')
-    for (const part of ['Your scenarios', '✗ first.scenario:4', 'sent vote from rm1 to tm'])
+    for (const part of ['Scenario files', '✗ first.scenario:4', 'sent vote from rm1 to tm'])
       expect(screen.text).toContain(part)
     await screen.type('s')
     await expect.poll(() => walked).toMatchObject([{ notice: 'Line 4: no vote was sent' }])

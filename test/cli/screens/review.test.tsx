@@ -50,7 +50,7 @@ test('the map counts the due cards, and again after a review', async () => {
   const course = fakeCourse([RETRIES], [])
   course.record((progress) => withLesson(progress, 'retries', { finished: true }))
   const map = await Mounted.open(<CourseMap course={course} start={null} />)
-  await map.sees('End: 3 flashcards to review')
+  await map.sees('[End] 3 flashcards to review')
   await map.type('<end><enter>')
   await map.sees('How often is it applied?')
   await map.type('2qq')

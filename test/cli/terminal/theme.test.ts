@@ -5,7 +5,7 @@ import { termTone, toned } from '../../../src/core/base/view.ts'
 
 test('a committed entry is a filled cell in color, and always has the brackets of its legend', () => {
   const entry = toned(termTone(1, true), '[1 x1]')
-  expect(paint(entry, COLOR)).toBe('\u001b[7;38;5;31m[1 x1]\u001b[0m')
+  expect(paint(entry, COLOR)).toBe('\u001b[38;5;231;48;5;23m[1 x1]\u001b[0m')
   expect(paint(entry, PLAIN)).toBe('[1 x1]')
   expect(paint(entry, screenTheme({ isTTY: true }, { NO_COLOR: '1' }))).toBe('[1 x1]')
 })

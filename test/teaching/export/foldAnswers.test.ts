@@ -32,7 +32,7 @@ test.each([
   })
   const shown = foldAnswers(parts)
     .join('')
-    .replace(/<details class="answer">.*?<\/summary>/g, '[')
+    .replace(/<details class="answer".*?<\/summary>/g, '[')
     .replaceAll('</details>', ')')
     .replace(/<[^>]*>|\n/g, '')
   expect(shown).toBe(folded)

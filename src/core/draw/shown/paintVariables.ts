@@ -116,7 +116,7 @@ function tableOf(scenes: readonly Scene[], width: number): Table {
     columnWidths([names, ...rows.map(({ values }) => values)]).map((one) => one + COLUMN_GAP),
   )
   const nameRow = [...names, cell('dim', logName)]
-  const spelled = opening?.isSpelledOut ? spellLogs(rows, opening, width - usedWidth) : null
+  const spelled = opening?.isSpelledOut ? spellLogs(rows, scenes, width - usedWidth) : null
   const { indexes, entries } = spelled ?? paintLogs(rows, Math.max(width / 3, width - usedWidth))
   const rowsOf = (row: (typeof rows)[number], i: number): TableRow[] => {
     if (spelled === null) return [{ ...row, cells: [...row.values, logCell(row, entries[i] ?? [])] }]
@@ -128,10 +128,7 @@ function tableOf(scenes: readonly Scene[], width: number): Table {
   return {
     head: indexes === null ? [nameRow] : [nameRow, [...names.map(() => []), indexes]],
     rows: rows.flatMap(rowsOf),
-    legend:
-      spelled === null
-        ? entryLegend(scenes, width)
-        : legend([[toned('strong', '✓'), t('known to be committed')]], width).slice(1),
+    legend: entryLegend(scenes, width, spelled !== null),
   }
 }
 
@@ -181,10 +178,10 @@ export function conflictKey({ nodes }: Scene): (readonly [sign: Line, meaning: s
 }
 
 /** Explains how log entries are drawn, if there are any. */
-function entryLegend(scenes: readonly Scene[], width: number): Line[] {
+function entryLegend(scenes: readonly Scene[], width: number, hasTermsBelow = false): Line[] {
   const entries = scenes.flatMap(({ nodes }) => nodes.flatMap(({ log }) => log ?? []))
   if (entries.length === 0) return []
-  const hasTerms = entries.some((entry) => entry?.term !== undefined)
+  const hasTerms = !hasTermsBelow && entries.some((entry) => entry?.term !== undefined)
   const shape = hasTerms ? `${termName(scenes[0]?.shown?.letter ?? '')} ${t('entry')}` : t('entry')
   const signs = [
     [toned('strong', `[${shape}]`), t('committed')],

@@ -1,8 +1,8 @@
-/** Draws the logs in a table of variables in words: each entry under its index, and above its term. */
+/** Draws the logs in a table of variables, with each entry under its index and above its term, in the usual brackets. */
 import { t } from '../../base/language.ts'
 import type { Scene } from '../../base/scene.ts'
 import { type Line, termTone, toned } from '../../base/view.ts'
-import { entryAt } from '../logChanges.ts'
+import { conflictsOf, entryAt } from '../logChanges.ts'
 import { beside, cell, widest } from '../pictures/cells.ts'
 import { trimLine } from './fitColumns.ts'
 import { termName, type VariableRow } from './variableRows.ts'
@@ -12,10 +12,11 @@ const MAX_NODES = 4
 
 /** Returns null if the logs don't fit, have no terms, or have gaps or snapshots, for which the short notation has signs. */
 export function spellLogs(
-  rows: readonly VariableRow[],
-  { nodes, shown }: Scene,
+  rows: readonly (VariableRow & { readonly step: number })[],
+  scenes: readonly Scene[],
   width: number,
 ): { indexes: Line; entries: Line[]; terms: Line[] } | null {
+  const { nodes, shown } = scenes[0]!
   const logs = rows.map(({ node }) => node.log ?? [])
   const isPlain =
     rows.every(({ node }) => node.logStart === 1) && logs.flat().every((entry) => entry?.term !== undefined)
@@ -23,11 +24,12 @@ export function spellLogs(
   if (!isPlain || length === 0 || nodes.length > MAX_NODES) return null
   const columns = Array.from({ length }, (_, i) => [
     toned('dim', t('index {n}', { n: i + 1 })),
-    ...rows.flatMap(({ node }): Line[] => {
+    ...rows.flatMap(({ node, step }): Line[] => {
       const entry = entryAt(node, i + 1)
       if (!entry) return [[], []]
-      const tone = node.mood === 'down' ? 'dim' : termTone(entry.term!, entry.committed)
-      const text = `[ ${entry.text}${entry.committed ? ' ✓' : ''} ]`
+      const isConflict = conflictsOf(scenes[step]!.nodes, node).includes(i + 1)
+      const tone = isConflict ? 'bad' : node.mood === 'down' ? 'dim' : termTone(entry.term!, entry.committed)
+      const text = entry.committed ? `[${entry.text}]${isConflict ? ' ≠' : ''}` : `(${entry.text})`
       return [cell(tone, text), toned('dim', `${termName(shown?.letter ?? '')} ${entry.term}`)]
     }),
   ])

@@ -119,7 +119,7 @@ function waitNotes(
     const { timeUs } = worlds[at]!
     const ms = Math.round((timeUs - previousUs) / 1000)
     if (ms >= MIN_WAIT_MS)
-      waits.push({ at, lane: '', kind: 'wait', label: sentence`${ms} ms later`, hue: 'plain' })
+      waits.push({ at, lane: '', kind: 'wait', ms, label: sentence`${ms} ms later`, hue: 'plain' })
     previousUs = timeUs
   }
   return waits

@@ -5,7 +5,7 @@ import { figureComments } from './figureComments.ts'
 import type { ControlProblem } from './parseControls.ts'
 
 const ITEM =
-  /^(?:(?<form>down|across|cards)|(?<shape>votes|spans|idea)|(?<bare>no algorithm)|no (?<omitted>timers|status)|(?<long>long labels)|lanes (?<lanes>.+)|refused (?<refused>.+)|(?<types>.+?) as (?<name>.+))$/
+  /^(?:(?<form>down|across|cards)|(?<shape>votes|spans|idea)|(?<bare>no algorithm)|no (?<omitted>timers|status|idle lanes)|(?<long>long labels)|lanes (?<lanes>.+)|refused (?<refused>.+)|(?<types>.+?) as (?<name>.+))$/
 
 interface ParsedDraw extends DrawOptions {
   /** False for a run about something that the lesson's algorithm card omits. */
@@ -47,7 +47,7 @@ export function parseDraw(cell: RunCell): ParsedDraw {
           line: cell.line + line,
           message: `"${item}" in "# Draw:" ${form ? `contradicts "${options.form}"` : 'is not an option'}`,
           remedy:
-            'use one of down, across, cards, votes, spans and idea, and any of: lanes NAME..., refused TYPE..., TYPE... as PHASE, long labels, no timers, no status, no algorithm',
+            'use one of down, across, cards, votes, spans and idea, and any of: lanes NAME..., refused TYPE..., TYPE... as PHASE, long labels, no timers, no status, no idle lanes, no algorithm',
         })
     }
   return { ...options, hasAlgorithm, shape, problems }

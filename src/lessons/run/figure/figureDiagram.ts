@@ -36,7 +36,7 @@ export function figureDiagram(trace: Trace, plan: SpaceTimePlan, asWritten?: Fig
   if (!options?.form && trace.model.cluster.names.length > MAX.lanes) return null
   const diagram = recordSpaceTime(trace, plan)
   const { lanes, arrows } = diagram
-  if (options?.form) return withoutIdleLanes(diagram, options.lanes)
+  if (options?.form) return withoutIdleLanes(diagram, options)
   if (asWritten) return { ...diagram, direction: asWritten.spaceTime!.direction }
   const isAboutTopology = !selection && trace.worlds.slice(from, to + 1).some(({ cut }) => cut.length > 0)
   const hasMessages = arrows.some(({ ended }) => ended !== null)
@@ -48,11 +48,12 @@ export function figureDiagram(trace: Trace, plan: SpaceTimePlan, asWritten?: Fig
   return count <= MAX.waves && !arrows.some(needsLabel) ? { ...diagram, direction: 'across' } : null
 }
 
-/** A crowded diagram leaves out the lanes on which nothing happens, except for those that its author has `named`. */
-function withoutIdleLanes(diagram: SpaceTime, named: readonly string[]): SpaceTime {
+/** Leaves out the idle lanes that the author hasn't named, if the diagram is crowded or the author asks for it. */
+function withoutIdleLanes(diagram: SpaceTime, { lanes: named, omitted }: DrawOptions): SpaceTime {
   const { lanes, arrows, notes, periods } = diagram
+  const isRoomy = lanes.length <= MAX_ROOMY_LANES && !omitted?.includes('idle lanes')
   // A partition is drawn between two neighboring lanes, so it needs both.
-  if (lanes.length <= MAX_ROOMY_LANES || periods.some(({ kind }) => kind === 'cut')) return diagram
+  if (isRoomy || periods.some(({ kind }) => kind === 'cut')) return diagram
   const used = [
     ...arrows.flatMap(({ from, to }) => [from, to]),
     ...[...notes, ...periods].map(({ lane }) => lane),

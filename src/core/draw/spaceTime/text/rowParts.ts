@@ -16,6 +16,8 @@ export interface TextFrame {
   readonly left: number
   /** The column of each lane. */
   readonly columns: ReadonlyMap<string, number>
+  /** Whether a label beside an arrow prefers the side on which it covers no lane, whose label it would seem to be. */
+  readonly sparesLanes?: boolean
 }
 
 /** A text at a column. It covers earlier ones, unless it is a bar, which crosses lanes and passes behind rails. */
@@ -65,7 +67,7 @@ interface Room {
 
 /** Labels an arrow from the column `from` to its `stops`: on the arrow if that has room, and otherwise beside it. */
 export function arrowLabel(
-  { width, left, columns }: TextFrame,
+  { width, left, columns, sparesLanes }: TextFrame,
   from: number,
   stops: readonly number[],
   text: string,
@@ -88,8 +90,14 @@ export function arrowLabel(
     { x: before, direction: -1, size: before - left - 1, isOnArrow: false },
     { x: after, direction: 1, size: width - after - 1, isOnArrow: false },
   ]
+  const fitting = rooms.filter(({ size }) => size >= textWidth(text))
+  const coversLane = ({ x, direction, isOnArrow }: Room): boolean =>
+    !isOnArrow &&
+    lanes.some((lane) => direction * (lane - x) >= 0 && Math.abs(lane - x) < textWidth(text) + 2)
   const room =
-    rooms.find(({ size }) => size >= textWidth(text)) ?? rooms.reduce((a, b) => (b.size > a.size ? b : a))
+    fitting.find((one) => !(sparesLanes && coversLane(one))) ??
+    fitting[0] ??
+    rooms.reduce((a, b) => (b.size > a.size ? b : a))
   const label = room.isOnArrow ? cut(text, room.size) : ` ${cut(text, room.size)} `
   const lead = room.isOnArrow ? Math.min(MAX_LEAD, room.size - textWidth(label)) : 0
   const x = room.direction > 0 ? room.x + lead : room.x - lead - textWidth(label) + 1
