@@ -5,7 +5,15 @@ const CELL = { width: 9, height: 19 }
 const PAD = 14
 const PALETTE = ['#3b3f4a', '#e2777a', '#8fc17c', '#d9b268', '#7aa6da', '#c397d8', '#6cc5c1', '#d5d8de']
 /** The theme's colors beyond the standard 16. */
-const SHADES: Record<number, string> = { 28: '#008700', 31: '#0087af', 136: '#af8700' }
+const SHADES: Record<number, string> = {
+  23: '#005f5f',
+  26: '#005fd7',
+  28: '#008700',
+  31: '#0087af',
+  90: '#870087',
+  136: '#af8700',
+  231: '#ffffff',
+}
 const PLAIN = '#d5d8de'
 const BACK = '#1b1e25'
 
@@ -94,7 +102,7 @@ function runsOf(terminal: Terminal, y: number): Run[] {
     if (cell.getWidth() === 0) continue
     const text = cell.getChars() || ' '
     const style = styleOf(cell)
-    const back = cell.isInverse() ? colorOf(cell) : null
+    const back = cell.isInverse() ? colorOf(cell) : (SHADES[cell.getBgColor()] ?? null)
     const last = runs.at(-1)
     const joins =
       last !== undefined &&
@@ -125,7 +133,7 @@ function styleOf(cell: ReturnType<Terminal['cells']>[number]): string {
   ].join('')
 }
 
-/** Draws the background of reverse-video text. */
+/** Draws the background of filled or reverse-video text. */
 function backOf({ x, cells, back }: Run, y: number): string {
   const size = `width="${cells * CELL.width}" height="${CELL.height}"`
   return `<rect x="${PAD + x * CELL.width}" y="${PAD + y * CELL.height}" ${size}${back === PLAIN ? '' : ` fill="${back}"`}/>`

@@ -1,5 +1,6 @@
 /** Draws a selection of a trace's steps on the lanes that they use, with a summary line for each gap. */
 import { phrase, say, sayEvent, t } from '../../../src/core/base/language.ts'
+import { data } from '../../../src/core/base/localizableText.ts'
 import { count } from '../../../src/core/base/verdict.ts'
 import {
   type Line,
@@ -147,8 +148,8 @@ export class StepGrid {
   }
 
   private row(one: DrawnStep, index: number, longTexts: LongTexts): Line[] {
-    const english = one.rows[index]!
-    const what = withLossNamed(sayEvent(english))
+    const english = withLossNamed(one.rows[index]!)
+    const what = sayEvent(english)
     const isFirst = index === 0
     const isCause = isDiskNote(what) && [this.focus.wrong, this.focus.handler].includes(one.step)
     const tone = isCause || (isFirst && one.step === this.focus.wrong) ? 'bad' : toneOf(what)
@@ -243,7 +244,7 @@ export class StepGrid {
 /** The note's own text is what `replay` prints, where it has no lane to say whose crash it was. */
 function withLossNamed(what: RowEvent): RowEvent {
   if (what.kind !== 'note' || what.lostWrites === undefined) return what
-  return { ...what, text: t('the crash loses “{writes}”', { writes: what.lostWrites }) }
+  return { ...what, ...data(t('the crash loses “{writes}”', { writes: what.lostWrites })) }
 }
 
 /** A remark is drawn on its lane here, so a caret would point at nothing. */
