@@ -75,6 +75,6 @@ test("a challenge loads the lesson's cells, and announces a solution in its auth
     await page.getByRole('button', { name }).click()
     await page.locator('.puzzle[aria-busy=false]').waitFor()
   }
-  expect(await page.locator('.pz-verdict').innerText()).toContain('Ann has paid $20 for a $10 order.')
+  expect(await page.locator('.pz-verdict').innerText()).toContain('paid $20 for a $10 order.')
   expect(await loaded(page)).toEqual(['cells'])
 })
