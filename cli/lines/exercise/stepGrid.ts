@@ -1,5 +1,6 @@
 /** Draws a selection of a trace's steps on the lanes that they use, with a summary line for each gap. */
 import { phrase, say, sayEvent, t } from '../../../src/core/base/language.ts'
+import { data } from '../../../src/core/base/localizableText.ts'
 import { count } from '../../../src/core/base/verdict.ts'
 import {
   type Line,
@@ -147,10 +148,11 @@ export class StepGrid {
   }
 
   private row(one: DrawnStep, index: number, longTexts: LongTexts): Line[] {
-    const english = one.rows[index]!
+    const english = withLossNamed(one.rows[index]!)
     const what = sayEvent(english)
     const isFirst = index === 0
-    const tone = isFirst && one.step === this.focus.wrong ? 'bad' : toneOf(what)
+    const isCause = isDiskNote(what) && [this.focus.wrong, this.focus.handler].includes(one.step)
+    const tone = isCause || (isFirst && one.step === this.focus.wrong) ? 'bad' : toneOf(what)
     const canvas = new Canvas(this.focus.width, 1)
     for (const x of this.columns.values()) canvas.set(x, 0, '│', 'dim')
     if (isFirst) canvas.put(0, 0, this.gutter(one))
@@ -237,6 +239,12 @@ export class StepGrid {
       { x: this.left, width: low - 1 - this.left, isRightAligned: true },
     ]
   }
+}
+
+/** The note's own text is what `replay` prints, where it has no lane to say whose crash it was. */
+function withLossNamed(what: RowEvent): RowEvent {
+  if (what.kind !== 'note' || what.lostWrites === undefined) return what
+  return { ...what, ...data(t('the crash loses “{writes}”', { writes: what.lostWrites })) }
 }
 
 /** A remark is drawn on its lane here, so a caret would point at nothing. */
