@@ -243,6 +243,7 @@ function observeTrial(model: AppModel, trial: Trial, time: number): Observer {
     stepped(server, before, after, candidateDeadlines) {
       trial.candidateDeadlines.push(...candidateDeadlines)
       const cached = model.servers[server]!
+      trial.usesClock ||= cached.backend.server.hasTimedConstraints === true
       const earlier = cached.getMoment(before, time).deadlines
       for (const deadline of cached.getMoment(after, time).deadlines)
         if (!earlier.includes(deadline)) trial.expiresAfterMs.push(getSleptMs() + deadline - time)

@@ -9,6 +9,8 @@ import { memoize } from '../memoize.ts'
 import { refuse, reject, requireKnown } from '../refusal.ts'
 import { requireOptions, requireValid } from '../requireOptions.ts'
 import { type Answer, type SimulatedServer, type Stepped, sortDeadlines } from '../simulatedServer.ts'
+import { listParts } from '../sql/compile/expressionTree.ts'
+import { NOW } from '../sql/compile/functions.ts'
 import { planStatement } from '../sql/compile/statement.ts'
 import { MAX_STATEMENT_LENGTH } from '../sql/limits.ts'
 import { checkSupported, type ParseSql, parseStatements } from '../sql/parseTree.ts'
@@ -83,6 +85,9 @@ export function createPostgresServer(parse: ParseSql, options: PostgresOptions =
         (kind === 'continue' ? resume : timeOut)(step, findSession(step.state, target)!),
       ),
     listDeadlines: (state, now) => listDeadlines(catalog, state, now),
+    hasTimedConstraints: [...catalog.tables.values()].some(({ checks }) =>
+      checks.some(({ condition }) => listParts(condition).includes(NOW)),
+    ),
     view: (state) => viewTables(catalog, state),
     ask: (state, command, now) =>
       askAlone(database, state, now, (step) => submit(step, '', command, read(command.text))),

@@ -34,6 +34,8 @@ export class DataUse implements Findings {
   /** By their texts. Those of the schema have none, and get a number. */
   readonly statements = new Map<string | number, StatementUse>()
   private readonly inTransaction = new Set<StatementUse>()
+  /** How many milliseconds after `now()` the times lie that have been written to each column. */
+  private readonly shifts = new Map<Column, Set<number>>()
   private examinedVersion = 0
   private readonly labels = new Map<Column, string>()
 
@@ -113,9 +115,22 @@ export class DataUse implements Findings {
       if (value === null || value === before?.[i] || this.read.has(column)) continue
       if (column.type.category === 'number' && Math.abs(Number(value)) > MAX_HIDDEN_NUMBER)
         this.learn(this.read, column)
-      if (isTime(column) && Number(value) < timestamp) this.learn(this.backdated, column)
+      if (isTime(column)) this.noteShift(column, Number(value) - timestamp)
     }
     this.examineAll()
+  }
+
+  private noteShift(column: Column, shift: number): void {
+    if (shift < 0) this.learn(this.backdated, column)
+    if (Math.round(shift) === 0) return
+    this.shifts.set(column, (this.shifts.get(column) ?? new Set<number>()).add(Math.round(shift)))
+    this.compareShifts(column)
+  }
+
+  /** Where `now() + shift` sorts depends on when it is written, just as if `column < now() + shift` were tested. */
+  private compareShifts(column: Column): void {
+    if (!this.sorted.has(column) || this.read.has(column)) return
+    for (const shift of this.shifts.get(column) ?? []) this.learn(this.getOffsets(column), -shift)
   }
 
   getOffsets(column: Column): Set<number> {
@@ -136,6 +151,7 @@ export class DataUse implements Findings {
     while (this.examinedVersion !== this.version) {
       this.examinedVersion = this.version
       for (const use of this.statements.values()) use.examine()
+      for (const column of this.sorted) this.compareShifts(column)
     }
     if (this.inTransaction.values().some(({ seesClock }) => seesClock))
       this.learn(this.flags, 'transactionTime')

@@ -147,6 +147,8 @@ export class StatementUse {
       value === column.initial && isVolatile(dropCasts(value)) && dropCasts(value).operands.length === 0
     if (!isGenerated) data.learn(data.supplied, column)
     if (data.read.has(column)) return this.read(value)
+    // A `numeric` may overflow long before `MAX_HIDDEN_NUMBER`.
+    if (isGenerated && column.type.name === 'numeric') this.read(value)
     if (isGenerated) return
     if (isTime(column)) return this.storeTime(column, value)
     const [own, step] = value.operands

@@ -109,6 +109,25 @@ export const LOOKING_PROGRAMS: { readonly [name: string]: Program } = {
     requests: [stamp(), 'await sleep(10_000); await sleep(10_000)'],
     observe: `await q("UPDATE cell SET at = now() - interval '5 seconds' WHERE id = 2"); ${listIds('ORDER BY at')}`,
   },
+  'the moment at which a backdated time no longer sorts first': {
+    schema: `${CELL}; UPDATE cell SET at = NULL`,
+    requests: [stamp(), `await q("UPDATE cell SET at = now() - interval '10 minutes' WHERE id = 2")`],
+    observe: listIds('ORDER BY at'),
+  },
+  'the moment at which a future time sorts between two others': {
+    schema: `${CELL}; UPDATE cell SET at = NULL`,
+    requests: [
+      `await q("UPDATE cell SET at = now() + id * interval '1 hour' + interval '1 hour' WHERE id < 3")`,
+      `await q("INSERT INTO cell (id, at) VALUES (3, now() + interval '90 minutes')")`,
+    ],
+    observe: listIds('ORDER BY at'),
+  },
+  'a sequence that overflows a narrow column': {
+    schema:
+      "CREATE SEQUENCE no START 998; CREATE TABLE log (id numeric(3, 0) DEFAULT nextval('no'), who text UNIQUE)",
+    requests: [`${ADD}; ${maybe("await q('INSERT INTO log (who) VALUES ($1) ON CONFLICT DO NOTHING', me)")}`],
+    observe: `x = await q("INSERT INTO log (who) VALUES ('last')").then(() => 'ok', () => 'no')`,
+  },
   'two stored times': {
     schema: CELL,
     requests: [

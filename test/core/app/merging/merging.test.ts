@@ -87,3 +87,16 @@ test('a visited state stands only for those that have spent at least as much of 
     false,
   ])
 })
+
+test.each([2, 50])('a CHECK that calls now() has a deadline, among %i² other states', async (count) => {
+  const { app } = await openText(`
+    const db = createPostgres("CREATE TABLE t (n int, at timestamptz DEFAULT now() CHECK (at > now() - interval '1 day'))")
+    const api = fakeApi({ n: 0, roll() { this.n = this.n * 50 + oneOf(...Array(${count}).keys()) }, reset() { this.n = 0 } })
+    checkApp('age', {
+      async setup() { await api.roll(); await api.roll(); await api.reset(); await db.query('INSERT INTO t (n) VALUES (0)') },
+      requests: { ann: () => db.query('UPDATE t SET n = n + 1').then(() => 'ok') },
+      atEnd: { Updated: ({ ann }) => ann === 'ok' },
+    })`)
+
+  expect(summarize(runCheck(app, app.checks[0]))).toBe('Updated')
+})
