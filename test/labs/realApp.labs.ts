@@ -113,6 +113,14 @@ describe('a pass', () => {
     expect(await race((pool) => read(pool, 5), { maxSchedules: 41 })).toMatch(/^\? test/)
   })
 
+  test('is advised to separate faults only if it has several kinds', async () => {
+    const giveUp = (faults) => race((pool) => read(pool, 5), { faults, maxSchedules: 3 })
+    expect(await giveUp({ crashes: 1, timeouts: 1 })).toContain('fault in each')
+    const report = await giveUp({ crashes: 1 })
+    expect(report).toMatch(/^\? test.*maxSchedules/s)
+    expect(report).not.toMatch(/fault in each|maxSchedules: \d/)
+  })
+
   test("needs an invariant's await", async () => {
     for (const Hasty of [() => redis.get('stock') !== '0', () => db.query('TABLE once').rowCount !== 2])
       expect(await race((pool) => addOnce(pool), { atEnd: { Hasty } })).toMatch(/is an await\s+missing/)
@@ -253,6 +261,23 @@ describe('locks', () => {
     expect(await race(run, { app, processes: 'one' })).toMatch(
       /NeverStuck is violated[\s\S]*waits for a free connection/,
     )
+  })
+
+  test.each([
+    ['has no lock', 'DO 1', /waits for (ann|bob)'s lock(?!,)/],
+    ['has a lock', 'INSERT INTO log VALUES (1)', /waits for (ann|bob)'s lock, or its own/],
+  ])("MySQL's wait names the other request if the waiter's transaction %s", async (_, first, wait) => {
+    async function run(pool) {
+      const tx = await pool.getConnection()
+      await tx.query('START TRANSACTION')
+      await tx.query(first)
+      const [[{ n }]] = await pool.query('SELECT n FROM orders WHERE id = 1 FOR UPDATE')
+      await pool.query('UPDATE orders SET n = ? WHERE id = 1', [n + 1])
+      await tx.query('COMMIT')
+      tx.release()
+    }
+    const Three = async () => (await maria.query('SELECT n FROM orders'))[0][0].n === 3
+    expect(await race(run, { app: () => mysql.createPool(maria.url), atEnd: { Three } })).toMatch(wait)
   })
 
   test("MySQL's GET_LOCK excludes, and a crash releases it", async () => {

@@ -119,3 +119,17 @@ test('a long check prints its progress, and its signal stops it before the next 
   expect(await count('a')).toBe(0)
   expect(await report).toMatch(/^\? test.*signal/)
 })
+
+test('the progress names the budget that a pass has needed, however far the search has gone since', async () => {
+  const controller = new AbortController()
+  const write = vi.spyOn(process.stderr, 'write').mockImplementation((text) => {
+    if (String(text).includes('maxSchedules')) controller.abort()
+    return true
+  })
+  onTestFinished(() => write.mockRestore())
+  async function read() {
+    for (let i = 0; i < 9; i++) await db.query(`SELECT ${i} FROM a`)
+  }
+  await check(read, { signal: controller.signal, maxSchedules: 50_000 })
+  expect(write).toHaveBeenCalledWith(expect.stringContaining('maxSchedules: 146 '))
+})

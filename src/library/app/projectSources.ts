@@ -25,7 +25,8 @@ export const SOURCES: Sources = {
     if (found === null || found.isGenerated) return null
     const entry: Partial<SourceMapping> = found.map?.findEntry(line - 1, column - 1) ?? {}
     const source = resolve(dirname(file), entry.originalSource ?? file)
-    return { file: relative(process.cwd(), source), line: (entry.originalLine ?? line - 1) + 1 }
+    const place = { file: relative(process.cwd(), source), line: (entry.originalLine ?? line - 1) + 1 }
+    return found.map !== null && entry.generatedLine !== line - 1 ? { ...place, isUnmapped: true } : place
   },
   read: readText,
   isGenerated: (file) => inspectFile(file)?.isGenerated === true,

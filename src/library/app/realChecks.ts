@@ -116,12 +116,12 @@ export async function runCheck(
 }
 
 /** It writes to standard error, because some test runners hold back the console's output until the test ends. */
-function makeProgressPrinter(name: string): (schedules: number, isEnough: boolean) => void {
+function makeProgressPrinter(name: string): (schedules: number, needed: number | null) => void {
   let printedAt = readRealClock()
-  return (schedules, isEnough) => {
+  return (schedules, needed) => {
     if (readRealClock() - printedAt < PROGRESS_MS) return
     printedAt = readRealClock()
-    const advice = isEnough ? `; maxSchedules: ${schedules} would be enough for a pass` : ''
+    const advice = needed === null ? '' : `; maxSchedules: ${needed} would be enough for a pass`
     process.stderr.write(`${name}: no violation in ${counted(schedules, 'schedule').text} so far${advice}\n`)
   }
 }

@@ -214,12 +214,7 @@ class RowList {
   }
 
   private takeWait({ sent, holder, actor }: EventOf<'block'>): void {
-    const waits = part(
-      'wait',
-      holder === actor
-        ? sentence`waits for its own lock, which another connection holds`
-        : sentence`waits for ${data(shortenActor(holder))}'s lock`,
-    )
+    const waits = part('wait', describeWait(actor, holder))
     const row = this.reopen(sent)
     if (row === undefined) this.add([recall(this.getSend(sent).call), waits], { sign: 'wait' })
     else this.extend(row, [waits], { sign: 'wait' })
@@ -403,4 +398,14 @@ function recall({ verb }: RaceCall): RowPart {
 
 function wordSlowCall({ actor, verb, ms }: SlowCall): LocalizableText {
   return sentence`while ${data(shortenActor(actor))}'s ${data(verb)} takes ${wordDuration(ms)}`
+}
+
+/** If the server doesn't say who holds the lock, `holder` lists the candidates, which may include the waiter. */
+function describeWait(waiter: string, holder: string): LocalizableText {
+  if (holder === waiter) return sentence`waits for its own lock, which another connection holds`
+  const holders = holder.split(' | ')
+  const others = data(shortenActor(holders.filter((one) => one !== waiter).join(' | ')))
+  return holders.includes(waiter)
+    ? sentence`waits for ${others}'s lock, or its own`
+    : sentence`waits for ${others}'s lock`
 }

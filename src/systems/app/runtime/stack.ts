@@ -8,10 +8,15 @@ export interface Frame {
   readonly column: number
 }
 
+export interface OwnLine extends SourceLine {
+  /** Set for a line of a compiled file that has no source, such as one of TypeScript's helper `__awaiter`. */
+  readonly isUnmapped?: true
+}
+
 /** Knows which frames belong to the application's own code. */
 export interface Sources {
   /** Returns null for a frame of a package, of Node or of ours. */
-  locate(frame: Frame): SourceLine | null
+  locate(frame: Frame): OwnLine | null
   /** Returns the text of a located file. */
   read(file: string): string
   /** Whether a tool has written the file into the application's folder, which makes it count as a package. */
@@ -22,7 +27,7 @@ const MAX_DEPTH = 60
 const FRAME = /^\s*at (?:.*? \()?(?:async )?(.+?):(\d+):(\d+)\)?$/
 
 /** Returns the application's lines on the stack, innermost first. Those that only await this code are left out. */
-export function listOwnLines(sources: Sources): SourceLine[] {
+export function listOwnLines(sources: Sources): OwnLine[] {
   const { prepareStackTrace } = Error
   // A test runner's stacks have the lines of the source, but don't say which frames are asynchronous.
   Error.prepareStackTrace = (_, sites) => sites.filter((site) => !site.isAsync()).length
@@ -34,6 +39,13 @@ export function listOwnLines(sources: Sources): SourceLine[] {
 /** Tells whether the application's own code has called the running function `callee`. */
 export function isCalledByOwnCode(sources: Sources, callee: (...args: never[]) => unknown): boolean {
   return sources.locate(findCallSite(callee)) !== null
+}
+
+/** Tells whether the application's own code has triggered the running `hook`, which Node calls on its behalf. */
+export function isTriggeredByOwnCode(sources: Sources, hook: (...args: never[]) => unknown): boolean {
+  const frames = captureStack(MAX_DEPTH, hook).split('\n')
+  const trigger = frames.find((text) => FRAME.exec(text)?.[1]?.startsWith('node:') === false)
+  return locateFrames(sources, trigger ?? '').length > 0
 }
 
 /** Returns the frame that has called the running function `callee`. It skips a test runner's slow source maps. */
@@ -81,7 +93,7 @@ function captureStack(depth: number, above: (...args: never[]) => unknown): stri
   return holder.stack
 }
 
-function locateFrames(sources: Sources, stack: string): SourceLine[] {
+function locateFrames(sources: Sources, stack: string): OwnLine[] {
   return stack.split('\n').flatMap((text) => {
     const [, name, line, column] = FRAME.exec(text) ?? []
     if (name === undefined) return []

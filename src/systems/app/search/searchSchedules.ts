@@ -17,8 +17,8 @@ import { type Finding, noteResults } from './verdict.ts'
 export interface SearchOptions {
   /** The simulation's counterexample. */
   readonly hint?: Race | null
-  /** `isEnough` tells whether the schedules so far cover the bound that a pass needs. */
-  onProgress?(schedules: number, isEnough: boolean): void
+  /** `needed` is how many schedules it took to cover the bound of a pass, or null until it is covered. */
+  onProgress?(schedules: number, needed: number | null): void
 }
 
 /** The default budget, and the larger one that applies until every schedule within `MIN_BOUND` has run. */
@@ -65,13 +65,15 @@ class Search {
 
   async run(): Promise<Finding> {
     let finding = (await this.followHint()) ?? (await this.repeatFirst())
+    let needed: number | null = null
     while (finding === null && this.total < this.budget) {
       const prefix = this.frontier.take()
       if (prefix === undefined) break
       finding = await this.explore(prefix)
       if (this.total >= FIRST_AUDIT && Number.isInteger(Math.log2(this.total)))
         finding ??= await this.auditReset()
-      this.options.onProgress?.(this.total, this.frontier.bound >= MIN_BOUND)
+      if (this.frontier.bound >= MIN_BOUND) needed ??= this.total
+      this.options.onProgress?.(this.total, needed)
     }
     return (
       finding ??

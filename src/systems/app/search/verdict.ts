@@ -67,9 +67,11 @@ export function conclude(context: CheckContext, finding: Finding, hint: Race | n
     return { kind: 'gaveUp', reason, advice, race: hint }
   }
   if (finding.bound >= MIN_BOUND) return reportPass(context, measureCoverage(context, finding), total)
+  const faultKinds = Object.values(context.subject.check.faults).filter((limit) => limit > 0)
   const advice = [
-    sentence`allow one kind of fault in each check, and remove the requests that the bug wouldn't need`,
-    sentence`to raise the limit, add ${data(`maxSchedules: ${4 * total}`)} to the check`,
+    ...(faultKinds.length > 1 ? [sentence`allow one kind of fault in each check`] : []),
+    sentence`remove the requests that the bug wouldn't need`,
+    sentence`to search further, raise the check's maxSchedules; a pass may need many times as many schedules`,
   ]
   const reason = sentence`${tried} didn't cover all those with up to ${counted(MIN_BOUND, 'preemption')}`
   return { kind: 'gaveUp', reason, advice, race: null }

@@ -35,6 +35,8 @@ const LIST_TRIGGERS = `
   WHERE event_manipulation = 'INSERT' AND ${isOwn('trigger_schema')} ORDER BY action_order`
 const LIST_WRITERS = `SELECT routine_name AS name FROM information_schema.routines WHERE ${isOwn('routine_schema')}`
 const WAITS_FOR_TABLE = /^Waiting for (?:.*metadata|global read|table level) lock$/
+const WAITS_IN_INNODB = /^LOCK WAIT[\s\S]*?thread id (\d+)/m
+const HAS_INNODB_LOCKS = /[1-9]\d* lock struct[\s\S]*?thread id (\d+)/
 /** MySQL looks for deadlocks in the background, whereas MariaDB does before a statement waits. */
 const DEADLOCK_SEARCH_MS = 20
 
@@ -130,12 +132,17 @@ export class MysqlServer implements SqlServer {
 
   /** The server doesn't say who holds a lock, so the answer names every other session that may. */
   async findBlockers(calls: readonly Call[], sessions: readonly Session[]): Promise<Session[][] | null> {
-    if (!(await this.areWaiting(calls))) return null
+    const transactions = await this.listTransactions()
+    if (!(await this.areWaiting(calls, transactions))) return null
     if (calls.length > 1 && this.version.startsWith('MySQL')) {
       await waitAtMost(DEADLOCK_SEARCH_MS)
-      if (!(await this.areWaiting(calls))) return null
+      if (!(await this.areWaiting(calls, await this.listTransactions()))) return null
     }
-    return calls.map(({ session }) => sessions.filter((other) => other !== session && other.mayHoldLocks))
+    return calls.map(({ session }) => {
+      const others = sessions.filter((other) => other !== session && other.mayHoldLocks)
+      if (!isListed(session!, transactions, WAITS_IN_INNODB)) return others
+      return others.filter((other) => isListed(other, transactions, HAS_INNODB_LOCKS))
+    })
   }
 
   async cancel(thread: number): Promise<void> {
@@ -143,12 +150,15 @@ export class MysqlServer implements SqlServer {
   }
 
   /** `information_schema.innodb_trx` is cached for 100 ms, and InnoDB's status report isn't. */
-  private async areWaiting(calls: readonly Call[]): Promise<boolean> {
+  private async listTransactions(): Promise<string[]> {
     const [report] = await this.select<{ Status: string }>('SHOW ENGINE INNODB STATUS')
-    const transactions = report!.Status.split('---TRANSACTION').slice(1)
-    const waiting = transactions.flatMap((text) => /^LOCK WAIT[\s\S]*?thread id (\d+)/m.exec(text)?.[1] ?? [])
+    return report!.Status.split('---TRANSACTION').slice(1)
+  }
+
+  private async areWaiting(calls: readonly Call[], transactions: readonly string[]): Promise<boolean> {
     for (const call of calls)
-      if (!waiting.includes(String(call.session!.id)) && !(await this.waitsOutsideInnodb(call))) return false
+      if (!isListed(call.session!, transactions, WAITS_IN_INNODB) && !(await this.waitsOutsideInnodb(call)))
+        return false
     return true
   }
 
@@ -190,4 +200,9 @@ export class MysqlServer implements SqlServer {
   private async select<Row>(sql: string): Promise<Row[]> {
     return (await this.client.query(sql))[0] as Row[]
   }
+}
+
+/** Tells whether the session's transaction matches the pattern, which captures a thread's id. */
+function isListed({ id }: Session, transactions: readonly string[], pattern: RegExp): boolean {
+  return transactions.some((text) => pattern.exec(text)?.[1] === String(id))
 }
