@@ -214,7 +214,7 @@ class RowList {
   }
 
   private takeWait({ sent, holder, actor }: EventOf<'block'>): void {
-    const waits = part('wait', describeWait(actor, holder))
+    const waits = part('wait', describeWait(actor!, holder))
     const row = this.reopen(sent)
     if (row === undefined) this.add([recall(this.getSend(sent).call), waits], { sign: 'wait' })
     else this.extend(row, [waits], { sign: 'wait' })
