@@ -78,6 +78,8 @@ export interface SimulatedServer<State, Command, Result, View> {
   /** Returns the ordinary answer that a command would get if it ran alone on the committed data. */
   ask(state: State, command: Command, now: number): Answer<Result>
   inspect(state: State): WorkInProgress
+  /** Returns a shorter equivalent of a large state. `numberText` gives each distinct text a number of its own. */
+  abbreviate?(state: State, numberText: (text: string) => number): unknown
   /** Describes a state with its times counted from `now`. A server without times needs none. */
   summarize?(state: State, now: number): unknown
   readonly reduction?: Reduction<State>

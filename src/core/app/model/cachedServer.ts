@@ -48,11 +48,15 @@ interface Message {
 /** Outcomes are cached by the input's identity, so take a message from `getMessage`, and an action from `getMoment`. */
 export type ServerInput = Message | Action
 
+/** A state takes about this many times the memory that its abbreviation suggests. */
+const ABBREVIATION_FACTOR = 2
+
 export class CachedServer {
   /** An estimate of the memory in use, for the search's limit. */
   bytes = 0
   readonly states = new Map<string, ServerState>()
   private readonly messages = new Map<string, Map<string | null, Message>>()
+  private readonly textNumbers = new Map<string, number>()
 
   constructor(
     readonly declaration: ServerDeclaration,
@@ -68,13 +72,14 @@ export class CachedServer {
   }
 
   intern(data: unknown): ServerState {
-    const text = typeof data === 'string' ? data : JSON.stringify(data)
+    const abbreviation = this.backend.server.abbreviate?.(data, (text) => this.numberText(text))
+    const text = typeof data === 'string' ? data : JSON.stringify(abbreviation ?? data)
     let state = this.states.get(text)
     if (state === undefined) {
       const connections = this.backend.server.listConnections(data)
       state = { id: this.states.size, data, connections, committed: null, byTime: new Map() }
       this.states.set(text, state)
-      this.bytes += estimateBytes(text)
+      this.bytes += estimateBytes(text) * (abbreviation === undefined ? 1 : ABBREVIATION_FACTOR)
     }
     return state
   }
@@ -114,6 +119,11 @@ export class CachedServer {
   listOutcomes(state: ServerState, now: number, input: ServerInput): readonly ServerOutcome[] {
     const { outcomes } = this.getMoment(state, now)
     return outcomes.get(input) ?? outcomes.set(input, this.compute(state, now, input)).get(input)!
+  }
+
+  private numberText(text: string): number {
+    const { textNumbers } = this
+    return textNumbers.get(text) ?? textNumbers.set(text, textNumbers.size).get(text)!
   }
 
   private compute({ data }: ServerState, now: number, input: ServerInput): ServerOutcome[] {

@@ -24,7 +24,7 @@ interface MergedModel extends ServerModel {
 export interface MergedKeys {
   readonly bytes: number
   listIds(state: AppState): number[]
-  noteVisit(state: AppState): void
+  tryVisit(state: AppState): boolean
   forgetVisits(): void
   identifySolo(state: AppState, name: string): string
   identifyServers(state: AppState): string

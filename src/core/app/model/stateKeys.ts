@@ -50,13 +50,16 @@ export class StateKeys implements MergedKeys {
   listIds(state: AppState): number[] {
     const index = this.addRow(state)
     const own = this.getSpending(state.facts)
-    const cheaper = this.visits[index]?.find(({ amounts }) => amounts.every((n, i) => n <= own.amounts[i]!))
-    return [index, (cheaper ?? own).id]
+    return [index, (this.findCheaper(index, own) ?? own).id]
   }
 
-  noteVisit(state: AppState): void {
+  /** Records a visit. Returns false instead if one that stands for it has been recorded since the state was found. */
+  tryVisit(state: AppState): boolean {
     const index = this.addRow(state)
-    this.visits[index] = [...(this.visits[index] ?? []), this.getSpending(state.facts)]
+    const own = this.getSpending(state.facts)
+    if (this.findCheaper(index, own) !== undefined) return false
+    this.visits[index] = [...(this.visits[index] ?? []), own]
+    return true
   }
 
   forgetVisits(): void {
@@ -74,6 +77,10 @@ export class StateKeys implements MergedKeys {
   /** Returns a key for the servers alone. */
   identifyServers({ servers, now }: AppState): string {
     return servers.map((server, i) => this.summarize(i, server, now)).join()
+  }
+
+  private findCheaper(index: number, own: Spending): Spending | undefined {
+    return this.visits[index]?.find(({ amounts }) => amounts.every((n, i) => n <= own.amounts[i]!))
   }
 
   private addRow(state: AppState): number {

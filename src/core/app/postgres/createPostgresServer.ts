@@ -14,6 +14,7 @@ import { MAX_STATEMENT_LENGTH } from '../sql/limits.ts'
 import { checkSupported, type ParseSql, parseStatements } from '../sql/parseTree.ts'
 import { defineSchema } from '../sql/schema/schema.ts'
 import { quoteErrors, type SchemaStatement, splitSchema } from '../sql/schema/script.ts'
+import { abbreviate } from './abbreviate.ts'
 import { startClock } from './clock.ts'
 import { attempt, disconnect, resume, settleWaits, submit, timeOut } from './connections.ts'
 import { createReduction } from './createReduction.ts'
@@ -75,6 +76,7 @@ export function createPostgresServer(parse: ParseSql, options: PostgresOptions =
       ),
     disconnect: (state, connection, context) =>
       change(database, state, context, (step) => disconnect(step, connection)),
+    abbreviate,
     listConnections,
     dropConnections: (state, now) => change(database, state, { now, choose: null }, dropConnections).state,
     listActions,

@@ -43,6 +43,8 @@ const MAX_PLAIN_STATES = 5000
 const PROGRESS_INTERVAL = 16
 /** A smaller search compares states exactly. */
 const MERGE_AFTER = 2000
+/** So many states of the servers count as one of the search. */
+const SERVER_STATES_PER_STATE = 2
 
 /** One search, which can run only once. If `run` throws `ModelRefined`, start a new one on the same model. */
 export class AppSearch {
@@ -131,7 +133,7 @@ export class AppSearch {
       }
       try {
         const invariant = this.visit(state)
-        model.merger.requireCurrent(frontier.visited >= (this.options.mergeAfter ?? MERGE_AFTER))
+        model.merger.requireCurrent(this.isLarge())
         if (invariant === undefined) continue
         const finding: Finding = { kind: 'violated', invariant, path: frontier.tracePath() }
         if (['held', 'violated', invariant].includes(model.check.expect)) return finding
@@ -173,6 +175,13 @@ export class AppSearch {
     }
   }
 
+  /** The trials that look for deadlines may cost far more than the states themselves, so their work counts too. */
+  private isLarge(): boolean {
+    const { mergeAfter = MERGE_AFTER } = this.options
+    const serverStates = this.model.servers.reduce((sum, { states }) => sum + states.size, 0)
+    return this.frontier.visited >= mergeAfter || serverStates >= SERVER_STATES_PER_STATE * mergeAfter
+  }
+
   private gainsByOverlap(): boolean {
     const { requests, afterwards } = this.model.check
     return Math.max(requests.length, afterwards.requests.length) > LEAST_OVERLAP
@@ -182,7 +191,10 @@ export class AppSearch {
   private visit(state: AppState): string | undefined {
     const { frontier, model, evidence } = this
     if (state.problem !== null) throw state.problem
-    model.merger.keys?.noteVisit(state)
+    if (model.merger.keys?.tryVisit(state) === false) {
+      frontier.skip(state)
+      return undefined
+    }
     const { moves, isSettled } = this.listMoves(state)
     requireBoundaries(model, state, () => this.scheduler.deadlines.list(state))
     for (const hazard of this.hazards) {
@@ -207,10 +219,13 @@ export class AppSearch {
       if (fault !== undefined) evidence.faults.add(fault)
       // A fault or an abandoned call may never happen, so a run can't rely on one to leave a cycle.
       const isFair = fault === undefined && move.kind !== 'arrive'
+      // A state without a spare round can stand for its copies that have spent one, but only if it is visited first.
+      const isDeferred = model.merger.isOn && 'isSpare' in move
+      const moveCost = fault === undefined ? Number(isDeferred) : FAULT_COST
       for (const next of listMergedSuccessors(context, state, move)) {
         for (const label of next.unusual) evidence.choices.add(label)
         const beyond = overlap === null ? 0 : Math.max(0, countOverlap(model, next) - overlap)
-        const cost = beyond * OVERLAP_COST + (fault === undefined ? 0 : FAULT_COST) + next.unusual.length
+        const cost = beyond * OVERLAP_COST + moveCost + next.unusual.length
         frontier.add(next, choice++, cost, isFair)
       }
     }

@@ -76,6 +76,12 @@ export class CheapestFirst<State> {
     level.push(index)
   }
 
+  /** Passes over the current state, whose ids have become those of a visited one. Its runs go on from that one. */
+  skip(state: State): void {
+    this.visited--
+    this.add(state, 0, 0, true)
+  }
+
   /** Frees the states that are still to be visited, which ends the search. */
   release(): void {
     this.states.length = 0

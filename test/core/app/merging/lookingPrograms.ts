@@ -272,6 +272,11 @@ export const LOOKING_PROGRAMS: { readonly [name: string]: Program } = {
     ],
     observe: "x = (await q('SELECT sum(n) FROM copy'))[0].sum",
   },
+  'the end of a run whose spare round is skipped': {
+    schema: '',
+    requests: ["await redis.set('job', 1)"],
+    workers: twice("if (await redis.del('job')) await api.add(me); else randomUUID()"),
+  },
   'the order of rows that were inserted together': {
     schema: LOG,
     requests: [ADD, `${ADD}; ${listLog('')}`],

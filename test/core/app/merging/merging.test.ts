@@ -39,6 +39,22 @@ test('a checkout takes a third of its states, although it starts again for the f
   expect([summarize(result), result.states]).toEqual(['held', 23_123])
 })
 
+test('a worker that draws a token in each round is searched without its spare rounds first', async () => {
+  const { app } = await openFile(findProgram('cron.ts'))
+  const result = runCheck(app, app.checks[0])
+
+  expect([summarize(result), result.states]).toEqual(['held', 19_088])
+})
+
+test('a search whose trials make it slow merges before it has 2,000 states', async () => {
+  const { app } = await openFile(findProgram('jobTable.ts'))
+  const counts = []
+  const { trail } = runCheck(app, app.checks[1], { onProgress: ({ worlds }) => counts.push(worlds) > 0 })
+
+  expect(trail.senses).toContain('storedTimes')
+  expect(Math.max(...counts)).toBeLessThan(1500)
+})
+
 test('a counterexample has real values, and replays on a fresh model', async () => {
   const text = readFileSync(findProgram('jobTable.ts'), 'utf8')
     .replace(
@@ -74,7 +90,7 @@ test('a visited state stands only for those that have spent at least as much of 
     facts: budgets.reduce((facts, one) => facts.add(one), model.empty.facts),
   })
   const visited = spend('crashes', 'spareRounds a')
-  keys.noteVisit(visited)
+  keys.tryVisit(visited)
   const others = [
     spend('crashes', 'spareRounds a', 'timeouts'),
     spend('crashes'),
