@@ -44,7 +44,10 @@ function expectSolvable(
     expect(asciiText(lines.join('')), text).not.toMatch(/[^ -~]|undefined|\d more\b(?! than)/)
     // The last line to be drawn is the first to be lost.
     const last =
-      position.says || position.story.at(-1) || (pieces.some(({ kind }) => kind === 'node') ? 'too.' : 'it.')
+      (position.done && position.story.at(-1)) ||
+      position.says ||
+      position.story.at(-1) ||
+      (pieces.some(({ kind }) => kind === 'node') ? 'too.' : 'it.')
     expect(text.trimEnd().slice(-3), text).toBe(withCurlyQuotes(last).slice(-3))
     return text
   }

@@ -6,7 +6,7 @@ import { filesUnder } from '../house/source.ts'
 import { checkPage } from './checkPage.ts'
 
 /** The labs run the pages that need real servers. */
-const NEEDS_SERVERS = /\/real-|\/labs?\.md$/
+const NEEDS_SERVERS = /\/real-|\/(?:labs?|recipes)\.md$/
 const PAGES = filesUnder('cli/manual').filter((file) => file.endsWith('.md') && !NEEDS_SERVERS.test(file))
 
 /** `tutorial.test.ts` runs this page, because it goes on to test what the page has generated. */

@@ -115,12 +115,11 @@ export const LOOKING_PROGRAMS: { readonly [name: string]: Program } = {
     observe: listIds('ORDER BY at'),
   },
   'the moment at which a future time sorts between two others': {
-    schema: `${CELL}; UPDATE cell SET at = NULL`,
+    schema: 'CREATE TABLE cell (id int PRIMARY KEY, at timestamptz)',
+    options: `setup: () => q("INSERT INTO cell VALUES (1, now() + interval '2 hours'), (2, now() + interval '3 hours')")`,
     requests: [
-      `await q("UPDATE cell SET at = now() + id * interval '1 hour' + interval '1 hour' WHERE id < 3")`,
-      `await q("INSERT INTO cell (id, at) VALUES (3, now() + interval '90 minutes')")`,
+      `await q("INSERT INTO cell VALUES (3, now() + interval '90 minutes')"); ${listIds('ORDER BY at')}`,
     ],
-    observe: listIds('ORDER BY at'),
   },
   'a sequence that overflows a narrow column': {
     schema:
