@@ -18,8 +18,8 @@ export function inOneRow(options: Line[], width: number): Line[] {
 }
 
 /**
- * The question stays in view with the picture and the grade, and a long working continues on the next page. A picture
- * that takes over half of the screen leaves no room for blank lines around it.
+ * The answer refers to the picture, so the result starts there, and the question is what scrolls away. A picture
+ * that takes over half of the screen leaves no room for a blank line below it.
  */
 export function answeredProblem(
   question: readonly Line[],
@@ -29,5 +29,5 @@ export function answeredProblem(
 ): CellLines {
   const drawn = problemLines(picture, width).slice(1)
   const gap = drawn.length > height / 2 ? [] : [[]]
-  return { lines: [...question, ...gap, ...drawn, ...gap, ...answer], resultAt: 0 }
+  return { lines: [...question, [], ...drawn, ...gap, ...answer], resultAt: question.length + 1 }
 }

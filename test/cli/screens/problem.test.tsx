@@ -22,7 +22,7 @@ function expectShown(screen: Mounted, texts: readonly string[]): void {
   for (const text of texts) expect(squeezed(screen.text), screen.text).toContain(squeezed(text))
 }
 
-/** Gives a wrong answer, and expects the question and the picture both before and after it. */
+/** Gives a wrong answer, and expects the picture both before and after it. */
 async function answerWrongly(
   screen: Mounted,
   problem: Pick<PredictCell, 'generated' | 'answers' | 'question'>,
@@ -32,11 +32,10 @@ async function answerWrongly(
   expectShown(screen, [problem.question, picture, ...problem.answers.map(({ text }) => text)])
   const index = problem.answers.findIndex(({ right }) => !right)
   await screen.type(String(index + 1))
-  const [mistake] = feedbackBeforeRule(problem, { ...problem.answers[index]!, index })
-  expectShown(screen, [problem.question, picture, mistake!])
+  expectShown(screen, [picture, ...feedbackBeforeRule(problem, { ...problem.answers[index]!, index })])
 }
 
-test('a lesson keeps the question above the working, and fills the page that has the rest', async () => {
+test('a lesson shows the working with its picture, and fills the page that has the rest', async () => {
   const screen = await inLesson(fakeCourse([LESSON], []), { columns: 80, rows: 24 })
   const [first, second] = cellsOf(LESSON)
   for (let page = 0; page < 3 && !screen.text.includes('[1]'); page++) await screen.type('<enter>')
@@ -49,12 +48,14 @@ test('a lesson keeps the question above the working, and fills the page that has
   await answerWrongly(screen, second)
 })
 
-test('a review keeps the question above the working', async () => {
+test('a review shows the working with its picture, and the question is still above it', async () => {
   const course = fakeCourse([LESSON], [])
   course.record((progress) => withLesson(progress, LESSON.id, { finished: true }))
   const session = await startReview(course, 'due', null, () => day(1))
   const screen = await Mounted.open(<Review first={session} />)
   const { generated, options, question } = session.flashcard!
   await answerWrongly(screen, { generated, question, answers: options })
-  expect(screen.text).toMatch(/more line/)
+  expect(screen.text).toMatch(/The answer: .*more line/s)
+  await screen.type('<up>'.repeat(4))
+  expectShown(screen, [question])
 })
