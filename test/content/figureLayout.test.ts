@@ -1,4 +1,5 @@
 /** Tests the layout of the main line's figures on a terminal of 80 by 24, in both languages. */
+// @module-tag full
 // @module-tag long
 // isolated: it changes the language
 import { describe, expect, test } from 'vitest'

@@ -1,4 +1,5 @@
 /** Reads lessons from start to end on a terminal of 80 by 24, in both languages, and checks every page on the way. */
+// @module-tag full
 // @module-tag long
 // isolated: it changes the language
 import { describe, expect, test } from 'vitest'

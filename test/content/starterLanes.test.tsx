@@ -1,4 +1,5 @@
 /** Tests that a failed check draws and labels the learner's node, and that the debugger marks the others. */
+// @module-tag full
 // @module-tag long
 import { expect, onTestFinished, test } from 'vitest'
 import { answerWalk } from '../../cli/course/walk.ts'

@@ -1,4 +1,4 @@
-/** Renders what stands above a figure's picture: its caption, its controls, and the line of the card that it breaks. */
+/** Renders a figure's heading: its caption, its controls, and the line of the card that it breaks. */
 import { t } from '../../../src/core/base/language.ts'
 import { type Line, toned } from '../../../src/core/base/view.ts'
 import { blocksAt, numberOfSwitch } from '../../../src/core/draw/algorithm/algorithmAtStep.ts'
@@ -12,7 +12,7 @@ import { dimIfWaiting, type Player, type Playing } from './playing.ts'
 
 const NAME_GAP = 2
 
-/** Lists the forms of the heading, longest first. What the reader has already seen gives way to the picture. */
+/** Lists the forms of the heading, longest first. The shorter ones omit the parts that the reader has already seen. */
 export function listHeadings({ figure, playing, width, hasCardBeside }: Player): Line[][] {
   const { run, panel, place, intro = [], situation = [] } = playing
   if (hasCardBeside) return [[...intro, ...situation, ...controlLines(panel, width, cardOf(figure, run))]]

@@ -117,8 +117,12 @@ function breakPage(target: ScrollTarget, pages: Pages, height: number): Pick<Vie
   const top = pastCutCell(topFor(target, pages, height), readUpTo(target, pages, height), pages)
   const withheld = cutCellAtEnd(pages.rows(top, height), pages)
   const isTurned = target.kind === 'page' && target.read !== undefined
-  if (withheld === null || !isTurned) return { top, withheld }
-  return { top: filledTop(top, withheld, pages, height), withheld }
+  if (withheld === null) return { top, withheld }
+  const filled = isTurned ? filledTop(top, withheld, pages, height) : top
+  const texts = pages.rows(filled, height).filter((row) => row.block !== withheld && hasText(row))
+  // Rather than have a single line, a page starts inside the cell above it.
+  const isLonely = target.kind === 'page' && texts.length === 1 && !isHeading(texts[0]!)
+  return { top: isLonely ? pages.move(filled, -Math.floor(height / 2)) : filled, withheld }
 }
 
 /** Moves the top of a page past the last lines of a cell, paragraph or drawing, if they are no further down than `read`. */

@@ -15,7 +15,7 @@ import type { Abandoned, AppState } from './state.ts'
 import type { StateFacts } from './stateFacts.ts'
 import { isTimer } from './status.ts'
 
-/** What a run has used up: each kind of fault, and each worker's spare rounds. */
+/** The budgets that a run has spent: each kind of fault, and each worker's spare rounds. */
 interface Spending {
   readonly id: number
   readonly amounts: readonly number[]

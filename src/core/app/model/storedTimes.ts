@@ -14,7 +14,7 @@ export interface ServerModel {
 
 const DUE = 'due '
 
-/** What the statements compare goes among the observables too, so that a path replays on a fresh model. */
+/** The statements' comparisons become observables too, so that a path replays on a fresh model. */
 export function setStoredTimes({ observables, servers }: ServerModel, isOn: boolean): void {
   for (const one of observables) if (one === 'storedTimes' || one.startsWith(DUE)) observables.delete(one)
   if (!isOn) return

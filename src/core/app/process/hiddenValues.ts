@@ -5,7 +5,7 @@
 
 /** The label of `new Date()`. Any other is that of a column. */
 export const CLOCK_LABEL = 'clock'
-/** What a process reads from the clock while that is hidden. */
+/** The label of a reading of the clock, while the time is hidden. */
 export const HIDDEN_TIME = -1
 
 const labels = new WeakMap<object, string>()
