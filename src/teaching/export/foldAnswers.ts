@@ -53,9 +53,7 @@ export function foldAnswers(parts: readonly RenderedPart[]): readonly string[] {
       })
     if (!isCard) for (const fold of folds) fold.isEmpty = false
     if (prediction === null) return ''
-    // The style sheet writes this into the frame of each hidden figure.
-    const note = fill(JSON.stringify(t('This figure appears once you answer, or choose “Show the answer”.')))
-    return `<details class="answer" style="--veil-note:${note}"><summary>${fill(t('Show the answer'))}</summary>\n`
+    return `<details class="answer"><summary>${fill(t('Show the answer'))}</summary>\n`
   }
   const prose = (piece: string, index: number): string => {
     if (piece.trim() === '') return piece
