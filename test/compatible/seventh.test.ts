@@ -56,7 +56,7 @@ test('a finished lesson shows its edited and added cells, and stays finished', F
 })
 
 test.each([
-  ['order', 'a solved challenge', /Solved in 4 steps.*Make Carl see the answer/s],
+  ['order', 'a solved challenge', /Solved in 4 steps.*make Carl see the answer/s],
   ['pbft', 'a long card', /┃ PBFT.*┃ ▸ 38–44 Check/s],
 ])('%s reopens at its saved position in %s', FULL, async (lesson, _, text) => {
   const terminal = learn(lesson, 40)

@@ -14,7 +14,7 @@ const figureOf = (lesson: string, id: string) =>
 test("a screen names each entry's index and term, and print keeps the short form", () => {
   const played = figureOf('raft-log', 'diverged')
   expect(lastScreen(played, 'page').join('\n')).toMatch(
-    /index 1 index 2.*\nn1 +follower \(term 3\) +\[ a ✓ \] \[ b \] +\[ c \]\n +term 1 +term 1 +term 1\n/,
+    /index 1 index 2.*\nn1 +follower \(term 3\) +\[a\] +\(b\) +\(c\)\n +term 1 +term 1 +term 1\n/,
   )
   const printed = printedLines(played.figure, played.run, 80, true).lines.map(lineText)
   expect(printed.join('\n')).toMatch(/follower T3 +\[1 a\] \(1 b\)/)
