@@ -69,7 +69,10 @@ async function judgeRequest(code: string, options = '') {
     import mysql from 'mysql2/promise'
     const db = createPostgres('CREATE TABLE t (n int); CREATE VIEW v AS SELECT rank() OVER ()'), redis = createRedis()
     ${code.includes('mysql') ? "createMysql('CREATE TABLE t (n int)')" : ''}
-    async function ann() { await db.query('SELECT 1'); await redis.get('n'); ${code} }
+    async function ann() {
+      await db.query('SELECT 1'); await redis.get('n')
+      ;${code}
+    }
     checkApp('test', { requests: { ann }, atEnd: { Any: () => true }, ${options} })`)
   return output.replace(/\s+/g, ' ')
 }

@@ -13,6 +13,8 @@ vi.setConfig({ testTimeout: 1_800_000 })
 // These keep Prisma's command from downloading an engine that it doesn't need here, and from reporting its use.
 vi.stubEnv('PRISMA_SCHEMA_ENGINE_BINARY', process.execPath)
 vi.stubEnv('CHECKPOINT_DISABLE', '1')
+// Vitest's colors would end up in the manual's transcripts.
+vi.stubEnv('NO_COLOR', '1')
 
 const project = mkdtempSync(join(tmpdir(), 'splitbrain-orms-'))
 const installed = (...path) => join(project, 'node_modules', ...path)
