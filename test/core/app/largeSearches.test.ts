@@ -46,3 +46,32 @@ test('a full heap ends a search without a verdict', async () => {
   const { verdict } = runCheck(app, app.checks[0], { isMemoryFull: () => true })
   expect(verdict).toMatchObject({ kind: 'gaveUp', reason: { text: expect.stringContaining('memory') } })
 })
+
+/** Two workers lease the jobs of two requests. `key` is what the mailer deduplicates by. */
+function writeJobQueue(key, options) {
+  return `
+    const db = createPostgres('CREATE TABLE jobs (id serial PRIMARY KEY, done boolean, tries int DEFAULT 0, due_at timestamptz DEFAULT now())')
+    const mailer = fakeApi({ keys: [], send(key) { if (!this.keys.includes(key)) this.keys.push(key) } })
+    const add = async () => void (await db.query('INSERT INTO jobs (done) VALUES (false)'))
+    async function work() {
+      const { rows: [job] } = await db.query(\`UPDATE jobs SET tries = tries + 1, due_at = now() + interval '1 minute'
+        WHERE id = (SELECT id FROM jobs WHERE NOT done AND due_at <= now() ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED) RETURNING *\`)
+      if (!job) return
+      await mailer.send(${key})
+      await db.query('UPDATE jobs SET done = true WHERE id = $1', [job.id])
+    }
+    checkApp('jobs', { requests: { ann: add, bob: add }, workers: { w1: work, w2: work },
+      always: { Once: () => mailer.keys.length <= 2 }, faults: { crashes: 1, timeouts: 1 }, ${options} })`
+}
+
+test('a bug that needs a fault but no race is found before the races are tried', async () => {
+  const [result] = await checkText(writeJobQueue('job.id + "-" + job.tries', 'maxStates: 5000'))
+  expect(summarize(result)).toBe('Once')
+})
+
+test('a search with workers suggests one request before fewer faults, and no limit that is far too low', async () => {
+  const text = writeJobQueue('job.id', 'maxStates: 2000').replace(', w2: work', '')
+  const [result] = await checkText(text.replace('crashes: 1, timeouts: 1', 'timeouts: 2'))
+  expect(listAdvice(result)).toContain('with only ann, w1, the search needs')
+  expect(listAdvice(result)).not.toContain('maxStates')
+})

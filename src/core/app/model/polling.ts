@@ -133,7 +133,7 @@ class CycleSearch {
 }
 
 /** Returns the head that a process has just passed, unless one of its calls has moved on since. */
-function findLoopHead(process: Process | undefined): string | null {
+export function findLoopHead(process: Process | undefined): string | null {
   if (process === undefined) return null
   const isAtHead = process.statuses.every(
     (status) => status === 'unsent' || status === HANDSHAKE_DONE || isTimer(status),

@@ -1,5 +1,6 @@
 /** Reports a search that has reached a limit: the bound that it completed, and a smaller check that we have seen finish. */
 import type { AppVerdict } from '../../base/app/appResult.ts'
+import { sum } from '../../base/collections.ts'
 import { counted, data, type LocalizableText, listed, sentence } from '../../base/localizableText.ts'
 import type { SearchLimit } from '../../run/explore/searchLimit.ts'
 import { FAULT_KINDS } from '../check/checkOptions.ts'
@@ -27,7 +28,7 @@ export function reportLimit(search: AppSearch, { reason }: SearchLimit): AppVerd
     race: null,
   })
   if (reason === 'interrupted') return giveUp(sentence`it was stopped by hand`)
-  const { maxStates, requests } = search.model.check
+  const { maxStates, requests, faults } = search.model.check
   const [why, more] =
     reason === 'memory'
       ? [
@@ -38,9 +39,11 @@ export function reportLimit(search: AppSearch, { reason }: SearchLimit): AppVerd
           sentence`it reached the limit of ${counted(maxStates, 'state')}`,
           sentence`to raise the limit, add ${data(`maxStates: ${4 * maxStates}`)} to the check`,
         ]
-  // Each further request that may overlap multiplies the states by more than a higher limit would add.
+  // Each further fault, or request that may overlap, multiplies the states by more than a higher limit would add.
   const isFarOff =
-    findEndlessLoop(search) !== undefined || (search.level.overlap ?? Infinity) < requests.length
+    findEndlessLoop(search) !== undefined ||
+    (search.level.overlap ?? Infinity) < requests.length ||
+    search.level.faults < sum(FAULT_KINDS.map((kind) => faults[kind]))
   return giveUp(why, ...suggestVariant(search), ...explainSize(search), ...(isFarOff ? [] : [more]))
 }
 
@@ -66,20 +69,15 @@ function suggestVariant(search: AppSearch): LocalizableText[] {
 
 /** Those that keep the most of the check come first. */
 function listVariants({ model: { check, isTimed }, evidence }: AppSearch): Variant[] {
-  const { faults, requests, workers, mayCrash } = check
+  const { faults, requests, workers } = check
   const kinds = FAULT_KINDS.filter((kind) => faults[kind] > 0)
   const hasSeveralFaults = kinds.length > 1 || kinds.some((kind) => faults[kind] > 1)
   const sleeps = evidence.edges.keys().some(({ to }) => to.operations.some(({ kind }) => kind === 'timeout'))
-  const dropped = [...requests.slice(LEAST_OVERLAP), ...workers.slice(LEAST_OVERLAP)]
-  const isKept = (name: string): boolean => !dropped.includes(name)
-  const fewer = {
-    requests: requests.filter(isKept),
-    workers: workers.filter(isKept),
-    mayCrash: mayCrash?.filter(isKept) ?? null,
-  }
-  const names = listed([...fewer.requests, ...fewer.workers])
   const variants: (Variant | false)[] = [
-    dropped.length > 0 && [fewer, sentence`with only ${names}`],
+    // A worker is often needed to finish a request's work, so only requests are left out.
+    ...[LEAST_OVERLAP, ...(workers.length > 0 ? [1] : [])].map(
+      (count) => count < requests.length && keepRequests(check, count),
+    ),
     ...kinds.map(
       (kind): Variant | false =>
         hasSeveralFaults && [
@@ -93,9 +91,23 @@ function listVariants({ model: { check, isTimed }, evidence }: AppSearch): Varia
         { startWithinMs: 0 },
         sentence`if you add ${data('startWithinMs: 0')}`,
       ],
-    kinds.length > 0 && [{ ...fewer, faults: NO_FAULTS }, sentence`with only ${names}, and no faults`],
+    kinds.length > 0 && [{ faults: NO_FAULTS }, sentence`without faults`],
+    kinds.length > 0 && requests.length > LEAST_OVERLAP && dropFaults(keepRequests(check, LEAST_OVERLAP)),
   ]
   return variants.filter((variant) => variant !== false)
+}
+
+function keepRequests({ requests, workers, mayCrash }: Check, count: number): Variant {
+  const kept = requests.slice(0, count)
+  const isKept = (name: string): boolean => kept.includes(name) || !requests.includes(name)
+  return [
+    { requests: kept, mayCrash: mayCrash?.filter(isKept) ?? null },
+    sentence`with only ${listed([...kept, ...workers])}`,
+  ]
+}
+
+function dropFaults([change, text]: Variant): Variant {
+  return [{ ...change, faults: NO_FAULTS }, sentence`${text}, and no faults`]
 }
 
 /** Returns the size of a variant, or null if it is too large as well. The invariants may not suit it, so it has none. */

@@ -3,6 +3,7 @@
 import { CheapestFirst } from '../../run/explore/cheapestFirst.ts'
 import type { ExploreOptions } from '../../run/explore/exploration.ts'
 import { INTERRUPTED, memoryLimit, type SearchLimit, stateLimit } from '../../run/explore/searchLimit.ts'
+import { FAULT_KINDS } from '../check/checkOptions.ts'
 import { NEVER_STUCK } from '../check/readCheck.ts'
 import type { AppModel } from '../model/appModel.ts'
 import { requireBoundaries } from '../model/boundaries.ts'
@@ -14,7 +15,7 @@ import { Evidence } from './evidence.ts'
 import { type Hazard, listHazards, type OperationMove } from './hazards.ts'
 import { InvariantEvaluator, listStuck } from './invariants.ts'
 import { expandPath, listMergedSuccessors } from './mergedPaths.ts'
-import { countOverlap, LEAST_OVERLAP } from './overlap.ts'
+import { countOverlap, isSerial, LEAST_OVERLAP } from './overlap.ts'
 import { dependsOnIdDigits } from './randomIds.ts'
 
 export type AppSearchOptions = Pick<ExploreOptions, 'maxBytes' | 'onProgress'> & {
@@ -56,6 +57,7 @@ export class AppSearch {
   private readonly hazards: readonly Hazard[]
   private frontier: CheapestFirst<AppState>
   private ranksOverlap = false
+  private isSerialOnly = false
 
   constructor(
     readonly model: AppModel,
@@ -101,13 +103,41 @@ export class AppSearch {
    */
   run(): Finding {
     const { merger } = this.model
-    const finding = this.explore()
+    const finding = this.exploreSerialRuns() ?? this.explore()
     if (merger.isOn && finding.kind === 'held' && !merger.keepsDraws) {
       merger.seesRandom = dependsOnIdDigits(this.model, this.evidence)
       merger.requireCurrent(false)
     }
     merger.end()
     return merger.isOn && 'path' in finding ? this.confirm(finding) : finding
+  }
+
+  /**
+   * Many bugs of a worker need faults, but no race. Trying such runs first finds those, and shows early what the code
+   * looks at after a fault. They get only as many states as a small search. Returns null unless they have a
+   * finding that would end the whole search.
+   */
+  private exploreSerialRuns(): Finding | null {
+    const { merger, workers, check } = this.model
+    if (!merger.isOn || workers.length === 0 || FAULT_KINDS.every((kind) => check.faults[kind] === 0))
+      return null
+    this.isSerialOnly = true
+    const finding = this.explore()
+    this.isSerialOnly = false
+    if (finding.kind === 'problem' || (finding.kind === 'violated' && this.isExpected(finding.invariant)))
+      return finding
+    this.restart()
+    return null
+  }
+
+  private restart(): void {
+    this.frontier.release()
+    this.model.merger.keys?.forgetVisits()
+    this.frontier = createFrontier(this.model)
+  }
+
+  private isExpected(invariant: string): boolean {
+    return ['held', 'violated', invariant].includes(this.model.check.expect)
   }
 
   private explore(): Finding {
@@ -126,9 +156,7 @@ export class AppSearch {
         unexpected === null
       ) {
         this.ranksOverlap = true
-        frontier.release()
-        model.merger.keys?.forgetVisits()
-        this.frontier = createFrontier(model)
+        this.restart()
         return this.explore()
       }
       try {
@@ -136,7 +164,7 @@ export class AppSearch {
         model.merger.requireCurrent(this.isLarge())
         if (invariant === undefined) continue
         const finding: Finding = { kind: 'violated', invariant, path: frontier.tracePath() }
-        if (['held', 'violated', invariant].includes(model.check.expect)) return finding
+        if (this.isExpected(invariant)) return finding
         unexpected ??= finding
       } catch (problem) {
         if (!(problem instanceof AppProblem)) throw problem
@@ -226,7 +254,8 @@ export class AppSearch {
         for (const label of next.unusual) evidence.choices.add(label)
         const beyond = overlap === null ? 0 : Math.max(0, countOverlap(model, next) - overlap)
         const cost = beyond * OVERLAP_COST + moveCost + next.unusual.length
-        frontier.add(next, choice++, cost, isFair)
+        if (!this.isSerialOnly || isSerial(model, next)) frontier.add(next, choice, cost, isFair)
+        choice++
       }
     }
   }
@@ -234,7 +263,8 @@ export class AppSearch {
   private findLimit(): SearchLimit | null {
     const { frontier, model } = this
     const { maxBytes = Infinity, onProgress, isMemoryFull } = this.options
-    if (frontier.visited > model.check.maxStates) return stateLimit(model.check.maxStates)
+    const maxStates = Math.min(model.check.maxStates, this.isSerialOnly ? MAX_PLAIN_STATES : Infinity)
+    if (frontier.visited > maxStates) return stateLimit(maxStates)
     if (frontier.visited % PROGRESS_INTERVAL !== 0) return null
     const bytes = frontier.bytes + model.bytes + this.scheduler.bytes
     if (bytes > maxBytes || isMemoryFull?.()) return memoryLimit(Math.min(bytes, maxBytes))

@@ -30,7 +30,10 @@ export function createSequence(
   const end = Math.min(readNumber('maxvalue') ?? Infinity, Number.MAX_SAFE_INTEGER)
   // With a cache, each connection draws from a range of its own.
   const isCached = (readNumber('cache') ?? 1) > 1
-  if (start < 1 || increment < 1 || start + increment * MIN_VALUES > end || isCached) refuse('SEQUENCE')
+  if (isCached) refuse('SEQUENCE ... CACHE')
+  if (start < 1) refuse(`SEQUENCE ... START ${start}`)
+  if (increment < 1) refuse(`SEQUENCE ... INCREMENT ${increment}`)
+  if (start + increment * MIN_VALUES > end) refuse(`SEQUENCE ... MAXVALUE ${end}`)
   const sequence = { name, start, increment }
   catalog.sequences.set(name, sequence)
   return sequence
