@@ -43,7 +43,7 @@ export interface PuzzleProps {
   readonly types?: boolean
 }
 
-/** What the screen's keys and footer need. */
+/** The context of the screen's keys and footer. */
 interface PuzzleState extends PuzzleProps {
   readonly game: PuzzleGame
   readonly board: ReturnType<typeof useBoard>

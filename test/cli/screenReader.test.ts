@@ -115,7 +115,7 @@ test('renders failing and passing reports without symbols', () => {
   expect(failed).toContain('Step 1: rm1 receives prepare from tm.')
   const passed = reportLines(reportOf(true), options).map(lineText).map(spokenText).join('\n')
   expect(passed).not.toMatch(SIGNS)
-  expect(passed).toContain('Held: ')
+  expect(passed).toContain('Passed: ')
 })
 
 test('renders a table as one sentence per row', () => {

@@ -161,7 +161,7 @@ test('edit suggests what to break, and a digit opens it in an installed editor',
 
 test('leaving check --watch prints the last report', SLOW, async () => {
   const terminal = open(['check', 'two-phase-commit', '--watch'], { rows: 100 })
-  await terminal.sees(/\d+ of \d+ checks held/, SLOW.timeout)
+  await terminal.sees(/\d+ of \d+ checks passed/, SLOW.timeout)
   terminal.type('q')
   expect(await terminal.ended()).toBe(0)
   await terminal.sees(/\d+ of \d+ held/)

@@ -125,14 +125,14 @@ test('a check that fails', { timeout: 120_000 }, async () => {
   const forgets = readFileSync(SOLUTION, 'utf8').replaceAll('ctx.disk.sync()', 'void ctx')
   const answer = join(workspace, 'answers', 'two-phase-commit', 'start.ts')
   writeFileSync(answer, forgets)
-  await terminal.sees(/\d+ of \d+ checks held/, 60_000)
+  await terminal.sees(/\d+ of \d+ checks passed/, 60_000)
   const t = terminal
   // The title shows when the answer was saved, and this edit counts as a save.
   utimesSync(answer, SAVED, SAVED)
-  await t.sees(/saved 14:02 +\d+ of \d+ checks held/, 60_000)
+  await t.sees(/saved 14:02 +\d+ of \d+ checks passed/, 60_000)
   await golden('check', t, async () => {
     t.type('?/it now\r')
     await t.sees('checking')
-    await t.sees(/\d+ of \d+ checks held/, 60_000)
+    await t.sees(/\d+ of \d+ checks passed/, 60_000)
   })
 })

@@ -9,7 +9,7 @@ import {
   withoutAnswers,
 } from '../../../src/teaching/export/index.ts'
 
-/** What the pages of one language have in common. It is copied to other threads, so only `dateOf` may be a function. */
+/** The data that the pages of one language share. It is copied to other threads, so only `dateOf` may be a function. */
 export interface PageContext {
   readonly course: SiteCourse
   readonly hidesAnswers: boolean

@@ -35,9 +35,8 @@ export function passedLines(report: CheckReport, options: ReportOptions): Line[]
   const unseen = options.exercise && privatePartOf(options.exercise)
   const unfinished = undecidedIn(report)
   const { length } = report.checks
-  const held =
-    unseen || options.hasPrivate ? `All ${length} public checks held.` : `All ${length} checks held.`
-  const summary = say(unfinished.length === 0 ? held : 'No check failed.')
+  const isPartial = Boolean(unseen || options.hasPrivate)
+  const summary = unfinished.length === 0 ? describePass(length, isPartial, options) : say('No check failed.')
   const shown = renderList(t('Tested'), shownIn(report).map(sayLabel), options)
   const notShown = limitLines(report, options)
   const everyCheck = report.checks.flatMap((check) => checkLines(check, options))
@@ -69,6 +68,12 @@ export function passedLines(report: CheckReport, options: ReportOptions): Line[]
       ? []
       : [plain(''), toned('strong', t('Every check')), ...everyCheck]),
   ]
+}
+
+/** Printed reports keep their released word, "held", because scripts may look for it. */
+function describePass(n: number, isPartial: boolean, { keys }: ReportOptions): string {
+  if (!keys) return say(isPartial ? `All ${n} public checks held.` : `All ${n} checks held.`)
+  return isPartial ? t('All {n} public checks passed.', { n }) : t('All {n} checks passed.', { n })
 }
 
 function reportOffer({ exercise }: CheckReport, options: ReportOptions): Line[] {

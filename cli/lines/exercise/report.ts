@@ -120,7 +120,11 @@ function before(report: CheckReport, options: ReportOptions): Line[] {
   return [
     [
       ...toned('good', `${mark('✓', options)} `),
-      ...plain(say(`${passed.length} checks held before this one`)),
+      ...plain(
+        options.keys
+          ? t('{n} checks passed before this one', { n: passed.length })
+          : say(`${passed.length} checks held before this one`),
+      ),
     ],
   ]
 }

@@ -84,7 +84,7 @@ const SIGNS: { readonly [verdict in CheckResult['verdict']]: readonly [string, T
 
 export function mark(sign: string, options: Pick<ReportOptions, 'ascii' | 'aloud'>): string {
   if (options.aloud)
-    return { '✓': t('Held:'), '✗': t('Failed:'), '…': t('Gave up:'), '·': t('Not reached:') }[sign] ?? sign
+    return { '✓': t('Passed:'), '✗': t('Failed:'), '…': t('Gave up:'), '·': t('Not reached:') }[sign] ?? sign
   if (!options.ascii) return sign
   return { '✓': '+', '✗': 'x', '…': '~', '·': '-' }[sign] ?? sign
 }

@@ -79,7 +79,7 @@ export function wholeLines(figure: Figure, run: FigureRun, width: number, height
   return lines === undefined ? null : { lines }
 }
 
-/** Stands in for a figure that doesn't fit, so that the reader doesn't see its last step first. */
+/** Replaces a figure that doesn't fit, so that the reader doesn't see its last step first. */
 export function unplayedLines(figure: Figure, { steps }: FigureRun, width: number): Passage {
   const offer = toned('code', `▷ ${t('{n} steps to play', { n: steps.length - 1 })}`)
   return passageOf(captionLines(figure, width), situationLines(figure, width), [offer])
@@ -149,7 +149,7 @@ export function canPlay({ state, figure, recording }: CellProps): boolean {
   return recording === undefined || recording.steps.length > 1 || Boolean(figure?.controls.length)
 }
 
-/** Step 0 is usually the setup, which stands under the caption. It is told only if it has a sentence of its own. */
+/** Step 0 is usually the setup, which appears under the caption. It is shown only if it has a sentence of its own. */
 export function firstToldStep({ cell, caption }: Figure, run: FigureRun): 0 | 1 {
   const told = [caption, withCurlyQuotes(setupOf(cell)?.says ?? '')]
   return run.steps[0]?.written && !told.includes(stepSentence(cell, run, 0)) ? 0 : 1

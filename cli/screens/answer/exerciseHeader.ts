@@ -15,12 +15,11 @@ export function taskTitle(exercise: ExerciseSession['exercise']): string[] {
 export function heldText({ checks, problem }: CheckReport, width: number): string {
   if (problem !== null) return t('does not run')
   const held = checks.filter(({ verdict }) => verdict === 'passed').length
-  if (checks.some((check) => check.verdict === 'passed' && unfinishedSearch(check) !== null))
-    return t('{held} of {all} passed', { held, all: checks.length })
-  if (width < 60) return t('{held} of {all} held', { held, all: checks.length })
+  const isUnfinished = checks.some((check) => check.verdict === 'passed' && unfinishedSearch(check) !== null)
+  if (isUnfinished || width < 60) return t('{held} of {all} passed', { held, all: checks.length })
   return held === checks.length
-    ? t('all {n} checks held', { n: held })
-    : t('{held} of {all} checks held', { held, all: checks.length })
+    ? t('all {n} checks passed', { n: held })
+    : t('{held} of {all} checks passed', { held, all: checks.length })
 }
 
 export function scoreText({ exercise, edition }: ExerciseSession, { progress }: Course): string {
@@ -34,9 +33,9 @@ export function scoreText({ exercise, edition }: ExerciseSession, { progress }: 
         ? t('passed before its checks changed')
         : t('passed before its checks became stricter')
     default:
-      if (failsNewerChecks(known, edition)) return t('checks changed · {held} of {all} held', { held, all })
+      if (failsNewerChecks(known, edition)) return t('checks changed · {held} of {all} passed', { held, all })
       return all === 0
         ? t('{n} checks', { n: exercise.checks.length })
-        : t('best: {held} of {all} checks held', { held, all })
+        : t('best: {held} of {all} checks passed', { held, all })
   }
 }

@@ -51,7 +51,7 @@ export interface CellCode {
 const NO_FIGURE = phrase('There is no figure to play here.')
 const NO_CLUSTER = phrase('This history was written by hand. It has no steps to debug.')
 
-/** What the screens that open on a cell need. */
+/** The context of the screens that open on a cell. */
 interface CellHost {
   readonly model: DocumentModel
   readonly course: Course

@@ -52,7 +52,7 @@ interface YourVersionProps {
   readonly saveStory: Course['saveStory']
 }
 
-/** What the screens that open from this one need. */
+/** The context of the screens that open from this one. */
 interface VersionState extends YourVersionProps {
   readonly editor: CodeEditor
   readonly navigation: Navigation

@@ -5,7 +5,7 @@
 import type { Json } from '../base/canonical.ts'
 import type { Choose } from './choices.ts'
 
-/** What a step takes from outside the server. */
+/** A step's inputs from outside the server. */
 export interface StepContext {
   /** The time in whole milliseconds since 1970. It never goes back, and many steps may share one value. */
   readonly now: number
@@ -87,7 +87,7 @@ export interface SimulatedServer<State, Command, Result, View> {
   readonly reduction?: Reduction<State>
 }
 
-/** What a database has learned from its statements so far, for a search that merges states. A label names a column. */
+/** The findings of a database about its statements so far, for a search that merges states. A label names a column. */
 export interface Reduction<State> {
   /** Grows whenever it learns something, which invalidates the earlier results of the other functions. */
   getVersion(): number

@@ -4,7 +4,7 @@ import type { LocalizableText } from './localizableText.ts'
 /** A color of the palette. Equal terms and equal values have the same `cN`. */
 export type Hue = 'plain' | 'good' | 'warn' | 'bad' | `c${number}`
 
-/** What a picture marks on a node. It has `restarted` within the step, and a `violation` began with one of its events. */
+/** A picture's mark on a node. It has `restarted` within the step, and a `violation` began with one of its events. */
 export type NodeMark = 'down' | 'restarted' | 'violation'
 
 export interface StatePictureView {
@@ -105,7 +105,7 @@ export interface SpansPicture {
   readonly violation: { readonly at: number; readonly property: string } | null
   /** Set on a declared drawing, whose axis has no unit. Its author's marks replace the milliseconds. */
   readonly marks?: readonly LaneEvent[]
-  /** What the axis of a declared drawing measures, if not time. */
+  /** The quantity on the axis of a declared drawing, if not time. */
   readonly axisTitle?: string
 }
 

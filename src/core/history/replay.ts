@@ -100,7 +100,7 @@ export function findSnapshotViolation<V extends Value>(
     depth: -1,
     why: 'no choice of snapshots explains the reads',
   }
-  // What a transaction writes can depend on its snapshot, so the writes are part of a state.
+  // A transaction's writes can depend on its snapshot, so the writes are part of a state.
   const ids = new Map<string, number>()
   const idOf = (writes: Store<V>): number => {
     const text = canonicalText(writes)

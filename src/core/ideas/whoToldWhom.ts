@@ -8,7 +8,7 @@ import { ORDERS } from '../protocols/byzantine/generals.ts'
 import type { Idea } from './idea.ts'
 
 const MAX_ROWS = 7
-/** What a traitor has said if it withholds a message. */
+/** The value of a message that a traitor withholds. */
 const SILENCE = ''
 const VALUE_HUES: readonly Hue[] = ['c0', 'c2', 'c1', 'c3']
 const KEYS = ['from', 'to', 'subject', 'value'] as const

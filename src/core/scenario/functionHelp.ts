@@ -141,7 +141,7 @@ t.sent`,
     says: [sentence`draws how numbers are distributed`],
     example: "histogram('Latency', [3, 4, 4, 5, 9], 4)",
     details: [
-      'Draws how the numbers are distributed. `bins` is the largest number of bars, which is 10 by default.',
+      'Draws how the numbers are distributed. `bins` is the largest number of bars, which is 10 by default. `unit` is that of the counts, such as `runs`, so put the unit of the numbers in the title.',
     ],
   },
   curve: {

@@ -35,7 +35,7 @@ export interface Played {
   readonly checks?: readonly AppResult[]
 }
 
-/** What a TypeScript cell has printed that a test must not overlook. */
+/** The output of a TypeScript cell that a test must not overlook. */
 export interface CellFindings {
   /** The first `console.assert` that failed. */
   readonly failedAssertion: string | null

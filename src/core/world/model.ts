@@ -384,11 +384,11 @@ export interface ModelInput {
   readonly properties?: readonly AnyProperty[]
 }
 
-/** What the sandbox has noticed in a design's code that can make its verdicts wrong. */
+/** The mistakes that the sandbox has noticed in a design's code, which can make its verdicts wrong. */
 export interface DesignSlips {
   /** `place` has the form `FILE:LINE`. */
   readonly repeatedKeys: readonly { readonly key: string; readonly place: string }[]
-  /** What has happened on this thread. It may lag behind until `refresh` is called. */
+  /** The slips found on this thread. The list may lag behind until `refresh` is called. */
   readonly found: readonly Slip[]
   refresh(): void
 }

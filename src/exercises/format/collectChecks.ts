@@ -15,7 +15,7 @@ export class ChecksProblem extends Error {
 
 export interface CollectedChecks {
   readonly checks: readonly CheckInfo[]
-  /** What the check that a learner sees first expects. */
+  /** The expectation of the check that a learner sees first. */
   readonly firstGoal: string
 }
 

@@ -26,7 +26,7 @@ interface Probed {
 const MAX_WORK = 100_000
 /** The size of a node's state, in characters, at which a step takes twice as long. */
 const LARGE_STATE = 1500
-/** The most runs in a series that stands in for a search. */
+/** The most runs in a series that replaces a search. */
 const THOROUGH_RUNS = 600
 const SAMPLED_RUNS = 10
 

@@ -17,7 +17,7 @@ export interface InjectedFault {
   readonly budget?: Partial<Budgets>
 }
 
-/** Every search of an asynchronous protocol delays messages at will, and so do the runs that stand in for one. */
+/** Every search of an asynchronous protocol delays messages at will, and so do the runs that replace one. */
 export const ASYNCHRONY: InjectedFault = { kind: 'delay', name: 'late messages', plan: { lateMs: 200 } }
 
 /** The faults that are tried on a protocol that doesn't say what it tolerates. */

@@ -5,7 +5,7 @@ export interface Diagnostic {
   readonly message: string
   /** Null if the error concerns a whole file. */
   readonly place: Place | null
-  /** What the user should do about it. */
+  /** Advice on how to fix it. */
   readonly next: string
 }
 

@@ -35,7 +35,7 @@ export class AnswerLog {
   constructor(
     private readonly limits: Pick<Limits, 'logLines' | 'logChars'>,
     readonly format: (value: unknown) => string = textOf,
-    /** What the lines belong to, for the error. */
+    /** The source of the lines, for the error. */
     private readonly unit = 'check',
   ) {}
 

@@ -58,7 +58,7 @@ export type Part =
       readonly kind: 'prose'
       readonly markdown: string
       readonly line: number
-      /** Set if the text stands in for a problem that has no recorded versions. */
+      /** Set if the text replaces a problem that has no recorded versions. */
       readonly family?: Family
       /** In a notebook, why this block isn't the cell or drawing that it was meant to be. */
       readonly problem?: PartProblem

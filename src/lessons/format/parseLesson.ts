@@ -186,7 +186,7 @@ interface Dialect {
   /** Returns the info string that a fence is read with. */
   infoOf(written: string): string
   definesProtocol(info: string): boolean
-  /** Returns the part that stands in for a malformed block, or throws. */
+  /** Returns the part that replaces a malformed block, or throws. */
   malformed(problem: LessonProblem, block: RawBlock, line: number): Part
 }
 

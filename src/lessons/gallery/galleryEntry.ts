@@ -44,7 +44,7 @@ export interface Variant {
   readonly section: Section | null
 }
 
-/** What the visitor watches in one step of a tour. */
+/** The commands that play in one step of a tour. */
 export interface TourScript {
   readonly play: readonly string[]
   /** The author's sentences, each with the number of commands played by its end. Default: derived ones. */

@@ -106,7 +106,7 @@ function endingIssues(incident: Incident, { truth }: Mystery, input: SessionInpu
       'make the proof smaller, or raise its states=',
     ),
   )
-  if (!results.some(isCure)) issues.push(report.issue(line, 'incident', `no fix cures ${id}`, 'add one'))
+  if (!results.some(isCure)) issues.push(report.issue(line, 'incident', `no fix prevents ${id}`, 'add one'))
   if (!results.some(({ survivesNight, verdict }) => survivesNight && verdict === 'broken'))
     issues.push(
       report.advice(

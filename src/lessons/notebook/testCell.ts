@@ -28,7 +28,7 @@ export interface TestResult {
   readonly says: readonly string[]
   /** The warnings of its commands, such as a handler that never ran. */
   readonly warnings: readonly string[]
-  /** What a pass takes for granted. Unlike a warning, it is nothing that the file should correct. */
+  /** The assumptions of a pass. Unlike a warning, they need no correction in the file. */
   readonly assumptions?: readonly string[]
 }
 

@@ -120,11 +120,15 @@ function balanced(family: Family, solved: readonly Solved[]): Solved[] {
   if (solved.length === 0) throw new CellProblem('no draw meets every "expect"; relax one, or raise draws=')
   const tally = (key: Key, i: number): string => {
     const [drawn, firm] = [byKey.get(key)?.length ?? 0, groups.get(key)?.length ?? 0]
-    const lost = firm < Math.min(drawn, wanted) ? ` (but more timeouts change ${drawn - firm})` : ''
+    const lost = firm < Math.min(drawn, wanted) ? ` (less ${drawn - firm} whose answer changes if more timers fire)` : ''
     return `"${family.options[i]}" ${drawn}${lost}`
   }
+  const dependsOnTimers = [...byKey].some(([key, all]) => groups.get(key)!.length < Math.min(all.length, wanted))
+  const remedy = dependsOnTimers
+    ? 'ask about an event that no timer, such as a retry, can bring about, or vary the setup'
+    : 'vary the setup or raise draws='
   throw new CellProblem(
-    `the keys are unbalanced: the different pictures of ${family.draws} draws have ${KEYS.map(tally).join(', ')}; a problem needs ${MIN_VERSIONS} versions, spread evenly over at least two answers, so vary the setup or raise draws=`,
+    `the keys are unbalanced: the different pictures of ${family.draws} draws have ${KEYS.map(tally).join(', ')}; a problem needs ${MIN_VERSIONS} versions, spread evenly over at least two answers, so ${remedy}`,
     family.goal.row,
   )
 }

@@ -168,7 +168,7 @@ function resultHtml(cell: RunCell, run: FigureRun, setting: Setting): string {
   return mark + (outcome === null ? escapeXml(damage === null ? detail : headline) : sentenceHtml(outcome))
 }
 
-/** Stands in for a setting whose run was stopped by a limit. */
+/** Replaces a setting whose run was stopped by a limit. */
 export function missingRecording(): FigureRun {
   return recordingOf({ output: null, problem: t("This setting couldn't run.") })
 }

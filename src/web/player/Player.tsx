@@ -18,7 +18,7 @@ interface PlayerProps {
   /** Whether the playground can open this player's runs. */
   readonly hasLinks: boolean
   readonly intro?: ReactNode
-  /** What is happening, and what to try. */
+  /** A description of the run, and a suggestion. */
   readonly tip?: ReactNode
   /** Whether a tour is leading the visitor, so that the other controls can wait. */
   readonly isGuided?: boolean

@@ -203,7 +203,7 @@ function Run({ controller, gallery, lecture, first, tour }: RunProps): ReactNode
 interface PickerProps {
   readonly entry: GalleryEntry | undefined
   readonly rule: string
-  /** What the guide has added to the cluster's settings, if that isn't one of the variants. */
+  /** The settings that the guide has added to the cluster's, if they aren't one of the variants. */
   readonly settings: string
   pick(rule: string): void
   restart(): void

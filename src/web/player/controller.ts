@@ -14,7 +14,7 @@ import { WORDS } from './words.ts'
 
 export interface PlayerState {
   readonly scene: PlayerScene | null
-  /** What was opened, until the visitor changes the run. */
+  /** The run that was opened, until the visitor changes the run. */
   readonly start: Start | null
   /** How often the visitor has changed the run. */
   readonly changes: number

@@ -25,7 +25,7 @@ export interface Start extends Partial<TourScript> {
   readonly ignored?: ReadonlyMap<string, readonly string[]>
 }
 
-/** What a click on a node does. A second click undoes it if it lasts; `oneWay` first reverses itself. */
+/** The effect of a click on a node. A second click undoes it if it lasts; `oneWay` first reverses itself. */
 export type Tool = Exclude<NodeFault, 'cut'> | 'isolate' | 'oneWay'
 
 export type Action =

@@ -71,8 +71,8 @@ test('shows the task and the path of the answer before the first check', async (
 })
 
 test.each([
-  { isEdited: true, passes: false, shows: '1 of 3 checks held', isChecked: true },
-  { isEdited: false, passes: false, shows: 'best: 1 of 3 checks held', isChecked: false },
+  { isEdited: true, passes: false, shows: '1 of 3 checks passed', isChecked: true },
+  { isEdited: false, passes: false, shows: 'best: 1 of 3 checks passed', isChecked: false },
   { isEdited: true, passes: true, shows: 'passed', isChecked: false },
 ])('only unfinished work opens on its verdict: %o', async ({ isEdited, passes, shows, isChecked }) => {
   const course = fakeCourse()
@@ -104,14 +104,14 @@ test('says so when the editor leaves the answer unchanged, until it is saved', a
   await screen.sees('Your answer is unchanged')
   session.savedAt = new Date(2026, 0, 1, 14, 3)
   course.saved()
-  await screen.sees('checks held')
+  await screen.sees('checks passed')
   expect(screen.text).not.toContain('Your answer is unchanged')
 })
 
 describe('a failure', () => {
   test('starts with the failed check and a sentence about what happened', async () => {
     const { screen } = await checked(false)
-    expect(screen.text).toMatch(/^ Two-phase commit · your answer, saved 14:02 +1 of 3 checks held$/m)
+    expect(screen.text).toMatch(/^ Two-phase commit · your answer, saved 14:02 +1 of 3 checks passed$/m)
     expect(screen.lines[2]).toMatch(/^ ✗ a yes vote survives a crash$/)
     expect(screen.lines[3]).toBe('   rm1 came back with nothing and aborted t1; tm had logged commit.')
     for (const part of ['Expected ', 'Why ', 'start.ts:31', '✗ crash']) expect(screen.text).toContain(part)
@@ -191,7 +191,7 @@ describe('a failure', () => {
 describe('a pass', () => {
   test('says what was shown, what was not, and what comes next', async () => {
     const { screen, watched } = await checked(true)
-    expect(screen.lines[3]).toContain('│ ✓ All 3 checks held. ')
+    expect(screen.lines[3]).toContain('│ ✓ All 3 checks passed. ')
     expect(screen.text).toMatch(/Tested +all 41,302 states up to depth 14/)
     expect(screen.text).toMatch(/Untested +two coordinators at once/)
     expect(screen.text).toMatch(/Atomic commit {2}○ {2}0 of 1 lesson, 1 of 1 exercise/)
@@ -220,7 +220,7 @@ describe('a pass', () => {
     course.passes = true
     const { screen } = await open(course)
     course.saved()
-    await screen.sees('All 3 checks held')
+    await screen.sees('All 3 checks passed')
     expect(course.progress.exercises[EXERCISE.id]).toMatchObject({ passed: true, earned: 10 })
     expect(course.progress.last).toEqual({ kind: 'exercise', id: EXERCISE.id })
   })
@@ -262,7 +262,7 @@ test('says so when the failure on screen has passed in a run that is still going
   const session = { ...course.openExercise(EXERCISE), check: (onResult) => runs.shift()!(onResult) }
   const { screen } = await open(Object.assign(course, { openExercise: () => session }))
   await screen.type('?/it now<enter>')
-  await screen.sees('1 of 3 checks held')
+  await screen.sees('1 of 3 checks passed')
   expect(screen.text).not.toContain('passes now')
   await screen.type('?/it now<enter>')
   await screen.sees('The check above passes now')

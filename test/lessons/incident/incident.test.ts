@@ -228,7 +228,7 @@ describe('audit', { tags: 'full' }, () => {
       /no line cleared/,
     ],
     ['a command that never works', 'drop event', 'drop evnet', /"drop evnet" never worked/],
-    ['a cause without a cure', 'id=one-transaction rule.consume=', 'id=slow relayMs=30', /no fix cures/],
+    ['a cause without a cure', 'id=one-transaction rule.consume=', 'id=slow relayMs=30', /no fix prevents/],
     ['an unknown variant', 'rule.consume=no-inbox', 'rule.consume=nope', /nope/],
     ['a ticket without its victim', 'victim=o', 'victim=zz', /no \{victim\}/],
   ])('reports %s', (_, from, to, message) => {

@@ -72,7 +72,7 @@ request ann tm begin tx=t1; deliver begin; scatter {0..2} loss=0.3
 show cluster; show messages
 each commit|abort
 can decide@rm1:decision={?}`
-  expect(issuesOf(withScript(script))[0]).toContain('but more timeouts change')
+  expect(issuesOf(withScript(script))[0]).toContain('if more timers fire')
 })
 
 test.each([

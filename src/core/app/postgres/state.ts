@@ -130,7 +130,7 @@ export interface ForeignKeyCheck {
   /** A position in the table's `foreignKeyEnds`. */
   readonly endIndex: number
   readonly key: Tuple[number]
-  /** What a parent's change does to its children. */
+  /** The effect of a parent's change on its children. */
   readonly action: string
   /** The side on which the key is being looked for, and the ids of the rows that may have it. */
   readonly searchIn: 'parent' | 'child'

@@ -57,7 +57,7 @@ export function getLoop(): EventLoop {
 export class EventLoop implements Context {
   actor = ''
   site = NO_SITE
-  /** What the process is running. An `invariant` and an `api` may do things that an `application` may not. */
+  /** The kind of code that the process is running. An `invariant` and an `api` may do things that an `application` may not. */
   role: 'loading' | 'application' | 'invariant' | 'api' = 'loading'
   /** Identifies the process's state. It hashes all events and inputs so far, until a `LoopTracker` replaces it. */
   id: string

@@ -28,7 +28,7 @@ import { SyncPromise } from './syncPromise.ts'
 import { orderImmediates, startTimer } from './timers.ts'
 import { decode, encode, fulfill, rejectWithError, type Settlement } from './values.ts'
 
-/** What an application declares at its top level. */
+/** An application's top-level declarations. */
 export interface Outline {
   readonly servers: readonly ServerDeclaration[]
   readonly checks: readonly (Check & { readonly site: number })[]

@@ -19,7 +19,7 @@ export { EPOCH } from './epoch.ts'
 
 export const NO_SITE = -1
 
-/** Who is running, and where. An actor is a request, a worker, or one call of an `ownService`. */
+/** The running actor, and its position. An actor is a request, a worker, or one call of an `ownService`. */
 export interface Context {
   readonly actor: string
   readonly site: number
@@ -132,7 +132,7 @@ export interface Annotation extends Context {
   readonly text: string
 }
 
-/** What a process did while it handled one event. */
+/** The effects of one event that a process has handled. */
 export class Effects {
   readonly finished: (Context & { readonly result: Settlement })[] = []
   /** The name of one that was idle may already belong to a new connection, whose calls the close doesn't affect. */

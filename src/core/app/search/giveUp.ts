@@ -51,12 +51,12 @@ export function reportLimit(search: AppSearch, { reason }: SearchLimit): AppVerd
 function describeBound({ level: { overlap, faults }, model }: AppSearch): LocalizableText {
   const isBounded = overlap !== null && overlap < model.requests.length
   if (overlap !== null && overlap > LEAST_OVERLAP)
-    return sentence`no invariant failed in any run in which at most ${overlap - 1} requests overlap`
+    return sentence`no invariant was violated in any run in which at most ${overlap - 1} requests overlap`
   if (faults === 0) return sentence`not even the runs without a fault were all tried`
   const runs = faults === 1 ? sentence`without a fault` : sentence`with up to ${counted(faults - 1, 'fault')}`
   return isBounded
-    ? sentence`no invariant failed in any run ${runs} in which at most ${overlap} requests overlap`
-    : sentence`no invariant failed in any run ${runs}`
+    ? sentence`no invariant was violated in any run ${runs} in which at most ${overlap} requests overlap`
+    : sentence`no invariant was violated in any run ${runs}`
 }
 
 function suggestVariant(search: AppSearch): LocalizableText[] {

@@ -51,7 +51,7 @@ export interface ReplayPath {
   readonly path: readonly number[]
 }
 
-/** What a search on real servers has covered. */
+/** The coverage of a search on real servers. */
 export interface Coverage {
   /** The number of schedules within the bound. */
   readonly schedules: number

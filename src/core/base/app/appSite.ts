@@ -1,4 +1,4 @@
-/** What the compiler tells the checker about a statement or a call in an application's own code. */
+/** The compiler's description, for the checker, of a statement or a call in an application's own code. */
 import type { SourceLine } from '../sourceLine.ts'
 
 export interface AppSite extends SourceLine {

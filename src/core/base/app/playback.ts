@@ -42,7 +42,7 @@ export interface Panel {
 
 export interface NamedMove {
   readonly text: LocalizableText
-  /** What the text doesn't reveal, such as `will wait for ann`. */
+  /** A detail that the text doesn't reveal, such as `will wait for ann`. */
   readonly note: LocalizableText | null
   /** The request or worker. It is null for time and for a server. */
   readonly actor: string | null

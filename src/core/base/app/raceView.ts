@@ -14,7 +14,7 @@ export interface RaceView {
   readonly current?: number | undefined
   /** The two answers of each read in the bracket, or the rows behind a deadlock. */
   readonly explanation: readonly NoteLine[]
-  /** What the run needs, and the values that broke the invariant. */
+  /** The faults and choices that the run needs, and the values that broke the invariant. */
   readonly conclusion: readonly NoteLine[]
 }
 

@@ -16,7 +16,7 @@ export interface Trace {
   readonly moments: readonly StepRecord[]
 }
 
-/** What a live view adds to the details of a message. */
+/** The fields that a live view adds to the details of a message. */
 type MessageLook = Omit<LiveMessage, 'fate' | 'dueUs' | 'sentAt'>
 
 export interface Chronicle extends Pick<LiveView, 'notes' | 'ring' | 'blockedSide'> {

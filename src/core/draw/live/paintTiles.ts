@@ -116,7 +116,7 @@ export const LOOKS: { readonly [mood in LiveNode['mood']]: Look } = {
   down: { sign: '✗ ', tone: 'bad', edge: 'fault', border: '╭╮╰╯╌╎╌', word: 'down' },
 }
 
-/** What a node's digit does, unless it crashes the node. */
+/** The action of a node's digit, unless it crashes the node. */
 export const POWER_VERBS: { readonly [mood: string]: string } = {
   down: phrase('restart'),
   paused: phrase('resume'),
@@ -151,7 +151,7 @@ export function paintTiles(
     canvas.put(x - (textWidth(name) >> 1), places.tileHeight - 1, toned('strong', safeLine(name)))
 }
 
-/** What the top, the sides and the bottom of a tile's border have in common. */
+/** The settings that the top, the sides and the bottom of a tile's border share. */
 interface Frame extends Pick<Look, 'border' | 'edge'> {
   readonly width: number
   /** The columns by which a tile that isn't narrow sets its text off from the border. */

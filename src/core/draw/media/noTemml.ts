@@ -1,4 +1,4 @@
-/** Stands in for `#temml` in a browser, because pages get their formulas already typeset. */
+/** Replaces `#temml` in a browser, because pages get their formulas already typeset. */
 import type Temml from 'temml'
 
 export function loadTemml(): typeof Temml {

@@ -17,7 +17,7 @@ export interface ShowItem {
   readonly line: number
 }
 
-/** What a figure shows, in addition to its nodes and their faults. */
+/** The things that a figure shows, in addition to its nodes and their faults. */
 export interface Selection {
   readonly picture: FigurePicture
   /** The variables and the received messages, in the author's order. */

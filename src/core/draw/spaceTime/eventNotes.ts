@@ -12,7 +12,7 @@ import { isLeftToArrows } from './recordArrows.ts'
 import { rowNote } from './timelineDiagram.ts'
 import { MAX_NOTE_LENGTH } from './valueNotes.ts'
 
-/** What a diagram has so far. */
+/** The contents of a diagram so far. */
 export interface Drawn {
   readonly from: number
   readonly to: number

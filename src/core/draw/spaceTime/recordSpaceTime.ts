@@ -67,7 +67,7 @@ function inOrderOfTime(a: Note, b: Note): number {
   return a.at - b.at || LAST_IN_STEP.indexOf(a.kind) - LAST_IN_STEP.indexOf(b.kind)
 }
 
-/** The first client stands before the nodes. Another one stands after them if it talks to the later ones. */
+/** The first client is placed before the nodes. Another one comes after them if it talks to the later ones. */
 function orderLanes(nodes: readonly string[], arrows: readonly Arrow[], first: readonly string[]): string[] {
   const ends = new Set(arrows.flatMap(({ from, to }) => [from, to]))
   const clients = [...ends].filter((name) => !nodes.includes(name))

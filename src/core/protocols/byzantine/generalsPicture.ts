@@ -1,4 +1,4 @@
-/** What a lieutenant has heard and how that leads to its decision, for `show tree`. */
+/** The values that a lieutenant has received, and how they lead to its decision, for `show tree`. */
 import type { NodeSnapshot, NodeStep, Pictures, Tree } from '../../world/pictures.ts'
 import { DEFAULT_ORDER, ORDERS, type Order } from './generals.ts'
 

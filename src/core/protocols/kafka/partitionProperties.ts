@@ -1,4 +1,4 @@
-/** What the producer and the consumers of a Kafka partition rely on. */
+/** The properties that the producer and the consumers of a Kafka partition rely on. */
 import { type Observation, property } from '../../world/property.ts'
 
 type Output =

@@ -1,5 +1,5 @@
 /**
- * What the passes for an application share. esbuild has turned each async function into a generator that it passes to its
+ * The code that the passes for an application share. esbuild has turned each async function into a generator that it passes to its
  * helper `__async`, so an `await` is now a `yield`. The engine's watcher is `core/app/process/hooks.ts`.
  */
 import type { AppSite } from '../../../core/base/app/appSite.ts'

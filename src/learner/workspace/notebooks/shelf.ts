@@ -17,7 +17,7 @@ export interface ShelvedNotebook {
   readonly changedAt: Date
 }
 
-/** What the learner has written in one lesson. */
+/** The learner's notes and cells in one lesson. */
 export interface LessonNotes {
   readonly lesson: Lesson
   /** Each has the id of the cell that shows it. */

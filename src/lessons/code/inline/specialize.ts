@@ -20,7 +20,7 @@ import {
   variablesIn,
 } from './tree.ts'
 
-/** What is known about the surroundings of a function. */
+/** The known facts about the surroundings of a function. */
 export interface Environment {
   /** Returns the value of a variable that is declared outside the function. */
   outer(name: string): Tree['known']

@@ -35,7 +35,7 @@ export interface Narrative {
 export interface FigureComments extends Narrative {
   /** The comments with parentheses, such as `#3(correct):`, grouped by the words in them. */
   readonly variations: readonly (Narrative & Pick<Outcome, 'when'>)[]
-  /** What the cell checks, in place of the descriptions of its properties. */
+  /** A summary of the cell's checks, in place of the descriptions of its properties. */
   readonly checks: string | null
   /** `line` counts from 1 within the cell. */
   readonly controls: readonly { readonly text: string; readonly line: number }[]

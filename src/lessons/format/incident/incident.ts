@@ -17,7 +17,7 @@ export interface Incident {
   readonly symptom: string
   /** A regular expression that finds the victim in the description of the violation. */
   readonly victim: string | null
-  /** What a reproduction must show: for each entry, one of the nodes has the value on its tile. */
+  /** The symptoms that a reproduction must show: for each entry, one of the nodes has the value on its tile. */
   readonly shows: readonly { readonly nodes: readonly string[]; readonly value: string }[]
   /** The `cluster` command, and any commands that start the night. */
   readonly system: readonly ScriptLine[]

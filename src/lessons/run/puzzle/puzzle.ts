@@ -26,7 +26,7 @@ export interface Puzzle {
   readonly look?: PuzzleLook | undefined
 }
 
-/** What a puzzle borrows from a figure's `# Show:` and `# Draw:`. The names are in the learner's language. */
+/** The settings that a puzzle borrows from a figure's `# Show:` and `# Draw:`. The names are in the learner's language. */
 export interface PuzzleLook {
   readonly items: readonly ShowItem[]
   readonly lanes: readonly string[]

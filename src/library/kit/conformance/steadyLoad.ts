@@ -39,7 +39,7 @@ export function* steadyLoads(
       if (move !== null && !Object.hasOwn(trial.moves, move))
         throw new RangeError(`steadyLoad: the environment has no move "${move}"`)
       const seed = newSeed(random)
-      // What the node stores ahead of time, such as a reservation, is largest right after a sync.
+      // The data that the node stores ahead of time, such as a reservation, is largest right after a sync.
       const awaitsSync = crashes && repeats < 2 * times && !trial.events.at(-1)?.hasSynced
       if (afterwards === 0 && (repeats++ < times || awaitsSync) && context.work < end) {
         const chosen = legalStep(trial, random, seed, move)

@@ -53,7 +53,7 @@ const QUERY_CANCELED = '57014'
 const MISTAKE = /^42(?!P0[467]|7[12][03]|701)/
 const WAIT_LIMITS = ['lock_timeout', 'query_timeout']
 
-/** What the application's own statements have left on each client. */
+/** The session state that the application's own statements have left on each client. */
 const holdings = new WeakMap<Client, Holdings>()
 
 class PgSession implements SqlSession {

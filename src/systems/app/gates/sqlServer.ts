@@ -1,4 +1,4 @@
-/** What the gates need from a private PostgreSQL or MySQL. */
+/** The interface that the gates need from a private PostgreSQL or MySQL. */
 import type { Server } from '../runtime/call.ts'
 
 export interface SqlServer extends Server {

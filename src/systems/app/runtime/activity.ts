@@ -19,7 +19,7 @@ export class Activity {
   readonly jobs = new Jobs()
   /** The sockets that belong to gated drivers. The guard lets their writes through. */
   readonly gatedSockets = new WeakSet<object>()
-  /** What a pass must mention, by its text: the warnings of the gates, and what the schedules have left out. */
+  /** The notes of a pass, by their texts: the warnings of the gates, and the cases that the schedules have left out. */
   readonly warnings = new Map<string, PlacedText>()
   readonly omissions = new Map<string, LocalizableText>()
   /** The first problem that `stop` was given. Only the search clears it, in order to replay the run. */

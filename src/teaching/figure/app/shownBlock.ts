@@ -33,7 +33,7 @@ export interface ShownFrame {
   readonly stateHtml: string
 }
 
-/** What the export embeds in a block's figure. */
+/** The data that the export embeds in a block's figure. */
 export interface BlockData {
   readonly id: string
   readonly source: string

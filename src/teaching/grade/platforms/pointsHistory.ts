@@ -21,7 +21,7 @@ const HISTORY = v.pipe(v.string(), v.parseJson(), v.object({ points: v.array(ENT
 
 type Entry = v.InferOutput<typeof ENTRY>
 
-/** What is being graded: the id of the assignment, if there is one, and the ids of the exercises. */
+/** The graded work: the id of the assignment, if there is one, and the ids of the exercises. */
 export interface Work {
   readonly assignment: string | undefined
   readonly exercises: readonly string[]

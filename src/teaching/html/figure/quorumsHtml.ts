@@ -15,7 +15,7 @@ const KINDS: Record<VoteKind, readonly [look: string, meaning: string]> = {
   answered: ['hollow', phrase('answered')],
   refused: ['refused', phrase('refused')],
 }
-/** What a cell without a value shows. */
+/** The text of a cell without a value. */
 const SIGNS: { readonly [look: string]: string } = { solid: '✓', refused: '✕' }
 
 /** The last scene decides the rows and columns, and the earlier ones fill them in. */
