@@ -7,7 +7,6 @@ import { sourceAnchor } from '../../core/draw/markdown/citations.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
 import { predictionTitle } from '../../learner/review/flashcards.ts'
 import { breakingFigures } from '../../lessons/format/algorithm/breakingFigures.ts'
-import { answerEnd } from '../../lessons/format/answerEnd.ts'
 import { currentCourse, lessonNumber } from '../../lessons/format/currentCourse.ts'
 import { citedEvidence, withoutEvidence } from '../../lessons/format/evidence.ts'
 import { settingKey } from '../../lessons/format/figure/controls.ts'
@@ -66,13 +65,12 @@ export function lessonHtml(
 ): readonly string[] {
   const { lesson } = input
   const isFolded = answers === 'folded' && input.isTaskSheet !== true
-  const parts = shownParts(lesson.parts).map((part, i): RenderedPart => {
+  const parts = shownParts(lesson.parts).map((part): RenderedPart => {
     if (part.kind === 'prose')
       return { kind: part.kind, html: writer.part(part.markdown, (tokens) => markTerms?.(tokens, part)) }
-    const end = isFolded && part.cell.kind === 'predict' ? answerEnd(lesson.parts, i) : null
     const html = cellHtml(part.cell, input, writer, isFolded)
     const kind = isProblemCell(part.cell) ? 'problem' : part.cell.kind
-    return { kind, html, figure: end?.kind === 'cell' ? end.index : undefined }
+    return { kind, html }
   })
   const render: typeof foldAnswers = isFolded ? foldAnswers : (all) => all.map(({ html }) => html)
   const { labels, notes } = lessonFacts(lesson)
@@ -117,9 +115,8 @@ function aroundEnding(
     part.kind === 'cell' && closing.includes(part.cell) ? parts[i]! : [],
   )
   const evidenceAt = withoutEvidence(lesson).parts.length
-  // A prediction refers to its figure by index, so the other parts leave a blank.
   const only = (isKept: (part: RenderedPart, index: number) => boolean): readonly string[] =>
-    render(parts.map((part, i) => (isKept(part, i) ? part : { kind: 'prose', html: '' }))).filter(Boolean)
+    render(parts.filter(isKept)).filter(Boolean)
   const summary = `<summary>${fill(t('Interview questions ({n})', { n: questions.length }))}</summary>`
   return [
     ...only((part, i) => i < evidenceAt && !questions.includes(part)),

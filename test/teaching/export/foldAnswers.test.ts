@@ -13,6 +13,8 @@ const TAGS: { readonly [sign: string]: string } = {
 /** `?` is a prediction, `!` a challenge, `r` a run, `(` and `)` the author's fold, and `[` opens an answer's fold. */
 test.each([
   ['H?r.Hr', 'H?[r.)Hr'],
+  ['?.H.Hr.', '?[.)H.Hr.'],
+  ['?H.Hr', '?H[.)Hr'],
   ['?.hr', '?[.hr)'],
   ['?H.rH.', '?H[.r)H.'],
   ['?r?r.H', '?[r?[r.))H'],
