@@ -76,6 +76,12 @@
   lessons: [kafka]
   everyday: true
 
+- term: advisory lock
+  chinese: 咨询锁
+  aliases: [pg_advisory_xact_lock, pg_advisory_lock]
+  says: A database lock on a number whose meaning the application chooses, so it needs no row.
+  lessons: [concurrent-requests]
+
 - term: anti-entropy
   chinese: 反熵
   aliases: [background repair, replica synchronization, anti entropy, 逆熵, 反熵修复]
