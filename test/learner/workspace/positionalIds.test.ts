@@ -221,12 +221,15 @@ test('a position that 1.2.0 saved below a claim that is now optional follows its
 })
 
 test.each([
-  ['08-locks.md', '#prose-1.1', 'Locks that expire'],
-  ['08-locks.md', '#prose-36', 'Locking in the database'],
-  ['42-spanner.md', '#prose-5.1', 'TrueTime'],
-])('a position that 1.3.0 saved in %s at %s follows its block', (file, saved, heading) => {
+  [3, '08-locks.md', '#prose-1.1', 'Locks that expire'],
+  [3, '08-locks.md', '#prose-36', 'Locking in the database'],
+  [3, '42-spanner.md', '#prose-5.1', 'TrueTime'],
+  [4, '43-concurrent-requests.md', '#prose-46', 'Takeaways'],
+  [4, '44-external-calls.md', '#prose-18', 'The fence row of TCC'],
+  [4, '44-external-calls.md', '#prose-25', "A saga's log"],
+])('a position that layout %i saved in %s at %s follows its block', (layout, file, saved, heading) => {
   const lesson = originalLesson({ file })
-  const at = { block: saved, offset: 0, focus: null, layout: 3 }
+  const at = { block: saved, offset: 0, focus: null, layout }
   const { block } = savedPlace(lesson, { ...NOT_BEGUN, at }, [])
   expect(piecesOf(lesson).find(({ id }) => id === block).heading).toBe(heading)
 })
