@@ -1,11 +1,13 @@
 /** Estimates how long a lesson takes. */
 
 import { withoutComments } from '../../core/draw/markdown/htmlTags.ts'
-import type { Cell, Part } from './lesson.ts'
+import { type Cell, isAppCell, type Part } from './lesson.ts'
 import { mainLineOf } from './mainLine.ts'
+import { shownSource } from './setup.ts'
 
 /** The assumed reading speed for someone reading technical text in a second language. */
 const WORDS_PER_MINUTE = 100
+const CODE_LINES_PER_MINUTE = 10
 
 /**
  * The minutes that a learner needs for each kind of cell, such as running it and studying the output, or
@@ -29,9 +31,15 @@ export function lessonMinutes(parts: readonly Part[]): number {
 
 export function exactMinutes(parts: readonly Part[]): number {
   const minutes = parts.map((part) =>
-    part.kind === 'cell' ? CELL_MINUTES[part.cell.kind] : wordCount(part.markdown) / WORDS_PER_MINUTE,
+    part.kind === 'cell' ? cellMinutes(part.cell) : wordCount(part.markdown) / WORDS_PER_MINUTE,
   )
   return minutes.reduce((sum, one) => sum + one, 0)
+}
+
+/** A reader has to study application code line by line, whereas other cells make their point in their output. */
+function cellMinutes(cell: Cell): number {
+  const code = isAppCell(cell) ? shownSource(cell).split('\n').filter(Boolean) : []
+  return CELL_MINUTES[cell.kind] + code.length / CODE_LINES_PER_MINUTE
 }
 
 /** Counts words, ignoring comments and standalone punctuation such as the pipes in a Markdown table. */

@@ -19,6 +19,13 @@ test('counts one minute per hundred words and per cell, rounded to five minutes'
   expect(minutesOf('\nA sentence.\n')).toBe(5)
 })
 
+test('adds a minute per ten lines of application code, apart from its folded setup', () => {
+  const code = 'step()\n'.repeat(90)
+  const block = (source: string) => `\n\`\`\`ts app id=block\n${source}\`\`\`\n`
+  expect(minutesOf(block(code))).toBe(10)
+  expect(minutesOf(block(`// Setup: A schema.\n${code}\n${code}`))).toBe(10)
+})
+
 test('an author can override the estimate', () => {
   expect(minutesOf(prose(1000), 'minutes: 42\n')).toBe(42)
 })
