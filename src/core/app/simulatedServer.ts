@@ -104,7 +104,7 @@ export interface Reduction<State> {
   /** Returns the fields of a statement's result that are columns which nobody has read. */
   listHiddenFields(
     text: string,
-  ): readonly { readonly name: string; readonly label: string; readonly isTime: boolean }[]
+  ): readonly { readonly name: string; readonly label: string; readonly category: string }[]
   /** False if the statement has never run, or only stores the parameter in a column that nobody has read. */
   readsParameter(text: string, index: number): boolean
   /** Notes that an invariant has sent this statement, and so gets its rows in only one order. */

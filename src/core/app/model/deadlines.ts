@@ -7,6 +7,7 @@ import { isSameList } from '../../base/collections.ts'
 import { findProcessFor } from './actors.ts'
 import { applyMove } from './applyMove.ts'
 import type { AppModel } from './appModel.ts'
+import type { CachedServer, ServerState } from './cachedServer.ts'
 import { Draft } from './draft.ts'
 import { findNextTimer, identifySolo, listSoloMoves } from './processMoves.ts'
 import type { AppState, Move, Observer } from './state.ts'
@@ -37,7 +38,7 @@ const HAS_DEADLINE = /\binterval\b|\d{10}|\d{4}-\d\d-\d\d/i
 
 /** What one process did in a solo run that began at a given time. */
 interface Trial {
-  /** The lines that ran, the results of comparisons, and the replies without their numbers. It changes at a deadline. */
+  /** The lines that ran, the results of comparisons, and the replies and writes without their numbers. It changes at a deadline. */
   behavior: string
   usesClock: boolean
   /** The times at which a server's steps might have gone differently. */
@@ -230,7 +231,25 @@ export function runTrial(
     move = state.problem === null ? listSoloMoves(model, state, name)[0] : undefined
     if (move?.kind === 'fire') sleeps++
   }
+  // A script or a CASE may branch on the time, and give the same reply either way.
+  if (trial.usesClock)
+    for (const [i, server] of model.servers.entries())
+      trial.behavior += describeWrites(server, from.servers[i]!, state.servers[i]!, time)
   return trial
+}
+
+/** Lists the rows and keys that only one of two states has, apart from their numbers. */
+function describeWrites(server: CachedServer, before: ServerState, after: ServerState, time: number): string {
+  if (before === after || !['postgres', 'redis'].includes(server.declaration.kind)) return ''
+  const listEntries = (state: ServerState): Set<string> =>
+    new Set(
+      Object.entries(server.view(state, time)).flatMap(([name, part]) =>
+        (Array.isArray(part) ? part : Object.entries(part as object)).map(
+          (entry) => `${name} ${blurNumbers(JSON.stringify(entry))}`,
+        ),
+      ),
+    )
+  return [...listEntries(before).symmetricDifference(listEntries(after))].sort().join()
 }
 
 /** Returns the observer that fills in a trial which begins at `time`. */

@@ -6,7 +6,7 @@
 import type { Check } from '../check/readCheck.ts'
 import type { QueryResult } from '../postgres/workingCopy.ts'
 import { CLOCK_LABEL } from '../process/hiddenValues.ts'
-import type { Call, Effects } from '../process/program.ts'
+import type { Call, Effects, Program } from '../process/program.ts'
 import { HIDDEN_DATE, HIDDEN_FIELD, isRejection, type Settlement, stripOutcome } from '../process/values.ts'
 import type { Reduction } from '../simulatedServer.ts'
 import type { AppState } from './state.ts'
@@ -14,6 +14,7 @@ import { type ServerModel, setStoredTimes } from './storedTimes.ts'
 
 /** The part of `AppModel` that merging needs. */
 interface MergedModel extends ServerModel {
+  readonly app: { readonly program: Program }
   readonly check: Check
   readonly workers: readonly string[]
   readonly isTimed: boolean
@@ -71,6 +72,9 @@ export class Merger {
   begin(isDue: boolean, createKeys: () => MergedKeys): void {
     const { model } = this
     this.isOn = !this.isAbandoned && (this.isOn || isDue)
+    // A descriptor tells a hidden field from a real one, without touching it.
+    if (this.isOn && model.app.program.sites.some(({ readsDescriptors }) => readsDescriptors))
+      this.revealColumns()
     const { faults, startWithinMs } = model.check
     // A pause may end at a time that isn't stored yet.
     const hasOnlyStoredTimes =
@@ -180,9 +184,11 @@ function hideFields(reduction: Reduction<unknown>, { command }: Call, reply: Set
     return reply
   }
   const hide = (row: QueryResult['rows'][number]): object => {
-    const hidden = fields.flatMap(({ name, label, isTime }) =>
-      row[name] === null ? [] : [[name, { $: isTime ? HIDDEN_DATE : HIDDEN_FIELD, value: label }]],
-    )
+    const hidden = fields.flatMap(({ name, label, category }) => {
+      // A summary keeps SQL's NULL, but not JSON's null, which looks the same here.
+      if (row[name] === null && category !== 'jsonb') return []
+      return [[name, { $: category === 'time' ? HIDDEN_DATE : HIDDEN_FIELD, value: label }]]
+    })
     return { ...row, ...Object.fromEntries(hidden) }
   }
   return `+${JSON.stringify({ ...result, rows: result.rows.map(hide) })}`

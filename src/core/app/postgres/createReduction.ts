@@ -2,7 +2,6 @@
 import type { Reduction } from '../simulatedServer.ts'
 import { canSnapshotAge } from './pauses.ts'
 import type { Owned, PostgresState, Session } from './state.ts'
-import { isTime } from './statementUse.ts'
 import { summarize } from './summarize.ts'
 import { listDueTimes } from './timeSummary.ts'
 import { type Database, findSession } from './workingCopy.ts'
@@ -20,7 +19,7 @@ export function createReduction(database: Database): Reduction<PostgresState> {
     listHiddenFields: (text) =>
       plan(text).statement.outputs.flatMap(({ name, value }) => {
         const column = use.statements.get(text)!.findHidden(value)
-        return column === undefined ? [] : { name, label: use.label(column), isTime: isTime(column) }
+        return column === undefined ? [] : { name, label: use.label(column), category: column.type.category }
       }),
     readsParameter: (text, index) => use.statements.get(text)?.readParameters.has(`$${index + 1}`) ?? false,
     noteListing: (text) => use.noteListing(text),

@@ -10,7 +10,10 @@ import { listLockTimeouts, listStoredTimes } from './observe.ts'
 import type { PostgresState, Session } from './state.ts'
 import type { Database } from './workingCopy.ts'
 
-/** Each reading moves a fast clock on by a millisecond, so the pace may decide the order of times that are this close. */
+/**
+ * Each reading moves a fast clock on by a millisecond. So the pace may decide the order of two times if they are closer
+ * than the number of readings since the older one, plus this margin for the readings of one step.
+ */
 const MIN_GAP_MS = 20
 
 /** `finish` replaces `order` with a rank. */
@@ -25,6 +28,7 @@ export class TimeSummary {
   /** The readings with which a recent time may be compared. */
   private readonly pivots = new Set<number>()
   private readonly instants = new Set<number>()
+  private oldestReading = Infinity
 
   constructor(
     private readonly database: Database,
@@ -53,6 +57,7 @@ export class TimeSummary {
       !(use.sorted.has(column) && use.backdated.has(column))
     if (isPast) return use.sorted.has(column) ? this.addPast(column, time) : 0
     for (const offset of offsets) this.instants.add(ms + offset)
+    this.oldestReading = Math.min(this.oldestReading, reading)
     if (use.sorted.has(column)) this.pivots.add(reading)
     // A transaction that begins in a later millisecond also has a later reading.
     else if (ms + Math.min(...offsets) > now) return ms - now
@@ -73,8 +78,9 @@ export class TimeSummary {
     for (const places of this.past.values()) rank(places, new Set(places.map(([, time]) => time)))
     rank(this.recent, this.pivots)
     const others = [this.now, ...this.readers.map(({ beganAt }) => beganAt), ...this.instants]
+    const gapMs = MIN_GAP_MS + this.state.clock.readings - this.oldestReading
     for (const instant of this.instants)
-      if (others.some((other) => other !== instant && Math.abs(other - instant) < MIN_GAP_MS))
+      if (others.some((other) => other !== instant && Math.abs(other - instant) < gapMs))
         this.database.use.exposeClock()
   }
 

@@ -9,4 +9,6 @@ export interface AppSite extends SourceLine {
   readonly awaitsIn?: number
   /** Set for a comparison with a literal `undefined`. */
   readonly testsPresence?: boolean
+  /** Set if it mentions a function such as `Object.getOwnPropertyDescriptor`. */
+  readonly readsDescriptors?: boolean
 }

@@ -51,9 +51,15 @@ function addSite(unit: AppUnit, node: Syntax): number {
       names: [...new Set(names)],
       strings,
       ...(inside.some(({ operator }) => operator === 'void') && { testsPresence: true }),
+      ...(inside.some(isDescriptorFunction) && { readsDescriptors: true }),
       ...(awaits && { awaitsIn: firstSites.get(owner)! }),
     }) - 1
   )
+}
+
+function isDescriptorFunction(node: Syntax): boolean {
+  const name = nameOf(node.type === 'MemberExpression' ? node['property'] : node)
+  return /^(?:getOwnPropertyDescriptors?|__lookup[GS]etter__)$/.test(name)
 }
 
 function reportComparison(unit: AppUnit, node: Syntax): void {

@@ -32,6 +32,18 @@ export const LOOKING_PROGRAMS: { readonly [name: string]: Program } = {
     requests: twice(SIGN),
     observe: "x = (await q('SELECT * FROM cell'))[0].who",
   },
+  'a field in a descriptor': {
+    schema: CELL,
+    requests: twice(SIGN),
+    observe: "x = Object.getOwnPropertyDescriptor((await q('SELECT * FROM cell'))[0], 'who').value",
+  },
+  "JSON's null": {
+    schema: "CREATE TABLE docs (id int PRIMARY KEY, draft jsonb); INSERT INTO docs VALUES (1, 'null')",
+    requests: [
+      maybe(`await q("UPDATE docs SET draft = '{}'")`).replace('await api.coin()', '!(await api.coin())'),
+    ],
+    observe: "x = (await q('SELECT draft FROM docs'))[0].draft",
+  },
   'a column in a condition': { schema: CELL, requests: twice(SIGN), observe: listIds("WHERE who = 'r0'") },
   'a column of a subquery': {
     schema: CELL,
@@ -149,6 +161,15 @@ export const LOOKING_PROGRAMS: { readonly [name: string]: Program } = {
   "the clock's pace, through a short interval": {
     schema: CELL,
     requests: [`${stamp("now() + interval \\'1 ms\\'")}; ${listIds('WHERE at < now()')}`],
+  },
+  "the clock's pace, after many readings": {
+    schema: CELL,
+    requests: [
+      `await q("UPDATE cell SET at = now() + interval '1 minute' WHERE id = 1")
+      for (let i = 0; i < 60; i++) await q('UPDATE cell SET other = now() WHERE id = 2')
+      await sleep(59_950)
+      ${listIds('WHERE id = 1 AND at > now()')}`,
+    ],
   },
   "the clock's pace, through a date": {
     schema: CELL,
