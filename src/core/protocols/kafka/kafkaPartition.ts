@@ -32,7 +32,7 @@ function publish(state: Controller, change: Partial<Metadata>, ctx: Context<Part
   ctx.broadcast({ type: 'metadata', ...state.metadata })
 }
 
-/** One durable node represents the controller's Raft group. */
+/** One durable node stands in for the controller's Raft group. */
 function controller(rule: PartitionRules) {
   return defineNode<Controller, ToController, PartitionConfig>({
     start: (ctx) => ({ metadata: ctx.disk.read<Metadata>('metadata') ?? firstMetadata(ctx.config) }),

@@ -108,7 +108,7 @@ function branch(rule: Rules) {
   })
 }
 
-/** A global transaction's record at the coordinator. `fails` represents another branch that fails. */
+/** A global transaction's record at the coordinator. `fails` stands in for another branch that fails. */
 interface Global {
   readonly phase: 'running' | 'commit' | 'rollback' | 'done'
   readonly fails: boolean
