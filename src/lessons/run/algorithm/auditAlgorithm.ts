@@ -19,7 +19,7 @@ import type { LessonResults } from '../kernel/kernelMessages.ts'
 import type { CellOutput } from '../replaceOutputs.ts'
 import { type Finding, nameFindings, suggestion } from './algorithmNames.ts'
 import { type HandlerCall, isAmong } from './handlerCalls.ts'
-import { blockLinesRun, contentOf, describes, linesRun, verbOf } from './matchEvidence.ts'
+import { blockLinesReached, blockLinesRun, contentOf, describes, linesRun, verbOf } from './matchEvidence.ts'
 import { fingerprintFindings, ruleFingerprints } from './ruleFingerprints.ts'
 import { randomCalls, recordedCalls } from './sampleCalls.ts'
 
@@ -97,6 +97,8 @@ function runFindings(
 /** Collects the lines that no call has lit, and the effects that no line accounts for. */
 class Tally {
   readonly dark: Set<AlgorithmLine>
+  /** The lines that a call has reached, if only to skip them. */
+  private readonly reached = new Set<AlgorithmLine>()
   /** The lines that a call would have lit if they were alone in their block. */
   private readonly shadowed = new Set<AlgorithmLine>()
   private readonly unexplained = new Map<string, Finding>()
@@ -116,9 +118,13 @@ class Tally {
     for (const call of calls) {
       const lit = linesRun(this.algorithm, call)
       for (const line of lit) this.dark.delete(line)
-      for (const block of this.algorithm.blocks)
+      for (const block of this.algorithm.blocks.filter(({ lines }) =>
+        lines.some((one) => this.dark.has(one)),
+      )) {
+        for (const line of blockLinesReached(block, call)) this.reached.add(line)
         for (const line of block.lines.filter((one) => this.dark.has(one) && one.evidence.length > 0))
           if (blockLinesRun({ ...block, lines: [line] }, call).includes(line)) this.shadowed.add(line)
+      }
       for (const effect of call.effects) this.names.add(contentOf(effect).name)
       if (isCorrect && !isAmong(this.algorithm.omits, call)) this.explain(call, lit)
     }
@@ -143,15 +149,23 @@ class Tally {
           'name a message, key, log, timer or field',
         ],
       )
-    const dark = [...this.dark].map(
-      (line): Finding => [
+    const dark = [...this.dark].map((line): Finding => {
+      const message = `no run lights "${line.text}"`
+      if (this.reached.has(line))
+        return [
+          line.row,
+          message,
+          'no handler of its heading calls its rule. Add evidence, or move the line',
+          6,
+        ]
+      return [
         line.row,
-        `no run lights "${line.text}"`,
+        message,
         this.shadowed.has(line)
           ? "its evidence holds, but not after that of the lines above it. An effect lights only one line of a block, so remove any effect that an earlier line already names, or put the lines in the code's order"
           : 'correct its evidence or its place in the block, or add a figure in which it runs',
-      ],
-    )
+      ]
+    })
     return unknown.length > 0 ? unknown : [...dark, ...this.unexplained.values()]
   }
 

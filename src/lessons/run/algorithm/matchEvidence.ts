@@ -12,8 +12,23 @@ export function linesRun({ blocks }: Algorithm, call: HandlerCall): AlgorithmLin
   return blocks.flatMap((block) => blockLinesRun(block, call))
 }
 
-/** Lines match effects in order, and each block starts again at the call's first effect. */
-export function blockLinesRun(
+/** A line that has only a rule may be a branch that wasn't taken, so it needs a call of that rule. */
+export function blockLinesRun(block: AlgorithmBlock, call: HandlerCall): AlgorithmLine[] {
+  return blockLinesReached(block, call).filter(
+    (line) =>
+      line === block.heading || !hasOnlyRules(line) || line.rules.some((rule) => callsRule(call, rule)),
+  )
+}
+
+function hasOnlyRules({ evidence, rules }: AlgorithmLine): boolean {
+  return evidence.length === 0 && rules.length > 0
+}
+
+/**
+ * Returns the lines that the call ran or skipped on its way to one that it ran. Lines match effects in order, and
+ * each block starts again at the call's first effect.
+ */
+export function blockLinesReached(
   { heading, lines, handlers }: AlgorithmBlock,
   call: HandlerCall,
 ): AlgorithmLine[] {

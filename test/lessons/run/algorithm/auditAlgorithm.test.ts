@@ -73,6 +73,22 @@ describe('a card of a sandboxed protocol', () => {
     expect(litTexts(input, card, rows).map((lit) => lit.includes('fsync @counter'))).toEqual([true, false])
   })
 
+  test('a line with only a rule stays dark in a branch that was not taken', () => {
+    const card = CARD.replace('| sync, rule.force', '| rule.force')
+    const rows = ['cluster tickets', 'request ann n1 take', 'deliver take', 'dup assign', 'deliver assign']
+    expect(litTexts(input, card, [...rows, '#: Known.', 'deliver assign'])).toEqual([
+      ['Counter @counter', 'send the number @counter'],
+    ])
+  })
+
+  test('a line whose rule is never called there is a finding of the sixth rule set', async () => {
+    const source = recorded.replace('  reply  ', '  sync again | rule.force\n  reply  ')
+    const { issues } = await audit(source)
+    expect(issues).toMatchObject([
+      { message: 'no run lights "sync again"', remedy: expect.stringContaining('calls its rule') },
+    ])
+  })
+
   test('a card that starts a timer in one place has to account for its other starts', async () => {
     const arming = (omits: string) =>
       recorded
