@@ -4,6 +4,7 @@ import { type Line, plain, type View } from '../../src/core/base/view.ts'
 import { wrapTimeline } from '../../src/core/draw/paint/wrapTimeline.ts'
 import { renderView } from '../../src/core/draw/text.ts'
 import { withEarlierSends } from '../../src/core/draw/timeline/earlierSends.ts'
+import { forScreen } from '../../src/core/draw/timeline/forScreen.ts'
 
 /**
  * The place of a timeline: its lane names take `count` lines from index `at`, and its rows stop before `end`.
@@ -32,8 +33,9 @@ export function passageOf(...parts: readonly (Passage | readonly Line[])[]): Pas
   return { lines, headings }
 }
 
-/** Renders the same lines as `renderView`. */
-export function viewPassage(view: View, width: number): Passage {
+/** Renders a view for a screen. */
+export function viewPassage(whole: View, width: number): Passage {
+  const view = forScreen(whole)
   if (view.kind === 'stack')
     return passageOf(...view.views.flatMap((part, i) => [i > 0 ? [plain('')] : [], viewPassage(part, width)]))
   if (view.kind === 'verdict' && view.picture !== null)

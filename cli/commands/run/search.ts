@@ -4,6 +4,7 @@ import { say } from '../../../src/core/base/language.ts'
 import { joined, prose, withoutMarkings } from '../../../src/core/base/localizableText.ts'
 import { plain, toned, type View } from '../../../src/core/base/view.ts'
 import { renderView } from '../../../src/core/draw/text.ts'
+import { forScreen } from '../../../src/core/draw/timeline/forScreen.ts'
 import { safeLine, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { protocols } from '../../../src/core/protocols/index.ts'
 import { ProblemInProtocol, problemWithSetting } from '../../../src/core/scenario/problem.ts'
@@ -252,7 +253,7 @@ function printResult(io: Io, result: Result | null, more: readonly string[], opt
   if (options['json'] === true) printJson(io, { verdicts, view: withoutMarkings(view), note })
   else {
     if (view !== null)
-      print(io, renderView(view, { width: io.columns, ascii: io.ascii, sentences: io.aloud }))
+      print(io, renderView(forScreen(view), { width: io.columns, ascii: io.ascii, sentences: io.aloud }))
     if (notes.text !== '') print(io, wrapSpans(toned('dim', say(notes)), io.columns))
     // Print tokens unwrapped so that they can be copied.
     for (const token of tokensIn(view))

@@ -7,6 +7,7 @@ import { type Line, plain, toned } from '../../../src/core/base/view.ts'
 import { clusterWithRing } from '../../../src/core/draw/clusterView.ts'
 import { stepText } from '../../../src/core/draw/inspect.ts'
 import { renderView } from '../../../src/core/draw/text.ts'
+import { withPicks } from '../../../src/core/draw/timeline/forScreen.ts'
 import { mermaidParts } from '../../../src/core/draw/timeline/mermaid.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { ScenarioProblem } from '../../../src/core/scenario/problem.ts'
@@ -101,10 +102,11 @@ function diagramLines(io: Io, { picture, steps }: Walk, filter: TimelineFilter |
   if (filter === null || io.aloud) {
     const shown =
       filter === null ? picture.rows : picture.rows.filter((row) => isShown(steps[row.step]!, filter))
-    return renderView(
-      { ...picture, rows: shown },
-      { width: io.columns, ascii: io.ascii, sentences: io.aloud },
-    )
+    return renderView(withPicks({ ...picture, rows: shown }), {
+      width: io.columns,
+      ascii: io.ascii,
+      sentences: io.aloud,
+    })
   }
   return timeRows(picture, steps, filter, io.columns, io.ascii).map((row) => row.line)
 }

@@ -5,6 +5,7 @@ import { data, joined } from '../../../src/core/base/localizableText.ts'
 import { commaList } from '../../../src/core/base/phrasing.ts'
 import type { TimelineRow, TimelineView } from '../../../src/core/base/view.ts'
 import { withEarlierSends } from '../../../src/core/draw/timeline/earlierSends.ts'
+import { withPicks } from '../../../src/core/draw/timeline/forScreen.ts'
 import { isLateNote } from '../../../src/core/draw/timeline/lateSteps.ts'
 import { lanesOf } from '../trace/timeline.ts'
 
@@ -38,7 +39,7 @@ export interface TimelineFocus {
 
 /** Groups the rows by step. The steps `wrong` and `pinned` are never left out. */
 export function drawnSteps(view: TimelineView, wrong: number, pinned: readonly number[] = []): DrawnStep[] {
-  const { rows, lanes } = withEarlierSends(view)
+  const { rows, lanes } = withPicks(withEarlierSends(view))
   const steps: DrawnStep[] = []
   for (const [step, own] of Map.groupBy(rows, (row) => row.step + 1)) {
     // A specification's rows are labeled with the time, but only when it changes.

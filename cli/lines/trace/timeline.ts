@@ -7,6 +7,7 @@ import { paintTimeline } from '../../../src/core/draw/paint/paintTimeline.ts'
 import type { StepSummary } from '../../../src/core/draw/steps.ts'
 import { withEarlierSends } from '../../../src/core/draw/timeline/earlierSends.ts'
 import { withEffectRows } from '../../../src/core/draw/timeline/effectRows.ts'
+import { withPicks } from '../../../src/core/draw/timeline/forScreen.ts'
 import { timeLabel } from '../../../src/core/draw/timeline/rowLabels.ts'
 import { cutLine } from '../../../src/core/draw/wrap.ts'
 
@@ -86,7 +87,11 @@ export function timeRows(
 ): TimeRow[] {
   const shown = steps.map((step) => isShown(step, filter))
   const isHidden = ({ step }: { readonly step: number }): boolean => step >= 0 && shown[step] === false
-  const painted = paintTimeline(shownPicture(withEarlierSends(picture), steps, filter), width, ascii)
+  const painted = paintTimeline(
+    shownPicture(withPicks(withEarlierSends(picture)), steps, filter),
+    width,
+    ascii,
+  )
   const visible: TimeRow[] = []
   let next = 0
   const foldUpTo = (step: number): void => {

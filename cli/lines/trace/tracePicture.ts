@@ -14,6 +14,7 @@ import {
 import { paintTimeline } from '../../../src/core/draw/paint/paintTimeline.ts'
 import { renderView } from '../../../src/core/draw/text.ts'
 import { withEarlierSends } from '../../../src/core/draw/timeline/earlierSends.ts'
+import { withPicks } from '../../../src/core/draw/timeline/forScreen.ts'
 import { lateSteps } from '../../../src/core/draw/timeline/lateSteps.ts'
 import { cutLine } from '../../../src/core/draw/wrap.ts'
 import { lanesOf } from './timeline.ts'
@@ -53,7 +54,7 @@ export function tracePicture(whole: View, options: DiagramOptions): Line[] {
   const { wrongStep, pinned = [], aloud, ascii, rows } = options
   if (whole.kind !== 'timeline') return renderView(whole, { width: options.width, ascii, sentences: aloud })
   const kept = new Set([...lateSteps(whole.rows), ...pinned.map((step) => step - 1)])
-  const view = withoutRepeats(withEarlierSends(whole), new Set([...kept, (wrongStep ?? 0) - 1]))
+  const view = withoutRepeats(withPicks(withEarlierSends(whole)), new Set([...kept, (wrongStep ?? 0) - 1]))
   const wrong = aloud ? -1 : view.rows.findIndex(({ step }) => step + 1 === wrongStep)
   const width = options.width - (wrong < 0 ? 0 : 2)
   if (aloud || (rows === undefined && wrong < 0)) return renderView(view, { width, ascii, sentences: aloud })

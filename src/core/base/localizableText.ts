@@ -109,7 +109,14 @@ function filled(template: string, values: readonly Part[]): LocalizableText {
   return { text: fill(marking, ({ text }) => text), marking }
 }
 
-const INTERNAL_FIELDS = new Set(['marking', 'markings', 'labelValue', 'stepsInFlight'])
+const INTERNAL_FIELDS = new Set([
+  'marking',
+  'markings',
+  'labelValue',
+  'stepsInFlight',
+  'picked',
+  'idleUntilUs',
+])
 
 /** Returns a copy of a view for JSON output, where markings and other internal fields would become a released format. */
 export function withoutMarkings<T>(view: T): T {

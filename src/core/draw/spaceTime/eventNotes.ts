@@ -1,4 +1,4 @@
-/** Records the events on the lanes of a space-time diagram: faults, timers that had a visible effect, and outputs. */
+/** Records the events on the lanes of a space-time diagram: faults, picks, timers that had a visible effect, and outputs. */
 
 import { label, sentence, shortened } from '../../base/localizableText.ts'
 import type { Arrow, Note } from '../../base/spaceTime.ts'
@@ -7,6 +7,7 @@ import { actorOf } from '../../world/actors.ts'
 import type { StepRecord } from '../../world/draft.ts'
 import type { World } from '../../world/world.ts'
 import type { Trace } from '../live/chronicle.ts'
+import { withPicks } from '../timeline/forScreen.ts'
 import { timelineOf } from '../timeline/timeline.ts'
 import { isLeftToArrows } from './recordArrows.ts'
 import { rowNote } from './timelineDiagram.ts'
@@ -36,7 +37,7 @@ interface Event {
 
 export function eventNotes({ model, worlds, moments }: Trace, drawn: Drawn): Note[] {
   const { from, to } = drawn
-  const { rows } = timelineOf(model, moments.slice(from, to), { labels: 'time' })
+  const { rows } = withPicks(timelineOf(model, moments.slice(from, to), { labels: 'time' }))
   const events = rows.map((row): Event => {
     const index = from + row.step
     const { effect = Number.POSITIVE_INFINITY } = row
@@ -67,8 +68,8 @@ function isWorthNoting(event: Event, drawn: Drawn): boolean {
   if (choice.kind === 'lie') return choice.body === null
   if (what.kind === 'mark' && what.mark === 'timer')
     return drawn.hasAllTimers || hasVisibleEffect(event, drawn)
-  // A row that is no handler's effect is the step's own fault.
-  if (effect === undefined) return true
+  // A row that is no handler's effect is the step's own fault, or else its pick.
+  if (effect === undefined) return what.kind !== 'mark' || what.mark !== 'log' || !drawn.isSelected
   if (drawn.isSelected || what.kind !== 'mark' || what.mark === 'log') return false
   return !event.hasLaterEffect && !repeatsValue(what.text, valuesAt(event, drawn))
 }
