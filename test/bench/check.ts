@@ -8,6 +8,7 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { setTimeout as pause } from 'node:timers/promises'
 import { SETTLE_MS } from '../../cli/course/watchSaves.ts'
+import { writeBenOrCourse } from '../exercises/check/benOrExercise.ts'
 import { besideRelease, RELEASE_1_3 } from './besideRelease.ts'
 import { type Figures, quantile } from './measure.ts'
 
@@ -25,6 +26,40 @@ const ROOT = join(BUILD, '..')
 export const checkRows: { readonly [name: string]: () => Promise<Figures> } = {
   'beside 1.3.0: a pass of raft-log': () => comparePass('24-raft-log'),
   'beside 1.3.0: a pass of paxos': () => comparePass('20-paxos'),
+
+  async 'check: a livelock beside the solution'() {
+    const folder = mkdtempSync(join(BUILD, 'bench-'))
+    try {
+      const paxos = join(ROOT, 'exercises', '20-paxos')
+      const duels = join(folder, 'duels.ts')
+      const write = [join(ROOT, 'cli/splitbrain.cjs'), 'audit', 'paxos', '--write', 'duels-forever']
+      writeFileSync(duels, execFileSync(process.execPath, write))
+      const course = join(folder, 'course')
+      const benOr = writeBenOrCourse(course, ['survivors', 'chaos'])
+      const measure = (
+        words: readonly string[],
+        exercise: string,
+        wrong: string,
+      ): readonly [number, number] => [
+        measureCommand(ROOT, [...words, join(exercise, 'hidden/solution.ts')], 0),
+        measureCommand(ROOT, [...words, wrong], 1),
+      ]
+      const [paxosRight, paxosWrong] = measure(['check', 'paxos'], paxos, duels)
+      const [benOrRight, benOrWrong] = measure(
+        ['--course', course, 'check', 'ben-or'],
+        benOr,
+        join(benOr, 'start.ts'),
+      )
+      return {
+        'paxos, the solution, s of CPU': paxosRight,
+        'duels-forever / the solution [<= 2]': paxosWrong / paxosRight,
+        'Ben-Or, the solution, s of CPU': benOrRight,
+        'Ben-Or without a coin / the solution [<= 2]': benOrWrong / benOrRight,
+      }
+    } finally {
+      rmSync(folder, { recursive: true, force: true })
+    }
+  },
 
   async 'check: save to verdict, warm'() {
     const { Checker, loadExercises } = (await import(
@@ -138,13 +173,16 @@ export function measurePass(root: string, exercise: string): number {
 
 /** Returns the CPU seconds of `check` on one of the exercise's own files, which must end with `exitCode`. */
 export function measureCheck(root: string, exercise: string, file: string, exitCode: number): number {
+  return measureCommand(root, ['check', exercise, join(ROOT, 'exercises', exercise, file)], exitCode)
+}
+
+function measureCommand(root: string, words: readonly string[], exitCode: number): number {
   const workspace = mkdtempSync(join(BUILD, 'bench-'))
-  const answer = join(ROOT, 'exercises', exercise, file)
   const program = [process.execPath, join(root, 'cli/splitbrain.cjs'), '--workspace', workspace]
   try {
     const times = execFileSync(
       'sh',
-      ['-c', `"$@" >/dev/null; [ $? = ${exitCode} ] && times`, 'sh', ...program, 'check', exercise, answer],
+      ['-c', `"$@" >/dev/null; [ $? = ${exitCode} ] && times`, 'sh', ...program, ...words],
       {
         encoding: 'utf8',
       },

@@ -14,13 +14,20 @@ export type Taken = Applied & { readonly kind: 'applied' }
  * first option of every `ctx.pick`, it draws the options from the seed, so that gossip reaches every peer.
  */
 export function playNext(model: Model, state: World, untilUs: number): Taken | null {
-  let taken = applyNextDue(model, state, untilUs)
-  const random = randomStream(model.options.seed, `playback ${state.next} ${state.timeUs}`)
-  const picks: number[] = []
+  const taken = applyNextDue(model, state, untilUs)
+  return taken && withDrawnPicks(model, state, taken, model.options.seed)
+}
+
+/** Takes a step from `state` again, with each `ctx.pick` that its choice leaves open drawn from the seed. */
+export function withDrawnPicks(model: Model, state: World, first: Taken, seed: number): Taken {
+  const { choice } = first.moment
+  if (choice.kind !== 'deliver' && choice.kind !== 'fire' && choice.kind !== 'restart') return first
+  const random = randomStream(seed, `playback ${state.next} ${state.timeUs}`)
+  const picks = [...(choice.picks ?? [])]
+  let taken = first
   // One pick can change the later ones, so they are drawn one at a time.
-  while (taken !== null && picks.length < taken.moment.arities.length) {
-    const { choice, arities } = taken.moment
-    if (choice.kind !== 'deliver' && choice.kind !== 'fire') break
+  while (picks.length < taken.moment.arities.length) {
+    const { arities } = taken.moment
     picks.push(random.integer(0, arities[picks.length]! - 1))
     const again = apply(model, state, { ...choice, picks: [...picks] })
     if (again.kind === 'refused') break

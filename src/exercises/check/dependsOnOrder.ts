@@ -13,6 +13,8 @@ export function dependsOnOrder(run: CheckRun): boolean {
   const { module, failure } = run
   if (module === null || module.keepsOrder || run.fuelStop !== null || failure?.isInPlace) return false
   const failed = failure?.story ?? run.onlyRun
+  if (failed !== null && failure?.longTrace)
+    return differsBetweenOrders(run, { ...failed, trace: failure.longTrace })
   if (failed === null || isAboutFuture(failed, failure?.property)) return true
   return differsBetweenOrders(run, failed)
 }
@@ -42,6 +44,12 @@ function isAboutFuture({ model }: Trace, property: string | undefined): boolean 
 function effectsOf({ model, trace }: Trace): string {
   const { worlds, moments } = replay(model, begin(model).world, trace)
   const timers = worlds.map(({ nodes }) => Object.values(nodes).map((slot) => slot.timers))
-  const steps = moments.map(({ sent, outputs, wrote, threw }) => [sent, outputs, wrote, threw?.message])
+  const steps = moments.map(({ sent, outputs, wrote, arities, threw }) => [
+    sent,
+    outputs,
+    wrote,
+    arities,
+    threw?.message,
+  ])
   return canonicalText([timers, steps])
 }

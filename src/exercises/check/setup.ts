@@ -2,6 +2,7 @@
 import { afterAll, afterEach, beforeAll, beforeEach, expect, type TestError, TestRunner } from 'vitest'
 import { currentRun } from '../../library/kit/checkRun.ts'
 import { matchers } from '../../library/kit/matchers.ts'
+import { blameFirstPicks } from './blameFirstPicks.ts'
 import { type Declared, reportCheck, startCheck } from './reportCheck.ts'
 import { warmUpUntil } from './warmUp.ts'
 import { warnOfSorting } from './warnOfSorting.ts'
@@ -35,8 +36,10 @@ beforeEach(({ task }) => {
 
 afterEach(async ({ task }) => {
   const thrown = task.result?.errors?.[0] ?? null
-  if (thrown === null) await warnOfSorting(run, TestRunner.getTestFn(task))
-  reportCheck(run, task.name, task.meta, thrown)
+  const play = TestRunner.getTestFn(task)
+  if (thrown === null) await warnOfSorting(run, play)
+  const cause = thrown === null ? undefined : await blameFirstPicks(run, play)
+  reportCheck(run, task.name, task.meta, thrown, cause)
 })
 
 // `afterAll` hooks run in reverse order, so this one runs after the checks' own cleanup. If that cleanup

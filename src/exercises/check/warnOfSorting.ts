@@ -14,7 +14,7 @@ export async function warnOfSorting(run: CheckRun, play: () => unknown): Promise
   const isScripted = run.latestRun !== null && run.bounds.length === 0 && run.scriptedSteps <= MAX_STEPS
   if (check === null || !isScripted || module === null || module.keepsOrder) return
   if (!request.illustrates || run.isReplay || run.hasFailedCheck || run.hasWarned || failure !== null) return
-  const restore = run.repeatInInsertionOrder()
+  const restore = run.repeat('insertionOrder')
   startWorkClock()
   try {
     await play()

@@ -47,6 +47,8 @@ export interface CheckFailure {
   readonly property?: string
   /** The trace that led to the failure. */
   readonly story?: { readonly model: Model; readonly trace: readonly Choice[] }
+  /** Set if the run ends in a cycle: its steps up to many repeats, which `story` may leave out. */
+  readonly longTrace?: readonly Choice[]
   /** In an application exercise, the picture of the run, its faults, and the line of an error, such as `start.ts:9`. */
   readonly race?: RaceView
   readonly faults?: readonly Fault[]

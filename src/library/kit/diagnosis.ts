@@ -57,11 +57,11 @@ export function findCause(
   marked: WrongStep,
   diagnose: Diagnose | null,
 ): WrongStep & { readonly hint?: string; readonly cause?: string | undefined } {
-  if (failure.endless) return marked
+  if (failure.endless) return { ...marked, cause: failure.cause }
   const { blame } = failure
   const symptom = blame
     ? { step: blame.step, effect: null, cause: blame.cause }
-    : { ...marked, cause: undefined }
+    : { ...marked, cause: failure.longTrace && failure.cause }
   const { moments: steps, worlds: states, ownNodes } = replayed
   const isFixed = failure.step !== undefined && failure.cause === undefined && !failure.isSymptom
   const isOpen = !isFixed && failure.threw === undefined

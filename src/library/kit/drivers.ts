@@ -18,6 +18,7 @@ import { SEARCH_LIMITS } from '../../host/sandbox/limits.ts'
 import { startWorkClock } from '../../host/sandbox/watchdog.ts'
 import { type CheckRun, currentRun, RETEST_FACTOR } from './checkRun.ts'
 import { failForBusyTimer, failForMessageLoop, followAll } from './endlessMessages.ts'
+import { isLongLivelock, lacksProgress } from './livelock.ts'
 import type { DriverResult } from './matchers.ts'
 import { byHand, matches, type Pattern, patternText, ScriptedRun } from './scriptedRun.ts'
 import { type RandomFailure, shrinkRandomRun } from './shrinkRandomRun.ts'
@@ -194,7 +195,8 @@ export function simulateRuns(
       const before = worst.get(verdict.property)?.verdict
       if (before === undefined || isWorse(verdict, before) || isUnjudged(before))
         worst.set(verdict.property, { model, verdict, options, scripted: start?.trace.length ?? 0 })
-      if (verdict.kind === 'broken') planned = Math.min(planned, n + 1 + EXTRA_RUNS)
+      if (verdict.kind === 'broken')
+        planned = Math.min(planned, n + 1 + (isTooLong({ model, verdict }) ? 0 : EXTRA_RUNS))
     }
   }
   const budgets = strategy === 'rounds' ? [IN_ROUNDS, ...faults] : faults
@@ -205,7 +207,7 @@ export function simulateRuns(
   const first = broken.sort((a, b) => stepsOf(a.verdict) - stepsOf(b.verdict))[0] ?? all[0]
   if (first === undefined) throw new RangeError('simulateRuns needs at least one run and one property')
   // An answer that has run out of fuel can't run again.
-  const mayShrink = checkRun.isAssigned && checkRun.fuelStop === null
+  const mayShrink = checkRun.isAssigned && checkRun.fuelStop === null && !isTooLong(first)
   const found = mayShrink ? { ...first, verdict: shrinkRandomRun(first) } : first
   const savedTrace = shortest(found, broken.length > 0 ? shorter?.() : undefined)
   const verdicts = broken.length > 0 ? [savedTrace.verdict] : all.map(({ verdict }) => verdict)
@@ -214,6 +216,12 @@ export function simulateRuns(
     model: savedTrace.model,
     verdicts: verdicts.map((verdict) => ({ ...verdict, bound, ...(verdict.kind === 'held' && ofPass) })),
   }
+}
+
+/** Looking for a shorter livelock is futile, because every attempt has to last until the end of the run. */
+function isTooLong({ model, verdict }: Pick<RandomFailure, 'model' | 'verdict'>): boolean {
+  if (verdict.kind !== 'broken' || !lacksProgress(model, verdict)) return false
+  return isLongLivelock({ model, trace: verdict.trace })
 }
 
 /**

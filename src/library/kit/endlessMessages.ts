@@ -7,6 +7,7 @@ import { type Choice, parcelOf } from '../../core/world/choice.ts'
 import type { Model } from '../../core/world/model.ts'
 import type { Envelope, World } from '../../core/world/world.ts'
 import { currentRun, type RecordedRun } from './checkRun.ts'
+import { describeLivelock } from './livelock.ts'
 
 interface EndlessMessages {
   /** A one-sentence description of the loop. */
@@ -46,7 +47,12 @@ export function findEndlessMessages(model: Model, trace: readonly Choice[]): End
 /** Fails the check because of a message loop. `reportCheck` later finds the step that started the loop. */
 export function failForMessageLoop({ model, trace }: Pick<RecordedRun, 'model' | 'trace'>): never {
   const happened = 'the nodes exchange messages forever'
-  return currentRun().fail({ verdict: 'failed', happened, story: { model, trace }, endless: true })
+  return currentRun().fail({
+    verdict: 'failed',
+    happened,
+    ...describeLivelock({ model, trace }),
+    endless: true,
+  })
 }
 
 /**
@@ -93,6 +99,24 @@ function busiestTimer(steps: readonly Choice[]): { readonly name: string; readon
  */
 export function hasInjectedMessages(model: Model, trace: readonly Choice[]): boolean {
   return trace.some((choice) => choice.kind === 'request' && model.nodes[choice.client] !== undefined)
+}
+
+/** Rounds without a timer count as endless after this many steps, and after this many message delays. */
+const ENDLESS_ROUNDS = { steps: 1500, delays: 200 }
+
+/**
+ * Returns whether the `steps` of a wait of `ms`, which took `passedMs`, are rounds that messages alone keep going.
+ * `followAll` misses those if each round needs several messages. A wait that is nearly over may as well finish.
+ */
+export function hasEndlessRounds(
+  model: Model,
+  steps: readonly Choice[],
+  passedMs: number,
+  ms: number,
+): boolean {
+  const isLong =
+    steps.length >= ENDLESS_ROUNDS.steps && passedMs >= ENDLESS_ROUNDS.delays * model.options.delayMs[1]
+  return isLong && ms > 3 * passedMs && steps.every(({ kind }) => kind === 'deliver')
 }
 
 /** Follows the causal chains of the messages in flight, without firing timers, and returns any loop found. */

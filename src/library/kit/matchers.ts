@@ -8,6 +8,7 @@ import type { StepRecord } from '../../core/world/draft.ts'
 import type { Model } from '../../core/world/model.ts'
 import { type Advice, type CheckFailure, handlerFailure } from './checkFailure.ts'
 import { currentRun } from './checkRun.ts'
+import { describeLivelock, isLongLivelock, lacksProgress } from './livelock.ts'
 import { matches, type Pattern, patternText, type ScriptedRun } from './scriptedRun.ts'
 import { lastChance } from './wrongStep.ts'
 
@@ -135,7 +136,7 @@ function resultOf(
         happened,
         story: trace,
         ...(step > 0 && { step }),
-        ...(pass && { wrongType: type }),
+        ...(pass ? { wrongType: type } : isLongLivelock(run) && describeLivelock(run)),
       })
     },
   }
@@ -152,15 +153,19 @@ function messageOf(failure: CheckFailure): string {
 }
 
 export function brokenFailure(model: Model, verdict: Verdict<Choice> & { kind: 'broken' }): CheckFailure {
-  const threw = replay(model, begin(model).world, verdict.trace).moments.at(-1)?.threw
-  if (threw) return handlerFailure(model, verdict.trace, threw)
+  const { trace } = verdict
+  const shown = lacksProgress(model, verdict)
+    ? describeLivelock({ model, trace })
+    : { story: { model, trace } }
+  const threw = replay(model, begin(model).world, shown.story.trace).moments.at(-1)?.threw
+  if (threw) return handlerFailure(model, shown.story.trace, threw)
   const says = model.properties.find((property) => property.name === verdict.property)?.says
   return {
     verdict: 'failed',
     happened: verdict.why,
     property: verdict.property,
     ...(says !== undefined && { why: withName(verdict.property, says) }),
-    story: { model, trace: verdict.trace },
+    ...shown,
   }
 }
 

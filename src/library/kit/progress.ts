@@ -2,6 +2,8 @@
 import { canonicalText, type Value } from '../../core/base/canonical.ts'
 import type { Model } from '../../core/world/model.ts'
 import { type AnyProperty, type Cluster, property } from '../../core/world/property.ts'
+import { currentRun } from './checkRun.ts'
+import { describeLivelock } from './livelock.ts'
 import type { DriverResult } from './matchers.ts'
 import type { ScriptedRun } from './scriptedRun.ts'
 
@@ -81,7 +83,9 @@ export function competing(run: ScriptedRun, clients: Model['clients'], ms: numbe
 export function expectFinished(run: ScriptedRun): void {
   for (const [i, one] of run.model.properties.entries()) {
     const violation = violationAtEnd(one, run.world.folds[i]!, run.model.cluster)
-    if (violation !== null) run.fail(violation, one.says || one.name)
+    if (violation === null) continue
+    const why = one.says || one.name
+    currentRun().fail({ verdict: 'failed', happened: violation, why, ...describeLivelock(run) })
   }
 }
 

@@ -1,9 +1,11 @@
 /** Lets a check drive a cluster step by step, recording a trace to show if the check fails. */
 
 import { canonicalText, type Json } from '../../core/base/canonical.ts'
+import { randomStream } from '../../core/base/random.ts'
 import { lastFew } from '../../core/base/verdict.ts'
 import type { Body } from '../../core/node/node.ts'
 import { drawBoot } from '../../core/run/bootChoices.ts'
+import { withDrawnPicks } from '../../core/run/playback.ts'
 import { storyOf } from '../../core/run/trace/token.ts'
 import { apply, begin } from '../../core/world/apply.ts'
 import { bodyText, type Choice, type HandlerPath, linksBetween, parcelOf } from '../../core/world/choice.ts'
@@ -13,7 +15,13 @@ import { oneWayLinks } from '../../core/world/oneWay.ts'
 import type { Envelope, World } from '../../core/world/world.ts'
 import { brokenRule, type CheckFailure, handlerFailure, type TaskRule } from './checkFailure.ts'
 import { currentRun } from './checkRun.ts'
-import { failForBusyTimer, failForMessageLoop, followAll, hasInjectedMessages } from './endlessMessages.ts'
+import {
+  failForBusyTimer,
+  failForMessageLoop,
+  followAll,
+  hasEndlessRounds,
+  hasInjectedMessages,
+} from './endlessMessages.ts'
 import { type Fate, stepsWhenSent } from './whenSent.ts'
 
 /**
@@ -66,6 +74,8 @@ export class ScriptedRun {
   readonly moments: StepRecord[] = []
   /** The current global state. */
   world: World
+  /** The seed from which picks are drawn, or null if each takes its first option. */
+  private pickSeed: number | null = null
 
   constructor(readonly model: Model) {
     currentRun().matchStoryModel(model)
@@ -73,6 +83,17 @@ export class ScriptedRun {
     const first = begin(model)
     this.world = first.world
     for (const step of first.moments) this.note(step)
+    if (currentRun().drawsPicks) this.drawPicks()
+  }
+
+  /**
+   * Draws every later `ctx.pick` from `seed`, which is the check's seed by default. Without this call, each pick
+   * returns its first option, so a coin never changes sides. Call it first to include the picks in `start`.
+   */
+  drawPicks(seed: number = currentRun().request.seed): this {
+    this.pickSeed = seed
+    const random = randomStream(seed, 'boot')
+    return this.pickAtStart((options) => random.integer(0, options - 1))
   }
 
   /** Repeats the nodes' first start, in which `draw` now chooses the index of each `ctx.pick`. Call it first. */
@@ -141,7 +162,7 @@ export class ScriptedRun {
    */
   whenSent(pattern: Pattern, fate: Fate, skip = 0): this {
     const find = ({ wire }: World): Envelope | undefined => wire.filter((one) => matches(pattern, one))[skip]
-    const steps = stepsWhenSent(this.model, this.world, pattern.from, find, fate)
+    const steps = stepsWhenSent(this.model, this.world, pattern.from, find, fate, this.pickSeed)
     for (const step of steps) this.tryTo(step)
     return this
   }
@@ -236,9 +257,10 @@ export class ScriptedRun {
       if (next === null) return this.take({ kind: 'wait', untilUs })
       this.take(next)
       if (steps % LOOP_CHECK_INTERVAL > 0) continue
-      if (this.isFlooded(steps)) return failForMessageLoop(this)
-      const passedMs = (this.world.timeUs - startUs) / 1000
-      failForBusyTimer(this, this.trace.slice(startIndex), passedMs)
+      const [taken, passedMs] = [this.trace.slice(startIndex), (this.world.timeUs - startUs) / 1000]
+      if (this.isFlooded(steps) || hasEndlessRounds(this.model, taken, passedMs, ms))
+        return failForMessageLoop(this)
+      failForBusyTimer(this, taken, passedMs)
     }
     failForBusyTimer(this, this.trace.slice(startIndex))
     return failForMessageLoop(this)
@@ -316,11 +338,13 @@ export class ScriptedRun {
   private refusal(choice: Choice): string | null {
     // Record the choice first, so that the trace includes it even if the handler never returns.
     this.trace.push(choice)
-    const next = apply(this.model, this.world, choice)
-    if (next.kind === 'refused') {
+    const first = apply(this.model, this.world, choice)
+    if (first.kind === 'refused') {
       this.trace.pop()
-      return next.why
+      return first.why
     }
+    const next = this.pickSeed === null ? first : withDrawnPicks(this.model, this.world, first, this.pickSeed)
+    if (next !== first) this.trace.splice(-1, 1, next.moment.choice)
     this.world = next.world
     this.note(next.moment)
     this.checkProperties()
@@ -336,6 +360,8 @@ export class ScriptedRun {
 
   private note(step: StepRecord): void {
     this.moments.push(step)
+    if (this.pickSeed === null && !('picks' in step.choice) && step.arities.some((options) => options > 1))
+      currentRun().noteFirstPick()
     if (step.threw === null) return
     currentRun().fail(handlerFailure(this.model, this.trace, step.threw))
   }

@@ -1,6 +1,7 @@
 /** Lets a script act on a message without assuming when an answer sends it. */
 import type { Json } from '../../core/base/canonical.ts'
 import { applyNextDue, dueInOrder } from '../../core/run/due.ts'
+import { withDrawnPicks } from '../../core/run/playback.ts'
 import { type Choice, type Parcel, parcelOf } from '../../core/world/choice.ts'
 import type { Model } from '../../core/world/model.ts'
 import { assumesAccurateTimeouts } from '../../core/world/timing.ts'
@@ -25,6 +26,7 @@ export function stepsWhenSent(
   sender: string | undefined,
   find: (state: World) => Envelope | undefined,
   fate: Fate,
+  pickSeed: number | null,
 ): readonly Choice[] {
   const waitWith = (isAllowed: (choice: Choice) => boolean): readonly Choice[] | null => {
     const steps: Choice[] = []
@@ -32,8 +34,9 @@ export function stepsWhenSent(
       const message = find(state)
       if (message !== undefined) return [...steps, choiceOf(parcelOf(message), fate)]
       const due = dueInOrder(state).filter(({ choice }) => isAllowed(choice))
-      const next = applyNextDue(model, state, start.timeUs + MAX_WAIT_MS * 1000, due)
-      if (next === null) break
+      const first = applyNextDue(model, state, start.timeUs + MAX_WAIT_MS * 1000, due)
+      if (first === null) break
+      const next = pickSeed === null ? first : withDrawnPicks(model, state, first, pickSeed)
       steps.push(next.moment.choice)
       state = next.world
     }

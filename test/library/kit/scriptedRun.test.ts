@@ -85,3 +85,29 @@ test('time does not pass if no handler reads the clock', () => {
     ['held', ['3 timeouts']],
   ])
 })
+
+test('drawPicks depends only on its seed, covers every handler, and leaves a trace that replays', () => {
+  const roll = (ctx) => ctx.output({ type: 'roll', eyes: ctx.pick([1, 2, 3, 4, 5, 6]) })
+  const die = defineNode({
+    start(ctx) {
+      roll(ctx)
+      ctx.arm('roll', 10)
+      return {}
+    },
+    on: { roll: (_state, _message, ctx) => roll(ctx) },
+    timers: { roll: (_state, ctx) => roll(ctx) },
+  })
+  const dice = makeModel(defineProtocol({ name: 'dice', roles: { die } }))
+  const play = (run) => run.request('die', { type: 'roll' }).wait(20).crash('die').restart('die')
+  const rollsIn = (outputs) => outputs.slice(-4).map(({ body }) => body.eyes)
+  const rollsWith = (seed: number) => rollsIn(play(byHand(dice).drawPicks(seed)).outputs)
+
+  expect(rollsIn(play(byHand(dice)).outputs)).toEqual([1, 1, 1, 1])
+  expect(rollsWith(7)).toEqual(rollsWith(7))
+  const all = Array.from({ length: 60 }, (_, seed) => rollsWith(seed))
+  for (const handler of [0, 1, 2, 3]) expect(new Set(all.map((rolls) => rolls[handler])).size).toBe(6)
+  const { trace, world } = play(byHand(dice).drawPicks(7))
+  const replayed = replay(dice, begin(dice).world, trace)
+  expect(replayed.worlds.at(-1)).toEqual(world)
+  expect(rollsIn(replayed.moments.flatMap(({ outputs }) => outputs)).slice(-3)).toEqual(rollsWith(7).slice(1))
+})
