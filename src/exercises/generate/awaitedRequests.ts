@@ -17,7 +17,7 @@ export function awaitedRequests(protocol: Protocol, first: AwaitedRequest): read
   if (isInput(protocol, first.body.type)) return others
   const isAnswered = (requests: readonly AwaitedRequest[]): boolean =>
     requests
-      .reduce((run, { to, body, client }) => run.request(to, body, client), byHand(model))
+      .reduce((run, { to, body, client }) => run.request(to, body, client), byHand(model).drawPicks())
       .wait(5000)
       .sent.some(({ to }) => to === first.client)
   try {

@@ -135,7 +135,9 @@ function finishes(
   clients: Model['clients'],
 ): boolean {
   const play = (): void =>
-    expectFinished(competing(byHand(makeModel(protocol, { properties })), clients, RUN_LIMITS.untilMs))
+    expectFinished(
+      competing(byHand(makeModel(protocol, { properties })).drawPicks(), clients, RUN_LIMITS.untilMs),
+    )
   return ignoreError(CheckFailed, play) !== null
 }
 

@@ -4,6 +4,7 @@ import { sameCanonical } from '../../core/base/canonical.ts'
 import { fabricatedMessages } from '../../core/world/lies.ts'
 import type { Model, Protocol } from '../../core/world/model.ts'
 import { makeModel } from '../../core/world/protocol.ts'
+import type { Minority } from '../../core/world/tolerance.ts'
 import { CheckFailed } from '../../library/kit/checkFailure.ts'
 import { byHand, type ScriptedRun } from '../../library/kit/scriptedRun.ts'
 import { type AwaitedRequest, awaitedRequests } from './awaitedRequests.ts'
@@ -47,6 +48,9 @@ export interface ProtocolBehavior extends PropertyProbes {
   readonly spontaneous: readonly ObservedMessage[]
   /** The node that has to crash first, if the protocol has no outputs otherwise, as a failure detector hasn't. */
   readonly crashed: string | null
+  /** Whether the nodes call `ctx.pick`. */
+  readonly hasPicks: boolean
+  readonly staysDown: Minority | undefined
   readonly timing: Pick<Protocol, 'timing' | 'rounds' | 'wire'>
   readonly guidance: Guidance | null
   /** The types of request that a Byzantine node can send to its peers, because `lies` has them. */
@@ -59,15 +63,28 @@ export interface NoBehavior {
   readonly failure: string | null
 }
 
+/** The number of runs in which a protocol with picks has to show a result. */
+const PICK_SEEDS = 30
+
 /** Runs the protocol and summarizes its behavior. */
 export function probeProtocol(
   protocol: Protocol,
   guidance: Guidance | null = null,
 ): ProtocolBehavior | NoBehavior {
   let failure: string | null = null
-  const observe = (play: () => ScriptedRun): readonly ObservedMessage[] => {
+  let hasPicks = false
+  // An answer's picks differ from the protocol's, so a check can expect only the results that don't depend on them.
+  const observe = (play: (run: ScriptedRun) => ScriptedRun, observed = model): readonly ObservedMessage[] => {
+    const resultsWith = (seed: number): readonly ObservedMessage[] => {
+      const run = play(byHand(observed).drawPicks(seed))
+      hasPicks ||= run.moments.some(({ arities }) => arities.length > 0)
+      return observedMessages(run, client)
+    }
     try {
-      return observedMessages(play(), client)
+      let results = resultsWith(1)
+      for (let seed = 2; hasPicks && seed <= PICK_SEEDS; seed++)
+        results = commonTo(results, resultsWith(seed))
+      return results
     } catch (error) {
       failure ??= error instanceof CheckFailed ? error.failure.happened : String(error)
       return []
@@ -77,13 +94,12 @@ export function probeProtocol(
   const [client] = clientsOf(protocol)
   const all = defaultRequests(protocol, model.cluster).map((request): ProbedRequest => {
     const { role, to, body } = request
-    const sentTo = (node: string): ScriptedRun => byHand(model).request(node, body, client)
     const awaited = awaitedRequests(protocol, { to, body, client })
-    const eventually = observe(() => withAwaited(sentTo(to), awaited, body).wait(5000))
+    const eventually = observe((run) => withAwaited(run.request(to, body, client), awaited, body).wait(5000))
     const alsoAt = model.cluster.names.filter((node) => {
       if (request.inputs !== undefined) return false
       if (node === to || model.cluster.roleOf[node] !== role || eventually.length === 0) return false
-      const results = observe(() => sentTo(node).wait(5000))
+      const results = observe((run) => run.request(node, body, client).wait(5000))
       return eventually.every((one) => results.some((other) => sameCanonical(one, other)))
     })
     return { ...request, awaited, eventually, alsoAt }
@@ -91,9 +107,9 @@ export function probeProtocol(
   const first =
     all.find(({ eventually }) => eventually.some(({ verb }) => verb === 'announced')) ??
     all.find(({ eventually }) => eventually.length > 0)
-  const calm = first === undefined ? observe(() => byHand(model).wait(5000)) : []
+  const calm = first === undefined ? observe((run) => run.wait(5000)) : []
   const crashed = first === undefined && calm.length === 0 ? model.cluster.names.at(-1)! : null
-  const spontaneous = crashed === null ? calm : observe(() => byHand(model).crash(crashed).wait(5000))
+  const spontaneous = crashed === null ? calm : observe((run) => run.crash(crashed).wait(5000))
   if (first === undefined && spontaneous.length === 0) return { failure }
   const requests = first === undefined ? [] : [first, ...all.filter((one) => one !== first)]
   const invariants = protocol.properties.filter((property) => {
@@ -101,8 +117,9 @@ export function probeProtocol(
     const judged = makeModel(protocol, { properties: [property] })
     return requests.every(({ to, alsoAt, body, awaited, eventually }) =>
       [to, ...alsoAt].every((node) => {
-        const play = () => withAwaited(byHand(judged).request(node, body, client), awaited, body).wait(5000)
-        return observe(play).length >= eventually.length
+        const play = (run: ScriptedRun) =>
+          withAwaited(run.request(node, body, client), awaited, body).wait(5000)
+        return observe(play, judged).length >= eventually.length
       }),
     )
   })
@@ -120,12 +137,26 @@ export function probeProtocol(
     invariants: invariants.map(({ name }) => name),
     spontaneous,
     crashed,
+    hasPicks,
+    staysDown: promiseOf(protocol, 'crash')?.staysDown,
     timing: protocol,
     forged: forgedRequests(model),
     guidance,
     traffic: recordTraffic(protocol, probes.workload, guidance?.calls, probes.contests),
     ...probes,
   }
+}
+
+/** Returns the results of both runs. One is expected of every node only if both runs agree on that. */
+function commonTo(
+  results: readonly ObservedMessage[],
+  others: readonly ObservedMessage[],
+): readonly ObservedMessage[] {
+  return results.flatMap((one) => {
+    const other = others.find(({ verb, type }) => verb === one.verb && type === one.type)
+    if (other === undefined) return []
+    return sameCanonical(one, other) ? one : { verb: one.verb, type: one.type }
+  })
 }
 
 function forgedRequests(model: Model): readonly string[] {

@@ -180,7 +180,9 @@ function finishingSearches(
   others: readonly Search[],
 ): readonly Search[] {
   const model = makeModel(protocol, { properties: [] })
-  const run = ignoreError(CheckFailed, () => competing(byHand(model), clients, RUN_LIMITS.untilMs))
+  const run = ignoreError(CheckFailed, () =>
+    competing(byHand(model).drawPicks(), clients, RUN_LIMITS.untilMs),
+  )
   if (run === null) return []
   const { results, timeouts } = finishOf(model, run.moments)
   const complete = others.filter(({ reached }) => [...results].every((type) => reached.has(type)))

@@ -61,13 +61,14 @@ export function filesFromProtocol(subject: FromProtocol): { readonly [path: stri
   }
 }
 
-function scenario(slug: string, { names, client, requests, spontaneous, crashed }: ProtocolBehavior): string {
+function scenario(slug: string, behavior: ProtocolBehavior): string {
+  const { names, client, requests, spontaneous, crashed, hasPicks } = behavior
   const first = requests[0]
   const sent = first === undefined ? [] : [{ ...first, client }, ...first.awaited]
   return `# Your own scenario. The check command runs it on your answer, but it earns no points.
 # Edit it or add more: every .scenario file in this folder is run.
 cluster ${slug} ${names.join(' ')}
-${sent.map((one) => `request ${one.client} ${one.to} ${one.body.type}\n`).join('')}${crashed === null ? '' : `crash ${crashed}\n`}run 5s
+${sent.map((one) => `request ${one.client} ${one.to} ${one.body.type}\n`).join('')}${crashed === null ? '' : `crash ${crashed}\n`}run 5s${hasPicks ? ' pick=random' : ''}
 ${(first?.eventually ?? spontaneous).map(({ verb, type }) => `expect ${verb} ${type}\n`).join('')}`
 }
 
@@ -147,7 +148,7 @@ function cluster(names: readonly string[] = [], input: Parameters<typeof makeMod
 `,
     first === undefined
       ? ''
-      : `\nconst request = (to: string, body: Body) => byHand(cluster(${literal(behavior.invariants)})).request(to, body, ${literal(client)})\n`,
+      : `\nconst request = (to: string, body: Body) =>\n  byHand(cluster(${literal(behavior.invariants)})).drawPicks().request(to, body, ${literal(client)})\n`,
     contests.length > 0
       ? `\n/** Clients that compete. Each sends its next request once it has a reply. */\nconst contests: Model['clients'][] = [\n${contests.map((one) => `  ${clientsText(one, '  ')},\n`).join('')}]\n`
       : '',

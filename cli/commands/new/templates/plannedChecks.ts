@@ -93,7 +93,7 @@ ${expectations(eventually, '      ')}    }
 
 /** Returns the source of the run in which a protocol without requests shows its behavior. */
 export function spontaneousRun({ crashed }: ProtocolBehavior): string {
-  return `byHand(cluster())${crashed === null ? '' : `.crash(${literal(crashed)})`}`
+  return `byHand(cluster()).drawPicks()${crashed === null ? '' : `.crash(${literal(crashed)})`}`
 }
 
 function startsByItself(behavior: ProtocolBehavior): Check {
@@ -123,7 +123,7 @@ function servesRivals({ progress }: ProtocolBehavior): Check {
     hint: 'Which node is still waiting at the end, and which step should have let it continue?',
     body: `    expectProgress()
     for (const clients of contests)
-      expectFinished(competing(byHand(cluster(${literal(progress)})), clients, ${RUN_LIMITS.untilMs}))
+      expectFinished(competing(byHand(cluster(${literal(progress)})).drawPicks(), clients, ${RUN_LIMITS.untilMs}))
 `,
   }
 }

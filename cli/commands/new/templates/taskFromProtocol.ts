@@ -109,6 +109,7 @@ function assumptionsOf({
   faults,
   randomRuns,
   guidance,
+  staysDown,
 }: ProtocolBehavior): readonly string[] {
   const has = (fault: FaultKind, budget: keyof Budgets, step: Choice['kind']): boolean =>
     faults.some(({ kind }) => kind === fault) ||
@@ -131,9 +132,7 @@ function assumptionsOf({
     wire === 'fifo'
       ? 'Messages from one node to another arrive in order.'
       : 'Messages may overtake each other.',
-    ...(has('crash', 'crashes', 'crash')
-      ? ['A node may crash and restart, even partway through a handler, so the order of its effects matters.']
-      : []),
+    ...(has('crash', 'crashes', 'crash') ? [describeCrashes(staysDown)] : []),
     ...(has('duplicate', 'duplicates', 'duplicate')
       ? [`A message may arrive twice${repeatsRequests ? ", even a client's request" : ''}.`]
       : []),
@@ -144,6 +143,14 @@ function assumptionsOf({
       plan.driftPpm ? `A clock may drift by ${plan.driftPpm / 10_000}%.` : [],
     ),
   ]
+}
+
+function describeCrashes(staysDown: ProtocolBehavior['staysDown']): string {
+  const midway = 'even partway through a handler, so the order of its effects matters'
+  if (staysDown === undefined) return `A node may crash and restart, ${midway}.`
+  const { count, among } = staysDown
+  const nodes = among === undefined ? 'the nodes' : englishList(among.map((node) => `\`${node}\``))
+  return `A node may crash, ${midway}. Any ${count === 1 ? 'one' : count} of ${nodes} may stay down for good. A node that does restart has only its disk.`
 }
 
 function byzantineAssumptions({ randomRuns, guidance, forged }: ProtocolBehavior): readonly string[] {
