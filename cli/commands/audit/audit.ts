@@ -1,7 +1,7 @@
 /**
  * The `audit` command, which tests the lessons and exercises of a course.
  *
- * Cells must print their recorded output, and each wrong answer must fail the check that it names.
+ * Cells must print their recorded output, and the checks must reject each wrong answer.
  */
 
 import { dirname, join } from 'node:path'
@@ -196,7 +196,11 @@ async function auditAll(exercises: readonly Exercise[], io: Io): Promise<readonl
   const workers = exercises.length === 1 ? WORKERS.length : 1
   let done = 0
   return mapConcurrently(exercises, WORKERS, async (exercise) => {
-    const audited = await auditExercise(exercise, { lessons: linked, workers })
+    const audited = await auditExercise(exercise, {
+      lessons: linked,
+      workers,
+      allowsAnyOrder: allowsAnyOrder(),
+    })
     const flaws = await auditFlaws(exercise)
     const found = {
       ...audited,
@@ -255,6 +259,15 @@ async function mutateAll(named: readonly Exercise[], io: Io, json: boolean): Pro
   return found.every(({ problems }) => problems.length === 0) ? EXIT.good : EXIT.failed
 }
 
+/** Only the built-in course requires that a wrong answer first fails the check that it names. */
+function allowsAnyOrder(): boolean {
+  return currentCourse().id !== null
+}
+
+function isCaught({ expected, actual }: Audit['wrong'][number]): boolean {
+  return allowsAnyOrder() ? actual !== null : actual === expected
+}
+
 function isGood({ problems }: Audit): boolean {
   return problems.length === 0
 }
@@ -267,10 +280,10 @@ function jsonOf(audit: Audit): { readonly [name: string]: unknown } {
 
 /** Lists each wrong answer with the check that caught it. */
 function wrongLines({ wrong }: Audit, io: Io): Line[] {
-  const rows = wrong.map(({ name, expected, actual }) => [
-    actual === expected ? '✓' : '✗',
-    name.replace(/\.ts$/, ''),
-    actual ?? 'passes',
+  const rows = wrong.map((answer) => [
+    isCaught(answer) ? '✓' : '✗',
+    answer.name.replace(/\.ts$/, ''),
+    answer.actual ?? 'passes',
   ])
   return [...alignedLines(io, rows), plain('')]
 }
@@ -278,7 +291,7 @@ function wrongLines({ wrong }: Audit, io: Io): Line[] {
 function tableLines(audits: readonly Audit[], io: Io): Line[] {
   const rows = audits.map((audit) => {
     const { id, start, solution, wrong, right, ms } = audit
-    const caught = wrong.filter(({ expected, actual }) => expected === actual).length
+    const caught = wrong.filter(isCaught).length
     const passed = right.filter(({ verdict }) => verdict === 'passed').length
     return [
       isGood(audit) ? '✓' : '✗',

@@ -155,7 +155,7 @@ export function exceptionsIn(lesson: Lesson, { cells, variants }: LessonResults)
     if (issues.has(key)) continue
     const { file, line } = error.sourceLine ?? placeOf(lesson, cell.line)
     const message = `${error.reason}, in the cell ${cell.id}`
-    issues.set(key, new IssueReporter(file).broken(line, 'run', message, 'correct the handler'))
+    issues.set(key, new IssueReporter(file).brokenUntil(6, line, 'run', message, 'correct the handler'))
   }
   return [...issues.values()]
 }

@@ -3,7 +3,9 @@
 import { catchError } from '../../../src/core/base/errors.ts'
 import type { Verdict } from '../../../src/core/base/verdict.ts'
 import { alternatives } from '../../../src/core/protocols/index.ts'
+import { NO_THROW } from '../../../src/core/run/judgeRun.ts'
 import { ScenarioProblem } from '../../../src/core/scenario/problem.ts'
+import { isUntimedClockRead } from '../../../src/core/world/allOutcomes.ts'
 import type { Choice } from '../../../src/core/world/choice.ts'
 import type { Protocol, RuleOverride } from '../../../src/core/world/model.ts'
 import { isSearchedByDefault } from '../../../src/core/world/property.ts'
@@ -22,7 +24,9 @@ const FAULTS = [
   ['duplicate', 'dups=1'],
   ['loss', 'drops=1'],
 ] as const
-const MAX_STATES = 100_000
+/** Lets time pass once, for longer than most leases. More ticks make a search far larger. */
+const TICKS = 'ticks=1 tick=10s'
+export const MAX_STATES = 100_000
 /** No search starts after this time. */
 const SEARCH_MS = 30_000
 
@@ -52,21 +56,24 @@ export function findProof(request: SearchRequest, least: number, most: number): 
   const hasFaults = !budgets.every(isLimit)
   const variants = alternatives.filter((one) => one.protocol === protocol.name)
   const promised = FAULTS.flatMap(([fault, budget]) => (isPromised(protocol, fault) ? budget : []))
-  const queue = (
-    hasFaults ? [''] : [...byzantineSetting(protocol).map((setting) => `${setting} lies=2`), ...promised, '']
-  ).flatMap((faults) =>
+  const tolerated = [...byzantineSetting(protocol).map((setting) => `${setting} lies=2`), ...promised]
+  const isForLesson = most === 1
+  // A lesson wants the simplest counterexample, and an incident one with faults.
+  const usual = isForLesson ? ['', ...tolerated] : [...tolerated, '']
+  const queue = (hasFaults ? [''] : usual).flatMap((faults) =>
     protocol.properties.filter(isSearchedByDefault).map((property) => ({ faults, ...property })),
   )
   const findings = new Map<string, string>()
   let limit = null as string | null
   let isSmall = false
+  let ticks = ''
   while (queue.length > 0) {
     const { faults, name: property, says } = queue[0]!
     const opening = after.length > 0 ? after : requestLines(protocol, isSmall ? 1 : 2)
-    const search = ['explore', property, faults, isSmall ? 'timeouts=1' : '', ...budgets]
+    const search = ['explore', property, faults, isSmall ? 'timeouts=1' : '', ticks, ...budgets]
       .filter(Boolean)
       .join(' ')
-    const verdictWith = (rule: string): string | undefined => {
+    const verdictWith = (rule: string): Outcome | undefined => {
       const isLate = performance.now() > end
       const lines = [
         `cluster ${protocol.name} ${rule}`,
@@ -76,11 +83,15 @@ export function findProof(request: SearchRequest, least: number, most: number): 
       const found = isLate ? undefined : verdictOf(lines, rule === '' && after.length + budgets.length > 0)
       if (found?.kind === 'gaveUp') limit ??= `"${search}" ${whyGaveUp(found)}`
       if (isLate) limit ??= `the searches reached their limit of ${SEARCH_MS / 1000} seconds`
-      return found?.kind
+      return outcomeOf(found)
     }
     const verdict = verdictWith('')
+    if (verdict === 'readClock' && ticks === '') {
+      ticks = TICKS
+      continue
+    }
     // Fewer timeouts don't tame a search with lies, so leave that to a lesson's random runs.
-    if (verdict === 'gaveUp' && most === 1 && isPromised(protocol, 'byzantine')) break
+    if (verdict === 'gaveUp' && isForLesson && isPromised(protocol, 'byzantine')) break
     if (verdict === 'gaveUp' && !isSmall && !hasFaults) isSmall = true
     else queue.shift()
     if (verdict !== 'held') {
@@ -115,6 +126,14 @@ export function byzantineSetting(protocol: Protocol): readonly string[] {
   const promise = promiseOf(protocol, 'byzantine')
   const { traitors = 1, mayLie } = promise?.limits ?? {}
   return promise === undefined ? [] : [`byzantine=${mayLie?.slice(0, traitors).join(',') ?? traitors}`]
+}
+
+type Outcome = Verdict['kind'] | 'threw' | 'readClock'
+
+/** A handler's error is no counterexample to the property that was searched. */
+export function outcomeOf(verdict: Verdict<Choice> | undefined): Outcome | undefined {
+  if (verdict?.kind !== 'broken' || verdict.property !== NO_THROW) return verdict?.kind
+  return isUntimedClockRead(verdict.why) ? 'readClock' : 'threw'
 }
 
 function isLimit(budget: string): boolean {

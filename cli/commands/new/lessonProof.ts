@@ -5,7 +5,7 @@ import { limitsFor } from '../../../src/core/run/fuzz/toleratedRuns.ts'
 import { playRequiring } from '../../../src/core/scenario/requiredEvents.ts'
 import { hasInputs } from '../../../src/core/world/inputs.ts'
 import type { Protocol } from '../../../src/core/world/model.ts'
-import { isSimulatedByDefault } from '../../../src/core/world/property.ts'
+import { isSearchedByDefault, isSimulatedByDefault } from '../../../src/core/world/property.ts'
 import { makeModel } from '../../../src/core/world/protocol.ts'
 import { assumesAccurateTimeouts } from '../../../src/core/world/timing.ts'
 import { finishOf } from '../../../src/exercises/generate/finishOf.ts'
@@ -15,7 +15,9 @@ import { claimedEvent, ordinaryRun } from './claimedEvent.ts'
 import {
   byzantineSetting,
   findProof,
+  MAX_STATES,
   type NoProof,
+  outcomeOf,
   type Proof,
   requestLines,
   verdictOf,
@@ -38,7 +40,12 @@ export interface LessonProof extends Proof {
   readonly event: string | null
 }
 
-export function lessonProof(request: SearchRequest): LessonProof | NoProof {
+export interface NoLessonProof extends NoProof {
+  /** A search that a flaw violates, but that isn't known to hold with the correct rules. */
+  readonly counterexample?: Proof | undefined
+}
+
+export function lessonProof(request: SearchRequest): LessonProof | NoLessonProof {
   const { protocol, after, budgets } = request
   const searched = searchedProof(request)
   if (!('why' in searched) || (!searched.gaveUp && budgets.length > 0)) return searched
@@ -48,14 +55,38 @@ export function lessonProof(request: SearchRequest): LessonProof | NoProof {
     for (const { name: property, says } of protocol.properties.filter(isSimulatedByDefault)) {
       const search = ['fuzz', property, ...toleratedSettings(protocol)].join(' ')
       const verdictWith = (rule: string): string | undefined =>
-        verdictOf([`cluster ${protocol.name} ${rule}`, ...opening, search], false)?.kind
+        outcomeOf(verdictOf([`cluster ${protocol.name} ${rule}`, ...opening, search], false))
       if (verdictWith('') !== 'held') continue
       const flaw = flawsOf(protocol).find((one) => verdictWith(flawSetting(one)) === 'broken')
       if (flaw === undefined) continue
       const proof = withEvent(protocol, { property, says, opening, search, flaws: [flaw], isRandom: true })
       if (!('why' in proof)) return proof
     }
-  return { ...searched, why: `${searched.why}, and random runs told no flaw from the correct rules` }
+  return {
+    ...searched,
+    why: `${searched.why}, and random runs told no flaw from the correct rules`,
+    ...(searched.gaveUp && budgets.length === 0 && { counterexample: findCounterexample(request) }),
+  }
+}
+
+/** A search can find a flaw's counterexample although it never finishes with the correct rules, as with endless rounds. */
+function findCounterexample({ protocol, after }: SearchRequest): Proof | undefined {
+  const opening = after.length > 0 ? after : requestLines(protocol)
+  const invariants = protocol.properties.filter(
+    (one) => isSearchedByDefault(one) && one.judge.kind === 'always',
+  )
+  for (const { name: property, says } of invariants) {
+    const search = `explore ${property}`
+    const isViolatedWith = (rule: string): boolean => {
+      const lines = [`cluster ${protocol.name} ${rule}`, ...opening, `${search} states=${MAX_STATES}`]
+      return outcomeOf(verdictOf(lines, false)) === 'broken'
+    }
+    const flaw = isViolatedWith('')
+      ? undefined
+      : flawsOf(protocol).find((one) => isViolatedWith(flawSetting(one)))
+    if (flaw !== undefined) return { property, says, opening, search, flaws: [flaw] }
+  }
+  return undefined
 }
 
 /** If the usual search ends too early, tries one client with as many timeouts as it needs. */

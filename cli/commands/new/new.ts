@@ -33,6 +33,7 @@ export const newFiles: CliCommand = {
       '--protocol <name>',
       'generate the lesson, exercise or incident from this protocol; its properties become checks, and its faulty variants become controls and suspects',
     ],
+    ['--card', "with --protocol, also draft the lesson's algorithm card"],
     ...SEARCH_OPTIONS,
   ],
   choosesCourse: ([kind]) => kind === 'course',
@@ -45,6 +46,12 @@ export const newFiles: CliCommand = {
       throw new UsageProblem(
         `--${words[0]!.split('=')[0]} guides the search of a protocol`,
         `use it as in: ${programName()} new ${takesNoProtocol ? 'lesson' : kind} NAME --protocol PROTOCOL`,
+      )
+    const hasCard = options['card'] === true
+    if (hasCard && (kind !== 'lesson' || options['protocol'] === undefined))
+      throw new UsageProblem(
+        '--card drafts the card of a lesson about a protocol',
+        `use it as in: ${programName()} new lesson NAME --protocol PROTOCOL --card`,
       )
     if (kind === 'course') return newCourse(io, word!)
     if (kind === 'variant') return newVariant(io, word!)
@@ -64,7 +71,7 @@ export const newFiles: CliCommand = {
       case 'exercise':
         return request === null ? newExercise(io, subject) : newFromProtocol(io, subject, request)
       case 'lesson':
-        return newLesson(io, subject, request)
+        return newLesson(io, subject, request, hasCard)
       default:
         throw new UsageProblem(
           `new creates a course, a protocol, a lesson, an exercise, an incident or a variant, not "${kind}"`,

@@ -53,10 +53,9 @@ export function newCourse(io: Io, word: string): number {
         ]
       : []),
     `switch to the course: ${programName()} init --course ${shellWord(shown)}`,
-    `see it in a browser: ${programName()} preview example`,
+    `draft a lesson: ${programName()} new lesson NAME --protocol PROTOCOL. To choose a protocol: ${programName()} manual reference/protocols`,
+    `or first write a protocol of your own: ${programName()} new protocol NAME`,
     `${join(shown, 'course.yaml')}: set the title and list the lessons`,
-    `create a protocol: ${programName()} new protocol NAME`,
-    `create a lesson from it, and likewise an exercise or an incident: ${programName()} new lesson NAME --protocol PROTOCOL`,
     `check the course: ${programName()} audit`,
   ])
 }

@@ -21,6 +21,7 @@ import {
   type LinkedLesson,
   linkProblems,
   nondeterminismProblems,
+  orderProblems,
   renameProblems,
   repeatProblems,
   rightProblems,
@@ -34,6 +35,7 @@ import {
   untestedChecks,
   wrongProblems,
 } from './problems.ts'
+import { rejectingChecks } from './rejectingChecks.ts'
 import { coverageAdvice, quotationProblems } from './ruleCoverage.ts'
 import { type AnswerRun, firstNotPassed, type Outcome, runAnswers } from './runAnswers.ts'
 import { timerAdvice } from './timerAdvice.ts'
@@ -83,6 +85,11 @@ interface AuditOptions {
    * Default: false, unless `sample` is set.
    */
   readonly brief?: boolean
+  /**
+   * Whether it is only advice which check a wrong answer fails first. Each check must still reject one.
+   * Default: false.
+   */
+  readonly allowsAnyOrder?: boolean
   /** Called before each answer runs. */
   onAnswer?(file: string): void
   /** Called with the report on each wrong answer. */
@@ -93,7 +100,8 @@ interface AuditOptions {
  * Audits an exercise. The audit passes if:
  *
  * - the starter type-checks and fails, and the solution and the right answers pass,
- * - the first check that each wrong answer fails is the one that it names, and so is its first hint,
+ * - the first check that each wrong answer fails is the one that it names, and so is its first hint, unless
+ *   `allowsAnyOrder` is set,
  * - the idle answer of a generated draft fails,
  * - every check that wasn't generated is named by a wrong answer,
  * - every rule that a check quotes is in the task, and
@@ -110,6 +118,7 @@ export async function audit(
     sample = false,
     thorough = !sample,
     brief = sample,
+    allowsAnyOrder = false,
     onAnswer = () => {},
     onWrongAnswer = () => {},
   }: AuditOptions,
@@ -158,7 +167,7 @@ export async function audit(
     ])
     const [start, solution] = outcomes as [Outcome, Outcome]
     const passing = right.map((one, i) => ({ ...one, ...outcomes[2 + i]! }))
-    const caught = wrong.map((one, i) => ({ ...one, ...outcomes[typed.length + i]! }))
+    const caught = wrong.map((one, i) => ({ ...one, ...broken[i]!, ...outcomes[typed.length + i]! }))
     for (const { name, report } of caught) onWrongAnswer(name, report)
     const names = ['start.ts', 'solution.ts', ...right.map(({ label }) => label)]
     const specified = solution.report.checks.filter(({ coverage }) => thorough && coverage?.specifications)
@@ -167,6 +176,12 @@ export async function audit(
       .flatMap(({ file }, i) => specified.map(({ name }) => ({ file, only: name, label: names[i + 1]! })))
     const deep = await runAnswers(exercise, longer, { workers, onAnswer, isDeep: true })
     const idle = await idleFindings(exercise)
+    const tested = allowsAnyOrder
+      ? await rejectingChecks(exercise, caught, workers)
+      : known.wrong.map(({ expected }) => expected)
+    const misordered = caught.flatMap(({ label, expected, report }) => orderProblems(label, expected, report))
+    // The hint that an answer names belongs to the check that it names.
+    const hinted = caught.filter(({ expected, report }) => firstNotPassed(report)?.name === expected)
     return {
       id: exercise.id,
       start: start.report.verdict,
@@ -191,12 +206,10 @@ export async function audit(
         ...deep.outcomes.flatMap(({ report }, i) => accusationProblems(longer[i]!.label, report)),
         ...quotationProblems(exercise, solution.report),
         ...caught.flatMap(({ label, expected, report }) => wrongProblems(label, expected, report)),
-        ...caught.flatMap(({ label, hint, report }) => hintProblems(label, hint, report, solution.report)),
+        ...(allowsAnyOrder ? [] : misordered),
+        ...hinted.flatMap(({ label, hint, report }) => hintProblems(label, hint, report, solution.report)),
         ...caught.flatMap(({ label, ...outcome }) => repeatProblems(label, outcome)),
-        ...untestedChecks(
-          exercise,
-          known.wrong.map(({ expected }) => expected),
-        ),
+        ...untestedChecks(exercise, tested),
         ...renameProblems(exercise),
         ...solutionScenarioProblems(exercise, solution.report),
         ...startScenarioProblems(start.report),
@@ -204,6 +217,7 @@ export async function audit(
         ...adviceProblems(exercise, lessons, solution.report),
       ],
       advice: [
+        ...(allowsAnyOrder ? misordered : []),
         ...strayCheckAdvice(exercise),
         ...extendsAdvice(exercise),
         // The starter of an application is plausible code, which works until requests overlap or fail.

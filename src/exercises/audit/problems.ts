@@ -26,7 +26,8 @@ export interface LinkedLesson {
 export function startProblems(report: CheckReport): string[] {
   if (report.problem !== null) return [cannotRun('start.ts', report.problem)]
   if (report.verdict === 'failed') return []
-  if (report.verdict === 'passed') return ['start.ts passes all checks, so the learner has nothing to do']
+  if (report.verdict === 'passed')
+    return ['start.ts passes all checks, so the learner has nothing to do: remove a part of it']
   const crashed = report.checks.find((check) => check.verdict === 'error')
   return [`start.ts ends as ${report.verdict}: ${crashed?.happened ?? ''}`]
 }
@@ -84,16 +85,30 @@ export function unjudgedAdvice(name: string, { checks }: CheckReport): string[] 
 export function wrongProblems(name: string, expected: string, report: CheckReport): string[] {
   if (report.problem !== null) return [cannotRun(name, report.problem)]
   const first = firstNotPassed(report)
-  if (first === undefined) return [`${name} passes, but it should fail "${expected}"`]
+  if (first === undefined)
+    return [`${name} passes, but it should fail "${expected}": make that check catch its bug`]
   if (first.verdict !== 'failed')
     return [`${name}: "${first.name}" ends as ${first.verdict}: ${first.happened}`]
   if (isOvertime(first))
     return [
       `${name}: only the clock stops "${first.name}", and a quick machine may end it otherwise: allow fewer steps (maxSteps), worlds or runs`,
     ]
-  return first.name === expected
-    ? []
-    : [`${name} should fail "${expected}" first, but it fails "${first.name}": ${first.happened}`]
+  return []
+}
+
+/** Reports a wrong answer that is rejected, but first by another check than the one that it names. */
+export function orderProblems(name: string, expected: string, report: CheckReport): string[] {
+  const first = rejectingCheck(report)
+  if (first === undefined || first.name === expected) return []
+  return [
+    `${name} should fail "${expected}" first, but it fails "${first.name}": ${first.happened}; name that check in its "Fails:" line, or make its bug subtler`,
+  ]
+}
+
+/** Returns the first check that didn't pass, if it failed the answer whatever the machine's speed. */
+export function rejectingCheck(report: CheckReport): CheckResult | undefined {
+  const first = firstNotPassed(report)
+  return first?.verdict === 'failed' && !isOvertime(first) ? first : undefined
 }
 
 /** Reports a wrong answer whose first hint isn't the one that it names. Only `solution` has run every check. */
@@ -122,7 +137,7 @@ export function hintProblems(
   const actual = named.filter(({ hint }) => hint === first).map((one) => one.name)
   if (actual.includes(expected)) return []
   return [
-    `${name} should get the hint "${expected}" first, but it gets "${actual[0] ?? first}": ${failed.happened}`,
+    `${name} should get the hint "${expected}" first, but it gets "${actual[0] ?? first}": ${failed.happened}; correct its "First hint:" line`,
   ]
 }
 
@@ -190,7 +205,7 @@ export function renameProblems(exercise: Exercise): string[] {
 }
 
 /** A variant of a built-in exercise needs wrong answers only for the checks that it adds. */
-export function untestedChecks(exercise: Exercise, named: readonly string[]): string[] {
+export function checksToTest(exercise: Exercise): string[] {
   const inherited = exerciseFolders()
     .filter(({ id, folder }) => id === exercise.id && folder !== exercise.folder)
     .flatMap(({ folder }) => [
@@ -200,14 +215,19 @@ export function untestedChecks(exercise: Exercise, named: readonly string[]): st
   const renames = readRenames(exercise)
   const formerNames = (name: string): readonly string[] =>
     Object.keys(renames.checks).filter((former) => latestName(renames, former) === name)
-  return exercise.checks.flatMap(({ name, hints, isGenerated }) => [
-    ...(isGenerated ||
-    named.includes(name) ||
-    inherited.includes(name) ||
-    formerNames(name).some((one) => inherited.includes(one))
-      ? []
-      : [`no wrong answer shows that "${name}" can fail: write one that fails this check first`]),
-    ...(hints.length > 0 ? [] : [`"${name}" has no hint`]),
+  const isInherited = (name: string): boolean =>
+    [name, ...formerNames(name)].some((one) => inherited.includes(one))
+  return exercise.checks.flatMap(({ name, isGenerated }) => (isGenerated || isInherited(name) ? [] : name))
+}
+
+/** `tested` lists the checks that are known to reject a wrong answer. */
+export function untestedChecks(exercise: Exercise, tested: readonly string[]): string[] {
+  const untested = checksToTest(exercise).filter((name) => !tested.includes(name))
+  return exercise.checks.flatMap(({ name, hints }) => [
+    ...(untested.includes(name)
+      ? [`no wrong answer shows that "${name}" can fail: add one that it rejects to hidden/wrong.md`]
+      : []),
+    ...(hints.length > 0 ? [] : [`"${name}" has no hint: add one to "hints" in its meta`]),
   ])
 }
 
@@ -251,7 +271,9 @@ export function costProblems({ checks }: CheckReport): string[] {
     const isSame = cost?.messages === messages && cost.syncs === syncs
     return isSame
       ? []
-      : [`"${name}" says that the solution costs ${messages} messages and ${syncs} syncs, but ${actual}`]
+      : [
+          `"${name}" says that the solution costs ${messages} messages and ${syncs} syncs, but ${actual}: correct its "reference"`,
+        ]
   })
 }
 
@@ -274,7 +296,9 @@ export function linkProblems(exercise: Exercise, lessons: readonly LinkedLesson[
     ...exercise.checks.flatMap(({ name, section }) =>
       section === null || lesson.headings.includes(section)
         ? []
-        : [`"${name}" names the section "${section}", which the lesson "${lesson.id}" does not have`],
+        : [
+            `"${name}" names the section "${section}", which the lesson "${lesson.id}" does not have: copy one of its headings`,
+          ],
     ),
   ]
 }
@@ -293,7 +317,9 @@ export function adviceProblems(
     ...(section && !lesson.headings.includes(section) ? [`"${name}" names the section "${section}"`] : []),
     ...(card && !hasLine(card) ? [`"${name}" quotes "${card}" from a card`] : []),
   ])
-  return sortedUnique(missing).map((one) => `the hint ${one}, which the lesson "${id}" does not have`)
+  return sortedUnique(missing).map(
+    (one) => `the hint ${one}, which the lesson "${id}" does not have: copy the lesson's words`,
+  )
 }
 
 export function cannotRun(name: string, { message, place }: NonNullable<CheckReport['problem']>): string {

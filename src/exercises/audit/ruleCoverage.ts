@@ -10,7 +10,10 @@ export function quotationProblems({ task }: Pick<Exercise, 'task'>, { checks }: 
   return checks.flatMap(({ name, coverage }) =>
     (coverage?.quoted ?? [])
       .filter((quotation) => !text.includes(plainText(quotation)))
-      .map((quotation) => `"${name}" quotes a rule that is not in task.md: "${quotation}"`),
+      .map(
+        (quotation) =>
+          `"${name}" quotes a rule that is not in task.md: "${quotation}"; copy the task's words, or add the rule to it`,
+      ),
   )
 }
 

@@ -70,7 +70,7 @@ export class CourseProblem extends Error {
 export const COURSE_FILE = 'course.yaml'
 
 /** The newest set of rules for `audit`. A release that adds rules puts them all into one new set. */
-export const LATEST_RULES = 5
+export const LATEST_RULES = 6
 
 /** Returns the built-in course. */
 export function builtInCourse(): CourseFolder {

@@ -90,6 +90,8 @@ interface RunCellBase extends CellBase {
   readonly recording?: Recording
   /** In a notebook, why the cell can't run. It is still a cell, so that those that continue it fail too. */
   readonly problem?: PartProblem
+  /** Set by `gives-up=yes`, on a cell that shows a search giving up on purpose. */
+  readonly givesUp?: boolean
 }
 
 /** The result of a cell whose protocol a handout lacks. */

@@ -3,6 +3,7 @@
 import type { Token, Tokens } from 'marked'
 import { attempt, catchError } from '../../core/base/errors.ts'
 import { type FrontMatter, FrontMatterProblem, readFrontMatter } from '../../core/base/frontMatter.ts'
+import { phrase } from '../../core/base/language.ts'
 import { lookalikeIn, lookalikeText } from '../../core/base/lookalike.ts'
 import { findExcess } from '../../core/base/markdownLimits.ts'
 import { DrawingProblem, parseDrawing } from '../../core/draw/declared/parseDrawing.ts'
@@ -106,13 +107,15 @@ export function splitFront(
     throw error
   }
   const found = lookalikeIn(text.split('\n', 1)[0]!)
-  const why = found === null ? '' : `; ${lookalikeText(found)}`
+  const next = found === null ? 'start with the lines "---", "title: TITLE" and "---"' : lookalikeText(found)
   throw new LessonProblem(
     file,
     1,
-    `a lesson begins with its front matter between two lines of three dashes${why}`,
+    `a lesson begins with its front matter between two lines of three dashes; ${next}`,
   )
 }
+
+const DEFAULT_UNIT = phrase('Lessons')
 
 const FIELDS = ['title', 'unit', 'minutes', 'needs', 'exercises', 'sources', 'readFirst'] as const
 
@@ -134,7 +137,11 @@ function frontOf(
   const text = (field: string): string => {
     const value = fields[field]
     if (typeof value !== 'string')
-      throw new LessonProblem(file, lineOf(field), `the front matter needs "${field}", a text`)
+      throw new LessonProblem(
+        file,
+        lineOf(field),
+        `the front matter needs "${field}", a text; write it as in: ${field}: Quorums`,
+      )
     return value
   }
   const list = (field: string): string[] => {
@@ -159,7 +166,7 @@ function frontOf(
     )
   return {
     title: text('title'),
-    unit: text('unit'),
+    unit: (fields['unit'] ?? null) === null ? DEFAULT_UNIT : text('unit'),
     minutes,
     needs: list('needs'),
     exercises: list('exercises'),

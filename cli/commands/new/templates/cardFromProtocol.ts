@@ -11,8 +11,7 @@ import {
   repeatCall,
 } from '../../../../src/lessons/run/algorithm/handlerCalls.ts'
 import { contentOf, valueAt, verbOf } from '../../../../src/lessons/run/algorithm/matchEvidence.ts'
-import { callsAlong, randomCalls } from '../../../../src/lessons/run/algorithm/sampleCalls.ts'
-import { newSession } from '../../../course/newSession.ts'
+import { randomCalls } from '../../../../src/lessons/run/algorithm/sampleCalls.ts'
 
 /** `audit` tries the same seeds, so it lights every line. */
 const SEEDS = 24
@@ -27,16 +26,13 @@ const TEXTS: { readonly [verb: string]: string } = {
   sync: 'fsync',
 }
 
-/** `commands` are those of a figure in the lesson. Its requests compete, which random ones seldom do. */
+/** `shown` are the calls in the lesson's figures. Their requests compete, which random ones seldom do. */
 export function cardFromProtocol(
   title: string,
   protocol: Protocol,
-  commands: readonly string[] = [],
+  shown: readonly HandlerCall[] = [],
 ): string {
-  const calls = [
-    ...Array.from({ length: SEEDS }, (_, i) => randomCalls(protocol, i + 1)).flat(),
-    ...callsIn(commands),
-  ]
+  const calls = [...Array.from({ length: SEEDS }, (_, i) => randomCalls(protocol, i + 1)).flat(), ...shown]
   const flaws = alternatives.filter((one) => one.protocol === protocol.name)
   const roles = Object.entries(protocol.roles(protocol.rules))
   const omitted: string[] = []
@@ -76,18 +72,6 @@ export function cardFromProtocol(
     '```',
   ]
   return blocks.length === 0 ? '' : rows.join('\n')
-}
-
-function callsIn(commands: readonly string[]): readonly HandlerCall[] {
-  const session = newSession()
-  for (const line of commands) session.execute(line)
-  if (session.run === null) return []
-  const { model, worlds, moments } = session.run
-  return callsAlong(
-    model,
-    worlds[0]!,
-    moments.map(({ choice }) => choice),
-  )
 }
 
 function textOf(evidence: string): string {

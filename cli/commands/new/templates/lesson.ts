@@ -3,8 +3,6 @@
 export function lessonText(title: string, exercises: readonly string[] = []): string {
   return `---
 title: ${title}
-unit: Tools
-needs: []
 exercises: [${exercises.join(', ')}]
 sources:
   - Gray, Notes on Data Base Operating Systems, 1978, section 5.8.3

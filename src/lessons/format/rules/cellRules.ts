@@ -13,7 +13,8 @@ const SETTINGS: { readonly [kind in Cell['kind']]?: readonly string[] } = {
   lab: ['recorded'],
   predict: ['review', 'shuffle', 'preview', 'problem', 'see'],
   question: ['see'],
-  scenario: ['occurs'],
+  scenario: ['occurs', 'gives-up'],
+  ts: ['gives-up'],
 }
 
 const NO_EVENT: Advice = [

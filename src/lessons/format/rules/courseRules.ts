@@ -140,7 +140,7 @@ function listingAdvice(
     ids.add(id)
     return [
       file,
-      `rename it to lessons/${number}-${id}.md, give it front matter with "title" and "unit", and add "- ${number}-${id}" to "lessons"`,
+      `rename it to lessons/${number}-${id}.md, give it front matter with a "title", and add "- ${number}-${id}" to "lessons"`,
     ]
   })
 }

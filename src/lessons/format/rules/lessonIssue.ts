@@ -76,6 +76,11 @@ export class IssueReporter {
     return { ...this.advice(line, rule, message, remedy), isBroken: true }
   }
 
+  /** Like `broken`, but from this rule set on, the problem fails an audit that isn't strict too. */
+  brokenUntil(ruleSet: number, line: number, rule: LessonRule, message: string, remedy: string): LessonIssue {
+    return this[followsRules(ruleSet) ? 'issue' : 'broken'](line, rule, message, remedy)
+  }
+
   /** Reports a problem that the rule set `since` introduced. In a course with older rules, it is advice. */
   since(since: number, line: number, rule: LessonRule, message: string, remedy: string): LessonIssue {
     return underRules(since, this.issue(line, rule, message, remedy))

@@ -2,6 +2,7 @@
 
 import { type FrontMatter, readFrontMatter } from '../../../core/base/frontMatter.ts'
 import { suggest } from '../../../core/scenario/words.ts'
+import { currentCourse } from '../currentCourse.ts'
 import { splitSource } from '../evidence.ts'
 import { cellsOf, type Lesson } from '../lesson.ts'
 import type { LessonContext } from '../lessonContext.ts'
@@ -32,6 +33,7 @@ export function lessonIssues(lesson: Lesson, text: string, context: LessonContex
     ...texts.cellEnds(),
     ...cellAdvice(lesson, text),
     ...unrecordedProblems(lesson),
+    ...placeholderAdvice(lesson, source),
     ...labIssues(lesson, context),
     ...texts.links(),
     ...pointers.figures(),
@@ -50,6 +52,17 @@ function unrecordedProblems({ id, file, parts }: Lesson): LessonIssue[] {
     const message = `the problem ${part.family.id} has no versions for its script, so it is left out`
     return new IssueReporter(file).issue(part.line, 'problem', message, `run "audit ${id} --update"`)
   })
+}
+
+/** Matches what `new lesson` leaves for the author to write, and what it left before it marked that with TODO. */
+const PLACEHOLDER = /(?<!\/\/ )\bTODO: |:: Explain why this is wrong\.$/
+
+function placeholderAdvice({ file }: Lesson, source: string): LessonIssue[] {
+  const [own] = splitSource(source)
+  const lines = own.split('\n').flatMap((line, i) => (PLACEHOLDER.test(line) ? i + 1 : []))
+  if (lines.length === 0) return []
+  const message = `readers will see a placeholder on ${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')}`
+  return [new IssueReporter(file).advice(lines[0]!, 'markdown', message, 'replace it with your own text')]
 }
 
 /** Returns the texts within which tags must balance: the lesson, its evidence, and each field of a cell. */
@@ -192,7 +205,8 @@ class FrontMatterRules extends IssueReporter {
   *sources(): Generator<LessonIssue> {
     const list = this.front.fields['sources'] ?? []
     const sources = Array.isArray(list) ? (list as readonly unknown[]) : []
-    if (sources.length === 0)
+    // An instructor's page needs only a title.
+    if (sources.length === 0 && currentCourse().id === null)
       yield this.advice(
         this.lineOf('sources'),
         'sources',

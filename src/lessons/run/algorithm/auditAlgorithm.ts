@@ -169,7 +169,17 @@ class Tally {
         blocks.find(({ handlers }) => handlers.includes(call.path)) ??
         blocks.find(({ handlers }) => isAmong(handlers, call))
       const message = `${call.role}.${call.path} ${verb}s ${name}, but no line that it lights says so`
-      const remedy = `add a line with "${verb} ${name}", put the lines in the code's order, or omit ${verb}:${name}`
+      // Handlers that share their code also share its lines, so the line may exist under another heading.
+      const other = blocks.find(
+        ({ handlers, lines }) =>
+          !isAmong(handlers, call) &&
+          lines.some((line) => line.evidence.some((item) => describes(item, effect))),
+      )
+      const sharing =
+        other === undefined
+          ? ''
+          : `add ${call.path} after the bar of "${other.heading.text}" if it runs that block too. Otherwise, `
+      const remedy = `${sharing}add a line with "${verb} ${name}", put the lines in the code's order, or omit ${verb}:${name}`
       this.unexplained.set(message, [block?.heading.row ?? 0, message, remedy, verb === 'arm' ? 2 : 1])
     }
   }

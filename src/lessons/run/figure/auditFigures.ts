@@ -12,6 +12,7 @@ import { IssueReporter, type LessonIssue } from '../../format/rules/lessonIssue.
 import type { CellState } from '../cellState.ts'
 import { MAX } from './figureDiagram.ts'
 import { type FigureVariants, recordVariants } from './recordFigure.ts'
+import { failureIssues } from './runFailures.ts'
 import { showProblems } from './showProblems.ts'
 
 /** `comment` is a part of the line that has the issue. */
@@ -19,11 +20,12 @@ type Advice = readonly [comment: string, message: string, remedy: string, isMino
 
 export function figureIssues(
   lesson: Lesson,
-  { cell, figure }: CellState,
+  state: CellState,
   input: SessionInput,
   recorded?: FigureVariants,
 ): LessonIssue[] {
-  if (cell.kind !== 'scenario' || figure === undefined) return []
+  const { cell, figure } = state
+  if (cell.kind !== 'scenario' || figure === undefined) return failureIssues(lesson, state, {})
   const report = new IssueReporter(lesson.file)
   const { controls, problems } = figureSpecOf(cell)
   const variants = controls.length === 0 ? {} : (recorded ?? recordVariants(lesson, cell, input))
@@ -33,8 +35,9 @@ export function figureIssues(
   const hasSettings =
     problems.length === 0 && (controls.length > 0 || strayComments(cell.source).length === 0)
   return [
+    ...failureIssues(lesson, state, variants),
     ...[...problems, ...showProblems(cell, [figure, ...Object.values(variants)])].map(
-      ({ line, message, remedy }) => report.broken(line, 'figure', message, remedy),
+      ({ line, message, remedy }) => report.brokenUntil(6, line, 'figure', message, remedy),
     ),
     ...[
       ...(hasSettings ? controlAdvice(cell, variants) : []),
@@ -43,7 +46,9 @@ export function figureIssues(
       ...drawAdvice(cell, figure),
       ...(hasSettings ? variationAdvice(cell, variants) : []),
     ].map(([comment, message, remedy, isMinor]) =>
-      report[isMinor ? 'advice' : 'broken'](lineOf(comment), 'figure', message, remedy),
+      isMinor
+        ? report.advice(lineOf(comment), 'figure', message, remedy)
+        : report.brokenUntil(6, lineOf(comment), 'figure', message, remedy),
     ),
     ...untriedNotes(figure.verdicts.flatMap(({ untried }) => untried ?? [])).map(({ text }) =>
       report.advice(

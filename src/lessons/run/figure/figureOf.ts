@@ -31,6 +31,7 @@ import type { Variation } from './narratedSteps.ts'
 import { hasOnlyIncidentalVerdicts } from './openedTrial.ts'
 import { type Planned, planSteps } from './planSteps.ts'
 import type { PlayedCell } from './playCell.ts'
+import { runFailures } from './runFailures.ts'
 import { showProblemViews } from './showProblems.ts'
 import { thrownErrors } from './thrownErrors.ts'
 
@@ -46,7 +47,9 @@ export function figureOf(
 ): FigureRun {
   const input = { cell, card, played, variation }
   const source = figureSource(input, session)
-  return source === null ? figureWithoutRun(input, session) : withoutIdentifiers(recordRun(source))
+  const figure = source === null ? figureWithoutRun(input, session) : withoutIdentifiers(recordRun(source))
+  const failures = runFailures(played.commands, session)
+  return failures.length === 0 ? figure : { ...figure, failures }
 }
 
 /** Such a figure has no steps, and only shows the cell's output. */
