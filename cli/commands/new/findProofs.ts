@@ -26,7 +26,7 @@ const FAULTS = [
 ] as const
 /** Lets time pass once, for longer than most leases. More ticks make a search far larger. */
 const TICKS = 'ticks=1 tick=10s'
-export const MAX_STATES = 100_000
+const MAX_STATES = 100_000
 /** No search starts after this time. */
 const SEARCH_MS = 30_000
 
@@ -52,7 +52,6 @@ export interface NoProof {
 export function findProof(request: SearchRequest, least: number, most: number): Proof | NoProof {
   const { protocol, after, budgets } = request
   const end = performance.now() + SEARCH_MS
-  const hasLimit = budgets.some(isLimit)
   const hasFaults = !budgets.every(isLimit)
   const variants = alternatives.filter((one) => one.protocol === protocol.name)
   const promised = FAULTS.flatMap(([fault, budget]) => (isPromised(protocol, fault) ? budget : []))
@@ -75,11 +74,7 @@ export function findProof(request: SearchRequest, least: number, most: number): 
       .join(' ')
     const verdictWith = (rule: string): Outcome | undefined => {
       const isLate = performance.now() > end
-      const lines = [
-        `cluster ${protocol.name} ${rule}`,
-        ...opening,
-        hasLimit ? search : `${search} states=${MAX_STATES}`,
-      ]
+      const lines = [`cluster ${protocol.name} ${rule}`, ...opening, withLimit(search)]
       const found = isLate ? undefined : verdictOf(lines, rule === '' && after.length + budgets.length > 0)
       if (found?.kind === 'gaveUp') limit ??= `"${search}" ${whyGaveUp(found)}`
       if (isLate) limit ??= `the searches reached their limit of ${SEARCH_MS / 1000} seconds`
@@ -134,6 +129,11 @@ type Outcome = Verdict['kind'] | 'threw' | 'readClock'
 export function outcomeOf(verdict: Verdict<Choice> | undefined): Outcome | undefined {
   if (verdict?.kind !== 'broken' || verdict.property !== NO_THROW) return verdict?.kind
   return isUntimedClockRead(verdict.why) ? 'readClock' : 'threw'
+}
+
+/** Limits a search to a size that a reader can wait for, unless the author has chosen another. */
+export function withLimit(search: string): string {
+  return search.split(' ').some(isLimit) ? search : `${search} states=${MAX_STATES}`
 }
 
 function isLimit(budget: string): boolean {

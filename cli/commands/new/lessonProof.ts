@@ -15,12 +15,12 @@ import { claimedEvent, ordinaryRun } from './claimedEvent.ts'
 import {
   byzantineSetting,
   findProof,
-  MAX_STATES,
   type NoProof,
   outcomeOf,
   type Proof,
   requestLines,
   verdictOf,
+  withLimit,
 } from './findProofs.ts'
 import { flawSetting, flawsOf } from './flawedAnswers.ts'
 import type { SearchRequest } from './searchRequest.ts'
@@ -42,7 +42,7 @@ export interface LessonProof extends Proof {
 
 export interface NoLessonProof extends NoProof {
   /** A search that a flaw violates, but that isn't known to hold with the correct rules. */
-  readonly counterexample?: Proof | undefined
+  readonly counterexample?: Proof
 }
 
 export function lessonProof(request: SearchRequest): LessonProof | NoLessonProof {
@@ -62,23 +62,27 @@ export function lessonProof(request: SearchRequest): LessonProof | NoLessonProof
       const proof = withEvent(protocol, { property, says, opening, search, flaws: [flaw], isRandom: true })
       if (!('why' in proof)) return proof
     }
+  const counterexample = searched.gaveUp ? findCounterexample(request) : undefined
+  if (counterexample === undefined)
+    return { ...searched, why: `${searched.why}, and random runs told no flaw from the correct rules` }
   return {
-    ...searched,
-    why: `${searched.why}, and random runs told no flaw from the correct rules`,
-    ...(searched.gaveUp && budgets.length === 0 && { counterexample: findCounterexample(request) }),
+    counterexample,
+    gaveUp: true,
+    why: `with the correct rules, ${searched.why}`,
+    remedy: 'make that search finish: limit the rounds of the protocol, or narrow it with --after',
   }
 }
 
 /** A search can find a flaw's counterexample although it never finishes with the correct rules, as with endless rounds. */
-function findCounterexample({ protocol, after }: SearchRequest): Proof | undefined {
+function findCounterexample({ protocol, after, budgets }: SearchRequest): Proof | undefined {
   const opening = after.length > 0 ? after : requestLines(protocol)
   const invariants = protocol.properties.filter(
     (one) => isSearchedByDefault(one) && one.judge.kind === 'always',
   )
   for (const { name: property, says } of invariants) {
-    const search = `explore ${property}`
+    const search = ['explore', property, ...budgets].join(' ')
     const isViolatedWith = (rule: string): boolean => {
-      const lines = [`cluster ${protocol.name} ${rule}`, ...opening, `${search} states=${MAX_STATES}`]
+      const lines = [`cluster ${protocol.name} ${rule}`, ...opening, withLimit(search)]
       return outcomeOf(verdictOf(lines, false)) === 'broken'
     }
     const flaw = isViolatedWith('')

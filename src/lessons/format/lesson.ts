@@ -90,8 +90,6 @@ interface RunCellBase extends CellBase {
   readonly recording?: Recording
   /** In a notebook, why the cell can't run. It is still a cell, so that those that continue it fail too. */
   readonly problem?: PartProblem
-  /** Set by `gives-up=yes`, on a cell that shows a search giving up on purpose. */
-  readonly givesUp?: boolean
 }
 
 /** The result of a cell whose protocol a handout lacks. */
@@ -110,6 +108,8 @@ export interface ScenarioCell extends RunCellBase {
   readonly own: CellOrigin
   /** The events that must occur for the run to support a claim, as listed in `occurs=`. */
   readonly occurs?: readonly string[]
+  /** Set by `gives-up=yes`, on a cell that shows a search giving up on purpose. */
+  readonly givesUp?: boolean
 }
 
 /** A TypeScript cell. It can read, but not modify, the state produced by the cells above it. */

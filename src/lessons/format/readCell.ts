@@ -95,12 +95,15 @@ export function readCell(lang: string, text: string, line: number, position: num
   const source = [...words.filter((word) => !/^(?:id|review|shuffle|limit|preview)=/.test(word)), text].join(
     '\n',
   )
-  const givesUp = info.get('gives-up') === 'yes' ? { givesUp: true } : {}
   switch (kind) {
     case 'scenario':
-      return { ...runCell(kind, id, text, line), ...eventsOf(info.get('occurs')), ...givesUp }
+      return {
+        ...runCell(kind, id, text, line),
+        ...eventsOf(info.get('occurs')),
+        ...(info.get('gives-up') === 'yes' && { givesUp: true }),
+      }
     case 'ts':
-      return { ...runCell(kind, id, text, line), ...givesUp }
+      return runCell(kind, id, text, line)
     case 'lab': {
       const { own: _, ...run } = runCell('scenario', id, text, line) as ScenarioCell
       return { ...run, kind, recorded: info.get('recorded')?.replaceAll('"', '') || null }

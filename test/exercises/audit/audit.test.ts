@@ -30,12 +30,12 @@ test('the audit reports every problem of an exercise that violates many rules', 
   }
   const { problems } = await audit(exerciseOf('many', files), { lessons: [{ ...lesson, exercises: [] }] })
   expect(problems).toEqual([
-    'start.ts passes all checks, so the learner has nothing to do',
+    'start.ts passes all checks, so the learner has nothing to do: remove a part of it',
     'right/mute.ts must pass, but "answers" ends as failed: no hello_ok was sent; client sent hello to n1',
-    'wrong/fine.ts passes, but it should fail "answers"',
-    'no wrong answer shows that "counts" can fail: write one that fails this check first',
+    'wrong/fine.ts passes, but it should fail "answers": make that check catch its bug',
+    'no wrong answer shows that "counts" can fail: add one that it rejects to hidden/wrong.md',
     'the lesson "leases" does not name this exercise: add leases to "exercises" at its top',
-    '"answers" names the section "Elsewhere", which the lesson "leases" does not have',
+    '"answers" names the section "Elsewhere", which the lesson "leases" does not have: copy one of its headings',
   ])
 })
 
@@ -56,7 +56,24 @@ test('a brief audit still reports every wrong answer that passes', {
 }, async () => {
   const files = { 'hidden/wrong/unharmed.ts': `// fails: counts\n${RIGHT}` }
   const found = await audit(exerciseOf('brief', files), { lessons: [lesson], brief: true, thorough: false })
-  expect(found.problems).toEqual(['wrong/unharmed.ts passes, but it should fail "counts"'])
+  expect(found.problems).toEqual([
+    'wrong/unharmed.ts passes, but it should fail "counts": make that check catch its bug',
+  ])
+})
+
+test('in any order, an earlier failure is advice, but a check that rejects nothing is a problem', {
+  timeout: 300_000,
+}, async () => {
+  const files = {
+    'hidden/checks.test.ts': `${checks()}test('is kind', { meta: { ...meta, rung: 2 } }, () => {})\n`,
+    // No answer names "counts" or fails it first, but it rejects both.
+    'hidden/wrong/forgets.ts': `// fails: is kind\n${SILENT}`,
+  }
+  const found = await audit(exerciseOf('any order', files), { lessons: [lesson], allowsAnyOrder: true })
+  expect(found.problems).toEqual([expect.stringContaining('shows that "is kind" can fail')])
+  expect(found.advice).toContainEqual(
+    expect.stringMatching(/^wrong\/forgets\.ts should fail "is kind" first/),
+  )
 })
 
 describe('before any answer runs', () => {

@@ -79,7 +79,7 @@ export const RULES: readonly (readonly [rule: string, files: Files, problems: re
   [
     'a starter that passes',
     { 'start.ts': RIGHT },
-    ['start.ts passes all checks, so the learner has nothing to do'],
+    ['start.ts passes all checks, so the learner has nothing to do: remove a part of it'],
   ],
   [
     'a starter that passes one check',
@@ -112,24 +112,24 @@ export const RULES: readonly (readonly [rule: string, files: Files, problems: re
     'a wrong answer that another check catches',
     { 'hidden/wrong/mute.ts': `// fails: counts\n${SILENT}` },
     [
-      'wrong/mute.ts should fail "counts" first, but it fails "answers": no hello_ok was sent; client sent hello to n1',
+      'wrong/mute.ts should fail "counts" first, but it fails "answers": no hello_ok was sent; client sent hello to n1; name that check in its "Fails:" line, or make its bug subtler',
     ],
   ],
   [
     'a wrong answer that nothing catches',
     { 'hidden/wrong/fine.ts': `// fails: counts\n${RIGHT}` },
-    ['wrong/fine.ts passes, but it should fail "counts"'],
+    ['wrong/fine.ts passes, but it should fail "counts": make that check catch its bug'],
   ],
   [
     'a check that no wrong answer names',
     { 'hidden/wrong/forgets.ts': `// fails: answers\n${SILENT}` },
-    ['no wrong answer shows that "counts" can fail: write one that fails this check first'],
+    ['no wrong answer shows that "counts" can fail: add one that it rejects to hidden/wrong.md'],
   ],
   [
     'a check that cannot fail',
     { 'hidden/checks.test.ts': `${checks()}test('is kind', { meta: { ...meta, rung: 2 } }, () => {})\n` },
     [
-      'no wrong answer shows that "is kind" can fail: write one that fails this check first',
+      'no wrong answer shows that "is kind" can fail: add one that it rejects to hidden/wrong.md',
       `start.ts passes "is kind", so that check doesn't depend on the learner's work: first demand something in it that start.ts does not do`,
     ],
   ],
@@ -178,7 +178,7 @@ export const RULES: readonly (readonly [rule: string, files: Files, problems: re
       'solution.ts must pass, but "answers" ends as failed: it is over',
       'solution.ts ran twice with the same seed, and "answers" differs in its story: a check must not depend on the clock or a random number',
       'right/same.ts must pass, but "answers" ends as failed: it is over',
-      'wrong/forgets.ts should fail "counts" first, but it fails "answers": it is over',
+      'wrong/forgets.ts should fail "counts" first, but it fails "answers": it is over; name that check in its "Fails:" line, or make its bug subtler',
       'wrong/forgets.ts ran twice with the same seed, and "answers" differs in its story: a check must not depend on the clock or a random number',
       'wrong/silent.ts ran twice with the same seed, and "answers" differs in its story: a check must not depend on the clock or a random number',
     ],
@@ -186,7 +186,9 @@ export const RULES: readonly (readonly [rule: string, files: Files, problems: re
   [
     'a section that the lesson does not have',
     { 'hidden/checks.test.ts': checks({ section: ", section: 'Elsewhere'" }) },
-    ['"answers" names the section "Elsewhere", which the lesson "leases" does not have'],
+    [
+      '"answers" names the section "Elsewhere", which the lesson "leases" does not have: copy one of its headings',
+    ],
   ],
   [
     'a missing lesson',

@@ -34,8 +34,8 @@ test('a wrong answer must get the hint that it names first', () => {
   }
   expect([...problemsOf('reply', 'Reply.'), ...problemsOf(undefined, 'Think.')]).toEqual([])
   expect([...problemsOf('unique', 'Reply.'), ...problemsOf('unique', 'Think.')]).toEqual([
-    'mute should get the hint "unique" first, but it gets "reply": n1 was silent',
-    'mute should get the hint "unique" first, but it gets "Think.": n1 was silent',
+    'mute should get the hint "unique" first, but it gets "reply": n1 was silent; correct its "First hint:" line',
+    'mute should get the hint "unique" first, but it gets "Think.": n1 was silent; correct its "First hint:" line',
   ])
   expect(problemsOf('uniqe', 'Count.')).toEqual([
     expect.stringMatching(/"uniqe".*one of check, reply, .*unique/),

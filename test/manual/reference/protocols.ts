@@ -3,6 +3,7 @@ import { alternatives, folderOf, protocols } from '../../../src/core/protocols/i
 import type { Protocol } from '../../../src/core/world/model.ts'
 import type { AnyProperty } from '../../../src/core/world/property.ts'
 import { BENIGN_FAULTS, type Tolerance } from '../../../src/core/world/tolerance.ts'
+import { randomCalls } from '../../../src/lessons/run/algorithm/sampleCalls.ts'
 import { code, definitions, page, prose, sentence } from './markdown.ts'
 
 const FAMILIES: { readonly [folder: string]: string } = {
@@ -25,6 +26,9 @@ const PARAMETERS: { readonly [name: string]: string } = {
   'rumor.k':
     'a site stops spreading a rumor once k peers have replied that they already know it. With a coin, it stops after each such reply with probability 1/k',
 }
+
+const NEEDS_TICKS =
+  'Some of its handlers read the clock. A search that runs them needs `ticks`, as in `explore PROPERTY ticks=1 tick=10s`.'
 
 const INTRODUCTION = [
   '# Protocols',
@@ -57,6 +61,7 @@ function describe(protocol: Protocol): string[] {
     `### ${name}`,
     [sentence(says), source && `Source: ${prose(source)}`].join(' ').trim(),
     `The default nodes are ${code(cluster.join(' '))}.`,
+    ...(readsClock(protocol) ? [NEEDS_TICKS] : []),
     ...list(
       'Requests',
       Object.entries(requests).map(([type, request]) => [
@@ -88,6 +93,12 @@ function describe(protocol: Protocol): string[] {
       ? []
       : ['Tolerated faults:', [...new Set(tolerates.map(describeTolerance))].join('\n')]),
   ]
+}
+
+/** Tries each configuration in `tolerates`, because some protocols read the clock in only one. */
+function readsClock(protocol: Protocol): boolean {
+  const seeds = Array.from({ length: Math.max(3, protocol.tolerates?.length ?? 0) }, (_, i) => i + 1)
+  return seeds.some((seed) => randomCalls(protocol, seed).some(({ result }) => result.readClock))
 }
 
 function describeReceivers({ cluster, params = {}, assign }: Protocol, role: string): string {

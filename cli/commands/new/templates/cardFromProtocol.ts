@@ -1,16 +1,25 @@
 /** The template for an algorithm card, whose lines are what a protocol's handlers do in random runs. */
 
+import type { Algorithm } from '../../../../src/core/base/algorithm.ts'
 import { sameCanonical } from '../../../../src/core/base/canonical.ts'
 import { capitalize } from '../../../../src/core/base/text.ts'
 import { handlersOf } from '../../../../src/core/node/step.ts'
 import { alternatives } from '../../../../src/core/protocols/index.ts'
 import type { Protocol, RuleOverride } from '../../../../src/core/world/model.ts'
+import { parseAlgorithm } from '../../../../src/lessons/format/algorithm/parseAlgorithm.ts'
 import {
   callsRule,
   type HandlerCall,
+  isAmong,
   repeatCall,
 } from '../../../../src/lessons/run/algorithm/handlerCalls.ts'
-import { contentOf, valueAt, verbOf } from '../../../../src/lessons/run/algorithm/matchEvidence.ts'
+import {
+  contentOf,
+  describes,
+  linesRun,
+  valueAt,
+  verbOf,
+} from '../../../../src/lessons/run/algorithm/matchEvidence.ts'
 import { randomCalls } from '../../../../src/lessons/run/algorithm/sampleCalls.ts'
 
 /** `audit` tries the same seeds, so it lights every line. */
@@ -35,9 +44,13 @@ export function cardFromProtocol(
   const calls = [...Array.from({ length: SEEDS }, (_, i) => randomCalls(protocol, i + 1)).flat(), ...shown]
   const flaws = alternatives.filter((one) => one.protocol === protocol.name)
   const roles = Object.entries(protocol.roles(protocol.rules))
-  const omitted: string[] = []
+  // A card can't name a handler that has a space in its name, except by omitting its whole role.
+  const omitted = roles.flatMap(([role, node]) =>
+    handlersOf(node).some(([path]) => /\s/.test(path)) ? role : [],
+  )
+  const described = roles.filter(([role]) => !omitted.includes(role))
   const placed = new Set<string>()
-  const blocks = roles.flatMap(([role, node]) =>
+  const blocks = described.flatMap(([role, node]) =>
     handlersOf(node).flatMap(([path]) => {
       const own = calls.filter((call) => call.role === role && call.path === path)
       const name = roles.length > 1 ? `${role}.${path}` : path
@@ -60,8 +73,11 @@ export function cardFromProtocol(
         : [...rows(heading, name, ''), ...lines.flatMap((line) => rows(`  ${textOf(line)}`, line))]
     }),
   )
+  if (blocks.length === 0) return ''
+  const listed = calls.filter((call) => !isAmong(omitted, call))
   omitted.push(
     ...Object.keys(protocol.rules).flatMap((rule) => (placed.has(`rule.${rule}`) ? [] : `rule.${rule}`)),
+    ...unlitEffects(parseAlgorithm(protocol.name, [`# Title: ${title}`, ...blocks].join('\n')), listed),
   )
   const omits = omitted.length === 0 ? [] : [`# Omits: | ${omitted.join(' ')}`]
   const rows = [
@@ -71,7 +87,17 @@ export function cardFromProtocol(
     ...blocks,
     '```',
   ]
-  return blocks.length === 0 ? '' : rows.join('\n')
+  return rows.join('\n')
+}
+
+/** Lists the effects that some call has in another order than its block, as `# Omits:` names them. */
+function unlitEffects(card: Algorithm, calls: readonly HandlerCall[]): Set<string> {
+  const unlit = calls.flatMap((call) => {
+    const evidence = linesRun(card, call).flatMap((line) => line.evidence)
+    return call.effects.filter((effect) => !evidence.some((item) => describes(item, effect)))
+  })
+  const names = unlit.map((effect) => `${verbOf(effect)}:${contentOf(effect).name}`)
+  return new Set(names.filter((name) => /^(?:send|write|arm):[\w-]+$/.test(name)))
 }
 
 function textOf(evidence: string): string {
@@ -83,7 +109,10 @@ function textOf(evidence: string): string {
 function evidenceOf({ input, result, effects }: HandlerCall): string[] {
   const named = (verb: string, name: string): string =>
     verb !== 'write' && /^[\w-]+$/.test(name) ? `${verb} ${name}` : verb
-  const shown = effects.filter((effect) => verbOf(effect) in TEXTS)
+  // An output needs no line, and one without a name would take the outputs of the lines below it.
+  const shown = effects.filter(
+    (effect) => verbOf(effect) in TEXTS && named(verbOf(effect), contentOf(effect).name) !== 'output',
+  )
   if (shown.length > 0 || result.kind !== 'done' || input.state === null)
     return [...new Set(shown.map((effect) => named(verbOf(effect), contentOf(effect).name)))]
   return Object.keys(result.state ?? {})

@@ -8,6 +8,8 @@ import type { LessonProof, NoLessonProof } from '../lessonProof.ts'
 import type { SearchRequest } from '../searchRequest.ts'
 import { claimId } from './lesson.ts'
 
+/** Limits a run by its steps, because some protocols take thousands of them in no time. */
+const ORDINARY_STEPS = 20
 const SETUP = '# Setup: The cluster starts, and any requests are on their way.'
 
 /** `card` is the text of an algorithm card, or empty. */
@@ -60,8 +62,7 @@ function ordinaryCell({ protocol, after }: SearchRequest, cluster: string): stri
     cluster,
     ...(after.length > 0 ? after : requestLines(protocol)),
     '',
-    '#: The nodes run for half a second, and every message arrives.',
-    'run 500ms',
+    `step ${ORDINARY_STEPS}`,
     ...judged.map(({ name }) => `check ${name}`),
     'show timeline',
   ])

@@ -14,7 +14,6 @@ const SETTINGS: { readonly [kind in Cell['kind']]?: readonly string[] } = {
   predict: ['review', 'shuffle', 'preview', 'problem', 'see'],
   question: ['see'],
   scenario: ['occurs', 'gives-up'],
-  ts: ['gives-up'],
 }
 
 const NO_EVENT: Advice = [

@@ -20,12 +20,11 @@ type Advice = readonly [comment: string, message: string, remedy: string, isMino
 
 export function figureIssues(
   lesson: Lesson,
-  state: CellState,
+  { cell, figure }: CellState,
   input: SessionInput,
   recorded?: FigureVariants,
 ): LessonIssue[] {
-  const { cell, figure } = state
-  if (cell.kind !== 'scenario' || figure === undefined) return failureIssues(lesson, state, {})
+  if (cell.kind !== 'scenario' || figure === undefined) return []
   const report = new IssueReporter(lesson.file)
   const { controls, problems } = figureSpecOf(cell)
   const variants = controls.length === 0 ? {} : (recorded ?? recordVariants(lesson, cell, input))
@@ -35,7 +34,7 @@ export function figureIssues(
   const hasSettings =
     problems.length === 0 && (controls.length > 0 || strayComments(cell.source).length === 0)
   return [
-    ...failureIssues(lesson, state, variants),
+    ...failureIssues(lesson, cell, figure, variants),
     ...[...problems, ...showProblems(cell, [figure, ...Object.values(variants)])].map(
       ({ line, message, remedy }) => report.brokenUntil(6, line, 'figure', message, remedy),
     ),

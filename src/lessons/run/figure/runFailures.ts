@@ -1,14 +1,13 @@
 /** Finds the searches that gave up and the handlers that threw in a cell, and reports them by setting. */
-import type { RunFailure } from '../../../core/base/figure.ts'
+import type { FigureRun, RunFailure } from '../../../core/base/figure.ts'
 import { limitText } from '../../../core/base/verdict.ts'
 import { NO_THROW } from '../../../core/run/judgeRun.ts'
 import type { Result, Session } from '../../../core/scenario/session.ts'
 import { isUntimedClockRead } from '../../../core/world/allOutcomes.ts'
 import { settingKey, settingsOf } from '../../format/figure/controls.ts'
 import { figureSpecOf } from '../../format/figure/figureSpec.ts'
-import { isAppCell, isRun, type Lesson, type RunCell } from '../../format/lesson.ts'
+import type { Lesson, ScenarioCell } from '../../format/lesson.ts'
 import { IssueReporter, type LessonIssue } from '../../format/rules/lessonIssue.ts'
-import type { CellState } from '../cellState.ts'
 import { verdictViews } from './figureSubject.ts'
 import type { PlayedCommand } from './playCell.ts'
 import type { FigureVariants } from './recordFigure.ts'
@@ -22,25 +21,27 @@ export function runFailures(commands: readonly PlayedCommand[], { run }: Session
 }
 
 /** An error also makes the search's properties give up, so it is the only failure of its command. */
-function failuresOf({ view, verdicts, found }: Pick<Result, 'view' | 'verdicts' | 'found'>): RunFailure[] {
-  const views = verdictViews(view)
-  const error = views.find(({ property, verdict }) => property === NO_THROW && verdict === 'broken')
+function failuresOf({ view, verdicts, found }: Result): RunFailure[] {
+  const error = verdictViews(view).find(
+    ({ property, verdict }) => property === NO_THROW && verdict === 'broken',
+  )
   if (error !== undefined) return [{ kind: 'threw', why: error.why ?? '' }]
-  const kinds = [...verdicts.map(({ kind }) => kind), ...views.map(({ verdict }) => verdict)]
   const [budget = ''] = (found ?? []).flatMap((one) => (one.kind === 'gaveUp' ? one.budget : []))
-  return kinds.includes('gaveUp') ? [{ kind: 'gaveUp', why: limitText(budget) }] : []
+  return verdicts.some(({ kind }) => kind === 'gaveUp') ? [{ kind: 'gaveUp', why: limitText(budget) }] : []
 }
 
 /** Reports the first failure of each setting, unless the cell asks for it. Settings that fail alike share an issue. */
-export function failureIssues(lesson: Lesson, state: CellState, variants: FigureVariants): LessonIssue[] {
-  const { cell, figure, output, verdicts } = state
-  if (!isRun(cell) || isAppCell(cell)) return []
+export function failureIssues(
+  lesson: Lesson,
+  cell: ScenarioCell,
+  figure: FigureRun,
+  variants: FigureVariants,
+): LessonIssue[] {
   const { controls } = figureSpecOf(cell)
   const failed = settingsOf(controls).flatMap((setting) => {
-    const run = variants[settingKey(setting)] ?? figure
-    const failures = run === undefined ? failuresOf({ view: output, verdicts }) : (run.failures ?? [])
+    const { failures = [], thrown } = variants[settingKey(setting)] ?? figure
     // `audit` reports an error that has a place in the protocol's code at that place.
-    const failure = failures.find(({ kind }) => !isExpected(cell, kind) && !(kind === 'threw' && run?.thrown))
+    const failure = failures.find(({ kind }) => !isExpected(cell, kind) && !(kind === 'threw' && thrown))
     const words = controls.map(({ name }, i) => `${name}=${setting[i]}`).join(' ')
     return failure === undefined ? [] : { failure, words }
   })
@@ -52,7 +53,7 @@ export function failureIssues(lesson: Lesson, state: CellState, variants: Figure
   })
 }
 
-function isExpected(cell: RunCell, kind: RunFailure['kind']): boolean {
+function isExpected(cell: ScenarioCell, kind: RunFailure['kind']): boolean {
   return kind === 'threw' ? cell.source.includes(NO_THROW) : cell.givesUp === true
 }
 

@@ -1,0 +1,89 @@
+/** Tests that `audit` passes a page only if none of its cells shows an error or gives up. */
+// @module-tag full
+import { beforeAll, expect, test } from 'vitest'
+import { createUserFolder } from '../../e2e/userFolder.ts'
+
+const FAULTY = `import { defineNode, defineProtocol, property } from 'splitbrain'
+const node = defineNode({ start: () => ({}), on: { poke() { throw new Error('ouch') } } })
+export const faulty = defineProtocol({
+  name: 'faulty', cluster: ['n1'], rules: {}, roles: () => ({ node }),
+  requests: { poke: { to: 'node', fields: {}, says: 'throws' } },
+  properties: [property({ name: 'Fine', says: 'all is well', first: 0, see: () => 0, judge: { kind: 'always', broken: () => null } })],
+})
+`
+const FENCING = 'cluster fencing-token rule.accepts=always\nrequest ann a put\nrequest bob b put'
+const DEPOSIT = 'cluster deposit rule.isNew=always\nrequest ann shop pay id=o1'
+const POKE = 'cluster faulty\nrequest ann n1 poke'
+const SHALLOW = `# Controls: rule.isNew, depth=2|5|99\n${DEPOSIT}\nexplore EffectOnce depth=99`
+
+let user: ReturnType<typeof createUserFolder>
+beforeAll(() => {
+  user = createUserFolder('--course', 'c')
+  user.write('c/protocols/faulty.ts', FAULTY)
+})
+
+function auditCells(cells: readonly (readonly [info: string, source: string])[], rules = 6) {
+  user.write('c/course.yaml', `title: C\nrules: ${rules}\n`)
+  const fences = cells.map(([info, source]) => `\`\`\`${info}\n${source}\n\`\`\`\n`)
+  user.write('c/lessons/46-page.md', `---\ntitle: Page\n---\n\n${fences.join('\n')}`)
+  const { code, out } = user.run('audit page --update --json')
+  const issues: { message: string; remedy: string }[] = JSON.parse(out).lessons[0].issues
+  return { code, issues }
+}
+
+test('a page with only a title and a sound figure has no issues', () => {
+  const cell = `# Controls: rule.accepts\n${FENCING}\nexplore FencedMonotonic ticks=1 tick=10s`
+  expect(auditCells([['scenario id=a', cell]])).toEqual({ code: 0, issues: [] })
+})
+
+test('a search that reads the clock without ticks fails, but is only advice under older rules', () => {
+  const cells = [['scenario id=a', `${FENCING}\nexplore FencedMonotonic`]] as const
+  const issues = [{ remedy: expect.stringContaining('ticks=1') }]
+  expect(auditCells(cells)).toMatchObject({ code: 1, issues })
+  expect(auditCells(cells, 5)).toMatchObject({ code: 0, issues })
+})
+
+test('every setting that gives up is named', () => {
+  const { code, issues } = auditCells([['scenario id=a', SHALLOW]])
+  expect(code).toBe(1)
+  expect(issues.map(({ message }) => message)).toEqual([
+    'the cell a with rule.isNew=always depth=2 or rule.isNew=correct depth=2 gives up (depth 2), so readers get no verdict',
+    'the cell a with rule.isNew=correct depth=5 gives up (depth 5), so readers get no verdict',
+  ])
+})
+
+test.each([
+  ['a step', `${POKE}\ndeliver all`],
+  ['the setup', `# Setup: Ann pokes.\n${POKE}\ndeliver all\n\n#: Bob asks.\nrequest bob n1 poke`],
+  ['a search', `${POKE}\nexplore Fine`],
+  ['random runs', `${POKE}\nfuzz Fine partitions=0`],
+])('an error in %s fails an audit that is not strict, and is reported once', (_, source) => {
+  expect(auditCells([['scenario id=a', source]])).toMatchObject({
+    code: 1,
+    issues: [{ message: expect.stringContaining('ouch') }],
+  })
+})
+
+test.each([
+  ['50-short', ''],
+  ['51-long', ' --card'],
+])('the draft %s passes with advice about its placeholders', { timeout: 120_000 }, (name, flag) => {
+  user.write('c/course.yaml', 'title: C\nrules: 6\nstrict: true\nshuffle: true\n')
+  user.run(`new lesson ${name} --protocol fencing-token${flag}`)
+  const draft = user.read(`c/lessons/${name}.md`)
+  expect(draft).toContain('explore FencedMonotonic ticks=1')
+  expect(draft.includes('```algorithm')).toBe(flag !== '')
+  const { code, out } = user.run(`audit ${name} --json`)
+  expect([code, JSON.parse(out).lessons[0].issues]).toMatchObject([
+    0,
+    [{ message: expect.stringMatching(/placeholder on lines (\d+, ){3}\d+$/) }],
+  ])
+})
+
+test('a cell may ask for an error, or for a search that gives up', () => {
+  const cells = [
+    ['scenario id=a', `# This violates NoThrow.\n${POKE}\nexplore Fine`],
+    ['scenario id=b gives-up=yes', SHALLOW],
+  ] as const
+  expect(auditCells(cells)).toEqual({ code: 0, issues: [] })
+})
