@@ -10,9 +10,9 @@ import { parseDraw } from '../../format/figure/parseDraw.ts'
 import type { Lesson, ScenarioCell } from '../../format/lesson.ts'
 import { IssueReporter, type LessonIssue } from '../../format/rules/lessonIssue.ts'
 import type { CellState } from '../cellState.ts'
+import { failureIssues } from './failureIssues.ts'
 import { MAX } from './figureDiagram.ts'
 import { type FigureVariants, recordVariants } from './recordFigure.ts'
-import { failureIssues } from './runFailures.ts'
 import { showProblems } from './showProblems.ts'
 
 /** `comment` is a part of the line that has the issue. */
