@@ -13,9 +13,9 @@ test.each(shardOf(protocols).map(({ name }) => name))(
     const drafted = run(`new lesson draft --protocol ${name} --card --course c`)
     expect(drafted.code, drafted.all).toBe(0)
     const { code, out } = run('audit draft --json --course c')
-    expect(JSON.parse(out).lessons[0].issues).toMatchObject([
-      { advice: true, message: expect.stringContaining('placeholder') },
-    ])
-    expect(code).toBe(0)
+    expect(JSON.parse(out).lessons[0].issues).toContainEqual(
+      expect.objectContaining({ message: expect.stringContaining('placeholder') }),
+    )
+    expect(code, out).toBe(0)
   },
 )

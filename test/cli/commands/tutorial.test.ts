@@ -14,7 +14,7 @@ test('the tutorial works as written', { timeout: 600_000 }, () => {
   expect(readFileSync(join(home, 'class-grades/totals.csv'), 'utf8')).toMatch(/\b22\.22\b/)
   expect(typeCheck(join(home, 'systems'), join(home, 'systems/protocols/forks.ts')).errors).toEqual([])
 
-  const exercise = join(home, 'systems/exercises/46-forks')
+  const exercise = join(home, 'systems/exercises/47-forks')
   expect(readFileSync(join(exercise, 'task.md'), 'utf8')).toContain("On `n2`, `ctx.peers` is `['n1']`")
   const solution = readFileSync(join(exercise, 'hidden/solution.ts'), 'utf8')
   const check = (answer: string, exitCode: number): string => {
