@@ -27,7 +27,7 @@ import { placeOf } from '../../../src/lessons/format/evidence.ts'
 import { cellsOf, type Lesson } from '../../../src/lessons/format/lesson.ts'
 import { findByName } from '../../course/findByName.ts'
 import { listExercises } from '../../course/listExercises.ts'
-import { findLesson } from '../../course/readLessons.ts'
+import { findLesson, unlistedProblem } from '../../course/readLessons.ts'
 import { UsageProblem } from '../../errors.ts'
 import { mutationLines } from '../../lines/exercise/mutation.ts'
 import { wrapAfter } from '../../lines/wrapAfter.ts'
@@ -130,7 +130,8 @@ function selectTargets(
   if (onlyLessons) return { lessons: [findLesson(name)], exercises: [] }
   const exercise = catchError(UsageProblem, () => findByName(listExercises(), name, 'exercise'))
   const lesson = catchError(UsageProblem, () => findLesson(name))
-  if (exercise instanceof Error && lesson instanceof Error && !isIncident) throw exercise
+  if (exercise instanceof Error && lesson instanceof Error && !isIncident)
+    throw unlistedProblem(name) ?? exercise
   return {
     lessons: lesson instanceof Error ? [] : [lesson],
     exercises: exercise instanceof Error ? [] : [withPrivateChecks(loadExercise(exercise.folder))],

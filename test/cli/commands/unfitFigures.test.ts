@@ -43,6 +43,12 @@ test('a search that reads the clock without ticks fails, but is only advice unde
   expect(auditCells(cells, 5)).toMatchObject({ code: 0, issues })
 })
 
+test('a page that course.yaml omits is not mistaken for an unknown exercise', () => {
+  user.write('c/course.yaml', 'title: C\nlessons: [first-faults]\n')
+  user.write('c/lessons/46-page.md', '---\ntitle: Page\n---\n')
+  expect(user.run('audit page')).toMatchObject({ code: 2, err: expect.stringContaining('add "- page"') })
+})
+
 test('every setting that gives up is named', () => {
   const { code, issues } = auditCells([['scenario id=a', SHALLOW]])
   expect(code).toBe(1)

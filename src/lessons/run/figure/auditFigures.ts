@@ -16,7 +16,12 @@ import { type FigureVariants, recordVariants } from './recordFigure.ts'
 import { showProblems } from './showProblems.ts'
 
 /** `comment` is a part of the line that has the issue. */
-type Advice = readonly [comment: string, message: string, remedy: string, isMinor?: boolean]
+type Advice = readonly [
+  comment: string,
+  message: string,
+  remedy: string,
+  level?: 'advice' | 'broken' | 'showsError',
+]
 
 export function figureIssues(
   lesson: Lesson,
@@ -44,10 +49,10 @@ export function figureIssues(
       ...forkAdvice(cell, figure),
       ...drawAdvice(cell, figure),
       ...(hasSettings ? variationAdvice(cell, variants) : []),
-    ].map(([comment, message, remedy, isMinor]) =>
-      isMinor
-        ? report.advice(lineOf(comment), 'figure', message, remedy)
-        : report.brokenUntil(6, lineOf(comment), 'figure', message, remedy),
+    ].map(([comment, message, remedy, level = 'broken']) =>
+      level === 'showsError'
+        ? report.brokenUntil(6, lineOf(comment), 'figure', message, remedy)
+        : report[level](lineOf(comment), 'figure', message, remedy),
     ),
     ...untriedNotes(figure.verdicts.flatMap(({ untried }) => untried ?? [])).map(({ text }) =>
       report.advice(
@@ -84,6 +89,7 @@ function* controlAdvice(cell: ScenarioCell, variants: FigureVariants): Generator
       '# Controls:',
       `the cell ${cell.id} cannot run with ${words}: ${problem}`,
       'correct its commands or its controls',
+      'showsError',
     ]
     return
   }
@@ -109,7 +115,7 @@ function* controlAdvice(cell: ScenarioCell, variants: FigureVariants): Generator
         '# Controls:',
         `the control ${name} of the cell ${cell.id} changes nothing`,
         'remove it, or allow the faults under which it matters',
-        true,
+        'advice',
       ]
   }
 }
@@ -141,7 +147,7 @@ function* forkAdvice(cell: ScenarioCell, { fork, twin }: FigureRun): Generator<A
     '# Controls:',
     `in the cell ${cell.id}, ${name} makes its difference in the setup, where readers don't see it`,
     'end the setup before the step that the rule decides, and narrate that step',
-    true,
+    'advice',
   ]
 }
 
