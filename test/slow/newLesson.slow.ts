@@ -4,18 +4,18 @@ import { protocols } from '../../src/core/protocols/index.ts'
 import { shardOf } from '../content/parts.ts'
 import { createUserFolder } from '../e2e/userFolder.ts'
 
-test.each(shardOf(protocols).map(({ name }) => name))(
-  'the draft on %s passes its audit',
-  { timeout: 600_000 },
-  (name) => {
-    const { run } = createUserFolder()
-    run('new course c')
-    const drafted = run(`new lesson draft --protocol ${name} --card --course c`)
-    expect(drafted.code, drafted.all).toBe(0)
-    const { code, out } = run('audit draft --json --course c')
-    expect(JSON.parse(out).lessons[0].issues).toContainEqual(
-      expect.objectContaining({ message: expect.stringContaining('placeholder') }),
-    )
-    expect(code, out).toBe(0)
-  },
-)
+/** These have effects in varying orders, outputs without a plain name, or a handler that a card can't name. */
+const WITH_CARDS = ['tcc', 'redlock', 'lamport-clocks', 'commit-recovery']
+const DRAFTS = [...protocols.map(({ name }) => name), ...WITH_CARDS.map((name) => `${name} --card`)]
+
+test.each(shardOf(DRAFTS))('the draft on %s passes its audit', { timeout: 600_000 }, (words) => {
+  const { run } = createUserFolder()
+  run('new course c')
+  const drafted = run(`new lesson draft --protocol ${words} --course c`)
+  expect(drafted.code, drafted.all).toBe(0)
+  const { code, out } = run('audit draft --json --course c')
+  expect(code, out).toBe(0)
+  expect(JSON.parse(out).lessons[0].issues).toContainEqual(
+    expect.objectContaining({ message: expect.stringContaining('placeholder') }),
+  )
+})
