@@ -108,6 +108,8 @@ export interface ScenarioCell extends RunCellBase {
   readonly own: CellOrigin
   /** The events that must occur for the run to support a claim, as listed in `occurs=`. */
   readonly occurs?: readonly string[]
+  /** Set by `gives-up=yes`, on a cell that shows a search giving up on purpose. */
+  readonly givesUp?: boolean
 }
 
 /** A TypeScript cell. It can read, but not modify, the state produced by the cells above it. */

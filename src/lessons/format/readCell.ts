@@ -97,7 +97,11 @@ export function readCell(lang: string, text: string, line: number, position: num
   )
   switch (kind) {
     case 'scenario':
-      return { ...runCell(kind, id, text, line), ...eventsOf(info.get('occurs')) }
+      return {
+        ...runCell(kind, id, text, line),
+        ...eventsOf(info.get('occurs')),
+        ...(info.get('gives-up') === 'yes' && { givesUp: true }),
+      }
     case 'ts':
       return runCell(kind, id, text, line)
     case 'lab': {

@@ -10,12 +10,18 @@ import { parseDraw } from '../../format/figure/parseDraw.ts'
 import type { Lesson, ScenarioCell } from '../../format/lesson.ts'
 import { IssueReporter, type LessonIssue } from '../../format/rules/lessonIssue.ts'
 import type { CellState } from '../cellState.ts'
+import { failureIssues } from './failureIssues.ts'
 import { MAX } from './figureDiagram.ts'
 import { type FigureVariants, recordVariants } from './recordFigure.ts'
 import { showProblems } from './showProblems.ts'
 
 /** `comment` is a part of the line that has the issue. */
-type Advice = readonly [comment: string, message: string, remedy: string, isMinor?: boolean]
+type Advice = readonly [
+  comment: string,
+  message: string,
+  remedy: string,
+  level?: 'advice' | 'broken' | 'showsError',
+]
 
 export function figureIssues(
   lesson: Lesson,
@@ -33,8 +39,9 @@ export function figureIssues(
   const hasSettings =
     problems.length === 0 && (controls.length > 0 || strayComments(cell.source).length === 0)
   return [
+    ...failureIssues(lesson, cell, figure, variants),
     ...[...problems, ...showProblems(cell, [figure, ...Object.values(variants)])].map(
-      ({ line, message, remedy }) => report.broken(line, 'figure', message, remedy),
+      ({ line, message, remedy }) => report.brokenUntil(6, line, 'figure', message, remedy),
     ),
     ...[
       ...(hasSettings ? controlAdvice(cell, variants) : []),
@@ -42,8 +49,10 @@ export function figureIssues(
       ...forkAdvice(cell, figure),
       ...drawAdvice(cell, figure),
       ...(hasSettings ? variationAdvice(cell, variants) : []),
-    ].map(([comment, message, remedy, isMinor]) =>
-      report[isMinor ? 'advice' : 'broken'](lineOf(comment), 'figure', message, remedy),
+    ].map(([comment, message, remedy, level = 'broken']) =>
+      level === 'showsError'
+        ? report.brokenUntil(6, lineOf(comment), 'figure', message, remedy)
+        : report[level](lineOf(comment), 'figure', message, remedy),
     ),
     ...untriedNotes(figure.verdicts.flatMap(({ untried }) => untried ?? [])).map(({ text }) =>
       report.advice(
@@ -80,6 +89,7 @@ function* controlAdvice(cell: ScenarioCell, variants: FigureVariants): Generator
       '# Controls:',
       `the cell ${cell.id} cannot run with ${words}: ${problem}`,
       'correct its commands or its controls',
+      'showsError',
     ]
     return
   }
@@ -105,7 +115,7 @@ function* controlAdvice(cell: ScenarioCell, variants: FigureVariants): Generator
         '# Controls:',
         `the control ${name} of the cell ${cell.id} changes nothing`,
         'remove it, or allow the faults under which it matters',
-        true,
+        'advice',
       ]
   }
 }
@@ -137,7 +147,7 @@ function* forkAdvice(cell: ScenarioCell, { fork, twin }: FigureRun): Generator<A
     '# Controls:',
     `in the cell ${cell.id}, ${name} makes its difference in the setup, where readers don't see it`,
     'end the setup before the step that the rule decides, and narrate that step',
-    true,
+    'advice',
   ]
 }
 
