@@ -1,5 +1,5 @@
 /**
- * Conformance for tasks that leave the messages between nodes to the learner. No model can replace such
+ * Conformance for tasks that leave the messages between nodes to the learner. No model can stand in for such
  * a peer, so every node runs the answer, and the monitor judges what clients can observe.
  */
 import {

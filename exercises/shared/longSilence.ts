@@ -36,7 +36,7 @@ const LONG_MS = 30_000
 const SILENCES_PER_RUN = 3
 /** The weight of a silence, as a fraction of the total weight of the environment's own moves. */
 const SILENCE_SHARE = 0.25
-/** Once this many timers have fired, a pause replaces the rest of the silence. */
+/** Once this many timers have fired, a pause stands in for the rest of the silence. */
 const MAX_FIRINGS = 6
 /** Many timers mean many open requests, which make every handler call slow. */
 const FEW_TIMERS = 3
