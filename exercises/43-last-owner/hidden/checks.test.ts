@@ -25,62 +25,71 @@ const rules = {
   },
 }
 
-test(
-  'demotes every owner but the last',
-  {
-    meta: {
-      rung: 1,
-      points: 1,
-      section: 'Check-then-act',
-      expected: "two calls return 'demoted', and the third 'last owner'",
-      why: 'the rule must hold for one call before it can hold for several',
-      hints: [
-        'Which rows does your code count?',
-        "Plain members don't count, and neither do the owners of another organization.",
-        "Count the rows WHERE org = $1 AND role = 'owner', and refuse if there are fewer than two.",
-      ],
-    },
-  },
-  () => runStage('three owners step down in turn', { rules }),
-)
+const paused = { rules, why: 'a paused call can outlast any lease, and any limited number of retries' }
 
-test(
-  'keeps an owner when both step down at once',
-  {
-    meta: {
-      rung: 2,
-      points: 3,
-      section: 'Row locks',
-      expected: "one call returns 'demoted', and the other 'last owner'",
-      why: 'nobody can manage an organization that has no owner',
-      hints: [
-        'Both calls count two owners. Is there any row that both of them lock?',
-        "This is write skew, so a condition on the demoted row can't stop it. Make the calls take turns on a row that they share, or use SERIALIZABLE with a retry.",
-        'Under READ COMMITTED, begin with SELECT id FROM orgs WHERE id = $1 FOR UPDATE, and count the owners in a later statement.',
-      ],
-    },
+test('demotes every owner but the last', {
+  meta: {
+    rung: 1,
+    points: 1,
+    section: 'Check-then-act',
+    expected: "two calls return 'demoted', and the third 'last owner'",
+    why: 'the rule must hold for one call before it can hold for several',
+    hints: [
+      'Which rows does your code count?',
+      "Plain members don't count, and neither do the owners of another organization.",
+      "Count the rows WHERE org = $1 AND role = 'owner', and refuse if there are fewer than two.",
+    ],
   },
-  () => runStage('both owners step down at once', { rules }),
-)
+}, async () => {
+  await runStage('three owners step down in turn', { rules })
+  await runStage('twelve owners step down over ten years', {
+    rules,
+    scripted: true,
+    expected: "every call but the last returns 'demoted'",
+  })
+})
 
-test(
-  'lets two of three owners step down at once',
-  {
-    meta: {
-      rung: 2,
-      points: 2,
-      section: 'SERIALIZABLE with a retry',
-      expected: "both calls return 'demoted'",
-      why: 'a third owner remains, so there is no reason to refuse either',
-      hints: [
-        'What does your code do when it finds that another demotion is under way?',
-        'Only a count that is still true can justify a refusal. Wait for the other call, or start again.',
-        'Take the lock without NOWAIT or SKIP LOCKED. Under SERIALIZABLE, run the whole transaction again after error 40001.',
-      ],
-    },
+test('keeps an owner when both step down at once', {
+  meta: {
+    rung: 2,
+    points: 3,
+    section: 'Row locks',
+    expected: "one call returns 'demoted', and the other 'last owner'",
+    why: 'nobody can manage an organization that has no owner',
+    hints: [
+      'Both calls count two owners. Is there any row that both of them lock?',
+      "This is write skew, so a condition on the demoted row can't stop it. Make the calls take turns on a row that they share, or use SERIALIZABLE with a retry.",
+      'Under READ COMMITTED, begin with SELECT id FROM orgs WHERE id = $1 FOR UPDATE, and count the owners in a later statement.',
+    ],
   },
-  () => runStage('two of three owners step down at once', { rules }),
-)
+}, async () => {
+  await runStage('both owners step down at once', { rules })
+  await runStage('both owners of another organization step down at once', { rules })
+  await runStage('one of two owners stalls for up to a day', { ...paused, scripted: true })
+  await runStage('a server pauses while both owners step down', { ...paused, maxStates: 3000, partial: true })
+})
+
+test('lets two of three owners step down at once', {
+  meta: {
+    rung: 2,
+    points: 2,
+    section: 'SERIALIZABLE with a retry',
+    expected: "both calls return 'demoted'",
+    why: 'a third owner remains, so there is no reason to refuse either',
+    hints: [
+      'What does your code do when it finds that another demotion is under way?',
+      'Only a count that is still true can justify a refusal. Wait for the other call, or start again.',
+      'Take the lock without NOWAIT or SKIP LOCKED. Under SERIALIZABLE, run the whole transaction again after error 40001.',
+    ],
+  },
+}, async () => {
+  await runStage('two of three owners step down at once', { rules })
+  await runStage('one of three owners stalls for up to a day', { ...paused, scripted: true })
+  await runStage('owners of two organizations step down at once', {
+    rules,
+    why: 'each organization has another owner',
+  })
+})
 
 test('keeps an owner when three step down at once', {
   meta: {

@@ -1,5 +1,5 @@
-/** The stages of the organization: demotions in turn, and overlapping demotions. */
-import { checkApp, createPostgres, ownService, type Postgres } from 'splitbrain/app'
+/** The stages of the organization: demotions in turn, overlapping demotions, and a pause. */
+import { checkApp, createPostgres, ownService, type Postgres, sleep } from 'splitbrain/app'
 import { demote, schema } from '../start.ts'
 
 type Replies = Readonly<Record<string, unknown>>
@@ -115,4 +115,67 @@ checkApp('one demotion overlaps two others in turn', {
   ...threeOwners,
   requests: { ann, others: async () => [await bob(), await eve()] },
   atEnd: { NeverThrows },
+})
+
+const withPause = { requests: { ann, bob }, faults: { pauses: 1 } }
+
+checkApp('one of two owners stalls for up to a day', { ...twoOwners, ...withPause })
+
+checkApp('one of three owners stalls for up to a day', { ...threeOwners, ...withPause })
+
+checkApp('a server pauses while both owners step down', { ...twoOwners, ...withPause })
+
+/** Organization 2 gets further owners, with the ids from 22 up to `lastId`. */
+function enlargeSecond(lastId: number) {
+  return {
+    ...twoOwners,
+    always: {
+      HasOwner: async () => (await listIds(1, 'owner')).length * (await listIds(2, 'owner')).length > 0,
+    },
+    async setup() {
+      await twoOwners.setup()
+      const rows = Array.from({ length: lastId - 21 }, (_, i) => `(${22 + i}, 2, 'owner')`)
+      await db.query(`INSERT INTO members (id, org, role) VALUES ${rows}`)
+    },
+  }
+}
+
+checkApp('owners of two organizations step down at once', {
+  ...enlargeSecond(22),
+  requests: { ann, zoe: () => demote({ db }, 2, 21) },
+  atEnd: {
+    NeverThrows,
+    RefusesOnlyTheLast: ({ ann, zoe }) => ann === 'demoted' && zoe === 'demoted',
+    HonestReplies: async () => `${await listIds(1, 'owner')} ${await listIds(2, 'owner')}` === '12 22',
+  },
+})
+
+checkApp('both owners of another organization step down at once', {
+  ...enlargeSecond(22),
+  requests: { zoe: () => demote({ db }, 2, 21), max: () => demote({ db }, 2, 22) },
+  atEnd: { NeverThrows, RefusesOnlyTheLast: ({ zoe, max }) => zoe === 'demoted' || max === 'demoted' },
+})
+
+/** One timer can't be longer than 24 days. */
+async function waitTenYears(): Promise<void> {
+  for (let days = 0; days < 3650; days += 24) await sleep(24 * 24 * 3_600_000)
+}
+
+checkApp('twelve owners step down over ten years', {
+  ...enlargeSecond(32),
+  requests: {
+    async admin() {
+      const replies = []
+      for (let id = 32; id >= 21; id--) {
+        if (id === 21) await waitTenYears()
+        replies.push(await demote({ db }, 2, id))
+      }
+      return replies.indexOf('last owner')
+    },
+  },
+  atEnd: {
+    NeverThrows,
+    RefusesOnlyTheLast: ({ admin }) => admin === 11 || admin === -1,
+    HonestReplies: async ({ admin }) => admin === 11 && String(await listIds(2, 'owner')) === '21',
+  },
 })

@@ -32,6 +32,8 @@ const rules = {
   },
 }
 
+const paused = { rules, why: 'a paused call can outlast any lease, and any limited number of retries' }
+
 test('sells its stock, and then refuses', {
   meta: {
     rung: 1,
@@ -50,24 +52,24 @@ test('sells its stock, and then refuses', {
   await runStage('one server refuses eleven requests', { rules })
 })
 
-test(
-  'sells the last unit only once',
-  {
-    meta: {
-      rung: 2,
-      points: 3,
-      section: 'Conditional updates',
-      expected: "of two buyers who want the last mug, one gets 'ordered' and the other 'sold out'",
-      why: "a second order promises a mug that the shop doesn't have",
-      hints: [
-        'What can another buyer do between your SELECT and your UPDATE?',
-        "BEGIN alone doesn't help, because both transactions can read the same stock. Let one statement check the stock and change it.",
-        "Run UPDATE stock SET qty = qty - 1 WHERE sku = $1 AND qty > 0, and return 'sold out' if its rowCount is 0.",
-      ],
-    },
+test('sells the last unit only once', {
+  meta: {
+    rung: 2,
+    points: 3,
+    section: 'Conditional updates',
+    expected: "of two buyers who want the last mug, one gets 'ordered' and the other 'sold out'",
+    why: "a second order promises a mug that the shop doesn't have",
+    hints: [
+      'What can another buyer do between your SELECT and your UPDATE?',
+      "BEGIN alone doesn't help, because both transactions can read the same stock. Let one statement check the stock and change it.",
+      "Run UPDATE stock SET qty = qty - 1 WHERE sku = $1 AND qty > 0, and return 'sold out' if its rowCount is 0.",
+    ],
   },
-  () => runStage('two buyers compete for one unit', { rules }),
-)
+}, async () => {
+  await runStage('two buyers compete for one unit', { rules })
+  await runStage('a buyer of the last unit stalls for up to a day', { ...paused, scripted: true })
+  await runStage('a server pauses while two buyers compete', { ...paused, maxStates: 3000, partial: true })
+})
 
 test('refuses nobody while units are left', {
   meta: {
@@ -87,24 +89,27 @@ test('refuses nobody while units are left', {
   await runStage('one purchase overlaps two others in turn', { rules })
   await runStage('another buyer arrives during a retry', { rules })
   await runStage('three buyers compete for two units', { rules, maxStates: 3000, partial: true })
+  await runStage('one buyer orders twice at once', { rules })
+  await runStage('two products are sold at once', { rules })
+  await runStage('a buyer of one of two units stalls for up to a day', { ...paused, scripted: true })
+  await runStage('120 units are sold over ten years', { rules, scripted: true })
 })
 
-test(
-  'loses no unit in a crash',
-  {
-    meta: {
-      rung: 3,
-      points: 2,
-      section: 'Conditional updates',
-      expected:
-        'a purchase that crashes takes effect completely or not at all, and the other buyer gets a reply',
-      why: 'a unit that leaves the stock without an order can never be sold',
-      hints: [
-        'What is left in the database if the server dies between your two writes?',
-        'No catch block runs after a crash, so only the database can undo the first write.',
-        'Put the UPDATE and the INSERT inside transaction(db, async (tx) => ...), and send both through tx instead of db.',
-      ],
-    },
+test('loses no unit in a crash', {
+  meta: {
+    rung: 3,
+    points: 2,
+    section: 'Conditional updates',
+    expected:
+      'a purchase that crashes takes effect completely or not at all, and the other buyer gets a reply',
+    why: 'a unit that leaves the stock without an order can never be sold',
+    hints: [
+      'What is left in the database if the server dies between your two writes?',
+      'No catch block runs after a crash, so only the database can undo the first write.',
+      'Put the UPDATE and the INSERT inside transaction(db, async (tx) => ...), and send both through tx instead of db.',
+    ],
   },
-  () => runStage('a server crashes during a purchase', { rules }),
-)
+}, async () => {
+  await runStage('a server crashes during a purchase', { rules })
+  await runStage('a server crashes while two units are left', { rules, scripted: true })
+})

@@ -1,5 +1,5 @@
-/** The stages of the shop: purchases in turn, overlapping purchases, and a crash. */
-import { checkApp, createPostgres, ownService, type Postgres } from 'splitbrain/app'
+/** The stages of the shop: purchases in turn, overlapping purchases, a pause, and a crash. */
+import { checkApp, createPostgres, ownService, type Postgres, sleep } from 'splitbrain/app'
 import { buy, schema } from '../start.ts'
 
 type Replies = Readonly<Record<string, unknown>>
@@ -128,4 +128,69 @@ checkApp('a server crashes during a purchase', {
   requests: { ann, bob },
   faults: { crashes: 1, mayCrash: ['ann'] },
   atEnd: { NeverThrows: ({ bob }) => !(bob instanceof Error), ...judgeSales(1) },
+})
+
+checkApp('a server crashes while two units are left', {
+  ...openShop(2),
+  requests: { ann, bob },
+  afterwards: { requests: { eve } },
+  faults: { crashes: 1, mayCrash: ['ann'] },
+  atEnd: { NeverThrows: ({ bob, eve }) => NeverThrows({ bob, eve }), ...judgeSales(2) },
+})
+
+checkApp('one buyer orders twice at once', {
+  ...openShop(2),
+  requests: { first: ann, second: ann },
+  atEnd: {
+    NeverThrows,
+    SellsEveryUnit: ({ first, second }) => first === 'ordered' && second === 'ordered',
+    HonestReplies: async () => String(await listBuyers('mug')) === 'ann,ann',
+    AddsUp: judgeSales(2).AddsUp,
+  },
+})
+
+checkApp('two products are sold at once', {
+  ...openShop(1),
+  requests: { ann, bob: () => buy({ db }, 'cap', 'bob') },
+  atEnd: {
+    NeverThrows,
+    SellsEveryUnit: ({ ann, bob }) => ann === 'ordered' && bob === 'ordered',
+    HonestReplies: async () => `${await listBuyers('mug')} ${await listBuyers('cap')}` === 'ann bob',
+    AddsUp: async () => (await countStock('mug')) === 0 && (await countStock('cap')) === 0,
+  },
+})
+
+const withPause = { requests: { ann, bob }, faults: { pauses: 1 } }
+
+checkApp('a buyer of the last unit stalls for up to a day', { ...competeFor(1), ...withPause })
+
+checkApp('a buyer of one of two units stalls for up to a day', { ...competeFor(2), ...withPause })
+
+checkApp('a server pauses while two buyers compete', { ...competeFor(1), ...withPause })
+
+/** One timer can't be longer than 24 days. */
+async function waitTenYears(): Promise<void> {
+  for (let days = 0; days < 3650; days += 24) await sleep(24 * 24 * 3_600_000)
+}
+
+checkApp('120 units are sold over ten years', {
+  ...openShop(120),
+  always: {},
+  requests: {
+    async ann() {
+      const replies = []
+      for (let count = 1; count <= 121; count++) {
+        if (count === 120) await waitTenYears()
+        replies.push(await ann())
+      }
+      return replies.indexOf('sold out')
+    },
+  },
+  atEnd: {
+    NeverThrows,
+    NeverNegative: openShop(120).always.NeverNegative,
+    AddsUp: judgeSales(120).AddsUp,
+    SellsEveryUnit: async () => (await countStock('mug')) === 0,
+    HonestReplies: ({ ann }) => ann === 120,
+  },
 })

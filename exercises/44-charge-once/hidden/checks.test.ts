@@ -33,6 +33,8 @@ const rules = {
   },
 }
 
+const outage = { rules, scripted: true, why: 'an outage can outlast any limited number of attempts' }
+
 test(
   'charges each of three orders',
   {
@@ -123,8 +125,14 @@ test('finishes a payment after a timeout', {
   },
 }, async () => {
   await runStage('a call times out', { rules })
-  await runStage('the bank is down for twelve calls', { rules })
-  await runStage('the bank loses twelve replies', { rules })
+  await runStage('the bank is down', outage)
+  await runStage('the database is down', outage)
+  await runStage('ann returns to an interrupted payment after ten years', {
+    rules,
+    scripted: true,
+    expected: 'each order is charged once, and earns 10 points',
+    why: 'a buyer may click again after any time, and other payments can come in between',
+  })
 })
 
 test('survives faults during a double click', {
@@ -142,6 +150,24 @@ test('survives faults during a double click', {
   },
 }, async () => {
   await runStage('a server pauses during a double click', { rules })
+  await runStage('one of two clicks stalls for up to a day', { rules, scripted: true })
+  await runStage('one of two payments stalls for up to a day', {
+    rules,
+    scripted: true,
+    expected: 'each order is charged once, and earns 10 points',
+  })
   await runStage('two calls time out', { rules, maxStates: 3000, partial: true })
   await runStage('a double click meets a crash and a timeout', { rules, maxStates: 3000, partial: true })
+  await runStage('two servers crash', {
+    rules,
+    maxStates: 3000,
+    partial: true,
+    expected: "the retry returns 'paid', with one charge and 10 points",
+  })
+  await runStage('a call times out during two payments', {
+    rules,
+    maxStates: 3000,
+    partial: true,
+    expected: 'each order is charged once, and earns 10 points',
+  })
 })

@@ -12,21 +12,10 @@ const db = createPostgres(schema)
 const bank = fakeApi({
   charges: [] as { order: number; cents: number }[],
   keys: [] as string[],
-  failures: 0,
-  isLosingReplies: false,
-  failNext(calls: number, isLosingReplies = false) {
-    this.failures = calls
-    this.isLosingReplies = isLosingReplies
-  },
   charge({ order, cents, key }: { order: number; cents: number; key?: string }) {
-    const arrives = this.failures === 0 || this.isLosingReplies
-    if (arrives && (key === undefined || !this.keys.includes(key))) {
-      if (key !== undefined) this.keys.push(key)
-      this.charges.push({ order, cents })
-    }
-    if (this.failures === 0) return
-    this.failures--
-    throw Object.assign(new Error('the call timed out'), { code: 'ETIMEDOUT' })
+    if (key !== undefined && this.keys.includes(key)) return
+    if (key !== undefined) this.keys.push(key)
+    this.charges.push({ order, cents })
   },
 })
 
@@ -119,29 +108,13 @@ checkApp('ann pays for three orders, and for one again', {
 
 checkApp('ann clicks twice', doubleClick)
 
-checkApp('ann pays for two orders at once', {
-  ...checkOut(1, 2),
-  requests: { order1: () => payFor(1), order2: () => payFor(2) },
-})
+const twoOrders = { ...checkOut(1, 2), requests: { order1: () => payFor(1), order2: () => payFor(2) } }
+
+checkApp('ann pays for two orders at once', twoOrders)
 
 checkApp('a server crashes', { ...oneClick, faults: { crashes: 1 }, clientRetries: 1 })
 
 checkApp('a call times out', { ...oneClick, faults: { timeouts: 1 } })
-
-/** Ann keeps clicking while the calls time out, and once more when the bank is back. */
-async function payDuringOutage(isLosingReplies: boolean): Promise<unknown> {
-  await bank.failNext(12, isLosingReplies)
-  for (let clicks = 0; clicks < 3; clicks++) await payFor(1).catch(() => {})
-  await bank.failNext(0)
-  return payFor(1)
-}
-
-checkApp('the bank is down for twelve calls', {
-  ...firstOrder,
-  requests: { ann: () => payDuringOutage(false) },
-})
-
-checkApp('the bank loses twelve replies', { ...firstOrder, requests: { ann: () => payDuringOutage(true) } })
 
 // Nothing is sent again here, because every wait between two attempts is another time at which a pause can end.
 checkApp('a server pauses during a double click', {
@@ -159,3 +132,70 @@ checkApp('a double click meets a crash and a timeout', {
   faults: { crashes: 1, timeouts: 1 },
   clientRetries: 1,
 })
+
+const receipt = fakeApi({
+  isIssued: false,
+  issue(reply: unknown) {
+    this.isIssued ||= reply === 'paid'
+  },
+})
+
+/** Ann keeps clicking, every day, and notes when `pay` has returned. */
+function payDuringOutage(...mayTimeOut: string[]) {
+  return {
+    ...firstOrder,
+    // A check needs a request, but only a worker can go on for as long as it takes.
+    requests: { nobody: () => {} },
+    workers: { ann: async () => receipt.issue(await pay(clients, 1)) },
+    faults: { timeouts: 1000, mayTimeOut },
+    always: {
+      ...firstOrder.always,
+      PaidMeansDone: async () =>
+        !receipt.isIssued || ((await listPaid()).includes(1) && (await countPoints('ann')) !== 0),
+    },
+    atEnd: { ...firstOrder.atEnd, Completes: () => receipt.isIssued },
+  }
+}
+
+checkApp('the bank is down', payDuringOutage('bank'))
+
+checkApp('the database is down', payDuringOutage('db'))
+
+/** One timer can't be longer than 24 days. */
+async function waitTenYears(): Promise<void> {
+  for (let days = 0; days < 3650; days += 24) await sleep(24 * 24 * 3_600_000)
+}
+
+checkApp('ann returns to an interrupted payment after ten years', {
+  ...checkOut(1, 2),
+  always: {},
+  requests: { click1: () => pay(clients, 1) },
+  afterwards: {
+    requests: {
+      async later() {
+        await waitTenYears()
+        return [await payFor(2), await payFor(1)]
+      },
+    },
+  },
+  faults: { crashes: 1, timeouts: 1, mayCrash: ['click1'] },
+  atEnd: {
+    ...firstOrder.always,
+    ...checkOut(1, 2).atEnd,
+    Completes: ({ later }) => String(later) === 'paid,paid',
+  },
+})
+
+/** A request may use up its attempts here, because the task doesn't let a pause last that long. */
+const withStall = {
+  faults: { pauses: 1 },
+  atEnd: { PointsOnce: async () => (await countPoints('ann')) === 10 * (await listPaid()).length },
+}
+
+checkApp('one of two clicks stalls for up to a day', { ...doubleClick, ...withStall })
+
+checkApp('one of two payments stalls for up to a day', { ...twoOrders, ...withStall })
+
+checkApp('a call times out during two payments', { ...twoOrders, faults: { timeouts: 1 } })
+
+checkApp('two servers crash', { ...oneClick, faults: { crashes: 2 }, clientRetries: 2 })

@@ -5,7 +5,7 @@ import { test } from 'vitest'
 const rules = {
   NothingLeftFrozen: {
     says: 'Once all calls have ended, a canceled payment has nothing frozen, and the money of other payments is untouched.',
-    hint: 'Only the 5 cents of an earlier payment should be frozen. What did each call know about the other when it decided?',
+    hint: 'An earlier payment has frozen 5 cents, and a canceled one should add nothing. What did each call know about the others when it decided?',
     after: {
       crash:
         'The crash came between two writes that belong together. What did the retry conclude from the first?',
@@ -13,7 +13,7 @@ const rules = {
   },
   FrozenOnce: {
     says: 'Any other payment has its `cents` frozen exactly once.',
-    hint: 'The total should be 35 cents: 30 for this payment, and 5 for an earlier one. Which write was repeated or lost?',
+    hint: 'The total should be 30 cents for each payment that is held, and 5 for an earlier one. Which write was repeated or lost?',
   },
   AcceptsTry: {
     says: "A Try returns `'held'`, even if it is a duplicate, unless its payment has been canceled.",
@@ -33,6 +33,8 @@ const rules = {
   },
 }
 
+const late = { rules, scripted: true, why: 'this call came ten years later, after other payments' }
+
 test('freezes and releases the money once', {
   meta: {
     rung: 1,
@@ -50,6 +52,8 @@ test('freezes and releases the money once', {
   await runStage('a Try is repeated', { rules })
   await runStage('a Cancel follows its Try', { rules })
   await runStage('a Cancel is repeated', { rules })
+  await runStage('a Try is repeated after ten years', late)
+  await runStage('a Cancel follows its Try after ten years', late)
 })
 
 test('refuses a Try that arrives after its Cancel', {
@@ -68,6 +72,7 @@ test('refuses a Try that arrives after its Cancel', {
 }, async () => {
   await runStage('a Cancel arrives before its Try', { rules })
   await runStage('every call is followed by another', { rules })
+  await runStage('a Try arrives ten years and 120 payments after its Cancel', late)
 })
 
 test('releases the money when a Cancel overlaps its Try', {
@@ -144,4 +149,21 @@ test('survives a crash and a timeout', {
   await runStage('a Cancel times out before its Try', { rules })
   await runStage('a Try times out after its Cancel', { rules })
   await runStage('a server crashes while a Cancel overlaps its Try', { rules })
+  await runStage('a repeated Try crashes or times out', { rules, scripted: true })
+  await runStage('a Cancel crashes or times out before its Try', { rules, scripted: true })
+  await runStage('a Cancel follows a Try that crashed or timed out', {
+    rules,
+    maxStates: 3000,
+    partial: true,
+  })
+  await runStage('a statement times out while a Cancel overlaps its Try', {
+    rules,
+    maxStates: 3000,
+    partial: true,
+  })
+  await runStage('one of two calls stalls for up to a day', {
+    rules,
+    scripted: true,
+    why: 'a paused call can outlast any lease',
+  })
 })

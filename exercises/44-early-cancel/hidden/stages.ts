@@ -1,5 +1,5 @@
 /** The stages of the account: calls in turn, overlapping calls, and faults. */
-import { checkApp, createPostgres, sleep } from 'splitbrain/app'
+import { checkApp, createPostgres, fakeApi, oneOf, sleep } from 'splitbrain/app'
 import { cancel, schema, tryHold } from '../start.ts'
 
 type Replies = Readonly<Record<string, unknown>>
@@ -147,3 +147,100 @@ checkApp('a server crashes while a Cancel overlaps its Try', {
   faults: { crashes: 1 },
   clientRetries: 1,
 })
+
+const withFaultsInTry = { ...withFaults, requests: { try1: tryX } }
+
+checkApp('a repeated Try crashes or times out', { ...openAccount(tryX), ...withFaultsInTry, atEnd: xIsHeld })
+
+checkApp('a Cancel crashes or times out before its Try', {
+  ...cancelAfterTry,
+  ...openAccount(),
+  ...withFaults,
+})
+
+checkApp('a Cancel follows a Try that crashed or timed out', {
+  ...openAccount(),
+  ...withFaultsInTry,
+  afterwards: { requests: { cancel1: cancelX } },
+  atEnd: xIsCanceled,
+})
+
+checkApp('a statement times out while a Cancel overlaps its Try', { ...tryAndCancel, ...oneTimeout })
+
+/** Each pair of calls in which the first can stall, with the calls before it and the total that must stay frozen. */
+const PAIRS = [
+  { earlier: [], first: tryX, second: cancelX, frozen: 5 },
+  { earlier: [], first: cancelX, second: tryX, frozen: 5 },
+  { earlier: [tryX], first: cancelX, second: cancelX, frozen: 5 },
+  { earlier: [], first: tryX, second: tryX, frozen: 35 },
+  { earlier: [], first: tryX, second: () => sendTry('y', 30), frozen: 65 },
+  { earlier: [tryX], first: cancelX, second: () => sendTry('y', 30), frozen: 35 },
+]
+
+const plan = fakeApi({
+  pair: -1,
+  choosePair(): number {
+    if (this.pair < 0) this.pair = oneOf(0, 1, 2, 3, 4, 5)
+    return this.pair
+  },
+})
+
+const findPair = async () => PAIRS[await plan.choosePair()]!
+
+/** A call may use up its attempts here, because the task doesn't let a pause last that long. */
+async function isSettledAfterStall(replies: Replies, isCanceled: boolean): Promise<boolean> {
+  const { first, second, frozen } = await findPair()
+  if (!Completes(replies) || [first, second].includes(cancelX) !== isCanceled) return true
+  return (await readFrozen()) === frozen
+}
+
+checkApp('one of two calls stalls for up to a day', {
+  ...openAccount(async () => callInTurn(...(await findPair()).earlier)),
+  requests: {
+    first: async () => (await findPair()).first(),
+    second: async () => (await findPair()).second(),
+  },
+  faults: { pauses: 1 },
+  atEnd: {
+    NothingLeftFrozen: (replies) => isSettledAfterStall(replies, true),
+    FrozenOnce: (replies) => isSettledAfterStall(replies, false),
+  },
+})
+
+/** One timer can't be longer than 24 days. */
+async function waitTenYears(): Promise<void> {
+  for (let days = 0; days < 3650; days += 24) await sleep(24 * 24 * 3_600_000)
+}
+
+/** Lets ten years pass, with other payments before and after, none of which keeps any money frozen. */
+async function passYears(payments: number): Promise<void> {
+  for (let count = 1; count <= payments; count++) {
+    if (count === payments - 1) await waitTenYears()
+    if (count === 1 || count === payments) await sendTry(`x${count}`, 30)
+    await sendCancel(`x${count}`)
+  }
+}
+
+checkApp('a Try arrives ten years and 120 payments after its Cancel', {
+  ...openAccount(async () => {
+    await sendTry('y', 7)
+    await sendCancel('y')
+    await cancelX()
+    await passYears(120)
+  }),
+  requests: { try1: tryX, tryY: () => sendTry('y', 7) },
+  atEnd: {
+    Completes,
+    RefusesLateTry: ({ try1, tryY }) => try1 === 'refused' && tryY === 'refused',
+    NothingLeftFrozen: xIsCanceled.NothingLeftFrozen,
+  },
+})
+
+const afterYears = openAccount(async () => {
+  await tryX()
+  await passYears(3)
+})
+
+checkApp('a Try is repeated after ten years', { ...afterYears, requests: { try1: tryX }, atEnd: xIsHeld })
+
+checkApp('a Cancel follows its Try after ten years', { ...cancelAfterTry, ...afterYears })

@@ -25,6 +25,8 @@ const rules = {
   },
 }
 
+const outage = { rules, scripted: true, why: 'an outage can outlast any limited number of attempts' }
+
 test('ships each order', {
   meta: {
     rung: 1,
@@ -43,24 +45,27 @@ test('ships each order', {
   await runStage('two orders wait for the relay', { rules })
 })
 
-test(
-  'ships a duplicate job once',
-  {
-    meta: {
-      rung: 2,
-      points: 2,
-      section: 'The outbox table',
-      expected: 'one shipment, although two workers handle the job',
-      why: 'the queue delivers at least once',
-      hints: [
-        'What stops the second worker from inserting another shipment?',
-        "A SELECT before the INSERT isn't enough, because both workers can find nothing. Let the database reject the duplicate.",
-        'Make order_id the primary key of shipments, and insert with ON CONFLICT DO NOTHING.',
-      ],
-    },
+test('ships a duplicate job once', {
+  meta: {
+    rung: 2,
+    points: 2,
+    section: 'The outbox table',
+    expected: 'one shipment, although two workers handle the job',
+    why: 'the queue delivers at least once',
+    hints: [
+      'What stops the second worker from inserting another shipment?',
+      "A SELECT before the INSERT isn't enough, because both workers can find nothing. Let the database reject the duplicate.",
+      'Make order_id the primary key of shipments, and insert with ON CONFLICT DO NOTHING.',
+    ],
   },
-  () => runStage('two workers get the same job', { rules }),
-)
+}, async () => {
+  await runStage('two workers get the same job', { rules })
+  await runStage('a job is delivered again after ten years', {
+    rules,
+    scripted: true,
+    expected: 'every order gets one shipment',
+  })
+})
 
 test(
   'loses no job when the shop crashes',
@@ -96,7 +101,19 @@ test('loses no job when a call of the shop times out', {
   },
 }, async () => {
   await runStage('a call of the shop times out', { rules })
-  await runStage('the queue is down for twelve calls', { rules })
+  await runStage('the relay first runs after ten years', {
+    rules,
+    scripted: true,
+    why: 'any time can pass before the relay gets to an order',
+  })
+  await runStage('the queue is down', outage)
+  await runStage("the shop's database is down", outage)
+  await runStage('the shop meets a crash and a timeout', {
+    rules,
+    maxStates: 3000,
+    partial: true,
+    why: 'the code that handles a fault can fail too',
+  })
 })
 
 test('loses no job when the warehouse fails', {
@@ -115,6 +132,11 @@ test('loses no job when the warehouse fails', {
 }, async () => {
   await runStage('the warehouse crashes', { rules })
   await runStage('a call of the warehouse times out', { rules })
+  await runStage('the warehouse fails while two workers have the same job', {
+    rules,
+    maxStates: 3000,
+    partial: true,
+  })
 })
 
 test('skips neither of two orders', {
@@ -122,8 +144,8 @@ test('skips neither of two orders', {
     rung: 3,
     points: 2,
     section: 'The outbox table',
-    expected: 'both orders are shipped',
-    why: "transactions don't commit in the order of their ids",
+    expected: 'both orders are shipped, and then the relay has nothing to do',
+    why: 'the relay must treat as sent exactly the orders that it has published',
     hints: [
       'Which rows could the relay see when it ran its query, and which did it then treat as sent?',
       'A row with a lower id can commit later, so neither a cursor nor an update of all rows is safe.',
@@ -133,4 +155,10 @@ test('skips neither of two orders', {
 }, async () => {
   await runStage('one of two jobs times out', { rules, maxStates: 3000, partial: true })
   await runStage('two orders overlap, and the relay may crash', { rules, maxStates: 3000, partial: true })
+  await runStage('120 orders wait for the relay', {
+    rules,
+    scripted: true,
+    expected: 'every order gets one shipment',
+    why: 'more orders can be waiting than one batch holds',
+  })
 })

@@ -2,7 +2,7 @@
  * The stages of the shop and its warehouse. The warehouse starts only once the shop has nothing left to do, because
  * the orders of both halves together would multiply the states.
  */
-import { checkApp, createPostgres, createQueue, fakeApi } from 'splitbrain/app'
+import { checkApp, createPostgres, createQueue, fakeApi, sleep } from 'splitbrain/app'
 import { type Job, placeOrder, relay, schema, ship, warehouseSchema } from '../start.ts'
 
 type Replies = Readonly<Record<string, unknown>>
@@ -39,7 +39,7 @@ function openShop(orders: string) {
     fastCalls: true,
     workers: { relay: relayJobs },
     afterwards: { workers: { packer } },
-    always: { StopsPublishing: () => queue.pending.length <= 10 },
+    always: { StopsPublishing: () => queue.pending.length <= 12 },
     atEnd: {
       Placed: async (replies: Replies) =>
         Object.values(replies)
@@ -84,29 +84,6 @@ checkApp('a call of the shop times out', {
   faults: { timeouts: 1, mayTimeOut: ['db', 'queue'] },
 })
 
-const network = fakeApi({
-  failures: 12,
-  reachQueue() {
-    if (this.failures === 0) return
-    this.failures--
-    throw Object.assign(new Error('the call timed out'), { code: 'ETIMEDOUT' })
-  },
-})
-
-const unreachableQueue: Pick<typeof queue, 'publish'> = {
-  async publish(job, options = {}) {
-    await network.reachQueue()
-    return queue.publish(job, options)
-  },
-}
-
-checkApp('the queue is down for twelve calls', {
-  ...failingShop,
-  requests: { ann: () => placeOrder({ db, queue: unreachableQueue }, 2, 'mug') },
-  workers: {},
-  afterwards: { workers: { relay: () => relay({ db, queue: unreachableQueue }), packer } },
-})
-
 checkApp('the warehouse crashes', { ...oneOrder, faults: { crashes: 1, mayCrash: ['packer'] } })
 
 checkApp('a call of the warehouse times out', {
@@ -131,4 +108,93 @@ checkApp('two orders overlap, and the relay may crash', {
   ...openShop('1 mug, 2 mug'),
   requests: { ann, bob },
   faults: { crashes: 1, mayCrash: ['relay'] },
+})
+
+checkApp('the shop meets a crash and a timeout', {
+  ...failingShop,
+  faults: { crashes: 1, timeouts: 1, mayCrash: ['ann', 'relay'], mayTimeOut: ['db', 'queue'] },
+})
+
+checkApp('the warehouse fails while two workers have the same job', {
+  ...oneOrder,
+  afterwards: { workers: { packer1: packer, packer2: packer } },
+  faults: { duplicates: 1, timeouts: 1, mayTimeOut: ['warehouse'] },
+})
+
+/** Another order is already waiting when the outage begins. */
+function placeDuringOutage(...mayTimeOut: string[]) {
+  return {
+    ...failingShop,
+    always: {},
+    setup: () => order(3, 'cap'),
+    workers: {},
+    afterwards: { workers: { packer, relay: relayJobs } },
+    faults: { timeouts: 1000, mayTimeOut },
+    atEnd: {
+      Placed: async ({ ann }: Replies) =>
+        ann instanceof Error || (ann === 'placed' && (await listOrders()) === '2 mug, 3 cap'),
+      ...shipping,
+    },
+  }
+}
+
+checkApp('the queue is down', placeDuringOutage('queue'))
+
+checkApp("the shop's database is down", placeDuringOutage('db'))
+
+/** One timer can't be longer than 24 days. */
+async function waitTenYears(): Promise<void> {
+  for (let days = 0; days < 3650; days += 24) await sleep(24 * 24 * 3_600_000)
+}
+
+checkApp('the relay first runs after ten years', {
+  ...placeDuringOutage(),
+  requests: {
+    ann,
+    async bob() {
+      await waitTenYears()
+      return bob()
+    },
+  },
+  faults: { crashes: 1, timeouts: 1, mayCrash: ['ann'], mayTimeOut: ['queue'] },
+  atEnd: shipping,
+})
+
+checkApp('120 orders wait for the relay', {
+  ...twoWaitingOrders,
+  always: {},
+  // The packer comes first, so that the queue never fills up.
+  workers: { packer },
+  async setup() {
+    for (let id = 120; id >= 1; id--) await order(id, 'mug')
+  },
+  afterwards: { workers: { relay: relayJobs } },
+})
+
+const archive = fakeApi({
+  jobs: [] as Job[],
+  keep(job: Job) {
+    this.jobs.push(job)
+  },
+  list(): Job[] {
+    return this.jobs
+  },
+})
+
+checkApp('a job is delivered again after ten years', {
+  ...twoWaitingOrders,
+  always: {},
+  workers: { archivist: () => queue.consume((job) => archive.keep(job)), relay: relayJobs },
+  afterwards: {
+    requests: {
+      async packer() {
+        const [first, ...others] = await archive.list()
+        if (first === undefined) return
+        await ship({ warehouse }, first)
+        await waitTenYears()
+        for (const job of [...others, first]) await ship({ warehouse }, job)
+      },
+    },
+  },
+  atEnd: { NoDeadLetters: ({ packer }) => !(packer instanceof Error), ShippedOnce: shipping.ShippedOnce },
 })

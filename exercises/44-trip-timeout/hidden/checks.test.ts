@@ -24,6 +24,8 @@ const rules = {
   },
 }
 
+const outage = { rules, scripted: true, why: 'an outage can outlast any limited number of attempts' }
+
 test('books both providers or neither', {
   meta: {
     rung: 1,
@@ -76,27 +78,32 @@ test('settles a step that timed out', {
   },
 }, async () => {
   await runStage('a call times out', { rules })
-  await runStage('the hotel is down for twelve calls', { rules })
+  await runStage('the hotel is down', outage)
+  await runStage('the airline is down', outage)
+  await runStage('the database is down', outage)
 })
 
-test(
-  'finishes a trip after a crash',
-  {
-    meta: {
-      rung: 3,
-      points: 3,
-      section: "A saga's log",
-      expected: 'recover completes the trip or cancels it',
-      why: 'no catch block runs after a crash',
-      hints: [
-        'How can recover find a trip whose request has died?',
-        'Commit a record before the first call to a provider, and keep it unfinished until the last call has returned.',
-        'Insert the trip first, then book or compensate, and then mark it as finished. Let recover do the same for every unfinished row.',
-      ],
-    },
+test('finishes a trip after a crash', {
+  meta: {
+    rung: 3,
+    points: 3,
+    section: "A saga's log",
+    expected: 'recover completes the trip or cancels it',
+    why: 'no catch block runs after a crash',
+    hints: [
+      'How can recover find a trip whose request has died?',
+      'Commit a record before the first call to a provider, and keep it unfinished until the last call has returned.',
+      'Insert the trip first, then book or compensate, and then mark it as finished. Let recover do the same for every unfinished row.',
+    ],
   },
-  () => runStage('the server crashes', { rules }),
-)
+}, async () => {
+  await runStage('the server crashes', { rules })
+  await runStage('recovery first runs after ten years', {
+    rules,
+    scripted: true,
+    why: 'any time can pass before recover gets to a trip',
+  })
+})
 
 test('survives a second fault', {
   meta: {
@@ -118,5 +125,13 @@ test('survives a second fault', {
     rules,
     maxStates: 3000,
     partial: true,
+  })
+  await runStage('two servers crash', { rules, maxStates: 3000, partial: true })
+  await runStage('a call times out while two trips overlap', { rules, maxStates: 3000, partial: true })
+  await runStage('everything is down, and a server crashes', { rules, scripted: true })
+  await runStage('120 trips are unfinished', {
+    rules,
+    scripted: true,
+    why: 'timeouts had left 120 trips half booked, which is more than one batch may hold',
   })
 })

@@ -1,13 +1,15 @@
-/** The stages of the travel agency: trips without faults, one fault, and two. */
-import { checkApp, createPostgres, fakeApi, oneOf } from 'splitbrain/app'
+/** The stages of the travel agency: trips without faults, one fault, two, and long outages. */
+import { checkApp, createPostgres, fakeApi, oneOf, sleep } from 'splitbrain/app'
 import { bookTrip, recover, schema } from '../start.ts'
 
 type Replies = Readonly<Record<string, unknown>>
 
+const createTimeout = () => Object.assign(new Error('the call timed out'), { code: 'ETIMEDOUT' })
+
 function failDuringOutage(provider: { failures: number }): void {
   if (provider.failures === 0) return
   provider.failures--
-  throw Object.assign(new Error('the call timed out'), { code: 'ETIMEDOUT' })
+  throw createTimeout()
 }
 
 /** A provider has room for every trip but Oslo, where the search tries both replies. */
@@ -83,12 +85,6 @@ const secondTrip = {
 
 checkApp('a call times out', { ...secondTrip, faults: { timeouts: 1 } })
 
-checkApp('the hotel is down for twelve calls', {
-  ...agency,
-  setup: () => hotel.failNext(12),
-  requests: { rome: () => rome().catch(() => 'pending') },
-})
-
 checkApp('the server crashes', { ...secondTrip, faults: { crashes: 1 } })
 
 checkApp('two calls time out', { ...agency, requests: { oslo }, faults: { timeouts: 2 } })
@@ -108,4 +104,80 @@ checkApp('two trips are unfinished, and recovery meets a timeout', {
   requests: { nobody: () => {} },
   faults: { timeouts: 1 },
   atEnd: { AllOrNothing: () => countBookings('rome') !== 1 && countBookings('lima') !== 1 },
+})
+
+checkApp('two servers crash', { ...agency, requests: { oslo }, faults: { crashes: 2 } })
+
+checkApp('a call times out while two trips overlap', {
+  ...agency,
+  requests: { rome, oslo },
+  faults: { timeouts: 1 },
+})
+
+const bookDuringOutage = (server: string) => ({
+  ...secondTrip,
+  faults: { timeouts: 1000, mayTimeOut: [server] },
+})
+
+checkApp('the airline is down', bookDuringOutage('flight'))
+
+checkApp('the hotel is down', bookDuringOutage('hotel'))
+
+checkApp('the database is down', bookDuringOutage('db'))
+
+checkApp('everything is down, and a server crashes', {
+  ...agency,
+  requests: { oslo },
+  faults: { timeouts: 12, crashes: 1 },
+})
+
+/** One timer can't be longer than 24 days. */
+async function waitTenYears(): Promise<void> {
+  for (let days = 0; days < 3650; days += 24) await sleep(24 * 24 * 3_600_000)
+}
+
+checkApp('recovery first runs after ten years', {
+  ...secondTrip,
+  requests: {
+    oslo,
+    async lima() {
+      await waitTenYears()
+      return lima()
+    },
+  },
+  faults: { crashes: 1, mayCrash: ['oslo'] },
+})
+
+const TRIPS = Array.from({ length: 120 }, (_, i) => `trip${120 - i}`)
+
+/** Returns clients whose providers accept one call, and then fail the next twelve, which leaves a trip half booked. */
+function connectBriefly(): typeof clients {
+  let calls = 0
+  const limit =
+    <Reply>(call: (trip: string) => Promise<Reply>) =>
+    async (trip: string) => {
+      calls++
+      if (calls > 1 && calls <= 13) throw createTimeout()
+      return call(trip)
+    }
+  const wrap = ({ book, cancel, status }: typeof clients.flight) => ({
+    book: limit(book),
+    cancel: limit(cancel),
+    status: limit(status),
+  })
+  return { db, flight: wrap(clients.flight), hotel: wrap(clients.hotel) }
+}
+
+checkApp('120 trips are unfinished', {
+  ...agency,
+  async setup() {
+    for (const trip of TRIPS) await bookTrip(connectBriefly(), trip).catch(() => {})
+  },
+  requests: { nobody: () => {} },
+  atEnd: {
+    AllOrNothing() {
+      const [flights, hotels] = [flight.trips, hotel.trips]
+      return TRIPS.every((trip) => (flights[trip] === 'booked') === (hotels[trip] === 'booked'))
+    },
+  },
 })

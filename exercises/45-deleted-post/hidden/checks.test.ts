@@ -2,11 +2,14 @@
 import { runStage } from 'splitbrain/checks'
 import { test } from 'vitest'
 
+const staysDeleted = {
+  says: 'From the moment that `deletePost` returns, the website never shows that post, even briefly.',
+  hint: 'Find the write that made the post visible. What in the database could have rejected it?',
+}
+
 const rules = {
-  StaysDeleted: {
-    says: 'From the moment that `deletePost` returns, the website never shows that post, even briefly.',
-    hint: 'Find the write that made the post visible. What in the database could have rejected it?',
-  },
+  StaysDeleted: staysDeleted,
+  HidesAtOnce: staysDeleted,
   ShownOnce: {
     says: 'Once all calls have ended, the website shows every other post exactly once, with its body.',
     hint: "Compare the website's rows with the posts that were created. Which insert was skipped or repeated?",
@@ -20,6 +23,19 @@ const rules = {
     says: 'Every call returns by its last attempt.',
     hint: 'Find the call that waits. Who releases the lock that it needs, if the holder has crashed?',
   },
+}
+
+const late = {
+  rules,
+  scripted: true,
+  why: 'an event can arrive after any delay, with other events in between',
+}
+
+const stalled = {
+  rules,
+  scripted: true,
+  expected: 'a deleted post stays hidden, any other is shown once, and every call returns',
+  why: 'a paused call can outlast any lease, and any limited number of retries',
 }
 
 test('handles events in any order', {
@@ -40,7 +56,8 @@ test('handles events in any order', {
   await runStage('one of two posts is deleted, and created again', { rules })
   await runStage('a post is deleted twice before it arrives', { rules })
   await runStage('every event is followed by another', { rules })
-  await runStage('a post arrives a year after its deletion', { rules })
+  await runStage('posts arrive again after ten years and 60 others', late)
+  await runStage('a post is repeated and deleted after ten years', late)
 })
 
 test('keeps a post deleted when events overlap', {
@@ -60,6 +77,14 @@ test('keeps a post deleted when events overlap', {
   await runStage('a deletion overlaps the creation', { rules })
   await runStage('a deletion overlaps a repeated creation', { rules })
   await runStage('two creations overlap', { rules })
+  await runStage('two deletions overlap', {
+    rules,
+    why: 'a retry can arrive while the original is still running',
+  })
+  await runStage('a creation overlaps the deletion of another post', {
+    rules,
+    why: 'events for different posts must not disturb each other',
+  })
 })
 
 test('keeps a post deleted when a server pauses', {
@@ -78,6 +103,10 @@ test('keeps a post deleted when a server pauses', {
 }, async () => {
   await runStage('a server pauses while a deletion overlaps the creation', { rules })
   await runStage('a server pauses while a deletion overlaps a repeated creation', { rules })
+  await runStage('a creation stalls for up to a day before a deletion', stalled)
+  await runStage('a deletion stalls for up to a day before a creation', stalled)
+  await runStage('a creation stalls for up to a day before its duplicate', stalled)
+  await runStage('a deletion stalls for up to a day before its duplicate', stalled)
 })
 
 test('finishes an event after a crash', {
@@ -96,10 +125,12 @@ test('finishes an event after a crash', {
 }, async () => {
   await runStage('a creation crashes', { rules })
   await runStage('a deletion crashes', { rules })
+  await runStage('a deletion crashes before its post arrives', { rules })
   await runStage('a creation crashes after the deletion', { rules })
   await runStage('a server crashes while a deletion overlaps the creation', {
     rules,
     maxStates: 3000,
     partial: true,
   })
+  await runStage('a server crashes while two creations overlap', { rules, maxStates: 3000, partial: true })
 })

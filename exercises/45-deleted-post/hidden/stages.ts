@@ -42,12 +42,16 @@ const Completes = (replies: Replies) => Object.values(replies).every((reply) => 
 
 const importer = { processes: 'many' as const, fastCalls: true }
 
-/** Returns the options of a stage that must end up showing these posts. */
+/** Returns the options of a stage that must end up showing these posts, and has deleted any other. */
 function endWith(...uris: string[]) {
   const posts = uris.map((uri) => `${uri}: photo ${uri}`)
   return {
     ...importer,
-    atEnd: { Completes, ShownOnce: async () => String(await listShown()) === String(posts) },
+    atEnd: {
+      Completes,
+      StaysDeleted: async () => (await listShown()).every((post) => uris.includes(post.split(':')[0]!)),
+      ShownOnce: async () => String(await listShown()) === String(posts),
+    },
   }
 }
 
@@ -68,8 +72,8 @@ checkApp('a post is created twice', {
 })
 
 checkApp('one of two posts is deleted, and created again', {
-  ...deletion,
   ...endWith('b'),
+  always: { HidesAtOnce: deletion.always.StaysDeleted },
   async setup() {
     await create()
     await sendCreate('b')
@@ -100,15 +104,38 @@ checkApp('every event is followed by another', {
   requests: { sender: async () => (await callInTurn(create, create, remove, remove, create, remove)).at(-1) },
 })
 
-checkApp('a post arrives a year after its deletion', {
-  ...endWith(),
+/** One timer can't be longer than 24 days. */
+async function waitTenYears(): Promise<void> {
+  for (let days = 0; days < 3650; days += 24) await sleep(24 * 24 * 3_600_000)
+}
+
+checkApp('posts arrive again after ten years and 60 others', {
+  ...endWith('aa', 'c'),
+  async setup() {
+    await remove()
+    await sendCreate('b')
+    await sendDelete('b')
+    await sendCreate('aa')
+    for (let count = 1; count < 60; count++) await sendDelete(`a${count}`)
+  },
   requests: {
     async sender() {
-      await remove()
-      // One timer can't be longer than 24 days.
-      for (let days = 0; days < 366; days += 24) await sleep(24 * 24 * 3_600_000)
-      await sendDelete('b')
-      return create()
+      await waitTenYears()
+      await sendDelete('A')
+      for (const uri of ['c', 'a', 'b']) await sendCreate(uri)
+      return 'done'
+    },
+  },
+})
+
+checkApp('a post is repeated and deleted after ten years', {
+  ...endWith('b'),
+  setup: () => callInTurn(create, () => sendCreate('b')),
+  requests: {
+    async sender() {
+      await waitTenYears()
+      await sendCreate('b')
+      return remove()
     },
   },
 })
@@ -151,3 +178,53 @@ checkApp('a creation crashes after the deletion', {
 })
 
 checkApp('a server crashes while a deletion overlaps the creation', { ...race, ...oneCrash })
+
+checkApp('two deletions overlap', {
+  ...deletion,
+  setup: create,
+  requests: { delete: remove, again: remove },
+  afterwards: { requests: { create } },
+})
+
+checkApp('a creation overlaps the deletion of another post', {
+  ...endWith('b'),
+  setup: create,
+  requests: { create: () => sendCreate('b'), delete: remove },
+})
+
+checkApp('a deletion crashes before its post arrives', {
+  ...deletion,
+  ...oneCrash,
+  requests: { delete: remove },
+  afterwards: { requests: { create } },
+})
+
+const onePause = { faults: { pauses: 1 } }
+
+checkApp('a creation stalls for up to a day before a deletion', { ...race, ...onePause })
+
+checkApp('a deletion stalls for up to a day before a creation', {
+  ...deletion,
+  ...onePause,
+  requests: { delete: remove, create },
+})
+
+checkApp('a creation stalls for up to a day before its duplicate', {
+  ...endWith('a'),
+  ...onePause,
+  requests: { create, again: create },
+})
+
+checkApp('a deletion stalls for up to a day before its duplicate', {
+  ...deletion,
+  ...onePause,
+  setup: create,
+  // The duplicate is the call whose return the invariant watches.
+  requests: { first: remove, delete: remove },
+})
+
+checkApp('a server crashes while two creations overlap', {
+  ...endWith('a'),
+  ...oneCrash,
+  requests: { create, again: create },
+})

@@ -9,7 +9,7 @@ const rules = {
   },
   Fresh: {
     says: 'A read that starts after `setPrice` has returned gets that price, or one that committed later.',
-    hint: 'Find the command that put the old price in Redis. What had happened since that price was read?',
+    hint: 'Find where the old price came from. What had happened since it was read from the database?',
   },
   RealPrice: {
     says: 'A read that overlaps a write gets the old price or the new one.',
@@ -17,7 +17,7 @@ const rules = {
   },
   Cached: {
     says: "While no other call is under way, the second of two consecutive reads doesn't use the database, even on another server, unless a TTL ends between them.",
-    hint: 'No write is under way any more. What keeps a read from leaving the price in Redis for the next one?',
+    hint: 'No write is under way any more. Why did the second read go to the database?',
   },
   NeverThrows: {
     says: 'Every call returns, and none throws.',
@@ -33,9 +33,8 @@ test('caches a price until it changes', {
   meta: {
     rung: 1,
     points: 1,
-    section: 'Invalidating before the commit',
     expected: "reads get the current price, and a repeated read doesn't use the database",
-    why: 'a cache that is never filled is never stale, but it is of no use',
+    why: 'the cache must work for one call before it can work for several',
     hints: [
       'Where does a read leave the price, and who removes it?',
       'All servers must share the cache, so keep it in Redis, under a key for each item.',
@@ -44,6 +43,8 @@ test('caches a price until it changes', {
   },
 }, async () => {
   await runStage('a price changes between reads', { rules })
+  await runStage('a price changes to 0', { rules, why: 'a price can be 0' })
+  await runStage('a price is set to its present value', { rules })
   await runStage('a price changes twelve times', { rules })
   await runStage('another server reads the cached price', { rules })
 })
@@ -64,26 +65,40 @@ test('refuses a slow fill', {
 }, async () => {
   await runStage('a write overlaps a cache miss', { rules })
   await runStage('a write overlaps a cache hit', { rules })
+  await runStage('two reads overlap', {
+    rules,
+    expected: 'both reads get the price',
+    why: 'two reads can miss the cache at once',
+  })
 })
 
-test(
-  'ends with the later of two writes',
-  {
-    meta: {
-      rung: 2,
-      points: 1,
-      section: 'A conditional fill',
-      expected: 'the cache agrees with the database',
-      why: 'two writers can reach Redis in another order than that of their commits',
-      hints: [
-        'Which writer committed last, and which one wrote to Redis last?',
-        'A writer that stores its own price can overwrite a newer one.',
-        'Let writers only invalidate, or store a version from the database with the price, and keep the higher one in a Lua script.',
-      ],
-    },
+test('ends with the later of two writes', {
+  meta: {
+    rung: 2,
+    points: 1,
+    section: 'A conditional fill',
+    expected: 'the cache agrees with the database',
+    why: 'two writers can reach Redis in another order than that of their commits',
+    hints: [
+      'Which writer committed last, and which one wrote to Redis last?',
+      'A writer that stores its own price can overwrite a newer one.',
+      'Let writers only invalidate, or store a version from the database with the price, and keep the higher one in a Lua script.',
+    ],
   },
-  () => runStage('two writes overlap', { rules }),
-)
+}, async () => {
+  await runStage('two writes overlap', { rules })
+  await runStage('two writes of the same price overlap', {
+    rules,
+    maxStates: 3000,
+    partial: true,
+    why: 'a write that changes nothing can return before the other one has invalidated the cache',
+  })
+  await runStage('a write overlaps one that restores the cached price', {
+    rules,
+    maxStates: 3000,
+    partial: true,
+  })
+})
 
 test(
   'is not fooled by a price that changes back',
@@ -120,6 +135,27 @@ test('stays fresh when a server pauses', {
 }, async () => {
   await runStage('a server pauses during a cache miss', { rules })
   await runStage('a server pauses while two writes overlap', { rules })
+  await runStage('a server pauses during a miss after an earlier write', {
+    rules,
+    maxStates: 3000,
+    partial: true,
+  })
+  await runStage('a read stalls for up to a day', {
+    rules,
+    scripted: true,
+    why: 'a paused call can outlast any lease, and any limited number of retries',
+  })
+  await runStage('a write stalls for up to a day', {
+    rules,
+    scripted: true,
+    why: 'a paused call can outlast any lease, and any limited number of retries',
+  })
+  await runStage('a price changes again after up to ten years', {
+    rules,
+    scripted: true,
+    expected: 'every read gets the current price',
+    why: 'keys with different TTLs expire at different times',
+  })
 })
 
 test('stays fresh when calls share a connection', {
@@ -128,11 +164,11 @@ test('stays fresh when calls share a connection', {
     points: 1,
     section: 'A conditional fill',
     expected: 'once setPrice has returned, every read gets 20',
-    why: 'the requests of one server send their commands over the same connection',
+    why: 'the requests of one server share its variables and its Redis connection',
     hints: [
       'Does your code keep any state in the Redis connection, or in a variable that requests share?',
-      "WATCH belongs to the connection, so another request's EXEC clears it.",
-      'Use a Lua script, or run WATCH and MULTI on a connection from redis.duplicate().',
+      'Another request can change a shared variable, join a load that began before a write, or clear a WATCH with its EXEC.',
+      'Let each read run its own query, and fill with a Lua script, or with WATCH on a connection from redis.duplicate().',
     ],
   },
 }, async () => {

@@ -1,5 +1,5 @@
 /** The stages of the price cache. They judge it only through `getPrice`, and never look at its keys. */
-import { checkApp, createPostgres, createRedis, ownService } from 'splitbrain/app'
+import { checkApp, createPostgres, createRedis, fakeApi, oneOf, ownService, sleep } from 'splitbrain/app'
 import { getPrice, schema, setPrice } from '../start.ts'
 
 type Replies = Readonly<Record<string, unknown>>
@@ -72,7 +72,7 @@ checkApp('a price changes twelve times', {
   afterwards: {},
   requests: {
     async ann() {
-      for (let price = 11; price >= 0; price--)
+      for (let price = 12; price >= 1; price--)
         if ((await writeThenRead(price)) !== price) return 'a stale price'
       return 'fresh prices'
     },
@@ -145,4 +145,101 @@ checkApp('two reads share a server, and another one writes', {
     },
   },
   atEnd: { NeverThrows, Fresh: ({ ann }) => ann === 20 },
+})
+
+checkApp('a price changes to 0', {
+  ...warmCache,
+  requests: { ann: () => write(0) },
+  atEnd: endAt(0),
+})
+
+checkApp('a price is set to its present value', {
+  ...warmCache,
+  requests: { ann: () => write(10) },
+  atEnd: endAt(10),
+})
+
+checkApp('two reads overlap', {
+  ...coldCache,
+  afterwards: {},
+  requests: { ann: () => read(), bob: () => read() },
+  atEnd: { NeverThrows, Fresh: ({ ann, bob }) => ann === 10 && bob === 10, Cached },
+})
+
+checkApp('two writes of the same price overlap', {
+  ...warmCache,
+  afterwards: {},
+  requests: { ann: () => writeThenRead(20), bob: () => writeThenRead(20) },
+  atEnd: { ...endAt(20), Fresh: ({ ann, bob }) => ann === 20 && bob === 20 },
+})
+
+checkApp('a write overlaps one that restores the cached price', {
+  ...warmCache,
+  requests: { writer: () => writeThenRead(20), bob: () => write(10) },
+  atEnd: endAt(10, 20),
+})
+
+// The reader now sees whatever an earlier write has left, which can expire and then be created again.
+checkApp('a server pauses during a miss after an earlier write', {
+  ...coldCache,
+  async setup() {
+    await addItems()
+    await write(15)
+  },
+  requests: { reader: () => read(), ann: () => write(20) },
+  faults: { pauses: 1 },
+  atEnd: endAt(20),
+})
+
+/** Returns whether each read that followed one of its writes got that price, or the one that a stalled call writes. */
+async function changeTwice(): Promise<boolean> {
+  const prices = [await writeThenRead(30), await writeThenRead(10)]
+  return [20, 30].includes(prices[0]!) && [20, 10].includes(prices[1]!)
+}
+
+/** The first call stalls, while bob reads the price, and then changes it twice. */
+function stallDuring(first: () => Promise<unknown>) {
+  const atEnd = endAt(10, 20)
+  return {
+    ...coldCache,
+    requests: { first, bob: async () => ({ price: await read(), isFresh: await changeTwice() }) },
+    faults: { pauses: 1 },
+    atEnd: {
+      ...atEnd,
+      RealPrice: ({ first, bob }: Replies) =>
+        [undefined, 10, 30].includes(first as number) && [10, 20].includes((bob as { price: number }).price),
+      Fresh: async (replies: Replies) =>
+        (replies['bob'] as { isFresh: boolean }).isFresh && atEnd.Fresh(replies),
+    },
+  }
+}
+
+checkApp(
+  'a read stalls for up to a day',
+  stallDuring(() => read()),
+)
+
+checkApp(
+  'a write stalls for up to a day',
+  stallDuring(() => write(20)),
+)
+
+/** Each gap outlasts some common TTLs, but not others. */
+const plan = fakeApi({ chooseHours: () => oneOf(0.01, 0.2, 2, 36, 240, 2400, 87_600) })
+
+checkApp('a price changes again after up to ten years', {
+  ...coldCache,
+  requests: {
+    async ann() {
+      const gap = await plan.chooseHours()
+      await read()
+      if ((await writeThenRead(20)) !== 20) return 'a stale price'
+      // One timer can't be longer than 24 days.
+      for (let hours = gap; hours > 0; hours -= 576) await sleep(Math.min(hours, 576) * 3_600_000)
+      await setPrice({ db, redis }, 2, 98)
+      const prices = [await read(), await read(2), await writeThenRead(30), await writeThenRead(40)]
+      return String(prices) === '20,98,30,40' ? 'fresh prices' : 'a stale price'
+    },
+  },
+  atEnd: { ...endAt(40), Fresh: ({ ann, later }) => ann === 'fresh prices' && later === 40 },
 })

@@ -144,7 +144,7 @@ export function visitedStates(states: number, isPartial: boolean, noun = 'state'
 }
 
 function coverageOf(
-  { driver, worlds = 0, runs = 0, depth, partial = false }: Bound,
+  { driver, stage, worlds = 0, runs = 0, depth, partial = false }: Bound,
   noun: string,
 ): LocalizableText {
   switch (driver) {
@@ -154,7 +154,7 @@ function coverageOf(
     case 'simulate':
       return counted(runs, 'random run')
     case 'by hand':
-      return sentence`this one run`
+      return stage === undefined ? sentence`this one run` : counted(worlds, 'scripted step')
   }
 }
 

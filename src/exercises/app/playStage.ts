@@ -6,9 +6,7 @@ import { requireOptions } from '../../core/app/requireOptions.ts'
 import { runCheck } from '../../core/app/search/runCheck.ts'
 import type { ParseSql } from '../../core/app/sql/parseTree.ts'
 import type { AppVerdict } from '../../core/base/app/appResult.ts'
-import type { Race } from '../../core/base/app/race.ts'
 import { ownValue } from '../../core/base/ownValue.ts'
-import { drawRace } from '../../core/draw/race/drawRace.ts'
 import { STAGES_FILE } from '../../host/app/exerciseNames.ts'
 import { loadExerciseApp } from '../../host/app/loadApp.ts'
 import { openProgram } from '../../host/app/openApp.ts'
@@ -17,15 +15,18 @@ import { type CheckFailure, namedHints } from '../../library/kit/checkFailure.ts
 import type { PlayStage } from '../../library/kit/checkRun.ts'
 import type { StageOptions } from '../../library/kit/stages/stageOptions.ts'
 import { findOwnPlace } from './findOwnPlace.ts'
+import { showRace } from './showRace.ts'
 
 const MAX_STATES = 20_000
+const MAX_SCRIPTED_STATES = 300_000
 
 type Rules = NonNullable<StageOptions['rules']>
 
 export function makeStagePlayer(loadParser: () => Promise<ParseSql>): PlayStage {
   return async (run, name, options) => {
-    requireOptions(options, ['rules', 'maxStates', 'partial'])
-    const { rules = {}, maxStates = MAX_STATES, partial = false } = options
+    requireOptions(options, ['rules', 'maxStates', 'partial', 'scripted', 'expected', 'why'])
+    const { rules = {}, partial = false, scripted = false, expected, why } = options
+    const { maxStates = scripted ? MAX_SCRIPTED_STATES : MAX_STATES } = options
     const { answer, stages } = run.request.app!
     const opened = await openProgram(loadExerciseApp(answer, stages), loadParser)
     if (opened.kind === 'error') return run.fail(describeFailure(opened, rules, null))
@@ -33,14 +34,24 @@ export function makeStagePlayer(loadParser: () => Promise<ParseSql>): PlayStage 
     if (check === undefined) throw new Error(`${STAGES_FILE} has no checkApp called "${name}"`)
 
     // If a sleep could end at any moment, no limit would be fair to an answer that waits in a loop.
-    const stage = { ...check, expect: 'held', fastCalls: true, maxStates }
-    const { verdict, states } = runCheck(opened.app, stage, { maxBytes: MAX_APP_SEARCH_BYTES })
+    const limited = { ...check, expect: 'held', fastCalls: true, maxStates }
+    const { verdict, states } = runCheck(
+      opened.app,
+      { ...limited, stage: scripted ? 'script' : 'search' },
+      { maxBytes: MAX_APP_SEARCH_BYTES, ...(scripted && { mergeAfter: Infinity }) },
+    )
     const isCutShort = partial && verdict.kind === 'gaveUp' && verdict.race === null
-    if (verdict.kind !== 'held' && !isCutShort) return run.fail(describeFailure(verdict, rules, opened.app))
+    if (verdict.kind !== 'held' && !isCutShort)
+      return run.fail({
+        ...(expected !== undefined && { expected }),
+        ...(why !== undefined && { why }),
+        ...describeFailure(verdict, rules, opened.app),
+      })
 
     const worlds = Math.min(states, maxStates)
     const budgets = countFaults(check.faults).map(({ text }) => text)
-    run.noteBound({ driver: 'explore', stage: name, worlds, budgets, ...(isCutShort && { partial: true }) })
+    const driver = scripted ? 'by hand' : 'explore'
+    run.noteBound({ driver, stage: name, worlds, budgets, ...(isCutShort && { partial: true }) })
     run.noteEffort({ runs: 0, states: worlds })
     run.noteCoverage({
       quoted: Object.values(rules).map(({ says }) => says),
@@ -95,13 +106,5 @@ function describeFailure(
         ...shown,
       }
     }
-  }
-}
-
-function showRace(race: Race): Pick<CheckFailure, 'race' | 'faults'> {
-  const events = race.events.map((event) => ({ ...event, place: findOwnPlace(event.place, null) }))
-  return {
-    race: drawRace({ ...race, events }, true),
-    faults: events.flatMap(({ kind }) => (kind === 'crash' ? 'crash' : kind === 'timeout' ? 'loss' : [])),
   }
 }

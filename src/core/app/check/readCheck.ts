@@ -34,6 +34,8 @@ export interface Check extends ActorNames {
   readonly expect: string
   readonly maxStates: number
   readonly maxSchedules: number | null
+  /** Set if an exercise runs it, which needs a verdict, but neither warnings nor advice. `script.ts` explains a script. */
+  readonly stage?: 'search' | 'script'
 }
 
 export type CheckFunctions = Map<string, (...args: unknown[]) => unknown>

@@ -188,7 +188,7 @@ function takeEdge(draft: Draft, from: Process, edge: Edge, settled?: Operation, 
   else draft.setProcess(to, to.operations.map(findStatus))
   draft.chargeInputs(edge)
   if (!draft.isTrial) {
-    requireBoundedHistory(to)
+    if (draft.model.check.stage !== 'script') requireBoundedHistory(to)
     requireProcessesOption(draft, edge)
   }
   for (const { server, connection, wasIdle } of effects.closed)

@@ -73,11 +73,14 @@ export class AppModel {
     this.snapshots = new Snapshots(app.program, check.name)
     this.requests = [...check.requests, ...check.afterwards.requests]
     this.workers = [...check.workers, ...check.afterwards.workers]
-    const pauses = this.observables.has('locks') ? 'observable' : 'unprobed'
+    const isScripted = check.stage === 'script'
+    if (isScripted) this.observables.add('clock')
+    const searched = this.observables.has('locks') ? 'observable' : 'unprobed'
+    const pauses = isScripted ? 'scripted' : searched
     this.servers = app.servers.map((declaration) =>
       locateRefusal(
         declaration.site,
-        () => new CachedServer(declaration, createBackend(declaration, app.parseSql, pauses)),
+        () => new CachedServer(declaration, createBackend(declaration, app.parseSql, pauses), isScripted),
       ),
     )
     const servers = this.servers.map((cached) =>

@@ -47,6 +47,7 @@ export function applyMove(
   picks?: readonly number[],
 ): Draft {
   const draft = new Draft(context, state, picks)
+  draft.facts = move.facts ?? state.facts
   const fault = FAULT_OF_MOVE[move.kind]
   if (fault !== undefined) draft.facts = draft.facts.add(fault)
   if ('isSpare' in move && move.isSpare)

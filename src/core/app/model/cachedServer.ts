@@ -61,6 +61,8 @@ export class CachedServer {
   constructor(
     readonly declaration: ServerDeclaration,
     public backend: Backend,
+    /** Whether every step has only its ordinary outcome. */
+    private readonly isScripted = false,
   ) {}
 
   /** Keeps the states and their ids, but forgets every step, because the new backend may take other ones. */
@@ -132,7 +134,8 @@ export class CachedServer {
     // An invariant has the server to itself, and gets only the ordinary outcome.
     const isAlone = 'channel' in input && input.channel.startsWith(INVARIANT_SLOT)
     const run = (choose: Choose): Stepped<unknown, unknown> => {
-      const context: StepContext = { now: EPOCH + now, choose: isAlone ? chooseOrdinary : choose, isAlone }
+      const isOrdinary = isAlone || this.isScripted
+      const context: StepContext = { now: EPOCH + now, choose: isOrdinary ? chooseOrdinary : choose, isAlone }
       if ('target' in input) return server.act(data, input, context)
       if (command === undefined) return server.disconnect(data, input.channel, context)
       let stepped: Stepped<unknown, unknown> = { state: data, replies: [] }

@@ -115,7 +115,7 @@ export class Draft implements AppState {
     if (this.isTrial || this.model.observables.has('storedTimes')) return
     if (this.facts.values.tickMs === undefined) {
       // Usually two readings differ, but on a fast machine they may not.
-      const isSameMillisecond = this.pick(2) === 1
+      const isSameMillisecond = this.model.check.stage !== 'script' && this.pick(2) === 1
       this.facts = this.facts.with('tickMs', isSameMillisecond ? 0 : 1)
       if (isSameMillisecond) this.unusual = [...this.unusual, 'sameMillisecond']
     }

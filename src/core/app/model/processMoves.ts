@@ -88,6 +88,11 @@ export function canCrash({ check, requests }: AppModel, { snapshot }: Process): 
   return check.mayCrash.includes(findSlotService(slot) ?? slot)
 }
 
+/** Tells whether a timer begins a worker's round. */
+export function isRound({ process, index }: Firing): boolean {
+  return process.snapshot.operations[index]!.kind === 'round'
+}
+
 /** Tells whether a call asks a queue for a message. A `fakeApi` may have a method of that name, but has no connection. */
 export function isQueueReceive({ command, connection }: Call): boolean {
   return command === RECEIVE && connection !== ''

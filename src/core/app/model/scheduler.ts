@@ -17,9 +17,11 @@ import {
   type Firing,
   findNextTimer,
   isQueueReceive,
+  isRound,
   listSteps,
   listTimeouts,
 } from './processMoves.ts'
+import { listScriptedMoves } from './script.ts'
 import type { Process } from './snapshots.ts'
 import type { AppState, Move } from './state.ts'
 import { isTimer } from './status.ts'
@@ -58,6 +60,10 @@ export class Scheduler implements TimeContext {
   schedule(state: AppState): NextMoves {
     const { phase } = state.facts.values
     if (phase === undefined) return { moves: listBeginnings(this.model), isSettled: false }
+    if (this.model.check.stage === 'script') {
+      const moves = listScriptedMoves(this.model, state, this.listServerSteps(state))
+      return { moves, isSettled: moves.length === 0 }
+    }
     const work = this.listWork(state)
     const required = this.listRequired(state, work)
 
@@ -158,8 +164,17 @@ export class Scheduler implements TimeContext {
       else work.urgent.push(step)
     }
     if (timer === null) return
-    if (timer.at <= state.now) work.urgent.push(timer)
-    else work.timers.push(timer)
+    if (timer.at > state.now) work.timers.push(timer)
+    else if (this.overtakesLateStatement(state, timer)) work.urgent.push(...this.limitRounds(state, timer))
+    else work.urgent.push(timer)
+  }
+
+  /**
+   * Tells whether a worker would begin a round while a server has yet to finish with a client that is gone. A stage
+   * limits such rounds, because it judges progress by counting their effects, and a real server would finish at once.
+   */
+  private overtakesLateStatement(state: AppState, timer: Firing): boolean {
+    return this.model.check.stage === 'search' && isRound(timer) && this.listServerSteps(state).length > 0
   }
 
   private addPolls(work: Work, state: AppState, { isEndless }: Polling, moves: readonly Move[]): void {

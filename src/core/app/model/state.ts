@@ -48,7 +48,12 @@ interface OperationRef {
 }
 
 /** One step of a run. `Scheduler` lists the possible ones, and `applyMove` performs them. */
-export type Move =
+export type Move = PlainMove & {
+  /** Replaces the state's facts before the move is performed. A script records its progress this way. */
+  readonly facts?: StateFacts
+}
+
+type PlainMove =
   /** The first move of every run, which begins the setup or the race, and the move that begins the last phase. */
   | { readonly kind: 'begin' | 'afterwards'; readonly at?: number }
   /** A waiting request runs until its first `await`. */

@@ -25,6 +25,21 @@ type FactValues = { readonly [kind in FaultKind]: number } & {
   readonly [slot: `spareRounds ${string}`]: number
   /** The number of random values that a process has drawn, which determines its next one. */
   readonly [process: `draws ${string}`]: number
+} & ScriptFacts
+
+/** The progress of a scripted stage (`script.ts`). */
+interface ScriptFacts {
+  /** Whether the outage is under way. */
+  readonly isDown: boolean
+  /** The process that has paused, when it resumes at the latest, and how many calls the others have made meanwhile. */
+  readonly stalled: string
+  readonly stallEndsAt: number
+  readonly stallCalls: number
+  /** Identifies the state before the workers' latest rounds, and counts the rounds in a row that have left it as it was. */
+  readonly lastRound: string
+  readonly idleRounds: number
+  /** Whether a worker has had its round since time last passed for the workers. */
+  readonly [slot: `hasRun ${string}`]: boolean
 }
 
 type CounterKey = keyof { [Key in keyof FactValues as FactValues[Key] extends number ? Key : never]: 0 }

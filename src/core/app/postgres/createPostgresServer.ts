@@ -52,7 +52,7 @@ export function createPostgresServer(parse: ParseSql, options: PostgresOptions =
   const { schema = '', isolation = 'read committed', pauses = 'observable' } = options
   requireValid(typeof schema === 'string', 'schema', "'CREATE TABLE seats (id int)'")
   requireKnown(String(isolation), ['read committed', 'repeatable read', 'serializable'])
-  requireKnown(String(pauses), ['always', 'observable', 'unprobed'])
+  requireKnown(String(pauses), ['always', 'observable', 'unprobed', 'scripted'])
   const { catalog, others } = defineSchema(splitSchema(parse, schema))
   const read = memoize((text) => {
     const [node, ...more] = parseStatements(parse, text, MAX_STATEMENT_LENGTH)
@@ -104,7 +104,8 @@ function change(
   { now, choose }: Pick<Step, 'now' | 'choose'>,
   work: (step: Step) => void,
 ): Stepped<PostgresState, QueryResult> {
-  const step: Step = { database, state: copyState(state), now, choose, replies: [], deadlines: [] }
+  const chooser = database.pauses === 'scripted' ? null : choose
+  const step: Step = { database, state: copyState(state), now, choose: chooser, replies: [], deadlines: [] }
   work(step)
   settleWaits(step)
   const stepped = { state: canonicalize(step.state), replies: step.replies }

@@ -22,9 +22,10 @@ export interface QueryResult {
 /**
  * Where a statement pauses, so that other connections can run. `observable` omits the pauses that nobody can notice.
  * `unprobed` also omits those that only NOWAIT, SKIP LOCKED or a lock timeout could notice, and throws `LockProbed`
- * when it meets one of them. All three have the same results.
+ * when it meets one of them. All three have the same results. A `scripted` server neither pauses nor makes choices,
+ * so it needs no limit on its rows.
  */
-export type Pauses = 'always' | 'observable' | 'unprobed'
+export type Pauses = 'always' | 'observable' | 'unprobed' | 'scripted'
 
 /** What all states of a server share. */
 export interface Database {

@@ -85,7 +85,8 @@ function insertRow(execution: Execution, statement: Insert, [input]: Match): num
   const conflict = findConflict(execution, statement, running.proposed)
   if (conflict >= 0) return resolveConflict(execution, statement, conflict)
   const count = execution.listRows(table).push({ committed: null, older: [], uncommitted: [], locks: [] })
-  if (count > MAX_ROWS) exceedLimit(sentence`${MAX_ROWS} rows in a table`)
+  if (count > MAX_ROWS && execution.step.database.pauses !== 'scripted')
+    exceedLimit(sentence`${MAX_ROWS} rows in a table`)
   return addVersion(execution, table, count - 1, running.proposed)
 }
 

@@ -57,6 +57,7 @@ function describeBound({ level: { overlap, faults }, model }: AppSearch): Locali
 }
 
 function suggestVariant(search: AppSearch): LocalizableText[] {
+  if (search.model.check.stage !== undefined) return []
   for (const [change, text] of listVariants(search)) {
     const states = measure(search, change)
     if (states !== null) return [sentence`${text}, the search needs about ${counted(states, 'state')}`]

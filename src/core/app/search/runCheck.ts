@@ -97,12 +97,8 @@ function reportPass(search: AppSearch): AppVerdict {
       sentence`every request throws in every run, as in ${data(formatValue(readSettlement(results[0]!)))}`,
       check.site,
     )
-  const warnings = [
-    ...listInvariantWarnings(search),
-    ...listMistakeWarnings(search),
-    ...listHazardWarnings(search),
-    ...listRunWarnings(search),
-  ]
+  const sources = [listInvariantWarnings, listMistakeWarnings, listHazardWarnings, listRunWarnings]
+  const warnings = check.stage === undefined ? sources.flatMap((list) => list(search)) : []
   // Each line keeps only its first warning, but the check's own line keeps every distinct one.
   const byLine = Map.groupBy(warnings, ({ site, text }) =>
     site === check.site ? text.text : JSON.stringify(locateSite(app.program, site)),

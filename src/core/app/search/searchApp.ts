@@ -217,8 +217,8 @@ export class AppSearch {
     for (const move of moves) {
       const fault = FAULT_OF_MOVE[move.kind]
       if (fault !== undefined) evidence.faults.add(fault)
-      // A fault or an abandoned call may never happen, so a run can't rely on one to leave a cycle.
-      const isFair = fault === undefined && move.kind !== 'arrive'
+      // A fault or an abandoned call may never happen, so a run can't rely on one to leave a cycle, unless a script forces it.
+      const isFair = (fault === undefined && move.kind !== 'arrive') || model.check.stage === 'script'
       // A state without a spare round can stand for its copies that have spent one, but only if it is visited first.
       const isDeferred = model.merger.isOn && 'isSpare' in move
       const moveCost = fault === undefined ? Number(isDeferred) : FAULT_COST

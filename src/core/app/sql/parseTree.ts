@@ -51,6 +51,7 @@ const HANDLED: { readonly [node: string]: string } = {
   ColumnRef: 'fields',
   FuncCall: 'funcname args agg_star agg_distinct agg_filter funcformat',
   MinMaxExpr: 'op args',
+  NamedArgExpr: 'arg name argnumber',
   NullTest: 'arg nulltesttype',
   ParamRef: 'number',
   SetToDefault: '',

@@ -1,5 +1,8 @@
 /** Words a span of simulated time, in the largest unit that fits. */
-import { data, type LocalizableText } from '../localizableText.ts'
+import { counted, data, type LocalizableText } from '../localizableText.ts'
+
+const DAY_MS = 86_400_000
+const YEAR_MS = 365 * DAY_MS
 
 const UNITS = [
   [3_600_000, 'h'],
@@ -8,6 +11,8 @@ const UNITS = [
 ] as const
 
 export function wordDuration(ms: number): LocalizableText {
+  if (ms >= 2 * YEAR_MS) return counted(Math.round(ms / YEAR_MS), 'year')
+  if (ms >= 7 * DAY_MS) return counted(Math.round(ms / DAY_MS), 'day')
   const [size, unit] = UNITS.find(([one]) => ms >= one) ?? [1, 'ms']
   return data(`${Number((ms / size).toFixed(size === 1000 ? 3 : 1))} ${unit}`)
 }

@@ -36,7 +36,7 @@ export function foldToFit(view: RaceView, height: number, options: TextOptions):
   return folded
 }
 
-function foldRows(view: RaceView, hidden: ReadonlySet<number>): RaceView {
+export function foldRows(view: RaceView, hidden: ReadonlySet<number>): RaceView {
   const rows: RaceRow[] = []
   let current = view.current
   let count = 0

@@ -7,7 +7,18 @@ import { readName, readNames, refuseNode, unwrap } from '../parseTree.ts'
 import type { Expression } from '../plan.ts'
 import { isSame } from '../values/compare.ts'
 import { parseValue } from '../values/convert.ts'
-import { BIGINT, BOOLEAN, INTEGER, INTERVAL, NUMERIC, TEXT, UNKNOWN, type Value } from '../values/types.ts'
+import {
+  BIGINT,
+  BOOLEAN,
+  DOUBLE,
+  findCommonType,
+  INTEGER,
+  INTERVAL,
+  NUMERIC,
+  TEXT,
+  UNKNOWN,
+  type Value,
+} from '../values/types.ts'
 import { castTo, convertTo, readType, resolveAs, unifyTypes } from './coerce.ts'
 import { isVolatile, makeConstant, makeExpression, makeJunction, makeNot } from './expressionTree.ts'
 import { compileCall, findExtreme, NOW } from './functions.ts'
@@ -120,10 +131,15 @@ function compileNotDistinct(one: Node, other: Node, scope: Scope): Expression {
   )
 }
 
-/** The result has the type in which `=` takes its left operand. Only `numeric` makes it convert an integer. */
+/** The result has the type in which `=` takes its left operand. Only `numeric` and a double make it convert an integer. */
 function compileNullIf(one: Expression, other: Expression): Expression {
   const [resolved, right] = matchOperands('=', [one, other])
-  const left = convertTo(resolved, right.type === NUMERIC ? NUMERIC : inferPartner(resolved.type))
+  const left = convertTo(
+    resolved,
+    [NUMERIC, DOUBLE].includes(right.type)
+      ? findCommonType(resolved.type, right.type)!
+      : inferPartner(resolved.type),
+  )
   return makeExpression('NULLIF', left.type, [left, right], (environment) => {
     const value = left.evaluate(environment)
     return isSame(value, right.evaluate(environment), left.type) ? null : value

@@ -11,6 +11,7 @@ import { changeCase } from '../values/strings.ts'
 import {
   BIGINT,
   BOOLEAN,
+  DOUBLE,
   INTEGER,
   NUMERIC,
   type Present,
@@ -21,6 +22,7 @@ import {
   UUID,
   type Value,
 } from '../values/types.ts'
+import { compileMakeInterval, compilePower } from './backoffFunctions.ts'
 import { requireType } from './coerce.ts'
 import { listParts, makeConstant, makeUnary, makeVariable } from './expressionTree.ts'
 import { inferPartner } from './operators.ts'
@@ -55,6 +57,7 @@ export function compileCall(call: FuncCall, scope: Scope): Expression {
   if (ownFunction) throw ownFunction
   if (['count', 'sum', 'min', 'max'].includes(name)) return compileAggregate(name, call, scope)
   const args = readArguments(call)
+  if (name === 'make_interval') return compileMakeInterval(args, scope)
   const compileText = (): Expression => requireType(compile(args[0], scope), TEXT, name)
   switch (`${name}/${args.length}`) {
     case 'now/0':
@@ -68,6 +71,9 @@ export function compileCall(call: FuncCall, scope: Scope): Expression {
       )
     case 'length/1':
       return makeUnary(name, INTEGER, compileText(), (text) => [...(text as string)].length)
+    case 'power/2':
+    case 'pow/2':
+      return compilePower(compile(args[0], scope), compile(args[1], scope))
     case 'nextval/1': {
       const named =
         unwrap('TypeCast' in args[0]! ? args[0].TypeCast.arg : args[0], 'A_Const').sval?.sval ?? ''
@@ -136,7 +142,8 @@ export function isAggregate({ operator }: Expression): boolean {
 function inferAggregateType(name: string, input: SqlType): SqlType {
   if (name === 'count') return BIGINT
   const accepted = name === 'sum' ? ['number'] : ['number', 'string', 'time', 'interval', 'enum']
-  if (!accepted.includes(input.category)) refuse(`${name}(${input.name})`)
+  if (!accepted.includes(input.category) || (name === 'sum' && input === DOUBLE))
+    refuse(`${name}(${input.name})`)
   if (name !== 'sum') return inferPartner(input)
   return input === SMALLINT || input === INTEGER ? BIGINT : NUMERIC
 }

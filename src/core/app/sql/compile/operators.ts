@@ -6,9 +6,10 @@ import { compareValues, isSame } from '../values/compare.ts'
 import { concatenateJsonb, getMember, getMemberText } from '../values/jsonb.ts'
 import { type Arithmetic, calculate } from '../values/numbers.ts'
 import { changeCase, limitLength, matchLike } from '../values/strings.ts'
-import { fitInterval } from '../values/times.ts'
+import { fitInterval, multiplyInterval, requireShort } from '../values/times.ts'
 import {
   BOOLEAN,
+  DOUBLE,
   findCommonType,
   INTEGER,
   INTERVAL,
@@ -20,6 +21,7 @@ import {
   UNKNOWN,
 } from '../values/types.ts'
 import { requireNoUuid } from '../values/uuids.ts'
+import { compilePower } from './backoffFunctions.ts'
 import { convertTo, requireType, resolveAs } from './coerce.ts'
 import { makeBinary } from './expressionTree.ts'
 
@@ -36,6 +38,8 @@ export function compileOperator(operator: string, left: Expression, right: Expre
   if (operator === '=' || operator === '<>' || ORDERINGS.has(operator))
     return compileComparison(operator, [left, right])
   if (/^[-+*/%]$/.test(operator)) return compileArithmetic(operator as Arithmetic, [left, right])
+  if (operator === '^') return compilePower(left, right)
+  if (operator === '<<') return compileShift([left, right])
   if (/^!?~~\*?$/.test(operator)) return compileLike(operator, [left, right])
   if (operator === '->' || operator === '->>') return compileMember(operator, [left, right])
   return operator === '||' ? compileConcatenation([left, right]) : refuse(`OPERATOR ${operator}`)
@@ -93,7 +97,19 @@ function compileArithmetic(operator: Arithmetic, given: Operands): Expression {
   const operands = matchOperands(operator, given)
   const type = findCommonType(operands[0].type, operands[1].type)!
   if (type === NUMERIC && operator === '/') refuse('numeric / numeric')
+  if (type === DOUBLE && operator === '%') rejectOperator(operator, operands)
   return makeBinary(operator, type, operands, (a, b) => calculate(operator, a, b, type))
+}
+
+/** Like JavaScript's, it drops the bits that overflow, and takes the distance modulo 32. */
+function compileShift([left, right]: Operands): Expression {
+  if (left.type !== INTEGER) refuse(`${left.type.name} << ${right.type.name}`)
+  return makeBinary(
+    '<<',
+    INTEGER,
+    [left, requireType(right, INTEGER, '<<')],
+    (a, b) => Number(a) << Number(b),
+  )
 }
 
 /** In `now() - $1`, the parameter is a timestamp, although it is an interval in `now() + $1`. */
@@ -107,17 +123,17 @@ function compileTimeArithmetic(operator: Arithmetic, given: Operands): Expressio
   switch (`${left.type.category} ${operator} ${right.type.category}`) {
     case 'time + interval':
     case 'interval + interval':
-      return make(left.type, (a, b) => a + b)
+      return make(left.type, (a, b) => a + requireShort(b))
     case 'interval + time':
-      return make(right.type, (a, b) => a + b)
+      return make(right.type, (a, b) => requireShort(a) + b)
     case 'time - interval':
     case 'interval - interval':
-      return make(left.type, (a, b) => a - b)
+      return make(left.type, (a, b) => a - requireShort(b))
     case 'time - time':
       return make(INTERVAL, (a, b) => a - b)
     case 'interval * number':
     case 'number * interval':
-      return make(INTERVAL, (a, b) => fitInterval(a * b))
+      return make(INTERVAL, multiplyInterval)
     case 'interval / number':
       return make(INTERVAL, (a, b) => (b === 0 ? fail('22012', 'division by zero') : fitInterval(a / b)))
     default:

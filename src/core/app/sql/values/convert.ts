@@ -3,10 +3,19 @@ import type { Json } from '../../../base/canonical.ts'
 import { refuse } from '../../refusal.ts'
 import { fail } from '../../simulatedServer.ts'
 import { parseJsonb } from './jsonb.ts'
-import { convertNumber, fitNumeric, parseNumber } from './numbers.ts'
+import { convertDouble, convertNumber, fitNumeric, parseNumber } from './numbers.ts'
 import { fitVarchar, limitLength } from './strings.ts'
 import { formatTime, parseInterval, parseTime, roundTime } from './times.ts'
-import { BOOLEAN, INTEGER, NUMERIC, type Present, type SizedType, type SqlType, type Value } from './types.ts'
+import {
+  BOOLEAN,
+  DOUBLE,
+  INTEGER,
+  NUMERIC,
+  type Present,
+  type SizedType,
+  type SqlType,
+  type Value,
+} from './types.ts'
 import { parseUuid, requireNoUuid } from './uuids.ts'
 
 /** Reads a literal or a parameter. Invalid text fails the statement, as it does in PostgreSQL. */
@@ -45,6 +54,8 @@ function tryParse(text: string, type: SqlType): Value {
 /** Returns the function that casts a value. A time has no text here, because that would show the clock's digits. */
 export function findCast(from: SqlType, to: SqlType): (value: Present) => Value {
   if (from.category === 'string') return (value) => parseValue(value as string, to)
+  if (from === DOUBLE && (to.category === 'number' || to.category === 'string'))
+    return (value) => convertDouble(value as number, to)
   if (from.category === 'number' && to.category === 'number') return (value) => convertNumber(value, to)
   if (from.category === 'time' && to.category === 'time') return (value) => value
   if (to.category === 'string' && from.category !== 'time' && from.category !== 'interval') return String

@@ -1,7 +1,7 @@
 /** Exact arithmetic on integers and `numeric`, which keeps the number of its decimal places. */
 import { refuse } from '../../refusal.ts'
 import { fail } from '../../simulatedServer.ts'
-import { BIGINT, NUMERIC, type Present, type SqlType } from './types.ts'
+import { BIGINT, DOUBLE, NUMERIC, type Present, type SqlType } from './types.ts'
 
 export type Arithmetic = '+' | '-' | '*' | '/' | '%'
 
@@ -36,10 +36,12 @@ function fitInteger(value: bigint, type: SqlType): Present {
 export function parseNumber(text: string, type: SqlType): Present | null {
   // Only some versions accept these.
   if (/^[-+]?(?:0[xob]|[\d.]+_)/i.test(text)) refuse(`${type.name} '${text}'`)
-  if (type !== NUMERIC) return /^[-+]?\d+$/.test(text) ? fitInteger(BigInt(text), type) : null
+  if (type !== NUMERIC && type !== DOUBLE)
+    return /^[-+]?\d+$/.test(text) ? fitInteger(BigInt(text), type) : null
   if (/^[-+]?(?:nan|inf)|e[-+]?\d{3}/i.test(text)) refuse(`${type.name} '${text}'`)
   const match = /^([-+]?)(?=\.?\d)(\d*)(?:\.(\d*))?(?:e([-+]?\d+))?$/i.exec(text)
   if (match === null) return null
+  if (type === DOUBLE) return Number(text)
   const [, sign, whole, fraction = '', exponent = '0'] = match
   const places = fraction.length - Number(exponent)
   return formatDecimal(
@@ -50,7 +52,28 @@ export function parseNumber(text: string, type: SqlType): Present | null {
 
 /** Converting to an integer type rounds half away from zero, and fails if the result is out of range. */
 export function convertNumber(value: Present, type: SqlType): Present {
+  if (type === DOUBLE) return Number(value)
   return type === NUMERIC ? String(value) : fitInteger(scaleUp(value, 0), type)
+}
+
+/** Converts a double to an exact type. Any other double than a whole one of 15 digits would be rounded in its own way. */
+export function convertDouble(value: number, type: SqlType): Present {
+  const isExact = Number.isInteger(value) && (type.bits !== undefined || Math.abs(value) < 1e15)
+  if (!isExact) refuse(`CAST(${value} AS ${type.name})`)
+  return type.category === 'number' ? convertNumber(String(BigInt(value)), type) : String(value)
+}
+
+function fitDouble(value: number): number {
+  return Number.isFinite(value) ? value + 0 : fail('22003', 'value out of range: overflow')
+}
+
+/** Only whole operands are supported, because the last digit of another power depends on the server's C library. */
+export function raiseToPower(base: number, exponent: number): number {
+  const isExact = exponent >= 0 || (base === 2 && exponent >= -1000)
+  if (!Number.isInteger(base) || !Number.isInteger(exponent) || !isExact)
+    refuse(`power(${base}, ${exponent})`)
+  const estimate = fitDouble(base ** exponent)
+  return exponent < 0 ? estimate : Number(BigInt(base) ** BigInt(exponent))
 }
 
 /** Rounds to `places` decimal places, and fails if more than `precision` digits remain. */
@@ -60,13 +83,21 @@ export function fitNumeric(value: Present, precision: number, places: number): s
   return formatDecimal(digits, places)
 }
 
-/** `type` is that of the result. Division is for integers only. */
+/** `type` is that of the result. A `numeric` has no division, and a double no remainder. */
 export function calculate(operator: Arithmetic, a: Present, b: Present, type: SqlType): Present {
+  if (type === DOUBLE) return fitDouble(calculateDouble(operator, Number(a), Number(b)))
   if (type !== NUMERIC) return fitInteger(applyOperator(operator, BigInt(a), BigInt(b)), type)
   const [ofA, ofB] = [countPlaces(a), countPlaces(b)]
   if (operator === '*') return formatDecimal(scaleUp(a, ofA) * scaleUp(b, ofB), ofA + ofB)
   const places = Math.max(ofA, ofB)
   return formatDecimal(applyOperator(operator, scaleUp(a, places), scaleUp(b, places)), places)
+}
+
+function calculateDouble(operator: Arithmetic, a: number, b: number): number {
+  if (operator === '+') return a + b
+  if (operator === '-') return a - b
+  if (operator === '*') return a * b
+  return b === 0 ? fail('22012', 'division by zero') : a / b
 }
 
 function applyOperator(operator: Arithmetic, a: bigint, b: bigint): bigint {
@@ -79,6 +110,9 @@ function applyOperator(operator: Arithmetic, a: bigint, b: bigint): bigint {
 
 export function compareNumbers(a: Present, b: Present): number {
   if (typeof a === 'number' && typeof b === 'number') return a - b
+  // Only a double can be such a number, and it makes the other operand one too.
+  if ([a, b].some((one) => typeof one === 'number' && !Number.isSafeInteger(one)))
+    return Number(a) - Number(b)
   const places = Math.max(countPlaces(a), countPlaces(b))
   return Number(scaleUp(a, places) - scaleUp(b, places))
 }

@@ -67,3 +67,14 @@ export function fitInterval(ms: number): number {
   const whole = Math.round(ms) + 0
   return Math.abs(ms - whole) < 1e-4 && Math.abs(ms) < MAX_INTERVAL_MS ? whole : refuse(`interval '${ms} ms'`)
 }
+
+/** The product may be longer than other intervals, as it is in a backoff that `least` caps afterwards. */
+export function multiplyInterval(a: number, b: number): number {
+  if (Math.abs(a * b) * 1000 >= 2 ** 63) fail('22008', 'interval out of range')
+  return Number.isSafeInteger(a * b) ? a * b + 0 : fitInterval(a * b)
+}
+
+/** Refuses an interval that would shift a time out of the range in which it is exact. */
+export function requireShort(ms: number): number {
+  return Math.abs(ms) < MAX_INTERVAL_MS ? ms : refuse(`interval '${ms} ms'`)
+}

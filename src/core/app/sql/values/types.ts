@@ -43,6 +43,8 @@ export const SMALLINT: SqlType = { name: 'smallint', category: 'number', rank: 1
 export const INTEGER: SqlType = { name: 'integer', category: 'number', rank: 2, bits: 32 }
 export const BIGINT: SqlType = { name: 'bigint', category: 'number', rank: 3, bits: 64 }
 export const NUMERIC: SqlType = { name: 'numeric', category: 'number', rank: 4 }
+/** Only a function or an operator yields this type. Its values are JavaScript's numbers. */
+export const DOUBLE: SqlType = { name: 'double precision', category: 'number', rank: 5 }
 export const VARCHAR: SqlType = { name: 'character varying', category: 'string' }
 export const TEXT: SqlType = { name: 'text', category: 'string' }
 export const BOOLEAN: SqlType = { name: 'boolean', category: 'boolean' }
