@@ -78,6 +78,17 @@ export const appRows = {
     return compareExercises(0.5, baseline, (exercise) => measurePass(ROOT, exercise))
   },
 
+  "application exercises: each solution's pass, beside its own in 1.4.0"(): Figures {
+    const release = releaseRoot(RELEASE_1_4)
+    const measureRatio = (exercise) => measurePass(ROOT, exercise) / measurePass(release, exercise)
+    return compareExercises(2, 1, (exercise) =>
+      quantile(
+        [1, 2, 3].map(() => measureRatio(exercise)),
+        0.5,
+      ),
+    )
+  },
+
   'beside 1.3.0: the start of other commands': () =>
     besideRelease(
       { name: RELEASE_1_3, pairs: PAIRS, target: 1.05 },

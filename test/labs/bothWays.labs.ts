@@ -77,6 +77,12 @@ for (const lesson of loadCourse(join(packageRoot(), 'lessons')).lessons)
     })
   }
 
+/** Real servers only search, and a scripted stage is too long for that. `coverage.md` marks those stages. */
+function listScripted(folder: string): string[] {
+  const table = readFileSync(join(folder, 'hidden', 'coverage.md'), 'utf8')
+  return Array.from(table.matchAll(/`([^`]*)` \(scripted\)/g), ([, name]) => name)
+}
+
 for (const { id, folder } of loadExercises().filter(({ kind }) => kind === 'app'))
   for (const [answer, from] of Object.entries({ starter: 'start.ts', solution: 'hidden/solution.ts' })) {
     const name = `${id} ${answer}`
@@ -87,6 +93,6 @@ for (const { id, folder } of loadExercises().filter(({ kind }) => kind === 'app'
       writeFileSync(join(root, 'package.json'), '{}')
       cpSync(join(folder, from), join(root, 'start.ts'))
       cpSync(join(folder, 'hidden', 'stages.ts'), stages)
-      compare(name, await runBothWays(stages, readFileSync(stages, 'utf8'), SCHEDULES))
+      compare(name, await runBothWays(stages, readFileSync(stages, 'utf8'), SCHEDULES, listScripted(folder)))
     })
   }

@@ -3,6 +3,8 @@ import { writeFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { afterAll, expect, test } from 'vitest'
 import { startPrivateServer } from '../../src/systems/lab/privateServer.ts'
+import { BACKOFF_CASES } from '../core/app/postgres/backoffCases.ts'
+import { describeAnswer } from '../core/app/postgres/judge.ts'
 import { judgeRecording, KINDS, locateRecording } from '../core/app/postgres/recordings.ts'
 import { RealPostgres } from './realPostgres.ts'
 import { record } from './recordPostgres.ts'
@@ -24,4 +26,13 @@ test.each(KINDS)('the simulation allows real %s', { timeout: RUNS ? 3_600_000 : 
   const { mismatches, ...counts } = judgeRecording(kind, runs)
   console.log(version, kind, counts)
   expect(mismatches.join('\n\n')).toBe('')
+})
+
+test('the functions of a backoff agree with the real ones', async () => {
+  const runs = []
+  for (const [expression] of BACKOFF_CASES) {
+    const command = { text: `select ${expression} as value`, values: [] }
+    runs.push({ schema: '', command, answer: describeAnswer(await real.ask('monitor', command)) })
+  }
+  expect(judgeRecording('values', runs)).toMatchObject({ refused: 0, mismatches: [] })
 })

@@ -212,13 +212,12 @@ async function waitTenYears(): Promise<void> {
   for (let days = 0; days < 3650; days += 24) await sleep(24 * 24 * 3_600_000)
 }
 
-/** Lets ten years pass, with other payments before and after, none of which keeps any money frozen. */
-async function passYears(payments: number): Promise<void> {
-  for (let count = 1; count <= payments; count++) {
-    if (count === payments - 1) await waitTenYears()
-    if (count === 1 || count === payments) await sendTry(`x${count}`, 30)
-    await sendCancel(`x${count}`)
-  }
+/** Two other payments follow the wait, and may set off a cleanup. Neither keeps any money frozen. */
+async function passYears(): Promise<void> {
+  await waitTenYears()
+  await sendTry('z', 30)
+  await sendCancel('z')
+  await sendCancel('zz')
 }
 
 checkApp('a Try arrives ten years and 120 payments after its Cancel', {
@@ -226,9 +225,10 @@ checkApp('a Try arrives ten years and 120 payments after its Cancel', {
     await sendTry('y', 7)
     await sendCancel('y')
     await cancelX()
-    await passYears(120)
+    for (let count = 1; count <= 118; count++) await sendCancel(`x${count}`)
   }),
-  requests: { try1: tryX, tryY: () => sendTry('y', 7) },
+  requests: { others: passYears },
+  afterwards: { requests: { try1: tryX, tryY: () => sendTry('y', 7) } },
   atEnd: {
     Completes,
     RefusesLateTry: ({ try1, tryY }) => try1 === 'refused' && tryY === 'refused',
@@ -236,11 +236,16 @@ checkApp('a Try arrives ten years and 120 payments after its Cancel', {
   },
 })
 
-const afterYears = openAccount(async () => {
-  await tryX()
-  await passYears(3)
+const afterYears = { ...openAccount(tryX), requests: { others: passYears } }
+
+checkApp('a Try is repeated after ten years', {
+  ...afterYears,
+  afterwards: { requests: { try1: tryX } },
+  atEnd: xIsHeld,
 })
 
-checkApp('a Try is repeated after ten years', { ...afterYears, requests: { try1: tryX }, atEnd: xIsHeld })
-
-checkApp('a Cancel follows its Try after ten years', { ...cancelAfterTry, ...afterYears })
+checkApp('a Cancel follows its Try after ten years', {
+  ...afterYears,
+  afterwards: { requests: { cancel1: cancelX } },
+  atEnd: xIsCanceled,
+})

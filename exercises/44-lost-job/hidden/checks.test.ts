@@ -25,7 +25,7 @@ const rules = {
   },
 }
 
-const outage = { rules, scripted: true, why: 'an outage can outlast any limited number of attempts' }
+const outage = { rules, scripted: true, why: 'an outage can outlast any limit on attempts or on time' }
 
 test('ships each order', {
   meta: {

@@ -24,7 +24,7 @@ const rules = {
   },
 }
 
-const outage = { rules, scripted: true, why: 'an outage can outlast any limited number of attempts' }
+const outage = { rules, scripted: true, why: 'an outage can outlast any limit on attempts or on time' }
 
 test('books both providers or neither', {
   meta: {

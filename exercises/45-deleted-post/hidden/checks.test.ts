@@ -2,14 +2,11 @@
 import { runStage } from 'splitbrain/checks'
 import { test } from 'vitest'
 
-const staysDeleted = {
-  says: 'From the moment that `deletePost` returns, the website never shows that post, even briefly.',
-  hint: 'Find the write that made the post visible. What in the database could have rejected it?',
-}
-
 const rules = {
-  StaysDeleted: staysDeleted,
-  HidesAtOnce: staysDeleted,
+  StaysDeleted: {
+    says: 'From the moment that `deletePost` returns, the website never shows that post, even briefly.',
+    hint: 'Find the write that made the post visible. What in the database could have rejected it?',
+  },
   ShownOnce: {
     says: 'Once all calls have ended, the website shows every other post exactly once, with its body.',
     hint: "Compare the website's rows with the posts that were created. Which insert was skipped or repeated?",

@@ -72,8 +72,8 @@ checkApp('a post is created twice', {
 })
 
 checkApp('one of two posts is deleted, and created again', {
-  ...endWith('b'),
-  always: { HidesAtOnce: deletion.always.StaysDeleted },
+  ...deletion,
+  atEnd: { Completes, ShownOnce: endWith('b').atEnd.ShownOnce },
   async setup() {
     await create()
     await sendCreate('b')

@@ -12,7 +12,12 @@ import { RealRunner } from '../../../src/systems/app/file/realRunner.ts'
 const MAX_STATES = 50_000
 
 /** Returns each check's two results. `simulated` is null if the simulation can't load the file. */
-export async function runBothWays(file: string, original: string, maxSchedules?: number) {
+export async function runBothWays(
+  file: string,
+  original: string,
+  maxSchedules?: number,
+  skipped: string[] = [],
+) {
   // The file keeps its lines.
   const limit = `const limit = (name, options) => checkApp(name, { maxSchedules: ${maxSchedules}, ...options });`
   const text = limit + original.replaceAll('checkApp(', 'limit(')
@@ -24,6 +29,7 @@ export async function runBothWays(file: string, original: string, maxSchedules?:
     if (opened.kind !== 'opened') throw new Error(JSON.stringify(opened))
     const pairs = []
     for (const [i, { name }] of opened.checks.entries()) {
+      if (skipped.includes(name)) continue
       const { app } = simulation
       const simulated = app ? runCheck(app, { ...app.checks[i], maxStates: MAX_STATES }) : null
       const hint = simulated?.verdict.kind === 'violated' ? simulated.verdict.race : null

@@ -70,10 +70,10 @@ export class AppModel {
     observables: readonly Observable[] = [],
   ) {
     this.observables = new Set(observables)
-    this.snapshots = new Snapshots(app.program, check.name)
+    const isScripted = check.stage === 'script'
+    this.snapshots = new Snapshots(app.program, check.name, isScripted)
     this.requests = [...check.requests, ...check.afterwards.requests]
     this.workers = [...check.workers, ...check.afterwards.workers]
-    const isScripted = check.stage === 'script'
     if (isScripted) this.observables.add('clock')
     const searched = this.observables.has('locks') ? 'observable' : 'unprobed'
     const pauses = isScripted ? 'scripted' : searched

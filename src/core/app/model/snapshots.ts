@@ -114,6 +114,8 @@ export class Snapshots {
   constructor(
     private readonly program: Program,
     private readonly checkName: string,
+    /** A script neither looks for cycles nor shares memory, so it saves the time of reading a process's variables. */
+    private readonly isScripted = false,
   ) {}
 
   /** Returns the snapshot of a process that has loaded its modules and done nothing else. */
@@ -211,7 +213,7 @@ export class Snapshots {
         actors,
         origin,
         loopHead,
-        changes: live.listChanges(),
+        changes: this.isScripted ? [] : live.listChanges(),
         isLooping: from.isLooping || loopHead !== null,
         depth: from.depth + 1,
         edges: Array.from({ length: operations.length + 1 }, () => new Map()),
@@ -231,6 +233,7 @@ export class Snapshots {
   /** Replays a snapshot's history in a fresh copy of the modules. Throws an `AppProblem` if that ends elsewhere. */
   rebuild(snapshot: Snapshot): LiveProcess {
     const live = new LiveProcess(this.program, snapshot.name, this.checkName, snapshot.isShared)
+    live.loop.tracksLoops = !this.isScripted
     for (const { event, inputs } of listHistory(snapshot)) {
       const left = [...inputs]
       live.handle(event, () => left.shift()!)

@@ -93,6 +93,8 @@ export class EventLoop implements Context {
   replaceDigits = (digits: string): string => digits
   /** Whether the first request may come before the top level's connections are open, because nothing waits for them. */
   mayBeCold = true
+  /** If false, only an idle process is recognized as being in an earlier state. */
+  tracksLoops = true
   /** Runs before a job whose actor differs from that of the last one. */
   onActorChange: (() => void) | null = null
   private isStarting = false

@@ -42,6 +42,7 @@ export class LoopTracker {
    */
   passHead(readCounters?: () => unknown): void {
     const { events } = this
+    if (!events.tracksLoops && this.firstEvent !== null) return
     const hasQueuedJobs = events.jobs.length + events.ticks.length > 0
     if (events.effects === this.firstEvent || hasQueuedJobs) return
     const counters = readCounters ? [{ name: '', read: readCounters }] : []

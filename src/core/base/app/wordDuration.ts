@@ -1,5 +1,5 @@
 /** Words a span of simulated time, in the largest unit that fits. */
-import { counted, data, type LocalizableText } from '../localizableText.ts'
+import { data, type LocalizableText, sentence } from '../localizableText.ts'
 
 const DAY_MS = 86_400_000
 const YEAR_MS = 365 * DAY_MS
@@ -11,8 +11,9 @@ const UNITS = [
 ] as const
 
 export function wordDuration(ms: number): LocalizableText {
-  if (ms >= 2 * YEAR_MS) return counted(Math.round(ms / YEAR_MS), 'year')
-  if (ms >= 7 * DAY_MS) return counted(Math.round(ms / DAY_MS), 'day')
+  const [years, days] = [Math.round(ms / YEAR_MS), Math.round(ms / DAY_MS)]
+  if (years > 2) return sentence`${years} years`
+  if (days > 7) return sentence`${days} days`
   const [size, unit] = UNITS.find(([one]) => ms >= one) ?? [1, 'ms']
   return data(`${Number((ms / size).toFixed(size === 1000 ? 3 : 1))} ${unit}`)
 }

@@ -4,6 +4,7 @@ import { chooseOrdinary } from '../../../../src/core/app/choices.ts'
 import { createPostgresServer } from '../../../../src/core/app/postgres/createPostgresServer.ts'
 import { loadSqlParser } from '../../../../src/host/sqlParser/loadInNode.ts'
 import { freeze } from '../recordedRuns.ts'
+import { BACKOFF_CASES } from './backoffCases.ts'
 import { listEnds, NOW, settle } from './judge.ts'
 
 const parse = await loadSqlParser()
@@ -35,6 +36,10 @@ const listAnswers = (ends) =>
   ].sort()
 const listRows = (count) => Array.from({ length: count }, (_, i) => `(${i + 3})`).join()
 
+test.each(BACKOFF_CASES)('a backoff can compute %s', (expression, expected) => {
+  expect(listAnswers(play(`a: select ${expression}`))).toEqual([expected])
+})
+
 describe('refusals', () => {
   test.each(
     [
@@ -44,6 +49,12 @@ describe('refusals', () => {
       ['select 1 union select 2', 'unsupported', 'support UNION'],
       ['select count(*) over () from t', 'unsupported', 'OVER (...)'],
       ['select sqrt(4)', 'unsupported', 'sqrt()'],
+      ['select power(1.5, 2)', 'unsupported', 'power(numeric)'],
+      ['select power(2, -1)::int', 'unsupported', 'CAST'],
+      ['select now() + make_interval(months => 1)', 'unsupported', 'months'],
+      ["select now() + interval '1 s' * power(2, 40)", 'unsupported', 'interval'],
+      ['select now() + make_interval(seconds => 1)', 'invalid', 'does not exist'],
+      ['select lower(text => 1)', 'unsupported', 'name =>'],
       ['select * from other.t', 'unsupported', 'other'],
       ['truncate t', 'unsupported', 'TRUNCATE'],
       ['create table late ()', 'unsupported', 'CREATE TABLE'],

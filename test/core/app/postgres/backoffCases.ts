@@ -1,0 +1,28 @@
+/** Expressions from which a backoff is computed, each with its value or its error's code. A lab confirms them on a real server. */
+
+export const BACKOFF_CASES = [
+  ['power(2, 10)', '1024'],
+  ["pow('3', 4::bigint)", '81'],
+  ['2 ^ 3 * 1.5', '12'],
+  ['power(2, -1)', '0.5'],
+  ['power(2, null::int) is null', 'true'],
+  ['power(2, 1024)', '22003'],
+  ['power(2, 3) / 0', '22012'],
+  ['power(2, 3) / 16 = 0.5', 'true'],
+  ['least(power(2, 1000), 3600)', '3600'],
+  ['power(2, 100) > 9007199254740993', 'true'],
+  ['nullif(8, power(2, 3)) is null', 'true'],
+  ['power(2, 30)::int', '1073741824'],
+  ['power(2, 31)::int', '22003'],
+  ['power(2, 62)::bigint', '4611686018427387904'],
+  ["(power(2, 5) || ' seconds')::interval = interval '32 s'", 'true'],
+  ['1 << 10', '1024'],
+  ['1 << 31', '-2147483648'],
+  ["interval '1 s' * power(2, 4) = interval '16 s'", 'true'],
+  ["least(interval '1 s' * power(2, 43), interval '1 h') = interval '1 h'", 'true'],
+  ["interval '1 s' * power(2, 44) > interval '1 h'", '22008'],
+  ["make_interval(secs => power(2, 3)) = interval '8 s'", 'true'],
+  ["make_interval(secs => 1.5, mins => 2) = interval '121500 ms'", 'true'],
+  ["make_interval(0, 0, 1, 2, hours => 3) = interval '9 days 3 hours'", 'true'],
+  ['make_interval(days => null) is null', 'true'],
+] as const
