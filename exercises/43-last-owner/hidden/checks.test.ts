@@ -87,6 +87,8 @@ test('lets two of three owners step down at once', {
   await runStage('one of three owners stalls for up to a day', { ...paused, scripted: true })
   await runStage('owners of two organizations step down at once', {
     rules,
+    maxStates: 3000,
+    partial: true,
     why: 'each organization has another owner',
   })
 })

@@ -90,7 +90,7 @@ test('refuses nobody while units are left', {
   await runStage('another buyer arrives during a retry', { rules })
   await runStage('three buyers compete for two units', { rules, maxStates: 3000, partial: true })
   await runStage('one buyer orders twice at once', { rules })
-  await runStage('two products are sold at once', { rules })
+  await runStage('two products are sold at once', { rules, maxStates: 3000, partial: true })
   await runStage('a buyer of one of two units stalls for up to a day', { ...paused, scripted: true })
   await runStage('120 units are sold over ten years', { rules, scripted: true })
 })

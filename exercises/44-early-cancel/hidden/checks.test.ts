@@ -148,7 +148,7 @@ test('survives a crash and a timeout', {
   await runStage('a repeated Try times out', { rules })
   await runStage('a Cancel times out before its Try', { rules })
   await runStage('a Try times out after its Cancel', { rules })
-  await runStage('a server crashes while a Cancel overlaps its Try', { rules })
+  await runStage('a server crashes while a Cancel overlaps its Try', { rules, maxStates: 60_000 })
   await runStage('a repeated Try crashes or times out', { rules, scripted: true })
   await runStage('a Cancel crashes or times out before its Try', { rules, scripted: true })
   await runStage('a Cancel follows a Try that crashed or timed out', {

@@ -166,7 +166,11 @@ checkApp('120 orders wait for the relay', {
   // The packer comes first, so that the queue never fills up.
   workers: { packer },
   async setup() {
-    for (let id = 120; id >= 1; id--) await order(id, 'mug')
+    for (let id = 120; id >= 1; id--) {
+      await order(id, 'mug')
+      // The packer takes any jobs that `placeOrder` has published itself.
+      if (id % 40 === 1) await sleep(1)
+    }
   },
   afterwards: { workers: { relay: relayJobs } },
 })

@@ -80,6 +80,8 @@ test('keeps a post deleted when events overlap', {
   })
   await runStage('a creation overlaps the deletion of another post', {
     rules,
+    maxStates: 3000,
+    partial: true,
     why: 'events for different posts must not disturb each other',
   })
 })

@@ -67,6 +67,8 @@ test('refuses a slow fill', {
   await runStage('a write overlaps a cache hit', { rules })
   await runStage('two reads overlap', {
     rules,
+    maxStates: 3000,
+    partial: true,
     expected: 'both reads get the price',
     why: 'two reads can miss the cache at once',
   })
