@@ -45,6 +45,7 @@ export function runSources(families: readonly string[]): readonly TemplateSource
       name: 'runs/views',
       paths: [
         ...inCore(
+          'base/app/wordDuration.ts',
           'base/emptyText.ts',
           'base/liveView.ts',
           'base/text.ts',
