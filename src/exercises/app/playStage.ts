@@ -45,7 +45,7 @@ export function makeStagePlayer(loadParser: () => Promise<ParseSql>): PlayStage 
       return run.fail({
         ...(expected !== undefined && { expected }),
         ...(why !== undefined && { why }),
-        ...describeFailure(verdict, rules, opened.app),
+        ...describeFailure(verdict, rules, opened.app, scripted),
       })
 
     const worlds = Math.min(states, maxStates)
@@ -69,8 +69,9 @@ function describeFailure(
   verdict: Exclude<AppVerdict, { kind: 'held' }>,
   rules: Rules,
   app: App | null,
+  isScripted = false,
 ): CheckFailure {
-  const shown = verdict.race === null ? {} : showRace(verdict.race)
+  const shown = verdict.race === null ? {} : showRace(verdict.race, isScripted)
   switch (verdict.kind) {
     case 'violated': {
       const { invariant } = verdict

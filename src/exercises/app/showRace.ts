@@ -10,10 +10,11 @@ import type { CheckFailure } from '../../library/kit/checkFailure.ts'
 import { findOwnPlace } from './findOwnPlace.ts'
 
 /** A longer picture keeps half as many rows at either end. */
-const MAX_ROWS = 60
+const MAX_ROWS = 40
 
-export function showRace(race: Race): Pick<CheckFailure, 'race' | 'faults'> {
-  const events = race.events.map((event) => ({
+export function showRace(race: Race, isScripted: boolean): Pick<CheckFailure, 'race' | 'faults'> {
+  const shown = isScripted ? dropIdleRounds(race.events) : race.events
+  const events = shown.map((event) => ({
     ...showAsTime(event),
     place: findOwnPlace(event.place, null),
   }))
@@ -23,6 +24,16 @@ export function showRace(race: Race): Pick<CheckFailure, 'race' | 'faults'> {
     race: foldMiddle(drawRace({ ...race, events, needs: [...race.needs, ...pause] }, true)),
     faults: events.flatMap(({ kind }) => (kind === 'crash' ? 'crash' : kind === 'timeout' ? 'loss' : [])),
   }
+}
+
+/** A script ends with several rounds that change nothing, however late they come. One of them shows that well enough. */
+function dropIdleRounds(events: readonly RaceEvent[]): readonly RaceEvent[] {
+  if (events.at(-1)?.kind !== 'rest') return events
+  const lastChange = events.findLastIndex(({ kind }) =>
+    ['write', 'timeout', 'crash', 'return'].includes(kind),
+  )
+  const [, secondWait] = events.flatMap(({ kind }, i) => (kind === 'time' && i > lastChange ? i : []))
+  return events.slice(0, secondWait)
 }
 
 /** To the answer, a sleep of the stage is only time that passes. */

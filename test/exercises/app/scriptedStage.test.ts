@@ -59,7 +59,7 @@ test.each([
 ])('code that gives up after %i attempts fails, with a short picture', async (limit, needs) => {
   const { race, why } = firstFailure(await check(giveUpAfter(limit)))
   expect(why).toBe('outages are long')
-  expect(race.rows.length).toBeLessThanOrEqual(61)
+  expect(race.rows.length).toBeLessThanOrEqual(41)
   expect(viewText(race, { width: 100 })).toMatch(needs)
 })
 
