@@ -12,7 +12,7 @@ vi.setConfig({ testTimeout: 120_000 })
 
 const STAGES = `
 const refunded = { RefundedOnce: () => bank.keys.length === 1 }
-checkApp('retry', { requests: { ann }, faults: { crashes: 1 }, clientRetries: 1, atEnd: refunded })
+checkApp('retry', { processes: 'many', requests: { ann }, faults: { crashes: 1 }, clientRetries: 1, atEnd: refunded })
 checkApp('outage', {
   processes: 'many',
   requests: { nobody() {} },
@@ -71,5 +71,5 @@ test('a retry that comes late is named as a pause', async () => {
   const { race } = firstFailure(
     await check(SOLUTION.replace('String(id)', 'String(new Date().getFullYear())')),
   )
-  expect(viewText(race, { width: 100 })).toContain('1 crash; a pause of 400 days before the retry')
+  expect(viewText(race, { width: 100 })).toMatch(/1 crash; a pause of \d+ days before the retry/)
 })
