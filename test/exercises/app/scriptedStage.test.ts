@@ -49,7 +49,10 @@ const giveUpAfter = (limit: number) =>
 test('an outage ends early for code that is unchanged by a failed round', async () => {
   const { verdict, checks } = await check(SOLUTION)
   expect(verdict).toBe('passed')
-  expect(checks[0].bounds[1]).toMatchObject({ driver: 'by hand', budgets: [expect.stringMatching(/^1,?000 timeouts/)] })
+  expect(checks[0].bounds[1]).toMatchObject({
+    driver: 'by hand',
+    budgets: [expect.stringMatching(/^1,?000 timeouts/)],
+  })
   expect(checks[0].bounds[1].worlds).toBeLessThan(200)
 })
 
