@@ -46,7 +46,10 @@ describe('nothing is left behind', () => {
   })
 
   test('no to-do markers', () => {
-    expect(linesThat(/\b(?:TODO|FIXME|XXX|HACK)\b/, own)).toEqual([])
+    // These write and detect the placeholders in an author's draft.
+    const isAboutDrafts = (file) => /\/(?:newLesson|lessonFromProtocol|lessonRules)\.ts$/.test(file)
+    const files = own.filter((file) => !isAboutDrafts(file))
+    expect(linesThat(/\b(?:TODO|FIXME|XXX|HACK)\b/, files)).toEqual([])
   })
 
   test('no suppressed type errors', () => {

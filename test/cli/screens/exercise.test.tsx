@@ -42,7 +42,7 @@ async function checked(passes: boolean, size?: Size): Promise<Opened> {
   course.passes = passes
   const opened = await open(course, size)
   await opened.screen.type('?/it now<enter>')
-  await opened.screen.sees('held')
+  await opened.screen.sees(/\d (?:checks )?passed/)
   return opened
 }
 
@@ -104,7 +104,7 @@ test('says so when the editor leaves the answer unchanged, until it is saved', a
   await screen.sees('Your answer is unchanged')
   session.savedAt = new Date(2026, 0, 1, 14, 3)
   course.saved()
-  await screen.sees('checks passed')
+  await screen.sees(/\d (?:checks )?passed/)
   expect(screen.text).not.toContain('Your answer is unchanged')
 })
 

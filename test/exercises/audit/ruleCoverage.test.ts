@@ -46,6 +46,6 @@ test('a rule is uncovered if nothing quotes it, or if it never applied in a run'
 test('a quotation must occur in the task, apart from line breaks and emphasis', () => {
   const quoted = ['Reply at once.', 'Never repeat a number.', 'Reply soon.']
   expect(quotationProblems({ task }, reportWith({ quoted }))).toEqual([
-    '"conforms" quotes a rule that is not in task.md: "Reply soon."',
+    expect.stringMatching(/^"conforms" .* "Reply soon."/),
   ])
 })

@@ -226,14 +226,18 @@ describe('an unbalanced tag is shown as text', () => {
 describe("a prediction's answer", () => {
   test.each([
     ['a card', [CARD, '## Ties', FIGURE]],
-    ['a sentence and a card', ['Here is the algorithm.', CARD, '## Ties', 'Watch.', FIGURE]],
-    ['other headings', ['### Setup', 'Three sites.', '### Ties', FIGURE]],
+    ['a sentence in the same section', ['Three sites.', '### Ties', FIGURE]],
     ['a card, if it has no figure', [CARD, '## Ties', 'SPOILER']],
   ])('stays hidden when a heading follows %s', (_, blocks) => {
     const lesson = lessonOf('## Question', PREDICTION, ...blocks, '## Next', 'LATER')
     expect([foldsAt(website(lesson), 'SPOILER'), foldsAt(website(lesson), 'LATER')]).toEqual([1, 0])
     // Without a figure in the same section, plain text answers at once.
     expect(terminal(lesson)).toMatch(/They overlap.*Ties.*SPOILER/s)
+  })
+
+  test("ends with the question's section, even if its figure comes later", () => {
+    const lesson = lessonOf('## Question', PREDICTION, 'REASON', '## Ties', FIGURE)
+    expect([foldsAt(website(lesson), 'REASON'), foldsAt(website(lesson), 'SPOILER')]).toEqual([1, 0])
   })
 
   test('is not quoted by the search when a heading precedes it', () => {

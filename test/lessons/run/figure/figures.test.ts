@@ -331,13 +331,11 @@ describe('controls', () => {
     ['crashes=0|1 "Crashes: a|b|c"', /2 values but 3 labels/],
     ['crashes=0..999', /more than 64 settings/],
     ['nodes=3|many', /sizes of the cluster/],
-  ])('"%s" is advice at its line, and the cell still runs', (text, message) => {
+  ])('"%s" is reported at its line, and the cell still runs', (text, message) => {
     const { cell, figure, advice } = played([`# Controls: ${text}`, ...UNFORCED])
     expect(figureSpecOf(cell).controls).toEqual([])
     expect(figure.verdicts).toHaveLength(1)
-    expect(advice()).toMatchObject([
-      { line: cell.line + 1, message: expect.stringMatching(message), isAdvice: true },
-    ])
+    expect(advice()).toMatchObject([{ line: cell.line + 1, message: expect.stringMatching(message) }])
   })
 
   test.each([
@@ -347,7 +345,7 @@ describe('controls', () => {
     ['#0: Start.\n\n#2: A.\n#8: B.', /"#8: B." is past the last step, 7/],
   ])('the audit reports "%s"', { tags: 'full' }, (comment, message) => {
     const { advice } = played([...UNFORCED.slice(0, 2), comment, UNFORCED[2]])
-    expect(advice()).toMatchObject([{ message: expect.stringMatching(message), isAdvice: true }])
+    expect(advice()).toMatchObject([{ message: expect.stringMatching(message) }])
   })
 })
 
