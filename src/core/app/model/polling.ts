@@ -8,6 +8,7 @@ import { SETUP } from '../check/readCheck.ts'
 import { HANDSHAKE_DONE } from '../process/clients/handshake.ts'
 import { listSuccessors, lookAhead } from './applyMove.ts'
 import type { AppModel } from './appModel.ts'
+import type { ServerState } from './cachedServer.ts'
 import type { Draft, MoveContext } from './draft.ts'
 import { findNextTimer, identifySolo, listCallTree, listSoloMoves } from './processMoves.ts'
 import type { Edge, Process } from './snapshots.ts'
@@ -120,9 +121,15 @@ class CycleSearch {
       head === findLoopHead(this.start.processes.find(({ snapshot }) => snapshot.name === this.name))
     )
       earlier.push(this.start)
-    if (keys !== null && earlier.some((one) => keys.identifyServers(one) === keys.identifyServers(state)))
-      this.model.merger.revealColumns()
+    const differsInHiddenData = (one: AppState): boolean =>
+      keys?.identifyServers(one) === keys?.identifyServers(state) &&
+      !isSameList(this.listCommitted(one), this.listCommitted(state))
+    if (keys !== null && earlier.some(differsInHiddenData)) this.model.merger.revealColumns()
     return false
+  }
+
+  private listCommitted({ servers }: AppState): ServerState[] {
+    return servers.map((server, i) => this.model.servers[i]!.getCommitted(server))
   }
 
   private noteEdge({ effects }: Edge): void {

@@ -147,6 +147,9 @@ export class StatementUse {
       value === column.initial && isVolatile(dropCasts(value)) && dropCasts(value).operands.length === 0
     if (!isGenerated) data.learn(data.supplied, column)
     if (data.read.has(column)) return this.read(value)
+    // The number that it draws shows through any other use of the sequence.
+    const { sequence } = dropCasts(value)
+    if (sequence !== undefined && data.readSequences.has(sequence)) this.read(value)
     // A `numeric` may overflow long before `MAX_HIDDEN_NUMBER`.
     if (isGenerated && column.type.name === 'numeric') this.read(value)
     if (isGenerated) return

@@ -39,7 +39,8 @@ class Summary {
       tables: rows.map((one, i) => (this.isInUse(tables[i]!) ? one : sortByText(one))),
       sessions,
       sequences: [...use.readSequences].map(({ name }) => state.sequences[name]),
-      clock: use.flags.has('clock') ? [state.clock, now] : null,
+      // A worker's first reading chooses the pace, so that round isn't polling yet.
+      clock: use.flags.has('clock') ? [state.clock, now] : state.clock.pace === null,
     })
   }
 

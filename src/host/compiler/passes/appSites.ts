@@ -59,7 +59,7 @@ function addSite(unit: AppUnit, node: Syntax): number {
 
 function isDescriptorFunction(node: Syntax): boolean {
   const name = nameOf(node.type === 'MemberExpression' ? node['property'] : node)
-  return /^(?:getOwnPropertyDescriptors?|__lookup[GS]etter__)$/.test(name)
+  return /^(?:getOwnPropertyDescriptors?|definePropert(?:y|ies)|__lookup[GS]etter__)$/.test(name)
 }
 
 function reportComparison(unit: AppUnit, node: Syntax): void {

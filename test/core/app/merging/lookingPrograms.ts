@@ -37,6 +37,18 @@ export const LOOKING_PROGRAMS: { readonly [name: string]: Program } = {
     requests: twice(SIGN),
     observe: "x = Object.getOwnPropertyDescriptor((await q('SELECT * FROM cell'))[0], 'who').value",
   },
+  'a field that is made read-only': {
+    schema: CELL,
+    requests: twice(SIGN),
+    observe: "x = Object.defineProperty((await q('SELECT * FROM cell'))[0], 'who', { writable: false }).who",
+  },
+  "a row's serial number, through its sequence": {
+    schema: 'CREATE TABLE log (id serial PRIMARY KEY, who text)',
+    requests: [
+      ADD,
+      `x = (await q("SELECT nextval('log_id_seq') AS n"))[0].n + ' ' + (await q('SELECT count(*) FROM log'))[0].count`,
+    ],
+  },
   "JSON's null": {
     schema: "CREATE TABLE docs (id int PRIMARY KEY, draft jsonb); INSERT INTO docs VALUES (1, 'null')",
     requests: [

@@ -55,6 +55,19 @@ test('a search whose trials make it slow merges before it has 2,000 states', asy
   expect(Math.max(...counts)).toBeLessThan(1500)
 })
 
+test("a reaper whose first round only reads the clock doesn't expose the time", async () => {
+  const { app } = await openText(`
+    const db = createPostgres('CREATE TABLE seats (id int PRIMARY KEY, held_until timestamptz, updated_at timestamptz); INSERT INTO seats VALUES (7)')
+    const hold = async () => void (await db.query("UPDATE seats SET held_until = now() + interval '1 minute'"))
+    const reap = async () => void (await db.query('UPDATE seats SET held_until = NULL, updated_at = now() WHERE held_until < now()'))
+    checkApp('holds', { requests: { hold }, workers: { reap },
+      atEnd: { Free: async () => (await db.query('SELECT 1 FROM seats WHERE held_until IS NULL')).rowCount === 1 } })`)
+  const { verdict, trail } = runCheck(app, app.checks[0], { mergeAfter: 0 })
+
+  expect(verdict.kind).toBe('held')
+  expect(trail.senses).toContain('storedTimes')
+})
+
 test('a counterexample has real values, and replays on a fresh model', async () => {
   const text = readFileSync(findProgram('jobTable.ts'), 'utf8')
     .replace(
