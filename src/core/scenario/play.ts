@@ -85,7 +85,8 @@ export function play(
 
 /** A file has only the scenario language, so a line that a prompt would accept gets its translation. */
 function explainInFile(session: Session, line: string, problem: ScenarioProblem): ScenarioProblem {
-  const mayBeShort = !(problem instanceof ProblemInProtocol) && !/^\s*undo\b/.test(line)
+  // A prompt gives an endless `deliver all` another meaning, but the line itself is valid in a file.
+  const mayBeShort = !(problem instanceof ProblemInProtocol) && !/^\s*(undo\b|deliver\s+all\s*$)/.test(line)
   const commands = mayBeShort ? attempt(() => translateLine(session, line)?.commands, undefined) : undefined
   const isSame = commands?.join('\n') === textsOf(splitWords(line)).join(' ')
   if (!commands?.length || isSame || !attempt(() => tryCommands(session, commands), false)) return problem

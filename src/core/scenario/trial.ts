@@ -5,6 +5,7 @@ import { catchError } from '../base/errors.ts'
 import { leadersOf } from '../draw/clusterView.ts'
 import type { StepRecord } from '../world/draft.ts'
 import type { World } from '../world/world.ts'
+import { isLate } from './commands/time.ts'
 import { firstBoot } from './firstBoot.ts'
 import { ScenarioProblem } from './problem.ts'
 import {
@@ -112,7 +113,6 @@ export function playTrial(
       for (const { property, kind } of result.verdicts)
         if (kind === 'broken' || (verdicts[property] ?? 'held') === 'held') verdicts[property] = kind
       for (const message of describeVerdicts(session, line, result)) warnings.set(message, 'result')
-      const isLate = (message: string): boolean => message.startsWith('no output ')
       const messages =
         result.warnings?.flatMap(({ message, isAssumption }) => (isAssumption ? [] : message)) ?? []
       timedOut ||= messages.some(isLate)

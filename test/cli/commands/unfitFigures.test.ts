@@ -11,6 +11,29 @@ export const faulty = defineProtocol({
   properties: [property({ name: 'Fine', says: 'all is well', first: 0, see: () => 0, judge: { kind: 'always', broken: () => null } })],
 })
 `
+/** Flips a coin until it shows heads. The others have a livelock in some runs, a picture that throws, or an endless timer. */
+const COIN = `import { defineNode, defineProtocol, property } from 'splitbrain'
+const rules = { flip: (ctx) => ctx.pick([false, true]) }
+const node = (rule) => defineNode({
+  start: (ctx) => (ctx.send(ctx.self, { type: 'flip' }), { flips: 0 }),
+  on: { flip(state, _, ctx) {
+    state.flips++
+    if (rule.flip(ctx)) ctx.output({ type: 'heads' })
+    else ctx.send(ctx.self, { type: 'flip' })
+  } },
+})
+const looping = defineNode({
+  start: (ctx) => (ctx.pick([false, true]) && ctx.send(ctx.self, { type: 'again' }), {}),
+  on: { again: (_state, _message, ctx) => ctx.send(ctx.self, { type: 'again' }) },
+})
+const fragile = defineNode({ start: () => ({}), on: {}, picture() { throw new Error('smudge') } })
+const ticking = defineNode({ start: (ctx) => (ctx.arm('tick', 100), {}), on: {}, timers: { tick: (_, ctx) => ctx.arm('tick', 100) } })
+const properties = [property({ name: 'Done', says: 'it ends', first: 0, see: () => 0, judge: { kind: 'atRest', broken: () => null } })]
+export const coin = defineProtocol({ name: 'coin', cluster: ['n1'], rules, roles: (rule) => ({ node: node(rule) }), properties })
+export const stuck = defineProtocol({ name: 'stuck', cluster: ['n1'], rules: {}, roles: () => ({ looping }), properties, tolerates: [{ faults: ['delay'] }] })
+export const drawn = defineProtocol({ name: 'drawn', cluster: ['n1'], rules: {}, roles: () => ({ fragile }), properties })
+export const restless = defineProtocol({ name: 'restless', cluster: ['n1'], rules: {}, roles: () => ({ ticking }), properties })
+`
 const FENCING = 'cluster fencing-token rule.accepts=always\nrequest ann a put\nrequest bob b put'
 const DEPOSIT = 'cluster deposit rule.isNew=always\nrequest ann shop pay id=o1'
 const POKE = 'cluster faulty\nrequest ann n1 poke'
@@ -20,6 +43,7 @@ let user: ReturnType<typeof createUserFolder>
 beforeAll(() => {
   user = createUserFolder('--course', 'c')
   user.write('c/protocols/faulty.ts', FAULTY)
+  user.write('c/protocols/coin.ts', COIN)
 })
 
 function auditCells(cells: readonly (readonly [info: string, source: string])[], rules = 6) {
@@ -41,6 +65,28 @@ test('a search that reads the clock without ticks fails, but is only advice unde
   const issues = [{ remedy: expect.stringContaining('ticks=1') }]
   expect(auditCells(cells)).toMatchObject({ code: 1, issues })
   expect(auditCells(cells, 5)).toMatchObject({ code: 0, issues })
+})
+
+test.each([
+  ['runs that are too long', 'cluster stuck\nfuzz Done seeds=4 tolerated=yes', 'not checked'],
+  ['nodes that never rest', 'cluster restless\nexplore Done timeouts=1', 'did not judge Done'],
+  ['a picture that throws', '# Figure: A node\ncluster drawn\nrun 1ms\nshow cluster', 'smudge'],
+])('a figure with %s fails, but is only advice under older rules', (_, source, says) => {
+  const issues = [{ message: expect.stringContaining(says) }]
+  expect(auditCells([['scenario id=a', source]])).toMatchObject({ code: 1, issues })
+  expect(auditCells([['scenario id=a', source]], 5)).toMatchObject({ code: 0, issues })
+})
+
+test('a "run until" that expires gets advice', () => {
+  const wait = 'cluster coin\nrun until heads within 50ms'
+  const issues = [{ message: expect.stringContaining('run until heads') }]
+  expect(auditCells([['scenario id=a', wait]])).toMatchObject({ code: 0, issues })
+  expect(auditCells([['scenario id=a', `${wait} pick=random`]])).toEqual({ code: 0, issues: [] })
+})
+
+test('an endless "deliver all" is reported as such', () => {
+  const { issues } = auditCells([['scenario id=a', 'cluster coin\ndeliver all']])
+  expect(JSON.stringify(issues)).toContain('still in flight')
 })
 
 test('a page that course.yaml omits is not mistaken for an unknown exercise', () => {

@@ -172,6 +172,11 @@ function stepOver(session: Session): Result {
   return stepsSince(session, from)
 }
 
+/** Returns whether this is the warning of a `run until` that reached its time limit. */
+export function isLate(warning: string): boolean {
+  return warning.startsWith('no output ')
+}
+
 function runUntil(session: Session, words: readonly Word[], next: Scheduler): Result {
   const [, type, within, time] = words
   if (type === undefined)

@@ -62,20 +62,7 @@ export function figureIssues(
         'start where the fault can occur, script it, or remove its budget',
       ),
     ),
-    ...unjudgedProperties([figure, ...Object.values(variants)]).map((name) =>
-      report.advice(
-        cell.line,
-        'figure',
-        `the cell ${cell.id} did not judge ${name}, because the nodes never came to rest`,
-        'allow more timeouts or more time, or show progress with a scripted run',
-      ),
-    ),
   ]
-}
-
-function unjudgedProperties(runs: readonly FigureRun[]): string[] {
-  const unjudged = runs.flatMap(({ verdicts }) => verdicts.filter(({ neverAtRest }) => neverAtRest))
-  return [...new Set(unjudged.flatMap(({ properties }) => properties.map(({ name }) => name)))]
 }
 
 function* controlAdvice(cell: ScenarioCell, variants: FigureVariants): Generator<Advice> {
@@ -84,7 +71,7 @@ function* controlAdvice(cell: ScenarioCell, variants: FigureVariants): Generator
   const failed = settings.find((setting) => variants[settingKey(setting)]?.problem)
   if (failed !== undefined) {
     const words = controls.map(({ name }, i) => `${name}=${failed[i]}`).join(' ')
-    const problem = variants[settingKey(failed)]!.problem!.replace(/\n *\^ */, ': ')
+    const problem = variants[settingKey(failed)]!.problem!.replace(/\n *\^ */, ': ').replace(/\.$/, '')
     yield [
       '# Controls:',
       `the cell ${cell.id} cannot run with ${words}: ${problem}`,

@@ -26,8 +26,15 @@ const BUDGETS: readonly (readonly [RegExp, (first: string, second: string) => st
   [/^delays up to (.*)$/, (time) => t('message delays of up to {time}', { time })],
 ]
 
+/** Random runs that hit the step limit are recorded among the budgets, although they aren't one. */
+export function isUncheckedRuns(budget: string): boolean {
+  return /^[\d,]+ more runs? not checked/.test(budget)
+}
+
 export function boundWords({ driver, budgets, accurate, partial, excused = 0, unfinished }: Bound): string {
-  const limits = andList(budgets.filter((budget) => budget !== '0 timeouts').map(explained))
+  const limits = andList(
+    budgets.filter((budget) => budget !== '0 timeouts' && !isUncheckedRuns(budget)).map(explained),
+  )
   const allowed =
     driver !== 'explore'
       ? limits && t('These runs had {limits}.', { limits })
@@ -38,6 +45,10 @@ export function boundWords({ driver, budgets, accurate, partial, excused = 0, un
           : t('The search tried every order of events, allowing {limits}.', { limits })
   return sentences([
     allowed,
+    ...budgets.filter(isUncheckedRuns).map((budget) => {
+      const n = Number.parseInt(budget.replaceAll(',', ''), 10)
+      return tn(n, '{n} more run was too long to check.', '{n} more runs were too long to check.')
+    }),
     accurate === undefined
       ? ''
       : t('It assumed that timeouts are accurate, and left out the orders in which one expires too early.'),

@@ -1,9 +1,12 @@
 /** Builds the run that a figure plays if its search has found no counterexample. */
 import type { FigureRun } from '../../../core/base/figure.ts'
+import { randomStream } from '../../../core/base/random.ts'
 import { undelivered } from '../../../core/draw/figure/figureSteps.ts'
+import { drawBoot } from '../../../core/run/bootChoices.ts'
 import { applyNextDue, type Due, dueInOrder } from '../../../core/run/due.ts'
 import { earlyTimer } from '../../../core/run/earlyTimer.ts'
 import { judgeState } from '../../../core/run/explore/evaluateProperties.ts'
+import { withDrawnPicks } from '../../../core/run/playback.ts'
 import { currentChoice } from '../../../core/run/trace/currentChoice.ts'
 import { judgeSoFar } from '../../../core/scenario/judgeSoFar.ts'
 import type { Session } from '../../../core/scenario/session.ts'
@@ -43,15 +46,26 @@ export function playExample(
   options: ExampleOptions,
 ): FigureRun['example'] {
   const schedule = options.schedule()
+  // Random runs draw their picks. With the first option of each, a coin would tie forever.
+  const drawsPicks = search.words[0] === 'fuzz' && !options.isFixed
   session.batch(() => {
+    if (drawsPicks && schedule === null) drawFirstPicks(session)
     for (const choice of schedule ?? firstTimer(session, search)) follow(session, choice, options.isFixed)
-    if (options.isSparse) deliverUntilAnswered(session)
-    else deliverAll(session)
+    if (options.isSparse) deliverUntilAnswered(session, drawsPicks)
+    else deliverAll(session, drawsPicks)
   })
   const mayGrow =
     !options.isFixed || session.current.moments.length < search.steps + options.lastNarrated(search)
-  if (mayGrow && !options.isSparse && continueToRest(session, search, options)) return 'continued'
+  if (mayGrow && !options.isSparse && continueToRest(session, search, options, drawsPicks)) return 'continued'
   return schedule === null ? 'faultFree' : 'sameSchedule'
+}
+
+/** Draws the picks in the nodes' `start`, if they are still open. */
+function drawFirstPicks(session: Session): void {
+  const { model } = session.current
+  const random = randomStream(model.options.seed, 'boot')
+  const boot = drawBoot(model, session.world, (options) => random.integer(0, options - 1))
+  if (boot !== null) take(session, boot)
 }
 
 /** Takes a step of the schedule, or a similar one unless `isFixed`. Skips the step if the run allows neither. */
@@ -122,16 +136,16 @@ export function alike({ wire }: World, choice: Choice): Choice[] {
 }
 
 /** Delivers the messages in flight and those that they cause. */
-function deliverAll(session: Session): void {
+function deliverAll(session: Session, drawsPicks: boolean): void {
   for (let step = 0; step < MAX_EXAMPLE_STEPS; step++) {
-    if (!applyFirst(session, dueMessages(session))) return
+    if (!applyFirst(session, dueMessages(session), drawsPicks)) return
   }
 }
 
 /** Delivers the newest message each time, so that a request reaches only the nodes that its response needs. */
-function deliverUntilAnswered(session: Session): void {
+function deliverUntilAnswered(session: Session, drawsPicks: boolean): void {
   for (let step = 0; step < MAX_SPARSE_STEPS && openRequests(session.world) > 0; step++) {
-    if (!applyFirst(session, newestFirst(session.world, dueMessages(session)))) return
+    if (!applyFirst(session, newestFirst(session.world, dueMessages(session)), drawsPicks)) return
   }
 }
 
@@ -158,9 +172,11 @@ function newestFirst({ clients, wire }: World, due: readonly Due[]): Due[] {
 }
 
 /** Applies the first event that is possible, however late it is due. Returns false if there is none. */
-function applyFirst(session: Session, events: readonly Due[]): boolean {
-  const applied = applyNextDue(session.current.model, session.world, Number.POSITIVE_INFINITY, events)
-  if (applied === null) return false
+function applyFirst(session: Session, events: readonly Due[], drawsPicks: boolean): boolean {
+  const { model } = session.current
+  const first = applyNextDue(model, session.world, Number.POSITIVE_INFINITY, events)
+  if (first === null) return false
+  const applied = drawsPicks ? withDrawnPicks(model, session.world, first, model.options.seed) : first
   session.push(applied.world, applied.moment)
   return true
 }
@@ -169,10 +185,15 @@ function applyFirst(session: Session, events: readonly Due[]): boolean {
  * Lets timers fire until the cluster is at rest. One that never rests goes on only as far as it takes for the rule
  * to act and the requests to finish. Returns whether the run has grown.
  */
-function continueToRest(session: Session, search: PlayedCommand, { awaitsRule }: ExampleOptions): boolean {
+function continueToRest(
+  session: Session,
+  search: PlayedCommand,
+  { awaitsRule }: ExampleOptions,
+  drawsPicks: boolean,
+): boolean {
   const start = session.current.moments.length
   // Only a later timer shows whether an earlier one led anywhere, so the run goes ahead and is then cut back.
-  const end = fireTimers(session, awaitsRule)
+  const end = fireTimers(session, awaitsRule, drawsPicks)
   session.goto(end)
   if (end > start && !contradictsVerdict(session, search)) return true
   session.goto(start)
@@ -193,13 +214,13 @@ function contradictsVerdict({ current, world }: Session, { result }: PlayedComma
 }
 
 /** Fires a few timers, and returns the length up to which the run is worth showing. */
-function fireTimers(session: Session, awaitsRule: ExampleOptions['awaitsRule']): number {
+function fireTimers(session: Session, awaitsRule: ExampleOptions['awaitsRule'], drawsPicks: boolean): number {
   let end = session.current.moments.length
   let isRuleAwaited = awaitsRule(session)
   for (let count = 0; count < MAX_TIMERS; count++) {
     const openBefore = openRequests(session.world)
-    if (!fireNextTimer(session)) return Math.max(end, withoutIdleTimers(session))
-    session.batch(() => deliverAll(session))
+    if (!fireNextTimer(session, drawsPicks)) return Math.max(end, withoutIdleTimers(session))
+    session.batch(() => deliverAll(session, drawsPicks))
     const hasRuleActed = isRuleAwaited && !awaitsRule(session)
     if (hasRuleActed) isRuleAwaited = false
     if (hasRuleActed || openRequests(session.world) < openBefore) end = session.current.moments.length
@@ -208,10 +229,10 @@ function fireTimers(session: Session, awaitsRule: ExampleOptions['awaitsRule']):
 }
 
 /** Returns false if no timer can fire, so that the cluster is at rest. */
-function fireNextTimer(session: Session): boolean {
+function fireNextTimer(session: Session, drawsPicks: boolean): boolean {
   const { model } = session.current
   const timers = dueInOrder({ ...session.world, wire: [] })
-  if (!applyFirst(session, timers)) return false
+  if (!applyFirst(session, timers, drawsPicks)) return false
   // Timers with the same deadline fire together, before any of their messages arrives.
   if (isSynchronous(model)) {
     const [first, ...others] = timers

@@ -1,4 +1,4 @@
-/** Reports the settings in which a figure shows an error or gives up. */
+/** Reports the settings in which a figure shows an error, gives up, or shows a pass that it hasn't earned. */
 import type { FigureRun, RunFailure } from '../../../core/base/figure.ts'
 import { NO_THROW } from '../../../core/run/judgeRun.ts'
 import { isUntimedClockRead } from '../../../core/world/allOutcomes.ts'
@@ -25,13 +25,18 @@ export function failureIssues(
   })
   return [...Map.groupBy(failed, ({ failure }) => JSON.stringify(failure)).values()].map((alike) => {
     const settings = controls.length === 0 ? '' : ` with ${alike.map(({ words }) => words).join(' or ')}`
-    const [what, remedy] = describeFailure(alike[0]!.failure)
+    const { failure } = alike[0]!
+    const [what, remedy] = describeFailure(failure)
     const message = `the cell ${cell.id}${settings} ${what}`
-    return new IssueReporter(lesson.file).since(6, cell.line, 'figure', message, remedy)
+    const report = new IssueReporter(lesson.file)
+    // That the output never comes may be the point of a setting.
+    if (failure.kind === 'waitExpired') return report.advice(cell.line, 'figure', message, remedy)
+    return report.since(6, cell.line, 'figure', message, remedy)
   })
 }
 
 function isExpected(cell: ScenarioCell, kind: RunFailure['kind']): boolean {
+  if (kind === 'pictureThrew') return false
   return kind === 'threw' ? cell.source.includes(NO_THROW) : cell.givesUp === true
 }
 
@@ -41,6 +46,23 @@ function describeFailure({ kind, why }: RunFailure): [what: string, remedy: stri
       `gives up${why && ` (${why})`}, so readers get no verdict`,
       'let the search finish, with fewer requests, faults, ticks or rounds and without depth=. If it never can, use "fuzz" or a scripted run, or remove the control that leads there',
     ]
+  if (kind === 'runsTooLong')
+    return [
+      `shows a pass that may hide a livelock (${why})`,
+      'make every run end, for example with a generous bound on its rounds, or show the livelock with a scripted run such as "run 20ms pick=random"',
+    ]
+  if (kind === 'neverAtRest')
+    return [
+      `shows a pass, but did not judge ${why}, because the nodes never came to rest`,
+      'allow more timeouts or more time, name only the other properties, or show progress with a scripted run',
+    ]
+  if (kind === 'waitExpired')
+    return [
+      `reaches the time limit of "run until ${why}"`,
+      'allow more time or add pick=random. If that is the point, say so in the text and add gives-up=yes to the first line',
+    ]
+  if (kind === 'pictureThrew')
+    return [`shows "no picture", because a picture throws (${why})`, "correct the node's picture function"]
   if (!isUntimedClockRead(why)) return [`shows an error: ${why}`, 'correct the handler']
   return [
     'shows an error, because a handler reads the clock and no time passes in the search',

@@ -31,7 +31,7 @@ import type { Variation } from './narratedSteps.ts'
 import { hasOnlyIncidentalVerdicts } from './openedTrial.ts'
 import { type Planned, planSteps } from './planSteps.ts'
 import type { PlayedCell } from './playCell.ts'
-import { runFailures } from './runFailures.ts'
+import { pictureFailures, runFailures } from './runFailures.ts'
 import { showProblemViews } from './showProblems.ts'
 import { thrownErrors } from './thrownErrors.ts'
 
@@ -48,7 +48,10 @@ export function figureOf(
   const input = { cell, card, played, variation }
   const source = figureSource(input, session)
   const figure = source === null ? figureWithoutRun(input, session) : withoutIdentifiers(recordRun(source))
-  const failures = runFailures(played.commands, session)
+  const failures = [
+    ...(source === null ? [] : pictureFailures(figure, source.run)),
+    ...runFailures(played.commands, session),
+  ]
   return failures.length === 0 ? figure : { ...figure, failures }
 }
 

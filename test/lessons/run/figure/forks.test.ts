@@ -260,3 +260,13 @@ test.each([
 ])('after “%s”, a fork quotes only what is new', (told, twin, quote) => {
   expect(withoutRepeatedStart(twin, told)).toBe(quote ?? twin)
 })
+
+test('the example of random runs draws its picks, and that of a search takes the first options', () => {
+  const hasDrawn = (search: string): boolean =>
+    [1, 2, 3].some((seed) => {
+      const cluster = `cluster two-phase-commit tm rm1 rm2 votes=any seed=${seed}\nrequest client tm begin tx=t1`
+      const { trace } = storyOf(played(`${cluster}\n${search}`).figure.token!)
+      return trace.some(({ picks = [] }) => picks.includes(1))
+    })
+  expect([hasDrawn('fuzz AC1 seeds=2'), hasDrawn('explore AC1 timeouts=0')]).toEqual([true, false])
+})
