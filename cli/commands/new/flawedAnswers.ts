@@ -23,15 +23,23 @@ export function flawsOf({ name }: Protocol): readonly RuleOverride[] {
   return alternatives.filter(({ protocol, safe }) => protocol === name && !safe)
 }
 
+export function safeFlawsOf({ name }: Protocol): readonly RuleOverride[] {
+  return alternatives.filter(({ protocol, safe }) => protocol === name && safe)
+}
+
 /** Leaves out the flaws whose code can't be copied into an answer. */
-export async function checkFlaws(exercise: Exercise, protocol: Protocol): Promise<readonly FlawedAnswer[]> {
+export async function checkFlaws(
+  exercise: Exercise,
+  protocol: Protocol,
+  flaws = flawsOf(protocol),
+): Promise<readonly FlawedAnswer[]> {
   // Imported lazily, because the parser pulls in all of Vite.
   const { builtInFiles, copyNodes, courseFiles } = await import('./source/copyNodes.ts')
   const own = courseProtocols().find((one) => one.protocol.name === protocol.name)
   const where = own === undefined ? builtInFiles(protocol) : courseFiles(own)
   const folder = temporaryFolder()
   try {
-    const answers = flawsOf(protocol).flatMap((flaw, i) => {
+    const answers = flaws.flatMap((flaw, i) => {
       const { solution: text } = copyNodes(protocol, where, flaw)
       return text === null ? [] : [{ flaw, text, file: join(folder, `flaw-${i}.ts`) }]
     })

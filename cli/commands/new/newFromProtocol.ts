@@ -3,7 +3,7 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { capitalize, englishList } from '../../../src/core/base/text.ts'
-import type { Protocol } from '../../../src/core/world/model.ts'
+import type { Protocol, RuleOverride } from '../../../src/core/world/model.ts'
 import { IDLE_FILE, idleAnswer, passingIdleAnswer } from '../../../src/exercises/audit/idleAnswer.ts'
 import { firstNotPassed, runAnswers } from '../../../src/exercises/audit/runAnswers.ts'
 import { isOvertime } from '../../../src/exercises/check/explainEnding.ts'
@@ -20,7 +20,7 @@ import { courseProtocols } from '../../../src/host/protocolLoader/loadedProtocol
 import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
 import { UsageProblem } from '../../errors.ts'
 import type { Io } from '../command.ts'
-import { checkFlaws, type FlawedAnswer, flawSetting, flawsOf } from './flawedAnswers.ts'
+import { checkFlaws, type FlawedAnswer, flawSetting, flawsOf, safeFlawsOf } from './flawedAnswers.ts'
 import { readGuidance } from './readGuidance.ts'
 import type { SearchRequest } from './searchRequest.ts'
 import type { Subject } from './templates/exercise.ts'
@@ -118,26 +118,39 @@ type Tested = Omit<GeneratedExercise, 'files'> & {
 
 /** Runs the checks on the flaws and on an idle answer. A second draft is needed only if a flaw gets its own search. */
 async function tested(io: Io, subject: Subject, protocol: Protocol, first: FromProtocol): Promise<Tested> {
+  // A flaw that removes the coin is safe, yet it is the first wrong answer that the author expects.
+  const safeToTry = first.behavior.hasPicks ? safeFlawsOf(protocol) : []
   const tryOut = async (draft: Exercise) => ({
     repairs: [...(await typeErrorsOf(draft)), ...(await failureOfSolution(draft))],
     flawed: await checkFlaws(draft, protocol),
+    safe: await checkFlaws(draft, protocol, safeToTry),
     idle: await passingIdleAnswer(draft, first.behavior.roles),
   })
   if (flawsOf(protocol).length > 0) io.err('trying the checks on each flaw, which can take several minutes\n')
   const results = await withDraft(subject, first, tryOut)
   const stronger = withSearchesFor(io, results.flawed, protocol, first)
-  const { repairs, flawed, idle } = stronger === null ? results : await withDraft(subject, stronger, tryOut)
-  const rejected = flawed.filter((one) => rejectingCheck(one) !== null)
+  const { repairs, flawed, safe, idle } =
+    stronger === null ? results : await withDraft(subject, stronger, tryOut)
+  const rejected = [...flawed, ...safe].filter((one) => rejectingCheck(one) !== null)
   const missed = flawed.filter(({ report }) => report.verdict === 'passed')
-  const untried = flawsOf(protocol).filter(
-    (one) => ![...rejected, ...missed].some(({ flaw }) => flaw === one),
-  )
+  const allowed = safe.filter(({ report }) => report.verdict === 'passed')
+  const untried = (flaws: readonly RuleOverride[]) =>
+    flaws
+      .filter((one) => ![...rejected, ...missed, ...allowed].some(({ flaw }) => flaw === one))
+      .map((flaw) => ({ flaw }))
   const about = (answers: readonly Pick<FlawedAnswer, 'flaw'>[], say: (names: string) => string): string[] =>
     answers.length === 0 ? [] : [say(englishList(answers.map(({ flaw }) => flawSetting(flaw))))]
   return {
     whole: { ...(stronger ?? first), wrong: await wrongAnswersOf(first.solution!, rejected) },
     idle,
-    notes: about(rejected, (names) => `The checks reject ${names}.`),
+    notes: [
+      ...about(rejected, (names) => `The checks reject ${names}.`),
+      ...about(allowed, (names) => `The checks give full marks to ${names}, which "safe: true" allows.`),
+      ...about(
+        untried(safeFlawsOf(protocol)),
+        (names) => `The checks were not tried on ${names}, which "safe: true" allows to pass.`,
+      ),
+    ],
     steps: [
       ...repairs,
       ...(idle === null
@@ -151,7 +164,7 @@ async function tested(io: Io, subject: Subject, protocol: Protocol, first: FromP
           `hidden/checks.test.ts: the checks give full marks to ${names}. Add a check, or generate the exercise again with the --after and budgets that lead to a violation`,
       ),
       ...about(
-        untried.map((flaw) => ({ flaw })),
+        untried(flawsOf(protocol)),
         (names) =>
           `hidden/wrong.md: the checks could not be tried on ${names}, so write a wrong answer for each`,
       ),

@@ -64,7 +64,7 @@ export interface NoBehavior {
 }
 
 /** The number of runs in which a protocol with picks has to show a result. */
-const PICK_SEEDS = 30
+export const PICK_SEEDS = 30
 
 /** Runs the protocol and summarizes its behavior. */
 export function probeProtocol(

@@ -15,8 +15,9 @@ export function untestedParts(behavior: ProtocolBehavior): readonly string[] {
   )
   const outputs = `${unreached.length > 1 ? 'outputs' : 'output'} ${englishList(unreached)}`
   const fields = fixedFields(behavior)
+  const unsearched = unreached.length === 0 ? [] : [`No search reaches the ${outputs}.`]
   return [
-    ...(unreached.length === 0 ? [] : [`No search reaches the ${outputs}.`]),
+    ...(searches.length === 0 ? ['No check searches every schedule.'] : unsearched),
     ...(fields.length === 0 ? [] : [`No check varies ${englishList(fields)}.`]),
     `Every check uses a cluster of ${count(names.length, 'node')}.`,
   ]

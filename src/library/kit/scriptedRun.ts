@@ -92,6 +92,7 @@ export class ScriptedRun {
    */
   drawPicks(seed: number = currentRun().request.seed): this {
     this.pickSeed = seed
+    if (this.trace.length === 0) currentRun().forgetFirstPick(this)
     const random = randomStream(seed, 'boot')
     return this.pickAtStart((options) => random.integer(0, options - 1))
   }
@@ -361,7 +362,7 @@ export class ScriptedRun {
   private note(step: StepRecord): void {
     this.moments.push(step)
     if (this.pickSeed === null && !('picks' in step.choice) && step.arities.some((options) => options > 1))
-      currentRun().noteFirstPick()
+      currentRun().noteFirstPick(this)
     if (step.threw === null) return
     currentRun().fail(handlerFailure(this.model, this.trace, step.threw))
   }

@@ -88,6 +88,8 @@ export const CHECKS = {
   expect(underFaults(cluster(), { runs: 600, faults })).toHold()`,
   'first picks': "expect(split(byHand(cluster())).wait(50)).toAnnounce({ type: 'decide' })",
   'drawn picks': "expect(split(byHand(cluster()).drawPicks()).wait(5000)).toAnnounce({ type: 'decide' })",
+  'every seed': `for (let seed = 1; seed <= 30; seed++)
+    expect(split(byHand(cluster()).drawPicks(seed)).wait(5000)).toAnnounce({ type: 'decide' })`,
   'both values': `const runs = Array.from({ length: 30 }, (_, seed) => split(byHand(cluster()).drawPicks(seed)).wait(5000))
   if (new Set(runs.map((run) => run.outputs[0].body.value)).size < 2) runs[0].fail('one value always wins')`,
 }

@@ -8,7 +8,15 @@ import { answerWith, FAIR_COIN, NO_COIN, writeBenOrCourse } from './benOrExercis
 
 const answers = new AnswerFolder()
 const checker = new Checker(
-  loadExercise(writeBenOrCourse(answers.folder, ['survivors', 'first picks', 'drawn picks', 'both values'])),
+  loadExercise(
+    writeBenOrCourse(answers.folder, [
+      'survivors',
+      'first picks',
+      'drawn picks',
+      'every seed',
+      'both values',
+    ]),
+  ),
 )
 afterAll(async () => {
   await checker.close()
@@ -55,6 +63,25 @@ test('a failure is blamed on the first options only if random ones pass', SLOW, 
   const loaded = await check('ctx.pick([state.x, state.x])', 'first picks')
   expect([loaded.verdict, loaded.cause]).toEqual(['failed', undefined])
 })
+
+test(
+  'a coin that is flipped only at the start fails under some seed, and the script is not blamed',
+  SLOW,
+  async () => {
+    const source = answerWith('state.coin').replace(
+      'start: () => ({',
+      'start: (ctx) => ({ coin: ctx.pick([0, 1]),',
+    )
+    const { checks } = await checker.check(answers.write('start.ts', source), {
+      types: false,
+      only: 'every seed',
+    })
+    expect(checks.find(({ name }) => name === 'every seed')).toMatchObject({
+      verdict: 'failed',
+      cause: expect.stringContaining('one cycle'),
+    })
+  },
+)
 
 test('one script with several seeds accepts a fair coin, and rejects a constant', SLOW, async () => {
   expect((await check(FAIR_COIN, 'both values')).verdict).toBe('passed')

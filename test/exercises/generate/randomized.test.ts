@@ -1,6 +1,7 @@
 /** Tests the exercise that is generated from a protocol with coins, and with a node that stays down. */
 // @module-tag full
 import { expect, test } from 'vitest'
+import { plannedChecks } from '../../../cli/commands/new/templates/plannedChecks.ts'
 import { taskText } from '../../../cli/commands/new/templates/taskFromProtocol.ts'
 import { once } from '../../../src/core/base/once.ts'
 import { defineNode } from '../../../src/core/node/node.ts'
@@ -30,6 +31,16 @@ const probed = once(() =>
 test('the checks expect the results that every sequence of picks has', () => {
   expect(probed().spontaneous.map(({ type }) => type)).toEqual(['done'])
   expect(probed().crashed).toBe(null)
+})
+
+test('only a protocol with picks gets a check over many seeds, and a task that discloses its limit', () => {
+  for (const hasPicks of [true, false]) {
+    const behavior = { ...probed(), hasPicks }
+    expect(plannedChecks(behavior, false).some(({ body }) => body.includes('drawPicks(seed)'))).toBe(hasPicks)
+    expect(taskText({ slug: 'w', title: 'W' }, behavior, null).includes('deterministic choice')).toBe(
+      hasPicks,
+    )
+  }
 })
 
 test('the task says that a node may stay down only if the protocol does', () => {

@@ -148,7 +148,7 @@ function cluster(names: readonly string[] = [], input: Parameters<typeof makeMod
 `,
     first === undefined
       ? ''
-      : `\nconst request = (to: string, body: Body) =>\n  byHand(cluster(${literal(behavior.invariants)})).drawPicks().request(to, body, ${literal(client)})\n`,
+      : `\nconst request = (to: string, body: Body${behavior.hasPicks ? ', seed?: number' : ''}) =>\n  byHand(cluster(${literal(behavior.invariants)})).drawPicks(${behavior.hasPicks ? 'seed' : ''}).request(to, body, ${literal(client)})\n`,
     contests.length > 0
       ? `\n/** Clients that compete. Each sends its next request once it has a reply. */\nconst contests: Model['clients'][] = [\n${contests.map((one) => `  ${clientsText(one, '  ')},\n`).join('')}]\n`
       : '',

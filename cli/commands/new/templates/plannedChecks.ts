@@ -4,10 +4,11 @@ import { englishList } from '../../../../src/core/base/text.ts'
 import { isFutureJudge } from '../../../../src/core/run/explore/judgeFutures.ts'
 import type { Model } from '../../../../src/core/world/model.ts'
 import type { Call } from '../../../../src/exercises/generate/guidance.ts'
-import type {
-  ObservedMessage,
-  ProbedRequest,
-  ProtocolBehavior,
+import {
+  type ObservedMessage,
+  PICK_SEEDS,
+  type ProbedRequest,
+  type ProtocolBehavior,
 } from '../../../../src/exercises/generate/probeProtocol.ts'
 import { isOneClient, type RandomRuns } from '../../../../src/exercises/generate/probeRandomRuns.ts'
 import { MAX_STATES, type Search } from '../../../../src/exercises/generate/probeSearches.ts'
@@ -48,6 +49,7 @@ export function plannedChecks(behavior: ProtocolBehavior, hasSpecification: bool
     ...behavior.requests.filter(({ eventually }) => eventually.length > 0).map(completes),
     ...behavior.requests.filter(({ alsoAt }) => alsoAt.length > 0).map(completesElsewhere),
     ...(behavior.spontaneous.length === 0 ? [] : [startsByItself(behavior)]),
+    ...(behavior.hasPicks ? [finishesWithManySeeds(behavior)] : []),
     ...(behavior.contests.length === 0 || behavior.progress.length === 0 ? [] : [servesRivals(behavior)]),
     ...[...Map.groupBy(behavior.randomRuns, settingOf)].map(([setting, all]) =>
       randomRuns(setting, all, behavior),
@@ -58,11 +60,11 @@ export function plannedChecks(behavior: ProtocolBehavior, hasSpecification: bool
 }
 
 /** Returns the source of a run that has the request and those that it awaits. */
-export function requestedRun({ to, body, awaited }: ProbedRequest): string {
+export function requestedRun({ to, body, awaited }: ProbedRequest, seed?: string): string {
   const others = awaited.map(
     (one) => `.request(${[one.to, body, one.client].map((part) => literal(part)).join(', ')})`,
   )
-  return `request(${literal(to)}, ${literal(body)})${others.join('')}`
+  return `request(${literal(to)}, ${literal(body)}${seed ? `, ${seed}` : ''})${others.join('')}`
 }
 
 function completes(request: ProbedRequest): Check {
@@ -92,8 +94,8 @@ ${expectations(eventually, '      ')}    }
 }
 
 /** Returns the source of the run in which a protocol without requests shows its behavior. */
-export function spontaneousRun({ crashed }: ProtocolBehavior): string {
-  return `byHand(cluster()).drawPicks()${crashed === null ? '' : `.crash(${literal(crashed)})`}`
+export function spontaneousRun({ crashed }: ProtocolBehavior, seed = ''): string {
+  return `byHand(cluster()).drawPicks(${seed})${crashed === null ? '' : `.crash(${literal(crashed)})`}`
 }
 
 function startsByItself(behavior: ProtocolBehavior): Check {
@@ -109,6 +111,25 @@ function startsByItself(behavior: ProtocolBehavior): Check {
         ? 'What does the first node do in start?'
         : `How does a node notice that ${crashed} is silent?`,
     body: `    const run = ${spontaneousRun(behavior)}.wait(5000)\n${expectations(spontaneous)}`,
+  }
+}
+
+/** A livelock may follow only from some picks, and random runs don't judge a run that never ends. */
+function finishesWithManySeeds(behavior: ProtocolBehavior): Check {
+  const [first] = behavior.requests
+  const results = first?.eventually ?? behavior.spontaneous
+  const start = first === undefined ? spontaneousRun(behavior, 'seed') : requestedRun(first, 'seed')
+  return {
+    name: 'makes progress however the picks fall',
+    rung: 2,
+    points: 2,
+    expected: `in each of ${PICK_SEEDS} runs with different results of ctx.pick, ${inWords(results)} within five seconds`,
+    why: 'an unlucky pick may delay the result, but must not prevent it',
+    hint: 'After an unlucky pick, what makes the next attempt turn out differently?',
+    body: `    for (let seed = 1; seed <= ${PICK_SEEDS}; seed++) {
+      const run = ${start}.wait(5000)
+${expectations(results, '      ')}    }
+`,
   }
 }
 

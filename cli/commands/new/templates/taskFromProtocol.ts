@@ -58,7 +58,7 @@ Implement ${englishList(roles.map((role) => `the **${role}**`))}${says === '' ? 
 ${sections.join('')}## What is not checked
 
 How you organize your state${traffic.some(({ usesDisk }) => usesDisk) ? ', in memory and on disk' : ''}, and what you call your ${behavior.timing.rounds === undefined ? '' : 'other '}timers.
-`
+${behavior.hasPicks ? '\nWhether your choices are random. A deterministic choice in place of `ctx.pick` may pass, even where it is wrong.\n' : ''}`
 }
 
 /** Names the faults of the task under which no check requires a property. */
