@@ -249,7 +249,11 @@ function describeWrites(server: CachedServer, before: ServerState, after: Server
         ),
       ),
     )
-  return [...listEntries(before).symmetricDifference(listEntries(after))].sort().join()
+  const [earlier, later] = [listEntries(before), listEntries(after)]
+  return [...earlier, ...later]
+    .filter((entry) => earlier.has(entry) !== later.has(entry))
+    .sort()
+    .join()
 }
 
 /** Returns the observer that fills in a trial which begins at `time`. */
