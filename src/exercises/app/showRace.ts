@@ -11,11 +11,13 @@ import { findOwnPlace } from './findOwnPlace.ts'
 
 /** A longer picture keeps half as many rows at either end. */
 const MAX_ROWS = 40
+/** A check needs a request, so a stage in which only workers run has an empty one of this name. */
+const IDLE_REQUEST = 'nobody'
 
 export function showRace(race: Race, isScripted: boolean): Pick<CheckFailure, 'race' | 'faults'> {
   const shown = isScripted ? dropIdleRounds(race.events) : race.events
   const events = shown.map((event) => ({
-    ...showAsTime(event),
+    ...showAsTime(hideIdleRequest(event)),
     place: findOwnPlace(event.place, null),
   }))
   const delay = measureRetryDelay(race.events)
@@ -34,6 +36,12 @@ function dropIdleRounds(events: readonly RaceEvent[]): readonly RaceEvent[] {
   )
   const [, secondWait] = events.flatMap(({ kind }, i) => (kind === 'time' && i > lastChange ? i : []))
   return events.slice(0, secondWait)
+}
+
+/** Replaces the event by one that has no row, because other events refer to each other by position. */
+function hideIdleRequest(event: RaceEvent): RaceEvent {
+  if (event.kind !== 'return' || event.actor !== IDLE_REQUEST) return event
+  return { step: event.step, actor: event.actor, place: null, kind: 'start', matters: false }
 }
 
 /** To the answer, a sleep of the stage is only time that passes. */

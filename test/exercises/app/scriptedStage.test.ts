@@ -66,6 +66,11 @@ test.each([
   expect(viewText(race, { width: 100 })).toMatch(needs)
 })
 
+test('the empty request of a stage with only workers has no row', async () => {
+  const { race } = firstFailure(await check(giveUpAfter(3)))
+  expect(race.actors).toEqual(['ann'])
+})
+
 test('code that outlasts the outage passes', async () => {
   expect((await check(giveUpAfter(1001))).verdict).toBe('passed')
 })
