@@ -25,7 +25,7 @@ const rules = {
   },
 }
 
-const paused = { rules, why: 'a paused call can outlast any lease, and any limited number of retries' }
+const paused = { rules, why: 'a server can pause at any await, while other calls go on' }
 
 test('demotes every owner but the last', {
   meta: {
@@ -46,6 +46,12 @@ test('demotes every owner but the last', {
     rules,
     scripted: true,
     expected: "every call but the last returns 'demoted'",
+  })
+  await runStage('ids are 0 or large, and most members are not owners', {
+    rules,
+    scripted: true,
+    expected: 'each organization has two owners, of whom only the first can step down',
+    why: 'an id can be 0 or very large',
   })
 })
 
@@ -111,4 +117,10 @@ test('keeps an owner when three step down at once', {
   await runStage('all three owners step down at once', options)
   await runStage('one demotion overlaps two others in turn', options)
   await runStage('another owner steps down during a retry', options)
+  await runStage('two of four owners step down during a third demotion', {
+    rules,
+    scripted: true,
+    expected: "there are four owners, so every call returns 'demoted'",
+    why: 'a call can overlap two others, one after the other',
+  })
 })

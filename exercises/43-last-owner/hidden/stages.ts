@@ -1,5 +1,5 @@
 /** The stages of the organization: demotions in turn, overlapping demotions, and a pause. */
-import { checkApp, createPostgres, ownService, type Postgres, sleep } from 'splitbrain/app'
+import { checkApp, createPostgres, fakeApi, oneOf, ownService, type Postgres, sleep } from 'splitbrain/app'
 import { demote, schema } from '../start.ts'
 
 type Replies = Readonly<Record<string, unknown>>
@@ -85,7 +85,7 @@ checkApp('two of three owners step down at once', { ...threeOwners, requests: { 
 
 checkApp('all three owners step down at once', { ...threeOwners, requests: { ann, bob, eve } })
 
-const otherServer = ownService({ bob, eve })
+const otherServer = ownService({ bob, eve, demote: (id: number) => demote({ db }, 1, id) })
 
 // A sleep outlasts any other call, so a retry after a backoff would otherwise never meet a second conflict.
 checkApp('another owner steps down during a retry', {
@@ -177,5 +177,94 @@ checkApp('twelve owners step down over ten years', {
     NeverThrows,
     RefusesOnlyTheLast: ({ admin }) => admin === 11 || admin === -1,
     HonestReplies: async ({ admin }) => admin === 11 && String(await listIds(2, 'owner')) === '21',
+  },
+})
+
+const plan = fakeApi({
+  /** Returns each owner who steps down, with the number of ann's statements that come first. */
+  chooseRivals() {
+    const first = oneOf(1, 2, 3, 4)
+    return [
+      { id: oneOf(12, 14), after: first },
+      { id: 13, after: first + oneOf(1, 2, 3, 4, 5, 6) },
+    ]
+  },
+})
+
+/** Returns a pool that calls `interrupt` after each statement, whether or not it is part of a transaction. */
+function interruptStatements(interrupt: () => Promise<void>): Postgres {
+  return {
+    query: (query, values) => db.query(query, values).finally(interrupt),
+    end: () => db.end(),
+    async connect() {
+      const client = await db.connect()
+      return {
+        query: (query, values) => client.query(query, values).finally(interrupt),
+        release: (isBroken) => client.release(isBroken),
+      }
+    },
+  }
+}
+
+checkApp('two of four owners step down during a third demotion', {
+  ...threeOwners,
+  always: {},
+  async setup() {
+    await threeOwners.setup()
+    await db.query(`INSERT INTO members (id, org, role) VALUES (14, 1, 'owner')`)
+  },
+  requests: {
+    async ann() {
+      const planned = await plan.chooseRivals()
+      const rivals: Promise<unknown>[] = []
+      let statements = 0
+      const contestedDb = interruptStatements(async () => {
+        statements++
+        const rival = planned.find(({ after }) => after === statements)
+        if (rival === undefined) return
+        rivals.push(otherServer.demote(rival.id).catch(String))
+        await sleep(1)
+      })
+      const reply = await demote({ db: contestedDb }, 1, 11)
+      return [reply, ...(await Promise.all(rivals))]
+    },
+  },
+  atEnd: {
+    NeverThrows: ({ ann }) =>
+      Array.isArray(ann) && ann.every((reply) => reply === 'demoted' || reply === 'last owner'),
+    RefusesOnlyTheLast: ({ ann }) => !String(ann).includes('last owner'),
+    HonestReplies: async ({ ann }) => (await listIds(1, 'member')).length === (ann as unknown[]).length,
+  },
+})
+
+const LARGE_ID = 2_000_000_000
+
+checkApp('ids are 0 or large, and most members are not owners', {
+  ...twoOwners,
+  always: {},
+  async setup() {
+    await db.query('INSERT INTO orgs (id) VALUES (0), ($1)', [LARGE_ID])
+    const members = Array.from({ length: 120 }, (_, i) => `(${100 + i}, 0, 'member')`)
+    await db.query(
+      `INSERT INTO members (id, org, role) VALUES ${members},
+       (0, 0, 'owner'), ($1, 0, 'owner'), (9, $1, 'owner'), (10, $1, 'owner')`,
+      [LARGE_ID],
+    )
+  },
+  requests: {
+    admin: async () => [
+      await demote({ db }, 0, LARGE_ID),
+      await demote({ db }, LARGE_ID, 9),
+      await demote({ db }, 0, 0),
+      await demote({ db }, LARGE_ID, 10),
+    ],
+  },
+  atEnd: {
+    NeverThrows,
+    HasOwner: async () => (await listIds(0, 'owner')).length * (await listIds(LARGE_ID, 'owner')).length > 0,
+    RefusesOnlyTheLast: ({ admin }) => String(admin).startsWith('demoted,demoted'),
+    HonestReplies: async ({ admin }) =>
+      String(admin).endsWith('last owner,last owner') &&
+      `${await listIds(0, 'owner')} ${await listIds(LARGE_ID, 'owner')}` === '0 10',
   },
 })

@@ -32,7 +32,7 @@ const rules = {
   },
 }
 
-const paused = { rules, why: 'a paused call can outlast any lease, and any limited number of retries' }
+const paused = { rules, why: 'a server can pause at any await, while other calls go on' }
 
 test('sells its stock, and then refuses', {
   meta: {
@@ -50,6 +50,12 @@ test('sells its stock, and then refuses', {
 }, async () => {
   await runStage('ann asks for four mugs and a cap', { rules })
   await runStage('one server refuses eleven requests', { rules })
+  await runStage('products have similar names', {
+    rules,
+    scripted: true,
+    expected: 'each product has one unit, and is sold once',
+    why: 'names that look alike are still different',
+  })
 })
 
 test('sells the last unit only once', {
@@ -86,6 +92,12 @@ test('refuses nobody while units are left', {
   },
 }, async () => {
   await runStage('two buyers share two units', { rules })
+  await runStage('two buyers share a large stock', {
+    rules,
+    maxStates: 3000,
+    partial: true,
+    expected: 'both buyers get one of the 1,000,000 mugs',
+  })
   await runStage('one purchase overlaps two others in turn', { rules })
   await runStage('another buyer arrives during a retry', { rules })
   await runStage('three buyers compete for two units', { rules, maxStates: 3000, partial: true })
@@ -112,4 +124,9 @@ test('loses no unit in a crash', {
 }, async () => {
   await runStage('a server crashes during a purchase', { rules })
   await runStage('a server crashes while two units are left', { rules, scripted: true })
+  await runStage('a server crashes while the stock is large', {
+    rules,
+    scripted: true,
+    expected: 'each of the 1,000,000 mugs is in stock or in an order',
+  })
 })

@@ -194,3 +194,45 @@ checkApp('120 units are sold over ten years', {
     HonestReplies: ({ ann }) => ann === 120,
   },
 })
+
+const PLENTY = 1_000_000
+
+checkApp('two buyers share a large stock', { ...competeFor(PLENTY), requests: { ann, bob } })
+
+checkApp('a server crashes while the stock is large', {
+  ...openShop(PLENTY),
+  requests: { ann },
+  afterwards: { requests: { bob } },
+  faults: { crashes: 1, mayCrash: ['ann'] },
+  atEnd: { NeverThrows: ({ bob }) => NeverThrows({ bob }), ...judgeSales(PLENTY) },
+})
+
+/** Each of these is both a product with one unit, and the name of its buyer. */
+const SIMILAR_NAMES = ['Pen', 'pen', 'pen ', 'p_n', 'pen:1', "pen's", '1', '01']
+
+checkApp('products have similar names', {
+  ...openShop(0),
+  async setup() {
+    for (const sku of SIMILAR_NAMES) await db.query('INSERT INTO stock (sku, qty) VALUES ($1, 1)', [sku])
+  },
+  requests: {
+    async buyers() {
+      const replies = []
+      for (const name of SIMILAR_NAMES)
+        replies.push(await buy({ db }, name, name), await buy({ db }, name, name))
+      return replies
+    },
+  },
+  atEnd: {
+    NeverThrows,
+    async AddsUp() {
+      for (const sku of SIMILAR_NAMES)
+        if ((await countStock(sku)) !== 1 - (await listBuyers(sku)).length) return false
+      return true
+    },
+    SellsEveryUnit: async () => (await db.query('SELECT sku FROM stock WHERE qty > 0')).rowCount === 0,
+    HonestReplies: async ({ buyers }) =>
+      String(buyers) === String(SIMILAR_NAMES.map(() => 'ordered,sold out')) &&
+      (await db.query('SELECT sku FROM orders WHERE sku = buyer')).rowCount === SIMILAR_NAMES.length,
+  },
+})

@@ -33,26 +33,35 @@ const rules = {
   },
 }
 
-const outage = { rules, scripted: true, why: 'an outage can outlast any limit on attempts or on time' }
+const outage = {
+  rules,
+  scripted: true,
+  why: 'the task allows an outage, in which up to 1,000 calls in a row time out',
+}
 
-test(
-  'charges each of three orders',
-  {
-    meta: {
-      rung: 1,
-      points: 1,
-      section: 'Choosing an idempotency key',
-      expected: 'three charges, three paid orders and 30 points',
-      why: 'a buyer can place several orders, even for the same amount',
-      hints: [
-        'Can two different orders get the same idempotency key?',
-        'The key must identify the payment, and not the buyer or the amount.',
-        "Build the key from the order's id, and return at once if the order is already paid.",
-      ],
-    },
+test('charges each of three orders', {
+  meta: {
+    rung: 1,
+    points: 1,
+    section: 'Choosing an idempotency key',
+    expected: 'three charges, three paid orders and 30 points',
+    why: 'a buyer can place several orders, even for the same amount',
+    hints: [
+      'Can two different orders get the same idempotency key?',
+      'The key must identify the payment, and not the buyer or the amount.',
+      "Build the key from the order's id, and return at once if the order is already paid.",
+    ],
   },
-  () => runStage('ann pays for three orders, and for one again', { rules }),
-)
+}, async () => {
+  await runStage('ann pays for three orders, and for one again', { rules })
+  await runStage('buyers already have points, and one order is paid', {
+    rules,
+    scripted: true,
+    expected:
+      "order 2 was already paid, and each other order adds 10 to its buyer's points: ann had 35, Ann 1,000,000, and o'hara none",
+    why: "the tables don't always start empty",
+  })
+})
 
 test(
   'charges a double click once',
@@ -131,6 +140,13 @@ test('finishes a payment after a timeout', {
     rules,
     scripted: true,
     expected: 'each order is charged once, and earns 10 points',
+    why: 'a buyer may click again after any time, and other payments can come in between',
+  })
+  await runStage('ann returns to two orders after 58 other payments', {
+    rules,
+    scripted: true,
+    expected:
+      'each order is charged once. Earlier, the bank charged order 1 but its reply was lost, and then orders 2 to 60 were paid',
     why: 'a buyer may click again after any time, and other payments can come in between',
   })
 })

@@ -199,3 +199,60 @@ checkApp('one of two payments stalls for up to a day', { ...twoOrders, ...withSt
 checkApp('a call times out during two payments', { ...twoOrders, faults: { timeouts: 1 } })
 
 checkApp('two servers crash', { ...oneClick, faults: { crashes: 2 }, clientRetries: 2 })
+
+/** A key that joins an id and an amount without a separator confuses the first two. */
+const VARIED_ORDERS = [
+  { id: 1, buyer: 'ann', cents: 1500 },
+  { id: 11, buyer: 'ann', cents: 500 },
+  { id: 0, buyer: 'Ann', cents: 1 },
+  { id: 2_000_000_000, buyer: "o'hara", cents: 2_000_000_000 },
+]
+
+checkApp('buyers already have points, and one order is paid', {
+  ...firstOrder,
+  always: { ChargedOnce: () => firstOrder.always.ChargedOnce() && !isCharged(2) },
+  async setup() {
+    await db.query(`INSERT INTO users (name, points) VALUES ('ann', 35), ('Ann', 1000000), ('o''hara', 0)`)
+    const insert = 'INSERT INTO orders (id, buyer, cents, status) VALUES ($1, $2, $3, $4)'
+    await db.query(insert, [2, 'ann', 500, 'paid'])
+    for (const { id, buyer, cents } of VARIED_ORDERS) await db.query(insert, [id, buyer, cents, 'new'])
+  },
+  requests: { buyers: () => callInTurn(...[2, 1, 11, 0, 2_000_000_000, 0].map((id) => () => payFor(id))) },
+  atEnd: {
+    Completes: firstOrder.atEnd.Completes,
+    OrdersPaid: async () => (await listPaid()).length === 5,
+    ChargedBeforePaid: () =>
+      VARIED_ORDERS.every(({ id, cents }) =>
+        bank.charges.some((one) => one.order === id && one.cents === cents),
+      ),
+    PointsOnce: async () =>
+      String([await countPoints('ann'), await countPoints('Ann'), await countPoints("o'hara")]) ===
+      '55,1000010,10',
+  },
+})
+
+/** Pays for an order, but loses the bank's first reply. */
+async function payWithLostReply(order: number): Promise<void> {
+  let charges = 0
+  const charge: typeof bank.charge = async (payment) => {
+    await bank.charge(payment)
+    if (++charges === 1) throw Object.assign(new Error('the call timed out'), { code: 'ETIMEDOUT' })
+  }
+  await pay({ db, bank: { charge } }, order).catch(() => {})
+}
+
+const SIXTY_ORDERS = Array.from({ length: 60 }, (_, i) => i + 1)
+
+checkApp('ann returns to two orders after 58 other payments', {
+  ...checkOut(...SIXTY_ORDERS),
+  always: {},
+  async setup() {
+    await firstOrder.setup()
+    const rows = SIXTY_ORDERS.slice(3).map((id) => `(${id}, 'ann', 500, 'new')`)
+    await db.query(`INSERT INTO orders (id, buyer, cents, status) VALUES ${rows}`)
+    await payWithLostReply(1)
+    for (const id of SIXTY_ORDERS.slice(1)) await payFor(id)
+  },
+  requests: { ann: async () => [await payFor(1), await payFor(2)] },
+  atEnd: { ChargedOnce: firstOrder.always.ChargedOnce, ...checkOut(...SIXTY_ORDERS).atEnd },
+})

@@ -33,7 +33,21 @@ const rules = {
   },
 }
 
-const late = { rules, scripted: true, why: 'this call came ten years later, after other payments' }
+const late = { rules, scripted: true, why: 'both time and other payments can come between two calls' }
+
+const releasesEarlierTry = {
+  expected: 'an earlier Try has frozen 30 cents for x, and they are released once',
+}
+
+const repeatsEarlierTry = {
+  expected: "an earlier Try has frozen 30 cents for x, so this one returns 'held' and freezes no more",
+}
+
+const followsCancel = { expected: "x was canceled earlier, so its Try returns 'refused'" }
+
+const followsManyCancels = {
+  expected: "both Tries return 'refused'. Earlier, y and x were canceled, and then 118 other payments",
+}
 
 test('freezes and releases the money once', {
   meta: {
@@ -50,10 +64,17 @@ test('freezes and releases the money once', {
   },
 }, async () => {
   await runStage('a Try is repeated', { rules })
-  await runStage('a Cancel follows its Try', { rules })
-  await runStage('a Cancel is repeated', { rules })
-  await runStage('a Try is repeated after ten years', late)
-  await runStage('a Cancel follows its Try after ten years', late)
+  await runStage('a Cancel follows its Try', { rules, ...releasesEarlierTry })
+  await runStage('a Cancel is repeated', { rules, ...releasesEarlierTry })
+  await runStage('a Try is repeated after ten years', { ...late, ...repeatsEarlierTry })
+  await runStage('a Cancel follows its Try after ten years', { ...late, ...releasesEarlierTry })
+  await runStage('calls are repeated after 120 payments', {
+    rules,
+    scripted: true,
+    expected:
+      '153 cents stay frozen. Earlier, x froze 30 and y 7, z was held and canceled, and 118 other payments froze 1 each',
+    why: late.why,
+  })
 })
 
 test('refuses a Try that arrives after its Cancel', {
@@ -72,7 +93,22 @@ test('refuses a Try that arrives after its Cancel', {
 }, async () => {
   await runStage('a Cancel arrives before its Try', { rules })
   await runStage('every call is followed by another', { rules })
-  await runStage('a Try arrives ten years and 120 payments after its Cancel', late)
+  await runStage('a Try arrives ten years and 120 payments after its Cancel', {
+    ...late,
+    ...followsManyCancels,
+  })
+  await runStage('a refused Try arrives again after other payments', {
+    rules,
+    scripted: true,
+    expected: "both Tries return 'refused'. Earlier, x and y were canceled, and a Try of each was refused",
+    why: late.why,
+  })
+  await runStage('payments have similar xids', {
+    rules,
+    scripted: true,
+    expected: 'every Try is held, and the six payments that are never canceled freeze 5 cents each',
+    why: 'names that look alike are still different',
+  })
 })
 
 test('releases the money when a Cancel overlaps its Try', {
@@ -90,7 +126,7 @@ test('releases the money when a Cancel overlaps its Try', {
   },
 }, async () => {
   await runStage('a Cancel overlaps its Try', { rules })
-  await runStage('a Cancel overlaps a repeated Try', { rules })
+  await runStage('a Cancel overlaps a repeated Try', { rules, ...releasesEarlierTry })
 })
 
 test('applies overlapping duplicates once', {
@@ -107,27 +143,37 @@ test('applies overlapping duplicates once', {
     ],
   },
 }, async () => {
-  await runStage('two Cancels overlap', { rules })
+  await runStage('two Cancels overlap', { rules, ...releasesEarlierTry })
   await runStage('two Tries overlap', { rules })
 })
 
-test(
-  'keeps two payments apart',
-  {
-    meta: {
-      rung: 2,
-      points: 1,
-      expected: "one payment's money is frozen, and the other's is released",
-      why: 'different payments have different rows, but they share the account',
-      hints: [
-        'What can another payment do between your read of the account and your write?',
-        "The lock on a payment's row doesn't protect the account's row.",
-        'Let the database do the arithmetic: SET frozen = frozen + $1.',
-      ],
-    },
+test('keeps two payments apart', {
+  meta: {
+    rung: 2,
+    points: 1,
+    expected: "one payment's money is frozen, and the other's is released",
+    why: 'different payments have different rows, but they share the account',
+    hints: [
+      'What can another payment do between your read of the account and your write?',
+      "The lock on a payment's row doesn't protect the account's row.",
+      'Let the database do the arithmetic: SET frozen = frozen + $1.',
+    ],
   },
-  () => runStage('a Try overlaps the Cancel of another payment', { rules }),
-)
+}, async () => {
+  await runStage('a Try overlaps the Cancel of another payment', { rules })
+  await runStage('the Tries of two payments overlap', {
+    rules,
+    maxStates: 3000,
+    partial: true,
+    expected: 'each payment freezes 30 cents',
+  })
+  await runStage('the Cancels of two payments overlap', {
+    rules,
+    maxStates: 3000,
+    partial: true,
+    expected: 'x and y have each frozen 30 cents earlier, and both are released',
+  })
+})
 
 test('survives a crash and a timeout', {
   meta: {
@@ -144,12 +190,12 @@ test('survives a crash and a timeout', {
   },
 }, async () => {
   await runStage('a Try crashes or times out', { rules })
-  await runStage('a Cancel crashes or times out', { rules })
-  await runStage('a repeated Try times out', { rules })
+  await runStage('a Cancel crashes or times out', { rules, ...releasesEarlierTry })
+  await runStage('a repeated Try times out', { rules, ...repeatsEarlierTry })
   await runStage('a Cancel times out before its Try', { rules })
-  await runStage('a Try times out after its Cancel', { rules })
+  await runStage('a Try times out after its Cancel', { rules, ...followsCancel })
   await runStage('a server crashes while a Cancel overlaps its Try', { rules, maxStates: 60_000 })
-  await runStage('a repeated Try crashes or times out', { rules, scripted: true })
+  await runStage('a repeated Try crashes or times out', { rules, ...repeatsEarlierTry, scripted: true })
   await runStage('a Cancel crashes or times out before its Try', { rules, scripted: true })
   await runStage('a Cancel follows a Try that crashed or timed out', {
     rules,
@@ -164,6 +210,6 @@ test('survives a crash and a timeout', {
   await runStage('one of two calls stalls for up to a day', {
     rules,
     scripted: true,
-    why: 'a paused call can outlast any lease',
+    why: 'a server can pause at any await, while other calls go on',
   })
 })

@@ -249,3 +249,61 @@ checkApp('a Cancel follows its Try after ten years', {
   afterwards: { requests: { cancel1: cancelX } },
   atEnd: xIsCanceled,
 })
+
+const tryY = () => sendTry('y', 7)
+
+checkApp('a refused Try arrives again after other payments', {
+  ...openAccount(() => callInTurn(cancelX, tryX, cancelX, tryY, () => sendCancel('y'), tryY)),
+  requests: { others: passYears },
+  afterwards: { requests: { try1: tryX, tryY } },
+  atEnd: {
+    Completes,
+    RefusesLateTry: ({ try1, tryY }) => try1 === 'refused' && tryY === 'refused',
+    NothingLeftFrozen: xIsCanceled.NothingLeftFrozen,
+  },
+})
+
+checkApp('calls are repeated after 120 payments', {
+  ...openAccount(async () => {
+    await tryX()
+    await sendTry('y', 7)
+    await sendTry('z', 9)
+    await sendCancel('z')
+    for (let count = 1; count <= 118; count++) await sendTry(`x${count}`, 1)
+  }),
+  requests: { try1: tryX, cancelY: () => sendCancel('y'), cancelZ: () => sendCancel('z') },
+  atEnd: { ...xIsHeld, FrozenOnce: async () => (await readFrozen()) === 35 + 118 },
+})
+
+const CANCELED_XIDS = ['p', 'q%', '1']
+const HELD_XIDS = ['P', 'p ', 'p:1', "p's", 'qq', '01']
+
+checkApp('payments have similar xids', {
+  ...openAccount(),
+  requests: {
+    async coordinator() {
+      const replies = [await sendTry('1', 1), await sendTry('large', 100_000_000)]
+      for (const xid of CANCELED_XIDS) await sendCancel(xid)
+      for (const xid of HELD_XIDS) replies.push(await sendTry(xid, 5))
+      for (const xid of [...CANCELED_XIDS, 'large']) await sendCancel(xid)
+      return replies
+    },
+  },
+  atEnd: {
+    Completes,
+    AcceptsTry: ({ coordinator }) => (coordinator as unknown[]).every((reply) => reply === 'held'),
+    FrozenOnce: async () => (await readFrozen()) === 35,
+  },
+})
+
+checkApp('the Tries of two payments overlap', {
+  ...openAccount(),
+  requests: { try1: tryX, tryY: () => sendTry('y', 30) },
+  atEnd: { ...xIsHeld, FrozenOnce: async () => (await readFrozen()) === 65 },
+})
+
+checkApp('the Cancels of two payments overlap', {
+  ...openAccount(() => callInTurn(tryX, () => sendTry('y', 30))),
+  requests: { cancel1: cancelX, cancelY: () => sendCancel('y') },
+  atEnd: xIsCanceled,
+})

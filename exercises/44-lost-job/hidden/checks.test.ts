@@ -25,7 +25,15 @@ const rules = {
   },
 }
 
-const outage = { rules, scripted: true, why: 'an outage can outlast any limit on attempts or on time' }
+const outage = {
+  rules,
+  scripted: true,
+  why: 'the task allows an outage, in which up to 1,000 calls in a row time out',
+}
+
+const afterOrder = { expected: 'an order is shipped if and only if it has committed, as order 3 did earlier' }
+
+const afterTwoOrders = { expected: 'orders 1 and 2 were placed earlier, and each gets one shipment' }
 
 test('ships each order', {
   meta: {
@@ -43,6 +51,12 @@ test('ships each order', {
 }, async () => {
   await runStage('one order', { rules })
   await runStage('two orders wait for the relay', { rules })
+  await runStage('ids are 0 or large, and skus have any characters', {
+    rules,
+    scripted: true,
+    expected: 'every order gets one shipment',
+    why: 'a job must carry any id and any sku unchanged',
+  })
 })
 
 test('ships a duplicate job once', {
@@ -64,6 +78,12 @@ test('ships a duplicate job once', {
     rules,
     scripted: true,
     expected: 'every order gets one shipment',
+  })
+  await runStage('a job is delivered again after 119 others', {
+    rules,
+    scripted: true,
+    expected: 'each of the 120 orders that were placed earlier gets one shipment',
+    why: 'other jobs can come between the two deliveries of a job',
   })
 })
 
@@ -103,11 +123,12 @@ test('loses no job when a call of the shop times out', {
   await runStage('a call of the shop times out', { rules })
   await runStage('the relay first runs after ten years', {
     rules,
+    ...afterOrder,
     scripted: true,
     why: 'any time can pass before the relay gets to an order',
   })
-  await runStage('the queue is down', outage)
-  await runStage("the shop's database is down", outage)
+  await runStage('the queue is down', { ...outage, ...afterOrder })
+  await runStage("the shop's database is down", { ...outage, ...afterOrder })
   await runStage('the shop meets a crash and a timeout', {
     rules,
     maxStates: 3000,
@@ -153,12 +174,25 @@ test('skips neither of two orders', {
     ],
   },
 }, async () => {
-  await runStage('one of two jobs times out', { rules, maxStates: 3000, partial: true })
+  await runStage('one of two jobs times out', { rules, ...afterTwoOrders, maxStates: 3000, partial: true })
+  await runStage('two workers get different jobs', {
+    rules,
+    ...afterTwoOrders,
+    maxStates: 3000,
+    partial: true,
+    why: 'the warehouse can handle two jobs at once',
+  })
   await runStage('two orders overlap, and the relay may crash', { rules, maxStates: 3000, partial: true })
+  await runStage('the second of three orders commits during a round', {
+    rules,
+    maxStates: 3000,
+    partial: true,
+    expected: 'all three orders are shipped, including order 1, which was placed earlier',
+  })
   await runStage('120 orders wait for the relay', {
     rules,
     scripted: true,
     expected: 'every order gets one shipment',
-    why: 'more orders can be waiting than one batch holds',
+    why: '120 orders were waiting when the relay began',
   })
 })

@@ -160,7 +160,7 @@ checkApp('the relay first runs after ten years', {
   atEnd: shipping,
 })
 
-checkApp('120 orders wait for the relay', {
+const backlog = {
   ...twoWaitingOrders,
   always: {},
   // The packer comes first, so that the queue never fills up.
@@ -173,7 +173,9 @@ checkApp('120 orders wait for the relay', {
     }
   },
   afterwards: { workers: { relay: relayJobs } },
-})
+}
+
+checkApp('120 orders wait for the relay', backlog)
 
 const archive = fakeApi({
   jobs: [] as Job[],
@@ -201,4 +203,70 @@ checkApp('a job is delivered again after ten years', {
     },
   },
   atEnd: { NoDeadLetters: ({ packer }) => !(packer instanceof Error), ShippedOnce: shipping.ShippedOnce },
+})
+
+const redelivery = fakeApi({
+  first: [] as Job[],
+  deliveries: 0,
+  /** Returns the jobs to deliver again after this one: the first job, once 119 others have followed it. */
+  listDue(job: Job): Job[] {
+    if (++this.deliveries === 1) this.first = [job]
+    return this.deliveries === 120 ? this.first : []
+  },
+})
+
+checkApp('a job is delivered again after 119 others', {
+  ...backlog,
+  workers: {
+    packer: () =>
+      queue.consume(async (job) => {
+        await ship({ warehouse }, job)
+        for (const duplicate of await redelivery.listDue(job)) await ship({ warehouse }, duplicate)
+      }),
+  },
+  atEnd: {
+    NoDeadLetters: shipping.NoDeadLetters,
+    // Another stage looks for lost jobs.
+    async ShippedOnce() {
+      const sql = 'SELECT order_id FROM shipments GROUP BY order_id HAVING count(*) > 1'
+      return (await warehouse.query(sql)).rowCount === 0
+    },
+  },
+})
+
+checkApp('ids are 0 or large, and skus have any characters', {
+  ...openShop(`0 Mug, 1 01, 11 5" o'clock: a|b, 2000000000 mug `),
+  requests: {
+    buyers: async () => [
+      await order(0, 'Mug'),
+      await order(2_000_000_000, 'mug '),
+      await order(11, `5" o'clock: a|b`),
+      await order(1, '01'),
+    ],
+  },
+  always: {},
+  workers: {},
+  afterwards: { workers: { packer, relay: relayJobs } },
+})
+
+checkApp('two workers get different jobs', {
+  ...twoWaitingOrders,
+  afterwards: { workers: { packer1: packer, packer2: packer } },
+})
+
+// Order 2 can fall between the others, both by its id and by the numbers that a sequence gives them.
+checkApp('the second of three orders commits during a round', {
+  ...openShop('1 mug, 2 mug, 3 cap'),
+  always: {},
+  setup: bob,
+  requests: {
+    ann,
+    async eve() {
+      const reply = await order(3, 'cap')
+      await relayJobs().catch(() => {})
+      return reply
+    },
+  },
+  workers: {},
+  afterwards: { workers: { relay: relayJobs, packer } },
 })

@@ -24,7 +24,16 @@ const rules = {
   },
 }
 
-const outage = { rules, scripted: true, why: 'an outage can outlast any limit on attempts or on time' }
+const outage = {
+  rules,
+  scripted: true,
+  why: 'the task allows an outage, in which up to 1,000 calls in a row time out',
+}
+
+const afterInterruptions = {
+  expected:
+    'timeouts had interrupted the bookings of rome and lima, and each ends with both bookings or neither',
+}
 
 test('books both providers or neither', {
   meta: {
@@ -42,6 +51,12 @@ test('books both providers or neither', {
 }, async () => {
   await runStage('both providers have room', { rules })
   await runStage('a provider may refuse', { rules })
+  await runStage('trips with similar names are booked in turn', {
+    rules,
+    scripted: true,
+    expected: 'every trip is booked',
+    why: 'names that look alike are still different',
+  })
 })
 
 test(
@@ -123,6 +138,7 @@ test('survives a second fault', {
   await runStage('a timeout and a crash', { rules, maxStates: 3000, partial: true })
   await runStage('two trips are unfinished, and recovery meets a timeout', {
     rules,
+    ...afterInterruptions,
     maxStates: 3000,
     partial: true,
   })
@@ -132,6 +148,13 @@ test('survives a second fault', {
   await runStage('120 trips are unfinished', {
     rules,
     scripted: true,
-    why: 'timeouts had left 120 trips half booked, which is more than one batch may hold',
+    why: 'before this run, timeouts had interrupted the bookings of 120 trips',
+  })
+  await runStage('finished and unfinished trips have similar names', {
+    rules,
+    scripted: true,
+    expected:
+      'Rome and rome, which were booked earlier, stay booked, and three trips that timeouts had interrupted are settled',
+    why: 'recover must settle each unfinished trip, and touch no other',
   })
 })

@@ -181,3 +181,36 @@ checkApp('120 trips are unfinished', {
     },
   },
 })
+
+/** In either order, by name or by time, finished trips lie between the unfinished ones. */
+const SIMILAR_TRIPS = ['ROME', 'Rome', 'r%', 'rome', "rome: l'est"]
+const FINISHED_TRIPS = ['Rome', 'rome']
+
+checkApp('finished and unfinished trips have similar names', {
+  ...agency,
+  async setup() {
+    for (const trip of SIMILAR_TRIPS)
+      await bookTrip(FINISHED_TRIPS.includes(trip) ? clients : connectBriefly(), trip).catch(() => {})
+  },
+  requests: { nobody: () => {} },
+  faults: { timeouts: 1 },
+  atEnd: {
+    AllOrNothing: () => SIMILAR_TRIPS.every((trip) => countBookings(trip) !== 1),
+    KeepsEarlierTrip: () => FINISHED_TRIPS.every((trip) => countBookings(trip) === 2),
+  },
+})
+
+checkApp('trips with similar names are booked in turn', {
+  ...agency,
+  requests: {
+    async travelers() {
+      const replies = []
+      for (const trip of SIMILAR_TRIPS) replies.push(await bookTrip(clients, trip))
+      return replies
+    },
+  },
+  atEnd: {
+    Books: ({ travelers }) => String(travelers) === String(SIMILAR_TRIPS.map(() => 'booked')),
+    HonestReplies: () => SIMILAR_TRIPS.every((trip) => countBookings(trip) === 2),
+  },
+})

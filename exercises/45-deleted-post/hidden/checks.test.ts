@@ -32,7 +32,19 @@ const stalled = {
   rules,
   scripted: true,
   expected: 'a deleted post stays hidden, any other is shown once, and every call returns',
-  why: 'a paused call can outlast any lease, and any limited number of retries',
+  why: 'a server can pause at any await, while other calls go on',
+}
+
+const afterTwoPosts = { expected: 'a and b were created earlier, and only b is still shown' }
+
+const afterCreation = {
+  expected: 'post a was created earlier, and no post is shown once its deletion has returned',
+}
+
+const afterDeletion = { expected: 'post a was deleted earlier, so it is never shown' }
+
+const afterManyDeletions = {
+  expected: 'only aa and c are shown. Earlier, aa was created, and a, b and 59 others were deleted',
 }
 
 test('handles events in any order', {
@@ -50,11 +62,28 @@ test('handles events in any order', {
   },
 }, async () => {
   await runStage('a post is created twice', { rules })
-  await runStage('one of two posts is deleted, and created again', { rules })
-  await runStage('a post is deleted twice before it arrives', { rules })
+  await runStage('one of two posts is deleted, and created again', { rules, ...afterTwoPosts })
+  await runStage('a post is deleted twice before it arrives', { rules, ...afterDeletion })
   await runStage('every event is followed by another', { rules })
-  await runStage('posts arrive again after ten years and 60 others', late)
-  await runStage('a post is repeated and deleted after ten years', late)
+  await runStage('posts arrive again after ten years and 60 others', { ...late, ...afterManyDeletions })
+  await runStage('a post is repeated and deleted after ten years', { ...late, ...afterTwoPosts })
+  await runStage('events are repeated after a refusal and 60 other posts', {
+    rules,
+    scripted: true,
+    expected:
+      'a and c are hidden, and b is shown once. Earlier, a was deleted and its creation refused, and then b, c and 57 others were created',
+    why: late.why,
+  })
+  await runStage('posts have similar uris', {
+    rules,
+    scripted: true,
+    why: 'names that look alike are still different',
+  })
+  await runStage('three posts have empty bodies', {
+    rules,
+    scripted: true,
+    why: 'a body can be empty, or equal to another',
+  })
 })
 
 test('keeps a post deleted when events overlap', {
@@ -72,14 +101,28 @@ test('keeps a post deleted when events overlap', {
   },
 }, async () => {
   await runStage('a deletion overlaps the creation', { rules })
-  await runStage('a deletion overlaps a repeated creation', { rules })
+  await runStage('a deletion overlaps a repeated creation', { rules, ...afterCreation })
   await runStage('two creations overlap', { rules })
   await runStage('two deletions overlap', {
     rules,
+    ...afterCreation,
     why: 'a retry can arrive while the original is still running',
   })
   await runStage('a creation overlaps the deletion of another post', {
     rules,
+    maxStates: 3000,
+    partial: true,
+    why: 'events for different posts must not disturb each other',
+  })
+  await runStage('the creations of two posts overlap', {
+    rules,
+    maxStates: 3000,
+    partial: true,
+    why: 'events for different posts must not disturb each other',
+  })
+  await runStage('the deletions of two posts overlap', {
+    rules,
+    ...afterCreation,
     maxStates: 3000,
     partial: true,
     why: 'events for different posts must not disturb each other',
@@ -101,11 +144,11 @@ test('keeps a post deleted when a server pauses', {
   },
 }, async () => {
   await runStage('a server pauses while a deletion overlaps the creation', { rules })
-  await runStage('a server pauses while a deletion overlaps a repeated creation', { rules })
+  await runStage('a server pauses while a deletion overlaps a repeated creation', { rules, ...afterCreation })
   await runStage('a creation stalls for up to a day before a deletion', stalled)
   await runStage('a deletion stalls for up to a day before a creation', stalled)
   await runStage('a creation stalls for up to a day before its duplicate', stalled)
-  await runStage('a deletion stalls for up to a day before its duplicate', stalled)
+  await runStage('a deletion stalls for up to a day before its duplicate', { ...stalled, ...afterCreation })
 })
 
 test('finishes an event after a crash', {
@@ -123,9 +166,9 @@ test('finishes an event after a crash', {
   },
 }, async () => {
   await runStage('a creation crashes', { rules })
-  await runStage('a deletion crashes', { rules })
+  await runStage('a deletion crashes', { rules, ...afterCreation })
   await runStage('a deletion crashes before its post arrives', { rules })
-  await runStage('a creation crashes after the deletion', { rules })
+  await runStage('a creation crashes after the deletion', { rules, ...afterDeletion })
   await runStage('a server crashes while a deletion overlaps the creation', {
     rules,
     maxStates: 3000,

@@ -228,3 +228,66 @@ checkApp('a server crashes while two creations overlap', {
   ...oneCrash,
   requests: { create, again: create },
 })
+
+const DELETED_URIS = ['/p/aB', '/p/c_', '/p/1']
+const KEPT_URIS = ['/p/Ab', '/p/ab', '/p/aB/', '/p/aB?2', '/p/a', '/p/cd', '/p/01', "/p/it's"]
+
+checkApp('posts have similar uris', {
+  ...endWith(),
+  requests: {
+    async sender() {
+      for (const uri of DELETED_URIS) await sendDelete(uri)
+      for (const uri of [...KEPT_URIS, ...DELETED_URIS]) await sendCreate(uri)
+      for (const uri of DELETED_URIS) await sendDelete(uri)
+      return 'done'
+    },
+  },
+  atEnd: {
+    Completes,
+    StaysDeleted: async () => !(await listShown()).some((post) => DELETED_URIS.includes(post.split(':')[0]!)),
+    ShownOnce: async () =>
+      String((await listShown()).sort()) === String(KEPT_URIS.map((uri) => `${uri}: photo ${uri}`).sort()),
+  },
+})
+
+const blankMedia = fakeApi({ download: (_uri: string) => '' })
+
+checkApp('three posts have empty bodies', {
+  ...importer,
+  requests: {
+    async sender() {
+      for (const uri of ['a', 'b', 'c', 'b'])
+        await resend(() => createPost({ db, redis, media: blankMedia }, uri))
+      return remove()
+    },
+  },
+  atEnd: {
+    Completes,
+    StaysDeleted: async () => !(await listShown()).includes('a: '),
+    ShownOnce: async () => String(await listShown()) === 'b: ,c: ',
+  },
+})
+
+const NEW_URIS = Array.from({ length: 57 }, (_, i) => `n${10 + i}`)
+
+checkApp('events are repeated after a refusal and 60 other posts', {
+  ...endWith('b', ...NEW_URIS),
+  async setup() {
+    await callInTurn(remove, create, remove)
+    for (const uri of ['b', 'c', ...NEW_URIS]) await sendCreate(uri)
+    await sendDelete('d')
+  },
+  requests: { create, again: () => sendCreate('b'), delete: () => sendDelete('c') },
+})
+
+checkApp('the creations of two posts overlap', {
+  ...endWith('a', 'b'),
+  requests: { create, other: () => sendCreate('b') },
+})
+
+checkApp('the deletions of two posts overlap', {
+  ...endWith(),
+  setup: create,
+  requests: { delete: remove, other: () => sendDelete('b') },
+  afterwards: { requests: { sender: async () => (await callInTurn(create, () => sendCreate('b'))).at(-1) } },
+})

@@ -29,6 +29,14 @@ const rules = {
   },
 }
 
+const afterRead = {
+  expected: 'an earlier read has cached a price of 10, and reads after a write get the current price',
+}
+
+const afterWrite = {
+  expected: 'an earlier write has set the price to 15, and once setPrice has returned, every read gets 20',
+}
+
 test('caches a price until it changes', {
   meta: {
     rung: 1,
@@ -43,10 +51,16 @@ test('caches a price until it changes', {
   },
 }, async () => {
   await runStage('a price changes between reads', { rules })
-  await runStage('a price changes to 0', { rules, why: 'a price can be 0' })
-  await runStage('a price is set to its present value', { rules })
+  await runStage('a price changes to 0', { rules, ...afterRead, why: 'a price can be 0' })
+  await runStage('a price is set to its present value', { rules, ...afterRead })
   await runStage('a price changes twelve times', { rules })
   await runStage('another server reads the cached price', { rules })
+  await runStage('ids and prices are 0, large or alike', {
+    rules,
+    scripted: true,
+    expected: 'every read gets the current price of its own item',
+    why: 'an id can be 0 or very large',
+  })
 })
 
 test('refuses a slow fill', {
@@ -64,7 +78,7 @@ test('refuses a slow fill', {
   },
 }, async () => {
   await runStage('a write overlaps a cache miss', { rules })
-  await runStage('a write overlaps a cache hit', { rules })
+  await runStage('a write overlaps a cache hit', { rules, ...afterRead })
   await runStage('two reads overlap', {
     rules,
     maxStates: 3000,
@@ -91,12 +105,14 @@ test('ends with the later of two writes', {
   await runStage('two writes overlap', { rules })
   await runStage('two writes of the same price overlap', {
     rules,
+    ...afterRead,
     maxStates: 3000,
     partial: true,
     why: 'a write that changes nothing can return before the other one has invalidated the cache',
   })
   await runStage('a write overlaps one that restores the cached price', {
     rules,
+    ...afterRead,
     maxStates: 3000,
     partial: true,
   })
@@ -139,24 +155,25 @@ test('stays fresh when a server pauses', {
   await runStage('a server pauses while two writes overlap', { rules })
   await runStage('a server pauses during a miss after an earlier write', {
     rules,
+    ...afterWrite,
     maxStates: 3000,
     partial: true,
   })
   await runStage('a read stalls for up to a day', {
     rules,
     scripted: true,
-    why: 'a paused call can outlast any lease, and any limited number of retries',
+    why: 'a server can pause at any await, while other calls go on',
   })
   await runStage('a write stalls for up to a day', {
     rules,
     scripted: true,
-    why: 'a paused call can outlast any lease, and any limited number of retries',
+    why: 'a server can pause at any await, while other calls go on',
   })
   await runStage('a price changes again after up to ten years', {
     rules,
     scripted: true,
     expected: 'every read gets the current price',
-    why: 'keys with different TTLs expire at different times',
+    why: 'any time can pass between two calls',
   })
 })
 
@@ -179,5 +196,23 @@ test('stays fresh when calls share a connection', {
     rules,
     maxStates: 3000,
     partial: true,
+  })
+  await runStage('reads of two items share a server', {
+    rules,
+    maxStates: 3000,
+    partial: true,
+    expected: 'every read gets the current price of its own item',
+  })
+  await runStage('writes of two items share a server', {
+    rules,
+    maxStates: 3000,
+    partial: true,
+    expected: 'both items were cached earlier, and later reads get their new prices',
+  })
+  await runStage('a read and a write of different items share a server', {
+    rules,
+    maxStates: 3000,
+    partial: true,
+    expected: 'every read gets the current price of its own item',
   })
 })

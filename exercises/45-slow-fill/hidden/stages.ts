@@ -72,12 +72,15 @@ checkApp('a price changes twelve times', {
   afterwards: {},
   requests: {
     async ann() {
-      for (let price = 12; price >= 1; price--)
-        if ((await writeThenRead(price)) !== price) return 'a stale price'
-      return 'fresh prices'
+      const prices = []
+      for (let price = 12; price >= 1; price--) {
+        prices.push(await writeThenRead(price))
+        if (prices.at(-1) !== price) break
+      }
+      return prices
     },
   },
-  atEnd: { NeverThrows, Fresh: ({ ann }) => ann === 'fresh prices', Cached },
+  atEnd: { NeverThrows, Fresh: ({ ann }) => JSON.stringify(ann) === '[12,11,10,9,8,7,6,5,4,3,2,1]', Cached },
 })
 
 checkApp('another server reads the cached price', {
@@ -233,13 +236,78 @@ checkApp('a price changes again after up to ten years', {
     async ann() {
       const gap = await plan.chooseHours()
       await read()
-      if ((await writeThenRead(20)) !== 20) return 'a stale price'
+      const first = await writeThenRead(20)
+      if (first !== 20) return first
       // One timer can't be longer than 24 days.
       for (let hours = gap; hours > 0; hours -= 576) await sleep(Math.min(hours, 576) * 3_600_000)
       await setPrice({ db, redis }, 2, 98)
-      const prices = [await read(), await read(2), await writeThenRead(30), await writeThenRead(40)]
-      return String(prices) === '20,98,30,40' ? 'fresh prices' : 'a stale price'
+      return [await read(), await read(2), await writeThenRead(30), await writeThenRead(40)]
     },
   },
-  atEnd: { ...endAt(40), Fresh: ({ ann, later }) => ann === 'fresh prices' && later === 40 },
+  atEnd: { ...endAt(40), Fresh: ({ ann, later }) => String(ann) === '20,98,30,40' && later === 40 },
+})
+
+const readBoth = async () => [await read(), await read(2)]
+
+const twoItems = { ...coldCache, processes: 'one' as const, afterwards: { requests: { later: readBoth } } }
+
+checkApp('reads of two items share a server', {
+  ...twoItems,
+  requests: { ann: () => read(), bob: () => read(2) },
+  atEnd: { NeverThrows, Fresh: ({ ann, bob, later }) => String([ann, bob, later]) === '10,99,10,99', Cached },
+})
+
+checkApp('writes of two items share a server', {
+  ...twoItems,
+  async setup() {
+    await addItems()
+    await readBoth()
+  },
+  requests: { ann: () => write(20), bob: () => setPrice({ db, redis }, 2, 20) },
+  atEnd: { ...endAt(20), Fresh: ({ later }) => String(later) === '20,20' },
+})
+
+checkApp('a read and a write of different items share a server', {
+  ...twoItems,
+  requests: { ann: () => read(), bob: () => setPrice({ db, redis }, 2, 20) },
+  atEnd: { NeverThrows, Fresh: ({ ann, later }) => String([ann, later]) === '10,10,20', Cached },
+})
+
+const LARGE = 2_000_000_000
+const VARIED_IDS = [0, 11, 12, LARGE]
+
+checkApp('ids and prices are 0, large or alike', {
+  ...coldCache,
+  afterwards: {},
+  async setup() {
+    await addItems()
+    for (const id of VARIED_IDS)
+      await db.query('INSERT INTO items (id, price) VALUES ($1, $2)', [id, LARGE - id])
+  },
+  requests: {
+    async ann() {
+      const prices = []
+      for (const id of VARIED_IDS) prices.push(await read(id))
+      // A key that joins an id and a counter without a separator now confuses item 1 with item 11.
+      for (let price = 1; price <= 11; price++) prices.push(await writeThenRead(price))
+      for (const id of VARIED_IDS) {
+        await setPrice({ db, redis }, id, id)
+        prices.push(await read(id), await read(id))
+      }
+      return prices
+    },
+  },
+  atEnd: {
+    NeverThrows,
+    Fresh({ ann }) {
+      const changes = Array.from({ length: 11 }, (_, i) => i + 1)
+      const prices = [
+        ...VARIED_IDS.map((id) => LARGE - id),
+        ...changes,
+        ...VARIED_IDS.flatMap((id) => [id, id]),
+      ]
+      return JSON.stringify(ann) === JSON.stringify(prices)
+    },
+    Cached,
+  },
 })
