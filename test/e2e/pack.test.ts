@@ -49,7 +49,8 @@ describe('the tarball', { tags: 'ci' }, () => {
     const wanted = [
       ...filesUnder('lessons'),
       ...filesUnder('exercises').filter(
-        (file) => !/\/(?:hidden|project)\/(?:wrong\/|right\/|(?:wrong|right|equivalent|coverage)\.md$)/.test(file),
+        (file) =>
+          !/\/(?:hidden|project)\/(?:wrong\/|right\/|(?:wrong|right|equivalent|coverage)\.md$)/.test(file),
       ),
     ]
     expect(wanted.filter((file) => !packed.includes(file))).toEqual([])

@@ -120,10 +120,13 @@ function balanced(family: Family, solved: readonly Solved[]): Solved[] {
   if (solved.length === 0) throw new CellProblem('no draw meets every "expect"; relax one, or raise draws=')
   const tally = (key: Key, i: number): string => {
     const [drawn, firm] = [byKey.get(key)?.length ?? 0, groups.get(key)?.length ?? 0]
-    const lost = firm < Math.min(drawn, wanted) ? ` (less ${drawn - firm} whose answer changes if more timers fire)` : ''
+    const lost =
+      firm < Math.min(drawn, wanted) ? ` (less ${drawn - firm} whose answer changes if more timers fire)` : ''
     return `"${family.options[i]}" ${drawn}${lost}`
   }
-  const dependsOnTimers = [...byKey].some(([key, all]) => groups.get(key)!.length < Math.min(all.length, wanted))
+  const dependsOnTimers = [...byKey].some(
+    ([key, all]) => groups.get(key)!.length < Math.min(all.length, wanted),
+  )
   const remedy = dependsOnTimers
     ? 'ask about an event that no timer, such as a retry, can bring about, or vary the setup'
     : 'vary the setup or raise draws='

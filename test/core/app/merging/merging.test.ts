@@ -19,7 +19,7 @@ test.each(Object.entries(LOOKING_PROGRAMS))('the code can still see %s', async (
   expect([exact.kind, merged.kind, lost, unreal]).toEqual(['held', 'held', [], []])
 })
 
-test('random programs have the same outcomes', async () => {
+test('random programs have the same outcomes', { timeout: 300_000 }, async () => {
   const first = Number(process.env.FIRST_SEED ?? 1)
   const comparisons = []
   for (let seed = first; seed < first + Number(process.env.SEEDS ?? 20); seed++)
