@@ -517,6 +517,30 @@ test.each([
     '',
     /^Counted$/,
   ]),
+  ...['ready', 'end'].map((status) => [
+    `a closed client whose status is still or already ${status} after another call`,
+    `async function run() {
+       const redis = new Redis()
+       await redis.get('n')
+       redis.disconnect()
+       await db.query('SELECT 1')
+       if (redis.status !== '${status}') await db.query(ADD)
+     }`,
+    '',
+    /^Counted$/,
+  ]),
+  [
+    'a listener that comes too late for the end of a connection',
+    `async function run() {
+       const redis = new Redis()
+       await redis.get('n')
+       redis.disconnect()
+       await db.query(ADD)
+       await new Promise((resolve) => redis.once('end', resolve))
+     }`,
+    '',
+    /^NeverStuck$/,
+  ],
   [
     'removals that are counted as soon as a pool has ended',
     `async function run() {
@@ -622,4 +646,17 @@ test.each([
      checkApp('add', { ${ONE}, requests: { ann: run, bob: run }, atEnd: { ${BOTH} } })`,
   )
   expect(result.states).toBe(states)
+})
+
+test("connections that close unobserved don't multiply the states", async () => {
+  const [result] = await checkText(`${PRELUDE}
+    async function ann() {
+      for (let i = 0; i < 12; i++) {
+        const own = store.duplicate()
+        await own.incr('n')
+        own.disconnect()
+      }
+    }
+    checkApp('add', { requests: { ann }, maxStates: 200, atEnd: { Counted: async () => (await count()) === 12 } })`)
+  expect(summarize(result)).toBe('held')
 })

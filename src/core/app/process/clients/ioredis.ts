@@ -15,7 +15,7 @@ import {
   readConfig,
   type Script,
 } from './ioredisSurface.ts'
-import { buildCommand, CONNECT_EVENTS, RedisConnection } from './redisConnection.ts'
+import { buildCommand, CLOSE_EVENTS, CONNECT_EVENTS, RedisConnection } from './redisConnection.ts'
 import { completePrototype, exposeOptions, refuseCallback, refuseUse, warnOfOptions } from './surface.ts'
 
 export interface RedisOptions {
@@ -61,7 +61,10 @@ export class Redis extends Emitter {
 
   /** The arguments may be a URL, a port, a host and options. */
   constructor(...args: unknown[]) {
-    super((event) => CONNECT_EVENTS.includes(event) && this.#connection.observe())
+    super((event) => {
+      if (CONNECT_EVENTS.includes(event)) this.#connection.observe()
+      if (CLOSE_EVENTS.includes(event)) this.#connection.observeClose()
+    })
     const { config, findServer } =
       args[0] instanceof Target
         ? args[0]
@@ -86,6 +89,7 @@ export class Redis extends Emitter {
   get status(): string {
     getLoop().effects.sharesMemory = true
     this.#connection.observe()
+    this.#connection.observeClose()
     return this.#connection.status
   }
 

@@ -12,6 +12,7 @@ import { DISCONNECTED, isFaultReply, sendCall } from './sendCall.ts'
 import { claimAddress, refuseCallback, warnUnsimulated } from './surface.ts'
 
 export const CONNECT_EVENTS = ['connecting', 'connect', 'ready']
+export const CLOSE_EVENTS = ['close', 'end']
 
 const TAKES_OBJECT = /^(?:HM?SET|MSET|MSETNX)$/
 const CLOSED = 'Connection is closed.'
@@ -31,6 +32,8 @@ export class RedisConnection {
   /** Each closes an earlier connection, once its last command has a reply. */
   private readonly closers = new WeakMap<SyncPromise, () => void>()
   private openedIn: Effects | null = null
+  /** The event in which it began to close. It is set only while nothing could tell when that ends, which saves states. */
+  private closedIn: Effects | null = null
   /** Set while we take a top-level client to be ready, although the application has no evidence of that. */
   isAssumedReady = false
   /** The actor that has last sent a single command, and the event in which it did. */
@@ -49,13 +52,14 @@ export class RedisConnection {
   }
 
   describe(): unknown[] {
-    return [this.name, this.status, this.scripts]
+    return [this.name, this.status, this.scripts, this.closedIn !== null]
   }
 
   open(): void {
     this.name ??= getLoop().nameConnection()
     this.status = 'connecting'
     this.openedIn = getLoop().effects
+    this.closedIn = null
     this.isAssumedReady = getLoop().role === 'loading' && this.onReady === null
     if (getLoop().role !== 'application' || CONNECT_EVENTS.some(this.isHeard)) this.observe()
   }
@@ -72,7 +76,18 @@ export class RedisConnection {
     this.shakeHands(() => (this.isHeard('connect') ? this.awaitReadiness() : this.becomeReady()))
   }
 
+  /** Call this when the application could notice the moment at which the socket closes. */
+  observeClose(): void {
+    const loop = getLoop()
+    const { closedIn } = this
+    if (closedIn === null) return
+    this.closedIn = null
+    if (closedIn !== loop.effects && !loop.chooseEither()) this.status = 'end'
+    else this.awaitClose()
+  }
+
   connect(): SyncPromise {
+    this.observeClose()
     if (this.status !== 'wait' && this.status !== 'end')
       return SyncPromise.reject(new Error('Redis is already connecting/connected'))
     if (this.isTopLevel) getLoop().noteSharedState()
@@ -158,7 +173,7 @@ export class RedisConnection {
         this.close(name)
         startHandshake({ method: 'quit', findServer: this.findServer }, () => {
           resolve('OK')
-          this.awaitClose()
+          this.beginClose()
         })
       })
     return SyncPromise.resolve(this.latest).then(close, close)
@@ -167,13 +182,21 @@ export class RedisConnection {
   /** The commands that it has written still get their replies, whereas those of the offline queue fail. */
   disconnect({ reconnects }: { reconnects: boolean }): void {
     const { name, latest } = this
+    if (reconnects) this.observeClose()
     if (this.status === 'end') return
     if (latest !== null) this.observe()
     if (latest !== null && this.status === 'ready') this.closers.set(latest, () => this.close(name))
     else this.close(name)
     this.name = null
-    if (this.status === 'ready' && !reconnects) this.awaitClose()
+    if (this.status === 'ready' && !reconnects) this.beginClose()
     else this.announceEnd()
+  }
+
+  private beginClose(): void {
+    const { role, effects } = getLoop()
+    const isPrivate = role === 'application' && !this.isTopLevel && !CLOSE_EVENTS.some(this.isHeard)
+    if (isPrivate && this.status === 'ready' && this.name === null) this.closedIn ??= effects
+    else this.awaitClose()
   }
 
   /** The status stays `ready` until the socket has closed, although every command already fails. */
@@ -194,9 +217,10 @@ export class RedisConnection {
   private announceEnd(): void {
     const loop = getLoop()
     this.status = 'end'
+    this.closedIn = null
     this.finishConnecting?.()
     this.finishConnecting = null
-    loop.ticks.push(...['close', 'end'].map((event) => loop.makeJob(() => this.emit(event))))
+    loop.ticks.push(...CLOSE_EVENTS.map((event) => loop.makeJob(() => this.emit(event))))
   }
 
   private shakeHands(finish: () => void): void {
