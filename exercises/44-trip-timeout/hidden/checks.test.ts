@@ -30,6 +30,12 @@ const outage = {
   why: 'the task allows an outage, in which up to 1,000 calls in a row time out',
 }
 
+const outageAfterTimeout = {
+  ...outage,
+  expected:
+    'one call had timed out while rome was being booked. The trip ends with both bookings or neither, and the reply stays true',
+}
+
 const afterInterruptions = {
   expected:
     'timeouts had interrupted the bookings of rome and lima, and each ends with both bookings or neither',
@@ -145,6 +151,9 @@ test('survives a second fault', {
   await runStage('two servers crash', { rules, maxStates: 3000, partial: true })
   await runStage('a call times out while two trips overlap', { rules, maxStates: 3000, partial: true })
   await runStage('everything is down, and a server crashes', { rules, scripted: true })
+  await runStage('a call is lost, and then the airline is down', outageAfterTimeout)
+  await runStage('a call is lost, and then the hotel is down', outageAfterTimeout)
+  await runStage('a call is lost, and then the database is down', outageAfterTimeout)
   await runStage('120 trips are unfinished', {
     rules,
     scripted: true,
@@ -156,5 +165,12 @@ test('survives a second fault', {
     expected:
       'Rome and rome, which were booked earlier, stay booked, and three trips that timeouts had interrupted are settled',
     why: 'recover must settle each unfinished trip, and touch no other',
+  })
+  await runStage('many unfinished trips have similar names', {
+    rules,
+    scripted: true,
+    expected:
+      'lima, which was booked earlier, stays booked, and nine trips that timeouts had interrupted are settled',
+    why: 'names that look alike are still different',
   })
 })

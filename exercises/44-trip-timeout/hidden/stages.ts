@@ -1,5 +1,5 @@
 /** The stages of the travel agency: trips without faults, one fault, two, and long outages. */
-import { checkApp, createPostgres, fakeApi, oneOf, sleep } from 'splitbrain/app'
+import { checkApp, createPostgres, fakeApi, oneOf, type Postgres, sleep } from 'splitbrain/app'
 import { bookTrip, recover, schema } from '../start.ts'
 
 type Replies = Readonly<Record<string, unknown>>
@@ -125,6 +125,66 @@ checkApp('the hotel is down', bookDuringOutage('hotel'))
 
 checkApp('the database is down', bookDuringOutage('db'))
 
+const booking = fakeApi({
+  lostCall: 'none',
+  reply: 'pending',
+  chooseCall: () => oneOf(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12),
+  record(lostCall: string, reply: string): void {
+    this.lostCall = lostCall
+    this.reply = reply
+  },
+})
+
+/** Books a trip in which one call, to the database or to a provider, times out without effect. */
+async function bookWithLostCall(): Promise<void> {
+  let callsLeft: number = await booking.chooseCall()
+  let lostCall = 'none'
+  async function send<Reply>(name: string, call: () => Promise<Reply>): Promise<Reply> {
+    if (--callsLeft !== 0) return call()
+    lostCall = name
+    throw createTimeout()
+  }
+  const lossyDb: Postgres = {
+    query: (query, values) => send(nameQuery(query), () => db.query(query, values)),
+    end: () => db.end(),
+    async connect() {
+      const client = await db.connect()
+      return {
+        query: (query, values) => send(nameQuery(query), () => client.query(query, values)),
+        release: (isBroken) => client.release(isBroken),
+      }
+    },
+  }
+  const wrap = (name: 'flight' | 'hotel'): typeof clients.flight => ({
+    book: (trip) => send(`${name}.book`, () => clients[name].book(trip)),
+    cancel: (trip) => send(`${name}.cancel`, () => clients[name].cancel(trip)),
+    status: (trip) => send(`${name}.status`, () => clients[name].status(trip)),
+  })
+  const lossyClients = { db: lossyDb, flight: wrap('flight'), hotel: wrap('hotel') }
+  const reply = await bookTrip(lossyClients, 'rome').catch(() => 'pending')
+  await booking.record(lostCall, reply)
+}
+
+const nameQuery = (query: string | { text: string }) => (typeof query === 'string' ? query : query.text)
+
+/** The invariants read `lostCall` so that a failure names it. Other stages judge a booking that has lost no call. */
+const recoverDuringOutage = (server: string) => ({
+  ...agency,
+  setup: bookWithLostCall,
+  requests: { nobody: () => {} },
+  faults: { timeouts: 999, mayTimeOut: [server] },
+  atEnd: {
+    AllOrNothing: () => booking.lostCall === 'none' || countBookings('rome') !== 1,
+    HonestReplies: () => booking.lostCall === 'none' || isHonest('rome', booking.reply),
+  },
+})
+
+checkApp('a call is lost, and then the airline is down', recoverDuringOutage('flight'))
+
+checkApp('a call is lost, and then the hotel is down', recoverDuringOutage('hotel'))
+
+checkApp('a call is lost, and then the database is down', recoverDuringOutage('db'))
+
 checkApp('everything is down, and a server crashes', {
   ...agency,
   requests: { oslo },
@@ -200,17 +260,39 @@ checkApp('finished and unfinished trips have similar names', {
   },
 })
 
+/** Returns keys that become equal to `key` or to each other if they are trimmed, normalized, shortened or read as URLs. */
+function listVariants(key: string): string[] {
+  const padding = '-'.repeat(300)
+  const endings = [' ', '#1', '?1', '/', '\u00e9', 'e\u0301', `${padding}1`, `${padding}2`]
+  return [key.toUpperCase(), ...endings.map((ending) => key + ending)]
+}
+
+const VARIED_TRIPS = [...SIMILAR_TRIPS, 'lima', ...listVariants('lima')]
+
 checkApp('trips with similar names are booked in turn', {
   ...agency,
   requests: {
     async travelers() {
       const replies = []
-      for (const trip of SIMILAR_TRIPS) replies.push(await bookTrip(clients, trip))
+      for (const trip of VARIED_TRIPS) replies.push(await bookTrip(clients, trip))
       return replies
     },
   },
   atEnd: {
-    Books: ({ travelers }) => String(travelers) === String(SIMILAR_TRIPS.map(() => 'booked')),
-    HonestReplies: () => SIMILAR_TRIPS.every((trip) => countBookings(trip) === 2),
+    Books: ({ travelers }) => String(travelers) === String(VARIED_TRIPS.map(() => 'booked')),
+    HonestReplies: () => VARIED_TRIPS.every((trip) => countBookings(trip) === 2),
+  },
+})
+
+checkApp('many unfinished trips have similar names', {
+  ...agency,
+  async setup() {
+    await lima()
+    for (const trip of listVariants('lima')) await bookTrip(connectBriefly(), trip).catch(() => {})
+  },
+  requests: { nobody: () => {} },
+  atEnd: {
+    AllOrNothing: () => listVariants('lima').every((trip) => countBookings(trip) !== 1),
+    HonestReplies: () => countBookings('lima') === 2,
   },
 })
