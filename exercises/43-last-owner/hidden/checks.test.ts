@@ -51,7 +51,7 @@ test('demotes every owner but the last', {
     rules,
     scripted: true,
     expected: 'each organization has two owners, of whom only the first can step down',
-    why: 'an id can be 0 or very large',
+    why: 'an id can be 0 or very large, and an organization can have many members',
   })
 })
 

@@ -244,19 +244,20 @@ checkApp('ids are 0 or large, and most members are not owners', {
   always: {},
   async setup() {
     await db.query('INSERT INTO orgs (id) VALUES (0), ($1)', [LARGE_ID])
-    const members = Array.from({ length: 120 }, (_, i) => `(${100 + i}, 0, 'member')`)
+    // Members lie between the owners of one organization, and before those of the other.
+    const members = Array.from({ length: 240 }, (_, i) => `(${100 + i}, ${i < 120 ? 0 : LARGE_ID}, 'member')`)
     await db.query(
       `INSERT INTO members (id, org, role) VALUES ${members},
-       (0, 0, 'owner'), ($1, 0, 'owner'), (9, $1, 'owner'), (10, $1, 'owner')`,
+       (0, 0, 'owner'), ($1, 0, 'owner'), (999, $1, 'owner'), (1000, $1, 'owner')`,
       [LARGE_ID],
     )
   },
   requests: {
     admin: async () => [
       await demote({ db }, 0, LARGE_ID),
-      await demote({ db }, LARGE_ID, 9),
+      await demote({ db }, LARGE_ID, 999),
       await demote({ db }, 0, 0),
-      await demote({ db }, LARGE_ID, 10),
+      await demote({ db }, LARGE_ID, 1000),
     ],
   },
   atEnd: {
@@ -265,6 +266,6 @@ checkApp('ids are 0 or large, and most members are not owners', {
     RefusesOnlyTheLast: ({ admin }) => String(admin).startsWith('demoted,demoted'),
     HonestReplies: async ({ admin }) =>
       String(admin).endsWith('last owner,last owner') &&
-      `${await listIds(0, 'owner')} ${await listIds(LARGE_ID, 'owner')}` === '0 10',
+      `${await listIds(0, 'owner')} ${await listIds(LARGE_ID, 'owner')}` === '0 1000',
   },
 })

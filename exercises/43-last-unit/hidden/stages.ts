@@ -65,9 +65,12 @@ checkApp('ann asks for four mugs and a cap', {
   requests: { ann: () => callInTurn(ann, ann, ann, ann, () => buy({ db }, 'cap', 'ann')) },
   atEnd: {
     NeverThrows,
-    SellsEveryUnit: ({ ann }) => String(ann) === 'ordered,ordered,sold out,sold out,ordered',
-    HonestReplies: async () => `${await listBuyers('mug')} ${await listBuyers('cap')}` === 'ann,ann ann',
-    AddsUp: async () => (await countStock('mug')) === 0 && (await countStock('cap')) === 0,
+    SellsEveryUnit: ({ ann }) => [0, 1, 4].every((call) => (ann as unknown[])[call] !== 'sold out'),
+    AddsUp: async () =>
+      (await judgeSales(2).AddsUp()) && (await countStock('cap')) === 1 - (await listBuyers('cap')).length,
+    HonestReplies: async ({ ann }) =>
+      String(ann) === 'ordered,ordered,sold out,sold out,ordered' &&
+      `${await listBuyers('mug')} ${await listBuyers('cap')}` === 'ann,ann ann',
   },
 })
 
@@ -190,7 +193,7 @@ checkApp('120 units are sold over ten years', {
     NeverThrows,
     NeverNegative: openShop(120).always.NeverNegative,
     AddsUp: judgeSales(120).AddsUp,
-    SellsEveryUnit: async () => (await countStock('mug')) === 0,
+    SellsEveryUnit: async ({ ann }) => ann === -1 || (await countStock('mug')) === 0,
     HonestReplies: ({ ann }) => ann === 120,
   },
 })
@@ -207,8 +210,15 @@ checkApp('a server crashes while the stock is large', {
   atEnd: { NeverThrows: ({ bob }) => NeverThrows({ bob }), ...judgeSales(PLENTY) },
 })
 
+/** Returns keys that become equal to `key` or to each other if they are trimmed, normalized, shortened or read as URLs. */
+function listVariants(key: string): string[] {
+  const padding = '-'.repeat(300)
+  const endings = [' ', '#1', '?1', '/', '\u00e9', 'e\u0301', `${padding}1`, `${padding}2`]
+  return [key.toUpperCase(), ...endings.map((ending) => key + ending)]
+}
+
 /** Each of these is both a product with one unit, and the name of its buyer. */
-const SIMILAR_NAMES = ['Pen', 'pen', 'pen ', 'p_n', 'pen:1', "pen's", '1', '01']
+const SIMILAR_NAMES = ['pen', 'p_n', 'pen:1', "pen's", '1', '01', ...listVariants('pen')]
 
 checkApp('products have similar names', {
   ...openShop(0),
@@ -230,7 +240,8 @@ checkApp('products have similar names', {
         if ((await countStock(sku)) !== 1 - (await listBuyers(sku)).length) return false
       return true
     },
-    SellsEveryUnit: async () => (await db.query('SELECT sku FROM stock WHERE qty > 0')).rowCount === 0,
+    SellsEveryUnit: ({ buyers }) =>
+      SIMILAR_NAMES.every((_, i) => (buyers as unknown[])[2 * i] !== 'sold out'),
     HonestReplies: async ({ buyers }) =>
       String(buyers) === String(SIMILAR_NAMES.map(() => 'ordered,sold out')) &&
       (await db.query('SELECT sku FROM orders WHERE sku = buyer')).rowCount === SIMILAR_NAMES.length,

@@ -200,34 +200,68 @@ checkApp('a call times out during two payments', { ...twoOrders, faults: { timeo
 
 checkApp('two servers crash', { ...oneClick, faults: { crashes: 2 }, clientRetries: 2 })
 
-/** A key that joins an id and an amount without a separator confuses the first two. */
-const VARIED_ORDERS = [
-  { id: 1, buyer: 'ann', cents: 1500 },
-  { id: 11, buyer: 'ann', cents: 500 },
-  { id: 0, buyer: 'Ann', cents: 1 },
-  { id: 2_000_000_000, buyer: "o'hara", cents: 2_000_000_000 },
-]
-
-checkApp('buyers already have points, and one order is paid', {
+checkApp('a buyer already has points, and one order is paid', {
   ...firstOrder,
   always: { ChargedOnce: () => firstOrder.always.ChargedOnce() && !isCharged(2) },
   async setup() {
-    await db.query(`INSERT INTO users (name, points) VALUES ('ann', 35), ('Ann', 1000000), ('o''hara', 0)`)
-    const insert = 'INSERT INTO orders (id, buyer, cents, status) VALUES ($1, $2, $3, $4)'
-    await db.query(insert, [2, 'ann', 500, 'paid'])
-    for (const { id, buyer, cents } of VARIED_ORDERS) await db.query(insert, [id, buyer, cents, 'new'])
+    await firstOrder.setup()
+    await db.query(`UPDATE users SET points = 1000000 WHERE name = 'ann'`)
+    await db.query(`UPDATE orders SET status = 'paid' WHERE id = 2`)
   },
-  requests: { buyers: () => callInTurn(...[2, 1, 11, 0, 2_000_000_000, 0].map((id) => () => payFor(id))) },
+  requests: { ann: () => callInTurn(...[2, 1].map((id) => () => payFor(id))) },
   atEnd: {
     Completes: firstOrder.atEnd.Completes,
-    OrdersPaid: async () => (await listPaid()).length === 5,
+    OrdersPaid: async () => String(await listPaid()) === '1,2',
+    ChargedBeforePaid: () => isCharged(1),
+    PointsOnce: async () => (await countPoints('ann')) === 1_000_010,
+  },
+})
+
+/** Returns keys that become equal to `key` or to each other if they are trimmed, normalized, shortened or read as URLs. */
+function listVariants(key: string): string[] {
+  const padding = '-'.repeat(300)
+  const endings = [' ', '#1', '?1', '/', '\u00e9', 'e\u0301', `${padding}1`, `${padding}2`]
+  return [key.toUpperCase(), ...endings.map((ending) => key + ending)]
+}
+
+/** A key that joins an id and an amount without a separator confuses the first two. */
+const VARIED_ORDERS = [
+  { id: 1, buyer: 'ann', cents: 1500 },
+  { id: 11, buyer: 'bob', cents: 500 },
+  { id: 0, buyer: 'eve', cents: 1 },
+  { id: 2_000_000_000, buyer: "o'hara", cents: 2_000_000_000 },
+  ...listVariants('ann').map((buyer, i) => ({ id: 20 + i, buyer, cents: 500 })),
+]
+
+checkApp('ids, amounts and names are 0, large or alike', {
+  ...firstOrder,
+  always: { ChargedOnce: firstOrder.always.ChargedOnce },
+  async setup() {
+    for (const { id, buyer, cents } of VARIED_ORDERS) {
+      await db.query('INSERT INTO users (name, points) VALUES ($1, 0)', [buyer])
+      await db.query(`INSERT INTO orders (id, buyer, cents, status) VALUES ($1, $2, $3, 'new')`, [
+        id,
+        buyer,
+        cents,
+      ])
+    }
+  },
+  requests: {
+    async buyers() {
+      const replies = []
+      for (const { id } of VARIED_ORDERS) replies.push(await payFor(id))
+      return [...replies, await payFor(0)]
+    },
+  },
+  atEnd: {
+    Completes: firstOrder.atEnd.Completes,
+    OrdersPaid: async () => (await listPaid()).length === VARIED_ORDERS.length,
     ChargedBeforePaid: () =>
       VARIED_ORDERS.every(({ id, cents }) =>
         bank.charges.some((one) => one.order === id && one.cents === cents),
       ),
     PointsOnce: async () =>
-      String([await countPoints('ann'), await countPoints('Ann'), await countPoints("o'hara")]) ===
-      '55,1000010,10',
+      (await db.query('SELECT name FROM users WHERE points = 10')).rowCount === VARIED_ORDERS.length,
   },
 })
 

@@ -106,7 +106,7 @@ test('refuses a Try that arrives after its Cancel', {
   await runStage('payments have similar xids', {
     rules,
     scripted: true,
-    expected: 'every Try is held, and the six payments that are never canceled freeze 5 cents each',
+    expected: 'every Try is held, and the 13 payments that are never canceled freeze 5 cents each',
     why: 'names that look alike are still different',
   })
 })

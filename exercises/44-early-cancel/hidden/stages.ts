@@ -275,8 +275,15 @@ checkApp('calls are repeated after 120 payments', {
   atEnd: { ...xIsHeld, FrozenOnce: async () => (await readFrozen()) === 35 + 118 },
 })
 
+/** Returns keys that become equal to `key` or to each other if they are trimmed, normalized, shortened or read as URLs. */
+function listVariants(key: string): string[] {
+  const padding = '-'.repeat(300)
+  const endings = [' ', '#1', '?1', '/', '\u00e9', 'e\u0301', `${padding}1`, `${padding}2`]
+  return [key.toUpperCase(), ...endings.map((ending) => key + ending)]
+}
+
 const CANCELED_XIDS = ['p', 'q%', '1']
-const HELD_XIDS = ['P', 'p ', 'p:1', "p's", 'qq', '01']
+const HELD_XIDS = ['p:1', "p's", 'qq', '01', ...listVariants('p')]
 
 checkApp('payments have similar xids', {
   ...openAccount(),
@@ -292,7 +299,7 @@ checkApp('payments have similar xids', {
   atEnd: {
     Completes,
     AcceptsTry: ({ coordinator }) => (coordinator as unknown[]).every((reply) => reply === 'held'),
-    FrozenOnce: async () => (await readFrozen()) === 35,
+    FrozenOnce: async () => (await readFrozen()) === 5 + 5 * HELD_XIDS.length,
   },
 })
 

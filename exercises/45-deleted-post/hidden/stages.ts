@@ -229,8 +229,27 @@ checkApp('a server crashes while two creations overlap', {
   requests: { create, again: create },
 })
 
-const DELETED_URIS = ['/p/aB', '/p/c_', '/p/1']
-const KEPT_URIS = ['/p/Ab', '/p/ab', '/p/aB/', '/p/aB?2', '/p/a', '/p/cd', '/p/01', "/p/it's"]
+/** Returns keys that become equal to `key` or to each other if they are trimmed, normalized, shortened or read as URLs. */
+function listVariants(key: string): string[] {
+  const padding = '-'.repeat(300)
+  const endings = [' ', '#1', '?1', '/', '\u00e9', 'e\u0301', `${padding}1`, `${padding}2`]
+  return [key.toUpperCase(), ...endings.map((ending) => key + ending)]
+}
+
+/** Returns every second variant, so that each kind can be deleted for one key, and kept for another. */
+const alternate = (key: string, start: number) => listVariants(key).filter((_, i) => i % 2 === start)
+
+const DELETED_URIS = ['/p/aB', '/p/c_', '/p/1', '/q', '/r', ...alternate('/q', 0), ...alternate('/r', 1)]
+const KEPT_URIS = [
+  '/p/Ab',
+  '/p/ab',
+  '/p/a',
+  '/p/cd',
+  '/p/01',
+  "/p/it's",
+  ...alternate('/q', 1),
+  ...alternate('/r', 0),
+]
 
 checkApp('posts have similar uris', {
   ...endWith(),
