@@ -210,7 +210,7 @@ checkApp('a server crashes while the stock is large', {
   atEnd: { NeverThrows: ({ bob }) => NeverThrows({ bob }), ...judgeSales(PLENTY) },
 })
 
-/** Returns keys that become equal to `key` or to each other if they are trimmed, normalized, shortened or read as URLs. */
+/** Returns keys that collide with `key` or each other once trimmed, normalized, shortened or read as URLs. */
 function listVariants(key: string): string[] {
   const padding = '-'.repeat(300)
   const endings = [' ', '#1', '?1', '/', '\u00e9', 'e\u0301', `${padding}1`, `${padding}2`]

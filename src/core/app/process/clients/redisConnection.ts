@@ -32,7 +32,7 @@ export class RedisConnection {
   /** Each closes an earlier connection, once its last command has a reply. */
   private readonly closers = new WeakMap<SyncPromise, () => void>()
   private openedIn: Effects | null = null
-  /** The event in which it began to close. It is set only while nothing could tell when that ends, which saves states. */
+  /** The event in which it began to close, while nothing could tell when that ends. This saves states. */
   private closedIn: Effects | null = null
   /** Set while we take a top-level client to be ready, although the application has no evidence of that. */
   isAssumedReady = false
