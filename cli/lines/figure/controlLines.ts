@@ -7,6 +7,7 @@ import type { FigureAlgorithm } from '../../../src/core/draw/algorithm/algorithm
 import { beside, cell, groupToFit, padLine, widest } from '../../../src/core/draw/pictures/cells.ts'
 import { lineWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { type Control, gridOf, optionsAt, type Setting } from '../../../src/lessons/format/figure/controls.ts'
+import { allVerdicts } from '../../../src/lessons/run/figure/figureWords.ts'
 import { packLines } from '../panes.ts'
 
 export interface ControlPanel {
@@ -85,6 +86,7 @@ export function gridLines({ controls, setting, runAt }: ControlPanel): Line[] {
 
 function signOf(run: FigureRun | undefined): readonly [string, Tone] {
   if (run === undefined) return ['·', 'dim']
-  const verdict = run.verdicts[0] ?? run.checks.find(({ kind }) => kind !== 'held') ?? run.checks[0]
+  const checked = allVerdicts(run)
+  const verdict = run.verdicts[0] ?? checked.find(({ kind }) => kind !== 'held') ?? checked[0]
   return verdict === undefined || run.problem !== null ? ['–', 'dim'] : VERDICT_SIGNS[verdict.kind]
 }

@@ -31,6 +31,7 @@ const ticking = defineNode({ start: (ctx) => (ctx.arm('tick', 100), {}), on: {},
 const properties = [property({ name: 'Done', says: 'it ends', first: 0, see: () => 0, judge: { kind: 'atRest', broken: () => null } })]
 export const coin = defineProtocol({ name: 'coin', cluster: ['n1'], rules, roles: (rule) => ({ node: node(rule) }), properties })
 export const stuck = defineProtocol({ name: 'stuck', cluster: ['n1'], rules: {}, roles: () => ({ looping }), properties, tolerates: [{ faults: ['delay'] }] })
+export const endless = defineProtocol({ name: 'endless', cluster: ['n1'], rules: {}, roles: () => ({ node: node({ flip: () => false }) }), properties, tolerates: [{ faults: ['delay'] }] })
 export const drawn = defineProtocol({ name: 'drawn', cluster: ['n1'], rules: {}, roles: () => ({ fragile }), properties })
 export const restless = defineProtocol({ name: 'restless', cluster: ['n1'], rules: {}, roles: () => ({ ticking }), properties })
 `
@@ -70,11 +71,26 @@ test('a search that reads the clock without ticks fails, but is only advice unde
 test.each([
   ['runs that are too long', 'cluster stuck\nfuzz Done seeds=4 tolerated=yes', 'not checked'],
   ['nodes that never rest', 'cluster restless\nexplore Done timeouts=1', 'did not judge Done'],
+  ['a check of a livelock', 'cluster coin\nstep 5\ncheck Done', 'checks Done before'],
   ['a picture that throws', '# Figure: A node\ncluster drawn\nrun 1ms\nshow cluster', 'smudge'],
 ])('a figure with %s fails, but is only advice under older rules', (_, source, says) => {
   const issues = [{ message: expect.stringContaining(says) }]
   expect(auditCells([['scenario id=a', source]])).toMatchObject({ code: 1, issues })
   expect(auditCells([['scenario id=a', source]], 5)).toMatchObject({ code: 0, issues })
+})
+
+test('a livelock is not shown as a pass, so a control that ends it changes something', () => {
+  const cell = '# Figure: Flips\n# Controls: pick=first|random\ncluster coin\nrun 20ms pick=first\ncheck Done'
+  expect(auditCells([['scenario id=a gives-up=yes', cell]])).toEqual({ code: 0, issues: [] })
+  const { out } = user.run('learn page --plain')
+  expect(out).toContain('Not violated, but not judged')
+  expect(out).not.toMatch(/✓ (Holds|Not violated)/)
+})
+
+test('only a cell that explores is advised to use fuzz', () => {
+  const remedyOf = (source: string) => auditCells([['scenario id=a', source]]).issues[0]!.remedy
+  expect(remedyOf(SHALLOW)).toContain('"fuzz"')
+  expect(remedyOf('cluster endless\nfuzz Done seeds=1 tolerated=yes')).toContain('use a scripted run')
 })
 
 test('a "run until" that expires gets advice', () => {

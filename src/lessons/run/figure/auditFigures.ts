@@ -110,8 +110,10 @@ function* controlAdvice(cell: ScenarioCell, variants: FigureVariants): Generator
 /** A different number of states or steps is no change. A cell that judges nothing is compared by what it shows. */
 function outcomeOf({ verdicts, checks, scenes, views }: FigureRun): string {
   const judged = [
-    ...verdicts.flatMap(({ kind, properties }) => properties.map(({ name }) => [name, kind])),
-    ...checks.map(({ name, kind }) => [name, kind]),
+    ...verdicts.flatMap(({ kind, properties, neverAtRest }) =>
+      properties.map(({ name }) => [name, kind, neverAtRest]),
+    ),
+    ...checks.map(({ name, kind, neverAtRest }) => [name, kind, neverAtRest]),
   ]
   return JSON.stringify(judged.length > 0 ? judged : [scenes, views])
 }

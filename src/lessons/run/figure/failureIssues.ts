@@ -26,7 +26,7 @@ export function failureIssues(
   return [...Map.groupBy(failed, ({ failure }) => JSON.stringify(failure)).values()].map((alike) => {
     const settings = controls.length === 0 ? '' : ` with ${alike.map(({ words }) => words).join(' or ')}`
     const { failure } = alike[0]!
-    const [what, remedy] = describeFailure(failure)
+    const [what, remedy] = describeFailure(failure, cell)
     const message = `the cell ${cell.id}${settings} ${what}`
     const report = new IssueReporter(lesson.file)
     // That the output never comes may be the point of a setting.
@@ -40,11 +40,15 @@ function isExpected(cell: ScenarioCell, kind: RunFailure['kind']): boolean {
   return kind === 'threw' ? cell.source.includes(NO_THROW) : cell.givesUp === true
 }
 
-function describeFailure({ kind, why }: RunFailure): [what: string, remedy: string] {
+function describeFailure(
+  { kind, why }: RunFailure,
+  { source }: ScenarioCell,
+): [what: string, remedy: string] {
+  const instead = /^\s*explore\b/m.test(source) ? '"fuzz" or a scripted run' : 'a scripted run'
   if (kind === 'gaveUp')
     return [
       `gives up${why && ` (${why})`}, so readers get no verdict`,
-      'let the search finish, with fewer requests, faults, ticks or rounds and without depth=. If it never can, use "fuzz" or a scripted run, or remove the control that leads there',
+      `let the search finish, with fewer requests, faults, ticks or rounds and without depth=. If it never can, use ${instead}, or remove the control that leads there`,
     ]
   if (kind === 'runsTooLong')
     return [
@@ -55,6 +59,11 @@ function describeFailure({ kind, why }: RunFailure): [what: string, remedy: stri
     return [
       `shows a pass, but did not judge ${why}, because the nodes never came to rest`,
       'allow more timeouts or more time, name only the other properties, or show progress with a scripted run',
+    ]
+  if (kind === 'checkedEarly')
+    return [
+      `checks ${why} before the nodes come to rest, so readers get no verdict`,
+      'run for longer, or check only the other properties. If a livelock is the point, say so in the text and add gives-up=yes to the first line',
     ]
   if (kind === 'waitExpired')
     return [

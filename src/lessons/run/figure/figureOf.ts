@@ -31,7 +31,7 @@ import type { Variation } from './narratedSteps.ts'
 import { hasOnlyIncidentalVerdicts } from './openedTrial.ts'
 import { type Planned, planSteps } from './planSteps.ts'
 import type { PlayedCell } from './playCell.ts'
-import { pictureFailures, runFailures } from './runFailures.ts'
+import { pictureFailures, runFailures, unjudgedChecks } from './runFailures.ts'
 import { showProblemViews } from './showProblems.ts'
 import { thrownErrors } from './thrownErrors.ts'
 
@@ -51,6 +51,7 @@ export function figureOf(
   const failures = [
     ...(source === null ? [] : pictureFailures(figure, source.run)),
     ...runFailures(played.commands, session),
+    ...unjudgedChecks(figure),
   ]
   return failures.length === 0 ? figure : { ...figure, failures }
 }

@@ -10,7 +10,11 @@ import {
   worstVerdict,
 } from '../../../core/base/figure.ts'
 import { limitText, type Verdict } from '../../../core/base/verdict.ts'
-import { evaluateProperties, MAX_LOOKAHEAD } from '../../../core/run/explore/evaluateProperties.ts'
+import {
+  evaluateProperties,
+  MAX_LOOKAHEAD,
+  pendingNow,
+} from '../../../core/run/explore/evaluateProperties.ts'
 import { isUnjudged } from '../../../core/run/neverAtRest.ts'
 import { untriedIn } from '../../../core/run/untriedFaults.ts'
 import { judgeSoFar } from '../../../core/scenario/judgeSoFar.ts'
@@ -107,6 +111,7 @@ export function runChecks(subject: Subject, checks: readonly PlayedCommand[]): R
         at,
         isAboutEnd: isAboutEnd(run, property),
         why: why!.text || null,
+        ...(kind === 'held' && awaitsRest(run, property, steps) && { neverAtRest: true }),
       })
     }
   if (subject.counterexample !== null) {
@@ -124,6 +129,12 @@ export function runChecks(subject: Subject, checks: readonly PlayedCommand[]): R
 
 function propertyOf(model: Model | null, name: string): FigureProperty {
   return { name, says: model?.properties.find((one) => one.name === name)?.says ?? '' }
+}
+
+function awaitsRest({ model, worlds }: Run, name: string, at: number): boolean {
+  const property = model.properties.find((one) => one.name === name)
+  const state = worlds[at] ?? worlds.at(-1)!
+  return property?.judge.kind === 'atRest' && pendingNow(model, state, property) !== null
 }
 
 function isAboutEnd({ model }: Run, name: string): boolean {

@@ -96,11 +96,13 @@ export function exampleWords({ example }: FigureRun): string | null {
  */
 export function allVerdicts({ verdicts, checks }: Pick<FigureRun, 'verdicts' | 'checks'>): FigureVerdict[] {
   const groups = Map.groupBy(unstatedChecks({ verdicts, checks }), (check) =>
-    check.kind === 'held' ? check.kind : check,
+    check.kind === 'held' ? check.neverAtRest === true : check,
   )
   const ofChecks = [...groups.values()].map((properties): FigureVerdict => {
-    const { kind, why } = properties[0]!
-    return { kind, why, properties, bound: { driver: 'by hand', budgets: [] }, steps: null, isReached: false }
+    const { kind, why, neverAtRest } = properties[0]!
+    const bound = { driver: 'by hand', budgets: [] } as const
+    const verdict = { kind, why, properties, bound, steps: null, isReached: false }
+    return neverAtRest ? { ...verdict, kind: 'gaveUp', neverAtRest } : verdict
   })
   return [...verdicts, ...ofChecks].sort((a, b) => Number(b.kind === 'broken') - Number(a.kind === 'broken'))
 }

@@ -30,6 +30,10 @@ export function pictureFailures({ scenes }: FigureRun, { model, worlds }: Record
   return [{ kind: 'pictureThrew', why }]
 }
 
+export function unjudgedChecks({ checks }: FigureRun): RunFailure[] {
+  return checks.flatMap(({ name, neverAtRest }) => (neverAtRest ? { kind: 'checkedEarly', why: name } : []))
+}
+
 /** A figure marks these verdicts as passes, although they may hide a livelock. */
 function unjudgedParts({ found = [] }: Result): RunFailure[] {
   return found.flatMap((verdict): RunFailure[] => {
