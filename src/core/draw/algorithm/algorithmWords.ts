@@ -52,13 +52,14 @@ export function conventionsNote({ hasStandardConventions }: Algorithm): string[]
 
 /** Quotes the broken lines without their numbers, because a text may print the card only later. */
 export function brokenRules(blocks: readonly ShownBlock[]): string[] {
-  return blocks.flatMap(({ lines }) =>
+  const quotes = blocks.flatMap(({ lines }) =>
     lines.flatMap((line) => {
       if (line.instead === null) return []
       const instead = line.instead === '' ? '' : t('Instead: {text}.', { text: line.instead })
       return sentences([t('Switched off: “{rule}”.', { rule: namedText(line) }), instead])
     }),
   )
+  return [...new Set(quotes)]
 }
 
 /** Names the run in which a line is broken. */
