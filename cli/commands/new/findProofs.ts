@@ -63,12 +63,14 @@ export function findProof(request: SearchRequest, least: number, most: number): 
     protocol.properties.filter(isSearchedByDefault).map((property) => ({ faults, ...property })),
   )
   const findings = new Map<string, string>()
+  const tried = new Set<string>()
   let limit = null as string | null
   let isSmall = false
   let ticks = ''
   while (queue.length > 0) {
     const { faults, name: property, says } = queue[0]!
     const opening = after.length > 0 ? after : requestLines(protocol, isSmall ? 1 : 2)
+    for (const line of opening) tried.add(`"${line}"`)
     const search = ['explore', property, faults, isSmall ? 'timeouts=1' : '', ticks, ...budgets]
       .filter(Boolean)
       .join(' ')
@@ -101,12 +103,13 @@ export function findProof(request: SearchRequest, least: number, most: number): 
     if (flaws.length > 0 || !findings.get(property)?.includes('rule.'))
       findings.set(property, `${violators ? `only ${violators}` : 'no faulty variant'} violates ${property}`)
   }
+  const start = tried.size === 0 ? 'with no requests' : `after ${[...tried].join(', ')}`
   return limit === null
     ? {
         gaveUp: false,
-        why: `the searches finished and found nothing: ${[...findings.values()].join('; ') || 'there is no property to search'}`,
+        why: `${start}, the searches finished and found nothing: ${[...findings.values()].join('; ') || 'there is no property to search'}`,
         remedy:
-          'add to the protocol\'s "flaws", or reach their situation with --after and budgets such as --crashes 1',
+          'send other requests with --after, allow faults with budgets such as --crashes 1, or add to the protocol\'s "flaws"',
       }
     : {
         gaveUp: true,

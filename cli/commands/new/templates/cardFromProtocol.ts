@@ -54,7 +54,7 @@ export function cardFromProtocol(
     handlersOf(node).flatMap(([path]) => {
       const own = calls.filter((call) => call.role === role && call.path === path)
       const name = roles.length > 1 ? `${role}.${path}` : path
-      const lines = merged(own.map(evidenceOf))
+      const lines = withoutDarkRepeats(merged(own.map(evidenceOf)), own)
       if (lines.length === 0) omitted.push(name)
       const changed = flaws.map((flaw) => changedEvidence(protocol, flaw, own, lines))
       const rows = (text: string, evidence: string, mark = evidence): string[] => {
@@ -139,6 +139,15 @@ function merged(lists: readonly (readonly string[])[]): string[] {
     }
   }
   return all
+}
+
+/** Drops the repeats that no call lights, because an earlier line takes their effect. The calls share a handler. */
+function withoutDarkRepeats(lines: readonly string[], calls: readonly HandlerCall[]): readonly string[] {
+  if (new Set(lines).size === lines.length) return lines
+  const rows = [`On event | ${calls[0]!.path}`, ...lines.map((line) => `  ${textOf(line)} | ${line}`)]
+  const card = parseAlgorithm('', ['# Title: Block', ...rows].join('\n'))
+  const lit = new Set(calls.flatMap((call) => linesRun(card, call)))
+  return lines.filter((line, i) => lines.indexOf(line) === i || lit.has(card.blocks[0]!.lines[i]!))
 }
 
 /** Returns the first effect that a flaw adds or removes, '' if these calls use its rule in another way, or else null. */
