@@ -76,7 +76,7 @@ test('a scenario has the note outside its recorded output and its JSON', () => {
 
 test.each([
   [1, /^Holds in all/, []],
-  [1000, /not judged/, [{ line: 5, isAdvice: true, message: expect.stringContaining('did not judge Done') }]],
+  [1000, /not judged/, [{ line: 5, message: expect.stringContaining('did not judge Done') }]],
 ])('a figure and its audit say whether a node with %i ticks was judged', (ticks, words, issues) => {
   const source = '---\ntitle: T\nunit: U\n---\n```scenario id=c\ncluster ticking\nexplore Done\n```'
   const lesson = parseLesson('07-t.md', source)
