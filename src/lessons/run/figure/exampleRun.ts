@@ -46,8 +46,7 @@ export function playExample(
   options: ExampleOptions,
 ): FigureRun['example'] {
   const schedule = options.schedule()
-  // Random runs draw their picks. With the first option of each, a coin would tie forever.
-  const drawsPicks = search.words[0] === 'fuzz' && !options.isFixed
+  const drawsPicks = search.words[0] === 'fuzz' && !options.isFixed && tiesForever(session)
   session.batch(() => {
     if (drawsPicks && schedule === null) drawFirstPicks(session)
     for (const choice of schedule ?? firstTimer(session, search)) follow(session, choice, options.isFixed)
@@ -58,6 +57,18 @@ export function playExample(
     !options.isFixed || session.current.moments.length < search.steps + options.lastNarrated(search)
   if (mayGrow && !options.isSparse && continueToRest(session, search, options, drawsPicks)) return 'continued'
   return schedule === null ? 'faultFree' : 'sameSchedule'
+}
+
+/** Tells whether the messages never stop if every pick takes its first option, which otherwise gives the plainest run. */
+function tiesForever({ current: { model }, world }: Session): boolean {
+  let state = world
+  for (let step = 0; step < MAX_ROUND_STEPS; step++) {
+    const messages = dueInOrder(state).filter(({ choice }) => choice.kind !== 'fire')
+    const next = applyNextDue(model, state, Number.POSITIVE_INFINITY, messages)
+    if (next === null) return false
+    state = next.world
+  }
+  return true
 }
 
 /** Draws the picks in the nodes' `start`, if they are still open. */

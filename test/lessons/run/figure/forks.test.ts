@@ -6,6 +6,7 @@ import { keptStep } from '../../../../src/core/draw/figure/keptStep.ts'
 import { alternatives, protocols } from '../../../../src/core/protocols/index.ts'
 import { storyOf } from '../../../../src/core/run/trace/token.ts'
 import { commands } from '../../../../src/core/scenario/commands/index.ts'
+import { defineNode, defineProtocol, property } from '../../../../src/index.ts'
 import { figureComments, isSameSource } from '../../../../src/lessons/format/figure/figureComments.ts'
 import { figureTexts } from '../../../../src/lessons/format/figure/figureSpec.ts'
 import { captionAt, otherSettings } from '../../../../src/lessons/format/figure/settingWords.ts'
@@ -261,12 +262,19 @@ test.each([
   expect(withoutRepeatedStart(twin, told)).toBe(quote ?? twin)
 })
 
-test('the example of random runs draws its picks, and that of a search takes the first options', () => {
-  const hasDrawn = (search: string): boolean =>
-    [1, 2, 3].some((seed) => {
-      const cluster = `cluster two-phase-commit tm rm1 rm2 votes=any seed=${seed}\nrequest client tm begin tx=t1`
-      const { trace } = storyOf(played(`${cluster}\n${search}`).figure.token!)
-      return trace.some(({ picks = [] }) => picks.includes(1))
-    })
-  expect([hasDrawn('fuzz AC1 seeds=2'), hasDrawn('explore AC1 timeouts=0')]).toEqual([true, false])
+test('the example of random runs draws its picks if the first options would tie forever', () => {
+  const flip = (_state, { from }, ctx) =>
+    ctx.pick(['tie', 'win']) === 'tie' ? ctx.send(from, { type: 'flip' }) : ctx.output({ type: 'won' })
+  const start = (ctx) => {
+    if (ctx.self === 'a') ctx.send('b', { type: 'flip' })
+    return {}
+  }
+  const player = defineNode({ start, on: { flip } })
+  const judge = { kind: 'always', broken: () => null }
+  const properties = [property({ name: 'Any', says: 'anything goes', first: 0, see: () => 0, judge })]
+  const toss = defineProtocol({ name: 'toss', cluster: ['a', 'b'], roles: { player }, properties })
+  const source = '---\ntitle: T\n---\n```scenario id=c\ncluster toss\nfuzz Any seeds=2\n```'
+  const { figure } = new LessonRun(parseLesson('07-t.md', source), { ...INPUT, protocols: [toss] }).run('c')
+
+  expect(storyOf(figure.token).trace.at(-1).picks).toEqual([1])
 })
