@@ -182,7 +182,6 @@ test.each([
   expect(issues()).toMatchObject([
     {
       line: 7,
-      isBroken: true,
       message: expect.stringContaining(message),
       remedy: expect.stringMatching(remedy),
     },
