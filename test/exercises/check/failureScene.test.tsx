@@ -62,7 +62,7 @@ async function screenOf(
     size,
   )
   await screen.type('?/it now<enter>')
-  await screen.sees('held')
+  await screen.sees(/\d (?:checks )?passed/)
   return { screen, walks }
 }
 
