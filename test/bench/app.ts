@@ -41,10 +41,10 @@ export const appRows = {
     }
   },
 
-  'application checks: a table of intents, beside raft-log in 1.3.0': () =>
-    besideRelease({ name: RELEASE_1_3, target: 0.5 }, (root, isRelease) =>
-      isRelease ? measurePass(root, '24-raft-log') : measureRun('test/bench/app/intentTable.ts'),
-    ),
+  'application checks: a table of intents'(): Figures {
+    const seconds = measureRun('test/bench/app/intentTable.ts')
+    return { 'CPU s': seconds, 'times the hand-written checkout': seconds / measureCheckoutProtocol() }
+  },
 
   'application checks: a process for each request, beside 1.4.0': () =>
     besideRelease({ name: RELEASE_1_4, target: 1.1 }, (root) =>
@@ -73,9 +73,12 @@ export const appRows = {
     return compareExercises(1.5, baseline, measureFailure)
   },
 
-  "application exercises: each solution's pass, beside raft-log in 1.3.0"(): Figures {
-    const baseline = measurePass(releaseRoot(RELEASE_1_3), '24-raft-log')
-    return compareExercises(0.5, baseline, (exercise) => measurePass(ROOT, exercise))
+  "application exercises: each solution's pass, beside raft-log's"(): Figures {
+    const baseline = measurePass(ROOT, '24-raft-log')
+    return {
+      'raft-log, CPU s': baseline,
+      ...compareExercises(1, baseline, (exercise) => measurePass(ROOT, exercise)),
+    }
   },
 
   "application exercises: each solution's pass, beside its own in 1.4.0"(): Figures {

@@ -10,9 +10,6 @@ import { type Figures, quantile } from './measure.ts'
 /** The release that the speed targets refer to. */
 export const BASELINE = '55572a94' satisfies (typeof RELEASES)[number]
 
-/** The latest release, for the targets that were set after it. */
-export const LATEST = '01958136' satisfies (typeof RELEASES)[number]
-
 export const RELEASE_1_1 = '2c23e90d' satisfies (typeof RELEASES)[number]
 
 export const RELEASE_1_2 = '94f74abd' satisfies (typeof RELEASES)[number]

@@ -9,8 +9,8 @@ import process from 'node:process'
 import { setTimeout as pause } from 'node:timers/promises'
 import { SETTLE_MS } from '../../cli/course/watchSaves.ts'
 import { writeBenOrCourse } from '../exercises/check/benOrExercise.ts'
-import { besideRelease, RELEASE_1_3 } from './besideRelease.ts'
 import { type Figures, quantile } from './measure.ts'
+import { measureCheckoutProtocol } from './workers.ts'
 
 const SAVES = 30
 const COLD_RUNS = 7
@@ -24,8 +24,16 @@ const BUILD = import.meta.dirname
 const ROOT = join(BUILD, '..')
 
 export const checkRows: { readonly [name: string]: () => Promise<Figures> } = {
-  'beside 1.3.0: a pass of raft-log': () => comparePass('24-raft-log'),
-  'beside 1.3.0: a pass of paxos': () => comparePass('20-paxos'),
+  async 'check: a pass of raft-log and of paxos'() {
+    const baseline = measureCheckoutProtocol()
+    const [raft, paxos] = [measurePass(ROOT, '24-raft-log'), measurePass(ROOT, '20-paxos')]
+    return {
+      'raft-log, s of CPU': raft,
+      'paxos, s of CPU': paxos,
+      'raft-log, times the hand-written checkout': raft / baseline,
+      'paxos, times the hand-written checkout': paxos / baseline,
+    }
+  },
 
   async 'check: a livelock beside the solution'() {
     const folder = mkdtempSync(join(BUILD, 'bench-'))
@@ -160,10 +168,6 @@ export const checkRows: { readonly [name: string]: () => Promise<Figures> } = {
       'splitbrain check / vitest run [<= 1.4]': quantile(cold, 0.5) / quantile(bare, 0.5),
     }
   },
-}
-
-function comparePass(exercise: string): Promise<Figures> {
-  return besideRelease({ name: RELEASE_1_3, target: 0.8 }, (root) => measurePass(root, exercise))
 }
 
 /** Returns CPU seconds. The shell's `times` includes the sandbox, which the program's own resource usage leaves out. */

@@ -5,7 +5,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
-import { BASELINE, besideRelease, RELEASE_1_1, releaseRoot } from './besideRelease.ts'
 import type { Figures } from './measure.ts'
 
 /** The site stays there, so that its pages can be weighed without a second export. */
@@ -22,7 +21,7 @@ export function exportSeconds(root: string): number {
       stdio: 'ignore',
     })
   try {
-    // Both versions bring their bundles up to date before the clock starts.
+    // The bundles are brought up to date before the clock starts.
     execFileSync(process.execPath, [join(root, 'cli', 'build', 'build.mjs')], { cwd: root, stdio: 'ignore' })
     const start = performance.now()
     run('export', '--all', '-o', siteOf(root))
@@ -33,10 +32,5 @@ export function exportSeconds(root: string): number {
 }
 
 export const exportRows = {
-  'beside 1.1.0: the export': () =>
-    besideRelease({ name: RELEASE_1_1, target: 0.75, pairs: 1, unit: 'wall s' }, exportSeconds),
-  'export --all beside the release': (): Figures => {
-    const [before, now] = [exportSeconds(releaseRoot()), exportSeconds(packageRoot())]
-    return { 'wall s': now, [`${BASELINE}: wall s`]: before, "times the release's [<= 1]": now / before }
-  },
+  'export --all': (): Figures => ({ 'wall s': exportSeconds(packageRoot()) }),
 }

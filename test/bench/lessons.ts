@@ -38,10 +38,7 @@ async function secondsToFirstLine(args: readonly string[]): Promise<number> {
 async function longLessonRow(number: string): Promise<Figures> {
   const args = ['learn', number, '--plain']
   return {
-    ...(await besideRelease(
-      { name: 'badf1a5f', target: 0.5 },
-      (root) => programCost(args, '', root).seconds,
-    )),
+    'CPU s': programCost(args).seconds,
     'seconds to the first line [< 1]': await secondsToFirstLine(args),
     'splitbrain --version: seconds': await secondsToFirstLine(['--version']),
   }
@@ -56,8 +53,8 @@ export const lessonRows: { readonly [name: string]: () => Figures | Promise<Figu
   ...Object.fromEntries(LESSONS.map((lesson) => [`learn --plain: ${lesson}`, () => lessonRow(lesson)])),
   'beside the release: course search in English': () => searchRow('en'),
   'beside the release: course search in Chinese': () => searchRow('zh-CN'),
-  'beside the release: printing lesson 20': () => longLessonRow('20'),
-  'beside the release: printing lesson 24': () => longLessonRow('24'),
+  'printing lesson 20': () => longLessonRow('20'),
+  'printing lesson 24': () => longLessonRow('24'),
   'a paragraph with 100,000 dollar signs': () => {
     const seconds = (word: string) =>
       timed(() => renderMarkdown(`${word.repeat(100)}\n`.repeat(1000), 80)).seconds

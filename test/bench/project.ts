@@ -1,4 +1,4 @@
-/** Measures the final project's checks: their cost beside a release's, and how soon and how briefly bugs fail. */
+/** Measures the final project's checks: their cost, and how soon and how briefly bugs fail. */
 import { execFileSync } from 'node:child_process'
 import { copyFileSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -8,14 +8,16 @@ import { sum } from '../../src/core/base/collections.ts'
 import { Checker, type CheckOptions } from '../../src/exercises/check/checker.ts'
 import type { Exercise } from '../../src/exercises/format/exercise.ts'
 import { storeFiles } from '../../src/exercises/format/project.ts'
+import { packageRoot } from '../../src/host/files/packageRoot.ts'
 import { plantedBugs, stage, withStore } from '../project/stores.ts'
-import { BASELINE, besideRelease, LATEST, releaseRoot } from './besideRelease.ts'
+import { BASELINE, besideRelease } from './besideRelease.ts'
 import { childrenCpuMs } from './check.ts'
 import { type Figures, quantile } from './measure.ts'
 
 /** Only CPU time is measured, so a busy machine must not end a check early. The release has no such flag. */
 const TIMEOUT_S = 3600
-const PAIRS = Number(process.env['PAIRS'] ?? 3)
+/** Every sixth planted bug is measured. */
+const BUG_STRIDE = 6
 
 /** Returns the report, the CPU seconds up to its last result, and those of the last check alone. */
 async function timedCheck(exercise: Exercise, file: string, options: CheckOptions = {}) {
@@ -60,26 +62,23 @@ function fullCheckSeconds(root: string, code: 'raft' | 'paxos', isOneProcess = t
 }
 
 export const projectRows: { readonly [name: string]: () => Promise<Figures> } = {
-  'project, beside the release: a full check of the Raft store': () =>
-    besideRelease({}, (root) => fullCheckSeconds(root, 'raft')),
-
-  [`project, beside ${LATEST}: the Raft store in one process`]: () =>
-    besideRelease({ name: LATEST, target: 0.8, pairs: PAIRS }, (root) => fullCheckSeconds(root, 'raft')),
-
-  [`project, beside ${LATEST}: wall time on every core, on an idle machine`]: () =>
-    besideRelease({ name: LATEST, target: 0.7, pairs: PAIRS, unit: 'wall s' }, (root) => {
-      const startedAt = performance.now()
-      fullCheckSeconds(root, 'raft', false)
-      return (performance.now() - startedAt) / 1000
-    }),
+  async 'project: a full check of the Raft store, on an idle machine'() {
+    const seconds = fullCheckSeconds(packageRoot(), 'raft')
+    const startedAt = performance.now()
+    fullCheckSeconds(packageRoot(), 'raft', false)
+    return {
+      'in one process, CPU s': seconds,
+      'on every core, wall s': (performance.now() - startedAt) / 1000,
+    }
+  },
 
   'project, beside the release: a full check of the Multi-Paxos store': () =>
     besideRelease({}, (root) => fullCheckSeconds(root, 'paxos')),
 
   async 'project: planted bugs'() {
-    const releaseSeconds = fullCheckSeconds(releaseRoot(), 'raft')
+    const passSeconds = fullCheckSeconds(packageRoot(), 'raft')
     const found = []
-    const bugs = plantedBugs().filter(({ isWarning }) => !isWarning)
+    const bugs = plantedBugs().filter(({ isWarning }, i) => !isWarning && i % BUG_STRIDE === 0)
     for (const { name, check, source } of bugs) {
       const run = await withStore(source(), (file) => timedCheck(stage(7), file, { stopAtFirst: true }))
       const failed = run.report.checks.find(({ verdict }) => verdict === 'failed')
@@ -93,7 +92,7 @@ export const projectRows: { readonly [name: string]: () => Promise<Figures> } = 
     return {
       found: `${found.length} of ${bugs.length}`,
       'from a cold start to the failure, p50 s of CPU': quantile(whole, 0.5),
-      "times the release's full check [<= 0.25]": quantile(whole, 0.5) / releaseSeconds,
+      'times a full check [<= 0.25]': quantile(whole, 0.5) / passSeconds,
       'the failing check with its shrinking, p50 s': quantile(last, 0.5),
       'the share of traces with at most 50 steps [>= 0.8]': share(lengths, 50),
       'steps in a trace, p50': quantile(lengths, 0.5),

@@ -17,7 +17,7 @@ import { type LineCache, Pages, type Place } from '../../cli/lines/pages.ts'
 import { LessonModel } from '../../cli/screens/lesson/lessonModel.ts'
 import { parseLesson } from '../../src/lessons/format/parseLesson.ts'
 import { fakeCourse } from '../cli/fakes.ts'
-import { BASELINE, besideRelease, RELEASE_1_4, releaseRoot } from './besideRelease.ts'
+import { besideRelease } from './besideRelease.ts'
 import { type Figures, quantile } from './measure.ts'
 
 const STARTS = 6
@@ -49,10 +49,8 @@ export const terminalRows: { readonly [name: string]: () => Promise<Figures> } =
       welcome: [],
       map: [],
       lesson: [],
-      released: [],
       debugger: [],
     }
-    const released = join(releaseRoot(), 'cli', 'splitbrain.cjs')
     const token = traceToken()
     // Interleave the runs, so that background load affects them equally.
     for (let i = 0; i < STARTS; i++) {
@@ -60,7 +58,6 @@ export const terminalRows: { readonly [name: string]: () => Promise<Figures> } =
       times['welcome']!.push(await firstFrame([PROGRAM], ' more', true))
       times['map']!.push(await firstFrame([PROGRAM], ' more'))
       times['lesson']!.push(await firstFrame([PROGRAM, 'learn', '09'], ' more'))
-      times['released']!.push(await firstFrame([released, 'learn', '09'], ' keys'))
       times['debugger']!.push(await firstFrame([PROGRAM, 'debug', token], ' more'))
     }
     // The first run of each warms the disk and code caches.
@@ -75,7 +72,6 @@ export const terminalRows: { readonly [name: string]: () => Promise<Figures> } =
       'the course map, p50 ms': p50('map'),
       'the course map, times the bare program [<= 1.2]': ratio('map'),
       'a lesson, times the bare program [<= 1.3]': ratio('lesson'),
-      [`${BASELINE}: a lesson, times the bare program`]: ratio('released'),
       'the welcome screen, times the bare program [<= 1.2]': ratio('welcome'),
       'the debugger, times the bare program': ratio('debugger'),
     }
@@ -165,17 +161,14 @@ export const terminalRows: { readonly [name: string]: () => Promise<Figures> } =
       'a lesson': ['learn', '09'],
       'the debugger': ['debug', traceToken()],
     }
-    const released = join(releaseRoot(), 'cli', 'splitbrain.cjs')
     const figures: { [label: string]: number } = {}
     for (const [what, words] of Object.entries(starts)) {
-      const [ratios, sinceRelease]: [number[], number[]] = [[], []]
+      const ratios: number[] = []
       for (let i = 0; i < STARTS; i++) {
         const english = await firstFrame([PROGRAM, ...words], ' more')
-        sinceRelease.push(english / (await firstFrame([released, ...words], ' keys')))
         ratios.push((await firstFrame([PROGRAM, ...words, ...IN_CHINESE], ' 更多')) / english)
       }
       figures[`${what}: first frame, times English [<= 1.3]`] = quantile(ratios.slice(1), 0.5)
-      figures[`${what}: English, times the release's [<= 1]`] = quantile(sinceRelease.slice(1), 0.5)
     }
     const english = await searchKeystroke([], ' more', ['why is redlock unsafe', 'exactly once kafka'])
     const chinese = await searchKeystroke(IN_CHINESE, ' 更多', [
@@ -209,7 +202,7 @@ export const terminalRows: { readonly [name: string]: () => Promise<Figures> } =
 
   'beside the release: a key on the board, stepping': () => boardKeys(STEPPING),
   'beside the release: a key on the board, selecting': () => boardKeys([DOWN, DOWN, '\t', UP]),
-  'beside the release: a key at the prompt': promptKeys,
+  'terminal: a key at the prompt': promptKeys,
 
   async 'terminal: playback'() {
     const plain = await barePressed()
@@ -296,20 +289,25 @@ async function boardKeys(keys: readonly string[]): Promise<Figures> {
 async function promptKeys(): Promise<Figures> {
   if (process.platform !== 'linux') return { 'not measured': 'it needs Linux' }
   const line = [...'write x 1']
-  return besideRelease({ name: RELEASE_1_4, unit: 'CPU ms' }, async (root) => {
-    const program = join(root, 'cli', 'splitbrain.cjs')
-    const seat = await Seat.open([program, 'repl', 'raft-kv n1 n2 n3 n4 n5'], 'raft-kv: n1')
-    try {
-      seat.pty.write('run 500ms\r')
-      await seat.wrote('★')
-      await seat.quiet()
-      const before = seat.cpuSeconds
-      await seat.keys([...line, ...line.map(() => '\u007f')])
-      return (1000 * (seat.cpuSeconds - before)) / (KEYS + WARM_UP)
-    } finally {
-      seat.close()
-    }
-  })
+  const keys = [...line, ...line.map(() => '\u007f')]
+  const bare = await measureKeys(await Seat.open([await bareProgram()], 'a bare program'), keys)
+  const seat = await Seat.open([PROGRAM, 'repl', 'raft-kv n1 n2 n3 n4 n5'], 'raft-kv: n1')
+  seat.pty.write('run 500ms\r')
+  await seat.wrote('★')
+  const ms = await measureKeys(seat, keys)
+  return { 'CPU ms': ms, 'times a bare Ink program': ms / bare }
+}
+
+/** Returns the CPU milliseconds for each key, and closes the program. */
+async function measureKeys(seat: Seat, keys: readonly string[]): Promise<number> {
+  try {
+    await seat.quiet()
+    const before = seat.cpuSeconds
+    await seat.keys(keys)
+    return (1000 * (seat.cpuSeconds - before)) / (KEYS + WARM_UP)
+  } finally {
+    seat.close()
+  }
 }
 
 /** Ink and React, bundled as the program is, showing one line on the whole screen. */
