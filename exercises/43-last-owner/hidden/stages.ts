@@ -74,8 +74,10 @@ checkApp('three owners step down in turn', {
   requests: { admin: () => callInTurn(bob, ann, eve, eve) },
   atEnd: {
     NeverThrows,
-    RefusesOnlyTheLast: ({ admin }) => String(admin) === 'demoted,demoted,last owner,last owner',
-    HonestReplies: async () => `${await listIds(1, 'member')} ${await listIds(2, 'owner')}` === '11,12 21',
+    RefusesOnlyTheLast: ({ admin }) => !String(admin).split(',', 2).includes('last owner'),
+    HonestReplies: async ({ admin }) =>
+      String(admin) === 'demoted,demoted,last owner,last owner' &&
+      `${await listIds(1, 'member')} ${await listIds(2, 'owner')}` === '11,12 21',
   },
 })
 
