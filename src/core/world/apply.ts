@@ -1,4 +1,5 @@
 /** Creates the initial state of a model and computes successor states. */
+import { sentence } from '../base/localizableText.ts'
 import type { Choice, PicksByNode } from './choice.ts'
 import { EMPTY_DISK } from './disk.ts'
 import { Draft, type StepRecord } from './draft.ts'
@@ -45,5 +46,16 @@ export function apply(model: Model, state: World, choice: Choice): Applied {
   const draft = new Draft(model, state)
   const result = take(draft, choice)
   if (typeof result === 'string') return { kind: 'refused', why: result }
-  return { kind: 'applied', moment: draft.moment(choice, result.envelope), world: draft.finish() }
+  const moment = draft.moment(choice, result.envelope)
+  const why = describeInvalidPick(choice, moment)
+  return why === null ? { kind: 'applied', moment, world: draft.finish() } : { kind: 'refused', why }
+}
+
+/** A pick can be out of range if it was typed, or if it was recorded in another state or under another rule. */
+function describeInvalidPick(choice: Choice, { arities }: StepRecord): string | null {
+  if (!('picks' in choice) || choice.picks === undefined) return null
+  const index = choice.picks.findIndex((pick, i) => pick >= (arities[i] ?? Number.POSITIVE_INFINITY))
+  if (index < 0) return null
+  return sentence`pick ${choice.picks[index]!} is out of range; the last option is ${arities[index]! - 1}`
+    .text
 }

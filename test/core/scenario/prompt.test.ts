@@ -79,6 +79,16 @@ test('protocols lists every protocol and describes the matching ones', () => {
   expect(() => session.execute('cluster raft')).toThrow('type protocols for all of them')
 })
 
+test('a pick that is out of range is refused, and changes nothing', () => {
+  const session = sessionAfter(['cluster paxos-lamport'])
+  expect(() => session.execute('fire spec next pick=2')).toThrow(
+    'pick 2 is out of range; the last option is 1',
+  )
+  expect(session.current.moments).toEqual([])
+  session.execute('fire spec next pick=1')
+  expect(session.current.moments).toMatchObject([{ threw: null }])
+})
+
 describe('run with pick=random', () => {
   const gossip = (seed: number, ...lines: readonly string[]) =>
     sessionAfter([

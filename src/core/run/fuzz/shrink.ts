@@ -4,7 +4,7 @@ import { sameCanonical } from '../../base/canonical.ts'
 import { apply, begin } from '../../world/apply.ts'
 import type { Choice } from '../../world/choice.ts'
 import { disturbs, isFault } from '../../world/choiceKinds.ts'
-import { type StepRecord, sameParcel } from '../../world/draft.ts'
+import { sameParcel } from '../../world/draft.ts'
 import type { Model } from '../../world/model.ts'
 import type { World } from '../../world/world.ts'
 import { applyNextDue } from '../due.ts'
@@ -243,7 +243,7 @@ class Shrinker {
     for (const choice of why === null ? choices : []) {
       const state = visited.at(-1)!
       const applied = apply(this.model, state, choice)
-      if (applied.kind === 'refused' || applied.world === state || !picksFit(choice, applied.moment)) continue
+      if (applied.kind === 'refused' || applied.world === state) continue
       if (this.judge.needsEnding && skipsOverdueEvent(this.model, state, applied.world.timeUs)) continue
       replayed.push(choice)
       visited.push(applied.world)
@@ -281,14 +281,6 @@ function* withOverdueEvents(model: Model, choices: readonly Choice[], now: () =>
     }
     yield choice
   }
-}
-
-/**
- * Returns whether all of a choice's picks are in range. Shrinking can shorten the lists that they index into.
- */
-function picksFit(choice: Choice, step: StepRecord): boolean {
-  const picks = 'picks' in choice ? choice.picks : undefined
-  return picks === undefined || step.arities.every((arity, i) => (picks[i] ?? 0) < arity)
 }
 
 /** Removes the fault from a choice. Returns an empty list if the choice is nothing but a fault. */
