@@ -27,7 +27,7 @@ export const SUITES: readonly Suite[] = [
   { name: 'releasedLessons', shards: 8 },
   { name: 'releasedSolutions', shards: 4 },
   { name: 'programStores', shards: 2 },
-  { name: 'appMerging', shards: 1, seeds: 2000 },
+  { name: 'appMerging', shards: 8, seeds: 2000 },
   { name: 'appOracle', shards: 1, seeds: 2000 },
   { name: 'reference', shards: 1, seeds: 20 },
   { name: 'rounds', shards: 1, seeds: 20 },
