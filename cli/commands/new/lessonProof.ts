@@ -34,6 +34,9 @@ const SETTINGS = [
   ['partitions', 'partitions'],
   ['pauses', 'pauses'],
 ] as const
+const FEW_RUNS = 20
+/** No flaw's random runs start after this time. */
+const RANDOM_MS = 60_000
 
 export interface LessonProof extends Proof {
   /** The type of output or reply that the property is about, which the search reaches. Null if there is none. */
@@ -46,22 +49,10 @@ export interface NoLessonProof extends NoProof {
 }
 
 export function lessonProof(request: SearchRequest): LessonProof | NoLessonProof {
-  const { protocol, after, budgets } = request
   const searched = searchedProof(request)
-  if (!('why' in searched) || (!searched.gaveUp && budgets.length > 0)) return searched
-  const unanimous = hasInputs(protocol) ? [0, 1].map((input) => requestLines(protocol, 1, input)) : []
-  // Without an opening, `fuzz` draws the requests, but the figure of the correct protocol has no run to show.
-  for (const opening of after.length > 0 ? [after] : [requestLines(protocol, 1), ...unanimous, []])
-    for (const { name: property, says } of protocol.properties.filter(isSimulatedByDefault)) {
-      const search = ['fuzz', property, ...toleratedSettings(protocol)].join(' ')
-      const verdictWith = (rule: string): string | undefined =>
-        outcomeOf(verdictOf([`cluster ${protocol.name} ${rule}`, ...opening, search], false))
-      if (verdictWith('') !== 'held') continue
-      const flaw = flawsOf(protocol).find((one) => verdictWith(flawSetting(one)) === 'broken')
-      if (flaw === undefined) continue
-      const proof = withEvent(protocol, { property, says, opening, search, flaws: [flaw], isRandom: true })
-      if (!('why' in proof)) return proof
-    }
+  if (!('why' in searched) || (!searched.gaveUp && request.budgets.length > 0)) return searched
+  const random = findRandomProof(request)
+  if (random !== undefined) return random
   const counterexample = searched.gaveUp ? findCounterexample(request) : undefined
   if (counterexample === undefined)
     return { ...searched, why: `${searched.why}, and random runs told no flaw from the correct rules` }
@@ -71,6 +62,32 @@ export function lessonProof(request: SearchRequest): LessonProof | NoLessonProof
     why: `with the correct rules, ${searched.why}`,
     remedy: 'make that search finish: limit the rounds of the protocol, or narrow it with --after',
   }
+}
+
+/** Tries every flaw on a few runs before any gets the full number, because most flaws never show in random runs. */
+function findRandomProof({ protocol, after }: SearchRequest): LessonProof | undefined {
+  const end = performance.now() + RANDOM_MS
+  const unanimous = hasInputs(protocol) ? [0, 1].map((input) => requestLines(protocol, 1, input)) : []
+  // Without an opening, `fuzz` draws the requests, but the figure of the correct protocol has no run to show.
+  const openings = after.length > 0 ? [after] : [requestLines(protocol, 1), ...unanimous, []]
+  const settings = toleratedSettings(protocol)
+  const shrinking = assumesAccurateTimeouts(makeModel(protocol)) ? ['shrink=faults'] : []
+  for (const opening of openings)
+    for (const seeds of [[`seeds=${FEW_RUNS}`], []])
+      for (const { name: property, says } of protocol.properties.filter(isSimulatedByDefault)) {
+        const fuzz = (rule: string, runs: readonly string[]): string | undefined => {
+          const line = ['fuzz', property, ...settings, ...runs, 'shrink=false'].join(' ')
+          return outcomeOf(verdictOf([`cluster ${protocol.name} ${rule}`, ...opening, line], false))
+        }
+        const flaw = flawsOf(protocol).find(
+          (one) => performance.now() < end && fuzz(flawSetting(one), seeds) === 'broken',
+        )
+        if (flaw === undefined || fuzz('', []) !== 'held') continue
+        const search = ['fuzz', property, ...settings, ...shrinking].join(' ')
+        const proof = withEvent(protocol, { property, says, opening, search, flaws: [flaw], isRandom: true })
+        if (!('why' in proof)) return proof
+      }
+  return undefined
 }
 
 /** A search can find a flaw's counterexample although it never finishes with the correct rules, as with endless rounds. */
@@ -121,8 +138,7 @@ function withEvent(protocol: Protocol, proof: Proof): LessonProof | NoProof {
 
 /** Returns the settings that restrict `fuzz` to the tolerated faults. */
 function toleratedSettings(protocol: Protocol): readonly string[] {
-  const model = makeModel(protocol)
-  const usual = limitsOf(model, {})
+  const usual = limitsOf(makeModel(protocol), {})
   const allowed = limitsFor(promiseOf(protocol, 'byzantine') ?? promisesOf(protocol)[0])
   return [
     ...byzantineSetting(protocol),
@@ -131,6 +147,5 @@ function toleratedSettings(protocol: Protocol): readonly string[] {
     ),
     ...(allowed.driftPpm === usual.driftPpm ? [] : [`drift=${allowed.driftPpm / 1_000_000}`]),
     ...(allowed.mayCrash === undefined ? [] : [`may-crash=${allowed.mayCrash.join(',')}`]),
-    ...(assumesAccurateTimeouts(model) ? ['shrink=faults'] : []),
   ]
 }
