@@ -32,7 +32,7 @@ test('demotes every owner but the last', {
     rung: 1,
     points: 1,
     section: 'Check-then-act',
-    expected: "two calls return 'demoted', and the third 'last owner'",
+    expected: "two calls return 'demoted', and each later one 'last owner'",
     why: 'the rule must hold for one call before it can hold for several',
     hints: [
       'Which rows does your code count?',

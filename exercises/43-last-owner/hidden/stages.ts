@@ -17,7 +17,7 @@ async function listIds(org: number, role: string): Promise<number[]> {
     org,
     role,
   ])
-  return rows.map((row) => row.id)
+  return rows.map((row) => Number(row.id))
 }
 
 /** Organization 1 has ann, bob and eve. Organization 2 has an owner of its own. */

@@ -10,9 +10,9 @@ const ann = () => buy({ db }, 'mug', 'ann')
 const bob = () => buy({ db }, 'mug', 'bob')
 const eve = () => buy({ db }, 'mug', 'eve')
 
-async function countStock(sku: string): Promise<number | undefined> {
+async function countStock(sku: string): Promise<number> {
   const { rows } = await db.query('SELECT qty FROM stock WHERE sku = $1', [sku])
-  return rows[0]?.qty
+  return Number(rows[0]?.qty ?? 0)
 }
 
 async function listBuyers(sku: string): Promise<string[]> {
@@ -25,7 +25,7 @@ function openShop(mugs: number) {
     processes: 'many' as const,
     fastCalls: true,
     setup: () => db.query(`INSERT INTO stock (sku, qty) VALUES ('mug', $1), ('cap', 1)`, [mugs]),
-    always: { NeverNegative: async () => ((await countStock('mug')) ?? 0) >= 0 },
+    always: { NeverNegative: async () => (await countStock('mug')) >= 0 },
   }
 }
 

@@ -39,12 +39,12 @@ const isCharged = (id: number) => bank.charges.some(({ order, cents }) => order 
 
 async function listPaid(): Promise<number[]> {
   const { rows } = await db.query(`SELECT id FROM orders WHERE status = 'paid' ORDER BY id`)
-  return rows.map((row) => row.id)
+  return rows.map((row) => Number(row.id))
 }
 
-async function countPoints(name: string): Promise<number | undefined> {
+async function countPoints(name: string): Promise<number> {
   const { rows } = await db.query('SELECT points FROM users WHERE name = $1', [name])
-  return rows[0]?.points
+  return Number(rows[0]?.points)
 }
 
 /** Returns the options of a stage whose requests pay for these orders. */

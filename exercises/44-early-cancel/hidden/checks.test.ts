@@ -93,6 +93,10 @@ test('refuses a Try that arrives after its Cancel', {
 }, async () => {
   await runStage('a Cancel arrives before its Try', { rules })
   await runStage('every call is followed by another', { rules })
+  await runStage('one server gets both Tries, and another the Cancel between them', {
+    rules,
+    why: "a server's memory doesn't see the calls that reach other servers",
+  })
   await runStage('a Try arrives ten years and 120 payments after its Cancel', {
     ...late,
     ...followsManyCancels,

@@ -1,5 +1,5 @@
 /** The stages of the account: calls in turn, overlapping calls, and faults. */
-import { checkApp, createPostgres, fakeApi, oneOf, sleep } from 'splitbrain/app'
+import { checkApp, createPostgres, fakeApi, oneOf, ownService, sleep } from 'splitbrain/app'
 import { cancel, schema, tryHold } from '../start.ts'
 
 type Replies = Readonly<Record<string, unknown>>
@@ -24,9 +24,10 @@ const sendCancel = (xid: string) => resend(() => cancel({ db }, xid))
 const tryX = () => sendTry('x', 30)
 const cancelX = () => sendCancel('x')
 
-async function readFrozen(): Promise<number | undefined> {
+/** An answer may make the column a `bigint`, which is read as a string. */
+async function readFrozen(): Promise<number> {
   const { rows } = await db.query('SELECT frozen FROM accounts WHERE id = 1')
-  return rows[0]?.frozen
+  return Number(rows[0]?.frozen)
 }
 
 /** In every stage, an earlier payment has frozen 5 cents. `prepare` makes further calls before the stage begins. */
@@ -91,6 +92,14 @@ checkApp('every call is followed by another', {
   ...openAccount(),
   requests: { coordinator: () => callInTurn(tryX, tryX, cancelX, cancelX, tryX, cancelX) },
   atEnd: xIsCanceled,
+})
+
+const otherServer = ownService({ cancel: cancelX })
+
+checkApp('one server gets both Tries, and another the Cancel between them', {
+  ...openAccount(),
+  requests: { try2: async () => (await callInTurn(tryX, () => otherServer.cancel(), tryX)).at(-1) },
+  atEnd: { ...xIsCanceled, RefusesLateTry: ({ try2 }) => try2 === 'refused' },
 })
 
 const tryAndCancel = { ...openAccount(), requests: { try1: tryX, cancel1: cancelX }, atEnd: xIsCanceled }

@@ -189,10 +189,10 @@ test('skips neither of two orders', {
     partial: true,
     expected: 'all three orders are shipped, including order 1, which was placed earlier',
   })
-  await runStage('120 orders wait for the relay', {
+  await runStage('120 orders wait ten years for the relay', {
     rules,
     scripted: true,
     expected: 'every order gets one shipment',
-    why: '120 orders were waiting when the relay began',
+    why: '120 orders had been waiting for years when the relay began',
   })
 })

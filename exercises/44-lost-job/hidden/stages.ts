@@ -175,7 +175,7 @@ const backlog = {
   afterwards: { workers: { relay: relayJobs } },
 }
 
-checkApp('120 orders wait for the relay', backlog)
+checkApp('120 orders wait ten years for the relay', { ...backlog, requests: { nobody: waitTenYears } })
 
 const archive = fakeApi({
   jobs: [] as Job[],

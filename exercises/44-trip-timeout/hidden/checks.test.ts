@@ -148,13 +148,20 @@ test('survives a second fault', {
     maxStates: 3000,
     partial: true,
   })
+  await runStage('a call of recovery times out, and then another trip is interrupted', {
+    rules,
+    ...afterInterruptions,
+    maxStates: 3000,
+    partial: true,
+    why: 'a statement that timed out can take effect during a later booking',
+  })
   await runStage('two servers crash', { rules, maxStates: 3000, partial: true })
   await runStage('a call times out while two trips overlap', { rules, maxStates: 3000, partial: true })
   await runStage('everything is down, and a server crashes', { rules, scripted: true })
   await runStage('a call is lost, and then the airline is down', outageAfterTimeout)
   await runStage('a call is lost, and then the hotel is down', outageAfterTimeout)
   await runStage('a call is lost, and then the database is down', outageAfterTimeout)
-  await runStage('120 trips are unfinished', {
+  await runStage('120 trips are unfinished for ten years', {
     rules,
     scripted: true,
     why: 'before this run, timeouts had interrupted the bookings of 120 trips',

@@ -228,18 +228,30 @@ function connectBriefly(): typeof clients {
   return { db, flight: wrap(clients.flight), hotel: wrap(clients.hotel) }
 }
 
-checkApp('120 trips are unfinished', {
+checkApp('120 trips are unfinished for ten years', {
   ...agency,
   async setup() {
     for (const trip of TRIPS) await bookTrip(connectBriefly(), trip).catch(() => {})
   },
-  requests: { nobody: () => {} },
+  requests: { nobody: waitTenYears },
   atEnd: {
     AllOrNothing() {
       const [flights, hotels] = [flight.trips, hotel.trips]
       return TRIPS.every((trip) => (flights[trip] === 'booked') === (hotels[trip] === 'booked'))
     },
   },
+})
+
+checkApp('a call of recovery times out, and then another trip is interrupted', {
+  ...agency,
+  setup: () => bookTrip(connectBriefly(), 'rome').catch(() => {}),
+  requests: {
+    async lima() {
+      await recover(clients).catch(() => {})
+      return bookTrip(connectBriefly(), 'lima').catch(() => 'pending')
+    },
+  },
+  faults: { timeouts: 1, mayTimeOut: ['db'] },
 })
 
 /** In either order, by name or by time, finished trips lie between the unfinished ones. */

@@ -145,6 +145,12 @@ test('keeps a post deleted when a server pauses', {
 }, async () => {
   await runStage('a server pauses while a deletion overlaps the creation', { rules })
   await runStage('a server pauses while a deletion overlaps a repeated creation', { rules, ...afterCreation })
+  await runStage('a server pauses while other posts come and go', {
+    ...stalled,
+    scripted: false,
+    maxStates: 3000,
+    partial: true,
+  })
   await runStage('a creation stalls for up to a day before a deletion', stalled)
   await runStage('a deletion stalls for up to a day before a creation', stalled)
   await runStage('a creation stalls for up to a day before its duplicate', stalled)

@@ -223,6 +223,12 @@ checkApp('a deletion stalls for up to a day before its duplicate', {
   requests: { first: remove, delete: remove },
 })
 
+checkApp('a server pauses while other posts come and go', {
+  ...endWith('a', 'b'),
+  ...onePause,
+  requests: { create, others: () => sendCreate('b').then(() => sendDelete('c')) },
+})
+
 checkApp('a server crashes while two creations overlap', {
   ...endWith('a'),
   ...oneCrash,

@@ -59,7 +59,7 @@ test('caches a price until it changes', {
     rules,
     scripted: true,
     expected: 'every read gets the current price of its own item',
-    why: 'an id can be 0 or very large',
+    why: 'an id can be 0 or very large, or begin like another',
   })
 })
 

@@ -56,3 +56,15 @@ test('a picture gives the duration of a slow call, and the option that rules it 
   expect(text).toMatch(/'s GET takes 15 s.*fastCalls: true/s)
   expect((await checkLease('await sleep(20_000)', 'fastCalls: true')).verdict.kind).toBe('held')
 })
+
+test('under fastCalls, a picture blames the pause alone', async () => {
+  const [result] = await checkText(`
+    const redis = createRedis({})
+    async function hold() { await redis.set('lock', 1, 'EX', 3600); await redis.get('n'); await redis.del('lock') }
+    async function wait() {
+      for (let i = 0; i < 3; i++) if (await redis.get('lock')) await sleep(1000); else return 'free'
+    }
+    checkApp('lock', { requests: { hold, wait }, atEnd: { Free: ({ wait }) => wait === 'free' }, fastCalls: true, faults: { pauses: 1 } })`)
+  expect(result.verdict.race.needs).toHaveLength(1)
+  expect(result.verdict.race.events.filter(({ slow }) => slow !== undefined)).toEqual([])
+})

@@ -7,10 +7,13 @@ import type { AppState } from '../model/state.ts'
 import { isAnswered } from '../model/status.ts'
 import { describeCall } from './describeCall.ts'
 
-/** A call that waits for a lock isn't slow, and neither is the first one of a polling round. */
+/**
+ * A call that waits for a lock isn't slow, and neither is the first one of a polling round. Under `fastCalls`, only a
+ * pause can delay a call, and it has its own mark.
+ */
 export function findSlowCall(model: AppModel, state: AppState, firing: Firing): SlowCall | undefined {
   const ms = firing.at - state.now
-  if (!model.isTimed || ms <= GRAIN_MS) return undefined
+  if (!model.isTimed || model.check.fastCalls || ms <= GRAIN_MS) return undefined
   const sleeper = firing.process.snapshot.operations[firing.index]!.actor
   for (const { snapshot, statuses } of state.processes)
     for (const [i, call] of snapshot.operations.entries()) {
