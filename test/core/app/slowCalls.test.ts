@@ -2,9 +2,10 @@
 // @module-tag full
 /** Tests what a check says when a deadline limits how slow a call may be, and when a call is slow. */
 import { expect, test } from 'vitest'
+import { runCheck } from '../../../src/core/app/search/runCheck.ts'
 import { showResult } from '../../../src/core/draw/race/resultView.ts'
 import { viewText } from '../../../src/core/draw/text.ts'
-import { checkText } from './checkText.ts'
+import { checkText, openText } from './checkText.ts'
 
 /** The writer sleeps, so that a slow reader may finish before the cache is cleared. */
 async function checkCache(first, invariant, options = '') {
@@ -57,14 +58,16 @@ test('a picture gives the duration of a slow call, and the option that rules it 
   expect((await checkLease('await sleep(20_000)', 'fastCalls: true')).verdict.kind).toBe('held')
 })
 
-test('under fastCalls, a picture blames the pause alone', async () => {
-  const [result] = await checkText(`
+test('a scripted pause is not blamed on a slow call', async () => {
+  const { app } = await openText(`
     const redis = createRedis({})
     async function hold() { await redis.set('lock', 1, 'EX', 3600); await redis.get('n'); await redis.del('lock') }
     async function wait() {
       for (let i = 0; i < 3; i++) if (await redis.get('lock')) await sleep(1000); else return 'free'
     }
     checkApp('lock', { requests: { hold, wait }, atEnd: { Free: ({ wait }) => wait === 'free' }, fastCalls: true, faults: { pauses: 1 } })`)
+  const result = runCheck(app, { ...app.checks[0], stage: 'script' })
+
   expect(result.verdict.race.needs).toHaveLength(1)
   expect(result.verdict.race.events.filter(({ slow }) => slow !== undefined)).toEqual([])
 })

@@ -24,6 +24,11 @@ export function setStoredTimes({ observables, servers }: ServerModel, isOn: bool
       for (const offset of offsets) observables.add(`${DUE}${JSON.stringify([server, label, offset])}`)
 }
 
+/** Tells whether some deadlines come from comparisons in SQL. They count even while no running code would notice them. */
+export function hasComparedTimes({ observables }: ServerModel): boolean {
+  return [...observables].some((one) => one.startsWith(DUE))
+}
+
 export class StoredTimes {
   private readonly offsets: Map<string, number[]>[]
   private readonly cache = new Map<object, readonly number[]>()

@@ -1,6 +1,7 @@
 /** Searches a check that has passed again with each of its hazards, and warns of those that make it fail. */
 import { data, joined, sentence } from '../../base/localizableText.ts'
 import { listSuccessors } from '../model/applyMove.ts'
+import { hasComparedTimes } from '../model/storedTimes.ts'
 import type { Warning } from '../process/program.ts'
 import type { OperationMove } from './hazards.ts'
 import type { AppSearch } from './searchApp.ts'
@@ -11,6 +12,11 @@ export function listHazardWarnings(search: AppSearch): Warning[] {
     const again = search.withHazard(hazard)
     const finding = again.run()
     if (finding.kind === 'held') return []
+    // Merging may have added the deadline, and then the violation is a real one.
+    if (finding.kind !== 'limit' && hazard.isHeldByDeadline && hasComparedTimes(search.model)) {
+      search.model.merger.exposeTime()
+      search.model.refine()
+    }
     const harm =
       finding.kind === 'violated'
         ? sentence`that violates ${data(finding.invariant)}`

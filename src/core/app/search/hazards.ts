@@ -14,6 +14,8 @@ export type OperationMove = Extract<Move, { readonly index: number }>
 export interface Hazard {
   readonly problem: LocalizableText
   readonly remedy: LocalizableText
+  /** Set if a deadline is what rules its moves out. */
+  readonly isHeldByDeadline?: true
   /** Returns the moves that it adds to those of a state. */
   listMoves(state: AppState, moves: readonly Move[]): OperationMove[]
 }
@@ -37,6 +39,7 @@ export function listHazards(scheduler: Scheduler): Hazard[] {
   const slowCall: Hazard = {
     problem: sentence`a call may outlast this sleep, which an unrelated TTL has kept the search from trying`,
     remedy: sentence`add ${data('pauses: 1')} to see the run`,
+    isHeldByDeadline: true,
     listMoves: (state, moves) => unrelated.listHeldBack(state, moves),
   }
   return [exit, slowCall]

@@ -8,6 +8,7 @@ import { Draft } from '../model/draft.ts'
 import { type Firing, findNextTimer, identifySolo } from '../model/processMoves.ts'
 import type { Scheduler } from '../model/scheduler.ts'
 import type { AppState, Move } from '../model/state.ts'
+import { hasComparedTimes } from '../model/storedTimes.ts'
 
 export class UnrelatedDeadlines {
   private readonly answers = new Map<string, boolean>()
@@ -42,7 +43,7 @@ export class UnrelatedDeadlines {
     const hasTtl = state.servers.some((server, i) =>
       model.servers[i]!.getMoment(server, state.now).deadlines.some((deadline) => deadline < time),
     )
-    if (passing.length === 0 || !hasTtl) return false
+    if (passing.length === 0 || !(hasTtl || hasComparedTimes(model))) return false
     const draft = new Draft({ model, observer: {}, isTrial: true }, state)
     return (
       state.processes.every(({ snapshot }) => this.behavesAlike(state, snapshot.name, null, time)) &&

@@ -1,5 +1,6 @@
 /** Searches a program with and without merging, and compares the outcomes. */
 import { AppModel, retryAfterRefinement } from '../../../../src/core/app/model/appModel.ts'
+import { runCheck } from '../../../../src/core/app/search/runCheck.ts'
 import { AppSearch } from '../../../../src/core/app/search/searchApp.ts'
 import { openText } from '../checkText.ts'
 import { type Program, writeProgram } from './generateProgram.ts'
@@ -30,12 +31,20 @@ async function search(text: string, mergeAfter: number, maxStates: number) {
   })
 }
 
+/** A whole check may still find what its first search has missed, because it searches again before it passes. */
+async function passesMerged(text: string, maxStates: number): Promise<boolean> {
+  const { app } = await openText(text)
+  return runCheck(app, { ...app.checks[0], maxStates }, { mergeAfter: 0 }).verdict.kind === 'held'
+}
+
 /** If the exact search reaches `maxStates`, the outcomes that it has found until then are compared. */
 export async function compareSearches(program: Program, maxStates = 3000): Promise<Comparison> {
   const text = writeProgram(program)
   const merged = await search(text, 0, maxStates)
   const exact = await search(text, Infinity, maxStates)
-  const lost = merged.kind === 'held' ? [...exact.outcomes.difference(merged.outcomes)] : []
+  const lost: string[] = []
+  for (const outcome of merged.kind === 'held' ? exact.outcomes.difference(merged.outcomes) : [])
+    if (await passesMerged(writeProgram(program, outcome), maxStates)) lost.push(outcome)
   const gained = exact.kind === 'held' ? [...merged.outcomes.difference(exact.outcomes)] : []
   const unreal: string[] = []
   // A search turns merging off if its counterexample doesn't replay. One ordinary outcome is tried as well.

@@ -10,7 +10,7 @@ import { Replay } from '../../../../src/core/app/replay/replay.ts'
 import { runCheck } from '../../../../src/core/app/search/runCheck.ts'
 import { openFile, openText, runChecks, summarize } from '../checkText.ts'
 import { compareSearches, isDisagreement } from './compareSearches.ts'
-import { generateProgram } from './generateProgram.ts'
+import { generateProgram, writeProgram } from './generateProgram.ts'
 import { LOOKING_PROGRAMS } from './lookingPrograms.ts'
 
 test.each(Object.entries(LOOKING_PROGRAMS))('the code can still see %s', async (_, program) => {
@@ -128,4 +128,13 @@ test.each([2, 50])('a CHECK that calls now() has a deadline, among %i² other st
     })`)
 
   expect(summarize(runCheck(app, app.checks[0]))).toBe('Updated')
+})
+
+test("a deadline that only an invariant has doesn't hold back a slow call", async () => {
+  // A request sleeps for 30 s beside a worker, and the invariant looks for jobs that are 10 s overdue.
+  const { app } = await openText(writeProgram(generateProgram(208_230_454), '[["0"],[],1]'))
+  const result = runCheck(app, app.checks[0], { mergeAfter: 0 })
+
+  expect(summarize(result)).toBe('Allowed')
+  expect(result.trail.senses).not.toContain('storedTimes')
 })
