@@ -4,6 +4,7 @@ import { catchError } from '../../../src/core/base/errors.ts'
 import type { Verdict } from '../../../src/core/base/verdict.ts'
 import { alternatives } from '../../../src/core/protocols/index.ts'
 import { NO_THROW } from '../../../src/core/run/judgeRun.ts'
+import { isUnjudged } from '../../../src/core/run/neverAtRest.ts'
 import { ScenarioProblem } from '../../../src/core/scenario/problem.ts'
 import { isUntimedClockRead } from '../../../src/core/world/allOutcomes.ts'
 import type { Choice } from '../../../src/core/world/choice.ts'
@@ -14,6 +15,7 @@ import { clientsOf } from '../../../src/exercises/generate/chooseWorkloads.ts'
 import { defaultRequests, rivalOf } from '../../../src/exercises/generate/defaultRequests.ts'
 import { isPromised, promiseOf } from '../../../src/exercises/generate/promisedFaults.ts'
 import { whyGaveUp } from '../../../src/exercises/generate/whyGaveUp.ts'
+import { isUncheckedRuns } from '../../../src/lessons/run/figure/boundWords.ts'
 import { newSession } from '../../course/newSession.ts'
 import { UsageProblem } from '../../errors.ts'
 import type { SearchRequest } from './searchRequest.ts'
@@ -92,7 +94,8 @@ export function findProof(request: SearchRequest, least: number, most: number): 
     if (verdict === 'gaveUp' && !isSmall && !hasFaults) isSmall = true
     else queue.shift()
     if (verdict !== 'held') {
-      if (!findings.has(property)) findings.set(property, `${property} fails even with the correct rules`)
+      const problem = verdict === 'unjudged' ? 'is never judged' : 'fails even with the correct rules'
+      if (!findings.has(property)) findings.set(property, `${property} ${problem}`)
       continue
     }
     const flaws: RuleOverride[] = []
@@ -126,10 +129,12 @@ export function byzantineSetting(protocol: Protocol): readonly string[] {
   return promise === undefined ? [] : [`byzantine=${mayLie?.slice(0, traitors).join(',') ?? traitors}`]
 }
 
-type Outcome = Verdict['kind'] | 'threw' | 'readClock'
+type Outcome = Verdict['kind'] | 'threw' | 'readClock' | 'unjudged'
 
-/** A handler's error is no counterexample to the property that was searched. */
+/** A handler's error is no counterexample to the property that was searched, and `audit` rejects an incomplete pass. */
 export function outcomeOf(verdict: Verdict<Choice> | undefined): Outcome | undefined {
+  if (verdict?.kind === 'held' && (isUnjudged(verdict) || verdict.bound.budgets.some(isUncheckedRuns)))
+    return 'unjudged'
   if (verdict?.kind !== 'broken' || verdict.property !== NO_THROW) return verdict?.kind
   return isUntimedClockRead(verdict.why) ? 'readClock' : 'threw'
 }

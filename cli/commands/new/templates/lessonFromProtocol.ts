@@ -55,7 +55,10 @@ function cell(id: string, lines: readonly string[]): string {
 }
 
 function ordinaryCell({ protocol, after }: SearchRequest, cluster: string): string {
-  const judged = protocol.properties.filter(isSearchedByDefault).slice(0, 3)
+  // The run may stop before the nodes come to rest.
+  const judged = protocol.properties
+    .filter((one) => isSearchedByDefault(one) && one.judge.kind !== 'atRest')
+    .slice(0, 3)
   return cell('run', [
     '# Figure: An ordinary run',
     SETUP,
