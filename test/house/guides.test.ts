@@ -22,8 +22,8 @@ test('the README links to every guide, directly or through another one', () => {
   expect(GUIDES).toEqual([...reached].sort())
 })
 
-test('the README has at most 110 lines', () => {
-  expect(readText('README.md').trimEnd().split('\n').length).toBeLessThanOrEqual(110)
+test('the README has at most 105 lines', () => {
+  expect(readText('README.md').trimEnd().split('\n').length).toBeLessThanOrEqual(105)
 })
 
 test.each(GUIDES.filter((page) => /^cli\/manual\/(?!reference\/)/.test(page)))(

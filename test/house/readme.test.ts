@@ -22,7 +22,8 @@ test('the session at the prompt', FULL, () => {
   const [command, ...lines] = examples.session.split('\n')
   const typed = lines.filter((line) => line.startsWith('> ')).map((line) => line.slice(2))
   const { stdout } = shell(scratch(), command.slice(2), `${typed.join('\n')}\n`)
-  expect(stdout).toContain(lines.filter((line) => !line.startsWith('> ')).join('\n'))
+  const shown = lines.filter((line) => !line.startsWith('> ')).join('\n')
+  for (const part of shown.split('...\n')) expect(stdout).toContain(part)
 })
 
 test('the race has the counterexample shown', FULL, () => {
