@@ -240,7 +240,7 @@ export const terminalRows: { readonly [name: string]: () => Promise<Figures> } =
       for (let i = 0; i < STARTS; i++) {
         await pause(IDLE_MS)
         const began = performance.now()
-        const changed = seat.wrote('held → violated')
+        const changed = seat.wrote('changes a verdict')
         writeFileSync(file, original.replace('rule.forceVote(ctx.disk)', ''))
         await changed
         times.push(performance.now() - began)
