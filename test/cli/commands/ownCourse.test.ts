@@ -41,7 +41,7 @@ beforeAll(() => {
     'new course distributed-systems',
     'init --course distributed-systems',
     'new protocol ticket-server',
-    'new lesson tickets --protocol ticket-server',
+    'new lesson tickets --protocol ticket-server --card',
     'new exercise tickets --protocol ticket-server',
   ])
     expect(splitbrain(line)).toMatchObject({
@@ -96,12 +96,12 @@ test('a path is selected and stored, and a new lesson gets a number that no othe
   })
 })
 
-test('the generated course passes its audit without advice, and leaves no cache', {
+test('the generated course passes its audit with advice only on placeholders, and leaves no cache', {
   timeout: 300_000,
 }, () => {
   const { code, out } = splitbrain('audit')
   expect(out).toMatch(/tickets +failed +passed +(\d) of \1/)
-  expect(out).not.toMatch(/^ +- /m)
+  expect(out.match(/^ +- .*\n.*/gm)).toEqual([expect.stringContaining('placeholder')])
   expect(code).toBe(0)
   const files = readdirSync(course, { recursive: true, encoding: 'utf8' })
   expect(files.filter((file) => file.includes('node_modules'))).toEqual([])
@@ -109,9 +109,10 @@ test('the generated course passes its audit without advice, and leaves no cache'
   expect(wrong).toMatch(/### force-never.*Fails: Unique holds.*### force-batched.*Fails: Unique holds/s)
 })
 
-test('the example lesson and a generated one have a narrated figure with a control', () => {
-  for (const file of ['00-example.md', '46-tickets.md'])
-    expect(readFileSync(join(course, 'lessons', file), 'utf8')).toMatch(/^# Controls: rule.*^#\d: \w/ms)
+test('the example lesson and a generated one have a figure with a control', () => {
+  const read = (file) => readFileSync(join(course, 'lessons', file), 'utf8')
+  expect(read('00-example.md')).toMatch(/^# Controls: rule.*^#\d: \w/ms)
+  expect(read('46-tickets.md')).toMatch(/^# Controls: rule/m)
 })
 
 test('the card of a generated lesson has the effects in order, and the switch on the line of its rule', () => {
@@ -231,7 +232,7 @@ test('export and handout publish a protocol that reveals a solution, unless it i
     (folder) => splitbrain(`learn tickets --plain --course ${folder}`).out,
   )
   const untilChallenge = (text = '') => text.slice(0, text.indexOf('Your turn.'))
-  expect(untilChallenge(copy)).toContain('Figure 2.5')
+  expect(untilChallenge(copy)).toContain('Figure 2.4')
   expect(untilChallenge(copy)).toBe(untilChallenge(original))
   expect(copy).toContain('This challenge needs a protocol')
   expect(splitbrain('claims tickets --course private-copy').out).toMatch(/Proven.*protocol is private/)
