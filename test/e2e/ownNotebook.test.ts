@@ -146,15 +146,12 @@ test(
     notebook.type(KEYS.esc)
     await notebook.sees('q quit')
     notebook.type(':read x at')
-    await vi.waitFor(
-      () =>
-        expect(
-          readdirSync(join(shelf, '.drafts')).some((name) =>
-            readFileSync(join(shelf, '.drafts', name), 'utf8').includes('read x at'),
-          ),
-        ).toBe(true),
-      60_000,
-    )
+    // The temporary file beside a draft has the text too, before the draft is stored.
+    const readDrafts = () =>
+      readdirSync(join(shelf, '.drafts'))
+        .filter((name) => name.endsWith('.json'))
+        .map((name) => readFileSync(join(shelf, '.drafts', name), 'utf8'))
+    await vi.waitFor(() => expect(readDrafts().join()).toContain('read x at'), 60_000)
     notebook.signal('SIGKILL')
     await notebook.ended()
 
