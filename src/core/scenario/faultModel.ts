@@ -23,13 +23,35 @@ const WITHOUT: { readonly [kind in FaultKind]: () => LocalizableText } = {
   byzantine: () => sentence`no Byzantine nodes`,
 }
 
-/** Returns the declaration for the model's nodes and parameters, or else the first. Null if there is no `tolerates`. */
-export function findTolerance({ protocol, cluster, params }: Model): Tolerance | null {
-  if (protocol.tolerates === undefined) return null
-  const fits = ({ names = protocol.cluster, params: declared = {} }: Tolerance): boolean =>
-    sameCanonical(names, cluster.names) &&
-    Object.entries(declared).every(([name, value]) => sameCanonical(value, params[name] ?? null))
-  return protocol.tolerates.find(fits) ?? protocol.tolerates[0] ?? { faults: [] }
+/**
+ * Returns the declaration for the model's nodes and parameters, or else the first. If several fit, the one that changes
+ * the most parameters wins, because the default configuration names none and so fits all. Null if there is no `tolerates`.
+ */
+export function findTolerance(model: Model): Tolerance | null {
+  const { tolerates, params: defaults } = model.protocol
+  if (tolerates === undefined) return null
+  const countChanges = ({ params = {} }: Tolerance): number =>
+    Object.entries(params).filter(([name, value]) => !sameCanonical(value, defaults?.[name]?.default ?? null))
+      .length
+  const [closest] = listFitting(model).sort((a, b) => countChanges(b) - countChanges(a))
+  return closest ?? tolerates[0] ?? { faults: [] }
+}
+
+/**
+ * Returns the properties that a protocol has only to show what it gives up. Violating one is no news. That isn't so for
+ * a property that only this choice of parameters gives up, such as `Linearizable` with local reads.
+ */
+export function listUnpromised(model: Model): string[] {
+  const usual = listFitting(model)[0] ?? model.protocol.tolerates?.[0]
+  return Object.keys(findTolerance(model)?.except ?? {}).filter((name) => name in (usual?.except ?? {}))
+}
+
+function listFitting({ protocol, cluster, params }: Model): Tolerance[] {
+  return (protocol.tolerates ?? []).filter(
+    ({ names = protocol.cluster, params: declared = {} }) =>
+      sameCanonical(names, cluster.names) &&
+      Object.entries(declared).every(([name, value]) => sameCanonical(value, params[name] ?? null)),
+  )
 }
 
 /** Lowers the limits to the declared ones, uses the declared workload, and leaves out the properties that it excepts. */

@@ -1,6 +1,9 @@
 /** `fuzz` says when a violation lies outside what a protocol promises. */
 import { expect, test } from 'vitest'
 import { SESSION_INPUT } from '../../../cli/course/newSession.ts'
+import { protocols } from '../../../src/core/protocols/index.ts'
+import { toleratedModel } from '../../../src/core/run/fuzz/toleratedRuns.ts'
+import { findTolerance, listUnpromised } from '../../../src/core/scenario/faultModel.ts'
 import { Session } from '../../../src/core/scenario/session.ts'
 
 function play(...lines) {
@@ -20,6 +23,33 @@ test.each([
   expect(note).toContain(reason)
   expect(note).toContain('tolerated=yes')
   expect(play(`cluster ${name}`, `fuzz ${properties} seeds=60 tolerated=yes`).kinds).toEqual(['held'])
+})
+
+test('every declared configuration gets the first declaration that was written for it', () => {
+  for (const protocol of protocols) {
+    const models = (protocol.tolerates ?? []).map((tolerance) => toleratedModel(protocol, tolerance))
+    const keys = models.map(({ cluster, params }) => JSON.stringify([cluster.names, params]))
+    for (const [i, model] of models.entries())
+      expect(findTolerance(model), `${protocol.name} ${keys[i]}`).toBe(
+        protocol.tolerates[keys.indexOf(keys[i])],
+      )
+  }
+})
+
+test('tolerated=yes leaves out a property that only these parameters give up', () => {
+  const cluster = 'cluster raft-reads electionMs=50 heartbeatMs=20 reads=lease checkQuorum=true'
+  const { note, kinds } = play(cluster, 'fuzz Progress Linearizable seed=16 seeds=1 tolerated=yes')
+  expect(kinds).toEqual(['held'])
+  expect(note).toContain("doesn't promise Progress")
+})
+
+test.each([
+  ['outbox', ['AtOnce']],
+  ['raft-reads reads=local', []],
+])('the prompt keeps quiet about the properties that %s never has', (cluster, names) => {
+  const session = new Session(SESSION_INPUT)
+  session.execute(`cluster ${cluster}`)
+  expect(listUnpromised(session.current.model)).toEqual(names)
 })
 
 test.each(['causal-broadcast', 'total-order-broadcast'])('%s never takes two posts for one', (name) => {

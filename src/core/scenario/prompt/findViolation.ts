@@ -1,7 +1,8 @@
 /** Finds the scenario commands that expose the bug in a session's cluster. */
 import { ownValue } from '../../base/ownValue.ts'
 import { promisedProperties } from '../../run/fuzz/toleratedRuns.ts'
-import { findTolerance } from '../faultModel.ts'
+import type { Model } from '../../world/model.ts'
+import { findTolerance, listUnpromised } from '../faultModel.ts'
 import type { Result, Session } from '../session.ts'
 import { KNOWN_VIOLATIONS } from './knownViolations.ts'
 import { Rehearsal, replaceRules } from './rehearsal.ts'
@@ -20,8 +21,8 @@ export const MAX_KNOWN_STATES = 20_000
 
 /**
  * Returns commands whose last one reports a violation, which the same commands don't cause with the correct rules.
- * If no rule is broken, any violation of a promised property counts. The commands continue the run if possible, and
- * otherwise begin with `goto 0`, `cluster` or `replay`.
+ * If no rule is broken, any violation counts, except those of `listUnpromised`. The commands continue the run if possible,
+ * and otherwise begin with `goto 0`, `cluster` or `replay`.
  *
  * Returns null if the bounded search finds nothing, or if `session.onlooker` cancels it. Never changes `session`.
  */
@@ -54,7 +55,8 @@ export function searchAfter(rehearsal: Rehearsal, setup: readonly string[], effo
   const tolerance = findTolerance(model)
   const control = origin.rules.length > 0 ? rehearsal.copyCorrected() : null
   if (control !== null) rehearsal.execute(control, replaceRules(setup, []))
-  for (const search of effort) {
+  const groups = groupProperties(model)
+  for (const [search, group] of effort.flatMap((one) => groups.map((names) => [one, names] as const))) {
     const [command, bound, ...settings] = search.split(' ') as [string, string, ...string[]]
     const isFuzz = command === 'fuzz'
     // A search may fire timers earlier than `tolerates` allows, and only a control can tell whether that matters.
@@ -63,7 +65,7 @@ export function searchAfter(rehearsal: Rehearsal, setup: readonly string[], effo
     const write = (...words: readonly string[]): string => [command, ...words, ...settings].join(' ')
     const probe = (copy: Session, ...words: readonly string[]): Result['verdicts'] =>
       rehearsal.execute(copy, [write(...words, ...(isFuzz ? ['shrink=false'] : []))])
-    let properties = promisedProperties(model, tolerance ?? { faults: [] })
+    let properties = group
     while (properties.length > 0) {
       const verdicts = probe(faulty, ...properties, bound).filter(isViolated)
       const [found] = verdicts.sort((a, b) => a.steps! - b.steps!)
@@ -80,6 +82,16 @@ export function searchAfter(rehearsal: Rehearsal, setup: readonly string[], effo
     }
   }
   return null
+}
+
+/**
+ * Returns the promised properties, and then those that only the cluster's parameters give up. They need a search of
+ * their own, because `tolerated=yes` leaves them out of one that also names a promised property.
+ */
+function groupProperties(model: Model): (readonly string[])[] {
+  const promised = promisedProperties(model, findTolerance(model) ?? { faults: [] })
+  const others = [...promised, ...listUnpromised(model)]
+  return [promised, promisedProperties(model, { faults: [] }).filter((name) => !others.includes(name))]
 }
 
 function isViolated({ kind }: Result['verdicts'][number]): boolean {

@@ -6,8 +6,7 @@ import { type Line, plain, toned } from '../../base/view.ts'
 import type { Body } from '../../node/node.ts'
 import { alarmOf } from '../../run/playback.ts'
 import type { StepRecord } from '../../world/draft.ts'
-import type { Model } from '../../world/model.ts'
-import { findTolerance } from '../faultModel.ts'
+import { listUnpromised } from '../faultModel.ts'
 import type { Run } from '../session.ts'
 import { listReplyWords, listRequestWords } from './formatBody.ts'
 
@@ -49,9 +48,4 @@ export function drawAlarm({ model, worlds, moments }: Run, from: number): Line[]
     if (alarm !== null) return [toned('bad', sentence`✗ ${prose(alarm)}`)]
   }
   return []
-}
-
-/** Returns the properties that a protocol has only to show what it gives up. Violating one is no news. */
-export function listUnpromised(model: Model): string[] {
-  return Object.keys(findTolerance(model)?.except ?? {})
 }

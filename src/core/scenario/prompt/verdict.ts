@@ -4,9 +4,9 @@ import { type Line, linesView, plain, toned, type View } from '../../base/view.t
 import { judgeState } from '../../run/explore/evaluateProperties.ts'
 import type { AnyProperty } from '../../world/property.ts'
 import { defaultProperties } from '../../world/protocol.ts'
+import { listUnpromised } from '../faultModel.ts'
 import { judgeSoFar, type RunVerdict } from '../judgeSoFar.ts'
 import type { Run } from '../session.ts'
-import { listUnpromised } from './outcomeRows.ts'
 
 /** A liveness property takes a search of what can still happen. `check NAME` goes much further, but may take a minute. */
 const MAX_STATES = 3000

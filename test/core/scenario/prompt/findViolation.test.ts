@@ -43,6 +43,13 @@ test.each([
   checkPlan(`cluster ${cluster}`)
 })
 
+test('finds a violation of a property that the parameters give up', () => {
+  const lines = ['cluster raft-reads reads=local']
+  expect(listViolated([...lines, ...planViolationSearch(startSession(lines))!])).toEqual([
+    expect.stringMatching(/^(?:Linearizable|MonotonicReads)$/),
+  ])
+})
+
 test('finds nothing without a cluster, or in a correct one', () => {
   expect(planViolationSearch(startSession([]))).toBeNull()
   expect(planViolationSearch(startSession(['cluster two-phase-commit']))).toBeNull()
