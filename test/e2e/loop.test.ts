@@ -92,6 +92,16 @@ test("a learner's scenario runs with the checks, and debug opens it", () => {
   rmSync(own)
 })
 
+test("--all points the editor to this installation's types", () => {
+  const file = join(workspace, 'tsconfig.json')
+  const current = readFileSync(file, 'utf8')
+  writeFileSync(file, current.replaceAll(packageRoot(), '/old'))
+  expect(readFileSync(file, 'utf8')).not.toBe(current)
+  copyFileSync(join(HIDDEN, 'solution.ts'), answer)
+  splitbrain('check', '--all')
+  expect(readFileSync(file, 'utf8')).toBe(current)
+})
+
 test('--all prints a line per answer, followed by the first failure', () => {
   copyFileSync(join(HIDDEN, 'solution.ts'), answer)
   appendFileSync(join(workspace, 'answers', 'outbox', 'start.ts'), '\n// begun\n')

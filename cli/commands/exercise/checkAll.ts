@@ -1,5 +1,6 @@
 /** Implements `check --all`, which prints one line per exercise and the report of the first failure. */
 
+import { attempt } from '../../../src/core/base/errors.ts'
 import { say } from '../../../src/core/base/language.ts'
 import { count } from '../../../src/core/base/verdict.ts'
 import { type Line, plain, toned } from '../../../src/core/base/view.ts'
@@ -10,7 +11,12 @@ import { exerciseTranslator } from '../../../src/exercises/format/exerciseTransl
 import { programName } from '../../../src/host/files/programName.ts'
 import { ProgressFile } from '../../../src/learner/workspace/progressFile.ts'
 import { recordCheck } from '../../../src/learner/workspace/recordCheck.ts'
-import { answerFile, hasAnswer, workspaceFolder } from '../../../src/learner/workspace/workspace.ts'
+import {
+  answerFile,
+  hasAnswer,
+  openWorkspace,
+  workspaceFolder,
+} from '../../../src/learner/workspace/workspace.ts'
 import { exerciseNumber } from '../../../src/lessons/format/exerciseOrder.ts'
 import { readExercises } from '../../course/readExercises.ts'
 import { readLessons } from '../../course/readLessons.ts'
@@ -22,6 +28,8 @@ import { reportToJson } from './reportToJson.ts'
 export async function checkAll(io: Io, options: CheckOptions, json: boolean, hints: number): Promise<number> {
   const folder = workspaceFolder(io.workspace)
   const answered = readExercises().filter((exercise) => hasAnswer({ folder }, exercise))
+  // After an upgrade, this points the learner's editor to the new installation's types.
+  if (answered.length > 0) attempt(() => openWorkspace(folder), null)
   const found: { readonly exercise: Exercise; readonly report: CheckReport }[] = []
   for (const exercise of answered) {
     const report = await checkExercise(exercise, answerFile({ folder }, exercise), options)
