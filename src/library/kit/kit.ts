@@ -39,7 +39,10 @@ export function scenariosOn(protocols: () => readonly Protocol[]): void {
   currentRun().protocols = protocols
 }
 
-/** Registers the function that chooses the first hint, and the wrong step, of every check's failed trace. */
+/**
+ * Registers the function that chooses the first hint, and the wrong step, of a failed trace. It isn't called if the
+ * failure has a hint of its own, or if the checker recognizes the cause, such as a livelock or an unsynced write.
+ */
 export function diagnoseWith(diagnose: Diagnose): void {
   currentRun().diagnose = diagnose
 }
