@@ -244,7 +244,7 @@ test('a protocol is added and edited in the program', SLOW, async () => {
   notebook.type(':')
   await notebook.sees('select cells')
   notebook.type(`cluster seats\r${REQUESTS.replace('\n', '\r')}\rexplore\r`)
-  await notebook.sees('counterexample in 2 steps')
+  await notebook.sees('Violated in 2 steps: NeverOversold')
 })
 
 describe('the examples', () => {
