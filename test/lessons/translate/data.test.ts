@@ -191,10 +191,10 @@ test('a list of names without any word gets Chinese commas too', () => {
 })
 
 test.each([
-  ['图 2', '新的交互块会放在图 2 之前。'],
-  ['所选文字', '新的交互块会放在所选文字之前。'],
+  ['图 2', '这次运行会成为图 2 下方的一张图。'],
+  ['所选文字', '这次运行会成为所选文字下方的一张图。'],
 ])('a sentence about %s has a space only after a number', (name, expected) => {
-  expect(t('The new cells go above {name}.', { name })).toBe(expected)
+  expect(t('The run becomes a figure below {name}.', { name })).toBe(expected)
 })
 
 test('the label of a key is an action, and no status shares its phrase', () => {
