@@ -56,7 +56,7 @@ export function readFile(file: string): ReturnType<Io['readFile']> {
 function inputBytes(): Buffer {
   const chunks: Buffer[] = []
   const buffer = Buffer.alloc(65_536)
-  for (let total = 0; total <= MAX_BYTES; ) {
+  for (let total = 0; total <= MAX_BYTES;) {
     try {
       const length = readSync(0, buffer)
       if (length === 0) return Buffer.concat(chunks)

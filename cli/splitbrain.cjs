@@ -6,14 +6,10 @@
 'use strict'
 
 const version = process.versions.node
-const major = Number(version.split('.')[0])
-const minor = Number(version.split('.')[1])
 
-if ((major === 22 && minor >= 12) || major === 24 || major >= 26) {
+if (Number(version.split('.')[0]) >= 26) {
   require('./start.cjs')
 } else {
-  console.error(
-    `splitbrain needs Node.js 22.12 or later in line 22, any 24, or 26 and later; this is ${version}.`,
-  )
+  console.error(`splitbrain needs Node.js 26 or later; this is ${version}.`)
   process.exitCode = 2
 }

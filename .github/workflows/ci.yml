@@ -20,8 +20,15 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
+      - uses: actions/setup-go@v6
+        with:
+          go-version-file: exercises/project/go/start/go.mod
+          cache: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version: '3.15'
       - run: bash .ci/run ${{ matrix.job }}
         env:
           REPORTS: ${{ runner.temp }}/reports

@@ -19,10 +19,10 @@ jobs:
           # These four draw their seeds from the date, and print them.
           - run: 'test:slow -- reference rounds'
           - run: 'test:slow -- simulateLaws inspect'
-          - { run: 'test:slow -- released', shard: 1/2, install: python go }
-          - { run: 'test:slow -- released', shard: 2/2, install: python go }
+          - { run: 'test:slow -- released', shard: 1/2 }
+          - { run: 'test:slow -- released', shard: 2/2 }
           - run: 'test:slow -- project shards'
-          - { run: 'test:slow -- programStores problems listedSteps', install: python go }
+          - run: 'test:slow -- programStores problems listedSteps'
           - { run: 'test:slow -- mutation', shard: 1/2 }
           - { run: 'test:slow -- mutation', shard: 2/2 }
           - { run: 'test:slow -- exercises', shard: 1/2 }
@@ -30,7 +30,7 @@ jobs:
           - { run: 'test:slow -- browser lessonCells gitUrl', install: chromium firefox }
           # Every other slow suite, so that a new one needs no entry here.
           - run: 'test:hostile -- --exclude "**/slow/{reference,rounds,simulateLaws,inspect,released*,project,shards,programStores,problems,listedSteps,mutation,exercises,browser,lessonCells,gitUrl}.slow.ts"'
-            install: chromium python go
+            install: chromium
           - run: 'test:all -- protocols/duplicates'
           - run: 'test:nodes'
           - run: 'bench -- --bugs'
@@ -41,8 +41,15 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
+      - uses: actions/setup-go@v6
+        with:
+          go-version-file: exercises/project/go/start/go.mod
+          cache: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version: '3.15'
       - run: bash .ci/install ${{ matrix.install }}
       - run: npm run ${{ matrix.run }}
         env:

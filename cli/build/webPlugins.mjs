@@ -26,12 +26,12 @@ export const typeLibraries = {
   name: 'type-libraries',
   setup(build) {
     build.onResolve({ filter: /^type-libraries$/ }, () => ({
-      path: createRequire(import.meta.url).resolve('typescript-5/lib/lib.es2024.d.ts'),
+      path: createRequire(import.meta.url).resolve('typescript-6/lib/lib.es2024.d.ts'),
     }))
     build.onLoad({ filter: /lib\.es2024\.d\.ts$/ }, ({ path }) => {
       /** @type {Record<string, string>} */
       const files = {}
-      const names = new Set([basename(path), 'lib.esnext.iterator.d.ts'])
+      const names = new Set([basename(path), 'lib.es2025.iterator.d.ts'])
       for (const name of names) {
         const text = readFileSync(join(dirname(path), name), 'utf8')
         files[`/${name}`] = text

@@ -56,12 +56,10 @@ export interface Course {
 
 /** The result of reloading a lesson file: the parsed lesson, or an error message with a line number. */
 export type LessonText =
-  | { readonly kind: 'lesson'; readonly lesson: Lesson }
-  | { readonly kind: 'problem'; readonly says: string }
+  { readonly kind: 'lesson'; readonly lesson: Lesson } | { readonly kind: 'problem'; readonly says: string }
 
 export type EditedText =
-  | { readonly kind: 'text'; readonly text: string }
-  | { readonly kind: 'problem'; readonly says: string }
+  { readonly kind: 'text'; readonly text: string } | { readonly kind: 'problem'; readonly says: string }
 
 /** An open exercise, with access to the learner's file, the checks and their traces. */
 export interface ExerciseSession {

@@ -5,7 +5,7 @@
 import { writeFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import ts from 'typescript-5'
+import ts from 'typescript-6'
 import { RELEASES, releasedFiles, releasedText } from './releases.ts'
 
 export const STORED_IMPORTS = join(import.meta.dirname, 'protocolImports.json.gz')

@@ -5,7 +5,7 @@
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import ts from 'typescript-5'
+import ts from 'typescript-6'
 
 /** Types refer to each other by their index in `shapes`. */
 export interface TypeShapes {

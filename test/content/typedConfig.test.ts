@@ -22,7 +22,7 @@ const configured = exerciseFolders()
 function typeArgumentCounts(code: string): number[] {
   return [...code.matchAll(/defineNode<(.*?)>\(/gs)].map(([, list]) => {
     let flat = list!
-    for (let before = ''; before !== flat; )
+    for (let before = ''; before !== flat;)
       [before, flat] = [flat, flat.replace(/[<{[][^<>{}[\]]*[>}\]]/g, '')]
     return flat.split(',').length
   })

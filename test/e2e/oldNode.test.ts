@@ -10,13 +10,13 @@ import { readText } from '../house/source.ts'
 const launcher = join(packageRoot(), 'cli', 'splitbrain.cjs')
 
 describe('a Node outside the range', () => {
-  test.each(['4.9.1', '18.20.0', '20.20.2', '21.7.3', '22.11.0', '23.9.0', '25.1.0'])('%s', (version) => {
+  test.each(['4.9.1', '18.20.0', '20.20.2', '22.20.1', '24.21.0', '25.1.0'])('%s', (version) => {
     const run = startOn(version)
     expect(run.stderr).toBe(sentence(version))
     expect(run).toMatchObject({ status: 2, stdout: '' })
   })
 
-  test.each(['22.12.0', '22.20.1', '24.0.0', '24.21.0', '26.0.0', '27.3.0'])('%s is let in', (version) => {
+  test.each(['26.0.0', '27.3.0'])('%s is let in', (version) => {
     const stdout = `${JSON.parse(readText('package.json')).version}\n`
     expect(startOn(version)).toMatchObject({ status: 0, stdout, stderr: '' })
   })
@@ -24,7 +24,7 @@ describe('a Node outside the range', () => {
 
 test('the launcher and package.json name the same range', () => {
   const { engines } = JSON.parse(readText('package.json')) as { engines: { node: string } }
-  expect(engines.node).toBe('^22.12.0 || ^24.0.0 || >=26.0.0')
+  expect(engines.node).toBe('>=26.0.0')
 })
 
 test('the launcher uses only syntax that Node 4 can parse', () => {
@@ -35,7 +35,7 @@ test('the launcher uses only syntax that Node 4 can parse', () => {
 
 const machines = ['/usr/bin/node', '/usr/local/bin/node'].filter((file) => existsSync(file))
 const older = machines.filter((file) =>
-  /^v(?:\d|1\d|20|21)\./.test(spawnSync(file, ['--version']).stdout.toString()),
+  /^v(?:\d|1\d|2[0-5])\./.test(spawnSync(file, ['--version']).stdout.toString()),
 )
 
 test.runIf(older.length > 0)("the system's Node is rejected if it is too old", () => {
@@ -45,7 +45,7 @@ test.runIf(older.length > 0)("the system's Node is rejected if it is too old", (
 })
 
 function sentence(version: string): string {
-  return `splitbrain needs Node.js 22.12 or later in line 22, any 24, or 26 and later; this is ${version}.\n`
+  return `splitbrain needs Node.js 26 or later; this is ${version}.\n`
 }
 
 /** Starts the launcher with a faked Node version. */

@@ -57,7 +57,7 @@ export class RealPostgres {
       this.pending.set(name, asked)
     }
     // The lock table may change while it is being read, so one look isn't enough.
-    for (let looks = 0; this.pending.size > 0 && looks < 2; ) {
+    for (let looks = 0; this.pending.size > 0 && looks < 2;) {
       await Promise.race([...this.pending.values(), sleep(2)])
       looks = this.pending.size > 0 && (await this.#areAllBlocked()) ? looks + 1 : 0
     }

@@ -1,5 +1,5 @@
 /** Type-checks a project and returns the diagnostics that `tsc` and an editor would show. */
-import { API } from 'typescript/unstable/sync'
+import { API } from 'typescript/sync'
 
 export interface TypeCheck {
   /** The error messages, each with its location. */
@@ -12,7 +12,7 @@ export interface TypeCheck {
 export function typeCheck(folder: string, file: string): TypeCheck {
   const api = new API({ cwd: folder })
   try {
-    const [project] = api.updateSnapshot({ openProject: `${folder}/tsconfig.json` }).getProjects()
+    const [project] = api.createSnapshot({ openProjects: [`${folder}/tsconfig.json`] }).getProjects()
     const { program } = project!
     const found = [...program.getSyntacticDiagnostics(), ...program.getSemanticDiagnostics()]
     const struckOut = program.getSuggestionDiagnostics(file).filter((one) => one.reportsDeprecated)

@@ -1,6 +1,6 @@
 /**
- * `npm run test:nodes` checks that the same seeds give the same traces and counts on every supported major
- * version of Node. It installs the other versions into a temporary folder, or into `SPLITBRAIN_NODES` if that
+ * `npm run test:nodes` checks that the same seeds give the same traces and counts on the oldest and the latest
+ * supported Node. It installs the other versions into a temporary folder, or into `SPLITBRAIN_NODES` if that
  * is set, and runs the build under each.
  */
 import { execFileSync } from 'node:child_process'
@@ -10,7 +10,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { freshen } from '../../cli/build/build.mjs'
 
-const OTHER_LINES = ['22', '26']
+const OTHER_LINES = ['26.0', 'latest']
 const runs = fileURLToPath(new URL('runs.mjs', import.meta.url))
 
 const kept = process.env['SPLITBRAIN_NODES']
@@ -54,7 +54,7 @@ function compare(nodes, versions, results) {
 }
 
 /**
- * Installs a major version of Node from the `node` package, and returns its binary.
+ * Installs a version of Node from the `node` package, and returns its binary.
  * @param {string} line
  */
 function installed(line) {

@@ -21,7 +21,7 @@ const RELEASED = {
     '7da2ef7d78be3a47',
     'f8ae68fb6dc9a7ed',
   ],
-  go: ['bcf3782ae19332ba', '7a45cbe094b5eae0'],
+  go: ['bcf3782ae19332ba', '7a45cbe094b5eae0', '119344eff0604c9d', '56282278b29ce06b'],
 }
 
 /** The same for the starters, in every language. */
@@ -38,6 +38,9 @@ const STARTERS = [
   'cb9abe492c75c701',
   '51f01d64dae66056',
   '0598292d96cfb5aa',
+  '3a8d937124b9cb69',
+  '7a778e9dd328d2e9',
+  '066b15a73a548119',
 ]
 
 export function isReleasedStoreFile(store: keyof typeof RELEASED, text: string): boolean {

@@ -13,12 +13,7 @@ export interface StatePictureView {
 }
 
 export type StatePicture =
-  | LogsPicture
-  | FieldsPicture
-  | VotesPicture
-  | SpansPicture
-  | TreePicture
-  | IdeaPicture
+  LogsPicture | FieldsPicture | VotesPicture | SpansPicture | TreePicture | IdeaPicture
 
 /** The nodes' logs at several points of a run. */
 export interface LogsPicture {

@@ -18,7 +18,7 @@ export function relevant(
   let optional = candidates.filter((o) => o.outcome === 'info')
   if (model.forgets === undefined || optional.length === 0) return candidates
   const observed = new Set(candidates.map((o) => (o.outcome === 'ok' ? observedValue(o) : null)))
-  for (let before = -1; before !== optional.length; ) {
+  for (let before = -1; before !== optional.length;) {
     before = optional.length
     optional = optional.filter((o) => {
       if (!observed.has(writtenValue(o))) return true

@@ -164,7 +164,7 @@ function minimize(
   for (const isCandidate of [isRead, (o: HistoryOperation) => !isRead(o)])
     for (let size = best.length; size >= 1; size >>= 1) {
       let required = best.filter((o) => o.outcome === 'ok' && isCandidate(o))
-      for (let from = 0; from < required.length && hasBudget(); ) {
+      for (let from = 0; from < required.length && hasBudget();) {
         const chosen = new Set(required.slice(from, from + size))
         const next = relevant(
           best.map((o) => (chosen.has(o) ? asOptional(o) : o)),

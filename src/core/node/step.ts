@@ -81,8 +81,7 @@ const NOT_DETERMINISTIC = 'is not deterministic'
  * `Value`, and the handler may still hold a reference to it.
  */
 export type RawResult =
-  | StepResult
-  | (Omit<StepResult & { kind: 'done' }, 'state'> & { readonly state: unknown })
+  StepResult | (Omit<StepResult & { kind: 'done' }, 'state'> & { readonly state: unknown })
 
 /** Runs one handler on a draft of the state, which is a deep copy by default. */
 export function run(input: StepInput, makeDraft: (state: Value) => unknown = copyState): RawResult {

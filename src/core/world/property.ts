@@ -28,15 +28,7 @@ export type Observation<Output = Body> =
 
 /** The kind of fault or timeout that a property observes. */
 export type Disturbance =
-  | 'crash'
-  | 'loss'
-  | 'duplicate'
-  | 'partition'
-  | 'timeout'
-  | 'pause'
-  | 'clock'
-  | 'corruption'
-  | 'lie'
+  'crash' | 'loss' | 'duplicate' | 'partition' | 'timeout' | 'pause' | 'clock' | 'corruption' | 'lie'
 
 /** The nodes of a cluster and their roles, for properties that quantify over all participants. */
 export interface Cluster {

@@ -24,7 +24,7 @@ export function bundleChecks(file: string): ChecksBundle {
     absWorkingDir: dirname(file),
     format: 'cjs',
     platform: 'node',
-    target: 'node22',
+    target: 'node26',
     packages: 'external',
     external: ['splitbrain', 'splitbrain/checks'],
     // Ignore the course's tsconfig.json. It maps `vitest` to type declarations, which esbuild would then try

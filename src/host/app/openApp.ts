@@ -10,8 +10,7 @@ import type { CompileResult } from '../compiler/diagnostic.ts'
 import { loadApp } from './loadApp.ts'
 
 export type OpenedApp =
-  | { readonly kind: 'opened'; readonly app: App }
-  | (AppVerdict & { readonly kind: 'error' })
+  { readonly kind: 'opened'; readonly app: App } | (AppVerdict & { readonly kind: 'error' })
 
 /** `loadParser` is called only if the application has a database. */
 export async function openApp(

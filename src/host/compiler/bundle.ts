@@ -11,8 +11,7 @@ import { CANNOT_WAIT } from './passes/forbidden.ts'
 
 /** esbuild's output. It is plain data, so that a browser can run esbuild in a worker. */
 export type BundleResult =
-  | { readonly kind: 'bundled'; readonly code: string; readonly map: string }
-  | Rejected
+  { readonly kind: 'bundled'; readonly code: string; readonly map: string } | Rejected
 
 /** `changes` replaces options that suit only an answer. */
 export async function bundleFolder(folder: AnswerFolder, changes: BuildOptions = {}): Promise<BundleResult> {

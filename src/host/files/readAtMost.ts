@@ -11,7 +11,7 @@ export function readAtMost(file: string, maxBytes: number): Buffer | null {
     if (stats.isFile()) return stats.size > maxBytes ? null : readFileSync(descriptor)
     const chunks: Buffer[] = []
     const buffer = Buffer.alloc(CHUNK_BYTES)
-    for (let total = 0; total <= maxBytes; ) {
+    for (let total = 0; total <= maxBytes;) {
       const length = readSync(descriptor, buffer)
       if (length === 0) return Buffer.concat(chunks)
       chunks.push(Buffer.from(buffer.subarray(0, length)))

@@ -40,8 +40,7 @@ export interface SupervisorStart {
 }
 
 export type FromFuzzWorker =
-  | { readonly kind: 'run'; readonly run: FuzzRun }
-  | { readonly kind: 'failed'; readonly failure: Failure }
+  { readonly kind: 'run'; readonly run: FuzzRun } | { readonly kind: 'failed'; readonly failure: Failure }
 
 /** A serialized error. */
 export interface Failure {

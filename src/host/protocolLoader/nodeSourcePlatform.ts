@@ -26,7 +26,7 @@ export const sourcePlatform: SourcePlatform = {
 }
 
 /**
- * Node strips types faster than esbuild, from 22.13 on. If it fails, esbuild either locates the syntax error
+ * Node strips types faster than esbuild. If it fails, esbuild either locates the syntax error
  * or compiles the construct that Node doesn't support, such as an enum.
  */
 function stripTypes(source: string): Stripped {

@@ -9,5 +9,4 @@ export interface Task {
 
 /** The result of a task. `failed` means that no worker could complete it, for reasons outside the task. */
 export type TaskResult =
-  | { readonly kind: 'done'; readonly value: unknown }
-  | { readonly kind: 'failed'; readonly why: string }
+  { readonly kind: 'done'; readonly value: unknown } | { readonly kind: 'failed'; readonly why: string }

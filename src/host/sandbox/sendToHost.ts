@@ -15,7 +15,7 @@ export interface HostChannel {
 let channel: HostChannel = {
   send(json) {
     const bytes = Buffer.from(`${json}\n`)
-    for (let at = 0; at < bytes.length; )
+    for (let at = 0; at < bytes.length;)
       try {
         at += nodeModule!('node:fs').writeSync(CHANNEL, bytes, at)
       } catch (error) {

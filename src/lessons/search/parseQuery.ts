@@ -80,7 +80,7 @@ export function parseQuery(text: string, names: TermNames, vocabulary: Vocabular
     return { ...word, text: meant, stem: stemOf(meant) }
   })
   const clauses: Clause[] = []
-  for (let from = 0; from < words.length; ) {
+  for (let from = 0; from < words.length;) {
     const clause = clauseAt(words, from, names, vocabulary)
     const key = concatenateWords(clause.words)
     if (clause.names.length > 0 || !(isStopWord(key) || CHINESE_FILLER.test(key))) clauses.push(clause)

@@ -20,13 +20,7 @@ type Results<Requests extends RealActors<never>> = {
 }
 
 type SharedOption =
-  | 'faults'
-  | 'clientRetries'
-  | 'processes'
-  | 'startWithinMs'
-  | 'fastCalls'
-  | 'expect'
-  | 'maxSchedules'
+  'faults' | 'clientRetries' | 'processes' | 'startWithinMs' | 'fastCalls' | 'expect' | 'maxSchedules'
 
 /** The options of `checkApp` for an unchanged application. */
 export interface RealCheckOptions<App, Requests extends RealActors<App>, Later extends RealActors<App>>

@@ -30,7 +30,7 @@ export function stepsWhenSent(
 ): readonly Choice[] {
   const waitWith = (isAllowed: (choice: Choice) => boolean): readonly Choice[] | null => {
     const steps: Choice[] = []
-    for (let state = start; steps.length < MAX_STEPS; ) {
+    for (let state = start; steps.length < MAX_STEPS;) {
       const message = find(state)
       if (message !== undefined) return [...steps, choiceOf(parcelOf(message), fate)]
       const due = dueInOrder(state).filter(({ choice }) => isAllowed(choice))

@@ -75,7 +75,7 @@ export class LabClients {
    * request comes first, because its reply is what releases the others.
    */
   async settle(): Promise<void> {
-    for (let count = -1; count !== this.#open.length; ) {
+    for (let count = -1; count !== this.#open.length;) {
       count = this.#open.length
       for (const request of this.#open) {
         const reply = await this.#replyTo(request)
@@ -135,7 +135,7 @@ export class LabClients {
   async #replyTo({ client, member, reply }: Request): Promise<Reply | null> {
     if (!member.running?.isAlive) return LOST
     if (this.isPaused(member.name) || this.isPaused(client)) return null
-    for (const end = Date.now() + LIMIT_MS; Date.now() < end; ) {
+    for (const end = Date.now() + LIMIT_MS; Date.now() < end;) {
       const result = await within(reply, member.kind.pollMs ?? 10)
       if (result !== null) return result
       const waits = this.#channel(client, member).connection?.waits?.()

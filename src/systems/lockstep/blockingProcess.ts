@@ -104,7 +104,7 @@ export class BlockingProcess {
       const written = writeSync(this.#files.events, text)
       if (written === Buffer.byteLength(text)) return this
       const bytes = Buffer.from(text)
-      for (let at = written; at < bytes.length; ) at += writeSync(this.#files.events, bytes, at)
+      for (let at = written; at < bytes.length;) at += writeSync(this.#files.events, bytes, at)
     } catch (error) {
       // The program has ended, and reading finds out how.
       if ((error as NodeJS.ErrnoException).code !== 'EPIPE') throw error
@@ -115,7 +115,7 @@ export class BlockingProcess {
   /** Reads until a chunk has a line break, the output ends, or the line is too long. */
   #read(): string {
     let length = 0
-    for (let isDone = false; !isDone && length < MAX_LINE_BYTES; ) {
+    for (let isDone = false; !isDone && length < MAX_LINE_BYTES;) {
       if (length === this.#buffer.length) this.#buffer = Buffer.concat([this.#buffer], 2 * length)
       const count = readSync(this.#files.answers, this.#buffer, length, this.#buffer.length - length, null)
       const endsLine = this.#buffer[length + count - 1] === NEWLINE

@@ -106,7 +106,7 @@ function depthOf(line: string): number {
   return deepest
 }
 
-/** The raw JSON API, which is available in Node 22 and later. */
+/** The raw JSON API, which TypeScript's libraries for ES2025 lack. */
 const RAW_JSON = JSON as unknown as {
   rawJSON(text: string): Json
   isRawJSON(value: unknown): value is { readonly rawJSON: string }

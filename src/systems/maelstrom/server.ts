@@ -216,7 +216,7 @@ export class Server {
    * changed.
    */
   private async redeliver(): Promise<void> {
-    for (let taken = this.deferred.length > 0; taken; ) {
+    for (let taken = this.deferred.length > 0; taken;) {
       taken = false
       for (const event of [...this.deferred]) {
         const step = await this.take(event)

@@ -1,7 +1,7 @@
 /** The worker that runs TypeScript's language service on an answer. */
 
 import libraries from 'type-libraries'
-import ts from 'typescript-5'
+import ts from 'typescript-6'
 import type { AnswerTexts } from '../../host/compiler/answerFolder.ts'
 import type { Declarations } from '../../teaching/export/index.ts'
 import { answerQuestions } from './askWorker.ts'

@@ -40,6 +40,7 @@ export class Lecture {
     public moves?: Moves,
   ) {
     const embed = (): void => {
+      // biome-ignore lint/performance/useDomNodeTextContent: The title must leave out what the caption hides.
       const title = subject.element.querySelector<HTMLElement>('figcaption, h2, .pz-head > b')?.innerText
       showSnippet(new URL(subject.address(), location.href), title ?? document.title)
     }

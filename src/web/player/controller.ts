@@ -118,7 +118,7 @@ export class Controller {
     this.wanted = position
     this.pause()
     if (isSeeking) return
-    for (let sent: number | null = null; sent !== this.wanted; ) {
+    for (let sent: number | null = null; sent !== this.wanted;) {
       sent = this.wanted
       await this.send({ kind: 'seek', position: sent })
     }

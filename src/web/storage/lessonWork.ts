@@ -13,8 +13,7 @@ export const NO_WORK: LessonWork = { changed: [], edits: {}, moves: {} }
 
 /** The new text of a cell, or of a protocol's file, which is null if that is the original again. */
 export type LessonEdit =
-  | ChangedCells[number]
-  | { readonly protocol: string; readonly file: string; readonly text: string | null }
+  ChangedCells[number] | { readonly protocol: string; readonly file: string; readonly text: string | null }
 
 export function withEdit({ changed, edits }: LessonWork, edit: LessonEdit): Partial<LessonWork> {
   if (!('protocol' in edit))

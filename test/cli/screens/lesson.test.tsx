@@ -1,6 +1,6 @@
 /** Tests scrolling, running cells, questions and the prompt on the lesson screen. */
 // @module-tag full
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { newLessonRun } from '../../../cli/course/newSession.ts'
 import { textWidth } from '../../../src/core/draw/wrap.ts'
@@ -162,7 +162,7 @@ test('pressing only Enter displays every line, for any lesson and terminal heigh
         expect(enter(screen)).toBe('Enter] open')
         await screen.type('<home>')
         const all = new Set<string>()
-        for (let before = ''; before !== screen.text; ) {
+        for (let before = ''; before !== screen.text;) {
           before = screen.text
           for (const one of bodyOf(screen)) all.add(one)
           await screen.type('j')

@@ -185,7 +185,7 @@ function randomHistory(seed: number): History {
     ['y', [null]],
   ])
   const open = new Map<string, HistoryEvent>()
-  for (let asked = 0, value = 1; asked < 9 || open.size > 0; ) {
+  for (let asked = 0, value = 1; asked < 9 || open.size > 0;) {
     const process = random.choose(['c1', 'c2', 'c3'])
     const last = open.get(process)
     if (last !== undefined) {

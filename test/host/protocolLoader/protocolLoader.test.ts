@@ -21,7 +21,7 @@ function verdictOf(registry: Registry): string {
 test.each([
   ['Node', linkModule],
   [
-    'esbuild, as on Node 22.12',
+    'esbuild, as for an enum',
     (file: string, text: string) => linkModule(file, text, { strip: stripWithEsbuild }),
   ],
 ])(

@@ -100,7 +100,7 @@ test('a step marks the lines that ran, and the branches that it did not take', {
 
 test.each([
   ['Node', undefined],
-  ['esbuild, as on Node 22.12', stripWithEsbuild],
+  ['esbuild, as for an enum', stripWithEsbuild],
 ])('finds functions and numbered comments on their lines, with types stripped by %s', (_, strip) => {
   const source = [
     'interface State {',

@@ -78,8 +78,8 @@ msgstr ""
 msgid "Title"
 msgstr ""
 
-#: lesson.md:3
 #. For the translator
+#: lesson.md:3
 msgid "One node"
 msgid_plural "Many nodes"
 msgstr[0] "一个"

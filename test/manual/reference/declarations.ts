@@ -1,5 +1,5 @@
 /** Turns declarations and their doc comments into Markdown. A member tagged `@internal` is left out. */
-import ts from 'typescript-5'
+import ts from 'typescript-6'
 import { code } from './markdown.ts'
 
 const printer = ts.createPrinter({ removeComments: true })

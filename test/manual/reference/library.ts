@@ -1,6 +1,6 @@
 /** Generates the page on the library from the type declarations that the package publishes. */
 import { join } from 'node:path'
-import ts from 'typescript-5'
+import ts from 'typescript-6'
 import { packageRoot } from '../../../src/host/files/packageRoot.ts'
 import { readText } from '../../house/source.ts'
 import { Declarations } from './declarations.ts'

@@ -5,10 +5,7 @@ import { type Context, defineNode } from 'splitbrain'
 
 type Copy = { value: string | null; count: number; name: string }
 type Message =
-  | { type: 'put'; value: string }
-  | { type: 'get' }
-  | { type: 'copy'; copy: Copy }
-  | { type: 'got' }
+  { type: 'put'; value: string } | { type: 'get' } | { type: 'copy'; copy: Copy } | { type: 'got' }
 
 interface State {
   copy: Copy

@@ -71,8 +71,7 @@ export const lock = defineNode<LockState, Acquire | { type: 'release'; key: stri
 })
 
 type ToStore =
-  | { type: 'read'; key: string; token: number }
-  | { type: 'write'; key: string; token: number; value: number }
+  { type: 'read'; key: string; token: number } | { type: 'write'; key: string; token: number; value: number }
 
 export const store = defineNode<object, ToStore>({
   start: () => ({}),

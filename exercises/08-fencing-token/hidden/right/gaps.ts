@@ -54,8 +54,7 @@ export const lock = defineNode<LockState, Acquire | { type: 'release'; key: stri
 })
 
 type ToStore =
-  | { type: 'read'; key: string; token: number }
-  | { type: 'write'; key: string; token: number; value: number }
+  { type: 'read'; key: string; token: number } | { type: 'write'; key: string; token: number; value: number }
 
 /** The stored record of a key. `answers` holds the response to each token's write. */
 type Entry = { value: number; seen: number; answers: Record<string, 'written' | 'refused'> }

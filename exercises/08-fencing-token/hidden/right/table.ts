@@ -63,8 +63,7 @@ export const lock = defineNode<LockState, Acquire | { type: 'release'; key: stri
 })
 
 type ToStore =
-  | { type: 'read'; key: string; token: number }
-  | { type: 'write'; key: string; token: number; value: number }
+  { type: 'read'; key: string; token: number } | { type: 'write'; key: string; token: number; value: number }
 
 /** A record for each read and each write, in a log. The log determines which tokens are valid. */
 export const store = defineNode<object, ToStore>({

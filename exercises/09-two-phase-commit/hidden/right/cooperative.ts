@@ -8,9 +8,7 @@ import { type Context, defineNode, type OperationId } from 'splitbrain'
 type Decision = 'commit' | 'abort'
 
 type ToCoordinator =
-  | { type: 'begin'; tx: string }
-  | { type: 'vote'; tx: string; yes: boolean }
-  | { type: 'inquire'; tx: string }
+  { type: 'begin'; tx: string } | { type: 'vote'; tx: string; yes: boolean } | { type: 'inquire'; tx: string }
 
 interface CoordinatorState {
   waiting: Map<string, { missing: string[]; from: string; op: OperationId | null }>

@@ -2,9 +2,7 @@
 import { type Context, defineNode } from 'splitbrain'
 
 type In =
-  | { type: 'write'; text: string }
-  | { type: 'submit'; text: string }
-  | { type: 'ordered'; text: string }
+  { type: 'write'; text: string } | { type: 'submit'; text: string } | { type: 'ordered'; text: string }
 
 function order(text: string, ctx: Context): void {
   ctx.output({ type: 'deliver', text })

@@ -2,7 +2,7 @@
 
 package main
 
-import "sort"
+import "slices"
 
 type Leader struct {
 	progress       map[string]*Progress // of every server, including the leader itself
@@ -159,6 +159,6 @@ func (l *Leader) majority(field func(*Progress) int) int {
 	for _, progress := range l.progress {
 		values = append(values, field(progress))
 	}
-	sort.Ints(values)
+	slices.Sort(values)
 	return values[(len(values)-1)/2]
 }

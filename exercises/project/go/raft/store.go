@@ -88,14 +88,3 @@ func (s *Server) Inspect() *Description {
 		Machine:   s.machine,
 	}
 }
-
-// Go has these two built in only from version 1.21.
-
-func min(a, b int) int {
-	if a < b {
-		return a
-	}
-	return b
-}
-
-func max(a, b int) int { return -min(-a, -b) }

@@ -34,13 +34,7 @@ export interface App extends Outline {
  * `storedTimes` and the `due` entries are the opposite: a large search has them while it can (`storedTimes.ts`).
  */
 export type Observable =
-  | 'clock'
-  | 'locks'
-  | 'results'
-  | 'memory'
-  | `begin ${number}`
-  | 'storedTimes'
-  | `due ${string}`
+  'clock' | 'locks' | 'results' | 'memory' | `begin ${number}` | 'storedTimes' | `due ${string}`
 
 /** Thrown when the model gains an observable. The states found so far are then too coarse, so the search starts again. */
 export class ModelRefined extends Error {}

@@ -141,7 +141,7 @@ export class FlowGrid {
 export function trace(xs: readonly number[], ys: readonly number[]): Point[] {
   const cells = [{ x: xs[0]!, y: ys[0]! }]
   for (const [i, endX] of xs.entries())
-    for (let { x, y } = cells.at(-1)!; x !== endX || y !== ys[i]; ) {
+    for (let { x, y } = cells.at(-1)!; x !== endX || y !== ys[i];) {
       x += Math.sign(endX - x)
       y += Math.sign(ys[i]! - y)
       cells.push({ x, y })

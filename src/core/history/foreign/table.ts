@@ -75,7 +75,7 @@ function splitRows(text: string, from: number, separator: string): readonly Row[
   const cell = new RegExp(`(?:${quoted}|(?!${blank}")([^${separator}\\n]*))(${separator}|\\n|$)`, 'y')
   const lineAt = lineFinder(text)
   const rows: Row[] = []
-  for (let at = from; at < text.length; ) {
+  for (let at = from; at < text.length;) {
     const row = { location: `line ${lineAt(at)}`, cells: [] as Cell[] }
     for (let end = separator; end === separator; at = cell.lastIndex) {
       cell.lastIndex = at

@@ -45,8 +45,7 @@ type Config = {
 }
 
 type ToShop =
-  | { readonly type: 'checkout'; readonly order: string }
-  | { readonly type: 'suggest'; readonly order: string }
+  { readonly type: 'checkout'; readonly order: string } | { readonly type: 'suggest'; readonly order: string }
 
 /** A pending call to the suggestion service, made for a checkout or a page refresh. */
 interface Call {

@@ -21,8 +21,7 @@ const rules = {
 type Config = { readonly patienceMs: number; readonly needed: readonly string[] }
 
 type ToShop =
-  | { readonly type: 'checkout'; readonly order: string }
-  | { readonly type: 'suggest'; readonly order: string }
+  { readonly type: 'checkout'; readonly order: string } | { readonly type: 'suggest'; readonly order: string }
 
 interface State {
   /** Pending checkouts by order. `missing` lists the services that have not responded yet. */

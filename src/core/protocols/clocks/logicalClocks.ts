@@ -20,9 +20,7 @@ interface Clock<Stamp extends Json> {
 }
 
 type Request =
-  | { readonly type: 'act' }
-  | { readonly type: 'tell'; readonly to: string }
-  | { readonly type: 'record' }
+  { readonly type: 'act' } | { readonly type: 'tell'; readonly to: string } | { readonly type: 'record' }
 type StampedMessage<Stamp> = {
   readonly type: 'told'
   readonly id: string

@@ -11,8 +11,7 @@ import { spacedRequests } from '../shared/spacedRequests.ts'
 import { agreement, commitLabel, stability } from './atomicCommit.ts'
 
 type ToOrders =
-  | { readonly type: 'place'; readonly tx: string }
-  | { readonly type: 'deducted'; readonly tx: string }
+  { readonly type: 'place'; readonly tx: string } | { readonly type: 'deducted'; readonly tx: string }
 type ToInventory = { readonly type: 'deduct'; readonly tx: string }
 
 type OrdersConfig = { readonly patienceMs: number }

@@ -8,8 +8,7 @@ import { atomicCommit, commitLabel, type Decision } from './atomicCommit.ts'
 import { coordinatorPicture, participantPicture } from './commitPicture.ts'
 
 type ToCoordinator =
-  | { readonly type: 'can'; readonly yes: boolean }
-  | { readonly type: 'vote'; readonly yes: boolean }
+  { readonly type: 'can'; readonly yes: boolean } | { readonly type: 'vote'; readonly yes: boolean }
 
 interface Coordinator {
   asking: 'canCommit' | 'prepare' | null

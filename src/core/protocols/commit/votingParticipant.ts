@@ -10,8 +10,7 @@ import { participantPicture } from './commitPicture.ts'
 export type StoredVotes = { readonly [participant: string]: boolean }
 
 export type ToParticipant =
-  | { readonly type: 'prepare' }
-  | { readonly type: 'decision'; readonly decision: Decision }
+  { readonly type: 'prepare' } | { readonly type: 'decision'; readonly decision: Decision }
 
 type Config = { readonly votes: string; readonly inquireMs: number }
 

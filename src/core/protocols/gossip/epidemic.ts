@@ -152,7 +152,7 @@ class Round {
 /** Chooses which sites are up. Site 0 is always up, because it starts with the update. */
 function upSites({ n, down }: EpidemicInput, rng: RandomStream): readonly boolean[] {
   const isUp = new Array<boolean>(n).fill(true)
-  for (let left = Math.round(n * down); left > 0; ) {
+  for (let left = Math.round(n * down); left > 0;) {
     const one = rng.integer(1, n - 1)
     if (!isUp[one]) continue
     isUp[one] = false

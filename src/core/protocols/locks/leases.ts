@@ -102,9 +102,7 @@ type Get = { readonly type: 'get' }
 type Fetch = { readonly type: 'fetch'; readonly id: string }
 
 type ToServer =
-  | { readonly type: 'put'; readonly value: string }
-  | Fetch
-  | { readonly type: 'approve'; readonly id: string }
+  { readonly type: 'put'; readonly value: string } | Fetch | { readonly type: 'approve'; readonly id: string }
 
 interface ServerState {
   /** The holder of each outstanding lease, by lease ID. */

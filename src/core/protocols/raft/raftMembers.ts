@@ -193,8 +193,7 @@ interface Received<B> {
 }
 
 export type MembersMessage =
-  | { readonly type: 'change'; readonly members: readonly string[] }
-  | TransferMessage
+  { readonly type: 'change'; readonly members: readonly string[] } | TransferMessage
 
 /**
  * Creates the hooks, handlers and timers for membership changes and leadership transfer. `log` returns the

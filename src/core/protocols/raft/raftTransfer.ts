@@ -35,8 +35,7 @@ export interface TransferState extends LogState {
 }
 
 export type TransferMessage =
-  | { readonly type: 'transfer'; readonly to: string }
-  | { readonly type: 'TimeoutNow'; readonly term: number }
+  { readonly type: 'transfer'; readonly to: string } | { readonly type: 'TimeoutNow'; readonly term: number }
 
 export interface Received<Type> {
   readonly from: string

@@ -57,7 +57,7 @@ interface Preference {
 export function maglevTable(preferences: readonly Preference[], size: number): readonly number[] {
   const table = new Array<number>(size).fill(-1)
   const tried = preferences.map(() => 0)
-  for (let filled = 0; filled < size; )
+  for (let filled = 0; filled < size;)
     for (const [node, { offset, skip }] of preferences.entries()) {
       if (filled === size) break
       let entry: number

@@ -195,7 +195,7 @@ export class LevelExpander {
 }
 
 function atomicMin(level: Int32Array, at: number, value: number): void {
-  for (let known = level[at]!; value < known; ) {
+  for (let known = level[at]!; value < known;) {
     const seen = Atomics.compareExchange(level, at, known, value)
     if (seen === known) return
     known = seen

@@ -56,7 +56,7 @@ export class PackedReadings {
   /** Returns the same id for all rows that agree on what the predicate reads. */
   id(row: Row): number {
     if (this.newest === null) return this.addLeaf(row)
-    for (let branch = 0; ; ) {
+    for (let branch = 0; ;) {
       const next = this.edges.get(branch, this.answer(this.branches[branch]!, row))
       if (next < 0) return this.addLeaf(row)
       if (next % 2 === 1) return next >> 1

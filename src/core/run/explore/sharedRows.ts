@@ -195,7 +195,7 @@ export class SharedRows {
   private lowerKey(at: number, key: number): void {
     const { heads } = this.memory
     // The key only decreases, so a stale read is at worst too high, which `compareExchange` detects.
-    for (let known = heads[at]!; key < known >>> 0; ) {
+    for (let known = heads[at]!; key < known >>> 0;) {
       const seen = Atomics.compareExchange(heads, at, known, key | 0)
       if (seen === known) return
       known = seen

@@ -65,16 +65,16 @@ const install = (repository: string | undefined): readonly string[] => [
   t("Splitbrain isn't on a package registry, so you need either its git repository or a package file."),
   repository === undefined
     ? t(
-        '**From the repository**, with npm and Node.js 20 or later. Clone it into a folder named `splitbrain-program`, and then run:',
+        '**From the repository**, with npm and Node.js 26 or later. Clone it into a folder named `splitbrain-program`, and then run:',
       )
-    : t('**From the repository**, with npm and Node.js 20 or later:'),
+    : t('**From the repository**, with npm and Node.js 26 or later:'),
   commands(
     ...(repository === undefined ? [] : [`git clone ${repository} splitbrain-program`]),
     'cd splitbrain-program',
     'npm ci',
   ),
   t(
-    '**From a package file**, with npm and Node.js 22 (22.12 or later), 24, or 26 and later. Replace `FILE.tgz` with\nthe path of the file, which `npm pack` creates in a clone:',
+    '**From a package file**, with npm and Node.js 26 or later. Replace `FILE.tgz` with\nthe path of the file, which `npm pack` creates in a clone:',
   ),
   commands('mkdir splitbrain-program', 'cd splitbrain-program', 'npm init --yes', 'npm install FILE.tgz'),
   t(

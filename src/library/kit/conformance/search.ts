@@ -37,7 +37,7 @@ export function search(
   const sweep = new CrashSweep(context)
   function* plans(): Generator<readonly [Seed, NextStep]> {
     const longCalls = context.overlaps ? calls * LONG_RUN_SHARE : 0
-    for (const end = context.work + calls - longCalls; context.work < end; ) {
+    for (const end = context.work + calls - longCalls; context.work < end;) {
       const random = nextRandom()
       const seed = newSeed(random)
       yield [seed, sweep.watching(seed, randomSteps(context, random, runs))]

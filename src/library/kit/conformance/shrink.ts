@@ -46,11 +46,11 @@ export function shrink(context: ConformanceContext, found: Counterexample): Coun
     }
   }
   const hasFewerCrashes = (other: Counterexample): boolean => crashesOf(other) < crashesOf(best)
-  for (let before: Counterexample | null = null; before !== best; ) {
+  for (let before: Counterexample | null = null; before !== best;) {
     before = best
     removeCrashes()
     for (let size = best.steps.length; size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2))
-      for (let at = 0; at < best.steps.length; ) if (!accepts(best.steps.toSpliced(at, size))) at += size
+      for (let at = 0; at < best.steps.length;) if (!accepts(best.steps.toSpliced(at, size))) at += size
     for (const position of best.trial.setupDraws.simplifiable)
       accepts(best.steps, simpler(best.seed, position))
     for (let at = 0; at < best.steps.length; at++) {

@@ -197,7 +197,7 @@ export class Quiescence {
     if (missing.length === 0) return false
     const isLoading = missing.some(({ process }) => process.loaded === null)
     const ms = isLoading ? LIMIT_MS : this.run.jobs.native.size > 0 ? NATIVE_MS : APPEAR_MS
-    for (const limit = readRealClock() + ms; readRealClock() < limit; ) {
+    for (const limit = readRealClock() + ms; readRealClock() < limit;) {
       await waitAtMost(1)
       await this.waitForCode()
       if (this.listMissing().length < missing.length || this.run.isStopped) return true

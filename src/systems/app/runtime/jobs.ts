@@ -70,7 +70,7 @@ export class Jobs {
   /** Waits until all promise callbacks have run and no job is left. Returns false if that takes too long. */
   async waitUntilDone(): Promise<boolean> {
     let turns = 0
-    for (const limit = readRealClock() + LIMIT_MS; readRealClock() < limit; ) {
+    for (const limit = readRealClock() + LIMIT_MS; readRealClock() < limit;) {
       await new Promise(setRealImmediate)
       for (const [id, isPending] of this.resources) if (!isPending()) this.resources.delete(id)
       if (this.resources.size + this.promises.size === 0) {

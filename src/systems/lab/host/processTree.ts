@@ -24,7 +24,7 @@ export async function endTree(root: number, signal = 'SIGKILL'): Promise<void> {
   for (const next of [signal, 'SIGKILL']) {
     signalAll(next === 'SIGKILL' ? left : [{ pid: root }], next)
     signalAll(left, 'SIGCONT')
-    for (const end = Date.now() + STOP_MS; left.length > 0 && Date.now() < end; ) {
+    for (const end = Date.now() + STOP_MS; left.length > 0 && Date.now() < end;) {
       await sleep(10)
       const table = processTable(left.map(({ pid }) => pid))
       left = left.filter(({ pid }) => table.some((one) => one.pid === pid && one.state !== 'Z'))

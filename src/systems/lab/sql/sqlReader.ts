@@ -30,8 +30,7 @@ export interface NewRow {
 
 /** `none` touches no rows. `mayCommit` marks a statement that implicitly commits an open transaction. */
 export type Statement =
-  | Access
-  | { readonly verb: 'begin' | 'commit' | 'rollback' | 'none'; readonly mayCommit?: boolean }
+  Access | { readonly verb: 'begin' | 'commit' | 'rollback' | 'none'; readonly mayCommit?: boolean }
 
 const FORMS = {
   SELECT: "SELECT * FROM t WHERE k = 'a' OR v % 2 = 0 FOR UPDATE",

@@ -34,7 +34,7 @@ export function repositoryFiles(
     name: packageName(description.name),
     private: true,
     type: 'module',
-    engines: { node: '>=20.15' },
+    engines: { node: '>=26' },
     scripts: { start: `node runtime/start.mjs ${size}`, typecheck: 'tsc' },
     devDependencies: versions,
   }
@@ -113,7 +113,7 @@ ${origin}
 
 ## Running it
 
-You need Node.js 20.15 or later, on Linux or macOS. ${needs}
+You need Node.js 26 or later, on Linux or macOS. ${needs}
 
 \`\`\`sh
 npm start            # ${count(servers, 'server')} on ${ports}

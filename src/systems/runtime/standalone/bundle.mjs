@@ -9,7 +9,7 @@ const OPTIONS = /** @type {const} */ ({
   bundle: true,
   platform: 'node',
   format: 'esm',
-  target: 'node20',
+  target: 'node26',
   logLevel: 'silent',
   tsconfigRaw: {},
 })

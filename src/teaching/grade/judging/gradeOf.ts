@@ -5,8 +5,7 @@ import { type GradedReport, mergeRuns } from './mergeRuns.ts'
 
 /** The grade of an answer. `notGraded` implies nothing about the answer and is distinct from zero points. */
 export type Grade =
-  | ({ readonly kind: 'graded' } & GradedReport)
-  | { readonly kind: 'notGraded'; readonly why: string }
+  ({ readonly kind: 'graded' } & GradedReport) | { readonly kind: 'notGraded'; readonly why: string }
 
 export function gradeOf(judgement: Judgement): Grade {
   if (judgement.kind === 'lost') return { kind: 'notGraded', why: judgement.why }

@@ -46,8 +46,7 @@ export interface Regrading {
 
 /** The rows that a submission belongs to, or the reason why it has none. */
 export type Match =
-  | { readonly rows: readonly StudentRow[]; readonly note?: string }
-  | { readonly why: string }
+  { readonly rows: readonly StudentRow[]; readonly note?: string } | { readonly why: string }
 
 export interface RowOutcome extends Pick<StudentRow, 'row' | 'name' | 'id'> {
   readonly status: 'filled' | 'kept' | 'excused' | 'locked' | 'notGraded' | 'ambiguous' | 'noSubmission'

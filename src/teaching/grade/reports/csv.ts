@@ -16,7 +16,7 @@ export function withoutFormula(raw: string): string {
  */
 export function strayQuoteLine(text: string, separator: string): number | null {
   const isBoundary = (at: number): boolean => `${separator}\r\n\ufeff`.includes(text[at] ?? separator)
-  for (let open = text.indexOf('"'); open >= 0; ) {
+  for (let open = text.indexOf('"'); open >= 0;) {
     let close = text.indexOf('"', open + 1)
     while (close >= 0 && text[close + 1] === '"') close = text.indexOf('"', close + 2)
     if (close < 0 || !isBoundary(open - 1) || !isBoundary(close + 1))

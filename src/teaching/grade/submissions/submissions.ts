@@ -264,7 +264,7 @@ function wrapperFolder(
   exercises: readonly string[],
   isStudent: (path: string | null, name: string) => boolean,
 ): string {
-  for (let wrapper = ''; ; ) {
+  for (let wrapper = ''; ;) {
     const inner = files.map(({ path }) => path.slice(wrapper.length).split('/'))
     const name = inner[0]?.[0]
     if (name === undefined || inner.some((parts) => parts.length < 2 || parts[0] !== name)) return wrapper

@@ -5,8 +5,7 @@ import { answerQuestions } from '../../editor/askWorker.ts'
 import { startCompiler } from '../../editor/startCompiler.ts'
 
 export type AppCompilerRequest =
-  | { readonly packed: string }
-  | { readonly texts: AnswerTexts; readonly stages: string }
+  { readonly packed: string } | { readonly texts: AnswerTexts; readonly stages: string }
 
 answerQuestions(async (request: AppCompilerRequest): Promise<CompiledAnswer | null> => {
   if ('texts' in request) return compileWithStages(memoryFolder(request.texts), request.stages)

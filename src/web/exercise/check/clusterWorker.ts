@@ -9,9 +9,7 @@ import { evaluateBundle } from './evaluateBundle.ts'
 
 /** `cluster` asks for the line that starts the cluster. */
 export type ClusterRequest =
-  | PlayerRequest
-  | { readonly kind: 'load'; readonly program: PortableProgram }
-  | { readonly kind: 'cluster' }
+  PlayerRequest | { readonly kind: 'load'; readonly program: PortableProgram } | { readonly kind: 'cluster' }
 
 let loaded: { readonly engine: PlayerEngine; readonly cluster: string } | undefined
 

@@ -118,7 +118,7 @@ const TEMPLATES = {
 /** Expands a template until only SQL is left. */
 export function expand(random, templates, template) {
   let text = template
-  for (let before = ''; text !== before; ) {
+  for (let before = ''; text !== before;) {
     before = text
     text = text.replace(/«([^«»]*)»/g, (_, options) => random.choose(options.split('¦')))
     text = text.replace(/\b[A-Z]+\b/g, (name) => (name in templates ? random.choose(templates[name]) : name))

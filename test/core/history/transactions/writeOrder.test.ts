@@ -138,7 +138,7 @@ describe('Solver', () => {
       const solver = new Solver(theory)
       for (let i = 0; i < variables; i++) solver.addVariable()
       let why = null
-      for (let open = 0; why === null && open < variables; ) {
+      for (let open = 0; why === null && open < variables;) {
         open = 0
         for (let i = 0; why === null && i < variables; i++)
           if (!solver.isUnassigned(i)) open++

@@ -45,7 +45,7 @@ export function exploreNaively(
   })
   let generated = roots.length
   let depth = 1
-  for (let level = first; level.length > 0; ) {
+  for (let level = first; level.length > 0;) {
     const next: World[] = []
     for (const state of level) {
       if (traces.size > maxStates) return { distinct: traces.size, generated, depth, complete: false, broken }
@@ -175,7 +175,7 @@ function canMeet(
   const owed = worlds.map(openIn)
   for (const what of new Set(owed.flat().map((debt) => debt.what))) {
     const met = owed.map((debts) => !debts.some((debt) => debt.what === what))
-    for (let changed = true; changed; ) {
+    for (let changed = true; changed;) {
       changed = false
       edges.forEach((next, at) => {
         if (met[at] || !next.some(({ to }) => met[to])) return

@@ -61,7 +61,7 @@ function isTorn(file: Buffer, at: number): boolean {
 }
 
 function hasBlankSector(file: Buffer, from: number): boolean {
-  for (let at = from; at < file.length; ) {
+  for (let at = from; at < file.length;) {
     const next = at - (at % SECTOR_BYTES) + SECTOR_BYTES
     if (file.subarray(at, next).every((byte) => byte === 0)) return true
     at = next

@@ -10,7 +10,7 @@ export class LineReader {
    * discards without waiting for its end.
    */
   read(chunk: string, onLine: (line: string) => void): boolean {
-    for (let at = 0; at < chunk.length; ) {
+    for (let at = 0; at < chunk.length;) {
       const newline = chunk.indexOf('\n', at)
       const line = this.#partial + chunk.slice(at, newline < 0 ? undefined : newline)
       this.#partial = ''

@@ -22,8 +22,7 @@ export type Operation = KeyOperation | { readonly type: 'move'; readonly shard: 
 
 /** After `unknown`, a write may have taken effect, and it still may. */
 export type Outcome =
-  | { readonly kind: 'ok'; readonly result: Json | undefined }
-  | { readonly kind: 'unknown' }
+  { readonly kind: 'ok'; readonly result: Json | undefined } | { readonly kind: 'unknown' }
 
 /** The pause before asking the next server, so that an election isn't flooded with requests. */
 const BACKOFF_MS = 20

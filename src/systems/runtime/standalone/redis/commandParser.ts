@@ -113,7 +113,7 @@ const ESCAPES: { readonly [letter: string]: string } = { n: '\n', r: '\r', t: '\
 /** Splits a command as it is typed in `telnet`, with spaces between the words and optional quotes. */
 function inlineWords(line: string): string[] {
   const words: string[] = []
-  for (INLINE_WORD.lastIndex = 0; INLINE_WORD.lastIndex < line.length; ) {
+  for (INLINE_WORD.lastIndex = 0; INLINE_WORD.lastIndex < line.length;) {
     const match = INLINE_WORD.exec(line)
     if (match === null) throw new Malformed('unbalanced quotes in request')
     const [, double, single, bare] = match

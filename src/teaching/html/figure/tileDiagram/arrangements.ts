@@ -46,7 +46,7 @@ export function arrangementsOf(survey: Survey, isLinked: ReturnType<typeof linkT
 /** Orders the roles by their distance from `root`. Roles at the same distance share a layer. */
 function layersFrom(root: string[], groups: Tiers, isLinked: ReturnType<typeof linkTest>): Tiers {
   const layers = [root]
-  for (let rest = groups.filter((group) => group !== root); rest.length > 0; ) {
+  for (let rest = groups.filter((group) => group !== root); rest.length > 0;) {
     const near = rest.filter((group) => layers.at(-1)!.some((name) => isLinked(name, group[0]!)))
     const next = near.length > 0 ? near : rest
     layers.push(next.flat())
