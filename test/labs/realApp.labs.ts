@@ -356,6 +356,25 @@ describe('faults', () => {
     )
   })
 
+  test.each([
+    ['performance.now', () => performance.now()],
+    ['process.uptime', () => process.uptime() * 1000],
+    ['process.hrtime', () => process.hrtime([1, 0])[0] * 1000],
+    ['process.hrtime.bigint', () => Number(process.hrtime.bigint()) / 1e6],
+    ['Temporal.Now.instant', () => Temporal.Now.instant().epochMilliseconds],
+    ['Temporal.Now.zonedDateTimeISO', () => Temporal.Now.zonedDateTimeISO().epochMilliseconds],
+    ['Temporal.Now.plainDateTimeISO', () => Date.parse(`${Temporal.Now.plainDateTimeISO('UTC')}Z`)],
+  ])('a pause moves %s too', async (_, readMs) => {
+    const measure = async (pool) => {
+      const began = readMs()
+      await pool.query('SELECT FROM once')
+      return readMs() - began
+    }
+    const atEnd = { Fast: ({ ann }) => ann < 3_600_000 }
+    expect(await race(measure, { atEnd })).toMatch(/^✓/)
+    expect(await race(measure, { faults: { pauses: 1 }, atEnd })).toMatch(/Fast is violated/)
+  })
+
   test('each value of oneOf is tried', async () => {
     const run = async (pool) => (await pool.query('SELECT FROM once')) && bank.charge()
     expect(await race(run)).toMatch(/ann, bob: 'approved' \| 'declined'/)

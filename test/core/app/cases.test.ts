@@ -165,6 +165,7 @@ test.each([
   ["Buffer.from('a')", true],
   ['AbortSignal.timeout(1)', true],
   ['new Intl.NumberFormat()', true],
+  ['Temporal.Now.instant()', true],
   ['new URLs()', false],
 ])("%s is refused as unsupported only if it is Node's, wherever it runs", async (code, isUnsupported) => {
   const check = (body) =>

@@ -40,8 +40,8 @@ const MAX_JOBS = 100_000
 /** The globals that Node has and the sandbox lacks. They stay undefined, because packages test for them with `typeof`. */
 const NODE_GLOBALS = `Abort(?:Controller|Signal) Atomics Blob BroadcastChannel Buffer (?:Dec|C)ompressionStream
   CustomEvent DOMException Event(?:Target)? File FinalizationRegistry FormData Function Headers Intl Message(?:Channel|Port)
-  (?:Readable|Transform|Writable)Stream Request Response SharedArrayBuffer URL(?:SearchParams)? WeakRef WebAssembly
-  WebSocket __dirname __filename global navigator`
+  (?:Readable|Transform|Writable)Stream Request Response SharedArrayBuffer Temporal URL(?:Pattern|SearchParams)?
+  WeakRef WebAssembly WebSocket __dirname __filename global navigator`
 const NODE_GLOBAL = new RegExp(`^(${NODE_GLOBALS.replace(/\s+/g, '|')}) is not (?:defined|available here)`)
 
 /** Warns of a call or timer that never completes, which may be the only reason for a violation. */

@@ -12,6 +12,7 @@ import type { Method } from './patches.ts'
 import { setRealTimeout } from './realTime.ts'
 import { findCallSite, findPackage } from './stack.ts'
 import { SLEEP_OF_PACKAGE_MS, Timer } from './timer.ts'
+import { virtualizeClocks } from './virtualClocks.ts'
 import { watchImmediates } from './watchScheduling.ts'
 
 /** Node fires a longer timer at once. */
@@ -38,23 +39,9 @@ export function virtualizeTime(activity: Activity): void {
       )
   }
   watchImmediates(activity)
+  virtualizeClocks(patches)
   syncBuiltinESMExports()
 
-  const shift = (read: () => number) => (): number => {
-    const offset = getCaller()?.readOffset?.() ?? 0
-    return read() + offset
-  }
-  patches.replace<() => number>(Date, 'now', shift)
-  patches.replace<() => number>(performance, 'now', (original) => shift(original.bind(performance)))
-  patches.replace<DateConstructor>(
-    globalThis,
-    'Date',
-    (original) =>
-      new Proxy(original, {
-        construct: (target, args, subclass) =>
-          Reflect.construct(target, args.length === 0 ? [Date.now()] : args, subclass),
-      }),
-  )
   patches.replace<() => number>(Math, 'random', (original) => virtualizeRandom(activity, original))
 }
 
