@@ -11,7 +11,7 @@ import { requireVitest } from './requireVitest.ts'
  * The memory needed under each `ulimit` flag. It covers Node's own reservations, plus either Vitest or an
  * answer that has reached its memory limit.
  */
-const NEEDED_MB = { '-v': 2900, '-d': 1300 }
+const NEEDED_MB = { '-v': 4000, '-d': 1300 }
 
 /** Throws `MachineProblem` if there is too little memory, no temporary folder or no suitable Vitest. */
 export function requireMachine(): void {

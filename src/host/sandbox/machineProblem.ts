@@ -40,10 +40,7 @@ export function shortage(detail: string): MachineProblem {
   return new MachineProblem(
     'resources',
     `the machine ran out of memory or another resource, so there is no result: ${detail}`,
-    // Node 22 reserves 10 GB of address space for each WebAssembly instance, unless it starts with this flag.
-    detail.includes('Wasm memory')
-      ? 'set NODE_OPTIONS=--disable-wasm-trap-handler, or remove the limit of `ulimit -v`, and try again'
-      : 'close other programs or raise the limits that `ulimit -a` shows, and try again',
+    'close other programs or raise the limits that `ulimit -a` shows, and try again',
   )
 }
 

@@ -13,6 +13,8 @@ import { MachineProblem } from './machineProblem.ts'
 export const THREAD_LIMITS = { codeRangeSizeMb: 64 }
 /** The address space that a worker thread needs in order to start and load the protocols. */
 export const THREAD_MB = 300
+/** A page has 64 KB, so this is 256 MB. */
+const MAX_WASM_PAGES = 4096
 
 /** The `ulimit` flag that sets a limit: `-v` for the address space, or `-d` for the data segment. */
 type Flag = '-v' | '-d'
@@ -51,6 +53,15 @@ export function memoryLimits(): readonly MemoryLimit[] {
  */
 export function spareMemoryMb(): number {
   return Math.min(...memoryLimits().map(({ limitMb, usedMb }) => limitMb - usedMb))
+}
+
+/**
+ * Under `ulimit -v`, V8 reserves as much address space for a WebAssembly memory as it can get, up to 4 GB, which may leave
+ * none for the heap. Call this before anything loads WebAssembly.
+ */
+export function limitWasmMemory(): void {
+  if (memoryLimits().some(({ flag }) => flag === '-v'))
+    process.getBuiltinModule('node:v8').setFlagsFromString(`--wasm-max-mem-pages=${MAX_WASM_PAGES}`)
 }
 
 /**

@@ -96,3 +96,13 @@ test('unsaved work is printed when the screen closes', async () => {
   expect(code).toBe(2)
   expect(errors.join('')).toMatch(/^Your notebook is not saved: .*\n\n.*, cell mine-1:\n\ncrash n1\n$/)
 })
+
+test.runIf(process.platform === 'linux').each([4000, 4500])(
+  'a check gets its verdict within %d MB of address space',
+  { timeout: 120_000 },
+  (megabytes) => {
+    const solution = join(packageRoot(), 'exercises/01-book-once/hidden/solution.ts')
+    const { code, err } = shell(`ulimit -v ${megabytes * 1024}; splitbrain check book-once '${solution}'`)
+    expect([code, err]).toEqual([0, ''])
+  },
+)
