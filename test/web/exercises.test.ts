@@ -192,14 +192,16 @@ test('a mistake, an endless loop and runaway memory are reported, and the page s
 
   const runaway = 'const all = []; while (true) all.push(new Array(100_000).fill(1.5))'
   await replaceText(page, STARTER.replace('// Show it here', `${runaway} //`))
+  // Playwright mistakes the frame's crash for the page's and gives up on it, so the rest goes to Chromium directly.
+  const session = await page.context().newCDPSession(page)
+  const evaluate = async (expression) => (await session.send('Runtime.evaluate', { expression })).result.value
   await Promise.all([page.waitForEvent('crash'), press(page, 'Check')])
-  // Playwright mistakes the frame's crash for the page's and stops waiting for locators, so the rest uses scripts.
   const results = (): Promise<string> =>
-    page.evaluate(
+    evaluate(
       `/passed, for/.test(document.querySelector('.score')?.textContent) ? document.body.innerText : ''`,
     )
   await expect.poll(results, { timeout: 55_000 }).toMatch(/write.* was stopped: it ran out of memory/)
-  await page.evaluate(`{
+  await evaluate(`{
     const { view } = document.querySelector('.cm-content').cmTile
     view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: ${JSON.stringify(STARTER)} } })
     document.querySelector('.toolbar .primary').click()
