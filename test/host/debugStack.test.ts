@@ -3,6 +3,7 @@
 // isolated: it locks the realm
 import { expect, test } from 'vitest'
 import { exitFor } from '../../cli/program.ts'
+import { hideHostFrames } from '../../src/host/sandbox/hideHostFrames.ts'
 import { lockRealm } from '../../src/host/sandbox/lockRealm.ts'
 
 test('SPLITBRAIN_DEBUG prints a stack trace in a locked realm', async () => {
@@ -10,4 +11,17 @@ test('SPLITBRAIN_DEBUG prints a stack trace in a locked realm', async () => {
   let printed = ''
   await exitFor(new Error('oops'), { debug: true, err: (text: string) => (printed += text) } as never, [])
   expect(printed).toMatch(/oops\n.*debugStack\.test\.ts/s)
+})
+
+test("a hook like Vite's can format an asynchronous frame in a locked realm", async () => {
+  lockRealm()
+  Error.prepareStackTrace = (_, frames) =>
+    frames.map((frame) => `${frame.getFunctionName()} ${frame.isAsync() && frame.getPromiseIndex()}`).join()
+  hideHostFrames()
+  const createError = async () => {
+    await null
+    return new Error('oops')
+  }
+  const awaitError = async () => await createError()
+  expect((await awaitError()).stack).toContain('awaitError')
 })

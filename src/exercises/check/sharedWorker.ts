@@ -4,6 +4,7 @@ import { init, runBaseTests, setupEnvironment } from 'vitest/worker'
 import { AnswerLog } from '../../host/sandbox/answerLog.ts'
 import type { AnswerRequest } from '../../host/sandbox/answerRequest.ts'
 import { GuestModule } from '../../host/sandbox/guestModule.ts'
+import { hideHostFrames } from '../../host/sandbox/hideHostFrames.ts'
 import { lockRealm } from '../../host/sandbox/lockRealm.ts'
 import { sendToHost } from '../../host/sandbox/sendToHost.ts'
 import { startWatchdog } from '../../host/sandbox/startWatchdog.ts'
@@ -30,6 +31,7 @@ init({
   on: (listener) => process.on('message', listener),
   off: (listener) => process.off('message', listener),
   setup: setupEnvironment,
+  onModuleRunner: hideHostFrames,
   async runTests(state, traces) {
     for (;;) {
       start(await nextAnswer.promise)

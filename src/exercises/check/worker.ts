@@ -5,6 +5,7 @@ import process from 'node:process'
 import { init, runBaseTests, setupEnvironment } from 'vitest/worker'
 import { AnswerLog } from '../../host/sandbox/answerLog.ts'
 import { GuestModule } from '../../host/sandbox/guestModule.ts'
+import { hideHostFrames } from '../../host/sandbox/hideHostFrames.ts'
 import { lockRealm } from '../../host/sandbox/lockRealm.ts'
 import { sendToHost } from '../../host/sandbox/sendToHost.ts'
 import { startWatchdog } from '../../host/sandbox/startWatchdog.ts'
@@ -44,6 +45,7 @@ init({
   on: (listener) => process.on('message', listener),
   off: (listener) => process.off('message', listener),
   setup: setupEnvironment,
+  onModuleRunner: hideHostFrames,
   async runTests(state, traces) {
     for (;;) {
       // Vitest evaluates the checks and their helpers anew each time, so they keep no state between answers.

@@ -36,7 +36,12 @@ const prepare: Prepare = (error, frames) => {
       .join('\n')
   if (FAILURES.includes(error.name)) return `${error.name}: ${error.message}`
   return (
-    before?.(error, frames) ??
+    before?.(error, frames.map(hideAsync)) ??
     `${error.name}: ${error.message}\n${frames.map((f) => `    at ${f}`).join('\n')}`
   )
+}
+
+/** Vite's hook asks an asynchronous frame for `getPromiseIndex`, which the lockdown has removed. */
+function hideAsync(frame: NodeJS.CallSite): NodeJS.CallSite {
+  return Object.create(frame, { isAsync: { value: () => false } })
 }
