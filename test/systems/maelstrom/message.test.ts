@@ -74,7 +74,10 @@ test('excessive nesting is rejected and can be described safely', () => {
   expect(readMessage(line(999))).toBe(
     'its values lie 1001 deep in each other, and no more than 1000 are read',
   )
-  expect(shown(JSON.parse(deep(100_000)))).toBe('a value that lies too deep in others')
+  expect(shown(JSON.parse(deep(100_000)))).toBe(`${'['.repeat(79)}…`)
+  // V8 serializes an object with integer keys recursively.
+  const indexed = `${'{"0":'.repeat(100_000)}1${'}'.repeat(100_000)}`
+  expect(shown(JSON.parse(indexed))).toBe('a value that lies too deep in others')
 })
 
 test('a line is shown verbatim if it looks like printable JSON', () => {
