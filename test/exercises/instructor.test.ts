@@ -15,7 +15,7 @@ const META =
 const HEAD = `
 import { answer, byHand, defineProtocol, makeModel } from 'splitbrain'
 import { beforeEach, describe, expect, test as base, vi } from 'vitest'
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 const model = () => makeModel(defineProtocol({
   name: 'echo', source: 'none', says: 'it echoes', cluster: ['n1'], rules: {}, params: {}, properties: [],
   roles: () => answer('echo'),

@@ -1,5 +1,5 @@
 /** Tests how the test files are divided among shards, and the order in which they start. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { dealShards, orderFiles, type TimedFile } from '../setup/schedule.ts'
 

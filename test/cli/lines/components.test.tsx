@@ -1,5 +1,5 @@
 /** Tests the building blocks of screens: the prompt, progress bar, pages and themes. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { footerLine, titleLine } from '../../../cli/lines/frame.ts'
 import { type Block, type LineCache, Pages, type Place } from '../../../cli/lines/pages.ts'

@@ -1,5 +1,5 @@
 /** Tests text search across line breaks, and the links that are extracted from a lesson. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { matchesIn, shownIn } from '../../../cli/lines/lesson/searching.ts'
 import { type Line, linesView, lineText, plain } from '../../../src/core/base/view.ts'

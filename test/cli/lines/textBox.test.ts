@@ -1,5 +1,5 @@
 /** Tests the key handling and cursor placement of the cell editor. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { boxLines, insertText, pressedBox, type TextBox, textBox } from '../../../cli/lines/lesson/textBox.ts'
 import { KEYS } from '../../../cli/terminal/keys.ts'

@@ -1,5 +1,5 @@
 /** Tests the course map and the links screen. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { CourseMap } from '../../../cli/screens/CourseMap.tsx'
 import { Links } from '../../../cli/screens/Links.tsx'

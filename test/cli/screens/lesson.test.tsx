@@ -1,6 +1,6 @@
 /** Tests scrolling, running cells, questions and the prompt on the lesson screen. */
 // @module-tag full
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { newLessonRun } from '../../../cli/course/newSession.ts'
 import { textWidth } from '../../../src/core/draw/wrap.ts'

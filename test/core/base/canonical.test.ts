@@ -1,5 +1,5 @@
 /** Tests the canonical ordering, serialization and validation of values. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   canonical,

@@ -1,5 +1,5 @@
 /** Tests `GrowingRecord` against a plain map that is copied on every update. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { canonicalText, sameCanonical } from '../../../src/core/base/canonical.ts'
 import {

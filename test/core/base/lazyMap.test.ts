@@ -1,5 +1,5 @@
 /** Tests that the lazy draft of a large Map behaves like a copy of it. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { canonical, type Value } from '../../../src/core/base/canonical.ts'
 import { overlayOf } from '../../../src/core/base/lazyMap.ts'

@@ -1,6 +1,6 @@
 /** The portable primitives return the same bytes as `node:zlib` and `node:crypto`. */
 // @module-tag full
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { primitives as portable } from '../../../src/core/base/portablePrimitives.ts'
 import { primitives as native } from '../../../src/host/native/nativePrimitives.ts'

@@ -1,5 +1,5 @@
 /** Tests drafts and structural sharing against plain deep copies. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { canonical, canonicalJson, canonicalText, type Value } from '../../../src/core/base/canonical.ts'
 import { commitDraft, deepCopy, draftEquals, draftOf } from '../../../src/core/base/structuralSharing.ts'

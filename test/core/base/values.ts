@@ -1,5 +1,5 @@
 /** Generators of arbitrary values, and mutations like those that handlers make. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 
 const words = fc.constantFrom('a', 'b', 'c', 'type', '1', '10')
 const plain = fc.oneof(fc.constantFrom(null, true, false, 0, -0, 1.5), fc.integer(), words)

@@ -1,7 +1,7 @@
 /** Tests the data, width and output formats of charts. */
 // @module-tag full
 
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { asReleased } from '../../../src/compat/recordings/releasedCharts.ts'
 import { type ChartView, lineText } from '../../../src/core/base/view.ts'

@@ -1,5 +1,5 @@
 /** Tests that Markdown fits the terminal width without losing text. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { type Line, lineText } from '../../../src/core/base/view.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'

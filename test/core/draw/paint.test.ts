@@ -1,5 +1,5 @@
 /** Tests the layout of timelines, especially at narrow widths. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { lineText } from '../../../src/core/base/view.ts'
 import { paintTimeline } from '../../../src/core/draw/paint/paintTimeline.ts'

@@ -1,5 +1,5 @@
 /** Tests the numbers, the options and the drawing of `plot`. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Value } from '../../../src/core/base/canonical.ts'
 import { isValidView } from '../../../src/core/base/validateView.ts'

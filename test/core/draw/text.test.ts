@@ -1,5 +1,5 @@
 /** Tests rendering views as Unicode text, ASCII text and screen reader sentences. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import stringWidth from 'string-width'
 import { describe, expect, test } from 'vitest'
 import { lineText, type TimelineView, type View } from '../../../src/core/base/view.ts'

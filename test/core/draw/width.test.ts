@@ -1,5 +1,5 @@
 /** Tests that the fast path of `textWidth` agrees with the `string-width` package. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import stringWidth from 'string-width'
 import { expect, test } from 'vitest'
 import { textWidth } from '../../../src/core/draw/wrap.ts'

@@ -1,5 +1,5 @@
 /** Fuzzes the scenario language: any input gives a result or a located error, never an internal error. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { alternatives, protocols } from '../../../src/core/protocols/index.ts'
 import { commands } from '../../../src/core/scenario/commands/index.ts'

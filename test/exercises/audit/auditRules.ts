@@ -29,7 +29,7 @@ export function exerciseOf(rule: string, files: Files) {
  */
 export const checks = ({ fuller = '', body = '', section = '' } = {}) => `
 import { answer, byHand, defineProtocol, makeModel } from 'splitbrain'
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 ${fuller}
 const model = () => makeModel(defineProtocol({

@@ -1,5 +1,5 @@
 /** Tests that `copyData` copies what `canonical` accepts without running guest code. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { canonical, canonicalText, ValueProblem } from '../../../src/core/base/canonical.ts'
 import { copyData, textOf } from '../../../src/host/sandbox/copyData.ts'

@@ -1,5 +1,5 @@
 /** Tests that the order of any state survives the engine's sorting. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { canonical, type Value } from '../../../src/core/base/canonical.ts'
 import { withoutHiddenFields } from '../../../src/core/node/hiddenField.ts'

@@ -1,5 +1,5 @@
 /** Tests that no update or merge ever loses a learner's progress. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   type ExerciseProgress,

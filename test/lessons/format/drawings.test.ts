@@ -1,5 +1,5 @@
 /** Tests declared drawings, from a lesson's source to each place that shows them, and wide hand-typed ones. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { slidesOf } from '../../../cli/lines/lesson/slides.ts'
 import { type Line, lineText } from '../../../src/core/base/view.ts'

@@ -1,6 +1,6 @@
 /** Tests that any text is either parsed and audited or rejected with its file and line. */
 // @module-tag full
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { alternatives, protocols } from '../../../src/core/protocols/index.ts'
 import { commands } from '../../../src/core/scenario/commands/index.ts'

@@ -1,5 +1,5 @@
 /** Tests that a mistake in a notebook affects only its own block, and that every edit can be undone. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { newLessonRun } from '../../../cli/course/newSession.ts'
 import { linearBlocks } from '../../../cli/lines/lesson/linear.ts'

@@ -1,6 +1,6 @@
 /** Tests how a notebook's Markdown is read, changed and run. */
 
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { newLessonRun, newSession } from '../../../cli/course/newSession.ts'
 import { withExplicitReply } from '../../../src/core/scenario/awaitable.ts'

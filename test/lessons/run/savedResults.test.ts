@@ -1,5 +1,5 @@
 /** Tests that saved results follow their cells when a lesson changes, and that no learner edits are lost. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { alternatives, protocols } from '../../../src/core/protocols/index.ts'
 import { commands } from '../../../src/core/scenario/commands/index.ts'

@@ -1,5 +1,5 @@
 /** Tests that oversized cell output is truncated to fit, with a note about the omission. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { View } from '../../../src/core/base/view.ts'
 import { viewText } from '../../../src/core/draw/text.ts'

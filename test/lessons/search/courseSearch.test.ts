@@ -1,5 +1,5 @@
 /** Tests matching, ranking and snippets on a small course. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Term } from '../../../src/lessons/format/glossary.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'

@@ -1,5 +1,5 @@
 /** Tests that `audit` and `judge` accept the key-value requests that labs of earlier releases are written in. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { LabHistory, type Language } from '../../../src/systems/lab/labHistory.ts'
 import { checkLab } from '../../../src/systems/lab/labScript.ts'

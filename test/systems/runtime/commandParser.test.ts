@@ -1,5 +1,5 @@
 /** Tests and fuzzes the parser of the Redis protocol. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { MAX_ARGUMENT_BYTES, MAX_ARGUMENTS } from '../../../src/systems/runtime/standalone/limits.ts'
 import { CommandParser, type Parsed } from '../../../src/systems/runtime/standalone/redis/commandParser.ts'

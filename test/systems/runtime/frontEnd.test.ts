@@ -2,7 +2,7 @@
 import { once } from 'node:events'
 import { connect, type Socket } from 'node:net'
 import { buffer } from 'node:stream/consumers'
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { Redis } from 'ioredis'
 import { expect, onTestFinished, test } from 'vitest'
 import { execute, type Request } from '../../../exercises/project/start/contract.ts'

@@ -1,5 +1,5 @@
 /** Tests that handlers and timers behave on the runtime as they do in the simulator. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { canonical } from '../../../src/core/base/canonical.ts'
 import { DiskContents } from '../../../src/systems/runtime/standalone/disk/diskContents.ts'

@@ -1,7 +1,7 @@
 /** Tests the links between servers with garbage, partitions, and peers that are dead or don't read. */
 import { once } from 'node:events'
 import { connect, createServer, type Socket } from 'node:net'
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { expect, onTestFinished, test } from 'vitest'
 import { MAX_BACKLOG_BYTES, MIB } from '../../../src/systems/runtime/standalone/limits.ts'
 import {

@@ -2,7 +2,7 @@
 // @module-tag full
 import * as fs from 'node:fs'
 import { join } from 'node:path'
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { expect, test, vi } from 'vitest'
 import { imageAfter } from '../../../src/core/node/diskImage.ts'
 import type { Effect } from '../../../src/core/node/node.ts'

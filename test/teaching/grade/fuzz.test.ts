@@ -1,5 +1,5 @@
 /** Fuzzes the zip reader and the gradebook parser: any input gives a result or their own error. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { readZip, ZipProblem } from '../../../src/learner/archive/readZip.ts'
 import { fillCanvas, fillMoodle } from '../../../src/teaching/grade/index.ts'

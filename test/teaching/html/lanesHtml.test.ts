@@ -1,5 +1,5 @@
 /** Tests the layout and the playhead of lanes in HTML. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { SpansPicture } from '../../../src/core/base/statePicture.ts'
 import { lineText } from '../../../src/core/base/view.ts'

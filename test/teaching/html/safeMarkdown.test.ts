@@ -1,5 +1,5 @@
 /** Exported Markdown renders no scripts, and leaves code and ordinary text alone. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { marked } from 'marked'
 import { expect, test } from 'vitest'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'

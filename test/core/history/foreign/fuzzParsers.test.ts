@@ -1,6 +1,6 @@
 /** Fuzzes the EDN, JSON and CSV readers: any input must give a verdict or an error with a location. */
 // @module-tag full
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { FORMATS, type Format, readForeign } from '../../../../src/core/history/foreign/foreign.ts'
 import {

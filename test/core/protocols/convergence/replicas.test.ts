@@ -1,6 +1,6 @@
 /** Tests convergence, lost updates and faulty variants for the eventually consistent replicas. */
 // @module-tag full
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { fallback } from '../../../../src/core/protocols/availability/fallback.ts'
 import { gCounter, mergeCounts, pnCounter } from '../../../../src/core/protocols/convergence/counters.ts'

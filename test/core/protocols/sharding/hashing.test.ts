@@ -2,7 +2,7 @@
  * Tests the placement schemes against published values and invariants, and slot migration in Redis Cluster.
  */
 // @module-tag full
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { hashText } from '../../../../src/core/base/random.ts'
 import { assignPartitions } from '../../../../src/core/protocols/sharding/fixedPartitions.ts'

@@ -1,5 +1,5 @@
 /** Tests that symmetry reduction gives the verdicts of the plain search, and says when it can't apply. */
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { randomStream } from '../../../../src/core/base/random.ts'
 import { defineNode } from '../../../../src/core/node/node.ts'

@@ -1,6 +1,6 @@
 /** Fuzzes tokens and story files. Any input must be replayed or rejected with an explanation. */
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
-import * as fc from 'fast-check'
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { run } from '../../../../cli/commands/run/run.ts'
 import { replay } from '../../../../cli/commands/trace/replay.ts'
