@@ -104,3 +104,14 @@ test.each([
   expect(output).toContain('no race inside a statement')
   expect(output.includes('await missing')).toBe(isWarned)
 })
+
+test('a sleep resolves to its second argument, as in the simulation', async () => {
+  const { code } = await runReal(`
+    const redis = createRedis()
+    checkApp('late', {
+      requests: { ann: () => Promise.race([redis.get('a'), sleep(200, 'late')]) },
+      atEnd: { InTime: ({ ann }) => ann !== 'late' },
+      expect: 'InTime',
+    })`)
+  expect(code).toBe(0)
+})

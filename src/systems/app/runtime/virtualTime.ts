@@ -51,9 +51,12 @@ export function assumeLateTimer(activity: Activity, origin: string): void {
   activity.assume(sentence`a timer of ${data(name)} doesn't fire in the middle of a request`)
 }
 
-/** The `sleep` of `splitbrain/app`. */
-export function sleep(ms = 0): Promise<void> {
-  return new Promise((resolve) => startTimer(resolve, ms, false, null) ?? setRealTimeout(resolve, ms))
+/** The `sleep` of `splitbrain/app`. As in the simulation, it resolves to `value`. */
+export function sleep(ms = 0, value?: unknown): Promise<unknown> {
+  return new Promise((resolve) => {
+    const wake = (): void => resolve(value)
+    if (!startTimer(wake, ms, false, null)) setRealTimeout(wake, ms)
+  })
 }
 
 /**
