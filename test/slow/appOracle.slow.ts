@@ -2,6 +2,7 @@
 /** Compares application checks with brute force on native promises, on many more programs than CI tries. */
 import { expect, test } from 'vitest'
 import { type Comparison, compareOutcomes, isDisagreement } from '../core/app/oracle/compareOutcomes.ts'
+import { compareTimerOrders } from '../core/app/oracle/timerRaces.ts'
 import { chooseSeeds } from './seeds.ts'
 
 test('the checker agrees with brute force', { timeout: 3_600_000 }, async () => {
@@ -11,5 +12,15 @@ test('the checker agrees with brute force', { timeout: 3_600_000 }, async () => 
   const outcomes = comparisons.reduce((total, one) => total + one.outcomes, 0)
 
   console.log(`${comparisons.length} programs, ${outcomes} outcomes, ${disagreements.length} disagreements`)
+  expect(disagreements).toEqual([])
+})
+
+test('the checker finds every order of timers, and no other', { timeout: 3_600_000 }, async () => {
+  const disagreements = []
+  // A race takes far longer than the other programs.
+  for (const seed of chooseSeeds(2000).filter((_, i) => i % 10 === 0)) {
+    const comparison = await compareTimerOrders(seed)
+    if (isDisagreement(comparison)) disagreements.push(comparison)
+  }
   expect(disagreements).toEqual([])
 })

@@ -17,7 +17,8 @@ import { findPrivateHandshake, isNoticeable, isSameInTurn } from './interleaving
 import type { Edge, Process, Snapshot } from './snapshots.ts'
 import { getChannel } from './state.ts'
 import type { Phase } from './stateFacts.ts'
-import { isAnswered, isTimer, markServedBy, type Status, shortenTimers } from './status.ts'
+import { isAnswered, markServedBy, type Status } from './status.ts'
+import { addNewTimers } from './timerZone.ts'
 
 /** A process with a longer history is taken for an endless loop that `process/loop.ts` couldn't recognize. */
 const MAX_AWAITS = 1000
@@ -179,13 +180,15 @@ export function receive(draft: Draft, process: Process, index: number): void {
 function takeEdge(draft: Draft, from: Process, edge: Edge, settled?: Operation, reply?: Settlement): void {
   const { to, previousIndexes, effects } = edge
   draft.observer.ran?.(edge, settled, reply)
-  const hasTimerFired = settled !== undefined && settled.kind !== 'call'
-  const statuses = hasTimerFired ? from.statuses : chooseDelay(draft, from, edge)
   const findStatus = (operation: Operation, i: number): Status =>
-    previousIndexes[i]! < 0 ? startOperation(draft, from, operation) : statuses[previousIndexes[i]!]!
+    previousIndexes[i]! < 0 ? startOperation(draft, from, operation) : from.statuses[previousIndexes[i]!]!
   const hasExited = to.operations.length + to.actors.length === 0 && !to.isShared
   if (hasExited) draft.removeProcess(to)
-  else draft.setProcess(to, to.operations.map(findStatus))
+  else if (draft.model.isTimed) draft.setProcess(to, to.operations.map(findStatus))
+  else {
+    const { statuses, zone } = addNewTimers(from, edge, to.operations.map(findStatus))
+    draft.setProcess(to, statuses, zone)
+  }
   draft.chargeInputs(edge)
   if (!draft.isTrial) {
     if (draft.model.check.stage !== 'script') requireBoundedHistory(to)
@@ -212,28 +215,6 @@ function skipHandshake(draft: Draft, begun: Edge): void {
   const edge = draft.follow(to, { kind: 'settle', index, reply: HANDSHAKE_DONE })
   if (!isTimingVisible(draft, edge) && !isNoticeable(draft, to, edge))
     takeEdge(draft, process, edge, to.operations[index], HANDSHAKE_DONE)
-}
-
-/**
- * Without a clock, a reply or a request may come at any time before the process's next timer is due, and that decides
- * whether the timers that it starts fire before the older ones. So this picks among no delay, the longest one, and each at
- * which a new timer ties with an old one. Returns the old statuses after that delay.
- *
- * If an old timer has 100 ms left and the code starts one of 30 ms, the delays are 0, 70 and 100. The new timer fires
- * first after 0, and second after the others. Skipping the delays in between is a heuristic: they give these timers no
- * other order, but might do so for one that starts later.
- */
-function chooseDelay(draft: Draft, { statuses }: Process, { to, previousIndexes }: Edge): readonly Status[] {
-  if (draft.model.isTimed || !statuses.some(isTimer)) return statuses
-  const dues = previousIndexes.map((i) => statuses[i]).filter(isTimer)
-  const lengths = to.operations.flatMap((one, i) =>
-    one.kind !== 'call' && previousIndexes[i]! < 0 ? one.ms : [],
-  )
-  if (dues.length === 0 || lengths.length === 0) return statuses
-  const longest = Math.min(...dues)
-  const ties = dues.flatMap((due) => lengths.map((ms) => due - ms)).filter((ms) => ms > 0 && ms < longest)
-  const delays = [...new Set([0, ...ties, longest])]
-  return shortenTimers(statuses, delays[draft.pick(delays.length)]!)
 }
 
 /** Returns the first status of a call or a timer that the code has just made. */
@@ -333,7 +314,7 @@ export function abandon(
   connection: string,
   reply: Settlement,
 ): void {
-  const statuses = draft.findProcess(snapshot.name)?.statuses ?? []
+  const { statuses = [], zone = null } = draft.findProcess(snapshot.name) ?? {}
   const isOpen = (i: number): boolean =>
     sharesConnection({ connection }, snapshot.operations[i]!) && !isAnswered(statuses[i]!)
   const open = [...statuses.keys()].filter(isOpen)
@@ -341,6 +322,7 @@ export function abandon(
     draft.setProcess(
       snapshot,
       statuses.map((status, i) => (isOpen(i) ? reply : status)),
+      zone,
     )
   // `pg` sends a statement only after the reply to the last one, whereas `ioredis` sends everything at once.
   const written = draft.model.app.servers[server]!.kind === 'postgres' ? open.slice(0, 1) : open

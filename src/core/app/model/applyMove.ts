@@ -9,9 +9,10 @@ import { beginLate } from './boundaries.ts'
 import { send, sendLate } from './calls.ts'
 import { Draft, type MoveContext } from './draft.ts'
 import { crash, resend, timeOut } from './faults.ts'
-import type { Process } from './snapshots.ts'
+import type { Firing } from './processMoves.ts'
 import { type AppState, FAULT_OF_MOVE, type Move } from './state.ts'
-import { shortenTimers } from './status.ts'
+import { findLimit } from './timerOrder.ts'
+import { advanceToTimer } from './timerZone.ts'
 
 const TIMER_RESULT = fulfill(undefined)
 
@@ -77,15 +78,17 @@ function perform(draft: Draft, move: Move): void {
     case 'afterwards':
       return beginPhase(draft, 'afterwards')
     case 'start':
+      if (move.at !== undefined) draft.advance(move.at)
       draft.facts = draft.facts.with(`result ${move.request}`, 'running')
       return startActor(draft, { kind: 'request', actor: move.request })
     case 'send':
       return send(draft, move.process, move.index)
     case 'receive':
+      if (move.at !== undefined) draft.advance(move.at)
       return receive(draft, move.process, move.index)
     case 'fire':
       if (move.overtakes) draft.unusual = ['lateTimer']
-      return fire(draft, move.process, move.index, move.at)
+      return fire(draft, move)
     case 'act':
     case 'duplicate':
       return act(draft, move.server, move.action)
@@ -107,10 +110,14 @@ function perform(draft: Draft, move: Move): void {
 }
 
 /** While the model has no clock, `now` stays 0, and a timer that fires only brings the others of its process nearer. */
-function fire(draft: Draft, process: Process, index: number, at: number): void {
-  const { snapshot, statuses } = process
+function fire(draft: Draft, firing: Firing): void {
+  const { index, at } = firing
+  const { snapshot } = firing.process
   if (draft.model.isTimed) draft.advance(at)
-  else draft.setProcess(snapshot, shortenTimers(statuses, Number(statuses[index])))
+  else {
+    const { statuses, zone } = advanceToTimer(firing.process, index, (other) => findLimit(firing, other))
+    draft.setProcess(snapshot, statuses, zone)
+  }
   resume(draft, draft.getProcess(snapshot.name), index, TIMER_RESULT)
 }
 

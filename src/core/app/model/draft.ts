@@ -10,7 +10,7 @@ import type { ServerInput, ServerOutcome, ServerState } from './cachedServer.ts'
 import type { Edge, Process, Snapshot } from './snapshots.ts'
 import type { Abandoned, AppState, Observer, UnusualChoice } from './state.ts'
 import type { StateFacts } from './stateFacts.ts'
-import { isTimer, type Status } from './status.ts'
+import { isTimer, type Status, type Zone } from './status.ts'
 
 export interface MoveContext {
   readonly model: AppModel
@@ -74,9 +74,9 @@ export class Draft implements AppState {
   }
 
   /** Replaces the process of the snapshot's name, or adds it. */
-  setProcess(snapshot: Snapshot, statuses: readonly Status[]): Process {
+  setProcess(snapshot: Snapshot, statuses: readonly Status[], zone: Zone = null): Process {
     const { model, processes } = this
-    const process = model.snapshots.getProcess(snapshot, statuses)
+    const process = model.snapshots.getProcess(snapshot, statuses, zone)
     const index = processes.findIndex((other) => other.snapshot.name === snapshot.name)
     const compare = ({ snapshot: a }: Process, { snapshot: b }: Process): number =>
       model.rankSlot(a.slot) - model.rankSlot(b.slot) || (a.name < b.name ? -1 : 1)
@@ -84,8 +84,8 @@ export class Draft implements AppState {
     return process
   }
 
-  setStatus({ snapshot, statuses }: Process, index: number, status: Status): Process {
-    return this.setProcess(snapshot, statuses.with(index, status))
+  setStatus({ snapshot, statuses, zone }: Process, index: number, status: Status): Process {
+    return this.setProcess(snapshot, statuses.with(index, status), zone)
   }
 
   removeProcess({ name }: Snapshot): void {

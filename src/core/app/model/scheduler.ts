@@ -10,7 +10,6 @@ import { lookAhead } from './applyMove.ts'
 import type { AppModel } from './appModel.ts'
 import { listBeginnings } from './boundaries.ts'
 import { DeadlineFinder } from './deadlines.ts'
-import { listOvertakings } from './lateTimers.ts'
 import { type Polling, PollingDetector } from './polling.ts'
 import {
   canCrash,
@@ -22,10 +21,12 @@ import {
   listTimeouts,
 } from './processMoves.ts'
 import { listScriptedMoves } from './script.ts'
+import { listSlowSteps } from './slowSteps.ts'
 import type { Process } from './snapshots.ts'
 import type { AppState, Move } from './state.ts'
 import { isTimer } from './status.ts'
 import { listTimeMoves, type TimeContext, type Work } from './timeMoves.ts'
+import { listOtherFirings } from './timerOrder.ts'
 
 export interface NextMoves {
   /** Their order is fixed, because a replay path refers to them by position. */
@@ -72,7 +73,9 @@ export class Scheduler implements TimeContext {
     for (const abandoned of state.abandoned)
       if (abandoned.calls.length > 0) moves.push({ kind: 'arrive', abandoned })
     for (const move of required) moves.push(move)
-    for (const move of required) if (move.kind === 'fire') moves.push(...listOvertakings(move))
+    for (const move of required)
+      if (move.kind === 'fire')
+        moves.push(...listOtherFirings(move), ...listSlowSteps(this.model, state, move, required))
     // With nothing left to happen, a pause would delay nothing.
     const mayPause = moves.length > 0
     for (const move of work.polls) moves.push(move)

@@ -19,7 +19,7 @@ import {
   type Program,
   type ReadInput,
 } from '../process/program.ts'
-import type { Status } from './status.ts'
+import type { Status, Zone } from './status.ts'
 
 /**
  * The state of a process's code between two events, when all of it waits. It holds no copy of the memory, because a
@@ -49,7 +49,7 @@ export interface Snapshot {
   readonly depth: number
   /** The known edges: at 0 those of events that start an actor, and at `i + 1` those that settle operation `i`. */
   readonly edges: readonly EdgeTree[]
-  /** Interns its processes, by their statuses. */
+  /** Interns its processes, by their statuses and zones. */
   readonly processes: Map<string | number, Process>
 }
 
@@ -67,6 +67,7 @@ export interface Process {
   readonly snapshot: Snapshot
   /** One for each of the snapshot's `operations`. */
   readonly statuses: readonly Status[]
+  readonly zone: Zone
 }
 
 /** A transition in which the code handles one event, and runs until all of it is waiting again. */
@@ -143,14 +144,14 @@ export class Snapshots {
     return fresh
   }
 
-  /** Returns the same object for the same snapshot and equal statuses. */
-  getProcess(snapshot: Snapshot, statuses: readonly Status[]): Process {
-    const key = statuses.length === 1 ? statuses[0]! : statuses.join('\n')
+  /** Returns the same object for the same snapshot, with equal statuses and an equal zone. */
+  getProcess(snapshot: Snapshot, statuses: readonly Status[], zone: Zone = null): Process {
+    const key = statuses.length === 1 ? statuses[0]! : statuses.join('\n') + (zone ? `\n${zone}` : '')
     let process = snapshot.processes.get(key)
     if (process === undefined) {
-      process = { id: this.nextProcessId++, snapshot, statuses }
+      process = { id: this.nextProcessId++, snapshot, statuses, zone }
       snapshot.processes.set(key, process)
-      this.bytes += estimateBytes('')
+      this.bytes += estimateBytes(String(zone ?? ''))
     }
     return process
   }

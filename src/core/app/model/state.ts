@@ -56,10 +56,10 @@ export type Move = PlainMove & {
 type PlainMove =
   /** The first move of every run, which begins the setup or the race, and the move that begins the last phase. */
   | { readonly kind: 'begin' | 'afterwards'; readonly at?: number }
-  /** A waiting request runs until its first `await`. */
-  | { readonly kind: 'start'; readonly request: string }
+  /** A waiting request runs until its first `await`. If this move or a `receive` has `at`, the clock moves there first. */
+  | { readonly kind: 'start'; readonly request: string; readonly at?: number }
   /** An `unsent` call reaches its server, or the reply to an answered call resumes the code. */
-  | ({ readonly kind: 'send' | 'receive' } & OperationRef)
+  | ({ readonly kind: 'send' | 'receive'; readonly at?: number } & OperationRef)
   /** A timer fires, after the clock has moved to `at`. If it `overtakes`, an earlier one of its process is late. */
   | ({ readonly kind: 'fire'; readonly at: number; readonly overtakes?: boolean } & OperationRef)
   /** A server does something by itself, such as continuing a paused statement. */
@@ -89,7 +89,7 @@ export const FAULT_OF_MOVE: { readonly [kind in Move['kind']]?: FaultKind } = {
 
 /**
  * Labels a choice within a move that didn't take its ordinary option. The search tries such runs later, and a
- * counterexample says which of them it needs. `oneOf` and `chooseDelay` have no labels.
+ * counterexample says which of them it needs. `oneOf` has no label.
  */
 export type UnusualChoice = ChoiceLabel | 'sameMillisecond' | 'samePacket' | 'lateTimer' | 'boundary'
 

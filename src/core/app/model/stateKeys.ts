@@ -111,10 +111,14 @@ export class StateKeys implements MergedKeys {
   }
 
   private addProcess(ids: number[], process: Process, now: number): void {
-    const { snapshot, statuses } = process
+    const { snapshot, statuses, zone } = process
     ids.push(
       this.ids.get(process) ??
-        this.remember(process, [snapshot.likeness, statuses.map((status) => isTimer(status) || status)]),
+        this.remember(process, [
+          snapshot.likeness,
+          statuses.map((status) => isTimer(status) || status),
+          zone,
+        ]),
     )
     // It doesn't matter how long a lone timer has been overdue.
     for (const due of statuses)

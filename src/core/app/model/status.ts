@@ -7,7 +7,7 @@
 import { isSettlement, type Settlement } from '../process/values.ts'
 
 export type Status =
-  /** A timer, which is due at this value of `AppState.now`. Without a clock, this is the time that remains. */
+  /** A timer, which is due at this value of `AppState.now`. Without a clock, this is the longest time that may remain. */
   | number
   /** The code has made the call, and it is in the network. Its server hasn't seen it. */
   | 'unsent'
@@ -18,6 +18,12 @@ export type Status =
   /** The reply, or a fault's error, is on its way to the code. */
   | Settlement
   | typeof FROZEN
+
+/**
+ * Bounds the distances between a process's timers, as `timerZone.ts` explains. It is the difference bound matrix of the
+ * present and the timers, in that order, or null if the distances are fixed, so that the statuses give them.
+ */
+export type Zone = readonly (readonly number[])[] | null
 
 /** A call that will get no reply, or a timer that won't fire: its process is crashing, or is running an invariant. */
 export const FROZEN = 'frozen'
@@ -38,9 +44,4 @@ export function markServedBy(callee: string): Status {
 /** Returns the actor that is serving a call, or null if the status is any other. */
 export function findCallee(status: Status): string | null {
   return typeof status === 'string' && status[0] === '@' ? status.slice(1) : null
-}
-
-/** Lets time pass for one process only, which is how timers work while the model has no clock. */
-export function shortenTimers(statuses: readonly Status[], ms: number): Status[] {
-  return statuses.map((status) => (isTimer(status) ? status - ms : status))
 }

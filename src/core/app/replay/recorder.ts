@@ -200,6 +200,8 @@ export class Recorder implements Observer {
 
   /** Records the move's own event, which must precede the events of whatever the move causes. */
   private announce(move: Move): void {
+    if ((move.kind === 'start' || move.kind === 'receive') && move.at !== undefined)
+      this.announce({ kind: 'wait', at: move.at })
     switch (move.kind) {
       case 'start':
         return void this.add({ actor: move.request, site: NO_SITE }, { kind: 'start', matters: false })

@@ -21,28 +21,61 @@ checkApp('a timeout falls into the short sleep after a slow reply', {
   expect: 'NotHalfway',
 })
 
+checkApp('the same happens once the code reads the clock', {
+  requests: { ann: raceWithTimeout, bob: () => Date.now() },
+  atEnd: { NotHalfway: ({ ann }) => ann !== 'answered' },
+  expect: 'NotHalfway',
+})
+
+checkApp('but not if calls are fast', {
+  requests: { ann: raceWithTimeout },
+  atEnd: { Done: ({ ann }) => ann === 'done' },
+  fastCalls: true,
+})
+
 const woken = []
 
-checkApp('a short sleep that starts later outlasts a long one', {
-  requests: {
-    async ann() {
-      const long = sleep(1000)
-      woken.push('asleep')
-      await long
-      woken.push('long')
+for (const fastCalls of [false, true])
+  checkApp(`a short sleep that starts later outlasts a long one, with fastCalls: ${fastCalls}`, {
+    requests: {
+      async ann() {
+        const long = sleep(1000)
+        woken.push('asleep')
+        await long
+        woken.push('long')
+      },
+      async bob() {
+        woken.push('asleep')
+        await sleep(10)
+        woken.push('short')
+      },
     },
-    async bob() {
-      woken.push('asleep')
-      await sleep(10)
-      woken.push('short')
-    },
-  },
-  atEnd: { ShortFirst: () => woken.join() !== 'asleep,asleep,long,short' },
-  processes: 'one',
-  expect: 'ShortFirst',
-})
+    atEnd: { ShortFirst: () => woken.join() !== 'asleep,asleep,long,short' },
+    processes: 'one',
+    fastCalls,
+    expect: 'ShortFirst',
+  })
 
 checkApp('two sleeps that start together end in order', {
   requests: { ann: () => Promise.race([sleep(1000, 'long'), sleep(10).then(() => sleep(10, 'short'))]) },
   atEnd: { ShortFirst: ({ ann }) => ann === 'short' },
+})
+
+checkApp('a timeout falls between two later sleeps after a slow reply', {
+  requests: {
+    async ann() {
+      let steps = 0
+      async function work() {
+        await redis.get('a')
+        for (const ms of [100, 100, 100]) {
+          await sleep(ms)
+          steps++
+        }
+      }
+      await Promise.race([work(), sleep(1000)])
+      return steps
+    },
+  },
+  atEnd: { NotHalfway: ({ ann }) => ann !== 2 },
+  expect: 'NotHalfway',
 })

@@ -52,7 +52,7 @@ export async function compareOutcomes(seed: number, alterMoves?: AlterMoves): Pr
   }
 }
 
-export function isDisagreement({ missed, invented }: Comparison): boolean {
+export function isDisagreement({ missed, invented }: Pick<Comparison, 'missed' | 'invented'>): boolean {
   return missed.length + invented.length > 0
 }
 
