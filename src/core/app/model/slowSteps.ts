@@ -9,7 +9,8 @@ import type { AppState, Move } from './state.ts'
 
 /**
  * Given a firing that may overtake the moves `steps`, returns those of them that start an earlier timer in its process,
- * delayed until the firing is due. We try no shorter delay, and none for an interval, which the manual lists as an assumption.
+ * with the shortest and the longest delay that let the firing come between the step and that timer. We try no other delay, and
+ * none for an interval, which the manual lists as an assumption.
  */
 export function listSlowSteps(
   model: AppModel,
@@ -27,6 +28,8 @@ export function listSlowSteps(
     const after = applyMove({ model, observer: {}, isTrial: true }, state, step).findProcess(name)
     // The step may have cleared the timer, as a reply does to its own timeout.
     if (!after?.statuses.includes(at)) return []
-    return findNextTimer(after)!.at < at ? [{ ...step, at }] : []
+    const shortestDelay = at - findNextTimer(after)!.at
+    if (shortestDelay === 0) return []
+    return Array.from(new Set([state.now + shortestDelay, at]), (time) => ({ ...step, at: time }))
   })
 }

@@ -79,3 +79,18 @@ checkApp('a timeout falls between two later sleeps after a slow reply', {
   atEnd: { NotHalfway: ({ ann }) => ann !== 2 },
   expect: 'NotHalfway',
 })
+
+checkApp('with a clock, a sleep after a slow reply ends between two timeouts', {
+  requests: {
+    async ann() {
+      let expired = 0
+      for (const ms of [1000, 1200]) setTimeout(() => expired++, ms)
+      await redis.set('lock', 'ann', 'PX', 60_000)
+      const before = expired
+      await sleep(500)
+      return [before, expired].join()
+    },
+  },
+  atEnd: { NotBetween: ({ ann }) => ann !== '0,1' },
+  expect: 'NotBetween',
+})
