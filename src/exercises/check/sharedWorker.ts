@@ -5,6 +5,7 @@ import { AnswerLog } from '../../host/sandbox/answerLog.ts'
 import type { AnswerRequest } from '../../host/sandbox/answerRequest.ts'
 import { GuestModule } from '../../host/sandbox/guestModule.ts'
 import { hideHostFrames } from '../../host/sandbox/hideHostFrames.ts'
+import type { Limits } from '../../host/sandbox/limits.ts'
 import { lockRealm } from '../../host/sandbox/lockRealm.ts'
 import { sendToHost } from '../../host/sandbox/sendToHost.ts'
 import { startWatchdog } from '../../host/sandbox/startWatchdog.ts'
@@ -18,7 +19,7 @@ import { playStage } from '../app/playInFork.ts'
 const exit = process.exit.bind(process)
 const send = process.send!.bind(process)
 let nextAnswer = Promise.withResolvers<AnswerRequest<RunRequest>>()
-let isWatched = false
+let watchdog: { readonly checkMs: number; stop(): Promise<unknown> } | null = null
 const reportedCalls = new Set<string>()
 
 process.on('disconnect', () => exit(1))
@@ -34,8 +35,10 @@ init({
   onModuleRunner: hideHostFrames,
   async runTests(state, traces) {
     for (;;) {
-      start(await nextAnswer.promise)
+      const answer = await nextAnswer.promise
       nextAnswer = Promise.withResolvers()
+      await enforceLimits(answer.limits)
+      start(answer)
       await runBaseTests('run', state, traces)
       currentRun().send({ kind: 'idle' })
     }
@@ -46,10 +49,15 @@ lockRealm()
 detectNondeterminism(reportCall)
 sendToHost({ kind: 'ready' })
 
+/** Replaces the watchdog if this answer's checks have another time limit than the last one's. See `retestLimits`. */
+async function enforceLimits(limits: Limits): Promise<void> {
+  if (watchdog?.checkMs === limits.checkMs) return
+  await watchdog?.stop()
+  watchdog = { checkMs: limits.checkMs, stop: startWatchdog(limits) }
+}
+
 /** Creates a new `CheckRun` for the answer, so that no state carries over from the previous one. */
 function start({ code, limits, input }: AnswerRequest<RunRequest>): void {
-  if (!isWatched) startWatchdog(limits)
-  isWatched = true
   clearLabels()
   const run = new CheckRun(sendToHost)
   setCurrentRun(run)
