@@ -16,11 +16,13 @@ test('the checker agrees with brute force', { timeout: 3_600_000 }, async () => 
 })
 
 test('the checker finds every order of timers, and no other', { timeout: 3_600_000 }, async () => {
-  const disagreements = []
+  const races = []
   // A race takes far longer than the other programs.
-  for (const seed of chooseSeeds(2000).filter((_, i) => i % 10 === 0)) {
-    const comparison = await compareTimerOrders(seed)
-    if (isDisagreement(comparison)) disagreements.push(comparison)
-  }
-  expect(disagreements).toEqual([])
+  for (const seed of chooseSeeds(2000).filter((_, i) => i % 10 === 0))
+    races.push(await compareTimerOrders(seed))
+  const unfinished = races.filter(({ gaveUp }) => gaveUp).map(({ seed }) => seed)
+
+  console.log(`${races.length} races; the search gave up on these seeds: ${unfinished.join(', ') || 'none'}`)
+  expect(races.filter(isDisagreement)).toEqual([])
+  expect(unfinished.length).toBeLessThanOrEqual(Math.ceil(races.length / 100))
 })

@@ -19,7 +19,7 @@ test.each(SEEDS)('the checker agrees with brute force on program %i', async (see
 test.each([9, 20, 24, 42, 51])(
   'the checker finds every order of the timers in race %i, and no other',
   async (seed) => {
-    expect(await compareTimerOrders(seed)).toMatchObject({ missed: [], invented: [] })
+    expect(await compareTimerOrders(seed)).toMatchObject({ gaveUp: false, missed: [], invented: [] })
   },
 )
 

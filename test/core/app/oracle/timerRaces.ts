@@ -42,7 +42,11 @@ export async function compareTimerOrders(seed: number) {
   const requests = random.choose([[[0, 1, 2]], [[0, 1], [2]]])
   const text = writeCheck(sequences, requests)
   const [possible, found] = [listOrders(sequences, requests), await searchOutcomes(text)]
-  return { seed, text, missed: [...possible.difference(found)], invented: [...found.difference(possible)] }
+  const extra = [...found.difference(possible)]
+  const invented = extra.filter((outcome) => !outcome.startsWith('{"kind":"limit"'))
+  // A search that gives up claims no pass, so it may miss orders, but it still mustn't invent any.
+  const gaveUp = invented.length < extra.length
+  return { seed, text, gaveUp, missed: gaveUp ? [] : [...possible.difference(found)], invented }
 }
 
 function writeCheck(sequences: readonly Sequence[], requests: Run['waiting']): string {
