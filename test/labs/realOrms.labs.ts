@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
+import { followReleasedPage } from '../compatible/releasedManual.ts'
 import { checkPage } from '../manual/checkPage.ts'
 import { runCommand } from '../manual/runPage.ts'
 
@@ -73,3 +74,9 @@ test("each of the manual's recipes passes, and shows the application's lines onc
   ])
   expect(vitest + jest).not.toContain('wakes')
 })
+
+test.each(['app/real-application.md', 'app/recipes.md'])(
+  '%s of release 1.5.0 has the same exit codes',
+  { tags: 'long' },
+  (page) => followReleasedPage(page, project),
+)

@@ -24,8 +24,7 @@ export function runPage(page: string, home: string): string {
   })
   return page.replace(BLOCK, (block, opening, directive, argument, fence, language, text, offset) => {
     if (Object.hasOwn(EDITS, directive)) {
-      mkdirSync(dirname(join(home, argument)), { recursive: true })
-      EDITS[directive](join(home, argument), text)
+      editFile(directive, join(home, argument), text)
       return block
     }
     if (directive === 'skip') return block
@@ -34,6 +33,11 @@ export function runPage(page: string, home: string): string {
     const line = page.slice(0, offset).split('\n').length
     throw new Error(`line ${line}: this block doesn't run; say why above it, with <!-- skip: REASON -->`)
   })
+}
+
+export function editFile(edit: keyof typeof EDITS, file: string, text: string): void {
+  mkdirSync(dirname(file), { recursive: true })
+  EDITS[edit](file, text)
 }
 
 /** `lastExitCode` applies to the last command, and the others must succeed. */
