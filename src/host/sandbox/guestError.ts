@@ -14,6 +14,13 @@ export class GuestError extends LocatedError {
   }
 }
 
+/** The sandbox refused code that our compiler had accepted. None of it has run, so this says nothing about its author. */
+export class RefusedCode extends GuestError {
+  constructor(reason: string) {
+    super(`the sandbox refused the compiled code: ${reason}`, '')
+  }
+}
+
 /** Maps a line of compiled code to the source. */
 export type LocateLine = (line: number) => SourceLine | null
 
@@ -96,10 +103,6 @@ const EXPLANATIONS: readonly (readonly [RegExp, string])[] = [
   [/^Invalid (string|array) length$/, `the $1 became too long. ${GROWS}`],
   [/^(Map|Set) maximum size exceeded$/, `the $1 became too large. ${GROWS}`],
   [/^Maximum BigInt size exceeded$/, `the BigInt became too large. ${GROWS}`],
-  [
-    /.*\(SES_(?:HTML_COMMENT|IMPORT|EVAL)_REJECTED\)$/s,
-    'a regular expression looks like import(, eval( or an HTML comment, which cannot be told apart from code: write it with \\x28 for (, or \\x2d for -',
-  ],
   [
     /.*secure mode.*/s,
     'this part of the language differs from run to run, and a run must be repeatable: read the time with ctx.now(), and choose at random with ctx.pick(list)',

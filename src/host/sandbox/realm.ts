@@ -5,7 +5,7 @@ import type { AnswerLog } from './answerLog.ts'
 import type { Execution } from './answerSource.ts'
 import { MAX_PARTS, ValueTooLarge } from './copyData.ts'
 import { EVAL_ADVICE, LANGUAGE, LOG_METHODS, RANDOM_ADVICE, UNAVAILABLE } from './globals.ts'
-import { type LocateLine, translateError } from './guestError.ts'
+import { type LocateLine, RefusedCode, translateError } from './guestError.ts'
 import type { Limits } from './limits.ts'
 import { lockRealm } from './lockRealm.ts'
 import { limitTypedArrays, typedArrays } from './typedArrays.ts'
@@ -105,7 +105,7 @@ export class Realm {
 
   /**
    * Evaluates compiled code without running it. The code can access the allowed built-ins
-   * and the names in `more`. Throws `GuestError` if evaluation fails.
+   * and the names in `more`. Throws `RefusedCode` if evaluation fails.
    */
   add(code: string, file: string, more: { readonly [name: string]: unknown }): Engine {
     try {
@@ -114,7 +114,7 @@ export class Realm {
       this.engines.push(engine)
       return engine
     } catch (error) {
-      throw translateError(error)
+      throw new RefusedCode(translateError(error).message)
     }
   }
 

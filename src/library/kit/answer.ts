@@ -2,6 +2,7 @@
 
 import { messageOf } from '../../core/base/errors.ts'
 import type { AnyNode } from '../../core/node/node.ts'
+import { RefusedCode } from '../../host/sandbox/guestError.ts'
 import type { GuestModule } from '../../host/sandbox/guestModule.ts'
 import { guestNode } from '../../host/sandbox/guestNode.ts'
 import { type CheckRun, currentRun } from './checkRun.ts'
@@ -24,6 +25,8 @@ function moduleOf(run: CheckRun): GuestModule {
   try {
     module = run.loadAnswer()
   } catch (error) {
+    // A check that throws has an error, which leaves the answer ungraded.
+    if (error instanceof RefusedCode) throw error
     return fail(run, `the file could not be loaded: ${messageOf(error)}`, [], error)
   }
   if (module === null)

@@ -6,12 +6,10 @@ import type { Unit, Visit } from './pass.ts'
 export function adaptToRealm({ text }: Unit, { node, parent }: Visit): void {
   if (isTypeOfName(node))
     text.appendRight(node.start, '(()=>{try{return ').prependLeft(node.end, '}catch{return"undefined"}})()')
-  else if (node.type === 'Literal') escapeForSes(text, node)
+  else if (['Literal', 'Identifier', 'PrivateIdentifier'].includes(node.type)) escapeForSes(text, node)
   else if (parent['quasi'] === node) escapeTagged(text, node)
   else if (node.type === 'TemplateLiteral')
     for (const part of node['quasis'] as Syntax[]) escapeForSes(text, part)
-  else if (node.type === 'Identifier' && (node['name'] === 'import' || node['name'] === 'eval'))
-    escapeName(text, node)
 }
 
 /**
@@ -27,8 +25,8 @@ function isTypeOfName(node: Syntax): boolean {
 }
 
 /**
- * Escapes one character of each `import(`, `eval(` or HTML comment marker in a literal or a comment, because SES
- * rejects these even there. esbuild keeps some comments, such as those of a class's members.
+ * Escapes one character of each `import`, `eval` or HTML comment marker in a literal, a name or a comment. SES searches
+ * the source as plain text, so it rejects these even there. esbuild keeps some comments, such as those of a class's members.
  */
 export function escapeForSes(text: MagicString, node: Pick<Syntax, 'start' | 'end'>): void {
   const source = text.original.slice(node.start, node.end)
@@ -36,12 +34,16 @@ export function escapeForSes(text: MagicString, node: Pick<Syntax, 'start' | 'en
   if (hidden !== source) text.update(node.start, node.end, hidden)
 }
 
+/**
+ * What SES accepts after the two words varies between its releases, so they are always escaped. Each escape means the
+ * same in a name, a string and a regular expression, including its character classes and lookbehinds.
+ */
 function hideFromSes(source: string): string {
   return source
-    .replace(/\bimport(?=\s*[(/])/g, 'impor\\x74')
-    .replace(/\beval(?=\s*\()/g, 'eva\\x6c')
-    .replace(/(?<!\\|\(\?)<(?=!--)/g, '\\x3c')
-    .replace(/--(?=>)/g, '-\\x2d')
+    .replace(/\bimport\b/g, 'impor\\u0074')
+    .replace(/\beval\b/g, 'eva\\u006c')
+    .replaceAll('<!--', '<!-\\x2d')
+    .replaceAll('-->', '--\\x3e')
 }
 
 /** A tag such as `String.raw` would see our escapes, so a template that needs any becomes the arguments of a call. */
@@ -56,11 +58,4 @@ function escapeTagged(text: MagicString, template: Syntax): void {
   const strings = `(s=>(s.raw=[${quote('raw')}],s))([${quote('cooked')}])`
   for (const [i, { start, end, tail }] of parts.entries())
     text.update(start - 1, end + (tail ? 1 : 2), `${i === 0 ? `(${strings}` : ')'}${tail ? ')' : ',('}`)
-}
-
-/** Rewrites the first letter of an identifier such as `import` as an equivalent Unicode escape. */
-function escapeName(text: MagicString, node: Syntax): void {
-  const name = String(node['name'])
-  if (text.original.slice(node.start, node.end) === name)
-    text.update(node.start, node.end, `\\u{${name.codePointAt(0)!.toString(16)}}${name.slice(1)}`)
 }
