@@ -8,11 +8,12 @@ import { MachineProblem } from '../../host/sandbox/machineProblem.ts'
 export const VITEST_MAJOR = 5
 
 /**
- * Resolves Vitest from the module at `from`. Throws `MachineProblem` if Vitest is missing or its version is
- * unsupported.
+ * Resolves Vitest from the module at `from`. Throws `MachineProblem` if its version is unsupported, or if it or
+ * Vite is missing. Vite is only its peer, which not every package manager installs.
  */
 export function requireVitest(from: string): void {
-  const manifest = findManifest(from)
+  const manifest = findManifest('vitest', from)
+  findManifest('vite', manifest)
   const { version } = JSON.parse(readFileSync(manifest, 'utf8')) as { readonly version: string }
   if (Number.parseInt(version, 10) === VITEST_MAJOR) return
   throw new MachineProblem(
@@ -22,13 +23,13 @@ export function requireVitest(from: string): void {
   )
 }
 
-function findManifest(from: string): string {
+function findManifest(name: string, from: string): string {
   try {
-    return createRequire(from).resolve('vitest/package.json')
+    return createRequire(from).resolve(`${name}/package.json`)
   } catch {
     throw new MachineProblem(
       'setup',
-      'this command needs vitest, which was left out when splitbrain was installed',
+      `this command needs ${name}, which was left out when splitbrain was installed`,
       'install the optional dependencies: npm install --include=optional',
     )
   }

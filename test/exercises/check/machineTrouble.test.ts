@@ -11,6 +11,7 @@ import { loadExercise } from '../../../src/exercises/format/loadExercise.ts'
 import { compileAnswer } from '../../../src/host/compiler/compileAnswer.ts'
 import { machineEnding } from '../../../src/host/sandbox/machineProblem.ts'
 import { parseMemoryLimits, requireMemory } from '../../../src/host/sandbox/memoryLimits.ts'
+import { readText } from '../../house/source.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'splitbrain-'))
 const original = exerciseFolders().find(({ id }) => id === 'vector-clock')!.folder
@@ -61,7 +62,18 @@ test('a missing temporary folder is reported', async () => {
 
 test('another major version of Vitest is reported', () => {
   write('old/node_modules/vitest/package.json', '{ "version": "3.2.4" }')
+  write('old/node_modules/vite/package.json', '{}')
   expect(() => requireVitest(join(root, 'old', 'index.js'))).toThrow(/need Vitest 5, but .* is version 3.2.4/)
+})
+
+test('a Vitest without its peer Vite is reported', () => {
+  write('alone/node_modules/vitest/package.json', '{ "version": "5.1.2" }')
+  expect(() => requireVitest(join(root, 'alone', 'index.js'))).toThrow(/needs vite, which was left out/)
+})
+
+test('Vite is installed with Vitest, in the version that we test', () => {
+  const { optionalDependencies } = JSON.parse(readText('package.json'))
+  expect(optionalDependencies.vite).toBe(JSON.parse(readText('node_modules/vite/package.json')).version)
 })
 
 test('a memory limit that is too low is reported with its ulimit option', () => {
