@@ -7,6 +7,7 @@ import type { Exercise } from '../../../src/exercises/format/exercise.ts'
 import type { Assignment } from '../../../src/lessons/format/assignments.ts'
 import type { Filling, IgnoredFile, RowOutcome } from '../../../src/teaching/grade/index.ts'
 import {
+  explainUnknownPenalty,
   isMark,
   keyOf,
   reasonOf,
@@ -146,13 +147,14 @@ export function accountsWarnings({ assignment, students, gradebooks }: Accounts)
 }
 
 function outcomeOf(
-  { student, answers, points, skipped, deduction }: StudentResult,
+  { student, answers, points, skipped, deduction, assignment }: StudentResult,
   gradebooks: readonly FilledGradebook[],
 ): SubmissionOutcome {
   const notes = answers.flatMap((answer) => answer.notes ?? [])
   if (points === null) {
     const reasons = answers.filter(({ grade }) => grade.kind === 'notGraded').map(reasonOf)
-    return { status: 'notGraded', reason: [...new Set(reasons)].join('; '), notes }
+    const distinct = [...new Set(reasons)].concat(explainUnknownPenalty(student, assignment) ?? [])
+    return { status: 'notGraded', reason: distinct.join('; '), notes }
   }
   if (skipped.length > 0) notes.push(`no answer to ${skipped.map(({ id }) => id).join(', ')}`)
   if (deduction !== undefined)

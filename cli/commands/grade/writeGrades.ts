@@ -219,7 +219,7 @@ export function withLateness(
   const marked = new Map(
     late.map(({ student, days }) => [
       keyOf(student),
-      { ...student, late: true, ...(days !== undefined && { daysLate: days }) },
+      { ...student, ...(days === null ? { hasUnreadStatus: true } : { late: true, daysLate: days }) },
     ]),
   )
   return answers.map((one) => ({ ...one, student: marked.get(keyOf(one.student)) ?? one.student }))

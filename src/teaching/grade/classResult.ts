@@ -3,7 +3,7 @@
 import type { CheckResult, Exercise } from '../../exercises/format/exercise.ts'
 import type { Assignment } from '../../lessons/format/assignments.ts'
 import type { Grade } from './judging/gradeOf.ts'
-import { type Deduction, deductionOf } from './latePenalty.ts'
+import { type Deduction, deductionOf, explainUnknownPenalty } from './latePenalty.ts'
 import type { ReferenceMatch } from './similarity/referenceCode.ts'
 import type { Answer } from './submissions/findAnswers.ts'
 import { keyOf, type Student } from './submissions/student.ts'
@@ -91,7 +91,7 @@ export interface StudentResult {
   readonly answers: readonly GradedAnswer[]
   /** The assigned exercises to which the student submitted no answer. */
   readonly skipped: readonly Exercise[]
-  /** The total over all assigned exercises after any deduction, or null if one of the answers is ungraded. */
+  /** The total over all assigned exercises after any deduction, or null if an answer is ungraded or the penalty unknown. */
   readonly points: Points | null
   /** The late penalty that was taken off `points`, if any. */
   readonly deduction?: Deduction
@@ -117,16 +117,15 @@ export function studentsOf(
       0,
     )
     const { student } = own[0]!
-    const deduction = points.includes(null) ? null : deductionOf(student, roundPoints(earned), assignment)
+    const isBlank = points.includes(null) || explainUnknownPenalty(student, assignment) !== null
+    const deduction = isBlank ? null : deductionOf(student, roundPoints(earned), assignment)
     return {
       student,
       answers: own,
       skipped: assigned.filter(
         ({ id }) => !own.some(({ exercise }) => exercise === null || exercise.id === id),
       ),
-      points: points.includes(null)
-        ? null
-        : { earned: roundPoints(roundPoints(earned) - (deduction?.points ?? 0)), most },
+      points: isBlank ? null : { earned: roundPoints(roundPoints(earned) - (deduction?.points ?? 0)), most },
       ...(deduction && { deduction }),
       ...(assignment && { assignment }),
     }

@@ -12,6 +12,12 @@ export interface Deduction {
   readonly lateness: string
 }
 
+/** Explains why the penalty, and with it the mark, is unknown. Returns null if it is known. */
+export function explainUnknownPenalty(student: Student, assignment?: Assignment): string | null {
+  if (assignment?.latePenalty === undefined || !student.hasUnreadStatus) return null
+  return "its status in Moodle can't be read in full, so its late penalty is unknown: download the worksheet in English, or enter this mark by hand"
+}
+
 /** Returns null if nothing is deducted. Work that is late by an unknown time counts as one day late. */
 export function deductionOf(student: Student, earned: number, assignment?: Assignment): Deduction | null {
   const { late, daysLate } = student

@@ -86,10 +86,10 @@ test.each([
 })
 
 test.each([
-  ['Submitted for grading - 2 days 3 hours late', 1, false],
-  ['Submitted for grading - Graded', 0, false],
-  ['Wersja robocza', 0, true],
+  ['Submitted for grading - 2 days 3 hours late', [3], false],
+  ['Submitted for grading - Graded', [], false],
+  ['Wersja robocza', [null], true],
 ])('the status "%s"', (status, late, isUnread) => {
   const result = filled(`Id,Name,Status,Mark,Max\nP 1,A,${status},,10`, 'A_1', 'Mark')
-  expect([result.late?.length, result.note !== undefined]).toEqual([late, isUnread])
+  expect([result.late?.map(({ days }) => days), result.note !== undefined]).toEqual([late, isUnread])
 })

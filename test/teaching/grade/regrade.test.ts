@@ -161,9 +161,33 @@ describe('late work', () => {
     ['Submitted for grading - 2 days late - Graded', 2],
     ['Submitted for grading - 1 day 2 hours late - Extension granted until: 3 March 2027', 2],
     ['Remis pour évaluation - En retard de 3 jours 1 heure', 4],
-    ['Submitted for grading - late', undefined],
+    ['Submitted for grading – 1 day 2 hours late', 2],
+    ['Submitted for grading\u00a0-\u00a01 year 3 days late - Released -  - ', 368],
+    ['Zur Bewertung abgegeben - 2 Tage 1 Stunde später - Bewertet', 3],
+    ['Submitted for grading - late', null],
+    ['Submitted for grading; 2 days late', null],
+    ['Submitted for grading - 2 weeks late', null],
+    ['Submitted for grading - 1.5 days late', null],
+    ['Zur Bewertung abgegeben - 2 Tage verspätet', null],
+    ['已提交请评分 - 1 天 2 小时之后', null],
+    ['', null],
   ])('%s is %s days late', (status, days) => {
     expect(fillMoodle(sheet('', '', status), [result(true)]).late).toMatchObject([{ days }])
+  })
+
+  test.each([
+    'Submitted for grading',
+    'Draft (not submitted) - Submission changes not allowed',
+    'Submitted for grading - Graded - follow up submission received -  - ',
+    'No submission - Assignment is overdue by: 3 days 2 hours',
+  ])('%s is not late', (status) => {
+    expect(fillMoodle(sheet('', '', status), [result(true)]).late).toEqual([])
+  })
+
+  test('an unread status leaves the mark blank only if there is a penalty', () => {
+    const student = { ...ANN, hasUnreadStatus: true }
+    expect(result(true, student, { ...HW, latePenalty: { percent: 30, isPerDay: false } }).points).toBeNull()
+    expect(result(true, student, HW).points).toEqual({ earned: 10, most: 10 })
   })
 
   test.each([

@@ -77,8 +77,8 @@ export interface Filling {
   readonly handMarks: ReadonlyMap<StudentResult, readonly (HandMark | null)[]>
   /** The submissions whose automatic mark is replaced by a zero, each with the points behind that mark. */
   readonly zeroed: readonly StudentResult[]
-  /** The submissions that the table lists as late, with the number of days if it is known. */
-  readonly late?: readonly (StudentResult & { readonly days: number | undefined })[]
+  /** The submissions that may be late. `days` is null if the table's status couldn't be read in full. */
+  readonly late?: readonly (StudentResult & { readonly days: number | null })[]
   /** A note for the instructor about the table as a whole. */
   readonly note?: string
 }

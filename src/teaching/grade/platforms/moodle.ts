@@ -19,6 +19,7 @@ import {
   TableProblem,
   withMarks,
 } from './gradebook.ts'
+import { DRAFT, isStatus, NOTHING, readDaysLate, SUBMITTED, splitStatus } from './moodleStatus.ts'
 
 const HEADINGS = [
   'Identifier',
@@ -37,14 +38,6 @@ const YES =
   /^(?:Yes|Oui|Sim|Ja|S[iíì]|Tak|Ano|Áno|Da|Kyllä|Jah|Igen|Evet|Taip|Jā|Ya|Có|Да|Так|Ναι|是|はい|예|네|نعم|بله|כן|ใช่)$/iu
 const NO =
   /^(?:No|Non|Não|Nein|Nee|Nej|Nei|Nie|Ne|Nē|Nem|Nu|Ei|Hayır|Tidak|Không|Нет|Ні|Не|Όχι|否|いいえ|아니오|아니요|لا|خیر|לא|ไม่)$/iu
-/** The first words of a draft's status, and of a submitted assignment's status. */
-const DRAFT =
-  /^(?:Draft|Entwurf|Brouillon|Borrador|Bozza|Rascunho|Concept|Utkast|Kladde|Luonnos|Taslak|Черновик|草稿|下書き)/
-const NOTHING =
-  /^(?:No submission|Keine Abgabe|Pas de travail|Sin entrega|Nessuna consegna|Nenhum envio|Geen inzending)/
-const SUBMITTED = /^(?:Submitted|Zur Bewertung abgegeben|Remis pour|Enviado para|Consegnato per|Ingestuurd)/
-const LATE =
-  / - .*(?:\blate|zu spät|später|[Ee]n retard(?: de [^-]*)?|in ritardo|te laat|después|tarde|atrasad[oa])(?: -|\s*$)/
 
 /**
  * Returns the filled-in worksheet. Its headers are localized, so `column` names the grade column if it is not
@@ -88,13 +81,12 @@ export function fillMoodle(
       },
     ]
   })
-  const statusesOf = (cells: Cells): Cells => (status < 0 ? cells.slice(2, grade) : [cells[status]!])
-  const hasStatus = (cells: Cells, pattern: RegExp): boolean =>
-    statusesOf(cells).some((cell) => pattern.test(cell))
-  const isLate = (found: readonly StudentRow[]): boolean => found.some(({ cells }) => hasStatus(cells, LATE))
+  const statusOf = (cells: Cells): string => cells[status] ?? cells.slice(2, grade).find(isStatus) ?? ''
+  const hasStatus = (cells: Cells, state: RegExp): boolean => state.test(statusOf(cells))
+  const daysLateOf = ({ cells }: StudentRow): number | null => readDaysLate(statusOf(cells))
   const matched = (found: readonly StudentRow[]): Match => ({
     rows: found,
-    ...(isLate(found) && { note: 'Moodle lists this submission as late' }),
+    ...(found.some((row) => daysLateOf(row)) && { note: 'Moodle lists this submission as late' }),
     ...(found.some(({ cells }) => hasStatus(cells, NOTHING)) && {
       note: 'Moodle lists no submission for this row',
     }),
@@ -105,7 +97,8 @@ export function fillMoodle(
   const team = teamColumn(head, people, grade, students)
   // The status precedes the group. Remarks about an individual, such as an extension, follow a dash.
   const statusAt = status >= 0 || isEnglish(head) || team < 3 ? status : team - 1
-  const stateOf = ({ cells }: StudentRow): string => (cells[statusAt] ?? '').replace(/ -.*|.*@.*/s, '').trim()
+  const stateOf = ({ cells }: StudentRow): string =>
+    splitStatus(cells[statusAt] ?? '')[0]?.replace(/.*@.*/, '') ?? ''
   const matchOf = ({ student }: StudentResult): Match => {
     const members = team < 0 ? [] : people.filter(({ cells }) => isTeam(cells[team]!, student))
     if (new Set(members.map(({ cells }) => cells[team])).size > 1)
@@ -143,19 +136,17 @@ export function fillMoodle(
   )
   const late = students.flatMap((one) => {
     const match = matchOf(one)
-    if (!('rows' in match && isLate(match.rows))) return []
+    if (!('rows' in match)) return []
+    const days = match.rows.map(daysLateOf)
+    if (days.every((some) => some === 0)) return []
     // A team shares one mark, so one member's extension counts for all.
-    const days = Math.min(...match.rows.map(({ cells }) => daysLate(statusesOf(cells))))
-    return [{ ...one, days: Number.isFinite(days) ? days : undefined }]
+    return [{ ...one, days: days.every((some) => some !== null) ? Math.min(...days) : null }]
   })
-  const isUnread = ({ cells }: StudentRow): boolean =>
-    hasStatus(cells, /\S/) && ![DRAFT, NOTHING, SUBMITTED].some((known) => hasStatus(cells, known))
+  const isUnread = (row: StudentRow): boolean =>
+    daysLateOf(row) === null && (status < 0 ? row.cells.slice(2, grade).join('') : row.cells[status]!) !== ''
   const unread =
     "Some statuses couldn't be read, so check Moodle for drafts, late work and submissions without a file."
-  const note = [
-    ...(!isEnglish(head) && people.some(isUnread) ? [unread] : []),
-    ...strayRowsNote(rows, isParticipant),
-  ].join(' ')
+  const note = [...(people.some(isUnread) ? [unread] : []), ...strayRowsNote(rows, isParticipant)].join(' ')
   // Moodle imports these columns, and ignores the others.
   const imported = [identifier, grade, comments]
   const harmless = (cells: Cells): Cells =>
@@ -172,21 +163,6 @@ export function fillMoodle(
 /** Returns the index of the comments. In any language they come last, after the date of the grade. */
 function commentColumn(head: Cells): number {
   return head.includes('Feedback comments') ? head.indexOf('Feedback comments') : head.length - 1
-}
-
-/**
- * Reads a status such as `Submitted for grading - 1 day 2 hours late`, counting part of a day as a whole one.
- * Returns 0 if the work isn't late, and infinity if the status doesn't say by how much.
- */
-function daysLate(statuses: Cells): number {
-  const status = statuses.find((one) => LATE.test(one))
-  if (status === undefined) return 0
-  const remark = status.split(' - ').find((part) => LATE.test(` - ${part}`)) ?? ''
-  const amounts = [...remark.matchAll(/(\d+)\s*(\p{L}+)/gu)].map(([, number, unit]) => {
-    if (/^(?:year|Jahr|an|año|jaar)/i.test(unit!)) return Number(number) * 365
-    return /^(?:day|Tag|jour|d[ií]a|giorn|dag)/i.test(unit!) ? Number(number) : 0.1
-  })
-  return amounts.length === 0 ? Infinity : Math.ceil(amounts.reduce((sum, days) => sum + days))
 }
 
 /** Returns a function that reads a row's maximum grade, which Moodle puts right after the grade. */

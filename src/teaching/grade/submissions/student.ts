@@ -9,6 +9,8 @@ export interface Student {
   readonly late: boolean
   /** The days of lateness, counting part of a day as a whole one, if the platform reports them. */
   readonly daysLate?: number
+  /** Set if the platform's status couldn't be read in full, so that the work may or may not be late. */
+  readonly hasUnreadStatus?: boolean
   /** The platform that issued `number`. On another platform, the same number identifies someone else. */
   readonly platform?: 'moodle' | 'canvas' | 'gradescope'
   /** Another number in a Canvas file name that could be the student's id instead of `number`. */
