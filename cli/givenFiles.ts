@@ -3,7 +3,7 @@
 import { accessSync, constants, existsSync, readSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { gunzipSync } from 'node:zlib'
-import { decodeText } from '../src/core/base/decodeText.ts'
+import { decodeText, EncodingProblem } from '../src/core/base/decodeText.ts'
 import { readAtMost } from '../src/host/files/readAtMost.ts'
 import { followLinks, makeFolder, writeAtomically } from '../src/host/files/writeAtomically.ts'
 import type { Io } from './commands/command.ts'
@@ -42,7 +42,7 @@ export function readFile(file: string): ReturnType<Io['readFile']> {
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
     return {
-      problem: `${file}: ${READ_ERRORS[code ?? ''] ?? 'it cannot be read'}`,
+      problem: explainReadError(file, error),
       isUnreadable: code !== 'ENOENT' && code !== 'ENOTDIR',
       isFolder: code === 'EISDIR',
     }
@@ -78,9 +78,14 @@ export function readInput(): string {
   try {
     return textOf(bytes)
   } catch (error) {
-    const { code } = error as NodeJS.ErrnoException
-    throw new UsageProblem(`standard input: ${READ_ERRORS[code ?? ''] ?? 'it cannot be read'}`)
+    throw new UsageProblem(explainReadError('standard input', error))
   }
+}
+
+function explainReadError(source: string, error: unknown): string {
+  if (error instanceof EncodingProblem)
+    return `${source}:${error.line}: this is not text in UTF-8; save the file as UTF-8, or a spreadsheet as "CSV UTF-8"`
+  return `${source}: ${READ_ERRORS[(error as NodeJS.ErrnoException).code ?? ''] ?? 'it cannot be read'}`
 }
 
 /** Decodes a file's bytes, decompressing them first if they are gzipped. */

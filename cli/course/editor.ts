@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { basename, delimiter, join } from 'node:path'
-import { decodeText } from '../../src/core/base/decodeText.ts'
+import { decodeLeniently } from '../../src/core/base/decodeText.ts'
 import { attempt } from '../../src/core/base/errors.ts'
 import { shellWord } from '../../src/host/files/shellWord.ts'
 import { temporaryFolder } from '../../src/host/files/temporaryFolder.ts'
@@ -89,7 +89,7 @@ export function editText(text: string, extension: string): EditedText {
     writeFileSync(file, `${text}\n`)
     const says = edit(file)
     if (says !== null) return { kind: 'problem', says: `${says}. Press e to edit the cell without it.` }
-    return { kind: 'text', text: decodeText(readFileSync(file)).replace(/\r\n?/g, '\n').trimEnd() }
+    return { kind: 'text', text: decodeLeniently(readFileSync(file)).replace(/\r\n?/g, '\n').trimEnd() }
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException
     if (code === undefined && !(error instanceof MachineProblem)) throw error

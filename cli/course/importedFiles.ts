@@ -2,7 +2,7 @@
 
 import { readFileSync, statSync } from 'node:fs'
 import { dirname, resolve, sep } from 'node:path'
-import { decodeText } from '../../src/core/base/decodeText.ts'
+import { decodeLeniently } from '../../src/core/base/decodeText.ts'
 import { isProgramEntry } from '../../src/exercises/format/programStore.ts'
 import { importCandidates } from '../../src/host/compiler/importCandidates.ts'
 import { MAX_SOURCE_BYTES } from '../../src/host/sandbox/limits.ts'
@@ -37,7 +37,7 @@ export function importedFiles(answer: string): readonly string[] {
 function sourceOf(file: string): string {
   try {
     const stats = statSync(file)
-    return stats.isFile() && stats.size <= 4 * MAX_SOURCE_BYTES ? decodeText(readFileSync(file)) : ''
+    return stats.isFile() && stats.size <= 4 * MAX_SOURCE_BYTES ? decodeLeniently(readFileSync(file)) : ''
   } catch {
     return ''
   }

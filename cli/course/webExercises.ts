@@ -3,7 +3,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, posix, resolve } from 'node:path'
 import * as kit from '../../src/checks.ts'
-import { decodeText } from '../../src/core/base/decodeText.ts'
 import { starterIgnoresOrder } from '../../src/exercises/check/untouchedStarter.ts'
 import { startFiles } from '../../src/exercises/format/answerFiles.ts'
 import { answerCompilerOptions, GLOBALS, GLOBALS_TEXT } from '../../src/exercises/format/answerTypes.ts'
@@ -14,7 +13,7 @@ import { checksFile, readStages } from '../../src/exercises/format/exerciseFolde
 import { privatePartOf } from '../../src/exercises/format/handoutRecord.ts'
 import { bundlePicture } from '../../src/exercises/format/pictureFile.ts'
 import { givenText } from '../../src/exercises/format/translatedCopy.ts'
-import { readCourseFile } from '../../src/host/files/courseFiles.ts'
+import { readCourseText } from '../../src/host/files/courseFiles.ts'
 import { kitFile } from '../../src/host/files/kitFile.ts'
 import { answerFolderOf } from '../../src/learner/workspace/workspace.ts'
 import { cardQuotations } from '../../src/lessons/format/algorithm/lessonAlgorithms.ts'
@@ -184,7 +183,7 @@ function findNext(
 function starterOf(exercise: Exercise): readonly { readonly name: string; readonly text: string }[] {
   return startFiles(exercise).map(({ name, path }) => ({
     name,
-    text: givenText(path, decodeText(readCourseFile(path))),
+    text: givenText(path, readCourseText(path)),
   }))
 }
 

@@ -1,11 +1,10 @@
 /** Reports the flaws of an exercise's protocol that earn full marks. */
-import { decodeText } from '../../../src/core/base/decodeText.ts'
 import { protocols } from '../../../src/core/protocols/index.ts'
 import type { Protocol } from '../../../src/core/world/model.ts'
 import { type Findings, GENERATED } from '../../../src/exercises/audit/idleAnswer.ts'
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
 import { checksFile } from '../../../src/exercises/format/exerciseFolders.ts'
-import { readCourseFile } from '../../../src/host/files/courseFiles.ts'
+import { readCourseText } from '../../../src/host/files/courseFiles.ts'
 import { courseProtocols } from '../../../src/host/protocolLoader/loadedProtocols.ts'
 import { followsRules } from '../../../src/lessons/format/currentCourse.ts'
 import { checkFlaws, flawSetting } from '../new/flawedAnswers.ts'
@@ -26,7 +25,7 @@ export async function auditFlaws(exercise: Exercise): Promise<Findings> {
 
 /** Returns the protocol that the checks were generated from, or else the course's protocol of the same name. */
 function protocolOf(exercise: Exercise): Protocol | undefined {
-  const named = GENERATED.exec(decodeText(readCourseFile(checksFile(exercise))))?.[1]
+  const named = GENERATED.exec(readCourseText(checksFile(exercise)))?.[1]
   return (
     protocols.find(({ name }) => name === named) ??
     courseProtocols().find(({ protocol }) => protocol.name === exercise.id)?.protocol

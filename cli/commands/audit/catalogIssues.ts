@@ -1,7 +1,7 @@
 /** Reports the translations that readers won't get, because the program then falls back to the original text. */
 
 import { join } from 'node:path'
-import { CourseFileProblem } from '../../../src/host/files/courseFiles.ts'
+import { CourseFileProblem, readCourseText } from '../../../src/host/files/courseFiles.ts'
 import { tryReadTree } from '../../../src/host/files/tryRead.ts'
 import { CourseProblem } from '../../../src/lessons/format/courseFolder.ts'
 import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
@@ -10,9 +10,8 @@ import type { Lesson } from '../../../src/lessons/format/lesson.ts'
 import { IssueReporter, type LessonIssue } from '../../../src/lessons/format/rules/lessonIssue.ts'
 import { catalogOf } from '../../../src/lessons/translate/catalog.ts'
 import { coverageOf } from '../../../src/lessons/translate/coverage.ts'
-import { CatalogProblem, decodeCatalog } from '../../../src/lessons/translate/decodeCatalog.ts'
 import type { Passage } from '../../../src/lessons/translate/passages.ts'
-import { lineOfEntry, readPo } from '../../../src/lessons/translate/poFile.ts'
+import { CatalogProblem, lineOfEntry, readPo } from '../../../src/lessons/translate/poFile.ts'
 import { translatableIn } from '../translate/translatable.ts'
 
 /** The built-in catalogs are left to their tests, because reading them all takes seconds. */
@@ -37,7 +36,7 @@ function issuesIn(folder: string, file: string, passages: readonly Passage[]): L
   try {
     return coverageOf(catalogOf(readPo(path, true)), passages).flatMap(({ status, entry }) => {
       if (status.kind !== 'invalid' && status.kind !== 'stale') return []
-      const line = lineOfEntry(decodeCatalog(path), entry!.msgid)
+      const line = lineOfEntry(readCourseText(path), entry!.msgid)
       const message = `readers see the original, because this translation is ${status.kind}`
       return status.kind === 'invalid'
         ? report.broken(line, 'translation', message, status.why)
@@ -45,7 +44,7 @@ function issuesIn(folder: string, file: string, passages: readonly Passage[]): L
     })
   } catch (error) {
     if (!(error instanceof CourseProblem || error instanceof CourseFileProblem)) throw error
-    const line = error instanceof CatalogProblem ? error.line : 1
+    const line = error instanceof CatalogProblem || error instanceof CourseFileProblem ? (error.line ?? 1) : 1
     return [
       report.broken(line, 'translation', `readers see the original, because ${error.reason}`, error.next),
     ]

@@ -4,21 +4,19 @@
  */
 
 import { basename, dirname, join } from 'node:path'
-import { decodeText, garbledLine } from '../../../src/core/base/decodeText.ts'
 import { catchError } from '../../../src/core/base/errors.ts'
 import { NO_THROW } from '../../../src/core/run/judgeRun.ts'
-import { CourseFileProblem, readCourseFile } from '../../../src/host/files/courseFiles.ts'
+import { CourseFileProblem, readCourseText } from '../../../src/host/files/courseFiles.ts'
 import { algorithmsOf } from '../../../src/lessons/format/algorithm/lessonAlgorithms.ts'
 import { COURSE_FILE } from '../../../src/lessons/format/courseFolder.ts'
 import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
-import { evidenceFile, placeOf } from '../../../src/lessons/format/evidence.ts'
-import { GLOSSARY_FILE } from '../../../src/lessons/format/glossary.ts'
+import { placeOf } from '../../../src/lessons/format/evidence.ts'
 import { incidentsIn } from '../../../src/lessons/format/incident/loadIncidents.ts'
 import { isRun, type Lesson } from '../../../src/lessons/format/lesson.ts'
 import { lineOfProblem, mediaIssue, mediaOf } from '../../../src/lessons/format/media/mediaOf.ts'
 import { readCoursePages } from '../../../src/lessons/format/pages/coursePages.ts'
 import { LIST_PAGES } from '../../../src/lessons/format/pages/siteNames.ts'
-import { courseIssues, formatIssue, ownLessons } from '../../../src/lessons/format/rules/courseRules.ts'
+import { courseIssues, formatIssue } from '../../../src/lessons/format/rules/courseRules.ts'
 import { IssueReporter, isProblem, type LessonIssue } from '../../../src/lessons/format/rules/lessonIssue.ts'
 import { allowingUnreadText, tagIssues } from '../../../src/lessons/format/rules/tagRules.ts'
 import { setTranslator, translator } from '../../../src/lessons/format/translator.ts'
@@ -66,19 +64,7 @@ export function sourceIssues(isChecked: (owner: string) => boolean = () => true)
       const lesson = lessons.find(({ file }) => file === issue.file)
       return { ...issue, ...placeOf(lesson ?? issue, issue.line), owner: issue.file }
     })
-    const texts = [
-      ...site.sources,
-      ...incidents.map(({ file }) => file),
-      ...tasks.map(taskFile),
-      GLOSSARY_FILE,
-    ]
-    const garbled = [
-      ...ownLessons(course, lessons).flatMap(({ file }) => encodingIssues(file, [file, evidenceFile(file)])),
-      ...texts.flatMap((file) => encodingIssues(file)),
-    ]
-    return [...garbled, ...placed, ...catalogIssues(lessons, isChecked)].filter(({ owner }) =>
-      isChecked(owner),
-    )
+    return [...placed, ...catalogIssues(lessons, isChecked)].filter(({ owner }) => isChecked(owner))
   } finally {
     setTranslator(translation)
   }
@@ -88,23 +74,10 @@ export function taskFile({ folder }: { readonly folder: string }): string {
   return `exercises/${basename(folder)}/task.md`
 }
 
-/** Reports the files that were saved in a code page such as GBK. Other rules report those that can't be read. */
-function encodingIssues(owner: string, files: readonly string[] = [owner]): OwnedIssue[] {
-  return files.flatMap((file) => {
-    const bytes = catchError(CourseFileProblem, () =>
-      readCourseFile(join(currentCourse().folder, relativePath(file))),
-    )
-    const line = bytes instanceof Error ? null : garbledLine(bytes)
-    if (line === null) return []
-    const message = 'this text is not in UTF-8, so it is garbled'
-    return { ...new IssueReporter(file).since(3, line, 'markdown', message, 'save the file as UTF-8'), owner }
-  })
-}
-
 /** Checks the Markdown of a file, or only its `passages`. */
 function textIssues(file: string, passages?: readonly string[]): LessonIssue[] {
   const path = join(currentCourse().folder, relativePath(file))
-  const source = decodeText(readCourseFile(path)).replace(/\r\n?/g, '\n')
+  const source = readCourseText(path).replace(/\r\n?/g, '\n')
   const texts = (passages ?? [source.replace(/^---\n.*?\n---\n/s, '')]).map((markdown) => ({
     markdown,
     line: source.slice(0, Math.max(0, source.lastIndexOf(markdown))).split('\n').length,

@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { decodeText } from '../../../src/core/base/decodeText.ts'
+import { decodeLeniently } from '../../../src/core/base/decodeText.ts'
 import { ignoreError } from '../../../src/core/base/errors.ts'
 import { say, t } from '../../../src/core/base/language.ts'
 import { count } from '../../../src/core/base/verdict.ts'
@@ -151,7 +151,7 @@ function readAnswer(io: Io, exercise: Exercise): readonly SourceFile[] {
   const folder = dirname(openAnswer(workspace, exercise))
   if (isProgramEntry(file))
     return explainFileErrors(folder, () =>
-      sourceFiles(folder).map((name) => ({ name, text: decodeText(readFileSync(join(folder, name))) })),
+      sourceFiles(folder).map((name) => ({ name, text: decodeLeniently(readFileSync(join(folder, name))) })),
     )
   const code = explainFileErrors(folder, () => readSubmittedFiles(folder)).files.filter(
     ({ text, problem }) => (text ?? problem) !== null,

@@ -1,6 +1,6 @@
 /** Finds the solutions and private checks of assigned exercises that students can read despite the handout. */
 
-import { decodeText } from '../../../src/core/base/decodeText.ts'
+import { decodeLeniently } from '../../../src/core/base/decodeText.ts'
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
 import { exerciseFolders } from '../../../src/exercises/format/exerciseFolders.ts'
 import { readSolution } from '../../../src/exercises/format/solution.ts'
@@ -18,7 +18,7 @@ export function findLeaks(
     // `publicProtocols` judges these, by the same rule as for the website.
     .filter(([name]) => !reviewed.includes(name))
     .filter(([name]) => /\.(?:[cm]?[jt]s|md|txt)$/.test(name))
-    .map(([name, bytes]) => ({ name, text: decodeText(bytes) }))
+    .map(([name, bytes]) => ({ name, text: decodeLeniently(bytes) }))
   const answers = texts.map((file) => [file])
   return assigned.flatMap((exercise) => {
     const { id } = exercise

@@ -121,7 +121,7 @@ function publicLessonFiles(course: CourseFolder): readonly string[] {
           .filter(existsSync)
       : [],
   )
-  const texts = listed.map((path) => decodeText(readCourseFile(path)))
+  const texts = listed.map((path) => readCourseText(path))
   const isNeeded = (path: string): boolean =>
     path === join(folder, GLOSSARY_FILE) ||
     (!path.endsWith('.md') && isNamedIn(texts, portablePath(folder, path)))
@@ -174,7 +174,7 @@ function publicFiles(exercise: Exercise, root: string): readonly string[] {
       `${PICTURE_FILE} imports ${portablePath(folder, leak)}, which students don't receive`,
       `move what it needs into ${PICTURE_FILE}`,
     )
-  const texts = [exercise.task, ...imported.map((path) => decodeText(readCourseFile(path)))]
+  const texts = [exercise.task, ...imported.map((path) => readCourseText(path))]
   const isAttachment = (path: string): boolean =>
     !/\.[cm]?[jt]s$|\.md$/.test(path) &&
     !isPrivateFile(root, path) &&
@@ -222,7 +222,7 @@ function readme(
   const own = filesBelow(join(folder, 'pages')).find((path) =>
     /^(?:\d+-)?getting-started\.md$/.test(basename(path)),
   )
-  if (own !== undefined) return decodeText(readCourseFile(own))
+  if (own !== undefined) return readCourseText(own)
   const [assignment] = assignments ?? []
   return gettingStarted({
     course: title,

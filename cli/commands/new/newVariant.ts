@@ -2,7 +2,6 @@
 
 import { existsSync } from 'node:fs'
 import { basename, dirname, join, relative } from 'node:path'
-import { decodeText } from '../../../src/core/base/decodeText.ts'
 import { startFiles } from '../../../src/exercises/format/answerFiles.ts'
 import { versionedFiles } from '../../../src/exercises/format/checksVersion.ts'
 import { EXERCISES, exerciseFolders, SHARED } from '../../../src/exercises/format/exerciseFolders.ts'
@@ -11,7 +10,7 @@ import { bundlePicture } from '../../../src/exercises/format/pictureFile.ts'
 import { PRIVATE_CHECKS } from '../../../src/exercises/format/privateChecks.ts'
 import { renamesFile } from '../../../src/exercises/format/renames.ts'
 import { solutionFiles } from '../../../src/exercises/format/solution.ts'
-import { readCourseFile } from '../../../src/host/files/courseFiles.ts'
+import { readCourseText } from '../../../src/host/files/courseFiles.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
 import { findByName } from '../../course/findByName.ts'
@@ -40,7 +39,7 @@ export function newVariant(io: Io, word: string): number {
     ...[renamesFile(exercise)].filter(existsSync),
   ])
   const files = [...sources]
-    .map((path) => [join('exercises', relative(EXERCISES, path)), decodeText(readCourseFile(path))] as const)
+    .map((path) => [join('exercises', relative(EXERCISES, path)), readCourseText(path)] as const)
     .filter(([path]) => basename(dirname(path)) !== SHARED || !existsSync(join(course.folder, path)))
   const copy = join('exercises', basename(folder))
   const written = writeNew(io, Object.fromEntries(files))

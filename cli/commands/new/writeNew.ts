@@ -4,10 +4,10 @@ import { realpathSync } from 'node:fs'
 import { join, relative, sep } from 'node:path'
 import process from 'node:process'
 import { parseDocument } from 'yaml'
-import { decodeText, garbledLine } from '../../../src/core/base/decodeText.ts'
+import { catchError } from '../../../src/core/base/errors.ts'
 import { plain } from '../../../src/core/base/view.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
-import { readCourseFile } from '../../../src/host/files/courseFiles.ts'
+import { CourseFileProblem, readCourseText } from '../../../src/host/files/courseFiles.ts'
 import { displayPath } from '../../../src/host/files/displayPath.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import { updateFile } from '../../../src/learner/workspace/updateFile.ts'
@@ -112,9 +112,8 @@ export function linkExercise(io: Io, exercise: { readonly name: string; readonly
   const found = own.find(({ file }) => file === `${exercise.name}.md`)
   if (found === undefined) return false
   const path = join(folder, found.file)
-  const bytes = readCourseFile(path)
-  if (garbledLine(bytes) !== null) return false
-  const text = decodeText(bytes)
+  const text = catchError(CourseFileProblem, () => readCourseText(path))
+  if (text instanceof CourseFileProblem) return false
   const linked = withExercise(text, exercise.slug)
   if (linked !== null && linked !== text) io.writeFile(path, linked)
   return linked !== null

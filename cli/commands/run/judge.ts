@@ -155,7 +155,7 @@ function readHistory(io: Io, file: string): ReturnType<Io['readFile']> {
   for (const folder of [file, `${file}/latest`])
     for (const name of HISTORY_FILES) {
       const inside = io.readFile(`${folder}/${name}`)
-      if ('text' in inside) return inside
+      if ('text' in inside || (inside.isUnreadable && read.isFolder)) return inside
     }
   return read.isFolder
     ? { problem: `${read.problem} without a history: one of ${HISTORY_FILES.join(', ')}` }

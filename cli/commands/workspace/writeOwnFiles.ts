@@ -1,7 +1,7 @@
 /** Writes the files of an imported archive into a workspace, without discarding any work. */
 import { chmodSync, cpSync, readFileSync, realpathSync, rmSync, statSync } from 'node:fs'
 import { basename, dirname, extname, join } from 'node:path'
-import { decodeText } from '../../../src/core/base/decodeText.ts'
+import { decodeLeniently } from '../../../src/core/base/decodeText.ts'
 import { PROJECT } from '../../../src/exercises/format/exerciseFolders.ts'
 import { storeEntry, TEMPLATES } from '../../../src/exercises/format/programStore.ts'
 import { displayPath } from '../../../src/host/files/displayPath.ts'
@@ -86,7 +86,7 @@ class Import {
   /** Returns false unless the file is an intact notebook, and the workspace has an intact one for the same lesson. */
   private mergeNotebook(path: string): boolean {
     const imported =
-      /^notebooks\/[^/.]+\.json$/.test(path) && intactNotebook(decodeText(this.files.get(path)!))
+      /^notebooks\/[^/.]+\.json$/.test(path) && intactNotebook(decodeLeniently(this.files.get(path)!))
     if (!imported) return false
     let isMerged = false
     const merge = (text: string | null): string | null => {
@@ -135,7 +135,7 @@ class Import {
 function importedEntry(files: WorkFiles): string | null {
   const has = (name: string): boolean => files.has(`${PROJECT}/${name}`)
   const settings = files.get(`${PROJECT}/${SETTINGS_FILE}`)
-  if (settings === undefined || !namesProgram(decodeText(settings)))
+  if (settings === undefined || !namesProgram(decodeLeniently(settings)))
     return has('start.ts') ? 'start.ts' : null
   const entries = Object.values(TEMPLATES).map(({ entry }) => entry)
   return entries.find((entry) => has(entry) && has(`lockstep${extname(entry)}`)) ?? SETTINGS_FILE

@@ -1,10 +1,9 @@
 /** Follows imports to decide which files in `protocols/` students may read. A file that nobody needs is withheld. */
 
 import { dirname, join, resolve, sep } from 'node:path'
-import { decodeText } from '../../../src/core/base/decodeText.ts'
 import { portablePath } from '../../../src/exercises/format/handoutRecord.ts'
 import { importCandidates } from '../../../src/host/compiler/importCandidates.ts'
-import { readCourseFile } from '../../../src/host/files/courseFiles.ts'
+import { readCourseText } from '../../../src/host/files/courseFiles.ts'
 import { tryReadTree } from '../../../src/host/files/tryRead.ts'
 import { COURSE_FILE } from '../../../src/lessons/format/courseFolder.ts'
 import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
@@ -83,7 +82,7 @@ function withTypes(files: readonly string[], isSecret: (file: string) => boolean
   const existing = tryReadTree(folder).map((name) => join(folder, name))
   const all = new Set(files)
   for (const file of all)
-    for (const [, specifier = ''] of decodeText(readCourseFile(file)).matchAll(TYPE_IMPORT)) {
+    for (const [, specifier = ''] of readCourseText(file).matchAll(TYPE_IMPORT)) {
       const candidates = importCandidates(resolve(dirname(file), specifier))
       const types = candidates.find((path) => path.endsWith('.ts') && existing.includes(path))
       if (types !== undefined && !filesOf(types).some(isSecret))

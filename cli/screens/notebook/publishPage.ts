@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync } from 'node:fs'
 import { isDeepStrictEqual } from 'node:util'
-import { decodeText } from '../../../src/core/base/decodeText.ts'
+import { decodeLeniently } from '../../../src/core/base/decodeText.ts'
 import { messageOf } from '../../../src/core/base/errors.ts'
 import type { FigureRun } from '../../../src/core/base/figure.ts'
 import { t } from '../../../src/core/base/language.ts'
@@ -88,7 +88,7 @@ async function writePage(notebook: NotebookModel, page: string, kind: PageKind):
 
 /** Returns whether the text and the code on disk are still those that the cells ran on. */
 function isUnchanged({ blocks, notebook }: NotebookDocument, source: Buffer, build: ProtocolBuild): boolean {
-  const now = parseNotebook(notebook.path, decodeText(source))
+  const now = parseNotebook(notebook.path, decodeLeniently(source))
   return build.version.hash === (notebook.codeHash ?? '') && isDeepStrictEqual(now.blocks, blocks)
 }
 

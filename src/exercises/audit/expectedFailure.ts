@@ -1,7 +1,7 @@
 /** Reads a wrong answer's first lines, which name the check that must fail first, and optionally its hint. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { decodeText } from '../../core/base/decodeText.ts'
+import { decodeLeniently } from '../../core/base/decodeText.ts'
 import type { Exercise } from '../format/exercise.ts'
 import { ExerciseProblem } from '../format/exerciseFolders.ts'
 import { currentCheckName } from '../format/renames.ts'
@@ -12,7 +12,7 @@ export function expectedFailure(
   wrong: string,
 ): { readonly expected: string; readonly hint?: string } {
   const file = join(exercise.folder, 'hidden', 'wrong', wrong)
-  const [line = '', second = ''] = decodeText(readFileSync(file)).split('\n', 2)
+  const [line = '', second = ''] = decodeLeniently(readFileSync(file)).split('\n', 2)
   const hint = /^\/\/ first hint: (.+)/.exec(second)?.[1]?.trim()
   const name = /^\/\/ fails: (.+)/.exec(line)?.[1]?.trim()
   const names = exercise.checks.map((check) => check.name)

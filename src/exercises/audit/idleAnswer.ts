@@ -4,8 +4,7 @@
  */
 import { existsSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { decodeText } from '../../core/base/decodeText.ts'
-import { readCourseFile } from '../../host/files/courseFiles.ts'
+import { readCourseText } from '../../host/files/courseFiles.ts'
 import { temporaryFolder } from '../../host/files/temporaryFolder.ts'
 import type { CheckReport, Exercise } from '../format/exercise.ts'
 import { checksFile } from '../format/exerciseFolders.ts'
@@ -36,7 +35,7 @@ export async function idleFindings(exercise: Exercise): Promise<Findings> {
       problem === null ? (verdict === 'passed' ? [draft] : []) : [cannotRun(IDLE_FILE, problem)]
     return { problems, advice: [] }
   }
-  const checks = decodeText(readCourseFile(checksFile(exercise)))
+  const checks = readCourseText(checksFile(exercise))
   const listed = GENERATED.test(checks) ? /\banswer\(([^)]+)\)/.exec(checks)?.[1] : undefined
   const roles = listed?.match(/(?<=['"])[\w$]+(?=['"])/g) ?? []
   if (roles.length === 0 || !hasSolution(exercise) || (await passingIdleAnswer(exercise, roles)) === null)

@@ -7,9 +7,8 @@
 
 import { existsSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { decodeText } from '../../core/base/decodeText.ts'
 import { catchError } from '../../core/base/errors.ts'
-import { readCourseFile } from '../../host/files/courseFiles.ts'
+import { readCourseText } from '../../host/files/courseFiles.ts'
 import type { Exercise } from '../format/exercise.ts'
 import { ExerciseProblem } from '../format/exerciseFolders.ts'
 import { currentCheckName } from '../format/renames.ts'
@@ -72,7 +71,7 @@ export async function knownAnswers(exercise: Exercise): Promise<KnownAnswers> {
   const places = new Map([...files.wrong, ...files.right].map(({ name, label }) => [name, `hidden/${label}`]))
   const changesIn = (kind: 'wrong' | 'right') => {
     const file = join(folder, 'hidden', `${kind}.md`)
-    const read = readAnswerEntries(existsSync(file) ? decodeText(readCourseFile(file)) : '', kind)
+    const read = readAnswerEntries(existsSync(file) ? readCourseText(file) : '', kind)
     problems.push(...read.problems.map((one) => problemAt(file, one)))
     return read.entries.flatMap((written) =>
       collect(() => {
@@ -116,7 +115,7 @@ export async function knownAnswerText(exercise: Exercise, name: string): Promise
   const answer: KnownAnswer | WrongAnswer | undefined = [...wrong, ...right].find((one) => one.name === file)
   if (answer === undefined) return null
   const { source } = answer
-  if (source.kind === 'file') return decodeText(readCourseFile(source.path))
+  if (source.kind === 'file') return readCourseText(source.path)
   const head = `${'expected' in answer ? `// fails: ${answer.expected}\n` : ''}// ${source.says}\n`
   return head + (source.files.length === 1 ? source.files[0]!.text : await bundle(source.files))
 }

@@ -1,7 +1,7 @@
 /** Runs mutation testing on an exercise's solution and reports the mutants that no check catches. */
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { basename, join, relative } from 'node:path'
-import { decodeText } from '../../core/base/decodeText.ts'
+import { decodeLeniently } from '../../core/base/decodeText.ts'
 import { programName } from '../../host/files/programName.ts'
 import { temporaryFolder } from '../../host/files/temporaryFolder.ts'
 import type { Mutant } from '../../host/source/mutant.ts'
@@ -60,7 +60,7 @@ export async function mutate(
 ): Promise<Mutation> {
   const began = performance.now()
   const notes = join(exercise.folder, 'hidden', 'equivalent.md')
-  const explanations = existsSync(notes) ? readExplanations(decodeText(readFileSync(notes))) : []
+  const explanations = existsSync(notes) ? readExplanations(decodeLeniently(readFileSync(notes))) : []
   const runners = Array.from({ length: workers }, () => new MutantRunner(exercise))
   const changes = await changesOf(exercise)
   const possible = explanations.length > 0 ? await changesOf(exercise, true) : changes
@@ -123,10 +123,10 @@ export async function changesOf(exercise: Exercise, inGivenFunctions = false): P
   const files = solutionFiles(exercise)
   const starts = startFiles(exercise).map(({ name, path }) => ({
     name,
-    text: decodeText(readFileSync(path)),
+    text: decodeLeniently(readFileSync(path)),
   }))
   return files.flatMap(({ name, path }) => {
-    const text = decodeText(readFileSync(path))
+    const text = decodeLeniently(readFileSync(path))
     const start = files.length === 1 ? starts[0] : starts.find((one) => one.name === name)
     if (start?.text === text) return []
     return mutantsOf(text, inGivenFunctions ? '' : start?.text).map((mutant) => ({

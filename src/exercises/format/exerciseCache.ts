@@ -2,9 +2,8 @@
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { decodeText } from '../../core/base/decodeText.ts'
 import { contentKey } from '../../host/files/contentKey.ts'
-import { courseFileNames, readCourseFile } from '../../host/files/courseFiles.ts'
+import { courseFileNames, readCourseText } from '../../host/files/courseFiles.ts'
 import { kitFile } from '../../host/files/kitFile.ts'
 import { tryReadJson } from '../../host/files/tryRead.ts'
 import { SourceReader, versionedFiles } from './checksVersion.ts'
@@ -91,5 +90,5 @@ function filesIn(folder: string): readonly string[] {
 /** Lists the entries of `wrong.md` or `right.md`, adding `.ts` so that they are named like files. */
 function changesIn(file: string): readonly string[] {
   if (!existsSync(file)) return []
-  return [...decodeText(readCourseFile(file)).matchAll(/^### +(.+?) *$/gm)].map(([, name]) => `${name!}.ts`)
+  return [...readCourseText(file).matchAll(/^### +(.+?) *$/gm)].map(([, name]) => `${name!}.ts`)
 }

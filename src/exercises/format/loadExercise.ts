@@ -3,10 +3,9 @@
 import { existsSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import type { Message } from 'esbuild'
-import { decodeText } from '../../core/base/decodeText.ts'
 import { findTitle } from '../../core/draw/markdown/findTitle.ts'
 import { STAGES_FILE } from '../../host/app/exerciseNames.ts'
-import { CourseFileProblem, readCourseFile } from '../../host/files/courseFiles.ts'
+import { CourseFileProblem, readCourseText } from '../../host/files/courseFiles.ts'
 import { SourceReader } from './checksVersion.ts'
 import { ChecksProblem, type CollectedChecks, collectChecks } from './collectChecks.ts'
 import type { Exercise } from './exercise.ts'
@@ -133,7 +132,7 @@ function explainLoadError(error: unknown, name: string): string {
 
 function readPart(folder: string, name: string, next: string): string {
   try {
-    return decodeText(readCourseFile(join(folder, name)))
+    return readCourseText(join(folder, name))
   } catch (error) {
     if (error instanceof CourseFileProblem && error.isMissing)
       throw new ExerciseProblem(folder, `${name} is missing`, next)

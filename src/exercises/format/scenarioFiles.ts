@@ -1,7 +1,7 @@
 /** Reads the learner's scenarios, which are the `.scenario` files next to an answer. */
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { decodeText } from '../../core/base/decodeText.ts'
+import { decodeText, EncodingProblem } from '../../core/base/decodeText.ts'
 import { attempt } from '../../core/base/errors.ts'
 import type { ScenarioFile } from '../../library/kit/checkFacts.ts'
 
@@ -33,7 +33,9 @@ function readScenario(folder: string, name: string): ScenarioFile {
   try {
     if (statSync(file).size <= MAX_BYTES) return { name, text: decodeText(readFileSync(file)) }
     return { name, text: '', problem: `the file is larger than ${MAX_BYTES / 1024} KB` }
-  } catch {
-    return { name, text: '', problem: 'the file cannot be read' }
+  } catch (error) {
+    const problem =
+      error instanceof EncodingProblem ? `${error.message}; ${error.next}` : 'the file cannot be read'
+    return { name, text: '', problem }
   }
 }

@@ -1,8 +1,7 @@
 /** Reads an exercise's reference solution and makes modified copies of it. */
 import { cpSync, existsSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { decodeText } from '../../core/base/decodeText.ts'
-import { readCourseFile } from '../../host/files/courseFiles.ts'
+import { readCourseFile, readCourseText } from '../../host/files/courseFiles.ts'
 import { makeWritable } from '../../host/files/makeWritable.ts'
 import { type AnswerFile, answerFiles, entryFirst, startFiles } from './answerFiles.ts'
 import type { Exercise } from './exercise.ts'
@@ -43,7 +42,7 @@ export function hasSolution(exercise: Pick<Exercise, 'folder'>): boolean {
 }
 
 export function readSolution(exercise: Pick<Exercise, 'folder'>): readonly SourceFile[] {
-  return solutionFiles(exercise).map(({ name, path }) => ({ name, text: decodeText(readCourseFile(path)) }))
+  return solutionFiles(exercise).map(({ name, path }) => ({ name, text: readCourseText(path) }))
 }
 
 /** Returns the solution's source. If there are several files, each is preceded by a comment that names it. */

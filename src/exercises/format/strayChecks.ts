@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { decodeText } from '../../core/base/decodeText.ts'
+import { decodeLeniently } from '../../core/base/decodeText.ts'
 import { bundleChecks } from './bundleChecks.ts'
 import type { Exercise } from './exercise.ts'
 import { ExerciseProblem } from './exerciseFolders.ts'
@@ -28,7 +28,7 @@ function strayFiles(folder: string): readonly string[] {
     folder,
     (path) => /\.[cm]?[jt]s(?:\.txt)?$/.test(path) && !entries.includes(path),
   )
-    .filter(([, bytes]) => /\brung: *[1-4]\b/.test(decodeText(bytes)))
+    .filter(([, bytes]) => /\brung: *[1-4]\b/.test(decodeLeniently(bytes)))
     .map(([path]) => path)
   if (others.length === 0) return []
   const imported = entries

@@ -70,6 +70,8 @@ function diagnose({ text, location, notes }: Message): Diagnostic {
   if (/\bawait\b/i.test(text)) return { ...CANNOT_WAIT, place }
   const imported = /^No loader is configured for .*? files: (.*)/.exec(text)?.[1]
   if (imported !== undefined) return { ...otherLanguage(imported), place }
+  if (/"(?:\ufffd|\\ufffd|\\x00)"/i.test(text))
+    return { message: 'this text is not in UTF-8', place, next: 'save the file as UTF-8' }
   const sign = lookalikeInError(text)
   if (sign !== null) return { message: lookalikeText(sign), place, next: lookalikeRemedy(sign) }
   return {

@@ -2,7 +2,7 @@
 import { readFileSync, realpathSync, statSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { basename, dirname, join, relative, resolve, sep } from 'node:path'
-import { decodeText } from '../../core/base/decodeText.ts'
+import { decodeLeniently } from '../../core/base/decodeText.ts'
 import { attempt } from '../../core/base/errors.ts'
 import { MAX_SOURCE_BYTES } from '../sandbox/limits.ts'
 import type { AnswerFolder } from './answerFolder.ts'
@@ -57,14 +57,14 @@ export function diskFolder(entry: string, changed: ChangedFiles = {}): AnswerFol
       // A symbolic link could point outside the folder.
       return realpathSync(file).startsWith(realpathSync(folder) + sep) ? { path: file } : 'outside'
     },
-    read: (path) => readFile(path).then((bytes) => changed[path] ?? decodeText(bytes)),
+    read: (path) => readFile(path).then((bytes) => changed[path] ?? decodeLeniently(bytes)),
     nameOf: (path) => relative(folder, resolve(folder, path)),
   }
 }
 
 /** Returns the text of a file in the folder of `entry`, or undefined if it is unreadable. */
 export function readAnswerFile(entry: string, name: string): string | undefined {
-  return attempt(() => decodeText(readFileSync(join(dirname(entry), name))), undefined)
+  return attempt(() => decodeLeniently(readFileSync(join(dirname(entry), name))), undefined)
 }
 
 function findFileProblem(file: string): Diagnostic | null {

@@ -1,7 +1,8 @@
 /** Reads the files and folders of a course, and reports file system errors with a path and a reason. */
 
 import { readdirSync, readFileSync } from 'node:fs'
-import { decodeText, garbledLine } from '../../core/base/decodeText.ts'
+import { decodeText, EncodingProblem } from '../../core/base/decodeText.ts'
+import { catchError } from '../../core/base/errors.ts'
 import { exists } from './exists.ts'
 
 /** Thrown when a course file or folder can't be read. The message starts with its path. */
@@ -12,8 +13,9 @@ export class CourseFileProblem extends Error {
     readonly reason: string,
     readonly next: string,
     readonly isMissing: boolean,
+    readonly line?: number,
   ) {
-    super(`${place}: ${reason}`)
+    super(`${place}${line === undefined ? '' : `:${line}`}: ${reason}`)
   }
 }
 
@@ -22,12 +24,11 @@ export function readCourseFile(file: string): Buffer {
   return withReadErrors(file, () => readFileSync(file))
 }
 
-/** Like `readCourseFile`, but decodes the text, and also throws if its encoding is unknown. */
+/** Like `readCourseFile`, but decodes the text, and also throws if it is in another encoding. */
 export function readCourseText(file: string): string {
-  const bytes = readCourseFile(file)
-  const line = garbledLine(bytes)
-  if (line === null) return decodeText(bytes)
-  throw new CourseFileProblem(`${file}:${line}`, 'this text is not in UTF-8', 'save the file as UTF-8', false)
+  const text = catchError(EncodingProblem, () => decodeText(readCourseFile(file)))
+  if (typeof text === 'string') return text
+  throw new CourseFileProblem(file, text.message, text.next, false, text.line)
 }
 
 /** Throws `CourseFileProblem` if the file may exist but can't be examined. */

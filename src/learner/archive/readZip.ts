@@ -1,4 +1,6 @@
 /** Reads zip archives. */
+import { decodeText } from '../../core/base/decodeText.ts'
+import { attempt } from '../../core/base/errors.ts'
 import { crc32, inflate, viewOf } from './zipCodec.ts'
 
 export interface ZipEntry {
@@ -24,9 +26,6 @@ const UNIX_LINK = 0xa
 const MAX_COMMENT_BYTES = 0xffff
 /** The placeholder for a value too large for its field. The actual value is in the ZIP64 extra field. */
 const ZIP64_MARKER = 0xffffffff
-/** The characters 128 to 255 of code page 437, the format's default encoding for names. */
-const CP437 =
-  'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»░▒▓│┤╡╢╖╕╣║╗╝╜╛┐└┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u00a0'
 
 /**
  * Lists the files in archive order, and with `withFolders` the folders, whose paths end in `/`. Throws
@@ -126,15 +125,18 @@ function unicodeName(name: Uint8Array, extra: Uint8Array): Uint8Array {
 }
 
 /**
- * Decodes a file name as UTF-8, falling back to CP437. The UTF-8 flag is ignored, because some archivers
- * don't set it.
+ * The UTF-8 flag is ignored, because some archivers don't set it. The others use their system's code page without
+ * naming it, so such a name's bytes are escaped, as in `M%81ller`. That keeps different names apart.
  */
 function decodeName(name: Uint8Array): string {
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(name)
-  } catch {
-    return Array.from(name, (byte) => (byte < 128 ? String.fromCharCode(byte) : CP437[byte - 128])).join('')
-  }
+  const escapeByte = (byte: number): string =>
+    byte < 128 ? String.fromCharCode(byte) : `%${byte.toString(16).toUpperCase()}`
+  return attempt(() => decodeText(name), null) ?? Array.from(name, escapeByte).join('')
+}
+
+/** Whether a name had bytes that aren't UTF-8, so that its spelling is unknown. */
+export function hasEscapedBytes(name: string): boolean {
+  return /%[89A-F][\dA-F]/.test(name)
 }
 
 // These throw `RangeError` beyond the end of the bytes.

@@ -1,5 +1,5 @@
 /** Reads and writes the archive that moves a learner's progress and files between browsers and terminals. */
-import { decodeText } from '../../core/base/decodeText.ts'
+import { decodeLeniently } from '../../core/base/decodeText.ts'
 import type { AnswerTexts } from '../../host/compiler/answerFolder.ts'
 import { NO_PROGRESS, readStoredProgress } from '../../learner/workspace/progress.ts'
 import { readZip, type ZipEntry, ZipProblem } from './readZip.ts'
@@ -39,7 +39,7 @@ export function writeWork({ progress, files }: Work): Uint8Array {
  */
 export function readWork(bytes: Uint8Array): ImportedWork {
   if (bytes[0] !== 0x50) {
-    const progress = decodeText(bytes)
+    const progress = decodeLeniently(bytes)
     if (readStoredProgress(progress).progress !== NO_PROGRESS)
       return { progress, files: new Map(), answers: new Map(), ignored: [] }
   }
@@ -54,7 +54,7 @@ export function readWork(bytes: Uint8Array): ImportedWork {
     // A zipped workspace has its review history in a file of its own, which this format lacks.
     else if (path === REVIEWS || !isGenerated(path)) ignored.push(entry.path)
   }
-  return { progress: decodeText(contentsOf(progress)), files, answers: answersIn(files), ignored }
+  return { progress: decodeLeniently(contentsOf(progress)), files, answers: answersIn(files), ignored }
 }
 
 function normalizePath(path: string): string {
@@ -95,7 +95,7 @@ function answersIn(files: WorkFiles): ImportedWork['answers'] {
   for (const [path, bytes] of files) {
     const { folder, name = '' } = answerPath(path) ?? {}
     if (folder !== undefined && files.has(`${folder}/start.ts`) && isCode(name) && backupPath(name) === null)
-      answers.set(folder, { ...answers.get(folder), [name]: decodeText(bytes) })
+      answers.set(folder, { ...answers.get(folder), [name]: decodeLeniently(bytes) })
   }
   return answers
 }

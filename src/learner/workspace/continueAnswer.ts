@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
-import { decodeText } from '../../core/base/decodeText.ts'
+import { decodeLeniently } from '../../core/base/decodeText.ts'
 import { say, t } from '../../core/base/language.ts'
 import { isStarter, startFiles } from '../../exercises/format/answerFiles.ts'
 import type { Exercise } from '../../exercises/format/exercise.ts'
@@ -142,5 +142,5 @@ function translated(file: string): string {
 }
 
 function read(file: string): string {
-  return decodeText(readFileSync(file))
+  return decodeLeniently(readFileSync(file))
 }

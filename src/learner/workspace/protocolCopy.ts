@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, renameSync, statSync } from 'node:fs'
 import { dirname, join, relative, sep } from 'node:path'
-import { decodeText } from '../../core/base/decodeText.ts'
+import { decodeLeniently } from '../../core/base/decodeText.ts'
 import { attempt } from '../../core/base/errors.ts'
 import { strictCompilerOptions } from '../../exercises/format/answerTypes.ts'
 import { exists, readIfExists } from '../../host/files/exists.ts'
@@ -87,12 +87,12 @@ export class ProtocolCopy {
   private manifest(): Record<string, unknown> {
     const bytes = readIfExists(join(this.folder, MANIFEST))
     // Without it, every existing file counts as edited and is left alone.
-    return attempt(() => ({ ...JSON.parse(bytes === null ? '{}' : decodeText(bytes)) }), {})
+    return attempt(() => ({ ...JSON.parse(bytes === null ? '{}' : decodeLeniently(bytes)) }), {})
   }
 }
 
 function textOf(path: string): string {
-  return decodeText(readFileSync(path)).replaceAll('\r\n', '\n')
+  return decodeLeniently(readFileSync(path)).replaceAll('\r\n', '\n')
 }
 
 function hashOf(text: string): string {

@@ -1,7 +1,7 @@
 /** Updates a workspace file that other processes may be updating concurrently. */
 
 import { dirname, join } from 'node:path'
-import { decodeText, garbledLine } from '../../core/base/decodeText.ts'
+import { decodeLeniently, decodeText } from '../../core/base/decodeText.ts'
 import { attempt, catchError } from '../../core/base/errors.ts'
 import { displayPath } from '../../host/files/displayPath.ts'
 import { exists, readIfExists } from '../../host/files/exists.ts'
@@ -20,7 +20,7 @@ import type { Workspace } from './workspace.ts'
 export function readWorkspaceFile({ folder }: Workspace, name: string): string | null {
   const file = join(folder, name)
   const bytes = explainFileErrors(file, () => readBytes(file))
-  return bytes && decodeText(bytes)
+  return bytes && decodeLeniently(bytes)
 }
 
 /**
@@ -59,10 +59,11 @@ export function updateFile(
     // Every writer holds the lock, so no temporary file is still in use.
     removeTemporaryFiles(file, () => true)
     const bytes = readBytes(file)
-    const before = bytes && decodeText(bytes)
+    const before = bytes && decodeLeniently(bytes)
     const text = change(before)
     if (text === null || text === before) return { backup: null }
-    const isLossless = !before?.trim() || (garbledLine(bytes!) === null && isWhole(before, text))
+    const isDecoded = attempt(() => decodeText(bytes!) === before, false)
+    const isLossless = !before?.trim() || (isDecoded && isWhole(before, text))
     const backup = isLossless ? null : backUp(file, now)
     return writeAtomically(file, text, isHeld) ? { backup } : null
   }

@@ -99,7 +99,7 @@ function loadLessons(files: readonly Pick<LessonFile, 'file' | 'folder'>[]): Cou
     } catch (error) {
       if (error instanceof CourseFileProblem) {
         const unread = filesOfLesson(file).find((name) => error.place === join(folder, name)) ?? file
-        problems.push(new LessonProblem(unread, 1, `${error.reason}; ${error.next}`))
+        problems.push(new LessonProblem(unread, error.line ?? 1, `${error.reason}; ${error.next}`))
       } else if (error instanceof LessonProblem) problems.push(error)
       else throw error
     }

@@ -1,8 +1,9 @@
 /** Reads a lesson's file together with its evidence, and divides a changed source between the two. */
 
+import { isUtf8 } from 'node:buffer'
 import { join } from 'node:path'
 import { decodeText } from '../../core/base/decodeText.ts'
-import { hasCourseFile, readCourseFile } from '../../host/files/courseFiles.ts'
+import { hasCourseFile, readCourseFile, readCourseText } from '../../host/files/courseFiles.ts'
 import { evidenceFile, joinSource, splitSource } from './evidence.ts'
 import { versionsFile } from './problem/versionsFile.ts'
 
@@ -16,12 +17,19 @@ export function filesOfLesson(file: string): readonly string[] {
   return [file, evidenceFile(file), versionsFile(file)]
 }
 
-/** Throws `CourseFileProblem` if a file can't be read. */
+/** Throws `CourseFileProblem` if a file can't be read, or is in another encoding. */
 export function readLessonBytes(folder: string, file: string): LessonBytes {
   const [lesson, ...others] = filesOfLesson(file).map((name) => join(folder, name))
-  const own = readCourseFile(lesson!)
-  const rest = others.map((path) => (hasCourseFile(path) ? readCourseFile(path) : MISSING))
+  const own = readTextBytes(lesson!)
+  const rest = others.map((path) => (hasCourseFile(path) ? readTextBytes(path) : MISSING))
   return [own, ...rest.slice(0, rest.findLastIndex((bytes) => bytes !== MISSING) + 1)]
+}
+
+/** Most lessons are cached and never decoded, so only a file that isn't plainly UTF-8 is decoded here. */
+function readTextBytes(path: string): Uint8Array {
+  const bytes = readCourseFile(path)
+  if (!isUtf8(bytes) || bytes.includes(0)) readCourseText(path)
+  return bytes
 }
 
 export function decodeLesson([lesson, evidence = MISSING]: LessonBytes): string {
@@ -35,7 +43,7 @@ export function decodeVersions([, , versions]: LessonBytes): string | null {
 /** Returns the recorded versions of a lesson's problems, or null if it has none. */
 export function readVersions(folder: string, file: string): string | null {
   const path = join(folder, versionsFile(file))
-  return hasCourseFile(path) ? decodeText(readCourseFile(path)) : null
+  return hasCourseFile(path) ? readCourseText(path) : null
 }
 
 export function readLessonSource(folder: string, file: string): string {

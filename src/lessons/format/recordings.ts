@@ -1,12 +1,11 @@
 /** Reads the results that a handout has in place of a private protocol, and attaches them to a lesson's cells. */
 import { join } from 'node:path'
 import * as v from 'valibot'
-import { decodeText } from '../../core/base/decodeText.ts'
 import { attempt, ignoreError } from '../../core/base/errors.ts'
 import { t } from '../../core/base/language.ts'
 import { fromPool, type Pool } from '../../core/base/pool.ts'
 import { anyObject } from '../../core/base/schema.ts'
-import { CourseFileProblem, hasCourseFile, readCourseFile } from '../../host/files/courseFiles.ts'
+import { CourseFileProblem, hasCourseFile, readCourseText } from '../../host/files/courseFiles.ts'
 import { fileHash } from '../../host/files/fileHash.ts'
 import { readHandoutRecord, writtenHashes } from '../../host/files/handoutFile.ts'
 import type { CourseFolder } from './courseFolder.ts'
@@ -64,7 +63,7 @@ function readRecordings(lesson: Lesson, folder: string): Recordings | null {
     if (hashes.length === 0) return null
     throw new LessonProblem(lesson.file, 1, t('{path} is missing; get a fresh copy of the handout', { path }))
   }
-  const text = decodeText(readCourseFile(join(folder, path)))
+  const text = readCourseText(join(folder, path))
   const read = attempt(() => parseRecordings(text, hashes), null)
   if (read !== null) return read
   throw new LessonProblem(lesson.file, 1, t('{path} is damaged; get a fresh copy of the handout', { path }))

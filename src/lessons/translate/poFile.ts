@@ -1,7 +1,19 @@
 /** Parses and writes the entries of a PO file, and covers the cases in which gettext-parser would lose text. */
 import { type GetTextTranslation, po } from 'gettext-parser'
-import { hasCourseFile } from '../../host/files/courseFiles.ts'
-import { CatalogProblem, decodeCatalog } from './decodeCatalog.ts'
+import { hasCourseFile, readCourseText } from '../../host/files/courseFiles.ts'
+import { CourseProblem } from '../format/courseFolder.ts'
+
+/** A mistake at one line of a catalog. */
+export class CatalogProblem extends CourseProblem {
+  constructor(
+    file: string,
+    readonly line: number,
+    reason: string,
+    next: string,
+  ) {
+    super(`${file}:${line}`, reason, next)
+  }
+}
 
 export interface PoFile {
   /** The header is the entry with an empty `msgid`. */
@@ -21,7 +33,7 @@ const CONTROLS: { readonly [letter: string]: string } = { a: '\x07', b: '\b', f:
  */
 export function readPo(file: string, isStrict = false): PoFile {
   if (!hasCourseFile(file)) return { entries: [], obsolete: [], eol: '\n' }
-  const source = decodeCatalog(file)
+  const source = readCourseText(file)
   const text = source.replace(/^(?:#~)?[ \t]*(?:msg|").*/gm, withRareEscapes).replace(/^# /gm, `# ${GUARD}`)
   try {
     const { translations, obsolete = {} } = po.parse(text)

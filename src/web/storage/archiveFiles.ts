@@ -2,7 +2,7 @@
 
 import * as v from 'valibot'
 import { isSameList } from '../../core/base/collections.ts'
-import { decodeText } from '../../core/base/decodeText.ts'
+import { decodeLeniently } from '../../core/base/decodeText.ts'
 import { objectOf } from '../../core/base/schema.ts'
 import type { WorkFiles } from '../../learner/archive/workArchive.ts'
 import { datedPath } from '../../learner/archive/workPaths.ts'
@@ -44,7 +44,7 @@ export function notebookIn(files: WorkFiles, lesson: string): SavedResults | nul
 }
 
 function textIn(files: WorkFiles, path: string): string {
-  return decodeText(files.get(path) ?? new Uint8Array())
+  return decodeLeniently(files.get(path) ?? new Uint8Array())
 }
 
 /** Adds a file. If the path has other contents, they stay as a backup. */

@@ -1,5 +1,5 @@
 /** Stores an imported archive in the browser. What no page shows is kept for the next download. */
-import { decodeText } from '../../core/base/decodeText.ts'
+import { decodeLeniently } from '../../core/base/decodeText.ts'
 import type { AnswerTexts } from '../../host/compiler/answerFolder.ts'
 import type { ImportedWork } from '../../learner/archive/workArchive.ts'
 import { answerPath, backupPath, isCode, timeOf } from '../../learner/archive/workPaths.ts'
@@ -74,7 +74,7 @@ function takeAnswer(rest: Map<string, Uint8Array>, folder: string, files: Answer
     rest.delete(path)
     const { original, stamp } = backupPath(place.name) ?? {}
     if (original === undefined || stamp === undefined) continue
-    const texts = { ...(backups.get(stamp)?.files ?? files), [original]: decodeText(bytes) }
+    const texts = { ...(backups.get(stamp)?.files ?? files), [original]: decodeLeniently(bytes) }
     backups.set(stamp, { id: stamp, at: timeOf(stamp), files: texts })
   }
   return [...backups.values()]
@@ -109,7 +109,7 @@ async function importExtras(
   for (const [protocol, sources] of Object.entries(imported.edits))
     for (const [name, text] of Object.entries(sources)) {
       const copy = rest.get(`protocols/${protocol}/${name}`)
-      if (copy !== undefined && decodeText(copy) === text) rest.delete(`protocols/${protocol}/${name}`)
+      if (copy !== undefined && decodeLeniently(copy) === text) rest.delete(`protocols/${protocol}/${name}`)
     }
   const merged = mergeExtras(own, imported)
   const replacesOwn = JSON.stringify(merged) !== JSON.stringify(mergeExtras(merged, own))

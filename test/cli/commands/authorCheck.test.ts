@@ -81,26 +81,37 @@ describe('a new course', { tags: 'full', timeout: 120_000 }, () => {
     expect(audit().issues[0].remedy).toMatch(new RegExp(`lessons/\\d+-${slug}\\.md`))
   })
 
-  test('text in GBK, wiki links and broken addresses fail rule set 3, and are advice under rule set 2', () => {
+  test('a lesson or a page in GBK is refused at its line', () => {
+    const lesson = read(EXAMPLE)
+    onTestFinished(() => {
+      write(EXAMPLE, lesson)
+      rmSync(join(course, 'pages'), { recursive: true })
+    })
+    write('pages/notes.md', '# Notes\n\n')
+    for (const file of [EXAMPLE, 'pages/notes.md'])
+      appendFileSync(join(course, file), Buffer.from('b7d6b2bccabdd2bbd6c2d0d40a', 'hex'))
+    const garbled = `${EXAMPLE}:${lesson.split('\n').length}: this text is not in UTF-8`
+    const { status, problems } = audit()
+    expect(status).toBe(1)
+    for (const words of [garbled, 'notes.md:3: this text is not'])
+      expect(problems).toContainEqual(expect.stringContaining(words))
+    expect(run('export example --to md').stderr).toContain(garbled)
+  })
+
+  test('wiki links and broken addresses fail rule set 3, and are advice under rule set 2', () => {
     const [lesson, settings] = [read(EXAMPLE), read('course.yaml')]
     onTestFinished(() => {
       write(EXAMPLE, lesson)
       write('course.yaml', settings)
-      rmSync(join(course, 'pages'), { recursive: true })
     })
     write(EXAMPLE, `${lesson}\nSee [[Quorums]].[^flp-1985] <https://example.org/Lecture 9.pdf>\n\n`)
-    write('pages/notes.md', '# Notes\n\n')
-    for (const file of [EXAMPLE, 'pages/notes.md'])
-      appendFileSync(join(course, file), Buffer.from('b7d6b2bccabdd2bbd6c2d0d40a', 'hex'))
-    const garbled = `${EXAMPLE}:${lesson.split('\n').length + 3}: this text is not in UTF-8`
     const { status, problems } = audit()
     expect(status).toBe(1)
-    for (const words of [garbled, 'notes.md:3: this text is not', '[[Quorums]]', '[^flp-1985]', 'Lecture 9'])
+    for (const words of ['[[Quorums]]', '[^flp-1985]', 'Lecture 9'])
       expect(problems).toContainEqual(expect.stringContaining(words))
 
     write('course.yaml', settings.replace(/^rules:.*/m, 'rules: 2'))
     expect(audit('--strict')).toMatchObject({ status: 0, problems: [] })
-    expect(run('export example --to md').stderr).toContain(garbled)
   })
 
   test('newer rules fail its audit, and are only advice for a course without the field "rules"', () => {

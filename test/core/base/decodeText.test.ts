@@ -1,6 +1,6 @@
-/** Tests the detection of text encodings and of Unicode lookalike characters. */
+/** Tests the decoding of files, and the detection of Unicode lookalike characters. */
 import { expect, test } from 'vitest'
-import { decodeText } from '../../../src/core/base/decodeText.ts'
+import { decodeLeniently, decodeText, EncodingProblem } from '../../../src/core/base/decodeText.ts'
 import { lookalikeIn, lookalikeText } from '../../../src/core/base/lookalike.ts'
 
 const TEXT = 'crash n1 # 停止\n'
@@ -15,26 +15,30 @@ function saved(text: string, encoding: 'utf8' | 'utf16le' | 'utf16be', mark: boo
 test.each([
   ['utf8', false],
   ['utf8', true],
-  ['utf16le', false],
   ['utf16le', true],
-  ['utf16be', false],
   ['utf16be', true],
 ] as const)('decodes %s (byte order mark: %s)', (encoding, mark) => {
   for (const text of [TEXT, 'x', '', '\n', '{"a":1}'])
     expect(decodeText(saved(text, encoding, mark))).toBe(text)
 })
 
-test('decodes Windows-1252, as saved by Excel', () => {
-  const table = 'name;grade\r\nJürgen Müller;7,5\r\nZoé – “late”;\r\n'
-  const bytes = Buffer.from(table.replace('–', '\x96').replace('“', '\x93').replace('”', '\x94'), 'latin1')
-  expect(decodeText(bytes)).toBe(table)
+test.each([
+  ['Windows-1252', Buffer.from('name\nJ\xfcrgen\n', 'latin1'), 2],
+  ['Windows-1250', Buffer.from('name\n\nWa\xb3\xeasa\n', 'latin1'), 3],
+  ['GBK', Buffer.from('\xcd\xf5\xb7\xbc', 'latin1'), 1],
+  ['UTF-16 without a byte order mark', saved('crash n1', 'utf16le', false), 1],
+  ['truncated UTF-8', Buffer.from('ann\n停止').subarray(0, -1), 2],
+])('refuses %s, and names the line', (_, bytes, line) => {
+  expect(() => decodeText(bytes)).toThrow(new EncodingProblem(line))
 })
 
-test('replaces invalid bytes in damaged UTF-8 and binary data with U+FFFD', () => {
-  const cut = Buffer.from('ann: 停止, bob: 停止', 'utf8').subarray(0, -1)
-  expect(decodeText(cut)).toBe('ann: 停止, bob: 停\ufffd')
-  expect(decodeText(Buffer.from('was \ufffd before', 'utf8'))).toBe('was \ufffd before')
-  expect(decodeText(Buffer.from('\xfd7zXZ\0', 'latin1'))).toBe('\ufffd7zXZ\0')
+test('keeps a U+FFFD that the file really has', () => {
+  expect(decodeText(Buffer.from('was \ufffd before'))).toBe('was \ufffd before')
+})
+
+test('a lenient reading loses only the invalid bytes', () => {
+  const bytes = Buffer.concat([Buffer.from('// 停止 caf'), Buffer.of(0xe9), Buffer.from('\nrun()')])
+  expect(decodeLeniently(bytes)).toBe('// 停止 caf\ufffd\nrun()')
 })
 
 test('converts CR line endings to LF and leaves CRLF unchanged', () => {

@@ -5,7 +5,9 @@ import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { learnerStore } from '../../../cli/commands/project/learnerStore.ts'
 import { readStages } from '../../../cli/course/readExercises.ts'
+import { readFile } from '../../../cli/givenFiles.ts'
 import { readRenames } from '../../../src/exercises/format/renames.ts'
+import { compileAnswer } from '../../../src/host/compiler/compileAnswer.ts'
 import { readCourseSetting } from '../../../src/learner/workspace/courseSetting.ts'
 import { ProgressFile } from '../../../src/learner/workspace/progressFile.ts'
 import { openAnswer } from '../../../src/learner/workspace/workspace.ts'
@@ -52,7 +54,6 @@ const crlf = (text: string): string => text.replaceAll('\n', '\r\n')
 describe.each<[string, (text: string) => Buffer]>([
   ['UTF-8 with a byte order mark', (text) => Buffer.from(`\ufeff${crlf(text)}`)],
   ['UTF-16', (text) => Buffer.from(`\ufeff${crlf(text)}`, 'utf16le')],
-  ['UTF-16 without a byte order mark', (text) => Buffer.from(crlf(text), 'utf16le')],
   ['big-endian UTF-16', (text) => Buffer.from(`\ufeff${crlf(text)}`, 'utf16le').swap16()],
 ])('%s', (_, encode) => {
   test.each(Object.entries({ ...FILES, ...WORKSPACE_FILES }))('%s', (path, [text, read]) => {
@@ -83,9 +84,24 @@ test.each(Object.entries(FILES))(
   },
 )
 
-test('Windows-1252 is read', () => {
-  write('course.yaml', Buffer.from('title: Replicação\n', 'latin1'))
-  expect(readCourseFolder(folder).title).toBe('Replicação')
+test('Windows-1252 is refused too, because it looks like any other code page', () => {
+  write('course.yaml', Buffer.from('id: a\ntitle: Replicação\n', 'latin1'))
+  expect(() => readCourseFolder(folder)).toThrow('course.yaml:2: this text is not in UTF-8')
+})
+
+test('a gradebook in a code page is refused with its line', () => {
+  write('canvas.csv', Buffer.from('Student,ID\n"Wa\xb3\xeasa, Pawe\xb3",101\n', 'latin1'))
+  expect(readFile(join(folder, 'canvas.csv')).problem).toMatch(/canvas.csv:2: .* save the file as UTF-8/)
+})
+
+test("a stray byte in an answer's comment costs nothing, and one in its code is explained", async () => {
+  write('start.ts', Buffer.from('// Wa\xb3\xeasa\nexport const a = 1\n', 'latin1'))
+  expect(readSubmittedFiles(folder).files).toMatchObject([{ problem: null }])
+  expect(await compileAnswer(join(folder, 'start.ts'))).toMatchObject({ kind: 'compiled' })
+  write('start.ts', Buffer.from('\nexport const caf\xe9 = 1\n', 'latin1'))
+  expect(await compileAnswer(join(folder, 'start.ts'))).toMatchObject({
+    problem: { message: 'this text is not in UTF-8', place: { line: 2 } },
+  })
 })
 
 test('a workspace file in an unknown encoding is backed up before it is rewritten', () => {

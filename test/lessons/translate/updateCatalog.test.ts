@@ -30,29 +30,20 @@ const catalog = (charset: string, hex: string): Buffer =>
   ])
 
 test.each([
-  ['GBK', 'b3accab1', '超时'],
-  ['GB2312', 'c4a3cabd', '模式'], // These bytes are also valid UTF-8.
-  ['BIG5', 'a55cafe0', '功能'], // The second byte is a backslash.
-  ['CP932', '955c8ea6', '表示'],
-  ['EUC-KR', 'c7d1b1db', '한글'],
-  ['KOI8-R', 'd3d4cfd0', 'стоп'],
-  ['ISO-8859-2', 'b3b1637a', 'łącz'],
   ['GBK', 'e8b685e697b6', '超时'], // An editor has saved the file as UTF-8.
   ['CHARSET', 'e8b685e697b6', '超时'],
 ])('%s %s is read as %s, and written as UTF-8', (charset, hex, text) => {
   expect(updated(catalog(charset, hex), 'Word')).toBe(`${header('UTF-8')}msgid "Word"\nmsgstr "${text}"\n`)
 })
 
-test('UTF-16 is recognized by its bytes, and CRLF stays', () => {
+test('UTF-16 is recognized by its byte order mark, and CRLF stays', () => {
   const text = `${header('UTF-8')}# 注\nmsgid "Word"\nmsgstr "词"\n`.replaceAll('\n', '\r\n')
   expect(updated(Buffer.from(`\ufeff${text}`, 'utf16le'), 'Word')).toBe(text)
 })
 
 test.each([
   ['this text is not in UTF-8', catalog('UTF-8', 'b3accab1')],
-  ["can't be read as BIG5-HKSCS", catalog('BIG5-HKSCS', '9def')],
-  ["can't be read as GBK", catalog('GBK', 'b3acca')],
-  ['its charset, JOHAB, is not supported', catalog('JOHAB', 'd065')],
+  ['a.po:7: this text is not in UTF-8', catalog('GBK', 'b3accab1')],
   ['Duplicate msgid', 'msgid "a"\nmsgstr "1"\n\nmsgid "a"\nmsgstr "2"\n'],
   ['duplicate entries', '#~ msgid "a"\n#~ msgstr "1"\n\n#~ msgid "a"\n#~ msgstr "2"\n'],
   ['a.po:2: this line is not valid PO', 'msgid "a"\nmsgstr "1\n\n# A comment that the string swallows\n'],

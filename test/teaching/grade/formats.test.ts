@@ -92,7 +92,7 @@ describe("Moodle's worksheet", () => {
 
   test('supports localized headers', () => {
     expect(() => fillMoodle(sheet('Bewertung'), STUDENTS)).toThrow('the table has no column "Grade"')
-    expect(() => fillMoodle('', STUDENTS)).toThrow('its first line has no columns')
+    expect(() => fillMoodle('', STUDENTS)).toThrow('it has no columns')
     expect(fillMoodle(sheet('Bewertung'), STUDENTS, 'Bewertung', { overwrites: true }).filled).toBe(1)
   })
 })

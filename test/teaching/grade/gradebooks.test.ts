@@ -76,9 +76,32 @@ describe('Moodle', () => {
     ['Participant 1,Doe, A,-,,100,Yes', 'row 2 has more cells'],
     ['Participant 1,"A,-,,100,Yes\nParticipant 2,B,-,,100,Yes', 'line 2 has a misplaced or unclosed'],
   ])('refuses %j', (row, message) => expect(() => fillMoodle(HEAD + row, [])).toThrow(message))
+
+  const SHEET = `${HEAD}Participant 1,Paweł Wałęsa,-,,100,Yes\n`
+
+  test.each([
+    ['a sep= line', `sep=,\r\n${SHEET}`],
+    ['a sep= line with another separator', `sep=|\n${SHEET.replaceAll(',', '|')}`],
+    ['a title', `Homework 1\n\n${SHEET}`],
+    ['a title with commas, padded by a spreadsheet', `Grades, week 1, 2027,,,\n,,,,,\n${SHEET}`],
+    ['a title and semicolons', `"Homework 1, ""retries"" (2027)";;;;;\n${SHEET.replaceAll(',', ';')}`],
+  ])('a worksheet with %s is filled in like the clean one', (_, sheet) => {
+    const filled = `${HEAD}Participant 1,Paweł Wałęsa,-,100,100,Yes\n`.replaceAll('\n', '\r\n')
+    expect(fillMoodle(sheet, [moodle('Paweł Wałęsa_1')]).text).toBe(filled)
+  })
+
+  test('the id decides if the archive spells the name in a code page', () => {
+    expect(marks(fillMoodle(SHEET, [moodle('Pawe%88 Wa%88%A9sa_1')]))).toEqual(['100'])
+  })
 })
 
 describe('Canvas', () => {
+  test('a title and a sep= line above the header are dropped', () => {
+    const clean = book('"Doe, Jane",1,A,\n')
+    const fill = (table: string): string => fillCanvas(table, [canvas('doejane_1_9')]).text
+    expect(fill(`sep=,\nSpring term,,,\n${clean}`)).toBe(fill(clean))
+  })
+
   const book = (rows: string, possible = '20.00'): string =>
     `Student,ID,Section,Ring (7)\n,,,Manual Posting\n    Points Possible,,,${possible}\n${rows}`
 

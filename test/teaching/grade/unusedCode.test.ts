@@ -146,10 +146,10 @@ describe('students', () => {
     expect(readSubmittedFiles(join(folder, 'class')).files.map(({ path }) => path)).toEqual(['bob/start.ts'])
   })
 
-  test('zip names that are not UTF-8 are CP437', () => {
+  test('zip names that are not UTF-8 stay distinct', () => {
     const text = zipOf({ MXller: '', MYller: '' }).toString('latin1')
     const archive = Buffer.from(text.replaceAll('MXl', 'M\x81l').replaceAll('MYl', 'M\x94l'), 'latin1')
-    expect(readZip(archive).map(({ path }) => path)).toEqual(['Müller', 'Möller'])
+    expect(readZip(archive).map(({ path }) => path)).toEqual(['M%81ller', 'M%94ller'])
   })
 
   test.each(['cs-paxos-lab-', 'cs-hw1-'])('zipped checkouts called %sUSER', (prefix) => {

@@ -1,11 +1,15 @@
 /** Writes comma-separated values (RFC 4180) for spreadsheets. */
+import { stringify } from 'csv-stringify/sync'
 import { stripControls } from '../controlCharacters.ts'
 import { printable } from './printable.ts'
 
 export function csvText(rows: readonly (readonly string[])[], separator: string): string {
-  const cellText = (cell: string): string =>
-    cell.includes(separator) || /["\r\n]|^\s|\s$/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell
-  return rows.map((row) => `${row.map(printable).map(cellText).join(separator)}\r\n`).join('')
+  const records = rows.map((row) => row.map(printable))
+  return stringify(records, {
+    delimiter: separator,
+    record_delimiter: 'windows',
+    quoted_match: /[\r\n]|^\s|\s$/,
+  })
 }
 
 /**

@@ -2,8 +2,8 @@
 import { isUtf8 } from 'node:buffer'
 import { accessSync, chmodSync, chownSync, constants, statSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { decodeText, garbledLine } from '../../../core/base/decodeText.ts'
-import { attempt } from '../../../core/base/errors.ts'
+import { decodeText, EncodingProblem } from '../../../core/base/decodeText.ts'
+import { attempt, catchError } from '../../../core/base/errors.ts'
 import { say, t } from '../../../core/base/language.ts'
 import { displayPath } from '../../../host/files/displayPath.ts'
 import { exists, unlessMissing } from '../../../host/files/exists.ts'
@@ -22,18 +22,11 @@ export class NotebookProblem extends Error {
 /** Throws `NotebookProblem`. */
 export function readDocument(path: string): NotebookDocument {
   return explainNotebookErrors(path, () => {
-    const bytes = bytesOf(path)
-    const line = garbledLine(bytes)
-    if (line === null || isMostlyUtf8(bytes)) return parseNotebook(path, decodeText(bytes))
+    const text = catchError(EncodingProblem, () => decodeText(bytesOf(path)))
+    if (typeof text === 'string') return parseNotebook(path, text)
     const reason = t("this text isn't in UTF-8, but in an encoding such as GBK. Save the file as UTF-8")
-    throw new LessonProblem(basename(path), line, reason)
+    throw new LessonProblem(basename(path), text.line, reason)
   })
-}
-
-/** A few damaged bytes spoil only their own characters, whereas another encoding spoils most that aren't ASCII. */
-function isMostlyUtf8(bytes: Buffer): boolean {
-  const special = bytes.toString().replace(/[\0-\x7f]+/g, '')
-  return special.replaceAll('\ufffd', '').length > special.length * 0.9
 }
 
 /**

@@ -3,14 +3,13 @@
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Token } from 'marked'
-import { decodeText } from '../../../core/base/decodeText.ts'
 import { lex } from '../../../core/draw/markdown/lexer.ts'
 import { placeTokens, rowAt } from '../../../core/draw/markdown/placeTokens.ts'
 import {
   CourseFileProblem,
   courseFileNames,
   inNumberOrder,
-  readCourseFile,
+  readCourseText,
 } from '../../../host/files/courseFiles.ts'
 import { plainHeading } from '../headings.ts'
 import type { LessonIssue } from '../rules/lessonIssue.ts'
@@ -48,7 +47,7 @@ export function readCoursePages(site: Omit<LinkTargets, 'pages'>): CoursePages {
       return read(join(site.folder, file))
     } catch (error) {
       if (!(error instanceof CourseFileProblem)) throw error
-      report(file, 1, error.reason, error.next)
+      report(file, error.line ?? 1, error.reason, error.next)
       return undefined
     }
   }
@@ -65,9 +64,9 @@ export function readCoursePages(site: Omit<LinkTargets, 'pages'>): CoursePages {
         report(`${file}/${nested}`, 1, 'a page cannot be in a subfolder', `move it to ${PAGES}/`)
       return []
     }
-    const bytes = isMarkdown(entry) ? readOrReport(file, readCourseFile) : undefined
-    if (bytes === undefined) return []
-    const markdown = decodeText(bytes).replace(/\r\n?/g, '\n')
+    const text = isMarkdown(entry) ? readOrReport(file, readCourseText) : undefined
+    if (text === undefined) return []
+    const markdown = text.replace(/\r\n?/g, '\n')
     const name = entry
       .toLowerCase()
       .replace(/^\d+-(?=.+\.md$)/, '')

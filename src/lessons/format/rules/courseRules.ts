@@ -2,8 +2,7 @@
 
 import { existsSync } from 'node:fs'
 import { join, parse } from 'node:path'
-import { decodeText } from '../../../core/base/decodeText.ts'
-import { readCourseFile } from '../../../host/files/courseFiles.ts'
+import { readCourseText } from '../../../host/files/courseFiles.ts'
 import { packageRoot } from '../../../host/files/packageRoot.ts'
 import { type Course, loadLessonsOf } from '../course.ts'
 import {
@@ -168,7 +167,7 @@ function ownGlossaryIssues(
 ): readonly LessonIssue[] {
   const file = join(folder, 'lessons', GLOSSARY_FILE)
   if (folder === packageRoot() || !existsSync(file)) return []
-  const text = decodeText(readCourseFile(file))
+  const text = readCourseText(file)
   const known = lessons.map(({ id }) => id)
   try {
     const terms = readGlossary().filter(({ term }) => lineOfTerm(text, term) > 0)

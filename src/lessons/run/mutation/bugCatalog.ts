@@ -1,9 +1,8 @@
 /** Lists every bug that can be put into the protocols of a course: the generated ones and the faulty variants. */
 import { dirname, join } from 'node:path'
-import { decodeText } from '../../../core/base/decodeText.ts'
 import type { RuleOverride } from '../../../core/world/model.ts'
 import { compileAnswer } from '../../../host/compiler/compileAnswer.ts'
-import { readCourseFile } from '../../../host/files/courseFiles.ts'
+import { readCourseText } from '../../../host/files/courseFiles.ts'
 import type { Sources } from '../../../host/protocolLoader/compiledModule.ts'
 import { courseProtocols } from '../../../host/protocolLoader/loadedProtocols.ts'
 import { ownProtocols } from '../../../host/protocolLoader/ownProtocols.ts'
@@ -83,7 +82,7 @@ function guestBugs(guests: readonly ProtocolCode[]): readonly Bug[] {
     const users = guests.filter((guest) => filesOf(guest).includes(file))
     const path = join(dirname(users[0]!.file), file.slice('protocols/'.length))
     const defined = courseProtocols().filter((one) => users.some((user) => user.file === one.file))
-    return sourceBugs(file, decodeText(readCourseFile(path))).map((bug) => ({
+    return sourceBugs(file, readCourseText(path)).map((bug) => ({
       ...describe(bug, file),
       protocols: defined.map(({ protocol }) => protocol.name),
       probe: null,

@@ -30,7 +30,7 @@ export function fillCanvas(
   column?: string,
   regrading?: Regrading,
 ): Filling & { readonly text: string } {
-  const { separator, head, rows } = readTable(table, HEADINGS)
+  const { separator, head, rows } = readTable(table, HEADINGS, 'ID')
   const id = head.indexOf('ID')
   const section = head.indexOf('Section')
   if (id < 0 || section < 0)

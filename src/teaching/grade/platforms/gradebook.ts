@@ -1,6 +1,8 @@
 /** Reads a gradebook table and writes marks into it, accounting for every row and every submission. */
+import { CsvError } from 'csv-parse/sync'
+import { catchError } from '../../../core/base/errors.ts'
 import type { Points, StudentResult } from '../classResult.ts'
-import { parseCsv, separatorOf, strayQuoteLine } from '../reports/csv.ts'
+import { findHeader, parseCsv } from '../reports/csv.ts'
 
 /** Thrown if a table has an unexpected format. The message says what is missing and `next` suggests a fix. */
 export class TableProblem extends Error {
@@ -85,20 +87,27 @@ export interface Filling {
 
 /**
  * Throws `TableProblem` if the cells might not line up with the header. A platform imports only its exact
- * headings, so they are trimmed, and those in `known` get their original case back.
+ * headings, so they are trimmed, and those in `known` get their original case back. The header is the first line with
+ * the column `wanted`, so a title above it is dropped.
  */
-export function readTable(text: string, known: Cells = []): Table {
-  const separator = separatorOf(text)
-  const line = strayQuoteLine(text, separator)
-  if (line !== null)
+export function readTable(text: string, known: Cells = [], wanted?: string): Table {
+  const hasColumns = (cells: Cells): boolean => cells.filter((cell) => cell !== '').length > 1
+  const hasWanted = (cells: Cells): boolean => cells.some((cell) => isSameHeading(cell, wanted ?? cell))
+  const header =
+    findHeader(text, (cells) => hasColumns(cells) && hasWanted(cells)) ?? findHeader(text, hasColumns)
+  if (header === null) throw new TableProblem('this is not a table: it has no columns', 'download it again')
+  const { above, separator, table } = header
+  const parsed = catchError(CsvError, () => parseCsv(table, separator))
+  if (parsed instanceof CsvError) {
+    // The parser notices an unclosed quote only at the end of the file, so the line follows from what it has read.
+    const read = Buffer.from(table).toString('utf8', 0, Number(parsed['bytes']))
     throw new TableProblem(
-      `line ${line} has a misplaced or unclosed quotation mark`,
+      `line ${above.length + read.split('\n').length} has a misplaced or unclosed quotation mark`,
       'download the table again',
     )
-  const [written = [], ...rows] = parseCsv(text, separator)
+  }
+  const [written = [], ...rows] = parsed
   const head = written.map((name) => known.find((one) => isSameHeading(one, name)) ?? name.trim())
-  if (head.length < 2)
-    throw new TableProblem('this is not a table: its first line has no columns', 'download it again')
   const long = rows.findIndex((row) => row.slice(head.length).some((cell) => cell !== ''))
   if (long >= 0)
     throw new TableProblem(`row ${long + 2} has more cells than the header`, 'download the table again')

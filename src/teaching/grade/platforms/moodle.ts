@@ -1,4 +1,5 @@
 /** Fills in a Moodle grading worksheet. */
+import { hasEscapedBytes } from '../../../learner/archive/readZip.ts'
 import type { StudentResult } from '../classResult.ts'
 import { csvText, withoutFormula } from '../reports/csv.ts'
 import type { Student } from '../submissions/student.ts'
@@ -49,7 +50,7 @@ export function fillMoodle(
   column = 'Grade',
   regrading?: Regrading,
 ): Filling & { readonly text: string } {
-  const { head, rows } = readTable(table, HEADINGS)
+  const { head, rows } = readTable(table, HEADINGS, column)
   const grade = columnNamed(head, column)
   const identifier = Math.max(0, head.indexOf('Identifier'))
   const idOf = (cells: Cells): string | null => /(?<!\d)\d+$/.exec(cells[identifier]!.trim())?.[0] ?? null
@@ -118,7 +119,8 @@ export function fillMoodle(
     // A team's folder has the id of the group, which can equal that of an unrelated participant.
     const isNamed = ({ name, cells }: StudentRow): boolean =>
       isSameName(student.name, name) || isSameName(`${student.name} ${student.number}`, cells[identifier]!)
-    if (found.length > 0 && found.every(isNamed)) return matched(found)
+    const isIdEnough = team < 0 && hasEscapedBytes(student.name)
+    if (found.length > 0 && (isIdEnough || found.every(isNamed))) return matched(found)
     if (team >= 0) return { why: `no row has this name in the column "${head[team]}"` }
     if (student.number === null) return { why: 'its file name contains no Moodle id' }
     return {

@@ -2,7 +2,8 @@
 
 import { join } from 'node:path'
 import * as v from 'valibot'
-import { decodeText } from '../../../core/base/decodeText.ts'
+import { decodeLeniently } from '../../../core/base/decodeText.ts'
+import { attempt } from '../../../core/base/errors.ts'
 import { hasCourseFile, readCourseFile } from '../../../host/files/courseFiles.ts'
 import type { Points, StudentResult } from '../classResult.ts'
 import { parseCsv } from '../reports/csv.ts'
@@ -63,7 +64,8 @@ export class PointsHistory {
 
 /** Recovers the last run's points from its tables, for a folder that was written without a history file. */
 function tabulatedPoints(folder: string, { assignment, exercises, most }: Work): Omit<Entry, 'work'>[] {
-  const [head = [], ...rows] = parseCsv(textOf(join(folder, assignment ? 'totals.csv' : 'grades.csv')))
+  const text = textOf(join(folder, assignment ? 'totals.csv' : 'grades.csv'))
+  const [head = [], ...rows] = attempt(() => parseCsv(text), [])
   if (assignment && !exercises.some((id) => head.includes(id))) return []
   const totals = new Map<string, Points>()
   for (const row of rows) {
@@ -80,5 +82,5 @@ function tabulatedPoints(folder: string, { assignment, exercises, most }: Work):
 }
 
 function textOf(file: string): string {
-  return hasCourseFile(file) ? decodeText(readCourseFile(file)) : ''
+  return hasCourseFile(file) ? decodeLeniently(readCourseFile(file)) : ''
 }

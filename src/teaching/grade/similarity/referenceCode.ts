@@ -1,12 +1,11 @@
 /** Compares code with an exercise's reference solutions. */
 import { dirname, join } from 'node:path'
-import { decodeText } from '../../../core/base/decodeText.ts'
 import { startFiles } from '../../../exercises/format/answerFiles.ts'
 import type { Exercise } from '../../../exercises/format/exercise.ts'
 import { exerciseFolders } from '../../../exercises/format/exerciseFolders.ts'
 import { type StoreCode, stageFolders, stageOf, storeFiles } from '../../../exercises/format/project.ts'
 import { hasSolution, readSolution, type SourceFile } from '../../../exercises/format/solution.ts'
-import { readCourseFile } from '../../../host/files/courseFiles.ts'
+import { readCourseText } from '../../../host/files/courseFiles.ts'
 import { countTokens, MIN_SIMILARITY, similaritiesTo } from './findCopies.ts'
 import { type CodeLanguage, languageOfFile } from './tokenize.ts'
 
@@ -69,12 +68,12 @@ function readStore({ folder }: Place, code: StoreCode, language: CodeLanguage): 
   const root = language === 'typescript' ? dirname(folder) : join(dirname(folder), language)
   return [...storeFiles(code, root)]
     .filter(([name]) => languageOfFile({ name }) === language)
-    .map(([name, path]) => ({ name, text: decodeText(readCourseFile(path)) }))
+    .map(([name, path]) => ({ name, text: readCourseText(path) }))
 }
 
 /** Only the final project has starters in other languages. */
 export function readStarter(exercise: Place, language: CodeLanguage = 'typescript'): readonly SourceFile[] {
   if (language !== 'typescript')
     return stageOf(exercise) === null ? [] : readStore(exercise, 'start', language)
-  return startFiles(exercise).map(({ name, path }) => ({ name, text: decodeText(readCourseFile(path)) }))
+  return startFiles(exercise).map(({ name, path }) => ({ name, text: readCourseText(path) }))
 }

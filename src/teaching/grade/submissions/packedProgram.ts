@@ -2,7 +2,7 @@
  * Packs a store in another language into a single `start.ts` while submissions are sorted out, so that it gets its
  * student and its stages by the same rules as a TypeScript store.
  */
-import { decodeText } from '../../../core/base/decodeText.ts'
+import { decodeLeniently } from '../../../core/base/decodeText.ts'
 import type { SourceFile } from '../../../exercises/format/solution.ts'
 import {
   isSourcePath,
@@ -29,7 +29,7 @@ export function packPrograms(listed: readonly ListedFile[]): readonly ListedFile
 function isProgramSettings({ path, bytes, read, problem }: ListedFile): boolean {
   if (nameOf(path) !== SETTINGS_FILE || problem !== undefined || bytes > MAX_SETTINGS_BYTES) return false
   try {
-    return namesProgram(decodeText(read()))
+    return namesProgram(decodeLeniently(read()))
   } catch (error) {
     whyUnreadable(error)
     return false
@@ -45,7 +45,7 @@ function packFile(folder: string, listed: readonly ListedFile[]): ListedFile {
   const unread = own.find(({ problem }) => problem !== undefined)
   const read = (): Buffer => {
     const files = own
-      .map(({ path, read }) => ({ name: path.slice(folder.length), text: decodeText(read()) }))
+      .map(({ path, read }) => ({ name: path.slice(folder.length), text: decodeLeniently(read()) }))
       .filter(({ text }) => !text.includes('\0'))
       .sort((a, b) => (a.name < b.name ? -1 : 1))
     return Buffer.from(MARK + JSON.stringify(files))

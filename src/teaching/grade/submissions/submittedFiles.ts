@@ -1,6 +1,6 @@
 /** Reads student submissions from a folder or zip archive, without extracting anything to disk. */
 
-import { decodeText } from '../../../core/base/decodeText.ts'
+import { decodeLeniently } from '../../../core/base/decodeText.ts'
 import { CODE } from './fileNames.ts'
 import { METADATA } from './gradescopeNames.ts'
 import { type ListedFile, listFiles, whyUnreadable } from './listFiles.ts'
@@ -64,7 +64,7 @@ function readFile({ path, bytes, read, problem }: ListedFile, maxMb: number): Su
   if (problem !== undefined) return { path, text: null, problem }
   if (bytes > maxMb * MB) return { path, text: null, problem: `it is larger than ${maxMb} MB` }
   try {
-    return { path, text: decodeText(read()), problem: null }
+    return { path, text: decodeLeniently(read()), problem: null }
   } catch (error) {
     return { path, text: null, problem: whyUnreadable(error) }
   }

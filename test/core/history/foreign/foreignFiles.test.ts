@@ -23,34 +23,14 @@ const jsonRun = (written: string, found: string) =>
 
 /** Decodes bytes as UTF-8, as reading a file would. */
 const asUtf8 = (bytes: readonly number[]) => Buffer.from(bytes).toString('utf8')
-const utf16 = (text: string, bigEndian = false) => {
-  const bytes = Buffer.from(`\ufeff${text}`, 'utf16le')
-  return (bigEndian ? bytes.swap16() : bytes).toString('utf8')
-}
+const utf16 = (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le').toString('utf8')
 const nested = (count: number) => '['.repeat(count) + ']'.repeat(count)
 
 describe('is rejected with its line', () => {
   test.each<[string, string, string]>([
-    ['UTF-16', utf16(good), 'line 1: this is UTF-16; write it as UTF-8'],
-    ['big-endian UTF-16', utf16(good, true), 'line 1: this is UTF-16; write it as UTF-8'],
-    ['UTF-16 without a byte order mark', utf16(good).slice(2), 'line 1: this is UTF-16; write it as UTF-8'],
-    ['gzip', asUtf8([0x1f, 0x8b, 8, 0, 0, 0, 0, 0]), 'line 1: this file is compressed; unpack it first'],
-    ['zip', asUtf8([0x50, 0x4b, 3, 4, 20, 0]), 'line 1: this file is compressed; unpack it first'],
-    ['xz', asUtf8([0xfd, 0x37, 0x7a, 0x58, 0x5a, 0]), 'line 1: this file is compressed; unpack it first'],
-    ['tar', `run/${'\0'.repeat(252)}ustar  \0`, 'line 1: this is an archive; unpack it, and give the file'],
-    [
-      'a spreadsheet',
-      `PK\u0003\u0004${'\0'.repeat(26)}[Content_Types].xml`,
-      'line 1: this is a spreadsheet; save it',
-    ],
-    ["Jepsen's binary file", 'JEPSEN\0\0', "line 1: this is Jepsen's own format; the history.edn beside it"],
-    ['zstd', asUtf8([0x28, 0xb5, 0x2f, 0xfd, 4]), 'line 1: this file is compressed; unpack it first'],
-    [
-      'a NUL byte',
-      `${wrote('1')}\0`,
-      'line 3: a NUL byte, so this is not a text file; write the file as text in UTF-8',
-    ],
-    ['Latin-1', wrote(`"caf${asUtf8([0xe9])}"`), 'line 1: a byte that is not valid UTF-8'],
+    ['UTF-16', utf16(good), 'line 1: this text is not in UTF-8'],
+    ['a NUL byte', `${wrote('1')}\0`, 'line 3: this text is not in UTF-8'],
+    ['Latin-1', wrote(`"caf${asUtf8([0xe9])}"`), 'line 1: this text is not in UTF-8'],
     [
       'nothing but comments',
       '; a run\n',

@@ -34,12 +34,11 @@ export function hasProgram(folder: string): boolean {
 
 const ONLY_REFERENCE = /^\s*\{\s*(?:"reference"\s*:\s*\w+\s*)?\}\s*$/
 
-/** Reads the settings as Notepad or PowerShell may have saved them: with a byte order mark, or in UTF-16. */
+/** A byte order mark decides the encoding, because PowerShell saves UTF-16. This folder can't import `decodeText`. */
 export function settingsText(folder: string): string {
   const bytes = readFileSync(join(folder, SETTINGS_FILE))
-  const [first, second] = bytes
-  if (first === 0xff || second === 0) return new TextDecoder('utf-16le').decode(bytes)
-  return new TextDecoder(first === 0xfe || first === 0 ? 'utf-16be' : 'utf-8').decode(bytes)
+  const encoding = bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8'
+  return new TextDecoder(encoding).decode(bytes)
 }
 
 function isMissing(error: unknown): boolean {
