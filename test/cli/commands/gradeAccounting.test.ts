@@ -92,3 +92,29 @@ test('Gradescope withholds results that depend on a secret seed', { timeout: 120
   expect(visibilities('')).toEqual(new Set(['after_published']))
   expect(visibilities(' --visibility after_due_date')).toEqual(new Set(['after_due_date']))
 })
+
+test('a status that is not understood leaves the mark blank if it may hide a late penalty', {
+  timeout: 120_000,
+}, () => {
+  folder.write(
+    'late/course.yaml',
+    'title: Late\nlessons: [order]\nassignments:\n  hw1:\n    latePenalty: 20%\n    exercises: [vector-clock]\n',
+  )
+  // SES rejects this text unless the compiler escapes it.
+  const answer = `${solution}\nconsole.log('This needs no import. It is all here.')\n`
+  for (const name of ['Ann_1', 'Bob_2'])
+    folder.write(`handed-in/${name}_assignsubmission_file/vector-clock.ts`, answer)
+  folder.write(
+    'late.csv',
+    `Identifier,Full name,Status,Grade,Maximum Grade
+Participant 1,Ann,已提交请评分 - 1 天之后,,100
+Participant 2,Bob,Submitted for grading – 1 day late,,100
+`,
+  )
+  const { code, out, err } = grade('handed-in --course late --assignment hw1 --moodle late.csv --json')
+  expect(code, err).toBe(4)
+  expect(JSON.parse(out).gradebooks[0].rows).toMatchObject([
+    { name: 'Ann', status: 'notGraded', mark: null },
+    { name: 'Bob', status: 'filled', mark: '80' },
+  ])
+})

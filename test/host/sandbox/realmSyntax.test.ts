@@ -7,9 +7,13 @@ import { attempt } from '../../../src/core/base/errors.ts'
 import { compileCell } from '../../../src/host/compiler/compileCell.ts'
 import { AnswerLog } from '../../../src/host/sandbox/answerLog.ts'
 import { RefusedCode } from '../../../src/host/sandbox/guestError.ts'
+import { GuestModule } from '../../../src/host/sandbox/guestModule.ts'
 import { DEFAULT_LIMITS } from '../../../src/host/sandbox/limits.ts'
 import { Prompt } from '../../../src/host/sandbox/prompt.ts'
 import { Realm } from '../../../src/host/sandbox/realm.ts'
+import { answer } from '../../../src/library/kit/answer.ts'
+import { DEFAULT_REQUEST } from '../../../src/library/kit/checkMessages.ts'
+import { CheckRun, setCurrentRun } from '../../../src/library/kit/checkRun.ts'
 import { instrumentText } from '../compiler/instrumentText.ts'
 
 const WORDS = ['import', 'eval', 'require', 'export', 'await', 'meta', '<!--', '-->', '//', '/*', '...']
@@ -87,7 +91,15 @@ test('a name that resembles a keyword is still available to the next line', asyn
   expect(outcomes[1]).toMatchObject({ kind: 'value', value: 3 })
 })
 
-test('code that the sandbox refuses is told apart from code that throws', () => {
-  const realm = new Realm(DEFAULT_LIMITS, new AnswerLog(DEFAULT_LIMITS))
-  expect(() => realm.add("() => 'import.csv'", 'a.js', {})).toThrow(RefusedCode)
+test('code that the sandbox refuses is an error of the check, which leaves it ungraded, and not a failure', () => {
+  const log = new AnswerLog(DEFAULT_LIMITS)
+  const run = new CheckRun()
+  setCurrentRun(run)
+  run.assign({
+    request: DEFAULT_REQUEST,
+    log,
+    open: () => new GuestModule("() => 'import.csv'", DEFAULT_LIMITS, log),
+  })
+  expect(() => answer('bank')).toThrow(RefusedCode)
+  expect(run.failure).toBeNull()
 })
