@@ -12,6 +12,8 @@ export interface FrontMatter {
   readonly whole: string
 }
 
+export const FRONT_MATTER = /^---[ \t]*\r?\n(?:([\s\S]*?)\r?\n)??---[ \t]*(?:\r?\n|$)/
+
 /** Thrown when the front matter isn't valid YAML or isn't a mapping. */
 export class FrontMatterProblem extends Error {
   override readonly name = 'FrontMatterProblem'
@@ -34,7 +36,7 @@ export function readFrontMatter(text: string): FrontMatter {
 }
 
 function parse(text: string): FrontMatter {
-  const [whole = '', yaml = ''] = /^---[ \t]*\r?\n(?:([\s\S]*?)\r?\n)??---[ \t]*(?:\r?\n|$)/.exec(text) ?? []
+  const [whole = '', yaml = ''] = FRONT_MATTER.exec(text) ?? []
   const { document, lineAt: yamlLineAt } = parseYaml(yaml)
   // Add 1 for the opening `---` line.
   const lineAt = (offset: number) => yamlLineAt(offset) + 1

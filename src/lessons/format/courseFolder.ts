@@ -14,7 +14,7 @@ import {
 import { packageRoot } from '../../host/files/packageRoot.ts'
 import { tryReadTree } from '../../host/files/tryRead.ts'
 import type { Assignment } from './assignments.ts'
-import { courseYamlText, isDate } from './courseYaml.ts'
+import { courseYamlText, isDate, textOf } from './courseYaml.ts'
 import { languageNamed } from './languageWords.ts'
 import { parseAssignments } from './parseAssignments.ts'
 import { type PlannedPath, parsePaths } from './parsePaths.ts'
@@ -41,6 +41,8 @@ export interface CourseFolder {
   /** The assignments that `course.yaml` defines. */
   readonly assignments?: readonly Assignment[]
   readonly protocols?: ProtocolAccess
+  /** The paths of other files that students may read although they give away a solution. */
+  readonly public?: readonly string[]
 }
 
 /**
@@ -70,7 +72,7 @@ export class CourseProblem extends Error {
 export const COURSE_FILE = 'course.yaml'
 
 /** The newest set of rules for `audit`. A release that adds rules puts them all into one new set. */
-export const LATEST_RULES = 6
+export const LATEST_RULES = 7
 
 /** Returns the built-in course. */
 export function builtInCourse(): CourseFolder {
@@ -126,6 +128,7 @@ const FIELDS = [
   'paths',
   'assignments',
   'protocols',
+  'public',
 ]
 
 function parseCourse(folder: string, text: string): CourseFolder {
@@ -190,12 +193,14 @@ function parseCourse(folder: string, text: string): CourseFolder {
   const strict = booleanOf(fields.get('strict'), { lineOf, problem })
   const rules = ruleSetOf(fields.get('rules'), { lineOf, problem })
   const access = fields.get('protocols')
+  const allowed = fields.get('public')
   const settings = {
     ...(language && { language }),
     ...(shuffle !== undefined && { shuffle }),
     ...(strict && { strict }),
     ...(rules && { rules }),
     ...(access && { protocols: parseProtocolAccess(access, folder, { lineOf, problem }) }),
+    ...(allowed && { public: pathsOf(allowed, { lineOf, problem }) }),
   }
   const paths = parsePaths(fields.get('paths'), { lineOf, problem })
   const assignments = parseAssignments(fields.get('assignments'), { lineOf, problem })
@@ -234,6 +239,11 @@ function ruleSetOf(field: Field | undefined, { lineOf, problem }: Source): numbe
   if (Number(value) > LATEST_RULES)
     throw problem(lineOf(field.key), `this release has no rule set ${value}`, `update Splitbrain, or ${next}`)
   return Number(value)
+}
+
+function pathsOf({ key, value }: Field, source: Source): readonly string[] {
+  if (isSeq(value)) return value.items.map((item) => textOf({ key: item, value: item }, 'a path', source))
+  throw source.problem(source.lineOf(key), `"${key}" is not a list`, `write ${key}: [pages/answer.ts]`)
 }
 
 /** Also accepts `yes` and `no`, as a cell does. */

@@ -6,6 +6,7 @@ import * as v from 'valibot'
 import { decodeText } from '../../core/base/decodeText.ts'
 import { parseYaml } from '../../core/base/yaml/parseYaml.ts'
 import { yamlProblem } from '../../core/base/yaml/yamlProblem.ts'
+import { dropComments } from '../../core/draw/markdown/comments.ts'
 import { contentKey } from '../../host/files/contentKey.ts'
 import { hasCourseFile, readCourseFile, readCourseText } from '../../host/files/courseFiles.ts'
 import { kitFile } from '../../host/files/kitFile.ts'
@@ -105,7 +106,7 @@ function parseTerms(file: string, text: string): readonly Term[] {
   if (error !== undefined)
     throw new CourseProblem(file, `line ${lineAt(error.pos[0])}: ${yamlProblem(error)}`, ENTRY_FORMAT)
   const read = v.safeParse(TERMS, document.toJS())
-  if (read.success) return read.output
+  if (read.success) return read.output.map((term) => ({ ...term, says: dropComments(term.says) }))
   const [issue] = read.issues
   const index = issue.path?.[0].key
   const entry = typeof index === 'number' ? `entry ${index + 1}: ` : ''

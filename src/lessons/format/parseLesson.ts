@@ -7,8 +7,10 @@ import { phrase } from '../../core/base/language.ts'
 import { lookalikeIn, lookalikeText } from '../../core/base/lookalike.ts'
 import { findExcess } from '../../core/base/markdownLimits.ts'
 import { DrawingProblem, parseDrawing } from '../../core/draw/declared/parseDrawing.ts'
+import { dropComments, findComments, stripComments } from '../../core/draw/markdown/comments.ts'
 import { isFoldTag } from '../../core/draw/markdown/extensions.ts'
 import { lexBlocks } from '../../core/draw/markdown/lexer.ts'
+import { rowAt } from '../../core/draw/markdown/placeTokens.ts'
 import { nearest } from '../../core/scenario/words.ts'
 import { CellProblem } from './cellProblem.ts'
 import { evidenceFile, evidenceLineAfter, placeOf, splitSource } from './evidence.ts'
@@ -46,7 +48,7 @@ export function parseLesson(file: string, source: string, versions: string | nul
   const [own, evidence] = splitSource(source)
   const text = checkedText(file, own)
   const { front, body, bodyLine } = splitFront(file, text)
-  const main = withVersions(partsOf(file, body, bodyLine), parseVersions(versions) ?? [])
+  const main = withVersions(partsOf(file, stripComments(body), bodyLine), parseVersions(versions) ?? [])
   const place = { file, ...(evidence !== null && { evidenceLine: evidenceLineAfter(text) }) }
   try {
     const parts = evidence === null ? main : [...main, ...evidenceParts(file, evidence, place.evidenceLine!)]
@@ -70,7 +72,7 @@ export function checkedText(file: string, source: string): string {
 
 /** Parses a file of evidence into one collapsible section, which takes its title from the first line. */
 function evidenceParts(file: string, source: string, line: number): Part[] {
-  const text = checkedText(evidenceFile(file), source)
+  const text = stripComments(checkedText(evidenceFile(file), source))
   const title = /^# +(\S.*)/.exec(text)
   if (title === null)
     throw new LessonProblem(file, line, 'evidence begins with its title; write "# Further evidence" here')
@@ -142,13 +144,13 @@ function frontOf(
         lineOf(field),
         `the front matter needs "${field}", a text; write it as in: ${field}: Quorums`,
       )
-    return value
+    return dropComments(value)
   }
   const list = (field: string): string[] => {
     const value = fields[field] ?? []
     if (!Array.isArray(value))
       throw new LessonProblem(file, lineOf(field), `"${field}" is a list, such as: ${field}: [first, second]`)
-    return value.map(entryText)
+    return value.map(entryText).map(dropComments)
   }
   const minutes = fields['minutes'] ?? lessonMinutes(parts)
   if (typeof minutes !== 'number')
@@ -214,7 +216,7 @@ export function partsOf(file: string, body: string, bodyLine: number, dialect: D
     if (token.type === 'code' && dialect.definesProtocol(token.lang ?? ''))
       parts.push({ kind: 'prose', markdown: token.raw, line, protocol: token.text })
     else if (token.type === 'code' && isFamily(info, token.text)) {
-      const family = parseAt(file, line, () => parseFamily(info, token.text, line))
+      const family = parseAt(file, line, () => parseFamily(info, dropComments(token.text), line))
       parts.push({ kind: 'prose', markdown: token.raw, line, family })
     } else if (token.type === 'code' && isCell(info, token.text)) {
       const cell = parseAt(file, line, () => readCell(info, token.text, line, cells + 1))
@@ -230,12 +232,17 @@ export function partsOf(file: string, body: string, bodyLine: number, dialect: D
   }
   // In CommonMark, the text from a fold's tag to the next blank line is HTML, so it has no cells.
   let isBelowTag = false
+  // A notebook still has its comments, and a cell inside one is only text.
+  const commented = findComments(body).map(({ from, to }) =>
+    [from, to].map((at) => bodyLine + rowAt(body, at)),
+  )
   // Parse only the block structure here. Inline markup is parsed at render time.
   for (const token of lexBlocks(body)) {
     isBelowTag = isFoldTag(token) || (isBelowTag && token.type !== 'space')
-    const problem = isBelowTag
-      ? addProse(parts, token.raw, line)
-      : catchError(LessonProblem, () => add(token))
+    const problem =
+      isBelowTag || commented.some(([first, last]) => first! <= line && line <= last!)
+        ? addProse(parts, token.raw, line)
+        : catchError(LessonProblem, () => add(token))
     if (problem instanceof LessonProblem) parts.push(dialect.malformed(problem, token, line))
     line += token.raw.split('\n').length - 1
   }

@@ -1,6 +1,7 @@
 /** Parses a lesson cell from a fenced code block. */
 
 import { joinCjkLines } from '../../core/draw/cjk.ts'
+import { dropComments } from '../../core/draw/markdown/comments.ts'
 import { parseScenario } from '../../core/scenario/play.ts'
 import { isEventPattern } from '../../core/scenario/requiredEvents.ts'
 import { startsServers } from '../../systems/lab/labScript.ts'
@@ -109,16 +110,16 @@ export function readCell(lang: string, text: string, line: number, position: num
       return { ...run, kind, recorded: info.get('recorded')?.replaceAll('"', '') || null }
     }
     case 'algorithm':
-      return { ...algorithmOf(info, text), line }
+      return { ...algorithmOf(info, dropComments(text)), line }
     case 'predict':
-      return { ...predictOf(id, text), line, source, ...predictSettings(info) }
+      return { ...predictOf(id, dropComments(text)), line, source, ...predictSettings(info) }
     case 'claim':
-      return { ...claimOf(info, text), line, source }
+      return { ...claimOf(info, dropComments(text)), line, source }
     case 'question':
-      return { ...questionOf(id, info, text), line, source }
+      return { ...questionOf(id, info, dropComments(text)), line, source }
     default:
       // Hints are not part of the source, so adding one doesn't outdate the learner's saved attempt.
-      return { ...challengeOf(id, info, text, line), line, source: withoutHints(source) }
+      return { ...challengeOf(id, info, dropComments(text), line), line, source: withoutHints(source) }
   }
 }
 

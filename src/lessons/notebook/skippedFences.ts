@@ -4,6 +4,7 @@ import { phrase, t, tn } from '../../core/base/language.ts'
 import { commaList } from '../../core/base/phrasing.ts'
 import { lexBlocks } from '../../core/draw/markdown/lexer.ts'
 import { placeTokens, rowAt } from '../../core/draw/markdown/placeTokens.ts'
+import { stripProse } from '../format/comments/lessonComments.ts'
 import type { Part } from '../format/lesson.ts'
 import { definesProtocol } from './protocolBlocks.ts'
 
@@ -17,7 +18,7 @@ const MAX_LINES = 5
 
 /** Returns one sentence for the whole file, or null if every such block runs. */
 export function skippedFences(parts: readonly Part[]): string | null {
-  const skipped = parts.flatMap((part) => {
+  const skipped = stripProse(parts).flatMap((part) => {
     if (part.kind === 'cell' || (part.problem ?? part.protocol) !== undefined) return []
     if (!/```|~~~/.test(part.markdown)) return []
     return placeTokens(part.markdown, lexBlocks(part.markdown)).flatMap(({ token, parent, from }) => {

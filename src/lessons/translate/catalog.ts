@@ -1,6 +1,7 @@
 /** Decides which translations of a gettext PO file can be shown. */
 
 import type { GetTextTranslation } from 'gettext-parser'
+import { dropComments } from '../../core/draw/markdown/comments.ts'
 import { markupMismatch } from './markupMismatch.ts'
 import type { Passage } from './passages.ts'
 import { type PoFile, readPo } from './poFile.ts'
@@ -13,8 +14,13 @@ export type Status =
   | { readonly kind: 'stale' | 'missing' }
   | { readonly kind: 'invalid'; readonly why: string }
 
+/** An entry may quote a comment that the original had when it was translated. A message may also be just a comment. */
+export function bareText(text: string): string {
+  return dropComments(text) || text
+}
+
 export function keyOf(context: string, original: string): string {
-  return `${context}\u0004${original}`
+  return `${context}\u0004${bareText(original)}`
 }
 
 /** A missing file counts as empty. Throws `CourseProblem` if the file isn't valid PO. */
@@ -38,10 +44,10 @@ export function statusOf(
   const entry = catalog.get(keyOf(context, original))
   if (entry === undefined) return { kind: 'missing' }
   if (entry.comments?.flag?.includes('fuzzy')) return { kind: 'stale' }
-  const text = entry.msgstr[0]!
+  const text = bareText(entry.msgstr[0]!)
   if (kind === 'drawing' && !/```|~~~/.test(text)) return { kind: 'translated', text }
   const isSplit = kind === 'name' && text.includes('\n') && !original.includes('\n')
-  const why = isSplit ? 'it must stay on one line' : markupMismatch(original, text)
+  const why = isSplit ? 'it must stay on one line' : markupMismatch(bareText(original), text)
   return why === null ? { kind: 'translated', text } : { kind: 'invalid', why }
 }
 

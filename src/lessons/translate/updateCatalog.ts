@@ -18,7 +18,8 @@ export function updateCatalog(before: PoFile, findings: readonly Finding[], lang
     used.add(own).add(translated)
     if (translated === undefined)
       return own ?? { ...(context !== '' && { msgctxt: context }), msgid, msgstr: [''] }
-    const entry = translated.msgid === msgid ? translated : rewordEntry(translated, msgid)
+    const entry =
+      keyOf('', translated.msgid) === keyOf('', msgid) ? translated : rewordEntry(translated, msgid)
     return own === undefined || own === translated ? entry : withCommentOf(own, entry)
   }
   const entries = findings.map((finding) => withNote(entryOf(finding), finding.note))

@@ -16,7 +16,7 @@ import type { Lesson } from '../format/lesson.ts'
 import { cachedLesson } from '../format/lessonCache.ts'
 import type { LessonBytes } from '../format/lessonSource.ts'
 import { setTranslator } from '../format/translator.ts'
-import { type Catalog, readCatalog, statusOf, translationOf } from './catalog.ts'
+import { bareText, type Catalog, readCatalog, statusOf, translationOf } from './catalog.ts'
 import { type Passage, type Replace, replaceIncident, replaceLesson, replaceProse } from './passages.ts'
 
 /** Makes everything that is read from now on appear in `language`, as far as it is translated. */
@@ -143,7 +143,7 @@ function usablePhrases(catalog: Catalog): Phrases {
   return Object.fromEntries(
     [...catalog.values()].flatMap(({ msgid }) => {
       const status = statusOf(catalog, { context: '', kind: 'prose' }, msgid)
-      return status.kind === 'translated' ? [[msgid, status.text]] : []
+      return status.kind === 'translated' ? [[bareText(msgid), status.text]] : []
     }),
   )
 }

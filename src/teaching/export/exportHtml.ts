@@ -8,10 +8,11 @@ import { pageHtml } from '../html/pageHtml.ts'
 import PAGE_STYLE from '../html/styles/page.css' with { type: 'text' }
 import { VIEW_STYLE } from '../html/styles/viewStyle.ts'
 import { documentWriter } from './documentWriter.ts'
-import type { ExportInput } from './exportInput.ts'
+import { type ExportInput, stripInput } from './exportInput.ts'
 import { lessonHtml } from './lessonHtml.ts'
 
-export function exportHtml(input: ExportInput): string {
+export function exportHtml(given: ExportInput): string {
+  const input = stripInput(given)
   const cards = algorithmsOf(input.lesson).length > 0 ? ALGORITHM_STYLE : ''
   return pageHtml({
     title: input.lesson.title,

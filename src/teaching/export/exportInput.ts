@@ -3,8 +3,9 @@
 import { phrase, say, t } from '../../core/base/language.ts'
 import { andList, sentences } from '../../core/base/phrasing.ts'
 import type { View } from '../../core/base/view.ts'
+import { stripCell, stripLesson } from '../../lessons/format/comments/lessonComments.ts'
 import { isWrittenAsFigure } from '../../lessons/format/figure/figureSpec.ts'
-import type { LabCell, Lesson } from '../../lessons/format/lesson.ts'
+import { cellsOf, type LabCell, type Lesson } from '../../lessons/format/lesson.ts'
 import type { CellState } from '../../lessons/run/cellState.ts'
 import { cellsOfProof, claimWords } from '../../lessons/run/claimWords.ts'
 import type { FigureVariants } from '../../lessons/run/figure/recordFigure.ts'
@@ -27,6 +28,18 @@ export interface ExportInput {
   readonly figureFolder?: string
   /** For a single figure, the setting that it opens with in place of its author's. */
   readonly opening?: readonly string[]
+}
+
+/** Every exporter starts with this, so that none shows or embeds an author's comments. */
+export function stripInput(input: ExportInput): ExportInput {
+  const lesson = stripLesson(input.lesson)
+  const stripped = cellsOf(lesson)
+  const cells = new Map(cellsOf(input.lesson).map((cell, i) => [cell, stripped[i]!]))
+  return {
+    ...input,
+    lesson,
+    cells: input.cells.map((state) => ({ ...state, cell: cells.get(state.cell) ?? stripCell(state.cell) })),
+  }
 }
 
 export function stateOf({ cells }: ExportInput, id: string): CellState {

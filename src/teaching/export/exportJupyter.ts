@@ -7,15 +7,17 @@
 import { say, t } from '../../core/base/language.ts'
 import type { View } from '../../core/base/view.ts'
 import { stripControls } from '../../core/draw/controlCharacters.ts'
+import { unbalancedTags } from '../../core/draw/markdown/balanceTags.ts'
+import { applyEdits } from '../../core/draw/markdown/placeTokens.ts'
 import { isPicture } from '../../core/draw/svg/svg.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
 import { viewText } from '../../core/draw/text.ts'
 import { shellText } from '../../host/files/shellWord.ts'
-import { isRun, type Lesson, type Part, type RunCell } from '../../lessons/format/lesson.ts'
+import { isRun, type Lesson, type RunCell } from '../../lessons/format/lesson.ts'
 import { type Embed, embedderOf } from '../../lessons/format/media/documentImages.ts'
-import { shownParts } from '../../lessons/format/outline.ts'
 import { SHARED_PROGRAM } from '../../lessons/format/pages/sharedProgram.ts'
-import { type ExportInput, partsWithPicture, stateOf } from './exportInput.ts'
+import { answerPieces, answerStart, type Piece } from './answerPieces.ts'
+import { type ExportInput, partsWithPicture, stateOf, stripInput } from './exportInput.ts'
 import {
   cellMarkdown,
   endMarkdown,
@@ -25,7 +27,7 @@ import {
   titleMarkdown,
 } from './exportMarkdown.ts'
 import { portableView } from './portableView.ts'
-import { dropComments, standaloneDocument } from './standaloneProse.ts'
+import { standaloneDocument } from './standaloneProse.ts'
 
 interface MarkdownCell {
   readonly cell_type: 'markdown'
@@ -51,24 +53,27 @@ type Output =
       readonly metadata: object
     }
 
-export function exportJupyter(input: ExportInput): string {
+export function exportJupyter(given: ExportInput): string {
+  const input = stripInput(given)
   const { lesson } = input
   let runs = 0
-  const cellOf = (part: Part, i: number): readonly (MarkdownCell | CodeCell)[] => {
+  const cellOf = ({ part, depth }: Piece, i: number): readonly (MarkdownCell | CodeCell)[] => {
     // Cell ids are limited to 64 letters, digits, hyphens and underscores. The index makes them unique.
     const id = `${i + 1}-${part.kind === 'cell' ? part.cell.id : 'text'}`.replace(/[^\w-]/g, '_').slice(0, 64)
-    if (part.kind === 'prose') return markdownCell(id, partMarkdown(part.markdown), embedderOf(lesson))
-    if (!isRun(part.cell)) return markdownCell(id, cellMarkdown(part.cell, input))
+    const fold = (text: string): string => (depth === 0 ? text : foldCell(text))
+    if (part.kind === 'prose') return markdownCell(id, fold(partMarkdown(part.markdown)), embedderOf(lesson))
+    if (!isRun(part.cell)) return markdownCell(id, fold(cellMarkdown(part.cell, input)))
     const hasRun = stateOf(input, part.cell.id).status !== 'idle'
+    const code = codeCell(id, part.cell, input, hasRun ? ++runs : null)
     return [
-      ...markdownCell(`${i + 1}_figure`, figureMarkdown(part.cell, input)),
-      codeCell(id, part.cell, input, hasRun ? ++runs : null),
+      ...markdownCell(`${i + 1}_figure`, fold(figureMarkdown(part.cell, input))),
+      depth === 0 ? code : { ...code, outputs: code.outputs.map(foldOutput) },
     ]
   }
   const notebook = {
     cells: [
       ...markdownCell('title', `${titleMarkdown(lesson)}\n\n${howToRead(lesson)}`),
-      ...shownParts(lesson.parts).flatMap(cellOf),
+      ...answerPieces(input).flatMap(cellOf),
       ...markdownCell('end', endMarkdown(lesson)),
     ],
     metadata: { language_info: { name: 'text', file_extension: '.scenario', mimetype: 'text/plain' } },
@@ -90,7 +95,7 @@ function howToRead({ id, file, isNotebook }: Lesson): string {
 }
 
 function markdownCell(id: string, text: string, embed?: Embed): readonly MarkdownCell[] {
-  const source = standaloneDocument(dropComments(text).trim(), 'jupyter', embed)
+  const source = standaloneDocument(text.trim(), 'jupyter', embed)
   return source === '' ? [] : [{ cell_type: 'markdown', id, metadata: {}, source: linesOf(source) }]
 }
 
@@ -111,6 +116,27 @@ function codeCell(id: string, cell: RunCell, input: ExportInput, count: number |
       ...(problem === null ? [] : [streamOutput('stderr', say(problem))]),
     ],
   }
+}
+
+/** A fold can't span cells, so each cell of an answer gets its own, which an author's fold must not end early. */
+function foldCell(markdown: string): string {
+  const text = markdown.trim()
+  return text && `${answerStart()}\n\n${balanceFolds(text)}\n\n</details>`
+}
+
+function balanceFolds(markdown: string): string {
+  const stray = unbalancedTags([markdown]).filter(({ name }) => name === 'details')
+  const ends = stray.filter(({ isEnd }) => isEnd).map(({ from, to }) => ({ from, to, text: '' }))
+  return applyEdits(markdown, ends) + '\n\n</details>'.repeat(stray.length - ends.length)
+}
+
+function foldOutput(output: Output): Output {
+  const data =
+    'data' in output
+      ? output.data
+      : { 'text/html': [`<pre>${escapeXml(output.text.join(''))}</pre>`], 'text/plain': output.text }
+  const html = [answerStart(), ...data['text/html']!, '</details>']
+  return { output_type: 'display_data', data: { ...data, 'text/html': html }, metadata: {} }
 }
 
 function streamOutput(name: 'stdout' | 'stderr', text: string): Output {

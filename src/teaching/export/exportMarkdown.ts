@@ -31,6 +31,7 @@ import {
   type ClaimCell,
   isNamed,
   type Lesson,
+  type Part,
   type PredictCell,
   type QuestionCell,
   type RunCell,
@@ -42,13 +43,13 @@ import { closingQuestions } from '../../lessons/format/mainLine.ts'
 import { embedderOf } from '../../lessons/format/media/documentImages.ts'
 import { answerPointer, modelAnswer } from '../../lessons/format/modelAnswer.ts'
 import { shownOptions } from '../../lessons/format/optionOrder.ts'
-import { shownParts } from '../../lessons/format/outline.ts'
 import { SHARED_PROGRAM } from '../../lessons/format/pages/sharedProgram.ts'
 import { feedbackOn } from '../../lessons/format/problem/feedback.ts'
 import { setupOf, shownCommands } from '../../lessons/format/setup.ts'
 import { VERDICT_WORDS } from '../../lessons/run/claimWords.ts'
 import { allVerdicts, stepSentence, verdictLine } from '../../lessons/run/figure/figureWords.ts'
 import { withShownNames } from '../../lessons/run/figure/shownNames.ts'
+import { answerPieces, foldPieces } from './answerPieces.ts'
 import {
   type ExportInput,
   isTask,
@@ -57,6 +58,7 @@ import {
   partsWithPicture,
   proofWords,
   stateOf,
+  stripInput,
   TRY_IT,
   VERDICT_CHOICES,
 } from './exportInput.ts'
@@ -73,21 +75,29 @@ export function exportMarkdown(input: ExportInput): string {
 }
 
 /** Without `paint`, a figure's picture is the one that its commands print, or else its timeline. */
-export function paintedMarkdown(input: ExportInput, paint?: FigurePainter): string {
+export function paintedMarkdown(given: ExportInput, paint?: FigurePainter): string {
+  const input = stripInput(given)
   const { lesson } = input
   const questions = lesson.isNotebook ? [] : closingQuestions(lesson)
-  const parts = shownParts(lesson.parts).map((part) => {
+  const render = (part: Part): string => {
     if (part.kind === 'prose') return partMarkdown(part.markdown)
     return questions.includes(part.cell) ? '' : cellMarkdown(part.cell, input, paint)
-  })
+  }
+  const pieces = answerPieces(input)
   const ending = withoutEvidence(lesson).parts.length
   const sections = [
     titleMarkdown(lesson),
-    ...parts.slice(0, ending),
+    ...foldPieces(
+      pieces.filter(({ index }) => index < ending),
+      render,
+    ),
     ...exercisesMarkdown(lesson),
     questions.length === 0 ? '' : `## ${t('Interview questions ({n})', { n: questions.length })}`,
     ...questions.map((cell) => cellMarkdown(cell, input)),
-    ...parts.slice(ending),
+    ...foldPieces(
+      pieces.filter(({ index }) => index >= ending),
+      render,
+    ),
     ...sourcesMarkdown(lesson),
   ].filter((text) => text !== '')
   const isLinked = (href: string): boolean =>

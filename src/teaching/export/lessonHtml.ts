@@ -51,20 +51,18 @@ import { notebookCellHtml } from './notebookCellHtml.ts'
 interface LessonOptions {
   /** The links to what comes next. The takeaways' interview questions, the evidence and the sources follow them. */
   readonly ending?: string
-  /** Whether the verdicts of claims, and the runs and prose that follow a prediction, are folded. */
-  readonly answers?: 'open' | 'folded'
   /** Links terms to the glossary, which only the website has. */
   readonly markTerms?: TermMarker
 }
 
-/** Renders a lesson's title, parts and sources. */
+/** Renders a lesson's title, parts and sources. Verdicts, and whatever follows a prediction, are folded. */
 export function lessonHtml(
   input: ExportInput,
   writer: HtmlWriter,
-  { ending, answers = 'open', markTerms }: LessonOptions = {},
+  { ending, markTerms }: LessonOptions = {},
 ): readonly string[] {
   const { lesson } = input
-  const isFolded = answers === 'folded' && input.isTaskSheet !== true
+  const isFolded = input.isTaskSheet !== true
   const parts = shownParts(lesson.parts).map((part): RenderedPart => {
     if (part.kind === 'prose')
       return { kind: part.kind, html: writer.part(part.markdown, (tokens) => markTerms?.(tokens, part)) }
@@ -233,7 +231,7 @@ function claimHtml(cell: ClaimCell, input: ExportInput, { prose }: HtmlWriter, i
   return [
     `<section class="claim" id="claim-${escapeXml(cell.id)}"><p class="kind">${fill(t('Is this true?'))}</p>`,
     `<blockquote>${prose(cell.statement)}</blockquote>`,
-    ...(isFolded
+    ...(isFolded && input.isLive && !input.lesson.isNotebook
       ? [
           standInHtml(
             'choices',

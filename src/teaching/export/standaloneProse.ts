@@ -3,7 +3,7 @@
 import type { Token } from 'marked'
 import { citedSource } from '../../core/draw/markdown/citations.ts'
 import { isFoldTag } from '../../core/draw/markdown/extensions.ts'
-import { htmlTokens, isComment, tagOf, withoutComments } from '../../core/draw/markdown/htmlTags.ts'
+import { htmlTokens, isComment, tagOf } from '../../core/draw/markdown/htmlTags.ts'
 import { lessonLabel } from '../../core/draw/markdown/lessonLinks.ts'
 import { lexBlocks } from '../../core/draw/markdown/lexer.ts'
 import {
@@ -15,7 +15,6 @@ import {
 } from '../../core/draw/markdown/placeTokens.ts'
 import { anchorOf, percentDecode, plainHeading } from '../../lessons/format/headings.ts'
 import type { Embed } from '../../lessons/format/media/documentImages.ts'
-import { formerNames } from '../../lessons/format/outline.ts'
 import { SHARED_PROGRAM } from '../../lessons/format/pages/sharedProgram.ts'
 import { portableMarkdown } from '../html/portableMarkdown.ts'
 import { summaryHtml, unmaskTags } from './summaryHtml.ts'
@@ -65,13 +64,6 @@ export function linkedExercise(href: string): string | null {
   return /^\.\.\/exercises\/\d+-([\w-]+)\/task\.md$/.exec(href)?.[1] ?? null
 }
 
-export function dropComments(markdown: string): string {
-  if (!markdown.includes('<!--')) return markdown
-  return editTokens(markdown, ({ token, from, to }) =>
-    token.type === 'html' ? [{ from, to, text: withoutComments(markdown.slice(from, to)) }] : [],
-  )
-}
-
 function editTokens(markdown: string, editsOf: (placed: PlacedToken) => readonly Edit[]): string {
   if (!MAY_CHANGE.test(markdown)) return markdown
   return applyEdits(markdown, placeTokens(markdown, lexBlocks(markdown, MAY_CHANGE)).flatMap(editsOf))
@@ -82,7 +74,7 @@ function htmlEdits(markdown: string, { from, to }: PlacedToken): Edit[] {
 }
 
 function portableHtml(piece: Token): string {
-  if (isComment(piece) && formerNames(piece.raw).length > 0) return ''
+  if (isComment(piece)) return ''
   const tag = tagOf(piece)
   if (tag?.name !== 'details') return piece.raw
   return tag.isEnd ? '</details>' : '<details>'

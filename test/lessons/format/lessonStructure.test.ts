@@ -44,8 +44,7 @@ const notebookOf = (lesson: Lesson) =>
   new LessonRun(lesson, { protocols: [], alternatives: [], commands: [] })
 const inputOf = (lesson: Lesson) => ({ lesson, cells: notebookOf(lesson).cells })
 const terminal = (lesson: Lesson) => linearLesson(notebookOf(lesson), 100).map(lineText).join('\n')
-const website = (lesson: Lesson) =>
-  lessonHtml(inputOf(lesson), htmlWriter(), { answers: 'folded' }).join('\n')
+const website = (lesson: Lesson) => lessonHtml(inputOf(lesson), htmlWriter()).join('\n')
 const markdown = (lesson: Lesson) => exportMarkdown(inputOf(lesson))
 const viewed = (text: string) => marked.parse(text, { async: false })
 const jupyter = (lesson: Lesson): string =>

@@ -55,6 +55,12 @@ class LessonTokenizer extends Tokenizer {
     return /\n *[=-]+\s*$/m.test(block) ? super.lheading(source) : undefined
   }
 
+  /** Marked drops the second definition of a label, which would shift the lines of every block below it. */
+  override def(source: string): Tokens.Def | undefined {
+    const def = super.def(source)
+    return def && def.tag in this.lexer.tokens.links ? { ...def, tag: `${def.tag} ${source.length}` } : def
+  }
+
   /** Ends a block of HTML before the tag of a fold, which is always a token of its own. */
   override html(source: string): Tokens.HTML | undefined {
     // Cutting the source first keeps many folds without a blank line between them from taking quadratic time.

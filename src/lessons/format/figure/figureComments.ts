@@ -128,14 +128,13 @@ export function strayComments(source: string): { line: number; text: string; for
   return strays.filter(({ text }, i) => i === 0 || !text.endsWith(' Setup:'))
 }
 
+export function isFigureComment(line: string): boolean {
+  return COMMENT.test(line)
+}
+
 export function withoutFigureComments(source: string): string {
   return source
     .split('\n')
     .filter((line) => !COMMENT.test(line))
     .join('\n')
-}
-
-/** A new caption or narration outdates neither a saved result nor a learner's edit. */
-export function isSameSource(a: string, b: string): boolean {
-  return withoutFigureComments(a) === withoutFigureComments(b)
 }

@@ -1,7 +1,9 @@
 /** Parses an incident from Markdown. The text before its first cell is the ticket, and after its last the debrief. */
 import { attempt } from '../../../core/base/errors.ts'
+import { dropComments, stripComments } from '../../../core/draw/markdown/comments.ts'
 import { lexBlocks } from '../../../core/draw/markdown/lexer.ts'
 import { suggest } from '../../../core/scenario/words.ts'
+import { stripCommands } from '../comments/cellComments.ts'
 import { checkedText, LessonProblem, splitFront } from '../parseLesson.ts'
 import { splitAtSeparator } from '../readCell.ts'
 import {
@@ -45,7 +47,7 @@ export function parseIncident(file: string, source: string): Incident {
   if (report !== null && !/^https?:\/\/\S+$/.test(report))
     fail(front.lineOf('source'), '"source" is the address of the real report, starting with https://')
 
-  const { blocks, ticket, debrief } = splitBody(body, bodyLine, fail)
+  const { blocks, ticket, debrief } = splitBody(stripComments(body), bodyLine, fail)
   const all = (kind: string): Block[] => blocks.filter((block) => block.kind === kind)
   const between = (kind: string, min: number, max: number): Block[] => {
     const { length } = all(kind)
@@ -80,7 +82,7 @@ export function parseIncident(file: string, source: string): Incident {
   return {
     id,
     file,
-    title,
+    title: dropComments(title),
     lesson,
     source: report,
     ticket,
@@ -95,6 +97,19 @@ export function parseIncident(file: string, source: string): Incident {
     logs: linesOf(logs).map((line) => templateOf(file, line, fail)),
     proof: { words: proof.words, commands: linesOf(proof) },
   }
+}
+
+/** Returns an incident's file without the text between its cells. */
+export function stripAuthorsText(source: string): string {
+  const tokens = lexBlocks(source)
+  const isCell = (token: (typeof tokens)[number]): boolean =>
+    token.type === 'code' && INCIDENT_CELL_KINDS.includes(String(token.lang).split(/\s/)[0]!)
+  const [first, last] = [tokens.findIndex(isCell), tokens.findLastIndex(isCell)]
+  return tokens
+    .map((token, i) =>
+      i < first || i >= last ? token.raw : isCell(token) ? `${token.raw.trimEnd()}\n\n` : '',
+    )
+    .join('')
 }
 
 /** Text between the cells is for authors, and is dropped. */
@@ -126,13 +141,14 @@ function settingOf({ words }: Block, name: string): string | null {
 /** Returns the lines below the separator, or all of them if there is none. */
 function linesOf({ text, line }: Block): ScriptLine[] {
   const lines = text.split('\n').map((one, i) => ({ text: one.trim(), line: line + 1 + i }))
-  return lines
-    .slice(lines.findIndex((one) => one.text === '----') + 1)
-    .filter((one) => /^[^#]/.test(one.text))
+  const script = lines.slice(lines.findIndex((one) => one.text === '----') + 1)
+  return stripCommands(script.map((one) => ({ ...one, text: dropComments(one.text) }))).filter(
+    (one) => one.text !== '',
+  )
 }
 
 function episodeOf(block: Block, fail: Fail): Episode {
-  const [says, below] = splitAtSeparator(block.text)
+  const [says, below] = splitAtSeparator(dropComments(block.text))
   if (says === '' || below === '')
     fail(block.line, 'an episode has a sentence, a line "----", and then its commands')
   const stray = block.words.find((word) => !/^(?:times=\d\d?(?:\.\.\d\d?)?|at=end)$/.test(word))
@@ -169,7 +185,7 @@ function changesOf(blocks: readonly Block[], fail: Fail): Change[] {
     const { kind, line } = block
     const id = settingOf(block, 'id')
     const words = block.words.filter((word) => !word.startsWith('id='))
-    const [says, note] = splitAtSeparator(block.text)
+    const [says, note] = splitAtSeparator(dropComments(block.text))
     if (id === null || says === '' || words.length === 0 || words.some((word) => !word.includes('=')))
       fail(
         line,

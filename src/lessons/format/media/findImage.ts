@@ -3,6 +3,7 @@ import { existsSync, statSync } from 'node:fs'
 import { extname, join, posix, relative, sep } from 'node:path'
 import { readCourseFile } from '../../../host/files/courseFiles.ts'
 import { packageRoot } from '../../../host/files/packageRoot.ts'
+import { readPublicFile } from '../comments/fileComments.ts'
 import { currentCourse } from '../currentCourse.ts'
 import { percentDecode } from '../headings.ts'
 import { fileLink } from '../pages/fileLink.ts'
@@ -100,5 +101,5 @@ export function embeddedImage(href: string): string | null {
 }
 
 export function dataAddress({ type, file }: Image): string {
-  return `data:${type};base64,${readCourseFile(file).toString('base64')}`
+  return `data:${type};base64,${readPublicFile(file).toString('base64')}`
 }

@@ -14,7 +14,7 @@ import { unsupportedIn } from './unsupportedMarkdown.ts'
 
 /** Most texts have none of these, and needn't be parsed. */
 const MAY_HAVE_MEDIA =
-  /!\[|\$|<[a-z/]|\\|\[[\^[]|&\w+;|-\s*\||\|[\s:]*-|\s["']\S.*["']\)|(?:```|~~~) *(?:math|mermaid|plantuml|dot)/i
+  /!\[|\$|==|:::|!!!|\?\?\?|\{[{%#.:+~=-]|\[[!@]|\^[\w[]|<[a-z/]|\\|\[[\^[]|&\w+;|-\s*\||\|[\s:]*-|\s["']\S.*["']\)|(?:```|~~~) *(?:math|mermaid|plantuml|dot)/i
 
 /** Finding their lines is slow. A file that must not be published is still listed beyond this. */
 const MAX_PROBLEMS = 500

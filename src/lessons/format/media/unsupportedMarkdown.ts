@@ -33,7 +33,34 @@ const FOLD_ATTRIBUTES: Rule = [
   'write <details>',
 ]
 
+/** The syntax of other tools. Their comments are never shown, so `commentIssues` names those. */
+const DIALECT_RULES: readonly Rule[] = [
+  [/(?<![\w=])==[^\s=](?:[^=\n]*[^\s=])?==(?![\w=])/, 'this highlight is shown as text', 'write **TEXT**', 7],
+  [
+    /^(?::{3,} *[\w{].*|(?:!!!|\?\?\?\+?) \w.*|\[![a-z-]+\][+-]?)/im,
+    'this callout is shown as text',
+    'write a quotation that begins with [!NOTE], or a fold between <details> tags',
+    7,
+  ],
+  [/\{\{[<%].*?[>%]\}\}|\{%.*?%\}/, 'this template tag is shown as text', 'write its result in Markdown', 7],
+  [
+    /\{(?:: *)?[#.][a-z][^{}\n]*\}|(?<= )\^[a-z\d-]{4,}$/im,
+    'this attribute or block id is shown as text',
+    'remove it, and link to a heading by its words',
+    7,
+  ],
+  [/\{(\+\+|--|~~).+?\1\}/, 'this tracked change is shown as text', 'accept or reject it', 7],
+  [/\[@[a-z][^[\]\n]*\]/i, 'this citation is shown as text', 'write [TEXT](#source-1), or a footnote', 7],
+  [
+    /(?<![\w)])\^\[[^[\]\n]+\]|(?<=\p{L}{2})\^\[[^[\]\n]+\]/u,
+    'this inline footnote is shown as text',
+    'write [^NAME], and define it below',
+    7,
+  ],
+]
+
 const TEXT_RULES: readonly Rule[] = [
+  ...DIALECT_RULES,
   [
     /!\[[^[\]]*\]\([^()]* [^()]*\)|!\[\[[^[\]]*\]\]/,
     'this image is shown as text',

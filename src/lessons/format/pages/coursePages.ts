@@ -4,6 +4,7 @@ import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Token } from 'marked'
 import { decodeText } from '../../../core/base/decodeText.ts'
+import { stripComments } from '../../../core/draw/markdown/comments.ts'
 import { lex } from '../../../core/draw/markdown/lexer.ts'
 import { placeTokens, rowAt } from '../../../core/draw/markdown/placeTokens.ts'
 import {
@@ -20,6 +21,8 @@ import { exercisePageName, HOME_PAGE, LIST_PAGES, lessonPageName } from './siteN
 export interface CoursePage {
   /** The name on the website, such as `syllabus.html` for `pages/01-syllabus.md`. */
   readonly name: string
+  /** Its path in the course folder, unless the page is generated. */
+  readonly file?: string
   /** The text of the first heading. Only the home page may have none. */
   readonly title: string
   readonly markdown: string
@@ -67,7 +70,7 @@ export function readCoursePages(site: Omit<LinkTargets, 'pages'>): CoursePages {
     }
     const bytes = isMarkdown(entry) ? readOrReport(file, readCourseFile) : undefined
     if (bytes === undefined) return []
-    const markdown = decodeText(bytes).replace(/\r\n?/g, '\n')
+    const markdown = stripComments(decodeText(bytes).replace(/\r\n?/g, '\n'))
     const name = entry
       .toLowerCase()
       .replace(/^\d+-(?=.+\.md$)/, '')
@@ -92,7 +95,13 @@ export function readCoursePages(site: Omit<LinkTargets, 'pages'>): CoursePages {
       else links.set(href, link.address)
       if ('copy' in link) files.set(link.copy.to, link.copy.from)
     }
-    return { name: page.name, title: plainHeading(page.headings[0] ?? ''), markdown: page.markdown, links }
+    return {
+      name: page.name,
+      file: page.file,
+      title: plainHeading(page.headings[0] ?? ''),
+      markdown: page.markdown,
+      links,
+    }
   })
   return { pages, files, sources: sources.map(({ file }) => file), issues }
 }

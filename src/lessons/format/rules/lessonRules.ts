@@ -2,6 +2,7 @@
 
 import { type FrontMatter, readFrontMatter } from '../../../core/base/frontMatter.ts'
 import { suggest } from '../../../core/scenario/words.ts'
+import { commentIssues } from '../comments/commentIssues.ts'
 import { currentCourse } from '../currentCourse.ts'
 import { splitSource } from '../evidence.ts'
 import { cellsOf, type Lesson } from '../lesson.ts'
@@ -41,6 +42,7 @@ export function lessonIssues(lesson: Lesson, text: string, context: LessonContex
     ...texts.media(text),
     ...(context.allowsLongLines ? [] : [...texts.width(text), ...texts.codeWidth()]),
     ...texts.flowWidth(),
+    ...commentIssues(lesson.file, source),
     ...tagIssues(lesson.file, source, separateTexts(lesson, source, front)),
   ]
   return allowingUnreadText(source, found).sort((a, b) => a.line - b.line)

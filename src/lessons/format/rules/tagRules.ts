@@ -33,7 +33,7 @@ export function tagIssues(file: string, source: string, texts: readonly Text[]):
 function describe({ name, isEnd }: PlacedTag): [message: string, remedy: string] {
   const fix = (how: string): string => `${how}, or write it as code between backticks`
   if (name === UNCLOSED_COMMENT)
-    return ['this comment has no end, so it is shown as text', fix('end it with -->')]
+    return ['this comment has no end, so only the rest of its paragraph is left out', fix('end it with -->')]
   if (isEnd) return [`this </${name}> has no <${name}>, so it is shown as text`, fix('remove it')]
   if (name === 'summary')
     return [

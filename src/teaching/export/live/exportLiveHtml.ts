@@ -1,6 +1,7 @@
 /** Exports a notebook as one HTML file that carries the website's scripts, so that its figures and cells are live. */
 import { currentLanguage, t } from '../../../core/base/language.ts'
 import { escapeXml } from '../../../core/draw/svg/svgParts.ts'
+import { stripFile } from '../../../lessons/format/comments/fileComments.ts'
 import { embedderOf } from '../../../lessons/format/media/documentImages.ts'
 import ALGORITHM_STYLE from '../../figure/algorithm.css' with { type: 'text' }
 import FIGURE_STYLE from '../../figure/figure.css' with { type: 'text' }
@@ -9,7 +10,7 @@ import PAGE_STYLE from '../../html/styles/page.css' with { type: 'text' }
 import { VIEW_STYLE } from '../../html/styles/viewStyle.ts'
 import { oneFilePolicy } from '../contentPolicy.ts'
 import { documentWriter } from '../documentWriter.ts'
-import type { ExportInput } from '../exportInput.ts'
+import { type ExportInput, stripInput } from '../exportInput.ts'
 import { lessonHtml } from '../lessonHtml.ts'
 import { builtFiles, localeScript } from '../siteScripts.ts'
 import LIVE_ALGORITHM_STYLE from '../styles/liveAlgorithm.css' with { type: 'text' }
@@ -22,9 +23,9 @@ import { type LiveCode, packed, packedBundles } from './packedBundles.ts'
 /** Replaces the notebook's own id, which contains its path. */
 const ID = 'notebook'
 
-/** `source` is the notebook's file, which a reader can download. */
+/** `source` is the notebook's file, which a reader can download without its comments. */
 export function exportLiveHtml(given: ExportInput, source: Buffer, code: LiveCode): string {
-  const input = { ...given, lesson: { ...given.lesson, id: ID }, isLive: true }
+  const input = stripInput({ ...given, lesson: { ...given.lesson, id: ID }, isLive: true })
   const { lesson } = input
   const built = builtFiles()
   const writer = documentWriter(embedderOf(lesson))
@@ -42,7 +43,7 @@ export function exportLiveHtml(given: ExportInput, source: Buffer, code: LiveCod
       `<header data-mount="lesson" data-lesson="${ID}">`,
       title!,
       facts!,
-      downloadHtml(lesson.file, source),
+      downloadHtml(lesson.file, stripFile('notebook.md', source)),
       end!,
       ...body,
       footerHtml(built.get('web/licenses.txt')!),

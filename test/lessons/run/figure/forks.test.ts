@@ -7,7 +7,8 @@ import { alternatives, protocols } from '../../../../src/core/protocols/index.ts
 import { storyOf } from '../../../../src/core/run/trace/token.ts'
 import { commands } from '../../../../src/core/scenario/commands/index.ts'
 import { defineNode, defineProtocol, property } from '../../../../src/index.ts'
-import { figureComments, isSameSource } from '../../../../src/lessons/format/figure/figureComments.ts'
+import { isSameSource } from '../../../../src/lessons/format/comments/cellComments.ts'
+import { figureComments } from '../../../../src/lessons/format/figure/figureComments.ts'
 import { figureTexts } from '../../../../src/lessons/format/figure/figureSpec.ts'
 import { captionAt, otherSettings } from '../../../../src/lessons/format/figure/settingWords.ts'
 import type { ScenarioCell } from '../../../../src/lessons/format/lesson.ts'
@@ -128,7 +129,7 @@ describe('a setting with comments of its own', () => {
     expect(figureTexts(played(VOTE).cell)).toEqual(
       expect.arrayContaining(['A vote on disk survives', 'Votes on disk.']),
     )
-    expect(isSameSource(VOTE, RELEASED)).toBe(true)
+    expect(isSameSource('scenario', VOTE, RELEASED)).toBe(true)
     expect(figureComments('# Controls(correct): a\n# If(correct): b').variations).toEqual([])
   })
 })

@@ -1,0 +1,62 @@
+/** Removes an author's comments from a file that is about to be published. */
+import { extname } from 'node:path'
+import { decodeText } from '../../../core/base/decodeText.ts'
+import { FRONT_MATTER } from '../../../core/base/frontMatter.ts'
+import { stripYamlComments } from '../../../core/base/yaml/stripYamlComments.ts'
+import { dropComments, stripComments } from '../../../core/draw/markdown/comments.ts'
+import { lexBlocks } from '../../../core/draw/markdown/lexer.ts'
+import { readCourseFile } from '../../../host/files/courseFiles.ts'
+import { stripCellComments } from './cellComments.ts'
+
+/** Returns the file's contents without their comments, if it is Markdown, YAML, SVG, XML or HTML. */
+export function readPublicFile(path: string): Buffer {
+  return stripFile(path, readCourseFile(path))
+}
+
+export function stripFile(name: string, bytes: Buffer): Buffer {
+  const extension = extname(name).toLowerCase()
+  if (/^\.(?:svg|xml|html?)$/.test(extension)) {
+    // Latin-1 maps each byte to one character, so the file keeps its encoding.
+    const markup = bytes.toString('latin1').replace(/(<!\[CDATA\[.*?\]\]>)|<!--.*?-->/gs, '$1')
+    return Buffer.from(markup, 'latin1')
+  }
+  if (!/^\.(?:md|markdown|ya?ml)$/.test(extension)) return bytes
+  const text = decodeText(bytes).replace(/\r\n?/g, '\n')
+  const stripped = extension.startsWith('.y') ? stripYaml(text) : stripDocument(text)
+  return stripped === text ? bytes : Buffer.from(stripped)
+}
+
+export function stripYaml(text: string): string {
+  return stripYamlComments(text, dropComments)
+}
+
+/** Covers the front matter, the prose and the cells of a Markdown file with Unix line endings. */
+export function stripDocument(text: string): string {
+  const [front = ''] = FRONT_MATTER.exec(text) ?? []
+  const body = stripComments(text.slice(front.length))
+  let [stripped, at] = [stripYaml(front), 0]
+  for (const token of lexBlocks(body)) {
+    const from = body.indexOf(token.raw, at)
+    if (from < 0) continue
+    stripped += body.slice(at, from) + stripBlock(token)
+    at = from + token.raw.length
+  }
+  return stripped + body.slice(at)
+}
+
+function stripBlock({
+  type,
+  raw,
+  ...fence
+}: {
+  type: string
+  raw: string
+  lang?: string | undefined
+}): string {
+  if (type === 'html' && /^<!--\s*solution/.test(raw))
+    return raw.replace(/.*?(?=\s*-->)/s, (lines) => `<!--${stripCellComments('scenario', lines.slice(4))}`)
+  const [, start, text, end] = /^(.*\n)([\s\S]*)(\n *(?:`{3,}|~{3,})\s*)$/.exec(raw) ?? []
+  if (type !== 'code' || text === undefined) return raw
+  const [kind = ''] = (fence.lang ?? '').toLowerCase().split(/\s/)
+  return start + stripCellComments(kind, text) + end
+}
