@@ -1,6 +1,6 @@
 /** Applies a learner's edited and added cells to a lesson. */
 
-import { isSameSource } from '../format/figure/figureComments.ts'
+import { isSameSource } from '../format/comments/cellComments.ts'
 import { type Cell, isRun, type Lesson, type Part } from '../format/lesson.ts'
 import { rebuildCell, runCell } from '../format/readCell.ts'
 import type { SavedResults } from './savedResults.ts'
@@ -35,6 +35,6 @@ function editCell(cell: Cell, changed: SavedResults['changed']): Cell {
   return {
     ...rebuildCell(cell, own.text),
     expected: null,
-    own: isSameSource(own.source, cell.source) ? 'changed' : 'outdated',
+    own: isSameSource(cell.kind, own.source, cell.source) ? 'changed' : 'outdated',
   }
 }

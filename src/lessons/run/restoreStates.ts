@@ -1,6 +1,8 @@
 /** Restores the states of a lesson's cells from their saved results. */
+
+import { dropComments } from '../../core/draw/markdown/comments.ts'
 import type { Protocol } from '../../core/world/model.ts'
-import { isSameSource } from '../format/figure/figureComments.ts'
+import { isSameSource } from '../format/comments/cellComments.ts'
 import { type Cell, cellsOf, chainTo, isRun, type Lesson } from '../format/lesson.ts'
 import { type CellState, IDLE, viewsOf } from './cellState.ts'
 import { matchCell } from './matchCell.ts'
@@ -44,7 +46,7 @@ function restoreCell(
   saved: SavedCell,
   protocols: readonly Protocol[],
 ): CellState {
-  const same = isSameSource(saved.source, cell.source)
+  const same = isSameSource(cell.kind, saved.source, cell.source)
   switch (cell.kind) {
     case 'claim':
     case 'question':
@@ -53,7 +55,7 @@ function restoreCell(
       return { cell, ...IDLE }
     case 'predict': {
       const chosen = same
-        ? cell.answers.findIndex(({ text, original = text }) => original === saved.answer)
+        ? cell.answers.findIndex(({ text, original = text }) => original === dropComments(saved.answer ?? ''))
         : -1
       if (chosen >= 0) return { cell, ...IDLE, status: 'done', chosen }
       return { cell, ...IDLE, older: saved.answer === null ? null : { answer: saved.answer } }
@@ -63,7 +65,7 @@ function restoreCell(
     case 'scenario': {
       const { status, output, summary, verdicts, problem } = saved
       if (isRun(cell) && !saved.above.endsWith(lesson.notebook?.codeHash ?? '')) return { cell, ...IDLE }
-      if (!same || !isSameSource(saved.above, identifyAbove(lesson, cell)))
+      if (!same || !isSameSource(cell.kind, saved.above, identifyAbove(lesson, cell)))
         return { cell, ...IDLE, output, ...(summary && { summary }), older: { answer: null } }
       const match =
         isRun(cell) && status === 'done'
