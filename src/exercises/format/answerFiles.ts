@@ -8,6 +8,9 @@ import type { Exercise } from './exercise.ts'
 import { stageOf } from './project.ts'
 import { isTranslatedCopy } from './translatedCopy.ts'
 
+/** An editor's or a merge's backup of a starter may be from when that file still had the solution. */
+const BACKUP = /~$|^#.*#$|\.(?:bak|old|orig|rej|save|swp|tmp)(?:\.|$)/i
+
 /** Lists the starter files: either `start.ts`, or the files in `start/` with `start.ts` first. */
 export function startFiles({ folder }: Pick<Exercise, 'folder'>): readonly AnswerFile[] {
   return answerFiles(stageOf({ folder }) === null ? folder : dirname(folder), 'start')
@@ -19,7 +22,8 @@ export function startFiles({ folder }: Pick<Exercise, 'folder'>): readonly Answe
 export function answerFiles(folder: string, name: string): readonly AnswerFile[] {
   const several = join(folder, name)
   if (!existsSync(several)) return [{ name: `${name}.ts`, path: join(folder, `${name}.ts`) }]
-  return entryFirst(courseFileNames(several).map((name) => ({ name, path: join(several, name) })))
+  const names = courseFileNames(several).filter((name) => !BACKUP.test(name))
+  return entryFirst(names.map((name) => ({ name, path: join(several, name) })))
 }
 
 /** Sorts files by name, with `start.ts` first. */

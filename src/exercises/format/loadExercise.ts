@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import type { Message } from 'esbuild'
 import { decodeText } from '../../core/base/decodeText.ts'
+import { dropComments } from '../../core/draw/markdown/comments.ts'
 import { findTitle } from '../../core/draw/markdown/findTitle.ts'
 import { STAGES_FILE } from '../../host/app/exerciseNames.ts'
 import { CourseFileProblem, readCourseFile } from '../../host/files/courseFiles.ts'
@@ -73,7 +74,7 @@ export function readExercise(folder: string): Exercise {
     id,
     number,
     ...(stage !== null && { stage }),
-    title: title.trim(),
+    title: dropComments(title).trim(),
     folder,
     firstGoal,
     ...described,
@@ -112,7 +113,11 @@ function readChecks(folder: string, starterLevel: number): CollectedChecks & Pic
 
 function checksIn(folder: string, name: string, starterLevel = 0): CollectedChecks {
   try {
-    return collectChecks(join(folder, 'hidden', name), starterLevel)
+    const collected = collectChecks(join(folder, 'hidden', name), starterLevel)
+    return {
+      ...collected,
+      checks: collected.checks.map((one) => ({ ...one, hints: one.hints.map(dropComments) })),
+    }
   } catch (error) {
     const next =
       error instanceof ChecksProblem

@@ -2,6 +2,7 @@
 import * as v from 'valibot'
 import { type FrontMatter, FrontMatterProblem, readFrontMatter } from '../../core/base/frontMatter.ts'
 import { findExcess } from '../../core/base/markdownLimits.ts'
+import { dropComments, stripComments } from '../../core/draw/markdown/comments.ts'
 import type { Exercise } from './exercise.ts'
 
 export interface Task
@@ -106,12 +107,12 @@ export function parseTask(id: string, text: string): Task {
     ...(kind !== undefined && { kind }),
     lesson,
     ...(minutes !== undefined && { minutes }),
-    ...(firstGoal !== undefined && { firstGoal }),
-    notShown,
-    noScenarios: kind === 'app' ? NO_CLUSTER : noScenarios,
+    ...(firstGoal !== undefined && { firstGoal: dropComments(firstGoal) }),
+    notShown: notShown.map(dropComments),
+    noScenarios: kind === 'app' ? NO_CLUSTER : noScenarios && dropComments(noScenarios),
     ...(earlier !== undefined && { extends: earlier }),
-    ...(changes !== undefined && { changes }),
-    task: text.slice(whole.length).trimStart(),
+    ...(changes !== undefined && { changes: changes.map(dropComments) }),
+    task: stripComments(text.slice(whole.length)).trimStart(),
   }
 }
 
