@@ -21,6 +21,7 @@ import { wrapAfter } from '../../lines/wrapAfter.ts'
 import type { Io } from '../command.ts'
 import { rewriteFile } from '../rewriteFile.ts'
 import { exceptionsIn, relativePath, sourceIssues } from './checkCourse.ts'
+import { expectationIssues } from './expectationIssues.ts'
 
 /** The thread count is low because a single search can use 2 GB of memory. */
 const THREADS = 2
@@ -92,6 +93,7 @@ export async function runLessons(
       found.set(lesson.file, [
         ...exceptionsIn(lesson, results),
         ...issues,
+        ...expectationIssues(lesson, results.cells),
         ...runProblems(io, lesson, updates),
       ])
       cache.save()

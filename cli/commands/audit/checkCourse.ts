@@ -6,9 +6,11 @@
 import { basename, dirname, join } from 'node:path'
 import { decodeText, garbledLine } from '../../../src/core/base/decodeText.ts'
 import { catchError } from '../../../src/core/base/errors.ts'
+import { stripComments } from '../../../src/core/draw/markdown/comments.ts'
 import { NO_THROW } from '../../../src/core/run/judgeRun.ts'
 import { CourseFileProblem, readCourseFile } from '../../../src/host/files/courseFiles.ts'
 import { algorithmsOf } from '../../../src/lessons/format/algorithm/lessonAlgorithms.ts'
+import { commentIssues } from '../../../src/lessons/format/comments/commentIssues.ts'
 import { COURSE_FILE } from '../../../src/lessons/format/courseFolder.ts'
 import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
 import { evidenceFile, placeOf } from '../../../src/lessons/format/evidence.ts'
@@ -31,6 +33,7 @@ import { newLessonRun, SESSION_INPUT } from '../../course/newSession.ts'
 import { readLessons } from '../../course/readLessons.ts'
 import type { Io } from '../command.ts'
 import { catalogIssues } from './catalogIssues.ts'
+import { expectationIssues } from './expectationIssues.ts'
 
 /** `owner` is the lesson or incident that a file of evidence or a catalog belongs to, or else the file itself. */
 export interface OwnedIssue extends LessonIssue {
@@ -110,10 +113,26 @@ function textIssues(file: string, passages?: readonly string[]): LessonIssue[] {
     line: source.slice(0, Math.max(0, source.lastIndexOf(markdown))).split('\n').length,
   }))
   const report = new IssueReporter(file)
-  const issues = mediaOf(texts, passages ? undefined : dirname(path)).problems.map((one) =>
+  const shown = texts.map((text) => ({ ...text, markdown: stripComments(text.markdown) }))
+  const issues = mediaOf(shown, passages ? undefined : dirname(path)).problems.map((one) =>
     mediaIssue(report, lineOfProblem(one, source), one),
   )
-  return allowingUnreadText(source, [...issues, ...tagIssues(file, source, texts)])
+  return allowingUnreadText(source, [
+    ...issues,
+    ...tagIssues(file, source, texts),
+    ...commentIssues(file, source),
+  ])
+}
+
+/** Names the Markdown of other tools in a notebook, which no audit covers. */
+export function notebookDialects(notebook: Lesson): string[] {
+  const source = decodeText(readCourseFile(notebook.notebook!.path)).replace(/\r\n?/g, '\n')
+  const shown = mediaOf([{ markdown: stripComments(source) }])
+    .problems.filter(({ kind, isMinor }) => kind === 'markdown' && !isMinor)
+    .map((one) => ({ line: lineOfProblem(one, source), message: one.problem, remedy: one.remedy }))
+  return [...commentIssues(notebook.file, source), ...shown]
+    .sort((a, b) => a.line - b.line)
+    .map(({ line, message, remedy }) => `${notebook.file}:${line}: ${message}; ${remedy}`)
 }
 
 /** Checks a lesson whose cells have run. `audit` also tries each claim's bugs, which takes much longer. */
@@ -137,7 +156,12 @@ export function runIssues(lesson: Lesson, { cells, variants }: LessonResults): L
   )
   // The runs that cells have saved stay on the kernel's thread.
   const parts = lesson.parts.filter((part) => part.kind === 'cell' && !/^\s*load\b/m.test(part.cell.source))
-  return [...issues, ...cards, ...challengeIssues({ ...lesson, parts }, newLessonRun(lesson))]
+  return [
+    ...issues,
+    ...cards,
+    ...expectationIssues(lesson, cells),
+    ...challengeIssues({ ...lesson, parts }, newLessonRun(lesson)),
+  ]
     .sort((a, b) => a.line - b.line)
     .map((issue) => ({ ...issue, ...placeOf(lesson, issue.line) }))
 }
