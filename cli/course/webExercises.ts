@@ -14,11 +14,12 @@ import { checksFile, readStages } from '../../src/exercises/format/exerciseFolde
 import { privatePartOf } from '../../src/exercises/format/handoutRecord.ts'
 import { bundlePicture } from '../../src/exercises/format/pictureFile.ts'
 import { givenText } from '../../src/exercises/format/translatedCopy.ts'
-import { readCourseFile } from '../../src/host/files/courseFiles.ts'
+import { isBuiltIn } from '../../src/exercises/translate/exerciseCatalogs.ts'
 import { kitFile } from '../../src/host/files/kitFile.ts'
 import { answerFolderOf } from '../../src/learner/workspace/workspace.ts'
 import { cardQuotations } from '../../src/lessons/format/algorithm/lessonAlgorithms.ts'
 import { assignmentsWith } from '../../src/lessons/format/assignments.ts'
+import { readPublicFile } from '../../src/lessons/format/comments/fileComments.ts'
 import { currentCourse } from '../../src/lessons/format/currentCourse.ts'
 import { lessonOf } from '../../src/lessons/format/exerciseOrder.ts'
 import { currentHeading, headingId, headingIds, linkableHeadings } from '../../src/lessons/format/headings.ts'
@@ -34,6 +35,7 @@ import type {
 } from '../../src/teaching/export/index.ts'
 import { dataScript, numberedTitle, type SiteCourse } from '../../src/teaching/export/index.ts'
 import { isPrivateFile } from './privateProtocols.ts'
+import { stripCodeComments } from './publish/codeComments.ts'
 
 const IN_BROWSER = ['vitest', 'splitbrain', 'splitbrain/checks']
 
@@ -50,7 +52,7 @@ const bundles = new WeakMap<Exercise, WebChecks | string>()
 
 export function webExercises(course: SiteCourse, exercises: readonly Exercise[]): WebExercises {
   const codeOf = (exercise: Exercise): WebChecks | string => {
-    if (!belongsTo(course, exercise)) return 'it belongs to no lesson or assignment'
+    if (isDraft(exercise, course.lessons)) return 'it belongs to no lesson or assignment'
     if (!bundles.has(exercise)) bundles.set(exercise, bundle(exercise))
     return bundles.get(exercise)!
   }
@@ -92,11 +94,12 @@ export function webExercises(course: SiteCourse, exercises: readonly Exercise[])
   }
 }
 
-function belongsTo({ lessons, assignments }: SiteCourse, exercise: Exercise): boolean {
+/** Students get no exercise that belongs to neither a lesson nor an assignment. */
+export function isDraft(exercise: Exercise, lessons: SiteCourse['lessons']): boolean {
   return (
-    exercise.stage !== undefined ||
-    lessonOf(exercise, lessons) !== undefined ||
-    assignmentsWith(exercise.id, assignments).length > 0
+    exercise.stage === undefined &&
+    lessonOf(exercise, lessons) === undefined &&
+    assignmentsWith(exercise.id, currentCourse().assignments).length === 0
   )
 }
 
@@ -120,10 +123,11 @@ function bundle(exercise: Exercise): WebChecks | string {
   const missing = used.find((name) => !(name in kit))
   if (missing !== undefined) return `its checks use ${missing}, which splitbrain/checks doesn't export`
   if (/\.to\w*Snapshot\(/.test(code)) return 'its checks use snapshots'
+  const strip = (text: string): string => (isBuiltIn(exercise) ? text : stripCodeComments(text))
   return {
-    checks: code,
-    picture: picture?.code ?? null,
-    ...(exercise.kind === 'app' && { stages: readStages(exercise) }),
+    checks: strip(code),
+    picture: picture && strip(picture.code),
+    ...(exercise.kind === 'app' && { stages: strip(readStages(exercise)) }),
   }
 }
 
@@ -184,7 +188,7 @@ function findNext(
 function starterOf(exercise: Exercise): readonly { readonly name: string; readonly text: string }[] {
   return startFiles(exercise).map(({ name, path }) => ({
     name,
-    text: givenText(path, decodeText(readCourseFile(path))),
+    text: givenText(path, decodeText(readPublicFile(path))),
   }))
 }
 

@@ -15,17 +15,18 @@ import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
 import { lessonOf } from '../../../src/lessons/format/exerciseOrder.ts'
 import { practiceIncidents } from '../../../src/lessons/format/incident/loadIncidents.ts'
 import { exercisesOfAssignment } from '../../course/findAssignment.ts'
+import { findBuiltInSolutions, findUndecided } from '../../course/publish/findLeaks.ts'
 import { publicProtocols } from '../../course/publish/publicProtocols.ts'
 import { publicRunPhrases } from '../../course/publish/publicRunPhrases.ts'
 import { readExercises } from '../../course/readExercises.ts'
 import { readLessons } from '../../course/readLessons.ts'
-import { UsageProblem } from '../../errors.ts'
+import { InvalidFiles, UsageProblem } from '../../errors.ts'
 import { sourceIssues, warnOfProblems } from '../audit/checkCourse.ts'
 import { type CliCommand, EXIT, print, printJson } from '../command.ts'
 import { incidentHandout } from '../incident/classIncidents.ts'
-import { findLeaks } from './findLeaks.ts'
 import { recordLessons } from './recordLessons.ts'
-import { selectFiles } from './selectFiles.ts'
+import { withCheckVersions } from './rewriteFiles.ts'
+import { type HandoutFiles, selectFiles } from './selectFiles.ts'
 import { verifyHandout } from './verifyHandout.ts'
 import { changedStarters, requireReplaceable, writeHandout } from './writeHandout.ts'
 
@@ -54,18 +55,19 @@ export const handout: CliCommand = {
     const authored = exercises.filter(({ folder }) => dirname(folder) === join(course.folder, 'exercises'))
     const own = authored.filter((one) => published.includes(one))
     own.forEach(refuseStrayChecks)
+    const protocols = publicProtocols(lessons, exercises, practiceIncidents())
+    if (protocols.undecided.length > 0) throw new InvalidFiles(protocols.undecided)
     const incidents = io.compute(() =>
       incidentHandout(
         (id) => io.err(`generating each student's night of ${id}\n`),
         (warning) => io.err(`${warning}\n`),
       ),
     )
-    const protocols = publicProtocols(lessons, exercises, practiceIncidents())
     const recordings = await recordLessons(lessons)
     const translations = await handoutTranslations(course.folder, own, (language) =>
       publicRunPhrases(language, protocols.published, lessons, practiceIncidents(), [...recordings.values()]),
     )
-    const { files, omitted } = selectFiles(
+    const { files: selected, omitted } = selectFiles(
       course,
       { authored, published },
       target,
@@ -74,15 +76,24 @@ export const handout: CliCommand = {
         ...translations,
         ...[...recordings].map(([path, text]) => [path, Buffer.from(text)] as const),
       ],
-      protocols.readable,
+      protocols,
     )
+    const undecided = findUndecided(
+      selected,
+      own.filter((one) => assigned.has(one)),
+      protocols.publishedFiles,
+    )
+    if (undecided.length > 0) throw new InvalidFiles(undecided)
     const warnings = warnOfProblems(io, sourceIssues())
-    requireReplaceable(io, target, course.folder, files)
-    const restarted = changedStarters(target, course.folder, files, own)
+    const restarted = changedStarters(target, course.folder, selected, own)
     const staging = temporaryFolder()
+    let files: HandoutFiles
     let findings: Awaited<ReturnType<typeof verifyHandout>>
     try {
       const copy = join(staging, basename(course.folder))
+      writeHandout(io, copy, selected, own)
+      files = withCheckVersions(selected, copy, own, protocols.unusedFiles)
+      requireReplaceable(io, target, course.folder, files)
       writeHandout(io, copy, files, own)
       findings = await verifyHandout(copy, own, (step) => io.err(`checking ${step}\n`))
     } finally {
@@ -95,7 +106,7 @@ export const handout: CliCommand = {
     }
     const isGood = problems.length === 0
     if (isGood) writeHandout(io, target, files, own)
-    const leaks = findLeaks(files, [...assigned], own, protocols.publishedFiles)
+    const leaks = findBuiltInSolutions([...assigned], own)
     const list = (heading: string, items: readonly string[], tone: Tone): readonly Line[] =>
       items.length === 0
         ? []
@@ -117,6 +128,7 @@ export const handout: CliCommand = {
       })
     else if (isGood)
       print(io, [
+        ...list('Handed out', [...files.keys()], 'plain'),
         ...list('Left out', omitted, 'plain'),
         ...list('Protocols', protocols.notes, 'warn'),
         ...list('Students can still find these', leaks, 'warn'),

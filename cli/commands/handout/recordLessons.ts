@@ -1,5 +1,6 @@
 /** Records the cells that run a private protocol, so that students can read those lessons without its code. */
 import { toPool } from '../../../src/core/base/pool.ts'
+import { stripLesson } from '../../../src/lessons/format/comments/lessonComments.ts'
 import { cellsOf, isRun, type Lesson } from '../../../src/lessons/format/lesson.ts'
 import { type Recordings, recordingsPath, recordingsText } from '../../../src/lessons/format/recordings.ts'
 import { clustersIn } from '../../../src/lessons/run/cellChanges.ts'
@@ -16,7 +17,9 @@ import {
 export async function recordLessons(lessons: readonly Lesson[]): Promise<Map<string, string>> {
   const files = new Map<string, string>()
   for (const lesson of lessons.filter((one) => runsPrivateProtocol(one) && quotingCell(one) === undefined)) {
-    const recordings: unknown = JSON.parse(JSON.stringify(await recordingsOf(lesson), withoutToken))
+    const recordings: unknown = JSON.parse(
+      JSON.stringify(await recordingsOf(stripLesson(lesson)), withoutToken),
+    )
     files.set(recordingsPath(lesson), recordingsText(toPool(recordings)))
   }
   return files

@@ -1,6 +1,6 @@
 /**
  * Selects the files of a course that students receive. A file is withheld unless a rule includes it, so that
- * stray copies of a solution, notes and grades stay with the instructor.
+ * stray copies of a solution, notes and grades stay with the instructor. So do the comments in those files.
  */
 
 import { existsSync, realpathSync, statSync } from 'node:fs'
@@ -17,12 +17,8 @@ import { PRIVATE_CHECKS } from '../../../src/exercises/format/privateChecks.ts'
 import { publicRenames, renamesFile, renamesText } from '../../../src/exercises/format/renames.ts'
 import { chooseReference, linkToReference } from '../../../src/exercises/format/taskReference.ts'
 import { STAGES_FILE } from '../../../src/host/app/exerciseNames.ts'
-import {
-  courseFileNames,
-  hasCourseFile,
-  readCourseFile,
-  readCourseText,
-} from '../../../src/host/files/courseFiles.ts'
+import { courseFileNames, hasCourseFile, readCourseText } from '../../../src/host/files/courseFiles.ts'
+import { readPublicFile, stripYaml } from '../../../src/lessons/format/comments/fileComments.ts'
 import {
   COURSE_FILE,
   type CourseFolder,
@@ -32,12 +28,19 @@ import {
 import { courseYamlText } from '../../../src/lessons/format/courseYaml.ts'
 import { GLOSSARY_FILE } from '../../../src/lessons/format/glossary.ts'
 import { practiceIncidents } from '../../../src/lessons/format/incident/loadIncidents.ts'
-import { courseCatalog, languagesIn, lessonCatalog } from '../../../src/lessons/format/languages.ts'
+import type { Lesson } from '../../../src/lessons/format/lesson.ts'
 import { filesOfLesson } from '../../../src/lessons/format/lessonSource.ts'
+import { readCoursePages } from '../../../src/lessons/format/pages/coursePages.ts'
 import { gettingStarted } from '../../../src/lessons/format/pages/gettingStarted.ts'
+import { LIST_PAGES } from '../../../src/lessons/format/pages/siteNames.ts'
+import { versionsFile } from '../../../src/lessons/format/problem/versionsFile.ts'
 import { courseMedia } from '../../course/courseMedia.ts'
 import { isPrivateFile, quotingCell } from '../../course/privateProtocols.ts'
+import { stripCodeComments } from '../../course/publish/codeComments.ts'
+import type { PublicFiles } from '../../course/publish/publicFiles.ts'
 import { readLessons } from '../../course/readLessons.ts'
+import { publicCatalogs } from './publicCatalogs.ts'
+import { publicGlossary, publicPackage, publicVersions } from './rewriteFiles.ts'
 
 /** File contents by their path in the course, with forward slashes. */
 export type HandoutFiles = ReadonlyMap<string, Uint8Array>
@@ -65,19 +68,18 @@ export function selectFiles(
   { authored, published }: Exercises,
   target: string,
   generated: readonly (readonly [path: string, bytes: Uint8Array])[],
-  protocolFiles: readonly string[],
+  protocols: PublicFiles,
 ): Selection {
   const root = course.folder
+  const { lessons } = readLessons()
   const general = [
     ...courseFileNames(root).flatMap((name) => (PUBLIC_FILES.test(name) ? join(root, name) : [])),
     ...publicLessonFiles(course),
-    ...publicCatalogs(course),
-    ...protocolFiles,
-    ...filesBelow(join(root, 'pages')),
+    ...protocols.readable,
+    ...pageFiles(root, lessons, published, protocols.privateFiles),
   ]
   const own = authored.filter((one) => published.includes(one))
   const needed = own.flatMap((one) => publicFiles(one, root))
-  const { lessons } = readLessons()
   const { images, refused } = courseMedia({
     lessons,
     exercises: own,
@@ -88,9 +90,22 @@ export function selectFiles(
     ...needed,
     ...images.map(({ path }) => join(root, path)),
   ]
+  const starters = own.flatMap(startFiles).map(({ path }) => path)
+  const isCheck = (path: string): boolean =>
+    needed.includes(path) && !starters.includes(path) && !path.startsWith(join(root, 'protocols', sep))
   const files = new Map<string, Uint8Array>(
-    paths.map((path) => [portablePath(root, path), readCourseFile(path)]),
+    paths.map((path) => [
+      portablePath(root, path),
+      isCheck(path) ? readCheckFile(path) : readPublicFile(path),
+    ]),
   )
+  const rewrite = (path: string, textOf: (bytes: Uint8Array) => string): void => {
+    if (files.has(path)) files.set(path, Buffer.from(textOf(files.get(path)!)))
+  }
+  rewrite('package.json', publicPackage)
+  rewrite(`lessons/${GLOSSARY_FILE}`, (bytes) => publicGlossary(bytes, lessons))
+  for (const lesson of lessons)
+    rewrite(`lessons/${versionsFile(lesson.file)}`, (bytes) => publicVersions(bytes, lesson))
   for (const exercise of own.filter((one) => existsSync(renamesFile(one))))
     files.set(portablePath(root, renamesFile(exercise)), Buffer.from(renamesText(publicRenames(exercise))))
   // An empty file replaces an unsafe image, because a missing one would fail the audit of the copy.
@@ -99,6 +114,11 @@ export function selectFiles(
   const quoting = lessons.filter((lesson) => quotingCell(lesson) !== undefined)
   for (const { file } of quoting) for (const name of filesOfLesson(file)) files.delete(`lessons/${name}`)
   const leftOut = quoting.map(({ id }) => id)
+  const catalogs = [
+    ...lessons.flatMap(({ id }) => (leftOut.includes(id) ? [] : id)),
+    ...practiceIncidents().flatMap(({ id, file }) => (files.has(`lessons/${file}`) ? `incident-${id}` : [])),
+  ]
+  for (const [path, bytes] of publicCatalogs(catalogs)) files.set(path, bytes)
   files.set(COURSE_FILE, Buffer.from(publicCourseFile(course, leftOut)))
   const omitted = omittedBelow(root, '', [...files.keys()]).filter((path) => resolve(root, path) !== target)
   files.set('README.md', Buffer.from(readme(course, published, leftOut)))
@@ -121,25 +141,33 @@ function publicLessonFiles(course: CourseFolder): readonly string[] {
           .filter(existsSync)
       : [],
   )
-  const texts = listed.map((path) => decodeText(readCourseFile(path)))
+  const texts = listed.map((path) => decodeText(readPublicFile(path)))
   const isNeeded = (path: string): boolean =>
     path === join(folder, GLOSSARY_FILE) ||
     (!path.endsWith('.md') && isNamedIn(texts, portablePath(folder, path)))
   return [...listed, ...filesBelow(folder).filter(isNeeded)]
 }
 
-/** Returns the translations of the listed lessons, and of the course's names, glossary and screens. */
-function publicCatalogs(course: CourseFolder): readonly string[] {
-  const folder = join(course.folder, 'lessons')
-  const listed = lessonFiles(course).files.filter((one) => one.folder === folder)
-  return languagesIn(folder)
-    .flatMap((language) => [
-      ...listed.map(({ file }) => lessonCatalog(folder, language, slugOf(file))),
-      ...(['names', 'glossary', 'screens'] as const).map((name) =>
-        courseCatalog(course.folder, language, name),
-      ),
-    ])
-    .filter(existsSync)
+/** Returns the pages, and the files that they link to. */
+function pageFiles(
+  folder: string,
+  lessons: readonly Lesson[],
+  exercises: readonly Exercise[],
+  privateFiles: readonly string[],
+): readonly string[] {
+  const isPrivate = (file: string): boolean =>
+    privateFiles.some((one) => existsSync(one) && realpathSync(one) === file)
+  const lists = Object.values(LIST_PAGES)
+  const { sources, files } = readCoursePages({ folder, lessons, exercises, lists, isPrivate })
+  return [...sources, ...[...files.keys()].map((name) => name.replace(/^files\//, ''))].map((path) =>
+    join(folder, path),
+  )
+}
+
+/** Unlike a starter or a protocol, the code of checks and pictures is not for students to read. */
+function readCheckFile(path: string): Uint8Array {
+  if (!/\.[cm]?[jt]s$/.test(path)) return readPublicFile(path)
+  return Buffer.from(stripCodeComments(readCourseText(path)))
 }
 
 /** Returns true if a text has this file name as a whole, not merely as the end or start of another name. */
@@ -174,7 +202,7 @@ function publicFiles(exercise: Exercise, root: string): readonly string[] {
       `${PICTURE_FILE} imports ${portablePath(folder, leak)}, which students don't receive`,
       `move what it needs into ${PICTURE_FILE}`,
     )
-  const texts = [exercise.task, ...imported.map((path) => decodeText(readCourseFile(path)))]
+  const texts = [exercise.task, ...imported.map((path) => decodeText(readCheckFile(path)))]
   const isAttachment = (path: string): boolean =>
     !/\.[cm]?[jt]s$|\.md$/.test(path) &&
     !isPrivateFile(root, path) &&
@@ -198,12 +226,13 @@ function publicFiles(exercise: Exercise, root: string): readonly string[] {
 function publicCourseFile({ folder, id, title }: CourseFolder, leftOut: readonly string[]): string {
   const file = join(folder, COURSE_FILE)
   const text = hasCourseFile(file)
-    ? courseYamlText(readCourseText(file))
+    ? stripYaml(courseYamlText(readCourseText(file)))
     : `title: ${JSON.stringify(title)}\n`
   const document = parseDocument(text)
-  if (document.has('id') && !document.has('protocols')) return text
+  if (document.has('id') && !document.has('protocols') && !document.has('public')) return text
   document.set('id', id)
   document.delete('protocols')
+  document.delete('public')
   const isKept = (item: unknown): boolean =>
     !leftOut.includes(slugOf(String(isMap(item) ? item.items[0]?.key : item)))
   visit(document, {
@@ -219,10 +248,10 @@ function readme(
   exercises: readonly Exercise[],
   leftOut: readonly string[],
 ): string {
-  const own = filesBelow(join(folder, 'pages')).find((path) =>
-    /^(?:\d+-)?getting-started\.md$/.test(basename(path)),
+  const own = courseFileNames(join(folder, 'pages')).find((name) =>
+    /^(?:\d+-)?getting-started\.md$/.test(name),
   )
-  if (own !== undefined) return decodeText(readCourseFile(own))
+  if (own !== undefined) return decodeText(readPublicFile(join(folder, 'pages', own)))
   const [assignment] = assignments ?? []
   return gettingStarted({
     course: title,

@@ -2,7 +2,8 @@
 import { join } from 'node:path'
 import { suggest } from '../../../src/core/scenario/words.ts'
 import { portablePath } from '../../../src/exercises/format/handoutRecord.ts'
-import { hasCourseFile, readCourseFile } from '../../../src/host/files/courseFiles.ts'
+import { readCourseText } from '../../../src/host/files/courseFiles.ts'
+import { stripDocument } from '../../../src/lessons/format/comments/fileComments.ts'
 import { COURSE_FILE, CourseProblem } from '../../../src/lessons/format/courseFolder.ts'
 import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
 import type { Incident } from '../../../src/lessons/format/incident/incident.ts'
@@ -11,7 +12,7 @@ import {
   loadIncidents,
   practiceIncidents,
 } from '../../../src/lessons/format/incident/loadIncidents.ts'
-import { languagesIn, lessonCatalog } from '../../../src/lessons/format/languages.ts'
+import { stripAuthorsText } from '../../../src/lessons/format/incident/parseIncident.ts'
 import { IncidentEngine } from '../../../src/lessons/incident/incidentEngine.ts'
 import { isCure } from '../../../src/lessons/incident/mystery.ts'
 import {
@@ -39,17 +40,13 @@ export function incidentHandout(
   const folder = join(course.folder, 'lessons')
   const sources = practiceIncidents()
     .filter((one) => !runsPrivateProtocol(one))
-    .flatMap(({ id, file }) => [
-      join(folder, file),
-      ...languagesIn(folder).map((language) => lessonCatalog(folder, language, `incident-${id}`)),
-    ])
-    .filter(hasCourseFile)
+    .map(({ file }) => join(folder, file))
   const assigned = assignedIncidents(course)
   const incidents = assigned.map(findAssigned)
   const roster = assigned.length === 0 ? null : readRoster()
   for (const warning of roster?.warnings ?? []) warn(warning)
   return [
-    ...sources.map((file) => [portablePath(course.folder, file), readCourseFile(file)] as const),
+    ...sources.map((file) => [portablePath(course.folder, file), Buffer.from(publicIncident(file))] as const),
     ...incidents.map((incident) => {
       onStep(incident.id)
       const nights = roster!.students.map(
@@ -59,6 +56,10 @@ export function incidentHandout(
       return [evidencePath(incident.id), Buffer.from(evidenceText(nights))] as const
     }),
   ]
+}
+
+function publicIncident(file: string): string {
+  return stripAuthorsText(stripDocument(readCourseText(file).replace(/\r\n?/g, '\n')))
 }
 
 /** Returns a function that grades an answer to one of these incidents. Throws at once if the course can't. */

@@ -4,14 +4,20 @@ import { existsSync, realpathSync } from 'node:fs'
 import { join } from 'node:path'
 import { currentLanguage, type Phrases } from '../../../src/core/base/language.ts'
 import { once } from '../../../src/core/base/once.ts'
+import { startFiles } from '../../../src/exercises/format/answerFiles.ts'
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
-import { readCourseFile } from '../../../src/host/files/courseFiles.ts'
+import { checksFile } from '../../../src/exercises/format/exerciseFolders.ts'
+import { portablePath } from '../../../src/exercises/format/handoutRecord.ts'
+import { isBuiltIn } from '../../../src/exercises/translate/exerciseCatalogs.ts'
 import { packageRoot } from '../../../src/host/files/packageRoot.ts'
+import { assignmentsWith } from '../../../src/lessons/format/assignments.ts'
+import { readPublicFile } from '../../../src/lessons/format/comments/fileComments.ts'
 import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
 import { practiceIncidents } from '../../../src/lessons/format/incident/loadIncidents.ts'
 import { languagesIn } from '../../../src/lessons/format/languages.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
 import { lessonPageName } from '../../../src/lessons/format/pages/siteNames.ts'
+import { ownLessons } from '../../../src/lessons/format/rules/courseRules.ts'
 import { galleryOf } from '../../../src/lessons/gallery/galleryOf.ts'
 import type { LessonResults } from '../../../src/lessons/run/kernel/kernelMessages.ts'
 import { runPhrases } from '../../../src/lessons/translate/useLanguage.ts'
@@ -30,12 +36,15 @@ import {
   withoutAnswers,
   withThumbnail,
 } from '../../../src/teaching/export/index.ts'
+import { bundledFiles } from '../../course/bundledFiles.ts'
+import { isPrivateFile } from '../../course/privateProtocols.ts'
+import { findUndecided } from '../../course/publish/findLeaks.ts'
 import { publicProtocols } from '../../course/publish/publicProtocols.ts'
 import { publicRunPhrases } from '../../course/publish/publicRunPhrases.ts'
 import { otherStages, readExercises } from '../../course/readExercises.ts'
 import { readLessons } from '../../course/readLessons.ts'
 import { readSite, type SiteAddresses } from '../../course/readSite.ts'
-import { webExercises } from '../../course/webExercises.ts'
+import { isDraft, webExercises } from '../../course/webExercises.ts'
 import { InvalidFiles } from '../../errors.ts'
 import { type PageContext, renderLesson } from './renderLesson.ts'
 
@@ -43,6 +52,8 @@ export interface SiteOptions extends SiteAddresses {
   /** The first one is at the root of the site, and each other one in a folder of its name. */
   readonly languages: readonly string[]
   readonly hidesAnswers: boolean
+  /** Whether the site has the exercises that belong to no lesson or assignment, for their author to preview. */
+  readonly showsDrafts?: boolean
   /** Returns the translations of an exercise's checks that the site may have. */
   phrasesOf(exercise: Exercise, language: string): Phrases
 }
@@ -57,6 +68,8 @@ export interface Edition {
   readonly problems: readonly string[]
   /** Warnings for the instructor about the protocols and exercises that the site has or lacks. */
   notes(): readonly string[]
+  /** A sentence for each file that would give away a solution. The site must not be published while there is one. */
+  undecided(): readonly string[]
   pageContext(): PageContext
   /** Yields the files that belong to no lesson. Only `SEARCH_INDEX` reads the lessons' pages. */
   frame(pages: readonly IndexedPage[]): Iterable<EditionFile>
@@ -85,12 +98,14 @@ export function siteExercises(): readonly Exercise[] {
 
 /** Throws `InvalidFiles` if the instructor's pages or assignments have a mistake. */
 export function readEdition(
-  { languages, hidesAnswers, phrasesOf, ...addresses }: SiteOptions,
-  exercises: readonly Exercise[] = siteExercises(),
+  { languages, hidesAnswers, showsDrafts, phrasesOf, ...addresses }: SiteOptions,
+  all: readonly Exercise[] = siteExercises(),
 ): Edition {
   const { lessons, problems } = readLessons()
+  const drafts = showsDrafts ? [] : all.filter((one) => isDraft(one, lessons))
+  const exercises = all.filter((one) => !drafts.includes(one))
   const privateFiles = once(() =>
-    publicProtocols(lessons, exercises, practiceIncidents())
+    publicProtocols(lessons, all, practiceIncidents())
       .privateFiles.filter(existsSync)
       .map((file) => realpathSync(file)),
   )
@@ -107,7 +122,7 @@ export function readEdition(
   const protocols = once(() =>
     publicProtocols(
       lessons.map((lesson) => shown({ lesson, cells: [] }).lesson),
-      exercises,
+      all,
       course.incidents,
     ),
   )
@@ -132,7 +147,15 @@ export function readEdition(
   return {
     course,
     problems,
-    notes: () => [...web.notes(), ...protocols().notes],
+    notes: () => [
+      ...drafts.map(({ id }) => `${id} is left out, because it belongs to no lesson or assignment`),
+      ...web.notes(),
+      ...protocols().notes,
+    ],
+    undecided: () => [
+      ...protocols().undecided,
+      ...undecidedFiles(course, [...site.files.keys()], exercises, protocols().publishedFiles),
+    ],
     pageContext,
     frame,
     *files(resultsOf, listsExtras) {
@@ -154,6 +177,34 @@ export function readEdition(
   }
 }
 
+/** Compares the solutions of the course's own homework with the text and the code that the site has. */
+function undecidedFiles(
+  { lessons, pages, assignments }: SiteCourse,
+  linked: readonly string[],
+  exercises: readonly Exercise[],
+  reviewed: readonly string[],
+): readonly string[] {
+  const course = currentCourse()
+  const own = exercises.filter((one) => !isBuiltIn(one))
+  const assigned = own.filter(({ id }) => assignmentsWith(id, assignments).length > 0)
+  if (assigned.length === 0) return []
+  const paths = [
+    ...linked.map((name) => name.replace(/^files\//, '')),
+    ...pages.flatMap(({ file }) => file ?? []),
+    ...ownLessons(course, lessons).map(({ file }) => `lessons/${file}`),
+    ...own
+      .flatMap((one) => [
+        join(one.folder, 'task.md'),
+        ...startFiles(one).map(({ path }) => path),
+        ...bundledFiles(checksFile(one)),
+      ])
+      .filter((path) => !isPrivateFile(course.folder, path))
+      .map((path) => portablePath(course.folder, path)),
+  ]
+  const files = new Map(paths.map((path) => [path, readPublicFile(join(course.folder, path))]))
+  return findUndecided(files, assigned, reviewed)
+}
+
 /** Yields the scripts that translate the pages, the runs, and the checks of each exercise that has an editor. */
 function* localeFiles(
   exercises: readonly Exercise[],
@@ -173,5 +224,5 @@ function* localeFiles(
 }
 
 export function contentsOf(file: EditionFile): string | Uint8Array {
-  return 'source' in file ? readCourseFile(file.source) : file.text
+  return 'source' in file ? readPublicFile(file.source) : file.text
 }

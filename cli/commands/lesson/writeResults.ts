@@ -3,7 +3,7 @@ import { basename, dirname, extname, join } from 'node:path'
 import { say } from '../../../src/core/base/language.ts'
 import { lineText } from '../../../src/core/base/view.ts'
 import { adviceIn } from '../../../src/core/draw/records/advice.ts'
-import { readCourseFile } from '../../../src/host/files/courseFiles.ts'
+import { readPublicFile } from '../../../src/lessons/format/comments/fileComments.ts'
 import type { Image } from '../../../src/lessons/format/media/findImage.ts'
 import {
   dataFiles,
@@ -18,7 +18,7 @@ import { formatOfFile } from '../formatOfFile.ts'
 export function writePictures(io: Io, whole: ExportInput, images: readonly Image[], folder: string): void {
   const pictures = [
     ...exportPictures(whole).map(({ name, svg }) => [name, svg] as const),
-    ...images.map(({ path, file }) => [path, readCourseFile(file)] as const),
+    ...images.map(({ path, file }) => [path, readPublicFile(file)] as const),
   ]
   for (const [name, contents] of pictures) io.writeFile(`${folder}/${name}`, contents)
   io.err(

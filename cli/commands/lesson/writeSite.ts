@@ -24,6 +24,7 @@ import { setLanguage } from '../../course/chooseLanguage.ts'
 import { SESSION_INPUT } from '../../course/newSession.ts'
 import { isBuiltInLesson } from '../../course/readLessons.ts'
 import type { SiteAddresses } from '../../course/readSite.ts'
+import { InvalidFiles } from '../../errors.ts'
 import { runIssues, sourceIssues, warnOfProblems } from '../audit/checkCourse.ts'
 import { EXIT, type Io } from '../command.ts'
 import { contentsOf, type Edition, type EditionFile, readEdition, siteLanguages } from './siteEdition.ts'
@@ -45,6 +46,8 @@ export async function writeSite(
   }
   // Running the lessons can take minutes, so mistakes in the pages are reported first.
   const first = readEdition(options)
+  const undecided = first.undecided()
+  if (undecided.length > 0) throw new InvalidFiles(undecided)
   const { lessons } = first.course
   io.requireWritable(join(folder, HOME_PAGE))
   for (const [name, contents] of builtFiles()) io.writeFile(join(folder, name), contents)

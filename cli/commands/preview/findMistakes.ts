@@ -47,7 +47,7 @@ export function taskNotes(
   edition: Edition,
 ): readonly Mistake[] {
   const isOwnTask = currentCourse().id !== null && exercises.some((one) => exercisePageName(one) === page)
-  return isOwnTask ? mistakesOf(edition.notes(), true) : []
+  return isOwnTask ? mistakesOf([...edition.undecided(), ...edition.notes()], true) : []
 }
 
 export function mistakeOf(issue: LessonIssue): Mistake {

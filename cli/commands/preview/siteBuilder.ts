@@ -171,7 +171,10 @@ class SiteBuilder {
     if (!editions.has(language))
       editions.set(
         language,
-        readEdition({ languages, hidesAnswers: false, phrasesOf: allPhrases }, this.readExercises(language)),
+        readEdition(
+          { languages, hidesAnswers: false, showsDrafts: true, phrasesOf: allPhrases },
+          this.readExercises(language),
+        ),
       )
     return { edition: editions.get(language)!, exercises: this.exercises.get(language)!.all }
   }

@@ -19,7 +19,7 @@ export interface LivePage {
   readonly notes: readonly string[]
 }
 
-/** The protocols that the cells ran on must be installed. Throws `InvalidFiles` if a cell quotes a private one. */
+/** The protocols that the cells ran on must be installed. Throws `InvalidFiles` if a cell quotes a private one, or runs an undecided one. */
 export function livePage(input: ExportInput, source: Buffer): LivePage {
   const { lesson } = input
   const secret = privateNames()
@@ -34,10 +34,13 @@ export function livePage(input: ExportInput, source: Buffer): LivePage {
     lesson,
     used.filter((name) => !secret.includes(name)),
   )
+  if (course.undecided.length > 0) throw new InvalidFiles(course.undecided)
   const protocols = [...course.published, ...ownProtocols().filter(({ isDesign }) => isDesign)]
   const html = exportLiveHtml(input, source, { protocols, withheld, runPhrases: phrasesFor(protocols) })
   const notes = [
-    t('The page includes all of {file}, even its comments, for anyone to download.', { file: lesson.file }),
+    t('The page includes {file} for anyone to download. Of its comments, only those in TypeScript remain.', {
+      file: lesson.file,
+    }),
     ...course.publishedFiles.map((file) => t("It also includes the course's {file}.", { file })),
     ...withheld.map((name) =>
       t("The protocol {name} is private, so its cells are recorded figures, which readers can't rerun.", {
@@ -79,14 +82,14 @@ function wordsIn(notebook: Lesson): readonly string[] {
 function publicProtocolsNamed(
   notebook: Lesson,
   names: readonly string[],
-): Pick<PublicProtocols, 'published' | 'publishedFiles' | 'notes'> {
+): Pick<PublicProtocols, 'published' | 'publishedFiles' | 'notes' | 'undecided'> {
   const ofCourse = ownProtocols()
     .filter(({ isDesign }) => !isDesign)
     .flatMap(namesIn)
   const parts = names
     .filter((name) => ofCourse.includes(name))
     .map((name): Part => ({ kind: 'cell', cell: runCell('scenario', name, `cluster ${name}`, 0), line: 0 }))
-  if (parts.length === 0) return { published: [], publishedFiles: [], notes: [] }
+  if (parts.length === 0) return { published: [], publishedFiles: [], notes: [], undecided: [] }
   return publicProtocols([{ ...notebook, id: notebook.file, parts }], readExercises())
 }
 

@@ -17,7 +17,7 @@ export interface ProtocolGroups {
   readonly shown: readonly string[]
   /** The private protocols, and solutions that nothing runs. */
   readonly secret: readonly string[]
-  /** The others, which students may still start at the prompt. */
+  /** The others, which may be drafts. */
   readonly unused: readonly string[]
 }
 
@@ -30,6 +30,8 @@ export interface Importer {
 
 export interface PublicFiles {
   readonly readable: readonly string[]
+  /** The files of protocols that aren't secret, but that students don't need. */
+  readonly unusedFiles: readonly string[]
   /** The files that are private, or that only private ones import. */
   readonly privateFiles: readonly string[]
   /** A sentence for each file that a private one imports, but that students need too. */
@@ -46,11 +48,7 @@ export function publicFiles(
   const nameOf = (file: string): string => portablePath(folder, file)
   const privateEntries = [...secret.filter(isPrivate), ...filesMarked('private')]
   const secretImports = [...secret, ...privateEntries].flatMap(filesOf)
-  const entries = [
-    ...shown,
-    ...unused.filter((file) => !secretImports.includes(file)),
-    ...filesMarked('public').filter((file) => !isPrivate(file)),
-  ]
+  const entries = [...shown, ...filesMarked('public').filter((file) => !isPrivate(file))]
   const needed = entries.flatMap(filesOf)
   const readable = withTypes(needed, (file) => secretImports.includes(file) && !needed.includes(file))
   const privateImports = [...new Set(privateEntries.flatMap(filesOf))]
@@ -66,6 +64,7 @@ export function publicFiles(
     importers.find(({ files }) => files.includes(file))?.name
   return {
     readable,
+    unusedFiles: unused.filter((file) => !secretImports.includes(file)).flatMap(filesOf),
     privateFiles: privateImports.filter((file) => importerOf(file) === undefined),
     notes: privateImports.flatMap((file) => {
       const importer = importerOf(file)

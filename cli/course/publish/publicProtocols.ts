@@ -26,8 +26,10 @@ export interface PublicProtocols extends PublicFiles {
   readonly publishedFiles: readonly string[]
   /** The names of the other protocols. */
   readonly withheld: readonly string[]
-  /** A sentence for each private file that is in use, and each revealed one that awaits a decision. */
+  /** A sentence for each private file that is in use, and each helper that such a file shares. */
   readonly notes: readonly string[]
+  /** A sentence for each file that would give away a solution. Nothing may be published while there is one. */
+  readonly undecided: readonly string[]
 }
 
 export function publicProtocols(
@@ -70,13 +72,14 @@ export function publicProtocols(
       )
       .flatMap(importersIn),
   )
-  const notes = all.flatMap(({ code, file, users, isPrivate, solved }) => {
-    if (users.length === 0) return []
+  const notes = all.flatMap(({ code, file, users, isPrivate }) =>
+    isPrivate ? users.map((user) => `protocols/${file} stays private, ${effectOn(user, code)}`) : [],
+  )
+  const undecided = shown.flatMap(({ file, users, solved }) => {
     const ids = englishList(users.map(({ id }) => `"${id}"`))
-    if (isPrivate) return users.map((user) => `protocols/${file} stays private, ${effectOn(user, code)}`)
     return solved === undefined
       ? []
-      : `protocols/${file} gives away the solution of the exercise ${solved.id}, and students can read it, because it runs in ${ids}. To decide, add "protocols: { ${file}: public }" to ${COURSE_FILE}, or write private to withhold it`
+      : `protocols/${file} gives away the solution of the exercise ${solved.id}, and it runs in ${ids}. Add "protocols: { ${file}: private }" to ${COURSE_FILE} to withhold it, or write public to let students read it`
   })
   return {
     ...files,
@@ -84,6 +87,7 @@ export function publicProtocols(
     publishedFiles: needed.map((file) => portablePath(folder, file)),
     withheld: all.filter((one) => !shown.includes(one)).flatMap(({ code }) => namesIn(code)),
     notes: [...notes, ...files.notes],
+    undecided,
   }
 }
 
