@@ -22,7 +22,6 @@ import {
   parseVersions,
   versionsText,
 } from '../../../src/lessons/format/problem/versionsFile.ts'
-import type { HandoutFiles } from './selectFiles.ts'
 
 /** Other fields, such as `scripts`, may have the instructor's commands for grading. */
 const PACKAGE_FIELDS = /^(?:name|version|private|type|license|engines|overrides|\w*[dD]ependencies)$/
@@ -67,11 +66,11 @@ export function publicVersions(bytes: Uint8Array, lesson: Lesson): string {
  * protocols, which is the one that students' results are stored under.
  */
 export function withCheckVersions(
-  files: HandoutFiles,
+  files: ReadonlyMap<string, Uint8Array>,
   copy: string,
   own: readonly Exercise[],
   unusedFiles: readonly string[],
-): HandoutFiles {
+): ReadonlyMap<string, Uint8Array> {
   const { folder: root } = currentCourse()
   const handedOut = new SourceReader(
     (file) => files.has(portablePath(root, file)) || unusedFiles.includes(file),

@@ -16,7 +16,7 @@ import { shellText } from '../../host/files/shellWord.ts'
 import { isRun, type Lesson, type RunCell } from '../../lessons/format/lesson.ts'
 import { type Embed, embedderOf } from '../../lessons/format/media/documentImages.ts'
 import { SHARED_PROGRAM } from '../../lessons/format/pages/sharedProgram.ts'
-import { answerPieces, answerStart, type Piece } from './answerPieces.ts'
+import { answerPieces, answerStart, type Piece } from './answers/answerPieces.ts'
 import { type ExportInput, partsWithPicture, stateOf, stripInput } from './exportInput.ts'
 import {
   cellMarkdown,

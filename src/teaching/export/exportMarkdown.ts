@@ -49,7 +49,7 @@ import { setupOf, shownCommands } from '../../lessons/format/setup.ts'
 import { VERDICT_WORDS } from '../../lessons/run/claimWords.ts'
 import { allVerdicts, stepSentence, verdictLine } from '../../lessons/run/figure/figureWords.ts'
 import { withShownNames } from '../../lessons/run/figure/shownNames.ts'
-import { answerPieces, foldPieces } from './answerPieces.ts'
+import { answerPieces, foldPieces } from './answers/answerPieces.ts'
 import {
   type ExportInput,
   isTask,

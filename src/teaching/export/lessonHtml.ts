@@ -42,10 +42,10 @@ import { algorithmAnchor, wholeAlgorithmHtml } from '../figure/wholeAlgorithmHtm
 import { boardHtml } from '../html/figure/boardHtml.ts'
 import { fill } from '../html/fillHtml.ts'
 import type { HtmlWriter } from '../html/htmlWriter.ts'
+import { foldAnswers, type RenderedPart } from './answers/foldAnswers.ts'
 import { appBlockHtml } from './app/appBlockHtml.ts'
 import { type ExportInput, labCaption, partsOf, proofWords, stateOf, VERDICT_CHOICES } from './exportInput.ts'
 import { figureHtml, previewHtml } from './figureHtml.ts'
-import { foldAnswers, type RenderedPart } from './foldAnswers.ts'
 import { notebookCellHtml } from './notebookCellHtml.ts'
 
 interface LessonOptions {

@@ -1,3 +1,4 @@
+/** Tests the removal of comments from each kind of text that a course publishes. */
 import { describe, expect, test } from 'vitest'
 import { stripCodeComments } from '../../../cli/course/publish/codeComments.ts'
 import { stripComments } from '../../../src/core/draw/markdown/comments.ts'

@@ -90,7 +90,7 @@ test.each([
   ['title: A\nlessons:\n  - cap: 2027-02-30', 3, '"2027-02-30" is not a date', '- cap: 2027-02-15'],
   ['title: A\nid: My course', 2, 'the id "My course" names a folder', 'write id: my-course'],
   ['title: A\nrules: true', 2, '"rules" must be the number of a rule set', 'write rules: 7'],
-  ['title: A\nrules: 7', 2, 'this release has no rule set 7', 'update Splitbrain'],
+  ['title: A\nrules: 8', 2, 'this release has no rule set 8', 'update Splitbrain'],
   ['title: "A', 1, 'invalid YAML', 'correct this line'],
   ['title: A: b', 1, 'invalid YAML: a value that contains a colon needs quotes', 'correct this line'],
   ['title: A\nlessons:\n  - cap\n - order', 4, 'invalid YAML: this line is not aligned with', 'correct'],

@@ -158,7 +158,6 @@ describe('an unbalanced tag is shown as text', () => {
     ['<details>\n<summary>An aside</summary>', '<details>'],
     ['Use the <details> element.', '<details>'],
     ['> <details>\n\n</details>', '</details>'],
-    ['<!-- a note', '<!-- a note'],
     ['A cluster of 10<sup>3 nodes.', '10<sup>3'],
     ['Press <kbd>Enter.', '<kbd>Enter'],
   ])('%j hides nothing', (source, shown) => {

@@ -1,6 +1,6 @@
 /** Tests where the fold after a prediction begins and ends. */
 import { expect, test } from 'vitest'
-import { foldAnswers } from '../../../src/teaching/export/foldAnswers.ts'
+import { foldAnswers } from '../../../src/teaching/export/answers/foldAnswers.ts'
 
 const TAGS: { readonly [sign: string]: string } = {
   H: '<h2 id="a">H</h2>',

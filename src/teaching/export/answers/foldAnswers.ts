@@ -1,8 +1,8 @@
 /** Folds what follows a prediction or a challenge, up to the end of its section. */
 
-import { t } from '../../core/base/language.ts'
-import type { Cell } from '../../lessons/format/lesson.ts'
-import { fill } from '../html/fillHtml.ts'
+import { t } from '../../../core/base/language.ts'
+import type { Cell } from '../../../lessons/format/lesson.ts'
+import { fill } from '../../html/fillHtml.ts'
 
 export interface RenderedPart {
   readonly kind: 'prose' | 'problem' | Cell['kind']

@@ -1,8 +1,8 @@
 /** Finds what answers a prediction, for the formats that `foldAnswers` can't serve because they aren't HTML. */
-import { t } from '../../core/base/language.ts'
-import { isProblemCell, type Part } from '../../lessons/format/lesson.ts'
-import { isBlank, outlineOf } from '../../lessons/format/outline.ts'
-import type { ExportInput } from './exportInput.ts'
+import { t } from '../../../core/base/language.ts'
+import { isProblemCell, type Part } from '../../../lessons/format/lesson.ts'
+import { isBlank, outlineOf } from '../../../lessons/format/outline.ts'
+import type { ExportInput } from '../exportInput.ts'
 
 /** A cell, or a stretch of one part's prose. */
 export interface Piece {
