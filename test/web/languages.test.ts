@@ -2,8 +2,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
-import { selectFiles } from '../../cli/commands/handout/selectFiles.ts'
-import { readCourseFolder } from '../../src/lessons/format/courseFolder.ts'
+import { runCli } from '../e2e/runCli.ts'
 import { exportCourse, useSite } from './site.ts'
 
 const LESSON = `---
@@ -103,8 +102,9 @@ test('a worksheet has no answers in either language, and copies no bundle', () =
 test('a handout has the catalogs of its lessons, and no others', () => {
   const course = join(dirname(site.folder), 'course')
   writeFileSync(join(course, 'lessons/zh-CN/exam.po'), catalog({ Exam: '考试' }))
-  const handed = selectFiles(readCourseFolder(course), { authored: [], published: [] }, '', [], []).files
-  expect([...handed.keys()].filter((name) => name.endsWith('.po'))).toEqual([
+  const copy = join(dirname(course), 'handout')
+  const handed: string[] = JSON.parse(runCli(['handout', copy, '--course', course, '--json']).stdout).files
+  expect(handed.filter((name) => name.endsWith('.po'))).toEqual([
     'lessons/zh-CN/course/screens.po',
     'lessons/zh-CN/voting.po',
   ])

@@ -196,7 +196,7 @@ deliver assigned
 -->
 `.replaceAll('~~~', '```')
 
-test('export and handout publish a protocol that reveals a solution, unless it is private', {
+test('export and handout wait for a decision on a protocol that reveals a solution', {
   timeout: 300_000,
 }, () => {
   cpSync(course, join(home, 'graded'), { recursive: true })
@@ -205,11 +205,10 @@ test('export and handout publish a protocol that reveals a solution, unless it i
     writeFileSync(join(home, 'graded/course.yaml'), yaml + setting)
     return [`export --all -o ${name}-site`, `handout ${name}-copy`].map((command, i) => {
       const { code, out, err } = splitbrain(`${command} --course graded`)
-      expect(code, out + err).toBe(0)
-      const files = readdirSync(join(home, `${name}-${i === 0 ? 'site' : 'copy'}`), {
-        recursive: true,
-        withFileTypes: true,
-      })
+      expect(code, out + err).toBe(setting === '' ? 3 : 0)
+      const folder = join(home, `${name}-${i === 0 ? 'site' : 'copy'}`)
+      expect(existsSync(folder)).toBe(code === 0)
+      const files = code === 0 ? readdirSync(folder, { recursive: true, withFileTypes: true }) : []
       const hasCode = files.some(
         (one) =>
           one.isFile() && /last: ctx\.disk\.keys/.test(readFileSync(join(one.parentPath, one.name), 'utf8')),
@@ -218,8 +217,8 @@ test('export and handout publish a protocol that reveals a solution, unless it i
     })
   }
   expect(publish('undecided', '')).toEqual([
-    [true, 'gives'],
-    [true, 'gives'],
+    [false, 'gives'],
+    [false, 'gives'],
   ])
   const lesson = join(home, 'graded/lessons/46-tickets.md')
   appendFileSync(lesson, MORE_CELLS)

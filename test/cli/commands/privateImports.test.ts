@@ -55,7 +55,7 @@ import { shared as first } from './lib/all.ts'`,
   'protocols/lib/greeting.txt': 'hello',
 }
 
-const PUBLIC = ['lib/all.ts', 'lib/greeting.txt', 'lib/shared.ts', 'lib/types.ts', 'open.ts', 'spare.ts']
+const PUBLIC = ['lib/all.ts', 'lib/shared.ts', 'lib/types.ts', 'open.ts']
 
 /** Writes the course with these `protocols:` settings, and returns functions that publish it. */
 function course(settings: string, more: Readonly<Record<string, string>> = {}) {
@@ -100,9 +100,9 @@ test('neither the handout nor the website has a file that only a private protoco
 
 test('a private file in a subfolder makes its importers private, and a public one is included', FULL, () => {
   const { protocols, warnings } = course(
-    'lib/deep/table.json: private, lib/shared.ts: public, lib/plan.ts: public',
+    'lib/deep/table.json: private, lib/shared.ts: public, lib/plan.ts: public, spare.ts: public',
   ).handout()
-  expect(protocols).toEqual([...PUBLIC, 'lib/plan.ts'].sort())
+  expect(protocols).toEqual([...PUBLIC, 'lib/plan.ts', 'lib/greeting.txt', 'spare.ts'].sort())
   expect(warnings.filter((one) => one.startsWith('protocols/'))).toEqual([
     expect.stringContaining('protocols/exam.ts stays private'),
   ])
