@@ -13,6 +13,7 @@ import { loadExercise } from '../../../src/exercises/format/loadExercise.ts'
 import { withPrivateChecks } from '../../../src/exercises/format/privateChecks.ts'
 import { hasSolution, solutionFiles } from '../../../src/exercises/format/solution.ts'
 import { packageRoot } from '../../../src/host/files/packageRoot.ts'
+import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
 import type { lessonToJson } from '../audit/auditLessons.ts'
 
 /** Tests the copy in `folder`. `originals` are the instructor's exercises, with solutions. */
@@ -22,7 +23,13 @@ export async function verifyHandout(
   onStep: (name: string) => void,
 ): Promise<Findings & { readonly figures: readonly string[] }> {
   onStep('the lessons')
-  const { problems, figures } = lessonProblems(folder)
+  const inCopy = lessonProblems(folder, dirname(folder))
+  // The copy lacks the comments, so only an audit of the original reports a mistake at the author's line.
+  const hasMistakes = inCopy.problems.length + inCopy.figures.length > 0
+  const { figures, problems: own } = hasMistakes
+    ? lessonProblems(currentCourse().folder, dirname(folder))
+    : inCopy
+  const problems = inCopy.problems.length > 0 && own.length > 0 ? own : inCopy.problems
   const advice: string[] = []
   for (const original of originals) {
     onStep(original.id)
@@ -40,9 +47,9 @@ export async function verifyHandout(
  * Audits the lessons in another process, because this one has already loaded the original's protocols. `figures` are
  * the problems that don't keep the copy from working, but that only a run reveals.
  */
-function lessonProblems(folder: string): { problems: string[]; figures: string[] } {
+function lessonProblems(folder: string, workspace: string): { problems: string[]; figures: string[] } {
   const program = join(packageRoot(), 'cli', 'splitbrain.cjs')
-  const words = [program, '--course', folder, '--workspace', dirname(folder), 'audit', '--lessons', '--json']
+  const words = [program, '--course', folder, '--workspace', workspace, 'audit', '--lessons', '--json']
   const { stdout, stderr } = spawnSync(process.execPath, words, {
     encoding: 'utf8',
     stdio: ['ignore', 'pipe', 'pipe'],
