@@ -97,7 +97,9 @@ test('a colleague steps, flips the fix, takes over, edits and downloads, and not
   expect(await rerun(figure, 'cluster zab\nshow code')).toContain("doesn't include the source of zab")
 
   const [download] = await Promise.all([page.waitForEvent('download'), page.locator('.download').click()])
-  expect(readFileSync(await download.path())).toEqual(Buffer.from(SOURCE))
+  expect(readFileSync(await download.path())).toEqual(
+    Buffer.from(SOURCE.replace(' <!-- a hidden remark -->', '')),
+  )
   expect(await page.locator('.download').getAttribute('download')).toBe(NAME)
 
   expect(await page.locator('#run-sum').innerText()).toContain('42')

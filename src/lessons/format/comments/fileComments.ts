@@ -23,7 +23,9 @@ export function stripFile(name: string, bytes: Buffer): Buffer {
   if (!/^\.(?:md|markdown|ya?ml)$/.test(extension)) return bytes
   const text = decodeText(bytes).replace(/\r\n?/g, '\n')
   const stripped = extension.startsWith('.y') ? stripYaml(text) : stripDocument(text)
-  return stripped === text ? bytes : Buffer.from(stripped)
+  if (stripped === text) return bytes
+  const mark = bytes.toString('utf8', 0, 3) === '\ufeff' ? '\ufeff' : ''
+  return Buffer.from(mark + (bytes.includes('\r\n') ? stripped.replaceAll('\n', '\r\n') : stripped))
 }
 
 export function stripYaml(text: string): string {
