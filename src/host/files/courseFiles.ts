@@ -25,8 +25,8 @@ export function readCourseFile(file: string): Buffer {
 }
 
 /** Like `readCourseFile`, but decodes the text, and also throws if it is in another encoding. */
-export function readCourseText(file: string): string {
-  const text = catchError(EncodingProblem, () => decodeText(readCourseFile(file)))
+export function readCourseText(file: string, bytes: Uint8Array = readCourseFile(file)): string {
+  const text = catchError(EncodingProblem, () => decodeText(bytes))
   if (typeof text === 'string') return text
   throw new CourseFileProblem(file, text.message, text.next, false, text.line)
 }

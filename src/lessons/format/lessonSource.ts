@@ -28,7 +28,7 @@ export function readLessonBytes(folder: string, file: string): LessonBytes {
 /** Most lessons are cached and never decoded, so only a file that isn't plainly UTF-8 is decoded here. */
 function readTextBytes(path: string): Uint8Array {
   const bytes = readCourseFile(path)
-  if (!isUtf8(bytes) || bytes.includes(0)) readCourseText(path)
+  if (!isUtf8(bytes) || bytes.includes(0)) readCourseText(path, bytes)
   return bytes
 }
 

@@ -3,6 +3,7 @@
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Token } from 'marked'
+import { stripComments } from '../../../core/draw/markdown/comments.ts'
 import { lex } from '../../../core/draw/markdown/lexer.ts'
 import { placeTokens, rowAt } from '../../../core/draw/markdown/placeTokens.ts'
 import {
@@ -19,6 +20,8 @@ import { exercisePageName, HOME_PAGE, LIST_PAGES, lessonPageName } from './siteN
 export interface CoursePage {
   /** The name on the website, such as `syllabus.html` for `pages/01-syllabus.md`. */
   readonly name: string
+  /** Its path in the course folder, unless the page is generated. */
+  readonly file?: string
   /** The text of the first heading. Only the home page may have none. */
   readonly title: string
   readonly markdown: string
@@ -66,7 +69,7 @@ export function readCoursePages(site: Omit<LinkTargets, 'pages'>): CoursePages {
     }
     const text = isMarkdown(entry) ? readOrReport(file, readCourseText) : undefined
     if (text === undefined) return []
-    const markdown = text.replace(/\r\n?/g, '\n')
+    const markdown = stripComments(text.replace(/\r\n?/g, '\n'))
     const name = entry
       .toLowerCase()
       .replace(/^\d+-(?=.+\.md$)/, '')
@@ -91,7 +94,13 @@ export function readCoursePages(site: Omit<LinkTargets, 'pages'>): CoursePages {
       else links.set(href, link.address)
       if ('copy' in link) files.set(link.copy.to, link.copy.from)
     }
-    return { name: page.name, title: plainHeading(page.headings[0] ?? ''), markdown: page.markdown, links }
+    return {
+      name: page.name,
+      file: page.file,
+      title: plainHeading(page.headings[0] ?? ''),
+      markdown: page.markdown,
+      links,
+    }
   })
   return { pages, files, sources: sources.map(({ file }) => file), issues }
 }
