@@ -16,7 +16,7 @@ import { isNote } from '../../../src/lessons/notebook/notes.ts'
 import type { CellState, ChallengeState } from '../../../src/lessons/run/cellState.ts'
 import type { KernelClient, Outcome } from '../../../src/lessons/run/kernel/kernel.ts'
 import type { KernelRequest } from '../../../src/lessons/run/kernel/kernelMessages.ts'
-import type { Exchange, SavedCell } from '../../../src/lessons/run/savedResults.ts'
+import { type Exchange, type SavedCell, withoutResult } from '../../../src/lessons/run/savedResults.ts'
 import type { Course } from '../../course/course.ts'
 import { counterexamplesIn, type NamedWalk, sessionWalk } from '../../course/walk.ts'
 import { Store } from '../../hooks/store.ts'
@@ -163,8 +163,10 @@ export abstract class CellRuns extends Store {
     return batch !== null && batch.size > 1 && !batch.isStopped ? batch : null
   }
 
-  /** Runs a cell and its dependencies. Discards any prompt lines that were entered under the cell. */
+  /** Runs a cell and its dependencies. Discards the prompt lines under it, unless its output was lost. */
   run(id: string): void {
+    const { status, older } = this.state(id)
+    if (status === 'idle' && older === null) return this.rerun(id)
     this.#typed.delete(id)
     this.#run([cellJob(id)])
   }
@@ -437,8 +439,4 @@ export abstract class CellRuns extends Store {
       typed,
     }
   }
-}
-
-function withoutResult(line: string): Exchange {
-  return { line, output: null, note: null, problem: null }
 }

@@ -29,6 +29,10 @@ export interface Exchange {
   readonly offers?: readonly Offer[]
 }
 
+export function withoutResult(line: string): Exchange {
+  return { line, output: null, note: null, problem: null }
+}
+
 /** The result of a cell, with the source that produced it. */
 export interface SavedCell {
   readonly id: string
@@ -112,17 +116,13 @@ export function readStoredResults(text: string): StoredResults {
   if (value === undefined) return { notebook: null, state: 'damaged' }
   if (v.is(NEWER, value)) return { notebook: null, state: 'newer' }
   if (!v.is(NOTEBOOK, value)) return { notebook: null, state: 'damaged' }
-  const cells = entriesOf(value.cells, CELL)
-  const older = entriesOf(value.older, CELL)
+  const cells = entriesOf(value.cells, WORK).map(dropUnreadableOutput)
+  const older = entriesOf(value.older, WORK).map(dropUnreadableOutput)
   const changed = entriesOf(value.changed, CHANGED)
   const scratch = entriesOf(value.scratch, SCRATCH)
   const lists = { cells, changed, scratch, older }
   const isWhole = LISTS.every((name) => lists[name].length === value[name].length)
-  return {
-    // Dropping a result that cannot be rendered is harmless, because the cell can be rerun.
-    notebook: { ...value, ...lists, cells: cells.filter(isDrawable), older: older.filter(isDrawable) },
-    state: isWhole ? 'whole' : 'damaged',
-  }
+  return { notebook: { ...value, ...lists }, state: isWhole ? 'whole' : 'damaged' }
 }
 
 const LISTS = ['cells', 'changed', 'scratch', 'older'] as const
@@ -136,10 +136,14 @@ function withoutControls(_: string, value: unknown): unknown {
   return typeof value === 'string' ? value.replace(/[\u0000-\u0008\u000b-\u001f\u007f-\u009f]/g, '') : value
 }
 
-function isDrawable({ output, summary, typed }: SavedCell): boolean {
-  return [output, summary ?? null, ...typed.map((one) => one.output)].every(
-    (view) => view === null || isValidView(view),
-  )
+/** If any output of a cell can't be read, the cell keeps the learner's work, and waits to run again. */
+function dropUnreadableOutput(saved: v.InferOutput<typeof WORK>): SavedCell {
+  const [whole] = entriesOf([saved], CELL)
+  if (whole !== undefined) return whole
+  const { id, source, above, answer, goal } = saved
+  const typed = saved.typed.map((one) => entriesOf([one], EXCHANGE)[0] ?? withoutResult(one.line))
+  const work = { id, source, above, answer, typed, goal: v.is(GOAL, goal) ? goal : null }
+  return { ...work, status: 'idle', output: null, verdicts: [], problem: null }
 }
 
 const NEWER = v.looseObject({ schemaVersion: v.pipe(v.number(), v.minValue(2)) })
@@ -157,7 +161,7 @@ const NOTEBOOK = v.looseObject({
 const LANGUAGE = v.picklist(['scenario', 'ts'] satisfies Language[])
 const text = v.string()
 const maybeText = v.nullable(text)
-const maybeView = v.custom<View | null>((value) => typeof value === 'object')
+const VIEW = v.custom<View>(isValidView)
 
 const CHANGED: v.GenericSchema<unknown, ChangedCell> = v.looseObject({
   id: text,
@@ -168,20 +172,30 @@ const CHANGED: v.GenericSchema<unknown, ChangedCell> = v.looseObject({
 
 const LINES = v.array(v.array(v.looseObject({ text })))
 
-const EXCHANGE = v.looseObject({
+const EXCHANGE: v.GenericSchema<unknown, Exchange> = v.looseObject({
   line: text,
-  output: maybeView,
+  output: v.nullable(VIEW),
   note: maybeText,
   marking,
   problem: v.nullable(v.custom<readonly Line[]>((value) => v.is(LINES, value))),
 })
 
-const CELL: v.GenericSchema<unknown, SavedCell> = v.looseObject({
+/** The part of a saved cell that running it again can't bring back. */
+const WORK = v.looseObject({
   id: text,
   source: text,
   above: text,
+  answer: maybeText,
+  typed: v.array(v.looseObject({ line: text })),
+})
+
+const GOAL = v.looseObject({ steps: v.number(), done: v.boolean(), says: text })
+
+const CELL: v.GenericSchema<unknown, SavedCell> = v.looseObject({
+  ...WORK.entries,
   status: v.picklist(['idle', 'done', 'failed'] satisfies CellState['status'][]),
-  output: maybeView,
+  output: v.nullable(VIEW),
+  summary: v.optional(VIEW),
   verdicts: v.array(
     v.looseObject({
       property: text,
@@ -190,8 +204,7 @@ const CELL: v.GenericSchema<unknown, SavedCell> = v.looseObject({
     }),
   ),
   problem: maybeText,
-  answer: maybeText,
-  goal: v.nullable(v.looseObject({ steps: v.number(), done: v.boolean(), says: text })),
+  goal: v.nullable(GOAL),
   typed: v.array(EXCHANGE),
 })
 

@@ -9,22 +9,20 @@ import type { SavedCell } from './savedResults.ts'
  */
 export const MAX_CHARACTERS = 400_000
 
-/** Returns the cell unchanged if it fits. Otherwise truncates it, keeping the most recent prompt lines. */
+/** Returns the cell unchanged if it fits. Otherwise truncates its outputs, but never drops a typed line. */
 export function truncateCell(cell: SavedCell, maxCharacters: number = MAX_CHARACTERS): SavedCell {
   if (sizeOf(cell) <= maxCharacters) return cell
-  const bare = sizeOf({ ...cell, output: null, typed: [] })
-  let room = Math.max(0, maxCharacters - bare - 1_000)
-  const output = cell.output === null ? null : headOf(cell.output, room)
-  room -= output === null ? 0 : sizeOf(output)
-  const typed: SavedCell['typed'][number][] = []
-  for (const exchange of cell.typed.toReversed()) {
-    const own = sizeOf({ ...exchange, output: null })
-    if (own > room) break
-    const kept = exchange.output === null ? null : headOf(exchange.output, room - own)
-    typed.unshift({ ...exchange, output: kept })
-    room -= own + (kept === null ? 0 : sizeOf(kept))
+  const bare = sizeOf({ ...cell, output: null, typed: cell.typed.map((one) => ({ ...one, output: null })) })
+  let room = maxCharacters - bare - 1_000
+  const fit = (view: View | null): View | null => {
+    if (view === null || room <= 0) return null
+    const head = headOf(view, room)
+    room -= sizeOf(head)
+    return head
   }
-  return { ...cell, output, typed }
+  const output = fit(cell.output)
+  const latestFirst = cell.typed.toReversed().map((one) => ({ ...one, output: fit(one.output) }))
+  return { ...cell, output, typed: latestFirst.toReversed() }
 }
 
 /** Returns the prefix of a view that fits in `room`, followed by a note about the omitted part. */

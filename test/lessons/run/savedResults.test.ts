@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { alternatives, protocols } from '../../../src/core/protocols/index.ts'
 import { commands } from '../../../src/core/scenario/commands/index.ts'
+import { Session } from '../../../src/core/scenario/session.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { applyEdits } from '../../../src/lessons/run/applyEdits.ts'
 import { LessonRun } from '../../../src/lessons/run/lessonRun.ts'
@@ -10,10 +11,12 @@ import { migrateResults } from '../../../src/lessons/run/migrateResults.ts'
 import {
   NO_RESULTS,
   readResults,
+  readStoredResults,
   resultsText,
   type SavedCell,
   type SavedResults,
   withCell,
+  withoutResult,
   withoutText,
   withScratch,
   withText,
@@ -86,8 +89,43 @@ test('drops invalid views and terminal control characters from an untrusted file
   const hostile = { ...second!, problem: 'a\u001b]52;c;AAAA\u0007b\u009b2J' }
   expect(readResults(resultsText({ ...kept, cells: [guess!, odd, hostile] }))?.cells).toEqual([
     guess,
+    { ...first!, status: 'idle', output: null, verdicts: [] },
     { ...second!, problem: 'a]52;c;AAAAb2J' },
   ])
+})
+
+describe('a cell with an answer and typed lines', () => {
+  const session = new Session(INPUT)
+  for (const line of CLUSTER.slice(0, 2)) session.execute(line)
+  const typed = ['show choices', 'show state'].map((line) => ({
+    ...withoutResult(line),
+    output: session.execute(line).view,
+  }))
+  const cell = { ...savedAfterRun(lesson(FIRST)).cells[0]!, answer: 'mine', typed }
+  const reread = (change: object) => {
+    const cells = [{ ...cell, ...change }]
+    return readStoredResults(resultsText({ ...NO_RESULTS, cells, older: cells }))
+  }
+
+  test('is read back whole', () => {
+    expect(reread({}).notebook!.cells).toEqual([cell])
+  })
+
+  const future = { kind: 'hologram' }
+  test.each([
+    { output: future },
+    { summary: future },
+    { verdicts: [future] },
+    { status: 'paused' },
+    { goal: future },
+    { typed: [{ ...typed[0], output: future }, typed[1]] },
+    { typed: [{ ...typed[0], problem: future }, typed[1]] },
+  ])('keeps them, and waits to run again, if it has %j', (change) => {
+    const { notebook, state } = reread(change)
+    const work = { status: 'idle', output: null, answer: 'mine', typed: [{ line: 'show choices' }, typed[1]] }
+    expect({ ...notebook, state }).toMatchObject({ cells: [work], older: [work], state: 'whole' })
+    expect(JSON.stringify(notebook)).not.toContain('hologram')
+  })
 })
 
 describe('a changed lesson', () => {

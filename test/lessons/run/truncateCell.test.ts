@@ -48,7 +48,7 @@ test('keeps the output of the latest prompt lines and marks earlier output as tr
   for (const { output } of kept.slice(0, -3)) expect(viewText(output!, { width: 200 })).toMatch(/^Cut here: /)
 })
 
-test('the result always fits the limit', () => {
+test('the result always fits the limit, and has every typed line', () => {
   const size = fc.integer({ min: 0, max: 3_000 })
   const stack = fc
     .array(size)
@@ -58,6 +58,7 @@ test('the result always fits the limit', () => {
       const typed = sizes.map((n, i) => exchange(i, n))
       const kept = truncateCell(cellWith(output, typed), 5_000)
       expect(JSON.stringify(kept).length).toBeLessThanOrEqual(5_000)
+      expect(kept.typed.map((one) => one.line)).toEqual(typed.map((one) => one.line))
     }),
     { seed: 1 },
   )
