@@ -1,6 +1,6 @@
 /**
- * Checks that a released protocol file can still import everything that it names. After an upgrade, `edit` keeps a
- * file that the learner has changed and updates the files around it, and a missing name is silently undefined.
+ * Checks that a released protocol file can still import everything that it names. Earlier releases updated the files
+ * around one that the learner had changed, and imported work has only the changed ones. A missing name is undefined.
  */
 // @module-tag full
 import { existsSync, readFileSync } from 'node:fs'

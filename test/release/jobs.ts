@@ -26,6 +26,7 @@ export const SUITES: readonly Suite[] = [
   { name: 'mutation', shards: 10 },
   { name: 'releasedLessons', shards: 8 },
   { name: 'releasedSolutions', shards: 4 },
+  { name: 'releasedCopies', shards: 1 },
   { name: 'programStores', shards: 2 },
   { name: 'appMerging', shards: 8, seeds: 2000 },
   { name: 'appOracle', shards: 1, seeds: 2000 },

@@ -29,6 +29,8 @@ import type { ComparedCell, VersionReport } from '../../lines/versionReport.ts'
 /** A version of the protocol that has loaded, and the results of its cells so far. */
 interface Version {
   readonly edited: EditedProtocol
+  /** The files that the learner has changed, as opposed to those that an upgrade has. */
+  readonly editedFiles: readonly string[]
   readonly input: SessionInput
   readonly results: Map<string, CellRun>
   readonly kernel: Kernel | null
@@ -124,7 +126,7 @@ export class VersionModel extends Store {
   }
 
   get report(): VersionReport {
-    const { edited, results } = this.#version
+    const { edited, editedFiles, results } = this.#version
     const cells = this.#cells.flatMap((cell) => {
       const [original, result] = [this.#original.get(cell.id), results.get(cell.id)]
       if (original === undefined || result === undefined) return []
@@ -137,8 +139,8 @@ export class VersionModel extends Store {
       protocol: this.protocol,
       lesson: number === '00' ? title : t('lesson {number}', { number: lessonNumber(this.lesson) }),
       folder: this.copy.folder,
-      editedFiles: Object.keys(edited.edits),
-      unusedFiles: Object.keys(edited.edits).filter((file) => !Object.hasOwn(edited.modules, file)),
+      editedFiles,
+      unusedFiles: editedFiles.filter((file) => !Object.hasOwn(edited.modules, file)),
       problem: this.#problem?.message ?? null,
       total: this.#cells.length,
       cells: cells.toSorted((a, b) => CHANGE_KINDS.indexOf(a.kind) - CHANGE_KINDS.indexOf(b.kind)),
@@ -146,12 +148,15 @@ export class VersionModel extends Store {
   }
 
   #start(edits: Sources): Version {
-    const edited = compileEdits(this.protocol, edits)
-    if (Object.keys(edits).length === 0)
-      return { edited, input: SESSION_INPUT, results: this.#original, kernel: null }
+    if (Object.keys(edits).length === 0) {
+      const edited = compileEdits(this.protocol, {})
+      return { edited, editedFiles: [], input: SESSION_INPUT, results: this.#original, kernel: null }
+    }
+    const edited = compileEdits(this.protocol, edits, this.copy.outdatedFiles())
     const input = withEdits(SESSION_INPUT, edited)
     const version = {
       edited,
+      editedFiles: this.copy.editedFiles(),
       input,
       results: new Map(),
       kernel: newEditedKernel(withoutNarration(this.lesson), input, edited),

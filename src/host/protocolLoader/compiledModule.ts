@@ -18,4 +18,8 @@ export interface EditedProtocol {
   /** The files that differ from the originals. */
   readonly edits: Sources
   readonly modules: { readonly [file: string]: CompiledModule }
+  /** The files of `edits` that come from another release. Each inherits the exports that it lacks from its original. */
+  readonly outdated: readonly string[]
+  /** The modules without any edit, if a file is outdated. */
+  readonly originals: EditedProtocol['modules']
 }

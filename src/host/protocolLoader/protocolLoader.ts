@@ -21,9 +21,11 @@ export class ProtocolLoader {
   private readonly originals = new Map<string, Exports>()
   private readonly closures = new Map<string, ReadonlySet<string>>()
 
+  /** `inherit` returns the exports that a file has unless it defines them itself. */
   constructor(
     private readonly sources: Sources,
     private readonly link: (file: string, source: string) => LinkedModule = linkModule,
+    private readonly inherit: (file: string) => Exports = () => ({}),
   ) {}
 
   /**
@@ -38,6 +40,10 @@ export class ProtocolLoader {
   /** Returns the protocols and variants of one folder, which is much faster than loading all of them. */
   loadFamily(folder: string, probe: unknown = null): Family {
     return this.evaluate(`${folder}/${ENTRY}`, {}, probe)[`${folder}Family`] as Family
+  }
+
+  loadFile(file: string): Exports {
+    return this.evaluate(file, {}, null)
   }
 
   /** Returns `filesOf` for each protocol. */
@@ -61,7 +67,7 @@ export class ProtocolLoader {
       const modules = files.some((one) => this.closureOf(file).has(one)) ? fresh : this.originals
       if (!modules.has(file)) {
         const linked = changed[file] === undefined ? this.moduleOf(file) : this.link(file, changed[file])
-        modules.set(file, linked.evaluate(load, probe))
+        modules.set(file, { ...this.inherit(file), ...linked.evaluate(load, probe) })
       }
       return modules.get(file)!
     }

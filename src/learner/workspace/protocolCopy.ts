@@ -1,7 +1,7 @@
 /** Stores the learner's copy of a reference protocol in the workspace, under `protocols/NAME/`. */
 
 import { createHash } from 'node:crypto'
-import { readdirSync, readFileSync, renameSync, statSync } from 'node:fs'
+import { readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs'
 import { dirname, join, relative, sep } from 'node:path'
 import { decodeText } from '../../core/base/decodeText.ts'
 import { attempt } from '../../core/base/errors.ts'
@@ -28,19 +28,24 @@ export class ProtocolCopy {
   }
 
   /**
-   * Copies the missing files, and updates those that the learner hasn't edited since an earlier release.
-   * Returns true if there was no copy before.
+   * Brings the copy up to date, unless the learner has edited any of it: the files of one release belong together,
+   * so it then only restores those that have gone missing. Returns true if there was no copy before.
    */
   open(): boolean {
     return explainFileErrors(this.folder, () => {
       const isNew = !exists(this.folder)
-      const copied = this.manifest()
+      const isEdited = this.editedFiles().length > 0
+      const copied = isEdited ? this.manifest() : {}
+      // Imported work has only the edited files, and no manifest.
+      const isComplete = Object.keys(copied).length > 0
+      if (!isEdited)
+        for (const file of Object.keys(this.differences()))
+          if (!Object.hasOwn(this.originals, file)) rmSync(join(this.folder, file))
       for (const [file, text] of Object.entries(this.originals)) {
         const path = join(this.folder, file)
-        const own = exists(path) ? hashOf(textOf(path)) : null
-        if (own !== null && own !== copied[file]) continue
+        if (isEdited && (exists(path) || (isComplete && !Object.hasOwn(copied, file)))) continue
         makeFolder(dirname(path))
-        if (own !== hashOf(text)) writeAtomically(path, text)
+        if (!exists(path) || textOf(path) !== text) writeAtomically(path, text)
         copied[file] = hashOf(text)
       }
       writeOwnFile(join(this.folder, MANIFEST), `${JSON.stringify(copied, null, 2)}\n`)
@@ -59,20 +64,30 @@ export class ProtocolCopy {
       .sort()
   }
 
-  /** Returns the files that differ from the originals, including those that the learner added. */
+  /** Returns the files that the learner has changed or added. */
+  editedFiles(): string[] {
+    const copied = explainFileErrors(this.folder, () => this.manifest())
+    return Object.entries(this.differences()).flatMap(([file, text]) =>
+      hashOf(text) === copied[file] ? [] : file,
+    )
+  }
+
+  /** Returns the files to load in place of the originals, which are none until the learner has edited one. */
   edits(): Sources {
-    return explainFileErrors(this.folder, () =>
-      Object.fromEntries(
-        this.files()
-          .map((path) => [relative(this.folder, path).replaceAll(sep, '/'), textOf(path)] as const)
-          .filter(([file, text]) => text !== this.originals[file]),
-      ),
+    return this.editedFiles().length === 0 ? {} : this.differences()
+  }
+
+  /** Returns the files that weren't copied from this release's originals. */
+  outdatedFiles(): string[] {
+    const copied = explainFileErrors(this.folder, () => this.manifest())
+    return Object.keys(this.differences()).filter(
+      (file) => copied[file] !== hashOf(this.originals[file] ?? ''),
     )
   }
 
   /** Moves an edited copy to a dated folder and makes a fresh one. Returns that folder, or null if unedited. */
   reset(now: Date): string | null {
-    const isEdited = Object.keys(this.edits()).length > 0
+    const isEdited = this.editedFiles().length > 0
     const backup = isEdited ? explainFileErrors(this.folder, () => datedName(this.folder, now)) : null
     if (backup !== null) explainFileErrors(this.folder, () => renameSync(this.folder, backup))
     this.open()
@@ -82,6 +97,16 @@ export class ProtocolCopy {
   /** Returns whether a file of the copy is still as some release wrote it. */
   isUnedited(file: string): boolean {
     return hashOf(textOf(join(this.folder, file))) === this.manifest()[file]
+  }
+
+  private differences(): Sources {
+    return explainFileErrors(this.folder, () =>
+      Object.fromEntries(
+        this.files()
+          .map((path) => [relative(this.folder, path).replaceAll(sep, '/'), textOf(path)] as const)
+          .filter(([file, text]) => text !== this.originals[file]),
+      ),
+    )
   }
 
   private manifest(): Record<string, unknown> {

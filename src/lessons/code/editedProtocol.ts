@@ -11,7 +11,7 @@ import type { SessionInput } from '../../core/scenario/session.ts'
 import type { Protocol } from '../../core/world/model.ts'
 import { markAsCopy } from '../../core/world/protocol.ts'
 import type { CompiledModule, EditedProtocol, Sources } from '../../host/protocolLoader/compiledModule.ts'
-import { compileModule, instantiate } from '../../host/protocolLoader/linkModule.ts'
+import { compileModule, type Exports, instantiate } from '../../host/protocolLoader/linkModule.ts'
 import { SourceProblem } from '../../host/protocolLoader/parseModule.ts'
 import { ProtocolLoader } from '../../host/protocolLoader/protocolLoader.ts'
 import { SourceViewer } from './codeViews.ts'
@@ -20,7 +20,12 @@ import { builtInSources, EDITED_ITERATIONS, SourceLibrary } from './protocolSour
 const originals = new Map<string, CompiledModule>()
 
 /** Throws `RangeError`, with the file and line if possible, if the copy can't be compiled. */
-export function compileEdits(name: string, edits: Sources): EditedProtocol {
+export function compileEdits(name: string, edits: Sources, outdated: readonly string[] = []): EditedProtocol {
+  const unedited = outdated.length === 0 ? {} : compileFamily(name, {})
+  return { name, edits, modules: compileFamily(name, edits), outdated, originals: unedited }
+}
+
+function compileFamily(name: string, edits: Sources): EditedProtocol['modules'] {
   const sources = { ...builtInSources(), ...edits }
   const modules: Record<string, CompiledModule> = {}
   const add = (file: string, importers: readonly string[]): void => {
@@ -38,7 +43,7 @@ export function compileEdits(name: string, edits: Sources): EditedProtocol {
     for (const next of compiled.imports) add(next, [file, ...importers])
   }
   add(`${folderOf(name)}/index.ts`, [])
-  return { name, edits, modules }
+  return modules
 }
 
 /**
@@ -51,7 +56,7 @@ export function withEdits(
   edited: EditedProtocol,
   onError: (message: string) => void = () => {},
 ): SessionInput {
-  const { name, edits, modules } = edited
+  const { name, edits, modules, outdated } = edited
   const original = base.protocols.find((one) => one.name === name)!
   const located =
     <Args extends unknown[], Result>(run: (...args: Args) => Result) =>
@@ -64,8 +69,10 @@ export function withEdits(
         throw problem
       }
     }
-  const names = Object.fromEntries(Object.keys(modules).map((file) => [file, '']))
-  const loader = new ProtocolLoader(names, (file) => instantiate(modules[file]!))
+  const unedited = createLoader(edited.originals)
+  const inherit = (file: string): Exports =>
+    outdated.includes(file) && Object.hasOwn(edited.originals, file) ? unedited.loadFile(file) : {}
+  const loader = createLoader(modules, inherit)
   const family = located(() => loader.loadFamily(folderOf(name)!))()
   const copy = family.protocols.find((one) => one?.name === name)
   if (copy === undefined) throw new RangeError(`your version no longer defines a protocol called "${name}"`)
@@ -97,8 +104,16 @@ export function withEdits(
       ...base.alternatives.filter((one) => one.protocol !== name),
       ...family.flaws.filter((one) => one.protocol === name),
     ],
-    code: new SourceViewer(new SourceLibrary(edits)),
+    code: new SourceViewer(new SourceLibrary(edits, inherit)),
   }
+}
+
+function createLoader(
+  modules: EditedProtocol['modules'],
+  inherit?: (file: string) => Exports,
+): ProtocolLoader {
+  const names = Object.fromEntries(Object.keys(modules).map((file) => [file, '']))
+  return new ProtocolLoader(names, (file) => instantiate(modules[file]!), inherit)
 }
 
 /** Gives an error the innermost line of the protocol that its stack trace names, unless it has a line. */

@@ -9,7 +9,7 @@ import type { Origin } from '../../core/scenario/session.ts'
 import type { AnyRules, Protocol, RuleOverride } from '../../core/world/model.ts'
 import type { CompiledCode } from '../../host/compiler/compiledCode.ts'
 import type { Sources } from '../../host/protocolLoader/compiledModule.ts'
-import { linkModule } from '../../host/protocolLoader/linkModule.ts'
+import { type Exports, type LinkedModule, linkModule } from '../../host/protocolLoader/linkModule.ts'
 import { courseProtocols } from '../../host/protocolLoader/loadedProtocols.ts'
 import { parseModule } from '../../host/protocolLoader/parseModule.ts'
 import { ProtocolLoader } from '../../host/protocolLoader/protocolLoader.ts'
@@ -63,8 +63,11 @@ export class SourceLibrary {
     isInspecting: false,
   })
 
-  /** `edits` replace the built-in files of the same name. */
-  constructor(private readonly edits: Sources = {}) {}
+  /** `edits` replace the built-in files of the same name. For `inherit`, see `ProtocolLoader`. */
+  constructor(
+    private readonly edits: Sources = {},
+    private readonly inherit?: (file: string) => Exports,
+  ) {}
 
   of({ program, rules }: Pick<Origin, 'program' | 'rules'>): ProtocolSource {
     const key = [program, ...rules].join(' ')
@@ -82,7 +85,7 @@ export class SourceLibrary {
     // A notebook's live page has only the families that its cells run.
     if (!(`${folder}/index.ts` in sources))
       throw new RangeError(`this page doesn't include the source of ${name}`)
-    this.loader ??= new ProtocolLoader(sources, (file, source) =>
+    const link = (file: string, source: string): LinkedModule =>
       linkModule(file, source, {
         ...(file in this.edits && { maxIterations: EDITED_ITERATIONS }),
         instrument: (parsed, text) =>
@@ -91,8 +94,8 @@ export class SourceLibrary {
             (one) => this.functions.push(one) - 1,
             (one) => this.statements.push(one) - 1,
           ),
-      }),
-    )
+      })
+    this.loader ??= new ProtocolLoader(sources, link, this.inherit)
     const family = this.loader.loadFamily(folder, this.probe)
     const protocol = family.protocols.find((one) => one.name === name)!
     const flaws = family.flaws.filter((one) => one.protocol === name)

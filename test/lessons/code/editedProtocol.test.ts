@@ -75,6 +75,18 @@ describe('an edited protocol', { timeout: 60_000 }, () => {
   })
 })
 
+test("only another release's file inherits the exports that it lacks", () => {
+  const file = 'clocks/causalOrder.ts'
+  const edits = { [file]: builtInSources()[file]!.replace('export const causalInvariants', 'const unused') }
+  const showCode = (outdated: readonly string[]) => {
+    const session = new Session(withEdits(SESSION_INPUT, compileEdits('causal-broadcast', edits, outdated)))
+    session.execute('cluster causal-broadcast')
+    return session.execute('show code').view
+  }
+  expect(showCode([file])).not.toBeNull()
+  expect(() => showCode([])).toThrow('causalInvariants')
+})
+
 describe('the copy in the workspace', () => {
   function workspace(): string {
     const folder = mkdtempSync(join(tmpdir(), 'splitbrain-'))
@@ -82,15 +94,38 @@ describe('the copy in the workspace', () => {
     return folder
   }
 
-  test('a new release updates the files that the learner has not edited, and only those', () => {
+  const FIRST = { 'f/a.ts': 'a1', 'f/b.ts': 'b1', 'f/gone.ts': 'gone1' }
+  const SECOND = { 'f/a.ts': 'a2', 'f/b.ts': 'b2', 'f/c.ts': 'c2' }
+  const textsOf = (copy: ProtocolCopy): string[] => copy.files().map((path) => readFileSync(path, 'utf8'))
+
+  test('a new release replaces a copy that has no edit', () => {
     const folder = workspace()
-    const first = new ProtocolCopy(folder, 'p', { 'f/a.ts': 'a1', 'f/b.ts': 'b1' })
-    expect(first.open()).toBe(true)
-    writeFileSync(join(first.folder, 'f/b.ts'), 'mine')
-    const second = new ProtocolCopy(folder, 'p', { 'f/a.ts': 'a2', 'f/b.ts': 'b2', 'f/c.ts': 'c2' })
-    expect(second.open()).toBe(false)
-    expect(second.files()).toHaveLength(3)
-    expect(second.edits()).toEqual({ 'f/b.ts': 'mine' })
+    expect(new ProtocolCopy(folder, 'p', FIRST).open()).toBe(true)
+    const copy = new ProtocolCopy(folder, 'p', SECOND)
+    expect([copy.edits(), copy.open(), textsOf(copy)]).toEqual([{}, false, ['a2', 'b2', 'c2']])
+  })
+
+  test('a new release leaves a copy alone once any of its files is edited', () => {
+    const folder = workspace()
+    new ProtocolCopy(folder, 'p', FIRST).open()
+    const copy = new ProtocolCopy(folder, 'p', SECOND)
+    writeFileSync(join(copy.folder, 'f/b.ts'), 'mine')
+    copy.open()
+    expect(textsOf(copy)).toEqual(['a1', 'mine', 'gone1'])
+    expect(copy.edits()).toEqual({ ...FIRST, 'f/b.ts': 'mine' })
+    expect([copy.editedFiles(), copy.outdatedFiles()]).toEqual([['f/b.ts'], Object.keys(FIRST)])
+  })
+
+  test('an edited copy gets back a deleted file, and those that an import lacks', () => {
+    const copy = new ProtocolCopy(workspace(), 'p', SECOND)
+    copy.open()
+    writeFileSync(join(copy.folder, 'f/b.ts'), 'mine')
+    expect(copy.outdatedFiles()).toEqual([])
+    for (const lost of [['f/a.ts'], ['f/a.ts', '.copied.json']]) {
+      for (const file of lost) rmSync(join(copy.folder, file))
+      copy.open()
+      expect(textsOf(copy)).toEqual(['a2', 'mine', 'c2'])
+    }
   })
 
   test('reset keeps every edit in a dated folder', () => {
