@@ -7,7 +7,7 @@ import { LessonProblem } from '../../src/lessons/format/parseLesson.ts'
 import { IncidentEngine } from '../../src/lessons/incident/incidentEngine.ts'
 import type { IncidentWork } from '../../src/lessons/incident/incidentWork.ts'
 import { Investigation } from '../../src/lessons/incident/investigation.ts'
-import type { Evidence } from '../../src/lessons/incident/mystery.ts'
+import type { Evidence, Truth } from '../../src/lessons/incident/mystery.ts'
 import { InvalidFiles } from '../errors.ts'
 import type { Course } from './course.ts'
 import { SESSION_INPUT } from './newSession.ts'
@@ -22,24 +22,37 @@ type Saves = Pick<Course, 'progress' | 'record'>
 
 /** Without a seed, continues the night that the learner worked on last. */
 export function openIncident(incident: Incident, saves: Saves, chosen?: number): OpenIncident {
-  const stored = (): IncidentWork | undefined => ownValue(saves.progress.incidents ?? {}, incident.id)
-  const saved = stored()
-  const seed = chosen ?? saved?.seed ?? 1
+  const seed = chosen ?? storedWork(saves, incident.id)?.seed ?? 1
   const engine = orInvalidFile(() => new IncidentEngine(incident, seed, SESSION_INPUT))
-  const { evidence, truth } = engine.mystery
-  const investigation: Investigation = new Investigation(evidence, truth, { seed }, saved, (work) => {
-    saves.record((all) => withIncident(all, incident.id, work))
-    investigation.catchUp(stored())
-  })
-  return { investigation, engine }
+  return { investigation: investigate(incident.id, engine.mystery, { seed }, saves), engine }
 }
 
-export function openAssigned(evidence: Evidence, student: string, { progress, record }: Saves): OpenIncident {
-  const saved = ownValue(progress.incidents ?? {}, evidence.id)
-  const investigation = new Investigation(evidence, null, { seed: 1, student }, saved, (work) =>
-    record((all) => withIncident(all, evidence.id, work)),
-  )
+export function openAssigned(evidence: Evidence, student: string, saves: Saves): OpenIncident {
+  const investigation = investigate(evidence.id, { evidence, truth: null }, { seed: 1, student }, saves)
   return { investigation, engine: null }
+}
+
+function investigate(
+  id: string,
+  { evidence, truth }: { readonly evidence: Evidence; readonly truth: Truth | null },
+  owner: Pick<IncidentWork, 'seed' | 'student'>,
+  saves: Saves,
+): Investigation {
+  const investigation: Investigation = new Investigation(
+    evidence,
+    truth,
+    owner,
+    storedWork(saves, id),
+    (change) => {
+      saves.record((all) => withIncident(all, id, change))
+      investigation.catchUp(storedWork(saves, id))
+    },
+  )
+  return investigation
+}
+
+function storedWork({ progress }: Saves, id: string): IncidentWork | undefined {
+  return ownValue(progress.incidents ?? {}, id)
 }
 
 /** Reports a mistake that shows only when an incident runs like one in its text. */

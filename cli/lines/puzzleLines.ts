@@ -26,11 +26,13 @@ export function storyLines({ story }: PuzzlePosition, width: number): Line[][] {
 }
 
 export function statusLines(position: PuzzlePosition, width: number, tips: readonly Line[] = []): Line[] {
-  const { done, says, story } = position
+  const { done, says, story, isRevealed } = position
   if (done)
     return [
       ...(says === '' ? [] : wrapSpans(toned('strong', verdictWords(position)), width)),
-      ...wrapAfter(toned('good', '✓ '), toned('good', solvedWords(position)), width),
+      ...(isRevealed
+        ? wrapSpans(plain(solvedWords(position)), width)
+        : wrapAfter(toned('good', '✓ '), toned('good', solvedWords(position)), width)),
     ]
   return [
     ...wrapSpans(plain(story.at(-1) ?? t('Select a message to deliver it, or a timer to fire it.')), width),

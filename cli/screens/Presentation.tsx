@@ -46,7 +46,13 @@ export function Presentation({ model, saveStory }: PresentationProps) {
   const openChallenge = (cell: ChallengeCell): void => {
     try {
       // A presenter's moves are not saved.
-      show(challengeScreen({ lesson, typed: () => [], reveal() {}, setMoves() {} }, cell, false))
+      show(
+        challengeScreen(
+          { lesson, typed: () => [], reveal() {}, isRevealed: () => false, setMoves() {} },
+          cell,
+          false,
+        ),
+      )
     } catch (error) {
       notify(messageOf(error))
     }

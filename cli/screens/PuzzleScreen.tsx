@@ -100,7 +100,7 @@ export function PuzzleScreen(props: PuzzleProps) {
     <Frame
       where={where}
       isFull={isFull}
-      status={toned(position.done ? 'good' : 'plain', position.score)}
+      status={toned(position.done && !position.isRevealed ? 'good' : 'plain', position.score)}
       progress={stepProgress(position, room.width)}
       below={
         isTyping ? '' : hasPar ? t('Par is the length of the shortest solution.') : (board.caption ?? '')

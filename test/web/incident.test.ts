@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import { SESSION_INPUT } from '../../cli/course/newSession.ts'
 import { stripControls } from '../../src/core/draw/controlCharacters.ts'
 import { practiceIncidents } from '../../src/lessons/format/incident/loadIncidents.ts'
-import { generateMystery } from '../../src/lessons/incident/generateMystery.ts'
+import { IncidentEngine } from '../../src/lessons/incident/incidentEngine.ts'
 import { readText } from '../house/source.ts'
 import { seriousViolations, useSite } from './site.ts'
 
@@ -39,7 +39,8 @@ test('the puzzle and the replay of a night can be embedded', async () => {
 
 test('the page has the night that the terminal has, and keeps the progress', async () => {
   const incident = practiceIncidents().find(({ id }) => id === 'charged-twice')!
-  const { evidence, truth } = generateMystery(incident, 4, SESSION_INPUT)
+  const engine = new IncidentEngine(incident, 4, SESSION_INPUT)
+  const { evidence, truth } = engine.mystery
   const page = await site.open('incident-charged-twice.html?seed=4', {
     viewport: { width: 390, height: 700 },
     reducedMotion: 'reduce',
@@ -62,11 +63,11 @@ test('the page has the night that the terminal has, and keeps the progress', asy
   for (const [i, [alibi]] of truth.alibis.entries()) if (alibi !== undefined) await cite(alibi[0]!, i)
   await press(/^Accuse/)
   await page.getByText(/^Right\./).waitFor()
-  await page.locator('.puzzle').getByRole('button', { name: 'Hint' }).click()
-  await page
-    .locator('.puzzle')
-    .getByRole('button', { name: /solution/i })
-    .click()
+  await page.locator('.puzzle summary', { hasText: 'Commands' }).click()
+  for (const line of engine.reproduction().solution) {
+    await page.locator('.puzzle[aria-busy=false] form input').fill(line)
+    await press('Execute')
+  }
   await press(/Acknowledge each order first/)
   await page.locator('.fixes .fig', { hasText: 'NoLostEvent' }).waitFor()
   await press(/in one transaction/)
@@ -79,24 +80,21 @@ test('the page has the night that the terminal has, and keeps the progress', asy
   await page.getByText('Solved, with 0 wrong alibis').waitFor()
 })
 
-test('neither a reload nor a second tab gives a second accusation, and no control character is shown', async () => {
+test('two tabs share their alibis and their one accusation, and no control character is shown', async () => {
   const page = await site.open('incident-escapes.html?seed=4')
   const other = await page.context().newPage()
   await other.goto(page.url())
-  for (const [tab, suspects] of [
-    [other, [1, 2]],
-    [page, [0, 1]],
-  ] as const) {
-    await tab.locator('.line').first().click()
-    for (const at of suspects) await tab.locator('.choices .choice').nth(at).click()
-  }
-  for (const tab of [page, other]) {
-    await tab
-      .getByRole('button', { name: /^Accuse/ })
-      .first()
-      .click()
+  for (const tab of [page, other]) await tab.locator('.line').first().click()
+  await page.locator('.choices .choice').nth(0).click()
+  await other.locator('.suspects').getByText('your alibi').waitFor()
+  await other.getByRole('button', { name: 'Hint' }).click()
+  await other.locator('.choices .choice').nth(1).click()
+  await page
+    .getByRole('button', { name: /^Accuse/ })
+    .first()
+    .click()
+  for (const tab of [page, other])
     await tab.locator('.accusation', { hasText: /Not quite.*doesn't clear A/ }).waitFor()
-  }
   await page.reload()
   await page.getByRole('link', { name: 'Investigate another night' }).waitFor()
   await page.locator('.line').first().click()
@@ -108,7 +106,7 @@ test('neither a reload nor a second tab gives a second accusation, and no contro
     expect(stripControls(text) === text).toBe(true)
 })
 
-test('the hint that more moves are below never covers the text above the board', async () => {
+test('the hint that more moves are below never covers the text above the board, and a shown solution says so', async () => {
   const page = await site.open('incident-charged-twice.html?seed=4', {
     viewport: { width: 390, height: 700 },
   })
@@ -127,6 +125,10 @@ test('the hint that more moves are below never covers the text above the board',
     ['.pz-head', '.pz-below'].map((one) => page.locator(one).boundingBox()),
   )
   expect(below!.y).toBeGreaterThanOrEqual(head!.y + head!.height - 1)
+
+  for (const name of ['Hint', 'Show a solution'])
+    await page.locator('.puzzle').getByRole('button', { name }).click()
+  await page.locator('.pz-verdict', { hasText: 'The solution was shown' }).waitFor()
 })
 
 test('an assigned incident is listed, but not published', () => {

@@ -142,7 +142,7 @@ test('snippets work on another origin, also without storage, and a wrong name is
     await page.keyboard.press('PageDown')
     await sees(frame, `${step} of 4 steps`)
   }
-  await sees(frame, /Solved/)
+  await sees(frame, /The solution was shown/)
 
   html = figure.replace('run-doubt', 'run-gone')
   await page.reload()

@@ -71,7 +71,7 @@ export async function plainIncident(io: Io, opened: OpenIncident): Promise<void>
   }
 }
 
-function instruction({ phase, isAssigned, isLost, evidence, alibis, warning }: Investigation): string {
+function instruction({ phase, isAssigned, isSolvable, evidence, alibis, warning }: Investigation): string {
   const example = `clear A ${evidence.logs[0]!.lines[0]!.place}`
   if (isAssigned) return t('Type {example}, fix NUMBER, logs NODE, logs ID, suspects or quit.', { example })
   if (warning !== null) return `${warning} ${t('Type accuse, withdraw LETTER, logs or quit.')}`
@@ -83,9 +83,9 @@ function instruction({ phase, isAssigned, isLost, evidence, alibis, warning }: I
     return isLast ? `${t('Clearing one more suspect accuses the other.')} ${choices}` : choices
   }
   if (phase === 'debrief')
-    return isLost
-      ? t('Type debrief, fix NUMBER, logs or quit.')
-      : t('Solved. Type debrief, fix NUMBER, logs or quit.')
+    return isSolvable
+      ? t('Solved. Type debrief, fix NUMBER, logs or quit.')
+      : t('Type debrief, fix NUMBER, logs or quit.')
   return phase === 'reproduce'
     ? t('Type a number, more (losses, crashes within a step), undo, hint, solution or quit.')
     : t('Type fix NUMBER, logs or quit.')
@@ -158,7 +158,7 @@ function puzzleReply(
         : move && [...moves, move.line]
   return lines === undefined
     ? null
-    : puzzleLines(engine, investigation.recordPosition(engine.position(lines)), width)
+    : puzzleLines(engine, investigation.recordPosition(engine.position(lines), word === 'solution'), width)
 }
 
 function phaseLines({ investigation, engine }: OpenIncident, width: number): readonly Line[] {

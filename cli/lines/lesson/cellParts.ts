@@ -37,6 +37,8 @@ export interface CellProps {
   readonly missing: readonly string[]
   /** The progress of a challenge, or null if it has not been started. */
   readonly goal: ChallengeState | null
+  /** Whether a challenge's solution was shown before the learner had solved it. */
+  readonly isRevealed?: boolean
   /**
    * The learner's verdict on a claim, or `asking` while the claim waits for one. Absent if it was skipped.
    */

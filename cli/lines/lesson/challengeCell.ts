@@ -7,12 +7,14 @@ import { commandLines } from './cellOutput.ts'
 import { type CellLines, type CellProps, indent, titleLine } from './cellParts.ts'
 
 export function challengeLines(cell: ChallengeCell, props: CellProps, width: number): CellLines {
-  const { goal, ranBefore, showsCommands } = props
-  const status = goal?.done
-    ? toned('good', tn(goal.steps, 'Solved in {n} step.', 'Solved in {n} steps.'))
-    : plain(stepWords(cell, goal?.steps))
+  const { goal, ranBefore, isRevealed, showsCommands } = props
+  const isSolved = !isRevealed && (goal?.done === true || ranBefore)
+  const status =
+    isSolved && goal?.done
+      ? toned('good', tn(goal.steps, 'Solved in {n} step.', 'Solved in {n} steps.'))
+      : plain(isRevealed ? t('Solution shown.') : stepWords(cell, goal?.steps))
   const lines = [
-    titleLine(goal?.done === true || ranBefore ? '✓' : '', 'good', t('Challenge'), status, width),
+    titleLine(isSolved ? '✓' : '', 'good', t('Challenge'), status, width),
     ...indent(renderMarkdown(cell.says, width - 2)),
     ...(showsCommands ? cell.commands.flatMap(({ text }) => commandLines(text, width)) : []),
   ]

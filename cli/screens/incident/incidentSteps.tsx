@@ -119,7 +119,8 @@ function playFigure({ course, where, show }: IncidentState, figure: PlayedFigure
 /** Opens the puzzle in which the learner reproduces the failure. */
 function reproduce({ investigation, where, show, redraw }: IncidentState, engine: IncidentEngine): void {
   const { cause, task, ...puzzle } = engine.reproduction()
-  const play = (moves: readonly string[]) => investigation.recordPosition(engine.position(moves))
+  const play = (moves: readonly string[]) =>
+    investigation.recordPosition(engine.position(moves), moves === puzzle.solution)
   show(
     <PuzzleScreen
       {...puzzle}

@@ -12,7 +12,7 @@ import { newSession } from '../../course/newSession.ts'
 import { PuzzleScreen } from '../PuzzleScreen.tsx'
 import type { DocumentModel } from './documentModel.ts'
 
-type Notes = Pick<DocumentModel, 'lesson' | 'typed' | 'reveal' | 'setMoves'>
+type Notes = Pick<DocumentModel, 'lesson' | 'typed' | 'reveal' | 'isRevealed' | 'setMoves'>
 
 /** Throws `LineProblem` if the setup fails. With `types`, the prompt is open. */
 export function challengeScreen(model: Notes, cell: ChallengeCell, types: boolean): ReactElement {
@@ -21,9 +21,10 @@ export function challengeScreen(model: Notes, cell: ChallengeCell, types: boolea
   const positionAfter = openPuzzle(session, puzzle, challengeJudge(cell))
   const play = (lines: readonly string[]): PuzzlePosition => {
     const position = positionAfter(lines)
-    if (lines === puzzle.solution) model.reveal(cell.id)
-    model.setMoves(cell.id, position.moves, position)
-    return position
+    const isSolution = lines === puzzle.solution
+    if (isSolution) model.reveal(cell.id)
+    else model.setMoves(cell.id, position.moves, position)
+    return { ...position, isRevealed: isSolution || model.isRevealed(cell.id) }
   }
   // An earlier release also saved mistyped lines, searches and TypeScript.
   const saved = model.typed(cell.id).flatMap(({ line, problem }) => {
@@ -37,7 +38,7 @@ export function challengeScreen(model: Notes, cell: ChallengeCell, types: boolea
       goal={cell.says}
       hints={hintsOf(cell)}
       solution={puzzle.solution}
-      opening={positionAfter(saved)}
+      opening={{ ...positionAfter(saved), isRevealed: model.isRevealed(cell.id) }}
       session={session}
       play={play}
       types={types}

@@ -189,6 +189,7 @@ export abstract class DocumentModel extends CellRuns {
       exchanges: this.typed(id),
       missing: cell.kind === 'claim' ? this.missingFor(cell) : [],
       goal: this.goal(id),
+      isRevealed: this.isRevealed(id),
       judgment: this.claims.isOpen(id) ? 'asking' : this.claims.verdictGiven(id),
       showsAnswer: this.showsAnswer(id),
       pointer: this.#pointer(cell),
@@ -283,7 +284,10 @@ export abstract class DocumentModel extends CellRuns {
 
   reveal(id: string): void {
     const revealed = [...(this.progress.revealed ?? []), id]
-    if (!this.isDone(id)) this.source.progress.change(() => ({ revealed }))
+    if (this.isDone(id)) return
+    this.source.progress.change(() => ({ revealed }))
+    this.save()
+    this.changed()
   }
 
   // Editing

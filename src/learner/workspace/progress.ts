@@ -8,7 +8,7 @@ import { ownValue } from '../../core/base/ownValue.ts'
 import { objectOf } from '../../core/base/schema.ts'
 import type { CheckReport, Exercise } from '../../exercises/format/exercise.ts'
 import { shownFailure } from '../../exercises/format/shownFailure.ts'
-import { type IncidentWork, mergeWork } from '../../lessons/incident/incidentWork.ts'
+import { type IncidentWork, mergeWork, type WorkChange } from '../../lessons/incident/incidentWork.ts'
 
 export interface LessonProgress extends CellProgress {
   /** Whether every cell that counts toward completion has been done. */
@@ -215,6 +215,7 @@ const NIGHT = v.looseObject({
   hints: field(objectOf(v.number()), {}),
   moves: names,
   reproduced: flag,
+  revealed: v.optional(v.fallback(v.boolean(), false)),
   tested: field(objectOf(FIX_OUTCOME), {}),
   fix: number,
   solved: flag,
@@ -264,9 +265,9 @@ function countsAsAllOpened({ finished, opened }: LessonProgress): boolean {
   return finished && opened === undefined
 }
 
-export function withIncident(progress: Progress, id: string, work: IncidentWork): Progress {
-  const stored = ownValue(progress.incidents ?? {}, id)
-  return { ...progress, incidents: { ...progress.incidents, [id]: stored ? mergeWork(stored, work) : work } }
+export function withIncident(progress: Progress, id: string, change: WorkChange): Progress {
+  const work = change(ownValue(progress.incidents ?? {}, id))
+  return { ...progress, incidents: { ...progress.incidents, [id]: work } }
 }
 
 /**

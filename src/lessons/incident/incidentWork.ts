@@ -19,6 +19,8 @@ export interface IncidentWork {
   readonly hints: { readonly [suspect: string]: number }
   readonly moves: readonly string[]
   readonly reproduced: boolean
+  /** Whether the reproduction's solution was shown before the learner had found one. */
+  readonly revealed?: boolean | undefined
   readonly tested: { readonly [fix: string]: FixOutcome }
   /** The fix that was chosen last, or 0. */
   readonly fix: number
@@ -27,6 +29,9 @@ export interface IncidentWork {
   /** The work on other nights and editions, which resumes when its evidence is opened again. */
   readonly earlier?: readonly Omit<IncidentWork, 'earlier'>[] | undefined
 }
+
+/** Returns the work to store, given what is stored now. Another window may have changed that. */
+export type WorkChange = (stored: IncidentWork | undefined) => IncidentWork
 
 export const NEW_WORK: IncidentWork = {
   seed: 1,
@@ -44,6 +49,14 @@ export const NEW_WORK: IncidentWork = {
 /** Returns the work on each night, with the current one last. */
 export function nightsOf({ earlier = [], ...current }: IncidentWork): IncidentWork[] {
   return [...earlier, current]
+}
+
+/** Makes the stored version of `night` the current one, or `night` itself if there is none. */
+export function resumeNight(stored: IncidentWork | undefined, night: IncidentWork): IncidentWork {
+  if (stored === undefined) return night
+  const all = nightsOf(stored)
+  const same = all.find(({ edition }) => edition === night.edition)
+  return { ...(same ?? night), solved: stored.solved, earlier: all.filter((one) => one !== same) }
 }
 
 /** Returns whether `first` has an accusation that `second`, a version of the same night, lacks or contradicts. */

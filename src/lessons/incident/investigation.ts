@@ -1,7 +1,15 @@
 /** Tracks a learner's work on one incident, and words every response. Both front ends only display it. */
 import { phrase, sayLabel, t, tn } from '../../core/base/language.ts'
 import type { PuzzlePosition } from '../run/puzzle/puzzle.ts'
-import { type Alibis, type IncidentWork, NEW_WORK, nightsOf, overrules } from './incidentWork.ts'
+import {
+  type Alibis,
+  type IncidentWork,
+  NEW_WORK,
+  nightsOf,
+  overrules,
+  resumeNight,
+  type WorkChange,
+} from './incidentWork.ts'
 import {
   type Evidence,
   editionOf,
@@ -45,16 +53,14 @@ export class Investigation {
     private readonly truth: Truth | null,
     owner: Pick<IncidentWork, 'seed' | 'student'>,
     saved: IncidentWork | undefined,
-    private readonly save: (work: IncidentWork) => void,
+    private readonly save: (change: WorkChange) => void,
   ) {
     const edition = editionOf(evidence)
     const all = saved === undefined ? [] : nightsOf(saved)
-    const same = all.find((one) => one.edition === edition)
-    const outdated = all.findLast(({ seed, student }) => seed === owner.seed && student === owner.student)
-    const earlier = all.filter((one) => one !== same)
-    this.work = { ...(same ?? { ...NEW_WORK, ...owner, edition }), solved: saved?.solved ?? false, earlier }
+    const isBegun = all.some(({ seed, student }) => seed === owner.seed && student === owner.student)
+    this.work = resumeNight(saved, { ...NEW_WORK, ...owner, edition, earlier: [] })
     this.notice =
-      same === undefined && outdated !== undefined
+      isBegun && !all.some((one) => one.edition === edition)
         ? t('This incident has changed, so it starts over. Your earlier work stays in your saved progress.')
         : null
   }
@@ -84,6 +90,11 @@ export class Investigation {
   /** Whether the accusation has failed, so that this night can't be solved any more. */
   get isLost(): boolean {
     return this.work.accused !== undefined && this.without(this.work.cited).length > 1
+  }
+
+  /** Whether the right fix solves the incident, which it doesn't after a failed accusation or a shown solution. */
+  get isSolvable(): boolean {
+    return !this.isLost && this.work.revealed !== true
   }
 
   /** The guilty suspect, once the learner may know it. */
@@ -125,6 +136,8 @@ export class Investigation {
       return this.phase === 'reproduce'
         ? t('Solving this incident takes another night. You can still reproduce this failure and fix it.')
         : t('Fixed, but your accusation failed. To solve this incident, investigate another night.')
+    if (!this.isSolvable && this.phase === 'debrief')
+      return t('Fixed, but the reproduction was shown. To solve this incident, investigate another night.')
     return {
       clear: `${rule} ${t(ACCUSATION_RULE)}`,
       reproduce: t('You have found the cause. Now reproduce the failure on a small cluster.'),
@@ -199,14 +212,16 @@ export class Investigation {
       }
     }
     if (this.phase !== 'clear') return this.judge(name, place)
-    if (name === this.accusable)
-      return {
-        tone: 'bad',
-        text: t('One suspect is guilty. To clear {name}, withdraw another alibi first.', words),
-      }
+    const refusal: Feedback = {
+      tone: 'bad',
+      text: t('One suspect is guilty. To clear {name}, withdraw another alibi first.', words),
+    }
+    if (name === this.accusable) return refusal
     if (!this.isAssigned && name in this.work.cited)
       return { tone: 'plain', text: t('Suspect {name} is already cleared.', words) }
     this.changeAlibis((alibis) => ({ ...alibis, [name]: place }))
+    // Saving may have brought in the alibis of another window.
+    if (this.alibis[name] !== place) return refusal
     return { tone: 'plain', text: t('{place} is noted as the alibi of {name}.', words) }
   }
 
@@ -235,16 +250,21 @@ export class Investigation {
     const noted = Object.entries(work.noted ?? {})
     const valid = noted.filter(([name, place]) => isAlibi(this.truth!, LETTERS.indexOf(name), place))
     const misses = work.misses + noted.length - valid.length
-    this.update({ accused, misses, cited: { ...work.cited, ...Object.fromEntries(valid) } })
+    const cited = { ...work.cited, ...Object.fromEntries(valid) }
+    this.update(() => ({ accused, misses, cited, noted: work.noted }))
   }
 
-  /** Takes over the stored work if another window has made this night's accusation. */
+  /** Takes over the stored work, which includes that of other windows. */
   catchUp(stored: IncidentWork | undefined): void {
-    if (stored?.edition === this.work.edition && overrules(stored, this.work)) this.work = stored
+    this.work = resumeNight(stored, this.work)
   }
 
   private changeAlibis(change: (alibis: Alibis) => Alibis): void {
-    this.update({ [this.isAssigned ? 'cited' : 'noted']: change(this.openAlibis) })
+    this.update(({ cited, noted = {} }) => {
+      if (this.isAssigned) return { cited: change(cited) }
+      const clearsAll = this.without({ ...change(noted), ...cited }).length === 0
+      return clearsAll ? {} : { noted: change(noted) }
+    })
   }
 
   /** Returns the letters of the suspects that have none of these alibis. */
@@ -307,13 +327,17 @@ export class Investigation {
       t('Could suspect {name} have written {place}, and the line above it?', { name, place }),
     ]
     const given = Math.min(hints.length, (work.hints[name] ?? 0) + 1)
-    this.update({ hints: { ...work.hints, [name]: given } })
+    this.update((night) => ({ hints: { ...night.hints, [name]: Math.max(given, night.hints[name] ?? 0) } }))
     return { tone: 'plain', text: hints[given - 1]! }
   }
 
-  recordPosition(position: PuzzlePosition): PuzzlePosition {
-    this.update({ moves: position.moves, reproduced: this.work.reproduced || position.done })
-    return position
+  /** `isSolution` says that the position is the solution's, which never replaces the learner's own moves. */
+  recordPosition(position: PuzzlePosition, isSolution = false): PuzzlePosition {
+    this.update(({ reproduced }) => ({
+      reproduced: reproduced || position.done,
+      ...(isSolution ? !reproduced && { revealed: true } : { moves: position.moves }),
+    }))
+    return { ...position, isRevealed: isSolution || this.work.revealed === true }
   }
 
   /** `outcome` is null in an assigned incident. */
@@ -321,13 +345,22 @@ export class Investigation {
     const tested = outcome && {
       [index + 1]: { survivesNight: outcome.survivesNight, verdict: outcome.verdict },
     }
-    const solved = this.work.solved || (outcome !== null && isCure(outcome) && !this.isLost)
-    this.update({ fix: index + 1, tested: { ...this.work.tested, ...tested }, solved })
+    const solves = outcome !== null && isCure(outcome) && this.isSolvable
+    this.update((night) => ({
+      fix: index + 1,
+      tested: { ...night.tested, ...tested },
+      solved: night.solved || solves,
+    }))
   }
 
-  private update(change: Partial<IncidentWork>): void {
-    this.work = { ...this.work, ...change }
-    this.save(this.work)
+  /** Applies a change to this window's work, and to the stored work, unless that has another accusation. */
+  private update(change: (night: IncidentWork) => Partial<IncidentWork>): void {
+    const seen = this.work
+    this.work = { ...seen, ...change(seen) }
+    this.save((stored) => {
+      const night = resumeNight(stored, seen)
+      return overrules(night, seen) ? night : { ...night, ...change(night) }
+    })
   }
 }
 

@@ -22,8 +22,14 @@ export function itemView({ name, says }: Item): HTMLElement[] {
   return [el('b', 'name', name), el('span', {}, says)]
 }
 
+interface EvidenceView {
+  readonly element: HTMLElement
+  /** Shows the alibis that another tab has changed. */
+  redraw(): void
+}
+
 /** `onChange` follows every alibi and the accusation, and resolves once the work is saved. */
-export function evidenceView(investigation: Investigation, onChange: () => Promise<void>): HTMLElement {
+export function evidenceView(investigation: Investigation, onChange: () => Promise<void>): EvidenceView {
   const accusation = el('div', { className: 'accusation', role: 'status', tabIndex: -1 })
   const suspects = el('ul', 'suspects')
   const logs = el('div', 'logs')
@@ -37,6 +43,7 @@ export function evidenceView(investigation: Investigation, onChange: () => Promi
   const hintButton = button(t('Hint'), () => fill(hint, feedbackView(investigation.hint())))
   /** The one panel of actions, which moves to the selected line. */
   const panel = el('div', 'actions')
+  let showChoices = (): void => {}
 
   const accuse = async (): Promise<void> => {
     investigation.accuse()
@@ -67,10 +74,14 @@ export function evidenceView(investigation: Investigation, onChange: () => Promi
       ),
     )
   }
+  const redraw = (): void => {
+    showChoices()
+    showSuspects()
+  }
   const offer = ({ place, text }: LogLine): void => {
     const reply = el('div', { role: 'status', tabIndex: -1 })
     const choices = el('div', 'choices')
-    const showChoices = (): void => {
+    showChoices = (): void => {
       const choice = (item: Item): HTMLElement => {
         const one = button('', () => cite(item), 'button choice')
         one.ariaPressed = String(investigation.alibis[item.name] === place)
@@ -89,8 +100,7 @@ export function evidenceView(investigation: Investigation, onChange: () => Promi
       fill(reply, feedbackView(investigation.toggle(name, place)))
       await onChange()
       fill(hint)
-      showChoices()
-      showSuspects()
+      redraw()
       reply.focus({ preventScroll: true })
     }
     const only = (id: string): HTMLElement =>
@@ -134,7 +144,7 @@ export function evidenceView(investigation: Investigation, onChange: () => Promi
   }
   showSuspects()
   showLogs()
-  return el(
+  const element = el(
     'section',
     {},
     el('h2', {}, t('Suspects')),
@@ -157,4 +167,5 @@ export function evidenceView(investigation: Investigation, onChange: () => Promi
     logs,
     accusation,
   )
+  return { element, redraw }
 }

@@ -53,7 +53,7 @@ export async function mount(root: HTMLElement): Promise<void> {
     truth,
     { seed },
     saved,
-    (work) => void storage?.record((all) => withIncident(all, incident.id, work)),
+    (change) => void storage?.record((all) => withIncident(all, incident.id, change)),
   )
 
   const embed: Embed = (name) => `?seed=${seed}&embed=${name}`
@@ -98,6 +98,13 @@ export async function mount(root: HTMLElement): Promise<void> {
     while (later.children.length < due)
       steps[later.children.length]!().catch((error) => fill(warning, messageOf(error)))
   }
+  const catchUp = async (): Promise<void> => {
+    // The storage works in order, so this read also waits for the last change to be saved.
+    investigation.catchUp(await stored())
+    advance()
+  }
+  const suspects = evidenceView(investigation, catchUp)
+  storage?.onChange(() => void catchUp().then(suspects.redraw))
   fill(
     root,
     warning,
@@ -106,11 +113,7 @@ export async function mount(root: HTMLElement): Promise<void> {
       className: 'ticket',
       innerHTML: live.ticket.replaceAll('{victim}', () => escapeXml(truth.victim)),
     }),
-    evidenceView(investigation, async () => {
-      // The storage works in order, so this read also waits for the last change to be saved.
-      investigation.catchUp(await stored())
-      advance()
-    }),
+    suspects.element,
     later,
   )
   advance()
@@ -145,7 +148,7 @@ async function addPuzzle(
     hints: hints.map(escapeXml),
     solution,
     async play(lines) {
-      const position = investigation.recordPosition(await ask('position', lines))
+      const position = investigation.recordPosition(await ask('position', lines), lines === solution)
       advance()
       return position
     },

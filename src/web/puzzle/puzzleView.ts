@@ -114,6 +114,7 @@ export class PuzzleView {
     this.position = position
     this.survey = surveyScenes([before, scene], this.survey)
     this.element.classList.toggle('is-solved', done)
+    this.element.classList.toggle('is-revealed', position.isRevealed === true)
     const tile = this.showDiagram(position)
     fill(this.cluster, ...stations(position, this.survey, tile, (line) => this.play([...moves, line])))
     // Nothing shrinks during a game, so that the next tap finds things where they were.

@@ -97,7 +97,7 @@ test('an instructor assigns an incident, and a copied answer loses its marks', (
   expect(Number(/^Bob Li,\D*([\d.]+)/m.exec(totals)![1])).toBeLessThanOrEqual(25)
 })
 
-test('a built-in incident is solved in a plain dialogue, and found by the search', () => {
+test('a built-in incident is investigated in a plain dialogue, and found by the search', () => {
   const first = run('splitbrain', 'eve', 'incident charged-twice --seed 3').text
   const { status, text } = run(
     'splitbrain',
@@ -106,7 +106,10 @@ test('a built-in incident is solved in a plain dialogue, and found by the search
     `${solve(first)}more\n1\nundo\nsolution\nfix 1\nfix 2\nfix 3\nfix 4\ndebrief\n`,
   )
   expect(status).toBe(0)
-  expect(text).toMatch(/is cleared.*Deliver.*Solved in.*Choose a fix.*What really happened.*twilio\.com/s)
+  expect(text).toMatch(
+    /is cleared.*Deliver.*solution was shown.*Choose a fix.*What really happened.*twilio\.com/s,
+  )
+  expect(text).not.toContain('Solved')
   expect(text).not.toContain('The figure shows')
   expect(text).not.toContain('**')
   expect(text).toMatch(/Type a number, more.*Lose “.*Type debrief.*What really happened/s)

@@ -50,7 +50,7 @@ test("in full screen, a remote plays the solution, and doesn't replace other mov
   await screen.type('<home>x<pgdn>')
   expect(screen.text).toContain('These moves differ from the solution')
   await screen.type('<home><pgdn><pgdn><pgdn><pgdn><esc>')
-  expect(screen.text).toMatch(/4 of 4 steps.*Solved.*\[Enter\] continue/s)
+  expect(screen.text).toMatch(/4 of 4 steps.*solution was shown.*\[Enter\] continue/s)
 })
 
 test('is solved with the arrows and Enter, without a command on the screen', { tags: 'sample' }, async () => {
@@ -244,9 +244,13 @@ test('viewing the solution finishes the lesson without crediting the violation',
   await screen.type('<enter>S')
   expect(screen.text).toContain('3. shop fires its “retry” timer')
   expect(course.progress.lessons['first']).toMatchObject({ finished: true, revealed: ['twice'] })
-  await screen.type('<esc><end>')
+  expect(screen.text).not.toContain('Solved')
+  await screen.type('<left><right>')
+  expect(screen.text).toContain('The solution was shown')
+  await screen.type('<esc>')
+  expect(screen.text).toMatch(/Challenge +Solution shown/)
+  await screen.type('<end>')
   expect(screen.text).toContain('First is done.')
-  expect(screen.text).not.toContain('You solved')
 })
 
 test('a search for "challenge" finds the card', async () => {

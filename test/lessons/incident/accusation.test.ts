@@ -30,9 +30,15 @@ beforeEach(() => {
 
 function open(seed = 1): Investigation {
   const schedule = nights[seed - 1]!
-  return new Investigation(schedule.evidence, schedule.truth, { seed }, progress.incidents?.['x'], (work) => {
-    progress = readStoredProgress(progressText(withIncident(progress, 'x', work))).progress
-  })
+  return new Investigation(
+    schedule.evidence,
+    schedule.truth,
+    { seed },
+    progress.incidents?.['x'],
+    (change) => {
+      progress = readStoredProgress(progressText(withIncident(progress, 'x', change))).progress
+    },
+  )
 }
 
 function accuse(investigation: Investigation, name = second!.name, place = second!.place): Investigation {
@@ -105,10 +111,42 @@ test('neither another window nor an import takes back an accusation', () => {
   expect(open().isLost).toBe(true)
 })
 
+test("windows keep each other's alibis, hints and withdrawals, on any night", () => {
+  open().cite(guilty, useless)
+  const [one, other, third, otherNight] = [open(), open(), open(), open(2)]
+  one.withdraw(guilty)
+  one.cite(first!.name, first!.place)
+  other.hint()
+  third.cite(second!.name, second!.place)
+  otherNight.hint()
+  expect(open().alibis).toEqual({ [first!.name]: first!.place, [second!.name]: second!.place })
+  expect([open().work.hints, open(2).work.hints]).toEqual([other.work.hints, otherNight.work.hints])
+})
+
+test('two windows together never clear every suspect', () => {
+  const [one, other] = [open(), open()]
+  for (const { name, place } of [first!, second!]) one.cite(name, place)
+  other.cite(guilty, useless)
+  expect(open().accusable).toBe(guilty)
+})
+
+test.each([
+  ['before', [true, false], false],
+  ['after', [false, true], true],
+])("a solution that is shown %s the learner's own", (_, order, isSolved) => {
+  accuse(open())
+  for (const isSolution of order)
+    open().recordPosition({ done: true, moves: [isSolution ? 'shown' : 'own'] } as never, isSolution)
+  open().recordFix(0, CURE)
+  expect(open().work).toMatchObject({ solved: isSolved, moves: ['own'] })
+  expect([open().phase, open().task.startsWith('Solved')]).toEqual(['debrief', isSolved])
+})
+
 test('alibis that an earlier release accepted still count', () => {
   const saveCited = (...alibis: (typeof first)[]): void => {
     const cited = Object.fromEntries(alibis.map((one) => [one!.name, one!.place]))
-    progress = withIncident(NO_PROGRESS, 'x', { ...open().work, cited, misses: 7 })
+    const work = { ...open().work, cited, misses: 7 }
+    progress = withIncident(NO_PROGRESS, 'x', () => work)
   }
   saveCited(first, second)
   expect([open().phase, open().isLost]).toEqual(['reproduce', false])

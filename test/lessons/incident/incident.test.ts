@@ -16,7 +16,7 @@ import { parseIncident } from '../../../src/lessons/format/incident/parseInciden
 import { auditIncident, copyRate, MAX_COPY_RATE } from '../../../src/lessons/incident/auditIncident.ts'
 import { generateMystery } from '../../../src/lessons/incident/generateMystery.ts'
 import { IncidentEngine } from '../../../src/lessons/incident/incidentEngine.ts'
-import type { IncidentWork } from '../../../src/lessons/incident/incidentWork.ts'
+import type { WorkChange } from '../../../src/lessons/incident/incidentWork.ts'
 import { Investigation } from '../../../src/lessons/incident/investigation.ts'
 import { isAlibi, isCure, LETTERS, type Mystery } from '../../../src/lessons/incident/mystery.ts'
 import { reproductionJudge, reproductionPuzzle } from '../../../src/lessons/incident/reproduction.ts'
@@ -272,8 +272,8 @@ describe('an investigation', () => {
   const engine = new IncidentEngine(named('charged-twice'), 1, SESSION_INPUT)
   const { evidence, truth } = engine.mystery
   let progress = NO_PROGRESS
-  const save = (work: IncidentWork): void => {
-    progress = readStoredProgress(progressText(withIncident(progress, 'x', work))).progress
+  const save = (change: WorkChange): void => {
+    progress = readStoredProgress(progressText(withIncident(progress, 'x', change))).progress
   }
   const open = (shown = evidence) =>
     new Investigation(shown, truth, { seed: 1 }, progress.incidents?.['x'], save)

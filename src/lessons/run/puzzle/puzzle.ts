@@ -50,6 +50,8 @@ export interface PuzzlePosition extends Standing {
   /** Such as "3 of 4 steps". It adds par once the puzzle is solved. */
   readonly score: string
   readonly par: number | null
+  /** Set by the puzzle's host if the solution was shown, so that reaching the goal doesn't solve the puzzle. */
+  readonly isRevealed?: boolean
   readonly limit: number | null
   readonly extent: Extent
   readonly scene: Scene

@@ -4,7 +4,8 @@ import { withCurlyQuotes } from '../../../core/base/phrasing.ts'
 import { capitalize } from '../../../core/base/text.ts'
 import type { PuzzlePosition } from './puzzle.ts'
 
-export function solvedWords({ steps, par }: PuzzlePosition): string {
+export function solvedWords({ steps, par, isRevealed }: PuzzlePosition): string {
+  if (isRevealed) return t("The solution was shown, so this run doesn't count as yours.")
   if (par === null) return tn(steps, 'Solved in {n} step.', 'Solved in {n} steps.')
   if (steps < par)
     return tn(steps, 'Solved in {n} step, which beats par.', 'Solved in {n} steps, which beats par.')
