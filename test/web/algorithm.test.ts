@@ -49,6 +49,20 @@ test('"Break it" opens the figure on top of the card, and its switch strikes the
   expect(await seriousViolations(page)).toEqual([])
 })
 
+test('"Break it" shows the broken line in place of an edit, which comes back afterwards', async () => {
+  const figure = await openFigure('', { reducedMotion: 'reduce' })
+  const page = figure.page()
+  for (const name of ['More', 'Commands', /^Edit$/]) await figure.getByRole('button', { name }).click()
+  await figure.getByRole('textbox').fill('cluster two-phase-commit tm rm1\ncheck AC1')
+  await figure.getByRole('button', { name: /^Run$/ }).click()
+  await figure.getByText('With your edit').waitFor()
+  await page.getByRole('link', { name: 'Break it' }).click()
+  await page.getByRole('dialog').locator('.fig-algo del').waitFor()
+  expect(await figure.getByRole('textbox').count()).toBe(0)
+  await page.keyboard.press('Escape')
+  await figure.getByText('With your edit').waitFor()
+})
+
 test('a line waits for its prediction, and Escape returns from its run to the line', async () => {
   const page = (await openFigure('', { viewport: { width: 390, height: 844 } })).page()
   const link = page.getByTitle('Breaking line 12')

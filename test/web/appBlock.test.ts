@@ -109,6 +109,8 @@ test('an edit can be run, stopped and corrected, and survives a reload', async (
   await click(block, 'Reset')
   await block.locator('.is-stale').waitFor({ state: 'detached' })
   expect(await page.locator('.earlier-edits').count()).toBe(0)
+  await click(block, 'Undo')
+  await block.locator('.cm-content').getByText('AND true').waitFor()
 })
 
 test('on a live page, a reader takes over, injects a fault, undoes it, and breaks the invariant', {

@@ -162,7 +162,7 @@ test('a control changes the verdict, the run and the commands, and loads nothing
   expect(await seriousViolations(page)).toEqual([])
 })
 
-test('Run and Edit start from the current setting, and Reset returns to it', async () => {
+test('Run and Edit start from the current setting, and Reset returns to it until it is undone', async () => {
   const { page } = await openLesson()
   const figure = page.locator('#run-fsync')
   await figure.getByRole('switch').check()
@@ -174,8 +174,11 @@ test('Run and Edit start from the current setting, and Reset returns to it', asy
   expect(await verdict(figure)).toBe(held)
 
   await click(figure, /^Edit$/)
-  const text = await figure.getByRole('textbox').innerText()
-  expect(text).toMatch(/# Figure:.*open=t1\n/s)
+  expect(await figure.getByRole('textbox').innerText()).toMatch(/^cluster .*open=t1\n/)
+  // Until the reader types, there is no edit, and the editor follows the controls.
+  await figure.getByRole('switch').uncheck()
+  await figure.getByRole('textbox').getByText('forceVote=never').waitFor()
+  await figure.getByRole('switch').check()
   await figure.getByRole('textbox').fill('cluster two-phase-commit tm rm1\n#: My own step.\ncrash rm1')
   await figure.getByText('Edited.').waitFor()
   await click(figure, 'Run')
@@ -185,6 +188,34 @@ test('Run and Edit start from the current setting, and Reset returns to it', asy
   await click(figure, 'Reset')
   await figure.getByRole('switch', { checked: true }).waitFor()
   expect(await verdict(figure)).toBe(held)
+  await click(figure, 'Undo')
+  await figure.getByRole('textbox').getByText('My own step').waitFor()
+})
+
+test("an edited figure loses its author's words, shows its result below Run, and reaches another tab", async () => {
+  const { page } = await openLesson({ viewport: { width: 390, height: 600 } })
+  const other = await page.context().newPage()
+  await other.goto(page.url())
+  await other.locator('.lesson-progress').waitFor()
+  const [figure, twin] = [page.locator('#run-doubt'), other.locator('#run-doubt')]
+  for (const one of [twin, figure]) for (const name of ['More', 'Commands', /^Edit$/]) await click(one, name)
+  const editor = figure.getByRole('textbox')
+  const commands = await editor.innerText()
+  const run = async (text: string, status: string): Promise<void> => {
+    await editor.fill(text)
+    await click(figure, /^Run$/)
+    await figure.locator('.tools').getByText(status).waitFor()
+  }
+  await run(commands.replace('restart tm', 'crash tm'), 'The cell failed at line 7')
+  const error = (await figure.locator('pre.bad').boundingBox())!
+  expect(error.y).toBeGreaterThan((await editor.boundingBox())!.y)
+  expect(error.y).toBeLessThan(560)
+
+  await run(commands.replaceAll(/(?<=crash|restart) tm/g, ' rm2'), 'Ran in')
+  expect(await figure.innerText()).not.toMatch(/One crash blocks|tm crashes|tm comes back/)
+  await twin.getByRole('textbox').getByText('crash rm2').waitFor()
+  await click(figure, 'Reset')
+  expect(await figure.innerText()).toMatch(/One crash blocks.*tm crashes/s)
 })
 
 test('Take over opens the player in place at the current step, and there is a way back', async () => {

@@ -94,6 +94,14 @@ test('questions and a challenge are answered by clicking, and are remembered', {
   await page.getByRole('dialog').getByText('NonBlocking').first().waitFor()
 })
 
+test("a challenge's solution that was shown doesn't count as solved", async () => {
+  const page = await site.open(LESSON)
+  for (const name of ['Play the challenge', 'Hint', 'Show a solution']) await click(page, name)
+  await page.locator('.pz-verdict', { hasText: 'The solution was shown' }).waitFor()
+  await page.reload()
+  await page.getByText('Solution shown.').waitFor()
+})
+
 test('opening an optional part records its questions for review', async () => {
   const page = await site.open('02-tickets.html')
   const stored = (): Promise<string> =>
@@ -227,6 +235,8 @@ test('an edited protocol changes a verdict, and its mistakes are reported at the
   await rerunWith('const = 1')
   await dialog.getByText(`${file}:${line}: Expected identifier`).waitFor()
   await rerunWith('')
+  await dialog.getByText(/^Of 5 cells, 1 changed verdict/).waitFor()
+  for (const name of ['Restore this file', 'Undo', 'Rerun the lesson']) await click(dialog, name)
   await dialog.getByText(/^Of 5 cells, 1 changed verdict/).waitFor()
   await dialog.getByText(/AC1 held → violated in \d+ steps/).click()
   await dialog.locator('svg:visible').waitFor()

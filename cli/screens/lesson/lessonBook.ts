@@ -5,8 +5,7 @@
 
 import type { ResultStore } from '../../../src/learner/workspace/resultsFile.ts'
 import { cellsOf, isRun, type Lesson, type RunCell } from '../../../src/lessons/format/lesson.ts'
-import { applyEdits } from '../../../src/lessons/run/applyEdits.ts'
-import { withoutDirectives, withoutStaleNarration } from '../../../src/lessons/run/editedFigures.ts'
+import { editFigures } from '../../../src/lessons/run/editedFigures.ts'
 import type { KernelClient } from '../../../src/lessons/run/kernel/kernel.ts'
 import { migrateResults } from '../../../src/lessons/run/migrateResults.ts'
 import {
@@ -113,13 +112,7 @@ export class LessonBook {
     this.saved = migrateResults(saved, this.lesson)
     this.#written.clear()
     for (const cell of this.saved.cells) this.#written.set(cell.id, JSON.stringify(cell))
-    // Earlier releases stored an edit together with the narration that the lesson had at the time.
-    const changed = this.saved.changed.map((one) => ({
-      ...one,
-      text: withoutDirectives(one.text, one.source),
-    }))
-    const edited = applyEdits(this.lesson, { ...this.saved, changed })
-    this.kernel.revise(withoutStaleNarration(edited, this.lesson), this.saved.cells)
+    this.kernel.revise(editFigures(this.lesson, this.saved), this.saved.cells)
     this.revised()
   }
 }

@@ -53,5 +53,7 @@ export function failedState(cell: Cell, { message, line, text, problem }: LinePr
   const { headline, suggestion } = problem
   const isShort = headline !== null && suggestion !== null
   const shortProblem = isShort ? `${text}: ${headline}; did you mean ${suggestion}?` : undefined
-  return { cell, ...IDLE, status: 'failed', problem: message, shortProblem }
+  // Commands have their lines in the lesson's file.
+  const failedLine = cell.kind === 'ts' ? line : line - cell.line
+  return { cell, ...IDLE, status: 'failed', problem: message, shortProblem, failedLine }
 }

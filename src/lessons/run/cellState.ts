@@ -39,6 +39,8 @@ export interface CellState {
   readonly problem: string | null
   /** The line of a `ts app` block that the problem is on, counting from its first. */
   readonly problemLine?: number
+  /** The line of any other cell's source that has failed, counting from its first. */
+  readonly failedLine?: number
   /** Set if the cell has failed because it exceeded the limit on time or memory. */
   readonly isOverLimit?: boolean
   /** Replaces `problem` in a report, if its suggestion makes a long list of valid words unnecessary. */

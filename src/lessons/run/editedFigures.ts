@@ -13,6 +13,8 @@ import {
   type RunCell,
 } from '../format/lesson.ts'
 import { rebuildCell } from '../format/readCell.ts'
+import { applyEdits } from './applyEdits.ts'
+import type { SavedResults } from './savedResults.ts'
 
 const SETUP = /^(?:#|\/\/) Setup: /
 const LAYOUT = /^ *# (?:Show|Draw): /
@@ -35,15 +37,18 @@ export function layoutDirectives(source: string): string[] {
   return source.split('\n').filter((line) => LAYOUT.test(line))
 }
 
-/** Drops the caption and narration of each edited cell, and of the cells that continue it. */
-export function withoutStaleNarration(edited: Lesson, authored: Lesson): Lesson {
+/** Applies a learner's edits. Each edited cell loses its caption and narration, as do the cells that continue it. */
+export function editFigures(authored: Lesson, work: Pick<SavedResults, 'changed' | 'scratch'>): Lesson {
+  // Earlier releases stored an edit together with the narration that the lesson had at the time.
+  const changed = work.changed.map((one) => ({ ...one, text: withoutDirectives(one.text, one.source) }))
+  const edited = applyEdits(authored, { ...work, changed })
   if (edited === authored) return edited
   const originals = cellsOf(authored).filter(isRun)
   const parts = edited.parts.map((part): Part => {
     if (part.kind !== 'cell' || !isRun(part.cell)) return part
     const { cell } = part
     const original = originals.find(({ id }) => id === cell.id)
-    if (original === undefined || isRecorded(cell) || !isOwnRun(edited, cell)) return part
+    if (original === undefined || isRecorded(cell) || !followsEdit(edited, cell)) return part
     const isSameCluster = clusterOf(edited, cell) === clusterOf(authored, original)
     const layout = isSameCluster ? layoutDirectives(original.source) : []
     const commands = withoutDirectives(cell.source, original.source)
@@ -51,14 +56,24 @@ export function withoutStaleNarration(edited: Lesson, authored: Lesson): Lesson 
     const controls = keepsControls ? figureSpecOf(original).controls.map(controlLine) : []
     const source = [...controls, ...layout, commands].join('\n')
     const { own, expected } = cell
-    return { ...part, cell: { ...rebuildCell(cell, source), own, expected } }
+    // The labels of the controls and the layout keep their translations.
+    const { figureSays } = original
+    return {
+      ...part,
+      cell: { ...rebuildCell(cell, source), own, expected, ...(figureSays && { figureSays }) },
+    }
   })
   return { ...edited, parts }
 }
 
 /** Returns whether the learner wrote any of the commands that lead to the cell's result. */
 export function isOwnRun(lesson: Lesson, cell: RunCell): boolean {
-  return lesson.isNotebook === true || chainTo(lesson, cell).some(({ own }) => own !== null)
+  return lesson.isNotebook === true || followsEdit(lesson, cell)
+}
+
+/** Returns whether the learner has edited or added the cell, or one that it continues. */
+export function followsEdit(lesson: Lesson, cell: RunCell): boolean {
+  return chainTo(lesson, cell).some(({ own }) => own !== null)
 }
 
 /** Returns the protocol and the nodes that a cell runs, without their settings. */

@@ -5,6 +5,7 @@ import { describeBlock } from '../../teaching/figure/app/describeBlock.ts'
 import type { Editor } from '../editor/createEditor.ts'
 import { Kernel, Stopped } from '../kernel/kernel.ts'
 import type { LessonRecord } from '../lesson/lessonRecord.ts'
+import { offerUndo } from '../lesson/offerUndo.ts'
 import { WORDS } from '../lesson/words.ts'
 import { el } from '../page/element.ts'
 import { loadBundle } from '../page/loadBundle.ts'
@@ -20,6 +21,7 @@ export class LiveBlock {
   private hand: HandPlay | null = null
   /** The text whose results the figure shows. */
   private shownSource: string
+  private undoButton: HTMLElement | null = null
   private isRunning = false
   private isMoving = false
 
@@ -28,6 +30,7 @@ export class LiveBlock {
     private readonly record: LessonRecord,
   ) {
     this.shownSource = controls.data.source
+    record.onWork(() => this.catchUp())
   }
 
   async runOrStop(): Promise<void> {
@@ -48,7 +51,7 @@ export class LiveBlock {
       figure.element.classList.toggle('is-stale', source !== this.source)
       this.editor?.view.markLines(result.problemLine === null ? [] : [result.problemLine])
       if (result.problem === null) await this.record.finish(data.id)
-      status.textContent = result.problem === null ? WORDS.ran(result.ms) : WORDS.failed
+      status.textContent = result.problem === null ? WORDS.ran(result.ms) : WORDS.failed(result.problemLine)
     } catch (error) {
       if (!(error instanceof Stopped)) throw error
       status.textContent = WORDS.stopped
@@ -80,7 +83,7 @@ export class LiveBlock {
     const { createEditor } = await loadBundle<typeof import('../editor/createEditor.ts')>('editor')
     if (this.editor !== null) return
     const { data, code, editButton, runButton } = this.controls
-    const own = this.record.work.changed.find(({ id }) => id === data.id)
+    const own = this.record.editOf(data.id)
     const box = el('div', 'cell-editor')
     code.after(box)
     code.hidden = true
@@ -135,8 +138,19 @@ export class LiveBlock {
     figure.rest()
   }
 
+  /** Shows the stored edit, if that isn't the one on the page. */
+  private catchUp(): void {
+    const { data } = this.controls
+    const text = this.record.editOf(data.id)?.text ?? data.source
+    if (text === this.source) return
+    if (this.editor === null) return void this.edit(false)
+    this.editor.view.setText(text)
+    this.markStale()
+  }
+
   private async reset(): Promise<void> {
     const { data, code, editButton, figure, status } = this.controls
+    const own = this.record.editOf(data.id)
     if (this.isRunning) kernel.stop()
     this.editor!.view.destroy()
     this.editor!.box.remove()
@@ -147,11 +161,14 @@ export class LiveBlock {
     figure.show(data.block)
     figure.element.classList.remove('is-stale')
     editButton.textContent = WORDS.edit
+    if (own !== undefined)
+      this.undoButton = offerUndo(editButton, () => this.record.edit(own).then(() => this.catchUp()))
     await this.store(data.source)
     status.textContent = ''
   }
 
   private markStale(): void {
+    this.undoButton?.remove()
     this.controls.figure.element.classList.add('is-stale')
     if (!this.isRunning) this.controls.status.textContent = WORDS.stale
   }

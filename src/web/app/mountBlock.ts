@@ -54,6 +54,5 @@ export function mountBlock(element: HTMLElement, record: LessonRecord): void {
   code.after(el('div', 'tools', controls.runButton, controls.editButton, status))
   element.append(figure.element, footer)
   element.classList.add('is-mounted')
-  if (record.work.changed.some(({ id }) => id === data.id))
-    void withLive(status, (block) => block.edit(false))
+  if (record.editOf(data.id) !== undefined) void withLive(status, (block) => block.edit(false))
 }

@@ -24,7 +24,7 @@ export interface EditorOptions {
   readonly text: string
   /** The name that a screen reader announces. */
   readonly label: string
-  /** `plain` has no colors or line numbers, and leaves the Tab key alone. Default: `typescript`. */
+  /** `plain` has no colors, and leaves the Tab key alone. Default: `typescript`. */
   readonly language?: 'typescript' | 'plain'
   readonly assistant?: Assistant
   /** Matches a part of the first line that stays in the text, but isn't shown. */
@@ -64,10 +64,9 @@ export function createEditor(parent: HTMLElement, options: EditorOptions): Edito
   const extensions = [
     keymap.of(['Mod-Enter', 'Mod-s'].map((key) => ({ key, run }))),
     keymap.of([...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap, ...searchKeymap, ...lintKeymap]),
-    [history(), highlightSpecialChars(), editorTheme, marks, EditorView.lineWrapping],
+    [history(), lineNumbers(), highlightSpecialChars(), editorTheme, marks, EditorView.lineWrapping],
     isCode
       ? [
-          lineNumbers(),
           javascript({ typescript: true }),
           bracketMatching(),
           closeBrackets(),

@@ -2,7 +2,7 @@
 
 import { fromPool } from '../../core/base/pool.ts'
 import { keptStep } from '../../core/draw/figure/keptStep.ts'
-import { initialSetting, type Setting, settingKey } from '../../lessons/format/figure/controls.ts'
+import { type Setting, settingKey } from '../../lessons/format/figure/controls.ts'
 import {
   marksBelowHtml,
   pictureHtml,
@@ -39,6 +39,7 @@ export class LiveFigure {
   player: { step(by: 1 | -1): void } | null = null
   private readonly data: FigureData
   private readonly written: Panels
+  private readonly writtenCaption: string
   private readonly panel: ControlPanel
   private readonly algorithm: LiveAlgorithm | null
   private run: ShownRun
@@ -60,6 +61,7 @@ export class LiveFigure {
       timeline: this.part('.fig-timeline > div').innerHTML,
       commands: this.part('.fig-commands > div').innerHTML,
     }
+    this.writtenCaption = this.captionElement?.innerHTML ?? ''
     this.panel = new ControlPanel(this.data, () => {
       keepSetting(element.id, this.setting)
       this.showRecorded()
@@ -109,11 +111,19 @@ export class LiveFigure {
     return { token, properties: violated, at: steps[this.transport.index]?.at ?? 'end' }
   }
 
-  /** Shows a setting, by default the author's, where it rests. A reader's edited run stays as it is. */
-  restAt(setting = initialSetting(this.data.controls)): void {
-    if (!Object.hasOwn(this.data.runs, settingKey(setting)) || this.element.matches('.is-edited')) return
-    this.panel.choose(setting)
+  /** Shows the recording of a setting where it rests, in place of any edit. The result brings back what was shown. */
+  visit(setting: Setting): () => void {
+    const { run, element, panel } = this
+    const before = panel.setting
+    if (!Object.hasOwn(this.data.runs, settingKey(setting))) return () => {}
+    element.classList.replace('is-edited', 'hides-edit')
+    panel.choose(setting)
     this.transport.go(this.run.rest)
+    return () => {
+      element.classList.replace('hides-edit', 'is-edited')
+      panel.choose(before)
+      this.show(run)
+    }
   }
 
   /** Plays from the first step, or only goes there if the reader prefers reduced motion. */
@@ -225,11 +235,17 @@ export class LiveFigure {
     if (this.transport.press(event.key)) event.preventDefault()
   }
 
+  private showCaption({ caption }: ShownRun): void {
+    const { captionElement: shown } = this
+    if (shown === null) return
+    const number = shown.querySelector(':scope > span')?.outerHTML ?? ''
+    const text = caption ?? (shown.matches('div') ? this.data.caption : null)
+    shown.innerHTML = text === null ? this.writtenCaption : `${number} ${sentenceHtml(text)}`
+  }
+
   /** Only a caption that depends on the setting has an element of its own. */
-  private showCaption({ caption = this.data.caption }: ShownRun): void {
-    const shown = this.element.querySelector('figcaption > div')
-    if (shown !== null)
-      shown.innerHTML = `${shown.querySelector(':scope > span')?.outerHTML ?? ''} ${sentenceHtml(caption)}`
+  private get captionElement(): Element | null {
+    return this.element.querySelector('figcaption > div') ?? this.element.querySelector('figcaption')
   }
 
   /** Returns a button, and the row of tools that it reveals. */

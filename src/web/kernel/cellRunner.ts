@@ -1,7 +1,7 @@
 /** Runs a lesson's cells in any order, and continues the previous run where it can. */
 import type { SearchObserver, SessionInput } from '../../core/scenario/session.ts'
 import { cellsOf, chainTo, isAppCell, isRun, type Lesson } from '../../lessons/format/lesson.ts'
-import { applyEdits } from '../../lessons/run/applyEdits.ts'
+import { editFigures } from '../../lessons/run/editedFigures.ts'
 import { recordFigure } from '../../lessons/run/figure/recordFigure.ts'
 import { LessonRun } from '../../lessons/run/lessonRun.ts'
 import type { TypeScriptRunner } from '../../lessons/run/runSteps.ts'
@@ -36,7 +36,7 @@ export class CellRunner {
   async run({ id, changed, setting }: CellRequest): Promise<Omit<CellResult, 'thrown' | 'run' | 'ms'>> {
     if (JSON.stringify(changed) !== this.changed) {
       this.changed = JSON.stringify(changed)
-      this.notebook = new LessonRun(applyEdits(this.lesson, { changed, scratch: [] }), this.input)
+      this.notebook = new LessonRun(editFigures(this.lesson, { changed, scratch: [] }), this.input)
       this.finished = null
     }
     const { notebook, finished } = this
@@ -66,7 +66,7 @@ export class CellRunner {
       isScenario && savers.length === 0 && followsFinished,
     )
     if (state.status === 'done') this.finished = id
-    const { output, verdicts, problem } = state
-    return { output, verdicts, problem, figure: recordingOf(state) }
+    const { output, verdicts, problem, failedLine } = state
+    return { output, verdicts, problem, failedLine, figure: recordingOf(state) }
   }
 }

@@ -72,9 +72,9 @@ const jobs: Jobs = {
     )
     return firstEdits(program, lesson!, index).map((edit) => ({ ...edit, ...placeToEdit(edit.name, index) }))
   },
-  async edit({ name, edits }) {
+  async edit({ name, edits, outdated }) {
     await Promise.all(Object.values(edits).map(prepareSource))
-    const edited = compileEdits(name, edits)
+    const edited = compileEdits(name, edits, outdated)
     use(edited)
     return edited
   },

@@ -61,7 +61,7 @@ export interface Jobs {
   /** Suggests what to break in a built-in protocol, beginning with the code that the lesson is about. */
   experiments(protocol: string): readonly Experiment[]
   /** Compiles an edited protocol, which replaces the original in later jobs. */
-  edit(version: Pick<EditedProtocol, 'name' | 'edits'>): Promise<EditedProtocol>
+  edit(version: Pick<EditedProtocol, 'name' | 'edits' | 'outdated'>): Promise<EditedProtocol>
   player(request: PlayerRequest): PlayerReply
 }
 
@@ -80,6 +80,8 @@ export interface Experiment extends FirstEdit {
 export interface CellResult extends CellRun {
   readonly run: null
   readonly figure: FigureRun
+  /** The line of the cell's source that has failed, counting from 1. */
+  readonly failedLine?: number | undefined
   readonly ms: number
 }
 

@@ -41,17 +41,17 @@ function showQuestion(question: HTMLElement): void {
 
 /** Borrows the figure from its place on the page, plays it, and gives it back as it was. */
 function openAtCard(figure: LiveFigure, link: HTMLElement): void {
-  const { element, setting } = figure
+  const { element } = figure
   const gap = el('div', 'fig-gap')
   gap.style.height = `${element.offsetHeight}px`
   const body = openDialog(link.title, () => {
     gap.replaceWith(element)
-    figure.restAt(setting)
+    leave()
     link.focus({ preventScroll: true })
   })
   element.replaceWith(gap)
   body.append(element)
-  figure.restAt(link.dataset['setting']!.split(' ').filter(Boolean))
+  const leave = figure.visit(link.dataset['setting']!.split(' ').filter(Boolean))
   figure.play()
   figure.body.focus({ preventScroll: true })
 }

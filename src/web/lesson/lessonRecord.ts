@@ -8,6 +8,7 @@ import {
   withLesson,
   withOpened,
 } from '../../learner/workspace/progress.ts'
+import type { ChangedCell } from '../../lessons/run/savedResults.ts'
 import type { LiveLesson } from '../../teaching/export/index.ts'
 import type { CourseStorage } from '../storage/courseStorage.ts'
 import { type LessonEdit, type LessonWork, NO_WORK, withEdit } from '../storage/lessonWork.ts'
@@ -18,12 +19,41 @@ export class LessonRecord {
   work = NO_WORK
   /** Called once a change of `progress` has been stored. */
   onProgress = (): void => {}
+  /** Counts this tab's changes, because a read that began before one of them lacks it. */
+  private changes = 0
+  private readonly listeners: (() => void)[] = []
 
   constructor(
     private readonly live: LiveLesson,
     /** Null in an embedded figure or puzzle and on a notebook's page, which start afresh every time. */
     private readonly storage: CourseStorage | null,
-  ) {}
+  ) {
+    storage?.onChange(() => void this.catchUp(storage))
+  }
+
+  /** Calls `listener` after `work` has taken over what another tab has stored. */
+  onWork(listener: () => void): void {
+    this.listeners.push(listener)
+  }
+
+  private async catchUp(storage: CourseStorage): Promise<void> {
+    // Edits that were made after a failed read exist only in this tab.
+    if (storage.hasUnreadLessons) return
+    const { changes } = this
+    const stored = await storage.lesson(this.live.lesson.id)
+    if (this.changes !== changes) return
+    this.work = stored
+    for (const listener of this.listeners) listener()
+  }
+
+  editOf(cell: string): ChangedCell | undefined {
+    return this.work.changed.find(({ id }) => id === cell)
+  }
+
+  /** Returns whether a challenge's solution was shown before the reader had solved it. */
+  isRevealed(challenge: string): boolean {
+    return this.progress.revealed?.includes(challenge) === true
+  }
 
   async load(): Promise<void> {
     if (this.storage === null) return
@@ -62,12 +92,14 @@ export class LessonRecord {
 
   /** Like `save`, but the edit also survives if the page closes at once. */
   async edit(edit: LessonEdit): Promise<void> {
+    this.changes++
     this.work = { ...this.work, ...withEdit(this.work, edit) }
     if (this.storage?.hasUnreadLessons === false)
       await this.storage.saveDraft({ lesson: this.live.lesson.id, edit })
   }
 
   async save(change: (work: LessonWork) => Partial<LessonWork>): Promise<void> {
+    this.changes++
     this.work = { ...this.work, ...change(this.work) }
     // The change could replace an edit or a game that the page couldn't read and show. The storage has warned of this.
     if (this.storage === null || this.storage.hasUnreadLessons) return

@@ -29,12 +29,14 @@ export async function openChallenge(
       { id, puzzle, lines },
       { quotes: lines.some(quotesSource) },
     )
-    await record.save((work) => ({ moves: { ...work.moves, [id]: position.moves } }))
-    const isRevealed = lines === solution && !record.progress.done.includes(id)
+    const isSolution = lines === solution
+    if (!isSolution) await record.save((work) => ({ moves: { ...work.moves, [id]: position.moves } }))
     if (!position.done) return position
     liftVeil(section)
-    await record.finish(id, ({ revealed = [] }) => (isRevealed ? { revealed: [...revealed, id] } : {}))
-    return position
+    await record.finish(id, ({ done, revealed = [] }) =>
+      isSolution && !done.includes(id) ? { revealed: [...revealed, id] } : {},
+    )
+    return { ...position, isRevealed: isSolution || record.isRevealed(id) }
   }
   const watch = (token: string): Promise<void> =>
     openPlayer(WORDS.solution, { token, properties: [property] })

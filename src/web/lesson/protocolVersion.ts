@@ -12,6 +12,7 @@ import { needsOf } from '../kernel/needsOf.ts'
 import { button, el } from '../page/element.ts'
 import { loadBundle } from '../page/loadBundle.ts'
 import type { LessonRecord } from './lessonRecord.ts'
+import { offerUndo } from './offerUndo.ts'
 import { openDialog } from './openDialog.ts'
 import { openPlayer } from './openPlayer.ts'
 import { outputOf } from './outputOf.ts'
@@ -21,7 +22,11 @@ export class ProtocolVersion {
   private readonly original: Kernel
   private readonly own: Kernel
   private readonly originalResults = new Map<string, CellResult>()
+  /** The files of this release. */
+  private originals: Sources = {}
+  /** The files that the reader edits. Once any is edited, a later release replaces none of them. */
   private files: Sources = {}
+  private undoButton: HTMLElement | null = null
   private editor: Editor | null = null
   private isRunning = false
   private readonly picker = el('select', { ariaLabel: WORDS.file })
@@ -43,15 +48,20 @@ export class ProtocolVersion {
     const body = openDialog(WORDS.versionTitle(this.protocol), () => {
       this.stop()
       this.editor?.destroy()
+      this.editor = null
     })
     body.append(this.status)
     await this.reporting(async () => {
-      const [files, experiments, { createEditor }] = await Promise.all([
+      const [originals, experiments, { createEditor }] = await Promise.all([
         this.original.ask('files', this.protocol, { quotes: true }),
         this.original.ask('experiments', this.protocol, { quotes: true }),
         loadBundle<typeof import('../editor/createEditor.ts')>('editor'),
       ])
+      this.originals = originals
+      const isEdited = Object.keys(this.record.work.edits[this.protocol] ?? {}).length > 0
+      const files = isEdited ? { ...originals, ...this.copy } : originals
       this.files = files
+      this.record.onWork(() => this.editor?.setText(this.textOf(this.picker.value)))
       // In the editor, Escape lets Tab move the focus, so it must not also close the dialog.
       this.code.addEventListener('keydown', (event) => event.key === 'Escape' && event.preventDefault())
       const rerun = button(WORDS.rerun, () => this.rerunOrStop(from, rerun), 'button primary')
@@ -60,7 +70,7 @@ export class ProtocolVersion {
         const file = this.picker.value
         this.editor?.destroy()
         this.editor = createEditor(this.code, {
-          text: this.edits[file] ?? files[file]!,
+          text: this.textOf(file),
           label: file,
           onChange: (text) => this.store(file, text),
           onRun: () => rerun.click(),
@@ -68,10 +78,18 @@ export class ProtocolVersion {
       }
       const restore = (): void => {
         const file = this.picker.value
+        const own = this.edits[file]
+        if (own === undefined) return
         this.editor!.setText(files[file]!)
         this.store(file, files[file]!)
+        const undo = (): void => {
+          this.store(file, own)
+          this.select(file)
+        }
+        this.undoButton = offerUndo(restoreButton, undo, 'button')
       }
-      const tools = el('div', { className: 'choices' }, this.picker, button(WORDS.restore, restore), rerun)
+      const restoreButton = button(WORDS.restore, restore)
+      const tools = el('div', { className: 'choices' }, this.picker, restoreButton, rerun)
       const ideas = experiments.map((one) =>
         el(
           'li',
@@ -97,8 +115,8 @@ export class ProtocolVersion {
   private reveal({ file, line }: Experiment): void {
     if (file !== this.picker.value) this.select(file)
     // An edit further up may have moved the line.
-    const text = this.files[file]!.split('\n')[line - 1]!
-    const now = this.edits[file]?.split('\n') ?? []
+    const text = this.originals[file]!.split('\n')[line - 1]!
+    const now = this.textOf(file).split('\n')
     const at = now[line - 1] === text ? line : now.indexOf(text) + 1 || line
     this.editor!.markLines([at])
     this.editor!.focus(at)
@@ -108,6 +126,14 @@ export class ProtocolVersion {
   private get edits(): Sources {
     const stored = Object.entries(this.record.work.edits[this.protocol] ?? {})
     return Object.fromEntries(stored.filter(([file]) => Object.hasOwn(this.files, file)))
+  }
+
+  private get copy(): Sources {
+    return this.record.work.copies?.[this.protocol] ?? {}
+  }
+
+  private textOf(file: string): string {
+    return this.edits[file] ?? this.files[file]!
   }
 
   private select(file: string): void {
@@ -122,7 +148,11 @@ export class ProtocolVersion {
   }
 
   private store(file: string, text: string): void {
-    void this.record.edit({ protocol: this.protocol, file, text: text === this.files[file] ? null : text })
+    const { protocol, files, record } = this
+    this.undoButton?.remove()
+    if (Object.keys(this.edits).length === 0)
+      void record.save(({ copies }) => ({ copies: { ...copies, [protocol]: files } }))
+    void record.edit({ protocol, file, text: text === files[file] ? null : text })
     this.nameFiles()
   }
 
@@ -146,9 +176,12 @@ export class ProtocolVersion {
     const { lesson, protocol, status } = this
     this.results.replaceChildren()
     status.textContent = WORDS.compiling
+    const differing = Object.keys(this.files).filter((file) => this.textOf(file) !== this.originals[file])
+    const edits = Object.fromEntries(differing.map((file) => [file, this.textOf(file)]))
+    const outdated = differing.filter((file) => this.copy[file] !== this.originals[file])
     const edited = await this.own.ask(
       'edit',
-      { name: protocol, edits: this.edits },
+      { name: protocol, edits, outdated },
       { compiles: true, quotes: true },
     )
     const ids = cellsUsing(lesson, protocol).map(({ id }) => id)
