@@ -44,6 +44,15 @@ async function edit(cell: Locator, text: string): Promise<void> {
   await cell.getByText('Edited.').waitFor()
 }
 
+function storedText(page: Page): Promise<string> {
+  return page.evaluate(`(async () => {
+    const result = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)))
+    const [{ name }] = await indexedDB.databases()
+    const database = await result(indexedDB.open(name))
+    return JSON.stringify(await result(database.transaction('records').objectStore('records').getAll()))
+  })()`)
+}
+
 test('questions and a challenge are answered by clicking, and are remembered', { tags: 'ci' }, async () => {
   const page = await site.open(LESSON, { viewport: { width: 400, height: 800 } })
   const isShown = (text: string): Promise<boolean> => page.getByText(text).isVisible()
@@ -104,13 +113,7 @@ test("a challenge's solution that was shown doesn't count as solved", async () =
 
 test('opening an optional part records its questions for review', async () => {
   const page = await site.open('02-tickets.html')
-  const stored = (): Promise<string> =>
-    page.evaluate(`(async () => {
-      const result = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)))
-      const [{ name }] = await indexedDB.databases()
-      const database = await result(indexedDB.open(name))
-      return JSON.stringify(await result(database.transaction('records').objectStore('records').getAll()))
-    })()`)
+  const stored = (): Promise<string> => storedText(page)
   await page.locator('.storage-warning').waitFor({ state: 'attached' })
   expect(await stored()).not.toContain('gaps')
   await page.getByText('Gaps', { exact: true }).click()
@@ -241,6 +244,7 @@ test('an edited protocol changes a verdict, and its mistakes are reported at the
   await dialog.getByText(/AC1 held → violated in \d+ steps/).click()
   await dialog.locator('svg:visible').waitFor()
   expect(await seriousViolations(page)).toEqual([])
+  expect(await storedText(page), 'the files that are not edited').toContain('"commit/atomicCommit.ts"')
   await click(dialog, 'Close')
   expect(await run(page.locator('#run-durable'))).toContain('Holds in all')
 })

@@ -113,6 +113,18 @@ test("the fifth release's storage opens intact, with its half-finished incident"
   expect(await page.locator('header .facts').textContent()).toContain('--seed 3')
 })
 
+test('an edited protocol keeps the other files that it began with', LONG, async () => {
+  const storage = JSON.parse(STORAGE)
+  const file = 'commit/atomicCommit.ts'
+  storage.records['lesson/commit'].copies = { 'two-phase-commit': { [file]: '// An earlier release' } }
+  const page = await openRestored(JSON.stringify(storage))
+  await visit(page, LESSON)
+  for (const name of ['More', 'Commands', 'Edit the protocol'])
+    await page.locator('#run-durable').getByRole('button', { name }).click()
+  await page.getByRole('dialog').getByLabel('File').selectOption(file)
+  await page.getByRole('dialog').getByText('// An earlier release').waitFor()
+})
+
 test('edits to a cell and a protocol that the lesson no longer has are shown at its end', LONG, async () => {
   const storage = JSON.parse(STORAGE)
   const work = storage.records['lesson/commit']
