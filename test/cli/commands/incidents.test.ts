@@ -114,7 +114,7 @@ test('a built-in incident is investigated in a plain dialogue, and found by the 
   expect(text).not.toContain('**')
   expect(text).toMatch(/Type a number, more.*Lose “.*Type debrief.*What really happened/s)
   expect(text.slice(0, text.indexOf('Type a number, more'))).not.toContain('Lose “')
-  expect(run('splitbrain', 'eve', 'incident').text).toMatch(/✓ +charged-twice/)
+  expect(run('splitbrain', 'eve', 'incident').text).toMatch(/◐ +charged-twice/)
   expect(run('splitbrain', 'eve', 'search two leaders in one term alert').text).toContain(
     'incident two-leaders',
   )
