@@ -67,12 +67,7 @@ const MAX_ITEMS = 12
 const MAX_IN_FLIGHT = 3
 const MAX_CHARACTERS = 120
 
-export function sceneOf(
-  model: Model,
-  replayed: ReplayedTrace,
-  wrong: WrongStep,
-  listed: readonly number[],
-): FailureScene {
+export function sceneOf(model: Model, replayed: ReplayedTrace, wrong: WrongStep): FailureScene {
   const { worlds, moments, handlers, ownNodes } = replayed
   const first = Math.max(1, wrong.step - REACH)
   const steps = handlers.slice(first - 1, wrong.step + REACH).map((own, i): SceneStep => {
@@ -87,15 +82,10 @@ export function sceneOf(
     const node = handlerOwnerOf(record.choice)
     if (node === null || !model.cluster.names.includes(node))
       return { handler, node: null, changes: [], unchanged: [], did: [] }
-    // A restart builds the whole state, so only a marked or listed one is compared with the state before the crash.
-    const lastUp =
-      isWrong || listed.includes(step)
-        ? worlds.slice(0, step).findLast(({ nodes }) => nodes[node]!.up)
-        : undefined
-    const [before, after] = [lastUp ?? worlds[step - 1]!, worlds[step]!].map((one) =>
-      stateOf(model, one, node),
-    )
-    const changes = before === undefined || after === undefined ? [] : stateChanges(before, after)
+    const after = stateOf(model, worlds[step]!, node)
+    // The crash has erased the memory, so `start` builds its state from nothing.
+    const before = stateOf(model, worlds[step - 1]!, node) ?? {}
+    const changes = after === undefined ? [] : stateChanges(before, after)
     const isChanged = (field: string): boolean => changes.some(({ name }) => name.split(/[.[]/)[0] === field)
     return {
       handler,

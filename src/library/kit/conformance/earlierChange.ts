@@ -2,7 +2,8 @@
  * Finds the change of state behind a violation that shows only later, by replaying the run with one change
  * undone at a time. A change is to blame if the run then passes, and no other continuation needs that change.
  * If undoing it alters more than the one wrong message, the run may merely have avoided the bug, so the change
- * is then blamed only if its handler never needs to make it.
+ * is then blamed only if its handler never needs to make it. A restart can't avoid losing the memory, so it is
+ * blamed only if the node still sends what led to the violation.
  */
 
 import { canonicalText, sameCanonical, type Value } from '../../../core/base/canonical.ts'
@@ -79,8 +80,11 @@ export function findEarlierChange(context: ConformanceContext, found: Counterexa
       if (reordersTimers(calls, run.calls)) continue
       // A run proves nothing if it passes only because its later inputs are no longer legal.
       if (!run.passes || inputsOf(run.calls) < inputsOf(calls) || !isUnneeded(suspect, call.moves)) continue
-      if (call.event.kind === 'start' || alteredMessages(calls, run.calls) <= 1 || isNeverNeeded(suspect))
-        return suspect
+      const isCause =
+        call.event.kind === 'start'
+          ? keepsEarlierMessages(calls, run.calls)
+          : alteredMessages(calls, run.calls) <= 1 || isNeverNeeded(suspect)
+      if (isCause) return suspect
     }
   return null
 }
@@ -137,6 +141,14 @@ function alteredMessages(original: readonly Call[], amended: readonly Call[]): n
   return missing.size
 }
 
+/** Whether the amended run sends at least as many messages of each type as the original did before its last call. */
+function keepsEarlierMessages(original: readonly Call[], amended: readonly Call[]): boolean {
+  const countIn = (calls: readonly Call[], type: string): number =>
+    sentIn(calls).filter((body) => body.type === type).length
+  const earlier = original.slice(0, -1)
+  return sentIn(earlier).every(({ type }) => countIn(amended, type) >= countIn(earlier, type))
+}
+
 function messagesOf(calls: readonly Call[]): string {
   return sentIn(calls)
     .map(({ type }) => type)
@@ -161,22 +173,34 @@ function suspectsIn({ step, event, before, after }: HandlerStep): Suspect[] {
     (name) => name in old && !sameCanonical(old[name]!, now[name]!),
   )
   const restoring = (name: string) => ({ state: hold({ ...now, [name]: old[name]! }) })
+  const writes =
+    before.disk === after.disk
+      ? []
+      : [
+          suspect('this run would be correct if the marked step had not changed the disk', {
+            disk: before.disk,
+          }),
+        ]
   if (event.kind === 'start')
-    return fields.map((name) =>
-      suspect(`this run would be correct if the marked restart had preserved ${name}`, restoring(name)),
-    )
+    return [
+      ...fields.map((name) =>
+        suspect(
+          `this run would be correct if the marked restart had preserved state.${name}`,
+          restoring(name),
+        ),
+      ),
+      ...writes,
+    ]
   const timers = withoutFired(before.timers, event)
-  const hasWritten = before.disk !== after.disk
   const hasArmed = timers.length !== after.timers.length || timers.some((one, i) => one !== after.timers[i])
   const parts = [
     ...fields.map((name) =>
       suspect(
-        `this run would be correct if the marked step had not changed ${name}. If that change is right, look at the later steps that use it or should undo it`,
+        `this run would be correct if the marked step had not changed state.${name}. If that change is right, look at the later steps that use it or should undo it`,
         restoring(name),
       ),
     ),
-    hasWritten &&
-      suspect('this run would be correct if the marked step had not changed the disk', { disk: before.disk }),
+    ...writes,
     hasArmed && suspect('this run would be correct if the marked step had left the timers alone', { timers }),
   ].filter((one) => one !== false)
   const whole = { state: before.state, disk: before.disk, timers }

@@ -32,7 +32,7 @@ type CrashPoint = NonNullable<HandlerPath['crash']>
 
 const { step } = sharedStateStepping()
 
-/** A handler call. For a restart, `before` is the node as it was before the crash. */
+/** A handler call. For a restart, `before` has the memory from before the crash, and the disk that survived it. */
 export interface HandlerStep {
   /** The call's step in the trace, counted from 1. It is 0 for a first boot that picks only first options. */
   readonly step: number
@@ -107,7 +107,7 @@ export class SoloNode {
     if (!isFirstBoot) this.trace.push(this.choiceOf(event, path))
     else if (picks.some((index) => index > 0))
       this.trace.push({ kind: 'boot', picksByNode: { [name]: picks } })
-    const before = slot.up ? slot : this.lastUp
+    const before = slot.up ? slot : { ...this.lastUp, disk: slot.disk }
     this.slot =
       this.amend?.({
         step: this.trace.length,
