@@ -38,15 +38,22 @@ export interface Surroundings {
   emitted(output: Body): void
   /** Called when a handler has thrown, before the copy restarts. */
   crashed?(): void
+  /** Called with whatever a handler or `start` has thrown. */
+  threw?(error: unknown): void
+  /** Called with each value that a handler writes to the disk, and each list of keys or records that it reads. */
+  transferred?(value: unknown): void
 }
 
 /** The answer must not be able to change what it is given. */
 const frozen = <T>(value: T): T => canonical(value) as T
 
-/** The copy crashes only between handlers and never loses a write, so it is the best peer that the answer can be. */
+/** The copy crashes only between handlers, and only `losePower` costs it a write, so it is the best peer that the answer can be. */
 export class NodeCopy {
   readonly logs = new Map<string, readonly Json[]>()
-  private readonly keys = new Map<string, unknown>()
+  /** A value is frozen when it is first read, because most are overwritten before that. */
+  private readonly keys = new Map<string, { readonly written: unknown; read?: unknown }>()
+  /** Reverts the writes since the last sync, oldest first. */
+  private unsynced: (() => void)[] = []
   private readonly timers = new Map<string, Timer>()
   private readonly context: Context
   private effects: (() => void)[] = []
@@ -94,6 +101,23 @@ export class NodeCopy {
     })
   }
 
+  read(key: string): unknown {
+    const stored = this.keys.get(key)
+    if (stored === undefined) return null
+    stored.read ??= frozen(stored.written)
+    return stored.read
+  }
+
+  /** Discards the writes since the last sync. Call `start` next. */
+  losePower(): void {
+    for (const revert of this.unsynced.splice(0).reverse()) revert()
+  }
+
+  /** The time until the next timer is due, which is infinite if none is armed. */
+  get idleMs(): number {
+    return this.timers.values().reduce((least, { leftMs }) => Math.min(least, leftMs), Infinity)
+  }
+
   receive(message: Message): void {
     const handler = this.node.on[message.body.type] as Handler | undefined
     this.handle(() => handler?.(this.state, message, this.context))
@@ -124,7 +148,8 @@ export class NodeCopy {
     this.effects = []
     try {
       handler()
-    } catch {
+    } catch (error) {
+      this.surroundings.threw?.(error)
       return false
     }
     for (const report of this.effects) report()
@@ -139,18 +164,31 @@ export class NodeCopy {
   private disk(): NodeDisk {
     const { keys, logs } = this
     const records = (log: string): readonly Json[] => logs.get(log) ?? []
+    const store = <T>(map: Map<string, T>, name: string, value: T | undefined): void => {
+      const put = (one: T | undefined): void =>
+        void (one === undefined ? map.delete(name) : map.set(name, one))
+      const before = map.get(name)
+      this.unsynced.push(() => put(before))
+      put(value)
+    }
+    const transfer = <T>(value: T): T => {
+      this.surroundings.transferred?.(value)
+      return value
+    }
     return {
-      read: <T>(key: string) => (keys.get(key) ?? null) as T | null,
-      write: (key, value) => void (value === null ? keys.delete(key) : keys.set(key, frozen(value))),
-      delete: (key) => void keys.delete(key),
-      keys: () => [...keys.keys()].sort(),
+      read: <T>(key: string) => this.read(key) as T | null,
+      write: (key, value) => store(keys, key, value === null ? undefined : { written: transfer(value) }),
+      delete: (key) => store(keys, key, undefined),
+      keys: () => transfer([...keys.keys()].sort()),
       logs: () => [...logs.keys()].filter((log) => records(log).length > 0).sort(),
-      records: <T>(log: string) => [...records(log)] as T[],
+      records: <T>(log: string) => transfer([...records(log)]) as T[],
       torn: () => false,
-      append: (log, record) => void logs.set(log, [...records(log), frozen(record as Json)]),
-      truncate: (log, length) => void logs.set(log, records(log).slice(0, length)),
-      dropPrefix: (log, count) => void logs.set(log, records(log).slice(count)),
-      sync() {},
+      append: (log, record) => store(logs, log, [...records(log), frozen(record as Json)]),
+      truncate: (log, length) => store(logs, log, records(log).slice(0, length)),
+      dropPrefix: (log, count) => store(logs, log, records(log).slice(count)),
+      sync: () => {
+        this.unsynced = []
+      },
     }
   }
 }

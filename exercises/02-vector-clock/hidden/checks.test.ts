@@ -1,6 +1,7 @@
 /** The hidden checks of vector-clock, from the lowest level to the highest. */
 import {
   conforming,
+  expecting,
   explicitSteps,
   explored,
   type HandRun,
@@ -11,6 +12,7 @@ import {
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { chat, nameOf, PEOPLE, protocol, SAFETY, shownAt, talk, write } from './cluster.ts'
+import { expectRulesAtLargeSizes } from './sizes.ts'
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
@@ -261,7 +263,10 @@ describe('one scenario', () => {
       for (const text of ['q', 'a'])
         if (shownAt(run, node).filter((shown) => shown === text).length !== 1)
           run.fail(`${node} showed ${shownAt(run, node).join(', ') || 'nothing'}`)
-    distinguishesSimilarStamps()
+    expecting(
+      'two stamps with the same digits, such as (11, 1, 0) and (1, 11, 0), belong to different texts, and both are shown',
+      distinguishesSimilarStamps,
+    )
   })
 
   test('compares texts by happens-before', {
@@ -385,6 +390,7 @@ describe('chaos', () => {
       expect(conforming(specification('long chat'))).toHold()
     })
     expectRulesAfterSilence(specification('short chats'))
+    expectRulesAtLargeSizes()
   })
 
   test('preserves causal order in random runs', {

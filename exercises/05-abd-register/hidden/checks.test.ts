@@ -26,6 +26,7 @@ import {
   put,
 } from './cluster.ts'
 import { rules } from './rules.ts'
+import { expectRulesAtLargeSizes } from './sizes.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
@@ -773,6 +774,7 @@ describe('chaos', () => {
   }, () => {
     inTwoSeries(() => expect(conforming(specification)).toHold())
     expectRulesAfterSilence(specification)
+    expectRulesAtLargeSizes()
   })
 
   test('is linearizable in random runs after a partial write', {

@@ -1,5 +1,6 @@
 /** The hidden checks of the register in two places, from the lowest level to the highest. */
 import {
+  expecting,
   explicitSteps,
   explored,
   type HandRun,
@@ -14,6 +15,7 @@ import { conformingCluster } from '../../shared/conformingCluster.ts'
 import { skipWeeks } from '../../shared/downtime.ts'
 import { afterPasts, IDLE, type Past } from '../../shared/pasts.ts'
 import { ask, cluster, expectTold, fresh, get, healed, protocol, put, told } from './cluster.ts'
+import { expectRulesAtLargeSizes } from './sizes.ts'
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
@@ -212,7 +214,10 @@ describe('one scenario', () => {
         })
       })
     }
-    readsRightAfterAPut()
+    expecting(
+      'without a partition, a put at one server comes between two gets at the other. No stale value is marked as fresh',
+      readsRightAfterAPut,
+    )
   })
 
   test('never applies a put that failed with error 11', {
@@ -369,7 +374,9 @@ describe('one scenario', () => {
 
 /** An answer that rejects every request is never wrong, but it must not pass. */
 function expectUse(): void {
-  expectTold(ask(fresh(), 'ann', put('n2', 'A')), 'ann', 'put_ok')
+  expecting('without a partition, n2 acknowledges a put', () =>
+    expectTold(ask(fresh(), 'ann', put('n2', 'A')), 'ann', 'put_ok'),
+  )
 }
 
 /** Cuts the line after so many messages have arrived. */
@@ -441,6 +448,7 @@ describe('chaos', () => {
     afterPasts(fresh({ delayMs: [50, 50] }), PASTS, repliesDuringAPartition)
     afterPasts(fresh(), PASTS, readsAcrossAPartition)
     afterPasts(fresh(), PASTS, acknowledgesASlowPut)
+    expectRulesAtLargeSizes()
   })
 
   test('keeps fresh reads linearizable in random runs', {

@@ -16,6 +16,7 @@ import { conformingCluster } from '../../shared/conformingCluster.ts'
 import { skipWeeks } from '../../shared/downtime.ts'
 import { ask, cluster, expectList, protocol, start } from './cluster.ts'
 import { expectEveryMergeOrder, removesEachAddSeparately } from './mergeOrders.ts'
+import { expectRulesAtLargeSizes } from './sizes.ts'
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
@@ -314,7 +315,10 @@ describe('one scenario', () => {
       for (const one of everyCrash(shared, 'b', merge))
         expectList(ask(one, 'b', 'remove'), 'b', ['eggs'], why)
     })
-    syncsARedundantRemove()
+    expecting(
+      'b acknowledges the remove of an element that a merge has already removed, and that remove survives a crash',
+      syncsARedundantRemove,
+    )
   })
 
   test('never reuses a tag', {
@@ -509,7 +513,11 @@ describe('chaos', () => {
       for (const stage of ['faults', 'long silence'] as const)
         expect(conformingCluster(specification(stage), protocol().label)).toHold()
     })
-    keepsAnElementWhole()
+    expecting(
+      'an element that contains separators comes through a restart and a merge unchanged',
+      keepsAnElementWhole,
+    )
+    expectRulesAtLargeSizes()
   })
 
   test('converges in random runs', {

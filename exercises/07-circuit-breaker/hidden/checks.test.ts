@@ -28,6 +28,7 @@ import {
   start,
   told,
 } from './cluster.ts'
+import { expectRulesAtLargeSizes } from './sizes.ts'
 import { rules, STAGES, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
@@ -438,6 +439,7 @@ describe('chaos', () => {
       for (const stage of STAGES) expect(conforming(specification(stage))).toHold()
     })
     expectRulesAfterSilence(specification('prompt results'), { mayPause: false })
+    expectRulesAtLargeSizes()
   })
 
   test('recovers from every outage in random runs', {

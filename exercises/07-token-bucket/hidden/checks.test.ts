@@ -12,6 +12,7 @@ import {
 } from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { cluster, isLetIn, letIn, protocol, setClock, start } from './cluster.ts'
+import { expectRulesAtLargeSizes } from './sizes.ts'
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
@@ -246,6 +247,7 @@ describe('chaos', () => {
       expect(conforming(specification('steady'))).toHold()
       expect(conforming(specification('jumping'))).toHold()
     })
+    expectRulesAtLargeSizes()
   })
 
   test('enforces the limit in random runs with clock jumps', {

@@ -14,6 +14,7 @@ import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { acquire, cluster, grants, lastToken, protocol, quiet, read, write } from './cluster.ts'
 import * as lock from './lockSpecification.ts'
+import { expectRulesAtLargeSizes } from './sizes.ts'
 import * as store from './storeSpecification.ts'
 
 scenariosOn(() => [protocol()])
@@ -503,6 +504,7 @@ describe('chaos', () => {
     })
     expectRulesAfterSilence(lock.specification, { mayPause: false })
     expectRulesAfterSilence(store.specification)
+    expectRulesAtLargeSizes()
   })
 
   test('loses no update in random runs', {

@@ -16,6 +16,7 @@ import { describe, expect, test } from 'vitest'
 import { expectRulesAfterRetries, expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { begun, called, cluster, hasDecided, hasVoted, protocol, SAFETY } from './cluster.ts'
 import { coordinatorRules, participantRules, RECOVERY } from './rules.ts'
+import { expectRulesAtLargeSizes } from './sizes.ts'
 import { askingParticipant, coordinator, participant } from './specification.ts'
 
 scenariosOn(() => [protocol()])
@@ -87,18 +88,20 @@ function expectExactIds(): void {
     withHint(participantRules.name.hint, () => expectAll(restartedInDoubt(tx), 'commit', tx, ['rm1']))
 }
 
-/** rm1 is in doubt about many transactions when either it or tm restarts, and has to decide them all. */
-function expectBacklogRecovered(): void {
-  const ids = Array.from({ length: 25 }, (_, i) => `t${i + 1}`)
+/** rm1 is in doubt about `count` transactions when either it or tm restarts, and has to decide them all. */
+function expectBacklogRecovered(count: number): void {
+  const ids = Array.from({ length: count }, (_, i) => `t${i + 1}`)
   const decision = { to: 'rm1', type: 'decision' }
   const backlog = byHand(cluster({ properties: [] }))
   for (const tx of ids) backlog.request('tm', { type: 'begin', tx }).deliverAll(decision).drop(decision)
   for (const node of ['rm1', 'tm']) {
     const run = backlog.branch().crash(node).restart(node)
-    const inDoubt = () => ids.find((tx) => !hasDecided(run, 'rm1', tx))
-    for (let ms = 0; ms < 20_000 && inDoubt() !== undefined; ms += 500) run.wait(500)
+    const later = run.branch()
+    const inDoubt = () => ids.find((tx) => !hasDecided(later, 'rm1', tx))
+    for (let ms = 0; ms < 20_000 && inDoubt() !== undefined; ms += 500) later.wait(500)
+    // Waiting again in one step keeps the idle time out of the trace.
     if (inDoubt() !== undefined)
-      run.fail(
+      run.wait(20_000).fail(
         `rm1 has not decided ${inDoubt()} 20 seconds after ${node} restarted`,
         {
           ...RECOVERY,
@@ -414,10 +417,12 @@ describe('one scenario', () => {
       ['t1', NO],
     ] as const)
       other.request('rm1', { ...PREPARE, tx }, 'tm').deliver({ to: 'rm1', ...PREPARE, tx }, pick)
-    expectNoToStand((one) => one.receive('rm1', 'tm', { type: 'decision', tx: 't1', decision: 'abort' }))
+    expecting('rm1 votes no on t1 and receives abort. A duplicate prepare gets no yes', () =>
+      expectNoToStand((one) => one.receive('rm1', 'tm', { type: 'decision', tx: 't1', decision: 'abort' })),
+    )
   })
 
-  test('a yes vote survives a crash', {
+  test('a vote survives a crash', {
     meta: {
       rung: 2,
       points: 1,
@@ -442,7 +447,9 @@ describe('one scenario', () => {
     run.deliver({ to: 'rm1', ...PREPARE }, NO).deliver({ to: 'rm2', ...PREPARE }, YES)
     run.deliverAll().wait(10_000)
     expectAll(run, called(run))
-    expectNoToStand((one) => one.crash('rm1').restart('rm1'))
+    expecting('rm1 votes no on t1, crashes and restarts. A duplicate prepare gets no yes', () =>
+      expectNoToStand((one) => one.crash('rm1').restart('rm1')),
+    )
   })
 
   test('blocks while in doubt', {
@@ -476,7 +483,7 @@ describe('one scenario', () => {
       points: 1,
       section: 'In-doubt transactions and blocking',
       expected:
-        'the decision for rm1 is lost, but rm1 still decides within 20 s, even after a one-minute partition, while it prepares other transactions, or if a node restarts with 25 transactions unfinished',
+        'the decision for rm1 is lost, but rm1 still decides within 20 s, even after a one-minute partition, or while it prepares other transactions',
       why: 'a participant in doubt holds its locks, so one lost message must not block it forever',
       hints: [
         'Which node retries when the decision is lost, and does it keep retrying?',
@@ -507,12 +514,19 @@ describe('one scenario', () => {
       busy.fail(
         'rm1 did not decide t1 within 20 seconds while it kept preparing other transactions. The trace shows the first second',
       )
-    expectBacklogRecovered()
+    // The single transaction comes first, so that only a bug that needs a backlog gets its long trace.
+    for (const count of [1, 25])
+      expecting('rm1 misses its decisions, and either it or tm restarts. It decides every transaction within 20 s', () =>
+        expectBacklogRecovered(count),
+      )
     expecting(
       'tm answers every inquiry about t1 within 3 seconds, even if it has answered one before',
       answersEveryInquiry,
     )
-    keepsRetryingAfterARestart()
+    expecting(
+      'rm1 restarts in doubt during a partition, and decides within 20 s after it heals',
+      keepsRetryingAfterARestart,
+    )
   })
 
   test('a decision survives a coordinator crash', {
@@ -638,7 +652,11 @@ describe('chaos', () => {
     expectRulesAfterSilence(coordinator)
     expectRulesAfterSilence(participant)
     expectRulesAfterRetries(participant)
-    expectExactIds()
+    expecting(
+      'rm1 and tm restart while a transaction with separators in its ID is in doubt, and rm1 commits that exact ID',
+      expectExactIds,
+    )
+    expectRulesAtLargeSizes()
   })
 
   test('agrees through loss, duplication and crashes', {

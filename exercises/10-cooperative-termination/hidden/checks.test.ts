@@ -13,6 +13,7 @@ import {
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterRetries, expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { begun, cluster, committed, decisionOf, protocol } from './cluster.ts'
+import { expectRulesAtLargeSizes } from './sizes.ts'
 import { rules, specification, termination } from './specification.ts'
 
 scenariosOn(() => [protocol()])
@@ -444,6 +445,7 @@ describe('chaos', () => {
         expectDecided(run, 'rm1', 'commit', 'within 5 seconds of its restart', tx)
       })
     }
+    expectRulesAtLargeSizes()
   })
 
   test('agrees and terminates in random runs', {

@@ -14,6 +14,7 @@ import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { begun, cluster, expectDecided, protocol, SAFETY, stop } from './cluster.ts'
 import { rules } from './rules.ts'
+import { expectRulesAtLargeSizes } from './sizes.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
@@ -467,6 +468,7 @@ describe('chaos', () => {
   }, () => {
     inTwoSeries(() => expect(conforming(specification)).toHold())
     expectRulesAfterSilence(specification)
+    expectRulesAtLargeSizes()
   })
 
   test('agrees and terminates in random runs', {

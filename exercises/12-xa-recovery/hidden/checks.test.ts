@@ -17,6 +17,7 @@ import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { afterPasts, lastTimerStep, waitLong } from '../../shared/pasts.ts'
 import { begun, cluster, commit, decisionAt, orphan, prepare, protocol, start } from './cluster.ts'
 import { rules } from './rules.ts'
+import { expectRulesAtLargeSizes } from './sizes.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
@@ -371,7 +372,10 @@ describe('one scenario', () => {
       if (!hasForgotten(run, 'tm1/o1')) run.fail('rm2 is still waiting for forget', rules.byHand)
       expectQuiet(run.wait(SETTLE_MS))
     }
-    ignoresALateOutcome()
+    expecting(
+      "a heuristic outcome that matches tm1's decision arrives again later, and nobody reports damage",
+      ignoresALateOutcome,
+    )
   })
 
   test('reports damage before sending forget, even across a crash', {
@@ -530,7 +534,11 @@ describe('chaos', () => {
   }, () => {
     inTwoSeries(() => expect(conforming(specification)).toHold())
     expectRulesAfterSilence(specification)
-    findsABranchAfterAnOutage()
+    expecting(
+      'tm1 finds and settles an orphaned branch at rm2 once rm2 is reachable again',
+      findsABranchAfterAnOutage,
+    )
+    expectRulesAtLargeSizes()
   })
 
   test('settles every branch atomically in random runs', {

@@ -18,6 +18,7 @@ import { cluster, nameOf, paid, pay, protocol, SAFETY, times } from './cluster.t
 import { consumer } from './consumer.ts'
 import { producer } from './producer.ts'
 import { rules } from './rules.ts'
+import { expectRulesAtLargeSizes } from './sizes.ts'
 
 scenariosOn(() => [protocol()])
 explicitSteps()
@@ -538,6 +539,7 @@ describe('chaos', () => {
       'An ID can contain any separator, even at its start or end. Cut a fixed prefix off the disk key instead of splitting it.',
       publishesExactIds,
     )
+    expectRulesAtLargeSizes()
   })
 
   test('loses no paid order in random runs', {

@@ -3,6 +3,7 @@ import {
   byHand,
   conforming,
   everyCrash,
+  expecting,
   explicitSteps,
   explored,
   type HandRun,
@@ -13,6 +14,7 @@ import {
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { available, bank, type ClusterOptions, cluster, protocol } from './cluster.ts'
+import { expectRulesAtLargeSizes } from './sizes.ts'
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
@@ -352,7 +354,10 @@ describe('one scenario', () => {
       expectAnswer(run, ask(run, decision), 'done', `after a ${decision} that was repeated after a restart`)
       expectAvailable(run, left, `after a ${decision} that was repeated after a restart`)
     }
-    reservesAtomically()
+    expecting(
+      'wherever the bank crashes during a Try, the retry leaves the amount reserved exactly once',
+      reservesAtomically,
+    )
   })
 
   test('tracks each purchase separately', {
@@ -421,6 +426,7 @@ describe('chaos', () => {
   }, () => {
     inTwoSeries(() => expect(conforming(specification)).toHold())
     expectRulesAfterSilence(specification)
+    expectRulesAtLargeSizes()
   })
 
   test('reports the correct balance in random runs', {

@@ -24,6 +24,7 @@ import {
   SAFETY,
 } from './cluster.ts'
 import { ruleForSilence, rules } from './rules.ts'
+import { expectRulesAtLargeSizes } from './sizes.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(protocols)
@@ -388,6 +389,7 @@ describe('chaos', () => {
   }, () => {
     inTwoSeries(() => expect(conforming(specification)).toHold())
     expectRulesAfterSilence(specification)
+    expectRulesAtLargeSizes()
   })
 
   test('completes or compensates every saga in random runs', {

@@ -13,6 +13,7 @@ import {
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { cluster, count, get, granted, lend, lent, protocol, put, read } from './cluster.ts'
+import { expectRulesAtLargeSizes } from './sizes.ts'
 import { ROUNDING_MS, rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
@@ -291,7 +292,10 @@ describe('one scenario', () => {
         if (count(run, 'grant', cache) > 1)
           run.fail(`${cache} sent one fetch and got two grants`, rules.unasked, { to: cache, type: 'grant' })
     }
-    keepsTheTermOnADuplicate()
+    expecting(
+      'a duplicate fetch arrives while a put is waiting for that lease, and the put still completes one term after the grant',
+      keepsTheTermOnADuplicate,
+    )
   })
 
   test('applies all waiting writes in order', {
@@ -502,6 +506,7 @@ describe('chaos', () => {
   }, () => {
     inTwoSeries(() => expect(conforming(specification)).toHold())
     expectRulesAfterSilence(specification, { calls: 4000, mayPause: false })
+    expectRulesAtLargeSizes()
   })
 
   test('allows no stale read in random runs', {

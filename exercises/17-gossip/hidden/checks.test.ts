@@ -26,6 +26,7 @@ import {
   toldAt,
   write,
 } from './cluster.ts'
+import { expectRulesAtLargeSizes } from './sizes.ts'
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
@@ -574,6 +575,7 @@ describe('chaos', () => {
           expectNews(run, at, 'A', 'a stored that value before it restarted', { key })
       })
     }
+    expectRulesAtLargeSizes()
   })
 
   test('gossips with every peer', {

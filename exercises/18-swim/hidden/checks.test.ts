@@ -28,6 +28,7 @@ import {
   statusOf,
 } from './cluster.ts'
 import { rules } from './rules.ts'
+import { expectRulesAtLargeSizes } from './sizes.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
@@ -446,7 +447,11 @@ describe('chaos', () => {
       for (const stage of ['faults', 'long outage'] as const)
         expect(conforming(specification(stage))).toHold()
     })
-    waitsForAnUnreachableSuspect()
+    expecting(
+      'a has heard of b only through c, and is then isolated. It still gives the suspect b at least 3 seconds',
+      waitsForAnUnreachableSuspect,
+    )
+    expectRulesAtLargeSizes()
   })
 
   test('detects two simultaneous crashes', {

@@ -11,6 +11,7 @@ import {
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { add, begun, expectNodes, expectPlainRing, oneAfterTheOther, protocol, remove } from './cluster.ts'
+import { expectRulesAtLargeSizes } from './sizes.ts'
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
@@ -265,6 +266,7 @@ describe('chaos', () => {
         ),
       )
     }
+    expectRulesAtLargeSizes()
   })
 
   test('matches a reference model in long random runs', {

@@ -21,6 +21,7 @@ import {
   redirect,
   twoReaders,
 } from './cluster.ts'
+import { expectRulesAtLargeSizes } from './sizes.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
@@ -349,6 +350,7 @@ describe('chaos', () => {
   }, () => {
     inTwoSeries(() => expect(conforming(specification)).toHold())
     expectRulesAfterSilence(specification)
+    expectRulesAtLargeSizes()
   })
 
   test('matches a reference CRC16 on random keys', {

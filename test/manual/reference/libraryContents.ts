@@ -121,7 +121,7 @@ export const SECTIONS: readonly Section[] = [
       "These helpers are for an exercise's hidden checks. [Write an exercise's checks](../write/checks.md) introduces them. Those from `councilOf` on serve exercises on the Byzantine generals.",
     ],
     names: `answer scenariosOn runSeed underFaults RunSeries Load everyRequestAnswered expectFinished judgedAtEnd
-      unlessUndecided competing warnUnlessHolds unlessCatchingUp withHint expecting Advice TaskRule diagnoseWith Diagnosis
+      unlessUndecided competing warnUnlessHolds unlessCatchingUp withAnswerInPlace isSkippedByAudit withHint expecting Advice TaskRule diagnoseWith Diagnosis
       FailedTrace explicitSteps unrecorded isRecorded runStage StageOptions councilOf CouncilOptions generalsNamed withSilent
       endOfRound beforeEndOfRound expectOneDecision`,
   },
