@@ -14,7 +14,7 @@ import type { Node, NodeIdentity } from './nodeCopy.ts'
 type Member = Partial<NodeIdentity> & { readonly role: string }
 export type Start = (...members: readonly Member[]) => BulkRun
 /** An answer that is merely too slow for a size passes. */
-type Outcome = 'held' | 'too slow' | Mismatch
+type Outcome = 'held' | 'slow' | Mismatch
 type Scenario = (start: Start, names: readonly string[]) => void
 
 /** More than the usual limits of 1,000 and 1,024 items. */
@@ -65,7 +65,7 @@ export function withMany(expected: string, scenario: Scenario, count = MANY): vo
   let outcome = play(scenario, names, true)
   // An answer may rely on the engine's copies of its state, which are affordable only at a smaller size.
   const needsCopies = outcome instanceof Mismatch && play(scenario, names.slice(0, 3), true) !== 'held'
-  if (needsCopies || (outcome === 'too slow' && count > HUNDREDS)) {
+  if (needsCopies || (outcome === 'slow' && count > HUNDREDS)) {
     names = names.slice(0, HUNDREDS)
     outcome = play(scenario, names)
   }
@@ -93,7 +93,7 @@ export function withLongDuration(expected: string, scenario: (start: Start) => v
 
 function play(scenario: Scenario, names: readonly string[], isInPlace = false): Outcome {
   if (isSkippedByAudit()) return 'held'
-  let outcome: Outcome = 'too slow'
+  let outcome: Outcome = 'slow'
   const playOn = (nodeNamed: (role: string) => Node): void => {
     const start: Start = (...members) =>
       new BulkRun(

@@ -1,9 +1,9 @@
 /** Lets a check run an answer whose state is too large to copy at every step. */
-import { inPlaceTwin } from '../../core/node/inPlace.ts'
-import type { AnyNode } from '../../core/node/node.ts'
-import { startWorkClock } from '../../host/sandbox/watchdog.ts'
-import { answer } from './answer.ts'
-import { currentRun } from './checkRun.ts'
+import { inPlaceTwin } from '../../../core/node/inPlace.ts'
+import type { AnyNode } from '../../../core/node/node.ts'
+import { startWorkClock } from '../../../host/sandbox/watchdog.ts'
+import { answer } from '../answer.ts'
+import { currentRun } from '../checkRun.ts'
 
 /**
  * Runs `scenario` with nodes of the answer that keep their own state and change it in place. Their steps don't slow down
