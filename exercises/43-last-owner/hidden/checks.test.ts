@@ -47,6 +47,12 @@ test('demotes every owner but the last', {
     scripted: true,
     expected: "every call but the last returns 'demoted'",
   })
+  await runStage('the newest and the oldest of 130 owners step down', {
+    rules,
+    scripted: true,
+    expected: 'both are demoted, and the other 128 remain owners',
+    why: 'an organization can have any number of owners',
+  })
   await runStage('ids are 0 or large, and most members are not owners', {
     rules,
     scripted: true,

@@ -239,6 +239,17 @@ checkApp('two of four owners step down during a third demotion', {
   },
 })
 
+checkApp('the newest and the oldest of 130 owners step down', {
+  ...enlargeSecond(150),
+  always: {},
+  requests: { admin: async () => [await demote({ db }, 2, 150), await demote({ db }, 2, 21)] },
+  atEnd: {
+    NeverThrows,
+    RefusesOnlyTheLast: ({ admin }) => String(admin) === 'demoted,demoted',
+    HonestReplies: async () => String(await listIds(2, 'member')) === '21,150',
+  },
+})
+
 const LARGE_ID = 2_000_000_000
 
 checkApp('ids are 0 or large, and most members are not owners', {

@@ -219,7 +219,8 @@ checkApp('a buyer already has points, and one order is paid', {
 
 /** Returns keys that collide with `key` or each other once trimmed, normalized, shortened or read as URLs. */
 function listVariants(key: string): string[] {
-  const padding = '-'.repeat(300)
+  // Exceeds 4,096 characters, and yet two such keys fit in one simulated value.
+  const padding = '-'.repeat(4200)
   const endings = [' ', '#1', '?1', '/', '\u00e9', 'e\u0301', `${padding}1`, `${padding}2`]
   return [key.toUpperCase(), ...endings.map((ending) => key + ending)]
 }

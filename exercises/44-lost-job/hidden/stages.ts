@@ -235,7 +235,7 @@ checkApp('a job is delivered again after 119 others', {
 })
 
 /** This sku changes if it is normalized, shortened or read as a URL. */
-const LONG_SKU = `\u00e9e\u0301${'-'.repeat(300)}?1#1/`
+const LONG_SKU = `\u00e9e\u0301${'-'.repeat(4200)}?1#1/`
 
 checkApp('ids are 0 or large, and skus have any characters', {
   ...openShop(`0 Mug, 1 01, 2 ${LONG_SKU}, 11 5" o'clock: a|b, 2000000000 mug `),
