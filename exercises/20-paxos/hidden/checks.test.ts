@@ -34,6 +34,7 @@ import {
   untilAnswered,
   voted,
 } from './cluster.ts'
+import { expectRulesAtScale } from './largeRuns.ts'
 import { proposerRules, proposerSpecification } from './proposerSpecification.ts'
 
 scenariosOn(() => [protocol()])
@@ -808,6 +809,7 @@ describe('chaos', () => {
     })
     expectRulesAfterSilence(acceptorSpecification)
     expectRulesAfterSilence(proposerSpecification)
+    expectRulesAtScale()
   })
 
   test('agrees and terminates in random runs', {

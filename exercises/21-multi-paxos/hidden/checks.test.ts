@@ -32,6 +32,7 @@ import {
   vote,
   words,
 } from './cluster.ts'
+import { expectRulesAtScale } from './largeRuns.ts'
 import { rules } from './rules.ts'
 import { specification } from './specification.ts'
 
@@ -661,6 +662,7 @@ describe('chaos', () => {
   }, () => {
     inTwoSeries(() => expect(conforming(specification)).toHold())
     expectRulesAfterSilence(specification)
+    expectRulesAtScale()
   })
 
   test('keeps the logs consistent in random runs', {

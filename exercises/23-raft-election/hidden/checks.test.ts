@@ -29,6 +29,7 @@ import {
   upTo,
   vote,
 } from './cluster.ts'
+import { expectRulesAtScale } from './largeRuns.ts'
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
@@ -799,6 +800,7 @@ describe('chaos', () => {
   }, () => {
     inTwoSeries(() => expect(conforming(specification)).toHold())
     expectRulesAfterSilence(specification, { calls: 4000 })
+    expectRulesAtScale()
   })
 
   test('elects at most one leader per term in random runs', {

@@ -45,6 +45,7 @@ import {
   told,
   voteSent,
 } from './cluster.ts'
+import { expectRulesAtScale } from './largeRuns.ts'
 import { rules } from './rules.ts'
 import { specification } from './specification.ts'
 
@@ -1150,6 +1151,7 @@ describe('chaos', () => {
     afterPasts(isolated, [{ says: 'a long outage of both followers', play: waitLong }], (run) =>
       leavesTheOutcomeOpen(run.restart('n3')),
     )
+    expectRulesAtScale()
   })
 
   test('converges on one log once the faults end', {

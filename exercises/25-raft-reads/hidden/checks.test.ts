@@ -26,6 +26,7 @@ import {
   put,
   told,
 } from './cluster.ts'
+import { expectRulesAtScale } from './largeRuns.ts'
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
@@ -419,6 +420,7 @@ describe('chaos', () => {
     inTwoSeries(() => expect(conforming(specification())).toHold())
     expectRulesAfterSilence(specification())
     retriesAfterAnOutage()
+    expectRulesAtScale()
   })
 
   test('stays linearizable in random runs', {

@@ -20,6 +20,7 @@ export interface ClusterOptions {
   readonly names?: readonly string[]
   readonly delayMs?: readonly [number, number]
   readonly seed?: number
+  readonly properties?: readonly AnyProperty[]
 }
 
 /**
@@ -76,8 +77,9 @@ export function cluster({
   names = Array.from({ length: servers }, (_, i) => `n${i + 1}`),
   delayMs = [1, 1],
   seed = 1,
+  properties = [linearizable],
 }: ClusterOptions = {}): Model {
-  return makeModel(protocol(), { names, options: { delayMs, seed } })
+  return makeModel(protocol(), { names, properties, options: { delayMs, seed } })
 }
 
 /** A cluster in which `n1` leads, and everybody knows it. */

@@ -26,6 +26,7 @@ import {
   told,
   write,
 } from './cluster.ts'
+import { expectRulesAtScale } from './largeRuns.ts'
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
@@ -324,6 +325,7 @@ describe('chaos', () => {
     },
   }, () => {
     inTwoSeries(() => expect(conforming(specification)).toHold())
+    expectRulesAtScale()
   })
 
   test('replaces a failed server and stays safe in random runs', {

@@ -31,6 +31,7 @@ import {
   write,
   writeTwice,
 } from './cluster.ts'
+import { expectRulesAtScale } from './largeRuns.ts'
 import {
   catchesUpPastAnOldSnapshot,
   discardsAConflictingLog,
@@ -786,6 +787,7 @@ describe('chaos', () => {
     inTwoSeries(() => expect(conforming(specification())).toHold())
     expectRulesAfterSilence(specification())
     catchesUpAfterAnOutage()
+    expectRulesAtScale()
   })
 
   test('stores snapshots atomically wherever it crashes', {

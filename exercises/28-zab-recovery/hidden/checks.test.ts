@@ -11,6 +11,7 @@ import {
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { applied, cluster, historyOf, leaderOf, protocol, reportOf, start, sync, textOf } from './cluster.ts'
+import { expectRulesAtScale } from './largeRuns.ts'
 import { rules } from './rules.ts'
 import { specification } from './specification.ts'
 
@@ -572,6 +573,7 @@ describe('chaos', () => {
   }, () => {
     inTwoSeries(() => expect(conforming(specification)).toHold())
     expectRulesAfterSilence(specification)
+    expectRulesAtScale()
   })
 
   test('keeps the histories consistent in random runs', {

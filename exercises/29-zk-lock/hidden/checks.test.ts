@@ -16,6 +16,7 @@ import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { afterPasts, IDLE, type Past, waitLong } from '../../shared/pasts.ts'
 import { cluster, count, isServed, protocol, put, SESSION_MS, start, wrote } from './cluster.ts'
+import { expectRulesAtScale } from './largeRuns.ts'
 import { rules } from './rules.ts'
 import { RECOVERY_MS, specification } from './specification.ts'
 
@@ -464,6 +465,7 @@ describe('chaos', () => {
     expectRulesAfterSilence(specification)
     servesACrowd()
     afterPasts(start(), [IDLE, PARTITION], losesEachMessage)
+    expectRulesAtScale()
   })
 
   test('writes in turn and serves every client in random runs', {

@@ -29,6 +29,7 @@ import {
   show,
 } from './cluster.ts'
 import { diagnose } from './diagnose.ts'
+import { expectRulesAtScale } from './largeRuns.ts'
 import { patience, rules } from './rules.ts'
 import { specification } from './specification.ts'
 import {
@@ -519,6 +520,9 @@ describe('chaos', () => {
     expectRulesAfterSilence(specification)
     afterPasts(byHand(cluster({ rows: ['x', 'y', 'z'] })), [RESOLVED_LOCK], waitsForASlowWriter)
     repliesAfterALongPartition()
+    // With a longer wait, a reader couldn't reply within 5 seconds.
+    waitsForASlowWriter(byHand(cluster({ patienceMs: 4500 })))
+    expectRulesAtScale()
   })
 
   test('provides snapshot isolation in random runs', {

@@ -19,6 +19,7 @@ import {
 } from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { council, gathered, ORDERS, type Order, protocol, say } from './cluster.ts'
+import { expectRulesAtScale } from './largeRuns.ts'
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
@@ -694,6 +695,7 @@ describe('chaos', () => {
   }, () => {
     inTwoSeries(() => expect(conforming(specification)).toHold())
     waitsForLongRounds()
+    expectRulesAtScale()
   })
 
   test('agrees in random runs with traitors', {

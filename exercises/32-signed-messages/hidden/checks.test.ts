@@ -24,6 +24,7 @@ import {
   type Signature,
   say,
 } from './cluster.ts'
+import { expectRulesAtScale } from './largeRuns.ts'
 import { commanderSpecification, lieutenantSpecification, rules } from './specification.ts'
 
 scenariosOn(() => [protocol()])
@@ -514,6 +515,7 @@ describe('chaos', () => {
       expect(conforming(commanderSpecification)).toHold()
       expect(conforming(lieutenantSpecification)).toHold()
     })
+    expectRulesAtScale()
   })
 
   test('agrees in random runs with traitors', {

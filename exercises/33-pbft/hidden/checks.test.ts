@@ -34,6 +34,7 @@ import {
   start,
   tell,
 } from './cluster.ts'
+import { expectRulesAtScale } from './largeRuns.ts'
 import { rules } from './rules.ts'
 import { specification } from './specification.ts'
 
@@ -960,6 +961,7 @@ describe('chaos', () => {
   }, () => {
     inTwoSeries(() => expect(conforming(specification)).toHold())
     expectRulesAfterSilence(specification)
+    expectRulesAtScale()
   })
 
   test('stays safe and live in random runs with a Byzantine replica', {

@@ -8,13 +8,13 @@ import {
   fill,
   get,
   invalidate,
-  keepsManyKeys,
   LEASE_MS,
   lease,
   protocol,
   quiet,
   TTL_MS,
 } from './cluster.ts'
+import { expectRulesAtScale } from './largeRuns.ts'
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
@@ -204,8 +204,8 @@ test('follows every rule of the task', {
   },
 }, () => {
   inTwoSeries(() => expect(conforming(specification)).toHold())
-  keepsManyKeys()
   expectRulesAfterSilence(specification, { mayPause: false })
+  expectRulesAtScale()
 })
 
 test('serves no stale read in random runs', {

@@ -191,22 +191,6 @@ export function invalidate(run: HandRun, key = KEY): void {
   if (type !== 'invalidated') run.fail(`an invalidate got ${type} instead of invalidated`, rules.reply)
 }
 
-/** Fails unless the cache grants leases on many keys, and keeps them all. */
-export function keepsManyKeys(): void {
-  const run = byHand(cluster([0, 0]))
-  const hint = 'This cache has room for every key, so it needs no eviction and no limit on its leases.'
-  for (const expected of ['miss', 'wait'] as const)
-    for (let n = 1; n <= 150; n++) {
-      const { type } = ask(run, 'app', { type: 'get', key: `k${n}`, id: `${expected} ${n}` })
-      if (type !== expected)
-        run.fail(`with many leases, a get of "k${n}" got ${type} instead of ${expected}`, {
-          ...rules[expected],
-          hint,
-        })
-      run.drop({ to: 'app' })
-    }
-}
-
 function ask(run: HandRun, sender: string, body: Body): Body {
   const before = run.sent.length
   run.receive('cache', sender, body)

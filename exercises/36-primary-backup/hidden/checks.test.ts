@@ -18,6 +18,7 @@ import { ABSENCE_MS } from '../../shared/downtime.ts'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { afterPasts, waitLong } from '../../shared/pasts.ts'
 import { cluster, type Entry, logText, protocol, type View } from './cluster.ts'
+import { expectServerAtScale, expectViewsAtScale } from './largeRuns.ts'
 import { rules } from './serverRules.ts'
 import * as server from './serverSpecification.ts'
 import {
@@ -402,6 +403,7 @@ describe('every schedule', () => {
     expectRulesAfterSilence(server.specification)
     outlastsALongOutage()
     servesACrowd()
+    expectServerAtScale()
   })
 
   test('the view service follows every rule of the task', {
@@ -418,5 +420,6 @@ describe('every schedule', () => {
     inTwoSeries(() => expect(conforming(views.specification)).toHold())
     expectRulesAfterSilence(views.specification)
     unlessCatchingUp(neverPromotesAStaleBackup)
+    expectViewsAtScale()
   })
 })

@@ -23,6 +23,7 @@ import {
   repeatsALostFetch,
   truncatesAtTheEnds,
 } from './edgeCases.ts'
+import { expectRulesAtScale } from './largeRuns.ts'
 import { rules, specification } from './specification.ts'
 import { followStepByStep } from './stepByStep.ts'
 
@@ -206,5 +207,6 @@ describe('every schedule', () => {
   }, () => {
     inTwoSeries(() => expect(conforming(specification)).toHold())
     expectRulesAfterSilence(specification)
+    expectRulesAtScale()
   })
 })

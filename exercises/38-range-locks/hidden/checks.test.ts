@@ -3,6 +3,7 @@ import { byHand, conforming, explicitSteps, explored, inTwoSeries, scenariosOn }
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { CLIENTS, cluster, play, protocol } from './cluster.ts'
+import { expectRulesAtScale } from './largeRuns.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
@@ -148,6 +149,7 @@ describe('chaos', () => {
   }, () => {
     inTwoSeries(() => expect(conforming(specification)).toHold())
     expectRulesAfterSilence(specification)
+    expectRulesAtScale()
   })
 })
 

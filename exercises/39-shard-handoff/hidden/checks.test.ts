@@ -23,6 +23,7 @@ import {
   replyTo,
   startMove,
 } from './cluster.ts'
+import { expectRulesAtScale } from './largeRuns.ts'
 import { rules } from './rules.ts'
 import type { Data } from './shardModel.ts'
 import { specification } from './specification.ts'
@@ -247,6 +248,7 @@ test('follows every rule of the task', {
   inTwoSeries(() => expect(conforming(specification)).toHold())
   expectRulesAfterSilence(specification)
   for (const separator of ':/ ,|.-_#') passOnLookalikes(quiet(), separator)
+  expectRulesAtScale()
 })
 
 test('counts every write once in random runs', {

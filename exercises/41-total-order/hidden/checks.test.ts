@@ -10,6 +10,7 @@ import {
 } from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { expectDelivered, group, MEMBERS, protocol, RULES, SlowLink, write } from './cluster.ts'
+import { expectRulesAtScale } from './largeRuns.ts'
 
 scenariosOn(() => [protocol()])
 explicitSteps()
@@ -226,6 +227,7 @@ describe('random runs', () => {
   }, () => {
     const model = judgedAtEnd(makeModel(protocol(), { options: { delayMs: [1, 100] } }))
     expect(simulated(model, { runs: 120, untilMs: 8000, run: (n) => ({ requests: workload(n) }) })).toHold()
+    expectRulesAtScale()
   })
 })
 

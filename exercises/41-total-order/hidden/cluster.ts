@@ -21,7 +21,7 @@ export const RULES = {
 }
 
 /** The time that the task allows for delivery once messages are fast again. */
-const DEADLINE_MS = 2000
+export const DEADLINE_MS = 2000
 /** Beyond these limits a loop is likely, and only the run's own `wait` can report it. */
 const MAX_STEPS = 5000
 const MAX_IN_FLIGHT = 400
@@ -188,7 +188,7 @@ export class SlowLink {
 }
 
 /** Returns the message or timer that is due first. Messages that are due together stay in the order sent. */
-function nextEvent({ world }: HandRun): { dueUs: number; choice: Choice } | undefined {
+export function nextEvent({ world }: HandRun): { dueUs: number; choice: Choice } | undefined {
   const events: { dueUs: number; choice: Choice }[] = []
   for (const { from, to, body, op, dueUs } of world.wire)
     events.push({ dueUs, choice: { kind: 'deliver', parcel: { from, to, body, op } } })

@@ -12,6 +12,7 @@ import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { protocol } from './cluster.ts'
 import { type Clocks, Driver, skewed } from './driver.ts'
+import { expectRulesAtScale } from './largeRuns.ts'
 import { type Keys, readRule, type Writes } from './rules.ts'
 import { specification } from './specification.ts'
 
@@ -222,6 +223,7 @@ describe('random runs', () => {
   }, () => {
     inTwoSeries(() => expect(conforming(specification)).toHold())
     expectRulesAfterSilence(specification)
+    expectRulesAtScale()
   })
 })
 
