@@ -4,7 +4,7 @@ import { stripCodeComments } from '../../../cli/course/publish/codeComments.ts'
 import { stripComments } from '../../../src/core/draw/markdown/comments.ts'
 import { isSameSource } from '../../../src/lessons/format/comments/cellComments.ts'
 import { commentIssues } from '../../../src/lessons/format/comments/commentIssues.ts'
-import { stripDocument, stripYaml } from '../../../src/lessons/format/comments/fileComments.ts'
+import { stripDocument, stripFile, stripYaml } from '../../../src/lessons/format/comments/fileComments.ts'
 import { cellsOf } from '../../../src/lessons/format/lesson.ts'
 import { mediaOf } from '../../../src/lessons/format/media/mediaOf.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
@@ -27,6 +27,10 @@ describe('in Markdown', () => {
     ['[a][b]\n\n[b]: https://b.org\n[c]: https://c.org', '[a][b]\n\n[b]: https://b.org\n'],
     ['a {>>x<<} {/* x */} {# x #} {% comment %}x{% endcomment %} b', 'a b'],
     ['%%x%% %%y%% a', 'a'],
+    ['a\n\n::: notes\nx\n\ny\n:::\n\nb', 'a\n\n\n\n\n\n\n\nb'],
+    ['::: {.content-hidden}\nx\n:::\n\nb', '\n\n\n\nb'],
+    ['a <span style="display: none">x <b>y</b></span> b', 'a b'],
+    ['<aside class="notes">\n\nx\n\n</aside>\n\nb', '\n\n\n\n\n\nb'],
     ['<!-- solution: x -->', ''],
     ['a %%time\n\nb\n\nc %%bash', 'a\n\nb\n\nc'],
   ])('%j loses its comments', (text, stripped) => {
@@ -107,4 +111,35 @@ test.each([
   ["a({ hints: ['b <!-- x -->'], c: '<!-- d -->' })", "a({ hints: ['b'], c: '<!-- d -->' })"],
 ])('the code %j loses its comments', (code, stripped) => {
   expect(stripCodeComments(code)).toBe(stripped)
+})
+
+describe('in an image', () => {
+  const strip = (name: string, file: string): string =>
+    stripFile(name, Buffer.from(file, 'latin1')).toString('latin1')
+  const chunk = (type: string, data: string): string =>
+    `\0\0\0${String.fromCharCode(data.length)}${type}${data}CRC!`
+  const segment = (marker: string, data: string): string =>
+    `\xff${marker}\0${String.fromCharCode(data.length + 2)}${data}`
+
+  test('a PNG loses its texts', () => {
+    const png = (text: string) =>
+      `\x89PNG\r\n\x1a\n${chunk('IHDR', 'size')}${text}${chunk('IDAT', 'tEXt')}${chunk('IEND', '')}`
+    expect(strip('a.PNG', png(chunk('tEXt', 'Comment\0secret') + chunk('iTXt', 'secret')))).toBe(png(''))
+  })
+
+  test('a JPEG loses its comment and its Exif, apart from the orientation', () => {
+    const jpeg = (more: string) => `\xff\xd8${segment('\xe0', 'JFIF')}${more}\xff\xdapixels\xff\xfe\xff\xd9`
+    const exif = segment('\xe1', 'Exif\0\0II*\0\x08\0\0\0\x02\0\x12\x01\x03\0\x01\0\0\0\x06\0\0\0secret')
+    const rotated = segment('\xe1', 'Exif\0\0MM\0*\0\0\0\x08\0\x01\x01\x12\0\x03\0\0\0\x01\0\x06\0\0\0\0\0\0')
+    expect(strip('a.jpg', jpeg(exif + segment('\xfe', 'secret')))).toBe(jpeg(rotated))
+  })
+
+  test('an SVG loses its metadata and its hidden layers', () => {
+    const hidden =
+      '<metadata><title>x</title></metadata><g style="opacity:1;display:none"><g><path/>x</g></g>'
+    const shown = '<g style="display:inline"><text a="1 > 0">display:none</text></g>'
+    expect(strip('a.svg', `<svg content="x">${hidden}${shown}<text display='none'>x</text></svg>`)).toBe(
+      `<svg>${shown}</svg>`,
+    )
+  })
 })

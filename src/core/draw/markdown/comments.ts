@@ -23,6 +23,19 @@ const SYNTAXES: readonly Syntax[] = [
   { dialect: 'MDX', start: /\{\/\*/, end: /\*\/\}/g },
   { dialect: 'Jinja', start: /\{#\s/, end: /#\}/g },
   { dialect: 'Liquid', start: /\{%-? *comment *-?%\}/, end: /\{%-? *endcomment *-?%\}/g },
+  // These are speaker notes, and passages that the tool would leave off the page.
+  {
+    dialect: 'Pandoc',
+    start: /(?<=^[ >]*):{3,} *\{? *\.?(?:notes|hidden|content-hidden)\b/,
+    end: /:{3,} *$/gm,
+    mayStayOpen: true,
+  },
+  {
+    dialect: 'HTML',
+    start: /<(?:aside|div|p|span)\s(?:[^>]*\s)?(?:hidden\b|class=["']notes["']|style=[^>]*display: *none)/,
+    end: /<\/(?:aside|div|p|span)>/g,
+    mayStayOpen: true,
+  },
   // `[//]: # (TEXT)` is meant as a comment even where it isn't a valid link definition.
   {
     dialect: null,
@@ -35,7 +48,7 @@ const SYNTAXES: readonly Syntax[] = [
 ]
 
 const START = new RegExp(SYNTAXES.map(({ start }) => `(${start.source})`).join('|'), 'gm')
-const MAY_HAVE_COMMENT = /<!--(?! formerly:)|%%|\{[>/#%]|\]:/
+const MAY_HAVE_COMMENT = /<!--(?! formerly:)|%%|\{[>/#%]|\]:|:::|<(?:aside|div|p|span)\s/
 const PARAGRAPH_END = /\n[ \t>]*(?:[\n\0<]|$)/g
 
 /** Our formats define these: a heading's former name, and the passages of the project that differ by language. */

@@ -6,19 +6,32 @@ import { dropComments, stripComments } from '../../../core/draw/markdown/comment
 import { lexBlocks } from '../../../core/draw/markdown/lexer.ts'
 import { readCourseFile, readCourseText } from '../../../host/files/courseFiles.ts'
 import { stripCellComments } from './cellComments.ts'
+import { stripJpeg, stripPng, stripSvg } from './imageComments.ts'
 
-/** Returns the file's contents without their comments, if it is Markdown, YAML, SVG, XML or HTML. */
+/** Returns the file's contents without their comments, if it is Markdown, YAML, XML, HTML, SVG, PNG or JPEG. */
 export function readPublicFile(path: string): Buffer {
   return stripFile(path, readCourseFile(path))
 }
 
+const STRIP_BYTES: { readonly [extension: string]: (file: string) => string } = {
+  '.png': stripPng,
+  '.jpg': stripJpeg,
+  '.jpeg': stripJpeg,
+  '.svg': (file) => stripSvg(stripMarkup(file)),
+  '.xml': stripMarkup,
+  '.htm': stripMarkup,
+  '.html': stripMarkup,
+}
+
+function stripMarkup(markup: string): string {
+  return markup.replace(/(<!\[CDATA\[.*?\]\]>)|<!--.*?-->/gs, '$1')
+}
+
 export function stripFile(name: string, bytes: Buffer): Buffer {
   const extension = extname(name).toLowerCase()
-  if (/^\.(?:svg|xml|html?)$/.test(extension)) {
-    // Latin-1 maps each byte to one character, so the file keeps its encoding.
-    const markup = bytes.toString('latin1').replace(/(<!\[CDATA\[.*?\]\]>)|<!--.*?-->/gs, '$1')
-    return Buffer.from(markup, 'latin1')
-  }
+  const strip = STRIP_BYTES[extension]
+  // Latin-1 maps each byte to one character, so the file keeps its encoding.
+  if (strip !== undefined) return Buffer.from(strip(bytes.toString('latin1')), 'latin1')
   if (!/^\.(?:md|markdown|ya?ml)$/.test(extension)) return bytes
   const text = readCourseText(name, bytes).replace(/\r\n?/g, '\n')
   const stripped = extension.startsWith('.y') ? stripYaml(text) : stripDocument(text)

@@ -80,7 +80,12 @@ export function readCoursePages(site: Omit<LinkTargets, 'pages'>): CoursePages {
     const tokens = lex(markdown)
     const headings = tokens.flatMap((token) => (token.type === 'heading' ? [String(token['text'])] : []))
     if (/^---\n[\w-]+:/.test(markdown))
-      report(file, 1, 'a page has no front matter', 'remove it, and begin with the title: # Syllabus')
+      report(
+        file,
+        1,
+        "a page can't have front matter",
+        `move a draft out of ${PAGES}/, because every page is published; otherwise remove it, and begin with the title: # Syllabus`,
+      )
     else if (headings.length === 0 && name !== HOME_PAGE)
       report(file, 1, 'the page has no title', 'begin it with a heading such as: # Syllabus')
     return [{ file, name, markdown, tokens, headings }]
