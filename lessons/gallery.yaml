@@ -1669,7 +1669,7 @@ oral-messages:
 
 signed-messages:
   title: Signed messages
-  says: Generals sign every order that they relay, so a traitor can withhold an order but can't forge one.
+  says: Generals sign every order that they relay, so a traitor can refuse to relay an order but can't forge one.
   lesson: signed-messages
   steps:
     - play: run 1ms

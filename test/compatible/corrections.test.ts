@@ -11,6 +11,7 @@ import {
   STRICTER_SINCE_1_2,
   STRICTER_SINCE_1_3,
   STRICTER_SINCE_1_4,
+  STRICTER_SINCE_1_5,
 } from './corrections.ts'
 
 const notes = readFileSync(join(packageRoot(), 'cli/UPGRADING.md'), 'utf8')
@@ -31,6 +32,7 @@ test('the notes list each stricter exercise once, under its latest release', () 
     ['1.3', STRICTER_SINCE_1_2],
     ['1.4', STRICTER_SINCE_1_3],
     ['1.5', STRICTER_SINCE_1_4],
+    ['2.0', STRICTER_SINCE_1_5],
   ]
   const latest = new Map(stricterIn.flatMap(([release, ids]) => ids.map((id) => [id, release])))
   const listed = [...readSection('Stricter exercises').matchAll(/^\| (\d\.\d+) \|(.*)/gm)].flatMap(

@@ -17,7 +17,7 @@ import { runCli } from '../e2e/runCli.ts'
 import { KEYS, Terminal } from '../e2e/terminal.ts'
 import { readText } from '../house/source.ts'
 import { scratch } from '../systems/runtime/scratch.ts'
-import { STRICTER_SINCE_1_2, STRICTER_SINCE_1_3 } from './corrections.ts'
+import { STRICTER_SINCE_1_2, STRICTER_SINCE_1_3, STRICTER_SINCE_1_5 } from './corrections.ts'
 
 const FULL = { tags: 'full' }
 const released = (path: string): string => join(import.meta.dirname, 'eighth', path)
@@ -120,7 +120,11 @@ test('a pass is marked as an earlier one only where the checks have become stric
     const status = exerciseStatusOf({ ...pass, edition, passedEditions: [edition] }, version, true)
     expect
       .soft(status, id)
-      .toBe([...STRICTER_SINCE_1_2, ...STRICTER_SINCE_1_3].includes(id) ? 'stale' : 'passed')
+      .toBe(
+        [...STRICTER_SINCE_1_2, ...STRICTER_SINCE_1_3, ...STRICTER_SINCE_1_5].includes(id)
+          ? 'stale'
+          : 'passed',
+      )
   }
 })
 

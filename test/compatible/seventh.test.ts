@@ -14,7 +14,12 @@ import { currentLessons } from '../../src/lessons/format/course.ts'
 import { KEYS, Terminal } from '../e2e/terminal.ts'
 import { readText } from '../house/source.ts'
 import { scratch } from '../systems/runtime/scratch.ts'
-import { STRICTER_SINCE_1_1, STRICTER_SINCE_1_2, STRICTER_SINCE_1_3 } from './corrections.ts'
+import {
+  STRICTER_SINCE_1_1,
+  STRICTER_SINCE_1_2,
+  STRICTER_SINCE_1_3,
+  STRICTER_SINCE_1_5,
+} from './corrections.ts'
 
 const FULL = { tags: 'full' }
 const stored = (path: string) => JSON.parse(readText(`test/compatible/seventh/${path}`))
@@ -73,7 +78,9 @@ test('a pass is marked as an earlier one only where the checks have become stric
     expect
       .soft(status, id)
       .toBe(
-        [...STRICTER_SINCE_1_1, ...STRICTER_SINCE_1_2, ...STRICTER_SINCE_1_3].includes(id)
+        [...STRICTER_SINCE_1_1, ...STRICTER_SINCE_1_2, ...STRICTER_SINCE_1_3, ...STRICTER_SINCE_1_5].includes(
+          id,
+        )
           ? 'stale'
           : 'passed',
       )

@@ -20,6 +20,7 @@ import {
   STRICTER_SINCE_1_1,
   STRICTER_SINCE_1_2,
   STRICTER_SINCE_1_3,
+  STRICTER_SINCE_1_5,
 } from './corrections.ts'
 
 const FULL = { tags: 'full' }
@@ -68,7 +69,13 @@ test('a pass is marked as an earlier one only where the checks have become stric
   })
   const expected = Object.keys(versions).map((id) => [
     id,
-    [...STRICTER_SINCE_1_0, ...STRICTER_SINCE_1_1, ...STRICTER_SINCE_1_2, ...STRICTER_SINCE_1_3].includes(id)
+    [
+      ...STRICTER_SINCE_1_0,
+      ...STRICTER_SINCE_1_1,
+      ...STRICTER_SINCE_1_2,
+      ...STRICTER_SINCE_1_3,
+      ...STRICTER_SINCE_1_5,
+    ].includes(id)
       ? 'stale'
       : 'passed',
   ])

@@ -14,7 +14,7 @@ import { currentLessons } from '../../src/lessons/format/course.ts'
 import { runCli } from '../e2e/runCli.ts'
 import { readText } from '../house/source.ts'
 import { scratch } from '../systems/runtime/scratch.ts'
-import { STRICTER_SINCE_1_3 } from './corrections.ts'
+import { STRICTER_SINCE_1_3, STRICTER_SINCE_1_5 } from './corrections.ts'
 
 const SLOW = { timeout: 300_000 }
 const readReleased = (path: string): string => readText(`test/compatible/v1.3.0/${path}`)
@@ -102,7 +102,9 @@ test('a pass is marked as an earlier one only where the checks have become stric
   for (const [id, edition] of Object.entries(readStored('versions.json'))) {
     const version = checksVersion(exercises.find((one) => one.id === id))
     const status = exerciseStatusOf({ ...pass, edition, passedEditions: [edition] }, version, true)
-    expect.soft(status, id).toBe(STRICTER_SINCE_1_3.includes(id) ? 'stale' : 'passed')
+    expect
+      .soft(status, id)
+      .toBe([...STRICTER_SINCE_1_3, ...STRICTER_SINCE_1_5].includes(id) ? 'stale' : 'passed')
   }
 })
 

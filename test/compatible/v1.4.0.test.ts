@@ -23,7 +23,7 @@ import { ProgressFile } from '../../src/learner/workspace/progressFile.ts'
 import { cardQuotations } from '../../src/lessons/format/algorithm/lessonAlgorithms.ts'
 import { currentLessons } from '../../src/lessons/format/course.ts'
 import { createUserFolder } from '../e2e/userFolder.ts'
-import { STRICTER_SINCE_1_4 } from './corrections.ts'
+import { STRICTER_SINCE_1_4, STRICTER_SINCE_1_5 } from './corrections.ts'
 import type { TypeShapes } from './typeShapes.ts'
 
 const RELEASED = join(import.meta.dirname, 'v1.4.0')
@@ -194,7 +194,9 @@ test('a pass is marked as an earlier one only where the checks have become stric
   for (const [id, edition] of Object.entries(readStored('versions.json'))) {
     const version = checksVersion(exercises.find((one) => one.id === id))
     const status = exerciseStatusOf({ ...pass, edition, passedEditions: [edition] }, version, true)
-    expect.soft(status, id).toBe(STRICTER_SINCE_1_4.includes(id) ? 'stale' : 'passed')
+    expect
+      .soft(status, id)
+      .toBe([...STRICTER_SINCE_1_4, ...STRICTER_SINCE_1_5].includes(id) ? 'stale' : 'passed')
   }
 })
 

@@ -70,7 +70,7 @@ async function openRestored(storage = STORAGE): Promise<Page> {
   return page
 }
 
-async function expectFixture(page: Page): Promise<void> {
+async function expectLesson(page: Page): Promise<void> {
   await visit(page, LESSON)
   await page.getByText('You have finished this lesson').waitFor()
   expect(await page.locator('.option[aria-pressed=true]').textContent()).toBe('Never')
@@ -81,6 +81,10 @@ async function expectFixture(page: Page): Promise<void> {
     await page.locator('#run-durable').getByRole('button', { name }).click()
   await page.locator('#run-durable').getByRole('button', { name: 'Edit the protocol' }).click()
   await page.getByRole('dialog').getByText('// My participant').waitFor()
+}
+
+async function expectFixture(page: Page): Promise<void> {
+  await expectLesson(page)
   await visit(page, EXERCISE)
   await editorOf(page).getByText('// 我的答案').waitFor()
   await page.getByRole('tab', { name: 'Hand in' }).click()
@@ -123,6 +127,15 @@ test('an edited protocol keeps the other files that it began with', LONG, async 
     await page.locator('#run-durable').getByRole('button', { name }).click()
   await page.getByRole('dialog').getByLabel('File').selectOption(file)
   await page.getByRole('dialog').getByText('// An earlier release').waitFor()
+})
+
+test('the storage of release 1.5.0 opens intact', { ...LONG, tags: 'ci' }, async () => {
+  const page = await openRestored(readText('test/compatible/v1.5.0/browser-storage.json'))
+  await expectLesson(page)
+  await visit(page, EXERCISE)
+  await editorOf(page).getByText('// 我的答案').waitFor()
+  await visit(page, 'incident-charged-twice.html')
+  await page.locator('.suspects').getByText('orders:122').waitFor()
 })
 
 test('edits to a cell and a protocol that the lesson no longer has are shown at its end', LONG, async () => {
