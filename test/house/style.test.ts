@@ -25,6 +25,7 @@ describe('files', () => {
   test('begin with a comment', () => {
     const silent = codeFiles('src')
       .concat(codeFiles('cli'), codeFiles('test'))
+      .filter((file) => !file.startsWith('test/compatible/v1.5.0/'))
       .filter((file) => !/^(?:#![^\n]*\n)?(?:\/\*\*|\/\/)\s/.test(readText(file)))
     expect(silent, 'begin these files with a comment').toEqual([])
   })

@@ -54,13 +54,13 @@ export function parseTable(text: string, notes: ImportNotes): readonly Located[]
 
 /** Splits the table into rows that know their line, and cells that know how they were written. */
 function splitRows({ above, separator, table }: Header): readonly Row[] {
-  const bytes = Buffer.from(table)
+  const [bytes, decoder] = [new TextEncoder().encode(table), new TextDecoder('utf-8', { ignoreBOM: true })]
   const rows: { location: string; cells: Cell[] }[] = []
   let [line, start] = [above.length, 0]
   const addCell = (value: string, { index, quoting, bytes: end }: InfoField): string => {
     if (index === 0) rows.push({ location: `line ${++line}`, cells: [] })
     // The parser allows spaces around quotes only if it trims every cell, but in an unquoted one they may be data.
-    const text = quoting ? value : bytes.toString('utf8', start, end).replace(/[\r\n]+$/, '')
+    const text = quoting ? value : decoder.decode(bytes.subarray(start, end)).replace(/[\r\n]+$/, '')
     if (!quoting && value.startsWith('"')) throw unclosedCell(line)
     rows.at(-1)!.cells.push({ text, isQuoted: quoting })
     if (quoting) line += value.split('\n').length - 1
@@ -69,7 +69,7 @@ function splitRows({ above, separator, table }: Header): readonly Row[] {
   }
   try {
     const tolerant = { trim: true, relax_quotes: true, relax_column_count: true }
-    parse(bytes, { ...tolerant, delimiter: separator, record_delimiter: '\n', cast: addCell })
+    parse(table, { ...tolerant, delimiter: separator, record_delimiter: '\n', cast: addCell })
   } catch (error) {
     throw error instanceof CsvError ? unclosedCell(line + Number(error['index'] === 0)) : error
   }
