@@ -69,7 +69,7 @@ export function withMany(expected: string, scenario: Scenario, count = MANY): vo
     names = names.slice(0, HUNDREDS)
     outcome = play(scenario, names)
   }
-  const why = `the task allows this many, and this run has ${names.length} of them`
+  const why = `the task sets no limit on the number of keys, requests or nodes, and this run has ${names.length}`
   report(outcome, { expected, why, hint: LIMIT_HINT })
 }
 

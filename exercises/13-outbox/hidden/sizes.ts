@@ -40,7 +40,7 @@ function shipsEveryOrderOnce(start: Start, txs: readonly string[]): void {
     run.expect([message('stock', 'broker', { type: 'reject', tx })])
   }
   const shelf = run.readDisk('stock', 'shelf')
-  if (shelf !== PIECES - txs.length) run.fail(`shelf is ${show(shelf)} instead of ${PIECES - txs.length}`)
+  if (shelf !== PIECES - txs.length) run.fail(`shelf is ${show(shelf)} instead of ${PIECES - txs.length}, so not every order was shipped exactly once`)
 }
 
 export function expectRulesAtLargeSizes(): void {

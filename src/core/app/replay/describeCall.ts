@@ -91,9 +91,14 @@ export function quoteValue(value: unknown): string {
   return abbreviate(formatValue(value))
 }
 
-/** Shortens UUIDs and hashes to their last digits, which also tell those of `gen_random_uuid()` apart. */
+/**
+ * Shortens UUIDs and hashes to their last digits, which also tell those of `gen_random_uuid()` apart. The padding of a
+ * very long value is shown by its length.
+ */
 function abbreviate(text: string): string {
-  return text.replace(/\b(?:[\da-f]{8}-[\da-f-]{23}|[\da-f]{28,})([\da-f]{4})\b/g, '…$1')
+  return text
+    .replace(/(.)\1{99,}/g, (padding) => `${padding.slice(0, 3)}…(${padding.length})`)
+    .replace(/\b(?:[\da-f]{8}-[\da-f-]{23}|[\da-f]{28,})([\da-f]{4})\b/g, '…$1')
 }
 
 function fillInSql(sql: string, values: readonly unknown[]): string {
