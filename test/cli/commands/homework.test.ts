@@ -124,6 +124,7 @@ describe('an assignment with a private check', { timeout: 300_000 }, () => {
       'hidden/checks.test.ts',
       'hidden/cluster.ts',
       'hidden/renamed.json',
+      'hidden/sizes.ts',
       'hidden/specification.ts',
       'picture.ts',
       'start.ts',
