@@ -41,11 +41,12 @@ export class BulkRun {
   private transferred = 0
   private hasRestarted = false
 
-  constructor(nodes: readonly (NodeIdentity & { readonly node: Node })[]) {
+  constructor(nodes: readonly (NodeIdentity & { readonly node: Node })[], sortsState: boolean) {
     this.peers = new Set(nodes.flatMap(({ peers }) => peers))
     for (const { node, ...identity } of nodes) {
       const { self } = identity
       const copy = new NodeCopy(node, identity, {
+        sortsState,
         now: () => this.nowMs,
         sent: (packet) => {
           this.emitted.push(packet)

@@ -103,6 +103,7 @@ function play(scenario: Scenario, names: readonly string[], isInPlace = false): 
           config,
           node: nodeNamed(role),
         })),
+        !isInPlace,
       )
     // This excuses a handler that runs out of fuel.
     unlessCatchingUp(() => {

@@ -33,6 +33,8 @@ interface Timer {
 }
 
 export interface Surroundings {
+  /** Whether to sort the state before each handler, as the simulator does. An answer may rely on that. */
+  readonly sortsState?: boolean
   now(): number
   sent(packet: Packet): void
   emitted(output: Body): void
@@ -138,6 +140,7 @@ export class NodeCopy {
 
   /** An exception counts as a crash. It is reported when the node under test throws it, with a trace. */
   private handle(handler: () => unknown): void {
+    if (this.surroundings.sortsState) this.state = canonical(this.state)
     if (this.attempt(handler)) return
     this.surroundings.crashed?.()
     this.start('restart')

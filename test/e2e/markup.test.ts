@@ -185,12 +185,14 @@ const STILL = stillHtml()
 /** Returns every export of a generated course, and the HTML that a reader of each would be shown. */
 function exportsOf(seed: number): { readonly files: readonly string[]; readonly shown: readonly string[] } {
   const { line, block } = markup(seed)
+  // A comment that stays open would hide the options below it.
+  const option = (): string => line().replaceAll('<!--', '<!-- -->')
   const field = (): string => JSON.stringify(line())
   const lesson = parseLesson(
     '01-a.md',
     [
       `---\ntitle: ${field()}\nunit: ${field()}\nsources: [${field()}]\n---`,
-      `\`\`\`predict id=p review=yes\n${line()}\n- [x] ${line()} :: ${line()}\n- [ ] ${line()} :: ${line()}\n\`\`\``,
+      `\`\`\`predict id=p review=yes\n${option()}\n- [x] ${option()} :: ${option()}\n- [ ] ${option()} :: ${option()}\n\`\`\``,
       `\`\`\`question id=q\n${line()}\n----\n${line()}\n\`\`\``,
       `\`\`\`ts id=t\n// ${line()}\n\`\`\``,
       `## ${line()}\n\n${block()}\n\n## Takeaways\n\n${block()}`,

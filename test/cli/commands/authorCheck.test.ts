@@ -92,10 +92,10 @@ describe('a new course', { tags: 'full', timeout: 120_000 }, () => {
       appendFileSync(join(course, file), Buffer.from('b7d6b2bccabdd2bbd6c2d0d40a', 'hex'))
     const garbled = `${EXAMPLE}:${lesson.split('\n').length}: this text is not in UTF-8`
     const { status, problems } = audit()
-    expect(status).toBe(1)
+    expect(status).toBe(3)
     for (const words of [garbled, 'notes.md:3: this text is not'])
       expect(problems).toContainEqual(expect.stringContaining(words))
-    expect(run('export example --to md').stderr).toContain(garbled)
+    expect(run('export example --to md').stderr).toContain(garbled.replace('lessons/', ''))
   })
 
   test('wiki links and broken addresses fail rule set 3, and are advice under rule set 2', () => {

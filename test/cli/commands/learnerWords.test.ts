@@ -25,7 +25,7 @@ test("a failure's diagram shows a changed vote that never arrives", SLOW, () => 
   const file = join(home, 'forgetful.ts')
   const solution = readText('exercises/09-two-phase-commit/hidden/solution.ts')
   writeFileSync(file, solution.replace('phase)\n  ctx.disk.sync()', 'phase)'))
-  const { stdout } = splitbrain(['check', 'two-phase-commit', file, '--only', 'a yes vote survives'])
+  const { stdout } = splitbrain(['check', 'two-phase-commit', file, '--only', 'a vote survives'])
   expect(stdout).toContain('sends vote tx=t1 yes=false to tm')
 })
 

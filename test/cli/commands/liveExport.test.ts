@@ -75,7 +75,7 @@ test('--live with a lesson is refused', FULL, async () => {
 test('the page is the same from any folder, and the command says that it has the source', FULL, () => {
   const [one, other] = [folderWith({ 'a.md': SEATS }), folderWith({ 'a.md': SEATS })]
   const { stderr, stdout } = runIn(one, 'export', 'a.md', '--live')
-  expect(stderr).toContain('includes all of a.md')
+  expect(stderr).toContain('includes a.md for anyone to download')
   runIn(other, 'export', join(other, 'a.md'), '--live', '-o', 'a.html')
   expect(readFileSync(join(other, 'a.html'), 'utf8') === stdout).toBe(true)
   expect([one, process.cwd()].flatMap((path) => pathsWith(unpacked(stdout), path))).toEqual([])
