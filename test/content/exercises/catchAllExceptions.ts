@@ -10,18 +10,27 @@ export const SINGLE_RULE_CHECKS: readonly string[] = [
 ]
 
 /** A failure with one of these first hints names its cause, whichever check finds it. */
-export const DIAGNOSED_HINTS: readonly string[] = ['unsynced', '"A long time passes"']
+export const DIAGNOSED_HINTS: readonly string[] = [
+  'unsynced',
+  '"A long time passes"',
+  '"A duration in ctx.config"',
+  '"The numbers in this run"',
+  '"The strings in this run"',
+  '"This run configures"',
+  '"This run has far more items"',
+  '"This run is far larger"',
+]
 
 /** For each reason, the answers as `EXERCISE/NAME`. */
 export const EXCEPTIONS: { readonly [reason: string]: string } = {
   'The bug shows only beyond a size, count or setting that the task does not single out.': `
     vector-clock/bounded-buffer vector-clock/keeps-256-stamps two-phase-commit/keeps-a-hundred-decisions
-    cooperative-termination/recovers-ten-in-doubt xa-recovery/first-hundred-listed outbox/last-hundred-only
+    cooperative-termination/recovers-ten-in-doubt outbox/last-hundred-only
     saga/resumes-twenty lease-server/twenty-writes key-slot/small-cache zk-lock/bounded-queue
     percolator/compares-as-text oral-messages/majority-of-three-levels oral-messages/caps-its-rounds
-    cache-leases/ambiguous-token cache-leases/bounded-table primary-backup/clears-a-long-log
+    cache-leases/ambiguous-token percolator/waits-two-seconds-at-most primary-backup/clears-a-long-log
     primary-backup/heartbeats-by-timeout primary-backup/remembers-recent-requests primary-backup/bounded-queue
-    primary-backup/gives-up-resending`,
+    primary-backup/gives-up-resending signed-messages/checks-three-signatures`,
   'The bug shows only after a long silence or a long load, which is tested for all rules at once.': `
     or-set/slows-down-when-idle fencing-token/fence-expires two-phase-commit/decisions-expire
     xa-recovery/abandons-after-a-day outbox/rows-expire tcc/cancel-record-expires saga/resumes-only-recent-sagas

@@ -14,6 +14,7 @@ test('nearly every lesson has two problems under their heading, and the final re
   ])
   expect(counts.filter(([, count]) => count !== 2)).toEqual([
     ['04', 0],
+    ['32', 3],
     ['34', 6],
     ['43', 0],
     ['44', 0],

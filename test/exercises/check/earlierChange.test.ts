@@ -19,5 +19,5 @@ test('a required change is not blamed when undoing it only avoids the bug', asyn
 })
 
 test('a faulty change is blamed although its handler has to change that field in other runs', async () => {
-  expect((await resultOf('keeps-four-versions')).cause).toContain('had not changed versions')
+  expect((await resultOf('keeps-four-versions')).cause).toContain('had not changed state.versions')
 })
