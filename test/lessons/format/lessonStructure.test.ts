@@ -261,7 +261,9 @@ test('a line break in a table reaches other programs', () => {
 test('many tags within the limits are rendered', { tags: 'full' }, () => {
   const lines = (piece: string, count: number) => `${piece.repeat(count / 50)}\n`.repeat(50)
   expect(text(lines('x<sup>2</sup> ', 12_000)).match(/x²/g)).toHaveLength(12_000)
-  const comments = lessonOf(`<div>\n${lines('<!--', 100_000)}`)
-  expect(terminal(comments).replace(/\s/g, '').match(/<!--/g)).toHaveLength(100_000)
-  expect(website(comments).match(/&lt;!--/g)).toHaveLength(100_000)
+  const comments = lessonOf(`<div>\n${lines('<!--', 100_000)}\nThe end.`)
+  for (const shown of [terminal(comments), website(comments)]) {
+    expect(shown).toContain('The end.')
+    expect(shown).not.toContain('!--')
+  }
 })
