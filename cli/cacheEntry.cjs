@@ -9,11 +9,8 @@ const { crc32 } = require('node:zlib')
 const DAY_MS = 24 * 3_600_000
 /** Every write deletes those of our files that haven't been used for this long. */
 const UNUSED_MS = 30 * DAY_MS
-/**
- * Matches our entries and their drafts, because `NODE_COMPILE_CACHE` may name a folder that has other files. Up to
- * release 1.2.0, a name ended with the path of the build instead of a checksum.
- */
-const OUR_FILE = /^(?:program|kernel|protocols)-v\d+\.\d+\.\d+-[\w.-]+-(?:[\da-f]{8}|build)(?:\.\d+){0,2}$/
+/** Matches our entries and their drafts, because `NODE_COMPILE_CACHE` may name a folder that has other files. */
+const OUR_FILE = /^(?:program|kernel|protocols)-v\d+\.\d+\.\d+-[\w.-]+-[\da-f]{8}(?:\.\d+){0,2}$/
 /** A file ends with a CRC of the rest, because V8 doesn't verify cached code, and crashes if it is damaged. */
 const CRC_BYTES = 4
 

@@ -3,7 +3,7 @@
 import { accessSync, constants, existsSync, readSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { gunzipSync } from 'node:zlib'
-import { decodeText, EncodingProblem } from '../src/core/base/decodeText.ts'
+import { decodeText, EncodingProblem } from '../src/core/base/formats/decodeText.ts'
 import { readAtMost } from '../src/host/files/readAtMost.ts'
 import { followLinks, makeFolder, writeAtomically } from '../src/host/files/writeAtomically.ts'
 import type { Io } from './commands/command.ts'

@@ -1,6 +1,6 @@
 /** Renders the lists of commands: the one screen of `--help`, a group of commands, or all of them. */
-import { phrase, say, t } from '../src/core/base/language.ts'
-import { type Line, plain, toned } from '../src/core/base/view.ts'
+import { phrase, say, t } from '../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../src/core/base/views/view.ts'
 import { programName } from '../src/host/files/programName.ts'
 import type { Commands } from './commands/command.ts'
 import { definitionLines } from './lines/wrapAfter.ts'

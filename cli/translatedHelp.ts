@@ -1,7 +1,7 @@
 /** Makes Commander print its help in the current language. This module is loaded only for a translation. */
 import type { HelpConfiguration } from 'commander'
-import { say, t } from '../src/core/base/language.ts'
-import { lineText, plain } from '../src/core/base/view.ts'
+import { say, t } from '../src/core/base/text/language.ts'
+import { lineText, plain } from '../src/core/base/views/view.ts'
 import { textWidth, wrapSpans } from '../src/core/draw/wrap.ts'
 
 export function translatedHelp(): HelpConfiguration {

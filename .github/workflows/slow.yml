@@ -35,19 +35,19 @@ jobs:
           - run: 'test:nodes'
           - run: 'bench -- --bugs'
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
-          # The released lessons and solutions are read from the history.
+          # The released solutions, stores and protocols are read from the history.
           fetch-depth: 0
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
           cache: npm
-      - uses: actions/setup-go@v6
+      - uses: actions/setup-go@v7
         with:
           go-version-file: exercises/project/go/start/go.mod
           cache: false
-      - uses: actions/setup-python@v6
+      - uses: actions/setup-python@v7
         with:
           python-version: '3.15'
       - run: bash .ci/install ${{ matrix.install }}

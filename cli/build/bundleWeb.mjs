@@ -85,7 +85,7 @@ const COPIES = {
 }
 
 /** The sources with phrases in the search page's script, which is built with the program. */
-const SEARCH_PAGE = ['src/lessons/search/searchWording.ts', 'src/core/base/phrasing.ts']
+const SEARCH_PAGE = ['src/lessons/search/searchWording.ts', 'src/core/base/text/phrasing.ts']
 
 /** Brings `.build/web/` up to date. Concurrent calls are safe, because each file is moved into place whole. */
 export async function bundleWeb() {

@@ -1,7 +1,7 @@
 /** The command interface, exit codes and output helpers shared by all commands. */
 
-import { say } from '../../src/core/base/language.ts'
-import { type Line, lineText, plain, toned } from '../../src/core/base/view.ts'
+import { say } from '../../src/core/base/text/language.ts'
+import { type Line, lineText, plain, toned } from '../../src/core/base/views/view.ts'
 import { escapeJsonControls } from '../../src/core/draw/controlCharacters.ts'
 import { spokenLine } from '../../src/core/draw/spokenText.ts'
 import { cutLine, padLine, textWidth } from '../../src/core/draw/wrap.ts'

@@ -4,8 +4,8 @@ import type { Exercise } from '../../src/exercises/format/exercise.ts'
 import { cachedExercise } from '../../src/exercises/format/exerciseCache.ts'
 import { exerciseTranslator } from '../../src/exercises/format/exerciseTranslator.ts'
 import { stageFolders } from '../../src/exercises/format/project.ts'
+import { listExercises } from '../course/exercises/listExercises.ts'
 import { findByName } from '../course/findByName.ts'
-import { listExercises } from '../course/listExercises.ts'
 
 /**
  * Finds an exercise. Rejects with `UsageProblem` if the name is unknown, or with `ExerciseProblem` if the

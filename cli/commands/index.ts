@@ -41,7 +41,6 @@ export const COMMANDS: Commands = {
   serve: async () => (await import('./run/serve.ts')).serve,
   judge: async () => (await import('./run/judge.ts')).judge,
   trace: async () => (await import('./trace/trace.ts')).trace,
-  story: async () => (await import('./trace/trace.ts')).story,
   handout: async () => (await import('./handout/handout.ts')).handout,
   grade: async () => (await import('./grade/grade.ts')).grade,
   worker: async () => (await import('./grade/worker.ts')).worker,

@@ -1,10 +1,10 @@
 /** Resolves the optional PATH or LESSON argument of `cheatsheet` and `review`. */
 
-import { t } from '../../src/core/base/language.ts'
-import { currentCourse } from '../../src/lessons/format/currentCourse.ts'
+import { t } from '../../src/core/base/text/language.ts'
+import { currentCourse } from '../../src/lessons/format/course/currentCourse.ts'
+import { EVERYTHING } from '../../src/lessons/format/course/parsePaths.ts'
+import { chosenPath, type Path, pathsOf } from '../../src/lessons/format/course/paths.ts'
 import type { Lesson } from '../../src/lessons/format/lesson.ts'
-import { EVERYTHING } from '../../src/lessons/format/parsePaths.ts'
-import { chosenPath, type Path, pathsOf } from '../../src/lessons/format/paths.ts'
 import { findLessons } from '../course/findPath.ts'
 import { readLessons } from '../course/readLessons.ts'
 import type { Io } from './command.ts'

@@ -1,8 +1,8 @@
 /** The layout shared by all screens, with a title bar above the body and key hints below it. */
 import { Box } from 'ink'
 import { memo, type ReactNode, use } from 'react'
-import { t } from '../../src/core/base/language.ts'
-import { type Line, lineText, plain, toned } from '../../src/core/base/view.ts'
+import { t } from '../../src/core/base/text/language.ts'
+import { type Line, lineText, plain, toned } from '../../src/core/base/views/view.ts'
 import { MenuContext } from '../hooks/menu.ts'
 import { FrontContext, LoadingContext } from '../hooks/navigation.ts'
 import { SizeContext } from '../hooks/room.ts'

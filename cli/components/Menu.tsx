@@ -1,7 +1,7 @@
 /** The open menu, which takes the place of the lower part of a screen and of its footer. */
 import { use, useLayoutEffect } from 'react'
-import { t } from '../../src/core/base/language.ts'
-import { toned } from '../../src/core/base/view.ts'
+import { t } from '../../src/core/base/text/language.ts'
+import { toned } from '../../src/core/base/views/view.ts'
 import { useKeys } from '../hooks/keys.tsx'
 import { type OpenMenu, SetMenuContext } from '../hooks/menu.ts'
 import { SizeContext } from '../hooks/room.ts'

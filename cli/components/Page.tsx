@@ -1,6 +1,6 @@
 /** A viewport that renders only the visible lines of a long page. */
 import { Box } from 'ink'
-import type { Line } from '../../src/core/base/view.ts'
+import type { Line } from '../../src/core/base/views/view.ts'
 import { useRoom } from '../hooks/room.ts'
 import { Styled } from './Styled.tsx'
 

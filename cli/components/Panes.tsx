@@ -1,6 +1,6 @@
 /** Two blocks of lines side by side. Unlike joined lines, one block is cheap to redraw when only the other changes. */
 import { Box } from 'ink'
-import type { Line } from '../../src/core/base/view.ts'
+import type { Line } from '../../src/core/base/views/view.ts'
 import { lineWidth } from '../../src/core/draw/wrap.ts'
 import { Lines } from './Frame.tsx'
 

@@ -1,6 +1,6 @@
 /** The input line of a prompt, with suggestions below it. */
 import { use } from 'react'
-import type { Line } from '../../src/core/base/view.ts'
+import type { Line } from '../../src/core/base/views/view.ts'
 import { SizeContext } from '../hooks/room.ts'
 import { isRoomy, ruleLine, type Size } from '../lines/frame.ts'
 import { type Prompt, promptRows } from '../lines/prompt.ts'

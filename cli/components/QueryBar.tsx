@@ -1,6 +1,6 @@
 /** The search input shown above the footer. */
 import { use } from 'react'
-import { plain, toned } from '../../src/core/base/view.ts'
+import { plain, toned } from '../../src/core/base/views/view.ts'
 import { textWidth } from '../../src/core/draw/wrap.ts'
 import { SizeContext } from '../hooks/room.ts'
 import { Cursor } from './Cursor.tsx'

@@ -1,7 +1,7 @@
 /** A read-only scrolling page with optional search. */
 import { useMemo, useState } from 'react'
-import { t } from '../../src/core/base/language.ts'
-import type { Line } from '../../src/core/base/view.ts'
+import { t } from '../../src/core/base/text/language.ts'
+import type { Line } from '../../src/core/base/views/view.ts'
 import { useKeys } from '../hooks/keys.tsx'
 import { useNavigation } from '../hooks/navigation.ts'
 import { useRoom } from '../hooks/room.ts'

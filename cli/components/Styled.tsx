@@ -2,7 +2,7 @@
 import process from 'node:process'
 import { Text } from 'ink'
 import { memo } from 'react'
-import type { Line } from '../../src/core/base/view.ts'
+import type { Line } from '../../src/core/base/views/view.ts'
 import { markSelected } from '../lines/panes.ts'
 import { paint, screenTheme } from '../terminal/theme.ts'
 

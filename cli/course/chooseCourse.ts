@@ -13,8 +13,8 @@ import {
   type CourseFolder,
   CourseProblem,
   readCourseFolder,
-} from '../../src/lessons/format/courseFolder.ts'
-import { setCurrentCourse } from '../../src/lessons/format/currentCourse.ts'
+} from '../../src/lessons/format/course/courseFolder.ts'
+import { setCurrentCourse } from '../../src/lessons/format/course/currentCourse.ts'
 import { shownImage } from '../../src/lessons/format/media/findImage.ts'
 import { UsageProblem } from '../errors.ts'
 

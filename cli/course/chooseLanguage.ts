@@ -1,13 +1,13 @@
 /** Selects the language in which a command shows the course. */
 
 import { join } from 'node:path'
-import { currentLanguage, setPhrases, t } from '../../src/core/base/language.ts'
+import { currentLanguage, setPhrases, t } from '../../src/core/base/text/language.ts'
 import { setExerciseTranslator } from '../../src/exercises/format/exerciseTranslator.ts'
 import { readPreferences } from '../../src/learner/workspace/preferences.ts'
-import { currentCourse } from '../../src/lessons/format/currentCourse.ts'
-import { languagesIn, languagesOf } from '../../src/lessons/format/languages.ts'
-import { languageNamed } from '../../src/lessons/format/languageWords.ts'
-import { setTranslator } from '../../src/lessons/format/translator.ts'
+import { currentCourse } from '../../src/lessons/format/course/currentCourse.ts'
+import { languagesIn, languagesOf } from '../../src/lessons/format/language/languages.ts'
+import { languageNamed } from '../../src/lessons/format/language/languageWords.ts'
+import { setTranslator } from '../../src/lessons/format/language/translator.ts'
 import { UsageProblem } from '../errors.ts'
 
 let isExplicit = false

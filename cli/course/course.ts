@@ -1,6 +1,6 @@
 /** The interfaces through which screens access lessons, exercises and the learner's work. */
 
-import type { Line } from '../../src/core/base/view.ts'
+import type { Line } from '../../src/core/base/views/view.ts'
 import type { ScenarioWalk, StoryReplay } from '../../src/exercises/check/walkAnswer.ts'
 import type { CheckReport, CheckResult, Exercise } from '../../src/exercises/format/exercise.ts'
 import type { Progress } from '../../src/learner/workspace/progress.ts'

@@ -2,8 +2,8 @@
 
 import { nearest } from '../../src/core/scenario/words.ts'
 import { programName } from '../../src/host/files/programName.ts'
-import { currentCourse, lessonNumber } from '../../src/lessons/format/currentCourse.ts'
-import { exerciseNumber } from '../../src/lessons/format/exerciseOrder.ts'
+import { currentCourse, lessonNumber } from '../../src/lessons/format/course/currentCourse.ts'
+import { exerciseNumber } from '../../src/lessons/format/course/exerciseOrder.ts'
 import { UnknownName, UsageProblem } from '../errors.ts'
 
 interface Named {
@@ -49,7 +49,7 @@ function shownNumber(one: Named, what: string): string {
 
 /**
  * Matches the numbers in file names, or else the displayed ones. File names come first so that a script
- * written for an earlier release still opens, grades or resets the same thing.
+ * still opens, grades or resets the same thing after the course is reordered.
  */
 function withNumber<T extends Named>(list: readonly T[], number: number, what: string): readonly T[] {
   const named = list.filter((one) => Number(one.number) === number)

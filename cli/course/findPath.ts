@@ -2,8 +2,8 @@
 
 import { nearest } from '../../src/core/scenario/words.ts'
 import { programName } from '../../src/host/files/programName.ts'
+import { lessonsNamed, type Path, pathsOf, routeTo } from '../../src/lessons/format/course/paths.ts'
 import type { Lesson } from '../../src/lessons/format/lesson.ts'
-import { lessonsNamed, type Path, pathsOf, routeTo } from '../../src/lessons/format/paths.ts'
 import { UnknownName, UsageProblem } from '../errors.ts'
 import { findLesson, readLessons } from './readLessons.ts'
 

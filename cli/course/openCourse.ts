@@ -5,14 +5,14 @@ import { ProgressFile } from '../../src/learner/workspace/progressFile.ts'
 import { ResultsFile } from '../../src/learner/workspace/resultsFile.ts'
 import { ReviewFile } from '../../src/learner/workspace/reviewFile.ts'
 import { saveTrace } from '../../src/learner/workspace/saveTrace.ts'
-import { currentCourse } from '../../src/lessons/format/currentCourse.ts'
+import { currentCourse } from '../../src/lessons/format/course/currentCourse.ts'
 import { practiceIncidents } from '../../src/lessons/format/incident/loadIncidents.ts'
 import type { KernelClient } from '../../src/lessons/run/kernel/kernel.ts'
 import type { Course } from './course.ts'
 import { editText } from './editor.ts'
-import { otherStages, readExercises } from './readExercises.ts'
+import { otherStages, readExercises } from './exercises/readExercises.ts'
+import { WorkspaceSession } from './exercises/workspaceSession.ts'
 import { readLessons, watchLesson } from './readLessons.ts'
-import { WorkspaceSession } from './workspaceSession.ts'
 
 export interface OpenedCourse extends Course {
   /**
@@ -73,9 +73,7 @@ export function openCourse(folder: string | undefined): OpenedCourse {
     },
     ...promptHistory(),
     kernel(lesson, create) {
-      const kernel = kernels.get(lesson.id) ?? create(lesson)
-      kernels.set(lesson.id, kernel)
-      return kernel
+      return kernels.getOrInsertComputed(lesson.id, () => create(lesson))
     },
     spareKernel: (lesson, create) => create(lesson),
     results(lesson) {

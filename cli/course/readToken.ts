@@ -1,7 +1,7 @@
 /** Parses and replays the tokens and trace files given on the command line. */
 
 import { catchError } from '../../src/core/base/errors.ts'
-import { t } from '../../src/core/base/language.ts'
+import { t } from '../../src/core/base/text/language.ts'
 import { protocols } from '../../src/core/protocols/index.ts'
 import { type Story, storyOf, TokenProblem } from '../../src/core/run/trace/token.ts'
 import { readStory, type StoryFile, StoryProblem } from '../../src/core/run/trace/trace.ts'

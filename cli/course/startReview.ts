@@ -3,8 +3,8 @@
 import { type ReviewMode, ReviewSession } from '../../src/learner/review/reviewSession.ts'
 import { newScheduler } from '../../src/learner/review/scheduler.ts'
 import { placementFlashcards } from '../../src/learner/review/studyPlan.ts'
+import { chosenPath } from '../../src/lessons/format/course/paths.ts'
 import type { Lesson } from '../../src/lessons/format/lesson.ts'
-import { chosenPath } from '../../src/lessons/format/paths.ts'
 import type { Course } from './course.ts'
 
 /** If `only` is null, due cards come from the whole course, and a mock interview from the chosen path. */

@@ -3,7 +3,7 @@ import { statSync, watch } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { attempt } from '../../src/core/base/errors.ts'
 import { tryReadFolder } from '../../src/host/files/tryRead.ts'
-import { importedFiles } from './importedFiles.ts'
+import { importedFiles } from './exercises/importedFiles.ts'
 
 /** The debounce interval, needed because an editor may save a file in several writes. */
 export const SETTLE_MS = 40
@@ -42,7 +42,7 @@ export function watchFiles(
   const scan = (): string => {
     const files = list()
     for (const parent of [folder, ...files.map((file) => dirname(file))])
-      if (!subscriptions.has(parent)) subscriptions.set(parent, subscribe(parent, check))
+      subscriptions.getOrInsertComputed(parent, () => subscribe(parent, check))
     return fingerprint(files)
   }
   let timer: NodeJS.Timeout | undefined

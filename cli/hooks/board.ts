@@ -1,8 +1,8 @@
 /** A hook for the selection on the board, and for the keys that move it and act on it. */
 import { useMemo, useState } from 'react'
-import { phrase, t } from '../../src/core/base/language.ts'
-import type { LiveNode } from '../../src/core/base/liveView.ts'
-import { type Line, toned } from '../../src/core/base/view.ts'
+import { phrase, t } from '../../src/core/base/text/language.ts'
+import type { LiveNode } from '../../src/core/base/views/liveView.ts'
+import { type Line, toned } from '../../src/core/base/views/view.ts'
 import { POWER_VERBS } from '../../src/core/draw/live/paintTiles.ts'
 import { textWidth } from '../../src/core/draw/wrap.ts'
 import type { Offer } from '../../src/lessons/run/puzzle/puzzle.ts'

@@ -2,8 +2,8 @@
 import process from 'node:process'
 import { useStdout } from 'ink'
 import { useCallback } from 'react'
-import { t } from '../../src/core/base/language.ts'
-import { type Line, toned } from '../../src/core/base/view.ts'
+import { t } from '../../src/core/base/text/language.ts'
+import { type Line, toned } from '../../src/core/base/views/view.ts'
 import { clipboardSequence, copiedNotice } from '../terminal/clipboard.ts'
 
 /**

@@ -10,7 +10,7 @@ import {
   useRef,
   useState,
 } from 'react'
-import { t } from '../../src/core/base/language.ts'
+import { t } from '../../src/core/base/text/language.ts'
 import { type KeyPress, parseKeys } from '../terminal/keyPresses.ts'
 import {
   type ActionOf,

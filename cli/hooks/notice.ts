@@ -1,6 +1,6 @@
 /** A hook for a message that is shown above the footer until the next key press. */
 import { useState } from 'react'
-import { type Line, plain } from '../../src/core/base/view.ts'
+import { type Line, plain } from '../../src/core/base/views/view.ts'
 import { useBeforeKeys } from './keys.tsx'
 
 export type Notify = (notice: Line | string | null) => void

@@ -1,7 +1,7 @@
 /** Renders the frame around every screen: the title bar, rules, notices and key hints. */
 
-import { t } from '../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../src/core/base/view.ts'
+import { t } from '../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../src/core/base/views/view.ts'
 import { cutLine, justify, lineWidth, mergeCells, wrapSpans } from '../../src/core/draw/wrap.ts'
 import { programName } from '../../src/host/files/programName.ts'
 import { type Binding, shownKey } from '../terminal/keys.ts'

@@ -1,6 +1,6 @@
 /** Renders the parts of an incident, for its screen and for plain output. */
-import { sayLabel, t } from '../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../src/core/base/view.ts'
+import { sayLabel, t } from '../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../src/core/base/views/view.ts'
 import { renderMarkdown } from '../../src/core/draw/markdown/markdown.ts'
 import { safeLine, wrapSpans } from '../../src/core/draw/wrap.ts'
 import type { Incident } from '../../src/lessons/format/incident/incident.ts'

@@ -1,6 +1,6 @@
 /** Says what to do instead of the IPython syntax that isn't available here. */
-import { phrase, t } from '../../src/core/base/language.ts'
-import { type Line, toned } from '../../src/core/base/view.ts'
+import { phrase, t } from '../../src/core/base/text/language.ts'
+import { type Line, toned } from '../../src/core/base/views/view.ts'
 import { wrapAfter } from './wrapAfter.ts'
 
 const ADVICE: readonly (readonly [typed: RegExp, advice: string])[] = [

@@ -1,5 +1,5 @@
 /** Lays out a menu's entries under their headings, in one or two columns. */
-import { type Line, plain, toned } from '../../src/core/base/view.ts'
+import { type Line, plain, toned } from '../../src/core/base/views/view.ts'
 import { cutLine, lineWidth, padLine, textWidth } from '../../src/core/draw/wrap.ts'
 import type { MenuEntry } from '../terminal/menu.ts'
 import { beside, markSelected } from './panes.ts'

@@ -1,9 +1,9 @@
 /** The words with which screens and commands describe the learner's notebooks. */
 
 import { attempt } from '../../src/core/base/errors.ts'
-import { currentLanguage, t, tn } from '../../src/core/base/language.ts'
-import { andList } from '../../src/core/base/phrasing.ts'
-import { type Line, plain, toned } from '../../src/core/base/view.ts'
+import { currentLanguage, t, tn } from '../../src/core/base/text/language.ts'
+import { andList } from '../../src/core/base/text/phrasing.ts'
+import { type Line, plain, toned } from '../../src/core/base/views/view.ts'
 import { displayPath } from '../../src/host/files/displayPath.ts'
 import { programName } from '../../src/host/files/programName.ts'
 import { shellWord } from '../../src/host/files/shellWord.ts'
@@ -13,7 +13,7 @@ import {
   otherShelves,
   type ShelvedNotebook,
 } from '../../src/learner/workspace/notebooks/shelf.ts'
-import { lessonNumber } from '../../src/lessons/format/currentCourse.ts'
+import { lessonNumber } from '../../src/lessons/format/course/currentCourse.ts'
 import type { Lesson } from '../../src/lessons/format/lesson.ts'
 import type { CellState } from '../../src/lessons/run/cellState.ts'
 import { describeFigure } from './figure/describeFigure.ts'

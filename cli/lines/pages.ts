@@ -1,7 +1,7 @@
 /** A long document made of blocks, which are rendered lazily as they scroll into view. */
 
 import { isSameList } from '../../src/core/base/collections.ts'
-import type { Line } from '../../src/core/base/view.ts'
+import type { Line } from '../../src/core/base/views/view.ts'
 import type { Passage } from './passage.ts'
 
 /** A part of a document that is rendered and cached as a unit. */

@@ -1,5 +1,5 @@
 /** Draws borders around lines, and sets blocks of lines side by side. */
-import { type Line, lineText, plain, type Tone, toned } from '../../src/core/base/view.ts'
+import { type Line, lineText, plain, type Tone, toned } from '../../src/core/base/views/view.ts'
 import { cutLine, lineWidth, padLine, safeLine } from '../../src/core/draw/wrap.ts'
 
 interface PaneOptions {

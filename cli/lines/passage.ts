@@ -1,6 +1,6 @@
 /** Rendered lines that record where their timelines are, so that a page can pin the lane names. */
 
-import { type Line, plain, type View } from '../../src/core/base/view.ts'
+import { type Line, plain, type View } from '../../src/core/base/views/view.ts'
 import { wrapTimeline } from '../../src/core/draw/paint/wrapTimeline.ts'
 import { renderView } from '../../src/core/draw/text.ts'
 import { withEarlierSends } from '../../src/core/draw/timeline/earlierSends.ts'

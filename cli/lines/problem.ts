@@ -1,8 +1,8 @@
 /** Renders an error in a scenario line, with a caret, a message and a spelling suggestion. */
 
-import { say, t } from '../../src/core/base/language.ts'
-import type { LocalizableText } from '../../src/core/base/localizableText.ts'
-import { type Line, lineText, plain, toned } from '../../src/core/base/view.ts'
+import { say, t } from '../../src/core/base/text/language.ts'
+import type { LocalizableText } from '../../src/core/base/text/localizableText.ts'
+import { type Line, lineText, plain, toned } from '../../src/core/base/views/view.ts'
 import { breakableJson } from '../../src/core/draw/breakableJson.ts'
 import { cutLine, graphemes, indentBy, padLine, textWidth } from '../../src/core/draw/wrap.ts'
 import type { Offer, ScenarioProblem } from '../../src/core/scenario/problem.ts'

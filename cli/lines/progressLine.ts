@@ -1,5 +1,5 @@
 /** Renders the progress bar under the title, with heavy segments for completed parts. */
-import type { Line, Span } from '../../src/core/base/view.ts'
+import type { Line, Span } from '../../src/core/base/views/view.ts'
 import { mergeCells } from '../../src/core/draw/wrap.ts'
 
 /** The status of one lesson, cell, check or step. */

@@ -1,6 +1,6 @@
 /** The state, key handling and rendering of a prompt with history and completion. */
 
-import type { Line } from '../../src/core/base/view.ts'
+import type { Line } from '../../src/core/base/views/view.ts'
 import { textWidth } from '../../src/core/draw/wrap.ts'
 import { autoIndent } from '../terminal/autoIndent.ts'
 import { applyEdit, type Caret, edgeAfter, insertAt } from '../terminal/caret.ts'

@@ -1,7 +1,7 @@
 /** Answers `help` on the prompt's screen, with examples for the current cluster. */
 
-import { phrase, say, t } from '../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../src/core/base/view.ts'
+import { phrase, say, t } from '../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../src/core/base/views/view.ts'
 import { textWidth } from '../../src/core/draw/wrap.ts'
 import { examplesOf } from '../../src/core/scenario/examples.ts'
 import { isFunctionName } from '../../src/core/scenario/functionHelp.ts'

@@ -1,6 +1,6 @@
 /** Renders a puzzle's position as text: each node's state, the learner's steps, and what the last one did. */
-import { t } from '../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../src/core/base/view.ts'
+import { t } from '../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../src/core/base/views/view.ts'
 import { cutLine, wrapSpans } from '../../src/core/draw/wrap.ts'
 import type { PuzzlePosition } from '../../src/lessons/run/puzzle/puzzle.ts'
 import { solvedWords, verdictWords } from '../../src/lessons/run/puzzle/solvedWords.ts'

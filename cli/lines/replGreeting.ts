@@ -1,6 +1,6 @@
 /** Renders the text that the REPL opens with. */
-import { phrase, t } from '../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../src/core/base/view.ts'
+import { phrase, t } from '../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../src/core/base/views/view.ts'
 import { wrapSpans } from '../../src/core/draw/wrap.ts'
 
 const EXAMPLE: readonly (readonly [command: string, says: string])[] = [

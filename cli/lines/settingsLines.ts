@@ -1,8 +1,8 @@
 /** Answers `settings` at the prompt, with the cluster's parameters and rules and their current values. */
 
 import { attempt } from '../../src/core/base/errors.ts'
-import { say, t } from '../../src/core/base/language.ts'
-import { type Line, lineText, plain, toned } from '../../src/core/base/view.ts'
+import { say, t } from '../../src/core/base/text/language.ts'
+import { type Line, lineText, plain, toned } from '../../src/core/base/views/view.ts'
 import { wrapSpans } from '../../src/core/draw/wrap.ts'
 import { findFaultSetting } from '../../src/core/scenario/commands/faultSettings.ts'
 import type { Run, Session } from '../../src/core/scenario/session.ts'

@@ -1,7 +1,8 @@
 /** Says in the lesson's own words how the learner's version of a protocol changes each figure. */
-import type { FigureVerdict } from '../../src/core/base/figure.ts'
-import { say, t } from '../../src/core/base/language.ts'
-import { type Line, toned } from '../../src/core/base/view.ts'
+
+import { say, t } from '../../src/core/base/text/language.ts'
+import type { FigureVerdict } from '../../src/core/base/views/figure.ts'
+import { type Line, toned } from '../../src/core/base/views/view.ts'
 import { cutLine } from '../../src/core/draw/wrap.ts'
 import { figureSpecOf } from '../../src/lessons/format/figure/figureSpec.ts'
 import type { Lesson } from '../../src/lessons/format/lesson.ts'

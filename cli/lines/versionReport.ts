@@ -1,7 +1,7 @@
 /** Renders the comparison between the learner's version of a protocol and the original. */
 
-import { phrase, t, tn } from '../../src/core/base/language.ts'
-import { type Line, plain, type Tone, toned } from '../../src/core/base/view.ts'
+import { phrase, t, tn } from '../../src/core/base/text/language.ts'
+import { type Line, plain, type Tone, toned } from '../../src/core/base/views/view.ts'
 import { renderView } from '../../src/core/draw/text.ts'
 import { padLine, wrapSpans } from '../../src/core/draw/wrap.ts'
 import { displayPath } from '../../src/host/files/displayPath.ts'

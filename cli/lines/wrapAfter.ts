@@ -1,5 +1,5 @@
 /** Wraps text with a hanging indent. */
-import { type Line, plain, toned } from '../../src/core/base/view.ts'
+import { type Line, plain, toned } from '../../src/core/base/views/view.ts'
 import { lineWidth, padLine, wrapSpans } from '../../src/core/draw/wrap.ts'
 
 /** Starts with `prefix`, such as a bullet or some spaces, and indents the remaining lines by its width. */

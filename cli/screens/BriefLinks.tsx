@@ -1,10 +1,10 @@
 /** Lists the sections of lessons that a stage's brief recommends, and opens the chosen one. */
 import { basename } from 'node:path'
-import { t } from '../../src/core/base/language.ts'
+import { t } from '../../src/core/base/text/language.ts'
 import { lessonLink } from '../../src/core/draw/markdown/lessonLinks.ts'
 import type { Exercise } from '../../src/exercises/format/exercise.ts'
-import { linkedHeading } from '../../src/lessons/format/headings.ts'
 import { linksIn } from '../../src/lessons/format/links.ts'
+import { linkedHeading } from '../../src/lessons/format/structure/headings.ts'
 import type { Course } from '../course/course.ts'
 import { useNavigation } from '../hooks/navigation.ts'
 import { Choose } from './Choose.tsx'

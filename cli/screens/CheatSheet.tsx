@@ -1,7 +1,7 @@
 /** The cheat sheet screen, which shows the takeaways of the learner's path. */
 import { useCallback } from 'react'
-import { t } from '../../src/core/base/language.ts'
-import { type Line, plain } from '../../src/core/base/view.ts'
+import { t } from '../../src/core/base/text/language.ts'
+import { type Line, plain } from '../../src/core/base/views/view.ts'
 import { renderMarkdown } from '../../src/core/draw/markdown/markdown.ts'
 import { programName } from '../../src/host/files/programName.ts'
 import type { Lesson } from '../../src/lessons/format/lesson.ts'

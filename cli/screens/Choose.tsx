@@ -1,8 +1,8 @@
 /** A screen for picking one item from a list that is filtered as the user types. */
 import { Box } from 'ink'
 import { useState } from 'react'
-import { t } from '../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../src/core/base/view.ts'
+import { t } from '../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../src/core/base/views/view.ts'
 import { justify, textWidth, wrapSpans } from '../../src/core/draw/wrap.ts'
 import { Frame } from '../components/Frame.tsx'
 import { QueryBar, withoutLast } from '../components/QueryBar.tsx'

@@ -1,10 +1,10 @@
 /** The screen on which the learner changes their path. */
 
 import { useState } from 'react'
-import { t } from '../../src/core/base/language.ts'
-import { currentCourse } from '../../src/lessons/format/currentCourse.ts'
+import { t } from '../../src/core/base/text/language.ts'
+import { currentCourse } from '../../src/lessons/format/course/currentCourse.ts'
+import { chosenPath, pathsOf, routeTo } from '../../src/lessons/format/course/paths.ts'
 import type { Lesson } from '../../src/lessons/format/lesson.ts'
-import { chosenPath, pathsOf, routeTo } from '../../src/lessons/format/paths.ts'
 import { Frame } from '../components/Frame.tsx'
 import { Panes } from '../components/Panes.tsx'
 import type { Course } from '../course/course.ts'

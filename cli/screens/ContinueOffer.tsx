@@ -1,10 +1,10 @@
 /** Offers to start an exercise from the learner's earlier answer, before the exercise screen opens. */
 import { type ReactNode, useState } from 'react'
-import { t } from '../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../src/core/base/view.ts'
+import { t } from '../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../src/core/base/views/view.ts'
 import { wrapSpans } from '../../src/core/draw/wrap.ts'
 import type { Exercise } from '../../src/exercises/format/exercise.ts'
-import { exerciseNumber } from '../../src/lessons/format/exerciseOrder.ts'
+import { exerciseNumber } from '../../src/lessons/format/course/exerciseOrder.ts'
 import { Frame } from '../components/Frame.tsx'
 import { Page } from '../components/Page.tsx'
 import type { Course } from '../course/course.ts'

@@ -1,11 +1,11 @@
 /** The course map screen, which lists all lessons and exercises with the learner's progress. */
 
 import { type ReactElement, use, useMemo, useState } from 'react'
-import { t } from '../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../src/core/base/view.ts'
+import { t } from '../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../src/core/base/views/view.ts'
 import { cutLine, indentBy, padLine, wrapSpans } from '../../src/core/draw/wrap.ts'
 import type { Progress } from '../../src/learner/workspace/progress.ts'
-import { currentCourse } from '../../src/lessons/format/currentCourse.ts'
+import { currentCourse } from '../../src/lessons/format/course/currentCourse.ts'
 import { runsOfUnits } from '../../src/lessons/format/lesson.ts'
 import { Frame, Lines } from '../components/Frame.tsx'
 import { Panes } from '../components/Panes.tsx'

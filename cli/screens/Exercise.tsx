@@ -1,10 +1,10 @@
 /** The exercise screen, which shows the task and checks the answer after every save. */
 
 import { useEffect } from 'react'
-import { say, t } from '../../src/core/base/language.ts'
-import { type Line, toned } from '../../src/core/base/view.ts'
+import { say, t } from '../../src/core/base/text/language.ts'
+import { type Line, toned } from '../../src/core/base/views/view.ts'
 import { textWidth } from '../../src/core/draw/wrap.ts'
-import { happenedText } from '../../src/exercises/check/reportWords.ts'
+import { happenedText } from '../../src/exercises/check/report/reportWords.ts'
 import { Frame } from '../components/Frame.tsx'
 import { Page } from '../components/Page.tsx'
 import type { Course } from '../course/course.ts'

@@ -3,9 +3,9 @@
  */
 
 import { useState } from 'react'
-import { t } from '../../src/core/base/language.ts'
-import { currentCourse, lessonNumber } from '../../src/lessons/format/currentCourse.ts'
-import { chosenPath, type Path, pathsOf } from '../../src/lessons/format/paths.ts'
+import { t } from '../../src/core/base/text/language.ts'
+import { currentCourse, lessonNumber } from '../../src/lessons/format/course/currentCourse.ts'
+import { chosenPath, type Path, pathsOf } from '../../src/lessons/format/course/paths.ts'
 import { Frame, Lines } from '../components/Frame.tsx'
 import type { Course } from '../course/course.ts'
 import { useKeys } from '../hooks/keys.tsx'

@@ -1,10 +1,10 @@
 /** The gallery of protocols, and the screen that plays the tour of one. */
 import { useMemo, useState } from 'react'
-import { t } from '../../src/core/base/language.ts'
+import { t } from '../../src/core/base/text/language.ts'
 import { type GalleryEntry, invites } from '../../src/lessons/gallery/galleryEntry.ts'
 import { type PlayedPart, playPart } from '../../src/lessons/gallery/playPart.ts'
 import type { Course } from '../course/course.ts'
-import { newSession } from '../course/newSession.ts'
+import { newSession } from '../course/kernels/newSession.ts'
 import { type NamedWalk, sessionWalk } from '../course/walk.ts'
 import { useNavigation } from '../hooks/navigation.ts'
 import { Debugger } from './Debugger.tsx'

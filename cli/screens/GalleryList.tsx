@@ -1,7 +1,7 @@
 /** The gallery's list of tours or of all protocols, grouped by unit, beside a description of the selected one. */
 import { useState } from 'react'
-import { t } from '../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../src/core/base/view.ts'
+import { t } from '../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../src/core/base/views/view.ts'
 import type { Lesson } from '../../src/lessons/format/lesson.ts'
 import { type GalleryEntry, hasTour, isFeatured } from '../../src/lessons/gallery/galleryEntry.ts'
 import { Frame } from '../components/Frame.tsx'

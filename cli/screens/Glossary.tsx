@@ -1,7 +1,7 @@
 /** The glossary screen, available from the course map and from any lesson. */
 import { useCallback } from 'react'
-import { t } from '../../src/core/base/language.ts'
-import { toned } from '../../src/core/base/view.ts'
+import { t } from '../../src/core/base/text/language.ts'
+import { toned } from '../../src/core/base/views/view.ts'
 import { glossaryOf } from '../../src/lessons/format/glossary.ts'
 import { Reading } from '../components/Reading.tsx'
 import type { Course } from '../course/course.ts'

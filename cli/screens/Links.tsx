@@ -1,8 +1,8 @@
 /** The links screen, which lists a lesson's related lessons and sources. */
 
 import { useMemo, useState } from 'react'
-import { t } from '../../src/core/base/language.ts'
-import { lessonNumber } from '../../src/lessons/format/currentCourse.ts'
+import { t } from '../../src/core/base/text/language.ts'
+import { lessonNumber } from '../../src/lessons/format/course/currentCourse.ts'
 import type { Lesson } from '../../src/lessons/format/lesson.ts'
 import { type Link, linksOf } from '../../src/lessons/format/links.ts'
 import { Frame } from '../components/Frame.tsx'

@@ -1,7 +1,7 @@
 /** The presentation screen, which shows a lesson as slides that advance with a single key. */
 import { messageOf } from '../../src/core/base/errors.ts'
-import { t } from '../../src/core/base/language.ts'
-import { lessonNumber } from '../../src/lessons/format/currentCourse.ts'
+import { t } from '../../src/core/base/text/language.ts'
+import { lessonNumber } from '../../src/lessons/format/course/currentCourse.ts'
 import type { ChallengeCell } from '../../src/lessons/format/lesson.ts'
 import { Frame } from '../components/Frame.tsx'
 import { Page } from '../components/Page.tsx'

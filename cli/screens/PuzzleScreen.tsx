@@ -1,8 +1,8 @@
 /** The puzzle screen: a task, the board, and a prompt for the commands that the board doesn't offer. */
 
 import { type ReactElement, use, useState } from 'react'
-import { t } from '../../src/core/base/language.ts'
-import { type Line, toned } from '../../src/core/base/view.ts'
+import { t } from '../../src/core/base/text/language.ts'
+import { type Line, toned } from '../../src/core/base/views/view.ts'
 import { renderMarkdown } from '../../src/core/draw/markdown/markdown.ts'
 import type { Session } from '../../src/core/scenario/session.ts'
 import { SHARED_PROGRAM } from '../../src/lessons/format/pages/sharedProgram.ts'

@@ -1,7 +1,7 @@
 /** The screen that searches the whole course as the learner types. */
 import { useMemo, useState } from 'react'
-import { phrase, t } from '../../src/core/base/language.ts'
-import { type Line, lineText, plain, toned } from '../../src/core/base/view.ts'
+import { phrase, t } from '../../src/core/base/text/language.ts'
+import { type Line, lineText, plain, toned } from '../../src/core/base/views/view.ts'
 import { wrapSpans } from '../../src/core/draw/wrap.ts'
 import type { SearchResult } from '../../src/lessons/search/courseSearch.ts'
 import { openSearch } from '../../src/lessons/search/openSearch.ts'

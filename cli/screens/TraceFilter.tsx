@@ -1,7 +1,7 @@
 /** The screen for filtering a trace by node or by message type, or for showing only its faults. */
 import { useState } from 'react'
-import { t } from '../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../src/core/base/view.ts'
+import { t } from '../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../src/core/base/views/view.ts'
 import { Frame } from '../components/Frame.tsx'
 import { Page } from '../components/Page.tsx'
 import type { Walk } from '../course/walk.ts'

@@ -1,6 +1,6 @@
 /** Creates the course map and the welcome screen, and creates them anew when the language changes. */
 import type { ReactElement } from 'react'
-import { languageName } from '../../src/lessons/format/languageWords.ts'
+import { languageName } from '../../src/lessons/format/language/languageWords.ts'
 import type { Course } from '../course/course.ts'
 import type { Place } from '../hooks/navigation.ts'
 import type { ScreenStack } from '../hooks/screenStack.ts'

@@ -1,10 +1,10 @@
 /** Decides which language the key L leads to, when to offer it, and what to say after the switch. */
-import { currentLanguage, languageTag, t } from '../../src/core/base/language.ts'
-import { sentences } from '../../src/core/base/phrasing.ts'
+import { currentLanguage, languageTag, t } from '../../src/core/base/text/language.ts'
+import { sentences } from '../../src/core/base/text/phrasing.ts'
 import { rememberLanguage } from '../../src/learner/workspace/preferences.ts'
-import { currentCourse } from '../../src/lessons/format/currentCourse.ts'
-import { languagesOf } from '../../src/lessons/format/languages.ts'
-import { languageOffer, translationNote } from '../../src/lessons/format/languageWords.ts'
+import { currentCourse } from '../../src/lessons/format/course/currentCourse.ts'
+import { languagesOf } from '../../src/lessons/format/language/languages.ts'
+import { languageOffer, translationNote } from '../../src/lessons/format/language/languageWords.ts'
 import { hasChosenLanguage, setLanguage } from '../course/chooseLanguage.ts'
 import type { Place } from '../hooks/navigation.ts'
 

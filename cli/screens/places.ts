@@ -2,7 +2,7 @@
 
 import { createElement, type ReactElement } from 'react'
 import type { CheckReport } from '../../src/exercises/format/exercise.ts'
-import type { Path } from '../../src/lessons/format/paths.ts'
+import type { Path } from '../../src/lessons/format/course/paths.ts'
 import type { Course, ExerciseSession } from '../course/course.ts'
 import type { Navigation, Place } from '../hooks/navigation.ts'
 import type { OpenPlace, OpenScreen } from '../hooks/screenStack.ts'

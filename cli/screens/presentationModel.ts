@@ -1,7 +1,7 @@
 /**
  * The state of a presentation, including the current slide and the cell results. None of this state is saved.
  */
-import { t } from '../../src/core/base/language.ts'
+import { t } from '../../src/core/base/text/language.ts'
 import type { Term } from '../../src/lessons/format/glossary.ts'
 import { isRun } from '../../src/lessons/format/lesson.ts'
 import type { CellState } from '../../src/lessons/run/cellState.ts'

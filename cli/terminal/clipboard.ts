@@ -1,6 +1,6 @@
 /** Copies text through the terminal with OSC 52, which also works over SSH. */
-import { t } from '../../src/core/base/language.ts'
-import { type Line, toned } from '../../src/core/base/view.ts'
+import { t } from '../../src/core/base/text/language.ts'
+import { type Line, toned } from '../../src/core/base/views/view.ts'
 
 /** A size limit that every terminal with clipboard support accepts. Some terminals ignore longer text. */
 const MAX_BYTES = 74_000

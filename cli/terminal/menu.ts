@@ -1,5 +1,5 @@
 /** Builds the entries of the menu that `?` opens from a screen's key table. */
-import { phrase, t } from '../../src/core/base/language.ts'
+import { phrase, t } from '../../src/core/base/text/language.ts'
 import { type Binding, KEYS, shownKey } from './keys.ts'
 
 /** A line of a menu. Its texts are already translated. */

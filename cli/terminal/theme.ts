@@ -1,6 +1,6 @@
 /** Maps tones to terminal colors that are readable on dark and light backgrounds. */
 
-import type { Line, Tone } from '../../src/core/base/view.ts'
+import type { Line, Tone } from '../../src/core/base/views/view.ts'
 import { stripLineControls } from '../../src/core/draw/controlCharacters.ts'
 
 /** The styles for terminal output, including hyperlink support. */

@@ -10,11 +10,11 @@ import {
   type DriverResult,
   defineNode,
   defineProtocol,
-  type HandRun,
   type Move,
   makeModel,
   move,
   type Random,
+  type ScriptedRun,
   type TaskRule,
 } from 'splitbrain/checks'
 import { type Blame, DrivenCluster, type Fate, peekable, type Step } from './drivenCluster.ts'
@@ -60,7 +60,7 @@ export function conformingCluster(spec: ClusterSpecification, label?: (body: Bod
   // A replay token finds its model when a run starts on that model.
   for (const model of models) byHand(model)
   /** The shortest run for each description of a violation. */
-  const failedRuns = new Map<string, { readonly run: HandRun; readonly blame: Blame }>()
+  const failedRuns = new Map<string, { readonly run: ScriptedRun; readonly blame: Blame }>()
 
   const { model, verdicts, failure } = conforming<StepCall, never, never>({
     node: () => stepCounter,

@@ -1,9 +1,9 @@
 /** Counts the replies behind a decision, for the headline of a failure. */
-import type { Body, HandRun } from 'splitbrain/checks'
+import type { Body, ScriptedRun } from 'splitbrain/checks'
 
 /** Returns the number of distinct senders from which `node` has received a message with these scalar fields. */
 export function countSenders(
-  steps: readonly HandRun['moments'][number][],
+  steps: readonly ScriptedRun['moments'][number][],
   node: string,
   fields: Body,
 ): number {

@@ -4,10 +4,10 @@ import {
   byHand,
   type Choice,
   type Context,
-  type HandRun,
   type Message,
   type Model,
   type Random,
+  type ScriptedRun,
   type TaskRule,
 } from 'splitbrain/checks'
 
@@ -65,7 +65,7 @@ export function peekable(node: Node): Node {
 
 export class DrivenCluster {
   /** The run so far. Every step replaces it with a branch, so an earlier value can be put back. */
-  run: HandRun
+  run: ScriptedRun
   /** Delayed messages, which arrive only if a move delivers them. */
   readonly late: Packet[] = []
   /** Decides what happens to each message between two nodes. */
@@ -189,7 +189,7 @@ export class DrivenCluster {
   }
 
   /** Applies a choice that runs no handler, such as a partition. */
-  take(choice: Choice): HandRun['moments'][number] {
+  take(choice: Choice): ScriptedRun['moments'][number] {
     this.run = this.run.branch().take(choice)
     return this.run.moments.at(-1)!
   }
@@ -222,7 +222,7 @@ export class DrivenCluster {
     if (cause !== 'request') this.driver.countStep()
     const crash = this.nextCrash?.node === node ? { after: this.nextCrash.after, disk: 0 } : null
     if (crash !== null) this.nextCrash = null
-    const attempt = (picks: readonly number[]): HandRun | null => {
+    const attempt = (picks: readonly number[]): ScriptedRun | null => {
       const branch = this.run.branch()
       return branch.tryTo({ ...call, picks, ...(crash && { crash }) }) ? branch : null
     }

@@ -1,9 +1,9 @@
 /** Reports a Raft candidate that wins without a majority. */
-import type { HandRun } from 'splitbrain/checks'
+import type { ScriptedRun } from 'splitbrain/checks'
 import { countSenders } from './countSenders.ts'
 
 /** Fails if any server has been elected, and says how many votes it had, including its own. */
-export function expectNotElected(run: HandRun): void {
+export function expectNotElected(run: ScriptedRun): void {
   const elected = run.outputs.find(({ body }) => body.type === 'elected')
   if (elected === undefined) return
   const term = Number(elected.body['term'])

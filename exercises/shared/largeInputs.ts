@@ -8,9 +8,9 @@ import {
   type DriverResult,
   type Environment,
   expecting,
-  type HandRun,
   type Json,
   move,
+  type ScriptedRun,
   type Specification,
   type TaskRule,
   type Trial,
@@ -142,7 +142,7 @@ export function playLarge(
 
 /** Fails the check at the end of a large run of a whole cluster. */
 export function failLarge(
-  run: HandRun,
+  run: ScriptedRun,
   { hint }: Dimension,
   happened: string,
   { says }: Pick<TaskRule, 'says'>,

@@ -1,12 +1,12 @@
 /** Repeats a scripted scenario on clusters that have a past, because a new cluster remembers nothing about its peers. */
-import type { DriverResult, HandRun } from 'splitbrain/checks'
+import type { DriverResult, ScriptedRun } from 'splitbrain/checks'
 import { ABSENCE_MS } from './downtime.ts'
 
 /** What happens before a scenario. The task must allow it, whatever the design of the answer. */
 export interface Past {
   /** Completes the sentence "This run began with". */
   readonly says: string
-  play(run: HandRun): void
+  play(run: ScriptedRun): void
 }
 
 const HINT =
@@ -21,7 +21,11 @@ export const IDLE: Past = { says: 'a long idle period', play: waitLong }
  * provided that it comes from `run.fail` or an invariant, outside `withHint`. A past can expose simpler bugs
  * too, so call this after the checks that explain those with a short trace.
  */
-export function afterPasts(start: HandRun, pasts: readonly Past[], scenario: (run: HandRun) => void): void {
+export function afterPasts(
+  start: ScriptedRun,
+  pasts: readonly Past[],
+  scenario: (run: ScriptedRun) => void,
+): void {
   for (const { says, play } of pasts) {
     const run = start.branch()
     try {
@@ -44,7 +48,7 @@ export function afterPasts(start: HandRun, pasts: readonly Past[], scenario: (ru
  * Waits for weeks, or for `MAX_WAIT_STEPS` if timers keep firing. Unlike `skipWeeks`, it pauses no node, so every
  * timer fires on time. Messages to a crashed node or across a partition are lost.
  */
-export function waitLong(run: HandRun): HandRun {
+export function waitLong(run: ScriptedRun): ScriptedRun {
   const endUs = run.world.timeUs + ABSENCE_MS * 1000
   const lastStep = run.trace.length + MAX_WAIT_STEPS
   while (run.world.timeUs < endUs && run.trace.length < lastStep) {
@@ -56,14 +60,14 @@ export function waitLong(run: HandRun): HandRun {
   return run
 }
 
-function dropUndeliverable(run: HandRun): void {
+function dropUndeliverable(run: ScriptedRun): void {
   const { nodes, wire, cut } = run.world
   for (const { from, to } of wire)
     if (nodes[to]?.up === false || cut.includes(`${from}>${to}`)) run.drop({ from, to })
 }
 
 /** The step to mark for a missing retry: the last timer of `node`. An inferred step would be early in the past. */
-export function lastTimerStep({ trace }: HandRun, node: string): number | undefined {
+export function lastTimerStep({ trace }: ScriptedRun, node: string): number | undefined {
   const index = trace.findLastIndex((choice) => choice.kind === 'fire' && choice.node === node)
   return index < 0 ? undefined : index + 1
 }

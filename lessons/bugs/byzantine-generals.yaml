@@ -3,7 +3,7 @@ tests:
   - name: a traitor can't relay an order in another general's name
     scenario: |
       cluster oral-messages c l1 l2 l3 m=1 order=attack
-      explore IC2 traitors=l1 lies=2
+      explore IC2 byzantine=l1 lies=2
 
 harmless:
   - bugs: ['signed-messages:rule.decide=prefer-attack']

@@ -3,7 +3,6 @@ title: Distributed systems in twelve weeks
 id: semester
 shuffle: true
 strict: true
-rules: 7
 lessons:
   - first-faults: 2027-02-01
   - exploring: 2027-02-01

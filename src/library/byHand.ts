@@ -5,7 +5,13 @@
 
 import type { Choice } from '../core/world/choice.ts'
 import type { Model } from '../core/world/model.ts'
-import { matches, type Pattern, patternText, ScriptedRun, byHand as startRun } from './kit/scriptedRun.ts'
+import {
+  matches,
+  type Pattern,
+  patternText,
+  ScriptedRun,
+  byHand as startRun,
+} from './kit/script/scriptedRun.ts'
 import { body, placeIn, type Strictness } from './options.ts'
 import { amount, didYouMean, fields, flag, inside, nodeName } from './shapes.ts'
 import { validates, Watch, watches } from './watch.ts'

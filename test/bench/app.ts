@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { sum } from '../../src/core/base/collections.ts'
-import { besideRelease, RELEASE_1_3, RELEASE_1_4, releaseRoot } from './besideRelease.ts'
+import { besideRelease, releaseRoot } from './besideRelease.ts'
 import { measureCheck, measurePass } from './check.ts'
 import { type Figures, quantile } from './measure.ts'
 import { programCost } from './programCost.ts'
@@ -46,8 +46,8 @@ export const appRows = {
     return { 'CPU s': seconds, 'times the hand-written checkout': seconds / measureCheckoutProtocol() }
   },
 
-  'application checks: a process for each request, beside 1.4.0': () =>
-    besideRelease({ name: RELEASE_1_4, target: 1.1 }, (root) =>
+  'application checks: a process for each request, beside the release': () =>
+    besideRelease({ target: 1.1 }, (root) =>
       sum(SEPARATE_PROCESSES.map((name) => programCost(['run', join(ROOT, name)], '', root).seconds)),
     ),
 
@@ -81,10 +81,10 @@ export const appRows = {
     }
   },
 
-  "application exercises: each solution's pass, beside its own in 1.4.0"(): Figures {
-    const release = releaseRoot(RELEASE_1_4)
+  "application exercises: each solution's pass, beside its own in the release"(): Figures {
+    const release = releaseRoot()
     const measureRatio = (exercise) => measurePass(ROOT, exercise) / measurePass(release, exercise)
-    return compareExercises(2, 1, (exercise) =>
+    return compareExercises(1.15, 1, (exercise) =>
       quantile(
         [1, 2, 3].map(() => measureRatio(exercise)),
         0.5,
@@ -92,9 +92,9 @@ export const appRows = {
     )
   },
 
-  'beside 1.3.0: the start of other commands': () =>
+  'beside the release: the start of other commands': () =>
     besideRelease(
-      { name: RELEASE_1_3, pairs: PAIRS, target: 1.05 },
+      { pairs: PAIRS, target: 1.05 },
       (root) => programCost(['run', '-'], 'cluster deposit shop bank\n', root).seconds,
     ),
 }

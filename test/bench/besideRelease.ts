@@ -1,22 +1,13 @@
-/** Compares this checkout with a release, which it extracts from Git and builds once, in `.bench/`. */
+/** Compares this checkout with the last release, which it extracts from Git and builds once, in `.bench/`. */
 import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, rmSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
-import type { RELEASES } from '../compatible/releases.ts'
 import { type Figures, quantile } from './measure.ts'
 
-/** The release that the speed targets refer to. */
-export const BASELINE = '55572a94' satisfies (typeof RELEASES)[number]
-
-export const RELEASE_1_1 = '2c23e90d' satisfies (typeof RELEASES)[number]
-
-export const RELEASE_1_2 = '94f74abd' satisfies (typeof RELEASES)[number]
-
-export const RELEASE_1_3 = '7f77237c' satisfies (typeof RELEASES)[number]
-
-export const RELEASE_1_4 = 'ca3a60aec' satisfies (typeof RELEASES)[number]
+/** Release 1.5.0, to which the speed targets refer. */
+const BASELINE = 'bc4af40fa'
 
 /** The parts of a release that its build and its program read. */
 export const PARTS = [
@@ -34,42 +25,40 @@ export const PARTS = [
 interface Comparison {
   readonly target?: number
   readonly pairs?: number
-  /** The release. Default: `BASELINE`. */
-  readonly name?: string
   readonly unit?: string
 }
 
 /**
  * Calls `cost` with the folder of each version in turn, `pairs` times, and reports the median costs and the
- * median of the pairs' ratios. `cost` returns CPU seconds, and can tell the versions apart by `isRelease`.
+ * median of the pairs' ratios. `cost` returns CPU seconds.
  */
 export async function besideRelease(
-  { target = 1, pairs = 3, name = BASELINE, unit = 'CPU s' }: Comparison,
-  cost: (root: string, isRelease: boolean) => number | Promise<number>,
+  { target = 1, pairs = 3, unit = 'CPU s' }: Comparison,
+  cost: (root: string) => number | Promise<number>,
 ): Promise<Figures> {
-  const release = releaseRoot(name)
+  const release = releaseRoot()
   const before: number[] = []
   const now: number[] = []
   for (let i = 0; i < pairs; i++) {
-    before.push(await cost(release, true))
-    now.push(await cost(packageRoot(), false))
+    before.push(await cost(release))
+    now.push(await cost(packageRoot()))
   }
   const ratios = now.map((seconds, i) => seconds / before[i]!)
   return {
     [unit]: quantile(now, 0.5),
-    [`${name}: ${unit}`]: quantile(before, 0.5),
+    [`1.5.0: ${unit}`]: quantile(before, 0.5),
     [`times the release's [<= ${target}]`]: quantile(ratios, 0.5),
   }
 }
 
-/** Returns the folder of a built release. It shares this checkout's `node_modules`. */
-export function releaseRoot(release: (typeof RELEASES)[number] = BASELINE): string {
-  const root = join(packageRoot(), '.bench', release)
+/** Returns the folder of the built release. It shares this checkout's `node_modules`. */
+export function releaseRoot(): string {
+  const root = join(packageRoot(), '.bench', BASELINE)
   // The build writes the program last.
   if (existsSync(join(root, '.build', 'cli.cjs'))) return root
   rmSync(root, { recursive: true, force: true })
   mkdirSync(root, { recursive: true })
-  const archive = execFileSync('git', ['archive', release, ...PARTS], {
+  const archive = execFileSync('git', ['archive', ...PARTS], {
     cwd: packageRoot(),
     maxBuffer: 1 << 28,
   })

@@ -9,6 +9,7 @@ import process from 'node:process'
 import { setTimeout as pause } from 'node:timers/promises'
 import { SETTLE_MS } from '../../cli/course/watchSaves.ts'
 import { writeBenOrCourse } from '../exercises/check/benOrExercise.ts'
+import { releaseRoot } from './besideRelease.ts'
 import { type Figures, quantile } from './measure.ts'
 import { measureCheckoutProtocol } from './workers.ts'
 
@@ -147,6 +148,16 @@ export const checkRows: { readonly [name: string]: () => Promise<Figures> } = {
     }
   },
 
+  /** `EXERCISES` names others, as in `EXERCISES="17-gossip 18-swim"`. */
+  'beside the release: the pass of an exercise'() {
+    const names = process.env['EXERCISES'] ?? '01-book-once 15-saga 19-key-slot 20-paxos 41-total-order'
+    const ratioOf = (name: string): number => {
+      const pairs = [1, 2, 3].map(() => [measurePass(releaseRoot(), name), measurePass(ROOT, name)] as const)
+      return Math.min(...pairs.map(([, now]) => now)) / Math.min(...pairs.map(([before]) => before))
+    }
+    return Object.fromEntries(names.split(' ').map((name) => [`${name} [<= 1.15]`, ratioOf(name)]))
+  },
+
   async 'check: cold command'() {
     const folder = mkdtempSync(join(BUILD, 'bench-'))
     const empty = join(folder, 'empty.test.js')
@@ -172,7 +183,9 @@ export const checkRows: { readonly [name: string]: () => Promise<Figures> } = {
 
 /** Returns CPU seconds. The shell's `times` includes the sandbox, which the program's own resource usage leaves out. */
 export function measurePass(root: string, exercise: string): number {
-  return measureCheck(root, exercise, 'hidden/solution.ts', 0)
+  const isFolder = existsSync(join(ROOT, 'exercises', exercise, 'hidden/solution'))
+  const file = join(root, 'exercises', exercise, isFolder ? 'hidden/solution/start.ts' : 'hidden/solution.ts')
+  return measureCommand(root, ['check', exercise, file], 0)
 }
 
 /** Returns the CPU seconds of `check` on one of the exercise's own files, which must end with `exitCode`. */

@@ -26,9 +26,9 @@ const get = (to: string) => ({ to, body: { type: 'get' } })
 const twoPhaseNames = (n: number): string[] => ['tm', ...Array.from({ length: n }, (_, i) => `rm${i + 1}`)]
 
 /** Measures the whole `explore` command on Lamport's two-phase commit with `n` resource managers. */
-function commandRow(target: number, n: number, ...flags: readonly string[]): Promise<Figures> {
+function commandRow(n: number, ...flags: readonly string[]): Promise<Figures> {
   const args = ['explore', 'two-phase-lamport', 'AC1', '--cluster', twoPhaseNames(n).join(' '), ...flags]
-  return besideRelease({ name: 'badf1a5f', target, pairs: 7 }, (root) => programCost(args, '', root).seconds)
+  return besideRelease({ pairs: 7 }, (root) => programCost(args, '', root).seconds)
 }
 
 /** Explores Lamport's two-phase commit with `n` resource managers. */
@@ -59,10 +59,10 @@ const readsAll: Predicate = (nodes, more) =>
   Object.values(nodes).every((node) => Object.values(node).length > 0) && agrees(nodes, more)
 
 export const exploreRows: { readonly [name: string]: () => Figures | Promise<Figures> } = {
-  'beside the release: explore, three managers': () => commandRow(1, 3),
-  'beside the release: explore, seven managers': () => commandRow(0.95, 7, '--timeouts', 'any'),
+  'beside the release: explore, three managers': () => commandRow(3),
+  'beside the release: explore, seven managers': () => commandRow(7, '--timeouts', 'any'),
   'beside the release: explore, ten managers with symmetry': () =>
-    commandRow(0.85, 10, '--timeouts', 'any', '--symmetry'),
+    commandRow(10, '--timeouts', 'any', '--symmetry'),
   'explore two-phase commit with an invariant': () => {
     const fastest = (invariants: Parameters<typeof twoPhaseWith>[0]) =>
       [twoPhaseWith(invariants), twoPhaseWith(invariants)].sort((a, b) => a.seconds - b.seconds)[0]!

@@ -1,5 +1,5 @@
 /** Measures how long a figure's control takes to show its verdict in the terminal. The times are wall times. */
-import { newKernel } from '../../cli/course/newSession.ts'
+import { newKernel } from '../../cli/course/kernels/newSession.ts'
 import { readLessons } from '../../cli/course/readLessons.ts'
 import { describeFigure } from '../../cli/lines/figure/describeFigure.ts'
 import { panelAsWritten } from '../../cli/lines/figure/figureLines.ts'

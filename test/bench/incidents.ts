@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { SESSION_INPUT } from '../../cli/course/newSession.ts'
+import { SESSION_INPUT } from '../../cli/course/kernels/newSession.ts'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
 import { temporaryFolder } from '../../src/host/files/temporaryFolder.ts'
 import { practiceIncidents } from '../../src/lessons/format/incident/loadIncidents.ts'

@@ -9,7 +9,6 @@ import { packageRoot } from '../../src/host/files/packageRoot.ts'
 import { releaseRoot } from './besideRelease.ts'
 import type { Figures } from './measure.ts'
 
-const RELEASE = 'badf1a5f'
 const STAGE = process.env['STAGE'] ?? '4'
 
 /** Counts the whole machine, because `times` misses a store's processes, which nobody waits for. */
@@ -56,6 +55,5 @@ function compareLanguages(root: string): Figures {
 
 export const languageRows: { readonly [name: string]: () => Figures } = {
   'project: three languages, on an idle machine': () => compareLanguages(packageRoot()),
-  [`project: three languages at ${RELEASE}, on an idle machine`]: () =>
-    compareLanguages(releaseRoot(RELEASE)),
+  'project: three languages in the release, on an idle machine': () => compareLanguages(releaseRoot()),
 }

@@ -46,7 +46,7 @@ async function longLessonRow(number: string): Promise<Figures> {
 
 function searchRow(language: string): Promise<Figures> {
   const args = ['--language', language, 'search', 'quorum', '--json']
-  return besideRelease({ name: '2c23e90d', target: 0.5 }, (root) => programCost(args, '', root).seconds)
+  return besideRelease({ target: 0.5 }, (root) => programCost(args, '', root).seconds)
 }
 
 export const lessonRows: { readonly [name: string]: () => Figures | Promise<Figures> } = {

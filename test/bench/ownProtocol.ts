@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
-import { besideRelease, RELEASE_1_2, releaseRoot } from './besideRelease.ts'
+import { besideRelease, releaseRoot } from './besideRelease.ts'
 import type { Figures } from './measure.ts'
 import { programCost } from './programCost.ts'
 
@@ -12,8 +12,9 @@ import { programCost } from './programCost.ts'
 const SEARCH = ['explore', 'my-2pc', 'AC1', '--timeouts', 'any']
 
 export const ownProtocolRows = {
-  "beside 1.2.0: a small search of a user's protocol, in a course of three": () => searchIn('protocols'),
-  "beside 1.2.0: a small search of a user's protocol, alone in its course": () =>
+  "beside the release: a small search of a user's protocol, in a course of three": () =>
+    searchIn('protocols'),
+  "beside the release: a small search of a user's protocol, alone in its course": () =>
     searchIn('protocols/my2pc.ts'),
 }
 
@@ -27,8 +28,8 @@ async function searchIn(part: string): Promise<Figures> {
   try {
     for (const path of ['course.yaml', part])
       cpSync(join(packageRoot(), 'test/bench/course', path), join(course, path), { recursive: true })
-    for (const root of [releaseRoot(RELEASE_1_2), packageRoot()]) seconds(root)
-    return await besideRelease({ name: RELEASE_1_2, target: 0.7, pairs: 7 }, seconds)
+    for (const root of [releaseRoot(), packageRoot()]) seconds(root)
+    return await besideRelease({ pairs: 7 }, seconds)
   } finally {
     rmSync(folder, { recursive: true, force: true })
   }

@@ -7,7 +7,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
 import { sum } from '../../src/core/base/collections.ts'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
 import { launchChromium } from '../e2e/launchChromium.ts'
-import { RELEASE_1_1, releaseRoot } from './besideRelease.ts'
+import { releaseRoot } from './besideRelease.ts'
 import { exportSeconds, siteOf } from './exportSite.ts'
 import { type Figures, quantile } from './measure.ts'
 
@@ -42,15 +42,14 @@ async function weigh(site: string): Promise<(names: RegExp) => number> {
 
 export const pageByteRows = {
   'page bytes of the median lesson beside the release': async (): Promise<Figures> => {
-    const sites =
-      process.env['SITES']?.split(delimiter) ?? [releaseRoot(RELEASE_1_1), packageRoot()].map(exported)
+    const sites = process.env['SITES']?.split(delimiter) ?? [releaseRoot(), packageRoot()].map(exported)
     const [before, now] = [await weigh(sites[0]!), await weigh(sites[1]!)]
     const [html, loaded, styled] = [/\.html$/, /\.(?:html|js)$/, /\.(?:html|js|css)$/]
     return {
       'HTML: kB': now(html),
-      [`${RELEASE_1_1}: HTML: kB`]: before(html),
+      [`1.5.0: HTML: kB`]: before(html),
       'HTML, script and data: kB': now(loaded),
-      [`${RELEASE_1_1}: HTML, script and data: kB`]: before(loaded),
+      [`1.5.0: HTML, script and data: kB`]: before(loaded),
       "times the release's [<= 0.5]": now(loaded) / before(loaded),
       'the same with the stylesheet': now(styled) / before(styled),
     }

@@ -10,7 +10,7 @@ import type { Exercise } from '../../src/exercises/format/exercise.ts'
 import { storeFiles } from '../../src/exercises/format/project.ts'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
 import { plantedBugs, stage, withStore } from '../project/stores.ts'
-import { BASELINE, besideRelease } from './besideRelease.ts'
+import { besideRelease } from './besideRelease.ts'
 import { childrenCpuMs } from './check.ts'
 import { type Figures, quantile } from './measure.ts'
 
@@ -44,7 +44,7 @@ function fullCheckSeconds(root: string, code: 'raft' | 'paxos', isOneProcess = t
   const workspace = mkdtempSync(join(tmpdir(), 'splitbrain-bench-'))
   const program = [process.execPath, join(root, 'cli', 'splitbrain.cjs')]
   // A time limit also keeps the checks in one process.
-  const timeout = root.endsWith(BASELINE) || !isOneProcess ? [] : ['--timeout', `${TIMEOUT_S}`]
+  const timeout = !isOneProcess ? [] : ['--timeout', `${TIMEOUT_S}`]
   const words = ['check', 'store-speed', join(workspace, 'start.ts'), ...timeout]
   try {
     for (const [name, path] of storeFiles(code, join(root, 'exercises', 'project')))

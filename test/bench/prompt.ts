@@ -1,5 +1,5 @@
 /** The cost of a verb at the prompt, beside typing the scenario commands that it stands for. */
-import { newSession } from '../../cli/course/newSession.ts'
+import { newSession } from '../../cli/course/kernels/newSession.ts'
 import { answerLine } from '../../src/core/scenario/prompt/answerLine.ts'
 import type { Session } from '../../src/core/scenario/session.ts'
 import { type Figures, quantile, timed } from './measure.ts'

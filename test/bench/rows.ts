@@ -6,7 +6,6 @@
 import { appRows } from './app.ts'
 import { browserCheckRows } from './browserCheck.ts'
 import { checkRows } from './check.ts'
-import { controlCostRows } from './controlCost.ts'
 import { experimentRows } from './experiments.ts'
 import { exploreRows } from './explore.ts'
 import { exportRows } from './exportSite.ts'
@@ -63,7 +62,6 @@ const rows: { readonly [name: string]: () => Figures | Promise<Figures> } = {
   ...watchRows,
   ...terminalRows,
   ...figureControlRows,
-  ...controlCostRows,
   ...incidentRows,
   ...playerRows,
 }

@@ -10,7 +10,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { type IPty, spawn } from '@lydell/node-pty'
 import headless from '@xterm/headless'
 import { build } from 'esbuild'
-import { newSession } from '../../cli/course/newSession.ts'
+import { newSession } from '../../cli/course/kernels/newSession.ts'
 import { type PageProps, pieceBlock } from '../../cli/lines/lesson/pageBlocks.ts'
 import { piecesOf } from '../../cli/lines/lesson/pieces.ts'
 import { type LineCache, Pages, type Place } from '../../cli/lines/pages.ts'
@@ -268,16 +268,16 @@ export const terminalRows: { readonly [name: string]: () => Promise<Figures> } =
   },
 }
 
-/** Compares the CPU time from a key to its frame in the debugger. The release has no selection, so it always steps. */
+/** Compares the CPU time from a key to its frame in the debugger. */
 async function boardKeys(keys: readonly string[]): Promise<Figures> {
   if (process.platform !== 'linux') return { 'not measured': 'it needs Linux' }
   const token = traceToken()
-  return besideRelease({ name: '01958136' }, async (root, isRelease) => {
+  return besideRelease({}, async (root) => {
     const seat = await Seat.open([join(root, 'cli', 'splitbrain.cjs'), 'debug', token], 'step')
     try {
       await seat.quiet()
       const before = seat.cpuSeconds
-      await seat.keys(isRelease ? STEPPING : keys)
+      await seat.keys(keys)
       return (seat.cpuSeconds - before) / (KEYS + WARM_UP)
     } finally {
       seat.close()

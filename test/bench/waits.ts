@@ -1,13 +1,13 @@
-/** Measures a learner's first waits beside release 1.1.0. They are wall-clock times, so use an idle machine. */
+/** Measures a learner's first waits beside the last release. They are wall-clock times, so use an idle machine. */
 import { execFileSync } from 'node:child_process'
 import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
 import { spawn } from '@lydell/node-pty'
 import { temporaryFolder } from '../../src/host/files/temporaryFolder.ts'
-import { besideRelease, PARTS, RELEASE_1_1 } from './besideRelease.ts'
+import { besideRelease, PARTS } from './besideRelease.ts'
 
-const BESIDE = { name: RELEASE_1_1, unit: 'wall s' }
+const BESIDE = { unit: 'wall s' }
 
 /** Builds a new copy, as `prepare` does under `npm ci`. */
 function buildSeconds(root: string): number {
@@ -48,13 +48,21 @@ async function checkSeconds(root: string, source: string, edit = (text: string) 
 
 const withoutSync = (text: string): string => text.replaceAll('ctx.disk.sync()', 'void 0')
 
+/** Returns the CPU seconds of a process that only imports the library. */
+function importSeconds(root: string): number {
+  const code =
+    "await import('splitbrain'); const { user, system } = process.cpuUsage(); console.log(user + system)"
+  return Number(execFileSync(process.execPath, ['--input-type=module', '-e', code], { cwd: root })) / 1e6
+}
+
 export const waitRows = {
-  'beside 1.1.0: the build in npm ci': () => besideRelease({ ...BESIDE, target: 0.5 }, buildSeconds),
-  "beside 1.1.0: a failing check's first word": () =>
+  "beside the release: import 'splitbrain'": () => besideRelease({ target: 0.6, pairs: 15 }, importSeconds),
+  'beside the release: the build in npm ci': () => besideRelease(BESIDE, buildSeconds),
+  "beside the release: a failing check's first word": () =>
     besideRelease(
       BESIDE,
       async (root) => (await checkSeconds(root, 'hidden/solution.ts', withoutSync)).first,
     ),
-  'beside 1.1.0: an untouched starter': () =>
+  'beside the release: an untouched starter': () =>
     besideRelease(BESIDE, async (root) => (await checkSeconds(root, 'start.ts')).end),
 }

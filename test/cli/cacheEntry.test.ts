@@ -60,8 +60,7 @@ test('a write that fails is silent, and leaves no draft', () => {
 test('a write deletes our files that have been unused for 30 days, and no others', () => {
   const folder = scratch()
   const [unused, used, recent] = [store(folder, 'unused'), store(folder, 'used'), store(folder, 'recent')]
-  const released = 'program-v22.12.0-arm64-opt-splitbrain-build'
-  const ours = [`${unused}.123.0`, 'kernel-v26.0.0-x64-0123abcd', released, `${released}.123`]
+  const ours = [`${unused}.123.0`, 'kernel-v26.0.0-x64-0123abcd']
   const foreign = ['notes.txt', 'program-notes', 'kernel-v6.1.0-x64-config', `${unused}.bak`, `my-${unused}`]
   const newDraft = `${recent}.123.0`
   for (const name of [...ours, ...foreign, newDraft]) writeFileSync(join(folder, name), '')

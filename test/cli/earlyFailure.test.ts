@@ -5,7 +5,7 @@ import type { Io } from '../../cli/commands/command.ts'
 import { withEarlyFailure } from '../../cli/commands/exercise/earlyFailure.ts'
 import { themeFor } from '../../cli/terminal/theme.ts'
 import { inBetterOrder } from '../../src/exercises/check/inBetterOrder.ts'
-import { skippedResult } from '../../src/exercises/check/results.ts'
+import { skippedResult } from '../../src/exercises/check/report/results.ts'
 import type { CheckInfo, CheckReport, CheckResult } from '../../src/exercises/format/exercise.ts'
 
 const CHECKS = ['a', 'happy', 'c', 'd'].map(

@@ -1,9 +1,9 @@
 /** A small in-memory course for screen tests, which needs no files or processes. */
 
 import type { Course, EditedText, ExerciseSession, LessonText } from '../../cli/course/course.ts'
-import { newLessonRun, newSession, SESSION_INPUT } from '../../cli/course/newSession.ts'
+import { newLessonRun, newSession, SESSION_INPUT } from '../../cli/course/kernels/newSession.ts'
 import { sessionWalk } from '../../cli/course/walk.ts'
-import { toned, type View } from '../../src/core/base/view.ts'
+import { toned, type View } from '../../src/core/base/views/view.ts'
 import { storyOf, tokenOf } from '../../src/core/run/trace/token.ts'
 import { ScenarioProblem } from '../../src/core/scenario/problem.ts'
 import { answerLine } from '../../src/core/scenario/prompt/answerLine.ts'

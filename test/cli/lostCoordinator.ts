@@ -3,7 +3,7 @@
  *
  * The other participant receives `prepare` later, and both votes are lost.
  */
-import { newSession } from '../../cli/course/newSession.ts'
+import { newSession } from '../../cli/course/kernels/newSession.ts'
 import type { Session } from '../../src/core/scenario/session.ts'
 
 export const LOST_COORDINATOR = [

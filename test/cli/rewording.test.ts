@@ -10,8 +10,8 @@ import type { Bound } from '../../src/core/base/verdict.ts'
 import { alternatives } from '../../src/core/protocols/index.ts'
 import { commands } from '../../src/core/scenario/commands/index.ts'
 import { changesRun, effectOf } from '../../src/core/scenario/session.ts'
-import { readCheckMessage } from '../../src/exercises/check/readCheckMessage.ts'
-import { shownIn } from '../../src/exercises/check/reportWords.ts'
+import { readCheckMessage } from '../../src/exercises/check/report/readCheckMessage.ts'
+import { shownIn } from '../../src/exercises/check/report/reportWords.ts'
 import type { NamedCode } from '../../src/lessons/code/codeIndex.ts'
 import { firstEdits } from '../../src/lessons/run/firstEdits.ts'
 import type { CheckOutcome } from '../../src/library/kit/checkMessages.ts'
@@ -58,7 +58,7 @@ test('a line of recorded output is shown as an expectation', () => {
   expect(lines.map((line) => line.map(({ text }) => text).join('')).join('\n')).toMatch(/Expected +n1 up/)
 })
 
-test('the bounds of a report come from their data, and the JSON keeps its released words', () => {
+test('the bounds of a report come from their data, as do those of its JSON', () => {
   const bounds: Bound[] = [
     { driver: 'explore', worlds: 1200, depth: 9, budgets: ['0 drops', '1 crash'], unfinished: 5000 },
     { driver: 'simulate', runs: 120, budgets: ['loss', 'partitions'] },
@@ -74,7 +74,7 @@ test('the bounds of a report come from their data, and the JSON keeps its releas
     '120 random runs with loss, partitions',
   ])
   expect(JSON.stringify(reportToJson(report))).toContain(
-    '"all 1,200 worlds up to depth 9; 0 drops, 1 crash, and 5,000 worlds of a larger search, which was not finished; 120 random runs; loss, partitions"',
+    '"all 1,200 states up to depth 9; 0 drops, 1 crash, and 5,000 states of a larger search, which was not finished; 120 random runs; loss, partitions"',
   )
 })
 

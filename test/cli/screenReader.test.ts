@@ -1,10 +1,10 @@
 /** Tests screen reader output, which replaces diagrams with sentences and symbols with words. */
 
 import { expect, test } from 'vitest'
-import { newLessonRun, runAllCells } from '../../cli/course/newSession.ts'
+import { newLessonRun, runAllCells } from '../../cli/course/kernels/newSession.ts'
 import { readLessons } from '../../cli/course/readLessons.ts'
 import { reportLines } from '../../cli/lines/exercise/report.ts'
-import { lineText, type View } from '../../src/core/base/view.ts'
+import { lineText, type View } from '../../src/core/base/views/view.ts'
 import { markdownForScreenReader } from '../../src/core/draw/markdown/screenReader.ts'
 import { spokenText } from '../../src/core/draw/spokenText.ts'
 import { renderView } from '../../src/core/draw/text.ts'

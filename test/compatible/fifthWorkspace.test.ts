@@ -5,7 +5,7 @@
 import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { openIncident } from '../../cli/course/openIncident.ts'
+import { openIncident } from '../../cli/course/incidents/openIncident.ts'
 import { ProgressFile } from '../../src/learner/workspace/progressFile.ts'
 import { ResultsFile } from '../../src/learner/workspace/resultsFile.ts'
 import { practiceIncidents } from '../../src/lessons/format/incident/loadIncidents.ts'

@@ -24,7 +24,15 @@ interface Break {
 }
 
 /** The examples that we have broken on purpose. */
-export const BREAKS: readonly Break[] = []
+export const BREAKS: readonly Break[] = [
+  {
+    page: 'reference/settings.md',
+    command:
+      'splitbrain explore deposit EffectOnce --cluster "rule.isNew=always wire=fifo" --after "request ann shop pay" --worlds 1000',
+    exitCode: 2,
+    upgradeStep: '`--states` for `--worlds`',
+  },
+]
 
 export function followReleasedPage(page: string, folder = scratch()): void {
   const home = realpathSync(folder)

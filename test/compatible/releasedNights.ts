@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import { expect } from 'vitest'
-import { SESSION_INPUT } from '../../cli/course/newSession.ts'
+import { SESSION_INPUT } from '../../cli/course/kernels/newSession.ts'
 import type { Incident } from '../../src/lessons/format/incident/incident.ts'
 import { practiceIncidents } from '../../src/lessons/format/incident/loadIncidents.ts'
 import { generateMystery } from '../../src/lessons/incident/generateMystery.ts'

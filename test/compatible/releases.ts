@@ -14,6 +14,7 @@ export const RELEASES = [
   '94f74abd',
   '7f77237c',
   'ca3a60aec',
+  'bc4af40fa',
 ]
 
 const git = (...words: string[]) =>

@@ -1,6 +1,6 @@
 /** Tests that an answer that a release saved still counts after its prediction's options were reworded. */
 import { expect, test } from 'vitest'
-import { originalLesson } from '../../src/lessons/format/course.ts'
+import { originalLesson } from '../../src/lessons/format/course/course.ts'
 import { cellsOf, type Lesson } from '../../src/lessons/format/lesson.ts'
 import { parseLesson } from '../../src/lessons/format/parseLesson.ts'
 import { migrateResults } from '../../src/lessons/run/migrateResults.ts'

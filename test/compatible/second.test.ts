@@ -55,12 +55,6 @@ test.each(Object.entries(said).filter(([name]) => name !== 'status'))(
   },
 )
 
-test('the lesson passes the audit, with advice to give its question an id', FULL, () => {
-  const { exit, out } = run('audit', '--lessons')
-  expect(out).toMatch(/35-tickets\.md:11 +cell id \(advice\)/)
-  expect(exit).toBe(0)
-})
-
 test('class counts each answer for the question that was asked', () => {
   const { questions } = JSON.parse(run('class', 'workspace', '--json').out) as {
     questions: { lesson: string; cell: string; chosen: number[] }[]

@@ -2,15 +2,12 @@
 import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { quotedLine } from '../../src/exercises/check/reportWords.ts'
 import { checksVersion } from '../../src/exercises/format/checksVersion.ts'
 import { loadExercises } from '../../src/exercises/format/loadExercise.ts'
 import { exerciseStatusOf } from '../../src/learner/workspace/progress.ts'
 import { ProgressFile } from '../../src/learner/workspace/progressFile.ts'
 import { ResultsFile } from '../../src/learner/workspace/resultsFile.ts'
 import { ReviewFile } from '../../src/learner/workspace/reviewFile.ts'
-import { cardQuotations } from '../../src/lessons/format/algorithm/lessonAlgorithms.ts'
-import { currentLessons } from '../../src/lessons/format/course.ts'
 import { KEYS, Terminal } from '../e2e/terminal.ts'
 import { readText } from '../house/source.ts'
 import { scratch } from '../systems/runtime/scratch.ts'
@@ -85,12 +82,4 @@ test('a pass is marked as an earlier one only where the checks have become stric
           : 'passed',
       )
   }
-})
-
-test('a check can still quote every line of every card', FULL, () => {
-  const lost = Object.entries(stored('cardLines.json')).flatMap(([id, lines]) => {
-    const quotations = cardQuotations(currentLessons().find((lesson) => lesson.id === id))
-    return lines.filter((card) => quotedLine({ card }, quotations) === null).map((card) => `${id}: ${card}`)
-  })
-  expect(lost).toEqual([])
 })

@@ -1,16 +1,13 @@
-/** Runs what was written for release 1.3.0 (7f77237c), or recorded by it. The files in `v1.3.0/` never change. */
+/** Opens what release 1.3.0 (7f77237c) stored. The files in `v1.3.0/` never change. */
 // @module-tag full
 import { cpSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, test } from 'vitest'
-import { quotedLine } from '../../src/exercises/check/reportWords.ts'
 import { checksVersion } from '../../src/exercises/format/checksVersion.ts'
 import { loadExercises } from '../../src/exercises/format/loadExercise.ts'
 import { Drafts } from '../../src/learner/workspace/notebooks/drafts.ts'
 import { hashOf, outputCache } from '../../src/learner/workspace/notebooks/outputCache.ts'
 import { exerciseStatusOf } from '../../src/learner/workspace/progress.ts'
-import { cardQuotations } from '../../src/lessons/format/algorithm/lessonAlgorithms.ts'
-import { currentLessons } from '../../src/lessons/format/course.ts'
 import { runCli } from '../e2e/runCli.ts'
 import { readText } from '../house/source.ts'
 import { scratch } from '../systems/runtime/scratch.ts'
@@ -53,44 +50,7 @@ describe('a design with invariants', () => {
   })
 })
 
-test('a notebook can call its own variables db, redis, sleep and oneOf', () => {
-  expect(run('run notebooks/own-names.md')).toContain('7 states')
-  expect(run('notebook notebooks/own-names.md --plain')).toContain('total 225')
-})
-
-test.each(['help', 'fuzz'])('the recording of %s still matches', (name) => {
-  run(`run recordings/${name}.scenario`)
-})
-
-describe('a strict course with its own lessons 43 to 45', () => {
-  test('passes its audit, with its recorded experiments and charts', SLOW, () => {
-    expect(JSON.parse(run('audit --json --course course'))).toMatchObject({
-      lessons: ['races', 'experiments', 'charts'].map((id) => ({ id, ok: true })),
-      exercises: [{ ok: true }],
-    })
-  })
-
-  test('keeps its numbers and its exercise', () => {
-    const { lessons } = JSON.parse(run('lessons --json --course course'))
-    const { exercises } = JSON.parse(run('exercises --json --course course'))
-    expect(lessons.map(({ number, id }) => `${number}-${id}`)).toEqual([
-      '01-first-faults',
-      '43-races',
-      '44-experiments',
-      '45-charts',
-    ])
-    expect(exercises).toMatchObject([{ id: 'last-unit', title: 'Last unit' }])
-  })
-
-  test('opens its own lesson 43, unless the learner asks for the built-in course', SLOW, () => {
-    const title = 'Two requests and one database'
-    expect(run('learn 43 --plain --course course')).not.toContain(title)
-    expect(run('learn 43 --plain --course splitbrain')).toContain(title)
-  })
-})
-
-test('a copy of the semester course passes its audit, and gives the same marks', SLOW, () => {
-  run('audit --course semester')
+test('its submissions get the same marks', SLOW, () => {
   run('grade class --course semester --assignment week2 -o marks')
   const totals = readFileSync(join(cwd, 'marks/totals.csv'), 'utf8')
   expect(totals.split(/\r?\n/)).toEqual(readReleased('totals.csv').split(/\r?\n/))
@@ -106,12 +66,4 @@ test('a pass is marked as an earlier one only where the checks have become stric
       .soft(status, id)
       .toBe([...STRICTER_SINCE_1_3, ...STRICTER_SINCE_1_5].includes(id) ? 'stale' : 'passed')
   }
-})
-
-test('a check can still quote every line of every card', () => {
-  const lost = Object.entries(readStored('cardLines.json')).flatMap(([id, lines]) => {
-    const quotations = cardQuotations(currentLessons().find((lesson) => lesson.id === id))
-    return lines.filter((card) => quotedLine({ card }, quotations) === null).map((card) => `${id}: ${card}`)
-  })
-  expect(lost).toEqual([])
 })

@@ -8,7 +8,7 @@
 import { cpSync, readdirSync, readFileSync, renameSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { newSession } from '../../cli/course/newSession.ts'
+import { newSession } from '../../cli/course/kernels/newSession.ts'
 import { stateHash } from '../../src/core/run/trace/stateHash.ts'
 import { play } from '../../src/core/scenario/play.ts'
 import { Drafts } from '../../src/learner/workspace/notebooks/drafts.ts'
@@ -23,6 +23,17 @@ const STATES = JSON.parse(readFileSync(join(RELEASED, 'states.json'), 'utf8'))
 function copyReleased() {
   const user = createUserFolder()
   cpSync(RELEASED, user.folder, { recursive: true })
+  return user
+}
+
+/** Follows the upgrade step for a course whose checks call `explicitSteps`. */
+function copyUpgraded() {
+  const user = copyReleased()
+  cpSync(join(user.folder, 'course'), join(user.folder, 'before'), { recursive: true })
+  const checks = 'course/exercises/01-book-once/hidden/checks.test.ts'
+  user.write(checks, user.read(checks).replace(/^.*explicitSteps.*\n/gm, ''))
+  const { code, all } = user.run('audit --reworded before --course course')
+  expect(code, all).toBe(0)
   return user
 }
 
@@ -74,19 +85,19 @@ describe('the workspace', () => {
 
 describe('the course', { timeout: 300_000 }, () => {
   test('passes its audit, with its recorded lesson', () => {
-    const { code, all } = copyReleased().run('audit --course course')
+    const { code, all } = copyUpgraded().run('audit --course course')
     expect(code, all).toBe(0)
   })
 
   test('gives its submissions the same marks', () => {
-    const { run, read } = copyReleased()
+    const { run, read } = copyUpgraded()
     const { code, all } = run('grade class --assignment hw1 --course course')
     expect(code, all).toBe(0)
     expect(read('class-grades/totals.csv').replaceAll('\r', '')).toBe(read('totals.csv').replaceAll('\r', ''))
   })
 
   test("keeps a student's pass, in the old handout and in a new one that replaces it", () => {
-    const { run } = copyReleased()
+    const { run } = copyUpgraded()
     const standings = () => JSON.parse(run('status --json --course handout').out).exercises
     const passed = [{ id: 'book-once', standing: 'passed', earned: 4 }]
     expect(standings()).toMatchObject(passed)

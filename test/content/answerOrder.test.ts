@@ -2,8 +2,8 @@
 // @module-tag full
 import { expect, test } from 'vitest'
 import { printedBlocks, printedPieces } from '../../cli/lines/lesson/printedBlocks.ts'
-import { lineText, plain } from '../../src/core/base/view.ts'
-import { originalLesson } from '../../src/lessons/format/course.ts'
+import { lineText, plain } from '../../src/core/base/views/view.ts'
+import { originalLesson } from '../../src/lessons/format/course/course.ts'
 
 /** Returns the ids of the pieces between a question and its answer. */
 function piecesBeforeAnswer(file: string, question: string): string[] {

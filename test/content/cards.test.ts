@@ -1,10 +1,10 @@
 /** Checks that the built-in lessons tell a reader where to start, in a long card and in their sources. */
 // @module-tag full
 import { expect, test } from 'vitest'
-import { algorithmLines } from '../../src/core/base/algorithm.ts'
+import { algorithmLines } from '../../src/core/base/views/algorithm.ts'
 import { namedText } from '../../src/core/draw/algorithm/algorithmAtStep.ts'
 import { algorithmsOf } from '../../src/lessons/format/algorithm/lessonAlgorithms.ts'
-import { loadCourse } from '../../src/lessons/format/course.ts'
+import { loadCourse } from '../../src/lessons/format/course/course.ts'
 
 const { lessons, texts } = loadCourse('lessons')
 const cards = lessons.flatMap(algorithmsOf).map(({ algorithm }) => algorithm)

@@ -1,5 +1,5 @@
 /** Lists the challenges of the course, and opens them as puzzles. */
-import { newSession } from '../../cli/course/newSession.ts'
+import { newSession } from '../../cli/course/kernels/newSession.ts'
 import { readLessons } from '../../cli/course/readLessons.ts'
 import { type ChallengeCell, cellsOf } from '../../src/lessons/format/lesson.ts'
 import { challengeJudge, challengePuzzle } from '../../src/lessons/run/puzzle/challengePuzzle.ts'

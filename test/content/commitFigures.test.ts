@@ -5,7 +5,7 @@ import { readLessons } from '../../cli/course/readLessons.ts'
 import { windowLines } from '../../cli/lines/algorithm/cardWindow.ts'
 import { cardOf, playedCard } from '../../cli/lines/algorithm/figureCard.ts'
 import { once } from '../../src/core/base/once.ts'
-import { lineText } from '../../src/core/base/view.ts'
+import { lineText } from '../../src/core/base/views/view.ts'
 import { type PlayedFigure, playedFigures, screenAt } from './figureFlaws.ts'
 
 const figures = once(() => playedFigures(readLessons().lessons.find(({ id }) => id === 'two-phase-commit')!))

@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
-import { loadCourse } from '../../src/lessons/format/course.ts'
+import { loadCourse } from '../../src/lessons/format/course/course.ts'
 import { cellsOf, isRun, type Lesson, type RunCell } from '../../src/lessons/format/lesson.ts'
 
 const { lessons } = loadCourse(join(packageRoot(), 'lessons'))

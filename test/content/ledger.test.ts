@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { claimRows } from '../../cli/commands/lesson/claims.ts'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
-import { loadCourse } from '../../src/lessons/format/course.ts'
+import { loadCourse } from '../../src/lessons/format/course/course.ts'
 import { type ClaimCell, cellsOf } from '../../src/lessons/format/lesson.ts'
 import type { RunOneCell } from '../../src/lessons/run/claims/proveClaim.ts'
 

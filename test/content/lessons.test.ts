@@ -3,15 +3,15 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { SESSION_INPUT } from '../../cli/course/newSession.ts'
+import { SESSION_INPUT } from '../../cli/course/kernels/newSession.ts'
 import { exerciseFolders } from '../../src/exercises/format/exerciseFolders.ts'
 import { breakingFigures } from '../../src/lessons/format/algorithm/breakingFigures.ts'
-import { builtInCourse } from '../../src/lessons/format/courseFolder.ts'
+import { builtInCourse } from '../../src/lessons/format/course/courseFolder.ts'
 import { cellsOf, isAppCell, isRun } from '../../src/lessons/format/lesson.ts'
 import { readLessonSource } from '../../src/lessons/format/lessonSource.ts'
-import { mainLineOf } from '../../src/lessons/format/mainLine.ts'
 import { parseLesson } from '../../src/lessons/format/parseLesson.ts'
 import { courseIssues } from '../../src/lessons/format/rules/courseRules.ts'
+import { mainLineOf } from '../../src/lessons/format/structure/mainLine.ts'
 import { LessonRun } from '../../src/lessons/run/lessonRun.ts'
 import { sampleLesson } from './sampleLesson.ts'
 
@@ -38,7 +38,7 @@ describe.each(withScenarios)('$file', ({ lesson }) => {
     notebook.runAll()
     expect(notebook.cells.length).toBeGreaterThan(0)
     const changed = notebook.cells.filter(
-      ({ problem, matches, isReworded }) => problem !== null || matches === false || isReworded,
+      ({ problem, matches, isOutdated }) => problem !== null || matches === false || isOutdated,
     )
     expect(changed.map(({ cell, problem }) => [cell.id, problem])).toEqual([])
   })

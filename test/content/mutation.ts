@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import { kitFile } from '../../src/host/files/kitFile.ts'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
-import { loadCourse } from '../../src/lessons/format/course.ts'
+import { loadCourse } from '../../src/lessons/format/course/course.ts'
 import type { Lesson } from '../../src/lessons/format/lesson.ts'
 import type { Bug } from '../../src/lessons/run/mutation/bugCatalog.ts'
 import { readBugNotes } from '../../src/lessons/run/mutation/bugNotes.ts'

@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest'
 import { setLanguage } from '../../cli/course/chooseLanguage.ts'
 import { findLesson, readLessons } from '../../cli/course/readLessons.ts'
-import { t } from '../../src/core/base/language.ts'
+import { t } from '../../src/core/base/text/language.ts'
 import { fakeCourse } from '../cli/fakes.ts'
 import { inLesson } from '../cli/screens/inLesson.tsx'
 

@@ -3,7 +3,7 @@
 // @module-tag full
 import { afterAll, expect, test } from 'vitest'
 import { setLanguage } from '../../cli/course/chooseLanguage.ts'
-import { happenedText } from '../../src/exercises/check/reportWords.ts'
+import { happenedText } from '../../src/exercises/check/report/reportWords.ts'
 import { exerciseTranslator } from '../../src/exercises/format/exerciseTranslator.ts'
 import { CheckedAnswers } from '../exercises/answers.ts'
 

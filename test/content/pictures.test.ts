@@ -1,10 +1,10 @@
 /** Checks that the pictures of lessons show what decides them, without their narration. */
 // @module-tag full
 import { expect, test } from 'vitest'
-import { newSession } from '../../cli/course/newSession.ts'
+import { newSession } from '../../cli/course/kernels/newSession.ts'
 import { legendLines } from '../../cli/lines/figure/pictureLines.ts'
 import { printedPicture } from '../../cli/lines/lesson/figureCell.ts'
-import { lineText } from '../../src/core/base/view.ts'
+import { lineText } from '../../src/core/base/views/view.ts'
 import { cellsOf } from '../../src/lessons/format/lesson.ts'
 import { figureOf } from '../../src/lessons/run/figure/figureOf.ts'
 import { forkWords } from '../../src/lessons/run/figure/forkWords.ts'

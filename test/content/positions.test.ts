@@ -1,8 +1,8 @@
 /** Tests that always pressing the same key does no better than guessing in the built-in course. */
 import { expect, test } from 'vitest'
 import { startReview } from '../../cli/course/startReview.ts'
-import { loadLessonsOf } from '../../src/lessons/format/course.ts'
-import { builtInCourse } from '../../src/lessons/format/courseFolder.ts'
+import { loadLessonsOf } from '../../src/lessons/format/course/course.ts'
+import { builtInCourse } from '../../src/lessons/format/course/courseFolder.ts'
 import { cellsOf } from '../../src/lessons/format/lesson.ts'
 import { type ShownOption, shownOptions } from '../../src/lessons/format/optionOrder.ts'
 import { fakeCourse } from '../cli/fakes.ts'

@@ -1,16 +1,16 @@
 /** Tests the path `semester` on the map and the website, and the course with dates that follows it. */
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { readExercises, readStages } from '../../cli/course/readExercises.ts'
+import { readExercises, readStages } from '../../cli/course/exercises/readExercises.ts'
 import { mapItems } from '../../cli/lines/map/mapItems.ts'
 import { itemAfter } from '../../cli/lines/map/mapProgress.ts'
 import { exerciseMinutes } from '../../src/exercises/format/exerciseMinutes.ts'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
 import { NO_PROGRESS } from '../../src/learner/workspace/progress.ts'
-import { currentLessons, loadLessonsOf } from '../../src/lessons/format/course.ts'
-import { builtInCourse, LATEST_RULES, readCourseFolder } from '../../src/lessons/format/courseFolder.ts'
+import { currentLessons, loadLessonsOf } from '../../src/lessons/format/course/course.ts'
+import { builtInCourse, readCourseFolder } from '../../src/lessons/format/course/courseFolder.ts'
+import { chosenPath } from '../../src/lessons/format/course/paths.ts'
 import { runsOfUnits } from '../../src/lessons/format/lesson.ts'
-import { chosenPath } from '../../src/lessons/format/paths.ts'
 import { pathIssues } from '../../src/lessons/format/rules/pathRules.ts'
 import { pathsHtml } from '../../src/teaching/export/siteLists.ts'
 
@@ -60,7 +60,7 @@ test('the website lists the weeks, and only lessons begin with a link', () => {
 test('the course with dates loads, and has the same weeks', () => {
   const course = readCourseFolder(join(packageRoot(), 'lessons/semester'))
   const loaded = loadLessonsOf(course)
-  expect([course.rules, loaded.problems]).toEqual([LATEST_RULES, []])
+  expect(loaded.problems).toEqual([])
   expect(loaded.lessons.map(({ id }) => id)).toEqual(path.lessons.map(({ id }) => id))
   const days = [...Map.groupBy(course.plan, ({ date }) => date).values()]
   const weeks = course.assignments.map(({ title, exercises }, i) => ({

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { findLesson } from '../../cli/course/readLessons.ts'
 import { damageLines } from '../../cli/lines/figure/figureLines.ts'
 import { printedLines } from '../../cli/lines/lesson/figureCell.ts'
-import { type CurveView, lineText } from '../../src/core/base/view.ts'
+import { type CurveView, lineText } from '../../src/core/base/views/view.ts'
 import { viewText } from '../../src/core/draw/text.ts'
 import { lastScreen, recordMainFigures } from './figureLayout.ts'
 

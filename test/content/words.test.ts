@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
-import { loadCourse } from '../../src/lessons/format/course.ts'
+import { loadCourse } from '../../src/lessons/format/course/course.ts'
 import { readGlossary } from '../../src/lessons/format/glossary.ts'
 import { isAppCell, type Lesson } from '../../src/lessons/format/lesson.ts'
 

@@ -2,7 +2,7 @@
  * A program whose screen throws on a key press: the debugger, on a trace with a step that can't be inspected.
  */
 
-import { newSession } from '../../cli/course/newSession.ts'
+import { newSession } from '../../cli/course/kernels/newSession.ts'
 import { sessionWalk, type Walk } from '../../cli/course/walk.ts'
 import { runProgram } from '../../cli/program.ts'
 import { showTrace } from '../../cli/screens/ui.tsx'

@@ -224,7 +224,7 @@ test('a pipe is split into statements, repeats a run with a setting, and loads a
 
   const token = /sb1\.\S+/.exec(piped('run 700ms\ntoken\n').stdout.replaceAll('\n', ''))![0]
   mkdirSync(join(shelf, '../stories'), { recursive: true })
-  expect(run(`story export ${token} -o workspace/stories/mine.story`).status).toBe(0)
+  expect(run(`trace export ${token} -o workspace/stories/mine.story`).status).toBe(0)
   expect(piped('load mine\nnow\n')).toMatchObject({ status: 0, stdout: expect.stringMatching(/^700$/m) })
   writeFileSync(join(home, 'load.md'), fence('scenario', 'load mine') + fence('ts id=a', 'now + 1'))
   expect(run('notebook load.md --plain')).toMatchObject({ status: 0, stdout: expect.stringContaining('701') })

@@ -229,7 +229,7 @@ test('a counterexample is exported and replayed, and a changed or damaged file i
   const { view, verdicts } = JSON.parse(found.out)
   expect(splitbrain(['explore', ...words]).out).toMatch(`\nnpx splitbrain debug ${view.token}\n`)
   expect(verdicts[0]).toMatchObject({ property: 'AC1', kind: 'broken' })
-  const { code, out: text } = splitbrain(['story', 'export', view.token])
+  const { code, out: text } = splitbrain(['trace', 'export', view.token])
   expect(code).toBe(0)
   const told = splitbrain(['replay', file('told.story', text)])
   expect(told.code).toBe(0)

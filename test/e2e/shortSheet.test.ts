@@ -1,7 +1,7 @@
 /** Prints the short cheat sheet in Chromium. */
 import { expect, test } from 'vitest'
-import { loadCourse } from '../../src/lessons/format/course.ts'
-import { chosenPath } from '../../src/lessons/format/paths.ts'
+import { loadCourse } from '../../src/lessons/format/course/course.ts'
+import { chosenPath } from '../../src/lessons/format/course/paths.ts'
 import { cheatSheetOf, cheatSheetPage, shortSheet } from '../../src/teaching/export/cheatSheet.ts'
 import { launchChromium } from './launchChromium.ts'
 

@@ -68,7 +68,7 @@ describe('an interrupted search command reports its progress', { timeout: 60_000
     [
       'SIGINT',
       130,
-      ['explore', 'raft-log', 'LogMatching', '--timeouts', '6', '--worlds', '9999999'],
+      ['explore', 'raft-log', 'LogMatching', '--timeouts', '6', '--states', '9999999'],
       /^LogMatching {2}gave up: stopped by hand$/,
     ],
   ] as const)('%s, exit code %i: %s', async (signal, code, words, says) => {

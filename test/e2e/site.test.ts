@@ -214,6 +214,12 @@ test('an answer is folded until the reader asks for it or prints the page', asyn
   await page.emulateMedia({ media: 'print' })
   expect(await page.locator('main').innerText()).toContain('Both coordinators abort')
   expect(await page.locator('#site-menu').isVisible()).toBe(false)
+  // On paper, the answer is on the next page, and no option shows whether it is right.
+  const answer = page.locator('details.answer').first()
+  expect(await answer.evaluate((element) => getComputedStyle(element).breakBefore)).toBe('page')
+  const reasons = await page.locator('.predict li > details > p').all()
+  expect(await Promise.all(reasons.map((reason) => reason.isVisible()))).toEqual(reasons.map(() => false))
+  expect(reasons).not.toEqual([])
   await page.emulateMedia({ media: 'screen' })
   expect(await page.locator('main').innerText()).not.toContain('Both coordinators abort')
   await page.getByText('Show the answer').click()

@@ -13,7 +13,7 @@ const folder = folderInClone()
 const META =
   "meta: { rung: 1, points: 1, expected: 'it echoes', why: 'an echo echoes', hints: ['Say it again.'] }"
 const HEAD = `
-import { answer, byHand, defineProtocol, makeModel } from 'splitbrain'
+import { answer, byHand, defineProtocol, makeModel } from 'splitbrain/checks'
 import { beforeEach, describe, expect, test as base, vi } from 'vitest'
 import fc from 'fast-check'
 const model = () => makeModel(defineProtocol({

@@ -9,19 +9,21 @@ import { codeFiles, filesUnder, type Import, readSource, type Source } from './s
  */
 const BELOW: { readonly [folder: string]: readonly string[] } = {
   'src/core/base': [],
+  'src/migrations': ['src/core/base'],
+  'src/migrations/traces': ['src/core/world'],
+  'src/migrations/cells': ['src/lessons/format'],
+  'src/migrations/starters': ['src/host/files'],
   'src/core/node': ['src/core/base'],
   'src/core/history': ['src/core/base'],
   'src/core/app': ['src/core/run'],
   'src/host/sqlParser': ['src/core/app'],
   'src/core/world': ['src/core/node', 'src/core/history'],
-  'src/core/run': ['src/core/world'],
+  'src/core/run': ['src/core/world', 'src/migrations', 'src/migrations/traces'],
   'src/core/protocols': ['src/core/world'],
   'src/core/draw': ['src/core/run'],
   'src/core/ideas': ['src/core/draw', 'src/core/protocols'],
-  'src/compat/recordings/vocabulary.ts': ['src/core/base'],
-  'src/core/scenario': ['src/core/ideas', 'src/compat/recordings/vocabulary.ts'],
-  'src/compat/recordings': ['src/core/scenario'],
-  'src/host/files': ['src/host/compiler'],
+  'src/core/scenario': ['src/core/ideas'],
+  'src/host/files': ['src/host/compiler', 'src/migrations'],
   'src/host/processes': ['src/core/base'],
   'src/host/source': [],
   'src/host/queue': [],
@@ -50,21 +52,12 @@ const BELOW: { readonly [folder: string]: readonly string[] } = {
   'src/systems/runtime/standalone': [],
   'src/systems/lockstep': ['src/systems/runtime/standalone', 'src/host/files'],
   'src/systems/runtime': ['src/systems/runtime/standalone', 'src/host/files', 'src/core/history'],
-  'src/compat/cards': [],
-  'src/compat/exercises': [],
-  'src/lessons/format': ['src/compat/cards', 'src/compat/exercises', 'src/systems/lab'],
+  'src/lessons/format': ['src/systems/lab'],
   'src/lessons/search': ['src/lessons/format'],
   'src/lessons/code': ['src/core/scenario', 'src/host/protocolLoader', 'src/host/source'],
   'src/lessons/translate': ['src/lessons/format', 'src/lessons/code'],
   'src/lessons/manual': ['src/lessons/search', 'src/lessons/translate'],
-  'src/compat/cells': ['src/lessons/format'],
-  'src/lessons/run': [
-    'src/host/app',
-    'src/compat/cells',
-    'src/compat/recordings',
-    'src/lessons/code',
-    'src/host/parallel',
-  ],
+  'src/lessons/run': ['src/host/app', 'src/migrations/cells', 'src/lessons/code', 'src/host/parallel'],
   'src/lessons/notebook': ['src/lessons/run'],
   'src/lessons/incident': ['src/lessons/run'],
   'src/lessons/problem': ['src/lessons/incident'],
@@ -72,21 +65,15 @@ const BELOW: { readonly [folder: string]: readonly string[] } = {
   'src/library/kit': ['src/core/scenario', 'src/core/protocols', 'src/systems/lockstep'],
   'src/library': ['src/library/kit', 'src/systems/app/search'],
   'src/checks.ts': ['src/library', 'src/systems/lab'],
-  'src/compat/starters': ['src/host/files'],
   'src/exercises/app': ['src/library/kit', 'src/host/app'],
-  'src/exercises/format': ['src/exercises/app', 'src/host/source', 'src/compat/starters'],
+  'src/exercises/format': ['src/exercises/app', 'src/host/source', 'src/migrations/starters'],
   'src/exercises/check': [
     'src/exercises/format',
     'src/checks.ts',
     'src/systems/maelstrom',
     'src/systems/runtime',
     'src/lessons/code',
-    'src/compat/recordings',
-    'src/compat/scenes',
-    'src/compat/checks',
   ],
-  'src/compat/checks': ['src/library/kit'],
-  'src/compat/scenes': ['src/core/base'],
   'src/exercises/translate': ['src/exercises/format', 'src/lessons/translate'],
   'src/exercises/excerpt': ['src/exercises/check'],
   'src/exercises/generate': ['src/exercises/check'],
@@ -95,12 +82,9 @@ const BELOW: { readonly [folder: string]: readonly string[] } = {
   'src/learner/workspace': ['src/exercises/format', 'src/lessons/incident', 'src/lessons/notebook'],
   'src/learner/review': ['src/learner/workspace'],
   'src/learner/archive': ['src/learner/workspace'],
-  'src/compat/views': ['src/core/base'],
-  'src/teaching/html': ['src/lessons/format', 'src/compat/views'],
+  'src/teaching/html': ['src/lessons/format'],
   'src/teaching/figure': ['src/teaching/html', 'src/lessons/run'],
-  'src/compat/anchors': ['src/core/base'],
   'src/teaching/export': [
-    'src/compat/anchors',
     'src/teaching/figure',
     'src/learner/review',
     'src/lessons/manual',
@@ -108,8 +92,7 @@ const BELOW: { readonly [folder: string]: readonly string[] } = {
   ],
   'src/teaching/grade': ['src/exercises/check', 'src/learner/archive'],
   'src/web': ['src/teaching/export', 'src/teaching/grade', 'src/exercises/live', 'src/exercises/excerpt'],
-  'src/compat': ['src/exercises/audit', 'src/teaching/export'],
-  src: ['src/compat'],
+  src: ['src/exercises/audit', 'src/teaching/export'],
   'cli/build': ['src/lessons/search', 'src/exercises/translate'],
   'cli/errors.ts': [],
   'cli/terminal': ['src/exercises/audit', 'src/exercises/excerpt', 'src/teaching/export', 'cli/errors.ts'],
@@ -123,7 +106,7 @@ const BELOW: { readonly [folder: string]: readonly string[] } = {
   cli: ['cli/commands', 'cli/build'],
 }
 
-/** The folders of `src` in order. `compat` isn't among them, because its parts serve different layers. */
+/** The folders of `src` in order. `migrations` isn't among them, because its parts serve different layers. */
 const GROUPS = ['core', 'host', 'systems', 'lessons', 'library', 'exercises', 'learner', 'teaching', 'web']
 
 /** The rest of the program uses each of these folders through its `index.ts`. */
@@ -139,8 +122,6 @@ const ENTRY_FOLDERS = [
 
 /** The only imports that may go around an entry file, as prefixes of paths. */
 const BYPASSES: readonly (readonly [importer: string, imported: string])[] = [
-  // It pins released internals, which the entry files shouldn't have to offer.
-  ['src/compat/released.ts', 'src/'],
   // Both sides of the line protocol share the code that is copied into an exported store.
   ['src/systems/lockstep/', 'src/systems/runtime/standalone/'],
   // A node's process writes its disk as an exported store does, without loading the rest of the runtime.
@@ -156,7 +137,7 @@ const BYPASSES: readonly (readonly [importer: string, imported: string])[] = [
   ['src/web/incident/', 'src/teaching/export/figureHtml.ts'],
   ['src/web/', 'src/teaching/grade/submissions/submission.ts'],
   // The process that runs an answer loads no code that starts other processes.
-  ['src/exercises/check/serveWorker.ts', 'src/systems/maelstrom/'],
+  ['src/exercises/check/serve/serveWorker.ts', 'src/systems/maelstrom/'],
 ]
 
 const MAX_FILES_IN_FOLDER = 40
@@ -174,7 +155,7 @@ describe('the order of the layers', () => {
 
   test('the folders of src are few, and import only from earlier ones', () => {
     const rank = (file: string): number => GROUPS.indexOf(file.split('/')[1]!)
-    const grouped = sources.filter(({ file }) => /^src\/(?!compat\/).*\//.test(file))
+    const grouped = sources.filter(({ file }) => /^src\/(?!migrations\/).*\//.test(file))
     expect(grouped.filter(({ file }) => rank(file) < 0).map(({ file }) => file)).toEqual([])
     const wrong = each(grouped, ({ file }, use) =>
       use.file !== null && rank(use.file) > rank(file) ? `imports ${use.file}` : null,
@@ -253,7 +234,7 @@ test(`no folder of src or cli has more than ${MAX_FILES_IN_FOLDER} files`, () =>
 })
 
 describe('the core', () => {
-  const core = sources.filter(({ file }) => /^src\/(?:core|compat\/recordings)\//.test(file))
+  const core = sources.filter(({ file }) => /^src\/(?:core|migrations\/(?:scenario|traces))\//.test(file))
 
   test('touches no clock, disk, process, network or source of randomness', () => {
     const touches = core.flatMap(({ file, touches }) =>

@@ -1,6 +1,6 @@
 /** Tests the note on an `atRest` property that was never judged, and the helpers that judge it anyway. */
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { SESSION_INPUT } from '../../cli/course/newSession.ts'
+import { SESSION_INPUT } from '../../cli/course/kernels/newSession.ts'
 import {
   assertHolds,
   byHand,
@@ -15,7 +15,6 @@ import {
   property,
   simulated,
 } from '../../src/checks.ts'
-import { sameReason } from '../../src/compat/recordings/sameFacts.ts'
 import { Session } from '../../src/core/scenario/session.ts'
 import { parseLesson } from '../../src/lessons/format/parseLesson.ts'
 import { figureIssues } from '../../src/lessons/run/figure/auditFigures.ts'
@@ -65,12 +64,11 @@ test.each([
   expect(warn.mock.calls).toEqual([[expect.stringContaining('Done was not judged')]])
 })
 
-test('a scenario has the note outside its recorded output and its JSON', () => {
+test('a scenario has the note outside its recorded output', () => {
   const session = new Session({ ...SESSION_INPUT, protocols: [ticking(1000)] })
   session.execute('cluster ticking')
-  const { view, note, releasedNote } = session.execute('explore Done')
+  const { view, note } = session.execute('explore Done')
   expect(note).toContain('no state was at rest')
-  expect(releasedNote).toBeNull()
   expect(JSON.stringify(view)).not.toContain('at rest')
 })
 
@@ -100,11 +98,4 @@ test('a deadline exposes nodes that stay busy without finishing', () => {
 test('a search that runs out of timeouts blames the timers', () => {
   const model = makeModel(ticking(3, { kind: 'eventually', met: (n) => n === 3, why: 'unfinished' }))
   expect(() => assertHolds(explored(model, { budgets: { timeouts: 2 } }))).toThrow('fewer timers')
-})
-
-test('output that recorded the earlier wording of a missing request still matches', () => {
-  const start = 'on.ack threw: ctx.reply needs the request to answer, and got undefined.'
-  const released = `${start} Memory is empty after a restart: is the request still in your state?`
-  const current = `${start} Is the request still in your state, or did an earlier step answer it and leave that field empty?`
-  expect(sameReason(released, current, { names: new Set(), seen: new Set() }, true)).toBe(true)
 })

@@ -1,16 +1,9 @@
 /** The public functions reject options that they would otherwise ignore. */
 import { expect, test } from 'vitest'
-import {
-  begin,
-  byHand,
-  explore,
-  explored,
-  fuzz,
-  makeModel,
-  shrink,
-  simulate,
-  simulated,
-} from '../../src/index.ts'
+import { begin, explore, fuzz, makeModel, shrink, simulate } from '../../src/index.ts'
+import { byHand } from '../../src/library/byHand.ts'
+import { explored } from '../../src/library/explored.ts'
+import { simulated } from '../../src/library/simulated.ts'
 import { ask, grant, modelWith, once, protocol, serverWith } from './grant.ts'
 
 const model = modelWith()

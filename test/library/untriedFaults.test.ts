@@ -1,6 +1,6 @@
 /** Tests the notes on faults that a passing search was allowed to inject, but never did. */
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { SESSION_INPUT } from '../../cli/course/newSession.ts'
+import { SESSION_INPUT } from '../../cli/course/kernels/newSession.ts'
 import { defineNode, defineProtocol, explored, makeModel, property, simulated } from '../../src/checks.ts'
 import { Session } from '../../src/core/scenario/session.ts'
 import { parseLesson } from '../../src/lessons/format/parseLesson.ts'
@@ -52,11 +52,11 @@ test.each([
   ['explore Safe drops=2 dups=1 crashes=1', /untested: lost messages, duplicated messages$/, broadcast(null)],
   ['explore Safe corruptions=1', /untested: corrupted messages$/, broadcast({}, { corrupt: () => [] })],
   ['fuzz Safe seeds=40', /untested: lost messages, duplicated messages$/, broadcast(null)],
-])('%s notes %s, outside its recorded output and its JSON', (line, words, protocol) => {
-  const { note, releasedNote, verdicts, view } = execute(protocol, line)
+])('%s notes %s, outside its recorded output', (line, words, protocol) => {
+  const { note, verdicts, view } = execute(protocol, line)
   expect(note).toMatch(words)
   expect(verdicts).toEqual([{ property: 'Safe', kind: 'held', steps: null }])
-  expect(JSON.stringify([releasedNote, view])).not.toMatch(/untried|never|flip/)
+  expect(JSON.stringify(view)).not.toMatch(/untried|never|flip/)
 })
 
 test.each([

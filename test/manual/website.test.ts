@@ -1,8 +1,8 @@
 /** Checks the manual, and the race on the home page, as the website of the built-in course has them. */
 // @module-tag full
 import { expect, test } from 'vitest'
+import { readSite } from '../../cli/course/publish/readSite.ts'
 import { readLessons } from '../../cli/course/readLessons.ts'
-import { readSite } from '../../cli/course/readSite.ts'
 import { listPages } from '../../src/lessons/manual/manualPage.ts'
 import { homeRaceHtml } from '../../src/teaching/export/home/homeRace.ts'
 import { listManualPages } from '../../src/teaching/export/manualPages.ts'

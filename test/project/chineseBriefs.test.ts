@@ -7,9 +7,9 @@ import { findSection } from '../../cli/lines/lesson/sectionStart.ts'
 import { exerciseTranslator } from '../../src/exercises/format/exerciseTranslator.ts'
 import { fillStage } from '../../src/exercises/format/storeWording.ts'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
-import { loadCourse } from '../../src/lessons/format/course.ts'
-import { linkedHeading } from '../../src/lessons/format/headings.ts'
+import { loadCourse } from '../../src/lessons/format/course/course.ts'
 import { linksIn } from '../../src/lessons/format/links.ts'
+import { linkedHeading } from '../../src/lessons/format/structure/headings.ts'
 import { stage } from './stores.ts'
 
 beforeAll(() => setLanguage('zh-CN'))

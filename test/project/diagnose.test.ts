@@ -1,7 +1,7 @@
 /** Tests that the failure of a store opens at its cause, with a hint about that cause. */
 import { expect, test } from 'vitest'
-import { lineText } from '../../src/core/base/view.ts'
-import { handlerAt } from '../../src/exercises/check/shownHandler.ts'
+import { lineText } from '../../src/core/base/views/view.ts'
+import { handlerAt } from '../../src/exercises/check/report/shownHandler.ts'
 import { functionListings } from '../../src/exercises/excerpt/functionListings.ts'
 import { checkStore, designSource, firstHintOf, plantedBugs } from './stores.ts'
 import { editedStore } from './variations.ts'

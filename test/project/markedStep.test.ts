@@ -2,7 +2,7 @@
 // @module-tag long
 // @module-tag full
 import { expect, test } from 'vitest'
-import { handlerAt } from '../../src/exercises/check/shownHandler.ts'
+import { handlerAt } from '../../src/exercises/check/report/shownHandler.ts'
 import { listedSteps } from '../../src/exercises/excerpt/listedSteps.ts'
 import { checkStore, plantedBugs } from './stores.ts'
 import { editedStore } from './variations.ts'

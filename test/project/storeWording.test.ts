@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { Results } from '../../src/exercises/check/results.ts'
+import { Results } from '../../src/exercises/check/report/results.ts'
 import { PROJECT_FOLDER } from '../../src/exercises/format/project.ts'
 import { fillBrief, fillHint, fillStage } from '../../src/exercises/format/storeWording.ts'
 import { stage } from './stores.ts'

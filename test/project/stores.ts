@@ -17,8 +17,8 @@ import {
 } from '../../src/exercises/format/project.ts'
 import type { SourceFile } from '../../src/exercises/format/solution.ts'
 import { fillHint } from '../../src/exercises/format/storeWording.ts'
-import { UNSYNCED_HINT } from '../../src/library/kit/diagnosis.ts'
-import { INSPECT_HINTS, STUCK_MOVE_HINTS } from '../../src/library/kit/inspectHints.ts'
+import { UNSYNCED_HINT } from '../../src/library/kit/failure/diagnosis.ts'
+import { INSPECT_HINTS, STUCK_MOVE_HINTS } from '../../src/library/kit/failure/inspectHints.ts'
 
 export const stage = (n: number) => loadExercise(stageFolders()[n - 1]!.folder)
 

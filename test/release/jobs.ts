@@ -24,7 +24,6 @@ export const SUITES: readonly Suite[] = [
   { name: 'exercises', shards: 20 },
   { name: 'releasedStores', shards: 7 },
   { name: 'mutation', shards: 10 },
-  { name: 'releasedLessons', shards: 8 },
   { name: 'releasedSolutions', shards: 4 },
   { name: 'releasedCopies', shards: 1 },
   { name: 'programStores', shards: 2 },

@@ -1,9 +1,9 @@
 /** Fails a test file that leaves global state changed, before it can break another file in the same worker. */
 import { afterAll, expect } from 'vitest'
-import { currentLanguage } from '../../src/core/base/language.ts'
+import { currentLanguage } from '../../src/core/base/text/language.ts'
 import { programName } from '../../src/host/files/programName.ts'
-import { currentCourse } from '../../src/lessons/format/currentCourse.ts'
-import { translator } from '../../src/lessons/format/translator.ts'
+import { currentCourse } from '../../src/lessons/format/course/currentCourse.ts'
+import { translator } from '../../src/lessons/format/language/translator.ts'
 
 const globals = () => ({
   isLockedDown: Object.isFrozen(Object.prototype),

@@ -1,6 +1,6 @@
 /** Plays 80 nights without reading them, to show that guessing rarely solves an incident. */
 import { expect, test } from 'vitest'
-import { SESSION_INPUT } from '../../cli/course/newSession.ts'
+import { SESSION_INPUT } from '../../cli/course/kernels/newSession.ts'
 import { sum } from '../../src/core/base/collections.ts'
 import { randomStream } from '../../src/core/base/random.ts'
 import { practiceIncidents } from '../../src/lessons/format/incident/loadIncidents.ts'

@@ -7,8 +7,8 @@ import { loadExercises } from '../../src/exercises/format/loadExercise.ts'
 import { solutionFiles } from '../../src/exercises/format/solution.ts'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
 import { cardQuotations } from '../../src/lessons/format/algorithm/lessonAlgorithms.ts'
-import { loadCourse } from '../../src/lessons/format/course.ts'
-import { linkableHeadings } from '../../src/lessons/format/headings.ts'
+import { loadCourse } from '../../src/lessons/format/course/course.ts'
+import { linkableHeadings } from '../../src/lessons/format/structure/headings.ts'
 import { shardOf } from '../content/parts.ts'
 
 const lessons = loadCourse(join(packageRoot(), 'lessons')).lessons.map((lesson) => ({

@@ -3,7 +3,7 @@
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { setLanguage } from '../../cli/course/chooseLanguage.ts'
-import { runAllCells, SESSION_INPUT } from '../../cli/course/newSession.ts'
+import { runAllCells, SESSION_INPUT } from '../../cli/course/kernels/newSession.ts'
 import { findLesson, readLessons } from '../../cli/course/readLessons.ts'
 import { drawingsOf } from '../../src/lessons/format/figure/drawings.ts'
 import { figureNumbers } from '../../src/lessons/format/figure/figureNumbers.ts'

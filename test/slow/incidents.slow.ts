@@ -1,6 +1,6 @@
 /** Audits every incident over many nights, and compares its nights with the released ones. */
 import { expect, test } from 'vitest'
-import { SESSION_INPUT } from '../../cli/course/newSession.ts'
+import { SESSION_INPUT } from '../../cli/course/kernels/newSession.ts'
 import { practiceIncidents } from '../../src/lessons/format/incident/loadIncidents.ts'
 import { auditIncident } from '../../src/lessons/incident/auditIncident.ts'
 import { expectReleasedNights, RELEASED_INCIDENTS } from '../compatible/releasedNights.ts'

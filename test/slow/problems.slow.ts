@@ -1,6 +1,6 @@
 /** Compares the solver with each problem's independent rule, on every state that the problem draws. */
 import { expect, test } from 'vitest'
-import { SESSION_INPUT } from '../../cli/course/newSession.ts'
+import { SESSION_INPUT } from '../../cli/course/kernels/newSession.ts'
 import { solveSeeds } from '../../src/lessons/problem/chooseVersions.ts'
 import { FAMILIES } from '../content/problems/builtInFamilies.ts'
 

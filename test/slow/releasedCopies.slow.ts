@@ -1,6 +1,6 @@
 /** Loads the copies of protocols that `edit` has written in each release: whole, and as one file among today's. */
 import { expect, test } from 'vitest'
-import { SESSION_INPUT } from '../../cli/course/newSession.ts'
+import { SESSION_INPUT } from '../../cli/course/kernels/newSession.ts'
 import type { Sources } from '../../src/host/protocolLoader/compiledModule.ts'
 import { ProtocolLoader } from '../../src/host/protocolLoader/protocolLoader.ts'
 import { compileEdits, withEdits } from '../../src/lessons/code/editedProtocol.ts'

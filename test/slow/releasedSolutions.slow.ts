@@ -1,10 +1,10 @@
 /** Checks what today's program makes of the starters and reference solutions of every release. */
 import { basename } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
-import { isReleasedStarter } from '../../src/compat/starters/releasedStarters.ts'
 import { checkExercise } from '../../src/exercises/check/checker.ts'
 import { loadExercises } from '../../src/exercises/format/loadExercise.ts'
 import { readSolution } from '../../src/exercises/format/solution.ts'
+import { isReleasedStarter } from '../../src/migrations/starters/releasedStarters.ts'
 import { STRICTER_EXERCISES } from '../compatible/corrections.ts'
 import { RELEASES, releasedFiles, releasedText } from '../compatible/releases.ts'
 import { shardOf } from '../content/parts.ts'

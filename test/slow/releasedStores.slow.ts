@@ -1,9 +1,9 @@
 /** Tests that a copy of a released store still passes, and is recognized after the store has changed. */
 import { basename, join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { isReleasedStoreFile, isReleasedStoreStarter } from '../../src/compat/starters/releasedStores.ts'
 import { checkExercise } from '../../src/exercises/check/checker.ts'
 import { storeEntry, TEMPLATES } from '../../src/exercises/format/programStore.ts'
+import { isReleasedStoreFile, isReleasedStoreStarter } from '../../src/migrations/starters/releasedStores.ts'
 import { matchReferences } from '../../src/teaching/grade/similarity/referenceCode.ts'
 import { languageOfFile } from '../../src/teaching/grade/similarity/tokenize.ts'
 import { RELEASES, releasedFiles, releasedText } from '../compatible/releases.ts'

@@ -4,7 +4,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
-import { readCourseFolder } from '../../src/lessons/format/courseFolder.ts'
+import { readCourseFolder } from '../../src/lessons/format/course/courseFolder.ts'
 import { PROGRAM } from '../e2e/terminal.ts'
 import { scratch } from '../systems/runtime/scratch.ts'
 

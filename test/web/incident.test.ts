@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { SESSION_INPUT } from '../../cli/course/newSession.ts'
+import { SESSION_INPUT } from '../../cli/course/kernels/newSession.ts'
 import { stripControls } from '../../src/core/draw/controlCharacters.ts'
 import { practiceIncidents } from '../../src/lessons/format/incident/loadIncidents.ts'
 import { IncidentEngine } from '../../src/lessons/incident/incidentEngine.ts'

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
 import type { Browser, Page } from 'playwright-core'
-import { currentLanguage, currentPhrases } from '../../src/core/base/language.ts'
+import { currentLanguage, currentPhrases } from '../../src/core/base/text/language.ts'
 import { VIEW_STYLE } from '../../src/teaching/html/styles/viewStyle.ts'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
@@ -16,7 +16,7 @@ const STYLES = [
   'export/styles/liveAlgorithm',
   'export/styles/liveFigure',
 ]
-const PLAYER = `import { setPhrases } from './src/core/base/language.ts'
+const PLAYER = `import { setPhrases } from './src/core/base/text/language.ts'
 import { LiveFigure } from './src/web/figure/liveFigure.ts'
 Object.assign(globalThis, { LiveFigure, setPhrases })`
 

@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { fromPool } from '../../src/core/base/pool.ts'
+import { fromPool } from '../../src/core/base/views/pool.ts'
 import { exportCourse } from './site.ts'
 import { SMALL_COURSE } from './smallLesson.ts'
 

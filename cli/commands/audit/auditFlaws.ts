@@ -6,7 +6,6 @@ import type { Exercise } from '../../../src/exercises/format/exercise.ts'
 import { checksFile } from '../../../src/exercises/format/exerciseFolders.ts'
 import { readCourseText } from '../../../src/host/files/courseFiles.ts'
 import { courseProtocols } from '../../../src/host/protocolLoader/loadedProtocols.ts'
-import { followsRules } from '../../../src/lessons/format/currentCourse.ts'
 import { checkFlaws, flawSetting } from '../new/flawedAnswers.ts'
 
 export async function auditFlaws(exercise: Exercise): Promise<Findings> {
@@ -20,7 +19,7 @@ export async function auditFlaws(exercise: Exercise): Promise<Findings> {
     )
   // An author can't mark a built-in flaw, and many of them need a cluster or a fault that the task doesn't have.
   const isOwn = courseProtocols().some((one) => one.protocol.name === protocol?.name)
-  return isOwn && followsRules(2) ? { problems: findings, advice: [] } : { problems: [], advice: findings }
+  return isOwn ? { problems: findings, advice: [] } : { problems: [], advice: findings }
 }
 
 /** Returns the protocol that the checks were generated from, or else the course's protocol of the same name. */

@@ -6,7 +6,7 @@ import { cellsOf, type Lesson } from '../../../src/lessons/format/lesson.ts'
 import { changedFiles } from '../../../src/lessons/format/lessonSource.ts'
 import type { LessonIssue } from '../../../src/lessons/format/rules/lessonIssue.ts'
 import { type LabRecording, labMatch, withRecordings } from '../../../src/lessons/run/labOutput.ts'
-import { isBuiltInLesson, lessonFolder, readLessons } from '../../course/readLessons.ts'
+import { lessonFolder, readLessons } from '../../course/readLessons.ts'
 import type { Io } from '../command.ts'
 import { rewriteFile } from '../rewriteFile.ts'
 import { withLabRunner } from '../run/withLabRunner.ts'
@@ -30,7 +30,7 @@ export function playLabs(
           const played = await runner.play(cell.commands)
           io.err(`${lesson.id}  ${cell.id}  ${played.version}\n`)
           recordings.push({ cell, ...played })
-          const match = labMatch(cell, played.views)
+          const match = labMatch(lesson, cell, played.views)
           if (updates || match.kind === 'exact') continue
           const what =
             match.kind === 'different'
@@ -42,7 +42,7 @@ export function playLabs(
             rule: 'lab',
             message: `on ${played.version}, the lab ${cell.id} ${what}`,
             remedy: `"audit ${lesson.id} --labs --update" records the new output`,
-            isAdvice: match.kind === 'reworded' && !isBuiltInLesson(lesson),
+            isAdvice: match.kind === 'outdated',
           })
         } catch (error) {
           if (!(error instanceof LineProblem)) throw error
@@ -53,7 +53,7 @@ export function playLabs(
       }
       if (!updates || recordings.length === 0) continue
       const source = texts[file]!
-      for (const changed of changedFiles(file, source, withRecordings(source, file, recordings))) {
+      for (const changed of changedFiles(file, source, withRecordings(source, lesson, recordings))) {
         rewriteFile(io, join(lessonFolder(file), changed.file), changed.text)
         io.err(`wrote the output of its labs into ${changed.file}\n`)
       }

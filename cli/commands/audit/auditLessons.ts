@@ -2,10 +2,10 @@
 
 import { join } from 'node:path'
 import { count } from '../../../src/core/base/verdict.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { kitFile } from '../../../src/host/files/kitFile.ts'
-import { COURSE_FILE, LATEST_RULES } from '../../../src/lessons/format/courseFolder.ts'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
+import { COURSE_FILE } from '../../../src/lessons/format/course/courseFolder.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
 import { changedFiles, readVersions } from '../../../src/lessons/format/lessonSource.ts'
 import { versionsFile } from '../../../src/lessons/format/problem/versionsFile.ts'
@@ -15,7 +15,7 @@ import { auditProblems } from '../../../src/lessons/problem/auditProblems.ts'
 import { auditLesson } from '../../../src/lessons/run/auditLesson.ts'
 import { CellCache } from '../../../src/lessons/run/claims/cellCache.ts'
 import { CellRunner } from '../../../src/lessons/run/claims/cellRunner.ts'
-import { newKernel, SESSION_INPUT } from '../../course/newSession.ts'
+import { newKernel, SESSION_INPUT } from '../../course/kernels/newSession.ts'
 import { lessonFolder, readLessons } from '../../course/readLessons.ts'
 import { wrapAfter } from '../../lines/wrapAfter.ts'
 import type { Io } from '../command.ts'
@@ -146,18 +146,10 @@ export function lessonLines(audited: readonly AuditedLesson[], isStrict: boolean
       ]),
     ]
   })
-  const all = audited.flatMap(({ issues }) => issues)
-  const broken = all.filter(({ isBroken }) => isBroken && !isStrict).length
-  const newer = all.filter(({ since }) => since !== undefined).length
-  const notes = [
-    broken === 0
-      ? []
-      : `${count(broken, 'problem')} would fail --strict, or "strict: true" in ${COURSE_FILE}.`,
-    newer === 0
-      ? []
-      : `${count(newer, 'finding')} would fail with "rules: ${LATEST_RULES}" in ${COURSE_FILE}.`,
-  ].flat()
-  return [...lines, ...notes.flatMap((note) => [plain(''), ...wrapAfter('', toned('warn', note), width)])]
+  const broken = audited.flatMap(({ issues }) => issues).filter(({ isBroken }) => isBroken).length
+  if (isStrict || broken === 0) return lines
+  const note = `${count(broken, 'problem')} would fail --strict, or "strict: true" in ${COURSE_FILE}.`
+  return [...lines, plain(''), ...wrapAfter('', toned('warn', note), width)]
 }
 
 /** Returns the `--json` form of a lesson. The field names are a public interface and must not change. */

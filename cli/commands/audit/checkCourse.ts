@@ -10,24 +10,24 @@ import { NO_THROW } from '../../../src/core/run/judgeRun.ts'
 import { CourseFileProblem, readCourseText } from '../../../src/host/files/courseFiles.ts'
 import { algorithmsOf } from '../../../src/lessons/format/algorithm/lessonAlgorithms.ts'
 import { commentIssues } from '../../../src/lessons/format/comments/commentIssues.ts'
-import { COURSE_FILE } from '../../../src/lessons/format/courseFolder.ts'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
-import { placeOf } from '../../../src/lessons/format/evidence.ts'
+import { COURSE_FILE } from '../../../src/lessons/format/course/courseFolder.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
 import { incidentsIn } from '../../../src/lessons/format/incident/loadIncidents.ts'
+import { setTranslator, translator } from '../../../src/lessons/format/language/translator.ts'
 import { isRun, type Lesson } from '../../../src/lessons/format/lesson.ts'
 import { lineOfProblem, mediaIssue, mediaOf } from '../../../src/lessons/format/media/mediaOf.ts'
 import { readCoursePages } from '../../../src/lessons/format/pages/coursePages.ts'
 import { LIST_PAGES } from '../../../src/lessons/format/pages/siteNames.ts'
 import { courseIssues, formatIssue } from '../../../src/lessons/format/rules/courseRules.ts'
 import { IssueReporter, isProblem, type LessonIssue } from '../../../src/lessons/format/rules/lessonIssue.ts'
-import { allowingUnreadText, tagIssues } from '../../../src/lessons/format/rules/tagRules.ts'
-import { setTranslator, translator } from '../../../src/lessons/format/translator.ts'
+import { tagIssues } from '../../../src/lessons/format/rules/tagRules.ts'
+import { placeOf } from '../../../src/lessons/format/structure/evidence.ts'
 import { auditAlgorithm } from '../../../src/lessons/run/algorithm/auditAlgorithm.ts'
 import { cellIssues, challengeIssues, proofIssues } from '../../../src/lessons/run/auditLesson.ts'
 import { figureIssues } from '../../../src/lessons/run/figure/auditFigures.ts'
 import type { LessonResults } from '../../../src/lessons/run/kernel/kernelMessages.ts'
-import { builtInExercises, listExercises } from '../../course/listExercises.ts'
-import { newLessonRun, SESSION_INPUT } from '../../course/newSession.ts'
+import { builtInExercises, listExercises } from '../../course/exercises/listExercises.ts'
+import { newLessonRun, SESSION_INPUT } from '../../course/kernels/newSession.ts'
 import { readLessons } from '../../course/readLessons.ts'
 import type { Io } from '../command.ts'
 import { catalogIssues } from './catalogIssues.ts'
@@ -55,7 +55,7 @@ export function sourceIssues(isChecked: (owner: string) => boolean = () => true)
     const issues = [
       ...courseIssues(course, ids, ({ file }) => isChecked(file)),
       ...problems.map(formatIssue),
-      // Only `export --all` needs the pages, and earlier releases didn't audit them.
+      // Only `export --all` needs the pages.
       ...site.issues.map((issue) => ({ ...issue, isAdvice: true, isBroken: true })),
       ...site.sources.flatMap((file) => textIssues(file).filter(({ rule }) => rule !== 'image')),
       ...incidents.flatMap(({ file, ticket, debrief }) =>
@@ -90,11 +90,7 @@ function textIssues(file: string, passages?: readonly string[]): LessonIssue[] {
   const issues = mediaOf(shown, passages ? undefined : dirname(path)).problems.map((one) =>
     mediaIssue(report, lineOfProblem(one, source), one),
   )
-  return allowingUnreadText(source, [
-    ...issues,
-    ...tagIssues(file, source, texts),
-    ...commentIssues(file, source),
-  ])
+  return [...issues, ...tagIssues(file, source, texts), ...commentIssues(file, source)]
 }
 
 /** Names the Markdown of other tools in a notebook, which no audit covers. */
@@ -152,7 +148,7 @@ export function exceptionsIn(lesson: Lesson, { cells, variants }: LessonResults)
     if (issues.has(key)) continue
     const { file, line } = error.sourceLine ?? placeOf(lesson, cell.line)
     const message = `${error.reason}, in the cell ${cell.id}`
-    issues.set(key, new IssueReporter(file).brokenUntil(6, line, 'run', message, 'correct the handler'))
+    issues.set(key, new IssueReporter(file).issue(line, 'run', message, 'correct the handler'))
   }
   return [...issues.values()]
 }
@@ -170,8 +166,7 @@ export function issueText({ file, line, message, remedy }: LessonIssue): string 
 
 /** Prints the problems, for a command that publishes the course despite them, and returns their texts. */
 export function warnOfProblems(io: Io, issues: readonly LessonIssue[]): string[] {
-  // Readers see what a newer rule set finds too, although it doesn't count against the course.
-  const visible = issues.filter((issue) => isProblem(issue) || issue.since !== undefined)
-  for (const issue of visible) io.err(`${issueText(issue)}\n`)
-  return issues.filter(isProblem).map(issueText)
+  const texts = issues.filter(isProblem).map(issueText)
+  for (const text of texts) io.err(`${text}\n`)
+  return texts
 }

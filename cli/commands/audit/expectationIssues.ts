@@ -4,7 +4,7 @@ import { IssueReporter, type LessonIssue } from '../../../src/lessons/format/rul
 import { testCell } from '../../../src/lessons/notebook/testCell.ts'
 import type { CellState } from '../../../src/lessons/run/cellState.ts'
 import { expectationsOf } from '../../../src/lessons/run/expectations.ts'
-import { newSession } from '../../course/newSession.ts'
+import { newSession } from '../../course/kernels/newSession.ts'
 
 /** Unlike in a notebook, a cell without that comment may have any verdict. */
 export function expectationIssues(lesson: Lesson, states: readonly CellState[]): LessonIssue[] {
@@ -13,13 +13,7 @@ export function expectationIssues(lesson: Lesson, states: readonly CellState[]):
     if (cell.kind !== 'scenario' || status !== 'done' || cell.recording !== undefined) return []
     const expectations = expectationsOf(cell)
     if (typeof expectations === 'string')
-      return report.brokenUntil(
-        7,
-        cell.line,
-        'run',
-        `the cell ${cell.id} has an invalid "# Expect:"`,
-        expectations,
-      )
+      return report.issue(cell.line, 'run', `the cell ${cell.id} has an invalid "# Expect:"`, expectations)
     if (expectations.every(({ verdict }) => verdict === null)) return []
     return [...testCell(lesson, cell, newSession)]
       .filter(({ outcome }) => outcome !== 'passed')

@@ -5,10 +5,10 @@ import type { LinkedLesson } from '../../../src/exercises/audit/problems.ts'
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
 import { packageRoot } from '../../../src/host/files/packageRoot.ts'
 import { cardQuotations } from '../../../src/lessons/format/algorithm/lessonAlgorithms.ts'
-import { loadCourse } from '../../../src/lessons/format/course.ts'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
-import { linkableHeadings } from '../../../src/lessons/format/headings.ts'
+import { loadCourse } from '../../../src/lessons/format/course/course.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
 import { ownLessons } from '../../../src/lessons/format/rules/courseRules.ts'
+import { linkableHeadings } from '../../../src/lessons/format/structure/headings.ts'
 import { readLessons } from '../../course/readLessons.ts'
 
 /**

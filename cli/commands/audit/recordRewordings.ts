@@ -2,7 +2,7 @@
 
 import { join, resolve } from 'node:path'
 import { count } from '../../../src/core/base/verdict.ts'
-import { plain, toned } from '../../../src/core/base/view.ts'
+import { plain, toned } from '../../../src/core/base/views/view.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { type Rewording, recordRewording } from '../../../src/exercises/audit/recordRewording.ts'
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
@@ -10,7 +10,7 @@ import { exerciseFolders } from '../../../src/exercises/format/exerciseFolders.t
 import { loadExercise } from '../../../src/exercises/format/loadExercise.ts'
 import { renamesFile } from '../../../src/exercises/format/renames.ts'
 import { programName } from '../../../src/host/files/programName.ts'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
 import { UsageProblem } from '../../errors.ts'
 import { EXIT, type Io, type Options, print, printJson } from '../command.ts'
 

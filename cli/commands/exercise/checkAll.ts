@@ -1,9 +1,9 @@
 /** Implements `check --all`, which prints one line per exercise and the report of the first failure. */
 
 import { attempt } from '../../../src/core/base/errors.ts'
-import { say } from '../../../src/core/base/language.ts'
+import { say } from '../../../src/core/base/text/language.ts'
 import { count } from '../../../src/core/base/verdict.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { justify, lineWidth } from '../../../src/core/draw/wrap.ts'
 import { type CheckOptions, checkExercise } from '../../../src/exercises/check/checker.ts'
 import type { CheckReport, Exercise } from '../../../src/exercises/format/exercise.ts'
@@ -17,8 +17,8 @@ import {
   openWorkspace,
   workspaceFolder,
 } from '../../../src/learner/workspace/workspace.ts'
-import { exerciseNumber } from '../../../src/lessons/format/exerciseOrder.ts'
-import { readExercises } from '../../course/readExercises.ts'
+import { exerciseNumber } from '../../../src/lessons/format/course/exerciseOrder.ts'
+import { readExercises } from '../../course/exercises/readExercises.ts'
 import { readLessons } from '../../course/readLessons.ts'
 import { reportLines } from '../../lines/exercise/report.ts'
 import { dimLine, EXIT, exitForVerdicts, type Io, print, printJson } from '../command.ts'

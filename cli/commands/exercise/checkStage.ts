@@ -1,5 +1,5 @@
 /** Runs the checks of a stage of the final project on every core, and can print each verdict as it arrives. */
-import { toned } from '../../../src/core/base/view.ts'
+import { toned } from '../../../src/core/base/views/view.ts'
 import type { CheckOptions } from '../../../src/exercises/check/checker.ts'
 import { checkInParallel } from '../../../src/exercises/check/checkInParallel.ts'
 import type { CheckReport, CheckResult, Exercise } from '../../../src/exercises/format/exercise.ts'

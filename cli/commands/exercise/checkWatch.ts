@@ -1,5 +1,5 @@
 /** Implements `check --watch` in plain text, printing a report after every save. */
-import { plain } from '../../../src/core/base/view.ts'
+import { plain } from '../../../src/core/base/views/view.ts'
 import { Checker, type CheckOptions } from '../../../src/exercises/check/checker.ts'
 import type { CheckReport, Exercise } from '../../../src/exercises/format/exercise.ts'
 import { watchAnswer } from '../../course/watchSaves.ts'

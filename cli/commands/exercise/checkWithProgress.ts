@@ -1,6 +1,6 @@
 /** Runs a stage's deep check on every core, reporting its progress until it ends or Ctrl-C stops it. */
-import { t } from '../../../src/core/base/language.ts'
-import { grouped } from '../../../src/core/base/localizableText.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { grouped } from '../../../src/core/base/text/localizableText.ts'
 import { checkDeeply } from '../../../src/exercises/check/checkDeeply.ts'
 import type { CheckOptions } from '../../../src/exercises/check/checker.ts'
 import type { CheckReport, Exercise } from '../../../src/exercises/format/exercise.ts'

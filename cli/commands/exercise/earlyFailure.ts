@@ -1,7 +1,7 @@
 /** Names the failure that a report will be about as soon as it is known, since the remaining checks can take long. */
 
-import { t } from '../../../src/core/base/language.ts'
-import { plain, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { plain, toned } from '../../../src/core/base/views/view.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import type { CheckOptions } from '../../../src/exercises/check/checker.ts'
 import type { CheckInfo, CheckReport, CheckResult } from '../../../src/exercises/format/exercise.ts'

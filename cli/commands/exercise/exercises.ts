@@ -1,10 +1,10 @@
 /** The `exercises` command, which lists the exercises of the course. */
 
-import { say } from '../../../src/core/base/language.ts'
+import { say } from '../../../src/core/base/text/language.ts'
 import { exerciseMinutes } from '../../../src/exercises/format/exerciseMinutes.ts'
 import { pointsIn } from '../../../src/exercises/format/privateChecks.ts'
-import { exerciseNumber } from '../../../src/lessons/format/exerciseOrder.ts'
-import { originalExercises, readExercises } from '../../course/readExercises.ts'
+import { exerciseNumber } from '../../../src/lessons/format/course/exerciseOrder.ts'
+import { originalExercises, readExercises } from '../../course/exercises/readExercises.ts'
 import { alignedLines, type CliCommand, EXIT, print, printJson } from '../command.ts'
 
 export const exercises: CliCommand = {

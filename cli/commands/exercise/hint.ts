@@ -1,7 +1,7 @@
 /** The `hint` command, which prints the next hint for the most recent run's first failed check. */
 
-import { say } from '../../../src/core/base/language.ts'
-import { plain, toned } from '../../../src/core/base/view.ts'
+import { say } from '../../../src/core/base/text/language.ts'
+import { plain, toned } from '../../../src/core/base/views/view.ts'
 import { wordedFor } from '../../../src/exercises/format/programStore.ts'
 import { displayPath } from '../../../src/host/files/displayPath.ts'
 import { programName } from '../../../src/host/files/programName.ts'

@@ -1,12 +1,12 @@
 /** The `open` command, which opens the learner's answer in their editor. */
 
-import { say } from '../../../src/core/base/language.ts'
+import { say } from '../../../src/core/base/text/language.ts'
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
 import { displayPath } from '../../../src/host/files/displayPath.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import { openAnswer, openWorkspace, workspaceFolder } from '../../../src/learner/workspace/workspace.ts'
-import { startFromEarlier } from '../../course/earlierAnswer.ts'
 import { edit } from '../../course/editor.ts'
+import { startFromEarlier } from '../../course/exercises/earlierAnswer.ts'
 import { UsageProblem } from '../../errors.ts'
 import { type CliCommand, EXIT, type Io, tell } from '../command.ts'
 import { findExercise } from '../findExercise.ts'

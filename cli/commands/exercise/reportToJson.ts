@@ -1,5 +1,5 @@
 /** Builds the output of `check --json`, whose field names are a public interface and must not change. */
-import { boundSentence } from '../../../src/core/base/verdict.ts'
+import { boundText } from '../../../src/core/base/verdict.ts'
 import type { CheckReport, CheckResult } from '../../../src/exercises/format/exercise.ts'
 import type { ScenarioResult } from '../../../src/library/kit/checkFacts.ts'
 
@@ -37,8 +37,7 @@ function checkJson(check: CheckResult): { readonly [name: string]: unknown } {
             wrongStep: check.trace.wrongStep ?? null,
             listedSteps: check.trace.listed?.steps ?? [],
           },
-    // Programs read the number of states from this text, so it keeps the released word.
-    bound: check.bounds?.map((bound) => boundSentence(bound, 'world').text).join('; ') || null,
+    bound: check.bounds?.map(boundText).join('; ') || null,
     hint: check.hints[0] ?? null,
     section: check.section,
     cost: check.cost,

@@ -1,5 +1,5 @@
 /** Reads the flags that select some of an exercise's checks, and writes those that repeat a failure. */
-import { say } from '../../../src/core/base/language.ts'
+import { say } from '../../../src/core/base/text/language.ts'
 import type { CheckOptions } from '../../../src/exercises/check/checker.ts'
 import type { CheckReport, CheckResult, Exercise } from '../../../src/exercises/format/exercise.ts'
 import { currentCheckName } from '../../../src/exercises/format/renames.ts'

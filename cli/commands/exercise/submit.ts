@@ -1,12 +1,12 @@
 /** The `submit` command, which checks the answers to an assignment and packs them into the file to upload. */
 
-import { existsSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { decodeLeniently } from '../../../src/core/base/decodeText.ts'
 import { ignoreError } from '../../../src/core/base/errors.ts'
-import { say, t } from '../../../src/core/base/language.ts'
+import { decodeLeniently } from '../../../src/core/base/formats/decodeText.ts'
+import { say, t } from '../../../src/core/base/text/language.ts'
 import { count } from '../../../src/core/base/verdict.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { safeLine, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { checkExercise } from '../../../src/exercises/check/checker.ts'
 import { misnamedAnswer } from '../../../src/exercises/format/answerFiles.ts'
@@ -18,7 +18,7 @@ import type { SourceFile } from '../../../src/exercises/format/solution.ts'
 import { displayPath } from '../../../src/host/files/displayPath.ts'
 import { explainFileErrors } from '../../../src/host/files/fileErrors.ts'
 import { programName } from '../../../src/host/files/programName.ts'
-import { temporaryFolder } from '../../../src/host/files/temporaryFolder.ts'
+import { scopedFolder } from '../../../src/host/files/temporaryFolder.ts'
 import { readZip, ZipProblem } from '../../../src/learner/archive/readZip.ts'
 import { writeZip } from '../../../src/learner/archive/writeZip.ts'
 import { recordCheck } from '../../../src/learner/workspace/recordCheck.ts'
@@ -28,7 +28,7 @@ import {
   openAnswer,
   workspaceFolder,
 } from '../../../src/learner/workspace/workspace.ts'
-import { type Assignment, isOverdue } from '../../../src/lessons/format/assignments.ts'
+import { type Assignment, isOverdue } from '../../../src/lessons/format/course/assignments.ts'
 import { sourceFiles } from '../../../src/systems/runtime/standalone/lockstep/settings.ts'
 import {
   readSubmittedFiles,
@@ -37,8 +37,8 @@ import {
   submissionEntries,
   usedFiles,
 } from '../../../src/teaching/grade/index.ts'
-import { exercisesOfAssignment, findAssignment } from '../../course/findAssignment.ts'
-import { readExercises } from '../../course/readExercises.ts'
+import { exercisesOfAssignment, findAssignment } from '../../course/exercises/findAssignment.ts'
+import { readExercises } from '../../course/exercises/readExercises.ts'
 import { UsageProblem } from '../../errors.ts'
 import { assignmentHeading } from '../../lines/exercise/assignmentLines.ts'
 import { firstFailure } from '../../lines/exercise/report.ts'
@@ -170,20 +170,16 @@ function readAnswer(io: Io, exercise: Exercise): readonly SourceFile[] {
 
 /** Checks a copy of exactly the files to be submitted, so that the student sees what the grader will see. */
 async function checkCopy(io: Io, exercise: Exercise, files: readonly SourceFile[]): Promise<CheckReport> {
-  const folder = temporaryFolder()
-  try {
-    for (const { name, text } of files) io.writeFile(join(folder, name), text)
-    const report = await checkExercise(
-      exercise,
-      exercise.stage === undefined ? join(folder, 'start.ts') : storeEntry(folder),
-      { types: false, hashesCode: true, inspects: false },
-    )
-    const warning = recordCheck(io.workspace, exercise, report)
-    if (warning !== null) io.err(`${warning}\n`)
-    return report
-  } finally {
-    rmSync(folder, { recursive: true, force: true })
-  }
+  using folder = scopedFolder()
+  for (const { name, text } of files) io.writeFile(join(folder.path, name), text)
+  const report = await checkExercise(
+    exercise,
+    exercise.stage === undefined ? join(folder.path, 'start.ts') : storeEntry(folder.path),
+    { types: false, hashesCode: true, inspects: false },
+  )
+  const warning = recordCheck(io.workspace, exercise, report)
+  if (warning !== null) io.err(`${warning}\n`)
+  return report
 }
 
 function resultLines(

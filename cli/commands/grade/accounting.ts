@@ -1,10 +1,10 @@
 /** Reports what became of every submission and every gradebook row, as text and as JSON. */
 
 import { count } from '../../../src/core/base/verdict.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { safeLine, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
-import type { Assignment } from '../../../src/lessons/format/assignments.ts'
+import type { Assignment } from '../../../src/lessons/format/course/assignments.ts'
 import type { Filling, IgnoredFile, RowOutcome } from '../../../src/teaching/grade/index.ts'
 import {
   explainUnknownPenalty,

@@ -5,7 +5,7 @@ import { count } from '../../../src/core/base/verdict.ts'
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
 import { withPrivateChecks } from '../../../src/exercises/format/privateChecks.ts'
 import { DEFAULT_LIMITS } from '../../../src/host/sandbox/limits.ts'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
 import {
   type Answer,
   findAnswers,

@@ -5,7 +5,7 @@ import { safeLine } from '../../../src/core/draw/wrap.ts'
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import type { Progress } from '../../../src/learner/workspace/progress.ts'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
 import type { Answer } from '../../../src/teaching/grade/index.ts'
 import {
   findProgress,

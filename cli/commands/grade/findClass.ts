@@ -2,12 +2,11 @@
 
 import { existsSync } from 'node:fs'
 import { basename, resolve } from 'node:path'
-import { earliestAnswers } from '../../../src/compat/exercises/addedExercises.ts'
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
 import type { SourceFile } from '../../../src/exercises/format/solution.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import { shellWord } from '../../../src/host/files/shellWord.ts'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
 import {
   type AnswerOptions,
   assignedExercises,
@@ -58,9 +57,7 @@ export function findClass(
       `${folder} has no answers`,
       'give a folder or a zip archive with a file or a folder for each student',
     )
-  const all = assignedExercises(found.answers)
-  // In an instructor's course, an added exercise has already been named.
-  const inferred = options.course === null ? assignedExercises(earliestAnswers(found.answers)) : all
+  const inferred = assignedExercises(found.answers)
   const command = `${programName()} grade ${shellWord(folder)} --exercise`
   if (only === null && inferred.exercises.length === 0)
     throw new UsageProblem(
@@ -73,8 +70,6 @@ export function findClass(
       `the gradebook cannot be filled in, because it is unclear which exercises were assigned: ${inferred.doubt}`,
       `list the assigned ones with --exercise. The submissions contain: ${assigned.map(({ id }) => id).join(',')}`,
     )
-  if (only === null && inferred.exercises.length < all.exercises.length)
-    return findClass(io, folder, exercises, inferred.exercises, platform)
   return { ...found, answers: withLateness(io, found.answers, platform), assigned }
 }
 
@@ -84,8 +79,7 @@ export function starterReader(exercises: readonly Exercise[]): (id: string) => r
   return (id) => {
     const exercise = exercises.find((one) => one.id === id)!
     // An incident has no folder, and no starter.
-    if (!starters.has(id)) starters.set(id, exercise.folder === '' ? [] : readStarter(exercise))
-    return starters.get(id)!
+    return starters.getOrInsertComputed(id, () => (exercise.folder === '' ? [] : readStarter(exercise)))
   }
 }
 

@@ -1,7 +1,7 @@
 /** The `grade` command, which grades a class's submissions and writes the results to files. */
 
 import { count } from '../../../src/core/base/verdict.ts'
-import { plain, toned } from '../../../src/core/base/view.ts'
+import { plain, toned } from '../../../src/core/base/views/view.ts'
 import { safeLine } from '../../../src/core/draw/wrap.ts'
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
 import { privatePartOf } from '../../../src/exercises/format/handoutRecord.ts'
@@ -10,9 +10,9 @@ import { refuseStrayChecks, strayCheckAdvice } from '../../../src/exercises/form
 import { programName } from '../../../src/host/files/programName.ts'
 import { WorkQueue } from '../../../src/host/queue/workQueue.ts'
 import { DEFAULT_LIMITS, type Limits } from '../../../src/host/sandbox/limits.ts'
-import type { Assignment } from '../../../src/lessons/format/assignments.ts'
-import { assignmentsWith } from '../../../src/lessons/format/assignments.ts'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
+import type { Assignment } from '../../../src/lessons/format/course/assignments.ts'
+import { assignmentsWith } from '../../../src/lessons/format/course/assignments.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
 import type { Answer, GradeOptions } from '../../../src/teaching/grade/index.ts'
 import {
   type GradedAnswer,
@@ -29,8 +29,8 @@ import {
   whyUngradable,
   withRequiredPass,
 } from '../../../src/teaching/grade/index.ts'
-import { exercisesOfAssignment, findAssignment } from '../../course/findAssignment.ts'
-import { readExercises } from '../../course/readExercises.ts'
+import { exercisesOfAssignment, findAssignment } from '../../course/exercises/findAssignment.ts'
+import { readExercises } from '../../course/exercises/readExercises.ts'
 import { UsageProblem } from '../../errors.ts'
 import {
   type CliCommand,

@@ -1,10 +1,10 @@
 /** Formats a class's grades as a table, followed by the cases that need the instructor's attention. */
 
 import { count } from '../../../src/core/base/verdict.ts'
-import { type Line, lineText, plain, toned } from '../../../src/core/base/view.ts'
+import { type Line, lineText, plain, toned } from '../../../src/core/base/views/view.ts'
 import { cutLine, safeLine, textWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
-import { undecidedIn } from '../../../src/exercises/check/reportWords.ts'
-import type { Assignment } from '../../../src/lessons/format/assignments.ts'
+import { undecidedIn } from '../../../src/exercises/check/report/reportWords.ts'
+import type { Assignment } from '../../../src/lessons/format/course/assignments.ts'
 import {
   firstFailure,
   type GradedAnswer,
@@ -81,7 +81,7 @@ function section(title: string, lines: readonly Line[]): readonly Line[] {
 function summaryOf(answers: readonly GradedAnswer[]): string {
   const open = answers.filter((answer) => pointsOf(answer) === null).length
   const full = answers.filter(({ grade }) => grade.kind === 'graded' && grade.report.verdict === 'passed')
-  const all = `${count(answers.length, 'answer')}. All checks held for ${full.length}.`
+  const all = `${count(answers.length, 'answer')}. All checks passed for ${full.length}.`
   return open === 0 ? all : `${all} ${open} not graded, which is not the same as 0 points.`
 }
 

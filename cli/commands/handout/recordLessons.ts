@@ -1,17 +1,17 @@
 /** Records the cells that run a private protocol, so that students can read those lessons without its code. */
-import { toPool } from '../../../src/core/base/pool.ts'
+import { toPool } from '../../../src/core/base/views/pool.ts'
 import { stripLesson } from '../../../src/lessons/format/comments/lessonComments.ts'
 import { cellsOf, isRun, type Lesson } from '../../../src/lessons/format/lesson.ts'
 import { type Recordings, recordingsPath, recordingsText } from '../../../src/lessons/format/recordings.ts'
 import { clustersIn } from '../../../src/lessons/run/cellChanges.ts'
 import { lessonVariants } from '../../../src/lessons/run/figure/recordFigure.ts'
-import { runAllCells, SESSION_INPUT } from '../../course/newSession.ts'
+import { runAllCells, SESSION_INPUT } from '../../course/kernels/newSession.ts'
 import {
   needsProtocols,
   privateNames,
   quotingCell,
   runsPrivateProtocol,
-} from '../../course/privateProtocols.ts'
+} from '../../course/protocols/privateProtocols.ts'
 
 /** Returns the text of each file by its path. */
 export async function recordLessons(lessons: readonly Lesson[]): Promise<Map<string, string>> {

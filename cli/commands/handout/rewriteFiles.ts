@@ -1,8 +1,8 @@
 /** Rewrites the files of a handout that can't be copied as they are, once their comments are gone. */
 import { basename, join } from 'node:path'
 import { isSeq, parseDocument } from 'yaml'
-import { decodeText } from '../../../src/core/base/decodeText.ts'
 import { attempt } from '../../../src/core/base/errors.ts'
+import { decodeText } from '../../../src/core/base/formats/decodeText.ts'
 import { checksHash, SourceReader, versionedFiles } from '../../../src/exercises/format/checksVersion.ts'
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
 import { portablePath } from '../../../src/exercises/format/handoutRecord.ts'
@@ -13,7 +13,7 @@ import {
   versionOfHash,
 } from '../../../src/exercises/format/renames.ts'
 import { stripCommands } from '../../../src/lessons/format/comments/cellComments.ts'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
 import { glossaryOf } from '../../../src/lessons/format/glossary.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
 import { familiesOf } from '../../../src/lessons/format/problem/versionCells.ts'

@@ -6,7 +6,7 @@
 import { existsSync, realpathSync, statSync } from 'node:fs'
 import { basename, dirname, join, posix, resolve, sep } from 'node:path'
 import { isMap, isSeq, parseDocument, visit } from 'yaml'
-import { decodeLeniently, decodeText } from '../../../src/core/base/decodeText.ts'
+import { decodeLeniently, decodeText } from '../../../src/core/base/formats/decodeText.ts'
 import { startFiles } from '../../../src/exercises/format/answerFiles.ts'
 import { bundleChecks } from '../../../src/exercises/format/bundleChecks.ts'
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
@@ -24,8 +24,8 @@ import {
   type CourseFolder,
   lessonFiles,
   slugOf,
-} from '../../../src/lessons/format/courseFolder.ts'
-import { courseYamlText } from '../../../src/lessons/format/courseYaml.ts'
+} from '../../../src/lessons/format/course/courseFolder.ts'
+import { courseYamlText } from '../../../src/lessons/format/course/courseYaml.ts'
 import { GLOSSARY_FILE } from '../../../src/lessons/format/glossary.ts'
 import { practiceIncidents } from '../../../src/lessons/format/incident/loadIncidents.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
@@ -34,9 +34,9 @@ import { readCoursePages } from '../../../src/lessons/format/pages/coursePages.t
 import { gettingStarted } from '../../../src/lessons/format/pages/gettingStarted.ts'
 import { LIST_PAGES } from '../../../src/lessons/format/pages/siteNames.ts'
 import { versionsFile } from '../../../src/lessons/format/problem/versionsFile.ts'
-import { courseMedia } from '../../course/courseMedia.ts'
-import { isPrivateFile, quotingCell } from '../../course/privateProtocols.ts'
+import { isPrivateFile, quotingCell } from '../../course/protocols/privateProtocols.ts'
 import { stripCodeComments } from '../../course/publish/codeComments.ts'
+import { courseMedia } from '../../course/publish/courseMedia.ts'
 import type { PublicFiles } from '../../course/publish/publicFiles.ts'
 import { readLessons } from '../../course/readLessons.ts'
 import { publicCatalogs } from './publicCatalogs.ts'
@@ -172,7 +172,7 @@ function readCheckFile(path: string): Uint8Array {
 
 /** Returns true if a text has this file name as a whole, not merely as the end or start of another name. */
 function isNamedIn(texts: readonly string[], name: string): boolean {
-  const pattern = new RegExp(`(?<![\\w.-])${name.replace(/[^\w\s]/g, '\\$&')}(?![\\w-]|\\.\\w)`)
+  const pattern = new RegExp(`(?<![\\w.-])${RegExp.escape(name)}(?![\\w-]|\\.\\w)`)
   return name.includes('.') && texts.some((text) => pattern.test(text))
 }
 

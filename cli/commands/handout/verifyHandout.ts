@@ -13,7 +13,7 @@ import { loadExercise } from '../../../src/exercises/format/loadExercise.ts'
 import { withPrivateChecks } from '../../../src/exercises/format/privateChecks.ts'
 import { hasSolution, solutionFiles } from '../../../src/exercises/format/solution.ts'
 import { packageRoot } from '../../../src/host/files/packageRoot.ts'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
 import type { lessonToJson } from '../audit/auditLessons.ts'
 
 /** Tests the copy in `folder`. `originals` are the instructor's exercises, with solutions. */

@@ -14,8 +14,6 @@ import {
   readHandoutRecord,
   writtenHashes,
 } from '../../../src/host/files/handoutFile.ts'
-import { hasExited } from '../../../src/host/files/withLock.ts'
-import { removeTemporaryFiles } from '../../../src/host/files/writeAtomically.ts'
 import { UsageProblem } from '../../errors.ts'
 import type { Io } from '../command.ts'
 import { filesBelow, type HandoutFiles, PUBLIC_FOLDERS } from './selectFiles.ts'
@@ -122,7 +120,6 @@ function writtenFiles(target: string): readonly string[] {
 /** Also removes the folders that become empty, because an empty exercise folder makes a course invalid. */
 function remove(file: string, root: string): void {
   rmSync(file, { force: true })
-  removeTemporaryFiles(file, hasExited)
   for (let at = dirname(file); at !== root; at = dirname(at))
     if (existsSync(at) && lstatSync(at).isDirectory() && readdirSync(at).length === 0) rmdirSync(at)
 }

@@ -4,8 +4,8 @@ import { suggest } from '../../../src/core/scenario/words.ts'
 import { portablePath } from '../../../src/exercises/format/handoutRecord.ts'
 import { readCourseText } from '../../../src/host/files/courseFiles.ts'
 import { stripDocument } from '../../../src/lessons/format/comments/fileComments.ts'
-import { COURSE_FILE, CourseProblem } from '../../../src/lessons/format/courseFolder.ts'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
+import { COURSE_FILE, CourseProblem } from '../../../src/lessons/format/course/courseFolder.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
 import type { Incident } from '../../../src/lessons/format/incident/incident.ts'
 import {
   assignedIncidents,
@@ -24,11 +24,11 @@ import {
   readIncidentAnswer,
   type Student,
 } from '../../../src/teaching/grade/index.ts'
-import { evidencePath, evidenceText } from '../../course/incidentHandout.ts'
-import { SESSION_INPUT } from '../../course/newSession.ts'
-import { orInvalidFile } from '../../course/openIncident.ts'
-import { runsPrivateProtocol } from '../../course/privateProtocols.ts'
-import { type Roster, readRoster } from '../../course/roster.ts'
+import { evidencePath, evidenceText } from '../../course/incidents/incidentHandout.ts'
+import { orInvalidFile } from '../../course/incidents/openIncident.ts'
+import { type Roster, readRoster } from '../../course/incidents/roster.ts'
+import { SESSION_INPUT } from '../../course/kernels/newSession.ts'
+import { runsPrivateProtocol } from '../../course/protocols/privateProtocols.ts'
 import { InvalidFiles } from '../../errors.ts'
 
 /** Returns the files that students get: the source of each incident for practice, and only evidence of the others. */

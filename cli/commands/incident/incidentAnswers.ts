@@ -3,10 +3,10 @@ import { ownValue } from '../../../src/core/base/ownValue.ts'
 import { count } from '../../../src/core/base/verdict.ts'
 import type { SourceFile } from '../../../src/exercises/format/solution.ts'
 import type { Progress } from '../../../src/learner/workspace/progress.ts'
-import type { Assignment } from '../../../src/lessons/format/assignments.ts'
+import type { Assignment } from '../../../src/lessons/format/course/assignments.ts'
 import { editionOf } from '../../../src/lessons/incident/mystery.ts'
 import { incidentAnswerText } from '../../../src/teaching/grade/index.ts'
-import { handedOutEvidence, isHandedOut } from '../../course/incidentHandout.ts'
+import { handedOutEvidence, isHandedOut } from '../../course/incidents/incidentHandout.ts'
 
 interface IncidentAnswer {
   readonly id: string

@@ -1,7 +1,7 @@
 /** Conducts an investigation as a dialogue of plain lines, for `--plain`, pipes and screen readers. */
 
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import type { Move } from '../../../src/lessons/format/lesson.ts'
@@ -10,7 +10,7 @@ import type { IncidentEngine } from '../../../src/lessons/incident/incidentEngin
 import type { Feedback, Investigation } from '../../../src/lessons/incident/investigation.ts'
 import { MAX_SEED } from '../../../src/lessons/incident/mystery.ts'
 import type { PuzzlePosition } from '../../../src/lessons/run/puzzle/puzzle.ts'
-import type { OpenIncident } from '../../course/openIncident.ts'
+import type { OpenIncident } from '../../course/incidents/openIncident.ts'
 import { stepLines, verdictLines } from '../../lines/figure/figureLines.ts'
 import {
   debriefLines,

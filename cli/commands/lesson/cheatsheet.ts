@@ -1,9 +1,9 @@
 /** The `cheatsheet` command, which prints the takeaways of a path or a lesson. */
-import { type Line, toned } from '../../../src/core/base/view.ts'
+import { type Line, toned } from '../../../src/core/base/views/view.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import { markdownForScreenReader } from '../../../src/core/draw/markdown/screenReader.ts'
 import { programName } from '../../../src/host/files/programName.ts'
-import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
+import { lessonNumber } from '../../../src/lessons/format/course/currentCourse.ts'
 import {
   type CheatSheet,
   cheatSheetDocument,

@@ -1,12 +1,11 @@
 /** The `claims` command, which verifies each claim against the correct protocol and its faulty variants. */
 
-import { say } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { say } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { alternatives, protocols } from '../../../src/core/protocols/index.ts'
 import { kitFile } from '../../../src/host/files/kitFile.ts'
 import { programName } from '../../../src/host/files/programName.ts'
-import { placeOf } from '../../../src/lessons/format/evidence.ts'
 import {
   type ClaimCell,
   cellsOf,
@@ -14,6 +13,7 @@ import {
   type Lesson,
 } from '../../../src/lessons/format/lesson.ts'
 import { namesClaim } from '../../../src/lessons/format/links.ts'
+import { placeOf } from '../../../src/lessons/format/structure/evidence.ts'
 import { CellCache } from '../../../src/lessons/run/claims/cellCache.ts'
 import { CellRunner } from '../../../src/lessons/run/claims/cellRunner.ts'
 import { describeFlaw } from '../../../src/lessons/run/claims/describeFlaw.ts'
@@ -27,7 +27,7 @@ import {
 } from '../../../src/lessons/run/claims/proveClaim.ts'
 import { VERDICT_TONES, VERDICT_WORDS } from '../../../src/lessons/run/claimWords.ts'
 import { findByName } from '../../course/findByName.ts'
-import { newKernel } from '../../course/newSession.ts'
+import { newKernel } from '../../course/kernels/newSession.ts'
 import { isBuiltInLesson, readLessons } from '../../course/readLessons.ts'
 import { InvalidFiles, UsageProblem } from '../../errors.ts'
 import { wrapAfter } from '../../lines/wrapAfter.ts'
@@ -106,16 +106,12 @@ export const claims: CliCommand = {
   },
 }
 
-/**
- * Wraps `run` so that it adds a cell's id to `reworded` if the cell's output matches the expected output
- * only loosely. In a built-in lesson, that counts as a mismatch.
- */
+/** Wraps `run` so that it adds a cell's id to `reworded` if only its verdicts match the recording. */
 function notingRewording(run: RunOneCell, reworded: Set<string>): RunOneCell {
   return async (lesson, cell) => {
     const outcome = await run(lesson, cell)
-    if (outcome.isReworded !== true) return outcome
-    reworded.add(cell.id)
-    return { ...outcome, matches: !isBuiltInLesson(lesson) }
+    if (outcome.isOutdated) reworded.add(cell.id)
+    return outcome
   }
 }
 

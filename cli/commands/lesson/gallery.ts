@@ -1,6 +1,6 @@
 /** The `gallery` command, which lists the protocols and plays their tours. */
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { suggest } from '../../../src/core/scenario/words.ts'
 import { programName } from '../../../src/host/files/programName.ts'

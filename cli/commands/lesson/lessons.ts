@@ -1,8 +1,8 @@
 /** The `lessons` command, which lists the lessons of the course. */
 
-import { t, tn } from '../../../src/core/base/language.ts'
-import { plain } from '../../../src/core/base/view.ts'
-import { dateOf, lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
+import { t, tn } from '../../../src/core/base/text/language.ts'
+import { plain } from '../../../src/core/base/views/view.ts'
+import { dateOf, lessonNumber } from '../../../src/lessons/format/course/currentCourse.ts'
 import { cellsOf, type Lesson } from '../../../src/lessons/format/lesson.ts'
 import { readLessons } from '../../course/readLessons.ts'
 import { InvalidFiles } from '../../errors.ts'

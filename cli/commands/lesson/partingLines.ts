@@ -1,10 +1,10 @@
 /** Tells a learner who quits the course what was saved, and what comes next. */
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { displayPath } from '../../../src/host/files/displayPath.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import { studyPlan } from '../../../src/learner/review/studyPlan.ts'
-import { chosenPath } from '../../../src/lessons/format/paths.ts'
+import { chosenPath } from '../../../src/lessons/format/course/paths.ts'
 import type { OpenedCourse } from '../../course/openCourse.ts'
 import { isSameItem, mapItems } from '../../lines/map/mapItems.ts'
 import { nameOf } from '../../lines/map/mapLines.ts'

@@ -1,7 +1,7 @@
 /** The `search` command, which searches the lessons, exercises, incidents and glossary. */
 
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import { shellText } from '../../../src/host/files/shellWord.ts'
@@ -14,7 +14,7 @@ import {
   searchNote,
   suggestionText,
 } from '../../../src/lessons/search/searchWording.ts'
-import { readExercises } from '../../course/readExercises.ts'
+import { readExercises } from '../../course/exercises/readExercises.ts'
 import { readLessons } from '../../course/readLessons.ts'
 import { UsageProblem } from '../../errors.ts'
 import { learnCommand } from '../../lines/learnCommand.ts'

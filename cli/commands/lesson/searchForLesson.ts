@@ -1,10 +1,10 @@
 /** Searches the course for a word that `learn` was given, but that names no lesson. */
 
 import { nearest } from '../../../src/core/scenario/words.ts'
-import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
+import { lessonNumber } from '../../../src/lessons/format/course/currentCourse.ts'
 import { practiceIncidents } from '../../../src/lessons/format/incident/loadIncidents.ts'
 import { openSearch } from '../../../src/lessons/search/openSearch.ts'
-import { readExercises } from '../../course/readExercises.ts'
+import { readExercises } from '../../course/exercises/readExercises.ts'
 import { readLessons } from '../../course/readLessons.ts'
 import { UnknownName } from '../../errors.ts'
 import type { Io } from '../command.ts'

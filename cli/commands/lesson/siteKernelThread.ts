@@ -3,13 +3,13 @@
 import { deserialize } from 'node:v8'
 import { setProgramName } from '../../../src/host/files/programName.ts'
 import { inheritProtocols } from '../../../src/host/protocolLoader/inheritProtocols.ts'
-import { dateOf } from '../../../src/lessons/format/currentCourse.ts'
+import { dateOf } from '../../../src/lessons/format/course/currentCourse.ts'
 import type { LessonResults } from '../../../src/lessons/run/kernel/kernelMessages.ts'
 import { serveKernel } from '../../../src/lessons/run/kernel/serveKernel.ts'
 import type { LessonPage } from '../../../src/teaching/export/index.ts'
 import { selectCourse } from '../../course/chooseCourse.ts'
 import { setLanguage } from '../../course/chooseLanguage.ts'
-import { SESSION_INPUT } from '../../course/newSession.ts'
+import { SESSION_INPUT } from '../../course/kernels/newSession.ts'
 import { type PageContext, renderLesson } from './renderLesson.ts'
 
 /** A job selects its course and language for the whole thread, so no lesson may run there afterward. */

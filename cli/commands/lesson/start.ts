@@ -1,8 +1,8 @@
 /** The `start` command, which resumes the course or, without a terminal, prints the first lesson. */
 
-import { t } from '../../../src/core/base/language.ts'
+import { t } from '../../../src/core/base/text/language.ts'
 import { programName } from '../../../src/host/files/programName.ts'
-import { pathsOf } from '../../../src/lessons/format/paths.ts'
+import { pathsOf } from '../../../src/lessons/format/course/paths.ts'
 import { readLessons } from '../../course/readLessons.ts'
 import { InvalidFiles } from '../../errors.ts'
 import { type CliCommand, EXIT, tell } from '../command.ts'

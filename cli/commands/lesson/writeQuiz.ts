@@ -2,7 +2,7 @@
 
 import { count } from '../../../src/core/base/verdict.ts'
 import { everyVersion, flashcardsOf } from '../../../src/learner/review/flashcards.ts'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
 import { cellsOf } from '../../../src/lessons/format/lesson.ts'
 import { exportMoodle } from '../../../src/teaching/export/index.ts'
 import { findLesson, readLessons } from '../../course/readLessons.ts'

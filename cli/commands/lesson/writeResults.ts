@@ -1,7 +1,7 @@
 /** Writes the pictures or the data of an exported lesson as files of their own. */
 import { basename, dirname, extname, join } from 'node:path'
-import { say } from '../../../src/core/base/language.ts'
-import { lineText } from '../../../src/core/base/view.ts'
+import { say } from '../../../src/core/base/text/language.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import { adviceIn } from '../../../src/core/draw/records/advice.ts'
 import { readPublicFile } from '../../../src/lessons/format/comments/fileComments.ts'
 import type { Image } from '../../../src/lessons/format/media/findImage.ts'

@@ -3,11 +3,11 @@
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { serialize } from 'node:v8'
-import { currentLanguage, pinLanguage } from '../../../src/core/base/language.ts'
+import { currentLanguage, pinLanguage } from '../../../src/core/base/text/language.ts'
 import { loadPublicPhrases } from '../../../src/exercises/translate/publicPhrases.ts'
 import { kitFile } from '../../../src/host/files/kitFile.ts'
 import { programName } from '../../../src/host/files/programName.ts'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
 import { HOME_PAGE, lessonPageName } from '../../../src/lessons/format/pages/siteNames.ts'
 import type { LessonResults } from '../../../src/lessons/run/kernel/kernelMessages.ts'
@@ -21,9 +21,9 @@ import {
   SEARCH_INDEX,
 } from '../../../src/teaching/export/index.ts'
 import { setLanguage } from '../../course/chooseLanguage.ts'
-import { SESSION_INPUT } from '../../course/newSession.ts'
+import { SESSION_INPUT } from '../../course/kernels/newSession.ts'
+import type { SiteAddresses } from '../../course/publish/readSite.ts'
 import { isBuiltInLesson } from '../../course/readLessons.ts'
-import type { SiteAddresses } from '../../course/readSite.ts'
 import { InvalidFiles } from '../../errors.ts'
 import { runIssues, sourceIssues, warnOfProblems } from '../audit/checkCourse.ts'
 import { EXIT, type Io } from '../command.ts'
@@ -87,6 +87,8 @@ export async function writeSite(
     await switchTo(languages[0]!)
   }
   for (const problem of first.problems) io.err(`left out, because it is not valid: ${problem}\n`)
+  const pages = first.course.pages.flatMap(({ file }) => file ?? [])
+  if (pages.length > 0) io.err(`Published your pages: ${pages.join(', ')}\n`)
   io.err(`Open ${join(folder, HOME_PAGE)} in a browser.\n`)
   return first.problems.length === 0 ? EXIT.good : EXIT.invalid
 }

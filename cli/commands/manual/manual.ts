@@ -1,9 +1,9 @@
 /** The `manual` command, which lists the pages of the manual, prints one, or searches them. */
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { programName } from '../../../src/host/files/programName.ts'
-import { anchorOf } from '../../../src/lessons/format/headings.ts'
+import { anchorOf } from '../../../src/lessons/format/structure/headings.ts'
 import {
   listEntries,
   listPages,

@@ -1,10 +1,10 @@
 /** Renders a page of the manual, or one of its sections, for the terminal. */
-import type { Line } from '../../../src/core/base/view.ts'
+import type { Line } from '../../../src/core/base/views/view.ts'
 import { lex } from '../../../src/core/draw/markdown/lexer.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import { applyEdits, placeTokens, unlink } from '../../../src/core/draw/markdown/placeTokens.ts'
 import { programName } from '../../../src/host/files/programName.ts'
-import { anchorOf, plainHeading } from '../../../src/lessons/format/headings.ts'
+import { anchorOf, plainHeading } from '../../../src/lessons/format/structure/headings.ts'
 import { followLink, type ManualPage } from '../../../src/lessons/manual/manualPage.ts'
 import { UsageProblem } from '../../errors.ts'
 

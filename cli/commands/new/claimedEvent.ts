@@ -9,7 +9,7 @@ import type { Choice } from '../../../src/core/world/choice.ts'
 import type { Protocol } from '../../../src/core/world/model.ts'
 import { finishOf } from '../../../src/exercises/generate/finishOf.ts'
 import { watchResults } from '../../../src/exercises/generate/watchResults.ts'
-import { newSession } from '../../course/newSession.ts'
+import { newSession } from '../../course/kernels/newSession.ts'
 import { type Proof, requestLines, verdictOf } from './findProofs.ts'
 import { flawSetting } from './flawedAnswers.ts'
 

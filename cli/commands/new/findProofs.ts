@@ -16,7 +16,7 @@ import { defaultRequests, rivalOf } from '../../../src/exercises/generate/defaul
 import { isPromised, promiseOf } from '../../../src/exercises/generate/promisedFaults.ts'
 import { whyGaveUp } from '../../../src/exercises/generate/whyGaveUp.ts'
 import { isUncheckedRuns } from '../../../src/lessons/run/figure/boundWords.ts'
-import { newSession } from '../../course/newSession.ts'
+import { newSession } from '../../course/kernels/newSession.ts'
 import { UsageProblem } from '../../errors.ts'
 import type { SearchRequest } from './searchRequest.ts'
 
@@ -95,7 +95,7 @@ export function findProof(request: SearchRequest, least: number, most: number): 
     else queue.shift()
     if (verdict !== 'held') {
       const problem = verdict === 'unjudged' ? 'is never judged' : 'fails even with the correct rules'
-      if (!findings.has(property)) findings.set(property, `${property} ${problem}`)
+      findings.getOrInsert(property, `${property} ${problem}`)
       continue
     }
     const flaws: RuleOverride[] = []

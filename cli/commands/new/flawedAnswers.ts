@@ -1,11 +1,11 @@
 /** Turns a protocol's flaws into answers, and runs an exercise's checks on them. */
-import { rmSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { alternatives } from '../../../src/core/protocols/index.ts'
 import type { Protocol, RuleOverride } from '../../../src/core/world/model.ts'
 import { runAnswers } from '../../../src/exercises/audit/runAnswers.ts'
 import type { CheckReport, Exercise } from '../../../src/exercises/format/exercise.ts'
-import { temporaryFolder } from '../../../src/host/files/temporaryFolder.ts'
+import { scopedFolder } from '../../../src/host/files/temporaryFolder.ts'
 import { courseProtocols } from '../../../src/host/protocolLoader/loadedProtocols.ts'
 
 export interface FlawedAnswer {
@@ -37,19 +37,15 @@ export async function checkFlaws(
   const { builtInFiles, copyNodes, courseFiles } = await import('./source/copyNodes.ts')
   const own = courseProtocols().find((one) => one.protocol.name === protocol.name)
   const where = own === undefined ? builtInFiles(protocol) : courseFiles(own)
-  const folder = temporaryFolder()
-  try {
-    const answers = flaws.flatMap((flaw, i) => {
-      const { solution: text } = copyNodes(protocol, where, flaw)
-      return text === null ? [] : [{ flaw, text, file: join(folder, `flaw-${i}.ts`) }]
-    })
-    for (const { file, text } of answers) writeFileSync(file, text)
-    const { outcomes } = await runAnswers(
-      exercise,
-      answers.map(({ file }) => ({ file, stopAtFirst: true })),
-    )
-    return answers.map(({ flaw, text }, i) => ({ flaw, text, report: outcomes[i]!.report }))
-  } finally {
-    rmSync(folder, { recursive: true, force: true })
-  }
+  using folder = scopedFolder()
+  const answers = flaws.flatMap((flaw, i) => {
+    const { solution: text } = copyNodes(protocol, where, flaw)
+    return text === null ? [] : [{ flaw, text, file: join(folder.path, `flaw-${i}.ts`) }]
+  })
+  for (const { file, text } of answers) writeFileSync(file, text)
+  const { outcomes } = await runAnswers(
+    exercise,
+    answers.map(({ file }) => ({ file, stopAtFirst: true })),
+  )
+  return answers.map(({ flaw, text }, i) => ({ flaw, text, report: outcomes[i]!.report }))
 }

@@ -10,7 +10,7 @@ import { makeModel } from '../../../src/core/world/protocol.ts'
 import { assumesAccurateTimeouts } from '../../../src/core/world/timing.ts'
 import { finishOf } from '../../../src/exercises/generate/finishOf.ts'
 import { promiseOf, promisesOf } from '../../../src/exercises/generate/promisedFaults.ts'
-import { newSession } from '../../course/newSession.ts'
+import { newSession } from '../../course/kernels/newSession.ts'
 import { claimedEvent, ordinaryRun } from './claimedEvent.ts'
 import {
   byzantineSetting,

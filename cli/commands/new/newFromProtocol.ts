@@ -1,13 +1,13 @@
 /** Generates an exercise from a protocol, and tries its checks on the protocol's flaws. */
 
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
-import { capitalize, englishList } from '../../../src/core/base/text.ts'
+import { capitalize, englishList } from '../../../src/core/base/text/text.ts'
 import type { Protocol, RuleOverride } from '../../../src/core/world/model.ts'
 import { IDLE_FILE, idleAnswer, passingIdleAnswer } from '../../../src/exercises/audit/idleAnswer.ts'
 import { firstNotPassed, runAnswers } from '../../../src/exercises/audit/runAnswers.ts'
-import { isOvertime } from '../../../src/exercises/check/explainEnding.ts'
 import { findTypeErrorsOfAll } from '../../../src/exercises/check/findTypeErrors.ts'
+import { isOvertime } from '../../../src/exercises/check/report/explainEnding.ts'
 import { SharedChecker } from '../../../src/exercises/check/sharedChecker.ts'
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
 import { loadExercise } from '../../../src/exercises/format/loadExercise.ts'
@@ -15,9 +15,9 @@ import { probeProtocol } from '../../../src/exercises/generate/probeProtocol.ts'
 import { searchForFlaw } from '../../../src/exercises/generate/searchForFlaw.ts'
 import { untestedParts } from '../../../src/exercises/generate/untestedParts.ts'
 import { programName } from '../../../src/host/files/programName.ts'
-import { temporaryFolder } from '../../../src/host/files/temporaryFolder.ts'
+import { scopedFolder } from '../../../src/host/files/temporaryFolder.ts'
 import { courseProtocols } from '../../../src/host/protocolLoader/loadedProtocols.ts'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
 import { UsageProblem } from '../../errors.ts'
 import type { Io } from '../command.ts'
 import { checkFlaws, type FlawedAnswer, flawSetting, flawsOf, safeFlawsOf } from './flawedAnswers.ts'
@@ -205,16 +205,12 @@ async function withDraft<Result>(
   whole: FromProtocol,
   use: (draft: Exercise) => Promise<Result>,
 ): Promise<Result> {
-  const folder = temporaryFolder()
-  try {
-    for (const [path, text] of Object.entries(filesFromProtocol(whole))) {
-      mkdirSync(dirname(join(folder, name, path)), { recursive: true })
-      writeFileSync(join(folder, name, path), text)
-    }
-    return await use(loadExercise(join(folder, name)))
-  } finally {
-    rmSync(folder, { recursive: true, force: true })
+  using folder = scopedFolder()
+  for (const [path, text] of Object.entries(filesFromProtocol(whole))) {
+    mkdirSync(dirname(join(folder.path, name, path)), { recursive: true })
+    writeFileSync(join(folder.path, name, path), text)
   }
+  return await use(loadExercise(join(folder.path, name)))
 }
 
 /** Reports the first type error of the starter and of the solution, which the protocol may have had too. */

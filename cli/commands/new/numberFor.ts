@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import { exerciseFolders } from '../../../src/exercises/format/exerciseFolders.ts'
 import { packageRoot } from '../../../src/host/files/packageRoot.ts'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
 import { lessonNames } from '../../../src/lessons/format/lessonNames.ts'
 
 /** A lesson and an exercise with the same slug share a number. Any other slug gets the next free one. */

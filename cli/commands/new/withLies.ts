@@ -1,7 +1,7 @@
 /** Gives a course's Byzantine protocol its lies, by writing them into its file for the author to edit. */
 import { isUtf8 } from 'node:buffer'
 import { readFileSync } from 'node:fs'
-import { plain } from '../../../src/core/base/view.ts'
+import { plain } from '../../../src/core/base/views/view.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { addProtocols, alternatives } from '../../../src/core/protocols/index.ts'
 import { defineProtocol } from '../../../src/core/world/protocol.ts'

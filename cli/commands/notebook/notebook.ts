@@ -1,9 +1,9 @@
 /** The `notebook` command, which lists, opens, creates or prints the learner's notebooks. */
 
 import { basename, extname, resolve } from 'node:path'
-import { t } from '../../../src/core/base/language.ts'
-import { commaList } from '../../../src/core/base/phrasing.ts'
-import { plain } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { commaList } from '../../../src/core/base/text/phrasing.ts'
+import { plain } from '../../../src/core/base/views/view.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import { listExamples } from '../../../src/learner/workspace/notebooks/examples.ts'
 import { createMarkdown, NotebookProblem } from '../../../src/learner/workspace/notebooks/markdownFile.ts'

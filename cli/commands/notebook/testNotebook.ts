@@ -1,12 +1,12 @@
 /** Runs a notebook as a test, for `run NOTE.md`. */
-import { say, t } from '../../../src/core/base/language.ts'
-import { type Tone, toned } from '../../../src/core/base/view.ts'
+import { say, t } from '../../../src/core/base/text/language.ts'
+import { type Tone, toned } from '../../../src/core/base/views/view.ts'
 import { safeLine } from '../../../src/core/draw/wrap.ts'
 import { cellsOf, isAppCell, type Lesson } from '../../../src/lessons/format/lesson.ts'
 import { compareRecording, type TestResult, testCell } from '../../../src/lessons/notebook/testCell.ts'
 import type { CellState } from '../../../src/lessons/run/cellState.ts'
-import { ownFileOf } from '../../course/liveProtocols.ts'
-import { newLessonRunner, newSession } from '../../course/newSession.ts'
+import { newLessonRunner, newSession } from '../../course/kernels/newSession.ts'
+import { ownFileOf } from '../../course/protocols/liveProtocols.ts'
 import { paint } from '../../terminal/theme.ts'
 import { combineExitCodes, EXIT, type Io } from '../command.ts'
 import { failOnWarning } from '../options/failOnWarning.ts'
@@ -94,10 +94,14 @@ async function judgeTypeScript(notebook: Lesson, state: CellState): Promise<Test
   if (isAppCell(cell))
     return (await import('../../../src/lessons/notebook/testAppCell.ts')).testAppCell(notebook, cell, state)
   const warnings = (findings?.warnings ?? []).map((text) => say(text))
-  if (cell.kind === 'ts' && problem === null)
-    warnings.push(...compareRecording(notebook, cell, output === null ? [] : [output]))
-  const result = { line: cell.line, setting: '', warnings }
+  const assumptions: string[] = []
+  if (cell.kind === 'ts' && problem === null) {
+    const compared = compareRecording(notebook, cell, output === null ? [] : [output])
+    warnings.push(...compared.warnings)
+    assumptions.push(...compared.advice)
+  }
+  const result = { line: cell.line, setting: '', warnings, assumptions }
   if (problem !== null) return [{ ...result, outcome: 'mistake', says: problem.split('\n') }]
   if (findings?.failedAssertion) return [{ ...result, outcome: 'failed', says: [findings.failedAssertion] }]
-  return warnings.length === 0 ? [] : [{ ...result, outcome: 'unchecked', says: [] }]
+  return warnings.length + assumptions.length === 0 ? [] : [{ ...result, outcome: 'unchecked', says: [] }]
 }

@@ -1,5 +1,5 @@
 /** The `--fail-on-warning` option, for builds whose log nobody reads while they pass. */
-import { t } from '../../../src/core/base/language.ts'
+import { t } from '../../../src/core/base/text/language.ts'
 import { EXIT, type Io } from '../command.ts'
 
 export const FAIL_ON_WARNING_OPTION = ['--fail-on-warning', 'exit with 1 if there is any warning'] as const

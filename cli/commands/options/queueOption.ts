@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto'
 import { gradingVersion, kitVersion } from '../../../src/exercises/format/gradingVersion.ts'
 import { placeOf } from '../../../src/host/queue/openRedis.ts'
 import type { QueueAddress } from '../../../src/host/queue/queueAddress.ts'
-import { listExercises } from '../../course/listExercises.ts'
+import { listExercises } from '../../course/exercises/listExercises.ts'
 import type { Io } from '../command.ts'
 
 /** Returns the queue address. Throws `QueueProblem` if `url` is not a Redis URL. */

@@ -17,7 +17,7 @@ import { type CellState, IDLE } from '../../../src/lessons/run/cellState.ts'
 import type { FigureVariants } from '../../../src/lessons/run/figure/recordFigure.ts'
 import type { LessonResults } from '../../../src/lessons/run/kernel/kernelMessages.ts'
 import { askKernel } from '../../../src/lessons/run/kernel/runLesson.ts'
-import { NO_LESSON, newKernel, newLessonRun } from '../../course/newSession.ts'
+import { NO_LESSON, newKernel, newLessonRun } from '../../course/kernels/newSession.ts'
 
 interface CellResult {
   readonly state: CellState

@@ -6,7 +6,7 @@ import { statSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { attempt } from '../../../src/core/base/errors.ts'
 import { tryReadFolder } from '../../../src/host/files/tryRead.ts'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
 import { fingerprint, watchFiles } from '../../course/watchSaves.ts'
 import type { Versions } from './builderMessages.ts'
 

@@ -2,7 +2,7 @@
 
 import { catchError, messageOf } from '../../../src/core/base/errors.ts'
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
 import { incidentsIn } from '../../../src/lessons/format/incident/loadIncidents.ts'
 import {
   exercisePageName,
@@ -12,8 +12,8 @@ import {
 import { LessonProblem } from '../../../src/lessons/format/parseLesson.ts'
 import { isProblem, type LessonIssue } from '../../../src/lessons/format/rules/lessonIssue.ts'
 import { generateMystery } from '../../../src/lessons/incident/generateMystery.ts'
-import { listExercises } from '../../course/listExercises.ts'
-import { SESSION_INPUT } from '../../course/newSession.ts'
+import { listExercises } from '../../course/exercises/listExercises.ts'
+import { SESSION_INPUT } from '../../course/kernels/newSession.ts'
 import { readLessons } from '../../course/readLessons.ts'
 import { InvalidFiles } from '../../errors.ts'
 import { issueText, sourceIssues, taskFile } from '../audit/checkCourse.ts'

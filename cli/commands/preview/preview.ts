@@ -1,8 +1,8 @@
 /** The `preview` command, which serves the website and reloads its pages when the course changes. */
 
-import { t } from '../../../src/core/base/language.ts'
-import { lessonFiles, slugOf } from '../../../src/lessons/format/courseFolder.ts'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { lessonFiles, slugOf } from '../../../src/lessons/format/course/courseFolder.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
 import { lessonPageName } from '../../../src/lessons/format/pages/siteNames.ts'
 import { findByName } from '../../course/findByName.ts'
 import { type CliCommand, EXIT, interruptSignal } from '../command.ts'

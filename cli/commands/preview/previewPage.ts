@@ -1,6 +1,6 @@
 /** Adds the preview's panel of mistakes and its script to a page of the website. */
 
-import { t, tn } from '../../../src/core/base/language.ts'
+import { t, tn } from '../../../src/core/base/text/language.ts'
 import { escapeXml } from '../../../src/core/draw/svg/svgParts.ts'
 import { fill } from '../../../src/teaching/html/fillHtml.ts'
 import { pageHtml } from '../../../src/teaching/html/pageHtml.ts'

@@ -2,7 +2,7 @@
 
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
 import { highestStage } from '../../../src/learner/workspace/progress.ts'
-import { readStages } from '../../course/readExercises.ts'
+import { readStages } from '../../course/exercises/readExercises.ts'
 import type { Io, Options } from '../command.ts'
 import { openProgress } from '../openProgress.ts'
 import { numberOf } from '../options/numberOption.ts'

@@ -14,8 +14,8 @@ import {
   projectFolder,
   workspaceFolder,
 } from '../../../src/learner/workspace/workspace.ts'
-import { readStages } from '../../course/readExercises.ts'
-import { whyNoSolution } from '../../course/whyNoSolution.ts'
+import { readStages } from '../../course/exercises/readExercises.ts'
+import { whyNoSolution } from '../../course/exercises/whyNoSolution.ts'
 import { UsageProblem } from '../../errors.ts'
 import { alignColumns, type CliCommand, EXIT, type Io, type Options, tell } from '../command.ts'
 

@@ -1,7 +1,7 @@
 /** The bare `project` command, which opens a stage's screen, or prints the stages and a brief. */
 
-import { say, t } from '../../../src/core/base/language.ts'
-import { type Line, toned } from '../../../src/core/base/view.ts'
+import { say, t } from '../../../src/core/base/text/language.ts'
+import { type Line, toned } from '../../../src/core/base/views/view.ts'
 import { checksVersion } from '../../../src/exercises/format/checksVersion.ts'
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
 import { milestoneText } from '../../../src/exercises/format/milestones.ts'
@@ -11,7 +11,7 @@ import { programName } from '../../../src/host/files/programName.ts'
 import { highestStage, NOT_TRIED, passedOnlyEarlier } from '../../../src/learner/workspace/progress.ts'
 import { ProgressFile } from '../../../src/learner/workspace/progressFile.ts'
 import { answerFile, workspaceFolder } from '../../../src/learner/workspace/workspace.ts'
-import { readStages } from '../../course/readExercises.ts'
+import { readStages } from '../../course/exercises/readExercises.ts'
 import { alignedLines, type CliCommand, dimLine, EXIT, type Io, print } from '../command.ts'
 import { applyTimeout, TIMEOUT_OPTION } from '../options/timeoutOption.ts'
 import { chooseStage, STAGE_OPTION } from './chooseStage.ts'

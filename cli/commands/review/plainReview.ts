@@ -1,14 +1,14 @@
 /** Conducts a review as a dialogue of plain lines, for `--plain`, pipes and screen readers. */
 
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import type { Flashcard } from '../../../src/learner/review/flashcards.ts'
 import { ReviewSession } from '../../../src/learner/review/reviewSession.ts'
-import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
+import { lessonNumber } from '../../../src/lessons/format/course/currentCourse.ts'
 import type { Outcome } from '../../../src/lessons/run/kernel/kernel.ts'
-import { newKernel } from '../../course/newSession.ts'
+import { newKernel } from '../../course/kernels/newSession.ts'
 import {
   answerLines,
   type Layout,

@@ -1,10 +1,10 @@
 /** The `review` command, which asks the flashcards that are due, holds a mock interview, or exports to Anki. */
 
-import { t } from '../../../src/core/base/language.ts'
+import { t } from '../../../src/core/base/text/language.ts'
 import { count } from '../../../src/core/base/verdict.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import { flashcardsOf } from '../../../src/learner/review/flashcards.ts'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
 import { UsageProblem } from '../../errors.ts'
 import { type CliCommand, EXIT, type Io, writeOutput } from '../command.ts'
 import { refuseOtherFormat } from '../formatOfFile.ts'

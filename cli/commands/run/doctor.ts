@@ -1,10 +1,10 @@
 /** The `doctor` command, which reports the servers that labs can use on this machine. */
-import { say } from '../../../src/core/base/language.ts'
-import { plain, toned } from '../../../src/core/base/view.ts'
+import { say } from '../../../src/core/base/text/language.ts'
+import { plain, toned } from '../../../src/core/base/views/view.ts'
 import { safeText } from '../../../src/core/draw/wrap.ts'
 import { LineProblem } from '../../../src/core/scenario/play.ts'
 import { ScenarioProblem } from '../../../src/core/scenario/problem.ts'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
 import { kindFiles, type LabRunner, MEANINGS } from '../../../src/systems/lab/index.ts'
 import { type CliCommand, EXIT, print, printJson, tell } from '../command.ts'
 import { TRUST_OPTION } from '../options/trustOption.ts'

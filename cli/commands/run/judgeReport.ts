@@ -1,7 +1,7 @@
 /** Prints the result of `judge`: the verdict, what was read and ignored, and the evidence. */
-import { say } from '../../../src/core/base/language.ts'
+import { say } from '../../../src/core/base/text/language.ts'
 import { count } from '../../../src/core/base/verdict.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { safeLine, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import type { ForeignJudgement, TransactionJudgement } from '../../../src/core/history/foreign/index.ts'
 import { type History, operationText, shortText } from '../../../src/core/history/history.ts'

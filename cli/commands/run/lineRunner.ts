@@ -3,7 +3,7 @@
 import type { Audience } from '../../../src/core/scenario/prompt/answerLine.ts'
 import type { QueueAddress } from '../../../src/host/queue/queueAddress.ts'
 import type { KernelClient, Outcome } from '../../../src/lessons/run/kernel/kernel.ts'
-import { NO_LESSON, newKernel } from '../../course/newSession.ts'
+import { NO_LESSON, newKernel } from '../../course/kernels/newSession.ts'
 import type { Io } from '../command.ts'
 import { ProgressMeter } from './progressMeter.ts'
 

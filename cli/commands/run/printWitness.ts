@@ -1,8 +1,8 @@
 /** Prints the verdict on a history, and the evidence for a violation: a witness and any dependency cycles. */
 
-import { say } from '../../../src/core/base/language.ts'
+import { say } from '../../../src/core/base/text/language.ts'
 import { count } from '../../../src/core/base/verdict.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { cycleView } from '../../../src/core/draw/cycle.ts'
 import { historyView } from '../../../src/core/draw/history.ts'
 import { renderView } from '../../../src/core/draw/text.ts'

@@ -1,6 +1,6 @@
 /** Shows the progress of a long search: on one line that a terminal keeps rewriting, and elsewhere on an occasional one. */
-import { t } from '../../../src/core/base/language.ts'
-import { lineText, plain } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { lineText, plain } from '../../../src/core/base/views/view.ts'
 import { cutLine, safeLine } from '../../../src/core/draw/wrap.ts'
 import type { Progress } from '../../../src/core/scenario/session.ts'
 import { progressText } from '../../lines/searchProgress.ts'

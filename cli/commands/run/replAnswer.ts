@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 import { NoCluster } from '../../../src/exercises/live/portableProgram.ts'
 import { programName } from '../../../src/host/files/programName.ts'
-import { AnswerKernel } from '../../course/answerKernel.ts'
+import { AnswerKernel } from '../../course/kernels/answerKernel.ts'
 import { UsageProblem } from '../../errors.ts'
 import type { Io } from '../command.ts'
 import { findExercise } from '../findExercise.ts'

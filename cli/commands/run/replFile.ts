@@ -1,9 +1,9 @@
 /** Opens the notebook or TypeScript file of `repl FILE`. */
 import { resolve } from 'node:path'
-import { t } from '../../../src/core/base/language.ts'
+import { t } from '../../../src/core/base/text/language.ts'
 import { courseProtocols } from '../../../src/host/protocolLoader/loadedProtocols.ts'
 import { isMarkdownName } from '../../../src/learner/workspace/notebooks/shelf.ts'
-import { ownFileAt } from '../../course/liveProtocols.ts'
+import { ownFileAt } from '../../course/protocols/liveProtocols.ts'
 import { UsageProblem } from '../../errors.ts'
 import { type Io, requireText } from '../command.ts'
 import { requireNotebook, requireProtocols } from '../notebook/givenNotebook.ts'

@@ -9,7 +9,7 @@ import { showError, showResult } from '../../../src/core/draw/race/resultView.ts
 import { compileAppFile } from '../../../src/host/app/compileAppFile.ts'
 import { openApp } from '../../../src/host/app/openApp.ts'
 import { loadSqlParser } from '../../../src/host/sqlParser/loadInNode.ts'
-import { limitMainThread } from '../../course/protocolBuilds.ts'
+import { limitMainThread } from '../../course/protocols/protocolBuilds.ts'
 import { EXIT, type Io } from '../command.ts'
 import {
   concludeChecks,

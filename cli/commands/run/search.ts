@@ -1,8 +1,8 @@
 /** The `explore` and `fuzz` commands, and the command builder that they share with `simulate`. */
 
-import { say } from '../../../src/core/base/language.ts'
-import { joined, prose, withoutMarkings } from '../../../src/core/base/localizableText.ts'
-import { plain, toned, type View } from '../../../src/core/base/view.ts'
+import { say } from '../../../src/core/base/text/language.ts'
+import { joined, prose, withoutMarkings } from '../../../src/core/base/text/localizableText.ts'
+import { plain, toned, type View } from '../../../src/core/base/views/view.ts'
 import { renderView } from '../../../src/core/draw/text.ts'
 import { forScreen } from '../../../src/core/draw/timeline/forScreen.ts'
 import { safeLine, wrapSpans } from '../../../src/core/draw/wrap.ts'
@@ -46,11 +46,9 @@ export const explore: CliCommand = searchCommand({
     ['--timeouts <n>', 'the maximum number of timers that fire, or "any" for no limit'],
     ['--may-crash <nodes>', 'the nodes that may crash, such as n1,n2'],
     ['--byzantine <n>', 'the maximum number of Byzantine nodes, or their names, such as n1,n2'],
-    ['--traitors <n>', 'the same as --byzantine'],
     ['--lies <n>', 'the maximum number of lies by Byzantine nodes'],
     ['--depth <n>', 'search only traces with at most this many steps'],
     ['--states <n>', 'give up after this many states'],
-    ['--worlds <n>', 'the same as --states'],
     ['--symmetry', 'count states that differ only by a renaming of interchangeable nodes as one'],
   ],
 })
@@ -69,7 +67,6 @@ export const fuzz: CliCommand = searchCommand({
     ['--partitions <n>', 'the maximum number of partitions per run'],
     ['--may-crash <nodes>', 'the nodes that may crash, such as n1,n2'],
     ['--byzantine <n>', 'the maximum number of Byzantine nodes, or their names, such as n1,n2'],
-    ['--traitors <n>', 'the same as --byzantine'],
     ['--lies <chance>', 'the probability that a message from a Byzantine node is a lie; default: 1'],
     ['--tolerated', 'test only the faults and properties that the protocol declares'],
     ['--strategy <name>', 'swarm, or rounds for bugs that need several leader changes; default: swarm'],
@@ -247,10 +244,10 @@ export function tokensIn(view: View | null): readonly string[] {
 }
 
 function printResult(io: Io, result: Result | null, more: readonly string[], options: Options): number {
-  const { view, note: own, releasedNote = own, marking, verdicts } = result ?? NOTHING
+  const { view, note: own, marking, verdicts } = result ?? NOTHING
   const notes = joined([...(own === null ? [] : [{ text: own, marking }]), ...more.map(prose)], '; ')
-  const note = [releasedNote ?? [], more].flat().join('; ') || null
-  if (options['json'] === true) printJson(io, { verdicts, view: withoutMarkings(view), note })
+  if (options['json'] === true)
+    printJson(io, { verdicts, view: withoutMarkings(view), note: notes.text || null })
   else {
     if (view !== null)
       print(io, renderView(forScreen(view), { width: io.columns, ascii: io.ascii, sentences: io.aloud }))

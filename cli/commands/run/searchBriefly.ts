@@ -2,7 +2,7 @@
 import { ScenarioProblem } from '../../../src/core/scenario/problem.ts'
 import type { Result } from '../../../src/core/scenario/session.ts'
 import { ownProtocols } from '../../../src/host/protocolLoader/ownProtocols.ts'
-import { newSession } from '../../course/newSession.ts'
+import { newSession } from '../../course/kernels/newSession.ts'
 
 /** Ctrl-C has to wait for the main thread, and an abandoned search is repeated, so the limits are low. */
 const LIMITS = { states: 2000, ms: 250, bytes: 32 * 1024 ** 2 }

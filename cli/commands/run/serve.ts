@@ -3,7 +3,7 @@
 import { safeText } from '../../../src/core/draw/wrap.ts'
 import { protocols } from '../../../src/core/protocols/index.ts'
 import { suggest } from '../../../src/core/scenario/words.ts'
-import { AnswerProblem } from '../../../src/exercises/check/servedAnswer.ts'
+import { AnswerProblem } from '../../../src/exercises/check/serve/servedAnswer.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import {
   CannotStart,

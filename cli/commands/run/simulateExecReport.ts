@@ -1,9 +1,9 @@
 /** Writes the report of `simulate --exec` as text, JSON and files. */
 
-import { say, t } from '../../../src/core/base/language.ts'
-import { ellipsize } from '../../../src/core/base/text.ts'
+import { say, t } from '../../../src/core/base/text/language.ts'
+import { ellipsize } from '../../../src/core/base/text/text.ts'
 import { count } from '../../../src/core/base/verdict.ts'
-import { plain, toned } from '../../../src/core/base/view.ts'
+import { plain, toned } from '../../../src/core/base/views/view.ts'
 import { safeText, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { LEVELS } from '../../../src/core/history/transactions/levels.ts'
 import type { ForeignOptions, ForeignReport, NodeLife } from '../../../src/systems/maelstrom/index.ts'

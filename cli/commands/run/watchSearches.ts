@@ -1,5 +1,5 @@
 /** Watches the searches that run on the main thread, which would otherwise be silent, and could exhaust its heap. */
-import { t } from '../../../src/core/base/language.ts'
+import { t } from '../../../src/core/base/text/language.ts'
 import type { SearchObserver } from '../../../src/core/scenario/session.ts'
 import { NoVerdict } from '../../errors.ts'
 import type { Io } from '../command.ts'

@@ -1,6 +1,6 @@
 /** Gives a command a lab runner, and waits for its servers to stop before the command ends. */
 import type { LabRunner } from '../../../src/systems/lab/index.ts'
-import { newLabRunner } from '../../course/newLabRunner.ts'
+import { newLabRunner } from '../../course/kernels/newLabRunner.ts'
 import type { Io } from '../command.ts'
 
 /** `work` must end early once `isStopped` returns true, which it does after Ctrl-C. */

@@ -1,7 +1,7 @@
 /** The `debug` command, which steps through the trace of a token, a file or a failed check. */
 
-import { t } from '../../../src/core/base/language.ts'
-import { lineText, plain } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { lineText, plain } from '../../../src/core/base/views/view.ts'
 import { changedSince } from '../../../src/core/scenario/replayRun.ts'
 import { Checker, checkExercise } from '../../../src/exercises/check/checker.ts'
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
@@ -9,10 +9,10 @@ import { withPrivateChecks } from '../../../src/exercises/format/privateChecks.t
 import { shownFailure } from '../../../src/exercises/format/shownFailure.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import { saveTrace } from '../../../src/learner/workspace/saveTrace.ts'
-import { exerciseNumber } from '../../../src/lessons/format/exerciseOrder.ts'
+import { exerciseNumber } from '../../../src/lessons/format/course/exerciseOrder.ts'
 import { checkOf } from '../../../src/library/kit/trace.ts'
 import { isTrace } from '../../../src/systems/maelstrom/index.ts'
-import { newSession } from '../../course/newSession.ts'
+import { newSession } from '../../course/kernels/newSession.ts'
 import { readToken, readTraceFile, replayTrace } from '../../course/readToken.ts'
 import { answerWalk, type OpenTrace, sessionWalk } from '../../course/walk.ts'
 import { UsageProblem } from '../../errors.ts'

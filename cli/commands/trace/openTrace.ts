@@ -1,7 +1,7 @@
 /** Replays a trace recorded by `serve --trace` against the current version of the program. */
 
 import { catchError } from '../../../src/core/base/errors.ts'
-import { AnswerProblem } from '../../../src/exercises/check/servedAnswer.ts'
+import { AnswerProblem } from '../../../src/exercises/check/serve/servedAnswer.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import {
   readTrace,

@@ -1,9 +1,9 @@
 /** The plain-text debugger, which prints a trace, its states and the possible next steps. */
 
-import { inEnglish, say } from '../../../src/core/base/language.ts'
-import { withoutMarkings } from '../../../src/core/base/localizableText.ts'
+import { inEnglish, say } from '../../../src/core/base/text/language.ts'
+import { withoutMarkings } from '../../../src/core/base/text/localizableText.ts'
 import { count } from '../../../src/core/base/verdict.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { clusterWithRing } from '../../../src/core/draw/clusterView.ts'
 import { stepText } from '../../../src/core/draw/inspect.ts'
 import { renderView } from '../../../src/core/draw/text.ts'

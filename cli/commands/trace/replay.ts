@@ -1,11 +1,11 @@
 /** The `replay` command, which replays and prints a run recorded in a token, a story file or a trace file. */
 
-import { say } from '../../../src/core/base/language.ts'
-import { plain, toned } from '../../../src/core/base/view.ts'
+import { say } from '../../../src/core/base/text/language.ts'
+import { plain, toned } from '../../../src/core/base/views/view.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { replayTraceFile, type StoryFile } from '../../../src/core/run/trace/trace.ts'
 import { isTrace } from '../../../src/systems/maelstrom/index.ts'
-import { newSession } from '../../course/newSession.ts'
+import { newSession } from '../../course/kernels/newSession.ts'
 import { readTraceFile, replayTrace } from '../../course/readToken.ts'
 import { type OpenTrace, sessionWalk } from '../../course/walk.ts'
 import { InvalidFiles, UsageProblem } from '../../errors.ts'

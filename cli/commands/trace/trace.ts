@@ -3,7 +3,7 @@
 import { escapeJsonControls } from '../../../src/core/draw/controlCharacters.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import { shellWord } from '../../../src/host/files/shellWord.ts'
-import { newSession } from '../../course/newSession.ts'
+import { newSession } from '../../course/kernels/newSession.ts'
 import { readToken, replayTrace } from '../../course/readToken.ts'
 import { traceText } from '../../course/walk.ts'
 import { UsageProblem } from '../../errors.ts'
@@ -44,6 +44,3 @@ export const trace: CliCommand = {
     return EXIT.good
   },
 }
-
-/** The released name of `trace`. */
-export const story: CliCommand = { ...trace, usage: 'story <export> <token>', summary: 'an alias for trace' }

@@ -34,9 +34,9 @@ export const COMMAND_SOURCES: readonly TemplateSource[] = [
       ),
       ...below(
         'cli/course',
-        'chooseCourse.ts chooseLanguage.ts earlierAnswer.ts editor.ts findAssignment.ts',
+        'chooseCourse.ts chooseLanguage.ts exercises/earlierAnswer.ts editor.ts exercises/findAssignment.ts',
       ),
-      ...below('cli/course', 'findByName.ts findPath.ts readToken.ts whyNoSolution.ts'),
+      ...below('cli/course', 'findByName.ts findPath.ts readToken.ts exercises/whyNoSolution.ts'),
       ...below('cli/lines/store', 'benchLines.ts chaosLines.ts'),
       ...below('src/systems/runtime', 'chaos compileStore.ts export/exportStore.ts standalone/cluster'),
       'src/host/files',

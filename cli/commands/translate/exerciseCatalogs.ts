@@ -18,10 +18,10 @@ import {
   namePassages,
 } from '../../../src/exercises/translate/exercisePassages.ts'
 import { replaceGuide } from '../../../src/exercises/translate/exerciseTexts.ts'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
 import { listManualPassages, MANUAL_CATALOG } from '../../../src/lessons/manual/readManual.ts'
 import { type Passage, passagesOf } from '../../../src/lessons/translate/passages.ts'
-import { listExercises } from '../../course/listExercises.ts'
+import { listExercises } from '../../course/exercises/listExercises.ts'
 import type { Commands } from '../command.ts'
 import { filesBelow } from '../handout/selectFiles.ts'
 

@@ -47,8 +47,8 @@ export function runSources(families: readonly string[]): readonly TemplateSource
         ...inCore(
           'base/app/wordDuration.ts',
           'base/emptyText.ts',
-          'base/liveView.ts',
-          'base/text.ts',
+          'base/views/liveView.ts',
+          'base/text/text.ts',
           'base/verdict.ts',
           'draw',
           'ideas',
@@ -79,7 +79,7 @@ export function runSources(families: readonly string[]): readonly TemplateSource
     {
       name: 'runs/prompt',
       paths: [
-        ...inCore('scenario', 'base/lookalike.ts', 'base/unknownName.ts'),
+        ...inCore('scenario', 'base/text/lookalike.ts', 'base/unknownName.ts'),
         'cli/lines/promptHints.ts',
         'src/lessons/run/puzzle/obeyTiming.ts',
       ],

@@ -1,12 +1,16 @@
 /** Lists the catalogs that a translation of the current course consists of, and the text of each. */
 
 import { join } from 'node:path'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
+import { plannedPaths } from '../../../src/lessons/format/course/paths.ts'
 import { ownTerms } from '../../../src/lessons/format/glossary.ts'
 import { incidentsIn } from '../../../src/lessons/format/incident/loadIncidents.ts'
-import { type CourseCatalog, courseCatalog, lessonCatalog } from '../../../src/lessons/format/languages.ts'
+import {
+  type CourseCatalog,
+  courseCatalog,
+  lessonCatalog,
+} from '../../../src/lessons/format/language/languages.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
-import { plannedPaths } from '../../../src/lessons/format/paths.ts'
 import { ownLessons } from '../../../src/lessons/format/rules/courseRules.ts'
 import { galleryTexts } from '../../../src/lessons/gallery/galleryFile.ts'
 import {
@@ -16,7 +20,7 @@ import {
   replaceLesson,
   replaceProse,
 } from '../../../src/lessons/translate/passages.ts'
-import { readExercises, readStages } from '../../course/readExercises.ts'
+import { readExercises, readStages } from '../../course/exercises/readExercises.ts'
 import { lessonFolder } from '../../course/readLessons.ts'
 import { screenPhrases } from './screenPhrases.ts'
 

@@ -2,9 +2,9 @@
 
 import { displayPath } from '../../../src/host/files/displayPath.ts'
 import { programName } from '../../../src/host/files/programName.ts'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
-import { languagesOf } from '../../../src/lessons/format/languages.ts'
-import { languageNamed } from '../../../src/lessons/format/languageWords.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
+import { languagesOf } from '../../../src/lessons/format/language/languages.ts'
+import { languageNamed } from '../../../src/lessons/format/language/languageWords.ts'
 import { catalogOf, type Status } from '../../../src/lessons/translate/catalog.ts'
 import { coverageOf, type Finding } from '../../../src/lessons/translate/coverage.ts'
 import { poText, readPo } from '../../../src/lessons/translate/poFile.ts'

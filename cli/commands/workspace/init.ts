@@ -16,11 +16,11 @@ import {
   openWorkspace,
   workspaceFolder,
 } from '../../../src/learner/workspace/workspace.ts'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
 import { BUILT_IN_COURSE, selectCourse } from '../../course/chooseCourse.ts'
 import { chooseLanguage } from '../../course/chooseLanguage.ts'
-import { loadOwnProtocols } from '../../course/protocolBuilds.ts'
-import { readExercises } from '../../course/readExercises.ts'
+import { readExercises } from '../../course/exercises/readExercises.ts'
+import { loadOwnProtocols } from '../../course/protocols/protocolBuilds.ts'
 import { type CliCommand, EXIT, tell } from '../command.ts'
 
 export const init: CliCommand = {

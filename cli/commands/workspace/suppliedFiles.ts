@@ -1,7 +1,6 @@
 /** Tells the files that the course has put into a workspace from those that the learner has written or edited. */
 
 import { readFileSync } from 'node:fs'
-import { isReleasedStoreStarter } from '../../../src/compat/starters/releasedStores.ts'
 import { isStarter, startFiles } from '../../../src/exercises/format/answerFiles.ts'
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
 import { isTranslatedCopy } from '../../../src/exercises/format/translatedCopy.ts'
@@ -10,7 +9,8 @@ import { ProtocolCopy } from '../../../src/learner/workspace/protocolCopy.ts'
 import { storeStarters } from '../../../src/learner/workspace/startProgram.ts'
 import { isUneditedCopy } from '../../../src/learner/workspace/taskCopy.ts'
 import { answerFolderOf, firstScenarios } from '../../../src/learner/workspace/workspace.ts'
-import { readExercises, readStages } from '../../course/readExercises.ts'
+import { isReleasedStoreStarter } from '../../../src/migrations/starters/releasedStores.ts'
+import { readExercises, readStages } from '../../course/exercises/readExercises.ts'
 
 export class SuppliedFiles {
   /** The exercises by the folder of their answer. The first stage stands for the project. */

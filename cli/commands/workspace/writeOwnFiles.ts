@@ -1,7 +1,7 @@
 /** Writes the files of an imported archive into a workspace, without discarding any work. */
 import { chmodSync, cpSync, readFileSync, realpathSync, rmSync, statSync } from 'node:fs'
 import { basename, dirname, extname, join } from 'node:path'
-import { decodeLeniently } from '../../../src/core/base/decodeText.ts'
+import { decodeLeniently } from '../../../src/core/base/formats/decodeText.ts'
 import { PROJECT } from '../../../src/exercises/format/exerciseFolders.ts'
 import { storeEntry, TEMPLATES } from '../../../src/exercises/format/programStore.ts'
 import { displayPath } from '../../../src/host/files/displayPath.ts'

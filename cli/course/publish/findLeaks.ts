@@ -1,11 +1,11 @@
 /** Finds the solutions and private checks of assigned exercises that students could read. */
 
-import { decodeLeniently } from '../../../src/core/base/decodeText.ts'
+import { decodeLeniently } from '../../../src/core/base/formats/decodeText.ts'
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
 import { exerciseFolders } from '../../../src/exercises/format/exerciseFolders.ts'
 import { readSolution } from '../../../src/exercises/format/solution.ts'
-import { COURSE_FILE } from '../../../src/lessons/format/courseFolder.ts'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
+import { COURSE_FILE } from '../../../src/lessons/format/course/courseFolder.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
 import { findCopiesOf, readStarter } from '../../../src/teaching/grade/index.ts'
 
 /**

@@ -1,5 +1,5 @@
 /** Decides which code a notebook's live page gets, for `export --live` and for the notebook's menu. */
-import { currentLanguage, type Phrases, t } from '../../../src/core/base/language.ts'
+import { currentLanguage, type Phrases, t } from '../../../src/core/base/text/language.ts'
 import { packageRoot } from '../../../src/host/files/packageRoot.ts'
 import { ownProtocols } from '../../../src/host/protocolLoader/ownProtocols.ts'
 import type { ProtocolCode } from '../../../src/host/protocolLoader/sourcePlatform.ts'
@@ -8,8 +8,8 @@ import { runCell } from '../../../src/lessons/format/readCell.ts'
 import { runPhrases } from '../../../src/lessons/translate/useLanguage.ts'
 import { type ExportInput, exportLiveHtml, usedProtocols } from '../../../src/teaching/export/index.ts'
 import { InvalidFiles } from '../../errors.ts'
-import { namesIn, privateNames } from '../privateProtocols.ts'
-import { readExercises } from '../readExercises.ts'
+import { readExercises } from '../exercises/readExercises.ts'
+import { namesIn, privateNames } from '../protocols/privateProtocols.ts'
 import { type PublicProtocols, publicProtocols } from './publicProtocols.ts'
 import { publicRunPhrases } from './publicRunPhrases.ts'
 

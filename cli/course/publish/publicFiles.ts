@@ -5,10 +5,10 @@ import { portablePath } from '../../../src/exercises/format/handoutRecord.ts'
 import { importCandidates } from '../../../src/host/compiler/importCandidates.ts'
 import { readCourseText } from '../../../src/host/files/courseFiles.ts'
 import { tryReadTree } from '../../../src/host/files/tryRead.ts'
-import { COURSE_FILE } from '../../../src/lessons/format/courseFolder.ts'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
-import { bundledFiles } from '../bundledFiles.ts'
-import { accessOf, filesMarked, filesOf, isPrivate } from '../privateProtocols.ts'
+import { COURSE_FILE } from '../../../src/lessons/format/course/courseFolder.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
+import { bundledFiles } from '../protocols/bundledFiles.ts'
+import { accessOf, filesMarked, filesOf, isPrivate } from '../protocols/privateProtocols.ts'
 
 /** The paths of a course's protocols, by what is known before their imports are followed. */
 export interface ProtocolGroups {

@@ -1,8 +1,8 @@
 /** Selects the translations of a course's own runs that may be published. */
-import type { Phrases } from '../../../src/core/base/language.ts'
+import type { Phrases } from '../../../src/core/base/text/language.ts'
 import { packageRoot } from '../../../src/host/files/packageRoot.ts'
 import type { ProtocolCode } from '../../../src/host/protocolLoader/sourcePlatform.ts'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
 import type { Incident } from '../../../src/lessons/format/incident/incident.ts'
 import { cellsOf, type Lesson } from '../../../src/lessons/format/lesson.ts'
 import { runPhrases } from '../../../src/lessons/translate/useLanguage.ts'

@@ -6,7 +6,7 @@ import type { CellState } from '../../../src/lessons/run/cellState.ts'
 import { Kernel } from '../../../src/lessons/run/kernel/kernel.ts'
 import { askKernel } from '../../../src/lessons/run/kernel/runLesson.ts'
 import type { ExportInput } from '../../../src/teaching/export/index.ts'
-import { SESSION_INPUT } from '../newSession.ts'
+import { SESSION_INPUT } from '../kernels/newSession.ts'
 
 export async function withAppRuns(input: ExportInput): Promise<ExportInput> {
   const { lesson } = input

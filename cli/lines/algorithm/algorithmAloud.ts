@@ -1,8 +1,8 @@
 /** Puts a card into sentences for a screen reader. */
 
-import type { Algorithm } from '../../../src/core/base/algorithm.ts'
-import { t } from '../../../src/core/base/language.ts'
-import { sentences } from '../../../src/core/base/phrasing.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { sentences } from '../../../src/core/base/text/phrasing.ts'
+import type { Algorithm } from '../../../src/core/base/views/algorithm.ts'
 import { type ShownLine, wholeBlocks } from '../../../src/core/draw/algorithm/algorithmAtStep.ts'
 import { coreOf, partSentence } from '../../../src/core/draw/algorithm/algorithmParts.ts'
 import { conventionsNote, footnotesOf } from '../../../src/core/draw/algorithm/algorithmWords.ts'

@@ -1,7 +1,7 @@
 /** Renders the blocks and lines of an algorithm's card. */
 
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, plain, type Tone, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, type Tone, toned } from '../../../src/core/base/views/view.ts'
 import { isLit, type ShownBlock, type ShownLine } from '../../../src/core/draw/algorithm/algorithmAtStep.ts'
 import { skippedNote } from '../../../src/core/draw/algorithm/algorithmWords.ts'
 import { padLine, widest } from '../../../src/core/draw/pictures/cells.ts'

@@ -1,7 +1,8 @@
 /** Renders a window on a figure's card: the lines that a step ran, cut down to a height. */
-import { tn } from '../../../src/core/base/language.ts'
+
 import { once } from '../../../src/core/base/once.ts'
-import { type Line, toned } from '../../../src/core/base/view.ts'
+import { tn } from '../../../src/core/base/text/language.ts'
+import { type Line, toned } from '../../../src/core/base/views/view.ts'
 import {
   hasRun,
   isAtStake,

@@ -1,7 +1,8 @@
 /** Fits an algorithm card into a figure: as a column beside it, or as a quotation in plain text. */
-import type { FigureRun } from '../../../src/core/base/figure.ts'
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+
+import { t } from '../../../src/core/base/text/language.ts'
+import type { FigureRun } from '../../../src/core/base/views/figure.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import {
   blocksAt,
   type FigureAlgorithm,

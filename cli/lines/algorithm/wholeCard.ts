@@ -1,7 +1,8 @@
 /** Lays out a whole algorithm card, either in full or folded into its parts. */
-import type { Algorithm } from '../../../src/core/base/algorithm.ts'
-import { tn } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+
+import { tn } from '../../../src/core/base/text/language.ts'
+import type { Algorithm } from '../../../src/core/base/views/algorithm.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { type ShownBlock, wholeBlocks } from '../../../src/core/draw/algorithm/algorithmAtStep.ts'
 import { coreOf, foldedParts, type ShownPart } from '../../../src/core/draw/algorithm/algorithmParts.ts'
 import { conventionsNote, footnotesOf } from '../../../src/core/draw/algorithm/algorithmWords.ts'

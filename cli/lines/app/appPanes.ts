@@ -1,8 +1,8 @@
 /** Renders the parts that an application's figure shares with a run by hand. */
 import type { Frame } from '../../../src/core/base/app/playback.ts'
 import type { RaceView } from '../../../src/core/base/app/raceView.ts'
-import { say, t } from '../../../src/core/base/language.ts'
-import { type Line, linesView, plain, type Tone, toned } from '../../../src/core/base/view.ts'
+import { say, t } from '../../../src/core/base/text/language.ts'
+import { type Line, linesView, plain, type Tone, toned } from '../../../src/core/base/views/view.ts'
 import { highlight } from '../../../src/core/draw/markdown/highlight.ts'
 import { beside, groupToFit, widest } from '../../../src/core/draw/pictures/cells.ts'
 import { foldToFit } from '../../../src/core/draw/race/excerpt.ts'

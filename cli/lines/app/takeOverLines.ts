@@ -1,8 +1,8 @@
 /** Lays out a run that the learner plays by hand: its rows, its tables, and what may happen next. */
 import type { NamedMove, Playback } from '../../../src/core/base/app/playback.ts'
-import { say, t } from '../../../src/core/base/language.ts'
-import { commaList } from '../../../src/core/base/phrasing.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { say, t } from '../../../src/core/base/text/language.ts'
+import { commaList } from '../../../src/core/base/text/phrasing.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { cutLine, lineWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { markSelected } from '../panes.ts'
 import { drawProgress, listSteps } from './appFigureLines.ts'

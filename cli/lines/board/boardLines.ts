@@ -1,7 +1,7 @@
 /** Draws the board: the nodes' tiles, and below them the timers and messages, one of which may be selected. */
-import { t, tn } from '../../../src/core/base/language.ts'
-import type { LiveMessage, LiveNode, LiveValue, LiveView } from '../../../src/core/base/liveView.ts'
-import { type Line, type Tone, toned } from '../../../src/core/base/view.ts'
+import { t, tn } from '../../../src/core/base/text/language.ts'
+import type { LiveMessage, LiveNode, LiveValue, LiveView } from '../../../src/core/base/views/liveView.ts'
+import { type Line, type Tone, toned } from '../../../src/core/base/views/view.ts'
 import { paintLinks } from '../../../src/core/draw/live/paintLinks.ts'
 import { logColumns } from '../../../src/core/draw/live/paintState.ts'
 import { type Places, paintTiles, placeTiles, TILE_HEIGHT } from '../../../src/core/draw/live/paintTiles.ts'

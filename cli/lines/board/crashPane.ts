@@ -1,6 +1,6 @@
 /** Draws a handler's effects with a power failure between two of them, which the learner slides up and down. */
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { cell } from '../../../src/core/draw/pictures/cells.ts'
 import { indentBy, lineWidth } from '../../../src/core/draw/wrap.ts'
 import { pane } from '../panes.ts'

@@ -1,6 +1,6 @@
 /** Groups a position's offers into the pieces that can be selected on the board, and moves the selection among them. */
-import { t } from '../../../src/core/base/language.ts'
-import type { LiveNode } from '../../../src/core/base/liveView.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import type { LiveNode } from '../../../src/core/base/views/liveView.ts'
 import type { Offer, Partway } from '../../../src/lessons/run/puzzle/puzzle.ts'
 
 export interface BoardMove extends Partway {

@@ -1,7 +1,7 @@
 /** Lays out a puzzle: the task, the board, and what the last move did. */
-import { t } from '../../../src/core/base/language.ts'
-import type { LiveMessage, LiveNode, LiveValue } from '../../../src/core/base/liveView.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import type { LiveMessage, LiveNode, LiveValue } from '../../../src/core/base/views/liveView.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { arrowRows } from '../../../src/core/draw/live/paintLinks.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import { cell } from '../../../src/core/draw/pictures/cells.ts'

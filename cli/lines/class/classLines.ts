@@ -1,10 +1,10 @@
 /** Renders a terminal table that shows where a class is struggling. */
 
 import { count } from '../../../src/core/base/verdict.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { padLine, wrapSpans } from '../../../src/core/draw/wrap.ts'
-import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
-import { exerciseNumber } from '../../../src/lessons/format/exerciseOrder.ts'
+import { lessonNumber } from '../../../src/lessons/format/course/currentCourse.ts'
+import { exerciseNumber } from '../../../src/lessons/format/course/exerciseOrder.ts'
 import {
   type Counts,
   type ExerciseCounts,

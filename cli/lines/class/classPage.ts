@@ -6,8 +6,8 @@
 
 import { count } from '../../../src/core/base/verdict.ts'
 import { escapeXml } from '../../../src/core/draw/svg/svgParts.ts'
-import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
-import { exerciseNumber } from '../../../src/lessons/format/exerciseOrder.ts'
+import { lessonNumber } from '../../../src/lessons/format/course/currentCourse.ts'
+import { exerciseNumber } from '../../../src/lessons/format/course/exerciseOrder.ts'
 import { shownOptions } from '../../../src/lessons/format/optionOrder.ts'
 import {
   type Counts,

@@ -1,6 +1,6 @@
 /** Renders one student's results as an HTML page, including a trace of the first failure in each answer. */
 
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { escapeXml } from '../../../src/core/draw/svg/svgParts.ts'
 import { safeText, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { SHARED_PROGRAM } from '../../../src/lessons/format/pages/sharedProgram.ts'

@@ -1,9 +1,9 @@
 /** Formats assignments for the course map and for commands. */
-import { say, t } from '../../../src/core/base/language.ts'
-import { type Line, toned } from '../../../src/core/base/view.ts'
+import { say, t } from '../../../src/core/base/text/language.ts'
+import { type Line, toned } from '../../../src/core/base/views/view.ts'
 import { justify } from '../../../src/core/draw/wrap.ts'
 import type { Progress } from '../../../src/learner/workspace/progress.ts'
-import { type Assignment, penaltyWords } from '../../../src/lessons/format/assignments.ts'
+import { type Assignment, penaltyWords } from '../../../src/lessons/format/course/assignments.ts'
 
 /** Returns a heading such as `hw1: Clocks, due 2027-03-01`. */
 export function assignmentHeading({ id, title, due, latePenalty, needsFullPass }: Assignment): string {

@@ -1,5 +1,5 @@
 /** Stacks blocks of lines into one column, and finds the page that starts at any of its rows. */
-import { type Line, lineText } from '../../../src/core/base/view.ts'
+import { type Line, lineText } from '../../../src/core/base/views/view.ts'
 
 export interface Block {
   readonly lines: readonly Line[]

@@ -1,9 +1,9 @@
 /** Groups the rows of a failed trace's timeline into the steps that a failure's diagram draws. */
 
-import { t } from '../../../src/core/base/language.ts'
-import { data, joined } from '../../../src/core/base/localizableText.ts'
-import { commaList } from '../../../src/core/base/phrasing.ts'
-import type { TimelineRow, TimelineView } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { data, joined } from '../../../src/core/base/text/localizableText.ts'
+import { commaList } from '../../../src/core/base/text/phrasing.ts'
+import type { TimelineRow, TimelineView } from '../../../src/core/base/views/view.ts'
 import { withEarlierSends } from '../../../src/core/draw/timeline/earlierSends.ts'
 import { withPicks } from '../../../src/core/draw/timeline/forScreen.ts'
 import { isLateNote } from '../../../src/core/draw/timeline/lateSteps.ts'

@@ -1,7 +1,7 @@
 /** Lays out the check results so far for the exercise screen. */
 
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { cutLine, lineWidth, padLine, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import type { CheckReport, CheckResult, Exercise } from '../../../src/exercises/format/exercise.ts'
 import { FINISHED_STAGE } from '../../../src/exercises/format/project.ts'

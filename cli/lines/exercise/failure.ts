@@ -1,11 +1,16 @@
 /** Lays out a failed check as one column: what happened, the diagram, the rule, and then the code that ran. */
 
-import { say, t, tn } from '../../../src/core/base/language.ts'
-import { commaList } from '../../../src/core/base/phrasing.ts'
+import { say, t, tn } from '../../../src/core/base/text/language.ts'
+import { commaList } from '../../../src/core/base/text/phrasing.ts'
 import { count } from '../../../src/core/base/verdict.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { cutLine, indentBy, wrapSpans } from '../../../src/core/draw/wrap.ts'
-import { happenedText, quotedLine, ruleTexts, sentenceOf } from '../../../src/exercises/check/reportWords.ts'
+import {
+  happenedText,
+  quotedLine,
+  ruleTexts,
+  sentenceOf,
+} from '../../../src/exercises/check/report/reportWords.ts'
 import {
   codeLegend,
   type FunctionListing,
@@ -16,8 +21,8 @@ import { pinnedSteps } from '../../../src/exercises/excerpt/listedSteps.ts'
 import { withMarkedFields } from '../../../src/exercises/excerpt/withMarkedFields.ts'
 import type { CheckReport, CheckResult } from '../../../src/exercises/format/exercise.ts'
 import { cardQuotations } from '../../../src/lessons/format/algorithm/lessonAlgorithms.ts'
-import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
-import { currentHeading } from '../../../src/lessons/format/headings.ts'
+import { lessonNumber } from '../../../src/lessons/format/course/currentCourse.ts'
+import { currentHeading } from '../../../src/lessons/format/structure/headings.ts'
 import { learnCommand } from '../learnCommand.ts'
 import { REPORT_ROWS, tracePicture } from '../trace/tracePicture.ts'
 import { wrapAfter } from '../wrapAfter.ts'

@@ -1,5 +1,5 @@
 /** Renders the output of `audit --mutate`, listing each surviving mutant as a diff that can be pasted. */
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import type { Mutation } from '../../../src/exercises/audit/mutate.ts'
 import { wrapAfter } from '../wrapAfter.ts'

@@ -1,16 +1,16 @@
 /** Renders the report for a passing answer: what the checks did and did not show, and the answer's cost. */
 
-import { say, sayLabel, t, tn } from '../../../src/core/base/language.ts'
+import { say, sayLabel, t, tn } from '../../../src/core/base/text/language.ts'
 import { count } from '../../../src/core/base/verdict.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { indentBy } from '../../../src/core/draw/wrap.ts'
-import { notShownIn, strongerChecksFor, warningText } from '../../../src/exercises/check/passWords.ts'
-import { costsOf, sentenceOf, shownIn, undecidedIn } from '../../../src/exercises/check/reportWords.ts'
+import { notShownIn, strongerChecksFor, warningText } from '../../../src/exercises/check/report/passWords.ts'
+import { costsOf, sentenceOf, shownIn, undecidedIn } from '../../../src/exercises/check/report/reportWords.ts'
 import type { CheckReport } from '../../../src/exercises/format/exercise.ts'
 import { privatePartOf } from '../../../src/exercises/format/handoutRecord.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import { shellWord } from '../../../src/host/files/shellWord.ts'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
 import { pane } from '../panes.ts'
 import { checkLines, mark, type ReportOptions, renderLabelled } from './reportOptions.ts'
 import { survivedLines } from './survivedLines.ts'
@@ -36,7 +36,7 @@ export function passedLines(report: CheckReport, options: ReportOptions): Line[]
   const unfinished = undecidedIn(report)
   const { length } = report.checks
   const isPartial = Boolean(unseen || options.hasPrivate)
-  const summary = unfinished.length === 0 ? describePass(length, isPartial, options) : say('No check failed.')
+  const summary = unfinished.length === 0 ? describePass(length, isPartial) : say('No check failed.')
   const shown = renderList(t('Tested'), shownIn(report).map(sayLabel), options)
   const notShown = limitLines(report, options)
   const everyCheck = report.checks.flatMap((check) => checkLines(check, options))
@@ -70,9 +70,7 @@ export function passedLines(report: CheckReport, options: ReportOptions): Line[]
   ]
 }
 
-/** Printed reports keep their released word, "held", because scripts may look for it. */
-function describePass(n: number, isPartial: boolean, { keys }: ReportOptions): string {
-  if (!keys) return say(isPartial ? `All ${n} public checks held.` : `All ${n} checks held.`)
+function describePass(n: number, isPartial: boolean): string {
   return isPartial ? t('All {n} public checks passed.', { n }) : t('All {n} checks passed.', { n })
 }
 

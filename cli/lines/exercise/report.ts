@@ -4,10 +4,10 @@
  */
 
 import { sum } from '../../../src/core/base/collections.ts'
-import { say, t, tn } from '../../../src/core/base/language.ts'
-import { type Line, plain, type Tone, toned } from '../../../src/core/base/view.ts'
+import { say, t, tn } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, type Tone, toned } from '../../../src/core/base/views/view.ts'
 import { indentBy, justify, textWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
-import { partialPassNotes, unjudgedIn } from '../../../src/exercises/check/passWords.ts'
+import { partialPassNotes, unjudgedIn } from '../../../src/exercises/check/report/passWords.ts'
 import { problemSource } from '../../../src/exercises/excerpt/problemSource.ts'
 import type { CheckReport, CheckResult } from '../../../src/exercises/format/exercise.ts'
 import { milestoneText } from '../../../src/exercises/format/milestones.ts'
@@ -123,7 +123,7 @@ function before(report: CheckReport, options: ReportOptions): Line[] {
       ...plain(
         options.keys
           ? t('{n} checks passed before this one', { n: passed.length })
-          : say(`${passed.length} checks held before this one`),
+          : say(`${passed.length} checks passed before this one`),
       ),
     ],
   ]

@@ -1,7 +1,7 @@
 /** Rendering options and helpers shared by all parts of a check report. */
 
-import { say, t } from '../../../src/core/base/language.ts'
-import { type Line, lineText, plain, type Tone, toned } from '../../../src/core/base/view.ts'
+import { say, t } from '../../../src/core/base/text/language.ts'
+import { type Line, lineText, plain, type Tone, toned } from '../../../src/core/base/views/view.ts'
 import { padLine, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import type { CheckResult, Exercise } from '../../../src/exercises/format/exercise.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'

@@ -1,7 +1,7 @@
 /** Renders the results of the learner's scenarios, with the failing line and trace of each failure. */
-import { say, t } from '../../../src/core/base/language.ts'
+import { say, t } from '../../../src/core/base/text/language.ts'
 import { count } from '../../../src/core/base/verdict.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { renderView } from '../../../src/core/draw/text.ts'
 import { indentBy, justify, lineWidth } from '../../../src/core/draw/wrap.ts'
 import type { ScenarioResult } from '../../../src/library/kit/checkFacts.ts'

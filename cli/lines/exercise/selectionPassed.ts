@@ -1,9 +1,9 @@
 /** Renders a run of selected checks that all held, which must not look like a pass of the exercise. */
-import { say, t } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { say, t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
-import { unjudgedIn, warningText } from '../../../src/exercises/check/passWords.ts'
-import { undecidedIn } from '../../../src/exercises/check/reportWords.ts'
+import { unjudgedIn, warningText } from '../../../src/exercises/check/report/passWords.ts'
+import { undecidedIn } from '../../../src/exercises/check/report/reportWords.ts'
 import type { CheckReport } from '../../../src/exercises/format/exercise.ts'
 import { checkLines, type ReportOptions, renderLabelled } from './reportOptions.ts'
 

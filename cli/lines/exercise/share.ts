@@ -2,7 +2,7 @@
  * Formats a check report for sharing, as 72-column plain text with instructions for reproducing the result.
  */
 
-import { type Line, lineText, plain } from '../../../src/core/base/view.ts'
+import { type Line, lineText, plain } from '../../../src/core/base/views/view.ts'
 import type { CheckReport, Exercise } from '../../../src/exercises/format/exercise.ts'
 import { SHARED_PROGRAM } from '../../../src/lessons/format/pages/sharedProgram.ts'
 import { firstFailure, reportLines } from './report.ts'

@@ -1,9 +1,9 @@
 /** Describes the listed steps of a failure for a screen reader: the state that changed, and the lines that ran. */
 
-import { say, t } from '../../../src/core/base/language.ts'
-import { type LocalizableText, prose, sentence } from '../../../src/core/base/localizableText.ts'
-import { plain } from '../../../src/core/base/view.ts'
-import type { ShownHandler } from '../../../src/exercises/check/shownHandler.ts'
+import { say, t } from '../../../src/core/base/text/language.ts'
+import { type LocalizableText, prose, sentence } from '../../../src/core/base/text/localizableText.ts'
+import { plain } from '../../../src/core/base/views/view.ts'
+import type { ShownHandler } from '../../../src/exercises/check/report/shownHandler.ts'
 import { listedSteps } from '../../../src/exercises/excerpt/listedSteps.ts'
 import type { CheckResult } from '../../../src/exercises/format/exercise.ts'
 import { wrapAfter } from '../wrapAfter.ts'

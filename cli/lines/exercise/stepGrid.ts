@@ -1,6 +1,6 @@
 /** Draws a selection of a trace's steps on the lanes that they use, with a summary line for each gap. */
-import { phrase, say, sayEvent, t } from '../../../src/core/base/language.ts'
-import { data } from '../../../src/core/base/localizableText.ts'
+import { phrase, say, sayEvent, t } from '../../../src/core/base/text/language.ts'
+import { data } from '../../../src/core/base/text/localizableText.ts'
 import { count } from '../../../src/core/base/verdict.ts'
 import {
   type Line,
@@ -10,7 +10,7 @@ import {
   type TimelineView,
   type Tone,
   toned,
-} from '../../../src/core/base/view.ts'
+} from '../../../src/core/base/views/view.ts'
 import { Canvas } from '../../../src/core/draw/paint/canvas.ts'
 import { withSendRemark } from '../../../src/core/draw/timeline/earlierSends.ts'
 import { MARKS } from '../../../src/core/draw/timeline/marks.ts'

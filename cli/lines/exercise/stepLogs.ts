@@ -1,6 +1,6 @@
 /** Renders the logs of a store that describes itself, as they are after the marked step of a failed trace. */
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { renderView } from '../../../src/core/draw/text.ts'
 import { lineWidth, padLine } from '../../../src/core/draw/wrap.ts'
 import type { CheckResult } from '../../../src/exercises/format/exercise.ts'

@@ -1,7 +1,7 @@
 /** Fits the steps around the marked step of a failed trace into a given height, by choosing which ones to draw. */
 
-import { repeated } from '../../../src/core/base/localizableText.ts'
-import { type Line, lineText, type TimelineView } from '../../../src/core/base/view.ts'
+import { repeated } from '../../../src/core/base/text/localizableText.ts'
+import { type Line, lineText, type TimelineView } from '../../../src/core/base/views/view.ts'
 import {
   consequencesOf,
   type DrawnStep,

@@ -1,10 +1,10 @@
 /** Renders how much a passing answer survived, with a picture of one of those runs. */
 
-import { say, sayLabel, t } from '../../../src/core/base/language.ts'
-import { grouped } from '../../../src/core/base/localizableText.ts'
-import { englishList } from '../../../src/core/base/text.ts'
+import { say, sayLabel, t } from '../../../src/core/base/text/language.ts'
+import { grouped } from '../../../src/core/base/text/localizableText.ts'
+import { englishList } from '../../../src/core/base/text/text.ts'
 import { count } from '../../../src/core/base/verdict.ts'
-import { type Line, plain, type Tone, toned } from '../../../src/core/base/view.ts'
+import { type Line, plain, type Tone, toned } from '../../../src/core/base/views/view.ts'
 import { Canvas } from '../../../src/core/draw/paint/canvas.ts'
 import { cutLine, textWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import type { CheckReport } from '../../../src/exercises/format/exercise.ts'

@@ -1,7 +1,7 @@
 /** Lays out a task, with a first page that says where to start. */
 import { join } from 'node:path'
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'

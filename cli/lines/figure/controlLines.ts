@@ -1,8 +1,8 @@
 /** Renders a figure's controls: switches and pickers in a row, and two ranges as a grid of verdicts. */
 
-import type { FigureRun } from '../../../src/core/base/figure.ts'
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, plain, type Tone, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import type { FigureRun } from '../../../src/core/base/views/figure.ts'
+import { type Line, plain, type Tone, toned } from '../../../src/core/base/views/view.ts'
 import type { FigureAlgorithm } from '../../../src/core/draw/algorithm/algorithmAtStep.ts'
 import { beside, cell, groupToFit, padLine, widest } from '../../../src/core/draw/pictures/cells.ts'
 import { lineWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'

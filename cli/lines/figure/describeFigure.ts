@@ -1,6 +1,6 @@
 /** Collects the number, caption and controls of a cell's figure. */
 
-import { t } from '../../../src/core/base/language.ts'
+import { t } from '../../../src/core/base/text/language.ts'
 import type { FigureAlgorithm } from '../../../src/core/draw/algorithm/algorithmAtStep.ts'
 import { figureAlgorithm } from '../../../src/lessons/format/algorithm/figureAlgorithm.ts'
 import { algorithmFor } from '../../../src/lessons/format/algorithm/lessonAlgorithms.ts'

@@ -1,5 +1,5 @@
 /** Renders everything that a figure's screen leaves out. */
-import type { Line } from '../../../src/core/base/view.ts'
+import type { Line } from '../../../src/core/base/views/view.ts'
 import { stackBlocks } from '../../../src/core/draw/pictures/cells.ts'
 import { commandsAt } from '../../../src/lessons/format/figure/applySetting.ts'
 import { withShownNames } from '../../../src/lessons/run/figure/shownNames.ts'

@@ -1,5 +1,5 @@
 /** Lays out a figure on a screen, with its algorithm card beside it if the screen is wide enough. */
-import { plain, toned } from '../../../src/core/base/view.ts'
+import { plain, toned } from '../../../src/core/base/views/view.ts'
 import { padLine } from '../../../src/core/draw/wrap.ts'
 import { isWarningView } from '../../../src/lessons/run/cellWarnings.ts'
 import type { PlayedCard } from '../algorithm/cardWindow.ts'

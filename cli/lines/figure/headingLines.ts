@@ -1,6 +1,6 @@
 /** Renders a figure's heading: its caption, its controls, and the line of the card that it breaks. */
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, toned } from '../../../src/core/base/views/view.ts'
 import { blocksAt, numberOfSwitch } from '../../../src/core/draw/algorithm/algorithmAtStep.ts'
 import { beside, widest } from '../../../src/core/draw/pictures/cells.ts'
 import { rowsOf } from '../algorithm/algorithmLines.ts'

@@ -1,9 +1,9 @@
 /** Fits the picture of a figure into a height: its timeline, the state of its nodes, and the network. */
 
-import type { FigureRun } from '../../../src/core/base/figure.ts'
-import type { Scene, SceneMessage } from '../../../src/core/base/scene.ts'
-import type { Arrow } from '../../../src/core/base/spaceTime.ts'
-import { type Line, lineText, plain } from '../../../src/core/base/view.ts'
+import type { FigureRun } from '../../../src/core/base/views/figure.ts'
+import type { Scene, SceneMessage } from '../../../src/core/base/views/scene.ts'
+import type { Arrow } from '../../../src/core/base/views/spaceTime.ts'
+import { type Line, lineText, plain } from '../../../src/core/base/views/view.ts'
 import { stepScenes } from '../../../src/core/draw/figure/figureSteps.ts'
 import { paintPicture } from '../../../src/core/draw/pictures/paintPicture.ts'
 import { paintChanges } from '../../../src/core/draw/shown/paintVariables.ts'
@@ -84,9 +84,8 @@ const crowdedRuns = new WeakMap<FigureRun, boolean>()
  */
 function isCrowded(run: FigureRun): boolean {
   if (run.picture !== 'stage' || run.spaceTime || run.timeline === null || !isNarrated(run)) return false
-  const result = crowdedRuns.get(run) ?? peakInFlight(bareDiagram(run.timeline)) > MAX_IN_FLIGHT
-  crowdedRuns.set(run, result)
-  return result
+  const { timeline } = run
+  return crowdedRuns.getOrInsertComputed(run, () => peakInFlight(bareDiagram(timeline)) > MAX_IN_FLIGHT)
 }
 
 /** Shows what the website's tiles do: the state of each node, and the messages in flight. */
@@ -258,7 +257,5 @@ const runsWithoutTimeline = new WeakMap<FigureRun, FigureRun>()
 
 /** Returns the same object each time, so that its measurements are cached. */
 function withoutTimeline(run: FigureRun): FigureRun {
-  const result = runsWithoutTimeline.get(run) ?? { ...run, timeline: null }
-  runsWithoutTimeline.set(run, result)
-  return result
+  return runsWithoutTimeline.getOrInsertComputed(run, () => ({ ...run, timeline: null }))
 }

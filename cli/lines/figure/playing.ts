@@ -1,6 +1,6 @@
 /** Defines the state in which a screen shows a figure: its run, its step and its controls. */
-import type { FigureRun } from '../../../src/core/base/figure.ts'
-import type { Line } from '../../../src/core/base/view.ts'
+import type { FigureRun } from '../../../src/core/base/views/figure.ts'
+import type { Line } from '../../../src/core/base/views/view.ts'
 import type { ControlPanel } from './controlLines.ts'
 import type { Figure } from './describeFigure.ts'
 

@@ -1,9 +1,9 @@
 /** Renders the state of a scene's nodes, either below the lanes of a timeline or as a table. */
 
-import type { FigurePicture } from '../../../src/core/base/figure.ts'
-import { sayLabel, t } from '../../../src/core/base/language.ts'
-import type { Hue, Scene, SceneLevels, SceneMessage, SceneNode } from '../../../src/core/base/scene.ts'
-import { type Line, lineText, plain, type Tone, termTone, toned } from '../../../src/core/base/view.ts'
+import { sayLabel, t } from '../../../src/core/base/text/language.ts'
+import type { FigurePicture } from '../../../src/core/base/views/figure.ts'
+import type { Hue, Scene, SceneLevels, SceneMessage, SceneNode } from '../../../src/core/base/views/scene.ts'
+import { type Line, lineText, plain, type Tone, termTone, toned } from '../../../src/core/base/views/view.ts'
 import { type LogRow, logColumns, paintState } from '../../../src/core/draw/live/paintState.ts'
 import { LOOKS } from '../../../src/core/draw/live/paintTiles.ts'
 import { beside, cell, legend, widest } from '../../../src/core/draw/pictures/cells.ts'

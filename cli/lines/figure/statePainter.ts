@@ -1,11 +1,11 @@
 /** Chooses how a figure draws the state of its nodes: as a table, as logs, or as one of the special pictures. */
 
-import type { FigureRun } from '../../../src/core/base/figure.ts'
-import { t } from '../../../src/core/base/language.ts'
-import type { Scene } from '../../../src/core/base/scene.ts'
-import type { StatePicture, VotesPicture } from '../../../src/core/base/statePicture.ts'
-import type { Line } from '../../../src/core/base/view.ts'
-import { toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import type { FigureRun } from '../../../src/core/base/views/figure.ts'
+import type { Scene } from '../../../src/core/base/views/scene.ts'
+import type { StatePicture, VotesPicture } from '../../../src/core/base/views/statePicture.ts'
+import type { Line } from '../../../src/core/base/views/view.ts'
+import { toned } from '../../../src/core/base/views/view.ts'
 import { stepScenes } from '../../../src/core/draw/figure/figureSteps.ts'
 import { looseMarks } from '../../../src/core/draw/figure/looseMarks.ts'
 import { paintGrid } from '../../../src/core/draw/idea/paintGrid.ts'

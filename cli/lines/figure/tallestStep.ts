@@ -1,6 +1,6 @@
 /** Keeps a part of a figure at one height, so that nothing moves from one step to the next. */
-import type { FigureRun } from '../../../src/core/base/figure.ts'
-import type { Line } from '../../../src/core/base/view.ts'
+import type { FigureRun } from '../../../src/core/base/views/figure.ts'
+import type { Line } from '../../../src/core/base/views/view.ts'
 
 const heights = new WeakMap<FigureRun, Map<string, number>>()
 
@@ -10,11 +10,10 @@ export function tallestStep(
   key: string,
   linesAt: (index: number) => readonly Line[],
 ): number {
-  const known = heights.get(run) ?? new Map<string, number>()
-  heights.set(run, known)
-  const height = known.get(key) ?? Math.max(0, ...run.steps.map((_, index) => linesAt(index).length))
-  known.set(key, height)
-  return height
+  const known = heights.getOrInsert(run, new Map<string, number>())
+  return known.getOrInsertComputed(key, () =>
+    Math.max(0, ...run.steps.map((_, index) => linesAt(index).length)),
+  )
 }
 
 /** Appends `filler` until there are at least `count` lines. */

@@ -1,6 +1,6 @@
 /** Chooses the rows of a diagram that explain its violation, for a screen that has no room for all of them. */
-import type { FigureRun } from '../../../src/core/base/figure.ts'
-import type { Note } from '../../../src/core/base/spaceTime.ts'
+import type { FigureRun } from '../../../src/core/base/views/figure.ts'
+import type { Note } from '../../../src/core/base/views/spaceTime.ts'
 import type { Stroke } from '../../../src/core/draw/spaceTime/text/orderStrokes.ts'
 import type { DiagramRow } from '../../../src/core/draw/spaceTime/text/paintDiagram.ts'
 

@@ -1,8 +1,9 @@
 /** Words the labels of a figure's picture: in the learner's language and, for a screen, without abbreviations. */
-import type { FigureRun } from '../../../src/core/base/figure.ts'
-import { currentLanguage, sayPicture, sayScene, sayView, t } from '../../../src/core/base/language.ts'
-import { data, type LocalizableText } from '../../../src/core/base/localizableText.ts'
-import type { Note } from '../../../src/core/base/spaceTime.ts'
+
+import { currentLanguage, sayPicture, sayScene, sayView, t } from '../../../src/core/base/text/language.ts'
+import { data, type LocalizableText } from '../../../src/core/base/text/localizableText.ts'
+import type { FigureRun } from '../../../src/core/base/views/figure.ts'
+import type { Note } from '../../../src/core/base/views/spaceTime.ts'
 import { termName } from '../../../src/core/draw/shown/variableRows.ts'
 import { saySpaceTime } from '../../../src/core/draw/spaceTime/spaceTimeWords.ts'
 
@@ -35,8 +36,7 @@ const spellings = new WeakMap<FigureRun, FigureRun>()
 /** Writes `T3` as `(term 3)`, `put_ok` as `put ok`, and `a✓ b✓` as `a b (committed)`. Like `translated`, it returns the same object each time. */
 export function spelledOut(recorded: FigureRun): FigureRun {
   const run = translated(recorded)
-  if (!spellings.has(run)) spellings.set(run, spellOut(run))
-  return spellings.get(run)!
+  return spellings.getOrInsertComputed(run, () => spellOut(run))
 }
 
 function spellOut(run: FigureRun): FigureRun {

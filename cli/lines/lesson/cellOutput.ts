@@ -1,7 +1,7 @@
 /** Renders commands and their results, for lesson cells and for the REPL. */
 
-import { say, t } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned, type View } from '../../../src/core/base/view.ts'
+import { say, t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, toned, type View } from '../../../src/core/base/views/view.ts'
 import { withBreakableJson } from '../../../src/core/draw/breakableJson.ts'
 import { highlight } from '../../../src/core/draw/markdown/highlight.ts'
 import { foldRepeats } from '../../../src/core/draw/timeline/foldRepeats.ts'

@@ -1,8 +1,8 @@
 /** Types and rendering helpers shared by all kinds of lesson cell. */
 
-import type { FigureRun } from '../../../src/core/base/figure.ts'
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, plain, type Tone, toned, type View } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import type { FigureRun } from '../../../src/core/base/views/figure.ts'
+import { type Line, plain, type Tone, toned, type View } from '../../../src/core/base/views/view.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import { justify } from '../../../src/core/draw/wrap.ts'
 import type { BreakingFigure } from '../../../src/lessons/format/algorithm/breakingFigures.ts'

@@ -1,6 +1,6 @@
 /** Converts a cell to text that can be copied and shared. */
 
-import type { View } from '../../../src/core/base/view.ts'
+import type { View } from '../../../src/core/base/views/view.ts'
 import { goldenText } from '../../../src/core/scenario/play.ts'
 import { algorithmMarkdown } from '../../../src/lessons/format/algorithm/algorithmMarkdown.ts'
 import { modelAnswer } from '../../../src/lessons/format/modelAnswer.ts'

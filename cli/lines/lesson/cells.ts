@@ -1,8 +1,15 @@
 /** Renders lesson cells as styled lines, for both the screen and plain text output. */
 
-import { phrase, t, tn } from '../../../src/core/base/language.ts'
-import { commaList } from '../../../src/core/base/phrasing.ts'
-import { type Line, plain, type Span, type Tone, toned, type View } from '../../../src/core/base/view.ts'
+import { phrase, t, tn } from '../../../src/core/base/text/language.ts'
+import { commaList } from '../../../src/core/base/text/phrasing.ts'
+import {
+  type Line,
+  plain,
+  type Span,
+  type Tone,
+  toned,
+  type View,
+} from '../../../src/core/base/views/view.ts'
 import { cutLine, lineWidth, textWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { splitWords, textsOf } from '../../../src/core/scenario/words.ts'
 import { isCodeShown, isWrittenAsFigure } from '../../../src/lessons/format/figure/figureSpec.ts'

@@ -1,6 +1,6 @@
 /** Renders a challenge on the lesson's page, with its goal and the learner's progress. */
-import { t, tn } from '../../../src/core/base/language.ts'
-import { plain, toned } from '../../../src/core/base/view.ts'
+import { t, tn } from '../../../src/core/base/text/language.ts'
+import { plain, toned } from '../../../src/core/base/views/view.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import type { ChallengeCell } from '../../../src/lessons/format/lesson.ts'
 import { commandLines } from './cellOutput.ts'

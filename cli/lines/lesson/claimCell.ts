@@ -1,8 +1,8 @@
 /** Renders a claim cell with its statement, its verdict and the runs that support it. */
 
-import { say, t } from '../../../src/core/base/language.ts'
-import { sentences } from '../../../src/core/base/phrasing.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { say, t } from '../../../src/core/base/text/language.ts'
+import { sentences } from '../../../src/core/base/text/phrasing.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import { justify, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import type { ClaimCell } from '../../../src/lessons/format/lesson.ts'

@@ -1,5 +1,5 @@
 /** Highlights the code of a cell. */
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { highlight } from '../../../src/core/draw/markdown/highlight.ts'
 import { wrapCode } from '../../../src/core/draw/markdown/markdown.ts'
 import { isAppCell, type RunCell } from '../../../src/lessons/format/lesson.ts'

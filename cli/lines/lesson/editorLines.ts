@@ -1,8 +1,8 @@
 /** Renders the editor that takes the place of a cell on the page. */
 
-import type { FigureRun } from '../../../src/core/base/figure.ts'
-import { phrase, t, tn } from '../../../src/core/base/language.ts'
-import { type Line, linesView, plain, type Tone, toned } from '../../../src/core/base/view.ts'
+import { phrase, t, tn } from '../../../src/core/base/text/language.ts'
+import type { FigureRun } from '../../../src/core/base/views/figure.ts'
+import { type Line, linesView, plain, type Tone, toned } from '../../../src/core/base/views/view.ts'
 import { highlight } from '../../../src/core/draw/markdown/highlight.ts'
 import { renderView } from '../../../src/core/draw/text.ts'
 import { indentBy, justify, textWidth } from '../../../src/core/draw/wrap.ts'

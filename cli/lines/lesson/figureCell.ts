@@ -1,9 +1,9 @@
 /** Renders the parts that make a scenario cell a figure on the lesson's page and in plain text. */
 
-import type { FigureRun } from '../../../src/core/base/figure.ts'
-import { t } from '../../../src/core/base/language.ts'
-import { withCurlyQuotes } from '../../../src/core/base/phrasing.ts'
-import { type Line, lineText, plain, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { withCurlyQuotes } from '../../../src/core/base/text/phrasing.ts'
+import type { FigureRun } from '../../../src/core/base/views/figure.ts'
+import { type Line, lineText, plain, toned } from '../../../src/core/base/views/view.ts'
 import { stackBlocks } from '../../../src/core/draw/pictures/cells.ts'
 import { otherSettings } from '../../../src/lessons/format/figure/settingWords.ts'
 import { isAppCell } from '../../../src/lessons/format/lesson.ts'

@@ -1,6 +1,6 @@
 /** Renders a lab: its commands, its recorded output, and the result of a live run if there was one. */
-import { phrase, t } from '../../../src/core/base/language.ts'
-import { type Line, plain, type Tone, toned } from '../../../src/core/base/view.ts'
+import { phrase, t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, type Tone, toned } from '../../../src/core/base/views/view.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import type { LabCell } from '../../../src/lessons/format/lesson.ts'
 import { IDLE } from '../../../src/lessons/run/cellState.ts'

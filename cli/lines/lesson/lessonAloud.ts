@@ -1,10 +1,10 @@
 /** Renders a whole lesson for screen readers, with diagrams as sentences and no symbols. */
 
 import { isDeepStrictEqual } from 'node:util'
-import type { FigureRun } from '../../../src/core/base/figure.ts'
-import { say, t, tn } from '../../../src/core/base/language.ts'
-import { sentences, withCurlyQuotes } from '../../../src/core/base/phrasing.ts'
-import { type Line, plain, type View } from '../../../src/core/base/view.ts'
+import { say, t, tn } from '../../../src/core/base/text/language.ts'
+import { sentences, withCurlyQuotes } from '../../../src/core/base/text/phrasing.ts'
+import type { FigureRun } from '../../../src/core/base/views/figure.ts'
+import { type Line, plain, type View } from '../../../src/core/base/views/view.ts'
 import { plainInline } from '../../../src/core/draw/markdown/inlineSpans.ts'
 import { markdownForScreenReader } from '../../../src/core/draw/markdown/screenReader.ts'
 import { fateWords, saySpaceTime } from '../../../src/core/draw/spaceTime/spaceTimeWords.ts'
@@ -12,7 +12,7 @@ import { spokenLine, spokenText } from '../../../src/core/draw/spokenText.ts'
 import { renderView } from '../../../src/core/draw/text.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { breakingFigures } from '../../../src/lessons/format/algorithm/breakingFigures.ts'
-import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
+import { lessonNumber } from '../../../src/lessons/format/course/currentCourse.ts'
 import { isWrittenAsFigure } from '../../../src/lessons/format/figure/figureSpec.ts'
 import { otherSettings } from '../../../src/lessons/format/figure/settingWords.ts'
 import {

@@ -1,6 +1,6 @@
 /** Renders the end of a lesson, which is one list of the places where the learner can go next. */
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { stackBlocks } from '../../../src/core/draw/pictures/cells.ts'
 import { cutLine, justify, textWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { wrapAfter } from '../wrapAfter.ts'

@@ -2,11 +2,11 @@
  * Renders the sidebar that wide terminals show next to a lesson. It contains the lesson's outline and
  * relevant glossary terms.
  */
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { joinCjkLines } from '../../../src/core/draw/cjk.ts'
 import { cutLine, justify, wrapSpans } from '../../../src/core/draw/wrap.ts'
-import { chineseName, keyOf, termLabel } from '../../../src/lessons/format/termLabel.ts'
+import { chineseName, keyOf, termLabel } from '../../../src/lessons/format/language/termLabel.ts'
 import { usesIn } from '../../../src/lessons/search/termLinks.ts'
 import type { TermNames } from '../../../src/lessons/search/termNames.ts'
 import { pane } from '../panes.ts'

@@ -1,7 +1,7 @@
 /** Renders a whole lesson as plain text. */
 
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, toned } from '../../../src/core/base/views/view.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { breakingFigures } from '../../../src/lessons/format/algorithm/breakingFigures.ts'

@@ -1,8 +1,8 @@
 /** Renders the list of lessons and sources that a lesson links to. */
 
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
-import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
+import { lessonNumber } from '../../../src/lessons/format/course/currentCourse.ts'
 import type { Link } from '../../../src/lessons/format/links.ts'
 import { wrapAfter } from '../wrapAfter.ts'
 

@@ -1,6 +1,6 @@
 /** Renders a notebook's plain code cell on the screen: its code, and then a result that is as small as the prompt's. */
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { highlight } from '../../../src/core/draw/markdown/highlight.ts'
 import { wrapCode } from '../../../src/core/draw/markdown/markdown.ts'
 import { justify, lineWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'

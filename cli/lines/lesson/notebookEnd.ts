@@ -1,6 +1,6 @@
 /** Renders the end of a notebook's page down to its prompt: the answer to a line that didn't become a cell, and the lines that wait. */
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { justify, lineWidth } from '../../../src/core/draw/wrap.ts'
 import type { Exchange } from '../../../src/lessons/run/savedResults.ts'
 import { wrapAfter } from '../wrapAfter.ts'

@@ -1,10 +1,7 @@
 /** Splits a lesson into the pieces that make up its page: prose, cells and collapsible sections. */
 
-import { t } from '../../../src/core/base/language.ts'
+import { t } from '../../../src/core/base/text/language.ts'
 import { foldedParts } from '../../../src/core/draw/algorithm/algorithmParts.ts'
-import { answerEnd } from '../../../src/lessons/format/answerEnd.ts'
-import { evidenceOf } from '../../../src/lessons/format/evidence.ts'
-import { plainHeading } from '../../../src/lessons/format/headings.ts'
 import {
   type Cell,
   isProblemCell,
@@ -12,6 +9,9 @@ import {
   type Lesson,
   type RunCell,
 } from '../../../src/lessons/format/lesson.ts'
+import { answerEnd } from '../../../src/lessons/format/structure/answerEnd.ts'
+import { evidenceOf } from '../../../src/lessons/format/structure/evidence.ts'
+import { plainHeading } from '../../../src/lessons/format/structure/headings.ts'
 import {
   formerNames,
   isBlank,
@@ -19,7 +19,7 @@ import {
   markdownOf,
   outlineOf,
   type Segment,
-} from '../../../src/lessons/format/outline.ts'
+} from '../../../src/lessons/format/structure/outline.ts'
 import { isNote, noteMarkdown } from '../../../src/lessons/notebook/notes.ts'
 import type { SavedCell } from '../../../src/lessons/run/savedResults.ts'
 

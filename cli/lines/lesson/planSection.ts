@@ -1,9 +1,9 @@
 /** Marks where a section of the crash course ends on its lesson's page, and names the next one. */
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
-import { isTakeawaysHeading } from '../../../src/lessons/format/mainLine.ts'
-import { markdownOf } from '../../../src/lessons/format/outline.ts'
+import { isTakeawaysHeading } from '../../../src/lessons/format/structure/mainLine.ts'
+import { markdownOf } from '../../../src/lessons/format/structure/outline.ts'
 import { END, foldChain, type Piece, splitBefore } from './pieces.ts'
 import type { SectionStart } from './sectionStart.ts'
 

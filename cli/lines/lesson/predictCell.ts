@@ -1,8 +1,8 @@
 /** Renders a prediction cell, showing its options and, once one is chosen, the right answer. */
 
-import { t } from '../../../src/core/base/language.ts'
-import type { Scene, SceneNode } from '../../../src/core/base/scene.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import type { Scene, SceneNode } from '../../../src/core/base/views/scene.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { plainInline } from '../../../src/core/draw/markdown/inlineSpans.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import { justify, lineWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'

@@ -1,12 +1,12 @@
 /** Divides a lesson into the blocks of its printed form. */
 
-import { t, tn } from '../../../src/core/base/language.ts'
-import { type Line, toned } from '../../../src/core/base/view.ts'
+import { t, tn } from '../../../src/core/base/text/language.ts'
+import { type Line, toned } from '../../../src/core/base/views/view.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { programName } from '../../../src/host/files/programName.ts'
-import { withoutEvidence } from '../../../src/lessons/format/evidence.ts'
 import { drawingsOf } from '../../../src/lessons/format/figure/drawings.ts'
 import type { Cell, Lesson, PredictCell } from '../../../src/lessons/format/lesson.ts'
+import { withoutEvidence } from '../../../src/lessons/format/structure/evidence.ts'
 import { learnCommand } from '../learnCommand.ts'
 import { foldChain, type Piece, piecesOf } from './pieces.ts'
 import { printedOrder } from './readingOrder.ts'

@@ -1,5 +1,5 @@
 /** Renders the picture of a generated problem, and lays out its options or its answer on the same screen. */
-import { type Line, plain, type View } from '../../../src/core/base/view.ts'
+import { type Line, plain, type View } from '../../../src/core/base/views/view.ts'
 import { renderView } from '../../../src/core/draw/text.ts'
 import { lineWidth } from '../../../src/core/draw/wrap.ts'
 import { type CellLines, indent } from './cellParts.ts'

@@ -1,7 +1,7 @@
 /** Renders a notebook's `ts protocol` block with the line numbers that its errors use. */
 
-import { say } from '../../../src/core/base/language.ts'
-import { type Line, toned } from '../../../src/core/base/view.ts'
+import { say } from '../../../src/core/base/text/language.ts'
+import { type Line, toned } from '../../../src/core/base/views/view.ts'
 import { highlight } from '../../../src/core/draw/markdown/highlight.ts'
 import { wrapCode } from '../../../src/core/draw/markdown/markdown.ts'
 import { wrapAfter } from '../wrapAfter.ts'

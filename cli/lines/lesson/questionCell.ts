@@ -1,8 +1,8 @@
 /** Renders an interview question and, once the learner asks for it, the answer. */
 
-import { t } from '../../../src/core/base/language.ts'
-import { sentences } from '../../../src/core/base/phrasing.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { sentences } from '../../../src/core/base/text/phrasing.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import type { QuestionCell } from '../../../src/lessons/format/lesson.ts'

@@ -1,8 +1,8 @@
 /** Moves a lesson's optional pieces below its ending. They keep their ids, so saved positions stay valid. */
-import { t } from '../../../src/core/base/language.ts'
+import { t } from '../../../src/core/base/text/language.ts'
 import { isRun, type Lesson } from '../../../src/lessons/format/lesson.ts'
 import { shownSources } from '../../../src/lessons/format/lessonFacts.ts'
-import { closingQuestions, isTakeawaysHeading } from '../../../src/lessons/format/mainLine.ts'
+import { closingQuestions, isTakeawaysHeading } from '../../../src/lessons/format/structure/mainLine.ts'
 import { END, type Piece } from './pieces.ts'
 
 const QUESTIONS = '#questions'

@@ -1,5 +1,5 @@
 /** Finds and highlights text in rendered lines, including matches that span a line break. */
-import { type Line, lineText, type Span, type Tone } from '../../../src/core/base/view.ts'
+import { type Line, lineText, type Span, type Tone } from '../../../src/core/base/views/view.ts'
 
 /** A range within one line, in UTF-16 code units. */
 interface Range {
@@ -38,9 +38,7 @@ interface Flow {
 const FLOW_CACHE = new WeakMap<readonly Line[], Flow>()
 
 function flowOf(lines: readonly Line[]): Flow {
-  const flow = FLOW_CACHE.get(lines) ?? buildFlow(lines)
-  FLOW_CACHE.set(lines, flow)
-  return flow
+  return FLOW_CACHE.getOrInsertComputed(lines, () => buildFlow(lines))
 }
 
 function buildFlow(lines: readonly Line[]): Flow {

@@ -1,7 +1,8 @@
 /** Locates a section on a lesson's page by its heading or the title of its fold. */
-import { currentHeading, plainHeading } from '../../../src/lessons/format/headings.ts'
+
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
-import { markdownOf } from '../../../src/lessons/format/outline.ts'
+import { currentHeading, plainHeading } from '../../../src/lessons/format/structure/headings.ts'
+import { markdownOf } from '../../../src/lessons/format/structure/outline.ts'
 import { foldChain, type Piece, piecesOf } from './pieces.ts'
 
 export interface SectionStart {

@@ -1,8 +1,8 @@
 /** Lays out a slide so that its commands or question stay in place while the result scrolls. */
 
-import type { FigureRun } from '../../../src/core/base/figure.ts'
-import { tn } from '../../../src/core/base/language.ts'
-import { type Line, lineText, plain, toned } from '../../../src/core/base/view.ts'
+import { tn } from '../../../src/core/base/text/language.ts'
+import type { FigureRun } from '../../../src/core/base/views/figure.ts'
+import { type Line, lineText, plain, toned } from '../../../src/core/base/views/view.ts'
 import { codeBlocksIn } from '../../../src/core/draw/markdown/lexer.ts'
 import { widest } from '../../../src/core/draw/pictures/cells.ts'
 import { cutLine, lineWidth, padLine, textWidth } from '../../../src/core/draw/wrap.ts'

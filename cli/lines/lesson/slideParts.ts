@@ -1,8 +1,8 @@
 /** Renders the two parts of a slide: its source (the commands or the question) and its result. */
 
-import { say, t } from '../../../src/core/base/language.ts'
-import { sentences } from '../../../src/core/base/phrasing.ts'
-import { type Line, lineText, plain, type Tone, toned, type View } from '../../../src/core/base/view.ts'
+import { say, t } from '../../../src/core/base/text/language.ts'
+import { sentences } from '../../../src/core/base/text/phrasing.ts'
+import { type Line, lineText, plain, type Tone, toned, type View } from '../../../src/core/base/views/view.ts'
 import { highlight } from '../../../src/core/draw/markdown/highlight.ts'
 import { lexBlocks } from '../../../src/core/draw/markdown/lexer.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'

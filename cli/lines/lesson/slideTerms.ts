@@ -1,13 +1,13 @@
 /** Tracks which glossary terms a lesson's slides have defined, and defines the others when a question needs them. */
 
-import { t } from '../../../src/core/base/language.ts'
+import { t } from '../../../src/core/base/text/language.ts'
 import { joinCjkLines } from '../../../src/core/draw/cjk.ts'
 import { allTokens, lex } from '../../../src/core/draw/markdown/lexer.ts'
 import type { Term } from '../../../src/lessons/format/glossary.ts'
+import { termLabel } from '../../../src/lessons/format/language/termLabel.ts'
+import { translator } from '../../../src/lessons/format/language/translator.ts'
 import type { Cell } from '../../../src/lessons/format/lesson.ts'
 import { shownOptions } from '../../../src/lessons/format/optionOrder.ts'
-import { termLabel } from '../../../src/lessons/format/termLabel.ts'
-import { translator } from '../../../src/lessons/format/translator.ts'
 import { usesIn } from '../../../src/lessons/search/termLinks.ts'
 import { TermNames } from '../../../src/lessons/search/termNames.ts'
 

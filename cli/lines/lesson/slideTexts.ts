@@ -1,7 +1,7 @@
 /** Selects the prose that a lesson's slides keep: whatever its figures and questions can't be understood without. */
 
 import type { Token } from 'marked'
-import { t } from '../../../src/core/base/language.ts'
+import { t } from '../../../src/core/base/text/language.ts'
 import { allTokens, lex, lexBlocks } from '../../../src/core/draw/markdown/lexer.ts'
 import { drawingsOf } from '../../../src/lessons/format/figure/drawings.ts'
 

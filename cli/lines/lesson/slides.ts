@@ -1,10 +1,10 @@
 /** Divides a lesson into presentation slides, each with one heading, cell or short text. */
 
-import { t } from '../../../src/core/base/language.ts'
+import { t } from '../../../src/core/base/text/language.ts'
 import type { Term } from '../../../src/lessons/format/glossary.ts'
 import type { Cell, Lesson } from '../../../src/lessons/format/lesson.ts'
-import { isTakeawaysHeading } from '../../../src/lessons/format/mainLine.ts'
-import { markdownOf } from '../../../src/lessons/format/outline.ts'
+import { isTakeawaysHeading } from '../../../src/lessons/format/structure/mainLine.ts'
+import { markdownOf } from '../../../src/lessons/format/structure/outline.ts'
 import { describeFigure, type Figure } from '../figure/describeFigure.ts'
 import { piecesOf } from './pieces.ts'
 import { SlideTerms } from './slideTerms.ts'

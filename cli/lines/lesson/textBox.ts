@@ -1,6 +1,6 @@
 /** The state, key handling and rendering of a multiline text editor. */
 
-import { type Line, plain, type Tone } from '../../../src/core/base/view.ts'
+import { type Line, plain, type Tone } from '../../../src/core/base/views/view.ts'
 import { graphemes, mergeCells, textWidth } from '../../../src/core/draw/wrap.ts'
 import { applyEdit, type Caret, edgeAfter, insertAt } from '../../terminal/caret.ts'
 import type { KeyPress } from '../../terminal/keyPresses.ts'

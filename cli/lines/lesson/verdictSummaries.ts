@@ -1,6 +1,6 @@
 /** Sums up the verdicts of a notebook's cells, and compares them with those that the cells expect. */
-import { say, t } from '../../../src/core/base/language.ts'
-import { type Line, toned } from '../../../src/core/base/view.ts'
+import { say, t } from '../../../src/core/base/text/language.ts'
+import { type Line, toned } from '../../../src/core/base/views/view.ts'
 import { protocols } from '../../../src/core/protocols/index.ts'
 import { initialSetting } from '../../../src/lessons/format/figure/controls.ts'
 import { figureSpecOf } from '../../../src/lessons/format/figure/figureSpec.ts'

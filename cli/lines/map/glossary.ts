@@ -1,12 +1,12 @@
 /** Renders glossary entries, each with its definition and the lessons that cover it. */
 
-import { currentLanguage, t } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { currentLanguage, t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
-import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
+import { lessonNumber } from '../../../src/lessons/format/course/currentCourse.ts'
 import type { Term } from '../../../src/lessons/format/glossary.ts'
+import { chineseName, keyOf } from '../../../src/lessons/format/language/termLabel.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
-import { chineseName, keyOf } from '../../../src/lessons/format/termLabel.ts'
 
 /** A lesson is called by its `name`, or else by its id. */
 type NamedLesson = Pick<Lesson, 'id' | 'number'> & { readonly name?: string }

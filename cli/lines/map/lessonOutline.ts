@@ -1,6 +1,6 @@
 /** Renders the parts of the map's preview that place a lesson: its sections, exercises and prerequisites. */
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { cutLine } from '../../../src/core/draw/wrap.ts'
 import { countedCells, piecesOf, sectionOf, sectionsOf } from '../lesson/pieces.ts'
 import type { MapItem } from './mapItems.ts'

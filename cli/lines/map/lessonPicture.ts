@@ -1,5 +1,5 @@
 /** Picks a picture for the map's preview from a lesson's recorded output, so that no cell has to run. */
-import { type Line, type Tone, termTone, toned } from '../../../src/core/base/view.ts'
+import { type Line, type Tone, termTone, toned } from '../../../src/core/base/views/view.ts'
 import { textWidth } from '../../../src/core/draw/wrap.ts'
 import { cellsOf, isRun, type Lesson } from '../../../src/lessons/format/lesson.ts'
 

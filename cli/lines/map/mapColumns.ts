@@ -1,5 +1,5 @@
 /** Arranges the units of the course map in columns, with as much of each as there is room for. */
-import { type Line, lineText, plain, toned } from '../../../src/core/base/view.ts'
+import { type Line, lineText, plain, toned } from '../../../src/core/base/views/view.ts'
 import { meter } from '../../../src/core/draw/live/paintTiles.ts'
 import { cutLine, justify, lineWidth, padLine, textWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { runsOfUnits } from '../../../src/lessons/format/lesson.ts'

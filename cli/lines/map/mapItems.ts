@@ -1,7 +1,7 @@
 /** Lists a course's lessons, exercises and incidents in the order of the course map, and assigns them to units. */
 
-import { t } from '../../../src/core/base/language.ts'
 import { ownValue } from '../../../src/core/base/ownValue.ts'
+import { t } from '../../../src/core/base/text/language.ts'
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
 import {
   type ExerciseProgress,
@@ -9,14 +9,14 @@ import {
   type LessonProgress,
   type Progress,
 } from '../../../src/learner/workspace/progress.ts'
-import { unitQuestion } from '../../../src/lessons/format/courseRoute.ts'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
-import { exercisesOf, lessonOf } from '../../../src/lessons/format/exerciseOrder.ts'
+import { unitQuestion } from '../../../src/lessons/format/course/courseRoute.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
+import { exercisesOf, lessonOf } from '../../../src/lessons/format/course/exerciseOrder.ts'
+import type { Week } from '../../../src/lessons/format/course/parsePaths.ts'
+import { EVERYTHING } from '../../../src/lessons/format/course/parsePaths.ts'
+import { mappedPath, weekTitle } from '../../../src/lessons/format/course/paths.ts'
 import type { Incident } from '../../../src/lessons/format/incident/incident.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
-import type { Week } from '../../../src/lessons/format/parsePaths.ts'
-import { EVERYTHING } from '../../../src/lessons/format/parsePaths.ts'
-import { mappedPath, weekTitle } from '../../../src/lessons/format/paths.ts'
 import type { IncidentWork } from '../../../src/lessons/incident/incidentWork.ts'
 
 /** The part of a course that the map shows. */

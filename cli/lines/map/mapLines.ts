@@ -1,14 +1,14 @@
 /** Formats the names, rows and unit summaries of the items on the course map. */
 
-import { t, tn } from '../../../src/core/base/language.ts'
-import { commaList } from '../../../src/core/base/phrasing.ts'
-import { type Line, plain, type Tone, toned } from '../../../src/core/base/view.ts'
+import { t, tn } from '../../../src/core/base/text/language.ts'
+import { commaList } from '../../../src/core/base/text/phrasing.ts'
+import { type Line, plain, type Tone, toned } from '../../../src/core/base/views/view.ts'
 import { cutLine, justify, lineWidth, textWidth } from '../../../src/core/draw/wrap.ts'
 import { exerciseMinutes } from '../../../src/exercises/format/exerciseMinutes.ts'
-import { assignmentsWith } from '../../../src/lessons/format/assignments.ts'
-import { lessonLabel } from '../../../src/lessons/format/courseRoute.ts'
-import { currentCourse, lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
-import { exerciseNumber } from '../../../src/lessons/format/exerciseOrder.ts'
+import { assignmentsWith } from '../../../src/lessons/format/course/assignments.ts'
+import { lessonLabel } from '../../../src/lessons/format/course/courseRoute.ts'
+import { currentCourse, lessonNumber } from '../../../src/lessons/format/course/currentCourse.ts'
+import { exerciseNumber } from '../../../src/lessons/format/course/exerciseOrder.ts'
 import type { MapItem, Unit } from './mapItems.ts'
 import { cellsDone, INCIDENT_MINUTES, isDone, isInProgress, minutesLeft } from './mapProgress.ts'
 

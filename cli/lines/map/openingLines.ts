@@ -1,7 +1,7 @@
 /** Renders the two scenes of the opening, each as a caption, the servers' tiles and a few sentences. */
-import { phrase, sayLive, t } from '../../../src/core/base/language.ts'
-import type { LiveNode, LiveView } from '../../../src/core/base/liveView.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { phrase, sayLive, t } from '../../../src/core/base/text/language.ts'
+import type { LiveNode, LiveView } from '../../../src/core/base/views/liveView.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import {
   type Places,
   paintTiles,

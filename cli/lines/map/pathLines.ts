@@ -1,11 +1,11 @@
 /** Formats the length of a path, and the list from which a learner chooses one. */
-import { t, tn } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { t, tn } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { cutLine, justify, lineWidth, textWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import type { Progress } from '../../../src/learner/workspace/progress.ts'
-import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
+import { lessonNumber } from '../../../src/lessons/format/course/currentCourse.ts'
+import type { Path } from '../../../src/lessons/format/course/paths.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
-import type { Path } from '../../../src/lessons/format/paths.ts'
 import { markSelected } from '../panes.ts'
 
 export function minutesOf(lessons: readonly Lesson[]): number {

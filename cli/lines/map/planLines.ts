@@ -1,9 +1,9 @@
 /** Renders the sections of a crash course, for its screen and for the `path` command. */
-import { phrase, t, tn } from '../../../src/core/base/language.ts'
-import { type Line, plain, type Tone, toned } from '../../../src/core/base/view.ts'
+import { phrase, t, tn } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, type Tone, toned } from '../../../src/core/base/views/view.ts'
 import { cutLine, justify, lineWidth } from '../../../src/core/draw/wrap.ts'
 import type { PlannedSection } from '../../../src/learner/review/studyPlan.ts'
-import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
+import { lessonNumber } from '../../../src/lessons/format/course/currentCourse.ts'
 import { markSelected } from '../panes.ts'
 
 const RESULT_WORDS: { readonly [result in PlannedSection['result']]: readonly [Tone, string] } = {

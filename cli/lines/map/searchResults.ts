@@ -1,5 +1,5 @@
 /** Renders a search result, for both the search screen and the `search` command. */
-import { type Line, lineText, plain, type Span, toned } from '../../../src/core/base/view.ts'
+import { type Line, lineText, plain, type Span, toned } from '../../../src/core/base/views/view.ts'
 import { safeLine, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import type { SearchResult } from '../../../src/lessons/search/courseSearch.ts'
 import { resultPlace, snippetPieces } from '../../../src/lessons/search/searchWording.ts'

@@ -1,13 +1,13 @@
 /** Renders the current flashcard of a review, and the summary at its end. */
 
-import { phrase, t, tn } from '../../../src/core/base/language.ts'
-import { type Line, lineText, plain, toned } from '../../../src/core/base/view.ts'
+import { phrase, t, tn } from '../../../src/core/base/text/language.ts'
+import { type Line, lineText, plain, toned } from '../../../src/core/base/views/view.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import { markdownForScreenReader } from '../../../src/core/draw/markdown/screenReader.ts'
 import { cutLine, indentBy, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import type { Flashcard } from '../../../src/learner/review/flashcards.ts'
 import type { ReviewSession } from '../../../src/learner/review/reviewSession.ts'
-import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
+import { lessonNumber } from '../../../src/lessons/format/course/currentCourse.ts'
 import { feedbackBeforeRule, feedbackOn, hasWorking } from '../../../src/lessons/format/problem/feedback.ts'
 import { indent, inlineMarkdown } from '../lesson/cellParts.ts'
 import { inOneRow, problemLines } from '../lesson/problemLines.ts'

@@ -1,5 +1,5 @@
 /** Lays out the main pane of the review screen. */
-import { t } from '../../../src/core/base/language.ts'
+import { t } from '../../../src/core/base/text/language.ts'
 import type { ReviewSession } from '../../../src/learner/review/reviewSession.ts'
 import type { CellLines } from '../lesson/cellParts.ts'
 import { answeredProblem } from '../lesson/problemLines.ts'

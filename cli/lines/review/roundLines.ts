@@ -1,9 +1,9 @@
 /** Renders how far a round of review has come. */
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import type { Flashcard } from '../../../src/learner/review/flashcards.ts'
 import type { ReviewSession } from '../../../src/learner/review/reviewSession.ts'
-import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
+import { lessonNumber } from '../../../src/lessons/format/course/currentCourse.ts'
 import { pane } from '../panes.ts'
 
 const MAX_SIGNS = 20

@@ -1,6 +1,6 @@
 /** Renders the run behind a flashcard: the commands that lead up to it, and its output. */
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, toned } from '../../../src/core/base/views/view.ts'
 import { renderView } from '../../../src/core/draw/text.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { chainTo, type RunCell } from '../../../src/lessons/format/lesson.ts'

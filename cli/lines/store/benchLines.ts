@@ -1,7 +1,7 @@
 /** Renders the results of `project bench`, and says what makes the comparison unequal. */
-import { say, sayLabel } from '../../../src/core/base/language.ts'
-import { grouped } from '../../../src/core/base/localizableText.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { say, sayLabel } from '../../../src/core/base/text/language.ts'
+import { grouped } from '../../../src/core/base/text/localizableText.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { textWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { type BenchResult, LOAD, type Measurement, type Phase } from '../../../src/systems/runtime/index.ts'
 import { wrapAfter } from '../wrapAfter.ts'

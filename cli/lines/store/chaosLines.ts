@@ -1,7 +1,7 @@
 /** Renders the faults and the verdict of `project chaos`. */
-import { phrase, say, t } from '../../../src/core/base/language.ts'
+import { phrase, say, t } from '../../../src/core/base/text/language.ts'
 import { count } from '../../../src/core/base/verdict.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { safeLine, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { type HistoryOperation, operationText } from '../../../src/core/history/history.ts'
 import { programName } from '../../../src/host/files/programName.ts'

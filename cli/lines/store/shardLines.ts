@@ -1,6 +1,6 @@
 /** Draws who owns each shard of a running store, with a row for each group. */
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { lineWidth, padLine } from '../../../src/core/draw/wrap.ts'
 
 export interface ShardsView {

@@ -1,8 +1,8 @@
 /** Lays out a store that runs as real processes: a tile for each server, its figures, and the latest events. */
-import { t } from '../../../src/core/base/language.ts'
-import type { LiveNode } from '../../../src/core/base/liveView.ts'
-import { grouped } from '../../../src/core/base/localizableText.ts'
-import { type Line, plain, type Tone, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { grouped } from '../../../src/core/base/text/localizableText.ts'
+import type { LiveNode } from '../../../src/core/base/views/liveView.ts'
+import { type Line, plain, type Tone, toned } from '../../../src/core/base/views/view.ts'
 import { LOOKS, paintTiles, placeTiles, TILE_HEIGHT } from '../../../src/core/draw/live/paintTiles.ts'
 import { Canvas } from '../../../src/core/draw/paint/canvas.ts'
 import { cutLine, padLine, safeLine, wrapSpans } from '../../../src/core/draw/wrap.ts'

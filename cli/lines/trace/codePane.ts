@@ -1,6 +1,6 @@
 /** Renders the debugger's code pane, which shows one of the functions that a step ran. */
-import { say, t } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { say, t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { cutLine, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import type { ListedFunction } from '../../../src/lessons/code/stepCode.ts'
 import { markedListing, markedSummary, type StepCode } from '../../../src/lessons/code/stepCode.ts'

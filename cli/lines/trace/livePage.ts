@@ -1,8 +1,8 @@
 /** Lays out a run's board, and below it the state, the latest events and the verdicts. */
-import { say, sayLive, t, tn } from '../../../src/core/base/language.ts'
-import { type LiveEvent, type LiveView, roundedTime } from '../../../src/core/base/liveView.ts'
+import { say, sayLive, t, tn } from '../../../src/core/base/text/language.ts'
 import { count } from '../../../src/core/base/verdict.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { type LiveEvent, type LiveView, roundedTime } from '../../../src/core/base/views/liveView.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { eventText } from '../../../src/core/draw/live/eventText.ts'
 import { paintState } from '../../../src/core/draw/live/paintState.ts'
 import { TILE_HEIGHT } from '../../../src/core/draw/live/paintTiles.ts'

@@ -1,6 +1,6 @@
 /** Renders the global state at one step of a trace as a list of sections, or in part. */
-import { say, sayLabel, t } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { say, sayLabel, t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import type { NodeFact, StepDetails } from '../../../src/core/draw/inspect.ts'
 import { sightSections } from '../../../src/core/draw/inspectView.ts'
 import { renderView } from '../../../src/core/draw/text.ts'

@@ -1,8 +1,7 @@
 /** Renders the debugger's timeline, with filtered steps collapsed and the current step highlighted. */
 
-import { withLabelValues } from '../../../src/compat/views/labelValues.ts'
-import { tn } from '../../../src/core/base/language.ts'
-import type { Line, TimelineRow, TimelineView } from '../../../src/core/base/view.ts'
+import { tn } from '../../../src/core/base/text/language.ts'
+import type { Line, TimelineRow, TimelineView } from '../../../src/core/base/views/view.ts'
 import { paintTimeline } from '../../../src/core/draw/paint/paintTimeline.ts'
 import type { StepSummary } from '../../../src/core/draw/steps.ts'
 import { withEarlierSends } from '../../../src/core/draw/timeline/earlierSends.ts'
@@ -10,6 +9,7 @@ import { withEffectRows } from '../../../src/core/draw/timeline/effectRows.ts'
 import { withPicks } from '../../../src/core/draw/timeline/forScreen.ts'
 import { timeLabel } from '../../../src/core/draw/timeline/rowLabels.ts'
 import { cutLine } from '../../../src/core/draw/wrap.ts'
+import { withLabelValues } from '../../../src/migrations/labelValues.ts'
 
 /** The zoom levels: externally visible events only, every step, or every step with its effects. */
 export const ZOOMS = ['overview', 'steps', 'detail'] as const

@@ -1,7 +1,7 @@
 /** Renders the diagram of a trace, collapsing the steps far from the violation if it is too tall. */
 
-import { sayEvent, t } from '../../../src/core/base/language.ts'
-import { repeated } from '../../../src/core/base/localizableText.ts'
+import { sayEvent, t } from '../../../src/core/base/text/language.ts'
+import { repeated } from '../../../src/core/base/text/localizableText.ts'
 import {
   type Line,
   lineText,
@@ -10,7 +10,7 @@ import {
   type TimelineView,
   toned,
   type View,
-} from '../../../src/core/base/view.ts'
+} from '../../../src/core/base/views/view.ts'
 import { paintTimeline } from '../../../src/core/draw/paint/paintTimeline.ts'
 import { renderView } from '../../../src/core/draw/text.ts'
 import { withEarlierSends } from '../../../src/core/draw/timeline/earlierSends.ts'

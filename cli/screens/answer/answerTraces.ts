@@ -1,8 +1,8 @@
 /** A hook that replays traces against the answer and opens them in the debugger. */
 import { useState } from 'react'
-import { t } from '../../../src/core/base/language.ts'
+import { t } from '../../../src/core/base/text/language.ts'
 import type { CheckResult } from '../../../src/exercises/format/exercise.ts'
-import { exerciseNumber } from '../../../src/lessons/format/exerciseOrder.ts'
+import { exerciseNumber } from '../../../src/lessons/format/course/exerciseOrder.ts'
 import type { StoryWalk } from '../../../src/library/kit/trace.ts'
 import { answerWalk, type Walk } from '../../course/walk.ts'
 import { useIsFront } from '../../hooks/front.ts'

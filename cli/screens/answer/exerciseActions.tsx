@@ -1,7 +1,7 @@
 /** Binds the keys of the exercise screen. Each function returns the handlers for one group of them. */
 import { useEffect, useRef } from 'react'
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, toned } from '../../../src/core/base/views/view.ts'
 import { Reading } from '../../components/Reading.tsx'
 import { fallbackEditor } from '../../course/editor.ts'
 import { useInterrupt, useKeys, useLend } from '../../hooks/keys.tsx'

@@ -1,9 +1,9 @@
 /** The texts in the exercise screen's header: its title, the verdict, and the learner's score. */
-import { t } from '../../../src/core/base/language.ts'
+import { t } from '../../../src/core/base/text/language.ts'
 import type { CheckReport } from '../../../src/exercises/format/exercise.ts'
 import { unfinishedSearch } from '../../../src/exercises/format/unfinishedSearch.ts'
 import { exerciseStatusOf, failsNewerChecks, NOT_TRIED } from '../../../src/learner/workspace/progress.ts'
-import { exerciseNumber } from '../../../src/lessons/format/exerciseOrder.ts'
+import { exerciseNumber } from '../../../src/lessons/format/course/exerciseOrder.ts'
 import type { Course, ExerciseSession } from '../../course/course.ts'
 
 export function taskTitle(exercise: ExerciseSession['exercise']): string[] {

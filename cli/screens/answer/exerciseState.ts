@@ -1,6 +1,6 @@
 /** A hook that gathers the state of the exercise screen, which its page shows and its keys change. */
 import { useMemo, useState } from 'react'
-import type { Algorithm } from '../../../src/core/base/algorithm.ts'
+import type { Algorithm } from '../../../src/core/base/views/algorithm.ts'
 import type { CheckResult, Exercise } from '../../../src/exercises/format/exercise.ts'
 import type { Progress } from '../../../src/learner/workspace/progress.ts'
 import { algorithmsOf } from '../../../src/lessons/format/algorithm/lessonAlgorithms.ts'

@@ -1,6 +1,6 @@
 /** A hook that reveals the hints of a failed check one at a time. */
 import { useState } from 'react'
-import { t } from '../../../src/core/base/language.ts'
+import { t } from '../../../src/core/base/text/language.ts'
 import type { CheckResult } from '../../../src/exercises/format/exercise.ts'
 import { withHints } from '../../../src/learner/workspace/progress.ts'
 import type { Course } from '../../course/course.ts'

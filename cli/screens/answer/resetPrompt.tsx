@@ -1,7 +1,7 @@
 /** The prompt that asks for confirmation before the starter code replaces the answer. */
-import { t } from '../../../src/core/base/language.ts'
-import { sentences } from '../../../src/core/base/phrasing.ts'
-import { plain, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { sentences } from '../../../src/core/base/text/phrasing.ts'
+import { plain, toned } from '../../../src/core/base/views/view.ts'
 import { Styled } from '../../components/Styled.tsx'
 import { useConfirmation } from '../../hooks/confirmation.ts'
 import type { Notify } from '../../hooks/notice.ts'

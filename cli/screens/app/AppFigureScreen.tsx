@@ -1,8 +1,8 @@
 /** The figure of a `ts app` block, which steps through the run of one check at a time. */
 import { useMemo, useState } from 'react'
 import { cutPath } from '../../../src/core/base/app/playback.ts'
-import { say, t } from '../../../src/core/base/language.ts'
-import { lineText, toned } from '../../../src/core/base/view.ts'
+import { say, t } from '../../../src/core/base/text/language.ts'
+import { lineText, toned } from '../../../src/core/base/views/view.ts'
 import { wrapCode } from '../../../src/core/draw/markdown/markdown.ts'
 import { Frame } from '../../components/Frame.tsx'
 import { Page } from '../../components/Page.tsx'

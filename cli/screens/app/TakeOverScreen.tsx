@@ -1,8 +1,8 @@
 /** The screen on which the learner chooses which request goes next, or which fault happens. */
 import { useState } from 'react'
 import { cutPath, type Playback } from '../../../src/core/base/app/playback.ts'
-import { t } from '../../../src/core/base/language.ts'
-import { toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { toned } from '../../../src/core/base/views/view.ts'
 import { Frame } from '../../components/Frame.tsx'
 import { Page } from '../../components/Page.tsx'
 import { useKeys } from '../../hooks/keys.tsx'

@@ -1,8 +1,8 @@
 /** The debugger's screen for the pictures of state, each drawn from the trace up to the current step. */
 
 import { useMemo, useState } from 'react'
-import { say, sayLabel, t } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { say, sayLabel, t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { PictureProblem } from '../../../src/core/draw/pictures/recordedRun.ts'
 import { type PictureKind, pictureKinds, runPicture } from '../../../src/core/draw/pictures/runPicture.ts'
 import { renderView } from '../../../src/core/draw/text.ts'

@@ -1,8 +1,8 @@
 /** A hook for the selection on the debugger's board, and the moves with which it branches off the trace. */
 import { useEffect, useMemo, useState } from 'react'
-import { t } from '../../../src/core/base/language.ts'
-import type { LiveNode } from '../../../src/core/base/liveView.ts'
-import { toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import type { LiveNode } from '../../../src/core/base/views/liveView.ts'
+import { toned } from '../../../src/core/base/views/view.ts'
 import { nextChoices } from '../../../src/core/run/explore/nextChoices.ts'
 import { ScenarioProblem } from '../../../src/core/scenario/problem.ts'
 import type { Run } from '../../../src/core/scenario/session.ts'

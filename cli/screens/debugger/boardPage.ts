@@ -1,8 +1,8 @@
 /** A hook for the debugger's board: what it shows at a step, and the node whose state it lists. */
 
 import { useMemo, useState } from 'react'
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, plain } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain } from '../../../src/core/base/views/view.ts'
 import { chronicleAt } from '../../../src/core/draw/live/chronicle.ts'
 import { liveViewOf, withClocks } from '../../../src/core/draw/live/liveViewOf.ts'
 import { paintPicture } from '../../../src/core/draw/pictures/paintPicture.ts'

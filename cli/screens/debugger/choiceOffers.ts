@@ -1,6 +1,6 @@
 /** Groups the possible moves at a step of a trace into the board's offers. */
 import { sameCanonical } from '../../../src/core/base/canonical.ts'
-import { say, t } from '../../../src/core/base/language.ts'
+import { say, t } from '../../../src/core/base/text/language.ts'
 import { messageLabel } from '../../../src/core/draw/labels.ts'
 import { moveLabel, timerLabel } from '../../../src/core/draw/moveLabels.ts'
 import type { Body } from '../../../src/core/node/node.ts'

@@ -1,6 +1,6 @@
 /** A hook that lays out the debugger's code view, below the latest rows of the timeline. */
 import { useMemo, useState } from 'react'
-import { toned } from '../../../src/core/base/view.ts'
+import { toned } from '../../../src/core/base/views/view.ts'
 import { indentBy } from '../../../src/core/draw/wrap.ts'
 import type { ListedFunction } from '../../../src/lessons/code/stepCode.ts'
 import { ruleLine } from '../../lines/frame.ts'

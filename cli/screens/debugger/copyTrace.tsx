@@ -1,6 +1,6 @@
 /** A hook that copies a trace as a token or a Mermaid diagram, and shows what it copied. */
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, plain } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain } from '../../../src/core/base/views/view.ts'
 import { mermaidParts } from '../../../src/core/draw/timeline/mermaid.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import { programName } from '../../../src/host/files/programName.ts'

@@ -1,5 +1,5 @@
 /** Binds the debugger's keys. Each function returns the handlers for one group of the key table `world`. */
-import { phrase, t } from '../../../src/core/base/language.ts'
+import { phrase, t } from '../../../src/core/base/text/language.ts'
 import {
   type LiveAction,
   sendRequest,

@@ -1,5 +1,5 @@
 /** A hook that lays out the debugger's body: the open view, between a tour's text and any violation. */
-import { type Line, toned } from '../../../src/core/base/view.ts'
+import { type Line, toned } from '../../../src/core/base/views/view.ts'
 import type { ListedFunction } from '../../../src/lessons/code/stepCode.ts'
 import { beside } from '../../lines/panes.ts'
 import { type LiveRoom, timelineRoom } from '../../lines/trace/livePage.ts'

@@ -1,5 +1,5 @@
 /** Chooses the key hints in the debugger's footer, which depend on the view and on the selection. */
-import { t } from '../../../src/core/base/language.ts'
+import { t } from '../../../src/core/base/text/language.ts'
 import {
   type ActionOf,
   type Binding,

@@ -1,8 +1,8 @@
 /** A hook for the text around the board: what a tour shows, and what a violated property means. */
 
 import { useMemo } from 'react'
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { indentBy, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import type { AnyProperty } from '../../../src/core/world/property.ts'
 import { programName } from '../../../src/host/files/programName.ts'

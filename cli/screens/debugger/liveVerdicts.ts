@@ -1,6 +1,6 @@
 /** A hook that judges the properties for the board, cheaply enough for playback. */
 import { useMemo } from 'react'
-import type { LiveView } from '../../../src/core/base/liveView.ts'
+import type { LiveView } from '../../../src/core/base/views/liveView.ts'
 import { judgeState, type Now } from '../../../src/core/run/explore/evaluateProperties.ts'
 import type { Run } from '../../../src/core/scenario/session.ts'
 import type { StepRecord } from '../../../src/core/world/draft.ts'

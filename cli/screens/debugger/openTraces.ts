@@ -1,6 +1,6 @@
 /** A hook for the traces that are open in the debugger, and the learner's position in each. */
 import { useState } from 'react'
-import { t } from '../../../src/core/base/language.ts'
+import { t } from '../../../src/core/base/text/language.ts'
 import type { NamedWalk, Walk } from '../../course/walk.ts'
 
 /**

@@ -2,8 +2,8 @@
 
 import process from 'node:process'
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
-import { phrase, t } from '../../../src/core/base/language.ts'
-import { toned } from '../../../src/core/base/view.ts'
+import { phrase, t } from '../../../src/core/base/text/language.ts'
+import { toned } from '../../../src/core/base/views/view.ts'
 import type { LiveAction } from '../../../src/core/draw/live/liveActions.ts'
 import { liveViewOf } from '../../../src/core/draw/live/liveViewOf.ts'
 import { FRAME_MS, playFrame } from '../../../src/core/draw/live/playFrame.ts'

@@ -1,7 +1,7 @@
 /** The debugger's "save as" prompt. */
 import { use, useState } from 'react'
-import { phrase, t } from '../../../src/core/base/language.ts'
-import { type Line, toned } from '../../../src/core/base/view.ts'
+import { phrase, t } from '../../../src/core/base/text/language.ts'
+import { type Line, toned } from '../../../src/core/base/views/view.ts'
 import { StoryProblem } from '../../../src/core/run/trace/trace.ts'
 import { Cursor } from '../../components/Cursor.tsx'
 import { Styled } from '../../components/Styled.tsx'

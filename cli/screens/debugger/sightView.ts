@@ -1,6 +1,6 @@
 /** Derives the board's view from the details of a step, for a trace from another process. Its nodes have no pictures. */
-import { t } from '../../../src/core/base/language.ts'
-import type { LiveEvent, LiveMessage, LiveNode, LiveView } from '../../../src/core/base/liveView.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import type { LiveEvent, LiveMessage, LiveNode, LiveView } from '../../../src/core/base/views/liveView.ts'
 import type { StepDetails } from '../../../src/core/draw/inspect.ts'
 import type { MessageDetails, NodeDetails } from '../../../src/core/world/clusterDetails.ts'
 import type { Walk } from '../../course/walk.ts'

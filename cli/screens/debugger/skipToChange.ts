@@ -1,5 +1,5 @@
 /** Plays a run up to the next change in its picture, for terminals in which nothing may move. */
-import { say } from '../../../src/core/base/language.ts'
+import { say } from '../../../src/core/base/text/language.ts'
 import { changeSentences } from '../../../src/core/draw/clusterSentences.ts'
 import { clusterViewOf } from '../../../src/core/draw/clusterView.ts'
 import { followStep } from '../../../src/core/draw/observed/observedTiles.ts'

@@ -1,6 +1,6 @@
 /** The debugger's ways to move through a trace: by steps, or to the nearest step of some kind. */
-import { t } from '../../../src/core/base/language.ts'
-import { toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { toned } from '../../../src/core/base/views/view.ts'
 import { violationPosition, type Walk } from '../../course/walk.ts'
 import type { Notify } from '../../hooks/notice.ts'
 import { isShown, stopsOf, type TimelineFilter } from '../../lines/trace/timeline.ts'

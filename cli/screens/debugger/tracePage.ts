@@ -1,8 +1,8 @@
 /** A hook that lays out the debugger's timeline, alone or next to the board, and its page of state. */
 
 import { useMemo, useState } from 'react'
-import { say, t } from '../../../src/core/base/language.ts'
-import { type Line, plain, type TimelineRow } from '../../../src/core/base/view.ts'
+import { say, t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, type TimelineRow } from '../../../src/core/base/views/view.ts'
 import { liveViewOf } from '../../../src/core/draw/live/liveViewOf.ts'
 import { indentBy } from '../../../src/core/draw/wrap.ts'
 import { ideaOf } from '../../../src/core/ideas/ideaOf.ts'

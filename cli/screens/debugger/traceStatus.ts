@@ -1,7 +1,7 @@
 /** The parts of the debugger's frame that describe the trace, the filter, the playback and the position. */
-import { sayLabel, t } from '../../../src/core/base/language.ts'
-import { roundedTime } from '../../../src/core/base/liveView.ts'
-import type { Line } from '../../../src/core/base/view.ts'
+import { sayLabel, t } from '../../../src/core/base/text/language.ts'
+import { roundedTime } from '../../../src/core/base/views/liveView.ts'
+import type { Line } from '../../../src/core/base/views/view.ts'
 import { MARK_LEGEND } from '../../../src/lessons/code/stepCode.ts'
 import { narrateStep } from '../../../src/lessons/run/puzzle/openPuzzle.ts'
 import { moreLines } from '../../components/Reading.tsx'

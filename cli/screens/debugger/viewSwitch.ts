@@ -1,7 +1,7 @@
 /** A hook for the view that the debugger shows: the board, the timeline, the state or the code. */
 import { useState } from 'react'
-import { t } from '../../../src/core/base/language.ts'
-import { toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { toned } from '../../../src/core/base/views/view.ts'
 import type { Walk } from '../../course/walk.ts'
 import type { Mark } from '../../hooks/board.ts'
 import type { Notify } from '../../hooks/notice.ts'

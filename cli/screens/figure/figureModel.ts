@@ -1,5 +1,5 @@
 /** The settings of a figure's controls, and the recordings that the kernel has made for them. */
-import type { FigureRun } from '../../../src/core/base/figure.ts'
+import type { FigureRun } from '../../../src/core/base/views/figure.ts'
 import {
   type Control,
   changeSetting,

@@ -1,5 +1,5 @@
 /** Keeps the recordings of a lesson's figures for as long as their cells stay the same. */
-import type { FigureRun } from '../../../src/core/base/figure.ts'
+import type { FigureRun } from '../../../src/core/base/views/figure.ts'
 import { initialSetting } from '../../../src/lessons/format/figure/controls.ts'
 import type { Cell } from '../../../src/lessons/format/lesson.ts'
 import { isNote } from '../../../src/lessons/notebook/notes.ts'
@@ -107,7 +107,7 @@ export class FigureModels {
 
   #add(key: string, figure: Figure, run: FigureRun): void {
     this.#missing.delete(key)
-    if (!this.#models.has(key)) this.#models.set(key, new FigureModel(this.kernel, figure, run))
+    this.#models.getOrInsertComputed(key, () => new FigureModel(this.kernel, figure, run))
   }
 
   #record(createKernel: () => KernelClient, onChange: () => void): void {

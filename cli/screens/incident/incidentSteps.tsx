@@ -1,9 +1,9 @@
 /** Lists the learner's next actions in an incident, and chooses the one for Enter. */
-import { t } from '../../../src/core/base/language.ts'
+import { t } from '../../../src/core/base/text/language.ts'
 import type { PlayedFigure } from '../../../src/lessons/incident/experiments.ts'
 import type { IncidentEngine } from '../../../src/lessons/incident/incidentEngine.ts'
 import type { Course } from '../../course/course.ts'
-import type { OpenIncident } from '../../course/openIncident.ts'
+import type { OpenIncident } from '../../course/incidents/openIncident.ts'
 import type { useMenu } from '../../hooks/menu.ts'
 import type { Navigation } from '../../hooks/navigation.ts'
 import type { Notify } from '../../hooks/notice.ts'

@@ -1,7 +1,7 @@
 /** Lays out the suspects, and below them as many logs side by side as fit. */
 import { useState } from 'react'
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import { cutLine, justify, lineWidth, safeLine, textWidth } from '../../../src/core/draw/wrap.ts'
 import type { Investigation } from '../../../src/lessons/incident/investigation.ts'

@@ -5,10 +5,10 @@
 
 import { Box } from 'ink'
 import { use, useEffect, useState } from 'react'
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, toned } from '../../../src/core/base/views/view.ts'
 import { textWidth } from '../../../src/core/draw/wrap.ts'
-import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
+import { lessonNumber } from '../../../src/lessons/format/course/currentCourse.ts'
 import { Cursor } from '../../components/Cursor.tsx'
 import { Frame, Lines } from '../../components/Frame.tsx'
 import { Page } from '../../components/Page.tsx'

@@ -4,7 +4,7 @@
  */
 import { Box } from 'ink'
 import { useMemo } from 'react'
-import { lineText } from '../../../src/core/base/view.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import { glossaryOf, type Term } from '../../../src/lessons/format/glossary.ts'
 import { TermNames } from '../../../src/lessons/search/termNames.ts'
 import { Lines } from '../../components/Frame.tsx'

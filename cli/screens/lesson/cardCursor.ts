@@ -1,9 +1,9 @@
 /** A hook for the cursor on a card, which opens a part, or the run that fails without a line. */
 
 import { useEffect, useState } from 'react'
-import { type AlgorithmLine, algorithmLines } from '../../../src/core/base/algorithm.ts'
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, lineText, plain, type Span } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type AlgorithmLine, algorithmLines } from '../../../src/core/base/views/algorithm.ts'
+import { type Line, lineText, plain, type Span } from '../../../src/core/base/views/view.ts'
 import {
   type BreakingFigure,
   breakingFigures,

@@ -1,14 +1,14 @@
 /** A hook with the actions that look inside a cell: its figure, the debugger, its bug and its protocol's code. */
 
-import type { Algorithm, AlgorithmLine } from '../../../src/core/base/algorithm.ts'
 import { messageOf } from '../../../src/core/base/errors.ts'
-import type { FigureRun } from '../../../src/core/base/figure.ts'
-import { phrase, t } from '../../../src/core/base/language.ts'
+import { phrase, t } from '../../../src/core/base/text/language.ts'
+import type { Algorithm, AlgorithmLine } from '../../../src/core/base/views/algorithm.ts'
+import type { FigureRun } from '../../../src/core/base/views/figure.ts'
 import { brokenLineWords } from '../../../src/core/draw/algorithm/algorithmWords.ts'
 import { renderView } from '../../../src/core/draw/text.ts'
 import type { BreakingFigure } from '../../../src/lessons/format/algorithm/breakingFigures.ts'
 import { withSwitches } from '../../../src/lessons/format/algorithm/figureAlgorithm.ts'
-import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
+import { lessonNumber } from '../../../src/lessons/format/course/currentCourse.ts'
 import { type ChallengeCell, isAppCell, isRecorded } from '../../../src/lessons/format/lesson.ts'
 import { Reading } from '../../components/Reading.tsx'
 import type { Course } from '../../course/course.ts'

@@ -7,9 +7,9 @@
  * A cell counts as loaded early, while its lines still wait to be rerun, because any new job runs after them. That
  * holds only if they do run, so whatever cancels them must unload the cell, as `#cancelQueued` does.
  */
-import { t, tn } from '../../../src/core/base/language.ts'
-import { commaList } from '../../../src/core/base/phrasing.ts'
-import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { t, tn } from '../../../src/core/base/text/language.ts'
+import { commaList } from '../../../src/core/base/text/phrasing.ts'
+import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
 import { effectOf } from '../../../src/core/scenario/session.ts'
 import { cellsOf, chainTo, isRun, type RunCell } from '../../../src/lessons/format/lesson.ts'
 import { isNote } from '../../../src/lessons/notebook/notes.ts'

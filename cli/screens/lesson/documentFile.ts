@@ -1,7 +1,7 @@
 /** Watches the file of an open lesson or notebook, reloads it when nothing runs, and reports any parse error. */
 
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, toned } from '../../../src/core/base/views/view.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
 import type { LessonText } from '../../course/course.ts'
 import type { DocumentSource } from '../../course/documentSource.ts'

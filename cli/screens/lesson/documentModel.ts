@@ -1,9 +1,9 @@
 /** The state that an open lesson and an open notebook have in common: the text, its figures and questions, and the editor. */
 
-import type { FigureRun } from '../../../src/core/base/figure.ts'
-import { t } from '../../../src/core/base/language.ts'
-import { sentences } from '../../../src/core/base/phrasing.ts'
-import { type Line, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { sentences } from '../../../src/core/base/text/phrasing.ts'
+import type { FigureRun } from '../../../src/core/base/views/figure.ts'
+import { type Line, toned } from '../../../src/core/base/views/view.ts'
 import type { LoadProblem } from '../../../src/host/protocolLoader/loadedProtocols.ts'
 import { hasOpened, type LessonProgress, withOpened } from '../../../src/learner/workspace/progress.ts'
 import {
@@ -21,7 +21,7 @@ import type { KernelClient } from '../../../src/lessons/run/kernel/kernel.ts'
 import type { SavedCell } from '../../../src/lessons/run/savedResults.ts'
 import type { Course } from '../../course/course.ts'
 import type { DocumentSource } from '../../course/documentSource.ts'
-import { newKernel } from '../../course/newSession.ts'
+import { newKernel } from '../../course/kernels/newSession.ts'
 import type { PlanLink } from '../../hooks/navigation.ts'
 import { describeFigure } from '../../lines/figure/describeFigure.ts'
 import type { CellProps } from '../../lines/lesson/cellParts.ts'

@@ -1,6 +1,6 @@
 /** A hook for the selection in the list that ends a lesson. */
 import { useState } from 'react'
-import { type Line, plain } from '../../../src/core/base/view.ts'
+import { type Line, plain } from '../../../src/core/base/views/view.ts'
 import { useNavigation } from '../../hooks/navigation.ts'
 import { END_LINK } from '../../lines/lesson/lessonEnd.ts'
 import { END } from '../../lines/lesson/pieces.ts'

@@ -1,7 +1,7 @@
 /** A hook that starts a lab or a prompt on its servers, after asking for consent if the lesson comes from an outside course. */
 
-import { phrase, t } from '../../../src/core/base/language.ts'
-import { toned } from '../../../src/core/base/view.ts'
+import { phrase, t } from '../../../src/core/base/text/language.ts'
+import { toned } from '../../../src/core/base/views/view.ts'
 import type { LabCell } from '../../../src/lessons/format/lesson.ts'
 import type { Course } from '../../course/course.ts'
 import { isBuiltInLesson } from '../../course/readLessons.ts'
@@ -41,7 +41,7 @@ export function useLabConsent(
   return {
     run: (cell) =>
       withConsent(() => {
-        void labs.run(cell)
+        void labs.run(lesson, cell)
         page.showResult(cell.id)
       }),
     openPrompt: (cell) => withConsent(() => showLabPrompt(navigation, course, cell, labs.isTrusted)),

@@ -1,6 +1,6 @@
 /** Selects the few keys for a lesson's footer, and the entries of its menu that can run now. */
 
-import { t } from '../../../src/core/base/language.ts'
+import { t } from '../../../src/core/base/text/language.ts'
 import { codeBlocksIn } from '../../../src/core/draw/markdown/lexer.ts'
 import { textWidth } from '../../../src/core/draw/wrap.ts'
 import {

@@ -1,8 +1,8 @@
 /** The state of an open lesson, which counts toward the course and stores the learner's edits apart from its text. */
-import { LAYOUT } from '../../../src/compat/cells/movedBlocks.ts'
-import type { FigureRun } from '../../../src/core/base/figure.ts'
-import { t } from '../../../src/core/base/language.ts'
-import { toned } from '../../../src/core/base/view.ts'
+
+import { t } from '../../../src/core/base/text/language.ts'
+import type { FigureRun } from '../../../src/core/base/views/figure.ts'
+import { toned } from '../../../src/core/base/views/view.ts'
 import { figureNumbers } from '../../../src/lessons/format/figure/figureNumbers.ts'
 import { isWrittenAsFigure } from '../../../src/lessons/format/figure/figureSpec.ts'
 import { type Cell, chainTo, type Lesson } from '../../../src/lessons/format/lesson.ts'
@@ -17,7 +17,7 @@ import { findSection } from '../../lines/lesson/sectionStart.ts'
 import { DocumentModel } from './documentModel.ts'
 import type { Editable } from './editing/editable.ts'
 import { editableInLesson, newInLesson } from './editing/lessonTexts.ts'
-import { savedPlace } from './savedPlace.ts'
+import { savedPlace, withSection } from './savedPlace.ts'
 
 export class LessonModel extends DocumentModel {
   readonly completesUnasked: boolean = true
@@ -49,7 +49,7 @@ export class LessonModel extends DocumentModel {
   override close(): void {
     super.close()
     // The plan divides the page differently, and keeps its own place.
-    const at = this.plan === null && this.place && { ...this.place, layout: LAYOUT }
+    const at = this.plan === null && this.place && withSection(this.text, this.place)
     if (at) this.source.progress.change(() => ({ at }))
   }
 

@@ -3,7 +3,7 @@
  * scroll target, a focus, the open folds and the skipped questions. Every render derives the page from those.
  */
 import { useLayoutEffect, useMemo, useState } from 'react'
-import type { Line } from '../../../src/core/base/view.ts'
+import type { Line } from '../../../src/core/base/views/view.ts'
 import { glossaryOf } from '../../../src/lessons/format/glossary.ts'
 import { type Cell, isRun } from '../../../src/lessons/format/lesson.ts'
 import { INTRO } from '../../../src/lessons/run/applyEdits.ts'

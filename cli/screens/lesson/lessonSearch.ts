@@ -1,7 +1,7 @@
 /** Incremental search within a lesson. */
 
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, toned } from '../../../src/core/base/views/view.ts'
 import { withoutLast } from '../../components/QueryBar.tsx'
 import { useKeys } from '../../hooks/keys.tsx'
 import type { Notify } from '../../hooks/notice.ts'

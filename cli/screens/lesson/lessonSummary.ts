@@ -1,10 +1,10 @@
 /** Summarizes the learner's results in a lesson and suggests what to do next. */
 
-import { t, tn } from '../../../src/core/base/language.ts'
-import { sentences } from '../../../src/core/base/phrasing.ts'
+import { t, tn } from '../../../src/core/base/text/language.ts'
+import { sentences } from '../../../src/core/base/text/phrasing.ts'
 import { exerciseMinutes } from '../../../src/exercises/format/exerciseMinutes.ts'
-import { citedEvidence } from '../../../src/lessons/format/evidence.ts'
 import { type Cell, cellsOf, isProblemCell } from '../../../src/lessons/format/lesson.ts'
+import { citedEvidence } from '../../../src/lessons/format/structure/evidence.ts'
 import type { Course } from '../../course/course.ts'
 import type { Place } from '../../hooks/navigation.ts'
 import type { EndRow, LessonSummary, NextPlace } from '../../lines/lesson/lessonEnd.ts'

@@ -1,11 +1,11 @@
 /** Runs a lesson's labs when the learner asks. Their results are not saved and don't count as progress. */
 
-import { t } from '../../../src/core/base/language.ts'
+import { t } from '../../../src/core/base/text/language.ts'
 import { LineProblem } from '../../../src/core/scenario/play.ts'
-import type { LabCell } from '../../../src/lessons/format/lesson.ts'
+import type { LabCell, Lesson } from '../../../src/lessons/format/lesson.ts'
 import { labMatch } from '../../../src/lessons/run/labOutput.ts'
 import type { LabRunner } from '../../../src/systems/lab/index.ts'
-import { newLabRunner } from '../../course/newLabRunner.ts'
+import { newLabRunner } from '../../course/kernels/newLabRunner.ts'
 import type { LiveLab } from '../../lines/lesson/cellParts.ts'
 
 export class LiveLabs {
@@ -23,7 +23,7 @@ export class LiveLabs {
     return this.#results.get(source)
   }
 
-  async run(cell: LabCell): Promise<void> {
+  async run(lesson: Lesson, cell: LabCell): Promise<void> {
     const runner = newLabRunner(this.isTrusted)
     this.#runner = runner
     this.#results.set(cell.source, { status: 'running' })
@@ -32,7 +32,7 @@ export class LiveLabs {
         this.activity = t('Esc stops · {text}', { text })
         this.changed()
       })
-      const status = labMatch(cell, views).kind === 'different' ? 'different' : 'same'
+      const status = labMatch(lesson, cell, views).kind === 'different' ? 'different' : 'same'
       this.#results.set(cell.source, { status, version, output: { kind: 'stack', views } })
     } catch (error) {
       if (!(error instanceof LineProblem)) throw error

@@ -1,5 +1,5 @@
 /** Puts a lesson's card into the sidebar, from where it leaves the page until the takeaways. */
-import type { Line } from '../../../src/core/base/view.ts'
+import type { Line } from '../../../src/core/base/views/view.ts'
 import { wholeBlocks } from '../../../src/core/draw/algorithm/algorithmAtStep.ts'
 import type { PlayedCard } from '../../lines/algorithm/cardWindow.ts'
 import { cardOf, columnLines, playedCard } from '../../lines/algorithm/figureCard.ts'

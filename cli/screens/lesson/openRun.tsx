@@ -1,7 +1,7 @@
 /** Offers the runs behind a table or a chart, and adds the chosen one to the page as an ordinary cell. */
 
-import { phrase, t } from '../../../src/core/base/language.ts'
-import type { OfferedRun } from '../../../src/core/base/view.ts'
+import { phrase, t } from '../../../src/core/base/text/language.ts'
+import type { OfferedRun } from '../../../src/core/base/views/view.ts'
 import { runsIn } from '../../../src/core/draw/records/recordTable.ts'
 import { STARTS_RUN } from '../../../src/core/scenario/script.ts'
 import { cellsOf, isRun, type Lesson } from '../../../src/lessons/format/lesson.ts'

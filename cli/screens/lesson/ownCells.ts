@@ -1,8 +1,8 @@
 /** A hook that lets the learner edit, add and remove cells in a lesson. */
 
 import { useRef } from 'react'
-import { phrase, t } from '../../../src/core/base/language.ts'
-import { toned } from '../../../src/core/base/view.ts'
+import { phrase, t } from '../../../src/core/base/text/language.ts'
+import { toned } from '../../../src/core/base/views/view.ts'
 import type { NewBlock } from '../../../src/lessons/notebook/editNotebook.ts'
 import type { Course } from '../../course/course.ts'
 import type { Confirm, Confirmation } from '../../hooks/confirmation.ts'

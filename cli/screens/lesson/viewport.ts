@@ -2,7 +2,7 @@
  * Chooses the rows of a lesson that are on the screen. Scrolling by lines may cut a cell anywhere. Every other
  * move breaks the page as a book would: outside cells, paragraphs and drawings, unless one is taller than the screen.
  */
-import { lineText } from '../../../src/core/base/view.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import type { Pages, Place, Row } from '../../lines/pages.ts'
 import { lastTextLine, readUpTo, type ScrollTarget, startOf, topFor } from './scrollTarget.ts'
 

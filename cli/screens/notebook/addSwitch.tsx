@@ -1,10 +1,10 @@
 /** Offers the settings of a cell's cluster that have two values, and writes the chosen one as a `# Controls:` line. */
-import { say, t } from '../../../src/core/base/language.ts'
-import { toned } from '../../../src/core/base/view.ts'
+import { say, t } from '../../../src/core/base/text/language.ts'
+import { toned } from '../../../src/core/base/views/view.ts'
 import { figureSpecOf } from '../../../src/lessons/format/figure/figureSpec.ts'
 import { CORRECT, wordsOf } from '../../../src/lessons/format/figure/parseControls.ts'
 import type { ScenarioCell } from '../../../src/lessons/format/lesson.ts'
-import { SESSION_INPUT } from '../../course/newSession.ts'
+import { SESSION_INPUT } from '../../course/kernels/newSession.ts'
 import type { Navigation } from '../../hooks/navigation.ts'
 import { Choose } from '../Choose.tsx'
 import type { NotebookModel } from './notebookModel.ts'

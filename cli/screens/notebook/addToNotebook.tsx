@@ -1,7 +1,7 @@
 /** A hook that asks for a notebook, and adds a figure, a trace or a prompt's lines at its end. */
 import { catchError } from '../../../src/core/base/errors.ts'
-import { t } from '../../../src/core/base/language.ts'
-import { type Line, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { type Line, toned } from '../../../src/core/base/views/view.ts'
 import { WorkspaceProblem } from '../../../src/host/files/fileErrors.ts'
 import { NotebookWriter } from '../../../src/learner/workspace/notebooks/notebookWriter.ts'
 import { listNotebooks } from '../../../src/learner/workspace/notebooks/shelf.ts'

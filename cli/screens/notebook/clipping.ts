@@ -1,6 +1,6 @@
 /** Describes what "Add to a notebook" copies, and turns it into cells. */
 import { attempt } from '../../../src/core/base/errors.ts'
-import { t } from '../../../src/core/base/language.ts'
+import { t } from '../../../src/core/base/text/language.ts'
 import { viewText } from '../../../src/core/draw/text.ts'
 import { storyOf } from '../../../src/core/run/trace/token.ts'
 import { changedSince, replayRun } from '../../../src/core/scenario/replayRun.ts'
@@ -8,7 +8,7 @@ import type { Setting } from '../../../src/lessons/format/figure/controls.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
 import { figureBlocks, type TypedBlock, typedBlock } from '../../../src/lessons/notebook/promptCells.ts'
 import type { Exchange } from '../../../src/lessons/run/savedResults.ts'
-import { newSession, SESSION_INPUT } from '../../course/newSession.ts'
+import { newSession, SESSION_INPUT } from '../../course/kernels/newSession.ts'
 import type { Walk } from '../../course/walk.ts'
 import type { Figure } from '../../lines/figure/describeFigure.ts'
 

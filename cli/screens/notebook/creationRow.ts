@@ -1,7 +1,7 @@
 /** The row with which a list of notebooks creates one. */
 import { catchError } from '../../../src/core/base/errors.ts'
-import { t } from '../../../src/core/base/language.ts'
-import { toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { toned } from '../../../src/core/base/views/view.ts'
 import { NotebookProblem } from '../../../src/learner/workspace/notebooks/markdownFile.ts'
 import { createNotebook } from '../../../src/learner/workspace/notebooks/shelf.ts'
 import type { NotebookStorage } from '../../course/notebookStorage.ts'

@@ -1,6 +1,6 @@
 /** Binds the keys that a notebook adds to a lesson's, or takes over, and builds its menu. */
 import { useRef } from 'react'
-import { say, t } from '../../../src/core/base/language.ts'
+import { say, t } from '../../../src/core/base/text/language.ts'
 import { runsIn } from '../../../src/core/draw/records/recordTable.ts'
 import { displayPath } from '../../../src/host/files/displayPath.ts'
 import { isRun } from '../../../src/lessons/format/lesson.ts'

@@ -1,6 +1,6 @@
 /** Words the frame of the lesson screen for a notebook. */
 import { basename, relative } from 'node:path'
-import { t, tn } from '../../../src/core/base/language.ts'
+import { t, tn } from '../../../src/core/base/text/language.ts'
 import { runsIn } from '../../../src/core/draw/records/recordTable.ts'
 import { isRun } from '../../../src/lessons/format/lesson.ts'
 import { type Binding, relabelBindings } from '../../terminal/keys.ts'

@@ -1,8 +1,8 @@
 /** The opening, in which Raft survives the crash of its leader, and then elects two once a rule is broken. */
 
 import { useEffect, useMemo, useState } from 'react'
-import { t } from '../../../src/core/base/language.ts'
-import type { Line } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import type { Line } from '../../../src/core/base/views/view.ts'
 import { FRAME_MS } from '../../../src/core/draw/live/playFrame.ts'
 import { Frame, Lines } from '../../components/Frame.tsx'
 import { useKeys } from '../../hooks/keys.tsx'

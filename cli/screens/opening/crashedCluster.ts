@@ -1,8 +1,8 @@
 /** The welcome page's cluster after its leader has crashed, in which the visitor crashes and restarts servers. */
-import type { LiveView } from '../../../src/core/base/liveView.ts'
+import type { LiveView } from '../../../src/core/base/views/liveView.ts'
 import { newestLeader } from '../../../src/core/draw/live/liveActions.ts'
 import { playFrame } from '../../../src/core/draw/live/playFrame.ts'
-import { newSession } from '../../course/newSession.ts'
+import { newSession } from '../../course/kernels/newSession.ts'
 import { Store } from '../../hooks/store.ts'
 import { ELECTED } from '../../lines/map/firstStart.ts'
 import type { AfterCrash } from '../../lines/map/openingLines.ts'

@@ -1,7 +1,7 @@
 /** Runs an election in which two candidates ask the same follower for its vote. */
 import { currentViolation } from '../../../src/core/run/explore/evaluateProperties.ts'
 import type { Run } from '../../../src/core/scenario/session.ts'
-import { newSession } from '../../course/newSession.ts'
+import { newSession } from '../../course/kernels/newSession.ts'
 import type { ElectionStep, VoteMessage } from '../../lines/map/openingLines.ts'
 import { snapshotOf } from './snapshotOf.ts'
 

@@ -1,6 +1,6 @@
 /** Lists the completions that are too many for the hints below a prompt or an editor. */
 import type { ReactElement } from 'react'
-import { say, t } from '../../../src/core/base/language.ts'
+import { say, t } from '../../../src/core/base/text/language.ts'
 import type { Session } from '../../../src/core/scenario/session.ts'
 import { completionAt } from '../../lines/prompt.ts'
 import { explainCompletion } from '../../lines/promptHints.ts'

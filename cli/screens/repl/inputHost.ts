@@ -5,7 +5,7 @@ import type { Outline } from '../../../src/host/sandbox/outlineValue.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
 import type { Exchange } from '../../../src/lessons/run/savedResults.ts'
 import type { Course } from '../../course/course.ts'
-import type { LabKernel } from '../../course/labKernel.ts'
+import type { LabKernel } from '../../course/kernels/labKernel.ts'
 import type { Notify } from '../../hooks/notice.ts'
 import type { MenuEntry } from '../../terminal/menu.ts'
 

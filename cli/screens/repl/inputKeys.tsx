@@ -1,6 +1,6 @@
 /** Binds and labels the keys of the prompt that don't edit its line. */
 import { useRef } from 'react'
-import { t } from '../../../src/core/base/language.ts'
+import { t } from '../../../src/core/base/text/language.ts'
 import { useBeforeKeys, useInterrupt, useKeys } from '../../hooks/keys.tsx'
 import { type Navigation, useNavigation } from '../../hooks/navigation.ts'
 import { withShortToken } from '../../lines/lesson/cellOutput.ts'

@@ -1,7 +1,7 @@
 /** A hook for the line that is being typed at the prompt, and the hints below it: completions, or lines that work now. */
 import { use, useMemo, useState } from 'react'
-import { t } from '../../../src/core/base/language.ts'
-import type { Line } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import type { Line } from '../../../src/core/base/views/view.ts'
 import { withExplicitReply } from '../../../src/core/scenario/awaitable.ts'
 import { listNextLines } from '../../../src/core/scenario/prompt/offers.ts'
 import { completeLine } from '../../../src/lessons/run/completion.ts'

@@ -1,7 +1,7 @@
 /** The screen of a crash course: its placement test, and then its sections, starting with those missed. */
 import { useState } from 'react'
-import { t } from '../../../src/core/base/language.ts'
-import { plain, toned } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { plain, toned } from '../../../src/core/base/views/view.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
 import {
@@ -10,9 +10,9 @@ import {
   studyPlan,
   withSectionRead,
 } from '../../../src/learner/review/studyPlan.ts'
-import { currentCourse } from '../../../src/lessons/format/currentCourse.ts'
+import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
+import type { Path } from '../../../src/lessons/format/course/paths.ts'
 import { proseOf } from '../../../src/lessons/format/digest/topicSections.ts'
-import type { Path } from '../../../src/lessons/format/paths.ts'
 import { Frame } from '../../components/Frame.tsx'
 import { Panes } from '../../components/Panes.tsx'
 import { Reading } from '../../components/Reading.tsx'

@@ -1,7 +1,7 @@
 /** The screen that executes and displays the run behind a flashcard. */
 import { useCallback, useEffect, useState } from 'react'
-import { t } from '../../../src/core/base/language.ts'
-import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import { lessonNumber } from '../../../src/lessons/format/course/currentCourse.ts'
 import type { RunCell } from '../../../src/lessons/format/lesson.ts'
 import type { KernelClient, Outcome } from '../../../src/lessons/run/kernel/kernel.ts'
 import { Reading } from '../../components/Reading.tsx'

@@ -1,6 +1,6 @@
 /** A hook that connects the course map to review, without loading any of it before the first frame. */
 import { use, useEffect, useState } from 'react'
-import { tn } from '../../../src/core/base/language.ts'
+import { tn } from '../../../src/core/base/text/language.ts'
 import type { Course } from '../../course/course.ts'
 import { useIsFront } from '../../hooks/front.ts'
 import { FrontContext, useNavigation } from '../../hooks/navigation.ts'

@@ -1,6 +1,6 @@
 /** The screen of `project run`, whose keys kill, restart, pause and partition real processes, and move shards. */
 import { useState } from 'react'
-import { t } from '../../../src/core/base/language.ts'
+import { t } from '../../../src/core/base/text/language.ts'
 import type { Member } from '../../../src/systems/runtime/index.ts'
 import { Frame, Lines } from '../../components/Frame.tsx'
 import { useKeys } from '../../hooks/keys.tsx'

@@ -1,6 +1,6 @@
 /** Observes a cluster of real processes for its screen. */
-import { t } from '../../../src/core/base/language.ts'
-import type { Tone } from '../../../src/core/base/view.ts'
+import { t } from '../../../src/core/base/text/language.ts'
+import type { Tone } from '../../../src/core/base/views/view.ts'
 import {
   type Cluster,
   type ClusterEvent,

@@ -1,7 +1,7 @@
 /** A hook that opens the learner's copy of a protocol in their editor, or resets that copy. */
 import { useMemo } from 'react'
-import { phrase, t } from '../../../src/core/base/language.ts'
-import { toned } from '../../../src/core/base/view.ts'
+import { phrase, t } from '../../../src/core/base/text/language.ts'
+import { toned } from '../../../src/core/base/views/view.ts'
 import { displayPath } from '../../../src/host/files/displayPath.ts'
 import { WorkspaceProblem } from '../../../src/host/files/fileErrors.ts'
 import { findCode, type NamedCode } from '../../../src/lessons/code/codeIndex.ts'

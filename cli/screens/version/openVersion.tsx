@@ -1,13 +1,13 @@
 /** Handles the `edit` command, by opening the learner's version of a protocol. */
 
-import { t } from '../../../src/core/base/language.ts'
+import { t } from '../../../src/core/base/text/language.ts'
 import { folderOf } from '../../../src/core/protocols/index.ts'
 import { WorkspaceProblem } from '../../../src/host/files/fileErrors.ts'
 import { saveTrace } from '../../../src/learner/workspace/saveTrace.ts'
 import { workspaceFolder } from '../../../src/learner/workspace/workspace.ts'
 import { findCode } from '../../../src/lessons/code/codeIndex.ts'
 import { cellsUsing } from '../../../src/lessons/run/cellChanges.ts'
-import { lessonFor } from '../../course/lessonFor.ts'
+import { lessonFor } from '../../course/protocols/lessonFor.ts'
 import type { EditRequest } from '../../hooks/editProtocol.ts'
 import type { Navigation } from '../../hooks/navigation.ts'
 import { resetText } from '../../lines/versionReport.ts'

@@ -1,8 +1,8 @@
 /** Reruns a lesson's cells on the learner's version of a protocol, and compares them with the original. */
 
 import { join } from 'node:path'
-import { t } from '../../../src/core/base/language.ts'
 import { type SourceLine, sourceLineOf } from '../../../src/core/base/sourceLine.ts'
+import { t } from '../../../src/core/base/text/language.ts'
 import type { SessionInput } from '../../../src/core/scenario/session.ts'
 import { WorkspaceProblem } from '../../../src/host/files/fileErrors.ts'
 import type { EditedProtocol, Sources } from '../../../src/host/protocolLoader/compiledModule.ts'
@@ -10,7 +10,7 @@ import { ProtocolCopy } from '../../../src/learner/workspace/protocolCopy.ts'
 import { codeIndex, type NamedCode } from '../../../src/lessons/code/codeIndex.ts'
 import { SourceViewer } from '../../../src/lessons/code/codeViews.ts'
 import { compileEdits, withEdits } from '../../../src/lessons/code/editedProtocol.ts'
-import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
+import { lessonNumber } from '../../../src/lessons/format/course/currentCourse.ts'
 import type { Lesson, ScenarioCell } from '../../../src/lessons/format/lesson.ts'
 import {
   type CellRun,
@@ -21,7 +21,7 @@ import {
 } from '../../../src/lessons/run/cellChanges.ts'
 import { withoutNarration } from '../../../src/lessons/run/editedFigures.ts'
 import type { Kernel } from '../../../src/lessons/run/kernel/kernel.ts'
-import { newEditedKernel, newKernel, SESSION_INPUT } from '../../course/newSession.ts'
+import { newEditedKernel, newKernel, SESSION_INPUT } from '../../course/kernels/newSession.ts'
 import { type SaveWatcher, watchFiles } from '../../course/watchSaves.ts'
 import { Store } from '../../hooks/store.ts'
 import type { ComparedCell, VersionReport } from '../../lines/versionReport.ts'

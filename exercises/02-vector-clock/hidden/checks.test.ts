@@ -2,10 +2,9 @@
 import {
   conforming,
   expecting,
-  explicitSteps,
   explored,
-  type HandRun,
   inTwoSeries,
+  type ScriptedRun,
   scenariosOn,
   simulated,
 } from 'splitbrain/checks'
@@ -16,22 +15,21 @@ import { expectRulesAtLargeSizes } from './sizes.ts'
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 const ALL = [...SAFETY, 'NothingHeldBack']
 
 /** The question q of ann, and bob's answer a; carl has received nothing yet. */
-function asked(question = 'q', answer = 'a'): HandRun {
+function asked(question = 'q', answer = 'a'): ScriptedRun {
   const run = write(talk(), 'ann', question).deliver({ to: 'bob', type: 'post' })
   return write(run, 'bob', answer)
 }
 
-function expectShown(run: HandRun, node: string, ...texts: readonly string[]) {
+function expectShown(run: ScriptedRun, node: string, ...texts: readonly string[]) {
   for (const text of texts) expect(run).toAnnounce({ node, type: 'deliver', text })
 }
 
-function expectRelation(run: HandRun, node: string, a: string, b: string, relation: string) {
-  const twin: HandRun = run.branch()
+function expectRelation(run: ScriptedRun, node: string, a: string, b: string, relation: string) {
+  const twin: ScriptedRun = run.branch()
   twin.request(node, { type: 'compare', a, b }, 'judge').deliver({ to: node, type: 'compare' })
   const answer = twin.sent.find(({ to, body }) => to === 'judge' && body.type === 'compare_ok')
   const question = `${node} was asked to compare a=${nameOf(a)} and b=${nameOf(b)}`
@@ -455,7 +453,7 @@ describe('every schedule', () => {
       ],
     },
   }, () => {
-    const begin = (run: HandRun) => write(run.deliver({ to: 'bob', type: 'post' }), 'bob', 'a')
+    const begin = (run: ScriptedRun) => write(run.deliver({ to: 'bob', type: 'post' }), 'bob', 'a')
     const run = write(begin(write(talk({ properties: ALL }), 'ann', 'q')), 'carl', 'c')
     expect(explored(run, { budgets: { duplicates: 1 }, maxWorlds: 200_000 })).toHold()
     const open = talk({ properties: ALL })

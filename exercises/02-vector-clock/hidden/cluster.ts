@@ -4,12 +4,12 @@ import {
   answer,
   byHand,
   defineProtocol,
-  type HandRun,
   type Model,
   makeModel,
   type Observation,
   type Protocol,
   property,
+  type ScriptedRun,
 } from 'splitbrain/checks'
 
 export const PEOPLE = ['ann', 'bob', 'carl'] as const
@@ -131,17 +131,17 @@ const nothingHeldBack: AnyProperty = property<Fold>({
 })
 
 /** Starts a scripted run that checks causal order and duplicates at every step. */
-export function talk(options: ChatOptions = {}): HandRun {
+export function talk(options: ChatOptions = {}): ScriptedRun {
   return byHand(chat({ properties: SAFETY, ...options }))
 }
 
 /** Delivers a write request, and leaves the resulting posts in flight. */
-export function write(run: HandRun, node: string, text: string): HandRun {
+export function write(run: ScriptedRun, node: string, text: string): ScriptedRun {
   return run.request(node, { type: 'write', text }, 'user').deliver({ to: node, type: 'write' })
 }
 
 /** The texts that a node has shown, in order. */
-export function shownAt(run: HandRun, node: string): readonly string[] {
+export function shownAt(run: ScriptedRun, node: string): readonly string[] {
   return run.outputs
     .filter((o) => o.node === node && o.body.type === 'deliver')
     .map((o) => String(o.body['text']))

@@ -3,10 +3,9 @@ import {
   byHand,
   conforming,
   expecting,
-  explicitSteps,
   explored,
-  type HandRun,
   inTwoSeries,
+  type ScriptedRun,
   scenariosOn,
   simulated,
 } from 'splitbrain/checks'
@@ -30,7 +29,6 @@ import { expectRulesAtLargeSizes } from './sizes.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 const section = 'Quorums and the ABD algorithm'
 
@@ -701,7 +699,7 @@ describe('one scenario', () => {
 })
 
 /** A client was told about this value, so a majority has it. */
-function expectKept(run: HandRun, client: string, value = 'A', step?: number): void {
+function expectKept(run: ScriptedRun, client: string, value = 'A', step?: number): void {
   const { names } = run.model.cluster
   const keepers = names.filter((node) => copyOf(run, node).value === value)
   if (2 * keepers.length <= names.length)
@@ -713,13 +711,13 @@ function expectKept(run: HandRun, client: string, value = 'A', step?: number): v
 }
 
 /** If one server has told the other what to keep, this arrives, and the answer too. */
-function tell(run: HandRun, from: string, to: string): void {
+function tell(run: ScriptedRun, from: string, to: string): void {
   const isSent = run.world.wire.some((e) => e.from === from && e.to === to && e.body.type === 'record')
   if (isSent) run.deliver({ from, to, type: 'record' }).deliver({ from: to, to: from, type: 'recorded' })
 }
 
 /** Five servers, and a writer that dies half way: its value is on s1 and one other, and nobody tells the rest. */
-function halfWritten(n: number): HandRun {
+function halfWritten(n: number): ScriptedRun {
   const other = `s${2 + (n % 4)}`
   return begun('s1', { type: 'put', value: 'A' }, { servers: 5, delayMs: [1, 20] })
     .deliverAll({ type: 'record' })

@@ -4,13 +4,13 @@ import {
   byHand,
   type Context,
   defineProtocol,
-  type HandRun,
   type Json,
   linearizableRegister,
   type Message,
   type Model,
   makeModel,
   type Protocol,
+  type ScriptedRun,
 } from 'splitbrain/checks'
 import { rules } from './rules.ts'
 
@@ -83,11 +83,11 @@ export const get = (to: string) => ({ to, body: { type: 'get' } })
 
 /** A server has just been asked by a client, and its first messages are in flight. */
 export function asked(
-  run: HandRun,
+  run: ScriptedRun,
   to: string,
   body: { type: string; value?: string },
   client = 'ann',
-): HandRun {
+): ScriptedRun {
   return run.request(to, body, client).deliver({ to, from: client, type: body.type })
 }
 
@@ -95,7 +95,7 @@ export const begun = (to: string, body: { type: string; value?: string }, option
   asked(byHand(cluster(options)), to, body)
 
 /** The value that a server reports when another one queries it. */
-export function copyOf(run: HandRun, node: string): { readonly tag: Json; readonly value: Json } {
+export function copyOf(run: ScriptedRun, node: string): { readonly tag: Json; readonly value: Json } {
   const from = node === 's1' ? 's2' : 's1'
   const before = run.sent.length
   run.receive(node, from, { type: 'query', id: `check ${before}` })
@@ -105,7 +105,7 @@ export function copyOf(run: HandRun, node: string): { readonly tag: Json; readon
 }
 
 /** Tells a server, as another one would, to keep a copy. */
-export function keep(run: HandRun, to: string, value: string, count: number, server: string): HandRun {
+export function keep(run: ScriptedRun, to: string, value: string, count: number, server: string): ScriptedRun {
   const from = to === 's1' ? 's2' : 's1'
   return run.receive(to, from, {
     type: 'record',
@@ -117,7 +117,7 @@ export function keep(run: HandRun, to: string, value: string, count: number, ser
 
 /** The client was answered with this. */
 export function expectAnswer(
-  run: HandRun,
+  run: ScriptedRun,
   client: string,
   body: { readonly type: string; readonly value?: Json },
   ifSilent = rules.finish,
@@ -140,7 +140,7 @@ export function expectAnswer(
 }
 
 /** Fails if the client has a reply. `confirmed` servers, including its own, can have confirmed the request. */
-export function expectSilence(run: HandRun, client: string, confirmed: number, why: string): void {
+export function expectSilence(run: ScriptedRun, client: string, confirmed: number, why: string): void {
   const told = run.sent.find((m) => m.to === client)
   if (told !== undefined)
     run.fail(

@@ -1,10 +1,9 @@
 /** The hidden checks of the register in two places, from the lowest level to the highest. */
 import {
   expecting,
-  explicitSteps,
   explored,
-  type HandRun,
   inTwoSeries,
+  type ScriptedRun,
   scenariosOn,
   simulated,
   unlessCatchingUp,
@@ -19,7 +18,6 @@ import { expectRulesAtLargeSizes } from './sizes.ts'
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 const section = 'The CAP theorem'
 
@@ -39,7 +37,7 @@ const PASTS: readonly Past[] = [
 ]
 
 /** One client sends each server a put and then `gets` reads, one request at a time. */
-function traffic(run: HandRun, gets: number): HandRun {
+function traffic(run: ScriptedRun, gets: number): ScriptedRun {
   const puts = [put('n1', 'X'), put('n2', 'Y')]
   const reads = Array.from({ length: gets }, () => [get('n1'), get('n2')]).flat()
   const isWaiting = (): boolean => !run.world.clients['zoe']?.at(-1)?.answer
@@ -97,7 +95,7 @@ function readsRightAfterAPut(): void {
   }
 }
 
-function cutsEveryStepOfAPut(start: HandRun): void {
+function cutsEveryStepOfAPut(start: ScriptedRun): void {
   for (const [here, there] of SIDES)
     for (let steps = 1; steps <= 6; steps++) {
       const run = cutAfter(start.branch().request(here, put(here, 'A').body, 'ann'), steps)
@@ -110,14 +108,14 @@ function cutsEveryStepOfAPut(start: HandRun): void {
     }
 }
 
-function repliesDuringAPartition(start: HandRun): void {
+function repliesDuringAPartition(start: ScriptedRun): void {
   for (const request of [put('n1', 'A'), get('n1'), put('n2', 'B'), get('n2')]) {
     const run = ask(start.branch().cut(['n1'], ['n2']), 'ann', request)
     told(run, 'ann')
   }
 }
 
-function readsAcrossAPartition(start: HandRun): void {
+function readsAcrossAPartition(start: ScriptedRun): void {
   for (const [here, there] of SIDES) {
     const run = ask(start.branch().cut(['n1'], ['n2']), 'ann', put(here, 'A'))
     told(ask(run, 'bob', get(there)), 'bob')
@@ -277,7 +275,7 @@ describe('one scenario', () => {
       ],
     },
   }, () => {
-    const crowd = (run: HandRun) =>
+    const crowd = (run: ScriptedRun) =>
       run
         .request('n2', { type: 'put', value: 'A' }, 'ann')
         .request('n2', { type: 'get' }, 'bob')
@@ -318,9 +316,9 @@ describe('one scenario', () => {
       ],
     },
   }, () => {
-    const oneByOne = (run: HandRun, ...puts: readonly ReturnType<typeof put>[]) =>
+    const oneByOne = (run: ScriptedRun, ...puts: readonly ReturnType<typeof put>[]) =>
       puts.reduce((r, one) => ask(r, `writer-of-${one.body.value}`, one), run.cut(['n1'], ['n2']))
-    const together = (run: HandRun, a: string, b: string) =>
+    const together = (run: ScriptedRun, a: string, b: string) =>
       run
         .cut(['n1'], ['n2'])
         .request('n2', put('n2', a).body, 'ann')
@@ -380,7 +378,7 @@ function expectUse(): void {
 }
 
 /** Cuts the line after so many messages have arrived. */
-function cutAfter(run: HandRun, messages: number): HandRun {
+function cutAfter(run: ScriptedRun, messages: number): ScriptedRun {
   for (let i = 0; i < messages && run.world.wire.length > 0; i++) {
     const { from, to, body } = run.world.wire[0]!
     run.deliver({ from, to, type: body.type })
@@ -389,7 +387,7 @@ function cutAfter(run: HandRun, messages: number): HandRun {
 }
 
 /** What `from` has just sent to `to` takes 50 ms. */
-function delayed(run: HandRun, from: string, to: string): HandRun {
+function delayed(run: ScriptedRun, from: string, to: string): ScriptedRun {
   const { wire, timeUs } = run.world
   for (const { op, body, ...sent } of wire)
     if (sent.from === from && sent.to === to && sent.sentUs === timeUs)
@@ -398,7 +396,7 @@ function delayed(run: HandRun, from: string, to: string): HandRun {
 }
 
 /** Two gets at the same moment, one at each server, are answered with the same value. */
-function expectAgreement(run: HandRun, meanwhile = '') {
+function expectAgreement(run: ScriptedRun, meanwhile = '') {
   const servers = ['n1', 'n2'] as const
   for (const node of servers) run.request(node, get(node).body, `reader-of-${node}`)
   run.wait(1000)
@@ -425,7 +423,7 @@ const busy = {
 }
 
 /** The first round trip of a put takes as long as the task allows. */
-function acknowledgesASlowPut(start: HandRun): void {
+function acknowledgesASlowPut(start: ScriptedRun): void {
   for (const [here, there] of SIDES) {
     const run = start.branch().receive(here, 'ann', put(here, 'A').body)
     delayed(delayed(run, here, there).wait(50), there, here)

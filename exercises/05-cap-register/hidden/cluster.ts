@@ -6,7 +6,6 @@ import {
   byHand,
   type Context,
   defineProtocol,
-  type HandRun,
   type HistoryOperation,
   type Json,
   linearizable,
@@ -16,6 +15,7 @@ import {
   type Protocol,
   property,
   register,
+  type ScriptedRun,
 } from 'splitbrain/checks'
 import { rules } from './specification.ts'
 
@@ -171,23 +171,23 @@ export const get = (to: string) => ({ to, body: { type: 'get' } })
 
 /** A client asks, and waits for a second of virtual time. */
 export function ask(
-  run: HandRun,
+  run: ScriptedRun,
   client: string,
   { to, body }: ReturnType<typeof put> | ReturnType<typeof get>,
-): HandRun {
+): ScriptedRun {
   return run.request(to, body, client).wait(1000)
 }
 
 export const fresh = (options: ClusterOptions = {}) => byHand(cluster(options))
 
 /** Heals the partition. The messages that were sent during it are lost. */
-export function healed(run: HandRun): HandRun {
+export function healed(run: ScriptedRun): ScriptedRun {
   return run.drop({ from: 'n1', to: 'n2' }).drop({ from: 'n2', to: 'n1' }).heal()
 }
 
 /** The answer that the client has got; fails if it has none, or one that the task does not have. */
 export function told(
-  run: HandRun,
+  run: ScriptedRun,
   client: string,
 ): { readonly type: string; readonly value: Json; readonly fresh: Json; readonly code: Json } {
   const body = (run.world.clients[client]?.at(-1)?.answer ?? null) as Body | null
@@ -212,7 +212,7 @@ export function told(
 }
 
 /** The client got what it asked for. */
-export function expectTold(run: HandRun, client: string, type: string, value?: Json): void {
+export function expectTold(run: ScriptedRun, client: string, type: string, value?: Json): void {
   const got = told(run, client)
   if (got.type !== type)
     run.fail(

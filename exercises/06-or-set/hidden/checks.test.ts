@@ -2,10 +2,9 @@
 import {
   everyCrash,
   expecting,
-  explicitSteps,
   explored,
-  type HandRun,
   inTwoSeries,
+  type ScriptedRun,
   scenariosOn,
   simulated,
   unlessCatchingUp,
@@ -20,9 +19,8 @@ import { expectRulesAtLargeSizes } from './sizes.ts'
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
-const told = (run: HandRun, type: string) => run.sent.filter(({ body }) => body.type === type).length
+const told = (run: ScriptedRun, type: string) => run.sent.filter(({ body }) => body.type === type).length
 
 describe('one message', () => {
   test('adds an element and acknowledges it', {
@@ -295,7 +293,7 @@ describe('one scenario', () => {
     expectList(run, 'a', ['eggs'], answered)
     expectList(run.wait(2000), 'b', ['eggs'], rules.gossip)
     for (let after = 0; after < 8; after++) {
-      const cutShort = (from: HandRun, type: string) =>
+      const cutShort = (from: ScriptedRun, type: string) =>
         from.request('a', { type, element: 'milk' }, 'ann').crashDuring({ to: 'a', type }, after).restart('a')
       const add = cutShort(own(), 'add')
       if (told(add, 'add_ok') > 0) expectList(add, 'a', ['milk'], answered)
@@ -304,7 +302,7 @@ describe('one scenario', () => {
     }
     // b merges a remove, and has weeks in which to compact its disk. Its own add must be there at every point.
     const shared = ask(ask(start({ properties: [] }), 'b', 'add', 'eggs'), 'a', 'add').wait(1001)
-    const merge = (one: HandRun) => skipWeeks(ask(one, 'a', 'remove').wait(1001)).wait(1)
+    const merge = (one: ScriptedRun) => skipWeeks(ask(one, 'a', 'remove').wait(1001)).wait(1)
     const inOneSync = {
       ...rules.durable,
       hint: 'Replace what is on the disk in one sync, also when you merge or compact. A crash can come between two syncs.',
@@ -408,10 +406,10 @@ describe('one scenario', () => {
     if (heard === undefined) return first.fail('b has sent no state for a second')
     for (const [words, happens] of [
       ['', () => {}],
-      ['. Clients kept adding elements', (run: HandRun) => ask(run, 'a', 'add')],
-      ['. Clients kept removing elements', (run: HandRun) => ask(run, 'a', 'remove')],
-      ['. Clients kept reading the list', (run: HandRun) => ask(run, 'a', 'get')],
-      ['. States from b kept arriving', (run: HandRun) => run.receive('a', 'b', heard.body)],
+      ['. Clients kept adding elements', (run: ScriptedRun) => ask(run, 'a', 'add')],
+      ['. Clients kept removing elements', (run: ScriptedRun) => ask(run, 'a', 'remove')],
+      ['. Clients kept reading the list', (run: ScriptedRun) => ask(run, 'a', 'get')],
+      ['. States from b kept arriving', (run: ScriptedRun) => run.receive('a', 'b', heard.body)],
     ] as const) {
       const run = start().wait(100)
       for (let second = 1; second <= 2; second++) {

@@ -4,12 +4,12 @@ import {
   byHand,
   type Context,
   defineProtocol,
-  type HandRun,
   type Message,
   type Model,
   makeModel,
   type Protocol,
   replicatedSet,
+  type ScriptedRun,
   type TaskRule,
   unrecorded,
 } from 'splitbrain/checks'
@@ -166,7 +166,7 @@ export function cluster({
 }
 
 /** A client asks a replica, and it hears of it. */
-export function ask(run: HandRun, to: string, type: string, element = 'milk'): HandRun {
+export function ask(run: ScriptedRun, to: string, type: string, element = 'milk'): ScriptedRun {
   const client = { a: 'ann', b: 'bob' }[to] ?? 'carl'
   return run.request(to, type === 'get' ? { type } : { type, element }, client).deliver({ to, type })
 }
@@ -175,7 +175,7 @@ export const start = (options: ClusterOptions = {}) => byHand(cluster(options))
 
 /** Fails the check unless a client that asks `at` now is told exactly these elements. `why` may depend on its list. */
 export function expectList(
-  run: HandRun,
+  run: ScriptedRun,
   at: string,
   elements: readonly string[],
   why: string | TaskRule | ((listed: readonly string[]) => TaskRule),

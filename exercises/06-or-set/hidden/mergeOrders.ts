@@ -1,5 +1,5 @@
 /** Merges the states of two replicas that keep adding and removing one element, in every order. */
-import type { Body, HandRun } from 'splitbrain/checks'
+import type { Body, ScriptedRun } from 'splitbrain/checks'
 import { ask, expectList, start } from './cluster.ts'
 import { mergeRules, rules } from './specification.ts'
 
@@ -12,23 +12,23 @@ interface SentState {
 }
 
 /** Lets a second pass, and returns the last state that one replica has sent to another. All states are lost. */
-function lastState(run: HandRun, from: string, to: string): Body | undefined {
+function lastState(run: ScriptedRun, from: string, to: string): Body | undefined {
   const before = run.sent.length
   const sent = run.wait(1001).drop({ type: 'state' }).sent.slice(before)
   const state = sent.findLast((one) => one.from === from && one.to === to && one.body.type === 'state')
   return state?.body
 }
 
-function nextState(run: HandRun, from: string, to: string): Body {
+function nextState(run: ScriptedRun, from: string, to: string): Body {
   return lastState(run, from, to) ?? run.fail(`${from} sent no state to ${to} for a second`, rules.gossip)
 }
 
 /** Delivers a state, and loses any that the replica sends in response. */
-const merge = (run: HandRun, to: string, from: string, state: Body): HandRun =>
+const merge = (run: ScriptedRun, to: string, from: string, state: Body): ScriptedRun =>
   run.receive(to, from, state).drop({ type: 'state' })
 
 /** Checks what c lists after each sequence of up to three states that continues `merged`. */
-function mergeEach(run: HandRun, states: readonly SentState[], merged: readonly SentState[]): void {
+function mergeEach(run: ScriptedRun, states: readonly SentState[], merged: readonly SentState[]): void {
   const branches = states
     .filter((state) => !merged.includes(state))
     .map((state) => ({ next: merge(run.branch(), 'c', state.from, state.body), all: [...merged, state] }))

@@ -2,10 +2,9 @@
 import {
   conforming,
   expecting,
-  explicitSteps,
   explored,
-  type HandRun,
   inTwoSeries,
+  type ScriptedRun,
   scenariosOn,
   simulated,
   type TaskRule,
@@ -32,11 +31,10 @@ import { expectRulesAtLargeSizes } from './sizes.ts'
 import { rules, STAGES, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 const HOUR_US = 3_600_000_000
 
-function expectTold(run: HandRun, id: string, answer: string, when: string): void {
+function expectTold(run: ScriptedRun, id: string, answer: string, when: string): void {
   const answers = told(run, id)
   if (answers.length !== 1 || answers[0] !== answer)
     run.fail(
@@ -45,7 +43,7 @@ function expectTold(run: HandRun, id: string, answer: string, when: string): voi
     )
 }
 
-function expectOpen(run: HandRun, isOpen: boolean, when: string, rule: TaskRule): void {
+function expectOpen(run: ScriptedRun, isOpen: boolean, when: string, rule: TaskRule): void {
   const id = `next${run.trace.length}`
   if (isRefused(run, id) !== isOpen)
     run.fail(
@@ -60,7 +58,7 @@ function expectOpen(run: HandRun, isOpen: boolean, when: string, rule: TaskRule)
 const opened = (options: Options = {}) => play(start(options), 'FFFF', 'f')
 
 /** Makes a call every 100 ms, with the result `ok` unless that is null. Returns how many were forwarded. */
-function poll(run: HandRun, ms: number, name: string, ok: boolean | null = null): number {
+function poll(run: ScriptedRun, ms: number, name: string, ok: boolean | null = null): number {
   let passed = 0
   for (let n = 0; n < ms / 100; n++) {
     const id = `${name}${n}`

@@ -5,11 +5,11 @@ import {
   byHand,
   defineNode,
   defineProtocol,
-  type HandRun,
   type Model,
   makeModel,
   type Protocol,
   property,
+  type ScriptedRun,
 } from 'splitbrain/checks'
 import { rules } from './specification.ts'
 
@@ -155,12 +155,12 @@ export const calmSucceeds = property<{ readonly asked: Asked; readonly why: stri
 })
 
 /** A run in which the service says nothing: a check says how each call ends. */
-export function start(options: Options = {}): HandRun {
+export function start(options: Options = {}): ScriptedRun {
   return byHand(cluster({ service: 'silent', properties: [], ...options }))
 }
 
 /** A caller of its own asks for this, and the breaker gets it. */
-export function call(run: HandRun, id: string): HandRun {
+export function call(run: ScriptedRun, id: string): ScriptedRun {
   return run
     .request('breaker', { type: 'call', id }, callerOf(id))
     .deliver({ to: 'breaker', type: 'call', id })
@@ -168,21 +168,21 @@ export function call(run: HandRun, id: string): HandRun {
 
 export const callerOf = (id: string) => `caller-${id || 'of-empty'}`
 
-export function end(run: HandRun, id: string, ok: boolean): HandRun {
+export function end(run: ScriptedRun, id: string, ok: boolean): ScriptedRun {
   return run.receive('breaker', 'service', { type: 'result', id, ok })
 }
 
-export function isPassedOn(run: HandRun, id: string): boolean {
+export function isPassedOn(run: ScriptedRun, id: string): boolean {
   return run.sent.some(({ from, to, body }) => from === 'breaker' && to === 'service' && body['id'] === id)
 }
 
 /** The responses that this call's client received, oldest first. */
-export function told(run: HandRun, id: string): readonly string[] {
+export function told(run: ScriptedRun, id: string): readonly string[] {
   return run.sent.filter(({ to }) => to === callerOf(id)).map(({ body }) => body.type)
 }
 
 /** Calls that end like this, one after the other: `S` is a success and `F` a failure. */
-export function play(run: HandRun, ends: string, name: string): HandRun {
+export function play(run: ScriptedRun, ends: string, name: string): ScriptedRun {
   for (const [i, one] of [...ends].entries()) {
     const id = `${name}${i + 1}`
     if (!isPassedOn(call(run, id), id))
@@ -195,7 +195,7 @@ export function play(run: HandRun, ends: string, name: string): HandRun {
 }
 
 /** True if the breaker refuses this call. */
-export function isRefused(run: HandRun, id: string): boolean {
+export function isRefused(run: ScriptedRun, id: string): boolean {
   call(run, id)
   const isOut = isPassedOn(run, id)
   const answers = told(run, id)

@@ -2,11 +2,10 @@
 import {
   byHand,
   conforming,
-  explicitSteps,
   explored,
-  type HandRun,
   inTwoSeries,
   runSeed,
+  type ScriptedRun,
   scenariosOn,
   type TaskRule,
 } from 'splitbrain/checks'
@@ -16,13 +15,12 @@ import { expectRulesAtLargeSizes } from './sizes.ts'
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 const HOUR_MS = 3_600_000
 const ROUNDING_HINT =
   'One missing token suggests a rounding error: in floating point, ten times 0.1 adds up to less than 1. Count whole milliseconds instead.'
 
-function expectLetIn(run: HandRun, calls: number, wanted: number, when: string, rule: TaskRule): void {
+function expectLetIn(run: ScriptedRun, calls: number, wanted: number, when: string, rule: TaskRule): void {
   const found = letIn(run, calls)
   // The cap on a full bucket can only explain too many admissions.
   const broken = rule === rules.full && found < wanted ? rules.refill : rule
@@ -287,7 +285,7 @@ const [FULL_MS, EVERY_MS] = [300, 100]
 const FULL: Bounds = { least: FULL_MS, most: FULL_MS, atUs: 0, wasSetBack: false, wasSetForwards: false }
 
 /** Makes a call, and fails if no content within the bucket's bounds explains the reply. */
-function afterCall(run: HandRun, customer: string, bucket: Bounds): Bounds {
+function afterCall(run: ScriptedRun, customer: string, bucket: Bounds): Bounds {
   const atUs = run.world.timeUs
   const passedMs = (atUs - bucket.atUs) / 1000
   // A jump back may hide the time since the last call, and a jump forward may exaggerate it.

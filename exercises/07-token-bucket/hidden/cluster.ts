@@ -3,11 +3,11 @@ import {
   answer,
   byHand,
   defineProtocol,
-  type HandRun,
   type Model,
   makeModel,
   type Protocol,
   property,
+  type ScriptedRun,
 } from 'splitbrain/checks'
 import { rules } from './specification.ts'
 
@@ -67,13 +67,13 @@ export function cluster({ clients, ...params }: Options): Model {
 }
 
 /** A run in which messages take no time: only `wait` lets it pass. */
-export function start(options: Options = {}): HandRun {
+export function start(options: Options = {}): ScriptedRun {
   const { clients: _, ...params } = options
   return byHand(makeModel(protocol(), { params, properties: [], options: { delayMs: [0, 0] } }))
 }
 
 /** True if this call is let in. */
-export function isLetIn(run: HandRun, customer = 'ann'): boolean {
+export function isLetIn(run: ScriptedRun, customer = 'ann'): boolean {
   run.request('limiter', { type: 'call' }, customer).deliver({ to: 'limiter', type: 'call' })
   const answers = run.moments
     .at(-1)!
@@ -88,10 +88,10 @@ export function isLetIn(run: HandRun, customer = 'ann'): boolean {
 }
 
 /** How many of so many calls at the same time are let in. */
-export function letIn(run: HandRun, calls: number, customer = 'ann'): number {
+export function letIn(run: ScriptedRun, calls: number, customer = 'ann'): number {
   return Array.from({ length: calls }, () => isLetIn(run, customer)).filter(Boolean).length
 }
 
-export function setClock(run: HandRun, ms: number): HandRun {
+export function setClock(run: ScriptedRun, ms: number): ScriptedRun {
   return run.take({ kind: 'clock', node: 'limiter', stepUs: ms * 1000, rate: null })
 }

@@ -4,7 +4,6 @@ import {
   conforming,
   everyCrash,
   expecting,
-  explicitSteps,
   explored,
   inTwoSeries,
   scenariosOn,
@@ -18,7 +17,6 @@ import { expectRulesAtLargeSizes } from './sizes.ts'
 import * as store from './storeSpecification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 const TERM = 1000
 

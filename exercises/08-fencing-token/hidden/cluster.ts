@@ -6,11 +6,11 @@ import {
   type Context,
   defineNode,
   defineProtocol,
-  type HandRun,
   type Model,
   makeModel,
   type Protocol,
   property,
+  type ScriptedRun,
 } from 'splitbrain/checks'
 import { rules } from './storeSpecification.ts'
 
@@ -220,27 +220,27 @@ export function cluster({ workers, termMs = 1000, tickets = 1, delayMs }: Cluste
 }
 
 /** Workers that sell nothing by themselves: the check says what they ask. */
-export function quiet(names: readonly string[] = ['ann', 'bob', 'carl'], termMs = 1000): HandRun {
+export function quiet(names: readonly string[] = ['ann', 'bob', 'carl'], termMs = 1000): ScriptedRun {
   const workers = Object.fromEntries(names.map((name) => [name, 'x']))
   return byHand(cluster({ workers, tickets: 0, termMs }))
 }
 
 /** The worker asks for the lock of a key. Returns the number that it is granted at once, or null. */
-export function acquire(run: HandRun, worker: string, id: string, key = 'x'): number | null {
+export function acquire(run: ScriptedRun, worker: string, id: string, key = 'x'): number | null {
   const before = grants(run, worker).length
   run.receive('lock', worker, { type: 'acquire', key, id })
   return grants(run, worker).length > before ? lastToken(run, worker) : null
 }
 
 /** The numbers that a worker was granted so far. */
-export function grants(run: HandRun, worker: string): readonly unknown[] {
+export function grants(run: ScriptedRun, worker: string): readonly unknown[] {
   return run.sent
     .filter(({ to, body }) => to === worker && body.type === 'grant')
     .map(({ body }) => body['token'])
 }
 
 /** The last number that a worker was granted. Fails if it has none, or if it is no number. */
-export function lastToken(run: HandRun, worker: string): number {
+export function lastToken(run: ScriptedRun, worker: string): number {
   const token = grants(run, worker).at(-1)
   if (token === undefined) return run.fail(`${worker} was not granted the lock`)
   if (!Number.isSafeInteger(token) || Number(token) < 1)
@@ -251,17 +251,17 @@ export function lastToken(run: HandRun, worker: string): number {
 }
 
 /** The worker reads. Returns what it is told. */
-export function read(run: HandRun, worker: string, token: number, key = 'x'): unknown {
+export function read(run: ScriptedRun, worker: string, token: number, key = 'x'): unknown {
   const told = ask(run, worker, { type: 'read', key, token })
   return told.type === 'value' ? told['value'] : told.type
 }
 
 /** The worker writes. Returns `written` or `refused`. */
-export function write(run: HandRun, worker: string, token: number, value: number, key = 'x'): string {
+export function write(run: ScriptedRun, worker: string, token: number, value: number, key = 'x'): string {
   return ask(run, worker, { type: 'write', key, token, value }).type
 }
 
-function ask(run: HandRun, worker: string, body: Body): Body {
+function ask(run: ScriptedRun, worker: string, body: Body): Body {
   const before = run.sent.length
   run.receive('store', worker, body)
   const told = run.sent.slice(before).filter(({ from, to }) => from === 'store' && to === worker)

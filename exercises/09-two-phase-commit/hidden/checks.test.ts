@@ -4,10 +4,9 @@ import {
   conforming,
   type DriverResult,
   expecting,
-  explicitSteps,
   explored,
-  type HandRun,
   inTwoSeries,
+  type ScriptedRun,
   scenariosOn,
   simulated,
   withHint,
@@ -20,7 +19,6 @@ import { expectRulesAtLargeSizes } from './sizes.ts'
 import { askingParticipant, coordinator, participant } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 /** IDs that don't survive being split or trimmed at a separator. */
 const SEPARATED_IDS = [...':/ ,|.-_#'].map((mark) => `${mark}t${mark}${mark}`)
@@ -41,7 +39,7 @@ function withSilentNoVoter(result: DriverResult): DriverResult {
   if (broken?.kind !== 'broken' || broken.property !== 'AC5') return result
   const run = byHand(result.model)
   for (const choice of broken.trace) run.tryTo(choice)
-  const isOpen = ({ node, body }: HandRun['outputs'][number]) =>
+  const isOpen = ({ node, body }: ScriptedRun['outputs'][number]) =>
     body.type === 'vote' && !hasDecided(run, node, String(body['tx']))
   const vote = run.outputs.filter(isOpen).find(({ node }) => broken.why.includes(node))
   if (vote?.body['yes'] !== false) return result
@@ -52,17 +50,17 @@ function withSilentNoVoter(result: DriverResult): DriverResult {
 }
 
 /** Every node announces this decision on the transaction. */
-function expectAll(run: HandRun, decision: string, tx = 't1', nodes = run.model.cluster.names) {
+function expectAll(run: ScriptedRun, decision: string, tx = 't1', nodes = run.model.cluster.names) {
   for (const node of nodes) expect(run).toAnnounce({ node, type: 'decide', tx, decision })
 }
 
 /** Whether the node decides t1 in time although something happens every `everyMs`. The run itself goes on for a second. */
 function decidesMeanwhile(
-  run: HandRun,
+  run: ScriptedRun,
   node: string,
   withinMs: number,
   everyMs: number,
-  happens: (run: HandRun, n: number) => HandRun,
+  happens: (run: ScriptedRun, n: number) => ScriptedRun,
 ): boolean {
   let now = run
   for (let n = 1; n * everyMs <= withinMs && !hasDecided(now, node); n++) {
@@ -73,7 +71,7 @@ function decidesMeanwhile(
 }
 
 /** rm1 is in doubt when both it and tm restart, so each has to recover the ID from its disk. */
-function restartedInDoubt(tx: string): HandRun {
+function restartedInDoubt(tx: string): ScriptedRun {
   const decision = { to: 'rm1', type: 'decision' }
   const run = begun({ tx }).deliverAll(decision).drop(decision)
   for (const node of ['rm1', 'tm']) run.crash(node).restart(node)
@@ -212,7 +210,7 @@ describe('one message', () => {
 })
 
 /** rm1 votes no, and would pick yes for the duplicate prepare that arrives after `meanwhile`. */
-function expectNoToStand(meanwhile: (run: HandRun) => HandRun): void {
+function expectNoToStand(meanwhile: (run: ScriptedRun) => ScriptedRun): void {
   const run = byHand(cluster({ votes: 'any' }))
   run.request('rm1', PREPARE, 'tm').deliver(PREPARE, NO)
   meanwhile(run).request('rm1', PREPARE, 'tm').deliver(PREPARE, YES)
@@ -329,7 +327,7 @@ describe('one scenario', () => {
     // The vote of rm10 is not that of rm1.
     begun({ participants: 10 }).cut(['tm'], ['rm1']).deliverAll()
     const busy = begun().cut(['tm'], ['rm1', 'rm2'])
-    const begin = (run: HandRun, n: number) => run.request('tm', { type: 'begin', tx: `t${n + 1}` }, 'other')
+    const begin = (run: ScriptedRun, n: number) => run.request('tm', { type: 'begin', tx: `t${n + 1}` }, 'other')
     if (!decidesMeanwhile(busy, 'tm', 5000, 250, begin))
       busy.fail(
         'tm did not decide t1 within 5 seconds while other transactions kept beginning. The trace shows the first second',
@@ -508,7 +506,7 @@ describe('one scenario', () => {
         )
     }
     const busy = lost()
-    const prepare = (run: HandRun, n: number) =>
+    const prepare = (run: ScriptedRun, n: number) =>
       run.receive('rm1', 'tm', { type: 'prepare', tx: `other ${n}` })
     if (!decidesMeanwhile(busy, 'rm1', 20_000, 150, prepare))
       busy.fail(

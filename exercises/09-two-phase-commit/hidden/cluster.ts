@@ -6,11 +6,11 @@ import {
   byHand,
   commitLabel,
   defineProtocol,
-  type HandRun,
   type Model,
   makeModel,
   type Protocol,
   property,
+  type ScriptedRun,
 } from 'splitbrain/checks'
 
 /** How participants vote: all alike, or some by name. `any` leaves it to the run. */
@@ -159,12 +159,12 @@ const truth: AnyProperty = property<{
 })
 
 /** A cluster whose client has asked for a transaction, and whose coordinator has not yet heard of it. */
-export function begun({ tx = 't1', ...options }: ClusterOptions & { readonly tx?: string } = {}): HandRun {
+export function begun({ tx = 't1', ...options }: ClusterOptions & { readonly tx?: string } = {}): ScriptedRun {
   return byHand(cluster({ properties: SAFETY, ...options })).request('tm', { type: 'begin', tx })
 }
 
 /** The decision that the votes so far require: commit if every participant voted Yes. */
-export function called(run: HandRun, tx = 't1'): 'commit' | 'abort' {
+export function called(run: ScriptedRun, tx = 't1'): 'commit' | 'abort' {
   const participants = run.model.cluster.names.filter((name) => name !== 'tm')
   const yes = (node: string) =>
     run.outputs.some(
@@ -174,10 +174,10 @@ export function called(run: HandRun, tx = 't1'): 'commit' | 'abort' {
 }
 
 /** Whether this participant has announced a vote. */
-export function hasVoted(run: HandRun, node: string, tx = 't1'): boolean {
+export function hasVoted(run: ScriptedRun, node: string, tx = 't1'): boolean {
   return run.outputs.some((o) => o.node === node && o.body.type === 'vote' && o.body['tx'] === tx)
 }
 
-export function hasDecided(run: HandRun, node: string, tx = 't1'): boolean {
+export function hasDecided(run: ScriptedRun, node: string, tx = 't1'): boolean {
   return run.outputs.some((o) => o.node === node && o.body.type === 'decide' && o.body['tx'] === tx)
 }

@@ -2,10 +2,9 @@
 import {
   conforming,
   expecting,
-  explicitSteps,
   explored,
-  type HandRun,
   inTwoSeries,
+  type ScriptedRun,
   scenariosOn,
   simulated,
   withHint,
@@ -17,7 +16,6 @@ import { expectRulesAtLargeSizes } from './sizes.ts'
 import { rules, specification, termination } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 /** IDs that don't survive being split or trimmed at a separator. */
 const SEPARATED_IDS = [...':/ ,|.-_#'].map((mark) => `${mark}t${mark}${mark}`)
@@ -28,7 +26,7 @@ const REPAIRED_MS = 20_000
 
 const LOCKS = 'a participant in doubt holds its locks, which blocks every transaction that needs those rows'
 
-function expectDecided(run: HandRun, node: string, decision: string, when: string, tx = 't1'): void {
+function expectDecided(run: ScriptedRun, node: string, decision: string, when: string, tx = 't1'): void {
   const found = decisionOf(run, node, tx)
   if (found === null) run.fail(`${node} has not decided ${tx} ${when}`, LOCKS)
   if (found !== decision)
@@ -36,7 +34,7 @@ function expectDecided(run: HandRun, node: string, decision: string, when: strin
 }
 
 /** Neither rm2 nor rm3 votes yes after it has told rm1 that t1 is aborted. */
-function expectNoYes(run: HandRun, then: string): void {
+function expectNoYes(run: ScriptedRun, then: string): void {
   for (const node of ['rm2', 'rm3']) {
     const hasVotedYes = run.sent.some(
       ({ from, body }) => from === node && body.type === 'vote' && body['yes'] === true,
@@ -52,7 +50,7 @@ function expectNoYes(run: HandRun, then: string): void {
 }
 
 /** The last decision that one participant sent to another for a transaction, or null. */
-function toldBy(run: HandRun, from: string, to: string, tx = 't1'): unknown {
+function toldBy(run: ScriptedRun, from: string, to: string, tx = 't1'): unknown {
   const told = run.sent.filter(
     (sent) => sent.from === from && sent.to === to && sent.body.type === 'decision' && sent.body['tx'] === tx,
   )
@@ -145,7 +143,7 @@ describe('one message', () => {
 
 /** rm1 is in doubt in the largest cluster, and other messages must not postpone its inquiries. */
 function asksEveryoneInTime(): void {
-  const distractions: readonly ((run: HandRun, n: number) => HandRun)[] = [
+  const distractions: readonly ((run: ScriptedRun, n: number) => ScriptedRun)[] = [
     (run) => run,
     (run) => run.receive('rm1', 'rm2', { type: 'uncertain', tx: 't1' }),
     (run, n) => run.receive('rm1', 'tm', { type: 'prepare', tx: `other ${n}` }),

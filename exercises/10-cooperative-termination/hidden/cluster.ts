@@ -7,12 +7,12 @@ import {
   commitLabel,
   defineNode,
   defineProtocol,
-  type HandRun,
   type Model,
   makeModel,
   type OperationId,
   type Protocol,
   property,
+  type ScriptedRun,
 } from 'splitbrain/checks'
 
 type Decision = 'commit' | 'abort'
@@ -151,12 +151,12 @@ export function cluster({
 }
 
 /** A client has asked for a transaction, and everybody has the question of the coordinator. */
-export function begun(options: ClusterOptions = {}, tx = 't1'): HandRun {
+export function begun(options: ClusterOptions = {}, tx = 't1'): ScriptedRun {
   return byHand(cluster(options)).request('tm', { type: 'begin', tx }, 'ann').deliver({ type: 'begin', tx })
 }
 
 /** All have voted yes. The coordinator has committed and lost power, and its decision has reached nobody. */
-export function committed(options: ClusterOptions = {}, tx = 't1'): HandRun {
+export function committed(options: ClusterOptions = {}, tx = 't1'): ScriptedRun {
   const run = begun(options, tx)
   for (const node of run.model.cluster.names.slice(1)) run.deliver({ to: node, type: 'prepare', tx })
   for (const node of run.model.cluster.names.slice(1)) run.deliver({ from: node, type: 'vote', tx })
@@ -164,7 +164,7 @@ export function committed(options: ClusterOptions = {}, tx = 't1'): HandRun {
 }
 
 /** The decision that a participant has announced, or null. */
-export function decisionOf(run: HandRun, node: string, tx = 't1'): unknown {
+export function decisionOf(run: ScriptedRun, node: string, tx = 't1'): unknown {
   const found = run.outputs.find(
     (output) => output.node === node && output.body.type === 'decide' && output.body['tx'] === tx,
   )

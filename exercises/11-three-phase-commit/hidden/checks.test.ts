@@ -3,10 +3,9 @@ import {
   byHand,
   conforming,
   expecting,
-  explicitSteps,
   explored,
-  type HandRun,
   inTwoSeries,
+  type ScriptedRun,
   scenariosOn,
   simulated,
 } from 'splitbrain/checks'
@@ -18,10 +17,9 @@ import { expectRulesAtLargeSizes } from './sizes.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 /** Fails if any site has decided, although c still lacks the ack of the running site `slow`. */
-function expectWaitingFor(run: HandRun, slow: string): void {
+function expectWaitingFor(run: ScriptedRun, slow: string): void {
   const early = run.outputs.find(({ body }) => body.type === 'decide')
   if (early === undefined) return
   const { decision } = early.body

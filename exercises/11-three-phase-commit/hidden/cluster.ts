@@ -6,11 +6,11 @@ import {
   type Context,
   commitLabel,
   defineProtocol,
-  type HandRun,
   type Message,
   type Model,
   makeModel,
   type Protocol,
+  type ScriptedRun,
 } from 'splitbrain/checks'
 
 export interface ClusterOptions {
@@ -146,17 +146,17 @@ export function cluster({
 }
 
 /** A cluster whose client has asked, with its request just delivered to `c`. */
-export function begun(options: ClusterOptions = {}): HandRun {
+export function begun(options: ClusterOptions = {}): ScriptedRun {
   return byHand(cluster(options)).request('c', { type: 'begin' }).deliver({ to: 'c', type: 'begin' })
 }
 
 /** A site stops now; what it sent and what the others are told of it is in flight. */
-export function stop(run: HandRun, node: string): HandRun {
+export function stop(run: ScriptedRun, node: string): ScriptedRun {
   return run.take({ kind: 'fire', node, timer: STOP, arg: null })
 }
 
 /** Everybody of these has announced a decision, and the same one. */
-export function expectDecided(run: HandRun, nodes: readonly string[], decision?: 'commit' | 'abort'): void {
+export function expectDecided(run: ScriptedRun, nodes: readonly string[], decision?: 'commit' | 'abort'): void {
   const said = (node: string) =>
     run.outputs.find((o) => o.node === node && o.body.type === 'decide')?.body['decision']
   for (const node of nodes)

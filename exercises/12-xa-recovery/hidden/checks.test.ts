@@ -3,10 +3,9 @@
 import {
   conforming,
   expecting,
-  explicitSteps,
   explored,
-  type HandRun,
   inTwoSeries,
+  type ScriptedRun,
   scenariosOn,
   simulated,
   withHint,
@@ -21,14 +20,13 @@ import { expectRulesAtLargeSizes } from './sizes.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 /** How long a manager may take to settle its branches in a database that it can reach. */
 const SETTLE_MS = 10_000
 
 const LOCKS = 'a prepared branch holds its locks, which blocks every transaction that needs those rows'
 
-function expectSettled(run: HandRun, node: string, decision: string, when: string, tx = 'tm1/o1'): void {
+function expectSettled(run: ScriptedRun, node: string, decision: string, when: string, tx = 'tm1/o1'): void {
   const found = decisionAt(run, node, tx)
   if (found === null) run.fail(`${tx} is still prepared at ${node}, ${when}`, LOCKS)
   if (found !== decision)
@@ -36,15 +34,15 @@ function expectSettled(run: HandRun, node: string, decision: string, when: strin
 }
 
 /** Lets time pass, and takes away what waits for a node that cannot be reached. */
-function waitWithout(run: HandRun, node: string, seconds: number): HandRun {
+function waitWithout(run: ScriptedRun, node: string, seconds: number): ScriptedRun {
   for (let at = 0; at < seconds; at += 5) run.wait(5000).drop({ to: node }).drop({ from: node })
   return run
 }
 
-const hasReported = (run: HandRun, tx: string, database: string) =>
+const hasReported = (run: ScriptedRun, tx: string, database: string) =>
   run.outputs.some(({ body }) => body.type === 'damage' && body['tx'] === tx && body['database'] === database)
 
-const hasForgotten = (run: HandRun, tx: string) =>
+const hasForgotten = (run: ScriptedRun, tx: string) =>
   run.outputs.some(({ body }) => body.type === 'forgotten' && body['tx'] === tx)
 
 describe('one branch', () => {
@@ -452,7 +450,7 @@ function beginsDuringAPass(): void {
 }
 
 /** Both have prepared, and an operator settles rm2. Then the manager commits, or has lost power and will roll back. */
-function settledByHand(decision: 'commit' | 'abort', byHand: 'commit' | 'abort'): HandRun {
+function settledByHand(decision: 'commit' | 'abort', byHand: 'commit' | 'abort'): ScriptedRun {
   const run = prepare(start())
   run
     .request('rm2', { type: 'byHand', tx: 'tm1/o1', decision: byHand }, 'operator')
@@ -482,7 +480,7 @@ function expectCommitOfAttached(crashes: boolean): void {
   expectQuiet(run.wait(SETTLE_MS))
 }
 
-function expectQuiet(run: HandRun): void {
+function expectQuiet(run: ScriptedRun): void {
   const before = run.sent.length
   run.wait(3 * SETTLE_MS)
   const late = run.sent
@@ -507,7 +505,7 @@ const requests = Array.from({ length: 8 }, (_, n) => ({
 function findsABranchAfterAnOutage(): void {
   const orphaned = orphan(start()).cut(['tm1', 'rm1'], ['rm2'])
   // Skipping outlasts any limit on time, and waiting any likely limit on attempts.
-  const outage = { says: 'a long outage of rm2', play: (run: HandRun) => waitLong(skipWeeks(run)) }
+  const outage = { says: 'a long outage of rm2', play: (run: ScriptedRun) => waitLong(skipWeeks(run)) }
   afterPasts(orphaned, [outage], (run) => {
     if (decisionAt(run.heal().wait(SETTLE_MS), 'rm2') === null)
       run.fail(

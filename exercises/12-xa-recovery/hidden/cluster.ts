@@ -7,11 +7,11 @@ import {
   commitLabel,
   defineNode,
   defineProtocol,
-  type HandRun,
   type Model,
   makeModel,
   type Protocol,
   property,
+  type ScriptedRun,
 } from 'splitbrain/checks'
 
 type Decision = 'commit' | 'abort'
@@ -203,42 +203,42 @@ export function cluster({
 }
 
 /** A client has begun an order, and nobody has prepared it yet. */
-export function begun(run: HandRun, tx = 'tm1/o1'): HandRun {
+export function begun(run: ScriptedRun, tx = 'tm1/o1'): ScriptedRun {
   const slash = tx.indexOf('/')
   const [manager, order] = [tx.slice(0, slash), tx.slice(slash + 1)]
   return run.request(manager, { type: 'begin', order }, `ann ${tx}`).deliver({ type: 'begin', order })
 }
 
 /** The databases have prepared, and their answers are on their way. */
-export function prepare(run: HandRun, tx = 'tm1/o1'): HandRun {
+export function prepare(run: ScriptedRun, tx = 'tm1/o1'): ScriptedRun {
   begun(run, tx)
   for (const name of databasesOf(run)) run.deliver({ to: name, type: 'prepare', tx })
   return run
 }
 
 /** The manager has also committed, and the databases have not heard of it yet. */
-export function commit(run: HandRun, tx = 'tm1/o1'): HandRun {
+export function commit(run: ScriptedRun, tx = 'tm1/o1'): ScriptedRun {
   prepare(run, tx)
   for (const name of databasesOf(run)) run.deliver({ from: name, type: 'prepared', tx })
   return run
 }
 
 /** The databases have prepared, and their manager has lost power before it could decide. It is up again. */
-export function orphan(run: HandRun, tx = 'tm1/o1'): HandRun {
+export function orphan(run: ScriptedRun, tx = 'tm1/o1'): ScriptedRun {
   const manager = tx.slice(0, tx.indexOf('/'))
   return prepare(run, tx).crash(manager).drop({ type: 'prepared', tx }).restart(manager)
 }
 
-export function start(options: ClusterOptions = {}): HandRun {
+export function start(options: ClusterOptions = {}): ScriptedRun {
   return byHand(cluster(options))
 }
 
-function databasesOf(run: HandRun): readonly string[] {
+function databasesOf(run: ScriptedRun): readonly string[] {
   return run.model.cluster.names.filter((name) => !name.startsWith('tm'))
 }
 
 /** The decision that a database has announced, or null. */
-export function decisionAt(run: HandRun, node: string, tx = 'tm1/o1'): unknown {
+export function decisionAt(run: ScriptedRun, node: string, tx = 'tm1/o1'): unknown {
   const found = run.outputs.find(
     (output) => output.node === node && output.body.type === 'decide' && output.body['tx'] === tx,
   )

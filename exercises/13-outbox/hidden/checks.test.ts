@@ -4,10 +4,9 @@ import {
   conforming,
   everyCrash,
   expecting,
-  explicitSteps,
   explored,
-  type HandRun,
   inTwoSeries,
+  type ScriptedRun,
   scenariosOn,
   simulated,
   withHint,
@@ -21,7 +20,6 @@ import { rules } from './rules.ts'
 import { expectRulesAtLargeSizes } from './sizes.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 /** IDs that don't survive being split or trimmed at a separator. */
 const SEPARATED_IDS = [...':/ ,|.-_#'].map((mark) => `${mark}t${mark}${mark}`)
@@ -29,10 +27,10 @@ const SEPARATED_IDS = [...':/ ,|.-_#'].map((mark) => `${mark}t${mark}${mark}`)
 const EVENT = { type: 'event', tx: 't1', attempt: 1 }
 
 /** The pieces that are left, as the disk of stock says. */
-const shelfOf = (run: HandRun) => run.world.nodes['stock']!.disk.current.keys['shelf']
+const shelfOf = (run: ScriptedRun) => run.world.nodes['stock']!.disk.current.keys['shelf']
 
 /** The cluster outputs these when a sync makes a payment or a shipment of t1 durable. */
-const syncedAt = (run: HandRun, node: 'orders' | 'stock') =>
+const syncedAt = (run: ScriptedRun, node: 'orders' | 'stock') =>
   run.outputs.filter(
     (one) =>
       one.node === node &&
@@ -41,14 +39,14 @@ const syncedAt = (run: HandRun, node: 'orders' | 'stock') =>
   )
 
 /** A write that lacks its sync ends with the crash that loses it. */
-function expectPayment(run: HandRun): void {
+function expectPayment(run: ScriptedRun): void {
   if (syncedAt(run, 'orders').length > 0) return
   if (run.world.nodes['orders']!.disk.current.keys['paid t1'] !== true)
     run.fail('orders did not write true to the key "paid t1"')
   run.crash('orders').fail('orders wrote "paid t1" but did not sync it, so a crash loses the payment')
 }
 
-function expectShipment(run: HandRun): void {
+function expectShipment(run: ScriptedRun): void {
   if (syncedAt(run, 'stock').some(({ body }) => body['times'] === 1)) return
   const { current, survivors } = run.world.nodes['stock']!.disk
   if (current.keys['shelf'] === survivors[0]!.keys['shelf'])
@@ -56,7 +54,7 @@ function expectShipment(run: HandRun): void {
   run.crash('stock').fail('stock wrote "shelf" but did not sync it, so a crash loses the shipment')
 }
 
-function expectShipped(run: HandRun, tx: string): void {
+function expectShipped(run: ScriptedRun, tx: string): void {
   if (!run.outputs.some((o) => o.node === 'stock' && o.body.type === 'effect' && o.body['id'] === tx))
     run.fail(`${nameOf(tx)} was paid and never shipped`, 'a customer has paid and is waiting for the goods')
 }
@@ -206,7 +204,7 @@ function paysAtomically(): void {
 
 /** Wherever stock crashes, one redelivery leaves the order shipped exactly once. */
 function shipsAtomically(): void {
-  const ship = (run: HandRun) => run.receive('stock', 'broker', EVENT)
+  const ship = (run: ScriptedRun) => run.receive('stock', 'broker', EVENT)
   for (const run of everyCrash(byHand(cluster({ properties: [] })), 'stock', ship)) {
     const crash = run.trace.length - 1
     const shipped = 10 - Number(shelfOf(run.receive('stock', 'broker', { ...EVENT, attempt: 2 })) ?? 10)

@@ -6,13 +6,13 @@ import {
   type Context,
   defineNode,
   defineProtocol,
-  type HandRun,
   type Message,
   type Model,
   makeModel,
   messaging,
   type Protocol,
   property,
+  type ScriptedRun,
 } from 'splitbrain/checks'
 
 export interface ClusterOptions {
@@ -258,18 +258,18 @@ export function cluster({
 }
 
 /** A cluster in which the client has asked for t1, and the answer has not left yet. */
-export function paid(options: ClusterOptions = {}): HandRun {
+export function paid(options: ClusterOptions = {}): ScriptedRun {
   return pay(byHand(cluster(options)), 't1')
 }
 
 /** A client asks, and orders hears of it. */
-export function pay(run: HandRun, tx: string, poison = false): HandRun {
+export function pay(run: ScriptedRun, tx: string, poison = false): ScriptedRun {
   return run
     .request('orders', { type: 'pay', tx, poison }, `client-${tx}`)
     .deliver({ to: 'orders', type: 'pay', tx })
 }
 
 /** How often a message like this was sent so far. */
-export function times(run: HandRun, type: string, tx: string): number {
+export function times(run: ScriptedRun, type: string, tx: string): number {
   return run.sent.filter(({ body }) => body.type === type && body['tx'] === tx).length
 }

@@ -4,10 +4,9 @@ import {
   conforming,
   everyCrash,
   expecting,
-  explicitSteps,
   explored,
-  type HandRun,
   inTwoSeries,
+  type ScriptedRun,
   scenariosOn,
   simulated,
 } from 'splitbrain/checks'
@@ -18,12 +17,11 @@ import { expectRulesAtLargeSizes } from './sizes.ts'
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 type Asked = 'try' | 'confirm' | 'cancel'
 
 /** Sends a request to the bank, and returns the type of its reply, or null if it sent none. */
-function ask(run: HandRun, type: Asked, tx = 't1', amount = 30, from = 'app'): string | null {
+function ask(run: ScriptedRun, type: Asked, tx = 't1', amount = 30, from = 'app'): string | null {
   const before = run.sent.length
   run.receive('bank', from, { type, tx, amount })
   const answers = run.sent.slice(before).filter((sent) => sent.from === 'bank')
@@ -38,12 +36,12 @@ function ask(run: HandRun, type: Asked, tx = 't1', amount = 30, from = 'app'): s
 
 const nameOf = (tx: unknown) => (tx === '' ? 'the purchase with an empty name' : String(tx))
 
-function expectAnswer(run: HandRun, answer: string | null, wanted: string, when: string): void {
+function expectAnswer(run: ScriptedRun, answer: string | null, wanted: string, when: string): void {
   if (answer === null) run.fail(`${when}, the bank did not reply`, rules.reply)
   if (answer !== wanted) run.fail(`${when}, the bank replied ${answer} instead of ${wanted}`)
 }
 
-function expectAvailable(run: HandRun, wanted: number, when: string): void {
+function expectAvailable(run: ScriptedRun, wanted: number, when: string): void {
   const now = available(run)
   if (now === wanted) return
   if (now === null) run.fail(`${when}, the bank had not reported the available amount`, rules.report)
@@ -51,7 +49,7 @@ function expectAvailable(run: HandRun, wanted: number, when: string): void {
 }
 
 /** Crashes and restarts the bank, which must then report `wanted`. */
-function powerCut(run: HandRun, wanted: number, when: string): void {
+function powerCut(run: ScriptedRun, wanted: number, when: string): void {
   const before = run.outputs.length
   run.crash('bank').restart('bank')
   if (run.outputs.length === before)
@@ -473,7 +471,7 @@ describe('chaos', () => {
 })
 
 /** The app has been asked for two purchases: one with a ticket, and one without. */
-function twoPurchases(amounts: readonly [number, number], options: ClusterOptions = {}): HandRun {
+function twoPurchases(amounts: readonly [number, number], options: ClusterOptions = {}): ScriptedRun {
   const run = byHand(cluster(options))
   for (const [i, amount] of amounts.entries())
     run

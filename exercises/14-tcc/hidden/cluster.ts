@@ -5,12 +5,12 @@ import {
   type Context,
   defineNode,
   defineProtocol,
-  type HandRun,
   type Model,
   makeModel,
   type OperationId,
   type Protocol,
   property,
+  type ScriptedRun,
 } from 'splitbrain/checks'
 
 type Decision = 'confirm' | 'cancel'
@@ -251,11 +251,11 @@ export function cluster({
 }
 
 /** A bank that is asked by hand, and not by the purchases of an app. */
-export function bank(options: ClusterOptions = {}): HandRun {
+export function bank(options: ClusterOptions = {}): ScriptedRun {
   return byHand(cluster({ properties: [], ...options }))
 }
 
 /** The last amount that the bank has announced as available; null if it has announced none. */
-export function available(run: HandRun): unknown {
+export function available(run: ScriptedRun): unknown {
   return run.outputs.filter(({ body }) => body.type === 'account').at(-1)?.body['available'] ?? null
 }

@@ -2,10 +2,9 @@
 import {
   byHand,
   conforming,
-  explicitSteps,
   explored,
-  type HandRun,
   inTwoSeries,
+  type ScriptedRun,
   scenariosOn,
   simulated,
   withHint,
@@ -28,13 +27,12 @@ import { expectRulesAtLargeSizes } from './sizes.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(protocols)
-explicitSteps()
 
 /** IDs that don't survive being split or trimmed at a separator. */
 const SEPARATED_IDS = [...':/ ,|.-_#'].map((mark) => `${mark}t${mark}${mark}`)
 
 /** Returns the times at which the orchestrator has sent its latest request to s2. */
-function attemptTimesMs(run: HandRun): number[] {
+function attemptTimesMs(run: ScriptedRun): number[] {
   const type = run.sent.findLast(({ to }) => to === 's2')?.body.type
   return run.moments
     .filter(({ sent }) => sent.some(({ to, body }) => to === 's2' && body.type === type))
@@ -219,10 +217,10 @@ describe('one scenario', () => {
     },
   }, () => {
     const cut = () => begun().cut(['o', 's1', 's3'], ['s2']).deliverAll()
-    const calls = (run: HandRun) =>
+    const calls = (run: ScriptedRun) =>
       run.sent.filter(({ from, body }) => from === 'o' && body['saga'] === 't').length
     const run = cut()
-    const isOver = (of: HandRun) => of.outputs.some(({ body }) => body.type === 'saga')
+    const isOver = (of: ScriptedRun) => of.outputs.some(({ body }) => body.type === 'saga')
     for (let second = 2; second <= 12 && !isOver(run); second += 2) {
       const before = calls(run)
       if (calls(run.wait(2000)) === before)

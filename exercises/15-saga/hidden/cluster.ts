@@ -6,11 +6,11 @@ import {
   type Context,
   defineNode,
   defineProtocol,
-  type HandRun,
   type Model,
   makeModel,
   type Protocol,
   property,
+  type ScriptedRun,
   sagaProperties,
 } from 'splitbrain/checks'
 
@@ -207,11 +207,11 @@ export function cluster({
 }
 
 /** The client has asked for the saga `t`, and the orchestrator has just heard of it. */
-export function begun(options: ClusterOptions = {}): HandRun {
+export function begun(options: ClusterOptions = {}): ScriptedRun {
   return begin(byHand(cluster(options)), 't')
 }
 
-export function begin(run: HandRun, saga: string, client = `client-${saga}`): HandRun {
+export function begin(run: ScriptedRun, saga: string, client = `client-${saga}`): ScriptedRun {
   return run.request('o', { type: 'begin', saga }, client).deliver({ to: 'o', type: 'begin', saga })
 }
 
@@ -219,14 +219,14 @@ export function begin(run: HandRun, saga: string, client = `client-${saga}`): Ha
 const nameOf = (saga: string) => (/^\w+$/.test(saga) ? saga : `the saga "${saga}"`)
 
 /** Which services have the step of a saga in effect now, by their disks. */
-export function inEffect(run: HandRun, saga = 't'): readonly string[] {
+export function inEffect(run: ScriptedRun, saga = 't'): readonly string[] {
   return run.model.cluster.names.filter(
     (name) => run.world.nodes[name]!.disk.current.keys[saga] === 'done' && name !== 'o',
   )
 }
 
 /** Explains a bad outcome. Returns null if the saga took effect everywhere or nowhere, as announced. */
-function problemOf(run: HandRun, saga: string, outcome?: string): readonly [string, string?] | null {
+function problemOf(run: ScriptedRun, saga: string, outcome?: string): readonly [string, string?] | null {
   const services = run.model.cluster.names.filter((name) => name !== 'o')
   const now = inEffect(run, saga)
   if (now.length !== 0 && now.length !== services.length)
@@ -242,12 +242,12 @@ function problemOf(run: HandRun, saga: string, outcome?: string): readonly [stri
   return [`${nameOf(saga)} ended as ${String(said['outcome'])} instead of ${outcome}`]
 }
 
-export function expectEnded(run: HandRun, saga: string, outcome?: 'completed' | 'compensated'): void {
+export function expectEnded(run: ScriptedRun, saga: string, outcome?: 'completed' | 'compensated'): void {
   const problem = problemOf(run, saga, outcome)
   if (problem !== null) run.fail(...problem)
 }
 
 /** The saga ends within 20 seconds. If it does not, the story has only the first two of them. */
-export function expectEnds(run: HandRun, saga: string, outcome?: 'completed' | 'compensated'): void {
+export function expectEnds(run: ScriptedRun, saga: string, outcome?: 'completed' | 'compensated'): void {
   if (problemOf(run.branch().wait(20_000), saga, outcome) !== null) expectEnded(run.wait(2000), saga, outcome)
 }

@@ -3,10 +3,9 @@ import {
   byHand,
   conforming,
   expecting,
-  explicitSteps,
   explored,
-  type HandRun,
   inTwoSeries,
+  type ScriptedRun,
   scenariosOn,
   simulated,
 } from 'splitbrain/checks'
@@ -17,21 +16,20 @@ import { expectRulesAtLargeSizes } from './sizes.ts'
 import { ROUNDING_MS, rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 const TERM = 1000
 
-function expectTold(run: HandRun, client: string, when: string): void {
+function expectTold(run: ScriptedRun, client: string, when: string): void {
   if (count(run, 'put_ok', client) === 0) run.fail(`${client} got no put_ok ${when}`, rules.write)
 }
 
 /** Fails unless at least one of the waiting clients has a reply. */
-function expectAnyTold(run: HandRun, when: string): void {
+function expectAnyTold(run: ScriptedRun, when: string): void {
   if (!run.sent.some(({ body }) => body.type === 'put_ok')) run.fail(`nobody got put_ok ${when}`, rules.write)
 }
 
 /** `still` describes what the put has to wait for. */
-function expectWaits(run: HandRun, client: string, still: string, rule = rules.wait): void {
+function expectWaits(run: ScriptedRun, client: string, still: string, rule = rules.wait): void {
   if (count(run, 'put_ok', client) > 0)
     run.fail(
       `${client} got put_ok, although ${still}`,

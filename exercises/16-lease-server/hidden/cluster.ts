@@ -5,12 +5,12 @@ import {
   type Context,
   defineNode,
   defineProtocol,
-  type HandRun,
   linearizableRegister,
   type Message,
   type Model,
   makeModel,
   type Protocol,
+  type ScriptedRun,
 } from 'splitbrain/checks'
 
 export interface ClusterOptions {
@@ -132,14 +132,14 @@ export const put = (value: string) => ({ to: 'server', body: { type: 'put', valu
 export const get = (to: string) => ({ to, body: { type: 'get' } })
 
 /** The caches named have asked, and have what they were granted. */
-export function lent(options: ClusterOptions, ...caches: readonly string[]): HandRun {
+export function lent(options: ClusterOptions, ...caches: readonly string[]): ScriptedRun {
   const run = byHand(cluster(options))
   for (const cache of caches) lend(run, cache)
   return run
 }
 
 /** ann reads at this cache, which now has a lease. */
-export function lend(run: HandRun, cache: string): HandRun {
+export function lend(run: ScriptedRun, cache: string): ScriptedRun {
   return run
     .request(cache, { type: 'get' }, 'ann')
     .deliver({ to: cache, type: 'get' })
@@ -149,17 +149,17 @@ export function lend(run: HandRun, cache: string): HandRun {
 }
 
 /** The value that a cache was granted last; undefined where it was granted nothing. */
-export function granted(run: HandRun, cache: string): unknown {
+export function granted(run: ScriptedRun, cache: string): unknown {
   return run.sent.filter(({ to, body }) => to === cache && body.type === 'grant').at(-1)?.body['value']
 }
 
 /** How many messages of this type were sent to somebody so far. */
-export function count(run: HandRun, type: string, to: string): number {
+export function count(run: ScriptedRun, type: string, to: string): number {
   return run.sent.filter((sent) => sent.to === to && sent.body.type === type).length
 }
 
 /** The value in the client's last response. Fails if there was none. */
-export function read(run: HandRun, cache: string, client: string): unknown {
+export function read(run: ScriptedRun, cache: string, client: string): unknown {
   run.request(cache, { type: 'get' }, client).wait(200)
   const told = run.sent.filter(({ to, body }) => to === client && body.type === 'get_ok').at(-1)
   return told === undefined ? run.fail(`${client} read from ${cache} and got no reply`) : told.body['value']

@@ -2,10 +2,9 @@
 import {
   everyCrash,
   expecting,
-  explicitSteps,
   explored,
-  type HandRun,
   inTwoSeries,
+  type ScriptedRun,
   scenariosOn,
   simulate,
   simulated,
@@ -30,7 +29,6 @@ import { expectRulesAtLargeSizes } from './sizes.ts'
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 /** Keys that programs confuse with nothing, or with what every object has. */
 const ODD_KEYS = ['', 'constructor']
@@ -38,7 +36,7 @@ const ODD_KEYS = ['', 'constructor']
 /** A key that doesn't survive being split or trimmed at `mark`. */
 const separatedKey = (mark: string) => `${mark}x${mark}${mark}`
 
-const told = (run: HandRun, type: string) => run.sent.filter(({ body }) => body.type === type).length
+const told = (run: ScriptedRun, type: string) => run.sent.filter(({ body }) => body.type === type).length
 
 interface Silence {
   readonly node: string
@@ -49,7 +47,7 @@ interface Silence {
 /** The first time that a node has not asked for more than a second; null if there is none. */
 function silenceIn(
   names: readonly string[],
-  moments: readonly HandRun['moments'][number][],
+  moments: readonly ScriptedRun['moments'][number][],
   untilMs: number,
 ): Silence | null {
   const found = names.flatMap((node) => {
@@ -66,7 +64,7 @@ function silenceIn(
 const silenceText = ({ node, fromMs, toMs }: Silence) => `${node} sent no ask from ${fromMs} ms to ${toMs} ms`
 
 /** Fails unless each node asks at least once a second in the run. The story ends with the first silence. */
-function expectAsks(run: HandRun, why: string, names = ['a', 'b']): void {
+function expectAsks(run: ScriptedRun, why: string, names = ['a', 'b']): void {
   const silence = silenceIn(names, run.moments, Math.round(run.world.timeUs / 1000))
   if (silence === null) return
   const story = start({ properties: [] })
@@ -78,7 +76,7 @@ const EXACT_KEY = 'A key can contain any separator, even at its start or end, so
 const MET = rules.converge
 
 /** Clients of `a` and `b` put these values, or delete where one is null, while the two cannot hear each other. Then both must say the same. */
-function expectSame(run: HandRun, first: readonly (string | null)[], second: readonly (string | null)[]) {
+function expectSame(run: ScriptedRun, first: readonly (string | null)[], second: readonly (string | null)[]) {
   run.cut(['a'], ['b'])
   for (const value of first) write(run, 'a', value)
   for (const value of second) write(run, 'b', value)
@@ -389,7 +387,7 @@ describe('one scenario', () => {
     },
   }, () => {
     const known = expectNews(write(start(), 'a', 'A'), 'b', 'A', 'a stored that value')
-    const isGone = (later: HandRun) => ['a', 'b'].every((at) => toldAt(later, at) === null)
+    const isGone = (later: ScriptedRun) => ['a', 'b'].every((at) => toldAt(later, at) === null)
     const gone = gossipUntil(meet(write(known, 'a', null)), isGone, { times: 0 })
     for (const run of [gone, gone.branch().wait(3000)]) {
       expectValue(run, 'a', null, 'a deleted it, and b must not bring it back')
@@ -420,7 +418,7 @@ describe('one scenario', () => {
   }, () => {
     // By hand, ctx.pick gives the first of the list: a node asks b, and b asks a.
     const begin = () => start({ names: ['b', 'a', 'c'] })
-    const viaB = (run: HandRun, value: string | null, why: string) => {
+    const viaB = (run: ScriptedRun, value: string | null, why: string) => {
       const heard = expectNews(write(run.cut(['a', 'b'], ['c']), 'a', value), 'b', value, 'a changed it')
       return expectNews(heard.heal().cut(['a'], ['b', 'c']), 'c', value, why, { ms: 6000 })
     }
@@ -451,7 +449,7 @@ describe('one scenario', () => {
         { sites: names },
       )
       const apart = meet(write(known.cut(['a', 'b'], ['c']), 'a', null), times)
-      const isGone = (later: HandRun) => names.every((at) => toldAt(later, at) === null)
+      const isGone = (later: ScriptedRun) => names.every((at) => toldAt(later, at) === null)
       const run = gossipUntil(apart.heal(), isGone, { sites: names })
       for (const at of names) expectValue(run, at, null, 'a deleted it, and b has received the delete')
     }
@@ -504,7 +502,7 @@ describe('one scenario', () => {
       }
     // b merges a delete, and has weeks in which to compact its disk. Its own key must be there at every point.
     const shared = write(write(start({ properties: [] }), 'b', 'B', 'y'), 'a', 'A').wait(2000)
-    const merge = (one: HandRun) => skipWeeks(write(one, 'a', null).wait(2000)).wait(1)
+    const merge = (one: ScriptedRun) => skipWeeks(write(one, 'a', null).wait(2000)).wait(1)
     const atomic = {
       ...rules.durable,
       hint: 'Replace what is on the disk in one sync, also when you merge or compact. A crash can come between two syncs.',

@@ -5,11 +5,11 @@ import {
   type Context,
   defineProtocol,
   gossipProperties,
-  type HandRun,
   type Message,
   type Model,
   makeModel,
   type Protocol,
+  type ScriptedRun,
   type TaskRule,
   unrecorded,
 } from 'splitbrain/checks'
@@ -124,13 +124,13 @@ export function cluster({
 export const start = (options: ClusterOptions = {}) => byHand(cluster(options))
 
 /** ann puts a value, or deletes the key where it is null, and the site hears of it. */
-export function write(run: HandRun, to: string, value: string | null, key = 'x'): HandRun {
+export function write(run: ScriptedRun, to: string, value: string | null, key = 'x'): ScriptedRun {
   const body = value === null ? { type: 'delete', key } : { type: 'put', key, value }
   return run.request(to, body, 'ann').deliver({ to, type: body.type })
 }
 
 /** The run in which ann asks `at` for the key, and the answer. Undefined if there is no answer with a value. */
-function get(run: HandRun, at: string, key: string): { asked: HandRun; value: string | null | undefined } {
+function get(run: ScriptedRun, at: string, key: string): { asked: ScriptedRun; value: string | null | undefined } {
   const asked = run.branch().request(at, { type: 'get', key }, 'ann').deliver({ to: at, type: 'get' })
   const { sent } = asked.moments.at(-1)!
   const answer = sent.find(({ from, body }) => from === at && body.type === 'get_ok')
@@ -138,11 +138,11 @@ function get(run: HandRun, at: string, key: string): { asked: HandRun; value: st
   return { asked, value: answer?.body['value'] as string | null | undefined }
 }
 
-export const toldAt = (run: HandRun, at: string, key = 'x') => get(run, at, key).value ?? null
+export const toldAt = (run: ScriptedRun, at: string, key = 'x') => get(run, at, key).value ?? null
 
 /** Fails the check unless ann is told this value when she asks `at` now. The run goes on as if nobody had asked. */
 export function expectValue(
-  run: HandRun,
+  run: ScriptedRun,
   at: string,
   value: string | null,
   why: string | TaskRule,
@@ -164,11 +164,11 @@ const PART_MS = 100
  * something `times` times: a longer story would show nothing else.
  */
 export function gossipUntil(
-  run: HandRun,
-  isSo: (later: HandRun) => boolean,
+  run: ScriptedRun,
+  isSo: (later: ScriptedRun) => boolean,
   { sites = ['a', 'b'], times = 1, ms = 2000 } = {},
-): HandRun {
-  let short: HandRun | null = null
+): ScriptedRun {
+  let short: ScriptedRun | null = null
   for (let passed = 0; passed <= ms; passed += PART_MS) {
     const later = passed === 0 ? run.branch() : run.branch().wait(passed)
     if (isSo(later)) return later
@@ -179,7 +179,7 @@ export function gossipUntil(
 }
 
 /** Lets the sites gossip until each of them has been told something so many times. */
-export function meet(run: HandRun, times = 1, sites = ['a', 'b']): HandRun {
+export function meet(run: ScriptedRun, times = 1, sites = ['a', 'b']): ScriptedRun {
   return gossipUntil(
     run,
     (later) => sites.every((site) => timesTold(later, site, run.moments.length) >= times),
@@ -189,18 +189,18 @@ export function meet(run: HandRun, times = 1, sites = ['a', 'b']): HandRun {
 
 /** The run in which `at` has heard of the value. Fails the check if that takes longer than `ms`. */
 export function expectNews(
-  run: HandRun,
+  run: ScriptedRun,
   at: string,
   value: string | null,
   why: string | TaskRule,
   { key = 'x', ms = 2000 } = {},
-): HandRun {
+): ScriptedRun {
   const later = gossipUntil(run, (one) => toldAt(one, at, key) === value, { sites: [at], ms })
   expectValue(later, at, value, why, key, missedChange(later, key, [at]))
   return later
 }
 
-function timesTold(run: HandRun, site: string, since: number): number {
+function timesTold(run: ScriptedRun, site: string, since: number): number {
   return run.moments
     .slice(since)
     .filter(

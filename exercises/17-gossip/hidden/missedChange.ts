@@ -1,12 +1,12 @@
 /** Finds the steps that explain why a change has not reached a node. */
-import type { HandRun } from 'splitbrain/checks'
+import type { ScriptedRun } from 'splitbrain/checks'
 import type { Blame } from '../../shared/drivenCluster.ts'
 
 /**
  * Names the last write of `key` at a node that isn't `lacking` it, and marks a later message to one that is. The
  * first message that made such a node store something is the most suspect, because it passed over the change.
  */
-export function missedChange(run: HandRun, key: string, lacking: readonly string[]): Blame {
+export function missedChange(run: ScriptedRun, key: string, lacking: readonly string[]): Blame {
   const deliveries = run.moments
     .slice(-run.trace.length)
     .flatMap(({ choice, wrote }, i) =>

@@ -2,7 +2,6 @@
 import {
   conforming,
   expecting,
-  explicitSteps,
   explored,
   inTwoSeries,
   scenariosOn,
@@ -32,7 +31,6 @@ import { expectRulesAtLargeSizes } from './sizes.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 const FIVE = ['a', 'b', 'c', 'd', 'e']
 const STATUSES: readonly Status[] = ['alive', 'suspect', 'dead']

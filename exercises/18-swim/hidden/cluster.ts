@@ -4,11 +4,11 @@ import {
   byHand,
   type Context,
   defineProtocol,
-  type HandRun,
   type Model,
   makeModel,
   type Protocol,
   property,
+  type ScriptedRun,
   type TaskRule,
 } from 'splitbrain/checks'
 
@@ -117,7 +117,7 @@ export function newsWith(entries: News, names: readonly string[] = ['a', 'b', 'c
 }
 
 /** What `node` says in its answer to a ping from `from` that carries this news. */
-export function answerTo(run: HandRun, node: string, from: string, news: News): News {
+export function answerTo(run: ScriptedRun, node: string, from: string, news: News): News {
   const before = run.sent.length
   run.receive(node, from, { type: 'ping', news })
   const ack = run.sent
@@ -132,7 +132,7 @@ export function answerTo(run: HandRun, node: string, from: string, news: News): 
 }
 
 /** What `node` has announced last about `member`. */
-export function statusOf(run: HandRun, node: string, member: string): Status {
+export function statusOf(run: ScriptedRun, node: string, member: string): Status {
   const last = run.outputs
     .filter((one) => one.node === node && one.body.type === 'lists' && one.body['member'] === member)
     .at(-1)
@@ -140,7 +140,7 @@ export function statusOf(run: HandRun, node: string, member: string): Status {
 }
 
 export function expectStatus(
-  run: HandRun,
+  run: ScriptedRun,
   node: string,
   member: string,
   status: Status,
@@ -152,14 +152,14 @@ export function expectStatus(
 }
 
 /** Waits until all `nodes` list a crashed member as dead, allowing 10 s to suspect it and 20 s for the verdict. */
-export function expectDetection(run: HandRun, nodes: readonly string[], member: string): void {
+export function expectDetection(run: ScriptedRun, nodes: readonly string[], member: string): void {
   const isDetected = (): boolean => nodes.every((node) => statusOf(run, node, member) === 'dead')
   for (let seconds = 0; seconds < 30 && !isDetected(); seconds++) run.wait(1000)
   for (const node of nodes) expectStatus(run, node, member, 'dead', `${member} has been down for 30 seconds`)
 }
 
 /** Returns the target and time of each ping that `node` has sent from a timer, rather than as a helper. */
-export function probesOf(run: HandRun, node: string): readonly { to: string; atMs: number }[] {
+export function probesOf(run: ScriptedRun, node: string): readonly { to: string; atMs: number }[] {
   return run.moments
     .filter(({ choice }) => choice.kind !== 'deliver')
     .flatMap(({ sent, timeUs }) =>

@@ -1,5 +1,5 @@
 /** Drives one member with generated news, replies and silences, while a monitor watches it. */
-import { type Body, type HandRun, type Json, move, type Random, type Specification } from 'splitbrain/checks'
+import { type Body, type Json, move, type Random, type ScriptedRun, type Specification } from 'splitbrain/checks'
 import { type Entry, type News, type Status, start } from './cluster.ts'
 import { type Lists, type Message, Monitor, type Request, STATUSES } from './monitor.ts'
 import { rules } from './rules.ts'
@@ -25,7 +25,7 @@ const isNews = (news: Json | undefined): boolean =>
  * Returns the reply to a request, without its news. If the answer has added fields, such as a probe number,
  * only its own code knows how to reply, so a fresh cluster of its members produces the reply.
  */
-function replyTo(self: string, { to, body, target }: Request, fresh: () => HandRun): Body {
+function replyTo(self: string, { to, body, target }: Request, fresh: () => ScriptedRun): Body {
   const plain: Body = body.type === 'ping' ? { type: 'ack' } : { type: 'heard', member: target }
   if (Object.keys(body).length === Object.keys(plain).length + 1) return plain
   const run = fresh().receive(to, self, body)
@@ -68,9 +68,9 @@ export const specification = (stage: 'faults' | 'long outage'): Specification<Me
     const acked = new Map<string, Map<string, boolean>>()
     let monitor: Monitor
     let answering: Request | null = null
-    let cluster: HandRun | undefined
+    let cluster: ScriptedRun | undefined
 
-    const freshCluster = (): HandRun => {
+    const freshCluster = (): ScriptedRun => {
       cluster ??= start({ names })
       return cluster.branch()
     }

@@ -2,7 +2,6 @@
 import {
   conforming,
   everyCrash,
-  explicitSteps,
   explored,
   inTwoSeries,
   scenariosOn,
@@ -15,7 +14,6 @@ import { expectRulesAtLargeSizes } from './sizes.ts'
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 describe('one message', () => {
   test('adds a node and locates it', {

@@ -5,11 +5,11 @@ import {
   type Body,
   byHand,
   defineProtocol,
-  type HandRun,
   type Json,
   makeModel,
   type Protocol,
   property,
+  type ScriptedRun,
   type TaskRule,
 } from 'splitbrain/checks'
 
@@ -109,7 +109,7 @@ function opOf(op: { readonly client: string; readonly n: number }): string {
 }
 
 /** A ring that has been told of these nodes, in this order. */
-export function begun(points: Points = {}): HandRun {
+export function begun(points: Points = {}): ScriptedRun {
   const run = byHand(makeModel(protocol(), { properties: [] }))
   for (const [node, own] of Object.entries(points)) add(run, node, own)
   return run
@@ -117,7 +117,7 @@ export function begun(points: Points = {}): HandRun {
 
 /** The ring's response to ann, or undefined if there is none. */
 function ask(
-  run: HandRun,
+  run: ScriptedRun,
   body: { readonly type: string; readonly [field: string]: Json },
 ): Body | undefined {
   run.request('ring', body, 'ann').deliver({ to: 'ring', type: body.type })
@@ -125,13 +125,13 @@ function ask(
   return answer?.type === `${body.type}_ok` ? answer : undefined
 }
 
-export function add(run: HandRun, node: string, points: readonly number[]): HandRun {
+export function add(run: ScriptedRun, node: string, points: readonly number[]): ScriptedRun {
   if (ask(run, { type: 'add', node, points: [...points] }) === undefined)
     run.fail(`the ring did not reply add_ok to the request to add ${node}`)
   return run.deliver({ type: 'add_ok' })
 }
 
-export function remove(run: HandRun, node: string): HandRun {
+export function remove(run: ScriptedRun, node: string): ScriptedRun {
   if (ask(run, { type: 'remove', node }) === undefined)
     run.fail(`the ring did not reply remove_ok to the request to remove ${node}`)
   return run.deliver({ type: 'remove_ok' })
@@ -142,7 +142,7 @@ export function remove(run: HandRun, node: string): HandRun {
  * had asked.
  */
 export function expectNodes(
-  run: HandRun,
+  run: ScriptedRun,
   place: number,
   nodes: readonly string[],
   copies: number = Math.max(1, nodes.length),
@@ -162,8 +162,8 @@ export function expectNodes(
 }
 
 /** Expects what a plain ring says. If the answer is wrong, the story has only the nodes that it takes. */
-export function expectPlainRing(run: HandRun, points: Points, place: number, copies: number): void {
-  const isRight = (one: HandRun, own: Points) => {
+export function expectPlainRing(run: ScriptedRun, points: Points, place: number, copies: number): void {
+  const isRight = (one: ScriptedRun, own: Points) => {
     const answer = ask(one.branch(), { type: 'locate', place, copies })
     return String(answer?.['nodes']) === String(plainRing(own, place, copies))
   }
@@ -187,7 +187,7 @@ function plainRing(points: Points, place: number, copies: number): readonly stri
 }
 
 /** A client that adds a node, asks, takes it away, and asks again. */
-export function oneAfterTheOther(): HandRun {
+export function oneAfterTheOther(): ScriptedRun {
   const bodies = [
     { type: 'add', node: 'a', points: [100] },
     { type: 'locate', place: 50, copies: 2 },

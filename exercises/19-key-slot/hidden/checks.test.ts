@@ -1,7 +1,6 @@
 /** The hidden checks of key-slot, ordered by level. */
 import {
   conforming,
-  explicitSteps,
   explored,
   inTwoSeries,
   makeModel,
@@ -25,7 +24,6 @@ import { expectRulesAtLargeSizes } from './sizes.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 describe('one message', () => {
   test('computes the slot of a key without a hash tag', {

@@ -6,10 +6,10 @@ import {
   type Context,
   defineNode,
   defineProtocol,
-  type HandRun,
   makeModel,
   type Protocol,
   property,
+  type ScriptedRun,
 } from 'splitbrain/checks'
 
 const SLOTS = 16384
@@ -202,7 +202,7 @@ export function protocol(): Protocol {
 }
 
 /** A client of three servers: `a` has slots 0 to 5460, `b` 5461 to 10922, `c` 10923 to 16383, unless its table says something else. */
-export function begun(slots?: readonly Range[]): HandRun {
+export function begun(slots?: readonly Range[]): ScriptedRun {
   return byHand(makeModel(protocol(), slots === undefined ? {} : { overrides: { app: { slots } } }))
 }
 
@@ -213,7 +213,7 @@ function quoted(key: string): string {
 }
 
 /** Fails the check unless the client, asked for the slot of a key, answers with this one. The run goes on as if nobody had asked. */
-export function expectSlot(run: HandRun, key: string, slot: number): void {
+export function expectSlot(run: ScriptedRun, key: string, slot: number): void {
   const asked = run.branch().request('app', { type: 'slot', key }, 'ann').deliver({ to: 'app', type: 'slot' })
   const answer = sentNow(asked).find(({ to, body }) => to === 'ann' && body.type === 'slot_ok')
   if (answer === undefined) return asked.fail('the client did not reply slot_ok to a slot request')
@@ -222,20 +222,20 @@ export function expectSlot(run: HandRun, key: string, slot: number): void {
 }
 
 /** The messages sent in the last step. */
-const sentNow = (run: HandRun) => run.moments.at(-1)!.sent
+const sentNow = (run: ScriptedRun) => run.moments.at(-1)!.sent
 
 /** A user reads a key, and the client hears of it. */
-export function get(run: HandRun, key: string, user = 'ann'): HandRun {
+export function get(run: ScriptedRun, key: string, user = 'ann'): ScriptedRun {
   return run.request('app', { type: 'get', key }, user).deliver({ to: 'app', from: user, type: 'get' })
 }
 
 /** Fails the check unless the client has now asked this server for the key, and no other one. */
 export function expectAsked(
-  run: HandRun,
+  run: ScriptedRun,
   server: string,
   key: string,
   { asking = false, why }: { readonly asking?: boolean; readonly why?: string } = {},
-): HandRun {
+): ScriptedRun {
   const asked = sentNow(run).filter(({ from, body }) => from === 'app' && body.type === 'get')
   const [first] = asked
   if (first === undefined)
@@ -255,7 +255,7 @@ export function expectAsked(
 }
 
 /** Fails the check unless the client has now told the user this value, which a server has sent. */
-export function expectTold(run: HandRun, user: string, key: string, value: string | null): void {
+export function expectTold(run: ScriptedRun, user: string, key: string, value: string | null): void {
   const told = sentNow(run).find(({ to, body }) => to === user && body.type === 'get_ok')?.body
   const text = (one: unknown) => (typeof one === 'string' ? quoted(one) : String(one))
   if (told === undefined) return run.fail(`the value of ${quoted(key)} arrived, but ${user} got no get_ok`)
@@ -267,17 +267,17 @@ export function expectTold(run: HandRun, user: string, key: string, value: strin
 
 /** A server tells the client where to ask. */
 export function redirect(
-  run: HandRun,
+  run: ScriptedRun,
   from: string,
   type: 'moved' | 'ask',
   key: string,
   to: string,
-): HandRun {
+): ScriptedRun {
   return run.receive('app', from, { type, key, to })
 }
 
 /** Two users read both keys of a slot, once each, while it moves from `a` to `b`. */
-export function twoReaders(): HandRun {
+export function twoReaders(): ScriptedRun {
   const read = (key: string) => [{ to: 'app', body: { type: 'get', key } }]
   const clients = {
     operator: [{ to: 'a', body: { type: 'move', key: '{ann}name', to: 'b' } }],

@@ -54,8 +54,10 @@ function searchesLargeTable(start: Start, peers: readonly string[]): void {
   const firstOf = (i: number) => Math.round((i * SLOTS) / peers.length)
   const slots = peers.map((server, i) => ({ from: firstOf(i), to: firstOf(i + 1) - 1, server }))
   const run = start({ ...CLIENT, peers, config: { slots } })
-  for (const key of numbered('key', 2 * peers.length))
-    expectGet(run, 'ann', { type: 'get', key }, slots.find(({ to }) => plainSlot(key) <= to)!.server)
+  for (const key of numbered('key', 2 * peers.length)) {
+    const slot = plainSlot(key)
+    expectGet(run, 'ann', { type: 'get', key }, slots.find(({ to }) => slot <= to)!.server)
+  }
 }
 
 export function expectRulesAtLargeSizes(): void {

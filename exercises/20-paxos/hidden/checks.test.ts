@@ -3,10 +3,9 @@ import {
   byHand,
   conforming,
   expecting,
-  explicitSteps,
   explored,
-  type HandRun,
   inTwoSeries,
+  type ScriptedRun,
   scenariosOn,
   simulated,
 } from 'splitbrain/checks'
@@ -38,7 +37,6 @@ import { expectRulesAtScale } from './largeRuns.ts'
 import { proposerRules, proposerSpecification } from './proposerSpecification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 const TWO_PHASES = 'The two phases of a ballot'
 const VALUE_RULE = 'Choosing the value to propose'
@@ -218,13 +216,13 @@ function* orders<T>(all: readonly T[]): Generator<readonly T[]> {
 }
 
 /** Returns a run with five acceptors in which p1 wants A and has begun a ballot higher than `above`. */
-function high(above = 11): { run: HandRun; ballot: number } {
+function high(above = 11): { run: ScriptedRun; ballot: number } {
   const run = begun({ acceptors: 5, properties: ['Agreement', 'Integrity'] })
   return { run, ballot: outbid(run, 'p1', above) }
 }
 
 /** Restarts p1 with a new request, and fails if one of its next three attempts reuses a ballot. */
-function expectNewBallot(run: HandRun): void {
+function expectNewBallot(run: ScriptedRun): void {
   const before = ballots(run, 'p1')
   const sent = run.sent.length
   asked(run.restart('p1'), 'p1', 'B', 'bob')
@@ -900,7 +898,7 @@ describe('chaos', () => {
 })
 
 /** a1 has voted in p1's ballot. In flight are p1's accept to a2, and p2's higher prepare to a2 and a3. */
-function twoBallots(): HandRun {
+function twoBallots(): ScriptedRun {
   const run = asked(byHand(cluster({ properties: ['Agreement'] })), 'p1', 'A')
   const first = ballotOf(run)
   asked(run, 'p2', 'B')
@@ -913,7 +911,7 @@ function twoBallots(): HandRun {
  * a1 has voted for W in the first ballot, and a2 for E in the second, whose accept is in flight to a3. p1 has
  * sent prepare for a third ballot to a1 and a2. With `sees`, a1 has promised the second ballot too.
  */
-function threeBallots(sees: boolean): HandRun {
+function threeBallots(sees: boolean): ScriptedRun {
   const run = promised(asked(byHand(cluster({ properties: ['Agreement'] })), 'p1', 'W'), 'p1', ['a1', 'a2'])
   const first = ballotOf(run)
   run.deliver({ from: 'p1', to: 'a1', type: 'accept', ballot: first }).drop({})

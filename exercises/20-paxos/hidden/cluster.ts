@@ -6,12 +6,12 @@ import {
   byHand,
   consensus,
   defineProtocol,
-  type HandRun,
   type Json,
   type Model,
   makeModel,
   type Protocol,
   property,
+  type ScriptedRun,
 } from 'splitbrain/checks'
 import { countSenders } from '../../shared/countSenders.ts'
 
@@ -161,7 +161,7 @@ export function cluster({
 }
 
 /** Delivers a client's request to a proposer, and leaves the resulting messages in flight. */
-export function asked(run: HandRun, proposer: string, value: string, client = `client of ${value}`): HandRun {
+export function asked(run: ScriptedRun, proposer: string, value: string, client = `client of ${value}`): ScriptedRun {
   return run
     .request(proposer, { type: 'propose', value }, client)
     .deliver({ to: proposer, from: client, type: 'propose' })
@@ -171,7 +171,7 @@ export function asked(run: HandRun, proposer: string, value: string, client = `c
 export const begun = (options: ClusterOptions = {}) => asked(byHand(cluster(options)), 'p1', 'A')
 
 /** Runs until the client has its reply, for at most 20 s. */
-export function untilAnswered(run: HandRun, client: string, proposer: string, because = ''): HandRun {
+export function untilAnswered(run: ScriptedRun, client: string, proposer: string, because = ''): ScriptedRun {
   const isAnswered = () => run.sent.some(({ to, body }) => to === client && body.type === 'propose_ok')
   for (let ms = 0; ms < 20_000 && !isAnswered(); ms += 50) run.wait(50)
   return isAnswered()
@@ -185,7 +185,7 @@ export function untilAnswered(run: HandRun, client: string, proposer: string, be
 }
 
 /** The ballots that a proposer has begun so far, in order. */
-export function ballots(run: HandRun, proposer: string): number[] {
+export function ballots(run: ScriptedRun, proposer: string): number[] {
   const prepared = run.sent.filter(({ from, body }) => from === proposer && body.type === 'prepare')
   const all = [...new Set(prepared.map(({ body }) => Number(body['ballot'])))]
   const odd = all.find((ballot) => !Number.isInteger(ballot) || ballot < 0)
@@ -195,12 +195,12 @@ export function ballots(run: HandRun, proposer: string): number[] {
 }
 
 /** Returns a proposer's latest ballot, and fails if it has begun none. */
-export function ballotOf(run: HandRun, proposer = 'p1'): number {
+export function ballotOf(run: ScriptedRun, proposer = 'p1'): number {
   return ballots(run, proposer).at(-1) ?? run.fail(`${proposer} got a request, but sent no prepare`)
 }
 
 /** Fires timers until the proposer begins a higher ballot. Only that prepare stays in flight. */
-export function outbid(run: HandRun, proposer: string, above: number): number {
+export function outbid(run: ScriptedRun, proposer: string, above: number): number {
   for (let i = 0; i < 40; i++) {
     const ballot = ballotOf(run, proposer)
     if (ballot > above) {
@@ -218,7 +218,7 @@ export function outbid(run: HandRun, proposer: string, above: number): number {
 }
 
 /** Delivers the proposer's prepare to some acceptors, and their promises to the proposer. */
-export function promised(run: HandRun, proposer: string, acceptors: readonly string[]): HandRun {
+export function promised(run: ScriptedRun, proposer: string, acceptors: readonly string[]): ScriptedRun {
   const ballot = ballotOf(run, proposer)
   for (const to of acceptors) run.deliver({ from: proposer, to, type: 'prepare', ballot })
   for (const from of acceptors) run.deliver({ from, to: proposer, type: 'promise', ballot })
@@ -227,21 +227,21 @@ export function promised(run: HandRun, proposer: string, acceptors: readonly str
 
 /** Injects a promise from an acceptor. A vote is `[ballot, value]`. */
 export function tell(
-  run: HandRun,
+  run: ScriptedRun,
   acceptor: string,
   ballot: number,
   vote: readonly [number, string] | null,
-): HandRun {
+): ScriptedRun {
   const [vballot, vval] = vote ?? [null, null]
   return run.receive('p1', acceptor, { type: 'promise', ballot, vballot, vval })
 }
 
-export function voted(run: HandRun, acceptor: string, ballot: number, value: string, to = 'p1'): HandRun {
+export function voted(run: ScriptedRun, acceptor: string, ballot: number, value: string, to = 'p1'): ScriptedRun {
   return run.receive(to, acceptor, { type: 'accepted', ballot, value })
 }
 
 /** Delivers a message to an acceptor, and returns what it sends in response. */
-export function answersTo(run: HandRun, acceptor: string, from: string, body: Body): readonly Body[] {
+export function answersTo(run: ScriptedRun, acceptor: string, from: string, body: Body): readonly Body[] {
   const before = run.sent.length
   run.receive(acceptor, from, body)
   return run.sent
@@ -251,7 +251,7 @@ export function answersTo(run: HandRun, acceptor: string, from: string, body: Bo
 }
 
 /** Returns the vote that an acceptor reports for a ballot, and fails if it doesn't promise. */
-export function reported(run: HandRun, acceptor: string, ballot: number, from = 'p2'): readonly Json[] {
+export function reported(run: ScriptedRun, acceptor: string, ballot: number, from = 'p2'): readonly Json[] {
   const promise = answersTo(run, acceptor, from, { type: 'prepare', ballot }).find(
     (body) => body.type === 'promise' && body['ballot'] === ballot,
   )
@@ -260,12 +260,12 @@ export function reported(run: HandRun, acceptor: string, ballot: number, from = 
   return [promise['vballot'] ?? null, promise['vval'] ?? null]
 }
 
-function acceptorsOf(run: HandRun): string[] {
+function acceptorsOf(run: ScriptedRun): string[] {
   return run.model.cluster.names.filter((name) => name.startsWith('a'))
 }
 
 /** Fails if p1 has sent accept for this ballot. */
-export function expectNoAccept(run: HandRun, ballot: number, why: string): void {
+export function expectNoAccept(run: ScriptedRun, ballot: number, why: string): void {
   const sent = run.sent.find(
     ({ from, body }) => from === 'p1' && body.type === 'accept' && body['ballot'] === ballot,
   )
@@ -280,7 +280,7 @@ export function expectNoAccept(run: HandRun, ballot: number, why: string): void 
 }
 
 /** Returns the value that p1 has proposed to all acceptors. */
-export function acceptedValue(run: HandRun, ballot: number): Json {
+export function acceptedValue(run: ScriptedRun, ballot: number): Json {
   const asks = run.sent.filter(
     ({ from, body }) => from === 'p1' && body.type === 'accept' && body['ballot'] === ballot,
   )
@@ -294,7 +294,7 @@ export function acceptedValue(run: HandRun, ballot: number): Json {
 }
 
 /** Fails if any proposer has output a decision. */
-export function expectUndecided(run: HandRun, why: string): void {
+export function expectUndecided(run: ScriptedRun, why: string): void {
   const said = run.outputs.find(({ body }) => body.type === 'decide')
   if (said === undefined) return
   const steps = run.moments.slice(0, run.moments.findIndex(({ outputs }) => outputs.includes(said)) + 1)

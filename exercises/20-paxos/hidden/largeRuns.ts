@@ -1,4 +1,5 @@
 /** Runs with long values, large ballots, and many ballots, clients and acceptors. */
+import { message } from '../../shared/bulkRun.ts'
 import {
   EDGES,
   LARGE_NUMBERS,
@@ -11,6 +12,7 @@ import {
   playLarge,
   repeat,
 } from '../../shared/largeInputs.ts'
+import { type Start, withMany } from '../../shared/largeSizes.ts'
 import { acceptorRules, acceptorSpecification } from './acceptorSpecification.ts'
 import { proposerSpecification, proposerRules as rules } from './proposerSpecification.ts'
 
@@ -81,6 +83,17 @@ function outlastsManyBallots(run: LargeRun): void {
   if (used.has(next)) run.fail(`p1 began ballot ${next} again after a crash`, rules.fresh)
 }
 
+/** The first of these requests starts a ballot, whose responses arrive only after all of them. */
+function answersEveryClient(start: Start, clients: readonly string[]): void {
+  const run = start({ role: 'proposer', ...PROPOSER })
+  run.respond = ({ body: { type, ballot, value } }) => {
+    if (type === 'prepare') return { type: 'promise', ballot: ballot!, vballot: null, vval: null }
+    return type === 'accept' ? { type: 'accepted', ballot: ballot!, value: value! } : null
+  }
+  run.receiveAll(clients.map((from) => message(from, 'p1', { type: 'propose', value: 'A' })))
+  run.expect(clients.map((to) => message('p1', to, { type: 'propose_ok', value: 'A' })), 5000)
+}
+
 export function expectRulesAtScale(): void {
   playLarge(LONG_STRINGS, acceptorSpecification, ACCEPTOR, (run) => {
     remembersItsVote(run, 1, lengthen('A'))
@@ -99,9 +112,8 @@ export function expectRulesAtScale(): void {
 
   const peers = repeat(MANY_NODES, (n) => `a${n}`)
   playLarge(MANY_ITEMS, proposerSpecification, { ...PROPOSER, peers }, (run) => {
-    const clients = repeat(MANY, (n) => `c${n}`)
-    run.receiveAll(clients.map((from) => [from, { type: 'propose', value: 'A' }]))
-    completeBallot(run, awaitBallot(run), peers.slice(MANY_NODES / 2 - 1), 'A')
-    for (const to of clients) run.expect({ type: 'propose_ok', to, value: 'A' }, rules.reply)
+    const ballot = awaitBallot(run.receive('ann', { type: 'propose', value: 'A' }))
+    completeBallot(run, ballot, peers.slice(MANY_NODES / 2 - 1), 'A')
   })
+  withMany('every waiting client gets the chosen value', answersEveryClient)
 }

@@ -3,10 +3,9 @@ import {
   byHand,
   conforming,
   expecting,
-  explicitSteps,
   explored,
-  type HandRun,
   inTwoSeries,
+  type ScriptedRun,
   scenariosOn,
   simulated,
 } from 'splitbrain/checks'
@@ -29,7 +28,6 @@ import { expectRulesAtScale } from './largeRuns.ts'
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 const ENOUGH = 'Fast quorums'
 const COLLISION = 'Collisions and coordinated recovery'
@@ -183,9 +181,9 @@ function comparesClassicBallots(): void {
 }
 
 /** Tries every outcome of the fast ballot with every classic quorum. */
-function recoversFromAnyVotes(start: HandRun, size: (typeof SIZES)[number]): void {
+function recoversFromAnyVotes(start: ScriptedRun, size: (typeof SIZES)[number]): void {
   const names = acceptorNames(size.acceptors)
-  const begun = new Map<string, HandRun>()
+  const begun = new Map<string, ScriptedRun>()
   for (let i = 0; i < 3 ** size.acceptors; i++) {
     const votes = names.map((_, a) => [null, 'x', ''][Math.floor(i / 3 ** a) % 3] ?? null)
     const first = votes.findIndex((vote) => vote !== null)

@@ -6,12 +6,12 @@ import {
   type Context,
   defineNode,
   defineProtocol,
-  type HandRun,
   type Json,
   type Model,
   makeModel,
   type Protocol,
   property,
+  type ScriptedRun,
 } from 'splitbrain/checks'
 import { namesOf } from '../../shared/paxosAcceptors.ts'
 import { rules } from './specification.ts'
@@ -179,18 +179,18 @@ export function cluster({
 export const acceptorNames = (n: number): string[] => namesOf('a', n)
 
 /** Starts only the coordinator, so that the check can play the acceptors. */
-export function alone(options: ClusterOptions = {}): HandRun {
+export function alone(options: ClusterOptions = {}): ScriptedRun {
   const run = byHand(cluster({ ...options, properties: [] }))
   for (const name of run.model.cluster.names.slice(1)) run.crash(name)
   return run
 }
 
-export function voteFor(run: HandRun, from: string, value: string, ballot = 0): HandRun {
+export function voteFor(run: ScriptedRun, from: string, value: string, ballot = 0): ScriptedRun {
   return run.receive('c', from, { type: 'accepted', ballot, value })
 }
 
 /** The latest ballot that c has begun with a prepare. */
-export function ballotOf(run: HandRun): number {
+export function ballotOf(run: ScriptedRun): number {
   const prepared = run.sent.filter(({ body }) => body.type === 'prepare').at(-1)
   if (prepared === undefined)
     return run.fail('c received a vote, but neither decided nor sent prepare within a second', rules.retry)
@@ -202,19 +202,19 @@ export function ballotOf(run: HandRun): number {
 
 export type Report = readonly [vballot: number, vval: string] | null
 
-export function promise(run: HandRun, from: string, ballot: number, report: Report): HandRun {
+export function promise(run: ScriptedRun, from: string, ballot: number, report: Report): ScriptedRun {
   const [vballot, vval] = report ?? [null, null]
   return run.receive('c', from, { type: 'promise', ballot, vballot, vval })
 }
 
 /** Returns the values that c has proposed in a ballot. */
-export function valuesAsked(run: HandRun, ballot: number): readonly Json[] {
+export function valuesAsked(run: ScriptedRun, ballot: number): readonly Json[] {
   const asked = run.sent.filter(({ body }) => body.type === 'accept' && body['ballot'] === ballot)
   return [...new Set(asked.map(({ body }) => body['value'] ?? null))]
 }
 
 /** Lets each acceptor vote for its letter. A dot stands for an acceptor that is down. */
-export function voted(run: HandRun, values: string): HandRun {
+export function voted(run: ScriptedRun, values: string): ScriptedRun {
   for (const [i, value] of [...values].entries()) {
     const name = `a${i + 1}`
     if (value === '.') run.crash(name)

@@ -2,10 +2,9 @@
 import {
   conforming,
   expecting,
-  explicitSteps,
   explored,
-  type HandRun,
   inTwoSeries,
+  type ScriptedRun,
   scenariosOn,
   simulated,
 } from 'splitbrain/checks'
@@ -37,7 +36,6 @@ import { rules } from './rules.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 const LEADER = 'Multi-Paxos and the stable leader'
 const HOLE = 'Gaps and no-ops'
@@ -47,7 +45,7 @@ const text = (votes: readonly Vote[] | null) =>
     ?.map(([slot, ballot, command]) => `${words(command)} in slot ${slot} from ballot ${ballot}`)
     .join(', ') || 'no vote'
 
-function expectReport(run: HandRun, to: string, ballot: number, votes: readonly Vote[], when = ''): void {
+function expectReport(run: ScriptedRun, to: string, ballot: number, votes: readonly Vote[], when = ''): void {
   const found = reported(run, to, ballot, to === 'n1' ? 'n3' : 'n1')
   if (found === null) run.fail(`${to} did not promise ballot ${ballot}${when}`, rules.reply)
   if (JSON.stringify(found) !== JSON.stringify(votes))
@@ -55,7 +53,7 @@ function expectReport(run: HandRun, to: string, ballot: number, votes: readonly 
 }
 
 /** Fails unless the server has applied exactly these commands. */
-function expectApplied(run: HandRun, node: string, commands: string): void {
+function expectApplied(run: ScriptedRun, node: string, commands: string): void {
   const now = applied(run, node)
   if (now !== commands) run.fail(`${node} applied ${now || 'nothing'} instead of ${commands || 'nothing'}`)
 }
@@ -639,7 +637,7 @@ describe('one scenario', () => {
   })
 })
 
-function expectPromise(run: HandRun, ballot: number): void {
+function expectPromise(run: ScriptedRun, ballot: number): void {
   if (reported(run, 'n1', ballot, 'n3') === null)
     run.fail(`n1 did not promise ballot ${ballot} while it was leading a lower one`, rules.reply)
 }
@@ -786,7 +784,7 @@ describe('every schedule', () => {
       },
     },
   }, () => {
-    const search = (run: HandRun) => preparing(run.drop({ to: 'n3' }), 'n3', 2).drop({ from: 'n3', to: 'n1' })
+    const search = (run: ScriptedRun) => preparing(run.drop({ to: 'n3' }), 'n3', 2).drop({ from: 'n3', to: 'n1' })
     const one = search(submit(leading(fresh()), 'n1', 'a'))
     one.request('n1', { type: 'lead', ballot: 3 }, 'operator')
     expect(explored(one, { budgets: { timeouts: 0 }, maxWorlds: 400_000 })).toHold()

@@ -5,12 +5,12 @@ import {
   type Body,
   byHand,
   defineProtocol,
-  type HandRun,
   type Json,
   type Model,
   makeModel,
   type Protocol,
   property,
+  type ScriptedRun,
 } from 'splitbrain/checks'
 import { rules } from './rules.ts'
 
@@ -153,7 +153,7 @@ export function cluster({
   })
 }
 
-export const fresh = (options: ClusterOptions = {}): HandRun => byHand(cluster(options))
+export const fresh = (options: ClusterOptions = {}): ScriptedRun => byHand(cluster(options))
 
 /** A vote in a slot, as a promise reports it. */
 export type Vote = readonly [slot: number, ballot: number, command: string | null]
@@ -162,7 +162,7 @@ export type Vote = readonly [slot: number, ballot: number, command: string | nul
 const AT_ONCE_MS = 5
 
 /** Fires the timers that are due within `AT_ONCE_MS`, since a server may react from one of them. */
-export function settled(run: HandRun, node: string): HandRun {
+export function settled(run: ScriptedRun, node: string): ScriptedRun {
   const untilUs = run.world.timeUs + 1000 * AT_ONCE_MS
   for (let i = 0; i < 20; i++) {
     const due = run.world.nodes[node]!.timers.find(({ dueUs }) => dueUs <= untilUs)
@@ -173,7 +173,7 @@ export function settled(run: HandRun, node: string): HandRun {
 }
 
 /** Delivers a message from another server, and returns what the receiver sends in response. */
-export function tell(run: HandRun, to: string, from: string, body: Body): readonly Body[] {
+export function tell(run: ScriptedRun, to: string, from: string, body: Body): readonly Body[] {
   const before = run.sent.length
   settled(run.receive(to, from, body), to)
   return run.sent
@@ -184,7 +184,7 @@ export function tell(run: HandRun, to: string, from: string, body: Body): readon
 
 /** Sends accept to a server, and returns whether it voted. */
 export function vote(
-  run: HandRun,
+  run: ScriptedRun,
   to: string,
   ballot: number,
   slot: number,
@@ -197,7 +197,7 @@ export function vote(
 }
 
 /** Returns the votes in a server's promise, sorted by slot, or null if it doesn't promise the ballot. */
-export function reported(run: HandRun, to: string, ballot: number, from = 'n1'): readonly Vote[] | null {
+export function reported(run: ScriptedRun, to: string, ballot: number, from = 'n1'): readonly Vote[] | null {
   const promise = tell(run, to, from, { type: 'prepare', ballot }).find(
     (body) => body.type === 'promise' && body['ballot'] === ballot,
   )
@@ -207,18 +207,18 @@ export function reported(run: HandRun, to: string, ballot: number, from = 'n1'):
 }
 
 /** Injects a promise that reports these votes. */
-export function promise(run: HandRun, to: string, from: string, ballot: number, votes: readonly Vote[] = []) {
+export function promise(run: ScriptedRun, to: string, from: string, ballot: number, votes: readonly Vote[] = []) {
   const reports = votes.map(([slot, at, command]) => ({ slot, ballot: at, command }))
   return settled(run.receive(to, from, { type: 'promise', ballot, votes: reports }), to)
 }
 
 /** Injects a vote for a slot. */
-export function accepted(run: HandRun, to: string, from: string, ballot: number, slot: number): HandRun {
+export function accepted(run: ScriptedRun, to: string, from: string, ballot: number, slot: number): ScriptedRun {
   return settled(run.receive(to, from, { type: 'accepted', ballot, slot }), to)
 }
 
 /** Tells a server to lead a ballot, and fails unless it sends prepare. */
-export function preparing(run: HandRun, node: string, ballot: number): HandRun {
+export function preparing(run: ScriptedRun, node: string, ballot: number): ScriptedRun {
   const before = run.sent.length
   settled(
     run
@@ -233,7 +233,7 @@ export function preparing(run: HandRun, node: string, ballot: number): HandRun {
 }
 
 /** Makes a server the leader with promises from a majority, and drops what it has sent. */
-export function leading(run: HandRun, node = 'n1', ballot = 1, votes: readonly Vote[] = []): HandRun {
+export function leading(run: ScriptedRun, node = 'n1', ballot = 1, votes: readonly Vote[] = []): ScriptedRun {
   preparing(run, node, ballot)
   const others = run.model.cluster.names.filter((name) => name !== node)
   for (const from of others.slice(0, Math.floor(run.model.cluster.names.length / 2)))
@@ -242,7 +242,7 @@ export function leading(run: HandRun, node = 'n1', ballot = 1, votes: readonly V
 }
 
 /** Delivers a command to a server. By default, the client is named after its command. */
-export function submit(run: HandRun, to: string, command: string, client = `client-${command}`): HandRun {
+export function submit(run: ScriptedRun, to: string, command: string, client = `client-${command}`): ScriptedRun {
   return settled(
     run.request(to, { type: 'submit', command }, client).deliver({ to, from: client, type: 'submit' }),
     to,
@@ -250,7 +250,7 @@ export function submit(run: HandRun, to: string, command: string, client = `clie
 }
 
 /** Returns the commands that a server has proposed in a ballot, by slot. */
-export function proposals(run: HandRun, node: string, ballot: number): ReadonlyMap<number, Json> {
+export function proposals(run: ScriptedRun, node: string, ballot: number): ReadonlyMap<number, Json> {
   const found = new Map<number, Json>()
   for (const { from, body } of run.sent) {
     if (from !== node || body.type !== 'accept' || body['ballot'] !== ballot) continue
@@ -266,7 +266,7 @@ export function proposals(run: HandRun, node: string, ballot: number): ReadonlyM
 }
 
 /** Returns the slot in which a leader has proposed a command, and fails if there is none. */
-export function slotOf(run: HandRun, node: string, ballot: number, command: string): number {
+export function slotOf(run: ScriptedRun, node: string, ballot: number, command: string): number {
   for (const [slot, proposed] of proposals(run, node, ballot)) if (proposed === command) return slot
   return run.fail(
     `${node} has a majority of promises, but did not propose the submitted command ${words(command)}`,
@@ -274,7 +274,7 @@ export function slotOf(run: HandRun, node: string, ballot: number, command: stri
 }
 
 /** Lists what a server has applied since its last start, such as `a, (empty), the no-op`. */
-export function applied(run: HandRun, node: string): string {
+export function applied(run: ScriptedRun, node: string): string {
   const started = run.moments.findLastIndex(({ choice }) => choice.kind === 'restart' && choice.node === node)
   return run.moments
     .slice(Math.max(0, started))
@@ -285,7 +285,7 @@ export function applied(run: HandRun, node: string): string {
 }
 
 /** Returns a client's reply, such as `slot 1` or `error`, or null while it is waiting. */
-export function told(run: HandRun, client: string): string | null {
+export function told(run: ScriptedRun, client: string): string | null {
   const reply = run.sent.find(({ to }) => to === client)
   if (reply === undefined) return null
   return reply.body.type === 'submit_ok' ? `slot ${String(reply.body['index'])}` : reply.body.type

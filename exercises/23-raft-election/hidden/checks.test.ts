@@ -1,10 +1,9 @@
 /** The hidden checks of Raft's election, ordered by level. */
 import {
   conforming,
-  explicitSteps,
   explored,
-  type HandRun,
   inTwoSeries,
+  type ScriptedRun,
   scenariosOn,
   simulated,
 } from 'splitbrain/checks'
@@ -33,7 +32,6 @@ import { expectRulesAtScale } from './largeRuns.ts'
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 const TERMS = 'One durable vote per term'
 const SPLIT = 'Split votes and randomized timeouts'
@@ -41,7 +39,7 @@ const LOGS = 'The election restriction'
 const BEATS = 'Heartbeats'
 
 /** n2 has voted in `term`, and hears from the winner n1. Fails if it votes again after `meanwhile`. */
-function expectVoteKept(run: HandRun, term: number, meanwhile = (one: HandRun): HandRun => one): void {
+function expectVoteKept(run: ScriptedRun, term: number, meanwhile = (one: ScriptedRun): ScriptedRun => one): void {
   const step = run.receive('n2', 'n1', { type: 'AppendEntries', term }).trace.length
   if (ask(meanwhile(run), 'n2', 'n3', term))
     run.fail(
@@ -236,13 +234,13 @@ describe('one message', () => {
 
 /** Requests n2's vote, and fails unless the result is `isGiven`. `because` explains the expected result. */
 function expectVote(
-  run: HandRun,
+  run: ScriptedRun,
   candidate: string,
   term: number,
   isGiven: boolean,
   because: string,
   last?: Parameters<typeof ask>[4],
-): HandRun {
+): ScriptedRun {
   if (ask(run, 'n2', candidate, term, last) !== isGiven)
     run.fail(`n2 ${isGiven ? 'did not vote' : 'voted'} for ${candidate} in term ${term}, although ${because}`)
   return run
@@ -265,7 +263,7 @@ describe('one scenario', () => {
       covers: ['Each election timeout is a new random duration between `electionMs` and `2 * electionMs`.'],
     },
   }, () => {
-    const waitsOf = (run: HandRun, node: string) => {
+    const waitsOf = (run: ScriptedRun, node: string) => {
       const times = candidacies(run, node)
       return times.map((at, i) => Math.round(at - (times[i - 1] ?? 0)))
     }
@@ -429,7 +427,7 @@ describe('one scenario', () => {
   }, () => {
     const run = fresh({ servers: 1 }).wait(2 * ELECTION_MS)
     expect(run).toAnnounce({ node: 'n1', type: 'elected', term: 1 })
-    const isElectedAgain = (one: HandRun) => electedTerms(one).length > 1
+    const isElectedAgain = (one: ScriptedRun) => electedTerms(one).length > 1
     if (isElectedAgain(run.wait(2000)))
       upTo(run, isElectedAgain).fail('n1 is the leader of a cluster of one, but started another election')
   })
@@ -487,7 +485,7 @@ describe('one scenario', () => {
       const run = standing({ electionMs }).deliverAll()
       expect(run).toAnnounce({ node: 'n1', type: 'elected', term: 1 })
       const alone = aloneUp(run.branch(), 'n1')
-      const other = (one: HandRun) =>
+      const other = (one: ScriptedRun) =>
         ['n1', 'n2', 'n3'].find((node) => candidacy(one, node) > (node === 'n1' ? 1 : 0))
       const beats = run.wait(500).sent.filter((m) => m.to === 'n2' && m.body.type === 'AppendEntries').length
       const due = 500 / HEARTBEAT_MS

@@ -5,11 +5,11 @@ import {
   byHand,
   defineProtocol,
   electionSafety,
-  type HandRun,
   type Model,
   makeModel,
   type Protocol,
   property,
+  type ScriptedRun,
 } from 'splitbrain/checks'
 
 /** Term and index of the last entry of a server's log. */
@@ -110,17 +110,17 @@ function upToDate(names: readonly string[], logs: ClusterOptions['logs']): AnyPr
 }
 
 /** A run in which nobody has done anything yet. */
-export const fresh = (options: ClusterOptions = {}): HandRun => byHand(cluster(options))
+export const fresh = (options: ClusterOptions = {}): ScriptedRun => byHand(cluster(options))
 
 /** All but one server lose power. */
-export function aloneUp(run: HandRun, node: string): HandRun {
+export function aloneUp(run: ScriptedRun, node: string): ScriptedRun {
   for (const other of run.model.cluster.names)
     if (other !== node && run.world.nodes[other]!.up) run.crash(other)
   return run
 }
 
 /** A server hears nobody until it asks for votes, once more if it did before. The others know nothing of it. */
-export function unheard(run: HandRun, node: string): HandRun {
+export function unheard(run: ScriptedRun, node: string): ScriptedRun {
   const before = candidacy(run, node)
   // If one of its timers makes it a candidate, this timer fires now, and the story is one step long.
   for (const { timer, arg } of run.world.nodes[node]!.timers) {
@@ -143,29 +143,29 @@ export function unheard(run: HandRun, node: string): HandRun {
 }
 
 /** The run up to the first moment at which this is so: the rest of a long story would show nothing else. */
-export function upTo(run: HandRun, isSo: (earlier: HandRun) => boolean): HandRun {
+export function upTo(run: ScriptedRun, isSo: (earlier: ScriptedRun) => boolean): ScriptedRun {
   const short = byHand(run.model)
   for (const choice of run.trace) if (!isSo(short)) short.take(choice)
   return short
 }
 
 /** A server that has just asked for votes, and nobody else has: its requests are on their way. */
-export const standing = (options: ClusterOptions & { readonly node?: string } = {}): HandRun =>
+export const standing = (options: ClusterOptions & { readonly node?: string } = {}): ScriptedRun =>
   unheard(fresh(options), options.node ?? 'n1')
 
 /** The latest term in which a server has asked for votes; 0 if it has not. */
-export function candidacy(run: HandRun, node: string): number {
+export function candidacy(run: ScriptedRun, node: string): number {
   const asked = run.sent.filter((m) => m.from === node && m.body.type === 'RequestVote')
   return Math.max(0, ...asked.map((m) => Number(m.body['term'])))
 }
 
 /** A vote arrives, for a term that is the candidate's own if none is given. */
-export function vote(run: HandRun, to: string, from: string, term = candidacy(run, to)): HandRun {
+export function vote(run: ScriptedRun, to: string, from: string, term = candidacy(run, to)): ScriptedRun {
   return run.receive(to, from, { type: 'RequestVoteResult', term, voteGranted: true })
 }
 
 /** A server asks for a vote; the logs are empty if nothing else is said. */
-export function ask(run: HandRun, to: string, from: string, term: number, last: Last = EMPTY): boolean {
+export function ask(run: ScriptedRun, to: string, from: string, term: number, last: Last = EMPTY): boolean {
   const before = run.sent.length
   run.receive(to, from, { type: 'RequestVote', term, ...last })
   const answer = run.sent.slice(before).find((m) => m.to === from && m.body.type === 'RequestVoteResult')
@@ -174,12 +174,12 @@ export function ask(run: HandRun, to: string, from: string, term: number, last: 
 }
 
 /** The terms in which somebody was elected so far. */
-export function electedTerms(run: HandRun): readonly number[] {
+export function electedTerms(run: ScriptedRun): readonly number[] {
   return run.outputs.filter(({ body }) => body.type === 'elected').map(({ body }) => Number(body['term']))
 }
 
 /** When a server stood for election, once for each term, in milliseconds. */
-export function candidacies(run: HandRun, node: string): readonly number[] {
+export function candidacies(run: ScriptedRun, node: string): readonly number[] {
   const times = new Map<unknown, number>()
   for (const { timeUs, sent } of run.moments)
     for (const { from, body } of sent)

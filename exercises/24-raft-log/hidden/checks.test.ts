@@ -5,10 +5,9 @@ import {
   everyCrash,
   expecting,
   expectQuiet,
-  explicitSteps,
   explored,
-  type HandRun,
   inTwoSeries,
+  type ScriptedRun,
   scenariosOn,
   simulated,
   type TaskRule,
@@ -50,7 +49,6 @@ import { rules } from './rules.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 const COPY = 'Replicating an entry'
 const MATCH = 'The consistency check'
@@ -62,7 +60,7 @@ const REJECTION_LOOP_HINT =
   "Each rejection has to move nextIndex back, even if the follower's log is long enough and even below your own commitIndex. Compare the follower's hint with the prevLogIndex that it rejected."
 
 /** A server has applied these commands, and nothing else. */
-function expectApplied(run: HandRun, node: string, commands: string, rule?: TaskRule): void {
+function expectApplied(run: ScriptedRun, node: string, commands: string, rule?: TaskRule): void {
   const now = applied(run, node)
   if (now !== commands)
     run.fail(`${node} applied ${now || 'nothing'}, and should have applied ${commands || 'nothing'}`, rule)
@@ -78,7 +76,7 @@ const FIRST_ENTRY = {
 }
 
 /** Fails unless n2, which has `log`, rejects a request whose entries `words` follow `prev`. */
-function expectRejection(run: HandRun, log: string, prev: string, words: string, rule?: TaskRule): void {
+function expectRejection(run: ScriptedRun, log: string, prev: string, words: string, rule?: TaskRule): void {
   if (!append(run, 'n2', { term: 3, prev, words }).success) return
   const { length } = entries(prev)
   const own = entries(log)[length - 1]
@@ -103,7 +101,7 @@ function votesByItsTruncatedLog(): void {
 }
 
 /** The ways in which the follower n2 moves to term 3: a granted vote, a refused one, a new leader and a timeout. */
-const TERM_CHANGES: readonly ((run: HandRun) => unknown)[] = [
+const TERM_CHANGES: readonly ((run: ScriptedRun) => unknown)[] = [
   (run) => vote(run, 'n2', 'n3', 3, 2, 1),
   (run) => vote(run, 'n2', 'n1', 3, 0, 0),
   (run) => append(run, 'n2', { term: 3, prev: '2a', words: '', from: 'n3' }),
@@ -472,7 +470,7 @@ describe('one message', () => {
 })
 
 function expectAnswers(
-  run: HandRun,
+  run: ScriptedRun,
   answers: readonly { readonly success: boolean; readonly index: number }[],
   expected: readonly (readonly [boolean, number])[],
 ): void {
@@ -492,7 +490,7 @@ function expectAnswers(
 }
 
 function vote(
-  run: HandRun,
+  run: ScriptedRun,
   to: string,
   from: string,
   term: number,
@@ -517,7 +515,7 @@ function comparesIndexesAsNumbers(): void {
 }
 
 /** A leader steps down while its entry is on the way to the followers. */
-function leavesTheOutcomeOpen(run: HandRun): void {
+function leavesTheOutcomeOpen(run: ScriptedRun): void {
   vote(run, 'n1', 'n3', candidacy(run, 'n1') + 1, 0, 0)
   if (settled(run, 'n1').sent.some(({ body }) => body.type === 'error' && body['code'] === 11))
     run.fail('n1 replied error 11 for a, although the next leader may still commit it', rules.error)
@@ -1121,7 +1119,7 @@ describe('one scenario', () => {
 })
 
 /** n1 leads, and n2 holds three entries with it; others replace them by x; then n1 leads again, and appends g. */
-function leadsAgain(): HandRun {
+function leadsAgain(): ScriptedRun {
   const run = leading(fresh({ servers: 5, delayMs: [1, 10] }), 'n1', ['n3', 'n4'])
   for (const command of ['a', 'b', 'c']) submit(run, 'n1', command)
   exchange(run, 'n1', 'n2').drop({ type: 'AppendEntries' })
@@ -1129,7 +1127,7 @@ function leadsAgain(): HandRun {
   return submit(leading(run, 'n1', ['n3', 'n4']), 'n1', 'g')
 }
 
-const electionsOf = (run: HandRun) => run.outputs.filter(({ body }) => body.type === 'elected').length
+const electionsOf = (run: ScriptedRun) => run.outputs.filter(({ body }) => body.type === 'elected').length
 
 describe('chaos', () => {
   test('follows every rule of the task', {

@@ -5,12 +5,12 @@ import {
   byHand,
   defineProtocol,
   electionSafety,
-  type HandRun,
   leaderCompleteness,
   type Model,
   makeModel,
   type Protocol,
   property,
+  type ScriptedRun,
   stateMachineSafety,
 } from 'splitbrain/checks'
 import { rules } from './rules.ts'
@@ -141,7 +141,7 @@ export function cluster({
   return makeModel(protocol(), { names, params, options: { delayMs, seed } })
 }
 
-export const fresh = (options: ClusterOptions = {}): HandRun => byHand(cluster(options))
+export const fresh = (options: ClusterOptions = {}): ScriptedRun => byHand(cluster(options))
 
 /** Entries from words such as `1a`: term 1, command a. */
 export const entries = (words: string) =>
@@ -163,7 +163,7 @@ export interface Append {
 const AT_ONCE_MS = 5
 
 /** An immediate action is taken by a handler, or by a timer that fires within `AT_ONCE_MS`. */
-export function settled(run: HandRun, node: string): HandRun {
+export function settled(run: ScriptedRun, node: string): ScriptedRun {
   const untilUs = run.world.timeUs + 1000 * AT_ONCE_MS
   for (let i = 0; i < 20; i++) {
     const due = run.world.nodes[node]!.timers.find(({ dueUs }) => dueUs <= untilUs)
@@ -174,13 +174,13 @@ export function settled(run: HandRun, node: string): HandRun {
 }
 
 /** Lets a server that has just received a `RequestVote` reply from a timer, unless its handler has replied. */
-export function voteSent(run: HandRun, node: string): HandRun {
+export function voteSent(run: ScriptedRun, node: string): ScriptedRun {
   const hasReplied = run.moments.at(-1)!.sent.some(({ body }) => body.type === 'RequestVoteResult')
   return hasReplied ? run : settled(run, node)
 }
 
 /** A server hears AppendEntries: the entries `words`, after a log that is `prev`. Says what it answered. */
-export function append(run: HandRun, to: string, { term, prev, words, commit = 0, from }: Append) {
+export function append(run: ScriptedRun, to: string, { term, prev, words, commit = 0, from }: Append) {
   const before = entries(prev)
   const leader = from ?? (to === 'n1' ? 'n2' : 'n1')
   const sent = run.sent.length
@@ -204,7 +204,7 @@ export function append(run: HandRun, to: string, { term, prev, words, commit = 0
 }
 
 /** A server whose log is this: its leader of that term has sent it all at once. */
-export function holding(run: HandRun, node: string, words: string, term: number): HandRun {
+export function holding(run: ScriptedRun, node: string, words: string, term: number): ScriptedRun {
   const { success } = append(run, node, { term, prev: '', words })
   return success
     ? run
@@ -212,7 +212,7 @@ export function holding(run: HandRun, node: string, words: string, term: number)
 }
 
 /** The entries that a server has announced as applied since it last started, in order. */
-export function applied(run: HandRun, node: string): string {
+export function applied(run: ScriptedRun, node: string): string {
   const started = run.moments.findLastIndex(({ choice }) => choice.kind === 'restart' && choice.node === node)
   return run.moments
     .slice(Math.max(0, started))
@@ -223,7 +223,7 @@ export function applied(run: HandRun, node: string): string {
 }
 
 /** The same without what a leader may append for itself: entries whose command no client has asked for. */
-export function appliedOf(run: HandRun, node: string, commands: string): string {
+export function appliedOf(run: ScriptedRun, node: string, commands: string): string {
   const asked = commands.split(' ')
   return applied(run, node)
     .split(' ')
@@ -232,20 +232,20 @@ export function appliedOf(run: HandRun, node: string, commands: string): string 
 }
 
 /** All but one server lose power. */
-export function aloneUp(run: HandRun, node: string): HandRun {
+export function aloneUp(run: ScriptedRun, node: string): ScriptedRun {
   for (const other of run.model.cluster.names)
     if (other !== node && run.world.nodes[other]!.up) run.crash(other)
   return run
 }
 
 /** The latest term in which a server has asked for votes; 0 if it has not. */
-export function candidacy(run: HandRun, node: string): number {
+export function candidacy(run: ScriptedRun, node: string): number {
   const asked = run.sent.filter((m) => m.from === node && m.body.type === 'RequestVote')
   return Math.max(0, ...asked.map((m) => Number(m.body['term'])))
 }
 
 /** A server that has just asked for votes, and nobody else has; its requests are on their way. */
-export function standing(run: HandRun, node = 'n1'): HandRun {
+export function standing(run: ScriptedRun, node = 'n1'): ScriptedRun {
   const before = candidacy(run, node)
   const mostMs = 2 * Number(run.model.params['electionMs'])
   aloneUp(run, node).wait(mostMs - 1)
@@ -257,7 +257,7 @@ export function standing(run: HandRun, node = 'n1'): HandRun {
 }
 
 /** A server that leads, elected by these; nobody else has heard of it, and what it says at once is lost. */
-export function leading(run: HandRun, node = 'n1', voters: readonly string[] = ['n2']): HandRun {
+export function leading(run: ScriptedRun, node = 'n1', voters: readonly string[] = ['n2']): ScriptedRun {
   standing(run, node)
   const term = candidacy(run, node)
   for (const voter of voters) {
@@ -269,7 +269,7 @@ export function leading(run: HandRun, node = 'n1', voters: readonly string[] = [
   return run
 }
 
-function expectElected(run: HandRun, node: string, term: number): void {
+function expectElected(run: ScriptedRun, node: string, term: number): void {
   if (!run.outputs.some((o) => o.node === node && o.body.type === 'elected' && o.body['term'] === term))
     run.fail(`${node} had the votes of a majority in term ${term}, but did not output elected`, {
       ...rules.majority,
@@ -278,7 +278,7 @@ function expectElected(run: HandRun, node: string, term: number): void {
 }
 
 /** A client asks a server, and the server has heard it. */
-export function submit(run: HandRun, to: string, command: string): HandRun {
+export function submit(run: ScriptedRun, to: string, command: string): ScriptedRun {
   const client = `client-${command}`
   return settled(
     run.request(to, { type: 'submit', command }, client).deliver({ to, from: client, type: 'submit' }),
@@ -287,7 +287,7 @@ export function submit(run: HandRun, to: string, command: string): HandRun {
 }
 
 /** A follower says that it holds the leader's log up to this index. */
-export function ack(run: HandRun, leader: string, from: string, index: number): HandRun {
+export function ack(run: ScriptedRun, leader: string, from: string, index: number): ScriptedRun {
   const term = candidacy(run, leader)
   return settled(
     run.receive(leader, from, { type: 'AppendEntriesResult', term, success: true, index }),
@@ -296,14 +296,14 @@ export function ack(run: HandRun, leader: string, from: string, index: number): 
 }
 
 /** A follower refuses, with this hint. */
-export function refuse(run: HandRun, leader: string, from: string, index: number): HandRun {
+export function refuse(run: ScriptedRun, leader: string, from: string, index: number): ScriptedRun {
   const term = candidacy(run, leader)
   const body = { type: 'AppendEntriesResult', term, success: false, index }
   return settled(run.receive(leader, from, body), leader)
 }
 
 /** All that is in flight between two servers arrives, and what that causes. */
-export function exchange(run: HandRun, a: string, b: string): HandRun {
+export function exchange(run: ScriptedRun, a: string, b: string): ScriptedRun {
   for (let i = 0; i < 20; i++) {
     const next = run.world.wire.find((e) => (e.from === a && e.to === b) || (e.from === b && e.to === a))
     if (next === undefined) return run
@@ -313,7 +313,7 @@ export function exchange(run: HandRun, a: string, b: string): HandRun {
 }
 
 /** Lets the leader and one follower talk until it has acknowledged `index`. A retry may wait for a heartbeat. */
-export function replicateTo(run: HandRun, leader: string, follower: string, index: number): HandRun {
+export function replicateTo(run: ScriptedRun, leader: string, follower: string, index: number): ScriptedRun {
   const hasAcknowledged = (): boolean =>
     run.sent.some(
       ({ from, body }) => from === follower && body['success'] === true && Number(body['index']) >= index,
@@ -333,13 +333,13 @@ export function replicateTo(run: HandRun, leader: string, follower: string, inde
 const MAX_STEPS = 2000
 
 /** The response to a command so far, or null. */
-export function told(run: HandRun, command: string): string | null {
+export function told(run: ScriptedRun, command: string): string | null {
   const reply = run.sent.find((m) => m.to === `client-${command}`)
   return reply === undefined ? null : reply.body.type
 }
 
 /** The index at which a leader sends a command for the first time; the check ends where it does not. */
-export function indexOf(run: HandRun, leader: string, command: string): number {
+export function indexOf(run: ScriptedRun, leader: string, command: string): number {
   for (const { from, body } of run.sent) {
     if (from !== leader || body.type !== 'AppendEntries') continue
     const at = (body['entries'] as readonly { command: string }[]).findIndex((e) => e.command === command)
@@ -352,7 +352,7 @@ export function indexOf(run: HandRun, leader: string, command: string): number {
 }
 
 /** Who leads by the latest announcement. */
-export function leaderOf(run: HandRun): string {
+export function leaderOf(run: ScriptedRun): string {
   return (
     run.outputs.findLast(({ body }) => body.type === 'elected')?.node ??
     run.fail('no leader was elected, although nothing failed')

@@ -3,10 +3,9 @@ import {
   canonicalText,
   conforming,
   expecting,
-  explicitSteps,
   explored,
-  type HandRun,
   inTwoSeries,
+  type ScriptedRun,
   scenariosOn,
   simulated,
 } from 'splitbrain/checks'
@@ -30,7 +29,6 @@ import { expectRulesAtScale } from './largeRuns.ts'
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 const LEADER = 'Stale reads at the leader'
 const ANSWERS = 'Delayed acknowledgments'
@@ -129,7 +127,7 @@ describe('one read', () => {
 })
 
 /** n1 led five or three servers, and was cut off with some of them. The first of the others was elected, and wrote b. */
-function replaced(servers: number, withOld: number): { readonly run: HandRun; readonly next: string } {
+function replaced(servers: number, withOld: number): { readonly run: ScriptedRun; readonly next: string } {
   const run = put(led({ servers }), 'n1', 'a').wait(200)
   const { names } = run.model.cluster
   const [olds, news] = [names.slice(0, withOld), names.slice(withOld)]
@@ -189,7 +187,7 @@ function answersBursts(): void {
 }
 
 /** Times a read so that it is answered just before n3's election timeout, if the answer is fast enough for that. */
-function readBeforeTimeout(run: HandRun, asked: string): HandRun {
+function readBeforeTimeout(run: ScriptedRun, asked: string): ScriptedRun {
   const { dueUs } = run.world.nodes['n3']!.timers.find(({ timer }) => timer === 'election')!
   const leftMs = (dueUs - run.world.timeUs) / 1000 - 2
   for (let ms = 10; ; ms += 10) {
@@ -341,7 +339,7 @@ describe('one scenario', () => {
 })
 
 /** Delivers all that is in flight, except what n1 says to n3. */
-function exceptToThird(run: HandRun): void {
+function exceptToThird(run: ScriptedRun): void {
   for (let i = 0; i < 60; i++) {
     const next = run.world.wire.find(({ from, to }) => from !== 'n1' || to !== 'n3')
     if (next === undefined) break
@@ -350,7 +348,7 @@ function exceptToThird(run: HandRun): void {
 }
 
 /** n1 wrote a with n2 and told its client, and crashed. n2 has been elected by n3, and has said nothing yet. */
-function newLeader(): HandRun {
+function newLeader(): ScriptedRun {
   const run = led().cut(['n1', 'n2'], ['n3'])
   exchange(put(run, 'n1', 'a'), 'n1', 'n2')
   run.deliver({ to: 'writer-a', type: 'put_ok' }).crash('n1').heal()
@@ -361,7 +359,7 @@ function newLeader(): HandRun {
  * n1 leads and is asked for a; n2 has heard all that n1 says about it, and its answers are on their way. Then n2 is elected by
  * n3, and writes b. n1 has heard nothing of that.
  */
-function oldAnswers(run: HandRun): HandRun {
+function oldAnswers(run: ScriptedRun): ScriptedRun {
   get(run, 'n1', 'first')
   const toSecond = { from: 'n1', to: 'n2' }
   while (run.world.wire.some(({ from, to }) => from === 'n1' && to === 'n2')) run.deliver(toSecond)
@@ -377,7 +375,7 @@ function oldAnswers(run: HandRun): HandRun {
   return run
 }
 
-function lastTo(run: HandRun, from: string, to: string) {
+function lastTo(run: ScriptedRun, from: string, to: string) {
   const { body, op } = run.world.wire.findLast((e) => e.from === from && e.to === to)!
   return { from, to, body, op }
 }
@@ -543,7 +541,7 @@ describe('every schedule', () => {
  * n1 has served a read of n2, and has then been deposed without knowing it. Only a duplicate of n2's request
  * and n3's replies about that read are still in flight.
  */
-function repeatedRequest(): HandRun {
+function repeatedRequest(): ScriptedRun {
   const run = get(put(led(), 'n1', 'a').wait(120), 'n2', 'first')
   const parcels = () => run.world.wire.map(({ from, to, body, op }) => ({ from, to, body, op }))
   const requests = parcels().filter(({ from, to }) => from === 'n2' && to === 'n1')

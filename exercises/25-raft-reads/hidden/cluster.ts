@@ -4,11 +4,11 @@ import {
   answer,
   byHand,
   defineProtocol,
-  type HandRun,
   linearizableRegister,
   type Model,
   makeModel,
   type Protocol,
+  type ScriptedRun,
 } from 'splitbrain/checks'
 import { rules } from './specification.ts'
 
@@ -83,13 +83,13 @@ export function cluster({
 }
 
 /** A cluster in which `n1` leads, and everybody knows it. */
-export function led(options: ClusterOptions = {}): HandRun {
+export function led(options: ClusterOptions = {}): ScriptedRun {
   const run = byHand(cluster(options))
   return run.take({ kind: 'fire', node: run.model.cluster.names[0]!, timer: 'election', arg: null }).wait(100)
 }
 
 /** `node` is elected by these voters. What it says to the others about it stays in flight. */
-export function elect(run: HandRun, node: string, voters: readonly string[]): HandRun {
+export function elect(run: ScriptedRun, node: string, voters: readonly string[]): ScriptedRun {
   run.take({ kind: 'fire', node, timer: 'election', arg: null })
   for (const voter of voters)
     run
@@ -99,7 +99,7 @@ export function elect(run: HandRun, node: string, voters: readonly string[]): Ha
 }
 
 /** Delivers all that is in flight between two servers, and what follows from it. Applies what was committed. */
-export function exchange(run: HandRun, a: string, b: string): HandRun {
+export function exchange(run: ScriptedRun, a: string, b: string): ScriptedRun {
   for (let i = 0; i < 60; i++) {
     const next = run.world.wire.find((e) => (e.from === a && e.to === b) || (e.from === b && e.to === a))
     if (next === undefined) break
@@ -112,19 +112,19 @@ export function exchange(run: HandRun, a: string, b: string): HandRun {
 }
 
 /** A client writes, and waits for the answer. */
-export function put(run: HandRun, to: string, value: string): HandRun {
+export function put(run: ScriptedRun, to: string, value: string): ScriptedRun {
   const client = `writer-${value}`
   run.request(to, { type: 'put', value }, client).deliver({ from: client, to, type: 'put' })
   return run
 }
 
 /** A client asks a server for the value, and the server has heard it. */
-export function get(run: HandRun, to: string, client: string): HandRun {
+export function get(run: ScriptedRun, to: string, client: string): ScriptedRun {
   return run.request(to, { type: 'get' }, client).deliver({ from: client, to, type: 'get' })
 }
 
 /** A server's response to a client, or null if there is none yet. */
-export function told(run: HandRun, client: string) {
+export function told(run: ScriptedRun, client: string) {
   return run.sent.findLast((m) => m.to === client)?.body ?? null
 }
 
@@ -133,7 +133,7 @@ const shown = (value: unknown) => (value === null ? null : value === '' ? 'an em
 
 /** The client has got this value, and no error. */
 export function expectRead(
-  run: HandRun,
+  run: ScriptedRun,
   client: string,
   node: string,
   value: string | null,
@@ -159,7 +159,7 @@ export function expectRead(
 
 /** The client has not been told an old value. */
 export function expectNotOld(
-  run: HandRun,
+  run: ScriptedRun,
   client: string,
   node: string,
   old: string | null,

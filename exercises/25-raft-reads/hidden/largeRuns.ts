@@ -1,5 +1,5 @@
 /** Runs with long values, many waiting reads, a long series of reads and large terms. */
-import { type Body, expecting, type HandRun } from 'splitbrain/checks'
+import { type Body, expecting, type ScriptedRun } from 'splitbrain/checks'
 import {
   type Dimension,
   failLarge,
@@ -20,7 +20,7 @@ import { rules, specification } from './specification.ts'
 const PROMPT_MS = 200
 const SERVERS = ['n1', 'n2', 'n3']
 
-function awaitReply(run: HandRun, server: string, client: string): Body | undefined {
+function awaitReply(run: ScriptedRun, server: string, client: string): Body | undefined {
   const first = run.moments.length
   const findReply = () =>
     run.moments
@@ -33,7 +33,7 @@ function awaitReply(run: HandRun, server: string, client: string): Body | undefi
 }
 
 function expectValue(
-  run: HandRun,
+  run: ScriptedRun,
   server: string,
   client: string,
   value: string,
@@ -57,7 +57,7 @@ function expectValue(
 }
 
 /** The checks in this file judge each reply themselves, because a long history is slow to linearize. */
-const start = (): HandRun => led({ properties: [] })
+const start = (): ScriptedRun => led({ properties: [] })
 
 function readsLongValues(): void {
   const run = start()

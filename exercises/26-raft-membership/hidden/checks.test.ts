@@ -2,10 +2,9 @@
 import {
   type Body,
   conforming,
-  explicitSteps,
   explored,
-  type HandRun,
   inTwoSeries,
+  type ScriptedRun,
   scenariosOn,
   simulated,
 } from 'splitbrain/checks'
@@ -30,7 +29,6 @@ import { expectRulesAtScale } from './largeRuns.ts'
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 const LIST = 'Configurations and learners'
 const TWO = 'Joint consensus'
@@ -230,7 +228,7 @@ function walk(from: Group, to: Group): void {
 }
 
 /** The client of a write, which must be answered within a second. */
-function expectWrite(run: HandRun, client: string, why: string): void {
+function expectWrite(run: ScriptedRun, client: string, why: string): void {
   run.request(leaderOf(run), write(client), client).wait(1000)
   if (told(run, client) !== 'write_ok') run.fail(`${why}, and a write was not answered within a second`)
 }

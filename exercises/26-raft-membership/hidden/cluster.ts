@@ -6,7 +6,6 @@ import {
   type Context,
   canonicalText,
   defineProtocol,
-  type HandRun,
   isRecorded,
   type Json,
   type Membership,
@@ -16,6 +15,7 @@ import {
   membersServer,
   type Protocol,
   raftMembers,
+  type ScriptedRun,
   unrecorded,
 } from 'splitbrain/checks'
 
@@ -100,14 +100,14 @@ export function cluster({
 }
 
 /** A run in which n1 leads by these votes, and all servers have its first entry. */
-export function led(options: ClusterOptions = {}, leader = 'n1'): HandRun {
+export function led(options: ClusterOptions = {}, leader = 'n1'): ScriptedRun {
   const run = byHand(cluster(options))
   elect(run, leader).wait(120)
   return run
 }
 
 /** This server begins a term, and everybody who can hear it votes. What it sends as leader is still on its way. */
-export function elect(run: HandRun, node: string): HandRun {
+export function elect(run: ScriptedRun, node: string): ScriptedRun {
   run.take({ kind: 'fire', node, timer: 'election', arg: null })
   for (const type of ['RequestVote', 'RequestVoteResult'])
     for (const { from, to, body } of [...run.world.wire])
@@ -119,14 +119,14 @@ export function elect(run: HandRun, node: string): HandRun {
 }
 
 /** Who leads the latest term. */
-export function leaderOf(run: HandRun): string {
+export function leaderOf(run: ScriptedRun): string {
   return (
     run.outputs.findLast(({ body }) => body.type === 'elected')?.node ?? run.fail('no leader was elected')
   )
 }
 
 /** The response that a client received, or null. */
-export function told(run: HandRun, client: string): string | null {
+export function told(run: ScriptedRun, client: string): string | null {
   return run.sent.find(({ to }) => to === client)?.body.type ?? null
 }
 
@@ -148,7 +148,7 @@ export function asked(
   type: 'groups' | 'mayLead' | 'next',
   { configurations, ...fields }: Asked,
   self = 'n1',
-): { readonly run: HandRun; readonly body: Body } {
+): { readonly run: ScriptedRun; readonly body: Body } {
   const lists = configurations.map(([index, ...members]) => ({ index, members }))
   return askWith(self, { type, configurations: lists, ...fields })
 }
@@ -157,8 +157,8 @@ export function asked(
 export function askWith(
   self: string,
   question: object,
-  run: HandRun = byHand(questionModel(self)),
-): { readonly run: HandRun; readonly body: Body } {
+  run: ScriptedRun = byHand(questionModel(self)),
+): { readonly run: ScriptedRun; readonly body: Body } {
   const body = question as Body
   const earlier = run.sent.length
   run.request(self, body, 'raft').deliver({ to: self })

@@ -5,10 +5,9 @@ import {
   everyCrash,
   expecting,
   expectQuiet,
-  explicitSteps,
   explored,
-  type HandRun,
   inTwoSeries,
+  type ScriptedRun,
   scenariosOn,
   unlessCatchingUp,
   withHint,
@@ -42,7 +41,6 @@ import { rules } from './rules.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 const CONTENT = 'Snapshots and log compaction'
 const BEHIND = 'Entries after the snapshot'
@@ -64,7 +62,7 @@ const ODD = [
 ] as const
 
 /** Writes so many values to a key, each a new one. Fails the check if the leader keeps them all: then it takes no snapshots. */
-function writeMany(run: HandRun, key: string, count: number): readonly string[] {
+function writeMany(run: ScriptedRun, key: string, count: number): readonly string[] {
   const values = Array.from({ length: count }, (_, i) => `${key}-${i + 1}`)
   for (const value of values) write(run, key, value, 'bob')
   expectShortLogs(run, values, [leaderOf(run)])
@@ -72,7 +70,7 @@ function writeMany(run: HandRun, key: string, count: number): readonly string[] 
 }
 
 /** Fails the check if a disk has more of the values that were written to one key than a log may have. */
-function expectShortLogs(run: HandRun, values: readonly string[], nodes = run.model.cluster.names): void {
+function expectShortLogs(run: ScriptedRun, values: readonly string[], nodes = run.model.cluster.names): void {
   const most = Number(run.model.params['mostEntries'])
   for (const node of nodes) {
     const found = countOnDisk(run, node, values)
@@ -117,7 +115,7 @@ function confirmedBehind() {
  * Returns the first rejection of an `AppendEntries` after the first `sent` messages. Rejecting an old snapshot
  * is allowed, and shows no loss.
  */
-function rejectedAppend(run: HandRun, sent: number) {
+function rejectedAppend(run: ScriptedRun, sent: number) {
   return run.moments
     .flatMap((step) => step.sent.map((message) => ({ ...message, cause: step.envelope?.body.type })))
     .slice(sent)
@@ -128,7 +126,7 @@ function rejectedAppend(run: HandRun, sent: number) {
 }
 
 /** Fails the check if a follower has refused entries after the first `sent` messages. */
-function expectNoRefusal(run: HandRun, sent: number, when: string): void {
+function expectNoRefusal(run: ScriptedRun, sent: number, when: string): void {
   const refused = rejectedAppend(run, sent)
   if (refused === undefined) return
   run.fail(
@@ -138,7 +136,7 @@ function expectNoRefusal(run: HandRun, sent: number, when: string): void {
 }
 
 /** Lets the timers of a server end at once. */
-function fireAll(run: HandRun, node: string): void {
+function fireAll(run: ScriptedRun, node: string): void {
   for (const { timer, arg } of run.world.nodes[node]!.timers) run.take({ kind: 'fire', node, timer, arg })
 }
 
@@ -235,7 +233,7 @@ function installsMembers(earlier: number, addsAnother: boolean): void {
 }
 
 /** Crashes the other servers, and fails the check unless this one then holds an election among these members. */
-function expectMembers(run: HandRun, node: string, members: readonly string[], hint: string): void {
+function expectMembers(run: ScriptedRun, node: string, members: readonly string[], hint: string): void {
   for (const other of run.model.cluster.names) if (other !== node) run.crash(other)
   const { length } = run.drop({ to: node }).sent
   const sent = run.wait(300).sent.slice(length)
@@ -276,7 +274,7 @@ function survivesEveryCrash(isInstalled: boolean): void {
     write(write(run, 'y', 1, 'bob'), 'y', 2, 'bob')
       .drop({ to: node })
       .heal()
-  const snapshot = (one: HandRun) => (isInstalled ? one : write(one, 'y', 1, 'bob')).wait(60)
+  const snapshot = (one: ScriptedRun) => (isInstalled ? one : write(one, 'y', 1, 'bob')).wait(60)
   for (const one of everyCrash(run, node, snapshot)) {
     awaitValue(one, node, 'x', 2, `${node} crashed while it stored a snapshot`)
     one.take({ kind: 'deliver', parcel: { ...first, to: leaderOf(one) }, injected: true }).wait(110)
@@ -727,8 +725,8 @@ describe('installing a snapshot', () => {
 })
 
 /** The run after each loss of power that can hit the receiver of this message while it is handling it. */
-function lossesOfPower(run: HandRun, { from, to, body, op }: HandRun['world']['wire'][number]): HandRun[] {
-  const found = new Map<string, HandRun>()
+function lossesOfPower(run: ScriptedRun, { from, to, body, op }: ScriptedRun['world']['wire'][number]): ScriptedRun[] {
+  const found = new Map<string, ScriptedRun>()
   for (let after = 1; after <= 10; after++)
     for (let disk = 0; disk < 16; disk++) {
       const parcel = { from, to, body, op }

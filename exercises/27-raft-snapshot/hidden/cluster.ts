@@ -6,13 +6,13 @@ import {
   byHand,
   defineProtocol,
   electionSafety,
-  type HandRun,
   type Json,
   leaderCompleteness,
   linearizableMap,
   type Model,
   makeModel,
   type Protocol,
+  type ScriptedRun,
   stateMachineSafety,
 } from 'splitbrain/checks'
 import { rules } from './rules.ts'
@@ -121,12 +121,12 @@ export function cluster({
 }
 
 /** A cluster in which somebody leads. */
-export function begun(options: ClusterOptions = {}): HandRun {
+export function begun(options: ClusterOptions = {}): ScriptedRun {
   return byHand(cluster(options)).wait(1000)
 }
 
 /** Who leads by the latest announcement. */
-export function leaderOf(run: HandRun): string {
+export function leaderOf(run: ScriptedRun): string {
   return (
     run.outputs.findLast(({ body }) => body.type === 'elected')?.node ??
     run.fail('no leader was elected, although nothing failed')
@@ -139,7 +139,7 @@ const STAYS_IN_TOUCH = {
 }
 
 /** A client writes, and has its answer. */
-export function write(run: HandRun, key: string, value: Json, client = 'ann'): HandRun {
+export function write(run: ScriptedRun, key: string, value: Json, client = 'ann'): ScriptedRun {
   const before = run.sent.length
   run.request(leaderOf(run), { type: 'write', key, value }, client).wait(10)
   if (run.sent.slice(before).some(({ to, body }) => to === client && body.type === 'write_ok')) return run
@@ -150,7 +150,7 @@ export function write(run: HandRun, key: string, value: Json, client = 'ann'): H
 }
 
 /** A server's value for a key, ignoring the log. */
-export function peek(run: HandRun, node: string, key: string): Json {
+export function peek(run: ScriptedRun, node: string, key: string): Json {
   const before = run.sent.length
   run.request(node, { type: 'peek', key }, 'eve').deliver({ to: node, type: 'peek' })
   const answer = run.sent.slice(before).find(({ to, body }) => to === 'eve' && body.type === 'peek_ok')
@@ -158,7 +158,7 @@ export function peek(run: HandRun, node: string, key: string): Json {
 }
 
 /** Fails the check if a server has another value. `when` completes the sentence. */
-export function expectValue(run: HandRun, node: string, key: string, value: Json, when: string): void {
+export function expectValue(run: ScriptedRun, node: string, key: string, value: Json, when: string): void {
   const found = peek(run, node, key)
   if (JSON.stringify(found) === JSON.stringify(value)) return
   const name = key === '' ? 'the key ""' : key
@@ -171,19 +171,19 @@ export function expectValue(run: HandRun, node: string, key: string, value: Json
 }
 
 /** Waits until a server has a value, and fails the check if that takes more than 2 s. */
-export function awaitValue(run: HandRun, node: string, key: string, value: Json, since: string): void {
+export function awaitValue(run: ScriptedRun, node: string, key: string, value: Json, since: string): void {
   for (let ms = 0; ms < 2000 && peek(run, node, key) !== value; ms += 50) run.wait(50)
   expectValue(run, node, key, value, `2 s after ${since}`)
 }
 
 /** How many of these values are on the disk of a server, wherever they lie. */
-export function countOnDisk(run: HandRun, node: string, values: readonly string[]): number {
+export function countOnDisk(run: ScriptedRun, node: string, values: readonly string[]): number {
   const text = JSON.stringify(run.world.nodes[node]!.disk.current)
   return values.filter((value) => text.includes(JSON.stringify(value))).length
 }
 
 /** A client writes, and the network copies its request. The copy arrives with `arrives`. */
-export function writeTwice(run: HandRun, key: string, value: Json, client: string): HandRun {
+export function writeTwice(run: ScriptedRun, key: string, value: Json, client: string): ScriptedRun {
   run.request(leaderOf(run), { type: 'write', key, value }, client).duplicate({ from: client, type: 'write' })
   delay(run, { from: client, type: 'write' })
   return run.wait(10)
@@ -193,7 +193,7 @@ export function writeTwice(run: HandRun, key: string, value: Json, client: strin
 const LATE_MS = 5000
 
 /** One message in flight comes late. */
-export function delay(run: HandRun, { from, type }: { from: string; type: string }): void {
+export function delay(run: ScriptedRun, { from, type }: { from: string; type: string }): void {
   const found = run.world.wire.find((message) => message.from === from && message.body.type === type)
   if (found === undefined) return
   const parcel = { from, to: found.to, body: found.body, op: found.op }
@@ -201,6 +201,6 @@ export function delay(run: HandRun, { from, type }: { from: string; type: string
 }
 
 /** Lets time pass until the late messages have arrived. */
-export function arrives(run: HandRun): HandRun {
+export function arrives(run: ScriptedRun): ScriptedRun {
   return run.wait(LATE_MS)
 }

@@ -1,5 +1,5 @@
 /** The scenarios in which a snapshot ends inside the follower's own log or state. */
-import { type Body, type HandRun, withHint } from 'splitbrain/checks'
+import { type Body, type ScriptedRun, withHint } from 'splitbrain/checks'
 import { awaitValue, begun, expectValue, leaderOf, peek, write } from './cluster.ts'
 import { rules } from './rules.ts'
 
@@ -10,11 +10,11 @@ const COMPACTS_LATE = { mostEntries: 50 }
 const REPLY_HINT =
   "Reply to every InstallSnapshot, even one that you don't install, and acknowledge its index. Otherwise the leader keeps resending it."
 
-const firstSnapshotTo = (run: HandRun, node: string): Body | undefined =>
+const firstSnapshotTo = (run: ScriptedRun, node: string): Body | undefined =>
   run.sent.find(({ to, body }) => to === node && body.type === 'InstallSnapshot')?.body
 
 /** Delivers a snapshot and nothing else, and fails the check unless the follower replies within 100 ms. */
-export function expectReply(first: HandRun, leader: string, node: string, which: string): HandRun {
+export function expectReply(first: ScriptedRun, leader: string, node: string, which: string): ScriptedRun {
   const snapshot = firstSnapshotTo(first, node)
   const run = first.branch().drop({ to: node })
   if (snapshot === undefined) return run
@@ -81,7 +81,7 @@ export function discardsAConflictingLog(): void {
 }
 
 /** Isolates the leader n1 with `count` entries that nobody else has, and waits for its successor. */
-function depose(run: HandRun, count: number): void {
+function depose(run: ScriptedRun, count: number): void {
   run.cut(['n1'], ['n2', 'n3'])
   for (let value = 1; value <= count; value++) run.receive('n1', 'bob', { type: 'write', key: 'z', value })
   for (let ms = 0; ms < 2000 && leaderOf(run) === 'n1'; ms += 10) run.wait(10)

@@ -1,10 +1,9 @@
 /** The hidden checks of Zab recovery, ordered by level. */
 import {
   conforming,
-  explicitSteps,
   explored,
-  type HandRun,
   inTwoSeries,
+  type ScriptedRun,
   scenariosOn,
   simulated,
 } from 'splitbrain/checks'
@@ -16,7 +15,6 @@ import { rules } from './rules.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 /** How long the checks let a candidate with a majority wait for more promises. */
 const HEAR_MS = 30
@@ -27,7 +25,7 @@ const ORDER = 'Durable synchronization'
 
 /** Fails unless `node` promises epoch `epoch` to `from`, and reports this. */
 function expectReport(
-  run: HandRun,
+  run: ScriptedRun,
   node: string,
   from: string,
   epoch: number,
@@ -96,8 +94,8 @@ describe('one message', () => {
 })
 
 /** Waits until n1 starts an election, drops its messages, and returns the epoch. */
-function standing(run: HandRun): number {
-  const asks = (one: HandRun) =>
+function standing(run: ScriptedRun): number {
+  const asks = (one: ScriptedRun) =>
     one.sent.slice(run.sent.length).find(({ from, body }) => from === 'n1' && body.type === 'newEpoch')
   let ms = 1
   while (ms < 200 && asks(run.branch().wait(ms)) === undefined) ms++
@@ -112,7 +110,7 @@ function standing(run: HandRun): number {
 }
 
 /** Gives a candidate with a majority time to wait for more promises, while it is partitioned from the others. */
-function hearMore(run: HandRun): void {
+function hearMore(run: ScriptedRun): void {
   const others = run.model.cluster.names.filter((name) => name !== 'n1')
   if (leaderOf(run) !== 'n1') run.cut(['n1'], others).wait(HEAR_MS).heal()
 }
@@ -509,9 +507,9 @@ describe('crash recovery', () => {
 })
 
 /** Returns one run for each disk image that n1 can be left with if it crashes while it handles newLeader. */
-function lossesOfPower(run: HandRun): HandRun[] {
+function lossesOfPower(run: ScriptedRun): ScriptedRun[] {
   const { from, to, body, op } = run.world.wire.find((one) => one.body.type === 'newLeader')!
-  const found = new Map<string, HandRun>()
+  const found = new Map<string, ScriptedRun>()
   for (let after = 1; after <= 12; after++)
     for (let disk = 0; disk < 16; disk++) {
       const one = run
@@ -647,7 +645,7 @@ describe('chaos', () => {
 })
 
 /** n3 logged a alone and crashed. The next leader has logged b alone, n3 is back, and nothing is in flight. */
-function twoAlone(): HandRun {
+function twoAlone(): ScriptedRun {
   const run = start({ eager: 'n3' }).wait(100).cut(['n3'], ['n1', 'n2'])
   run.request('n3', { type: 'submit', command: 'a' }, 'ann').wait(3).crash('n3').wait(1000)
   const leader = leaderOf(run)
@@ -658,14 +656,14 @@ function twoAlone(): HandRun {
 }
 
 /** n1 and n2 have applied a, and n1 is down. n3 does not know a. A client asks n2 for b. */
-function missesOne(): HandRun {
+function missesOne(): ScriptedRun {
   const run = start({ eager: 'n1' }).wait(100).cut(['n3'], ['n1', 'n2'])
   run.request('n1', { type: 'submit', command: 'a' }, 'ann').wait(20).crash('n1')
   return quiet(run).request('n2', { type: 'submit', command: 'b' }, 'bob')
 }
 
 /** n1 and n2 both ask n3 to follow them in epoch 1, and each has a client. */
-function twoAsk(): HandRun {
+function twoAsk(): ScriptedRun {
   const run = start({ eager: 'n1 n2', delayMs: [150, 150] }).wait(130)
   run.drop({ from: 'n1', to: 'n2' }).drop({ from: 'n2', to: 'n1' })
   return run
@@ -674,7 +672,7 @@ function twoAsk(): HandRun {
 }
 
 /** Drops all messages in flight and heals the network. */
-function quiet(run: HandRun): HandRun {
+function quiet(run: ScriptedRun): ScriptedRun {
   for (const name of run.model.cluster.names) run.drop({ from: name })
   return run.heal()
 }

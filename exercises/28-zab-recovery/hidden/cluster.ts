@@ -3,11 +3,11 @@ import {
   answer,
   byHand,
   defineProtocol,
-  type HandRun,
   type Model,
   makeModel,
   type Protocol,
   property,
+  type ScriptedRun,
   stateMachineSafety,
 } from 'splitbrain/checks'
 import { type History, type Report, type Transaction, zxid } from './history.ts'
@@ -116,15 +116,15 @@ export function cluster({
   })
 }
 
-export const start = (options: ClusterOptions = {}): HandRun => byHand(cluster(options))
+export const start = (options: ClusterOptions = {}): ScriptedRun => byHand(cluster(options))
 
 /** Delivers a newLeader from `leader` to `node`. */
-export function sync(run: HandRun, node: string, leader: string, epoch: number, history: string): HandRun {
+export function sync(run: ScriptedRun, node: string, leader: string, epoch: number, history: string): ScriptedRun {
   return run.receive(node, leader, { type: 'newLeader', epoch, history: [...historyOf(history)] })
 }
 
 /** Returns the report in `node`'s promise for an epoch, or null if it doesn't promise. */
-export function reportOf(run: HandRun, node: string, from: string, epoch: number): Report | null {
+export function reportOf(run: ScriptedRun, node: string, from: string, epoch: number): Report | null {
   const before = run.sent.length
   run.receive(node, from, { type: 'newEpoch', epoch })
   const ack = run.sent
@@ -138,7 +138,7 @@ export function reportOf(run: HandRun, node: string, from: string, epoch: number
 }
 
 /** What `node` has applied since its last start, in order. */
-export function applied(run: HandRun, node: string): string {
+export function applied(run: ScriptedRun, node: string): string {
   const all = run.outputs
     .filter((one) => one.node === node && one.body.type === 'apply')
     .map(({ body }) => body)
@@ -149,5 +149,5 @@ export function applied(run: HandRun, node: string): string {
 }
 
 /** The server that was elected last; null before the first. */
-export const leaderOf = (run: HandRun): string | null =>
+export const leaderOf = (run: ScriptedRun): string | null =>
   run.outputs.findLast(({ body }) => body.type === 'elected')?.node ?? null

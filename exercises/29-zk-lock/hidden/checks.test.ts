@@ -3,10 +3,9 @@ import {
   conforming,
   everyCrash,
   expecting,
-  explicitSteps,
   explored,
-  type HandRun,
   inTwoSeries,
+  type ScriptedRun,
   scenariosOn,
   simulated,
   type TaskRule,
@@ -21,7 +20,6 @@ import { rules } from './rules.ts'
 import { RECOVERY_MS, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 const LOCK = 'The lock recipe'
 const TWO = 'Session expiry and fencing'
@@ -29,7 +27,7 @@ const WAITS = 'Liveness pitfalls'
 
 /** `unwritten` is the rule to blame if a put is confirmed although the store never wrote its value. */
 function expectServed(
-  run: HandRun,
+  run: ScriptedRun,
   values: readonly string[],
   when: string,
   unwritten: TaskRule = rules.reply,
@@ -48,14 +46,14 @@ function expectServed(
 }
 
 /** Waits until all the puts have a reply, but for no longer than the task allows after a fault. */
-function recovered(run: HandRun, values: readonly string[]): HandRun {
+function recovered(run: ScriptedRun, values: readonly string[]): ScriptedRun {
   const limitMs = RECOVERY_MS * values.length
   for (let ms = 0; ms < limitMs && !values.every((value) => isServed(run, value)); ms += 200) run.wait(200)
   return run
 }
 
 function expectRecovery(
-  run: HandRun,
+  run: ScriptedRun,
   values: readonly string[],
   fault: string,
   unwritten: TaskRule = rules.reply,
@@ -69,28 +67,28 @@ function expectRecovery(
 }
 
 /** Starts a run in which every worker has a put, and a1 holds the lock but can't reach the store. */
-function held(workers = 3): HandRun {
+function held(workers = 3): ScriptedRun {
   const run = start({ workers }).cut(['store'], ['a1'])
   for (let i = 1; i <= workers; i++) put(run, `a${i}`).wait(10)
   return run
 }
 
 /** Returns the longest time for which a worker has sent nothing to zk since its first message. */
-function longestSilenceMs(run: HandRun, worker: string): number {
+function longestSilenceMs(run: ScriptedRun, worker: string): number {
   const steps = run.moments.filter(({ sent }) => sent.some(({ from, to }) => from === worker && to === 'zk'))
   const timesUs = [...steps.map(({ timeUs }) => timeUs), run.world.timeUs]
   return Math.max(0, ...timesUs.slice(1).map((us, i) => us - timesUs[i]!)) / 1000
 }
 
 /** Waits until a message of this type is in flight. False if none is in 100 ms. */
-function comes(run: HandRun, type: string): boolean {
+function comes(run: ScriptedRun, type: string): boolean {
   const isThere = () => run.world.wire.some(({ body }) => body.type === type)
   for (let ms = 0; ms < 100 && !isThere(); ms++) run.wait(1)
   return isThere()
 }
 
 /** The network copies the first message of this type, and the copy arrives 50 ms later. */
-function copyLater(run: HandRun, type: string): HandRun {
+function copyLater(run: ScriptedRun, type: string): ScriptedRun {
   const { from, to, body, op } = run.world.wire.find((one) => one.body.type === type)!
   return run.duplicate({ type }).take({ kind: 'delay', parcel: { from, to, body, op }, byUs: 50_000 })
 }
@@ -168,7 +166,7 @@ const PARTITION: Past = {
   },
 }
 
-function losesEachMessage(idle: HandRun): void {
+function losesEachMessage(idle: ScriptedRun): void {
   for (const type of ['create', 'list', 'nodes', 'watch', 'gone', 'write', 'written']) {
     const run = idle.branch()
     for (const [name, value] of [
@@ -522,7 +520,7 @@ describe('chaos', () => {
 })
 
 /** a1 is done. Copies of the answers that it got are still on their way. Now two clients come, to a2 and to a1. */
-function lateAnswers(): HandRun {
+function lateAnswers(): ScriptedRun {
   const run = put(start({ workers: 2, properties: ['InTurn', 'Written'] }), 'a1', 'first').deliver({
     type: 'put',
   })

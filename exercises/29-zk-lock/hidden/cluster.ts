@@ -5,11 +5,11 @@ import {
   type Context,
   defineNode,
   defineProtocol,
-  type HandRun,
   type Model,
   makeModel,
   type Protocol,
   property,
+  type ScriptedRun,
 } from 'splitbrain/checks'
 
 export const SESSION_MS = 300
@@ -236,21 +236,21 @@ export function cluster({
   })
 }
 
-export const start = (options: ClusterOptions = {}): HandRun => byHand(cluster(options))
+export const start = (options: ClusterOptions = {}): ScriptedRun => byHand(cluster(options))
 
-export const put = (run: HandRun, worker: string, value = worker, client = `client of ${value}`): HandRun =>
+export const put = (run: ScriptedRun, worker: string, value = worker, client = `client of ${value}`): ScriptedRun =>
   run.request(worker, { type: 'put', value }, client)
 
 /** The store's writes, in order. */
-export const wrote = (run: HandRun): string =>
+export const wrote = (run: ScriptedRun): string =>
   run.outputs
     .filter(({ body }) => body.type === 'wrote')
     .map(({ body }) => String(body['value']))
     .join(' ')
 
-export const isServed = (run: HandRun, value: string): boolean =>
+export const isServed = (run: ScriptedRun, value: string): boolean =>
   run.sent.some(({ to, body }) => to === `client of ${value}` && body.type === 'put_ok')
 
 /** How many messages of this type `node` has sent. */
-export const count = (run: HandRun, node: string, type: string): number =>
+export const count = (run: ScriptedRun, node: string, type: string): number =>
   run.sent.filter(({ from, body }) => from === node && body.type === type).length

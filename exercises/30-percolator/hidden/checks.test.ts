@@ -4,10 +4,9 @@ import {
   conforming,
   diagnoseWith,
   expecting,
-  explicitSteps,
   explored,
-  type HandRun,
   inTwoSeries,
+  type ScriptedRun,
   scenariosOn,
   simulated,
   withHint,
@@ -41,7 +40,6 @@ import {
 } from './stalledPrograms.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 diagnoseWith(diagnose)
 
 /** The messages of a program until it has a time and the answer of a row. */
@@ -107,7 +105,7 @@ function finishesThreeRows(): void {
 }
 
 /** Fails unless carl can read each row of ann's transaction while he can't reach the others. */
-function expectFinished(done: HandRun, rows: readonly string[]): void {
+function expectFinished(done: ScriptedRun, rows: readonly string[]): void {
   for (const row of rows) {
     const run = done.branch().cut(
       ['carl'],
@@ -135,7 +133,7 @@ const RESOLVED_LOCK: Past = {
 }
 
 /** ann is slow, but continues just before the others may give up on her. */
-function waitsForASlowWriter(start: HandRun): void {
+function waitsForASlowWriter(start: ScriptedRun): void {
   const patienceMs = Number(start.model.params['patienceMs'])
   for (const run of everyMoment(add(start, 'ann', 'o1'))) {
     run.cut(['ann'], ['oracle', 'x', 'y'])

@@ -3,12 +3,12 @@ import {
   answer,
   defineNode,
   defineProtocol,
-  type HandRun,
   type Json,
   type Model,
   makeModel,
   type Protocol,
   property,
+  type ScriptedRun,
 } from 'splitbrain/checks'
 import { rules } from './rules.ts'
 
@@ -233,23 +233,23 @@ export function cluster({
 const ROWS = ['x', 'y'] as const
 
 /** Asks a program to add an item. The request arrives at once. */
-export function add(run: HandRun, program: string, item: string, rows: readonly string[] = ROWS): HandRun {
+export function add(run: ScriptedRun, program: string, item: string, rows: readonly string[] = ROWS): ScriptedRun {
   return run
     .request(program, { type: 'add', item, rows }, `${program} app`)
     .deliver({ to: program, type: 'add' })
 }
 
-export function show(run: HandRun, program: string, rows: readonly string[] = ROWS): HandRun {
+export function show(run: ScriptedRun, program: string, rows: readonly string[] = ROWS): ScriptedRun {
   return run.request(program, { type: 'show', rows }, `${program} app`).deliver({ to: program, type: 'show' })
 }
 
 /** A program's last response, or null. */
-export function lastAnswer(run: HandRun, program: string): HandRun['sent'][number]['body'] | null {
+export function lastAnswer(run: ScriptedRun, program: string): ScriptedRun['sent'][number]['body'] | null {
   return run.sent.filter(({ from, to }) => from === program && to === `${program} app`).at(-1)?.body ?? null
 }
 
 /** Fails if the last request of a program was not accepted. `when` ends the sentence. */
-export function expectAdded(run: HandRun, program: string, when: string): void {
+export function expectAdded(run: ScriptedRun, program: string, when: string): void {
   const type = lastAnswer(run, program)?.type
   if (type === 'add_ok') return
   run.fail(type === undefined ? `${program} did not reply, ${when}` : `${program} replied ${type}, ${when}`)
@@ -257,7 +257,7 @@ export function expectAdded(run: HandRun, program: string, when: string): void {
 
 /** The rows that a program has shown. Fails if it has not. */
 export function expectShown(
-  run: HandRun,
+  run: ScriptedRun,
   program: string,
   when: string,
 ): { readonly [row: string]: readonly string[] } {
@@ -267,32 +267,32 @@ export function expectShown(
 }
 
 /** Fails if a program has never replied. */
-export function expectReply(run: HandRun, program: string, when: string, hint = rules.reply.hint): void {
+export function expectReply(run: ScriptedRun, program: string, when: string, hint = rules.reply.hint): void {
   if (lastAnswer(run, program) === null)
     run.fail(`${program} did not reply ${when}`, { ...rules.reply, hint })
 }
 
 /** A later look at the rows. Each look is judged together with all others. */
-export function lookAgain(run: HandRun, rows: readonly string[] = ROWS): void {
+export function lookAgain(run: ScriptedRun, rows: readonly string[] = ROWS): void {
   expectShown(show(run, 'dave', rows).wait(ANSWER_MS), 'dave', 'within 5 seconds')
 }
 
 /** Delivers the oldest message in flight from or to this program. False if there is none. */
-function deliverNext(run: HandRun, program: string): boolean {
+function deliverNext(run: ScriptedRun, program: string): boolean {
   const next = run.world.wire.find(({ from, to }) => from === program || to === program)
   if (next !== undefined) run.deliver({ from: next.from, to: next.to, type: next.body.type })
   return next !== undefined
 }
 
 /** One run for each moment at which a program may be with its work: before the first message arrives, after it, and so on. */
-export function* everyMoment(first: HandRun, program = 'ann'): Generator<HandRun> {
+export function* everyMoment(first: ScriptedRun, program = 'ann'): Generator<ScriptedRun> {
   const run = first.branch()
   do yield run.branch()
   while (deliverNext(run, program))
 }
 
 /** Lets only this program work, as long as it has messages in flight. */
-export function letWork(run: HandRun, program: string): HandRun {
+export function letWork(run: ScriptedRun, program: string): ScriptedRun {
   while (deliverNext(run, program));
   return run
 }

@@ -1,5 +1,5 @@
 /** The scenarios in which a row serves further transactions before a stalled program continues. */
-import { byHand, type HandRun, withHint } from 'splitbrain/checks'
+import { byHand, type ScriptedRun, withHint } from 'splitbrain/checks'
 import {
   ANSWER_MS,
   add,
@@ -21,7 +21,7 @@ const PAIRS = [
 ] as const
 
 /** Yields a copy of the run right after each write that takes effect within 5 seconds, in `row` or in any. */
-function* everyWrite(first: HandRun, row?: string): Generator<HandRun> {
+function* everyWrite(first: ScriptedRun, row?: string): Generator<ScriptedRun> {
   const run = first.branch()
   for (const choice of first.branch().wait(ANSWER_MS).trace.slice(first.trace.length)) {
     const { outputs } = run.take(choice).moments.at(-1)!
@@ -30,14 +30,14 @@ function* everyWrite(first: HandRun, row?: string): Generator<HandRun> {
   }
 }
 
-function isolate(run: HandRun, program: string): HandRun {
+function isolate(run: ScriptedRun, program: string): ScriptedRun {
   return run.cut(
     [program],
     run.model.cluster.names.filter((name) => name !== program),
   )
 }
 
-function addMany(run: HandRun, rows: readonly string[]): void {
+function addMany(run: ScriptedRun, rows: readonly string[]): void {
   for (let n = 1; n <= LATER_OUTCOMES; n++) add(run, 'carl', `c${n}`, rows).wait(ANSWER_MS)
 }
 
@@ -97,7 +97,7 @@ export function survivesLaterRollbacks(): void {
 }
 
 /** carl keeps dying with a lock on `row`, and dave resolves it. Yields the run after the first and the last time. */
-function* laterRollbacks(first: HandRun, row: string): Generator<HandRun> {
+function* laterRollbacks(first: ScriptedRun, row: string): Generator<ScriptedRun> {
   let run = first
   for (let n = 1; n <= LATER_OUTCOMES; n++) {
     const [locked] = everyWrite(add(run, 'carl', `c${n}`, [row]), row)

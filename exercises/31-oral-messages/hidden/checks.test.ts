@@ -7,12 +7,11 @@ import {
   endOfRound,
   expecting,
   expectOneDecision,
-  explicitSteps,
   explored,
   generalsNamed,
-  type HandRun,
   inTwoSeries,
   makeModel,
+  type ScriptedRun,
   scenariosOn,
   simulated,
   withHint,
@@ -23,7 +22,6 @@ import { expectRulesAtScale } from './largeRuns.ts'
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 /** The order that a scripted commander sends to each lieutenant. Those not listed receive nothing. */
 type Words = { readonly [lieutenant: string]: Order }
@@ -35,17 +33,17 @@ const TWELVE = generalsNamed(12)
 const SEVEN: CouncilOptions = { n: 7, m: 2, silent: ['c', 'l1'] }
 const LOYAL = ['l2', 'l3', 'l4', 'l5', 'l6']
 
-function command(run: HandRun, words: Words): HandRun {
+function command(run: ScriptedRun, words: Words): ScriptedRun {
   for (const [name, order] of Object.entries(words)) say(run, name, ['c'], order)
   return run
 }
 
 /** Plays all rounds. In rounds 2 and 3, the traitor l1 sends the values that `l1` returns. */
 function throughRounds(
-  run: HandRun,
+  run: ScriptedRun,
   m: number,
   l1?: (path: readonly string[], to: string) => Order | null,
-): HandRun {
+): ScriptedRun {
   const lieutenants = run.model.cluster.names.slice(1)
   for (let round = 1; round <= m + 1; round++) {
     if (round > 1 && l1 !== undefined)
@@ -66,7 +64,7 @@ function waysOver(lieutenants: readonly string[], round: number): readonly (read
 }
 
 function passes(
-  run: HandRun,
+  run: ScriptedRun,
   word: { readonly from: string; readonly path: readonly string[]; readonly value: Order },
 ): boolean {
   return run.sent.some(
@@ -76,14 +74,14 @@ function passes(
 }
 
 /** Returns the shortest prefix of the run that satisfies `isSo`, which keeps the reported trace short. */
-function upTo(run: HandRun, isSo: (earlier: HandRun) => boolean): HandRun {
+function upTo(run: ScriptedRun, isSo: (earlier: ScriptedRun) => boolean): ScriptedRun {
   const short = byHand(run.model)
   for (const choice of run.trace) if (!isSo(short)) short.take(choice)
   return short
 }
 
 /** Fails unless every path of `m + 1` generals or fewer was sent once to each lieutenant that is not on it. */
-function expectPaths(run: HandRun, m: number): void {
+function expectPaths(run: ScriptedRun, m: number): void {
   const lieutenants = run.model.cluster.names.slice(1)
   const due = new Set<string>()
   const add = (path: readonly string[]): void => {
@@ -208,7 +206,7 @@ describe('one message', () => {
       const run = gathered({ n: 6, m: 3, silent: ['c', 'l2', 'l3', 'l4', 'l5'] })
       endOfRound(run, path.length - 1)
       endOfRound(say(run, 'l1', path, 'attack'), path.length)
-      const isPassedOn = (one: HandRun) =>
+      const isPassedOn = (one: ScriptedRun) =>
         ORDERS.some((value) => passes(one, { from: 'l1', path: [...path, 'l1'], value }))
       if (isPassedOn(run))
         upTo(run, isPassedOn).fail(`l1 relayed a message with the invalid path ${path.join(' ')}`)
@@ -750,7 +748,7 @@ describe('chaos', () => {
 })
 
 /** Four generals, with IC1 and IC2 checked from the first step. */
-function gathered4(order: Order = 'attack'): HandRun {
+function gathered4(order: Order = 'attack'): ScriptedRun {
   return gathered({ order }, true)
 }
 

@@ -4,10 +4,10 @@ import {
   byHand,
   type CouncilOptions,
   councilOf,
-  type HandRun,
   type Model,
   oralMessages,
   type Protocol,
+  type ScriptedRun,
   withSilent,
 } from 'splitbrain/checks'
 
@@ -26,11 +26,11 @@ export function council(options: CouncilOptions = {}, judged = false): Model {
   return councilOf(protocol(), options, judged)
 }
 
-export function gathered(options: CouncilOptions = {}, judged = false): HandRun {
+export function gathered(options: CouncilOptions = {}, judged = false): ScriptedRun {
   return byHand(council(options, judged))
 }
 
 /** The last one on the path says to `to` what is said to have come along it. */
-export function say(run: HandRun, to: string, path: readonly string[], value: Order): HandRun {
+export function say(run: ScriptedRun, to: string, path: readonly string[], value: Order): ScriptedRun {
   return run.receive(to, path.at(-1)!, { type: 'order', path: [...path], value })
 }

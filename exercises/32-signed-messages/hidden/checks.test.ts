@@ -4,11 +4,10 @@ import {
   conforming,
   endOfRound,
   expectOneDecision,
-  explicitSteps,
   explored,
   generalsNamed,
-  type HandRun,
   inTwoSeries,
+  type ScriptedRun,
   scenariosOn,
   simulated,
 } from 'splitbrain/checks'
@@ -28,10 +27,9 @@ import { expectRulesAtScale } from './largeRuns.ts'
 import { commanderSpecification, lieutenantSpecification, rules } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 /** Returns the orders that a node has sent, without validating their chains. */
-function ordersOf(run: HandRun, from: string) {
+function ordersOf(run: ScriptedRun, from: string) {
   return run.sent
     .filter((one) => one.from === from && one.body.type === 'order')
     .map(({ to, body }) => ({
@@ -43,7 +41,7 @@ function ordersOf(run: HandRun, from: string) {
 
 const signers = (chain: readonly Signature[]) => chain.map((one) => `:${one?.by}`).join('')
 
-function throughRounds(run: HandRun, m: number): HandRun {
+function throughRounds(run: ScriptedRun, m: number): ScriptedRun {
   for (let round = 1; round <= m + 1; round++) endOfRound(run, round)
   return run
 }

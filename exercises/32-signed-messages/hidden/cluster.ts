@@ -5,9 +5,9 @@ import {
   type CouncilOptions,
   canonicalText,
   councilOf,
-  type HandRun,
   type Model,
   type Protocol,
+  type ScriptedRun,
   signedMessages,
   withSilent,
 } from 'splitbrain/checks'
@@ -33,13 +33,13 @@ export function council(options: CouncilOptions = {}, judged = false): Model {
   return councilOf(protocol(), options, judged)
 }
 
-export function gathered(options: CouncilOptions = {}, judged = false): HandRun {
+export function gathered(options: CouncilOptions = {}, judged = false): ScriptedRun {
   return byHand(council(options, judged))
 }
 
 /** The order with the true signatures of these generals, one on the other, under what has been signed already. */
 export function chainOf(
-  { model }: HandRun,
+  { model }: ScriptedRun,
   value: Order,
   signers: readonly string[],
   before: readonly Signature[] = [],
@@ -51,7 +51,7 @@ export function chainOf(
 }
 
 /** Whether every signature of a chain is true. */
-export function isTrue({ model }: HandRun, value: Order, chain: readonly Signature[]): boolean {
+export function isTrue({ model }: ScriptedRun, value: Order, chain: readonly Signature[]): boolean {
   return chain.every(({ by, signature }, i) =>
     model.signatures.verify(by, signedText(value, chain.slice(0, i)), String(signature)),
   )
@@ -63,11 +63,11 @@ function signedText(order: Order, chain: readonly Signature[]): string {
 
 /** The last of the signers sends `to` this order, signed by all of them, or with another chain that is given. */
 export function say(
-  run: HandRun,
+  run: ScriptedRun,
   to: string,
   value: Order,
   signers: readonly string[],
   chain: readonly Signature[] = chainOf(run, value, signers),
-): HandRun {
+): ScriptedRun {
   return run.receive(to, signers.at(-1)!, { type: 'order', value, chain: chain.map((one) => ({ ...one })) })
 }

@@ -3,10 +3,9 @@ import {
   type Body,
   conforming,
   expecting,
-  explicitSteps,
   explored,
-  type HandRun,
   inTwoSeries,
+  type ScriptedRun,
   scenariosOn,
   simulated,
   withHint,
@@ -39,7 +38,6 @@ import { rules } from './rules.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 const PHASES = 'Pre-prepare, prepare and commit'
 const QUORUM = 'Byzantine quorums'
@@ -56,7 +54,7 @@ const QUORUMS = [
   [7, 5],
 ] as const
 
-const submit = (run: HandRun, to: string, command: string, client: string) =>
+const submit = (run: ScriptedRun, to: string, command: string, client: string) =>
   run.request(to, { type: 'submit', command }, client)
 
 describe('one message', () => {
@@ -164,10 +162,10 @@ describe('one message', () => {
  * including the `first` ones that r1 already had.
  */
 function votesUntil(
-  run: HandRun,
+  run: ScriptedRun,
   n: number,
   vote: 'prepare' | 'commit',
-  has: (run: HandRun) => boolean,
+  has: (run: ScriptedRun) => boolean,
   first: number,
 ): number {
   let votes = first
@@ -300,7 +298,7 @@ describe('quorums', () => {
 })
 
 /** Fails unless the replicas have executed the same commands, including `commands`. */
-function expectExecuted(run: HandRun, names: readonly string[], commands: readonly string[]): void {
+function expectExecuted(run: ScriptedRun, names: readonly string[], commands: readonly string[]): void {
   for (const node of names) {
     const own = executed(run, node)
     for (const command of commands)
@@ -311,7 +309,7 @@ function expectExecuted(run: HandRun, names: readonly string[], commands: readon
   }
 }
 
-function expectAnswers(run: HandRun, clients: readonly string[]): void {
+function expectAnswers(run: ScriptedRun, clients: readonly string[]): void {
   for (const client of clients)
     if (!run.sent.some(({ to, body }) => to === client && body.type === 'submit_ok'))
       run.fail(`${client} got no reply`)
@@ -343,7 +341,7 @@ describe('normal operation', () => {
 })
 
 /** r0 proposes one letter of `told` to each backup (`-` is nothing), and then votes for each of `votes`. */
-function twoThings(told: string, votes: string): HandRun {
+function twoThings(told: string, votes: string): ScriptedRun {
   const run = start({ silent: ['r0'] })
   for (const [i, command] of [...told].entries())
     if (command !== '-') say(run, `r${i + 1}`, 'r0', 'prePrepare', `1=${command}`)
@@ -353,7 +351,7 @@ function twoThings(told: string, votes: string): HandRun {
   return run
 }
 
-const reportsOf = (run: HandRun, node: string) =>
+const reportsOf = (run: ScriptedRun, node: string) =>
   run.sent
     .filter(({ from, body }) => from === node && body.type === 'viewChange')
     .map(({ body }) => body as unknown as Report)
@@ -526,7 +524,7 @@ describe('view changes', () => {
 const certificateText = ({ view, seq, command }: Proposal) => `${seq}=${command} of view ${view}`
 
 /** Fails unless the report is signed and its newest certificates are valid and match `right`. */
-function expectReport(run: HandRun, told: Report, view: number, right: readonly string[]): void {
+function expectReport(run: ScriptedRun, told: Report, view: number, right: readonly string[]): void {
   if (told.view !== view)
     run.fail(`${told.by} asked for view ${told.view} instead of view ${view}`, rules.timeout)
   const { certificates } = told
@@ -559,7 +557,7 @@ function expectReport(run: HandRun, told: Report, view: number, right: readonly 
 }
 
 /** Delivers the reports to `node`, and returns the proposals of its newView, or null if it sends none. */
-function proposedBy(run: HandRun, node: string, reports: readonly Report[]): string | null {
+function proposedBy(run: ScriptedRun, node: string, reports: readonly Report[]): string | null {
   for (const one of reports) ask(run, node, one)
   const sent = run.sent.find(({ from, body }) => from === node && body.type === 'newView')
   if (sent === undefined) return null
@@ -824,7 +822,7 @@ describe('replica identity', () => {
       ['r1', 'r10', 4],
       ['r10', 'r1', 1],
     ] as const) {
-      const begins = (run: HandRun, to: string, from: string) =>
+      const begins = (run: ScriptedRun, to: string, from: string) =>
         newView(
           run,
           to,
@@ -1048,7 +1046,7 @@ function getsPastARepeatedCommand(): void {
 }
 
 /** r0 proposes A to r1 and r2, and B to r3, and commits both. */
-function firstPrimaryLies(): HandRun {
+function firstPrimaryLies(): ScriptedRun {
   const run = deaf(start({ silent: ['r0'] }), 'r0')
   for (const [to, text] of [
     ['r1', '1=A'],
@@ -1062,7 +1060,7 @@ function firstPrimaryLies(): HandRun {
 }
 
 /** Gives these replicas certificates for 1=A and lets the first one execute it, unknown to all others. */
-function executedBy(run: HandRun, names: readonly string[]): HandRun {
+function executedBy(run: ScriptedRun, names: readonly string[]): ScriptedRun {
   const real = names.filter((name) => run.model.assignment[name]!.role !== 'silent')
   if (real.includes('r0')) submit(run, 'r0', 'A', 'ann').deliver({ type: 'submit' })
   for (const to of real)
@@ -1073,13 +1071,13 @@ function executedBy(run: HandRun, names: readonly string[]): HandRun {
   return nothingInFlight(run)
 }
 
-const nothingInFlight = (run: HandRun) => {
+const nothingInFlight = (run: ScriptedRun) => {
   for (const name of namesOf(4)) run.drop({ from: name })
   return run
 }
 
 /** r2 has executed A with the help of r3 and r0. r0 denies it, and r1 leads view 1. A client waits for B. */
-function reporterLies(): HandRun {
+function reporterLies(): ScriptedRun {
   const run = deaf(start({ silent: ['r0'] }), 'r0')
   executedBy(run, ['r2', 'r3', 'r0'])
   submit(run, 'r1', 'B', 'bob').deliver({ type: 'submit' })
@@ -1093,7 +1091,7 @@ function reporterLies(): HandRun {
 }
 
 /** r0 has executed A with the help of r2 and r1. r1 leads view 1, and proposes something else to r2 and r3. */
-function nextPrimaryLies(): HandRun {
+function nextPrimaryLies(): ScriptedRun {
   const run = deaf(start({ silent: ['r1'] }), 'r1')
   executedBy(run, ['r0', 'r2', 'r1'])
   const proof = certificate(run, ['r0', 'r1', 'r2'], '1=A')
@@ -1114,7 +1112,7 @@ function nextPrimaryLies(): HandRun {
 }
 
 /** r0 has executed A with the help of r2 and r3. r3 reports something else, and r1 leads view 1. */
-function backupLies(): HandRun {
+function backupLies(): ScriptedRun {
   const run = deaf(start({ silent: ['r3'] }), 'r3')
   executedBy(run, ['r0', 'r2', 'r3'])
   for (const by of ['r1', 'r3']) ask(nothingInFlight(run), 'r2', report(run, by, 1))

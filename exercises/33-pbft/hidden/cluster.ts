@@ -6,12 +6,12 @@ import {
   canonicalText,
   defineNode,
   defineProtocol,
-  type HandRun,
   type Json,
   type Model,
   makeModel,
   type Protocol,
   pbft,
+  type ScriptedRun,
 } from 'splitbrain/checks'
 
 export type Proposal = { readonly view: number; readonly seq: number; readonly command: string }
@@ -79,17 +79,17 @@ export function cluster({
   })
 }
 
-export const start = (options: ClusterOptions = {}): HandRun => byHand(cluster(options))
+export const start = (options: ClusterOptions = {}): ScriptedRun => byHand(cluster(options))
 
 /** Only `node` is the answer's. */
-export const alone = (node: string, replicas: number | readonly string[] = 4): HandRun =>
+export const alone = (node: string, replicas: number | readonly string[] = 4): ScriptedRun =>
   start({ replicas, silent: namesOf(replicas).filter((name) => name !== node) })
 
-export const signatureOf = ({ model }: HandRun, by: string, value: object): string =>
+export const signatureOf = ({ model }: ScriptedRun, by: string, value: object): string =>
   model.signatures.sign(by, canonicalText(value as Json))
 
 /** True if `by` has signed what this message says, without its type and signature. */
-export function isSignedBy(run: HandRun, by: string, body: object): boolean {
+export function isSignedBy(run: ScriptedRun, by: string, body: object): boolean {
   const { view, seq, command, certificates, signature } = body as Partial<Certificate & Report>
   const value = certificates === undefined ? { view, seq, command } : { view, certificates }
   return run.model.signatures.verify(by, canonicalText(value as Json), String(signature))
@@ -106,13 +106,13 @@ type Details = { readonly view?: number; readonly signature?: string }
 
 /** `from` sends this about a proposal, with its own signature or with another one that is given. It has not arrived yet. */
 export function tell(
-  run: HandRun,
+  run: ScriptedRun,
   to: string,
   from: string,
   type: Vote,
   text: string,
   { view = 0, signature }: Details = {},
-): HandRun {
+): ScriptedRun {
   const proposal = proposalOf(text, view)
   const signed = type === 'commit' ? {} : { signature: signature ?? signatureOf(run, from, proposal) }
   return run.request(to, { type, ...proposal, ...signed }, from)
@@ -120,7 +120,7 @@ export function tell(
 
 /** The same, and it arrives at once. */
 export const say = (
-  run: HandRun,
+  run: ScriptedRun,
   to: string,
   from: string,
   type: Vote,
@@ -129,14 +129,14 @@ export const say = (
 ) => tell(run, to, from, type, text, details).deliver({ to, from, type })
 
 /** Nothing reaches this replica any more, so that a search need not try when it does. */
-export const deaf = (run: HandRun, node: string): HandRun =>
+export const deaf = (run: ScriptedRun, node: string): ScriptedRun =>
   run.take({
     kind: 'cut',
     links: run.model.assignment[node]!.peers.map((other) => `${other}>${node}`).sort(),
   })
 
 /** The proof that these replicas have prepared a proposal. */
-export function certificate(run: HandRun, by: readonly string[], text: string, view = 0): Certificate {
+export function certificate(run: ScriptedRun, by: readonly string[], text: string, view = 0): Certificate {
   const proposal = proposalOf(text, view)
   return {
     ...proposal,
@@ -145,7 +145,7 @@ export function certificate(run: HandRun, by: readonly string[], text: string, v
 }
 
 export function report(
-  run: HandRun,
+  run: ScriptedRun,
   by: string,
   view: number,
   certificates: readonly Certificate[] = [],
@@ -154,20 +154,20 @@ export function report(
 }
 
 /** `from` wants another view. */
-export function ask(run: HandRun, to: string, told: Report): HandRun {
+export function ask(run: ScriptedRun, to: string, told: Report): ScriptedRun {
   return run.receive(to, told.by, { type: 'viewChange', ...told } as unknown as Body)
 }
 
 /** `from` begins a view with these reports and proposals. The message has not arrived yet. */
 export function beginView(
-  run: HandRun,
+  run: ScriptedRun,
   to: string,
   from: string,
   view: number,
   changes: readonly Report[],
   texts: readonly string[],
   signature?: string,
-): HandRun {
+): ScriptedRun {
   const proposals = texts.map((text) => {
     const proposal = proposalOf(text, view)
     return { ...proposal, signature: signature ?? signatureOf(run, from, proposal) }
@@ -176,11 +176,11 @@ export function beginView(
 }
 
 /** The same, and it arrives at once. */
-export const newView = (...[run, to, from, ...rest]: Parameters<typeof beginView>): HandRun =>
+export const newView = (...[run, to, from, ...rest]: Parameters<typeof beginView>): ScriptedRun =>
   beginView(run, to, from, ...rest).deliver({ to, from, type: 'newView' })
 
 /** The commands that `node` has executed, in order, each once: `1=A 2=B`. */
-export function executed(run: HandRun, node: string): string {
+export function executed(run: ScriptedRun, node: string): string {
   const texts = run.outputs
     .filter((one) => one.node === node && one.body.type === 'execute')
     .map(({ body }) => `${String(body['index'])}=${String(body['command'])}`)
@@ -188,7 +188,7 @@ export function executed(run: HandRun, node: string): string {
 }
 
 /** What `node` has sent of this kind, each text once: `1=A`. */
-export function said(run: HandRun, node: string, type: string): readonly string[] {
+export function said(run: ScriptedRun, node: string, type: string): readonly string[] {
   const texts = run.sent
     .filter(({ from, body }) => from === node && body.type === type)
     .map(({ body }) => `${String(body['seq'])}=${String(body['command'])}`)

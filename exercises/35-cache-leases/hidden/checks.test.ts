@@ -1,5 +1,5 @@
 /** The hidden checks of the cache, ordered by level. */
-import { conforming, explicitSteps, explored, inTwoSeries, scenariosOn, simulated } from 'splitbrain/checks'
+import { conforming, explored, inTwoSeries, scenariosOn, simulated } from 'splitbrain/checks'
 import { expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { afterPasts, type Past } from '../../shared/pasts.ts'
@@ -18,7 +18,6 @@ import { expectRulesAtScale } from './largeRuns.ts'
 import { rules, specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 test('returns the value that was filled', {
   meta: {

@@ -6,12 +6,12 @@ import {
   type Context,
   defineNode,
   defineProtocol,
-  type HandRun,
   type Message,
   type Model,
   makeModel,
   type Protocol,
   property,
+  type ScriptedRun,
 } from 'splitbrain/checks'
 import { rules } from './specification.ts'
 
@@ -165,33 +165,33 @@ export function cluster(delayMs: readonly [number, number] = [1, 1]): Model {
 }
 
 /** A run in which the check itself sends the cache its messages. */
-export function quiet(): HandRun {
+export function quiet(): ScriptedRun {
   return byHand(cluster())
 }
 
 /** Sends a `get`, and fails with `rule` unless the reply has the expected type. `when` describes the moment. */
-export function get(run: HandRun, expected: string, when: string, rule: (typeof rules)['hit']): Body {
+export function get(run: ScriptedRun, expected: string, when: string, rule: (typeof rules)['hit']): Body {
   const reply = ask(run, 'app', { type: 'get', key: KEY, id: `get ${run.sent.length}` })
   if (reply.type !== expected) run.fail(`${when}, a get got ${reply.type} instead of ${expected}`, rule)
   return reply
 }
 
 /** Sends a `get` that must miss, and returns the token. */
-export function lease(run: HandRun, when = 'with an empty cache', rule = rules.miss): string {
+export function lease(run: ScriptedRun, when = 'with an empty cache', rule = rules.miss): string {
   const { token } = get(run, 'miss', when, rule)
   return typeof token === 'string' ? token : run.fail('the token of a miss must be a string')
 }
 
-export function fill(run: HandRun, token: string, value: string | null): void {
+export function fill(run: ScriptedRun, token: string, value: string | null): void {
   run.receive('cache', 'app', { type: 'fill', key: KEY, token, value })
 }
 
-export function invalidate(run: HandRun, key = KEY): void {
+export function invalidate(run: ScriptedRun, key = KEY): void {
   const { type } = ask(run, 'db', { type: 'invalidate', key, id: `invalidate ${run.sent.length}` })
   if (type !== 'invalidated') run.fail(`an invalidate got ${type} instead of invalidated`, rules.reply)
 }
 
-function ask(run: HandRun, sender: string, body: Body): Body {
+function ask(run: ScriptedRun, sender: string, body: Body): Body {
   const before = run.sent.length
   run.receive('cache', sender, body)
   const replies = run.sent.slice(before).filter(({ from, to }) => from === 'cache' && to === sender)

@@ -4,7 +4,6 @@ import {
   conforming,
   everyCrash,
   expecting,
-  explicitSteps,
   explored,
   inTwoSeries,
   scenariosOn,
@@ -33,7 +32,6 @@ import {
 import * as views from './viewsSpecification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 type Run = ReturnType<typeof byHand>
 

@@ -1,5 +1,5 @@
 /** Scenarios in which one node runs alone and the check plays the others, so that each tests one rule. */
-import { type Body, byHand, everyCrash, type HandRun } from 'splitbrain/checks'
+import { type Body, byHand, everyCrash, type ScriptedRun } from 'splitbrain/checks'
 import { cluster, type Entry, logText, type View } from './cluster.ts'
 import { rules } from './serverRules.ts'
 import * as views from './viewsSpecification.ts'
@@ -8,28 +8,28 @@ const PUT = { type: 'put', value: 'A' }
 const SECOND: View = { number: 2, primary: 's2', backup: 's3' }
 const THIRD: View = { number: 3, primary: 's3', backup: 's1' }
 
-function alone(node: string): HandRun {
+function alone(node: string): ScriptedRun {
   const run = byHand(cluster())
   for (const other of run.model.cluster.names) if (other !== node) run.pause(other)
   return run.drop({})
 }
 
-function lastSent(run: HandRun, node: string, type: string): Body | undefined {
+function lastSent(run: ScriptedRun, node: string, type: string): Body | undefined {
   return run.sent.findLast(({ from, body }) => from === node && body.type === type)?.body
 }
 
-function announce(run: HandRun, to: string, view: View): HandRun {
+function announce(run: ScriptedRun, to: string, view: View): ScriptedRun {
   return run.receive(to, 'views', { type: 'view', view })
 }
 
 /** Delivers a log with one write for each letter of `values`. */
-function replicate(run: HandRun, view: View, values: string): HandRun {
+function replicate(run: ScriptedRun, view: View, values: string): ScriptedRun {
   const log = [...values].map((value, i) => ({ client: 'bob', n: i + 1, value }))
   return run.receive(view.backup, view.primary, { type: 'replicate', view, log })
 }
 
 /** Promotes the backup of `view`, and returns the log that it continues. */
-function inheritedLog(run: HandRun, { number, primary, backup }: View): string {
+function inheritedLog(run: ScriptedRun, { number, primary, backup }: View): string {
   const spare = ['s1', 's2', 's3'].find((name) => name !== primary && name !== backup)!
   const before = run.sent.length
   announce(run, backup, { number: number + 1, primary: backup, backup: spare }).wait(250)
@@ -95,7 +95,7 @@ export function adoptsAShorterLog(): void {
 
 /** A new backup may report a view, by heartbeat or ack, only with that view's whole first log on its disk. */
 export function reportsOnlyAStoredLog(): void {
-  const isSynced = (run: HandRun): boolean => lastSent(run.wait(110), 's3', 'heartbeat')?.['synced'] === 2
+  const isSynced = (run: ScriptedRun): boolean => lastSent(run.wait(110), 's3', 'heartbeat')?.['synced'] === 2
   const told = announce(alone('s3'), 's3', SECOND)
   if (isSynced(told))
     told.fail('s3 sent a heartbeat with synced 2, although it had received no log in view 2', rules.synced)

@@ -3,7 +3,6 @@ import {
   byHand,
   conforming,
   expecting,
-  explicitSteps,
   explored,
   inTwoSeries,
   scenariosOn,
@@ -28,7 +27,6 @@ import { rules, specification } from './specification.ts'
 import { followStepByStep } from './stepByStep.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 describe('one message', () => {
   test('fetches from its first leader', {

@@ -4,11 +4,11 @@ import {
   byHand,
   defineNode,
   defineProtocol,
-  type HandRun,
   type Model,
   makeModel,
   type Protocol,
   property,
+  type ScriptedRun,
 } from 'splitbrain/checks'
 import { isPrefix, type Leader, type Log, logText, type Position, respond } from './leader.ts'
 
@@ -89,21 +89,21 @@ export function protocol(): Protocol {
 
 export const cluster = (): Model => makeModel(protocol())
 
-export const announce = (run: HandRun, epoch: number): HandRun =>
+export const announce = (run: ScriptedRun, epoch: number): ScriptedRun =>
   run
     .receive('ctl', 'ops', { type: 'elect', epoch })
     .deliver({ type: 'elect_ok' })
     .deliver({ type: 'leader' })
 
 /** Returns a run in which the follower has had time to copy the log of each of these epochs in turn. */
-export function following(...epochs: readonly number[]): HandRun {
+export function following(...epochs: readonly number[]): ScriptedRun {
   const run = byHand(cluster())
   for (const epoch of epochs) announce(run, epoch).wait(20)
   return run
 }
 
 /** Reads the follower's log. The reply stays in flight. */
-export function readLog(run: HandRun): Log {
+export function readLog(run: ScriptedRun): Log {
   const before = run.sent.length
   run.request('follower', { type: 'read' }, 'ann').deliver({ type: 'read' })
   const reply = run.sent.slice(before).find(({ body }) => body.type === 'read_ok')
@@ -112,7 +112,7 @@ export function readLog(run: HandRun): Log {
 }
 
 /** Reads the follower's log, and fails the check unless it is the whole log of this epoch's leader. */
-export function expectLog(run: HandRun, epoch: number): void {
+export function expectLog(run: ScriptedRun, epoch: number): void {
   const found = logText(readLog(run))
   const wanted = logText(LEADERS[epoch]!.log)
   if (found !== wanted) run.fail(`the follower has ${found} instead of ${wanted}`)

@@ -1,5 +1,5 @@
 /** The edge cases of single rules, in runs that compare the follower with the rules after every message. */
-import { byHand, everyCrash, type HandRun } from 'splitbrain/checks'
+import { byHand, everyCrash, type ScriptedRun } from 'splitbrain/checks'
 import { cluster, LEADERS, readLog } from './cluster.ts'
 import { type Leader, type Response, respond } from './leader.ts'
 import { after, type In, positionOf, type Replica, rules } from './specification.ts'
@@ -81,7 +81,7 @@ export function keepsTheWatermark(): void {
 
 /** Wherever the follower crashes while it adopts an epoch, it fetches from the leader of the epoch that it names. */
 export function adoptsAnEpochAtomically(): void {
-  const adopt = (one: HandRun): HandRun =>
+  const adopt = (one: ScriptedRun): ScriptedRun =>
     one.receive('follower', 'ctl', { type: 'leader', epoch: 1, leader: 'b2' })
   for (const run of everyCrash(new Script().announce(b1).run, 'follower', adopt)) {
     const { to, body } = run.sent.findLast(({ body }) => body.type === 'fetch')!

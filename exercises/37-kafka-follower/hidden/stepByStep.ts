@@ -1,15 +1,15 @@
 /** Compares each fetch of a scripted run with the rules, to name a mistake before it causes a loop. */
-import { byHand, type HandRun } from 'splitbrain/checks'
+import { byHand, type ScriptedRun } from 'splitbrain/checks'
 import { announce, cluster, LEADERS, readLog } from './cluster.ts'
 import { logText, type Position, respond } from './leader.ts'
 import { after, fetchText, positionOf, type Replica, type Rule, rules } from './specification.ts'
 
 /** A response that is about to arrive. */
 export interface Exchange {
-  readonly run: HandRun
+  readonly run: ScriptedRun
   readonly before: Replica
   readonly next: Replica
-  deliver(run: HandRun): HandRun
+  deliver(run: ScriptedRun): ScriptedRun
 }
 
 /**
@@ -31,7 +31,7 @@ export function followStepByStep(
       const response = respond(leader, positionOf(replica), batch)
       if (response.type === 'records' && response.records.length === 0) break
       const [next, rule] = after(replica, response)
-      const deliver = (one: HandRun): HandRun => one.receive('follower', leader.name, response)
+      const deliver = (one: ScriptedRun): ScriptedRun => one.receive('follower', leader.name, response)
       inspect?.({ run, before: replica, next, deliver })
       replica = next
       expectReplica(deliver(run), replica, rule)
@@ -41,7 +41,7 @@ export function followStepByStep(
 }
 
 /** Reads the log in a branch. A mismatch is blamed on the last step, in which `rule` applied. */
-export function expectReplica(run: HandRun, { log }: Replica, rule: Rule): void {
+export function expectReplica(run: ScriptedRun, { log }: Replica, rule: Rule): void {
   const found = readLog(run.branch())
   if (logText(found) === logText(log)) return
   const kept = rule === rules.truncate ? found[log.length] : undefined
@@ -55,7 +55,7 @@ export function expectReplica(run: HandRun, { log }: Replica, rule: Rule): void 
 }
 
 /** Takes the newest fetch off the network. `rule` is the one that has determined the log's length. */
-export function expectFetch(run: HandRun, replica: Replica, rule: Rule): void {
+export function expectFetch(run: ScriptedRun, replica: Replica, rule: Rule): void {
   const position = positionOf(replica)
   const wanted = fetchText(replica.leader, position)
   const fetch = run.world.wire.findLast(({ body }) => body.type === 'fetch')

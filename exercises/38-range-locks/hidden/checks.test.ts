@@ -1,5 +1,5 @@
 /** The hidden checks of the lock manager, ordered by level. */
-import { byHand, conforming, explicitSteps, explored, inTwoSeries, scenariosOn } from 'splitbrain/checks'
+import { byHand, conforming, explored, inTwoSeries, scenariosOn } from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { CLIENTS, cluster, play, protocol } from './cluster.ts'
@@ -7,7 +7,6 @@ import { expectRulesAtScale } from './largeRuns.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 const NEW_ATTEMPT =
   'A client that was aborted starts again under a new tx. Which of its requests never got a reply, and why was it not granted?'

@@ -4,10 +4,9 @@ import {
   conforming,
   everyCrash,
   expecting,
-  explicitSteps,
   explored,
-  type HandRun,
   inTwoSeries,
+  type ScriptedRun,
   scenariosOn,
   simulated,
 } from 'splitbrain/checks'
@@ -29,7 +28,6 @@ import type { Data } from './shardModel.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 test('serves only its own shards', {
   meta: {
@@ -90,7 +88,7 @@ test('stops serving a shard before it sends it', {
 })
 
 /** Delivers the shard to s2, with one counter or none, and fails unless s2 acknowledges it. */
-function installAt(run: HandRun, epoch: number, value = 0): HandRun {
+function installAt(run: ScriptedRun, epoch: number, value = 0): ScriptedRun {
   const rows = value === 0 ? [] : [{ key: 'k', value }]
   run.receive('s2', 's1', { type: 'install', shard: 'x', epoch, rows, sessions: [] })
   if (!run.moments.at(-1)!.sent.some(({ body }) => body.type === 'installed'))

@@ -6,11 +6,11 @@ import {
   type Context,
   defineNode,
   defineProtocol,
-  type HandRun,
   type Model,
   makeModel,
   type Protocol,
   property,
+  type ScriptedRun,
 } from 'splitbrain/checks'
 import { type Rule, rules } from './rules.ts'
 import { type Data, describe } from './shardModel.ts'
@@ -158,10 +158,10 @@ export function cluster(writes: number, moves: number, delayMs: readonly [number
 }
 
 /** A run in which the check itself plays the clients and the controller. */
-export const quiet = (): HandRun => byHand(cluster(0, 0))
+export const quiet = (): ScriptedRun => byHand(cluster(0, 0))
 
 /** Delivers an add, and describes the reply, such as `ok 3`. */
-export function replyTo(run: HandRun, from: string, seq: number, to: string, amount = 1): string {
+export function replyTo(run: ScriptedRun, from: string, seq: number, to: string, amount = 1): string {
   const before = run.sent.length
   run.receive(to, from, { type: 'add', shard: SHARD, key: 'k', amount, seq })
   return run.sent
@@ -179,7 +179,7 @@ interface AddOptions {
 
 /** Delivers `from`'s increment number `seq` to a server, and fails with `rule` unless the reply is `correct`. */
 export function add(
-  run: HandRun,
+  run: ScriptedRun,
   from: string,
   seq: number,
   to: string,
@@ -198,7 +198,7 @@ export function add(
 }
 
 /** Delivers a `move` to the old owner, and returns the `install` that it sends. */
-export function startMove(run: HandRun, from: string, to: string, epoch: number, rule: Rule): Body {
+export function startMove(run: ScriptedRun, from: string, to: string, epoch: number, rule: Rule): Body {
   const before = run.sent.length
   run.receive(from, 'ctl', { type: 'move', shard: SHARD, epoch, to })
   const install = run.sent.slice(before).find((sent) => sent.to === to && sent.body.type === 'install')
@@ -206,7 +206,7 @@ export function startMove(run: HandRun, from: string, to: string, epoch: number,
 }
 
 /** Moves a shard with many counters and sessions through s2, and fails if s2 drops any of them. */
-export function passOnLargeShard(run: HandRun): void {
+export function passOnLargeShard(run: ScriptedRun): void {
   const rows = Array.from({ length: 1100 }, (_, i) => ({ key: `k${i}`, value: 1 }))
   const sessions = rows.map((_, i) => ({ client: `c${i}`, seq: 1, value: 1 }))
   run.receive('s2', 's1', { type: 'install', shard: SHARD, epoch: 1, rows, sessions })
@@ -221,7 +221,7 @@ export function passOnLargeShard(run: HandRun): void {
 }
 
 /** Moves two shards through s2, whose names and keys read the same when they are joined by `separator`. */
-export function passOnLookalikes(run: HandRun, separator: string): void {
+export function passOnLookalikes(run: ScriptedRun, separator: string): void {
   const shards = [
     { shard: 'y', rows: [{ key: `${separator}k${separator}`, value: 1 }] },
     { shard: `y${separator}`, rows: [{ key: `k${separator}`, value: 2 }] },

@@ -1,12 +1,11 @@
 /** The hidden checks of the ID generator, ordered by level. */
-import { conforming, explicitSteps, explored, inTwoSeries, scenariosOn } from 'splitbrain/checks'
+import { conforming, explored, inTwoSeries, scenariosOn } from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { expectRulesAfterSilence } from '../../shared/longSilence.ts'
 import { Driver, protocol } from './cluster.ts'
 import { specification, TODAY_MS, underLoad } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 const HOUR_MS = 3_600_000
 

@@ -4,10 +4,10 @@ import {
   byHand,
   defineProtocol,
   everyCrash,
-  type HandRun,
   makeModel,
   type Protocol,
   property,
+  type ScriptedRun,
 } from 'splitbrain/checks'
 import { idText, isWellFormed, rules, timestampOf } from './specification.ts'
 
@@ -53,7 +53,7 @@ export function protocol(): Protocol {
 
 /** Drives one generator in a run whose messages take no time, and checks each ID as it is sent. */
 export class Driver {
-  readonly run: HandRun
+  readonly run: ScriptedRun
   private clockMs = 0
   private previous = -1
   private hasRestarted = false
@@ -111,7 +111,7 @@ export class Driver {
 
   /** Crashes the generator at every point of a request, and asks again with the clock set back to 0. */
   askThroughCrashes(): void {
-    const next = (run: HandRun): HandRun => run.receive('generator', 'ann', { type: 'next' })
+    const next = (run: ScriptedRun): ScriptedRun => run.receive('generator', 'ann', { type: 'next' })
     for (const run of everyCrash(this.run, 'generator', next)) {
       const crash = run.trace.length - 1
       run.take({ kind: 'clock', node: 'generator', stepUs: -this.clockMs * 1000, rate: null })

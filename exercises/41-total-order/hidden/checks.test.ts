@@ -1,6 +1,5 @@
 /** The hidden checks of total order broadcast, ordered by level. */
 import {
-  explicitSteps,
   explored,
   judgedAtEnd,
   makeModel,
@@ -13,7 +12,6 @@ import { expectDelivered, group, MEMBERS, protocol, RULES, SlowLink, write } fro
 import { expectRulesAtScale } from './largeRuns.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 /** Every ordered pair of members. */
 const PAIRS = MEMBERS.flatMap((one) =>

@@ -6,10 +6,10 @@ import {
   type Choice,
   defineProtocol,
   expectFinished,
-  type HandRun,
   makeModel,
   type Protocol,
   property,
+  type ScriptedRun,
 } from 'splitbrain/checks'
 
 export const MEMBERS = ['n1', 'n2', 'n3']
@@ -120,19 +120,19 @@ function label({ type, text, stamp }: Body): string {
   return words.join(' ')
 }
 
-export function group(): HandRun {
+export function group(): ScriptedRun {
   return byHand(makeModel(protocol()))
 }
 
 /** Hands a post to a member at once, and leaves the resulting messages in flight. */
-export function write(run: HandRun, member: string, text: string): HandRun {
+export function write(run: ScriptedRun, member: string, text: string): ScriptedRun {
   run.request(member, { type: 'write', text }, 'user')
   const { from, to, body, op } = run.world.wire.at(-1)!
   return run.take({ kind: 'deliver', parcel: { from, to, body, op }, atUs: run.world.timeUs })
 }
 
 /** Lets the deadline pass, and requires that every member has delivered every post. */
-export function expectDelivered(run: HandRun): void {
+export function expectDelivered(run: ScriptedRun): void {
   expectFinished(run.wait(DEADLINE_MS))
 }
 
@@ -141,7 +141,7 @@ export class SlowLink {
   private readonly untilUs: number
 
   constructor(
-    private readonly run: HandRun,
+    private readonly run: ScriptedRun,
     private readonly from: string,
     private readonly to: string,
     ms: number,
@@ -188,7 +188,7 @@ export class SlowLink {
 }
 
 /** Returns the message or timer that is due first. Messages that are due together stay in the order sent. */
-export function nextEvent({ world }: HandRun): { dueUs: number; choice: Choice } | undefined {
+export function nextEvent({ world }: ScriptedRun): { dueUs: number; choice: Choice } | undefined {
   const events: { dueUs: number; choice: Choice }[] = []
   for (const { from, to, body, op, dueUs } of world.wire)
     events.push({ dueUs, choice: { kind: 'deliver', parcel: { from, to, body, op } } })

@@ -2,7 +2,6 @@
 import {
   byHand,
   conforming,
-  explicitSteps,
   explored,
   inTwoSeries,
   makeModel,
@@ -17,7 +16,6 @@ import { type Keys, readRule, type Writes } from './rules.ts'
 import { specification } from './specification.ts'
 
 scenariosOn(() => [protocol()])
-explicitSteps()
 
 const X = { s1: ['x'] }
 const Y = { s2: ['y'] }

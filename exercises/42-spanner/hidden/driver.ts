@@ -1,5 +1,5 @@
 /** Scripts a cluster under the monitor. Messages take no time, except those that the script holds back. */
-import { byHand, type Choice, type HandRun, makeModel, type TaskRule } from 'splitbrain/checks'
+import { byHand, type Choice, makeModel, type ScriptedRun, type TaskRule } from 'splitbrain/checks'
 import { protocol } from './cluster.ts'
 import { type Judge, Monitor } from './monitor.ts'
 import { type AnyMessage, type Keys, rules, type Writes } from './rules.ts'
@@ -15,7 +15,7 @@ const MAX_STEPS = 10_000
 const ENDLESS = 'the nodes keep sending messages or firing timers without a pause'
 
 /** Lets 100 ms pass, so that no clock is negative, and then skews the clocks. */
-export function skewed(run: HandRun, clocks: Clocks, epsilonMs: number): HandRun {
+export function skewed(run: ScriptedRun, clocks: Clocks, epsilonMs: number): ScriptedRun {
   run.take({ kind: 'wait', untilUs: 100_000 })
   for (const [node, error] of Object.entries(clocks))
     if (error !== 0) run.take({ kind: 'clock', node, stepUs: error * epsilonMs * 1000, rate: null })
@@ -23,7 +23,7 @@ export function skewed(run: HandRun, clocks: Clocks, epsilonMs: number): HandRun
 }
 
 export class Driver {
-  private readonly run: HandRun
+  private readonly run: ScriptedRun
   private readonly monitor: Monitor
   private duties: Duty[] = []
   private held: Held[] = []

@@ -1,5 +1,5 @@
 /** Lists the checks of each stage. A stage repeats the earlier ones' checks, on the largest cluster so far. */
-import { diagnoseWith, explicitSteps, scenariosOn } from 'splitbrain/checks'
+import { diagnoseWith, scenariosOn } from 'splitbrain/checks'
 import { storeProtocol } from './cluster.ts'
 import { boundedDisk, catchingUp, diskFreeReads, speed } from './costs.ts'
 import { diagnose } from './diagnose.ts'
@@ -10,7 +10,6 @@ import { everyRequest, powerCuts, retries } from './requests.ts'
 /** `declareOwn` adds checks before the random runs, which are slow, and may replace the cluster and the diagnosis. */
 export function declareStage(stage: number, id: string, declareOwn = (): void => {}): void {
   scenariosOn(() => [storeProtocol(id, stage < 3 ? 1 : 3)])
-  explicitSteps()
   diagnoseWith(diagnose)
   const sizes = stage < 3 ? [1] : [1, 3]
   everyRequest(sizes)

@@ -1,7 +1,7 @@
 /** A refusal stops a check. It is thrown at the checker and never sent as a reply, so no `catch` can hide it. */
 
-import { data, joined, type LocalizableText, listed, sentence } from '../base/localizableText.ts'
-import { nearest } from '../base/text.ts'
+import { data, joined, type LocalizableText, listed, sentence } from '../base/text/localizableText.ts'
+import { nearest } from '../base/text/text.ts'
 
 export class Refusal extends Error {
   constructor(

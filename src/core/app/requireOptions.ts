@@ -1,5 +1,5 @@
 /** Validates options, which may come from code that was never type-checked. */
-import { data, sentence } from '../base/localizableText.ts'
+import { data, sentence } from '../base/text/localizableText.ts'
 import { reject, requireKnown } from './refusal.ts'
 
 /** Throws a `Refusal` unless `options` is an object whose keys are all `known`. It doesn't check their values. */

@@ -4,7 +4,7 @@
  */
 
 import { entriesOf, isGrowing } from './growingRecord.ts'
-import { makePrivateTag } from './privateTag.ts'
+import { makePrivateTag } from './state/privateTag.ts'
 
 /** A JSON value. Messages can contain only JSON. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json }

@@ -1,5 +1,5 @@
 /** Defines verdicts, which report the result of checking a property and the bounds of that check. */
-import { counted, grouped, joined, type LocalizableText, label, sentence } from './localizableText.ts'
+import { counted, grouped, joined, type LocalizableText, label, sentence } from './text/localizableText.ts'
 
 /** The coverage of a check, including the budgets that were in effect. */
 export interface Bound {
@@ -120,16 +120,16 @@ export function boundText(bound: Bound): string {
   return boundSentence(bound).text
 }
 
-/** Like `boundText`, for display. A released JSON field calls a state a `world`. */
-export function boundSentence(bound: Bound, noun = 'state'): LocalizableText {
-  const limits = limitsOf(bound, noun)
-  const parts = [coverageOf(bound, noun), ...(limits.text === '' ? [] : [limits]), ...provisos(bound)]
+/** Like `boundText`, for display. */
+export function boundSentence(bound: Bound): LocalizableText {
+  const limits = limitsOf(bound)
+  const parts = [coverageOf(bound), ...(limits.text === '' ? [] : [limits]), ...provisos(bound)]
   return joined(parts, '; ')
 }
 
 /** Describes a bound in a list of others, as in `120 random runs with loss, partitions`. */
 export function boundPhrase(bound: Bound): LocalizableText {
-  const [coverage, limits] = [coverageOf(bound, 'state'), limitsOf(bound, 'state')]
+  const [coverage, limits] = [coverageOf(bound), limitsOf(bound)]
   return joined(
     [limits.text === '' ? coverage : sentence`${coverage} with ${limits}`, ...provisos(bound)],
     '; ',
@@ -137,20 +137,18 @@ export function boundPhrase(bound: Bound): LocalizableText {
 }
 
 /** Describes the states that a search visited, such as `all 288 states` or `the first 100 states`. */
-export function visitedStates(states: number, isPartial: boolean, noun = 'state'): LocalizableText {
-  // "1 state", not "the only state": `audit` compares the numbers in a cell's output with the expected ones.
-  if (states === 1) return isPartial ? sentence`the first ${label(noun)}` : counted(1, noun)
-  return isPartial ? sentence`the first ${counted(states, noun)}` : sentence`all ${counted(states, noun)}`
+export function visitedStates(states: number, isPartial: boolean): LocalizableText {
+  if (states === 1) return isPartial ? sentence`the first ${label('state')}` : counted(1, 'state')
+  return isPartial
+    ? sentence`the first ${counted(states, 'state')}`
+    : sentence`all ${counted(states, 'state')}`
 }
 
-function coverageOf(
-  { driver, stage, worlds = 0, runs = 0, depth, partial = false }: Bound,
-  noun: string,
-): LocalizableText {
+function coverageOf({ driver, stage, worlds = 0, runs = 0, depth, partial = false }: Bound): LocalizableText {
   switch (driver) {
     case 'explore':
-      if (depth === undefined) return visitedStates(worlds, partial, noun)
-      return sentence`${visitedStates(worlds, partial, noun)} up to depth ${depth}`
+      if (depth === undefined) return visitedStates(worlds, partial)
+      return sentence`${visitedStates(worlds, partial)} up to depth ${depth}`
     case 'simulate':
       return counted(runs, 'random run')
     case 'by hand':
@@ -158,11 +156,11 @@ function coverageOf(
   }
 }
 
-function limitsOf({ budgets, unfinished }: Bound, noun: string): LocalizableText {
+function limitsOf({ budgets, unfinished }: Bound): LocalizableText {
   const larger =
     unfinished === undefined
       ? []
-      : [sentence`and ${counted(unfinished, noun)} of a larger search, which was not finished`]
+      : [sentence`and ${counted(unfinished, 'state')} of a larger search, which was not finished`]
   return joined([...budgets.map(label), ...larger])
 }
 
@@ -180,11 +178,6 @@ function excusedRuns({ driver, runs, excused = 0 }: Bound): readonly Localizable
   return runs === 1
     ? [sentence`it had a fault, so the property did not apply`]
     : [sentence`all of them had a fault, so the property did not apply`]
-}
-
-/** Formats a verdict's `budget` for display. It is a released JSON value, so it always says "worlds". */
-export function limitText(budget: string): string {
-  return budget.replace(/(?<=\d )worlds\b/, 'states')
 }
 
 /** Formats a count with its noun, such as `1 state` or `41,302 states`, regardless of the locale. */

@@ -1,5 +1,5 @@
 /** Adds spaces to long JSON, so that it wraps between values rather than in the middle of a word. */
-import { lineText, type View } from '../base/view.ts'
+import { lineText, type View } from '../base/views/view.ts'
 
 /** The length from which JSON may not fit in a table's column. */
 const CELL_WIDTH = 30

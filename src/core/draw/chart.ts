@@ -1,6 +1,6 @@
 /** Constructs chart views and validates their data, so that renderers can rely on it. */
 import { byText } from '../base/canonical.ts'
-import type { Axis, BarsView, CurveView, RingView, Tone } from '../base/view.ts'
+import type { Axis, BarsView, CurveView, RingView, Tone } from '../base/views/view.ts'
 
 const MAX_BARS = 60
 const MAX_POINTS = 5_000

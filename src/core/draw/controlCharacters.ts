@@ -1,5 +1,5 @@
 /** Neutralizes the characters that a terminal would interpret instead of displaying. */
-import type { Line } from '../base/view.ts'
+import type { Line } from '../base/views/view.ts'
 
 /** C0 and C1 controls other than tab and newline, line separators, and bidirectional formatting characters. */
 const CONTROLS = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/g

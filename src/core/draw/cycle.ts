@@ -1,6 +1,6 @@
 /** Builds the view of a dependency cycle between transactions. */
 import type { Json } from '../base/canonical.ts'
-import type { CycleView } from '../base/view.ts'
+import type { CycleView } from '../base/views/view.ts'
 import type { CycleStep, NamedCycle } from '../history/transactions/anomaly.ts'
 import { stepText } from './history.ts'
 import { safeLine } from './wrap.ts'

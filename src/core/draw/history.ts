@@ -1,11 +1,11 @@
 /** Draws a history with one lane per client and a bracket from each invocation to its response. */
 
 import type { Json } from '../base/canonical.ts'
-import { say } from '../base/language.ts'
-import { data, type LocalizableText, label, sentence } from '../base/localizableText.ts'
-import { termHue } from '../base/scene.ts'
-import type { LaneSpan, SpansPicture } from '../base/statePicture.ts'
-import type { TimelineRow, TimelineView } from '../base/view.ts'
+import { say } from '../base/text/language.ts'
+import { data, type LocalizableText, label, sentence } from '../base/text/localizableText.ts'
+import { termHue } from '../base/views/scene.ts'
+import type { LaneSpan, SpansPicture } from '../base/views/statePicture.ts'
+import type { TimelineRow, TimelineView } from '../base/views/view.ts'
 import { type History, type HistoryOperation, shortText, valueText } from '../history/history.ts'
 import { NO_LABEL, numberLabel } from './timeline/rowLabels.ts'
 import { safeLine } from './wrap.ts'

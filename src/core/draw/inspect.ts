@@ -1,8 +1,8 @@
 /** Builds the record of one step of a trace, which crosses from a run, or from a learner's process, to the screens. */
 
 import { byText, sameCanonical } from '../base/canonical.ts'
-import type { Marking } from '../base/localizableText.ts'
 import type { Operation } from '../base/operation.ts'
+import type { Marking } from '../base/text/localizableText.ts'
 import { withoutHiddenFields } from '../node/hiddenField.ts'
 import { evaluateProperties, type Now } from '../run/explore/evaluateProperties.ts'
 import { bodyText } from '../world/choice.ts'

@@ -1,9 +1,9 @@
 /** Formats the debugger's data for one step as sections, each with a table and screen reader text. */
 
-import { say } from '../base/language.ts'
-import { data, joined, type LocalizableText, label, prose, sentence } from '../base/localizableText.ts'
-import { capitalize } from '../base/text.ts'
-import { type Line, linesView, type TableCell, toned, type View } from '../base/view.ts'
+import { say } from '../base/text/language.ts'
+import { data, joined, type LocalizableText, label, prose, sentence } from '../base/text/localizableText.ts'
+import { capitalize } from '../base/text/text.ts'
+import { type Line, linesView, type TableCell, toned, type View } from '../base/views/view.ts'
 import type { Now } from '../run/explore/evaluateProperties.ts'
 import type { NodeFact, StepText } from './inspect.ts'
 import { changeTone, factCells } from './state.ts'

@@ -2,7 +2,7 @@
 
 import { canonicalText, type Json } from '../base/canonical.ts'
 import { EMPTY_TEXT } from '../base/emptyText.ts'
-import { data, joined, type LocalizableText, label, labelAround } from '../base/localizableText.ts'
+import { data, joined, type LocalizableText, label, labelAround } from '../base/text/localizableText.ts'
 import type { Body } from '../node/node.ts'
 import { bodyText } from '../world/choice.ts'
 import { bodyData } from '../world/choiceFact.ts'

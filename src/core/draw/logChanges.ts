@@ -1,6 +1,6 @@
 /** Compares a node's log before and after a step, and with the other nodes' logs. */
-import type { SceneNode } from '../base/scene.ts'
-import type { ClusterNode } from '../base/view.ts'
+import type { SceneNode } from '../base/views/scene.ts'
+import type { ClusterNode } from '../base/views/view.ts'
 
 type Logged = Pick<ClusterNode, 'log' | 'logStart'>
 type Entry = NonNullable<NonNullable<ClusterNode['log']>[number]>

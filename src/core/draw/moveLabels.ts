@@ -1,5 +1,5 @@
 /** Words a possible move for a menu or a button. */
-import { say } from '../base/language.ts'
+import { say } from '../base/text/language.ts'
 import type { Body } from '../node/node.ts'
 import type { TimerDetails } from '../world/clusterDetails.ts'
 import { MOVE_KINDS } from '../world/moveKinds.ts'

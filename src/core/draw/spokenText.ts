@@ -1,6 +1,6 @@
 /** Replaces symbols with words for screen readers. */
-import { phrase, t } from '../base/language.ts'
-import { type Line, lineText, plain } from '../base/view.ts'
+import { phrase, t } from '../base/text/language.ts'
+import { type Line, lineText, plain } from '../base/views/view.ts'
 
 const WORDS: readonly (readonly [symbols: RegExp, words: string])[] = [
   [/ *[→▶▸»›] */g, phrase(' to ')],

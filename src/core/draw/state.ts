@@ -2,8 +2,8 @@
 
 import { canonicalText, type Value } from '../base/canonical.ts'
 import { EMPTY_TEXT } from '../base/emptyText.ts'
-import { data, label, sentence } from '../base/localizableText.ts'
-import { summaryView, type TableCell, type Tone, toned, type View } from '../base/view.ts'
+import { data, label, sentence } from '../base/text/localizableText.ts'
+import { linesView, type TableCell, type Tone, toned, type View } from '../base/views/view.ts'
 import { withoutHiddenFields } from '../node/hiddenField.ts'
 import { bodyText } from '../world/choice.ts'
 import { hasUnsynced } from '../world/disk.ts'
@@ -26,18 +26,18 @@ export interface StateFact {
 /** Returns a table with one row per fact. `before` is the previous state, or null for the initial state. */
 export function stateView(model: Model, state: World, before: World | null): View {
   const rows = model.cluster.names.flatMap((name) => nodeRows(model, name, state, before))
-  return { kind: 'table', prose: 'headings', columns: ['', 'node', 'what', 'now'], rows }
+  return { kind: 'table', columns: ['', 'node', 'what', 'now'], rows }
 }
 
 /** Returns a table of the messages in flight, oldest first. */
 export function wireView(state: World, textOf: typeof bodyText = bodyText): View {
-  if (state.wire.length === 0) return summaryView(toned('dim', 'nothing is in flight'))
+  if (state.wire.length === 0) return linesView(toned('dim', 'nothing is in flight'))
   const rows = state.wire.map(({ from, to, body }): TableCell[] => [
     { text: from },
     data(`→ ${to}`),
     data(textOf(body)),
   ])
-  return { kind: 'table', prose: 'headings', columns: ['from', 'to', 'message'], rows }
+  return { kind: 'table', columns: ['from', 'to', 'message'], rows }
 }
 
 /** The change that the last step made to a fact: added, modified, removed or none. */

@@ -1,7 +1,7 @@
 /** Summarizes each step of a trace, listing the nodes, messages and faults involved. */
 
-import { type LocalizableText, sentence } from '../base/localizableText.ts'
-import type { Mark } from '../base/view.ts'
+import { type LocalizableText, sentence } from '../base/text/localizableText.ts'
+import type { Mark } from '../base/views/view.ts'
 import { actorOf } from '../world/actors.ts'
 import { disturbs } from '../world/choiceKinds.ts'
 import type { StepRecord } from '../world/draft.ts'

@@ -1,8 +1,8 @@
 /** Builds the view of a verdict, including the timeline of its counterexample. */
 
-import { counted, data, type LocalizableText, prose, sentence } from '../base/localizableText.ts'
-import { boundSentence, limitText, type Verdict } from '../base/verdict.ts'
-import type { TimelineView, VerdictView } from '../base/view.ts'
+import { counted, data, type LocalizableText, prose, sentence } from '../base/text/localizableText.ts'
+import { boundSentence, type Verdict } from '../base/verdict.ts'
+import type { TimelineView, VerdictView } from '../base/views/view.ts'
 import { replay } from '../run/replay.ts'
 import { begin } from '../world/apply.ts'
 import type { Choice } from '../world/choice.ts'
@@ -46,7 +46,7 @@ export function verdictView(verdict: Verdict<Choice>, stage: Stage): VerdictView
       return view(sentence`held in ${boundSentence(verdict.bound)}`, null)
     case 'gaveUp': {
       const { growing } = verdict
-      const limit = sentence`gave up: ${prose(limitText(verdict.budget))}`
+      const limit = sentence`gave up: ${prose(verdict.budget)}`
       return view(
         growing === undefined ? limit : sentence`${limit}; ${data(growing)} keeps growing`,
         sentence`This is not a pass: a counterexample may exist beyond this limit. Checked ${boundSentence(verdict.bound)}.`,

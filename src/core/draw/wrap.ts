@@ -1,8 +1,8 @@
 /** Wraps and truncates styled lines by display width. Text is measured and wrapped the same way as in Ink. */
 
-import stringWidth from 'string-width'
-import wrapAnsi from 'wrap-ansi'
-import type { Line, Span, Tone } from '../base/view.ts'
+import stringWidth from 'fast-string-width'
+import { wrapAnsi } from 'fast-wrap-ansi'
+import type { Line, Span, Tone } from '../base/views/view.ts'
 import { hasCjk, unbreakablePieces } from './cjk.ts'
 import { stripControls } from './controlCharacters.ts'
 
@@ -16,7 +16,7 @@ export function textWidth(text: string): number {
   if (SINGLE_WIDTH.test(text)) return text.length
   const narrow = text.replace(DOUBLE_WIDTH, '')
   if (SINGLE_WIDTH.test(narrow)) return 2 * text.length - narrow.length
-  return stringWidth(text, { countAnsiEscapeCodes: true })
+  return stringWidth(text)
 }
 
 /** Returns the display width of a line in terminal columns. */
@@ -75,7 +75,7 @@ function rowsOf(text: string, first: number, rest: number): string[] {
   return [head, ...wrapAnsi(left, rest, { hard: true, trim: true }).split('\n')]
 }
 
-/** Like `rowsOf`, for text that wrap-ansi would break only at its few spaces or before a comma. */
+/** Like `rowsOf`, for text that `wrapAnsi` would break only at its few spaces or before a comma. */
 function cjkRowsOf(text: string, first: number, rest: number): string[] {
   const rows: string[] = []
   for (const line of text.split('\n')) {

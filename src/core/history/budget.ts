@@ -1,5 +1,5 @@
 /** Limits the total number of configurations and the total memory used by the searches in one check. */
-import { grouped } from '../base/localizableText.ts'
+import { grouped } from '../base/text/localizableText.ts'
 
 /** The limits at which a history checker gives up. */
 export interface SearchLimits {

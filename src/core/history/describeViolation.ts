@@ -18,10 +18,6 @@ export interface Violation {
   readonly history: History
 }
 
-/**
- * Describes a violation. Every form names its processes and values in the same order as the general one, so
- * that expected output from earlier releases still matches.
- */
 export function describeViolation(violation: Violation): string {
   const { ends, operations } = violation
   if (ends.length === 0) return 'no order of the operations explains their responses'

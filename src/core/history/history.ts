@@ -2,7 +2,7 @@
 
 import { byText, canonicalText, type Json } from '../base/canonical.ts'
 import { EMPTY_TEXT } from '../base/emptyText.ts'
-import { grouped } from '../base/localizableText.ts'
+import { grouped } from '../base/text/localizableText.ts'
 
 /**
  * A client operation. `invoke` and `return` are positions in a single sequence of events, so `a` precedes `b`

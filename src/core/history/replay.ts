@@ -1,6 +1,6 @@
 /** Searches for a serial order, or a choice of snapshots, that reproduces the transactions' results. */
 import { canonicalText, type Value } from '../base/canonical.ts'
-import { englishList } from '../base/text.ts'
+import { englishList } from '../base/text/text.ts'
 import { type HistoryOperation, operationName } from './history.ts'
 
 type Store<V> = ReadonlyMap<string, V>

@@ -1,7 +1,7 @@
 /** Draws each node's latest events with their clocks, and shades those that happened before the newest one. */
-import { t } from '../base/language.ts'
-import { data, sentence } from '../base/localizableText.ts'
-import type { Chip } from '../base/statePicture.ts'
+import { t } from '../base/text/language.ts'
+import { data, sentence } from '../base/text/localizableText.ts'
+import type { Chip } from '../base/views/statePicture.ts'
 import { pictureOf } from '../draw/clusterView.ts'
 import type { RecordedRun } from '../draw/pictures/recordedRun.ts'
 import { recipientOf } from '../world/actors.ts'

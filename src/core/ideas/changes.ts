@@ -1,7 +1,7 @@
 /** Shows how values have changed over time, for protocols whose work happens inside a node. */
-import { t } from '../base/language.ts'
-import { data, joined, type LocalizableText, label, sentence } from '../base/localizableText.ts'
-import type { Chip, GridPicture } from '../base/statePicture.ts'
+import { t } from '../base/text/language.ts'
+import { data, joined, type LocalizableText, label, sentence } from '../base/text/localizableText.ts'
+import type { Chip, GridPicture } from '../base/views/statePicture.ts'
 import { pictureOf } from '../draw/clusterView.ts'
 import type { RecordedRun } from '../draw/pictures/recordedRun.ts'
 import type { Booking, GroupState } from '../protocols/raft/raftGroups.ts'

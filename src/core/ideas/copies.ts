@@ -1,7 +1,7 @@
 /** Draws the copies of a value side by side, and marks those that differ from the first. */
-import { t } from '../base/language.ts'
-import { data, label, sentence } from '../base/localizableText.ts'
-import type { Chip } from '../base/statePicture.ts'
+import { t } from '../base/text/language.ts'
+import { data, label, sentence } from '../base/text/localizableText.ts'
+import type { Chip } from '../base/views/statePicture.ts'
 import { pictureOf } from '../draw/clusterView.ts'
 import type { RecordedRun } from '../draw/pictures/recordedRun.ts'
 import type { Idea } from './idea.ts'

@@ -1,7 +1,7 @@
 /** Tabulates how long a crash stays unknown, for nodes that each simulate a whole cluster. */
-import { t } from '../base/language.ts'
-import { data, label, sentence } from '../base/localizableText.ts'
-import type { Chip } from '../base/statePicture.ts'
+import { t } from '../base/text/language.ts'
+import { data, label, sentence } from '../base/text/localizableText.ts'
+import type { Chip } from '../base/views/statePicture.ts'
 import type { RecordedRun } from '../draw/pictures/recordedRun.ts'
 import type { Crash } from '../protocols/gossip/swimCrowd.ts'
 import { type Idea, MAX_COLUMNS } from './idea.ts'

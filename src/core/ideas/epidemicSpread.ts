@@ -1,6 +1,6 @@
 /** Draws which nodes of each crowd have the update. A crowd stores only counts, so its epidemic is replayed. */
-import { t } from '../base/language.ts'
-import type { Crowd } from '../base/statePicture.ts'
+import { t } from '../base/text/language.ts'
+import type { Crowd } from '../base/views/statePicture.ts'
 import type { RecordedRun } from '../draw/pictures/recordedRun.ts'
 import { type CrowdConfig, type CrowdState, nthEpidemic } from '../protocols/gossip/epidemic.ts'
 import type { Idea } from './idea.ts'

@@ -1,5 +1,5 @@
 /** Defines the picture of the idea behind a family of protocols, which figures, the player and `watch` draw. */
-import type { StatePicture } from '../base/statePicture.ts'
+import type { StatePicture } from '../base/views/statePicture.ts'
 
 export const MAX_COLUMNS = 8
 

@@ -1,8 +1,8 @@
 /** Chooses and draws the picture of a protocol's family. Raft, Zab and gossip need none beyond their logs and tiles. */
 import { attempt } from '../base/errors.ts'
-import { t } from '../base/language.ts'
-import { shortened } from '../base/localizableText.ts'
-import type { GridPicture } from '../base/statePicture.ts'
+import { t } from '../base/text/language.ts'
+import { shortened } from '../base/text/localizableText.ts'
+import type { GridPicture } from '../base/views/statePicture.ts'
 import { lastColumns } from '../draw/idea/gridColumns.ts'
 import { observerOf } from '../draw/observed/observedTiles.ts'
 import type { RecordedRun } from '../draw/pictures/recordedRun.ts'

@@ -1,8 +1,16 @@
 /** Draws which node has which keys, and marks those that the latest change of membership has moved. */
-import { t } from '../base/language.ts'
-import { counted, grouped, joined, type LocalizableText, label, sentence } from '../base/localizableText.ts'
+
 import { hashText } from '../base/random.ts'
-import type { PlacementPicture } from '../base/statePicture.ts'
+import { t } from '../base/text/language.ts'
+import {
+  counted,
+  grouped,
+  joined,
+  type LocalizableText,
+  label,
+  sentence,
+} from '../base/text/localizableText.ts'
+import type { PlacementPicture } from '../base/views/statePicture.ts'
 import { type RecordedRun, snapshotOf } from '../draw/pictures/recordedRun.ts'
 import type { Context } from '../node/node.ts'
 import {

@@ -1,6 +1,6 @@
 /** Shows how the load of a retry storm's service has developed, second by second. */
-import { t } from '../base/language.ts'
-import { data, type LocalizableText, label, sentence } from '../base/localizableText.ts'
+import { t } from '../base/text/language.ts'
+import { data, type LocalizableText, label, sentence } from '../base/text/localizableText.ts'
 import type { RecordedRun } from '../draw/pictures/recordedRun.ts'
 import type { Idea } from './idea.ts'
 import { statesOf } from './nodesOf.ts'

@@ -1,8 +1,8 @@
 /** Draws Kafka's logs by offset, cut at the high watermark or at a consumer group's committed offset. */
-import { t } from '../base/language.ts'
-import { data, joined, type LocalizableText, label, sentence } from '../base/localizableText.ts'
-import { termHue } from '../base/scene.ts'
-import type { Chip, GridRow } from '../base/statePicture.ts'
+import { t } from '../base/text/language.ts'
+import { data, joined, type LocalizableText, label, sentence } from '../base/text/localizableText.ts'
+import { termHue } from '../base/views/scene.ts'
+import type { Chip, GridRow } from '../base/views/statePicture.ts'
 import { clusterViewOf } from '../draw/clusterView.ts'
 import type { RecordedRun } from '../draw/pictures/recordedRun.ts'
 import { type Idea, MAX_COLUMNS } from './idea.ts'

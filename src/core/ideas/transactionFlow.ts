@@ -1,7 +1,7 @@
 /** Draws how far the latest saga or TCC transaction has come along its services, and how far back again. */
-import { t } from '../base/language.ts'
-import { data, type LocalizableText, sentence } from '../base/localizableText.ts'
-import type { Chip, Hue } from '../base/statePicture.ts'
+import { t } from '../base/text/language.ts'
+import { data, type LocalizableText, sentence } from '../base/text/localizableText.ts'
+import type { Chip, Hue } from '../base/views/statePicture.ts'
 import { pictureOf } from '../draw/clusterView.ts'
 import type { RecordedRun } from '../draw/pictures/recordedRun.ts'
 import type { Idea } from './idea.ts'

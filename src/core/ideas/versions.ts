@@ -1,7 +1,7 @@
 /** Draws the versions and locks of each row by timestamp, cut by the snapshots of the transactions. */
-import { t } from '../base/language.ts'
-import { data, joined, type LocalizableText, label, sentence } from '../base/localizableText.ts'
-import type { Chip, GridRow } from '../base/statePicture.ts'
+import { t } from '../base/text/language.ts'
+import { data, joined, type LocalizableText, label, sentence } from '../base/text/localizableText.ts'
+import type { Chip, GridRow } from '../base/views/statePicture.ts'
 import type { RecordedRun } from '../draw/pictures/recordedRun.ts'
 import { type Database, openIn } from '../protocols/isolation/sessions.ts'
 import type { Commit } from '../protocols/isolation/table.ts'

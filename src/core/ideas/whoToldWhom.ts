@@ -1,7 +1,7 @@
 /** Draws what each node of a Byzantine protocol told the others, with a traitor's contradictions side by side. */
-import { t } from '../base/language.ts'
-import { data, joined, type LocalizableText, label, sentence } from '../base/localizableText.ts'
-import type { Chip, GridRow, Hue } from '../base/statePicture.ts'
+import { t } from '../base/text/language.ts'
+import { data, joined, type LocalizableText, label, sentence } from '../base/text/localizableText.ts'
+import type { Chip, GridRow, Hue } from '../base/views/statePicture.ts'
 import type { RecordedRun } from '../draw/pictures/recordedRun.ts'
 import type { Body } from '../node/node.ts'
 import { ORDERS } from '../protocols/byzantine/generals.ts'

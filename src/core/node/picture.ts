@@ -1,5 +1,5 @@
 /** Defines how a node describes itself in the picture that `show cluster` draws. */
-import type { LiveRecord } from '../base/liveView.ts'
+import type { LiveRecord } from '../base/views/liveView.ts'
 
 /**
  * One node's part of the cluster picture. Every field is optional. The picture adds the node's name, crashes,

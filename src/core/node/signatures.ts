@@ -1,6 +1,6 @@
 /** Signature schemes for nodes: fast HMAC tags and real Ed25519 signatures. */
 import { primitives } from '#primitives'
-import type { KeyPair } from '../base/primitives.ts'
+import type { KeyPair } from '../base/platform/primitives.ts'
 import { hashText } from '../base/random.ts'
 
 /**

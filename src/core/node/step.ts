@@ -5,7 +5,7 @@
 
 import { canonical, canonicalText, sameCanonical, type Value, ValueProblem } from '../base/canonical.ts'
 import { type Located, LocatedError } from '../base/sourceLine.ts'
-import { draftEquals } from '../base/structuralSharing.ts'
+import { draftEquals } from '../base/state/structuralSharing.ts'
 import { Call, CallContext } from './context.ts'
 import type { StepInput } from './input.ts'
 import { type AnyNode, type Effect, type Event, type Message, REFUSED } from './node.ts'

@@ -3,7 +3,7 @@
  * nondeterminism.
  */
 import type { Value } from '../base/canonical.ts'
-import { commitDraft, deepCopy, draftOf } from '../base/structuralSharing.ts'
+import { commitDraft, deepCopy, draftOf } from '../base/state/structuralSharing.ts'
 import { stepUnlessIdle } from './idleSteps.ts'
 import type { StepInput } from './input.ts'
 import type { AnyNode } from './node.ts'

@@ -1,6 +1,6 @@
 /** Checks the names of the nodes, messages, timers and parameters that a strict protocol's handler uses in `ctx`. */
 import { ownValue } from '../base/ownValue.ts'
-import { nearest } from '../base/text.ts'
+import { nearest } from '../base/text/text.ts'
 import type { Body, Context } from './node.ts'
 import { strictCopy, strictPrototype, suggestion } from './strictData.ts'
 

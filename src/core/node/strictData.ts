@@ -2,7 +2,7 @@
  * Makes it an error to use a field that an object lacks. The check is in the object's prototype, which only a missing
  * field reaches, so the object can still be spread, cloned, stored and tested with `in`.
  */
-import { nearest } from '../base/text.ts'
+import { nearest } from '../base/text/text.ts'
 
 /** Called for a missing field. It throws, or returns to let the access proceed. */
 type OnMissing = (field: string, owner: object) => void

@@ -1,5 +1,5 @@
 /** Wraps the handlers of a strict protocol, so that a misspelled name throws at the line that uses it. */
-import { editDistance } from '../base/text.ts'
+import { editDistance } from '../base/text/text.ts'
 import type { AnyNode, Context, Message } from './node.ts'
 import { type Receivers, withStrictContext } from './strictContext.ts'
 import { strictCopy, strictPrototype, suggestion } from './strictData.ts'

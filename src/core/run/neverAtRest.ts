@@ -1,6 +1,6 @@
 /** Says which `atRest` properties held only because the nodes never came to rest. */
 
-import { data, type LocalizableText, sentence } from '../base/localizableText.ts'
+import { data, type LocalizableText, sentence } from '../base/text/localizableText.ts'
 import type { Verdict } from '../base/verdict.ts'
 
 export function isUnjudged(verdict: Verdict): boolean {

@@ -1,6 +1,6 @@
 /** Words what a pass of a strict protocol, or of a property over states, doesn't show. */
 
-import { data, type LocalizableText, listed, sentence } from '../base/localizableText.ts'
+import { data, type LocalizableText, listed, sentence } from '../base/text/localizableText.ts'
 import type { Bound, Occurrence, Verdict } from '../base/verdict.ts'
 import { handlersOf } from '../node/step.ts'
 import type { Choice } from '../world/choice.ts'

@@ -1,6 +1,6 @@
 /** Tracks which faults a search or a series of random runs injected, and words the notes on those that it never did. */
 import { canonicalText } from '../base/canonical.ts'
-import { joined, type LocalizableText, sentence } from '../base/localizableText.ts'
+import { joined, type LocalizableText, sentence } from '../base/text/localizableText.ts'
 import type { UntriedFault, Verdict } from '../base/verdict.ts'
 import type { Budgets } from '../world/budgets.ts'
 import type { Choice } from '../world/choice.ts'

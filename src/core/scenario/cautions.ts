@@ -1,6 +1,6 @@
 /** Says what the verdicts of `check` and `explore` leave undecided, so that a pass isn't taken for more than it is. */
 
-import { sentence } from '../base/localizableText.ts'
+import { sentence } from '../base/text/localizableText.ts'
 import { pendingNow } from '../run/explore/evaluateProperties.ts'
 import { NO_THROW } from '../run/judgeRun.ts'
 import type { Model } from '../world/model.ts'

@@ -1,6 +1,6 @@
 /** Words the reasons why a verdict on a design may not carry over to the system that it models. */
 
-import { data, sentence } from '../base/localizableText.ts'
+import { data, sentence } from '../base/text/localizableText.ts'
 import type { Slip, Verdict } from '../base/verdict.ts'
 import { listSlips, occurrencesIn } from '../run/occurrences.ts'
 import { markAssumption, type Note } from '../run/passNotes.ts'

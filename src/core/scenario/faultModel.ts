@@ -1,7 +1,7 @@
 /** Relates the settings of `fuzz` to the fault model that a protocol declares in `tolerates`. */
 import { sameCanonical } from '../base/canonical.ts'
-import { data, joined, type LocalizableText, listed, prose, sentence } from '../base/localizableText.ts'
 import { ownValue } from '../base/ownValue.ts'
+import { data, joined, type LocalizableText, listed, prose, sentence } from '../base/text/localizableText.ts'
 import type { FuzzOptions } from '../run/fuzz/fuzz.ts'
 import { limitsOf } from '../run/fuzz/fuzzRuns.ts'
 import type { SwarmLimits } from '../run/fuzz/swarm.ts'

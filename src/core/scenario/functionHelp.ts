@@ -1,7 +1,7 @@
 /** Explains the functions that TypeScript has at the prompt and in cells, each with an example that works as it is. */
 
-import { data, type LocalizableText, sentence } from '../base/localizableText.ts'
-import { type Line, linesView, plain, toned, type View } from '../base/view.ts'
+import { data, type LocalizableText, sentence } from '../base/text/localizableText.ts'
+import { type Line, linesView, plain, toned, type View } from '../base/views/view.ts'
 
 export interface FunctionHelp {
   readonly usage: string

@@ -1,9 +1,9 @@
 /** Converts the errors that a command throws into errors that point to the offending word in the line. */
 
 import { ValueProblem } from '../base/canonical.ts'
-import { sentence } from '../base/localizableText.ts'
-import { lookalikeIn, lookalikeRemedy, lookalikeSentence, lookalikeText } from '../base/lookalike.ts'
 import { ownValue } from '../base/ownValue.ts'
+import { sentence } from '../base/text/localizableText.ts'
+import { lookalikeIn, lookalikeRemedy, lookalikeSentence, lookalikeText } from '../base/text/lookalike.ts'
 import { UnknownName } from '../base/unknownName.ts'
 import { ProtocolMistake } from '../world/protocolMistake.ts'
 import { ProblemInProtocol, ScenarioProblem, type Word } from './problem.ts'
@@ -21,7 +21,7 @@ const COMMAND_SUGGESTIONS: { readonly [word: string]: string } = {
   timeline: 'show timeline',
   state: 'show state',
   status: 'show cluster',
-  wire: 'show wire',
+  wire: 'show network',
   disk: 'show disk',
 }
 

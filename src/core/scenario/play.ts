@@ -2,12 +2,13 @@
 
 import type { AppResult } from '../base/app/appResult.ts'
 import { attempt } from '../base/errors.ts'
-import { inEnglish } from '../base/language.ts'
-import { joined, sentence } from '../base/localizableText.ts'
-import type { View } from '../base/view.ts'
+import { inEnglish } from '../base/text/language.ts'
+import { joined, sentence } from '../base/text/localizableText.ts'
+import type { View } from '../base/views/view.ts'
 import { viewText } from '../draw/text.ts'
 import { ProblemInProtocol, ScenarioProblem } from './problem.ts'
 import { translateLine } from './prompt/translateLine.ts'
+import { releaseOf, SEPARATOR, separatorLine } from './recording/separator.ts'
 import { effectOf, type Result, type Session } from './session.ts'
 import type { Warning } from './warnings.ts'
 import { splitWords, textsOf } from './words.ts'
@@ -123,9 +124,11 @@ export function explainProblem(text: string, problem: ScenarioProblem): string {
 export function parseScenario(source: string): {
   commands: { text: string; line: number }[]
   expected: string | null
+  /** The release that recorded the output, if the separator names one. */
+  release?: string
 } {
   const lines = source.replace(/\r\n?/g, '\n').split('\n')
-  const separator = lines.findIndex((line) => line.trimEnd() === '----')
+  const separator = lines.findIndex((line) => SEPARATOR.test(line))
   const head = separator < 0 ? lines : lines.slice(0, separator)
   const commands = head
     .map((text, i) => ({ text, line: i + 1 }))
@@ -138,17 +141,18 @@ export function parseScenario(source: string): {
           .map((line) => line.trimEnd())
           .join('\n')
           .trimEnd()
-  return { commands, expected }
+  const release = releaseOf(lines[separator] ?? '')
+  return { commands, expected, ...(release && { release }) }
 }
 
 /**
  * Returns the scenario file `source` with its expected output replaced by `output`. Preserves the file's line
  * endings.
  */
-export function withExpected(source: string, output: string): string {
+export function withExpected(source: string, output: string, isBuiltIn = false): string {
   const lines = source.replace(/\r\n?/g, '\n').replace(/\n$/, '').split('\n')
-  const separator = lines.findIndex((line) => line.trimEnd() === '----')
+  const separator = lines.findIndex((line) => SEPARATOR.test(line))
   const head = separator < 0 ? lines : lines.slice(0, separator)
-  const text = `${[...head, '----', output].join('\n').trimEnd()}\n`
+  const text = `${[...head, separatorLine(isBuiltIn), output].join('\n').trimEnd()}\n`
   return source.includes('\r\n') ? text.replaceAll('\n', '\r\n') : text
 }

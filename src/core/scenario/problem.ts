@@ -1,5 +1,5 @@
 /** Defines the error type for invalid scenario lines. */
-import { joined, type LocalizableText, type Marking } from '../base/localizableText.ts'
+import { joined, type LocalizableText, type Marking } from '../base/text/localizableText.ts'
 
 /** A word of a scenario line and its 0-based column. */
 export interface Word {

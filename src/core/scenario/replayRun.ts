@@ -1,8 +1,8 @@
 /** Saves a run as its cluster configuration and trace, and restores it by replaying the trace. */
 
+import { currentChoice } from '../../migrations/traces/currentChoice.ts'
 import type { Json } from '../base/canonical.ts'
-import { sentence } from '../base/localizableText.ts'
-import { currentChoice } from '../run/trace/currentChoice.ts'
+import { sentence } from '../base/text/localizableText.ts'
 import { hasDiverged } from '../run/trace/stateHash.ts'
 import type { Story } from '../run/trace/token.ts'
 import type { Budgets } from '../world/budgets.ts'

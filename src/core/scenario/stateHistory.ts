@@ -1,5 +1,5 @@
 /** Stores the states and steps of a run. Old states of a long run are discarded and recomputed on demand. */
-import { prose, sentence } from '../base/localizableText.ts'
+import { prose, sentence } from '../base/text/localizableText.ts'
 import { followRun, followStep } from '../draw/observed/observedTiles.ts'
 import { replay } from '../run/replay.ts'
 import type { StepRecord } from '../world/draft.ts'

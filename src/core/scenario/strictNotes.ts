@@ -1,7 +1,7 @@
 /** Words the warnings that only strict protocols and properties over states get from the commands that judge. */
 
 import { sameCanonical } from '../base/canonical.ts'
-import { data, type LocalizableText, prose, sentence } from '../base/localizableText.ts'
+import { data, type LocalizableText, prose, sentence } from '../base/text/localizableText.ts'
 import type { Verdict } from '../base/verdict.ts'
 import { NO_THROW } from '../run/judgeRun.ts'
 import { Occurrences } from '../run/occurrences.ts'

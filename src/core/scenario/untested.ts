@@ -1,7 +1,7 @@
 /** Words the warnings about what a run or a search didn't test: messages without a handler, and time that never passed. */
 
 import { canonicalText } from '../base/canonical.ts'
-import { data, joined, type LocalizableText, sentence } from '../base/localizableText.ts'
+import { data, joined, type LocalizableText, sentence } from '../base/text/localizableText.ts'
 import { isBuiltInHandler } from '../node/trustedHandlers.ts'
 import type { Space } from '../run/explore/space.ts'
 import { type Route, routeOf, unhandledRoutes } from '../run/unhandledMessages.ts'

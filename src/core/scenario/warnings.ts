@@ -3,7 +3,7 @@
  * scenarios.
  */
 
-import { joined, type LocalizableText, type Marking, prose } from '../base/localizableText.ts'
+import { joined, type LocalizableText, type Marking, prose } from '../base/text/localizableText.ts'
 import type { Verdict } from '../base/verdict.ts'
 import { neverAtRestNotes } from '../run/neverAtRest.ts'
 import type { Note } from '../run/passNotes.ts'
@@ -22,8 +22,6 @@ export interface Warning {
 export interface Grammar {
   /** A one-line syntax summary, such as `crash NODE [process]`. */
   readonly usage: string
-  /** Syntax that was added after `usage` was released, and that a warning mentions too. */
-  readonly newerUsage?: string
   /** Returns how many leading arguments the command uses. Any remaining arguments cause a warning. */
   reads?(words: readonly Word[]): number
   /**
@@ -81,7 +79,7 @@ export function withRestWarnings<T extends Noted>(result: T, ofSteps: readonly L
     ...(isAssumption && { isAssumption }),
   }))
   const warnings = [...(result.warnings ?? []), ...added]
-  return { ...result, warnings, note: text, marking, releasedNote: result.note }
+  return { ...result, warnings, note: text, marking }
 }
 
 /** Returns the arguments that aren't settings. */
@@ -89,15 +87,11 @@ export function positional(words: readonly Word[]): readonly Word[] {
   return words.filter((word) => setting(word) === null)
 }
 
-function unusedWords(
-  { reads, ignores, usage, newerUsage }: Grammar,
-  words: readonly Word[],
-): readonly Warning[] {
+function unusedWords({ reads, ignores, usage }: Grammar, words: readonly Word[]): readonly Warning[] {
   const unused = ignores?.(words) ?? words.slice(reads?.(words) ?? words.length)
   if (unused[0] === undefined) return []
   const quoted = unused.map(({ text }) => `"${text}"`).join(' ')
-  const whole = newerUsage === undefined ? usage : `${usage} ${newerUsage}`
-  return [{ column: unused[0].column, message: `${quoted} made no difference; usage: ${whole}` }]
+  return [{ column: unused[0].column, message: `${quoted} made no difference; usage: ${usage}` }]
 }
 
 function repeatedSettings(words: readonly Word[]): readonly Warning[] {

@@ -2,8 +2,8 @@
 
 import type { Json } from '../base/canonical.ts'
 import { attempt } from '../base/errors.ts'
-import { joined, label, listed, type Part, prose, sentence } from '../base/localizableText.ts'
-import { nearest } from '../base/text.ts'
+import { joined, label, listed, type Part, prose, sentence } from '../base/text/localizableText.ts'
+import { nearest } from '../base/text/text.ts'
 import { ScenarioProblem, type Word } from './problem.ts'
 
 export { nearest }
@@ -36,17 +36,6 @@ export function setting(word: Word): { readonly name: string; readonly value: Wo
     name: word.text.slice(0, at),
     value: { text: unquote(word.text.slice(at + 1)), column: word.column + at + 1 },
   }
-}
-
-const RELEASED_NAMES = new Map([
-  ['network', 'wire'],
-  ['states', 'worlds'],
-  ['byzantine', 'traitors'],
-])
-
-/** Maps the standard name of a built-in setting to its original name, which also keeps working. */
-export function releasedName(name: string): string {
-  return RELEASED_NAMES.get(name) ?? name
 }
 
 /** Parses a number, `true`, `false` or `null`. Returns any other text as a string. */

@@ -1,5 +1,5 @@
 /** Creates the initial state of a model and computes successor states. */
-import { sentence } from '../base/localizableText.ts'
+import { sentence } from '../base/text/localizableText.ts'
 import type { Choice, PicksByNode } from './choice.ts'
 import { EMPTY_DISK } from './disk.ts'
 import { Draft, type StepRecord } from './draft.ts'

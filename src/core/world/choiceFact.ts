@@ -1,8 +1,8 @@
 /** Reduces a choice to the fact from which every description of its step is worded. */
 
 import { canonicalText } from '../base/canonical.ts'
-import type { ChoiceVerb } from '../base/figure.ts'
-import { data, joined, type LocalizableText, sentence } from '../base/localizableText.ts'
+import { data, joined, type LocalizableText, sentence } from '../base/text/localizableText.ts'
+import type { ChoiceVerb } from '../base/views/figure.ts'
 import type { Body } from '../node/node.ts'
 import { bodyText, type Choice, type Parcel } from './choice.ts'
 import { oneWayOf } from './oneWay.ts'

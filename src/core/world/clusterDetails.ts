@@ -1,6 +1,6 @@
 /** Describes the nodes and messages at one step of a run, as the typed data from which screens and moves are derived. */
 import type { Json } from '../base/canonical.ts'
-import type { LiveMessage } from '../base/liveView.ts'
+import type { LiveMessage } from '../base/views/liveView.ts'
 import type { Parcel } from './choice.ts'
 import type { StepRecord } from './draft.ts'
 import type { Model } from './model.ts'

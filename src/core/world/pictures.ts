@@ -1,8 +1,8 @@
 /** Defines what a protocol declares for the pictures of state, such as `show votes`. */
 
 import type { Json } from '../base/canonical.ts'
-import type { CarriedEntries } from '../base/scene.ts'
-import type { VoteKind } from '../base/statePicture.ts'
+import type { CarriedEntries } from '../base/views/scene.ts'
+import type { VoteKind } from '../base/views/statePicture.ts'
 import type { Body, OperationId } from '../node/node.ts'
 import type { PictureEntry } from '../node/picture.ts'
 

@@ -105,10 +105,7 @@ export interface PropertyDefinition<F extends Value = Value, Output = Body> {
    * aren't running at that step. The property gets no event of its own when a node restarts.
    */
   readonly seesDown?: boolean
-  /**
-   * If true, `simulate` and a bare `check` list the property only when it is violated. Set it when you add a property
-   * to a protocol that lessons already use. Otherwise its verdict would appear in their recorded output, and fail their audit.
-   */
+  /** If true, `simulate` and a bare `check` list the property only when it is violated. */
   readonly quiet?: boolean
   /** The initial fold, such as an empty list of lock holders. */
   readonly first: F

@@ -2,11 +2,11 @@
 import type { Race, RaceEvent } from '../../core/base/app/race.ts'
 import type { RaceView } from '../../core/base/app/raceView.ts'
 import { wordDuration } from '../../core/base/app/wordDuration.ts'
-import { sentence } from '../../core/base/localizableText.ts'
+import { sentence } from '../../core/base/text/localizableText.ts'
 import { drawRace } from '../../core/draw/race/drawRace.ts'
 import { foldRows } from '../../core/draw/race/excerpt.ts'
 import { STAGES_FILE } from '../../host/app/exerciseNames.ts'
-import type { CheckFailure } from '../../library/kit/checkFailure.ts'
+import type { CheckFailure } from '../../library/kit/failure/checkFailure.ts'
 import { findOwnPlace } from './findOwnPlace.ts'
 
 /** A longer picture keeps half as many rows at either end. */

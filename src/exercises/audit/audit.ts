@@ -1,8 +1,7 @@
 /** Audits an exercise's checks by running them on its starter, solution and known answers. */
 
-import { rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { temporaryFolder } from '../../host/files/temporaryFolder.ts'
+import { scopedFolder } from '../../host/files/temporaryFolder.ts'
 import { COURSE_TYPES_MS, findTypeErrorsOfAll } from '../check/findTypeErrors.ts'
 import { startFiles } from '../format/answerFiles.ts'
 import type { CheckReport, Exercise } from '../format/exercise.ts'
@@ -125,7 +124,7 @@ export async function audit(
 ): Promise<Audit> {
   const began = performance.now()
   const known = await knownAnswers(exercise)
-  const folder = temporaryFolder()
+  using folder = scopedFolder()
   const isApp = exercise.kind === 'app'
   // Repeat only the first wrong answer for each check, because the others fail in much the same way.
   const firsts = known.wrong.filter(
@@ -140,97 +139,93 @@ export async function audit(
   const right = sample ? [] : known.right.slice(0, brief ? 1 : undefined)
   const scenarios = scenariosIn(exercise.folder)
   const fileOf = ({ name, source }: KnownAnswer): string =>
-    source.kind === 'file' ? source.path : copySolution(exercise, source.files, join(folder, name))
-  try {
-    const solutionFile =
-      inheritedFiles(exercise).length === 0
-        ? solutionFiles(exercise)[0]!.path
-        : copySolution(exercise, [], join(folder, 'solution'))
-    const typed: readonly AnswerRun[] = [
-      { file: startFiles(exercise)[0]!.path, stopAtFirst: sample, scenarios: sample ? [] : scenarios },
-      { file: solutionFile, twice: !brief, scenarios },
-      ...right.map((one) => ({ file: fileOf(one) })),
-    ]
-    const broken = wrong.map((one) => ({
-      file: fileOf(one),
-      stopAtFirst: true,
-      twice: !brief && firsts.includes(one),
-      ...((sample || brief) && { only: one.expected }),
-      expected: one.expected,
-    }))
-    const [types, { outcomes, calls }] = await Promise.all([
-      findTypeErrorsOfAll(
-        typed.map(({ file }) => file),
-        COURSE_TYPES_MS,
-      ),
-      runAnswers(exercise, [...typed, ...broken], { workers, onAnswer }),
-    ])
-    const [start, solution] = outcomes as [Outcome, Outcome]
-    const passing = right.map((one, i) => ({ ...one, ...outcomes[2 + i]! }))
-    const caught = wrong.map((one, i) => ({ ...one, ...broken[i]!, ...outcomes[typed.length + i]! }))
-    for (const { name, report } of caught) onWrongAnswer(name, report)
-    const names = ['start.ts', 'solution.ts', ...right.map(({ label }) => label)]
-    const specified = solution.report.checks.filter(({ coverage }) => thorough && coverage?.specifications)
-    const longer = typed
-      .slice(1)
-      .flatMap(({ file }, i) => specified.map(({ name }) => ({ file, only: name, label: names[i + 1]! })))
-    const deep = await runAnswers(exercise, longer, { workers, onAnswer, isDeep: true })
-    const idle = await idleFindings(exercise)
-    const tested = allowsAnyOrder
-      ? await rejectingChecks(exercise, caught, workers)
-      : known.wrong.map(({ expected }) => expected)
-    const misordered = caught.flatMap(({ label, expected, report }) => orderProblems(label, expected, report))
-    // The hint that an answer names belongs to the check that it names.
-    const hinted = caught.filter(({ expected, report }) => firstNotPassed(report)?.name === expected)
-    return {
-      id: exercise.id,
-      start: start.report.verdict,
-      solution: solution.report.verdict,
-      wrong: caught.map(({ name, expected, report }) => ({
-        name,
-        expected,
-        actual: firstNotPassed(report)?.name ?? null,
-      })),
-      right: passing.map(({ name, report }) => ({ name, verdict: report.verdict })),
-      problems: [
-        ...names.flatMap((name, i) => typeProblems(name, types[i]!)),
-        ...startProblems(start.report),
-        ...idle.problems,
-        ...rightProblems('solution.ts', solution.report),
-        // Only a stage that is declared partial can pass without finishing its search.
-        ...(isApp ? [] : searchProblems(solution.report)),
-        ...nondeterminismProblems(exercise, calls),
-        ...repeatProblems('solution.ts', solution),
-        ...costProblems(solution.report),
-        ...passing.flatMap(({ label, report }) => rightProblems(label, report)),
-        ...deep.outcomes.flatMap(({ report }, i) => accusationProblems(longer[i]!.label, report)),
-        ...quotationProblems(exercise, solution.report),
-        ...caught.flatMap(({ label, expected, report }) => wrongProblems(label, expected, report)),
-        ...(allowsAnyOrder ? [] : misordered),
-        ...hinted.flatMap(({ label, hint, report }) => hintProblems(label, hint, report, solution.report)),
-        ...caught.flatMap(({ label, ...outcome }) => repeatProblems(label, outcome)),
-        ...untestedChecks(exercise, tested),
-        ...renameProblems(exercise),
-        ...solutionScenarioProblems(exercise, solution.report),
-        ...startScenarioProblems(start.report),
-        ...linkProblems(exercise, lessons),
-        ...adviceProblems(exercise, lessons, solution.report),
-      ],
-      advice: [
-        ...(allowsAnyOrder ? misordered : []),
-        ...strayCheckAdvice(exercise),
-        ...extendsAdvice(exercise),
-        // The starter of an application is plausible code, which works until requests overlap or fail.
-        ...(isApp ? [] : startAdvice(start.report)),
-        ...idle.advice,
-        ...unjudgedAdvice('solution.ts', solution.report),
-        ...budgetAdvice(exercise),
-        ...timerAdvice(exercise, solution.report),
-        ...coverageAdvice(exercise, solution.report),
-      ],
-      ms: Math.round(performance.now() - began),
-    }
-  } finally {
-    rmSync(folder, { recursive: true, force: true })
+    source.kind === 'file' ? source.path : copySolution(exercise, source.files, join(folder.path, name))
+  const solutionFile =
+    inheritedFiles(exercise).length === 0
+      ? solutionFiles(exercise)[0]!.path
+      : copySolution(exercise, [], join(folder.path, 'solution'))
+  const typed: readonly AnswerRun[] = [
+    { file: startFiles(exercise)[0]!.path, stopAtFirst: sample, scenarios: sample ? [] : scenarios },
+    { file: solutionFile, twice: !brief, scenarios },
+    ...right.map((one) => ({ file: fileOf(one) })),
+  ]
+  const broken = wrong.map((one) => ({
+    file: fileOf(one),
+    stopAtFirst: true,
+    twice: !brief && firsts.includes(one),
+    ...((sample || brief) && { only: one.expected }),
+    expected: one.expected,
+  }))
+  const [types, { outcomes, calls }] = await Promise.all([
+    findTypeErrorsOfAll(
+      typed.map(({ file }) => file),
+      COURSE_TYPES_MS,
+    ),
+    runAnswers(exercise, [...typed, ...broken], { workers, onAnswer }),
+  ])
+  const [start, solution] = outcomes as [Outcome, Outcome]
+  const passing = right.map((one, i) => ({ ...one, ...outcomes[2 + i]! }))
+  const caught = wrong.map((one, i) => ({ ...one, ...broken[i]!, ...outcomes[typed.length + i]! }))
+  for (const { name, report } of caught) onWrongAnswer(name, report)
+  const names = ['start.ts', 'solution.ts', ...right.map(({ label }) => label)]
+  const specified = solution.report.checks.filter(({ coverage }) => thorough && coverage?.specifications)
+  const longer = typed
+    .slice(1)
+    .flatMap(({ file }, i) => specified.map(({ name }) => ({ file, only: name, label: names[i + 1]! })))
+  const deep = await runAnswers(exercise, longer, { workers, onAnswer, isDeep: true })
+  const idle = await idleFindings(exercise)
+  const tested = allowsAnyOrder
+    ? await rejectingChecks(exercise, caught, workers)
+    : known.wrong.map(({ expected }) => expected)
+  const misordered = caught.flatMap(({ label, expected, report }) => orderProblems(label, expected, report))
+  // The hint that an answer names belongs to the check that it names.
+  const hinted = caught.filter(({ expected, report }) => firstNotPassed(report)?.name === expected)
+  return {
+    id: exercise.id,
+    start: start.report.verdict,
+    solution: solution.report.verdict,
+    wrong: caught.map(({ name, expected, report }) => ({
+      name,
+      expected,
+      actual: firstNotPassed(report)?.name ?? null,
+    })),
+    right: passing.map(({ name, report }) => ({ name, verdict: report.verdict })),
+    problems: [
+      ...names.flatMap((name, i) => typeProblems(name, types[i]!)),
+      ...startProblems(start.report),
+      ...idle.problems,
+      ...rightProblems('solution.ts', solution.report),
+      // Only a stage that is declared partial can pass without finishing its search.
+      ...(isApp ? [] : searchProblems(solution.report)),
+      ...nondeterminismProblems(exercise, calls),
+      ...repeatProblems('solution.ts', solution),
+      ...costProblems(solution.report),
+      ...passing.flatMap(({ label, report }) => rightProblems(label, report)),
+      ...deep.outcomes.flatMap(({ report }, i) => accusationProblems(longer[i]!.label, report)),
+      ...quotationProblems(exercise, solution.report),
+      ...caught.flatMap(({ label, expected, report }) => wrongProblems(label, expected, report)),
+      ...(allowsAnyOrder ? [] : misordered),
+      ...hinted.flatMap(({ label, hint, report }) => hintProblems(label, hint, report, solution.report)),
+      ...caught.flatMap(({ label, ...outcome }) => repeatProblems(label, outcome)),
+      ...untestedChecks(exercise, tested),
+      ...renameProblems(exercise),
+      ...solutionScenarioProblems(exercise, solution.report),
+      ...startScenarioProblems(start.report),
+      ...linkProblems(exercise, lessons),
+      ...adviceProblems(exercise, lessons, solution.report),
+    ],
+    advice: [
+      ...(allowsAnyOrder ? misordered : []),
+      ...strayCheckAdvice(exercise),
+      ...extendsAdvice(exercise),
+      // The starter of an application is plausible code, which works until requests overlap or fail.
+      ...(isApp ? [] : startAdvice(start.report)),
+      ...idle.advice,
+      ...unjudgedAdvice('solution.ts', solution.report),
+      ...budgetAdvice(exercise),
+      ...timerAdvice(exercise, solution.report),
+      ...coverageAdvice(exercise, solution.report),
+    ],
+    ms: Math.round(performance.now() - began),
   }
 }

@@ -1,7 +1,7 @@
 /** Reads a wrong answer's first lines, which name the check that must fail first, and optionally its hint. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { decodeLeniently } from '../../core/base/decodeText.ts'
+import { decodeLeniently } from '../../core/base/formats/decodeText.ts'
 import type { Exercise } from '../format/exercise.ts'
 import { ExerciseProblem } from '../format/exerciseFolders.ts'
 import { currentCheckName } from '../format/renames.ts'

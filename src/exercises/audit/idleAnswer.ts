@@ -2,10 +2,10 @@
  * Tests whether generated checks accept an idle answer, which acknowledges requests but stores nothing. Such an
  * answer violates no invariant, and checks that were recorded from single requests rarely demand more of it.
  */
-import { existsSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { readCourseText } from '../../host/files/courseFiles.ts'
-import { temporaryFolder } from '../../host/files/temporaryFolder.ts'
+import { scopedFolder } from '../../host/files/temporaryFolder.ts'
 import type { CheckReport, Exercise } from '../format/exercise.ts'
 import { checksFile } from '../format/exerciseFolders.ts'
 import { copySolution, hasSolution } from '../format/solution.ts'
@@ -51,21 +51,17 @@ export async function passingIdleAnswer(
   exercise: Exercise,
   roles: readonly string[],
 ): Promise<string | null> {
-  const folder = temporaryFolder()
-  try {
-    const solution = copySolution(exercise, [], folder)
-    // Handling a peer's message without any state can violate a property, where ignoring it would not.
-    const texts = [false, true].map((hearsPeers) => idleAnswer(roles, hearsPeers, basename(solution)))
-    const files = texts.map((text, i) => {
-      const file = join(dirname(solution), `idle-${i}.ts`)
-      writeFileSync(file, text)
-      return file
-    })
-    const reports = await reportsOn(exercise, files)
-    return texts[reports.findIndex(({ verdict }) => verdict === 'passed')] ?? null
-  } finally {
-    rmSync(folder, { recursive: true, force: true })
-  }
+  using folder = scopedFolder()
+  const solution = copySolution(exercise, [], folder.path)
+  // Handling a peer's message without any state can violate a property, where ignoring it would not.
+  const texts = [false, true].map((hearsPeers) => idleAnswer(roles, hearsPeers, basename(solution)))
+  const files = texts.map((text, i) => {
+    const file = join(dirname(solution), `idle-${i}.ts`)
+    writeFileSync(file, text)
+    return file
+  })
+  const reports = await reportsOn(exercise, files)
+  return texts[reports.findIndex(({ verdict }) => verdict === 'passed')] ?? null
 }
 
 async function reportsOn(exercise: Exercise, files: readonly string[]): Promise<readonly CheckReport[]> {

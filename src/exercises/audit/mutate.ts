@@ -1,7 +1,7 @@
 /** Runs mutation testing on an exercise's solution and reports the mutants that no check catches. */
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { basename, join, relative } from 'node:path'
-import { decodeLeniently } from '../../core/base/decodeText.ts'
+import { decodeLeniently } from '../../core/base/formats/decodeText.ts'
 import { programName } from '../../host/files/programName.ts'
 import { temporaryFolder } from '../../host/files/temporaryFolder.ts'
 import type { Mutant } from '../../host/source/mutant.ts'

@@ -2,8 +2,8 @@
 
 import type { ScenarioResult } from '../../library/kit/checkFacts.ts'
 import type { NondeterministicCall } from '../../library/kit/checkMessages.ts'
-import { TIMER_HINT, UNSYNCED_HINT } from '../../library/kit/diagnosis.ts'
-import { isOvertime } from '../check/explainEnding.ts'
+import { TIMER_HINT, UNSYNCED_HINT } from '../../library/kit/failure/diagnosis.ts'
+import { isOvertime } from '../check/report/explainEnding.ts'
 import { collectChecks } from '../format/collectChecks.ts'
 import type { CheckReport, CheckResult, Exercise } from '../format/exercise.ts'
 import { checksFile, exerciseFolders } from '../format/exerciseFolders.ts'

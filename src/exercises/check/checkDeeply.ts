@@ -8,7 +8,7 @@ import { RANDOM_RUNG } from '../format/milestones.ts'
 import { Checker, type CheckOptions, selectedChecks } from './checker.ts'
 import { inBetterOrder } from './inBetterOrder.ts'
 import { mapConcurrently } from './mapConcurrently.ts'
-import { verdictOf } from './results.ts'
+import { verdictOf } from './report/results.ts'
 
 export interface DeepOptions extends CheckOptions {
   /** The number of checks that run at once. It doesn't affect the report. */

@@ -6,7 +6,7 @@ import { RANDOM_RUNG } from '../format/milestones.ts'
 import { Checker, type CheckOptions, checkExercise, selectedChecks } from './checker.ts'
 import { inBetterOrder } from './inBetterOrder.ts'
 import { mapConcurrently } from './mapConcurrently.ts'
-import { scored, skippedResult } from './results.ts'
+import { scored, skippedResult } from './report/results.ts'
 
 type ParallelOptions = Omit<CheckOptions, 'only' | 'except' | 'signal'>
 

@@ -20,8 +20,8 @@ import { Checker, type CheckOptions, DEEP_LIMITS } from './checker.ts'
 import { compileForChecks } from './compileForChecks.ts'
 import { COURSE_TYPES_MS, findTypeErrors } from './findTypeErrors.ts'
 import { inBetterOrder } from './inBetterOrder.ts'
+import { Results } from './report/results.ts'
 import { requireMachine } from './requireMachine.ts'
-import { Results } from './results.ts'
 import { type CheckFork, type CheckForkSupply, checkForks, WarmVitest } from './warmVitest.ts'
 
 export interface SharedOptions

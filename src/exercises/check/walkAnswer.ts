@@ -9,8 +9,8 @@ import type { CheckMessage, RunRequest } from '../../library/kit/checkMessages.t
 import type { StoryWalk } from '../../library/kit/trace.ts'
 import type { CheckReport, Exercise } from '../format/exercise.ts'
 import { withCurrentCheck } from '../format/withCurrentCheck.ts'
-import { explainEnding } from './explainEnding.ts'
-import { Results } from './results.ts'
+import { explainEnding } from './report/explainEnding.ts'
+import { Results } from './report/results.ts'
 
 export interface WalkedAnswer {
   readonly exercise: Exercise

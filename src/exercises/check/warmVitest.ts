@@ -15,7 +15,7 @@ import type { CheckReport, Exercise } from '../format/exercise.ts'
 import { checksFile } from '../format/exerciseFolders.ts'
 import { isPrivate, PRIVATE_CHECKS } from '../format/privateChecks.ts'
 import { escapedPath, escapedPaths, needsEscaping } from './escapedPaths.ts'
-import { readCheckMessage } from './readCheckMessage.ts'
+import { readCheckMessage } from './report/readCheckMessage.ts'
 
 /** A fork that runs hidden checks. Vitest communicates with its worker over the same channel. */
 export type CheckFork = Fork<CheckRequest | WorkerRequest, CheckMessage>
@@ -83,7 +83,7 @@ export class WarmVitest {
         hookTimeout: 0,
         server: {
           deps: {
-            external: [new RegExp(`^${escapeRegExp(kit)}${answers === 'many' ? '(?!setup)' : ''}[^/]+$`)],
+            external: [new RegExp(`^${RegExp.escape(kit)}${answers === 'many' ? '(?!setup)' : ''}[^/]+$`)],
           },
         },
         cache: false,
@@ -284,8 +284,4 @@ function firstLine(text: string): string {
 
 function nullStream(): Writable {
   return new Writable({ write: (_chunk, _encoding, done) => done() })
-}
-
-function escapeRegExp(text: string): string {
-  return text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
 }

@@ -1,7 +1,7 @@
 /** Makes a solution that inherits files from the starter compile like any other answer. */
-import { existsSync, rmSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import { temporaryFolder } from '../../host/files/temporaryFolder.ts'
+import { scopedFolder } from '../../host/files/temporaryFolder.ts'
 import { copySolution, inheritedFiles } from '../format/solution.ts'
 
 /**
@@ -13,10 +13,6 @@ export async function withInheritedFiles<T>(file: string, use: (file: string) =>
   const exercise = { folder: resolve(file, '../../..') }
   const isSolution = dirname(resolve(file)) === join(exercise.folder, 'hidden', 'solution')
   if (!isSolution || !existsSync(file) || inheritedFiles(exercise).length === 0) return use(file)
-  const copy = temporaryFolder()
-  try {
-    return await use(join(dirname(copySolution(exercise, [], copy)), basename(file)))
-  } finally {
-    rmSync(copy, { recursive: true, force: true })
-  }
+  using copy = scopedFolder()
+  return await use(join(dirname(copySolution(exercise, [], copy.path)), basename(file)))
 }

@@ -1,5 +1,5 @@
 /** Finds the steps whose code a failure shows, for both the terminal and the website. */
-import { handlerAt, type ShownHandler } from '../check/shownHandler.ts'
+import { handlerAt, type ShownHandler } from '../check/report/shownHandler.ts'
 import type { CheckResult } from '../format/exercise.ts'
 
 /** Without a limit, a long run of a store would print most of its source. */

@@ -1,5 +1,5 @@
 /** Renders the source around a compile error. */
-import { type Line, plain, toned } from '../../core/base/view.ts'
+import { type Line, plain, toned } from '../../core/base/views/view.ts'
 import { cutLine, safeLine } from '../../core/draw/wrap.ts'
 import { wrapCode } from '../../lessons/code/listing.ts'
 import { dedent } from '../../lessons/code/outline.ts'

@@ -1,9 +1,9 @@
 /** Describes one step of a failed trace: what its node received, and what it then changed, wrote and sent. */
-import { say, t } from '../../core/base/language.ts'
-import { type Line, lineText, plain, toned } from '../../core/base/view.ts'
+import { say, t } from '../../core/base/text/language.ts'
+import { type Line, lineText, plain, toned } from '../../core/base/views/view.ts'
 import { cutLine, wrapSpans } from '../../core/draw/wrap.ts'
-import type { StateChange } from '../../library/kit/readableState.ts'
-import type { SceneStep } from '../../library/kit/scene.ts'
+import type { StateChange } from '../../library/kit/failure/readableState.ts'
+import type { WalkthroughStep } from '../../library/kit/failure/walkthrough.ts'
 import type { CheckResult } from '../format/exercise.ts'
 
 const MAX_ROWS = { input: 2, effects: 4 }
@@ -33,7 +33,7 @@ export function stepNote({ scene }: CheckResult, at: number, width: number, inde
 }
 
 /** If a step changed nothing, the state that it kept is what explains it. */
-function effectsOf({ changes, did, unchanged }: SceneStep): string[] {
+function effectsOf({ changes, did, unchanged }: WalkthroughStep): string[] {
   const actions = did.length === 0 ? [t('no write, message or timer')] : did.map(say)
   if (changes.length > 0) return [...changes.map(changeText), ...actions]
   if (unchanged.length === 0) return actions

@@ -1,8 +1,8 @@
 /** Spells out the messages that matter in a failure's timeline, whose labels may omit the wrong field. */
 
-import { data, sentence } from '../../core/base/localizableText.ts'
-import type { TimelineRow, TimelineView } from '../../core/base/view.ts'
-import type { FailureScene } from '../../library/kit/scene.ts'
+import { data, sentence } from '../../core/base/text/localizableText.ts'
+import type { TimelineRow, TimelineView } from '../../core/base/views/view.ts'
+import type { Walkthrough } from '../../library/kit/failure/walkthrough.ts'
 import type { CheckResult } from '../format/exercise.ts'
 
 export function withMarkedFields(view: TimelineView, { scene, trace }: CheckResult): TimelineView {
@@ -11,7 +11,7 @@ export function withMarkedFields(view: TimelineView, { scene, trace }: CheckResu
   return withMessage(marked, view.rows.at(-1)?.step ?? 0, scene.lastSent)
 }
 
-function withMessage(view: TimelineView, step: number, message: FailureScene['sent']): TimelineView {
+function withMessage(view: TimelineView, step: number, message: Walkthrough['sent']): TimelineView {
   if (message === undefined) return view
   const { from, to, text } = message
   const isArrow = ({ what }: TimelineRow): boolean =>

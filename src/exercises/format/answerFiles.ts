@@ -2,8 +2,8 @@
 
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { isReleasedStarter } from '../../compat/starters/releasedStarters.ts'
 import { courseFileNames } from '../../host/files/courseFiles.ts'
+import { isReleasedStarter } from '../../migrations/starters/releasedStarters.ts'
 import type { Exercise } from './exercise.ts'
 import { stageOf } from './project.ts'
 import { isTranslatedCopy } from './translatedCopy.ts'

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { kitFile } from '../../host/files/kitFile.ts'
 import { tryReadText } from '../../host/files/tryRead.ts'
-import { writeOwnFile } from '../../host/files/writeAtomically.ts'
+import { writeAtomically } from '../../host/files/writeAtomically.ts'
 import { LOG_METHODS } from '../../host/sandbox/globals.ts'
 
 export type CompilerOptions = { readonly [option: string]: unknown }
@@ -44,7 +44,7 @@ export const GLOBALS = 'globals.d.ts'
 /** Writes the type declarations for an answer's globals to `folder` and returns the file's path. */
 export function writeGlobals(folder: string): string {
   const file = join(folder, GLOBALS)
-  if (tryReadText(file) !== GLOBALS_TEXT) writeOwnFile(file, GLOBALS_TEXT)
+  if (tryReadText(file) !== GLOBALS_TEXT) writeAtomically(file, GLOBALS_TEXT)
   return file
 }
 

@@ -87,8 +87,6 @@ export class SourceReader {
   }
 
   read(file: string): Uint8Array {
-    const bytes = this.#files.get(file) ?? readCourseFile(file)
-    this.#files.set(file, bytes)
-    return bytes
+    return this.#files.getOrInsertComputed(file, () => readCourseFile(file))
   }
 }

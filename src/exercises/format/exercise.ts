@@ -1,11 +1,11 @@
 /** Defines the types for an exercise and for the report produced by checking an answer. */
 
 import type { Bound } from '../../core/base/verdict.ts'
-import type { View } from '../../core/base/view.ts'
+import type { View } from '../../core/base/views/view.ts'
 import type { AnswerSource } from '../../host/sandbox/answerSource.ts'
 import type { Cost, Coverage, Effort, ScenarioResult, Warning } from '../../library/kit/checkFacts.ts'
-import type { StepList } from '../../library/kit/listSteps.ts'
-import type { FailureScene } from '../../library/kit/scene.ts'
+import type { StepList } from '../../library/kit/failure/listSteps.ts'
+import type { Walkthrough } from '../../library/kit/failure/walkthrough.ts'
 import type { SurvivedRun } from '../../library/kit/survivedRun.ts'
 
 export interface Exercise {
@@ -105,7 +105,7 @@ export interface CheckResult extends CheckInfo {
   /** In an application exercise, the picture of the counterexample. It has no token, so `trace` is null. */
   readonly race?: View
   /** The state changes and executed code of the trace's steps. Only the first failure has them, except in grading. */
-  readonly scene?: FailureScene & { readonly source: AnswerSource }
+  readonly scene?: Walkthrough & { readonly source: AnswerSource }
   /** The most eventful run of a passed check. Left out in grading. */
   readonly survived?: SurvivedRun
   /** How much a passed check tried. Left out in grading. */

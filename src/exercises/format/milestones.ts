@@ -1,5 +1,5 @@
 /** Divides the longest stages of the final project into milestones, each of which has a part of its brief. */
-import { t } from '../../core/base/language.ts'
+import { t } from '../../core/base/text/language.ts'
 import type { Exercise } from './exercise.ts'
 
 /** The level of the checks that play random runs. */

@@ -1,7 +1,7 @@
 /** Parses and validates the front matter of an exercise's `task.md`. */
 import * as v from 'valibot'
-import { type FrontMatter, FrontMatterProblem, readFrontMatter } from '../../core/base/frontMatter.ts'
-import { findExcess } from '../../core/base/markdownLimits.ts'
+import { type FrontMatter, FrontMatterProblem, readFrontMatter } from '../../core/base/formats/frontMatter.ts'
+import { findExcess } from '../../core/base/formats/markdownLimits.ts'
 import { dropComments, stripComments } from '../../core/draw/markdown/comments.ts'
 import type { Exercise } from './exercise.ts'
 

@@ -1,8 +1,8 @@
 /** Reads `hidden/renamed.json`, which keeps old check names and stored results valid after a rewording. */
 import { join } from 'node:path'
 import * as v from 'valibot'
+import { objectOf } from '../../core/base/formats/schema.ts'
 import { ownValue } from '../../core/base/ownValue.ts'
-import { objectOf } from '../../core/base/schema.ts'
 import { CourseFileProblem, hasCourseFile, readCourseText } from '../../host/files/courseFiles.ts'
 import type { Exercise } from './exercise.ts'
 

@@ -1,8 +1,8 @@
 /** Reads the learner's scenarios, which are the `.scenario` files next to an answer. */
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { decodeText, EncodingProblem } from '../../core/base/decodeText.ts'
 import { attempt } from '../../core/base/errors.ts'
+import { decodeText, EncodingProblem } from '../../core/base/formats/decodeText.ts'
 import type { ScenarioFile } from '../../library/kit/checkFacts.ts'
 
 /**

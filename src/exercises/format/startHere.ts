@@ -1,5 +1,5 @@
 /** Divides a task after its introduction, where the terminal and the website say how to begin. */
-import { say, t } from '../../core/base/language.ts'
+import { say, t } from '../../core/base/text/language.ts'
 import { lexBlocks } from '../../core/draw/markdown/lexer.ts'
 import { placeTokens } from '../../core/draw/markdown/placeTokens.ts'
 import type { Exercise } from './exercise.ts'

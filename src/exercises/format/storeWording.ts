@@ -5,7 +5,7 @@
  * `<!--NAME-->` and `<!--/-->`, so the file also reads well on GitHub. In a check, it is `{{ NAME }}`.
  */
 
-import { t } from '../../core/base/language.ts'
+import { t } from '../../core/base/text/language.ts'
 import type { Exercise } from './exercise.ts'
 
 export type StoreLanguage = 'typescript' | 'python' | 'go' | 'other'

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { decodeLeniently } from '../../core/base/decodeText.ts'
+import { decodeLeniently } from '../../core/base/formats/decodeText.ts'
 import { bundleChecks } from './bundleChecks.ts'
 import type { Exercise } from './exercise.ts'
 import { ExerciseProblem } from './exerciseFolders.ts'

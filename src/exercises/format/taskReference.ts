@@ -1,5 +1,5 @@
 /** Chooses the reference that accompanies a task on the website, in a handout and in a workspace. */
-import { t } from '../../core/base/language.ts'
+import { t } from '../../core/base/text/language.ts'
 import { CLIENT_REFERENCE } from './clientReference.ts'
 import { CONTEXT_REFERENCE } from './contextReference.ts'
 import type { Exercise } from './exercise.ts'

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { extname } from 'node:path'
-import { t } from '../../core/base/language.ts'
+import { t } from '../../core/base/text/language.ts'
 import { fileHash } from '../../host/files/fileHash.ts'
 import { exerciseTranslator } from './exerciseTranslator.ts'
 

@@ -2,7 +2,7 @@
 import { isInput } from '../../core/world/inputs.ts'
 import type { ClientRequest, Protocol } from '../../core/world/model.ts'
 import { makeModel } from '../../core/world/protocol.ts'
-import { byHand } from '../../library/kit/scriptedRun.ts'
+import { byHand } from '../../library/kit/script/scriptedRun.ts'
 
 /** It has a client of its own, because a client waits for one reply at a time. */
 export type AwaitedRequest = Pick<ClientRequest, 'to' | 'body'> & { readonly client: string }

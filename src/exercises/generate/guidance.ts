@@ -2,7 +2,7 @@
 import type { Budgets } from '../../core/world/budgets.ts'
 import type { Choice } from '../../core/world/choice.ts'
 import type { Model } from '../../core/world/model.ts'
-import { byHand, type ScriptedRun } from '../../library/kit/scriptedRun.ts'
+import { byHand, type ScriptedRun } from '../../library/kit/script/scriptedRun.ts'
 
 /** A method of `ScriptedRun`, and its arguments. */
 export type Call = readonly [method: keyof ScriptedRun, ...args: readonly unknown[]]

@@ -1,6 +1,6 @@
 /** Finds, for each property of a protocol, the random runs and the search in which the protocol satisfies it. */
 
-import { englishList } from '../../core/base/text.ts'
+import { englishList } from '../../core/base/text/text.ts'
 import type { Protocol } from '../../core/world/model.ts'
 import { DELAY_MS } from '../../library/kit/underFaults.ts'
 import type { Workloads } from './chooseWorkloads.ts'

@@ -1,7 +1,7 @@
 /** Finds, for each property of a protocol, the largest search in which the protocol satisfies it. */
 
 import { catchError, ignoreError } from '../../core/base/errors.ts'
-import { englishList } from '../../core/base/text.ts'
+import { englishList } from '../../core/base/text/text.ts'
 import { count } from '../../core/base/verdict.ts'
 import { explore } from '../../core/run/explore/explore.ts'
 import { isUnjudged } from '../../core/run/neverAtRest.ts'
@@ -9,9 +9,9 @@ import { type Budgets, budgetsOf, budgetWords } from '../../core/world/budgets.t
 import type { Model, Protocol } from '../../core/world/model.ts'
 import { isSearchedByDefault } from '../../core/world/property.ts'
 import { makeModel } from '../../core/world/protocol.ts'
-import { CheckFailed } from '../../library/kit/checkFailure.ts'
-import { competing } from '../../library/kit/progress.ts'
-import { byHand } from '../../library/kit/scriptedRun.ts'
+import { CheckFailed } from '../../library/kit/failure/checkFailure.ts'
+import { competing } from '../../library/kit/script/progress.ts'
+import { byHand } from '../../library/kit/script/scriptedRun.ts'
 import { RUN_LIMITS } from '../../library/kit/underFaults.ts'
 import { finishOf } from './finishOf.ts'
 import { type Call, type Guidance, playCalls } from './guidance.ts'

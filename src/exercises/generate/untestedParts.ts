@@ -1,6 +1,6 @@
 /** Says what the generated checks leave untested, so that their author knows what to add. */
 import { canonicalText, type Json } from '../../core/base/canonical.ts'
-import { englishList } from '../../core/base/text.ts'
+import { englishList } from '../../core/base/text/text.ts'
 import { count } from '../../core/base/verdict.ts'
 import type { Body } from '../../core/node/node.ts'
 import type { Model } from '../../core/world/model.ts'

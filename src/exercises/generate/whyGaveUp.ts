@@ -1,9 +1,9 @@
 /** Says why one of a generator's searches has no verdict. */
-import { limitText, type Verdict } from '../../core/base/verdict.ts'
+import type { Verdict } from '../../core/base/verdict.ts'
 
 /** Returns the rest of a sentence whose subject is the search. */
 export function whyGaveUp({ reason, budget }: Verdict & { readonly kind: 'gaveUp' }): string {
   return reason === 'undecided'
     ? `can't decide within the limit "${budget}"`
-    : `reached its limit of ${limitText(budget)}`
+    : `reached its limit of ${budget}`
 }

@@ -2,7 +2,7 @@
  * Runs an answer in the sandbox on one of the program's own threads. A check kills a fork that exceeds a limit, but
  * `watch` runs handlers on the screen's thread, so here every limit must become an ordinary error.
  */
-import { grouped } from '../../core/base/localizableText.ts'
+import { grouped } from '../../core/base/text/localizableText.ts'
 import type { CompiledCode } from '../../host/compiler/compiledCode.ts'
 import { locateLine } from '../../host/compiler/locate.ts'
 import type { AnswerLog } from '../../host/sandbox/answerLog.ts'

@@ -1,7 +1,7 @@
 /** Locates the catalogs of exercises, such as `lessons/zh-CN/exercises/tcc.po`. */
 import { basename, dirname, resolve, sep } from 'node:path'
 import { packageRoot } from '../../host/files/packageRoot.ts'
-import { templateCatalog } from '../../lessons/format/languages.ts'
+import { templateCatalog } from '../../lessons/format/language/languages.ts'
 import type { Exercise } from '../format/exercise.ts'
 import { EXERCISES, nameOf, PROJECT } from '../format/exerciseFolders.ts'
 import { PROJECT_FOLDER, stageOf } from '../format/project.ts'

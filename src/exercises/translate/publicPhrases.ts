@@ -2,9 +2,9 @@
 
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Phrases } from '../../core/base/language.ts'
+import type { Phrases } from '../../core/base/text/language.ts'
 import { packageRoot } from '../../host/files/packageRoot.ts'
-import { languagesIn, templateCatalog } from '../../lessons/format/languages.ts'
+import { languagesIn, templateCatalog } from '../../lessons/format/language/languages.ts'
 import { poText } from '../../lessons/translate/poFile.ts'
 import { updateCatalog } from '../../lessons/translate/updateCatalog.ts'
 import { phrasesIn } from '../../lessons/translate/useLanguage.ts'

@@ -1,9 +1,10 @@
 /** Lays a language's catalogs over the exercises. This module is loaded only if a language was chosen. */
-import { addTemplates, type Phrases, t } from '../../core/base/language.ts'
+
 import { once } from '../../core/base/once.ts'
+import { addTemplates, type Phrases, t } from '../../core/base/text/language.ts'
 import { packageRoot } from '../../host/files/packageRoot.ts'
-import { templateCatalog } from '../../lessons/format/languages.ts'
-import { translator } from '../../lessons/format/translator.ts'
+import { templateCatalog } from '../../lessons/format/language/languages.ts'
+import { translator } from '../../lessons/format/language/translator.ts'
 import type { Replace } from '../../lessons/translate/passages.ts'
 import { phrasesIn } from '../../lessons/translate/useLanguage.ts'
 import type { Exercise } from '../format/exercise.ts'
@@ -20,8 +21,7 @@ export function translateExercises(
 ): void {
   const tables = new Map<string, Phrases>()
   const table = (file: string): Phrases => {
-    if (!tables.has(file)) tables.set(file, read(file))
-    return tables.get(file)!
+    return tables.getOrInsertComputed(file, () => read(file))
   }
   const lookUp =
     (file: string): Replace =>

@@ -1,7 +1,7 @@
 /** Compiles an application and its checks for the sandbox. */
 import type { BuildOptions, OnResolveResult, Plugin } from 'esbuild'
 import { getGlobals, getModules } from '../../core/app/process/globals.ts'
-import { type LocalizableText, sentence } from '../../core/base/localizableText.ts'
+import { type LocalizableText, sentence } from '../../core/base/text/localizableText.ts'
 import { type AnswerFolder, memoryFolder } from '../compiler/answerFolder.ts'
 import { bundleFolder } from '../compiler/bundle.ts'
 import { readBundle } from '../compiler/compile.ts'

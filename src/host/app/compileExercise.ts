@@ -1,7 +1,7 @@
 /** Compiles the two halves of an application exercise separately, so that the answer can't name anything in the checks. */
 import type { Plugin } from 'esbuild'
 import { getAnswerGlobals } from '../../core/app/process/answerScope.ts'
-import { data, sentence } from '../../core/base/localizableText.ts'
+import { data, sentence } from '../../core/base/text/localizableText.ts'
 import type { AnswerFolder } from '../compiler/answerFolder.ts'
 import type { CompileResult } from '../compiler/diagnostic.ts'
 import { onlyOwnFiles } from '../compiler/onlyOwnFiles.ts'

@@ -4,7 +4,7 @@ import { getGlobals, getModules, listShared, makeRequire } from '../../core/app/
 import { HOOKS } from '../../core/app/process/hooks.ts'
 import type { Program } from '../../core/app/process/program.ts'
 import { Refusal } from '../../core/app/refusal.ts'
-import { grouped, type LocalizableText, sentence } from '../../core/base/localizableText.ts'
+import { grouped, type LocalizableText, sentence } from '../../core/base/text/localizableText.ts'
 import type { CompiledCode } from '../compiler/compiledCode.ts'
 import { AnswerLog } from '../sandbox/answerLog.ts'
 import { ANSWER_FILE } from '../sandbox/globals.ts'

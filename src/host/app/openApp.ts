@@ -5,7 +5,7 @@ import { AppProblem, type Program } from '../../core/app/process/program.ts'
 import { reportProblem } from '../../core/app/search/runCheck.ts'
 import type { ParseSql } from '../../core/app/sql/parseTree.ts'
 import type { AppVerdict } from '../../core/base/app/appResult.ts'
-import { joined, prose } from '../../core/base/localizableText.ts'
+import { joined, prose } from '../../core/base/text/localizableText.ts'
 import type { CompileResult } from '../compiler/diagnostic.ts'
 import { loadApp } from './loadApp.ts'
 

@@ -1,6 +1,6 @@
 /** Bundles a file and its imports into one JavaScript module, with esbuild. */
 import type { BuildOptions, Message } from 'esbuild'
-import { lookalikeInError, lookalikeRemedy, lookalikeText } from '../../core/base/lookalike.ts'
+import { lookalikeInError, lookalikeRemedy, lookalikeText } from '../../core/base/text/lookalike.ts'
 import type { AnswerFolder } from './answerFolder.ts'
 import { placeText } from './compiledCode.ts'
 import { CORRECT_LINE, type Diagnostic, type Rejected, reject } from './diagnostic.ts'

@@ -1,6 +1,6 @@
 /** Compiles a cell of TypeScript, or a line typed at a prompt. */
 import type { TransformResult } from 'esbuild'
-import { lookalikeInError, lookalikeText } from '../../core/base/lookalike.ts'
+import { lookalikeInError, lookalikeText } from '../../core/base/text/lookalike.ts'
 import { NAMES } from '../sandbox/globals.ts'
 import { firstError } from './bundle.ts'
 import type { Place } from './compiledCode.ts'

@@ -1,8 +1,8 @@
 /** Reads the files and folders of a course, and reports file system errors with a path and a reason. */
 
 import { readdirSync, readFileSync } from 'node:fs'
-import { decodeText, EncodingProblem } from '../../core/base/decodeText.ts'
 import { catchError } from '../../core/base/errors.ts'
+import { decodeText, EncodingProblem } from '../../core/base/formats/decodeText.ts'
 import { exists } from './exists.ts'
 
 /** Thrown when a course file or folder can't be read. The message starts with its path. */

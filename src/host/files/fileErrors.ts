@@ -1,7 +1,7 @@
 /** Converts file system errors to a `WorkspaceProblem` that names the path and suggests a fix. */
 
 import { catchError } from '../../core/base/errors.ts'
-import { capitalize } from '../../core/base/text.ts'
+import { capitalize } from '../../core/base/text/text.ts'
 import { displayPath } from './displayPath.ts'
 
 /**

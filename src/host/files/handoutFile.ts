@@ -2,6 +2,7 @@
 
 import { join } from 'node:path'
 import * as v from 'valibot'
+import { withSlashes } from '../../migrations/handoutPaths.ts'
 import { CourseFileProblem, hasCourseFile, readCourseText } from './courseFiles.ts'
 
 export const HANDOUT_FILE = 'handout.json'
@@ -39,12 +40,6 @@ export function readHandoutRecord(folder: string): HandoutRecord | null {
   const read = v.safeParse(schema, readCourseText(file))
   if (read.success) return { ...read.output, files: withSlashes(read.output.files) }
   throw new CourseFileProblem(file, 'this file is damaged', 'get a fresh copy of the handout', false)
-}
-
-/** Earlier releases wrote backslashes on Windows. In a record that has slashes, a backslash is part of a name. */
-function withSlashes(files: HandoutRecord['files']): HandoutRecord['files'] {
-  if (Object.keys(files).some((path) => path.includes('/'))) return files
-  return Object.fromEntries(Object.entries(files).map(([path, hash]) => [path.replaceAll('\\', '/'), hash]))
 }
 
 /** Returns the hashes that a file can have if nobody has edited it. Empty if `handout` never wrote it. */

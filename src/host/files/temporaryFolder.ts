@@ -26,6 +26,12 @@ export function temporaryFolder(): string {
   })
 }
 
+/** Creates a temporary folder that is removed at the end of its `using` block. */
+export function scopedFolder(): Disposable & { readonly path: string } {
+  const path = temporaryFolder()
+  return { path, [Symbol.dispose]: () => rmSync(path, { recursive: true, force: true }) }
+}
+
 /** Runs `work`, which writes to the temporary folder, and converts its file errors to `MachineProblem`. */
 export function explainTemporaryErrors<T>(work: () => T): T {
   try {
@@ -73,12 +79,8 @@ function removeLeftovers(): void {
   if (isClean) return
   isClean = true
   for (const name of readdirSync(tmpdir())) {
-    // Folder names from earlier releases don't say where their owner ran, and the oldest have no process id.
-    const [, pid, space] = /^splitbrain-(?:(\d+)-(\w{6})?|types-|mutant-|wrong-)\w{6}$/.exec(name) ?? [
-      null,
-      null,
-    ]
-    if (pid === null || (pid !== undefined && !hasExited(Number(pid)))) continue
+    const [, pid, space] = /^splitbrain-(\d+)-(\w{6})\w{6}$/.exec(name) ?? []
+    if (pid === undefined || !hasExited(Number(pid))) continue
     const folder = join(tmpdir(), name)
     try {
       if (space === pidSpace() || Date.now() - statSync(folder).mtimeMs > MIN_ABANDONED_AGE_MS)

@@ -79,12 +79,9 @@ function read(lock: string): { readonly id: string; readonly text: string } | nu
   }
 }
 
-/**
- * Returns true if the lock's owner ran on this host and has exited. Lock files from older versions have no
- * host name and are assumed to be local.
- */
+/** Returns true if the lock's owner ran on this host and has exited. */
 function isOwnerGone(text: string): boolean {
-  const [pid, host = hostname()] = text.split(' ')
+  const [pid, host] = text.split(' ')
   return /^[1-9]\d*$/.test(pid!) && host === hostname() && hasExited(Number(pid))
 }
 

@@ -80,29 +80,11 @@ function removeAbandonedDrafts(folder: string): void {
   }
 }
 
-/**
- * Replaces a file that only splitbrain writes, and also removes the drafts of earlier releases, which are
- * called `FILE.PID.new`. Don't use this for files that users name or edit, because a file with such a name may
- * belong to the user.
- */
-export function writeOwnFile(file: string, text: string): void {
-  removeTemporaryFiles(file, hasExited)
-  writeAtomically(file, text)
-}
-
-/**
- * Removes the drafts of a file, including those of earlier releases. A draft is removed only if `isAbandoned`
- * returns true for the id of the process that wrote it.
- */
-export function removeTemporaryFiles(file: string, isAbandoned: (pid: number) => boolean): void {
+/** Removes every draft of a file. The caller must hold the file's lock. */
+export function removeDrafts(file: string): void {
   const target = followLinks(file)
-  const [folder, name, hash] = [dirname(target), basename(target), nameHash(target)]
-  for (const other of tryReadFolder(folder)) {
-    const draft = DRAFT.exec(other)
-    const older = other.startsWith(name) ? /^\.(\d+)\.new$/.exec(other.slice(name.length)) : null
-    const pid = (draft?.[2] === hash ? draft : older)?.[1]
-    if (pid !== undefined && isAbandoned(Number(pid))) rmSync(join(folder, other), { force: true })
-  }
+  for (const name of tryReadFolder(dirname(target)))
+    if (DRAFT.exec(name)?.[2] === nameHash(target)) rmSync(join(dirname(target), name), { force: true })
 }
 
 function discard(draft: string): void {

@@ -1,7 +1,7 @@
 /** Compression and cryptography from Node, which `#primitives` selects there. */
 import { createHash, createHmac, createPrivateKey, createPublicKey, sign, verify } from 'node:crypto'
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
-import type { Primitives } from '../../core/base/primitives.ts'
+import type { Primitives } from '../../core/base/platform/primitives.ts'
 
 export const primitives: Primitives = {
   deflate: (text) => deflateRawSync(text, { level: 9 }).toString('base64url'),

@@ -119,7 +119,7 @@ class Runs {
       for (const message of own)
         if (message.kind === 'run') this.finished.set(message.run.seed - this.job.firstSeed, message.run)
         else this.ended.set(worker, message)
-    for (const { worker, how } of exits) if (!this.ended.has(worker)) this.ended.set(worker, how)
+    for (const { worker, how } of exits) this.ended.getOrInsert(worker, how)
     return exits.length + messages.flat().length
   }
 

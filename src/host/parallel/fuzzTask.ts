@@ -1,6 +1,6 @@
 /** Executes a batch of `fuzz` runs received from a queue. */
 import { MessageChannel, Worker } from 'node:worker_threads'
-import type { PlatformUrl } from '../../core/base/platformTypes.ts'
+import type { PlatformUrl } from '../../core/base/platform/platformTypes.ts'
 import type { FuzzRun } from '../../core/run/fuzz/fuzzRuns.ts'
 import type { FuzzJob } from '../../core/scenario/session.ts'
 import { GuestWatch } from '../sandbox/guestWatch.ts'

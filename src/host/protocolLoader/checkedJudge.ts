@@ -39,7 +39,7 @@ export function checkedJudge(judge: Fields, protocol: string, property: string):
 
 /**
  * Returns a copy that throws `ProtocolMistake` when a field that it lacks is read. Most fields are needed only to
- * explain a violation, and a released course that never has one must keep passing.
+ * explain a violation, so a property that holds can do without them.
  */
 export function requiring(value: Fields, fields: readonly string[], what: string): Fields {
   const copy = { ...value }

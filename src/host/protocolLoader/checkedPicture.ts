@@ -1,7 +1,7 @@
 /** Validates the picture that a node of an instructor's protocol returns. */
 import * as v from 'valibot'
-import type { LiveRecord } from '../../core/base/liveView.ts'
-import { onlyFieldsOf } from '../../core/base/schema.ts'
+import { onlyFieldsOf } from '../../core/base/formats/schema.ts'
+import type { LiveRecord } from '../../core/base/views/liveView.ts'
 import type { NodePicture, PictureEntry } from '../../core/node/picture.ts'
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0))

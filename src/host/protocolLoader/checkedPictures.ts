@@ -1,9 +1,9 @@
 /** Validates what the `pictures` of an instructor's protocol return. */
 
 import * as v from 'valibot'
-import type { CarriedEntries } from '../../core/base/scene.ts'
-import { memberOf, onlyFieldsOf } from '../../core/base/schema.ts'
-import type { VoteKind } from '../../core/base/statePicture.ts'
+import { memberOf, onlyFieldsOf } from '../../core/base/formats/schema.ts'
+import type { CarriedEntries } from '../../core/base/views/scene.ts'
+import type { VoteKind } from '../../core/base/views/statePicture.ts'
 import type { Hold, Pictures, Tree, Vote } from '../../core/world/pictures.ts'
 import { checkedPicture } from './checkedPicture.ts'
 

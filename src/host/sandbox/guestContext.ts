@@ -1,8 +1,8 @@
 /** Wraps a handler's context so that it can be passed safely to guest code. */
 
 import type { Json } from '../../core/base/canonical.ts'
-import { grouped } from '../../core/base/localizableText.ts'
-import { deepCopy } from '../../core/base/structuralSharing.ts'
+import { deepCopy } from '../../core/base/state/structuralSharing.ts'
+import { grouped } from '../../core/base/text/localizableText.ts'
 import type { Body, Context, OperationId, Refusal } from '../../core/node/node.ts'
 import { presentInput } from '../../core/node/reorder.ts'
 import { copyData, textOf } from './copyData.ts'

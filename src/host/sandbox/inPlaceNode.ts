@@ -1,6 +1,6 @@
 /** Runs a guest node's handlers on its own state, without the copies that make the ordinary wrapper slow. */
 import type { Json, Value } from '../../core/base/canonical.ts'
-import { deepCopy } from '../../core/base/structuralSharing.ts'
+import { deepCopy } from '../../core/base/state/structuralSharing.ts'
 import type { Describe } from '../../core/node/description.ts'
 import type { AnyNode, Context, Message } from '../../core/node/node.ts'
 import { copyData } from './copyData.ts'

@@ -1,6 +1,6 @@
 /** Runs untrusted guest code in isolation from the host's objects. */
 import { ValueProblem } from '../../core/base/canonical.ts'
-import { grouped } from '../../core/base/localizableText.ts'
+import { grouped } from '../../core/base/text/localizableText.ts'
 import type { AnswerLog } from './answerLog.ts'
 import type { Execution } from './answerSource.ts'
 import { MAX_PARTS, ValueTooLarge } from './copyData.ts'

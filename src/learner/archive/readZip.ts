@@ -1,6 +1,7 @@
 /** Reads zip archives. */
-import { decodeText } from '../../core/base/decodeText.ts'
+
 import { attempt } from '../../core/base/errors.ts'
+import { decodeText } from '../../core/base/formats/decodeText.ts'
 import { crc32, inflate, viewOf } from './zipCodec.ts'
 
 export interface ZipEntry {

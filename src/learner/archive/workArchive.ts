@@ -1,5 +1,5 @@
 /** Reads and writes the archive that moves a learner's progress and files between browsers and terminals. */
-import { decodeLeniently } from '../../core/base/decodeText.ts'
+import { decodeLeniently } from '../../core/base/formats/decodeText.ts'
 import type { AnswerTexts } from '../../host/compiler/answerFolder.ts'
 import { NO_PROGRESS, readStoredProgress } from '../../learner/workspace/progress.ts'
 import { readZip, type ZipEntry, ZipProblem } from './readZip.ts'

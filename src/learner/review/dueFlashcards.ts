@@ -1,7 +1,7 @@
 /** Decides which flashcards are due, and in which order to ask them. */
 
-import { outlineOf } from '../../lessons/format/outline.ts'
 import { versionsOf } from '../../lessons/format/problem/versionCells.ts'
+import { outlineOf } from '../../lessons/format/structure/outline.ts'
 import { hasOpened, type Progress } from '../workspace/progress.ts'
 import { historyOf, type Reviews } from '../workspace/reviews.ts'
 import { claimOption, type Flashcard } from './flashcards.ts'

@@ -1,6 +1,6 @@
 /** Extracts the predictions, claims and interview questions that can be asked outside their lesson. */
 
-import { phrase, t } from '../../core/base/language.ts'
+import { phrase, t } from '../../core/base/text/language.ts'
 import {
   type Cell,
   type ClaimCell,
@@ -12,9 +12,9 @@ import {
 } from '../../lessons/format/lesson.ts'
 import { modelAnswer } from '../../lessons/format/modelAnswer.ts'
 import { type ShownOption, shownOptions, shuffleOptions } from '../../lessons/format/optionOrder.ts'
-import { isHeading, outlineOf } from '../../lessons/format/outline.ts'
 import type { Generated } from '../../lessons/format/problem/family.ts'
 import { versionsOf } from '../../lessons/format/problem/versionCells.ts'
+import { isHeading, outlineOf } from '../../lessons/format/structure/outline.ts'
 import { VERDICT_WORDS } from '../../lessons/run/claimWords.ts'
 import { JUDGMENTS, judgmentFor } from '../../lessons/run/judgments.ts'
 

@@ -1,8 +1,8 @@
 /** Orders the sections of a crash course by what the learner missed in its placement test. */
 
+import type { Path } from '../../lessons/format/course/paths.ts'
 import { type TopicSection, topicSections } from '../../lessons/format/digest/topicSections.ts'
 import type { Lesson } from '../../lessons/format/lesson.ts'
-import type { Path } from '../../lessons/format/paths.ts'
 import { NOT_BEGUN, type Progress, withLesson } from '../workspace/progress.ts'
 import { historyOf, type Reviews } from '../workspace/reviews.ts'
 import { type Flashcard, flashcardsOf } from './flashcards.ts'

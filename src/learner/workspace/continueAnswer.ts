@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
-import { decodeLeniently } from '../../core/base/decodeText.ts'
-import { say, t } from '../../core/base/language.ts'
+import { decodeLeniently } from '../../core/base/formats/decodeText.ts'
+import { say, t } from '../../core/base/text/language.ts'
 import { isStarter, startFiles } from '../../exercises/format/answerFiles.ts'
 import type { Exercise } from '../../exercises/format/exercise.ts'
 import { exerciseTranslator } from '../../exercises/format/exerciseTranslator.ts'

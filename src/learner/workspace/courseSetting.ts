@@ -5,7 +5,7 @@ import { attempt } from '../../core/base/errors.ts'
 import { displayPath } from '../../host/files/displayPath.ts'
 import { explainFileErrors, WorkspaceProblem } from '../../host/files/fileErrors.ts'
 import { programName } from '../../host/files/programName.ts'
-import { makeFolder, writeOwnFile } from '../../host/files/writeAtomically.ts'
+import { makeFolder, writeAtomically } from '../../host/files/writeAtomically.ts'
 import { readSetting } from './updateFile.ts'
 import { workspaceFolder } from './workspace.ts'
 
@@ -41,7 +41,7 @@ export function writeCourseSetting(folder: string, course: string): void {
   explainFileErrors(file, () => {
     makeFolder(folder)
     const setting: CourseSetting = { schemaVersion: 1, course }
-    writeOwnFile(file, `${JSON.stringify(setting, null, 2)}\n`)
+    writeAtomically(file, `${JSON.stringify(setting, null, 2)}\n`)
   })
 }
 

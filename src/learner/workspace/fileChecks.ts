@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot'
 import { attempt, ignoreError } from '../../core/base/errors.ts'
-import { objectOf } from '../../core/base/schema.ts'
+import { objectOf } from '../../core/base/formats/schema.ts'
 import { WorkspaceProblem } from '../../host/files/fileErrors.ts'
 import { readWorkspaceFile, tryUpdateFile } from './updateFile.ts'
 import { workspaceFolder } from './workspace.ts'

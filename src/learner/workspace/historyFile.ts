@@ -7,7 +7,7 @@ import { readWorkspaceFile, tryUpdateFile } from './updateFile.ts'
 
 const FILE = 'history'
 const MAX_LINES = 500
-/** Stands for a line break within an entry. It ends a line of TypeScript too, so earlier releases can run the entry. */
+/** Stands for a line break within an entry. */
 const LINE_SEPARATOR = '\u2028'
 
 interface PromptHistory {

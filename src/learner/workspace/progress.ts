@@ -1,14 +1,14 @@
 /** Defines, parses and merges a learner's progress. `ProgressFile` stores it on disk. */
 
 import * as v from 'valibot'
-import { type CellProgress, migrateLessonProgress } from '../../compat/cells/migrateProgress.ts'
 import { sum } from '../../core/base/collections.ts'
 import { attempt } from '../../core/base/errors.ts'
+import { objectOf } from '../../core/base/formats/schema.ts'
 import { ownValue } from '../../core/base/ownValue.ts'
-import { objectOf } from '../../core/base/schema.ts'
 import type { CheckReport, Exercise } from '../../exercises/format/exercise.ts'
 import { shownFailure } from '../../exercises/format/shownFailure.ts'
 import { type IncidentWork, mergeWork, type WorkChange } from '../../lessons/incident/incidentWork.ts'
+import { type CellProgress, migrateProgress } from '../../migrations/cells/migrateProgress.ts'
 
 export interface LessonProgress extends CellProgress {
   /** Whether every cell that counts toward completion has been done. */
@@ -18,7 +18,8 @@ export interface LessonProgress extends CellProgress {
     readonly block: string
     readonly offset: number
     readonly focus: string | null
-    readonly layout?: unknown
+    /** The anchor of the heading above the block, which finds the place again once paragraphs have moved. */
+    readonly section?: unknown
   } | null
   /** The verdict that the learner gave for each claim. */
   readonly judged?: { readonly [claim: string]: string } | undefined
@@ -71,7 +72,6 @@ interface CodeVerdict {
 
 const MAX_CODE_VERDICTS = 20
 
-/** Earlier releases know only lessons and exercises, so they open that, and ignore the other fields. */
 export interface LastPlace {
   readonly kind: 'lesson' | 'exercise'
   readonly id: string
@@ -83,7 +83,7 @@ export interface Progress {
   readonly schemaVersion: 1
   /** The most recently opened screen. */
   readonly last: LastPlace | null
-  /** The id of the chosen path. Earlier releases ignore this field. */
+  /** The id of the chosen path. */
   readonly path?: string | undefined
   readonly lessons: { readonly [id: string]: LessonProgress }
   readonly exercises: { readonly [id: string]: ExerciseProgress }
@@ -122,16 +122,9 @@ export function readStoredProgress(text: string): StoredProgress {
   if (value === undefined) return { progress: NO_PROGRESS, state: 'damaged' }
   const version = v.is(VERSION, value) ? value.schemaVersion : 0
   const read = v.safeParse(PROGRESS, version > 1 ? { ...(value as object), schemaVersion: 1 } : value)
-  const progress = read.success ? withFixedIds(read.output, v.is(FIRST_RELEASE, value)) : NO_PROGRESS
+  const progress = read.success ? migrateProgress(read.output, value) : NO_PROGRESS
   if (version > 1) return { progress, state: 'newer' }
   return { progress, state: hasAllOf(progress, value) ? 'whole' : 'damaged' }
-}
-
-function withFixedIds(progress: Progress, isFirstRelease: boolean): Progress {
-  const lessons = Object.entries(progress.lessons).map(
-    ([id, lesson]) => [id, migrateLessonProgress(id, lesson, isFirstRelease)] as const,
-  )
-  return { ...progress, lessons: Object.fromEntries(lessons) }
 }
 
 /** Returns whether every value in `part` appears at the same path in `whole`. */
@@ -157,17 +150,6 @@ const number = field(v.number(), 0)
 const names = field(v.array(v.string()), [])
 
 const VERSION = v.looseObject({ schemaVersion: v.number() })
-
-/**
- * Matches a file that has been written only by the first release. Later releases add `hinted` to every
- * exercise.
- */
-const FIRST_RELEASE = v.looseObject({
-  exercises: v.pipe(
-    objectOf(v.looseObject({ hinted: v.optional(v.never()) })),
-    v.check((exercises) => Object.keys(exercises).length > 0),
-  ),
-})
 
 const PLACE = v.looseObject({ block: v.string(), offset: v.number(), focus: v.nullable(v.string()) })
 
@@ -413,7 +395,7 @@ export function exerciseStatusOf(
 ): Standing {
   if (progress === undefined || progress.checks === 0) return hasAnswer ? 'started' : 'not started'
   if (!progress.passed || failsNewerChecks(progress, edition)) return 'started'
-  // Results saved by the first release don't record which version of the checks was passed.
+  // A stored pass may not say which version of the checks it was.
   const known = progress.passedEditions.length > 0
   return known && !progress.passedEditions.includes(edition) ? 'stale' : 'passed'
 }

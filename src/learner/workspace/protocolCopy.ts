@@ -3,13 +3,13 @@
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs'
 import { dirname, join, relative, sep } from 'node:path'
-import { decodeLeniently } from '../../core/base/decodeText.ts'
 import { attempt } from '../../core/base/errors.ts'
+import { decodeLeniently } from '../../core/base/formats/decodeText.ts'
 import { strictCompilerOptions } from '../../exercises/format/answerTypes.ts'
 import { exists, readIfExists } from '../../host/files/exists.ts'
 import { explainFileErrors } from '../../host/files/fileErrors.ts'
 import { packageRoot } from '../../host/files/packageRoot.ts'
-import { datedName, makeFolder, writeAtomically, writeOwnFile } from '../../host/files/writeAtomically.ts'
+import { datedName, makeFolder, writeAtomically } from '../../host/files/writeAtomically.ts'
 import type { Sources } from '../../host/protocolLoader/compiledModule.ts'
 
 /** Records a hash of each file as it was copied, which tells an edited file from an outdated one. */
@@ -48,8 +48,8 @@ export class ProtocolCopy {
         if (!exists(path) || textOf(path) !== text) writeAtomically(path, text)
         copied[file] = hashOf(text)
       }
-      writeOwnFile(join(this.folder, MANIFEST), `${JSON.stringify(copied, null, 2)}\n`)
-      writeOwnFile(join(this.folder, 'tsconfig.json'), tsconfigText())
+      writeAtomically(join(this.folder, MANIFEST), `${JSON.stringify(copied, null, 2)}\n`)
+      writeAtomically(join(this.folder, 'tsconfig.json'), tsconfigText())
       return isNew
     })
   }

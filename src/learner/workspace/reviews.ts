@@ -1,7 +1,7 @@
 /** Defines, parses and merges the history of a learner's reviews. `ReviewFile` stores it on disk. */
 import * as v from 'valibot'
 import { attempt } from '../../core/base/errors.ts'
-import { anyObject } from '../../core/base/schema.ts'
+import { anyObject } from '../../core/base/formats/schema.ts'
 
 /** How well the learner recalled a flashcard, from worst to best. */
 export const RATINGS = ['again', 'hard', 'good', 'easy'] as const

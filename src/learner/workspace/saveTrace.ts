@@ -1,7 +1,7 @@
 /** Saves a trace in the workspace under a name chosen by the learner. */
 
 import { attempt } from '../../core/base/errors.ts'
-import { type Line, toned } from '../../core/base/view.ts'
+import { type Line, toned } from '../../core/base/views/view.ts'
 import { readStory } from '../../core/run/trace/trace.ts'
 import { displayPath } from '../../host/files/displayPath.ts'
 import { WorkspaceProblem } from '../../host/files/fileErrors.ts'

@@ -2,7 +2,6 @@
 
 import { readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { isReleasedStoreFile, isReleasedStoreStarter } from '../../compat/starters/releasedStores.ts'
 import { PROTOCOL_FILE, TEMPLATES, type Template } from '../../exercises/format/programStore.ts'
 import { PROJECT_FOLDER, storeFiles } from '../../exercises/format/project.ts'
 import { givenText, isTranslatedCopy } from '../../exercises/format/translatedCopy.ts'
@@ -10,6 +9,7 @@ import { displayPath } from '../../host/files/displayPath.ts'
 import { exists } from '../../host/files/exists.ts'
 import { explainFileErrors, WorkspaceProblem } from '../../host/files/fileErrors.ts'
 import { makeFolder, writeAtomically } from '../../host/files/writeAtomically.ts'
+import { isReleasedStoreFile, isReleasedStoreStarter } from '../../migrations/starters/releasedStores.ts'
 import { SETTINGS_FILE, sourceFiles } from '../../systems/runtime/standalone/lockstep/settings.ts'
 import { projectFolder, type Workspace } from './workspace.ts'
 

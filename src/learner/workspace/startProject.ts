@@ -2,7 +2,6 @@
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { isReleasedStoreFile, isReleasedStoreStarter } from '../../compat/starters/releasedStores.ts'
 import type { Exercise } from '../../exercises/format/exercise.ts'
 import { isProgramEntry, templateOf } from '../../exercises/format/programStore.ts'
 import { KIT_FILE, type StoreCode, storeFiles } from '../../exercises/format/project.ts'
@@ -10,6 +9,7 @@ import { givenText } from '../../exercises/format/translatedCopy.ts'
 import { exists } from '../../host/files/exists.ts'
 import { explainFileErrors } from '../../host/files/fileErrors.ts'
 import { writeAtomically } from '../../host/files/writeAtomically.ts'
+import { isReleasedStoreFile, isReleasedStoreStarter } from '../../migrations/starters/releasedStores.ts'
 import { inTheWay, isStoreStarter, startProgram, storeStarters } from './startProgram.ts'
 import { answerFile, openAnswer, projectFolder, type Workspace } from './workspace.ts'
 

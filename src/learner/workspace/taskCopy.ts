@@ -7,7 +7,7 @@ import { applyEdits, type Edit, placeTokens, unlink } from '../../core/draw/mark
 import { exerciseTranslator } from '../../exercises/format/exerciseTranslator.ts'
 import type { TaskReference } from '../../exercises/format/taskReference.ts'
 import { exists } from '../../host/files/exists.ts'
-import { writeOwnFile } from '../../host/files/writeAtomically.ts'
+import { writeAtomically } from '../../host/files/writeAtomically.ts'
 import { shownImage } from '../../lessons/format/media/findImage.ts'
 
 /** The last line of a copy. Its hash shows whether the learner has edited the text above it. */
@@ -51,7 +51,7 @@ function keepCopy(file: string, copy: string): void {
       const before = readFileSync(file, 'utf8')
       if (before === text || !isUneditedCopy(before)) return
     }
-    writeOwnFile(file, text)
+    writeAtomically(file, text)
   } catch (error) {
     // The copy is a convenience, so an answer in a read-only or full folder can still be checked.
     if ((error as NodeJS.ErrnoException).code === undefined) throw error

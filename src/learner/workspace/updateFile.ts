@@ -1,19 +1,13 @@
 /** Updates a workspace file that other processes may be updating concurrently. */
 
 import { dirname, join } from 'node:path'
-import { decodeLeniently, decodeText } from '../../core/base/decodeText.ts'
 import { attempt, catchError } from '../../core/base/errors.ts'
+import { decodeLeniently, decodeText } from '../../core/base/formats/decodeText.ts'
 import { displayPath } from '../../host/files/displayPath.ts'
 import { exists, readIfExists } from '../../host/files/exists.ts'
 import { explainFileErrors, WorkspaceProblem } from '../../host/files/fileErrors.ts'
 import { withLock } from '../../host/files/withLock.ts'
-import {
-  backUp,
-  makeFolder,
-  removeTemporaryFiles,
-  writeAtomically,
-  writeOwnFile,
-} from '../../host/files/writeAtomically.ts'
+import { backUp, makeFolder, removeDrafts, writeAtomically } from '../../host/files/writeAtomically.ts'
 import type { Workspace } from './workspace.ts'
 
 /** Reads a workspace file, or returns null if it doesn't exist. Throws `WorkspaceProblem` on failure. */
@@ -57,7 +51,7 @@ export function updateFile(
   const file = join(folder, name)
   const tryOnce = (isHeld: () => boolean): { readonly backup: string | null } | null => {
     // Every writer holds the lock, so no temporary file is still in use.
-    removeTemporaryFiles(file, () => true)
+    removeDrafts(file)
     const bytes = readBytes(file)
     const before = bytes && decodeLeniently(bytes)
     const text = change(before)
@@ -83,7 +77,7 @@ export function tryUpdateFile(...update: Parameters<typeof updateFile>): boolean
 
 /** Writes the spare copy of a file. This is best-effort, because saving the file reports any problem. */
 export function writeCopy({ folder }: Workspace, name: string, text: string): void {
-  attempt(() => writeOwnFile(join(folder, name), text), null)
+  attempt(() => writeAtomically(join(folder, name), text), null)
 }
 
 function readBytes(file: string): Uint8Array | null {

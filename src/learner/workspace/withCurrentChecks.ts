@@ -9,7 +9,7 @@ import {
   versionOfHash,
 } from '../../exercises/format/renames.ts'
 import { CourseFileProblem } from '../../host/files/courseFiles.ts'
-import { currentCourse } from '../../lessons/format/currentCourse.ts'
+import { currentCourse } from '../../lessons/format/course/currentCourse.ts'
 import type { ExerciseProgress, Progress } from './progress.ts'
 
 /** Returns the renames of the exercise with this id. */
@@ -77,7 +77,6 @@ export function courseRenames(): RenamesById {
     }
   }
   return (id) => {
-    if (!known.has(id)) known.set(id, read(id))
-    return known.get(id)!
+    return known.getOrInsertComputed(id, () => read(id))
   }
 }

@@ -23,13 +23,8 @@ import { exists, readIfExists } from '../../host/files/exists.ts'
 import { explainFileErrors, WorkspaceProblem } from '../../host/files/fileErrors.ts'
 import { makeWritable } from '../../host/files/makeWritable.ts'
 import { tryReadText } from '../../host/files/tryRead.ts'
-import {
-  backUp,
-  datedName,
-  makeFolder,
-  writeAtomically,
-  writeOwnFile,
-} from '../../host/files/writeAtomically.ts'
+import { backUp, datedName, makeFolder, writeAtomically } from '../../host/files/writeAtomically.ts'
+import { isGeneratedTsconfig } from '../../migrations/starters/generatedTsconfig.ts'
 import { sourceFiles } from '../../systems/runtime/standalone/lockstep/settings.ts'
 import { copyReference, copyTask } from './taskCopy.ts'
 
@@ -209,7 +204,7 @@ export function resetAnswer(workspace: Workspace, exercise: Exercise, now: Date)
       // Let read errors propagate, so that an unreadable answer isn't mistaken for a missing one.
       return exists(own) && readFileSync(own, 'utf8') !== givenText(path)
     })
-    // Earlier releases copied these with the permissions of a read-only install.
+    // A file may be read-only.
     for (const { name } of [...startFiles(exercise), ...firstScenarios(exercise)])
       makeWritable(join(folder, name))
     // Make all backups first, so that a full disk leaves the answer untouched.
@@ -252,26 +247,21 @@ function tsconfigText(compilerOptions = answerCompilerOptions()): string {
 
 /**
  * Creates tsconfig.json, or updates the file so that it points to this installation's type declarations. A
- * file that the learner has edited is left alone. Earlier releases wrote the strict options.
+ * file that the learner has edited is left alone.
  */
 function writeTsconfig(file: string): void {
   const text = tsconfigText()
   const before = exists(file) ? readFileSync(file, 'utf8') : null
-  const generated = [text, tsconfigText(strictCompilerOptions())].map(comparable)
-  if (before === null || (before !== text && generated.includes(comparable(before)))) writeOwnFile(file, text)
+  if (
+    before === null ||
+    (before !== text && isGeneratedTsconfig(before, [text, tsconfigText(strictCompilerOptions())]))
+  )
+    writeAtomically(file, text)
 }
 
 /** The workspace's own configuration covers only `answers`, and the learner may have edited it. */
 function writeProjectTsconfig(folder: string): void {
   const file = join(folder, 'tsconfig.json')
   const config = { extends: '../tsconfig.json', include: ['.', `../${GLOBALS}`], exclude: [BACKUPS] }
-  if (!exists(file)) writeOwnFile(file, `${JSON.stringify(config, null, 2)}\n`)
-}
-
-/** Removes the parts of a tsconfig.json that differ between installations and releases. */
-function comparable(text: string): string {
-  return text
-    .replace(/,\s*"splitbrain\/app": \[\s*"[^"]*appAnswer\.d\.ts"\s*\]/, '')
-    .replace(/"[^"]*(?:index|answer)\.d\.ts"/, '')
-    .replace(/"target": "es202[34]"/, '')
+  if (!exists(file)) writeAtomically(file, `${JSON.stringify(config, null, 2)}\n`)
 }

@@ -1,6 +1,6 @@
 /** Builds the output of `show code` and `show flaw`. It has no line numbers, so that lessons can record it. */
 import { UnknownName } from '../../core/base/unknownName.ts'
-import { type Line, linesView, plain, toned, type View } from '../../core/base/view.ts'
+import { type Line, linesView, plain, toned, type View } from '../../core/base/views/view.ts'
 import { wrapSpans } from '../../core/draw/wrap.ts'
 import { figureOf } from '../../core/protocols/index.ts'
 import type { CodeForm, CodeViewer, Run } from '../../core/scenario/session.ts'
@@ -116,7 +116,7 @@ function ruleText(rule: string, { text, arrow }: SourceFunction): readonly strin
 
 /** Quotes the statements that call a rule. Pictures call rules too, but don't affect a run. */
 function callSites({ functions }: ProtocolSource, rule: string): Line[] {
-  const call = new RegExp(`\\b(?:\\w*[rR]ules?|is)\\.${rule.replace(/\W/g, '\\$&')}\\b`)
+  const call = new RegExp(`\\b(?:\\w*[rR]ules?|is)\\.${RegExp.escape(rule)}\\b`)
   const named = functions.filter(({ isAnonymous, file }) => !isAnonymous && !file.endsWith('Picture.ts'))
   const sites = named.flatMap((code) => {
     // A line belongs to the innermost named function around it.

@@ -1,5 +1,5 @@
 /** Renders source code as highlighted lines that wrap with a hanging indent. */
-import { type Line, lineText, plain, toned } from '../../core/base/view.ts'
+import { type Line, lineText, plain, toned } from '../../core/base/views/view.ts'
 import { highlight } from '../../core/draw/markdown/highlight.ts'
 import { LISTING_WIDTH, lineWidth, wrapSpans } from '../../core/draw/wrap.ts'
 import type { SourceFunction } from './outline.ts'

@@ -1,6 +1,6 @@
 /** Finds the code that one step of a trace ran, and renders it with those lines marked. */
-import { say } from '../../core/base/language.ts'
-import { type Line, plain, toned } from '../../core/base/view.ts'
+import { say } from '../../core/base/text/language.ts'
+import { type Line, plain, toned } from '../../core/base/views/view.ts'
 import { wrapSpans } from '../../core/draw/wrap.ts'
 import { observeHandlers } from '../../core/node/handlerObserver.ts'
 import type { StepInput } from '../../core/node/input.ts'

@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as v from 'valibot'
-import { decodeText } from '../../core/base/decodeText.ts'
+import { decodeText } from '../../core/base/formats/decodeText.ts'
 import { parseYaml } from '../../core/base/yaml/parseYaml.ts'
 import { yamlProblem } from '../../core/base/yaml/yamlProblem.ts'
 import { dropComments } from '../../core/draw/markdown/comments.ts'
@@ -12,9 +12,9 @@ import { hasCourseFile, readCourseFile, readCourseText } from '../../host/files/
 import { kitFile } from '../../host/files/kitFile.ts'
 import { packageRoot } from '../../host/files/packageRoot.ts'
 import { tryReadJson } from '../../host/files/tryRead.ts'
-import { CourseProblem } from './courseFolder.ts'
-import { currentCourse } from './currentCourse.ts'
-import { translator } from './translator.ts'
+import { CourseProblem } from './course/courseFolder.ts'
+import { currentCourse } from './course/currentCourse.ts'
+import { translator } from './language/translator.ts'
 
 export const GLOSSARY_FILE = 'glossary.yaml'
 
@@ -34,8 +34,6 @@ export interface Term {
   readonly lessons: readonly string[]
   /** Whether the word also has an everyday meaning, so that it counts as a term only in its `lessons`. */
   readonly everyday?: boolean | undefined
-  /** The released spelling of `everyday`, which gave a reason. */
-  readonly earlier?: string | undefined
 }
 
 const TERMS: v.GenericSchema<unknown, readonly Term[]> = v.array(
@@ -47,7 +45,6 @@ const TERMS: v.GenericSchema<unknown, readonly Term[]> = v.array(
     says: v.string(),
     lessons: v.array(v.string()),
     everyday: v.optional(v.boolean()),
-    earlier: v.optional(v.string()),
   }),
 )
 

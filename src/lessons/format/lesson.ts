@@ -1,6 +1,6 @@
 /** Defines a lesson as a sequence of prose and cells. */
-import type { Algorithm } from '../../core/base/algorithm.ts'
-import type { FigureRun } from '../../core/base/figure.ts'
+import type { Algorithm } from '../../core/base/views/algorithm.ts'
+import type { FigureRun } from '../../core/base/views/figure.ts'
 import type { Family, Generated } from './problem/family.ts'
 
 export interface Lesson {
@@ -21,6 +21,8 @@ export interface Lesson {
   readonly parts: readonly Part[]
   /** The line on which the evidence starts. `placeOf` converts such lines to those of its file. */
   readonly evidenceLine?: number
+  /** Whether it comes with the program, so that its recordings are always of this release. */
+  readonly isBuiltIn?: boolean
   /** The private protocols whose cells have recordings. */
   readonly recordedProtocols?: readonly string[]
   /** Set on a learner's own file, which has no number, unit, minutes or ending, and doesn't count as progress. */
@@ -36,7 +38,7 @@ export interface NotebookFacts {
   /** A sentence that names the blocks that look like cells but don't run, or null if there are none. */
   readonly skipped: string | null
   /** The output below `----`, by the line of its cell. Only `run` compares it, so the cells themselves have none. */
-  readonly recordings?: { readonly [line: number]: string | null }
+  readonly recordings?: { readonly [line: number]: Pick<RunCell, 'expected' | 'release'> }
   /** The `data:` addresses that are too long to parse, by the short address that replaces each in the text. */
   readonly pastedImages: { readonly [address: string]: string }
   /** The `ts protocol` blocks as one module, in which every line has its number in the file. Null if there are none. */
@@ -105,6 +107,8 @@ export interface ScenarioCell extends RunCellBase {
   readonly commands: readonly { readonly text: string; readonly line: number }[]
   /** The expected output, or null if the author has not recorded it yet. */
   readonly expected: string | null
+  /** The release that recorded it, if its separator names one. */
+  readonly release?: string
   readonly own: CellOrigin
   /** The events that must occur for the run to support a claim, as listed in `occurs=`. */
   readonly occurs?: readonly string[]
@@ -118,6 +122,7 @@ export interface TypeScriptCell extends RunCellBase {
   /** Set on a `ts app` block, which is a program of its own: it shares no names and no run with other cells. */
   readonly isApp?: true
   readonly expected: string | null
+  readonly release?: string
   readonly own: CellOrigin
 }
 
@@ -175,6 +180,7 @@ export interface LabCell extends CellBase {
   readonly kind: 'lab'
   readonly commands: readonly { readonly text: string; readonly line: number }[]
   readonly expected: string | null
+  readonly release?: string
   /** The servers that produced the recorded output, such as `Redis 7.0.15`. */
   readonly recorded: string | null
 }

@@ -1,8 +1,8 @@
 /** Puts a lesson's front matter into words, for every medium. */
-import { t } from '../../core/base/language.ts'
-import { andList } from '../../core/base/phrasing.ts'
-import { currentLessons } from './course.ts'
-import { lessonNumber } from './currentCourse.ts'
+import { t } from '../../core/base/text/language.ts'
+import { andList } from '../../core/base/text/phrasing.ts'
+import { currentLessons } from './course/course.ts'
+import { lessonNumber } from './course/currentCourse.ts'
 import type { Lesson } from './lesson.ts'
 
 export interface LessonFacts {

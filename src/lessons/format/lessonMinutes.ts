@@ -2,8 +2,8 @@
 
 import { withoutComments } from '../../core/draw/markdown/htmlTags.ts'
 import { type Cell, isAppCell, type Part } from './lesson.ts'
-import { mainLineOf } from './mainLine.ts'
 import { shownSource } from './setup.ts'
+import { mainLineOf } from './structure/mainLine.ts'
 
 /** The assumed reading speed for someone reading technical text in a second language. */
 const WORDS_PER_MINUTE = 100

@@ -2,10 +2,10 @@
 
 import { isUtf8 } from 'node:buffer'
 import { join } from 'node:path'
-import { decodeText } from '../../core/base/decodeText.ts'
+import { decodeText } from '../../core/base/formats/decodeText.ts'
 import { hasCourseFile, readCourseFile, readCourseText } from '../../host/files/courseFiles.ts'
-import { evidenceFile, joinSource, splitSource } from './evidence.ts'
 import { versionsFile } from './problem/versionsFile.ts'
+import { evidenceFile, joinSource, splitSource } from './structure/evidence.ts'
 
 /** The bytes of a lesson's files. A missing file has the value `MISSING`, or is left out if it is the last. */
 export type LessonBytes = readonly [lesson: Uint8Array, ...evidenceAndVersions: Uint8Array[]]

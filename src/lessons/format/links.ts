@@ -1,7 +1,7 @@
 /** Collects the lessons and sources that a lesson links to. */
 
 import type { Tokens } from 'marked'
-import { t } from '../../core/base/language.ts'
+import { t } from '../../core/base/text/language.ts'
 import { conventionsNote } from '../../core/draw/algorithm/algorithmWords.ts'
 import { parseReference } from '../../core/draw/markdown/citations.ts'
 import { plainInline } from '../../core/draw/markdown/inlineSpans.ts'
@@ -71,6 +71,6 @@ function describeRelation(other: Lesson, lesson: Lesson, prose: string): string 
 }
 
 export function namesClaim(text: string, claim: string): boolean {
-  const escaped = claim.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
+  const escaped = RegExp.escape(claim)
   return new RegExp(`(^|[^\\w-])${escaped}($|[^\\w-])`).test(text)
 }

@@ -1,5 +1,5 @@
 /** Writes out the answer to an interview question, with its key points and its follow-up. */
-import { t } from '../../core/base/language.ts'
+import { t } from '../../core/base/text/language.ts'
 import { figureNumbers } from './figure/figureNumbers.ts'
 import type { Cell, Lesson, QuestionCell } from './lesson.ts'
 

@@ -2,10 +2,10 @@
 
 import type { Token, Tokens } from 'marked'
 import { attempt, catchError } from '../../core/base/errors.ts'
-import { type FrontMatter, FrontMatterProblem, readFrontMatter } from '../../core/base/frontMatter.ts'
-import { phrase } from '../../core/base/language.ts'
-import { lookalikeIn, lookalikeText } from '../../core/base/lookalike.ts'
-import { findExcess } from '../../core/base/markdownLimits.ts'
+import { type FrontMatter, FrontMatterProblem, readFrontMatter } from '../../core/base/formats/frontMatter.ts'
+import { findExcess } from '../../core/base/formats/markdownLimits.ts'
+import { phrase } from '../../core/base/text/language.ts'
+import { lookalikeIn, lookalikeText } from '../../core/base/text/lookalike.ts'
 import { DrawingProblem, parseDrawing } from '../../core/draw/declared/parseDrawing.ts'
 import { dropComments, findComments, stripComments } from '../../core/draw/markdown/comments.ts'
 import { isFoldTag } from '../../core/draw/markdown/extensions.ts'
@@ -13,17 +13,17 @@ import { lexBlocks } from '../../core/draw/markdown/lexer.ts'
 import { rowAt } from '../../core/draw/markdown/placeTokens.ts'
 import { nearest } from '../../core/scenario/words.ts'
 import { CellProblem } from './cellProblem.ts'
-import { evidenceFile, evidenceLineAfter, placeOf, splitSource } from './evidence.ts'
 import { drawingsOf } from './figure/drawings.ts'
 import { numberDrawings } from './figure/figureNumbers.ts'
 import { type Cell, isNamed, isRun, type Lesson, mustHold, type Part } from './lesson.ts'
 import { lessonMinutes } from './lessonMinutes.ts'
 import { markInjectedBugs } from './markInjectedBugs.ts'
-import { balanceParts, outlineOf } from './outline.ts'
 import { isFamily, parseFamily } from './problem/parseFamily.ts'
 import { familiesOf, withVersions } from './problem/versionCells.ts'
 import { parseVersions } from './problem/versionsFile.ts'
 import { isCell, readCell } from './readCell.ts'
+import { evidenceFile, evidenceLineAfter, placeOf, splitSource } from './structure/evidence.ts'
+import { balanceParts, outlineOf } from './structure/outline.ts'
 
 /** A syntax error in a lesson file. The message gives the location and a suggested fix. */
 export class LessonProblem extends Error {
@@ -220,7 +220,7 @@ export function partsOf(file: string, body: string, bodyLine: number, dialect: D
       parts.push({ kind: 'prose', markdown: token.raw, line, family })
     } else if (token.type === 'code' && isCell(info, token.text)) {
       const cell = parseAt(file, line, () => readCell(info, token.text, line, cells + 1))
-      // Earlier releases displayed these as text, so they must not shift the generated ids below them.
+      // These always have an id, so adding one doesn't shift the generated ids below it.
       if (!['question', 'lab', 'algorithm'].includes(cell.kind)) cells++
       parts.push({ kind: 'cell', cell, line })
     } else if (token.type === 'html' && /^<!--\s*solution/.test(token.raw))

@@ -3,6 +3,7 @@
 import { joinCjkLines } from '../../core/draw/cjk.ts'
 import { dropComments } from '../../core/draw/markdown/comments.ts'
 import { parseScenario } from '../../core/scenario/play.ts'
+import { SEPARATOR } from '../../core/scenario/recording/separator.ts'
 import { isEventPattern } from '../../core/scenario/requiredEvents.ts'
 import { startsServers } from '../../systems/lab/labScript.ts'
 import { parseAlgorithm } from './algorithm/parseAlgorithm.ts'
@@ -46,16 +47,13 @@ const REQUIRED_PARTS: { readonly [verdict in ClaimVerdict]: readonly ProofPart[]
   opinion: ['numbers'],
 }
 
-/** The line that separates a cell's commands from its output. */
-const SEPARATOR = /^----\s*$/m
-
 /** Matches the info string of a block of application code. */
 export const APP_FENCE = /^ts\s+app(?=\s|$)/
 
 /**
  * Returns true if a fenced block is a cell. A `ts` block with no id and no output is display-only, and so are
  * a `ts app`, `question` or `lab` block with no id, a `lab` block that starts no servers and an `algorithm` block with
- * no protocol, as in earlier releases.
+ * no protocol.
  */
 export function isCell(lang: string, text: string): boolean {
   const kind = lang.split(/\s/)[0]!
@@ -126,8 +124,8 @@ export function readCell(lang: string, text: string, line: number, position: num
 /** Builds a runnable cell from the text between its fences. The opening fence is on `line`. */
 export function runCell(kind: RunCell['kind'], id: string, text: string, line: number): RunCell {
   const source = text.split(SEPARATOR)[0]!.trimEnd()
-  const { commands, expected } = parseScenario(text)
-  const run = { id, source, expected, own: null, line }
+  const { commands, ...recording } = parseScenario(text)
+  const run = { id, source, ...recording, own: null, line }
   return kind === 'ts'
     ? { kind, ...run }
     : { kind, ...run, commands: commands.map((c) => ({ ...c, line: c.line + line })) }
@@ -135,7 +133,8 @@ export function runCell(kind: RunCell['kind'], id: string, text: string, line: n
 
 /** Builds a cell of the same kind, id and place from another text. */
 export function rebuildCell(cell: RunCell, text: string): RunCell {
-  const rebuilt = runCell(cell.kind, cell.id, text, cell.line)
+  const { release } = cell
+  const rebuilt = { ...(release && { release }), ...runCell(cell.kind, cell.id, text, cell.line) }
   return rebuilt.kind === 'ts' && isAppCell(cell) ? { ...rebuilt, isApp: true } : rebuilt
 }
 
@@ -223,8 +222,9 @@ function answerOf(text: string): Pick<QuestionCell, 'answer' | 'keyPoints' | 'fo
 
 /** Returns the text above and below the first separator, trimmed. */
 export function splitAtSeparator(text: string): readonly [above: string, below: string] {
-  const at = text.search(SEPARATOR)
-  return at < 0 ? [text.trim(), ''] : [text.slice(0, at).trim(), text.slice(at + '----'.length).trim()]
+  const found = SEPARATOR.exec(text)
+  if (found === null) return [text.trim(), '']
+  return [text.slice(0, found.index).trim(), text.slice(found.index + found[0].length).trim()]
 }
 
 function claimOf(info: ReadonlyMap<string, string>, text: string): Omit<ClaimCell, 'source' | 'line'> {

@@ -1,5 +1,5 @@
 /** Detects likely typos and suggests corrections. */
-import { editDistance } from '../../core/base/text.ts'
+import { editDistance } from '../../core/base/text/text.ts'
 
 /** Returns true if `word` differs from `intended` only by a typo, capitalization, spacing or punctuation. */
 export function isTypoOf(word: string, intended: string): boolean {

@@ -1,5 +1,5 @@
 /** Defines the gallery's entry for a protocol, as plain data that the website and the terminal share. */
-import { phrase, say, t } from '../../core/base/language.ts'
+import { phrase, say, t } from '../../core/base/text/language.ts'
 
 export interface GalleryEntry {
   /** The name of the protocol. */

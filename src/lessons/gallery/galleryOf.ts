@@ -1,9 +1,11 @@
 /** Builds the gallery, and finds the sections of the lessons that explain each protocol, property and variant. */
-import { say, t } from '../../core/base/language.ts'
+import { say, t } from '../../core/base/text/language.ts'
 import { alternatives, folderOf, protocols } from '../../core/protocols/index.ts'
 import type { Protocol } from '../../core/world/model.ts'
-import { lessonNumber } from '../format/currentCourse.ts'
-import { withoutEvidence } from '../format/evidence.ts'
+import { lessonNumber } from '../format/course/currentCourse.ts'
+import type { Lesson } from '../format/lesson.ts'
+import { lessonPageName } from '../format/pages/siteNames.ts'
+import { withoutEvidence } from '../format/structure/evidence.ts'
 import {
   anchorOf,
   currentHeading,
@@ -11,10 +13,8 @@ import {
   linkableHeadings,
   linkedHeading,
   plainHeading,
-} from '../format/headings.ts'
-import type { Lesson } from '../format/lesson.ts'
-import { outlineOf } from '../format/outline.ts'
-import { lessonPageName } from '../format/pages/siteNames.ts'
+} from '../format/structure/headings.ts'
+import { outlineOf } from '../format/structure/outline.ts'
 import { protocolsOf } from '../run/cellChanges.ts'
 import { type GalleryEntry, hasTour, type Section, type TourStep } from './galleryEntry.ts'
 import { type GalleryFile, galleryFile } from './galleryFile.ts'
@@ -32,7 +32,7 @@ export function galleryOf(lessons: readonly Lesson[], only?: string): GalleryEnt
   const uses = lessons.flatMap(usesIn)
   const headings = new Map<Lesson, readonly string[]>()
   const sectionAt = ({ lesson, heading }: Pick<Use, 'lesson' | 'heading'>, name = heading): Section => {
-    if (!headings.has(lesson)) headings.set(lesson, linkableHeadings(lesson))
+    headings.getOrInsertComputed(lesson, () => linkableHeadings(lesson))
     const anchor = heading === '' ? null : headingId(headings.get(lesson)!, anchorOf(heading))
     const title = plainHeading(name) || lesson.title
     return {

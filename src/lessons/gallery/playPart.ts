@@ -1,6 +1,6 @@
 /** Plays a part of a tour, and narrates its steps as a figure would. */
-import type { FigureStep } from '../../core/base/figure.ts'
-import type { SpaceTime } from '../../core/base/spaceTime.ts'
+import type { FigureStep } from '../../core/base/views/figure.ts'
+import type { SpaceTime } from '../../core/base/views/spaceTime.ts'
 import { figureSteps } from '../../core/draw/figure/figureSteps.ts'
 import { narrate } from '../../core/draw/figure/narrate.ts'
 import { readingMs } from '../../core/draw/figure/pace.ts'

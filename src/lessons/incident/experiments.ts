@@ -1,5 +1,5 @@
 /** Runs what follows the logs: the test of a fix, and the replay of what really happened. */
-import type { FigureRun } from '../../core/base/figure.ts'
+import type { FigureRun } from '../../core/base/views/figure.ts'
 import { Session, type SessionInput } from '../../core/scenario/session.ts'
 import type { Incident } from '../format/incident/incident.ts'
 import type { ScenarioCell } from '../format/lesson.ts'

@@ -1,7 +1,7 @@
 /** Generates a fair incident from a seed: its evidence rules out every suspect but the guilty one. */
 
-import { t } from '../../core/base/language.ts'
 import { randomStream } from '../../core/base/random.ts'
+import { t } from '../../core/base/text/language.ts'
 import type { Run, SessionInput } from '../../core/scenario/session.ts'
 import type { Model } from '../../core/world/model.ts'
 import type { Incident } from '../format/incident/incident.ts'

@@ -1,7 +1,7 @@
 /** Does everything for one incident and seed that needs the engine. Its results are plain data. */
 
-import { say, t } from '../../core/base/language.ts'
 import { once } from '../../core/base/once.ts'
+import { say, t } from '../../core/base/text/language.ts'
 import { Session, type SessionInput } from '../../core/scenario/session.ts'
 import type { Incident } from '../format/incident/incident.ts'
 import { openPuzzle } from '../run/puzzle/openPuzzle.ts'

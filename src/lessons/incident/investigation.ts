@@ -1,5 +1,5 @@
 /** Tracks a learner's work on one incident, and words every response. Both front ends only display it. */
-import { phrase, sayLabel, t, tn } from '../../core/base/language.ts'
+import { phrase, sayLabel, t, tn } from '../../core/base/text/language.ts'
 import type { PuzzlePosition } from '../run/puzzle/puzzle.ts'
 import {
   type Alibis,

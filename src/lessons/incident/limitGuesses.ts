@@ -1,5 +1,5 @@
 /** Stops the search for alibis when a node's log leaves too much of its history open. */
-import { englishList } from '../../core/base/text.ts'
+import { englishList } from '../../core/base/text/text.ts'
 import type { Incident } from '../format/incident/incident.ts'
 import { LessonProblem } from '../format/parseLesson.ts'
 import type { GuessObserver } from './alibis.ts'

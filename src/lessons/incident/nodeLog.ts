@@ -1,7 +1,7 @@
 /** Derives a node's log from its steps and the incident's templates. Faults write nothing, except a restart. */
 import type { Json } from '../../core/base/canonical.ts'
 import { messageOf } from '../../core/base/errors.ts'
-import { t } from '../../core/base/language.ts'
+import { t } from '../../core/base/text/language.ts'
 import { labelOf } from '../../core/draw/labels.ts'
 import type { Body, Event } from '../../core/node/node.ts'
 import { stepTwice } from '../../core/node/step.ts'

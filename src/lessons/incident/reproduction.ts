@@ -1,5 +1,5 @@
 /** Turns an incident's proof into a puzzle, in which the learner makes the guilty code show the symptom. */
-import { say, sayLabel, t } from '../../core/base/language.ts'
+import { say, sayLabel, t } from '../../core/base/text/language.ts'
 import { sceneAt } from '../../core/draw/figure/sceneAt.ts'
 import { earlyTimer } from '../../core/run/earlyTimer.ts'
 import { currentViolation } from '../../core/run/explore/evaluateProperties.ts'

@@ -1,5 +1,5 @@
 /** Repeats a night's events on a suspect's code, and says where the logs would have differed. */
-import { sayLabel, t } from '../../core/base/language.ts'
+import { sayLabel, t } from '../../core/base/text/language.ts'
 import { labelOf } from '../../core/draw/labels.ts'
 import type { Run } from '../../core/scenario/session.ts'
 import { begin } from '../../core/world/apply.ts'

@@ -1,10 +1,10 @@
 /** Reads the manual in `cli/manual`. Its README lists the pages in order, beginning with the part for learners. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { currentLanguage } from '../../core/base/language.ts'
+import { currentLanguage } from '../../core/base/text/language.ts'
 import { packageRoot } from '../../host/files/packageRoot.ts'
-import { plainHeading } from '../format/headings.ts'
-import { templateCatalog } from '../format/languages.ts'
+import { templateCatalog } from '../format/language/languages.ts'
+import { plainHeading } from '../format/structure/headings.ts'
 import { type Passage, passagesOf, type Replace, replaceProse } from '../translate/passages.ts'
 import { phrasesIn } from '../translate/useLanguage.ts'
 import type { Manual, ManualPage, ManualPart } from './manualPage.ts'

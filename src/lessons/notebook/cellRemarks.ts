@@ -1,6 +1,6 @@
 /** Says what the text of a notebook's cell doesn't show: which run it continues, and why its switch is missing. */
 
-import { say, t } from '../../core/base/language.ts'
+import { say, t } from '../../core/base/text/language.ts'
 import { STARTS_RUN } from '../../core/scenario/script.ts'
 import { figureNumbers } from '../format/figure/figureNumbers.ts'
 import { figureSpecOf } from '../format/figure/figureSpec.ts'

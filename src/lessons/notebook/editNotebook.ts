@@ -4,7 +4,7 @@
  */
 
 import { createHash } from 'node:crypto'
-import { t } from '../../core/base/language.ts'
+import { t } from '../../core/base/text/language.ts'
 import type { RunCell } from '../format/lesson.ts'
 import { LessonProblem } from '../format/parseLesson.ts'
 import { fenced, isClosed } from './fences.ts'

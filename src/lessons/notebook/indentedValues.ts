@@ -1,5 +1,5 @@
 /** Lays out the values that TypeScript prints for a reader. Recorded and piped output keeps them on one line. */
-import { type Line, lineText, type View } from '../../core/base/view.ts'
+import { type Line, lineText, type View } from '../../core/base/views/view.ts'
 import { textWidth } from '../../core/draw/wrap.ts'
 
 /** Spaces values as source code does, and breaks those that are too wide between their entries. */

@@ -1,6 +1,7 @@
 /** Replaces the lines of a notebook that the parser must not see, without changing the number of any line. */
-import { say, t } from '../../core/base/language.ts'
-import { lineExcess } from '../../core/base/markdownLimits.ts'
+
+import { lineExcess } from '../../core/base/formats/markdownLimits.ts'
+import { say, t } from '../../core/base/text/language.ts'
 import { codeBlocksIn } from '../../core/draw/markdown/lexer.ts'
 import type { NotebookFacts, PartProblem } from '../format/lesson.ts'
 import { isCell } from '../format/readCell.ts'

@@ -1,7 +1,7 @@
 /** Splits a notebook into parts. Unlike in a lesson, a mistake affects only the block that has it. */
 
 import { catchError } from '../../core/base/errors.ts'
-import { say, t } from '../../core/base/language.ts'
+import { say, t } from '../../core/base/text/language.ts'
 import { replaceDrawings } from '../format/figure/drawings.ts'
 import { isRun, type Part, type PartProblem } from '../format/lesson.ts'
 import { checkNames, LessonProblem, partsOf, type RawBlock } from '../format/parseLesson.ts'

@@ -3,11 +3,11 @@
 import { basename, extname } from 'node:path'
 import type { Tokens } from 'marked'
 import { ignoreError } from '../../core/base/errors.ts'
-import { FrontMatterProblem, readFrontMatter } from '../../core/base/frontMatter.ts'
+import { FrontMatterProblem, readFrontMatter } from '../../core/base/formats/frontMatter.ts'
 import { stripControls } from '../../core/draw/controlCharacters.ts'
 import { lexBlocks } from '../../core/draw/markdown/lexer.ts'
+import { SEPARATOR } from '../../core/scenario/recording/separator.ts'
 import { numberDrawings } from '../format/figure/figureNumbers.ts'
-import { plainHeading } from '../format/headings.ts'
 import {
   type Cell,
   isAppCell,
@@ -19,6 +19,7 @@ import {
 } from '../format/lesson.ts'
 import { checkedText } from '../format/parseLesson.ts'
 import { rebuildCell } from '../format/readCell.ts'
+import { plainHeading } from '../format/structure/headings.ts'
 import { fenced } from './fences.ts'
 import { maskLines, problemMarkdown, TOKEN } from './maskLines.ts'
 import { notebookParts, problemOf } from './notebookParts.ts'
@@ -75,7 +76,9 @@ export function parseNotebook(path: string, source: string): NotebookDocument {
     path,
     problems: [...inBlocks, ...inText].sort((a, b) => a.line - b.line),
     skipped: skippedFences(parts),
-    recordings: Object.fromEntries(runs.map(({ line, expected }) => [line, expected])),
+    recordings: Object.fromEntries(
+      runs.map(({ line, expected, release }) => [line, { expected, ...(release && { release }) }]),
+    ),
     pastedImages,
     protocol: protocolModule(parts),
   }
@@ -190,7 +193,7 @@ function fencedBlock(part: Part, lines: readonly string[]): PlacedBlock | null {
 function cellBlock(cell: Cell, lines: readonly string[]): PlacedBlock {
   const range = fenceRange(cell.line, lines)
   const [from, closing] = [range.from + 1, range.to - 1]
-  const output = lines.slice(from, closing).findIndex((line) => /^ {0,3}----\s*$/.test(line))
+  const output = lines.slice(from, closing).findIndex((line) => SEPARATOR.test(line.replace(/^ {0,3}/, '')))
   const body = isRun(cell) ? { from, to: output < 0 ? closing : from + output } : range
   const id = /\sid=(\S+)/.exec(lines[range.from] ?? '')?.[1] ?? null
   return { ...range, kind: cell.kind, id, body, ...(isAppCell(cell) && { isApp: true }) }

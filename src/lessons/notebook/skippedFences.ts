@@ -1,7 +1,7 @@
 /** Finds the blocks of a notebook that look like cells but are shown as listings, and says why they don't run. */
 
-import { phrase, t, tn } from '../../core/base/language.ts'
-import { commaList } from '../../core/base/phrasing.ts'
+import { phrase, t, tn } from '../../core/base/text/language.ts'
+import { commaList } from '../../core/base/text/phrasing.ts'
 import { lexBlocks } from '../../core/draw/markdown/lexer.ts'
 import { placeTokens, rowAt } from '../../core/draw/markdown/placeTokens.ts'
 import { stripProse } from '../format/comments/lessonComments.ts'

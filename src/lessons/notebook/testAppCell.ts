@@ -1,7 +1,7 @@
 /** Judges the result of a `ts app` block as a test, with the lines of the notebook's file. */
 import { type AppResult, isExpected } from '../../core/base/app/appResult.ts'
-import { say } from '../../core/base/language.ts'
-import { joined } from '../../core/base/localizableText.ts'
+import { say } from '../../core/base/text/language.ts'
+import { joined } from '../../core/base/text/localizableText.ts'
 import { describeVerdict } from '../../core/draw/race/resultView.ts'
 import type { Lesson, TypeScriptCell } from '../format/lesson.ts'
 import { type CellState, viewsOf } from '../run/cellState.ts'
@@ -17,8 +17,12 @@ export function testAppCell(notebook: Lesson, cell: TypeScriptCell, state: CellS
   }
   const results = checks.map((check) => testCheck(notebook, cell, check))
   const last = results.at(-1)!
-  const differences = compareRecording(notebook, cell, viewsOf(output))
-  return results.with(-1, { ...last, warnings: [...last.warnings, ...differences] })
+  const { warnings, advice } = compareRecording(notebook, cell, viewsOf(output))
+  return results.with(-1, {
+    ...last,
+    warnings: [...last.warnings, ...warnings],
+    assumptions: [...(last.assumptions ?? []), ...advice],
+  })
 }
 
 function testCheck(notebook: Lesson, cell: TypeScriptCell, check: AppResult): TestResult {

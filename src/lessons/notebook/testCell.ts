@@ -1,8 +1,7 @@
 /** Runs a scenario cell as a test, and compares its verdicts with those that it expects. */
 
-import { say, t } from '../../core/base/language.ts'
-import type { View } from '../../core/base/view.ts'
-import { protocols } from '../../core/protocols/index.ts'
+import { say, t } from '../../core/base/text/language.ts'
+import type { View } from '../../core/base/views/view.ts'
 import { NO_THROW } from '../../core/run/judgeRun.ts'
 import { LineProblem } from '../../core/scenario/play.ts'
 import { ProblemInProtocol } from '../../core/scenario/problem.ts'
@@ -16,7 +15,7 @@ import { cellWarnings, NOTHING_CHECKED } from '../run/cellWarnings.ts'
 import { type Expectation, expectationsOf } from '../run/expectations.ts'
 import { verdictViews } from '../run/figure/figureSubject.ts'
 import { type PlayedCommand, playCell } from '../run/figure/playCell.ts'
-import { matchCell } from '../run/matchCell.ts'
+import { matchCell, recordingOf } from '../run/matchCell.ts'
 
 export interface TestResult {
   /** `mistake` is a command that can't run, and `invalid` one that the protocol is to blame for. */
@@ -28,7 +27,7 @@ export interface TestResult {
   readonly says: readonly string[]
   /** The warnings of its commands, such as a handler that never ran. */
   readonly warnings: readonly string[]
-  /** The assumptions of a pass. Unlike a warning, they need no correction in the file. */
+  /** The assumptions of a pass, and any advice. Unlike a warning, they fail nothing. */
   readonly assumptions?: readonly string[]
 }
 
@@ -101,7 +100,11 @@ function testSetting(
     effectOf(words[0]!, session.commands) === 'asserts'
   // An `expect` and a recording describe the run that the cell is written with.
   const isAsWritten = isInitial(figureSpecOf(cell).controls, setting)
-  if (isAsWritten) warnings.push(...compareRecording(lesson, cell, played.views))
+  if (isAsWritten) {
+    const compared = compareRecording(lesson, cell, played.views)
+    warnings.push(...compared.warnings)
+    assumptions.push(...compared.advice)
+  }
   const assertions = isAsWritten ? commands.filter(isAssertion) : []
   const asserted = assertions.flatMap(judgedBy)
   const checked = commands.filter((one) => !isAssertion(one)).flatMap(judgedBy)
@@ -124,13 +127,23 @@ function testSetting(
   return result(all.length === 0 ? 'unchecked' : 'passed', textsOf(all, 'held'))
 }
 
-/** Returns a warning if the notebook records another output for the cell. */
-export function compareRecording(lesson: Lesson, cell: RunCell, views: readonly View[]): string[] {
-  const expected = lesson.notebook?.recordings?.[cell.line] ?? null
-  const { matches } = matchCell(lesson, { ...cell, expected }, views, protocols)
-  return matches === false
-    ? [t('the output differs from the recording below ----; correct or remove that')]
-    : []
+/** Warns if the notebook records another output for the cell. If only the verdicts match, that is just advice. */
+export function compareRecording(
+  lesson: Lesson,
+  cell: RunCell,
+  views: readonly View[],
+): { readonly warnings: string[]; readonly advice: string[] } {
+  const recorded = lesson.notebook?.recordings?.[cell.line] ?? { expected: null }
+  const { matches, isOutdated } = matchCell(recordingOf(lesson, recorded), views)
+  return {
+    warnings:
+      matches === false
+        ? [t('the output differs from the recording below ----; correct or remove that')]
+        : [],
+    advice: isOutdated
+      ? [t('the verdicts match, but the rest of the recording below ---- is outdated; correct or remove it')]
+      : [],
+  }
 }
 
 function expecting(verdict: string, found: readonly string[]): string[] {
@@ -146,7 +159,8 @@ function judgedBy({ words, result }: PlayedCommand): Judged[] {
     const headline = view && say({ text: view.headline, marking: view.markings?.headline })
     const why = view?.why ? say({ text: view.why, marking: view.markings?.why }) : null
     // A note that consists only of warnings says nothing about the verdict.
-    const hasOwnNote = result.note !== null && result.releasedNote !== null
+    const hasOwnNote =
+      result.note !== null && result.note !== result.warnings?.map(({ message }) => message).join('; ')
     const text = view
       ? [`${property} ${headline}`, why ?? []].flat().join(': ')
       : [

@@ -1,6 +1,6 @@
 /** Finds the properties that a notebook's protocols declare, but that none of its cells checks. */
-import { t } from '../../core/base/language.ts'
-import { commaList } from '../../core/base/phrasing.ts'
+import { t } from '../../core/base/text/language.ts'
+import { commaList } from '../../core/base/text/phrasing.ts'
 import type { Protocol } from '../../core/world/model.ts'
 import { wordsOf } from '../format/figure/parseControls.ts'
 import { cellsOf, type Lesson } from '../format/lesson.ts'

@@ -1,8 +1,8 @@
 /** Applies the built-in working that a family names in `working=` to its drawn states. */
 
-import type { LocalizableText } from '../../core/base/localizableText.ts'
 import { ownValue } from '../../core/base/ownValue.ts'
-import type { View } from '../../core/base/view.ts'
+import type { LocalizableText } from '../../core/base/text/localizableText.ts'
+import type { View } from '../../core/base/views/view.ts'
 import type { Session } from '../../core/scenario/session.ts'
 import { suggest } from '../../core/scenario/words.ts'
 import type { Model } from '../../core/world/model.ts'

@@ -1,6 +1,6 @@
 /** Checks the recorded versions of a lesson's problems against their protocols, or records them. */
 import { catchError } from '../../core/base/errors.ts'
-import { englishList } from '../../core/base/text.ts'
+import { englishList } from '../../core/base/text/text.ts'
 import { viewText } from '../../core/draw/text.ts'
 import type { SessionInput } from '../../core/scenario/session.ts'
 import { CellProblem } from '../format/cellProblem.ts'

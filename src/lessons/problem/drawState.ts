@@ -1,7 +1,7 @@
 /** Plays a problem's setup with one seed, which gives a random state and its picture. */
 import { ignoreError } from '../../core/base/errors.ts'
 import { type RandomStream, randomStream } from '../../core/base/random.ts'
-import type { View } from '../../core/base/view.ts'
+import type { View } from '../../core/base/views/view.ts'
 import { historyView } from '../../core/draw/history.ts'
 import { wireView } from '../../core/draw/state.ts'
 import { historyOf } from '../../core/scenario/commands/judgeHistory.ts'

@@ -9,7 +9,7 @@ export function hiddenMistakes(
 ): LessonIssue[] {
   return family.mistakes.flatMap(({ text, row }, i) => {
     const issue = (message: string, remedy: string): LessonIssue =>
-      report.since(4, family.line + row, 'problem', message, remedy)
+      report.issue(family.line + row, 'problem', message, remedy)
     const position = versions.findIndex(({ key, mistaken }) => mistaken[i] !== key)
     if (position < 0)
       return issue(

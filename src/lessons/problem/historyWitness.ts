@@ -1,7 +1,7 @@
 /** Explains the verdicts on a problem's history: why a property is violated, and which order explains the reads. */
 
-import { data, sentence } from '../../core/base/localizableText.ts'
-import { linesView, plain, toned, type View } from '../../core/base/view.ts'
+import { data, sentence } from '../../core/base/text/localizableText.ts'
+import { linesView, plain, toned, type View } from '../../core/base/views/view.ts'
 import { historyView } from '../../core/draw/history.ts'
 import type { History, HistoryOperation } from '../../core/history/history.ts'
 import { checkersFor, historyOf, judgedResult } from '../../core/scenario/commands/judgeHistory.ts'

@@ -1,7 +1,7 @@
 /** Answers a problem's question in a drawn state, by the right rules or by a misconception. */
-import { inEnglish } from '../../core/base/language.ts'
-import type { LocalizableText } from '../../core/base/localizableText.ts'
-import type { View } from '../../core/base/view.ts'
+import { inEnglish } from '../../core/base/text/language.ts'
+import type { LocalizableText } from '../../core/base/text/localizableText.ts'
+import type { View } from '../../core/base/views/view.ts'
 import { viewText } from '../../core/draw/text.ts'
 import { ScenarioProblem } from '../../core/scenario/problem.ts'
 import { Session } from '../../core/scenario/session.ts'

@@ -1,7 +1,7 @@
 /** Tells in a few lines how the event that a problem asks about comes to happen. */
 
-import { data, joined, type LocalizableText, sentence } from '../../core/base/localizableText.ts'
-import { type Line, linesView, plain, toned, type View } from '../../core/base/view.ts'
+import { data, joined, type LocalizableText, sentence } from '../../core/base/text/localizableText.ts'
+import { type Line, linesView, plain, toned, type View } from '../../core/base/views/view.ts'
 import { labelOf, messageLabel, outputLabel } from '../../core/draw/labels.ts'
 import type { Body } from '../../core/node/node.ts'
 import { actorOf } from '../../core/world/actors.ts'

@@ -5,7 +5,7 @@ import { type Cell, isRun, type Lesson, type Part } from '../format/lesson.ts'
 import { rebuildCell, runCell } from '../format/readCell.ts'
 import type { SavedResults } from './savedResults.ts'
 
-/** The anchor of a cell that comes before all of the lesson's own. Earlier releases show such a cell last. */
+/** The anchor of a cell that comes before all of the lesson's own. */
 export const INTRO = '#intro'
 
 export function applyEdits(

@@ -1,7 +1,7 @@
 /** Runs a lesson and reports the cells, claims and challenges that do not behave as written. */
 
 import { type AppResult, isExpected } from '../../core/base/app/appResult.ts'
-import type { PlatformUrl } from '../../core/base/platformTypes.ts'
+import type { PlatformUrl } from '../../core/base/platform/platformTypes.ts'
 import type { SourceLine } from '../../core/base/sourceLine.ts'
 import { absenceText } from '../../core/scenario/requiredEvents.ts'
 import type { SessionInput } from '../../core/scenario/session.ts'
@@ -41,7 +41,7 @@ interface LessonAuditOptions {
    */
   readonly updates?: boolean
   /**
-   * Whether output that matches only loosely (`CellState.isReworded`), and a changed rule of an algorithm card, are
+   * Whether an outdated recording (`CellState.isOutdated`), and a changed rule of an algorithm card, are
    * advice rather than mistakes. Default: false.
    */
   readonly allowsRewording?: boolean
@@ -101,7 +101,7 @@ export function cellIssues(
     problem,
     shortProblem,
     matches,
-    isReworded,
+    isOutdated,
     absent,
     verdicts,
     checks = [],
@@ -129,11 +129,12 @@ export function cellIssues(
     const remedy = 'change its commands so that the event occurs, or correct occurs='
     return [issue('run', `is missing an event: ${absenceText(absent)}`, remedy)]
   }
-  if (!updates && isReworded === true) {
-    const what = isAppCell(cell)
-      ? 'has the recorded verdicts, but differs in a count, a counterexample or the rows below a pass'
-      : 'prints the expected results in different words'
-    const remedy = `"audit ${lesson.id} --update" records the new ${isAppCell(cell) ? 'output' : 'wording'}`
+  if (!updates && isOutdated === true) {
+    const cited = claimsCiting(lesson, cell)
+    const what =
+      'has the recorded verdicts, but the rest of its output differs from what another release recorded'
+    const review = cited.length === 0 ? '' : `; then check the numbers in ${cited.join(', ')}`
+    const remedy = `"audit ${lesson.id} --update" records the new output${review}`
     return [{ ...issue('output', what, remedy), isAdvice: allowsRewording }]
   }
   if (updates || matches === true) return []
@@ -144,6 +145,15 @@ export function cellIssues(
   return matches === null && cell.expected === null && cell.kind === 'ts'
     ? []
     : [issue('output', what, `"audit ${lesson.id} --update" records the new output`)]
+}
+
+/** Returns the ids of the claims that take their numbers from this cell. */
+function claimsCiting(lesson: Lesson, { id }: Cell): string[] {
+  return cellsOf(lesson).flatMap((one) =>
+    one.kind === 'claim' && one.proof.some(({ part, cell }) => part === 'numbers' && cell === id)
+      ? one.id
+      : [],
+  )
 }
 
 /** A recording of the wrong verdict would match, so each check of a `ts app` block must also end as it expects. */

@@ -1,12 +1,11 @@
 /** Builds the state of a cell from what it has just played. */
-import type { FigureRun } from '../../core/base/figure.ts'
-import type { View } from '../../core/base/view.ts'
+import type { FigureRun } from '../../core/base/views/figure.ts'
+import type { View } from '../../core/base/views/view.ts'
 import { LineProblem, type Played } from '../../core/scenario/play.ts'
-import type { Protocol } from '../../core/world/model.ts'
 import { type Cell, isAppCell, type Lesson, type RunCell } from '../format/lesson.ts'
 import { findCheckProblem } from './app/findCheckProblem.ts'
 import { type CellState, FAILED_ABOVE, IDLE } from './cellState.ts'
-import { matchCell } from './matchCell.ts'
+import { matchCell, recordingOf } from './matchCell.ts'
 
 export interface CellPlay {
   readonly played: Played | LineProblem | null
@@ -15,19 +14,14 @@ export interface CellPlay {
 }
 
 /** The status is `done` if the cell ran to its end, whatever its verdicts, and otherwise `failed`. */
-export function buildState(
-  lesson: Lesson,
-  cell: RunCell,
-  { played, figure, summary }: CellPlay,
-  protocols: readonly Protocol[],
-): CellState {
+export function buildState(lesson: Lesson, cell: RunCell, { played, figure, summary }: CellPlay): CellState {
   if (played instanceof LineProblem) return failedState(cell, played)
   const { views, verdicts } = played ?? { views: [], verdicts: [] }
   const output: View | null =
     views.length === 0 ? null : views.length === 1 ? views[0]! : { kind: 'stack', views }
   const result = {
     output,
-    ...matchCell(lesson, cell, views, protocols),
+    ...matchCell(recordingOf(lesson, cell), views),
     verdicts,
     ...(played?.findings && { findings: played.findings }),
     ...(played?.absent && { absent: played.absent }),

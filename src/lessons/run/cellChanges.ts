@@ -1,7 +1,8 @@
 /** Runs the cells of a lesson that use one protocol, and compares their results between two versions of it. */
-import type { FigureRun } from '../../core/base/figure.ts'
+
 import { count } from '../../core/base/verdict.ts'
-import type { View } from '../../core/base/view.ts'
+import type { FigureRun } from '../../core/base/views/figure.ts'
+import type { View } from '../../core/base/views/view.ts'
 import { goldenText } from '../../core/scenario/play.ts'
 import type { Result, Run } from '../../core/scenario/session.ts'
 import { cellsOf, chainTo, type Lesson, type ScenarioCell } from '../format/lesson.ts'

@@ -1,9 +1,9 @@
 /** Describes the latest result of a cell. */
 import type { AppResult } from '../../core/base/app/appResult.ts'
 import type { Playback } from '../../core/base/app/playback.ts'
-import type { FigureRun } from '../../core/base/figure.ts'
-import { phrase } from '../../core/base/language.ts'
-import type { View } from '../../core/base/view.ts'
+import { phrase } from '../../core/base/text/language.ts'
+import type { FigureRun } from '../../core/base/views/figure.ts'
+import type { View } from '../../core/base/views/view.ts'
 import type { AbsentEvents, CellFindings } from '../../core/scenario/play.ts'
 import type { Result } from '../../core/scenario/session.ts'
 import type { Cell } from '../format/lesson.ts'
@@ -18,8 +18,8 @@ export interface CellState {
   readonly summary?: View | undefined
   /** Whether the output matches the expected output, or null if the lesson specifies none. */
   readonly matches: boolean | null
-  /** Set if the output matches the expected output except for its wording, or for what `matchChecks` ignores. */
-  readonly isReworded?: boolean
+  /** Set if only the verdicts match a recording of another release. */
+  readonly isOutdated?: boolean
   readonly verdicts: Result['verdicts']
   /** Set if events that the cell names in `occurs=` didn't occur. */
   readonly absent?: AbsentEvents

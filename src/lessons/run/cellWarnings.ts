@@ -1,6 +1,6 @@
 /** Shows the warnings of a notebook's commands, as the prompt does. A lesson's recorded output omits them. */
 
-import type { View } from '../../core/base/view.ts'
+import type { View } from '../../core/base/views/view.ts'
 import { unchangedNote } from '../../core/run/passNotes.ts'
 import { type Setting, settingKey, settingsOf } from '../format/figure/controls.ts'
 import { figureSpecOf } from '../format/figure/figureSpec.ts'

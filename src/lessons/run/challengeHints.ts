@@ -1,6 +1,6 @@
 /** Provides the hints of a challenge, from the gentlest to the most revealing. */
 
-import { englishList } from '../../core/base/text.ts'
+import { englishList } from '../../core/base/text/text.ts'
 import type { ChallengeCell } from '../format/lesson.ts'
 
 /**

@@ -1,7 +1,7 @@
 /** Generates the text that states a claim's verdict and the cells that support it. */
-import { phrase, t, tn } from '../../core/base/language.ts'
-import { abridgedList, andList } from '../../core/base/phrasing.ts'
-import type { Tone } from '../../core/base/view.ts'
+import { phrase, t, tn } from '../../core/base/text/language.ts'
+import { abridgedList, andList } from '../../core/base/text/phrasing.ts'
+import type { Tone } from '../../core/base/views/view.ts'
 import { type ClaimCell, type ClaimVerdict, mustHold, mustViolate, type Proof } from '../format/lesson.ts'
 
 export const VERDICT_WORDS: { readonly [verdict in ClaimVerdict]: string } = {

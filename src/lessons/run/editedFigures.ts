@@ -39,7 +39,7 @@ export function layoutDirectives(source: string): string[] {
 
 /** Applies a learner's edits. Each edited cell loses its caption and narration, as do the cells that continue it. */
 export function editFigures(authored: Lesson, work: Pick<SavedResults, 'changed' | 'scratch'>): Lesson {
-  // Earlier releases stored an edit together with the narration that the lesson had at the time.
+  // An edit may still contain the narration that the lesson had at the time.
   const changed = work.changed.map((one) => ({ ...one, text: withoutDirectives(one.text, one.source) }))
   const edited = applyEdits(authored, { ...work, changed })
   if (edited === authored) return edited

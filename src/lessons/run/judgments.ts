@@ -1,5 +1,5 @@
 /** Lists the answers that a learner can give to a claim, in a lesson or a review, in the order of their keys. */
-import { phrase } from '../../core/base/language.ts'
+import { phrase } from '../../core/base/text/language.ts'
 import type { ClaimVerdict } from '../format/lesson.ts'
 
 export interface Judgment {
@@ -20,7 +20,7 @@ export const JUDGMENTS: readonly Judgment[] = [
   },
 ]
 
-/** Finds an answer by its id or by one of its verdicts, which is what earlier releases stored. */
+/** Finds an answer by its id or by one of its verdicts. */
 export function judgmentFor(name: string | undefined): Judgment | undefined {
   return JUDGMENTS.find(({ id, verdicts }) => id === name || verdicts.some((verdict) => verdict === name))
 }

@@ -1,9 +1,10 @@
 /** Labels, compares and rewrites the recorded output of a lesson's labs. */
 
-import { matchOutput, type OutputMatch } from '../../compat/recordings/matchOutput.ts'
-import { t } from '../../core/base/language.ts'
-import type { View } from '../../core/base/view.ts'
-import type { LabCell } from '../format/lesson.ts'
+import { t } from '../../core/base/text/language.ts'
+import type { View } from '../../core/base/views/view.ts'
+import { matchLab, type RecordingMatch } from '../../core/scenario/recording/matchRecording.ts'
+import type { LabCell, Lesson } from '../format/lesson.ts'
+import { recordingOf } from './matchCell.ts'
 import { recordedView } from './recordedView.ts'
 import { replaceOutputs } from './replaceOutputs.ts'
 
@@ -24,17 +25,17 @@ export function recordedOutput({ expected }: LabCell): View | null {
   return expected === null || expected === '' ? null : recordedView(expected)
 }
 
-export function labMatch({ expected, source }: LabCell, views: readonly View[]): OutputMatch {
-  return matchOutput(views, expected ?? '', { commands: source, protocols: [] })
+export function labMatch(lesson: Lesson, cell: LabCell, views: readonly View[]): RecordingMatch {
+  return matchLab(views, recordingOf(lesson, cell) ?? { expected: '' })
 }
 
 /** Returns a lesson's source with new output and a new `recorded=` in each of these labs. */
-export function withRecordings(source: string, file: string, recordings: readonly LabRecording[]): string {
+export function withRecordings(source: string, lesson: Lesson, recordings: readonly LabRecording[]): string {
   const lines = source.split(/\r\n?|\n/)
   for (const { cell, version } of recordings) {
     const fence = lines[cell.line - 1]!.replace(/\s+recorded=(?:"[^"]*"|\S*)/, '').trimEnd()
     lines[cell.line - 1] = `${fence} recorded="${version.replace(/["`\s]+/g, ' ')}"`
   }
-  const text = replaceOutputs(lines.join('\n'), file, recordings)
+  const text = replaceOutputs(lines.join('\n'), lesson, recordings)
   return source.includes('\r\n') ? text.replaceAll('\n', '\r\n') : text
 }

@@ -72,7 +72,7 @@ export class LessonRun {
     private text: Lesson,
     private readonly input: SessionInput,
   ) {
-    this.states = restoreStates(text, [], input.protocols)
+    this.states = restoreStates(text, [])
     this.active = { session: new Session(input), challenge: null, stepsBefore: 0 }
   }
 
@@ -233,7 +233,7 @@ export class LessonRun {
   revise(lesson: Lesson, saved: readonly SavedCell[]): void {
     this.text = lesson
     this.ran = []
-    this.states = restoreStates(lesson, saved, this.input.protocols)
+    this.states = restoreStates(lesson, saved)
     const { challenge } = this.active
     if (
       challenge !== null &&
@@ -317,7 +317,7 @@ export class LessonRun {
       cell.kind === 'ts'
         ? { played: yield { kind: 'type', cell, session, above: this.cellsAbove(cell) } }
         : playScenario(this.text, session, cell, this.drawn?.includes(cell.id) ?? true)
-    return this.set(cell.id, buildState(this.text, cell, result, this.input.protocols)).status === 'done'
+    return this.set(cell.id, buildState(this.text, cell, result)).status === 'done'
   }
 
   private cellsAbove(cell: RunCell): CellAbove[] {

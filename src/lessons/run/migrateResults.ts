@@ -3,9 +3,8 @@
  * they were saved.
  */
 
-import { currentId } from '../../compat/cells/fixedId.ts'
-import { AMBIGUOUS_CELL, type Release } from '../../compat/cells/releasedCells.ts'
-import { rewordedAnswer } from '../../compat/cells/rewordedAnswer.ts'
+import { withFixedIds } from '../../migrations/cells/fixedResults.ts'
+import { rewordedAnswer } from '../../migrations/cells/rewordedAnswer.ts'
 import { cellsOf, type Lesson } from '../format/lesson.ts'
 import { applyEdits } from './applyEdits.ts'
 import { type SavedResults, withScratch } from './savedResults.ts'
@@ -37,32 +36,6 @@ export function migrateResults(stored: SavedResults, lesson: Lesson): SavedResul
   }
   const scratch = own.scratch.map((cell) => ({ ...cell, below: follow(cell.below) }))
   return { ...own, scratch, cells: found, older: rest }
-}
-
-/**
- * Replaces the positional ids from earlier releases with fixed ids. If an id is ambiguous, the entry's source
- * text shows which release stored it.
- */
-function withFixedIds(saved: SavedResults, lesson: Lesson): SavedResults {
-  const idOf = (id: string, source = ''): string => currentId(lesson, id, releaseOf(id, source))
-  const rename = <T extends Entry>(entries: readonly T[]): T[] =>
-    entries.map((entry) => ({ ...entry, id: idOf(entry.id, entry.source) }))
-  return {
-    ...saved,
-    cells: rename(saved.cells),
-    changed: rename(saved.changed),
-    older: rename(saved.older),
-    scratch: saved.scratch.map((cell) => ({
-      ...cell,
-      below: idOf(cell.below, saved.cells.find(({ id }) => id === cell.below)?.source),
-    })),
-  }
-}
-
-function releaseOf(id: string, source: string): Release | null {
-  if (id !== AMBIGUOUS_CELL.id) return null
-  const releases = ['first', 'second'] as const
-  return releases.find((release) => source.startsWith(AMBIGUOUS_CELL[release].opening)) ?? null
 }
 
 interface Entry {

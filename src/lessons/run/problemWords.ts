@@ -1,5 +1,5 @@
 /** Words the reason why a block of a notebook can't run. */
-import { t } from '../../core/base/language.ts'
+import { t } from '../../core/base/text/language.ts'
 import type { PartProblem } from '../format/lesson.ts'
 
 export function problemWords({ line, reason }: PartProblem): string {

@@ -1,8 +1,14 @@
 /** Reads a lab's recorded output back into views, so that it fits any width and can be read aloud. */
 
-import { inEnglish } from '../../core/base/language.ts'
-import { label } from '../../core/base/localizableText.ts'
-import { linesView, type Mark, type TableCell, type TimelineRow, type View } from '../../core/base/view.ts'
+import { inEnglish } from '../../core/base/text/language.ts'
+import { label } from '../../core/base/text/localizableText.ts'
+import {
+  linesView,
+  type Mark,
+  type TableCell,
+  type TimelineRow,
+  type View,
+} from '../../core/base/views/view.ts'
 import { viewText } from '../../core/draw/text.ts'
 
 const MARKS: { readonly [glyph: string]: Mark } = {

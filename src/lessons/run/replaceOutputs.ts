@@ -1,7 +1,9 @@
 /** Replaces the text below `----` in cells of a lesson's source, and leaves everything else unchanged. */
-import type { View } from '../../core/base/view.ts'
+
+import type { View } from '../../core/base/views/view.ts'
 import { goldenText } from '../../core/scenario/play.ts'
-import type { Cell } from '../format/lesson.ts'
+import { SEPARATOR, separatorLine } from '../../core/scenario/recording/separator.ts'
+import type { Cell, Lesson } from '../format/lesson.ts'
 import { swallowedKind } from '../format/readCell.ts'
 
 export interface CellOutput {
@@ -10,7 +12,11 @@ export interface CellOutput {
 }
 
 /** A cell that lacks its closing fence is skipped, because it has swallowed the text or the cell below it. */
-export function replaceOutputs(source: string, file: string, outputs: readonly CellOutput[]): string {
+export function replaceOutputs(
+  source: string,
+  { file, isBuiltIn }: Pick<Lesson, 'file' | 'isBuiltIn'>,
+  outputs: readonly CellOutput[],
+): string {
   const lines = source.replace(/\r\n?/g, '\n').split('\n')
   const closed = outputs.filter(({ cell }) => swallowedKind(cell) === null)
   for (const { cell, views } of closed.sort((a, b) => b.cell.line - a.cell.line)) {
@@ -25,13 +31,13 @@ export function replaceOutputs(source: string, file: string, outputs: readonly C
     // The Markdown parser strips the fence's indentation from the cell's lines, but only for backticks.
     const indent = fence.startsWith('`') ? spaces : ''
     const margin = new RegExp(`^ {0,${indent.length}}`)
-    const separator = body.findIndex((line) => line.replace(margin, '').trimEnd() === '----')
+    const separator = body.findIndex((line) => SEPARATOR.test(line.replace(margin, '')))
     const commands = separator < 0 ? body : body.slice(0, separator)
     lines.splice(
       start,
       end - start,
       ...commands,
-      ...['----', ...(views.length === 0 ? [] : goldenText(views).split('\n'))].map(
+      ...[separatorLine(isBuiltIn), ...(views.length === 0 ? [] : goldenText(views).split('\n'))].map(
         (line) => line && indent + line,
       ),
     )

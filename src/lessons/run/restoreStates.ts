@@ -1,7 +1,6 @@
 /** Restores the states of a lesson's cells from their saved results. */
 
 import { dropComments } from '../../core/draw/markdown/comments.ts'
-import type { Protocol } from '../../core/world/model.ts'
 import { isSameSource } from '../format/comments/cellComments.ts'
 import { type Cell, cellsOf, chainTo, isRun, type Lesson } from '../format/lesson.ts'
 import { type CellState, IDLE, viewsOf } from './cellState.ts'
@@ -10,17 +9,13 @@ import { problemWords } from './problemWords.ts'
 import type { SavedCell } from './savedResults.ts'
 
 /** Returns the state of every cell by its id, in the lesson's order. A cell without a result is in its initial state. */
-export function restoreStates(
-  lesson: Lesson,
-  saved: readonly SavedCell[],
-  protocols: readonly Protocol[],
-): Map<string, CellState> {
+export function restoreStates(lesson: Lesson, saved: readonly SavedCell[]): Map<string, CellState> {
   const byId = new Map(saved.toReversed().map((one) => [one.id, one]))
   return new Map(
     cellsOf(lesson).map((cell) => {
       const [initial, own] = [initialState(cell), byId.get(cell.id)]
       if (own === undefined || initial.status === 'failed') return [cell.id, initial]
-      return [cell.id, restoreCell(lesson, cell, own, protocols)]
+      return [cell.id, restoreCell(lesson, cell, own)]
     }),
   )
 }
@@ -40,12 +35,7 @@ function initialState(cell: Cell): CellState {
   return { cell, ...IDLE, status: 'failed', problem: problemWords(cell.problem) }
 }
 
-function restoreCell(
-  lesson: Lesson,
-  cell: Cell,
-  saved: SavedCell,
-  protocols: readonly Protocol[],
-): CellState {
+function restoreCell(lesson: Lesson, cell: Cell, saved: SavedCell): CellState {
   const same = isSameSource(cell.kind, saved.source, cell.source)
   switch (cell.kind) {
     case 'claim':
@@ -67,10 +57,9 @@ function restoreCell(
       if (isRun(cell) && !saved.above.endsWith(lesson.notebook?.codeHash ?? '')) return { cell, ...IDLE }
       if (!same || !isSameSource(cell.kind, saved.above, identifyAbove(lesson, cell)))
         return { cell, ...IDLE, output, ...(summary && { summary }), older: { answer: null } }
-      const match =
-        isRun(cell) && status === 'done'
-          ? matchCell(lesson, cell, cell.kind === 'ts' && output ? [output] : viewsOf(output), protocols)
-          : {}
+      // Any release may have stored the output, so only its verdicts are compared.
+      const isRecorded = isRun(cell) && status === 'done' && cell.expected !== null
+      const match = isRecorded && matchCell({ expected: cell.expected! }, viewsOf(output))
       return { cell, ...IDLE, status, output, ...(summary && { summary }), ...match, verdicts, problem }
     }
   }

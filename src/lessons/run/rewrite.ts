@@ -9,5 +9,5 @@ export function rewrite(source: string, notebook: LessonRun, others: readonly Ce
   const outputs = notebook.cells
     .filter(({ cell, status }) => isRun(cell) && status === 'done')
     .map(({ cell, output }) => ({ cell, views: viewsOf(output) }))
-  return replaceOutputs(source, notebook.lesson.file, [...outputs, ...others])
+  return replaceOutputs(source, notebook.lesson, [...outputs, ...others])
 }

@@ -1,7 +1,7 @@
 /** Truncates cell output that is too large to save, and adds a note saying how much was omitted. */
 
-import { grouped } from '../../core/base/localizableText.ts'
-import type { View } from '../../core/base/view.ts'
+import { grouped } from '../../core/base/text/localizableText.ts'
+import type { View } from '../../core/base/views/view.ts'
 import type { SavedCell } from './savedResults.ts'
 
 /**

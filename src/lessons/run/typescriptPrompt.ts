@@ -1,7 +1,7 @@
 /** Evaluates TypeScript against a copy of a session's current state. */
 
-import { data, sentence } from '../../core/base/localizableText.ts'
-import { type Line, linesView, plain, toned, type View } from '../../core/base/view.ts'
+import { data, sentence } from '../../core/base/text/localizableText.ts'
+import { type Line, linesView, plain, toned, type View } from '../../core/base/views/view.ts'
 import { functionHelp, isFunctionName } from '../../core/scenario/functionHelp.ts'
 import { LineProblem, type Played } from '../../core/scenario/play.ts'
 import { ScenarioProblem } from '../../core/scenario/problem.ts'

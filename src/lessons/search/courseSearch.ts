@@ -1,7 +1,7 @@
 /** Ranks the entries of a course for a query. The terminal and the website both run this code. */
 import MiniSearch, { type SearchOptions } from 'minisearch'
-import { t } from '../../core/base/language.ts'
-import { keyOf } from '../format/termLabel.ts'
+import { t } from '../../core/base/text/language.ts'
+import { keyOf } from '../format/language/termLabel.ts'
 import { chineseTerms, hasSynonym } from './chineseQuestion.ts'
 import { findComparison } from './comparisons.ts'
 import { englishTerms, synonymsOf } from './englishQuestion.ts'
@@ -100,9 +100,7 @@ export class CourseSearch {
 
   /** Returns a few queries that work in this course: the terms that the most lessons cover. */
   examples(): string[] {
-    const terms = this.#names.terms.filter(
-      ({ everyday, earlier }) => everyday !== true && earlier === undefined,
-    )
+    const terms = this.#names.terms.filter(({ everyday }) => everyday !== true)
     const common = terms.toSorted((a, b) => b.lessons.length - a.lessons.length).map(({ term }) => term)
     const titles = [...this.#openings.values()].map((at) => this.#entries[at]!.source.replace(/^\d+ /, ''))
     return [...common, ...titles].slice(0, 3)

@@ -1,19 +1,19 @@
 /** Splits lessons, tasks and the glossary into the entries that a search can find. */
 
 import type { Token, Tokens } from 'marked'
-import type { Algorithm } from '../../core/base/algorithm.ts'
+import type { Algorithm } from '../../core/base/views/algorithm.ts'
 import { namedText } from '../../core/draw/algorithm/algorithmAtStep.ts'
 import { drawingIn } from '../../core/draw/declared/parseDrawing.ts'
 import { lex } from '../../core/draw/markdown/lexer.ts'
 import { isFormula } from '../../core/draw/media/formulaSyntax.ts'
 import { formulaText } from '../../core/draw/media/formulaText.ts'
-import { lessonNumber } from '../format/currentCourse.ts'
-import { withoutEvidence } from '../format/evidence.ts'
+import { lessonNumber } from '../format/course/currentCourse.ts'
 import type { Term } from '../format/glossary.ts'
-import { plainHeading } from '../format/headings.ts'
 import { genericTicket, type Incident } from '../format/incident/incident.ts'
 import type { Cell, Lesson } from '../format/lesson.ts'
-import { outlineOf } from '../format/outline.ts'
+import { withoutEvidence } from '../format/structure/evidence.ts'
+import { plainHeading } from '../format/structure/headings.ts'
+import { outlineOf } from '../format/structure/outline.ts'
 import { CLAIM_PREFIX } from './claimPrefix.ts'
 
 /** A section of a lesson or web page, the task of an exercise, or a glossary term. */

@@ -1,6 +1,6 @@
 /** Turns a query into clauses, correcting typos and recognizing the glossary's terms in it. */
 
-import { editDistance } from '../../core/base/text.ts'
+import { editDistance } from '../../core/base/text/text.ts'
 import { hasSynonym } from './chineseQuestion.ts'
 import { isEnglishWord } from './englishWords.ts'
 import { type Name, type TermNames, WEIGHTS } from './termNames.ts'

@@ -1,7 +1,7 @@
 /** The script of the website's search page, which the build bundles for browsers. */
 import { attempt } from '../../core/base/errors.ts'
-import { t } from '../../core/base/language.ts'
-import { termLabel } from '../format/termLabel.ts'
+import { t } from '../../core/base/text/language.ts'
+import { termLabel } from '../format/language/termLabel.ts'
 import { CourseSearch, type SearchOutcome, type SearchResult } from './courseSearch.ts'
 import type { SearchIndex } from './searchIndex.ts'
 import { resultTitle, searchStatus, snippetPieces, suggestionText } from './searchWording.ts'

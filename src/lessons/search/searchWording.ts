@@ -1,7 +1,7 @@
 /** The sentences that the terminal and the website show around search results. */
 
-import { t, tn } from '../../core/base/language.ts'
-import { commaList, sentences } from '../../core/base/phrasing.ts'
+import { t, tn } from '../../core/base/text/language.ts'
+import { commaList, sentences } from '../../core/base/text/phrasing.ts'
 import { CLAIM_PREFIX } from './claimPrefix.ts'
 import type { SearchOutcome } from './courseSearch.ts'
 import type { Entry } from './entries.ts'

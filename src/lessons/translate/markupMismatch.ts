@@ -1,5 +1,5 @@
 /** Checks that a translation keeps everything in the original that isn't language. */
-import { findExcess } from '../../core/base/markdownLimits.ts'
+import { findExcess } from '../../core/base/formats/markdownLimits.ts'
 import { allTokens, standardLexer } from '../../core/draw/markdown/lexer.ts'
 
 /** Returns what is wrong with the translation, or null. */

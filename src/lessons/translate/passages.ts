@@ -1,20 +1,20 @@
 /** Walks the translatable text of a lesson. Extraction and translation share the walk, so they can't disagree. */
 
 import type { Token, Tokens } from 'marked'
-import type { Algorithm, AlgorithmLine } from '../../core/base/algorithm.ts'
-import { currentLanguage, t } from '../../core/base/language.ts'
+import { currentLanguage, t } from '../../core/base/text/language.ts'
+import type { Algorithm, AlgorithmLine } from '../../core/base/views/algorithm.ts'
 import { drawingIn, TRANSLATION } from '../../core/draw/declared/parseDrawing.ts'
 import { standardLexer } from '../../core/draw/markdown/lexer.ts'
 import { isAligned } from '../../core/draw/markdown/typedDrawing.ts'
 import { breaksAnyLine } from '../format/algorithm/breakingFigures.ts'
-import { evidenceOf, withoutEvidence } from '../format/evidence.ts'
 import { figureTexts } from '../format/figure/figureSpec.ts'
 import type { Change, Incident } from '../format/incident/incident.ts'
 import type { Cell, Lesson, PredictCell, QuestionCell } from '../format/lesson.ts'
-import { FORMER_HEADING } from '../format/outline.ts'
 import type { Generated } from '../format/problem/family.ts'
 import { versionCell } from '../format/problem/versionCells.ts'
 import { setupOf } from '../format/setup.ts'
+import { evidenceOf, withoutEvidence } from '../format/structure/evidence.ts'
+import { FORMER_HEADING } from '../format/structure/outline.ts'
 
 /** Texts that are translated together or not at all: a block of prose, or the fields of one cell. */
 export interface Passage {

@@ -14,7 +14,7 @@ const BINDING = new RegExp(`\\b(?:label|says|group|under):\\s*(${LITERAL})`, 'g'
  */
 export function phrasesIn(file, source) {
   const patterns = [
-    ...(/(?:\/base|'\.)\/language\.ts/.test(source) ? [CALL] : []),
+    ...(/(?:\/text|'\.)\/language\.ts/.test(source) ? [CALL] : []),
     ...(file.startsWith('cli/terminal/bindings/') ? [BINDING] : []),
   ]
   return patterns.flatMap((pattern) =>

@@ -1,7 +1,7 @@
 /** Parses and writes the entries of a PO file, and covers the cases in which gettext-parser would lose text. */
 import { type GetTextTranslation, po } from 'gettext-parser'
 import { hasCourseFile, readCourseText } from '../../host/files/courseFiles.ts'
-import { CourseProblem } from '../format/courseFolder.ts'
+import { CourseProblem } from '../format/course/courseFolder.ts'
 
 /** A mistake at one line of a catalog. */
 export class CatalogProblem extends CourseProblem {

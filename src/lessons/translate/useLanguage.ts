@@ -3,19 +3,19 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { type Phrases, setPhrases, t } from '../../core/base/language.ts'
+import { type Phrases, setPhrases, t } from '../../core/base/text/language.ts'
 import { createTranslator } from '../../core/draw/translate/createTranslator.ts'
 import { contentKey } from '../../host/files/contentKey.ts'
 import { CourseFileProblem, readCourseFile } from '../../host/files/courseFiles.ts'
 import { kitFile } from '../../host/files/kitFile.ts'
 import { packageRoot } from '../../host/files/packageRoot.ts'
 import { tryReadFolder } from '../../host/files/tryRead.ts'
-import { CourseProblem } from '../format/courseFolder.ts'
-import { type CourseCatalog, courseCatalog, lessonCatalog } from '../format/languages.ts'
+import { CourseProblem } from '../format/course/courseFolder.ts'
+import { type CourseCatalog, courseCatalog, lessonCatalog } from '../format/language/languages.ts'
+import { setTranslator } from '../format/language/translator.ts'
 import type { Lesson } from '../format/lesson.ts'
 import { cachedLesson } from '../format/lessonCache.ts'
 import type { LessonBytes } from '../format/lessonSource.ts'
-import { setTranslator } from '../format/translator.ts'
 import { bareText, type Catalog, readCatalog, statusOf, translationOf } from './catalog.ts'
 import { type Passage, type Replace, replaceIncident, replaceLesson, replaceProse } from './passages.ts'
 
@@ -135,7 +135,7 @@ export function phrasesIn(file: string, language: string, group = 'course'): Phr
   const content = existsSync(file) ? ignoringProblems(() => readCourseFile(file)) : null
   if (content === null) return {}
   const cache = fileURLToPath(kitFile(`phrases.${language}.${group}.json`))
-  if (!caches.has(cache)) caches.set(cache, existsSync(cache) ? JSON.parse(readFileSync(cache, 'utf8')) : {})
+  caches.getOrInsertComputed(cache, () => (existsSync(cache) ? JSON.parse(readFileSync(cache, 'utf8')) : {}))
   return caches.get(cache)![contentKey(content)] ?? usablePhrases(readUsable(file))
 }
 

@@ -1,6 +1,6 @@
 /** Defines what the checks find out besides their verdicts: costs, coverage, and the results of scenarios. */
 
-import type { View } from '../../core/base/view.ts'
+import type { View } from '../../core/base/views/view.ts'
 import type { CommandEffect } from '../../core/scenario/session.ts'
 
 /** The number of messages and fsyncs in a fault-free run. */

@@ -17,11 +17,11 @@ import type { World } from '../../core/world/world.ts'
 import { SEARCH_LIMITS } from '../../host/sandbox/limits.ts'
 import { startWorkClock } from '../../host/sandbox/watchdog.ts'
 import { type CheckRun, currentRun, RETEST_FACTOR } from './checkRun.ts'
-import { failForBusyTimer, failForMessageLoop, followAll } from './endlessMessages.ts'
-import { isLongLivelock, lacksProgress } from './livelock.ts'
+import { failForBusyTimer, failForMessageLoop, followAll } from './failure/endlessMessages.ts'
+import { isLongLivelock, lacksProgress } from './failure/livelock.ts'
+import { type RandomFailure, shrinkRandomRun } from './failure/shrinkRandomRun.ts'
 import type { DriverResult } from './matchers.ts'
-import { byHand, matches, type Pattern, patternText, ScriptedRun } from './scriptedRun.ts'
-import { type RandomFailure, shrinkRandomRun } from './shrinkRandomRun.ts'
+import { byHand, matches, type Pattern, patternText, ScriptedRun } from './script/scriptedRun.ts'
 
 /** The maximum number of states that the second search of a deep check may visit. */
 const MAX_DEEP_STATES = 1_000_000

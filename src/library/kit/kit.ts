@@ -4,10 +4,9 @@
  */
 import type { Protocol } from '../../core/world/model.ts'
 import { currentRun } from './checkRun.ts'
-import type { Diagnose } from './diagnosis.ts'
+import type { Diagnose } from './failure/diagnosis.ts'
 
 export { answer } from './answer.ts'
-export type { Advice, TaskRule } from './checkFailure.ts'
 export { conforming } from './conformance/conforming.ts'
 export { inTwoSeries } from './conformance/inTwoSeries.ts'
 export type { Random } from './conformance/random.ts'
@@ -19,9 +18,10 @@ export {
   type Specification,
   type Trial,
 } from './conformance/specification.ts'
-export type { Diagnosis, FailedTrace } from './diagnosis.ts'
-export type { DriverResult, DriverResult as Judged } from './matchers.ts'
-export type { Pattern, ScriptedRun, ScriptedRun as HandRun } from './scriptedRun.ts'
+export type { Advice, TaskRule } from './failure/checkFailure.ts'
+export type { Diagnosis, FailedTrace } from './failure/diagnosis.ts'
+export type { DriverResult } from './matchers.ts'
+export type { Pattern, ScriptedRun } from './script/scriptedRun.ts'
 export { runStage } from './stages/runStage.ts'
 export type { StageOptions } from './stages/stageOptions.ts'
 
@@ -45,12 +45,4 @@ export function scenariosOn(protocols: () => readonly Protocol[]): void {
  */
 export function diagnoseWith(diagnose: Diagnose): void {
   currentRun().diagnose = diagnose
-}
-
-/**
- * Declares that these checks pass the `step` that went wrong to `run.fail` wherever it matters. Without this call,
- * the step is guessed from the words of the failure's message.
- */
-export function explicitSteps(): void {
-  currentRun().hasExplicitSteps = true
 }

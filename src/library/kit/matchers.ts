@@ -6,11 +6,11 @@ import { begin } from '../../core/world/apply.ts'
 import type { Choice } from '../../core/world/choice.ts'
 import type { StepRecord } from '../../core/world/draft.ts'
 import type { Model } from '../../core/world/model.ts'
-import { type Advice, type CheckFailure, handlerFailure } from './checkFailure.ts'
 import { currentRun } from './checkRun.ts'
-import { describeLivelock, isLongLivelock, lacksProgress } from './livelock.ts'
-import { matches, type Pattern, patternText, type ScriptedRun } from './scriptedRun.ts'
-import { lastChance } from './wrongStep.ts'
+import { type Advice, type CheckFailure, handlerFailure } from './failure/checkFailure.ts'
+import { describeLivelock, isLongLivelock, lacksProgress } from './failure/livelock.ts'
+import { lastChance } from './failure/wrongStep.ts'
+import { matches, type Pattern, patternText, type ScriptedRun } from './script/scriptedRun.ts'
 
 /** The verdicts that a search or simulation produced for a model. */
 export interface DriverResult {
@@ -169,13 +169,10 @@ export function brokenFailure(model: Model, verdict: Verdict<Choice> & { kind: '
   }
 }
 
-/**
- * Prefixes a description with the property's name, unless its author wrote it as `Name: text`, which is a
- * released form of `says`.
- */
+/** Prefixes a description with the property's name, unless its author wrote it as `Name: text`. */
 function withName(property: string, says: string): string {
   if (says === '') return property
-  return /^[A-Z][^:.]{0,40}: /.test(says) ? says : `${property}, ${says}`
+  return /^[A-Z][^:.]{0,40}: /.test(says) ? says : `${property}: ${says}`
 }
 
 /**

@@ -10,10 +10,10 @@ import type { AnyProperty } from '../../core/world/property.ts'
 import { startWorkClock } from '../../host/sandbox/watchdog.ts'
 import { currentRun } from './checkRun.ts'
 import { seedOfRun, simulateRuns } from './drivers.ts'
+import { withLiesNamed } from './failure/withLiesNamed.ts'
 import type { DriverResult } from './matchers.ts'
-import { everyRequestAnswered, judgedAtEnd } from './progress.ts'
-import { byHand, type ScriptedRun } from './scriptedRun.ts'
-import { withLiesNamed } from './withLiesNamed.ts'
+import { everyRequestAnswered, judgedAtEnd } from './script/progress.ts'
+import { byHand, type ScriptedRun } from './script/scriptedRun.ts'
 
 export const RUN_LIMITS = { untilMs: 5000, maxSteps: 5000 } as const
 export const DELAY_MS = [1, 20] as const

@@ -1,5 +1,5 @@
 /** Executes the lines of one lab on real servers. */
-import type { Mark, TimelineRow, View } from '../../core/base/view.ts'
+import type { Mark, TimelineRow, View } from '../../core/base/views/view.ts'
 import { judgedResult } from '../../core/scenario/commands/judgeHistory.ts'
 import { ScenarioProblem } from '../../core/scenario/problem.ts'
 import { NOTHING, type Result } from '../../core/scenario/session.ts'
@@ -8,13 +8,13 @@ import type { Host } from './host/host.ts'
 import { LIMIT_MS, poll } from './host/poll.ts'
 import { LabClients, type Reply } from './labClients.ts'
 import {
-  type Fault,
   LAB_COMMANDS,
   type LabStep,
   type Names,
   namesAfter,
   parseLabLine,
   SETUP,
+  type ServerAction,
 } from './labScript.ts'
 import { describeMissing } from './serverKind.ts'
 import type { Kinds } from './servers/kinds.ts'
@@ -22,7 +22,9 @@ import type { Kinds } from './servers/kinds.ts'
 type State = 'running' | 'down' | 'paused'
 
 /** The states in which each fault applies, the state that it leads to, and its text in the timeline. */
-const FAULTS: { readonly [fault in Fault]: readonly [from: readonly State[], to: State, text: string] } = {
+const FAULTS: {
+  readonly [fault in ServerAction]: readonly [from: readonly State[], to: State, text: string]
+} = {
   crash: [['running', 'paused'], 'down', 'crashes'],
   restart: [['down'], 'running', 'restarts'],
   pause: [['running'], 'paused', 'pauses'],
@@ -158,7 +160,7 @@ export class Lab {
     this.#note(`partition ${names.map((side) => side.join(' ')).join(' | ')}`)
   }
 
-  async #fault(fault: Fault, name: string): Promise<void> {
+  async #fault(fault: ServerAction, name: string): Promise<void> {
     const [from, to, text] = FAULTS[fault]
     this.#require(name, from)
     const member = this.#cluster.member(name)

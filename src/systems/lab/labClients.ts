@@ -1,5 +1,5 @@
 /** Holds the connections and open requests of a lab's clients, and reports replies in a repeatable order. */
-import type { Mark } from '../../core/base/view.ts'
+import type { Mark } from '../../core/base/views/view.ts'
 import { safeLine } from '../../core/draw/wrap.ts'
 import { ScenarioProblem } from '../../core/scenario/problem.ts'
 import type { Cluster, Member } from './host/cluster.ts'

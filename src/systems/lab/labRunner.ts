@@ -2,7 +2,7 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { join } from 'node:path'
 import process from 'node:process'
-import type { View } from '../../core/base/view.ts'
+import type { View } from '../../core/base/views/view.ts'
 import { LineProblem } from '../../core/scenario/play.ts'
 import { ScenarioProblem } from '../../core/scenario/problem.ts'
 import type { Result } from '../../core/scenario/session.ts'

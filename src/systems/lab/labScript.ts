@@ -29,14 +29,14 @@ export const LAB_COMMANDS = {
   help: ['help', 'Lists these commands.'],
 } as const
 
-export type Fault = 'crash' | 'restart' | 'pause' | 'resume'
+export type ServerAction = 'crash' | 'restart' | 'pause' | 'resume'
 
 export type LabStep =
   | { readonly command: 'servers'; readonly kind: string; readonly names: readonly string[] }
   | { readonly command: 'ask'; readonly client: string; readonly server: string; readonly text: string }
   | { readonly command: 'setup'; readonly server: string; readonly text: string }
   | { readonly command: 'until'; readonly server: string; readonly text: string; readonly reply: string }
-  | { readonly command: Fault; readonly name: string }
+  | { readonly command: ServerAction; readonly name: string }
   | {
       readonly command: 'partition'
       readonly sides: readonly (readonly string[])[]

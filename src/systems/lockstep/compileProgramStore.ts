@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import type { PlatformAbortSignal } from '../../core/base/platformTypes.ts'
+import type { PlatformAbortSignal } from '../../core/base/platform/platformTypes.ts'
 import type { CompiledCode } from '../../host/compiler/compiledCode.ts'
 import type { Diagnostic } from '../../host/compiler/diagnostic.ts'
 import { setDeadline } from '../../host/processes/processClock.ts'

@@ -5,7 +5,7 @@
 import type { Json } from '../../core/base/canonical.ts'
 import { isRecord } from '../../core/base/collections.ts'
 import { ignoreError } from '../../core/base/errors.ts'
-import { ellipsize } from '../../core/base/text.ts'
+import { ellipsize } from '../../core/base/text/text.ts'
 
 /** A message body. It has a `type`, plus `msg_id` in a request or `in_reply_to` in a reply. */
 export type WireBody = { readonly type: string } & { readonly [field: string]: Json }

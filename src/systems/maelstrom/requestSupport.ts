@@ -14,8 +14,7 @@ export class RequestSupport {
 
   record(type: string, reply: Reply): void {
     if (reply.kind === 'refused') return
-    const outcomes = this.#outcomes.get(type) ?? new Set()
-    this.#outcomes.set(type, outcomes)
+    const outcomes = this.#outcomes.getOrInsert(type, new Set())
     if (reply.kind === 'silence') outcomes.add('ignored')
     else if (reply.body.type === 'error' && reply.body['code'] === ERROR.notSupported)
       outcomes.add('rejected')

@@ -3,7 +3,7 @@
  * followed by one line per event.
  */
 import * as v from 'valibot'
-import { anyObject } from '../../core/base/schema.ts'
+import { anyObject } from '../../core/base/formats/schema.ts'
 import type { TracedEvent } from './server.ts'
 
 export const TRACE_SCHEMA = 1

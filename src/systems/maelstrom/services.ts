@@ -110,8 +110,7 @@ class Sequential {
   private readonly now: Store = {
     get: (key) => this.valueAt(this.newest, key),
     set: (key, value) => {
-      const all = this.versions.get(key) ?? []
-      this.versions.set(key, all)
+      const all = this.versions.getOrInsert(key, [])
       all.push({ since: this.newest, value })
       // Discard versions that were overwritten before the oldest visible state.
       while (all.length > 1 && all[1]!.since <= this.newest - VISIBLE_STATES) all.shift()

@@ -1,17 +1,17 @@
 /** Collects the takeaways of several lessons into a cheat sheet, as Markdown or HTML. */
 
 import type { Tokens } from 'marked'
-import { t } from '../../core/base/language.ts'
+import { t } from '../../core/base/text/language.ts'
 import { balanceTags } from '../../core/draw/markdown/balanceTags.ts'
 import { lexBlocks } from '../../core/draw/markdown/lexer.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
 import { algorithmMarkdown } from '../../lessons/format/algorithm/algorithmMarkdown.ts'
 import { algorithmsOf } from '../../lessons/format/algorithm/lessonAlgorithms.ts'
-import { lessonNumber } from '../../lessons/format/currentCourse.ts'
+import { lessonNumber } from '../../lessons/format/course/currentCourse.ts'
 import type { AlgorithmCell, Lesson, QuestionCell } from '../../lessons/format/lesson.ts'
 import { wordCount } from '../../lessons/format/lessonMinutes.ts'
-import { takeawaysOf } from '../../lessons/format/mainLine.ts'
-import { isHeading } from '../../lessons/format/outline.ts'
+import { takeawaysOf } from '../../lessons/format/structure/mainLine.ts'
+import { isHeading } from '../../lessons/format/structure/outline.ts'
 import ALGORITHM_STYLE from '../figure/algorithm.css' with { type: 'text' }
 import FIGURE_STYLE from '../figure/figure.css' with { type: 'text' }
 import { algorithmAnchor, wholeAlgorithmHtml } from '../figure/wholeAlgorithmHtml.ts'

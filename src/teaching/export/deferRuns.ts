@@ -1,8 +1,8 @@
 /** Takes the runs of a lesson's evidence and its figures' timelines out of its page, which loads them on demand. */
-import { t } from '../../core/base/language.ts'
+import { t } from '../../core/base/text/language.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
-import { evidenceOf } from '../../lessons/format/evidence.ts'
 import type { Lesson } from '../../lessons/format/lesson.ts'
+import { evidenceOf } from '../../lessons/format/structure/evidence.ts'
 import { fill } from '../html/fillHtml.ts'
 import type { SiteCourse } from './siteCourse.ts'
 import { type SiteFile, sitePage } from './sitePage.ts'

@@ -1,7 +1,7 @@
 /** Renders the end of a lesson's page: one next step, and smaller links to the alternatives. */
-import { t } from '../../core/base/language.ts'
+import { t } from '../../core/base/text/language.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
-import { exercisesOf } from '../../lessons/format/exerciseOrder.ts'
+import { exercisesOf } from '../../lessons/format/course/exerciseOrder.ts'
 import type { Lesson } from '../../lessons/format/lesson.ts'
 import { exercisePageName, incidentPageName, lessonPageName } from '../../lessons/format/pages/siteNames.ts'
 import { numberedTitle, type SiteCourse, stagedTitle } from './siteCourse.ts'

@@ -1,14 +1,14 @@
 /** Renders an exercise's page. It shows the task without a script, and the script adds the editor and the checks. */
 
-import { t } from '../../core/base/language.ts'
-import { commaList } from '../../core/base/phrasing.ts'
+import { t } from '../../core/base/text/language.ts'
+import { commaList } from '../../core/base/text/phrasing.ts'
 import { replaceTitle } from '../../core/draw/markdown/findTitle.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
 import { exerciseTranslator } from '../../exercises/format/exerciseTranslator.ts'
 import { chooseReference } from '../../exercises/format/taskReference.ts'
 import { algorithmsOf } from '../../lessons/format/algorithm/lessonAlgorithms.ts'
-import { assignmentsWith } from '../../lessons/format/assignments.ts'
-import { lessonOf } from '../../lessons/format/exerciseOrder.ts'
+import { assignmentsWith } from '../../lessons/format/course/assignments.ts'
+import { lessonOf } from '../../lessons/format/course/exerciseOrder.ts'
 import type { Lesson } from '../../lessons/format/lesson.ts'
 import { SHARED_PROGRAM } from '../../lessons/format/pages/sharedProgram.ts'
 import { exercisePageName, lessonPageName, PROJECT_PAGE } from '../../lessons/format/pages/siteNames.ts'

@@ -3,7 +3,7 @@
 import { escapeJsonControls, stripControls } from '../../core/draw/controlCharacters.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
 import type { Flashcard } from '../../learner/review/flashcards.ts'
-import type { CourseFolder } from '../../lessons/format/courseFolder.ts'
+import type { CourseFolder } from '../../lessons/format/course/courseFolder.ts'
 import { feedbackOn } from '../../lessons/format/problem/feedback.ts'
 import { excerptWriter } from './documentWriter.ts'
 import { portableView } from './portableView.ts'

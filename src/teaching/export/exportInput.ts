@@ -1,8 +1,8 @@
 /** Defines the input to the lesson exporters and the wording shared by all formats. */
 
-import { phrase, say, t } from '../../core/base/language.ts'
-import { andList, sentences } from '../../core/base/phrasing.ts'
-import type { View } from '../../core/base/view.ts'
+import { phrase, say, t } from '../../core/base/text/language.ts'
+import { andList, sentences } from '../../core/base/text/phrasing.ts'
+import type { View } from '../../core/base/views/view.ts'
 import { stripCell, stripLesson } from '../../lessons/format/comments/lessonComments.ts'
 import { isWrittenAsFigure } from '../../lessons/format/figure/figureSpec.ts'
 import { cellsOf, type LabCell, type Lesson } from '../../lessons/format/lesson.ts'

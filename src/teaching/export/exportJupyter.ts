@@ -4,8 +4,8 @@
  * Diagrams are embedded as HTML images, because GitHub and untrusted notebooks display SVG in no other form.
  */
 
-import { say, t } from '../../core/base/language.ts'
-import type { View } from '../../core/base/view.ts'
+import { say, t } from '../../core/base/text/language.ts'
+import type { View } from '../../core/base/views/view.ts'
 import { stripControls } from '../../core/draw/controlCharacters.ts'
 import { unbalancedTags } from '../../core/draw/markdown/balanceTags.ts'
 import { applyEdits } from '../../core/draw/markdown/placeTokens.ts'
@@ -130,13 +130,17 @@ function balanceFolds(markdown: string): string {
   return applyEdits(markdown, ends) + '\n\n</details>'.repeat(stray.length - ends.length)
 }
 
+/** Plain text can't be folded, so it only says where the answer is. */
 function foldOutput(output: Output): Output {
-  const data =
-    'data' in output
-      ? output.data
-      : { 'text/html': [`<pre>${escapeXml(output.text.join(''))}</pre>`], 'text/plain': output.text }
-  const html = [answerStart(), ...data['text/html']!, '</details>']
-  return { output_type: 'display_data', data: { ...data, 'text/html': html }, metadata: {} }
+  const shown =
+    'data' in output ? output.data['text/html']! : [`<pre>${escapeXml(output.text.join(''))}</pre>`]
+  const data = {
+    'text/html': [answerStart(), ...shown, '</details>'],
+    'text/plain': [
+      t('This output is an answer. To show it, open the notebook in a viewer that displays HTML.'),
+    ],
+  }
+  return { output_type: 'display_data', data, metadata: {} }
 }
 
 function streamOutput(name: 'stdout' | 'stderr', text: string): Output {

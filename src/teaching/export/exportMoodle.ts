@@ -1,9 +1,9 @@
 /** Exports predictions and claims as multiple-choice questions for Moodle's importer, `qformat_xml`. */
 
-import { t } from '../../core/base/language.ts'
+import { t } from '../../core/base/text/language.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
 import { everyVersion, FLASHCARD_TITLES, type Flashcard } from '../../learner/review/flashcards.ts'
-import { lessonNumber } from '../../lessons/format/currentCourse.ts'
+import { lessonNumber } from '../../lessons/format/course/currentCourse.ts'
 import type { ShownOption } from '../../lessons/format/optionOrder.ts'
 import { feedbackBeforeRule } from '../../lessons/format/problem/feedback.ts'
 import { excerptWriter } from './documentWriter.ts'

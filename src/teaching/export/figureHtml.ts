@@ -1,10 +1,10 @@
 /** Renders a cell as a figure that rests on one step. On the website, it also carries the data to play it. */
 
-import type { AlgorithmLine } from '../../core/base/algorithm.ts'
-import type { FigureRun } from '../../core/base/figure.ts'
-import { worstVerdict } from '../../core/base/figure.ts'
-import { t } from '../../core/base/language.ts'
-import { toPool, withSharedKeys } from '../../core/base/pool.ts'
+import { t } from '../../core/base/text/language.ts'
+import type { AlgorithmLine } from '../../core/base/views/algorithm.ts'
+import type { FigureRun } from '../../core/base/views/figure.ts'
+import { worstVerdict } from '../../core/base/views/figure.ts'
+import { toPool, withSharedKeys } from '../../core/base/views/pool.ts'
 import { blocksAt, type FigureAlgorithm } from '../../core/draw/algorithm/algorithmAtStep.ts'
 import { stripControls } from '../../core/draw/controlCharacters.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'

@@ -1,7 +1,7 @@
 /** Renders an incident's page and its data. The script generates the night, so the page itself has little text. */
-import { t } from '../../core/base/language.ts'
+import { t } from '../../core/base/text/language.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
-import { currentCourse } from '../../lessons/format/currentCourse.ts'
+import { currentCourse } from '../../lessons/format/course/currentCourse.ts'
 import { type Incident, ticketQuote } from '../../lessons/format/incident/incident.ts'
 import { SHARED_PROGRAM } from '../../lessons/format/pages/sharedProgram.ts'
 import { incidentPageName } from '../../lessons/format/pages/siteNames.ts'

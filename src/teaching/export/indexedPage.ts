@@ -1,6 +1,7 @@
 /** Defines a page of the website that can be searched, and lists its headings. */
-import { t } from '../../core/base/language.ts'
+
 import { once } from '../../core/base/once.ts'
+import { t } from '../../core/base/text/language.ts'
 import { fill } from '../html/fillHtml.ts'
 import type { Heading } from '../html/htmlWriter.ts'
 import type { SiteFile } from './sitePage.ts'

@@ -1,14 +1,13 @@
 /** Renders the prose and cells of a lesson as HTML. */
 
-import { sayView, t, tn } from '../../core/base/language.ts'
-import type { View } from '../../core/base/view.ts'
+import { sayView, t, tn } from '../../core/base/text/language.ts'
+import type { View } from '../../core/base/views/view.ts'
 import { brokenLineWords } from '../../core/draw/algorithm/algorithmWords.ts'
 import { sourceAnchor } from '../../core/draw/markdown/citations.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
 import { predictionTitle } from '../../learner/review/flashcards.ts'
 import { breakingFigures } from '../../lessons/format/algorithm/breakingFigures.ts'
-import { currentCourse, lessonNumber } from '../../lessons/format/currentCourse.ts'
-import { citedEvidence, withoutEvidence } from '../../lessons/format/evidence.ts'
+import { currentCourse, lessonNumber } from '../../lessons/format/course/currentCourse.ts'
 import { settingKey } from '../../lessons/format/figure/controls.ts'
 import { figureNumbers } from '../../lessons/format/figure/figureNumbers.ts'
 import {
@@ -27,11 +26,12 @@ import {
   type RunCell,
 } from '../../lessons/format/lesson.ts'
 import { lessonFacts, shownSources } from '../../lessons/format/lessonFacts.ts'
-import { closingQuestions } from '../../lessons/format/mainLine.ts'
 import { answerPointer, modelAnswer } from '../../lessons/format/modelAnswer.ts'
 import { shownOptions } from '../../lessons/format/optionOrder.ts'
-import { shownParts } from '../../lessons/format/outline.ts'
 import { feedbackOn, hasWorking } from '../../lessons/format/problem/feedback.ts'
+import { citedEvidence, withoutEvidence } from '../../lessons/format/structure/evidence.ts'
+import { closingQuestions } from '../../lessons/format/structure/mainLine.ts'
+import { shownParts } from '../../lessons/format/structure/outline.ts'
 import { VERDICT_WORDS } from '../../lessons/run/claimWords.ts'
 import { JUDGMENTS } from '../../lessons/run/judgments.ts'
 import { recordedOutput } from '../../lessons/run/labOutput.ts'

@@ -1,7 +1,7 @@
 /** Describes a page to search engines, and to the sites and chat programs that preview a link to it. */
 
-import { currentLanguage, t } from '../../core/base/language.ts'
-import { ellipsize } from '../../core/base/text.ts'
+import { currentLanguage, t } from '../../core/base/text/language.ts'
+import { ellipsize } from '../../core/base/text/text.ts'
 import { scriptText } from '../../core/draw/markdown/htmlTags.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
 import { HOME_PAGE } from '../../lessons/format/pages/siteNames.ts'

@@ -1,6 +1,6 @@
 /** Selects what the scripts of a lesson's page need. Anyone can read it, so it has only what the page shows. */
 import { folderOf } from '../../core/protocols/index.ts'
-import { currentCourse } from '../../lessons/format/currentCourse.ts'
+import { currentCourse } from '../../lessons/format/course/currentCourse.ts'
 import {
   type Cell,
   cellsOf,
@@ -11,7 +11,7 @@ import {
   type Part,
   type RunCell,
 } from '../../lessons/format/lesson.ts'
-import { mainLineOf } from '../../lessons/format/mainLine.ts'
+import { mainLineOf } from '../../lessons/format/structure/mainLine.ts'
 import { clustersIn, protocolsOf } from '../../lessons/run/cellChanges.ts'
 import { hintsOf } from '../../lessons/run/challengeHints.ts'
 import { challengePuzzle } from '../../lessons/run/puzzle/challengePuzzle.ts'

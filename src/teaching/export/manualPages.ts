@@ -1,9 +1,9 @@
 /** Renders the manual's pages and its contents for the website. */
-import { t } from '../../core/base/language.ts'
+import { t } from '../../core/base/text/language.ts'
 import { lexBlocks } from '../../core/draw/markdown/lexer.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
-import { headingId, plainHeading } from '../../lessons/format/headings.ts'
 import { MANUAL_CONTENTS, manualPageName } from '../../lessons/format/pages/siteNames.ts'
+import { headingId, plainHeading } from '../../lessons/format/structure/headings.ts'
 import { followLink, listEntries, listPages, type ManualPage } from '../../lessons/manual/manualPage.ts'
 import { fill } from '../html/fillHtml.ts'
 import { htmlWriter, webLink } from '../html/htmlWriter.ts'

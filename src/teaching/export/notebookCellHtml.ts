@@ -1,6 +1,7 @@
 /** Renders a cell of a notebook for a page without scripts, with its result under each setting. */
-import type { FigureRun } from '../../core/base/figure.ts'
-import { t } from '../../core/base/language.ts'
+
+import { t } from '../../core/base/text/language.ts'
+import type { FigureRun } from '../../core/base/views/figure.ts'
 import { withoutAdvice } from '../../core/draw/records/advice.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
 import {

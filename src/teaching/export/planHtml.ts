@@ -1,11 +1,11 @@
 /** Renders the crash course for the website, where `?plan` reduces a lesson's page to the plan's sections. */
-import { t } from '../../core/base/language.ts'
+import { t } from '../../core/base/text/language.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
+import type { Path } from '../../lessons/format/course/paths.ts'
 import { proseOf, type TopicSection, topicSections } from '../../lessons/format/digest/topicSections.ts'
-import { anchorOf, headingId, linkableHeadings } from '../../lessons/format/headings.ts'
 import type { Lesson } from '../../lessons/format/lesson.ts'
 import { LIST_PAGES, lessonPageName } from '../../lessons/format/pages/siteNames.ts'
-import type { Path } from '../../lessons/format/paths.ts'
+import { anchorOf, headingId, linkableHeadings } from '../../lessons/format/structure/headings.ts'
 import { htmlWriter } from '../html/htmlWriter.ts'
 import { numberedTitle, type SiteCourse } from './siteCourse.ts'
 

@@ -1,6 +1,6 @@
 /** Marks the places on the website that the cluster player fills: the home page and the playground. */
 
-import { phrase, sayScene, t } from '../../core/base/language.ts'
+import { phrase, sayScene, t } from '../../core/base/text/language.ts'
 import { sceneAt, sceneWithClocks } from '../../core/draw/figure/sceneAt.ts'
 import { previewOf } from '../../core/draw/live/previewOf.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'

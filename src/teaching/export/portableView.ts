@@ -1,6 +1,6 @@
 /** Renders a view as HTML for another program's page, which lacks our stylesheet. */
 import { Buffer } from 'node:buffer'
-import type { View } from '../../core/base/view.ts'
+import type { View } from '../../core/base/views/view.ts'
 import { isPicture, svgFile } from '../../core/draw/svg/svg.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
 import { viewText } from '../../core/draw/text.ts'

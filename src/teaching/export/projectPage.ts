@@ -1,9 +1,9 @@
 /** Presents the stages of the final project, on a page of its own and in a banner on the course map. */
 
-import { phrase, t, tn } from '../../core/base/language.ts'
+import { phrase, t, tn } from '../../core/base/text/language.ts'
 import { replaceTitle } from '../../core/draw/markdown/findTitle.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
-import { lessonNumber } from '../../lessons/format/currentCourse.ts'
+import { lessonNumber } from '../../lessons/format/course/currentCourse.ts'
 import type { CoursePage } from '../../lessons/format/pages/coursePages.ts'
 import { SHARED_PROGRAM } from '../../lessons/format/pages/sharedProgram.ts'
 import { exercisePageName, PROJECT_PAGE, START_PAGE } from '../../lessons/format/pages/siteNames.ts'

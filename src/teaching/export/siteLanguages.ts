@@ -1,6 +1,6 @@
 /** Links the editions of a website. The first language is at the root, and each other one in a folder of its name. */
-import { currentLanguage } from '../../core/base/language.ts'
-import { languageName } from '../../lessons/format/languageWords.ts'
+import { currentLanguage } from '../../core/base/text/language.ts'
+import { languageName } from '../../lessons/format/language/languageWords.ts'
 
 interface Site {
   readonly languages?: readonly string[]

@@ -13,9 +13,9 @@ import {
   placeTokens,
   unlink,
 } from '../../core/draw/markdown/placeTokens.ts'
-import { anchorOf, percentDecode, plainHeading } from '../../lessons/format/headings.ts'
 import type { Embed } from '../../lessons/format/media/documentImages.ts'
 import { SHARED_PROGRAM } from '../../lessons/format/pages/sharedProgram.ts'
+import { anchorOf, percentDecode, plainHeading } from '../../lessons/format/structure/headings.ts'
 import { portableMarkdown } from '../html/portableMarkdown.ts'
 import { summaryHtml, unmaskTags } from './summaryHtml.ts'
 

@@ -2,7 +2,7 @@
 import type { Exercise } from '../../exercises/format/exercise.ts'
 import type { AnswerTexts } from '../../host/compiler/answerFolder.ts'
 import type { PrivatePart } from '../../host/files/handoutFile.ts'
-import type { Assignment } from '../../lessons/format/assignments.ts'
+import type { Assignment } from '../../lessons/format/course/assignments.ts'
 
 /** The script `exercises/ID`. */
 export interface WebExercise

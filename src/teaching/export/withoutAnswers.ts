@@ -4,8 +4,7 @@
  * Up to the first question, the worksheet includes all prose and runnable cells. After that it keeps only the
  * questions, claims and challenges, because the prose between them gives the answers away.
  */
-import { t } from '../../core/base/language.ts'
-import { withoutEvidence } from '../../lessons/format/evidence.ts'
+import { t } from '../../core/base/text/language.ts'
 import {
   chainTo,
   isRun,
@@ -14,8 +13,9 @@ import {
   type RunCell,
   type ScenarioCell,
 } from '../../lessons/format/lesson.ts'
-import { isBlank, markdownOf, outlineOf } from '../../lessons/format/outline.ts'
 import { SHARED_PROGRAM } from '../../lessons/format/pages/sharedProgram.ts'
+import { withoutEvidence } from '../../lessons/format/structure/evidence.ts'
+import { isBlank, markdownOf, outlineOf } from '../../lessons/format/structure/outline.ts'
 import { IDLE } from '../../lessons/run/cellState.ts'
 import type { ExportInput } from './exportInput.ts'
 

@@ -1,6 +1,6 @@
 /** Makes several versions of a worksheet, which differ in their generated problems, and the key to each. */
 
-import { t } from '../../core/base/language.ts'
+import { t } from '../../core/base/text/language.ts'
 import { type Cell, cellsOf, type Lesson, type Part } from '../../lessons/format/lesson.ts'
 import { modelAnswer } from '../../lessons/format/modelAnswer.ts'
 import { shownOptions } from '../../lessons/format/optionOrder.ts'

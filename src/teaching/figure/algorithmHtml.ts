@@ -1,5 +1,5 @@
 /** Renders a card's lines, and the card at a step of a figure, as HTML. A lesson's first script includes this. */
-import type { Algorithm } from '../../core/base/algorithm.ts'
+import type { Algorithm } from '../../core/base/views/algorithm.ts'
 import {
   isAtStake,
   isLit,

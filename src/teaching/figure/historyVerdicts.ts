@@ -1,7 +1,8 @@
 /** Gives the verdicts of `judge` on a written history the form that those of a run have. */
-import { phrase, say, t } from '../../core/base/language.ts'
+
 import { ownValue } from '../../core/base/ownValue.ts'
-import type { View } from '../../core/base/view.ts'
+import { phrase, say, t } from '../../core/base/text/language.ts'
+import type { View } from '../../core/base/views/view.ts'
 import type { ShownVerdict } from './shownRun.ts'
 
 const MODELS = {

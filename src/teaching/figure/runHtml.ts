@@ -1,8 +1,8 @@
 /** Renders the parts of a figure that change with its step or its setting. A lesson's first script includes this. */
 
-import { t } from '../../core/base/language.ts'
-import { sentences } from '../../core/base/phrasing.ts'
-import type { Scene } from '../../core/base/scene.ts'
+import { t } from '../../core/base/text/language.ts'
+import { sentences } from '../../core/base/text/phrasing.ts'
+import type { Scene } from '../../core/base/views/scene.ts'
 import { type LooseMark, looseMarks } from '../../core/draw/figure/looseMarks.ts'
 import { ideaSentences, isIdea } from '../../core/draw/idea/ideaSentences.ts'
 import { levelRows } from '../../core/draw/pictures/levelRows.ts'

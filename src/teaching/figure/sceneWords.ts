@@ -1,7 +1,7 @@
 /** Describes a scene for a screen reader, which can't use the picture. */
-import { t } from '../../core/base/language.ts'
-import { commaList, sentences } from '../../core/base/phrasing.ts'
-import type { Scene, SceneMessage, SceneNode } from '../../core/base/scene.ts'
+import { t } from '../../core/base/text/language.ts'
+import { commaList, sentences } from '../../core/base/text/phrasing.ts'
+import type { Scene, SceneMessage, SceneNode } from '../../core/base/views/scene.ts'
 import { badgeOf } from '../html/figure/tileDiagram/survey.ts'
 
 export function sceneWords({ nodes, clients, messages, cuts }: Scene): string {

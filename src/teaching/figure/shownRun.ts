@@ -1,6 +1,6 @@
 /** Defines what a page needs to play a figure. Its text is already in the page's language. */
 
-import type { FigureRun, FigureStep, FigureVerdict } from '../../core/base/figure.ts'
+import type { FigureRun, FigureStep, FigureVerdict } from '../../core/base/views/figure.ts'
 import type { FigureAlgorithm } from '../../core/draw/algorithm/algorithmAtStep.ts'
 import type { Control } from '../../lessons/format/figure/controls.ts'
 import type { ForkWords } from '../../lessons/run/figure/forkWords.ts'

@@ -1,5 +1,5 @@
 /** Renders a whole algorithm card as HTML. A long one is folded into its parts, which open without a script. */
-import type { Algorithm } from '../../core/base/algorithm.ts'
+import type { Algorithm } from '../../core/base/views/algorithm.ts'
 import { type ShownBlock, type ShownLine, wholeBlocks } from '../../core/draw/algorithm/algorithmAtStep.ts'
 import { foldedParts, type ShownPart } from '../../core/draw/algorithm/algorithmParts.ts'
 import { conventionsNote, footnotesOf } from '../../core/draw/algorithm/algorithmWords.ts'

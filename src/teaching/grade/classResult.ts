@@ -1,7 +1,7 @@
 /** A class's grading results, from which all tables and pages are generated. */
 
 import type { CheckResult, Exercise } from '../../exercises/format/exercise.ts'
-import type { Assignment } from '../../lessons/format/assignments.ts'
+import type { Assignment } from '../../lessons/format/course/assignments.ts'
 import type { Grade } from './judging/gradeOf.ts'
 import { type Deduction, deductionOf, explainUnknownPenalty } from './latePenalty.ts'
 import type { ReferenceMatch } from './similarity/referenceCode.ts'

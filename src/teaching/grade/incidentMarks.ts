@@ -2,7 +2,7 @@
 import * as v from 'valibot'
 import { attempt } from '../../core/base/errors.ts'
 import type { CheckInfo, CheckResult, Exercise } from '../../exercises/format/exercise.ts'
-import { INCIDENT_MARKS } from '../../lessons/format/assignments.ts'
+import { INCIDENT_MARKS } from '../../lessons/format/course/assignments.ts'
 import type { IncidentWork } from '../../lessons/incident/incidentWork.ts'
 import { editionOf, isAlibi, LETTERS, type Mystery } from '../../lessons/incident/mystery.ts'
 import type { Grade } from './judging/gradeOf.ts'

@@ -1,6 +1,6 @@
 /** Applies an assignment's late penalty to a student's points. */
 import { count } from '../../core/base/verdict.ts'
-import type { Assignment } from '../../lessons/format/assignments.ts'
+import type { Assignment } from '../../lessons/format/course/assignments.ts'
 import type { Student } from './submissions/student.ts'
 import { roundPoints } from './weights.ts'
 

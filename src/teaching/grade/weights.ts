@@ -1,7 +1,7 @@
 /** Converts the points of an exercise's checks to points of an assignment. */
 import type { CheckResult, Exercise } from '../../exercises/format/exercise.ts'
 import { isPrivate, pointsIn, withPrivateChecks } from '../../exercises/format/privateChecks.ts'
-import type { Assignment } from '../../lessons/format/assignments.ts'
+import type { Assignment } from '../../lessons/format/course/assignments.ts'
 
 /** Returns what the exercises are worth: their weights in the assignment, or else the points of their checks. */
 export function worthOf(exercises: readonly Exercise[], assignment?: Assignment): number {

@@ -4,8 +4,8 @@
  */
 
 import { Marked, Parser, type Token, type Tokens } from 'marked'
-import { currentLanguage } from '../../core/base/language.ts'
-import type { Line } from '../../core/base/view.ts'
+import { currentLanguage } from '../../core/base/text/language.ts'
+import type { Line } from '../../core/base/views/view.ts'
 import { hasCjk, joinCjkHtml, joinCjkLines } from '../../core/draw/cjk.ts'
 import { stripControls } from '../../core/draw/controlCharacters.ts'
 import { drawingIn } from '../../core/draw/declared/parseDrawing.ts'
@@ -19,9 +19,9 @@ import { isAligned } from '../../core/draw/markdown/typedDrawing.ts'
 import type { Formula } from '../../core/draw/media/formulaSyntax.ts'
 import { formulaHtml, keepPunctuation } from '../../core/draw/media/typeset.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
-import { headingIds, plainHeading } from '../../lessons/format/headings.ts'
-import { formerNames } from '../../lessons/format/outline.ts'
 import { LIST_PAGES, termId } from '../../lessons/format/pages/siteNames.ts'
+import { headingIds, plainHeading } from '../../lessons/format/structure/headings.ts'
+import { formerNames } from '../../lessons/format/structure/outline.ts'
 import { drawingHtml } from './figure/drawingHtml.ts'
 import { type HtmlCell, tableHtml } from './figure/tableHtml.ts'
 

@@ -1,5 +1,5 @@
 /** The HTML skeleton shared by all generated pages. */
-import { currentLanguage } from '../../core/base/language.ts'
+import { currentLanguage } from '../../core/base/text/language.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
 
 interface PageContent {

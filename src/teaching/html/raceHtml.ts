@@ -1,7 +1,7 @@
 /** Renders the picture of a race as a list, which reflows without a script. */
 import type { RaceRow, RaceView } from '../../core/base/app/raceView.ts'
-import { say, sayView } from '../../core/base/language.ts'
-import type { Line } from '../../core/base/view.ts'
+import { say, sayView } from '../../core/base/text/language.ts'
+import type { Line } from '../../core/base/views/view.ts'
 import { formatRow } from '../../core/draw/race/raceSentences.ts'
 import {
   chooseLaneTone,

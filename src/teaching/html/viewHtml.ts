@@ -1,7 +1,13 @@
 /** Renders the output of a cell as HTML that adapts to the width of the window without a script. */
 
-import { sayView, t } from '../../core/base/language.ts'
-import { type Line, lineText, type TableCell, type VerdictView, type View } from '../../core/base/view.ts'
+import { sayView, t } from '../../core/base/text/language.ts'
+import {
+  type Line,
+  lineText,
+  type TableCell,
+  type VerdictView,
+  type View,
+} from '../../core/base/views/view.ts'
 import { hasCjk } from '../../core/draw/cjk.ts'
 import { historySpans } from '../../core/draw/history.ts'
 import { ringPlacement } from '../../core/draw/idea/ringPlacement.ts'

@@ -1,8 +1,8 @@
 /** Lets the reader choose each move of a check: which request goes next, or which fault strikes. */
 import type { ReplayPath } from '../../core/base/app/appResult.ts'
 import { cutPath, type NamedMove, type Playback } from '../../core/base/app/playback.ts'
-import { say } from '../../core/base/language.ts'
-import { joined } from '../../core/base/localizableText.ts'
+import { say } from '../../core/base/text/language.ts'
+import { joined } from '../../core/base/text/localizableText.ts'
 import { describePlayback } from '../../teaching/figure/app/describeBlock.ts'
 import { button, el, fill } from '../page/element.ts'
 import { RunView } from './runView.ts'

@@ -1,6 +1,6 @@
 /** The entry point of the bundle `app`, which adds the controls to a `ts app` block. Only a page with one loads it. */
 import { messageOf } from '../../core/base/errors.ts'
-import { fromPool } from '../../core/base/pool.ts'
+import { fromPool } from '../../core/base/views/pool.ts'
 import type { BlockData } from '../../teaching/figure/app/shownBlock.ts'
 import type { LessonRecord } from '../lesson/lessonRecord.ts'
 import { WORDS } from '../lesson/words.ts'

@@ -1,5 +1,5 @@
 /** The text that the script of a `ts app` block adds to it. */
-import { t } from '../../core/base/language.ts'
+import { t } from '../../core/base/text/language.ts'
 
 export const APP_WORDS = {
   check: t('Check'),

@@ -1,5 +1,5 @@
 /** Opens the learner's own cluster in the player. */
-import { problemOf } from '../../exercises/check/results.ts'
+import { problemOf } from '../../exercises/check/report/results.ts'
 import { portableProgram } from '../../exercises/live/portableProgram.ts'
 import type { AnswerTexts } from '../../host/compiler/answerFolder.ts'
 import type { WebExercise } from '../../teaching/export/index.ts'

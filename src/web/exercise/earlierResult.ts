@@ -1,5 +1,5 @@
 /** Shows the result that the learner's progress has stored for an exercise, until they check it again. */
-import { say } from '../../core/base/language.ts'
+import { say } from '../../core/base/text/language.ts'
 import { type ExerciseProgress, exerciseStatusOf } from '../../learner/workspace/progress.ts'
 import type { WebExercise } from '../../teaching/export/index.ts'
 import { el } from '../page/element.ts'

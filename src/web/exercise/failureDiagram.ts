@@ -1,12 +1,12 @@
 /** Turns the timeline of a failed check into a diagram that marks the wrong step, and what it hadn't received yet. */
 
-import { withLabelValues } from '../../compat/views/labelValues.ts'
-import { t } from '../../core/base/language.ts'
-import { data } from '../../core/base/localizableText.ts'
-import type { Arrow, Note, SpaceTime } from '../../core/base/spaceTime.ts'
-import type { TimelineView } from '../../core/base/view.ts'
+import { t } from '../../core/base/text/language.ts'
+import { data } from '../../core/base/text/localizableText.ts'
+import type { Arrow, Note, SpaceTime } from '../../core/base/views/spaceTime.ts'
+import type { TimelineView } from '../../core/base/views/view.ts'
 import { timelineDiagram } from '../../core/draw/spaceTime/timelineDiagram.ts'
-import type { MessageInFlight } from '../../library/kit/scene.ts'
+import type { MessageInFlight } from '../../library/kit/failure/walkthrough.ts'
+import { withLabelValues } from '../../migrations/labelValues.ts'
 
 /** Takes a timeline from `sayView` that ends with the `wrong` step. The events of step n lie between the times n - 1 and n. */
 export function failureDiagram(

@@ -1,18 +1,17 @@
 /** Renders a failed check: what happened, the diagram, the rule, and then the code that ran. */
 
-import { withLabelValues } from '../../compat/views/labelValues.ts'
 import type { RaceView } from '../../core/base/app/raceView.ts'
-import { say, sayView } from '../../core/base/language.ts'
-import { commaList } from '../../core/base/phrasing.ts'
-import type { SpaceTime } from '../../core/base/spaceTime.ts'
-import type { TimelineView, View } from '../../core/base/view.ts'
+import { say, sayView } from '../../core/base/text/language.ts'
+import { commaList } from '../../core/base/text/phrasing.ts'
+import type { SpaceTime } from '../../core/base/views/spaceTime.ts'
+import type { TimelineView, View } from '../../core/base/views/view.ts'
 import { timelineDiagram } from '../../core/draw/spaceTime/timelineDiagram.ts'
 import { fittedSvg } from '../../core/draw/svg/svg.ts'
 import { viewText } from '../../core/draw/text.ts'
 import { withInvolvedLanes } from '../../core/draw/timeline/involvedLanes.ts'
 import { foldedUpTo } from '../../core/draw/timeline/lateSteps.ts'
-import { happenedText, quotedLine, ruleTexts } from '../../exercises/check/reportWords.ts'
-import { handlerAt } from '../../exercises/check/shownHandler.ts'
+import { happenedText, quotedLine, ruleTexts } from '../../exercises/check/report/reportWords.ts'
+import { handlerAt } from '../../exercises/check/report/shownHandler.ts'
 import {
   codeLegend,
   type FunctionListing,
@@ -23,6 +22,7 @@ import { pinnedSteps } from '../../exercises/excerpt/listedSteps.ts'
 import { stepNote } from '../../exercises/excerpt/stepNote.ts'
 import { withMarkedFields } from '../../exercises/excerpt/withMarkedFields.ts'
 import type { CheckResult } from '../../exercises/format/exercise.ts'
+import { withLabelValues } from '../../migrations/labelValues.ts'
 import type { WebExercise } from '../../teaching/export/index.ts'
 import { isDiagram, spaceTimeHtml, timelineHtml } from '../../teaching/html/figure/spaceTimeHtml.ts'
 import { raceHtml } from '../../teaching/html/raceHtml.ts'

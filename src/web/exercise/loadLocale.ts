@@ -1,5 +1,5 @@
 /** Lets `say` translate the reports of an exercise's checks, in a translated page and in its workers. */
-import { currentLanguage, type Phrases } from '../../core/base/language.ts'
+import { currentLanguage, type Phrases } from '../../core/base/text/language.ts'
 import { loadBundle } from '../page/loadBundle.ts'
 import { loadTemplates } from '../page/startWorker.ts'
 

@@ -1,10 +1,10 @@
 /** Renders the parts of a check's report other than a failure. */
 
 import { sum } from '../../core/base/collections.ts'
-import { say } from '../../core/base/language.ts'
-import type { Line } from '../../core/base/view.ts'
-import { notShownIn, strongerChecksFor, warningText } from '../../exercises/check/passWords.ts'
-import { costsOf, shownIn, undecidedIn } from '../../exercises/check/reportWords.ts'
+import { say } from '../../core/base/text/language.ts'
+import type { Line } from '../../core/base/views/view.ts'
+import { notShownIn, strongerChecksFor, warningText } from '../../exercises/check/report/passWords.ts'
+import { costsOf, shownIn, undecidedIn } from '../../exercises/check/report/reportWords.ts'
 import { problemSource } from '../../exercises/excerpt/problemSource.ts'
 import type { CheckReport, CheckResult } from '../../exercises/format/exercise.ts'
 import { pointsIn } from '../../exercises/format/privateChecks.ts'

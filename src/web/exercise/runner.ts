@@ -1,6 +1,6 @@
 /** Runs the answer of an exercise's page: in the checks, and in its cluster. */
 
-import { partialPassNotes } from '../../exercises/check/passWords.ts'
+import { partialPassNotes } from '../../exercises/check/report/passWords.ts'
 import type { CheckResult } from '../../exercises/format/exercise.ts'
 import { milestoneText } from '../../exercises/format/milestones.ts'
 import { settledFailure, shownFailure } from '../../exercises/format/shownFailure.ts'

@@ -1,8 +1,8 @@
 /** Draws the logs and values that a learner's servers describe, at one step of a failed check. */
 
-import { statusHue } from '../../compat/views/statusTerm.ts'
-import type { Scene } from '../../core/base/scene.ts'
-import type { ClusterView } from '../../core/base/view.ts'
+import type { Scene } from '../../core/base/views/scene.ts'
+import type { ClusterView } from '../../core/base/views/view.ts'
+import { statusHue } from '../../core/draw/statusTerm.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
 import { viewText } from '../../core/draw/text.ts'
 import { logsHtml } from '../../teaching/html/figure/logsHtml.ts'

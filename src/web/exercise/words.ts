@@ -1,6 +1,6 @@
 /** The words of the exercise page. The checks' messages come from the course. */
 
-import { t, tn } from '../../core/base/language.ts'
+import { t, tn } from '../../core/base/text/language.ts'
 import type { Imported } from '../storage/importWork.ts'
 
 const checks = (n: number): string => tn(n, '{n} check', '{n} checks')

@@ -1,6 +1,6 @@
 /** Brings an exported figure to life, from the data inside it. Nothing here loads anything. */
 
-import { fromPool } from '../../core/base/pool.ts'
+import { fromPool } from '../../core/base/views/pool.ts'
 import { keptStep } from '../../core/draw/figure/keptStep.ts'
 import { type Setting, settingKey } from '../../lessons/format/figure/controls.ts'
 import {

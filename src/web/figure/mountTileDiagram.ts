@@ -1,5 +1,5 @@
 /** Plays the scenes of a figure on a tile diagram that fits its container. */
-import type { Scene } from '../../core/base/scene.ts'
+import type { Scene } from '../../core/base/views/scene.ts'
 import { placeLabels } from '../../teaching/html/figure/tileDiagram/placeLabels.ts'
 import { surveyScenes } from '../../teaching/html/figure/tileDiagram/survey.ts'
 import { pillPart, tileDiagramParts } from '../../teaching/html/figure/tileDiagram/tileDiagramParts.ts'

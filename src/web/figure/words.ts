@@ -1,5 +1,5 @@
 /** The text that a figure's script adds to it. */
-import { t } from '../../core/base/language.ts'
+import { t } from '../../core/base/text/language.ts'
 
 export const WORDS = {
   play: t('Play'),

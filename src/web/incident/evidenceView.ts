@@ -1,5 +1,5 @@
 /** Shows the suspects and the logs. Selecting a line offers it as an alibi, and its ids as filters. */
-import { phrase, sayLabel, t } from '../../core/base/language.ts'
+import { phrase, sayLabel, t } from '../../core/base/text/language.ts'
 import {
   ACCUSATION_RULE,
   ALIBI_RULE,

@@ -1,8 +1,8 @@
 /** Runs an incident's page: it displays the investigation, and asks a kernel for whatever needs the engine. */
 import { messageOf } from '../../core/base/errors.ts'
-import { t } from '../../core/base/language.ts'
 import { ownValue } from '../../core/base/ownValue.ts'
-import { sentences } from '../../core/base/phrasing.ts'
+import { t } from '../../core/base/text/language.ts'
+import { sentences } from '../../core/base/text/phrasing.ts'
 import { escapeXml } from '../../core/draw/svg/svgParts.ts'
 import { withIncident } from '../../learner/workspace/progress.ts'
 import type { PlayedFigure } from '../../lessons/incident/experiments.ts'

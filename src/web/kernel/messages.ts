@@ -1,7 +1,7 @@
 /** The plain data that a lesson's page and its kernel exchange. Each request gets one answer, in order. */
 
-import type { FigureRun } from '../../core/base/figure.ts'
 import type { SourceLine } from '../../core/base/sourceLine.ts'
+import type { FigureRun } from '../../core/base/views/figure.ts'
 import type { Progress } from '../../core/scenario/session.ts'
 import type { EditedProtocol, Sources } from '../../host/protocolLoader/compiledModule.ts'
 import type { ProtocolCode } from '../../host/protocolLoader/sourcePlatform.ts'

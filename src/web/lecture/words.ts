@@ -1,5 +1,5 @@
 /** The text of the full-screen mode and of the embedding dialog. */
-import { t } from '../../core/base/language.ts'
+import { t } from '../../core/base/text/language.ts'
 
 export const WORDS = {
   fullScreen: t('Full screen'),

@@ -1,5 +1,5 @@
 /** Adapts a lesson's ending to the path that the reader follows. The crash course has its own, in `page/plan.ts`. */
-import { t } from '../../core/base/language.ts'
+import { t } from '../../core/base/text/language.ts'
 import { followedPath } from '../page/followedPath.ts'
 
 export function adaptEnding(): void {

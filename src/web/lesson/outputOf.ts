@@ -1,5 +1,5 @@
 /** Renders the result of a job with the same code as the export. */
-import type { View } from '../../core/base/view.ts'
+import type { View } from '../../core/base/views/view.ts'
 import { outputHtml } from '../../teaching/figure/describeRun.ts'
 import { el } from '../page/element.ts'
 

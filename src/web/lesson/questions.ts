@@ -1,5 +1,5 @@
 /** Turns the folds of a prediction or a claim into buttons. The answers are read from the page. */
-import { t } from '../../core/base/language.ts'
+import { t } from '../../core/base/text/language.ts'
 import { JUDGMENTS, type Judgment, judgmentFor } from '../../lessons/run/judgments.ts'
 import { button, el } from '../page/element.ts'
 import type { LessonRecord } from './lessonRecord.ts'

@@ -2,7 +2,7 @@
  * Runs a bundle in a worker inside a sandboxed frame. The frame has no origin, so the worker can't reach the
  * site's storage, and the page survives if the worker runs out of memory.
  */
-import { currentLanguage, currentPhrases, type Locale } from '../../core/base/language.ts'
+import { currentLanguage, currentPhrases, type Locale } from '../../core/base/text/language.ts'
 import { FRAME_HTML } from '../../teaching/html/workerFrame.ts'
 import { loadBundle } from './loadBundle.ts'
 

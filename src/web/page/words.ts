@@ -1,5 +1,5 @@
 /** The text that the first script shows. */
-import { t, tn } from '../../core/base/language.ts'
+import { t, tn } from '../../core/base/text/language.ts'
 
 export const WORDS = {
   done: t('done'),

@@ -1,6 +1,6 @@
 /** The playground's front page: a few protocols with pictures, and then the others, folded by family. */
 import { type ReactNode, useEffect, useState } from 'react'
-import { commaList } from '../../core/base/phrasing.ts'
+import { commaList } from '../../core/base/text/phrasing.ts'
 import type { GalleryEntry } from '../../lessons/gallery/galleryEntry.ts'
 import { WORDS } from './words.ts'
 

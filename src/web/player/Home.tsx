@@ -1,6 +1,6 @@
 /** The home page's cluster: Raft at work, with a button that crashes its leader. */
 import { type ReactNode, useEffect } from 'react'
-import { t } from '../../core/base/language.ts'
+import { t } from '../../core/base/text/language.ts'
 import { HOME_CLUSTER, HOME_LEGEND } from '../../lessons/gallery/galleryEntry.ts'
 import { type Controller, usePlayerState } from './controller.ts'
 import { Events } from './Events.tsx'

@@ -1,8 +1,8 @@
 /** Shows the engine's text and pictures. Nothing from the engine is ever parsed as HTML. */
 import type { ReactNode } from 'react'
 import * as v from 'valibot'
-import { STATE_PICTURE } from '../../core/base/statePictureSchema.ts'
-import { isValidView } from '../../core/base/validateView.ts'
+import { STATE_PICTURE } from '../../core/base/views/statePictureSchema.ts'
+import { isValidView } from '../../core/base/views/validateView.ts'
 import { pictureHtml } from '../../teaching/html/figure/pictureHtml.ts'
 import { isDiagram, spaceTimeHtml, timelineHtml } from '../../teaching/html/figure/spaceTimeHtml.ts'
 import type { Output } from './messages.ts'

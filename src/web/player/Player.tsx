@@ -1,7 +1,7 @@
 /** The cluster player: the tile diagram, the state beside it, the controls and the verdict. */
 
 import { type ReactNode, useId, useState } from 'react'
-import { withCurlyQuotes } from '../../core/base/phrasing.ts'
+import { withCurlyQuotes } from '../../core/base/text/phrasing.ts'
 import type { GalleryEntry } from '../../lessons/gallery/galleryEntry.ts'
 import { propertyWords } from '../../lessons/run/figure/propertyWords.ts'
 import { type Controller, usePlayerState } from './controller.ts'

@@ -1,5 +1,5 @@
 /** The text that the player, the playground and the home page's cluster show. */
-import { t } from '../../core/base/language.ts'
+import { t } from '../../core/base/text/language.ts'
 import type { PanelName, Tool } from './messages.ts'
 
 export const WORDS = {

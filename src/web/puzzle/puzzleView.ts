@@ -1,6 +1,6 @@
 /** The board of a puzzle in a page: the cluster with its moves, what the last one did, and the learner's tools. */
 import { messageOf } from '../../core/base/errors.ts'
-import { t } from '../../core/base/language.ts'
+import { t } from '../../core/base/text/language.ts'
 import { followSolution } from '../../lessons/run/puzzle/followSolution.ts'
 import type { PuzzlePosition } from '../../lessons/run/puzzle/puzzle.ts'
 import { solvedWords, verdictWords } from '../../lessons/run/puzzle/solvedWords.ts'

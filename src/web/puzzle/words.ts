@@ -1,5 +1,5 @@
 /** The text of a puzzle's board. */
-import { t } from '../../core/base/language.ts'
+import { t } from '../../core/base/text/language.ts'
 
 export const WORDS = {
   instructions: t(

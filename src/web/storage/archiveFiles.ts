@@ -2,8 +2,8 @@
 
 import * as v from 'valibot'
 import { isSameList } from '../../core/base/collections.ts'
-import { decodeLeniently } from '../../core/base/decodeText.ts'
-import { objectOf } from '../../core/base/schema.ts'
+import { decodeLeniently } from '../../core/base/formats/decodeText.ts'
+import { objectOf } from '../../core/base/formats/schema.ts'
 import type { WorkFiles } from '../../learner/archive/workArchive.ts'
 import { datedPath } from '../../learner/archive/workPaths.ts'
 import { intactNotebook } from '../../lessons/run/mergeResults.ts'

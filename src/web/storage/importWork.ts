@@ -1,5 +1,5 @@
 /** Stores an imported archive in the browser. What no page shows is kept for the next download. */
-import { decodeLeniently } from '../../core/base/decodeText.ts'
+import { decodeLeniently } from '../../core/base/formats/decodeText.ts'
 import type { AnswerTexts } from '../../host/compiler/answerFolder.ts'
 import type { ImportedWork } from '../../learner/archive/workArchive.ts'
 import { answerPath, backupPath, isCode, timeOf } from '../../learner/archive/workPaths.ts'

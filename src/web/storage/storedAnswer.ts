@@ -4,7 +4,7 @@ import type { AnswerTexts } from '../../host/compiler/answerFolder.ts'
 export interface StoredAnswer {
   /** Null until the learner has changed the starter. */
   readonly files: AnswerTexts | null
-  /** Increases with each change of `files`. Pages of an earlier release detect a conflict by it. */
+  /** Increases with each change of `files`. */
   readonly revision: number
   /** The versions that were replaced or set aside, oldest first. */
   readonly backups: readonly Backup[]

@@ -1,5 +1,5 @@
 /** The sentences that report a problem with the browser's storage. */
-import { t } from '../../core/base/language.ts'
+import { t } from '../../core/base/text/language.ts'
 
 export const STORAGE_WORDS = {
   blocked: t(

@@ -98,7 +98,7 @@ describe('a new course', { tags: 'full', timeout: 120_000 }, () => {
     expect(run('export example --to md').stderr).toContain(garbled.replace('lessons/', ''))
   })
 
-  test('wiki links and broken addresses fail rule set 3, and are advice under rule set 2', () => {
+  test('wiki links and broken addresses fail the audit, whatever "rules:" a stored course names', () => {
     const [lesson, settings] = [read(EXAMPLE), read('course.yaml')]
     onTestFinished(() => {
       write(EXAMPLE, lesson)
@@ -110,12 +110,12 @@ describe('a new course', { tags: 'full', timeout: 120_000 }, () => {
     for (const words of ['[[Quorums]]', '[^flp-1985]', 'Lecture 9'])
       expect(problems).toContainEqual(expect.stringContaining(words))
 
-    write('course.yaml', settings.replace(/^rules:.*/m, 'rules: 2'))
-    expect(audit('--strict')).toMatchObject({ status: 0, problems: [] })
+    write('course.yaml', `rules: 2\n${settings}`)
+    expect(audit()).toMatchObject({ status: 1, problems })
   })
 
-  test('newer rules fail its audit, and are only advice for a course without the field "rules"', () => {
-    const [lesson, settings] = [read(EXAMPLE), read('course.yaml')]
+  test('unbalanced tags fail its audit, in lessons and pages', () => {
+    const lesson = read(EXAMPLE)
     write(EXAMPLE, `${lesson}\n</details>\n\n<details>\n[A](gone.md)\n</details>\n`)
     write('pages/notes.md', '# Notes\n\n10<sup>3\n')
     const line = lesson.split('\n').length + 1
@@ -126,11 +126,8 @@ describe('a new course', { tags: 'full', timeout: 120_000 }, () => {
     ]
     try {
       expect(audit()).toMatchObject({ status: 1, issues })
-      write('course.yaml', settings.replace(/^rules:.*/m, ''))
-      expect(audit('--strict')).toMatchObject({ status: 0, issues, problems: [] })
     } finally {
       write(EXAMPLE, lesson)
-      write('course.yaml', settings)
       rmSync(join(course, 'pages'), { recursive: true })
     }
   })

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 import { claimRows } from '../../../cli/commands/lesson/claims.ts'
-import { newKernel } from '../../../cli/course/newSession.ts'
+import { newKernel } from '../../../cli/course/kernels/newSession.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { CellRunner } from '../../../src/lessons/run/claims/cellRunner.ts'
 

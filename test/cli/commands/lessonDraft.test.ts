@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { findProof } from '../../../cli/commands/new/findProofs.ts'
 import { cardFromProtocol } from '../../../cli/commands/new/templates/cardFromProtocol.ts'
-import { SESSION_INPUT } from '../../../cli/course/newSession.ts'
+import { SESSION_INPUT } from '../../../cli/course/kernels/newSession.ts'
 import { defineNode, defineProtocol } from '../../../src/index.ts'
 
 test('a card repeats an effect only if some call lights the repeat', () => {

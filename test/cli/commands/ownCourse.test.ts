@@ -15,7 +15,7 @@ import {
 import { hostname, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
-import { fromPool } from '../../../src/core/base/pool.ts'
+import { fromPool } from '../../../src/core/base/views/pool.ts'
 import { packageRoot } from '../../../src/host/files/packageRoot.ts'
 import type { Recordings } from '../../../src/lessons/format/recordings.ts'
 import { typeCheck } from '../../library/typeCheck.ts'

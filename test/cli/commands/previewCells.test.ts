@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { runIssues } from '../../../cli/commands/audit/checkCourse.ts'
 import { CellResults } from '../../../cli/commands/preview/cellResults.ts'
-import { SESSION_INPUT } from '../../../cli/course/newSession.ts'
+import { SESSION_INPUT } from '../../../cli/course/kernels/newSession.ts'
 import { findLesson } from '../../../cli/course/readLessons.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { lessonVariants } from '../../../src/lessons/run/figure/recordFigure.ts'

@@ -2,11 +2,11 @@
 import { expect, test } from 'vitest'
 import { print } from '../../../cli/commands/command.ts'
 import { printLesson } from '../../../cli/commands/lesson/printLesson.ts'
-import { runAllCells, SESSION_INPUT } from '../../../cli/course/newSession.ts'
+import { runAllCells, SESSION_INPUT } from '../../../cli/course/kernels/newSession.ts'
 import { PLAIN } from '../../../cli/terminal/theme.ts'
-import { joinSource, withoutEvidence } from '../../../src/lessons/format/evidence.ts'
 import { cellsOf } from '../../../src/lessons/format/lesson.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
+import { joinSource, withoutEvidence } from '../../../src/lessons/format/structure/evidence.ts'
 import { CellSchedule } from '../../../src/lessons/run/cellSchedule.ts'
 import { lessonAloud, linearLesson } from '../printedLesson.ts'
 

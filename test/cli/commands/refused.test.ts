@@ -19,7 +19,7 @@ const WORK = vi.hoisted(() => (): never => {
   throw new Error('the work began')
 })
 vi.mock('../../../src/exercises/check/checker.ts', () => ({ checkExercise: WORK }))
-vi.mock('../../../cli/course/newSession.ts', () => ({ runAllCells: WORK }))
+vi.mock('../../../cli/course/kernels/newSession.ts', () => ({ runAllCells: WORK }))
 vi.mock(import('../../../src/systems/maelstrom/foreignRun.ts'), async (original) => ({
   ...(await original()),
   foreignRun: WORK,

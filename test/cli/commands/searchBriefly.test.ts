@@ -3,7 +3,7 @@
 // isolated: stops the clock, so that a busy machine doesn't make a small search too long
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { searchBriefly } from '../../../cli/commands/run/searchBriefly.ts'
-import { newSession } from '../../../cli/course/newSession.ts'
+import { newSession } from '../../../cli/course/kernels/newSession.ts'
 
 beforeEach(() => void vi.spyOn(performance, 'now').mockReturnValue(0))
 afterEach(() => vi.restoreAllMocks())

@@ -144,6 +144,11 @@ test('no comment reaches a document, and an answer is folded', () => {
     expect(between).toContain('<summary>Show the answer</summary>')
   }
   expect(read('out/lesson.md')).toMatch(/<\/details>\n\n<\/details>\n\n## Takeaways/)
+  const outputs = JSON.parse(read('out/lesson.ipynb')).cells.flatMap(({ outputs = [] }) => outputs)
+  const folded = outputs.filter(({ data }) => data?.['text/html'][0].includes('Show the answer'))
+  expect(new Set(folded.map(({ data }) => data['text/plain'].join('').slice(0, 25)))).toEqual(
+    new Set(['This output is an answer.']),
+  )
   expect(run('export note.md -o out/note.md').err).toContain(
     'note.md:3: this is a comment in the syntax of Obsidian',
   )

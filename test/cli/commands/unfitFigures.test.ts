@@ -136,7 +136,7 @@ test.each([
   ['50-short', ''],
   ['51-long', ' --card'],
 ])('the draft %s passes with advice about its placeholders', { timeout: 120_000 }, (name, flag) => {
-  user.write('c/course.yaml', 'title: C\nrules: 6\nstrict: true\nshuffle: true\n')
+  user.write('c/course.yaml', 'title: C\nstrict: true\nshuffle: true\n')
   user.run(`new lesson ${name} --protocol fencing-token${flag}`)
   const draft = user.read(`c/lessons/${name}.md`)
   expect(draft).toContain('explore FencedMonotonic ticks=1')

@@ -6,10 +6,10 @@ import { assignmentRows } from '../../../cli/lines/exercise/assignmentLines.ts'
 import { itemDetail } from '../../../cli/lines/map/itemDetail.ts'
 import { mapItems } from '../../../cli/lines/map/mapItems.ts'
 import { itemLine } from '../../../cli/lines/map/mapLines.ts'
-import { lineText } from '../../../src/core/base/view.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import { NO_PROGRESS, withExercise } from '../../../src/learner/workspace/progress.ts'
-import { builtInCourse } from '../../../src/lessons/format/courseFolder.ts'
-import { setCurrentCourse } from '../../../src/lessons/format/currentCourse.ts'
+import { builtInCourse } from '../../../src/lessons/format/course/courseFolder.ts'
+import { setCurrentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
 import { EXERCISE } from '../fakes.ts'
 
 const assignments = [EXERCISE.id, 'b', 'c', 'd', 'e'].map((id, i) => ({

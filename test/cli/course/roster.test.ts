@@ -1,8 +1,8 @@
 /** Tests the layouts that a roster may have, and the line and cause that are named for the others. */
 import { createHmac } from 'node:crypto'
 import { expect, test } from 'vitest'
-import { parseRoster } from '../../../cli/course/parseRoster.ts'
-import { rosterOf } from '../../../cli/course/roster.ts'
+import { parseRoster } from '../../../cli/course/incidents/parseRoster.ts'
+import { rosterOf } from '../../../cli/course/incidents/roster.ts'
 import { NESTED_ALIASES } from '../../lessons/format/nestedAliases.ts'
 
 const SECRET = 'abcdefghijklmnopqrst'

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, relative } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { importedFiles } from '../../../cli/course/importedFiles.ts'
+import { importedFiles } from '../../../cli/course/exercises/importedFiles.ts'
 import { watchAnswer } from '../../../cli/course/watchSaves.ts'
 
 let folder: string

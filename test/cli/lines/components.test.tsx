@@ -9,7 +9,7 @@ import { EMPTY_PROMPT, insertedLines, type Prompt, press, promptLine } from '../
 import { parseKeys } from '../../../cli/terminal/keyPresses.ts'
 import { KEYS } from '../../../cli/terminal/keys.ts'
 import { asciiText, COLOR, hasLegacyEncoding, PLAIN, paint, themeFor } from '../../../cli/terminal/theme.ts'
-import { lineText, plain } from '../../../src/core/base/view.ts'
+import { lineText, plain } from '../../../src/core/base/views/view.ts'
 
 const words = ['crash', 'check', 'cluster']
 const complete = (head: string) => words.filter((word) => word.startsWith(/\S*$/.exec(head)![0]))

@@ -1,7 +1,7 @@
 /** Tests which recorded picture the course map's preview shows, and how it is made to fit. */
 import { expect, test } from 'vitest'
 import { lessonPicture } from '../../../cli/lines/map/lessonPicture.ts'
-import { lineText } from '../../../src/core/base/view.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import type { Cell, Lesson } from '../../../src/lessons/format/lesson.ts'
 
 function shown(what: string, ...rows: string[]): Cell {

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { livePage } from '../../../cli/lines/trace/livePage.ts'
 import { asciiText } from '../../../cli/terminal/theme.ts'
-import { lineText, plain } from '../../../src/core/base/view.ts'
+import { lineText, plain } from '../../../src/core/base/views/view.ts'
 import { eventText } from '../../../src/core/draw/live/eventText.ts'
 import {
   type LiveAction,

@@ -4,7 +4,7 @@ import { gradeLines } from '../../../cli/commands/grade/gradeLines.ts'
 import { reportLines, verdictBlocks } from '../../../cli/lines/exercise/report.ts'
 import { selectionPassedLines } from '../../../cli/lines/exercise/selectionPassed.ts'
 import { survivedLines } from '../../../cli/lines/exercise/survivedLines.ts'
-import { lineText } from '../../../src/core/base/view.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import { EXERCISE, reportOf } from '../fakes.ts'
 
 const OPTIONS = { width: 200, hints: 0, exercise: EXERCISE, next: [] }

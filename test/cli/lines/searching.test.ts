@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { matchesIn, shownIn } from '../../../cli/lines/lesson/searching.ts'
-import { type Line, linesView, lineText, plain } from '../../../src/core/base/view.ts'
+import { type Line, linesView, lineText, plain } from '../../../src/core/base/views/view.ts'
 import { renderView } from '../../../src/core/draw/text.ts'
 import { linksOf } from '../../../src/lessons/format/links.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { reportLines } from '../../../cli/lines/exercise/report.ts'
 import { SHARE_WIDTH, shareText } from '../../../cli/lines/exercise/share.ts'
-import { lineText } from '../../../src/core/base/view.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import { textWidth } from '../../../src/core/draw/wrap.ts'
 import type { CheckReport } from '../../../src/exercises/format/exercise.ts'
 import { EXERCISE, reportOf } from '../fakes.ts'

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { drawnSteps } from '../../../cli/lines/exercise/drawnSteps.ts'
 import { stepTimeline } from '../../../cli/lines/exercise/stepTimeline.ts'
-import { lineText, type TimelineRow } from '../../../src/core/base/view.ts'
+import { lineText, type TimelineRow } from '../../../src/core/base/views/view.ts'
 import { withMarkedFields } from '../../../src/exercises/excerpt/withMarkedFields.ts'
 
 test('a long message type is continued at a capital, and not inside a word', () => {

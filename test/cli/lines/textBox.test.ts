@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { boxLines, insertText, pressedBox, type TextBox, textBox } from '../../../cli/lines/lesson/textBox.ts'
 import { KEYS } from '../../../cli/terminal/keys.ts'
-import { lineText } from '../../../src/core/base/view.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import { lineWidth } from '../../../src/core/draw/wrap.ts'
 
 const at = (text: string): TextBox => ({ text: text.replace('|', ''), cursor: text.indexOf('|'), goal: null })

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { drawnSteps } from '../../../cli/lines/exercise/drawnSteps.ts'
 import { stepTimeline } from '../../../cli/lines/exercise/stepTimeline.ts'
 import { tracePicture } from '../../../cli/lines/trace/tracePicture.ts'
-import { lineText, type TimelineRow } from '../../../src/core/base/view.ts'
+import { lineText, type TimelineRow } from '../../../src/core/base/views/view.ts'
 import { foldedUpTo } from '../../../src/core/draw/timeline/lateSteps.ts'
 
 const rowsOf = (...what: readonly TimelineRow['what'][]): readonly TimelineRow[] =>

@@ -1,7 +1,7 @@
 /** Tests algorithm cards in the terminal: on the page, in figures, on slides, in exercises and as text. */
 
 import { describe, expect, test } from 'vitest'
-import { newLessonRun } from '../../../cli/course/newSession.ts'
+import { newLessonRun } from '../../../cli/course/kernels/newSession.ts'
 import { readLessons } from '../../../cli/course/readLessons.ts'
 import { describeFigure } from '../../../cli/lines/figure/describeFigure.ts'
 import { panelAsWritten } from '../../../cli/lines/figure/figureLines.ts'
@@ -12,7 +12,7 @@ import { Exercise } from '../../../cli/screens/Exercise.tsx'
 import { Presentation } from '../../../cli/screens/Presentation.tsx'
 import { PresentationModel } from '../../../cli/screens/presentationModel.ts'
 import { asciiText } from '../../../cli/terminal/theme.ts'
-import { lineText } from '../../../src/core/base/view.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import { lineWidth } from '../../../src/core/draw/wrap.ts'
 import { cellsOf } from '../../../src/lessons/format/lesson.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'

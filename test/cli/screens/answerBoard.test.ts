@@ -7,7 +7,7 @@ import { sightView } from '../../../cli/screens/debugger/sightView.ts'
 import { defineNode } from '../../../src/core/node/node.ts'
 import type { Choice } from '../../../src/core/world/choice.ts'
 import { defineProtocol, makeModel } from '../../../src/core/world/protocol.ts'
-import { TRACE_WALK } from '../../../src/exercises/check/traceSchemas.ts'
+import { TRACE_WALK } from '../../../src/exercises/check/report/traceSchemas.ts'
 import { walkedTrace } from '../../../src/library/kit/trace.ts'
 
 /** Replays a trace of two such nodes, and passes it through the schema that guards the process boundary. */

@@ -1,7 +1,7 @@
 /** Tests navigation, the board, filters and branches in the debugger. */
 // @module-tag full
 import { describe, expect, test } from 'vitest'
-import { newSession } from '../../../cli/course/newSession.ts'
+import { newSession } from '../../../cli/course/kernels/newSession.ts'
 import { answerWalk, sessionWalk, type Walk } from '../../../cli/course/walk.ts'
 import { type Option, piecesOf } from '../../../cli/lines/board/pieces.ts'
 import type { Size } from '../../../cli/lines/frame.ts'

@@ -2,10 +2,10 @@
 // @module-tag full
 
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { newLessonRun } from '../../../cli/course/newSession.ts'
+import { newLessonRun } from '../../../cli/course/kernels/newSession.ts'
 import { Presentation } from '../../../cli/screens/Presentation.tsx'
 import { PresentationModel } from '../../../cli/screens/presentationModel.ts'
-import { lineText } from '../../../src/core/base/view.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { type FakeCourse, fakeCourse } from '../fakes.ts'

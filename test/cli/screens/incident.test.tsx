@@ -1,6 +1,6 @@
 /** Solves an incident on its screen, and finds it on the course map. */
 import { expect, test } from 'vitest'
-import { openIncident } from '../../../cli/course/openIncident.ts'
+import { openIncident } from '../../../cli/course/incidents/openIncident.ts'
 import { readLessons } from '../../../cli/course/readLessons.ts'
 import { mapItems } from '../../../cli/lines/map/mapItems.ts'
 import { firstUnfinished } from '../../../cli/lines/map/mapProgress.ts'

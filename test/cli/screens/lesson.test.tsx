@@ -2,7 +2,7 @@
 // @module-tag full
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { newLessonRun } from '../../../cli/course/newSession.ts'
+import { newLessonRun } from '../../../cli/course/kernels/newSession.ts'
 import { textWidth } from '../../../src/core/draw/wrap.ts'
 import {
   mergeProgress,

@@ -2,10 +2,10 @@
 // @module-tag full
 
 import { expect, test, vi } from 'vitest'
-import { newLessonRun } from '../../../cli/course/newSession.ts'
+import { newLessonRun } from '../../../cli/course/kernels/newSession.ts'
 import { printedPicture } from '../../../cli/lines/lesson/figureCell.ts'
 import { printedPieces } from '../../../cli/lines/lesson/printedBlocks.ts'
-import { lineText } from '../../../src/core/base/view.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import { withLesson } from '../../../src/learner/workspace/progress.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { exportMarkdown, paintedMarkdown } from '../../../src/teaching/export/exportMarkdown.ts'

@@ -18,7 +18,7 @@ import {
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest'
-import { SESSION_INPUT } from '../../../cli/course/newSession.ts'
+import { SESSION_INPUT } from '../../../cli/course/kernels/newSession.ts'
 import { NotebookStorage } from '../../../cli/course/notebookStorage.ts'
 import { CourseMap } from '../../../cli/screens/CourseMap.tsx'
 import { showNotebook } from '../../../cli/screens/notebook/Notebooks.tsx'

@@ -1,15 +1,15 @@
 /** Tests that the map and the suggestions for what to do next follow the learner's path. */
 import { expect, test } from 'vitest'
 import { partingLines } from '../../../cli/commands/lesson/partingLines.ts'
-import { readExercises } from '../../../cli/course/readExercises.ts'
+import { readExercises } from '../../../cli/course/exercises/readExercises.ts'
 import { mapItems } from '../../../cli/lines/map/mapItems.ts'
 import { itemAfter } from '../../../cli/lines/map/mapProgress.ts'
 import { CourseMap } from '../../../cli/screens/CourseMap.tsx'
 import { LessonModel } from '../../../cli/screens/lesson/lessonModel.ts'
 import { followingLesson, nextPlaces } from '../../../cli/screens/lesson/lessonSummary.ts'
-import { lineText } from '../../../src/core/base/view.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import { type Progress, withLesson } from '../../../src/learner/workspace/progress.ts'
-import { currentLessons } from '../../../src/lessons/format/course.ts'
+import { currentLessons } from '../../../src/lessons/format/course/course.ts'
 import { type FakeCourse, fakeCourse } from '../fakes.ts'
 import { Mounted } from './mounted.tsx'
 

@@ -1,13 +1,13 @@
 /** Tests slide navigation and block letters in presentation mode. */
 // @module-tag full
 import { describe, expect, test } from 'vitest'
-import { newLessonRun } from '../../../cli/course/newSession.ts'
+import { newLessonRun } from '../../../cli/course/kernels/newSession.ts'
 import { blockLetters } from '../../../cli/lines/lesson/blockLetters.ts'
 import { Presentation } from '../../../cli/screens/Presentation.tsx'
 import { PresentationModel } from '../../../cli/screens/presentationModel.ts'
-import { loadCourse } from '../../../src/lessons/format/course.ts'
-import { headingsOf } from '../../../src/lessons/format/headings.ts'
+import { loadCourse } from '../../../src/lessons/format/course/course.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
+import { headingsOf } from '../../../src/lessons/format/structure/headings.ts'
 import { fakeCourse, LESSON } from '../fakes.ts'
 import { Mounted } from './mounted.tsx'
 

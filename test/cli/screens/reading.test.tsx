@@ -6,7 +6,7 @@ import { Reading } from '../../../cli/components/Reading.tsx'
 import { useKeys, useLend } from '../../../cli/hooks/keys.tsx'
 import { useNavigation } from '../../../cli/hooks/navigation.ts'
 import { Glossary } from '../../../cli/screens/Glossary.tsx'
-import { plain } from '../../../src/core/base/view.ts'
+import { plain } from '../../../src/core/base/views/view.ts'
 import { fakeCourse } from '../fakes.ts'
 import { Mounted } from './mounted.tsx'
 

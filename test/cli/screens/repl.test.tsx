@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { Repl } from '../../../cli/screens/Repl.tsx'
 import { ReplModel } from '../../../cli/screens/replModel.ts'
-import { linesView } from '../../../src/core/base/view.ts'
+import { linesView } from '../../../src/core/base/views/view.ts'
 import { viewText } from '../../../src/core/draw/text.ts'
 import { withIndentedValues } from '../../../src/lessons/notebook/indentedValues.ts'
 import type { KernelClient } from '../../../src/lessons/run/kernel/kernel.ts'

@@ -10,7 +10,7 @@ import { lastItem } from '../../../cli/lines/map/mapProgress.ts'
 import { CourseMap } from '../../../cli/screens/CourseMap.tsx'
 import { showNotebook } from '../../../cli/screens/notebook/Notebooks.tsx'
 import { placesOf } from '../../../cli/screens/places.ts'
-import { lineText } from '../../../src/core/base/view.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import { createNotebook } from '../../../src/learner/workspace/notebooks/shelf.ts'
 import {
   progressText,

@@ -6,7 +6,7 @@ import { findSection, sectionPieces } from '../../../cli/lines/lesson/sectionSta
 import { glossaryLines, termsWith } from '../../../cli/lines/map/glossary.ts'
 import { CourseMap } from '../../../cli/screens/CourseMap.tsx'
 import { placesOf } from '../../../cli/screens/places.ts'
-import { lineText } from '../../../src/core/base/view.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import { readGlossary } from '../../../src/lessons/format/glossary.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { TermNames } from '../../../src/lessons/search/termNames.ts'

@@ -1,7 +1,7 @@
 /** Tests how tones and symbols look with colors, without them, and in ASCII. */
 import { expect, test } from 'vitest'
 import { asciiText, COLOR, PLAIN, paint, screenTheme } from '../../../cli/terminal/theme.ts'
-import { termTone, toned } from '../../../src/core/base/view.ts'
+import { termTone, toned } from '../../../src/core/base/views/view.ts'
 
 test('a committed entry is a filled cell in color, and always has the brackets of its legend', () => {
   const entry = toned(termTone(1, true), '[1 x1]')

@@ -1,6 +1,6 @@
 /** Checks that the run behind each breakable line of a card fails, and that the line makes a difference in it. */
-import { algorithmLines } from '../../../src/core/base/algorithm.ts'
-import { worstVerdict } from '../../../src/core/base/figure.ts'
+import { algorithmLines } from '../../../src/core/base/views/algorithm.ts'
+import { worstVerdict } from '../../../src/core/base/views/figure.ts'
 import { breakingFigures } from '../../../src/lessons/format/algorithm/breakingFigures.ts'
 import { algorithmsOf } from '../../../src/lessons/format/algorithm/lessonAlgorithms.ts'
 import { settingKey } from '../../../src/lessons/format/figure/controls.ts'

@@ -2,7 +2,7 @@
 // @module-tag full
 import { expect, test } from 'vitest'
 import { cellsOf } from '../../../src/lessons/format/lesson.ts'
-import { sectionParts } from '../../../src/lessons/format/mainLine.ts'
+import { sectionParts } from '../../../src/lessons/format/structure/mainLine.ts'
 import { FAMILIES, lessons } from './builtInFamilies.ts'
 import { keyPosition, problemsOf, REVIEWS, SCORES } from './guessing.ts'
 import { hasReason, PREDICTION_SCORES, PREDICTIONS } from './guessingPredictions.ts'

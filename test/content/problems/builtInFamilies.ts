@@ -1,7 +1,7 @@
 /** Lists the course's generated problems, each with the key that its independent rule gives a picture. */
-import type { View } from '../../../src/core/base/view.ts'
+import type { View } from '../../../src/core/base/views/view.ts'
 import { viewText } from '../../../src/core/draw/text.ts'
-import { loadCourse } from '../../../src/lessons/format/course.ts'
+import { loadCourse } from '../../../src/lessons/format/course/course.ts'
 import { cellsOf } from '../../../src/lessons/format/lesson.ts'
 import { keyOf } from '../../../src/lessons/format/problem/family.ts'
 import { familiesOf } from '../../../src/lessons/format/problem/versionCells.ts'

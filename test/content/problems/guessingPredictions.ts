@@ -1,6 +1,6 @@
 /** Scores strategies that ignore a prediction's question. To print the scores, run this file with tsx. */
-import { loadLessonsOf } from '../../../src/lessons/format/course.ts'
-import { builtInCourse } from '../../../src/lessons/format/courseFolder.ts'
+import { loadLessonsOf } from '../../../src/lessons/format/course/course.ts'
+import { builtInCourse } from '../../../src/lessons/format/course/courseFolder.ts'
 import { cellsOf } from '../../../src/lessons/format/lesson.ts'
 import { type ShownOption, shownOptions } from '../../../src/lessons/format/optionOrder.ts'
 

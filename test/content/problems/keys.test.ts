@@ -1,7 +1,7 @@
 /** Checks the recorded keys of the course's problems against independent rules, and against their protocols. */
 // @module-tag full
 import { describe, expect, test } from 'vitest'
-import { SESSION_INPUT } from '../../../cli/course/newSession.ts'
+import { SESSION_INPUT } from '../../../cli/course/kernels/newSession.ts'
 import { readVersions } from '../../../src/lessons/format/lessonSource.ts'
 import { auditProblems } from '../../../src/lessons/problem/auditProblems.ts'
 import { FAMILIES } from './builtInFamilies.ts'

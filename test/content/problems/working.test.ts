@@ -1,7 +1,7 @@
 /** Checks the working of every version of the course's problems. */
 // @module-tag full
 import { describe, expect, test } from 'vitest'
-import { SESSION_INPUT } from '../../../cli/course/newSession.ts'
+import { SESSION_INPUT } from '../../../cli/course/kernels/newSession.ts'
 import { viewText } from '../../../src/core/draw/text.ts'
 import { cellsOf } from '../../../src/lessons/format/lesson.ts'
 import { keyOf } from '../../../src/lessons/format/problem/family.ts'

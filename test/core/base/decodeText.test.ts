@@ -1,7 +1,7 @@
 /** Tests the decoding of files, and the detection of Unicode lookalike characters. */
 import { expect, test } from 'vitest'
-import { decodeLeniently, decodeText, EncodingProblem } from '../../../src/core/base/decodeText.ts'
-import { lookalikeIn, lookalikeText } from '../../../src/core/base/lookalike.ts'
+import { decodeLeniently, decodeText, EncodingProblem } from '../../../src/core/base/formats/decodeText.ts'
+import { lookalikeIn, lookalikeText } from '../../../src/core/base/text/lookalike.ts'
 
 const TEXT = 'crash n1 # 停止\n'
 

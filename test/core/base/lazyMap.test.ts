@@ -2,8 +2,13 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { canonical, type Value } from '../../../src/core/base/canonical.ts'
-import { overlayOf } from '../../../src/core/base/lazyMap.ts'
-import { commitDraft, deepCopy, draftEquals, draftOf } from '../../../src/core/base/structuralSharing.ts'
+import { overlayOf } from '../../../src/core/base/state/lazyMap.ts'
+import {
+  commitDraft,
+  deepCopy,
+  draftEquals,
+  draftOf,
+} from '../../../src/core/base/state/structuralSharing.ts'
 
 type Table = Map<string | number, { n: number }>
 const large = () => commitDraft(new Map(Array.from({ length: 70 }, (_, i) => [`k${i * 2}`, { n: i }])), null)

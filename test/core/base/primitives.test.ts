@@ -2,7 +2,7 @@
 // @module-tag full
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { primitives as portable } from '../../../src/core/base/portablePrimitives.ts'
+import { primitives as portable } from '../../../src/core/base/platform/portablePrimitives.ts'
 import { primitives as native } from '../../../src/host/native/nativePrimitives.ts'
 
 /** Includes lone surrogates, which UTF-8 can't represent. */

@@ -1,6 +1,6 @@
 /** Tests that a private tag applies to one object and is visible only to its creator. */
 import { expect, test } from 'vitest'
-import { makePrivateTag } from '../../../src/core/base/privateTag.ts'
+import { makePrivateTag } from '../../../src/core/base/state/privateTag.ts'
 
 const makers: readonly (() => object)[] = [
   () => ({ a: 1 }),

@@ -2,7 +2,12 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { canonical, canonicalJson, canonicalText, type Value } from '../../../src/core/base/canonical.ts'
-import { commitDraft, deepCopy, draftEquals, draftOf } from '../../../src/core/base/structuralSharing.ts'
+import {
+  commitDraft,
+  deepCopy,
+  draftEquals,
+  draftOf,
+} from '../../../src/core/base/state/structuralSharing.ts'
 import { anyJson, anyValue, edit, partsOf, seen } from './values.ts'
 
 const edits = fc.array(

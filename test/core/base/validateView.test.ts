@@ -1,7 +1,7 @@
 /** Tests that `isValidView` accepts every kind of view and rejects views with missing fields. */
 import { expect, test } from 'vitest'
-import { isValidView } from '../../../src/core/base/validateView.ts'
-import type { View } from '../../../src/core/base/view.ts'
+import { isValidView } from '../../../src/core/base/views/validateView.ts'
+import type { View } from '../../../src/core/base/views/view.ts'
 
 const timeline: View = {
   kind: 'timeline',

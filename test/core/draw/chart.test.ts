@@ -3,14 +3,11 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { asReleased } from '../../../src/compat/recordings/releasedCharts.ts'
-import { type ChartView, lineText } from '../../../src/core/base/view.ts'
+import { type ChartView, lineText } from '../../../src/core/base/views/view.ts'
 import { bars, curve, histogram, ring, ringShares, shortNumber } from '../../../src/core/draw/chart.ts'
 import { svgFile } from '../../../src/core/draw/svg/svg.ts'
 import { renderView, viewText } from '../../../src/core/draw/text.ts'
 import { lineWidth } from '../../../src/core/draw/wrap.ts'
-import type { Lesson, RunCell } from '../../../src/lessons/format/lesson.ts'
-import { matchCell } from '../../../src/lessons/run/matchCell.ts'
 
 const name = fc
   .string({ minLength: 1, maxLength: 30, unit: 'grapheme' })
@@ -216,16 +213,5 @@ describe('series that coincide', () => {
   test('have markers of different shapes in SVG', () => {
     const firstMarkers = svgFile(twins(3), '').match(/(?<=stroke-width="1.3"[^>]* d="M[\d. ]+)m[^M"]+/g)!
     expect(new Set(firstMarkers).size).toBe(2)
-  })
-
-  test('a cell that was recorded with one series covering the other still matches', () => {
-    const matches = (expected: string) =>
-      matchCell({} as Lesson, { kind: 'ts', expected } as RunCell, [twins(10)], []).matches
-    const recorded = viewText(asReleased(twins(10), false))
-      .replace(/●(?=○)/g, ' ')
-      .replace(/│○●/, '│○')
-    expect(recorded.split('└')[0]).not.toContain('●')
-    expect(matches(recorded)).toBe(true)
-    expect(matches(recorded.replace('○', ' '))).toBe(false)
   })
 })

@@ -1,7 +1,7 @@
 /** Tests the cluster picture as text, SVG and speech, and the Mermaid export. */
 import { describe, expect, test } from 'vitest'
-import { newSession } from '../../../cli/course/newSession.ts'
-import { isValidView } from '../../../src/core/base/validateView.ts'
+import { newSession } from '../../../cli/course/kernels/newSession.ts'
+import { isValidView } from '../../../src/core/base/views/validateView.ts'
 import { svgFile } from '../../../src/core/draw/svg/svg.ts'
 import { viewText } from '../../../src/core/draw/text.ts'
 import { mermaidParts } from '../../../src/core/draw/timeline/mermaid.ts'

@@ -1,8 +1,7 @@
 /** Tests that no view gives a crashed node a state that only its restart would create. */
 import { expect, test } from 'vitest'
-import { newSession } from '../../../cli/course/newSession.ts'
-import { matchOutput } from '../../../src/compat/recordings/matchOutput.ts'
-import type { ClusterView } from '../../../src/core/base/view.ts'
+import { newSession } from '../../../cli/course/kernels/newSession.ts'
+import type { ClusterView } from '../../../src/core/base/views/view.ts'
 import { pictureOf } from '../../../src/core/draw/clusterView.ts'
 import { sceneAt } from '../../../src/core/draw/figure/sceneAt.ts'
 import { viewText } from '../../../src/core/draw/text.ts'
@@ -83,20 +82,4 @@ test('in the first run of every tour, a node that crashes shows only values that
     })
   })
   expect(invented).toEqual([])
-})
-
-test('a recording with the row of a restart matches, as does the output that a notebook saved with it', () => {
-  const board = clusterViewOf(after(TRYING))
-  const source = { commands: TRYING.replaceAll('; ', '\n'), protocols }
-  const kindOf = (view: ClusterView, expected: ClusterView) =>
-    matchOutput([view], viewText(expected), source).kind
-  const showing = (text: string): ClusterView => ({
-    ...board,
-    nodes: board.nodes.map(({ restartValues: _, ...node }) =>
-      node.up ? node : { ...node, values: [['t1', text]] },
-    ),
-  })
-  expect(kindOf(board, showing('cancel'))).toBe('reworded')
-  expect(kindOf(showing('cancel'), board)).toBe('reworded')
-  expect(kindOf(board, showing('confirm'))).toBe('different')
 })

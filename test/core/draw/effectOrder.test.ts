@@ -1,18 +1,14 @@
 /** Tests that every view of a step shows its effects in the order in which they happened. */
 import { describe, expect, test } from 'vitest'
-import { newSession } from '../../../cli/course/newSession.ts'
+import { newSession } from '../../../cli/course/kernels/newSession.ts'
 import { NO_FILTER, shownPicture } from '../../../cli/lines/trace/timeline.ts'
-import { matchOutput } from '../../../src/compat/recordings/matchOutput.ts'
 import { stepsOf } from '../../../src/core/draw/steps.ts'
 import { timelineOf } from '../../../src/core/draw/timeline/timeline.ts'
 import { defineNode } from '../../../src/core/node/node.ts'
-import { protocols } from '../../../src/core/protocols/index.ts'
 import { replay } from '../../../src/core/run/replay.ts'
 import { simulate } from '../../../src/core/run/simulate/simulate.ts'
-import { commands } from '../../../src/core/scenario/commands/index.ts'
 import { noteOf } from '../../../src/core/scenario/commands/note.ts'
 import { goldenText, parseScenario, play } from '../../../src/core/scenario/play.ts'
-import { Session } from '../../../src/core/scenario/session.ts'
 import { begin } from '../../../src/core/world/apply.ts'
 import { defineProtocol, makeModel } from '../../../src/core/world/protocol.ts'
 import { soloTimeline } from '../../../src/library/kit/conformance/soloTimeline.ts'
@@ -109,25 +105,11 @@ describe('a handler that replies before it syncs', () => {
 
 function run(session, text) {
   const { views } = play(session, parseScenario(text).commands)
-  const matches = (expected) => matchOutput(views, expected, { commands: text, protocols }).kind
-  return { printed: goldenText(views).trimEnd(), matches }
+  return { printed: goldenText(views).trimEnd() }
 }
 
-test('a recording with the log line before the output still matches', () => {
-  const session = new Session({ protocols: [careless], alternatives: [], commands })
-  const { printed, matches } = run(
-    session,
-    'cluster careless\nrequest ann store put\ndeliver put\nshow timeline',
-  )
-  const before = printed.split('\n')
-  const [stored, synced] = before.splice(-2)
-  expect([stored, synced].map((line) => line.split(' ').at(-1))).toEqual(['stored', 'synced'])
-  expect(matches([...before, synced, stored].join('\n'))).toBe('reworded')
-  expect(matches([...before, stored].join('\n'))).toBe('different')
-})
-
 describe('a commit that a crash follows at once', () => {
-  const { printed, matches } = run(
+  const { printed } = run(
     newSession(),
     `cluster outbox orders broker stock network=set rule.place=commit-then-send
 request client orders pay tx=t1
@@ -136,20 +118,5 @@ explore NoLostEvent crashes=1 timeouts=any`,
 
   test('is drawn before the crash', () => {
     expect(printed).toMatch(/■ commit \(on disk\).*\n.*✗ crash.*\n.*repaired.*\n.*✓ commit \(recovered\)/)
-  })
-
-  test('matches the recording that drew it only after the restart', () => {
-    const released = `NoLostEvent  violated: counterexample in 2 steps
-t1 was committed, but its event never takes effect or reaches a dead-letter
-queue
-
-          client          orders          broker          stock
-     1    ●──pay─────────▶│               │               │
-          │               ✗ crash         │               │
-     2   everything is repaired           │               │
-          │               ✓ commit        │               │
-          │               │               │               ╎ waits`
-    expect(matches(released)).toBe('reworded')
-    expect(matches(released.replace('✓ commit ', '✓ abort  '))).toBe('different')
   })
 })

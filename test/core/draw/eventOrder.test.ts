@@ -1,7 +1,7 @@
 /** Tests that diagrams and timelines draw events in their real order, or say that they don't. */
 import { describe, expect, test } from 'vitest'
-import { withoutMarkings } from '../../../src/core/base/localizableText.ts'
 import { randomStream } from '../../../src/core/base/random.ts'
+import { withoutMarkings } from '../../../src/core/base/text/localizableText.ts'
 import { timelineFrame } from '../../../src/core/draw/paint/paintTimeline.ts'
 import { recordSpaceTime } from '../../../src/core/draw/spaceTime/recordSpaceTime.ts'
 import { paintDiagram } from '../../../src/core/draw/spaceTime/text/paintDiagram.ts'

@@ -1,6 +1,6 @@
 /** A picture that is laid out for a phone fits its width and keeps all of its text. */
 import { expect, test } from 'vitest'
-import type { View } from '../../../src/core/base/view.ts'
+import type { View } from '../../../src/core/base/views/view.ts'
 import { sansPixels } from '../../../src/core/draw/charts/sansText.ts'
 import { fittedSvg } from '../../../src/core/draw/svg/svg.ts'
 import { textPixels } from '../../../src/core/draw/svg/svgParts.ts'

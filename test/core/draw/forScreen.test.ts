@@ -1,12 +1,12 @@
 /** Tests that screens mark picks and merge idle steps, while recordings and JSON keep their form. */
 import { expect, test } from 'vitest'
-import { withoutMarkings } from '../../../src/core/base/localizableText.ts'
+import { withoutMarkings } from '../../../src/core/base/text/localizableText.ts'
 import { viewText } from '../../../src/core/draw/text.ts'
 import { forScreen } from '../../../src/core/draw/timeline/forScreen.ts'
 import { timelineOf } from '../../../src/core/draw/timeline/timeline.ts'
 import { defineNode } from '../../../src/core/node/node.ts'
 import { defineProtocol, makeModel } from '../../../src/core/world/protocol.ts'
-import { byHand } from '../../../src/library/kit/scriptedRun.ts'
+import { byHand } from '../../../src/library/kit/script/scriptedRun.ts'
 
 const node = defineNode<object, { type: 'roll' }>({
   start: () => ({}),

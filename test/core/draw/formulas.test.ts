@@ -3,7 +3,7 @@
 import { globSync, readFileSync } from 'node:fs'
 import { marked } from 'marked'
 import { expect, test } from 'vitest'
-import { lineText } from '../../../src/core/base/view.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import { lex } from '../../../src/core/draw/markdown/lexer.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import { markdownForScreenReader } from '../../../src/core/draw/markdown/screenReader.ts'

@@ -1,7 +1,7 @@
 /** Tests that each picture of state shows the point of the lessons that it is meant for. */
 // @module-tag full
 import { expect, test } from 'vitest'
-import { isValidView } from '../../../src/core/base/validateView.ts'
+import { isValidView } from '../../../src/core/base/views/validateView.ts'
 import { fittedSvg } from '../../../src/core/draw/svg/svg.ts'
 import { viewText } from '../../../src/core/draw/text.ts'
 import { textWidth } from '../../../src/core/draw/wrap.ts'

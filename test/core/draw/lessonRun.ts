@@ -2,8 +2,8 @@
 
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { newSession } from '../../../cli/course/newSession.ts'
-import type { View } from '../../../src/core/base/view.ts'
+import { newSession } from '../../../cli/course/kernels/newSession.ts'
+import type { View } from '../../../src/core/base/views/view.ts'
 import { packageRoot } from '../../../src/host/files/packageRoot.ts'
 import { cellsOf, chainTo, isRun } from '../../../src/lessons/format/lesson.ts'
 import { readLessonSource } from '../../../src/lessons/format/lessonSource.ts'

@@ -1,6 +1,6 @@
 /** Tests that a picture of long logs includes the index that a failure is about. */
 import { expect, test } from 'vitest'
-import type { ClusterView } from '../../../src/core/base/view.ts'
+import type { ClusterView } from '../../../src/core/base/views/view.ts'
 import { viewText } from '../../../src/core/draw/text.ts'
 
 function logsWith(focus: number): ClusterView {

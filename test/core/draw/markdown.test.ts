@@ -1,7 +1,7 @@
 /** Tests that Markdown fits the terminal width without losing text. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type Line, lineText } from '../../../src/core/base/view.ts'
+import { type Line, lineText } from '../../../src/core/base/views/view.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import { cutLine, justify, lineWidth, padLine, textWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
 

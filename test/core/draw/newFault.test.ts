@@ -1,6 +1,6 @@
 /** Tests how figures show a fault that has no code of its own for drawing or narrating what it does to messages. */
 import { expect, test } from 'vitest'
-import { newSession } from '../../../cli/course/newSession.ts'
+import { newSession } from '../../../cli/course/kernels/newSession.ts'
 import { sceneAt } from '../../../src/core/draw/figure/sceneAt.ts'
 import { stepFacts } from '../../../src/core/draw/figure/stepFacts.ts'
 import { chronicleAt, type Trace } from '../../../src/core/draw/live/chronicle.ts'
@@ -8,7 +8,7 @@ import { recordSpaceTime } from '../../../src/core/draw/spaceTime/recordSpaceTim
 import { timelineOf } from '../../../src/core/draw/timeline/timeline.ts'
 import { Draft } from '../../../src/core/world/draft.ts'
 import type { Envelope } from '../../../src/core/world/world.ts'
-import { faultsIn } from '../../../src/library/kit/diagnosis.ts'
+import { faultsIn } from '../../../src/library/kit/failure/diagnosis.ts'
 
 const PREPARING = ['cluster two-phase-commit tm rm1', 'request ann tm begin tx=t1', 'deliver begin']
 

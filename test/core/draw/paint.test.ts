@@ -1,7 +1,7 @@
 /** Tests the layout of timelines, especially at narrow widths. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { lineText } from '../../../src/core/base/view.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import { paintTimeline } from '../../../src/core/draw/paint/paintTimeline.ts'
 import { timelineSentences, viewText } from '../../../src/core/draw/text.ts'
 

@@ -1,8 +1,8 @@
 /** Tests the commands that draw pictures of state, and how the pictures are laid out. */
 import { describe, expect, test } from 'vitest'
-import { newSession } from '../../../cli/course/newSession.ts'
+import { newSession } from '../../../cli/course/kernels/newSession.ts'
 import { asciiText } from '../../../cli/terminal/theme.ts'
-import { isValidView } from '../../../src/core/base/validateView.ts'
+import { isValidView } from '../../../src/core/base/views/validateView.ts'
 import { pictureKinds, runPicture } from '../../../src/core/draw/pictures/runPicture.ts'
 import { timeAxis } from '../../../src/core/draw/pictures/timeAxis.ts'
 import { isPicture, svgFile } from '../../../src/core/draw/svg/svg.ts'

@@ -1,10 +1,10 @@
 /** Tests that a timeline's labels are read as data, and as text only where an earlier release stored them. */
 import { expect, test } from 'vitest'
-import { withLabelValues } from '../../../src/compat/views/labelValues.ts'
-import { withoutMarkings } from '../../../src/core/base/localizableText.ts'
-import type { TimelineView } from '../../../src/core/base/view.ts'
+import { withoutMarkings } from '../../../src/core/base/text/localizableText.ts'
+import type { TimelineView } from '../../../src/core/base/views/view.ts'
 import { timelineDiagram } from '../../../src/core/draw/spaceTime/timelineDiagram.ts'
 import { numberLabel, type RowLabel, timeLabel } from '../../../src/core/draw/timeline/rowLabels.ts'
+import { withLabelValues } from '../../../src/migrations/labelValues.ts'
 
 function timeline(...labels: RowLabel[]): TimelineView {
   const rows = labels.map((label, step) => ({ ...label, step, what: { kind: 'note', text: 'hi' } as const }))

@@ -1,8 +1,8 @@
 /** Tests rendering views as Unicode text, ASCII text and screen reader sentences. */
 import fc from 'fast-check'
-import stringWidth from 'string-width'
+import stringWidth from 'fast-string-width'
 import { describe, expect, test } from 'vitest'
-import { lineText, type TimelineView, type View } from '../../../src/core/base/view.ts'
+import { lineText, type TimelineView, type View } from '../../../src/core/base/views/view.ts'
 import { renderView, timelineSentences, viewText } from '../../../src/core/draw/text.ts'
 
 const lanes = ['client', 'tm', 'rm1', 'rm2', 'rm3'] as const

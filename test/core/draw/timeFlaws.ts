@@ -1,9 +1,9 @@
 /** Checks drawn diagrams against the four rules in `spaceTime/events.ts`, without using that file. */
 import { layoutOf } from '../../../cli/lines/figure/figureTimeline.ts'
-import type { FigureRun } from '../../../src/core/base/figure.ts'
-import { sayView } from '../../../src/core/base/language.ts'
-import type { Arrow, Note, SpaceTime } from '../../../src/core/base/spaceTime.ts'
-import { lineText } from '../../../src/core/base/view.ts'
+import { sayView } from '../../../src/core/base/text/language.ts'
+import type { FigureRun } from '../../../src/core/base/views/figure.ts'
+import type { Arrow, Note, SpaceTime } from '../../../src/core/base/views/spaceTime.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import { diagramSvg } from '../../../src/core/draw/spaceTime/layout/diagramSvg.ts'
 import { layOutDown } from '../../../src/core/draw/spaceTime/layout/layOutDown.ts'
 import { saySpaceTime } from '../../../src/core/draw/spaceTime/spaceTimeWords.ts'

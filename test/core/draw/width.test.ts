@@ -1,10 +1,10 @@
-/** Tests that the fast path of `textWidth` agrees with the `string-width` package. */
+/** Tests that the fast path of `textWidth` agrees with the `fast-string-width` package. */
 import fc from 'fast-check'
-import stringWidth from 'string-width'
+import stringWidth from 'fast-string-width'
 import { expect, test } from 'vitest'
 import { textWidth } from '../../../src/core/draw/wrap.ts'
 
-test('matches string-width for single characters and pairs', { tags: 'full' }, () => {
+test('matches fast-string-width for single characters and pairs', { tags: 'full' }, () => {
   const wrong: string[] = []
   for (let code = 0x20; code < 0x3000; code++) {
     const character = String.fromCharCode(code)
@@ -14,7 +14,7 @@ test('matches string-width for single characters and pairs', { tags: 'full' }, (
   expect(wrong).toEqual([])
 })
 
-test('matches string-width for arbitrary text', () => {
+test('matches fast-string-width for arbitrary text', () => {
   const simple = fc.constantFrom(...'ab 1~─│┼●○▶◀✓✗→…·é你👍\u0301\ufe0f\u200d')
   fc.assert(
     fc.property(fc.array(simple, { maxLength: 12 }), (characters) => {

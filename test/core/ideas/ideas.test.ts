@@ -1,11 +1,11 @@
 /** Tests the picture of each family's idea, as `watch` draws it. */
 // @module-tag full
 import { expect, test } from 'vitest'
-import { newSession } from '../../../cli/course/newSession.ts'
+import { newSession } from '../../../cli/course/kernels/newSession.ts'
 import { livePage } from '../../../cli/lines/trace/livePage.ts'
 import { asciiText } from '../../../cli/terminal/theme.ts'
-import type { CrowdsPicture } from '../../../src/core/base/statePicture.ts'
-import { lineText, type TimelineView } from '../../../src/core/base/view.ts'
+import type { CrowdsPicture } from '../../../src/core/base/views/statePicture.ts'
+import { lineText, type TimelineView } from '../../../src/core/base/views/view.ts'
 import { historySpans } from '../../../src/core/draw/history.ts'
 import { ringLabels } from '../../../src/core/draw/idea/ringParts.ts'
 import { liveViewOf } from '../../../src/core/draw/live/liveViewOf.ts'

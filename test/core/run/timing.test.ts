@@ -1,7 +1,6 @@
 /** Tests that searches, verdicts, puzzles and reproductions agree on the assumption of accurate timeouts. */
 import { describe, expect, test } from 'vitest'
-import { SESSION_INPUT } from '../../../cli/course/newSession.ts'
-import { matchOutput } from '../../../src/compat/recordings/matchOutput.ts'
+import { SESSION_INPUT } from '../../../cli/course/kernels/newSession.ts'
 import { viewText } from '../../../src/core/draw/text.ts'
 import { defineNode } from '../../../src/core/node/node.ts'
 import { replay } from '../../../src/core/run/replay.ts'
@@ -122,14 +121,11 @@ describe.each([{ timing: 'synchronous' } as const, { rounds: 'silence' }])('with
     'rounds' in timing ? 'explore Trusts timeouts=0 depth=2' : 'explore Trusts',
   ]
 
-  test('a verdict states the assumption, and a recording without it still matches', () => {
+  test('a verdict states the assumption', () => {
     const { view, found } = resultOf(lines, input)
     const text = viewText(view!).replace(/\n +/g, ' ')
     expect(text).toContain('; assuming accurate timeouts')
     expect(boundWords(found![0]!.bound)).toContain('It assumed that timeouts are accurate')
-    const source = { commands: lines.join('\n'), protocols: input.protocols }
-    const recorded = text.replace('; assuming accurate timeouts', '')
-    expect(matchOutput([view!], recorded, source).kind).toBe('reworded')
   })
 
   test('so do random runs, unless they have pauses', () => {

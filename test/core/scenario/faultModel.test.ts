@@ -1,6 +1,6 @@
 /** `fuzz` says when a violation lies outside what a protocol promises. */
 import { expect, test } from 'vitest'
-import { SESSION_INPUT } from '../../../cli/course/newSession.ts'
+import { SESSION_INPUT } from '../../../cli/course/kernels/newSession.ts'
 import { protocols } from '../../../src/core/protocols/index.ts'
 import { toleratedModel } from '../../../src/core/run/fuzz/toleratedRuns.ts'
 import { findTolerance, listUnpromised } from '../../../src/core/scenario/faultModel.ts'

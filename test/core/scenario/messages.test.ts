@@ -1,6 +1,6 @@
 /** Tests selecting messages by their type or their timeline label. */
 import { expect, test } from 'vitest'
-import { newSession } from '../../../cli/course/newSession.ts'
+import { newSession } from '../../../cli/course/kernels/newSession.ts'
 
 function played(...lines: readonly string[]) {
   const session = newSession()

@@ -1,7 +1,7 @@
 /** Tests one-way partitions in scenarios, in the library and in the pictures of a run. */
 import { describe, expect, test } from 'vitest'
-import { newSession } from '../../../cli/course/newSession.ts'
-import { lineText } from '../../../src/core/base/view.ts'
+import { newSession } from '../../../cli/course/kernels/newSession.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import { leadersOf } from '../../../src/core/draw/clusterView.ts'
 import { toggleOneWay } from '../../../src/core/draw/live/liveActions.ts'
 import { liveViewOf } from '../../../src/core/draw/live/liveViewOf.ts'

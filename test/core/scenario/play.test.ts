@@ -159,14 +159,16 @@ describe('parsing', () => {
 
   test('a parameter named like a budget or an option is rejected with advice', () => {
     const [first] = protocols
-    const clashing = { ...first!, name: 'clashing', params: { drift: usual, wire: usual } }
+    const clashing = { ...first!, name: 'clashing', params: { drift: usual, disk: usual, network: usual } }
     const session = new Session({ protocols: [clashing], alternatives, commands })
     expect(() => session.execute('cluster clashing drift=1/10')).toThrow(
       '"drift" is a search budget, and clashing has a parameter of the same name: which one is meant? Give the parameter another name where clashing is defined; the budget can be given to explore, as in: explore PROPERTY drift=1/10',
     )
-    expect(() => session.execute('cluster clashing wire=set')).toThrow(
-      '"wire" is an option of cluster, and clashing has a parameter of the same name',
+    expect(() => session.execute('cluster clashing disk=prefix')).toThrow(
+      '"disk" is an option of cluster, and clashing has a parameter of the same name',
     )
+    session.execute('cluster clashing network=2')
+    expect(session.current.model.params.network).toBe(2)
     session.execute('cluster clashing')
     expect(session.run?.model.params['drift']).toBe(usual.default)
   })

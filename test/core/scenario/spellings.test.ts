@@ -1,8 +1,9 @@
-/** The standard spellings of the scenario language do the same as the released ones. */
+/** The names that stored scenarios have for commands and settings do the same as today's. */
 import { expect, test } from 'vitest'
 import { viewText } from '../../../src/core/draw/text.ts'
+import { alternatives, protocols } from '../../../src/core/protocols/index.ts'
+import { commands } from '../../../src/core/scenario/commands/index.ts'
 import { Session } from '../../../src/core/scenario/session.ts'
-import { alternatives, commands, protocols } from '../../../src/index.ts'
 
 function output(script: string): string[] {
   const session = new Session({ protocols, alternatives, commands })

@@ -1,6 +1,5 @@
 /** Tests that a pass warns about messages without a handler, and about time that its search didn't cover. */
 import { describe, expect, test } from 'vitest'
-import { matchOutput } from '../../../src/compat/recordings/matchOutput.ts'
 import { defineNode } from '../../../src/core/node/node.ts'
 import { alternatives, protocols } from '../../../src/core/protocols/index.ts'
 import { commands } from '../../../src/core/scenario/commands/index.ts'
@@ -105,17 +104,6 @@ describe('time', () => {
     const { found } = last(protocolWith(lease), 'explore Quiet')
     const advised = last(protocolWith(lease), `explore Quiet ${adviceIn(found[0].why)}`)
     expect(advised.verdicts).toMatchObject([{ property: 'Quiet', kind: 'broken' }])
-  })
-
-  test('the advice that release 1.2.0 recorded still matches', () => {
-    const recorded = `NoThrow  violated: counterexample in 1 step
-on.go called ctx.now(), but no time passes in this search, so there is no clock
-to read: give the search ticks of time (explore ... ticks=6), or use a timer to
-measure elapsed time`
-    const protocol = protocolWith(lease)
-    const verdict = { ...last(protocol, 'explore Quiet').view.views[0], picture: null }
-    const source = { commands: 'cluster own\nrequest ann worker go\nexplore Quiet', protocols: [protocol] }
-    expect(matchOutput([verdict], recorded, source).kind).not.toBe('different')
   })
 
   test('a pass with ticks of the default length says how little time it covered', () => {

@@ -1,6 +1,6 @@
 /** Tests what the engine does by default for a new fault. `delay` stands in for one, because it has no budget. */
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
-import { newSession } from '../../../cli/course/newSession.ts'
+import { newSession } from '../../../cli/course/kernels/newSession.ts'
 import { sharedStateStepping } from '../../../src/core/node/stepStrategies.ts'
 import { MutableState } from '../../../src/core/run/simulate/mutableState.ts'
 import type { Choice } from '../../../src/core/world/choice.ts'

@@ -28,7 +28,7 @@ export function exerciseOf(rule: string, files: Files) {
  * check.
  */
 export const checks = ({ fuller = '', body = '', section = '' } = {}) => `
-import { answer, byHand, defineProtocol, makeModel } from 'splitbrain'
+import { answer, byHand, defineProtocol, makeModel } from 'splitbrain/checks'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 ${fuller}

@@ -1,7 +1,7 @@
 /** Tests the audit's messages on synthetic reports that would be slow to produce for real. */
 import { expect, test } from 'vitest'
 import { adviceProblems, hintProblems, wrongProblems } from '../../../src/exercises/audit/problems.ts'
-import { explainEnding } from '../../../src/exercises/check/explainEnding.ts'
+import { explainEnding } from '../../../src/exercises/check/report/explainEnding.ts'
 import type { CheckReport, Exercise } from '../../../src/exercises/format/exercise.ts'
 
 const reportOf = (ending: Parameters<typeof explainEnding>[0]) =>

@@ -23,7 +23,7 @@ const exercise = exerciseOf('named timer', {
   'start.ts': answerWith('timeout'),
   'hidden/solution.ts': answerWith('reply'),
   'hidden/checks.test.ts': `
-import { answer, defineProtocol, explored, makeModel, property } from 'splitbrain'
+import { answer, defineProtocol, explored, makeModel, property } from 'splitbrain/checks'
 import { expect, test } from 'vitest'
 const calm = property<boolean>({
   name: 'Calm', first: false,

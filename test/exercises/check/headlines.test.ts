@@ -3,7 +3,7 @@
 import { afterAll, expect, test } from 'vitest'
 import { knownAnswerText } from '../../../src/exercises/audit/knownAnswers.ts'
 import { firstNotPassed, runAnswers } from '../../../src/exercises/audit/runAnswers.ts'
-import { handlerAt } from '../../../src/exercises/check/shownHandler.ts'
+import { handlerAt } from '../../../src/exercises/check/report/shownHandler.ts'
 import { loadExercises } from '../../../src/exercises/format/loadExercise.ts'
 import { AnswerFolder } from '../answers.ts'
 

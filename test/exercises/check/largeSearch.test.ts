@@ -1,7 +1,7 @@
 /** Tests that a search which outgrows the checker costs a correct answer no points, and that the report says so. */
 // @module-tag full
 import { expect, test } from 'vitest'
-import { undecidedIn } from '../../../src/exercises/check/reportWords.ts'
+import { undecidedIn } from '../../../src/exercises/check/report/reportWords.ts'
 import { readSolution } from '../../../src/exercises/format/solution.ts'
 import { CheckedAnswers } from '../answers.ts'
 

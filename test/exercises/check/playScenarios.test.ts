@@ -23,7 +23,7 @@ writeFileSync(join(home, 'task.md'), '# Two-phase commit\n')
 writeFileSync(join(home, 'start.ts'), '')
 writeFileSync(
   join(home, 'hidden', 'checks.test.ts'),
-  `import { byHand, makeModel, scenariosOn } from 'splitbrain'
+  `import { byHand, makeModel, scenariosOn } from 'splitbrain/checks'
 import { expect, test } from 'vitest'
 import { protocol } from '${TWO_PHASE_COMMIT}/hidden/cluster.ts'
 scenariosOn(() => [protocol()])

@@ -1,6 +1,6 @@
 /** Tests how the results of single checks become points. */
 import { expect, test } from 'vitest'
-import { Results } from '../../../src/exercises/check/results.ts'
+import { Results } from '../../../src/exercises/check/report/results.ts'
 
 test('an answer that fails the first check earns nothing, even if a later check ends the run', () => {
   const checks = ['a', 'b', 'c'].map((name) => ({

@@ -6,11 +6,11 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { verdictPage } from '../../../cli/lines/exercise/exercisePage.ts'
 import { firstFailure } from '../../../cli/lines/exercise/report.ts'
-import { lineText } from '../../../src/core/base/view.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import { functionListings } from '../../../src/exercises/excerpt/functionListings.ts'
 import type { CheckReport } from '../../../src/exercises/format/exercise.ts'
 import { packageRoot } from '../../../src/host/files/packageRoot.ts'
-import { loadCourse } from '../../../src/lessons/format/course.ts'
+import { loadCourse } from '../../../src/lessons/format/course/course.ts'
 import { CheckedAnswers } from '../answers.ts'
 
 const answers = new CheckedAnswers('14-tcc')

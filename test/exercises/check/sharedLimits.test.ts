@@ -3,7 +3,7 @@
 import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { Checker } from '../../../src/exercises/check/checker.ts'
-import { isOvertime } from '../../../src/exercises/check/explainEnding.ts'
+import { isOvertime } from '../../../src/exercises/check/report/explainEnding.ts'
 import { SharedChecker } from '../../../src/exercises/check/sharedChecker.ts'
 import { loadExercise } from '../../../src/exercises/format/loadExercise.ts'
 import { DEFAULT_LIMITS } from '../../../src/host/sandbox/limits.ts'

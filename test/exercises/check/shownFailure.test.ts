@@ -2,7 +2,7 @@
 // @module-tag full
 import { afterAll, expect, test } from 'vitest'
 import { type CheckOptions, checkExercise } from '../../../src/exercises/check/checker.ts'
-import { sentenceOf } from '../../../src/exercises/check/reportWords.ts'
+import { sentenceOf } from '../../../src/exercises/check/report/reportWords.ts'
 import { listedSteps } from '../../../src/exercises/excerpt/listedSteps.ts'
 import { loadExercises } from '../../../src/exercises/format/loadExercise.ts'
 import { settledFailure, shownFailure } from '../../../src/exercises/format/shownFailure.ts'

@@ -15,7 +15,7 @@ const META = "{ meta: { rung: 1, points: 1, expected: 'it echoes', why: 'it must
 
 /** The first check fails if the module's state outlives an answer. */
 const checksWith = (more = '', name = 'echoes') => `
-import { answer, byHand, defineProtocol, makeModel } from 'splitbrain'
+import { answer, byHand, defineProtocol, makeModel } from 'splitbrain/checks'
 import { expect, test } from 'vitest'
 let runs = 0
 test('is loaded anew', ${META}, () => expect(++runs).toBe(1))

@@ -4,9 +4,9 @@ import { globSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { expect, test } from 'vitest'
 import { randomStream } from '../../../src/core/base/random.ts'
-import { lineText } from '../../../src/core/base/view.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import { lineWidth } from '../../../src/core/draw/wrap.ts'
-import type { ShownHandler } from '../../../src/exercises/check/shownHandler.ts'
+import type { ShownHandler } from '../../../src/exercises/check/report/shownHandler.ts'
 import {
   functionListings,
   markedLines,

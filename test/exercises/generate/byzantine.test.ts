@@ -7,7 +7,7 @@ import { lessonProof } from '../../../cli/commands/new/lessonProof.ts'
 import { readGuidance } from '../../../cli/commands/new/readGuidance.ts'
 import { cardFromProtocol } from '../../../cli/commands/new/templates/cardFromProtocol.ts'
 import { taskText } from '../../../cli/commands/new/templates/taskFromProtocol.ts'
-import { newSession } from '../../../cli/course/newSession.ts'
+import { newSession } from '../../../cli/course/kernels/newSession.ts'
 import {
   defineNode,
   defineProtocol,
@@ -16,7 +16,6 @@ import {
   underFaults,
   variant,
 } from '../../../src/checks.ts'
-import { inferStep } from '../../../src/compat/checks/inferStep.ts'
 import { addProtocols } from '../../../src/core/protocols/index.ts'
 import { dueInOrder } from '../../../src/core/run/due.ts'
 import { shrink } from '../../../src/core/run/fuzz/shrink.ts'
@@ -28,8 +27,8 @@ import { playCalls } from '../../../src/exercises/generate/guidance.ts'
 import { probeProtocol } from '../../../src/exercises/generate/probeProtocol.ts'
 import { faultsOf } from '../../../src/exercises/generate/promisedFaults.ts'
 import { runOf, seriesOf } from '../../../src/exercises/generate/trySeries.ts'
+import { wrongStep } from '../../../src/library/kit/failure/wrongStep.ts'
 import { storyOf } from '../../../src/library/kit/trace.ts'
-import { wrongStep } from '../../../src/library/kit/wrongStep.ts'
 import * as batched from './batched.ts'
 import * as broadcast from './bracha.ts'
 import * as register from './masking.ts'
@@ -94,14 +93,15 @@ describe('the Byzantine runs', () => {
     )
   })
 
-  test.each([wrongStep, inferStep])('mark the same step whichever nodes the lies involve (%#)', (mark) => {
+  test('mark the same step whichever nodes the lies involve', () => {
     const { failure } = underFaults(answering(unamplified), attackOn(bracha))
     const { model, trace } = failure.story
     const { replayed } = storyOf(model, trace, 'bracha')
     const symptom = 'a node never delivers'
     const steps = model.cluster.names.map(
       (name) =>
-        mark({ ...failure, symptom, happened: `${symptom}; ${name} was Byzantine` }, model, replayed).step,
+        wrongStep({ ...failure, symptom, happened: `${symptom}; ${name} was Byzantine` }, model, replayed)
+          .step,
     )
     expect(new Set(steps).size).toBe(1)
   })

@@ -2,7 +2,7 @@
 /** Tests that a verdict on a design warns of whatever makes the code behave differently than in plain JavaScript. */
 // @module-tag full
 import { describe, expect, test } from 'vitest'
-import { SESSION_INPUT } from '../../../cli/course/newSession.ts'
+import { SESSION_INPUT } from '../../../cli/course/kernels/newSession.ts'
 import { Session } from '../../../src/core/scenario/session.ts'
 import { loadInSandbox } from '../../../src/host/protocolLoader/addCourseProtocols.ts'
 import { compileOwnFile } from '../../../src/host/protocolLoader/compileOwnFile.ts'

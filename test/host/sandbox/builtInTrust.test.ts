@@ -6,7 +6,7 @@ import { cpSync, existsSync, globSync, readFileSync, symlinkSync, writeFileSync 
 import { join } from 'node:path'
 import process from 'node:process'
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
-import { SESSION_INPUT } from '../../../cli/course/newSession.ts'
+import { SESSION_INPUT } from '../../../cli/course/kernels/newSession.ts'
 import { observeHandlers } from '../../../src/core/node/handlerObserver.ts'
 import { enableTrust } from '../../../src/core/node/trustedHandlers.ts'
 import { deposit } from '../../../src/core/protocols/basics/deposit.ts'

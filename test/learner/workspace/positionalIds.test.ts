@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { piecesOf } from '../../../cli/lines/lesson/pieces.ts'
-import { savedPlace } from '../../../cli/screens/lesson/savedPlace.ts'
+import { savedPlace, withSection } from '../../../cli/screens/lesson/savedPlace.ts'
 import {
   type LessonProgress,
   mergeProgress,
@@ -11,7 +11,7 @@ import {
   progressText,
   readStoredProgress,
 } from '../../../src/learner/workspace/progress.ts'
-import { originalLesson } from '../../../src/lessons/format/course.ts'
+import { originalLesson } from '../../../src/lessons/format/course/course.ts'
 import { cellsOf, type Lesson } from '../../../src/lessons/format/lesson.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { applyEdits } from '../../../src/lessons/run/applyEdits.ts'
@@ -184,9 +184,7 @@ test('a position that 1.1.0 saved follows its block, and a later one is not move
     return piecesOf(lesson).find(({ id }) => id === block).heading
   }
   expect(headingAt({ block: '#prose-55.2' })).toBe('Takeaways')
-  expect(
-    savedPlace(lesson, { ...NOT_BEGUN, at: { block: '#prose-33', focus: null, layout: 3 } }, []).block,
-  ).toBe('#prose-33')
+  expect(headingAt({ block: '#prose-33', layout: 3 })).toMatch(/^Part 2/)
 })
 
 test("a position that 1.2.0 saved below a lesson's new experiment follows its block", () => {
@@ -232,4 +230,27 @@ test.each([
   const at = { block: saved, offset: 0, focus: null, layout }
   const { block } = savedPlace(lesson, { ...NOT_BEGUN, at }, [])
   expect(piecesOf(lesson).find(({ id }) => id === block).heading).toBe(heading)
+})
+
+test('a position finds its heading again after blocks were added above it, or the heading was renamed', () => {
+  const fold = '<details><summary>More</summary>\n\nText.\n\n</details>\n\n'
+  const parse = (text: string) =>
+    parseLesson('50-own.md', `---\ntitle: Own\nunit: A\n---\n## One\n\nA.\n\n${text}`)
+  const before = parse(`${fold}## Two\n\nB.\n`)
+  const { id } = piecesOf(before).find(({ heading }) => heading === 'Two')
+  const at = withSection(before, { block: id, offset: 2, focus: null })
+  expect(savedPlace(before, { ...NOT_BEGUN, at }, [])).toMatchObject({ block: id, offset: 2 })
+  for (const heading of ['Two', 'Second\n<!-- formerly: Two -->']) {
+    const after = parse(`${fold}C.\n\n${fold}D.\n\n${fold}## ${heading}\n\nB.\n`)
+    const { block } = savedPlace(after, { ...NOT_BEGUN, at }, [])
+    expect(piecesOf(after).find((piece) => piece.id === block).heading).toBe(heading.split('\n')[0])
+  }
+})
+
+test('a position that 1.5.0 saved finds its heading after blocks were added above it', () => {
+  const lesson = originalLesson({ file: '01-first-faults.md' })
+  const moved = { ...lesson, parts: [lesson.parts.find(({ kind }) => kind === 'cell'), ...lesson.parts] }
+  const at = { block: '#prose-37', offset: 0, focus: null, layout: 5 }
+  const { block } = savedPlace(moved, { ...NOT_BEGUN, at }, [])
+  expect(piecesOf(moved).find(({ id }) => id === block).heading).toBe('Takeaways')
 })

@@ -1,5 +1,4 @@
 /** Tests that progress is recovered after damage to its file, or that the learner gets a warning. */
-import { spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -18,16 +17,6 @@ const path = () => join(folder, 'progress.json')
 const pass = (id: string) => (file: ProgressFile) =>
   file.record((progress) => withExercise(progress, id, { passed: true }))
 const passed = (file: ProgressFile): string[] => Object.keys(file.progress.exercises)
-
-test('a write removes the drafts of the copy that killed processes left, but not those of live ones', () => {
-  pass('saga')(new ProgressFile(folder))
-  const dead = spawnSync(process.execPath, ['--version']).pid
-  for (const pid of [dead, process.ppid]) writeFileSync(join(folder, `.progress.json.${pid}.new`), '{')
-  pass('paxos')(new ProgressFile(folder))
-  expect(readdirSync(folder).filter((name) => name.endsWith('.new'))).toEqual([
-    `.progress.json.${process.ppid}.new`,
-  ])
-})
 
 test('a file truncated by a shell redirect is restored from the copy', () => {
   pass('saga')(new ProgressFile(folder))

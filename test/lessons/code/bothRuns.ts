@@ -1,5 +1,5 @@
 /** Runs the text that `show code NAME inline` prints, beside the code that it was derived from. */
-import { newSession, SESSION_INPUT } from '../../../cli/course/newSession.ts'
+import { newSession, SESSION_INPUT } from '../../../cli/course/kernels/newSession.ts'
 import { randomStream } from '../../../src/core/base/random.ts'
 import type { AnyNode } from '../../../src/core/node/node.ts'
 import { simulate } from '../../../src/core/run/simulate/simulate.ts'

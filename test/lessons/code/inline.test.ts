@@ -1,7 +1,7 @@
 /** Tests `show code NAME inline` and `show code NAME steps`. */
 // @module-tag full
 import { describe, expect, test } from 'vitest'
-import { newSession, SESSION_INPUT } from '../../../cli/course/newSession.ts'
+import { newSession, SESSION_INPUT } from '../../../cli/course/kernels/newSession.ts'
 import { viewText } from '../../../src/core/draw/text.ts'
 import { raftFigure } from '../../../src/core/protocols/raft/raftFigure.ts'
 import { completeCode } from '../../../src/core/scenario/commands/showCode.ts'

@@ -1,8 +1,8 @@
 /** Tests `show code`, `show flaw`, and the marks on the lines that a step ran. */
 // @module-tag full
 import { describe, expect, test } from 'vitest'
-import { newSession, SESSION_INPUT } from '../../../cli/course/newSession.ts'
-import { lineText } from '../../../src/core/base/view.ts'
+import { newSession, SESSION_INPUT } from '../../../cli/course/kernels/newSession.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import { viewText } from '../../../src/core/draw/text.ts'
 import { handlersOf } from '../../../src/core/node/step.ts'
 import { alternatives, protocols } from '../../../src/core/protocols/index.ts'

@@ -1,6 +1,6 @@
 /** Tests the format of an algorithm card: its lines, its errors, its translation and the lines of its controls. */
 import { expect, test } from 'vitest'
-import { algorithmLines, struckLines } from '../../../src/core/base/algorithm.ts'
+import { algorithmLines, struckLines } from '../../../src/core/base/views/algorithm.ts'
 import {
   algorithmFor,
   algorithmsOf,

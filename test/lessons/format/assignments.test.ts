@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { isOverdue } from '../../../src/lessons/format/assignments.ts'
-import { readCourseFolder } from '../../../src/lessons/format/courseFolder.ts'
+import { isOverdue } from '../../../src/lessons/format/course/assignments.ts'
+import { readCourseFolder } from '../../../src/lessons/format/course/courseFolder.ts'
 import { assignmentIssues } from '../../../src/lessons/format/rules/assignmentRules.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'splitbrain-assignments-'))

@@ -1,7 +1,7 @@
 /** Tests that a reader can get from a citation to its source, and from there to its address, in every medium. */
 import { expect, test } from 'vitest'
 import { sourceLines } from '../../../cli/lines/lesson/pageBlocks.ts'
-import { lineText } from '../../../src/core/base/view.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import { linksOf } from '../../../src/lessons/format/links.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'

@@ -5,13 +5,13 @@ import { dirname, join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { CourseFileProblem } from '../../../src/host/files/courseFiles.ts'
 import { packageRoot } from '../../../src/host/files/packageRoot.ts'
-import { loadLessonsOf } from '../../../src/lessons/format/course.ts'
+import { loadLessonsOf } from '../../../src/lessons/format/course/course.ts'
 import {
   builtInCourse,
   CourseProblem,
   lessonFiles,
   readCourseFolder,
-} from '../../../src/lessons/format/courseFolder.ts'
+} from '../../../src/lessons/format/course/courseFolder.ts'
 import { courseIssues } from '../../../src/lessons/format/rules/courseRules.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'splitbrain-course-'))
@@ -89,8 +89,6 @@ test.each([
   ['title: A\nlessons: cap', 2, '"lessons" is not a list', 'after a dash'],
   ['title: A\nlessons:\n  - cap: 2027-02-30', 3, '"2027-02-30" is not a date', '- cap: 2027-02-15'],
   ['title: A\nid: My course', 2, 'the id "My course" names a folder', 'write id: my-course'],
-  ['title: A\nrules: true', 2, '"rules" must be the number of a rule set', 'write rules: 7'],
-  ['title: A\nrules: 8', 2, 'this release has no rule set 8', 'update Splitbrain'],
   ['title: "A', 1, 'invalid YAML', 'correct this line'],
   ['title: A: b', 1, 'invalid YAML: a value that contains a colon needs quotes', 'correct this line'],
   ['title: A\nlessons:\n  - cap\n - order', 4, 'invalid YAML: this line is not aligned with', 'correct'],

@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { slidesOf } from '../../../cli/lines/lesson/slides.ts'
-import { type Line, lineText } from '../../../src/core/base/view.ts'
+import { type Line, lineText } from '../../../src/core/base/views/view.ts'
 import type { Flow } from '../../../src/core/draw/declared/declaredDrawing.ts'
 import { layOutFlow } from '../../../src/core/draw/declared/layOutFlow.ts'
 import { parseDrawing } from '../../../src/core/draw/declared/parseDrawing.ts'

@@ -2,12 +2,12 @@
 import { expect, test } from 'vitest'
 import { piecesOf } from '../../../cli/lines/lesson/pieces.ts'
 import { findSection } from '../../../cli/lines/lesson/sectionStart.ts'
-import { citedEvidence, joinSource } from '../../../src/lessons/format/evidence.ts'
 import { cellsOf } from '../../../src/lessons/format/lesson.ts'
 import { changedFiles } from '../../../src/lessons/format/lessonSource.ts'
 import { modelAnswer } from '../../../src/lessons/format/modelAnswer.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { setupOf, shownCommands } from '../../../src/lessons/format/setup.ts'
+import { citedEvidence, joinSource } from '../../../src/lessons/format/structure/evidence.ts'
 import { lessonEntries } from '../../../src/lessons/search/entries.ts'
 
 const FILE = '41-tickets.md'

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { countedCells } from '../../../cli/lines/lesson/pieces.ts'
 import { slideLayout } from '../../../cli/lines/lesson/slideLayout.ts'
 import { slidesOf } from '../../../cli/lines/lesson/slides.ts'
-import { type Line, linesView, lineText, type TimelineView } from '../../../src/core/base/view.ts'
+import { type Line, linesView, lineText, type TimelineView } from '../../../src/core/base/views/view.ts'
 import { viewText } from '../../../src/core/draw/text.ts'
 import { commands } from '../../../src/core/scenario/commands/index.ts'
 import { cellsOf, type LabCell } from '../../../src/lessons/format/lesson.ts'
@@ -82,8 +82,8 @@ describe('a recording', () => {
   test('is replaced together with its version', () => {
     const [race] = cellsOf(lessonOf(lab)) as [LabCell]
     const recording = { cell: race, views: [linesView('new')], version: 'PostgreSQL 18.0' }
-    expect(withRecordings(sourceOf(lab), '42-real.md', [recording])).toBe(
-      sourceOf(cell('lab id=race recorded="PostgreSQL 18.0"', 'servers postgres db\n----\nnew')),
+    expect(withRecordings(sourceOf(lab), lessonOf(lab), [recording])).toBe(
+      sourceOf(cell('lab id=race recorded="PostgreSQL 18.0"', 'servers postgres db\n---- 2.0\nnew')),
     )
   })
 })

@@ -1,6 +1,6 @@
 /** Tests the words that name a language. */
 import { expect, test } from 'vitest'
-import { languageNamed } from '../../../src/lessons/format/languageWords.ts'
+import { languageNamed } from '../../../src/lessons/format/language/languageWords.ts'
 
 test.each([
   ['zh_cn', 'zh-CN'],

@@ -1,6 +1,6 @@
 /** Tests that common Markdown means the same in the terminal and on the website, and that the rest is reported. */
 import { expect, test } from 'vitest'
-import { lineText } from '../../../src/core/base/view.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import { lineOfProblem, mediaOf } from '../../../src/lessons/format/media/mediaOf.ts'
 import { htmlWriter } from '../../../src/teaching/html/htmlWriter.ts'

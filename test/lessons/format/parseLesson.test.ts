@@ -314,7 +314,7 @@ describe('a notebook', () => {
 
   test('reports whether the output matches the expected output', () => {
     const book = notebook(
-      `${three}\`\`\`scenario id=four\nshow wire\n----\nnothing is in flight\n\`\`\`\n\n\`\`\`scenario id=five\nshow wire\n----\nsomething\n\`\`\`\n`,
+      `${three}\`\`\`scenario id=four\nshow wire\n----\nnothing is in flight\n\`\`\`\n\n\`\`\`scenario id=five\nshow wire\n---- 2.0\nsomething\n\`\`\`\n`,
     )
     expect([book.run('four').matches, book.run('five').matches, book.run('three').matches]).toEqual([
       true,
@@ -336,9 +336,9 @@ describe('a notebook', () => {
     const book = new LessonRun(parseLesson('42-a-lesson.md', source), { protocols, alternatives, commands })
     book.runAll()
     const once = rewrite(source, book)
-    expect(once.replace(/----\n[\s\S]*?```/g, '```').replace(/\n\n```scenario/g, '\n\n```scenario')).toBe(
-      source,
-    )
+    expect(
+      once.replace(/---- 2\.0\n[\s\S]*?```/g, '```').replace(/\n\n```scenario/g, '\n\n```scenario'),
+    ).toBe(source)
     const again = new LessonRun(parseLesson('42-a-lesson.md', once), { protocols, alternatives, commands })
     again.runAll()
     expect(rewrite(once, again)).toBe(once)

@@ -4,14 +4,14 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { parseTask } from '../../../src/exercises/format/parseTask.ts'
-import { currentLessons } from '../../../src/lessons/format/course.ts'
+import { currentLessons } from '../../../src/lessons/format/course/course.ts'
 import {
   builtInCourse,
   type CourseFolder,
   readCourseFolder,
   withReviewLast,
-} from '../../../src/lessons/format/courseFolder.ts'
-import { lessonsNamed, routeTo } from '../../../src/lessons/format/paths.ts'
+} from '../../../src/lessons/format/course/courseFolder.ts'
+import { lessonsNamed, routeTo } from '../../../src/lessons/format/course/paths.ts'
 import { courseIssues } from '../../../src/lessons/format/rules/courseRules.ts'
 import { pathIssues } from '../../../src/lessons/format/rules/pathRules.ts'
 

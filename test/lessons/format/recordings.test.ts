@@ -2,9 +2,9 @@
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { toPool } from '../../../src/core/base/pool.ts'
-import { loadLessonsOf } from '../../../src/lessons/format/course.ts'
-import { readCourseFolder } from '../../../src/lessons/format/courseFolder.ts'
+import { toPool } from '../../../src/core/base/views/pool.ts'
+import { loadLessonsOf } from '../../../src/lessons/format/course/course.ts'
+import { readCourseFolder } from '../../../src/lessons/format/course/courseFolder.ts'
 import { scratch } from '../../systems/runtime/scratch.ts'
 
 const HANDOUT = join(import.meta.dirname, '../../compatible/sixth/handout')

@@ -1,10 +1,10 @@
 /** Tests that edits to the built-in lessons keep learners' stored answers attached to their questions. */
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { AMBIGUOUS_CELL, RELEASED_CELLS } from '../../../src/compat/cells/releasedCells.ts'
 import { packageRoot } from '../../../src/host/files/packageRoot.ts'
-import { loadCourse } from '../../../src/lessons/format/course.ts'
+import { loadCourse } from '../../../src/lessons/format/course/course.ts'
 import { type Cell, cellsOf, isNamed } from '../../../src/lessons/format/lesson.ts'
+import { AMBIGUOUS_CELL, RELEASED_CELLS } from '../../../src/migrations/cells/releasedCells.ts'
 import { readText } from '../../house/source.ts'
 
 const { lessons, problems } = loadCourse(join(packageRoot(), 'lessons'))

@@ -1,6 +1,6 @@
 /** Tests that a night allows one accusation, and reveals nothing before it. */
 import { beforeEach, expect, test } from 'vitest'
-import { SESSION_INPUT } from '../../../cli/course/newSession.ts'
+import { SESSION_INPUT } from '../../../cli/course/kernels/newSession.ts'
 import {
   mergeProgress,
   NO_PROGRESS,

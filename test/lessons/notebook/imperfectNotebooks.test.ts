@@ -1,11 +1,11 @@
 /** Tests that a mistake in a notebook affects only its own block, and that every edit can be undone. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { newLessonRun } from '../../../cli/course/newSession.ts'
+import { newLessonRun } from '../../../cli/course/kernels/newSession.ts'
 import { linearBlocks } from '../../../cli/lines/lesson/linear.ts'
 import { printedPieces } from '../../../cli/lines/lesson/printedBlocks.ts'
 import { ignoreError } from '../../../src/core/base/errors.ts'
-import { lineText } from '../../../src/core/base/view.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import { cellsOf } from '../../../src/lessons/format/lesson.ts'
 import { embedderOf } from '../../../src/lessons/format/media/documentImages.ts'
 import { LessonProblem } from '../../../src/lessons/format/parseLesson.ts'

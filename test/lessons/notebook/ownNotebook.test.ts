@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { newLessonRun, newSession } from '../../../cli/course/newSession.ts'
+import { newLessonRun, newSession } from '../../../cli/course/kernels/newSession.ts'
 import { withExplicitReply } from '../../../src/core/scenario/awaitable.ts'
 import { figureNumbers } from '../../../src/lessons/format/figure/figureNumbers.ts'
 import { cellsOf, chainTo, isRun } from '../../../src/lessons/format/lesson.ts'

@@ -1,6 +1,6 @@
 /** Runs the cells of a notebook as tests, and finds its protocol blocks. */
 import { describe, expect, test } from 'vitest'
-import { newSession } from '../../../cli/course/newSession.ts'
+import { newSession } from '../../../cli/course/kernels/newSession.ts'
 import { cellsOf } from '../../../src/lessons/format/lesson.ts'
 import { editNotebook } from '../../../src/lessons/notebook/editNotebook.ts'
 import { parseNotebook } from '../../../src/lessons/notebook/parseNotebook.ts'

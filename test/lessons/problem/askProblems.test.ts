@@ -2,7 +2,7 @@
 // @module-tag full
 import { expect, test } from 'vitest'
 import { predictLines } from '../../../cli/lines/lesson/predictCell.ts'
-import { lineText } from '../../../src/core/base/view.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import { viewText } from '../../../src/core/draw/text.ts'
 import { flashcardsOf } from '../../../src/learner/review/flashcards.ts'
 import { ReviewSession } from '../../../src/learner/review/reviewSession.ts'

@@ -1,5 +1,5 @@
 /** A small lesson with one generated problem, and the means to vary and record it. */
-import { SESSION_INPUT } from '../../../cli/course/newSession.ts'
+import { SESSION_INPUT } from '../../../cli/course/kernels/newSession.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { auditProblems } from '../../../src/lessons/problem/auditProblems.ts'
 

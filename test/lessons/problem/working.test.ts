@@ -1,13 +1,12 @@
 /** Tests how the working of a built-in problem reaches learners, and what `audit` says about a family's settings. */
 // @module-tag full
 // isolated: it changes the current course
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { predictLines, printedAnswerLines } from '../../../cli/lines/lesson/predictCell.ts'
 import { answerLines } from '../../../cli/lines/review/flashcardLines.ts'
-import { type Line, lineText } from '../../../src/core/base/view.ts'
+import { type Line, lineText } from '../../../src/core/base/views/view.ts'
 import { everyVersion, flashcardsOf } from '../../../src/learner/review/flashcards.ts'
-import { originalLesson } from '../../../src/lessons/format/course.ts'
-import { currentCourse, setCurrentCourse } from '../../../src/lessons/format/currentCourse.ts'
+import { originalLesson } from '../../../src/lessons/format/course/course.ts'
 import { cellsOf } from '../../../src/lessons/format/lesson.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { parseVersions } from '../../../src/lessons/format/problem/versionsFile.ts'
@@ -105,14 +104,11 @@ test('a damaged working makes the file damaged', () => {
   expect(parseVersions(text.replace('"working":[{"text"', '"working":[{"txt"'))).toBeNull()
 })
 
-test('audit reports a mistake that no version exposes, as advice under earlier rules', () => {
+test('audit reports a mistake that no version exposes', () => {
   const source = SOURCE.replace('----\nThe newest', 'mistake does get_ok@bob:value={?} :: Harmless.\n$&')
   const issue = { line: 17, message: expect.stringMatching(/right answer in every version of read/) }
-  expect(audit(source, RECORDED).issues).toEqual([expect.not.objectContaining({ isAdvice: true })])
-  const course = currentCourse()
-  onTestFinished(() => setCurrentCourse(course))
-  setCurrentCourse({ ...course, rules: 3 })
-  expect(audit(source, RECORDED).issues).toMatchObject([{ ...issue, isAdvice: true, since: 4 }])
+  expect(audit(source, RECORDED).issues).toMatchObject([issue])
+  expect(audit(source, RECORDED).issues[0].isAdvice).toBeUndefined()
 })
 
 test("audit reports a first mistake that the lesson's versions miss, and names a seed that catches it", () => {

@@ -1,7 +1,7 @@
 /** Tests `ts app` blocks on a kernel, and the audit of a lesson that has them. */
 // @module-tag full
 import { expect, onTestFinished, test } from 'vitest'
-import { SESSION_INPUT as input } from '../../../cli/course/newSession.ts'
+import { SESSION_INPUT as input } from '../../../cli/course/kernels/newSession.ts'
 import { kitFile } from '../../../src/host/files/kitFile.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { auditLesson } from '../../../src/lessons/run/auditLesson.ts'

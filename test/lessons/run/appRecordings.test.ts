@@ -1,12 +1,12 @@
 /** Tests which differences from its recording a `ts app` block may have. Release 1.4.0 wrote the recording. */
 // @module-tag full
 import { beforeAll, describe, expect, test } from 'vitest'
-import { SESSION_INPUT as input } from '../../../cli/course/newSession.ts'
-import { linesView } from '../../../src/core/base/view.ts'
+import { SESSION_INPUT as input } from '../../../cli/course/kernels/newSession.ts'
+import { linesView } from '../../../src/core/base/views/view.ts'
 import { goldenText } from '../../../src/core/scenario/play.ts'
+import { matchRecording } from '../../../src/core/scenario/recording/matchRecording.ts'
 import { kitFile } from '../../../src/host/files/kitFile.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
-import { matchChecks } from '../../../src/lessons/run/app/matchChecks.ts'
 import { cellIssues } from '../../../src/lessons/run/auditLesson.ts'
 import type { CellState } from '../../../src/lessons/run/cellState.ts'
 import { runLesson } from '../../../src/lessons/run/kernel/runLesson.ts'
@@ -60,9 +60,11 @@ describe('a saved result', () => {
     ['other results', " | 'taken'", ''],
     ['no assumptions', /^ {2}assumed.*\n/m, ''],
     ['no warning', /, with 1 warning|! warning.*\n/g, ''],
+    ['checks in another order', /(✗ bug.*)(✓ fix.*)(?=✗ retry)/s, '$2$1'],
+    ['one pass fewer', /✓ fix.*?(?=✗ retry)/s, ''],
     ['more warnings', /1 warning(.*)(?=\n```)/s, '2 warnings$1\n! warning  another'],
   ])('matches a recording with %s, loosely', (_, from, to) => {
-    expect(restore(from, to)).toMatchObject({ matches: true, isReworded: true })
+    expect(restore(from, to)).toMatchObject({ matches: true, isOutdated: true })
   })
 
   const PASS = '✓ more: OneWinner held in all 6 states\n\n  tried    every order of ann\n\n'
@@ -78,16 +80,12 @@ describe('a saved result', () => {
     ['a renamed invariant', 'OneWinner held', 'OneLoser held'],
     ['one more invariant', 'OneWinner held', 'OneWinner, Paid held'],
     ['a renamed check', '✓ fix', '✓ f ix'],
-    ['one check fewer', /✓ fix.*?(?=✗ retry)/s, ''],
-    ['no last check', /\n\n✓ blind.*(?=\n```)/s, ''],
+    ['one violation fewer', /✗ bug.*?(?=✓ fix)/s, ''],
     ['one more pass', '✓ fix', `${PASS}$&`],
     ['one more violation', '✓ fix', `${VIOLATION}$&`],
     ['one more check at the end', /\n(?=```)/, `\n\n${PASS}`],
     ['a pass in place of a counterexample', /● {3}ann.*?(?=✓ fix)/s, PASS],
     ['a violation in place of a counterexample', /● {3}ann.*?(?=✓ fix)/s, VIOLATION],
-    ['checks in another order', /(✗ bug.*)(✓ fix.*)(?=✗ retry)/s, '$2$1'],
-    ['more text below a counterexample', '✓ fix', 'More.\n\n$&'],
-    ['more text below a warning', /\n(?=```)/, '\nMore.\n'],
     ['no output', /.*(?=```)/s, ''],
   ])("doesn't match a recording with %s", (_, from, to) => {
     expect(restore(from, to).matches).toBe(false)
@@ -110,8 +108,11 @@ test.each(['a', 'a ', '座'])('a count may move the line breaks of a long name, 
       linesView(`✓ ${name}: OneWinner held in all ${counts}`),
     ]
     const recording = goldenText(draw('1,234,567 states, with 2 warnings'))
-    expect(matchChecks(draw('1 state'), recording), recording).toBe(true)
-    expect(matchChecks(draw('1 state', word.repeat(length + 1)), recording), recording).toBe(false)
+    expect(matchRecording(draw('1 state'), { expected: recording }).kind, recording).toBe('outdated')
+    expect(
+      matchRecording(draw('1 state', word.repeat(length + 1)), { expected: recording }).kind,
+      recording,
+    ).toBe('different')
   }
 })
 

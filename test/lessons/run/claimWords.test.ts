@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { packageRoot } from '../../../src/host/files/packageRoot.ts'
-import { loadCourse } from '../../../src/lessons/format/course.ts'
+import { loadCourse } from '../../../src/lessons/format/course/course.ts'
 import { type ClaimCell, cellsOf, type Lesson, mustHold } from '../../../src/lessons/format/lesson.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { claimWords } from '../../../src/lessons/run/claimWords.ts'

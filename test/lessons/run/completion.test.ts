@@ -1,6 +1,6 @@
 /** Tests tab completion of commands and TypeScript names at the prompt. */
 import { describe, expect, test } from 'vitest'
-import { newSession } from '../../../cli/course/newSession.ts'
+import { newSession } from '../../../cli/course/kernels/newSession.ts'
 import { completeLine } from '../../../src/lessons/run/completion.ts'
 
 describe('completion', () => {

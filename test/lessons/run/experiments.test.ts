@@ -1,8 +1,8 @@
 /** Tests trials, sweeps and plots on a real kernel, against the same runs typed by hand. */
 // @module-tag full
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
-import { NO_LESSON, newKernel, newSession, SESSION_INPUT } from '../../../cli/course/newSession.ts'
-import { lineText } from '../../../src/core/base/view.ts'
+import { NO_LESSON, newKernel, newSession, SESSION_INPUT } from '../../../cli/course/kernels/newSession.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import { runsIn } from '../../../src/core/draw/records/recordTable.ts'
 import { viewText } from '../../../src/core/draw/text.ts'
 import { exampleOf, experimentLines, FUNCTION_NAMES } from '../../../src/core/scenario/functionHelp.ts'

@@ -1,6 +1,6 @@
 /** Tests that a trial runs once, and on the protocols of its own session. */
 import { expect, test } from 'vitest'
-import { SESSION_INPUT } from '../../../cli/course/newSession.ts'
+import { SESSION_INPUT } from '../../../cli/course/kernels/newSession.ts'
 import { Session } from '../../../src/core/scenario/session.ts'
 import { Trials } from '../../../src/lessons/run/prompt/trials.ts'
 

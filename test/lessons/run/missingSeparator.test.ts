@@ -1,6 +1,6 @@
 /** Tests that a cell without its `----` is reported as such, and not as one of the consequences. */
 import { expect, test } from 'vitest'
-import { newLessonRun } from '../../../cli/course/newSession.ts'
+import { newLessonRun } from '../../../cli/course/kernels/newSession.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { challengeIssues } from '../../../src/lessons/run/auditLesson.ts'
 

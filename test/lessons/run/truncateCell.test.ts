@@ -1,7 +1,7 @@
 /** Tests that oversized cell output is truncated to fit, with a note about the omission. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { View } from '../../../src/core/base/view.ts'
+import type { View } from '../../../src/core/base/views/view.ts'
 import { viewText } from '../../../src/core/draw/text.ts'
 import type { SavedCell } from '../../../src/lessons/run/savedResults.ts'
 import { MAX_CHARACTERS, truncateCell } from '../../../src/lessons/run/truncateCell.ts'

@@ -1,10 +1,10 @@
 /** Tests the queries that must have a particular first result in the built-in course, or none. */
 // @module-tag full
 import { afterAll, describe, expect, test } from 'vitest'
-import { setPhrases } from '../../../src/core/base/language.ts'
+import { setPhrases } from '../../../src/core/base/text/language.ts'
 import { packageRoot } from '../../../src/host/files/packageRoot.ts'
-import { loadCourse } from '../../../src/lessons/format/course.ts'
-import { setTranslator } from '../../../src/lessons/format/translator.ts'
+import { loadCourse } from '../../../src/lessons/format/course/course.ts'
+import { setTranslator } from '../../../src/lessons/format/language/translator.ts'
 import { openSearch } from '../../../src/lessons/search/openSearch.ts'
 import { useLanguage } from '../../../src/lessons/translate/useLanguage.ts'
 

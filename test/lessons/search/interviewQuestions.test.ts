@@ -2,10 +2,10 @@
 // @module-tag full
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { setPhrases, t } from '../../../src/core/base/language.ts'
+import { setPhrases, t } from '../../../src/core/base/text/language.ts'
 import { packageRoot } from '../../../src/host/files/packageRoot.ts'
-import { loadCourse } from '../../../src/lessons/format/course.ts'
-import { setTranslator } from '../../../src/lessons/format/translator.ts'
+import { loadCourse } from '../../../src/lessons/format/course/course.ts'
+import { setTranslator } from '../../../src/lessons/format/language/translator.ts'
 import { lessonEntries } from '../../../src/lessons/search/entries.ts'
 import { openSearch } from '../../../src/lessons/search/openSearch.ts'
 import { useLanguage } from '../../../src/lessons/translate/useLanguage.ts'

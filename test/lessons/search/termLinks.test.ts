@@ -1,7 +1,7 @@
 /** Tests which words of a lesson link to the glossary, on the website and in the terminal. */
 import { expect, test } from 'vitest'
 import { inReadingOrder } from '../../../cli/lines/lesson/pageBlocks.ts'
-import { lineText } from '../../../src/core/base/view.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import type { Term } from '../../../src/lessons/format/glossary.ts'
 import { termMarker } from '../../../src/lessons/search/termLinks.ts'

@@ -1,14 +1,14 @@
 /** Displays a lesson in every form that a learner can see, and lists the English in it. */
 
-import { newLessonRun, runAllCells } from '../../../cli/course/newSession.ts'
+import { newLessonRun, runAllCells } from '../../../cli/course/kernels/newSession.ts'
 import { describeFigure } from '../../../cli/lines/figure/describeFigure.ts'
 import { panelAsWritten, propertyLines } from '../../../cli/lines/figure/figureLines.ts'
 import { figureScreenLines } from '../../../cli/lines/figure/figureScreenLines.ts'
 import { piecesOf } from '../../../cli/lines/lesson/pieces.ts'
-import { type Line, lineText } from '../../../src/core/base/view.ts'
+import { type Line, lineText } from '../../../src/core/base/views/view.ts'
 import { lineWidth } from '../../../src/core/draw/wrap.ts'
-import { evidenceOf, withoutEvidence } from '../../../src/lessons/format/evidence.ts'
 import { cellsOf, isAppCell, type Lesson, type Part } from '../../../src/lessons/format/lesson.ts'
+import { evidenceOf, withoutEvidence } from '../../../src/lessons/format/structure/evidence.ts'
 import type { CellState } from '../../../src/lessons/run/cellState.ts'
 import type { LessonRun } from '../../../src/lessons/run/lessonRun.ts'
 import { exportHtml } from '../../../src/teaching/export/exportHtml.ts'

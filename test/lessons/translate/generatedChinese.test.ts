@@ -3,13 +3,13 @@
 
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { setLanguage } from '../../../cli/course/chooseLanguage.ts'
-import { say, t } from '../../../src/core/base/language.ts'
+import { say, t } from '../../../src/core/base/text/language.ts'
 import { sentence } from '../../../src/core/draw/declared/drawingSentences.ts'
 import { messageLabel } from '../../../src/core/draw/labels.ts'
 import { viewText } from '../../../src/core/draw/text.ts'
 import { translateView } from '../../../src/core/draw/translate/translateView.ts'
 import { untriedNotes } from '../../../src/core/run/untriedFaults.ts'
-import { happenedText } from '../../../src/exercises/check/reportWords.ts'
+import { happenedText } from '../../../src/exercises/check/report/reportWords.ts'
 import { verdictLine, verdictWords } from '../../../src/lessons/run/figure/figureWords.ts'
 import { FAMILIES } from '../../content/problems/builtInFamilies.ts'
 

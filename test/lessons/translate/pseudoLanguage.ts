@@ -10,11 +10,16 @@ import { templateCatalogs } from '../../../cli/commands/translate/templateSource
 import { type Translatable, translatableIn } from '../../../cli/commands/translate/translatable.ts'
 import { setLanguage } from '../../../cli/course/chooseLanguage.ts'
 import { readLessons } from '../../../cli/course/readLessons.ts'
-import { type GeneratedTranslator, type Phrases, setPhrases, t } from '../../../src/core/base/language.ts'
+import {
+  type GeneratedTranslator,
+  type Phrases,
+  setPhrases,
+  t,
+} from '../../../src/core/base/text/language.ts'
 import { createTranslator } from '../../../src/core/draw/translate/createTranslator.ts'
 import { translateExercises } from '../../../src/exercises/translate/translateExercises.ts'
 import { packageRoot } from '../../../src/host/files/packageRoot.ts'
-import { setTranslator } from '../../../src/lessons/format/translator.ts'
+import { setTranslator } from '../../../src/lessons/format/language/translator.ts'
 import {
   type Replace,
   replaceIncident,

@@ -1,8 +1,8 @@
 /** Extracts templates from source code, and translates finished text with them. */
 
 import { expect, test } from 'vitest'
-import { label } from '../../../src/core/base/localizableText.ts'
-import { lineText, type View } from '../../../src/core/base/view.ts'
+import { label } from '../../../src/core/base/text/localizableText.ts'
+import { lineText, type View } from '../../../src/core/base/views/view.ts'
 import { paintTimeline } from '../../../src/core/draw/paint/paintTimeline.ts'
 import { createTranslator } from '../../../src/core/draw/translate/createTranslator.ts'
 import { Templates } from '../../../src/core/draw/translate/templates.ts'

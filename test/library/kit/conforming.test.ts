@@ -9,7 +9,7 @@ import {
   move,
   type Specification,
 } from '../../../src/checks.ts'
-import { lineText } from '../../../src/core/base/view.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import { paintTimeline } from '../../../src/core/draw/paint/paintTimeline.ts'
 import type { Message } from '../../../src/core/node/node.ts'
 import { sharedCalls, WORK } from '../../../src/host/sandbox/watchdog.ts'

@@ -9,7 +9,7 @@ import { DEFAULT_LIMITS } from '../../../src/host/sandbox/limits.ts'
 import { DEFAULT_REQUEST } from '../../../src/library/kit/checkMessages.ts'
 import { CheckRun, setCurrentRun } from '../../../src/library/kit/checkRun.ts'
 import { exploreFrom } from '../../../src/library/kit/drivers.ts'
-import { byHand } from '../../../src/library/kit/scriptedRun.ts'
+import { byHand } from '../../../src/library/kit/script/scriptedRun.ts'
 
 afterEach(() => setCurrentRun(new CheckRun()))
 

@@ -1,6 +1,6 @@
 /** Tests which steps a failure lists. */
 import { expect, test } from 'vitest'
-import { listSteps } from '../../../src/library/kit/listSteps.ts'
+import { listSteps } from '../../../src/library/kit/failure/listSteps.ts'
 
 /** Each letter is a step that ran one path, and a dot is a step that ran none of the answer. */
 function traceOf(paths: string) {

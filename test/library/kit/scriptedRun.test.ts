@@ -6,7 +6,7 @@ import { begin } from '../../../src/core/world/apply.ts'
 import { type AnyProperty, property } from '../../../src/core/world/property.ts'
 import { defineProtocol, makeModel } from '../../../src/core/world/protocol.ts'
 import { exploreFrom } from '../../../src/library/kit/drivers.ts'
-import { byHand } from '../../../src/library/kit/scriptedRun.ts'
+import { byHand } from '../../../src/library/kit/script/scriptedRun.ts'
 
 const neverLate: AnyProperty = property<{ readonly lateMs: number }>({
   name: 'NeverLate',

@@ -1,6 +1,13 @@
 /** Tests which failures `withHint` gives its hint. */
 import { expect, test } from 'vitest'
-import { byHand, defineNode, defineProtocol, type HandRun, makeModel, withHint } from '../../../src/checks.ts'
+import {
+  byHand,
+  defineNode,
+  defineProtocol,
+  makeModel,
+  type ScriptedRun,
+  withHint,
+} from '../../../src/checks.ts'
 import { currentRun } from '../../../src/library/kit/checkRun.ts'
 
 const node = defineNode<object, { type: 'go' }>({
@@ -13,7 +20,7 @@ const node = defineNode<object, { type: 'go' }>({
 })
 const protocol = defineProtocol({ name: 'one', cluster: ['a'], roles: () => ({ node }), properties: [] })
 
-function hintAfter(scenario: (run: HandRun) => void): string | undefined {
+function hintAfter(scenario: (run: ScriptedRun) => void): string | undefined {
   currentRun().reset()
   expect(() => withHint('of the scenario', () => scenario(byHand(makeModel(protocol))))).toThrow()
   const { failure } = currentRun()

@@ -31,7 +31,6 @@ export function libraryPage(): string {
   const exported = files.flatMap(({ entry, file }) =>
     checker
       .getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(file)!)!)
-      .filter((alias) => !alias.declarations![0]!.getSourceFile().fileName.endsWith('compat/released.d.ts'))
       .map((alias): Export => ({ entry, name: alias.name, symbol: resolve(alias) })),
   )
   const missing = new Set(exported.map(({ symbol }) => symbol))

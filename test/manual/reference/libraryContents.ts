@@ -122,7 +122,7 @@ export const SECTIONS: readonly Section[] = [
     ],
     names: `answer scenariosOn runSeed underFaults RunSeries Load everyRequestAnswered expectFinished judgedAtEnd
       unlessUndecided competing warnUnlessHolds unlessCatchingUp withAnswerInPlace isSkippedByAudit withHint expecting Advice TaskRule diagnoseWith Diagnosis
-      FailedTrace explicitSteps unrecorded isRecorded runStage StageOptions councilOf CouncilOptions generalsNamed withSilent
+      FailedTrace unrecorded isRecorded runStage StageOptions councilOf CouncilOptions generalsNamed withSilent
       endOfRound beforeEndOfRound expectOneDecision`,
   },
   {

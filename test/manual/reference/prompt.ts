@@ -63,7 +63,7 @@ function describeWords(): string[] {
     `| Input | Verbs, the prompt's words and aliases | A scenario command prints |
 |---|---|---|
 | typed on a screen | work | one row for each event, with its time and route |
-| piped into \`repl\` | work | its ordinary output, which scripts can rely on |
+| piped into \`repl\` | work | its ordinary output |
 | typed into a notebook's cell | work, and the file gets their commands | one row for each event, unless the cell asks for a picture |
 | a \`.scenario\` file, a lesson's cell, or a notebook written in another editor | are an error, which gives the commands to write instead | its ordinary output |
 | a challenge | aren't available, because its point is to choose each step | its ordinary output |`,

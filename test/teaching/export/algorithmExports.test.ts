@@ -2,7 +2,7 @@
 
 import { marked } from 'marked'
 import { expect, test } from 'vitest'
-import { newLessonRun } from '../../../cli/course/newSession.ts'
+import { newLessonRun } from '../../../cli/course/kernels/newSession.ts'
 import { readLessons } from '../../../cli/course/readLessons.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { lessonEntries } from '../../../src/lessons/search/entries.ts'

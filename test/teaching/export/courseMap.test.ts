@@ -1,9 +1,9 @@
 /** Tests the built-in course's route on the website, and its pages when no address is set. */
 // @module-tag full
 import { expect, test } from 'vitest'
-import { otherStages, readExercises } from '../../../cli/course/readExercises.ts'
+import { otherStages, readExercises } from '../../../cli/course/exercises/readExercises.ts'
+import { readSite } from '../../../cli/course/publish/readSite.ts'
 import { readLessons } from '../../../cli/course/readLessons.ts'
-import { readSite } from '../../../cli/course/readSite.ts'
 import { exportSiteFrame } from '../../../src/teaching/export/exportSite.ts'
 
 test('the map asks a question per unit, and has the stages in order', () => {

@@ -2,7 +2,7 @@
 // @module-tag full
 
 import { describe, expect, test } from 'vitest'
-import { SESSION_INPUT } from '../../../cli/course/newSession.ts'
+import { SESSION_INPUT } from '../../../cli/course/kernels/newSession.ts'
 import { kitFile } from '../../../src/host/files/kitFile.ts'
 import { readLessonSource } from '../../../src/lessons/format/lessonSource.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'

@@ -1,6 +1,6 @@
 /** Tests the exports for Anki and Moodle, and the cheat sheet. */
 import { expect, test } from 'vitest'
-import { lineText } from '../../../src/core/base/view.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown/markdown.ts'
 import { escapeXml } from '../../../src/core/draw/svg/svgParts.ts'
 import { viewText } from '../../../src/core/draw/text.ts'

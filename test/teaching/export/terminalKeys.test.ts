@@ -1,8 +1,8 @@
 /** Tests that the website never tells its readers to press a key that works only in the terminal. */
 import { expect, test } from 'vitest'
-import { readExercises } from '../../../cli/course/readExercises.ts'
+import { readExercises } from '../../../cli/course/exercises/readExercises.ts'
+import { readSite } from '../../../cli/course/publish/readSite.ts'
 import { readLessons } from '../../../cli/course/readLessons.ts'
-import { readSite } from '../../../cli/course/readSite.ts'
 import { cellsOf } from '../../../src/lessons/format/lesson.ts'
 import { IDLE } from '../../../src/lessons/run/cellState.ts'
 import { exportLessonPage, exportSiteFrame } from '../../../src/teaching/export/exportSite.ts'

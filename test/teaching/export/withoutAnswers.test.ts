@@ -1,8 +1,8 @@
 /** Tests that a worksheet reveals no answers, for every lesson and format. */
 import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, test } from 'vitest'
-import { plain } from '../../../src/core/base/view.ts'
-import { loadCourse } from '../../../src/lessons/format/course.ts'
+import { plain } from '../../../src/core/base/views/view.ts'
+import { loadCourse } from '../../../src/lessons/format/course/course.ts'
 import { cellsOf, isRun, type Lesson } from '../../../src/lessons/format/lesson.ts'
 import { parseLesson } from '../../../src/lessons/format/parseLesson.ts'
 import { IDLE } from '../../../src/lessons/run/cellState.ts'

@@ -3,7 +3,7 @@
 import { afterAll, describe, expect, test } from 'vitest'
 import { accountsWarnings } from '../../../cli/commands/grade/accounting.ts'
 import { studentPage } from '../../../cli/lines/class/studentPage.ts'
-import type { Assignment } from '../../../src/lessons/format/assignments.ts'
+import type { Assignment } from '../../../src/lessons/format/course/assignments.ts'
 import { type StudentResult, studentsOf } from '../../../src/teaching/grade/classResult.ts'
 import { fillCanvas, fillMoodle } from '../../../src/teaching/grade/index.ts'
 import { feedbackComment } from '../../../src/teaching/grade/platforms/feedbackComment.ts'

@@ -1,8 +1,8 @@
 /** Tests the layout and the playhead of lanes in HTML. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { SpansPicture } from '../../../src/core/base/statePicture.ts'
-import { lineText } from '../../../src/core/base/view.ts'
+import type { SpansPicture } from '../../../src/core/base/views/statePicture.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import { paintSpans } from '../../../src/core/draw/pictures/paintSpans.ts'
 import { evenAxis } from '../../../src/core/draw/pictures/timeAxis.ts'
 import { lanesHtml } from '../../../src/teaching/html/figure/lanesHtml.ts'

@@ -1,10 +1,10 @@
 /** Tests the HTML of logs, quorums and tables on real runs. */
 // @module-tag full
 import { describe, expect, test } from 'vitest'
-import { newSession } from '../../../cli/course/newSession.ts'
+import { newSession } from '../../../cli/course/kernels/newSession.ts'
 import { logTable } from '../../../cli/lines/figure/sceneLines.ts'
-import { type Scene, valueHue } from '../../../src/core/base/scene.ts'
-import { lineText } from '../../../src/core/base/view.ts'
+import { type Scene, valueHue } from '../../../src/core/base/views/scene.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import { sceneAt } from '../../../src/core/draw/figure/sceneAt.ts'
 import { votesPicture } from '../../../src/core/draw/pictures/votesPicture.ts'
 import { logKeyHtml } from '../../../src/teaching/html/figure/logGrid.ts'

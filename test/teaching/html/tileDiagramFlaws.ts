@@ -1,5 +1,5 @@
 /** Checks the layout of a tile diagram without a browser, from the boxes that its elements are given. */
-import type { Scene } from '../../../src/core/base/scene.ts'
+import type { Scene } from '../../../src/core/base/views/scene.ts'
 import { placeLabels } from '../../../src/teaching/html/figure/tileDiagram/placeLabels.ts'
 import { surveyScenes } from '../../../src/teaching/html/figure/tileDiagram/survey.ts'
 import { tileDiagramParts } from '../../../src/teaching/html/figure/tileDiagram/tileDiagramParts.ts'

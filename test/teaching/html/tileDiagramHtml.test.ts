@@ -1,6 +1,6 @@
 /** Lays out made-up clusters that are larger, busier and wordier than those of the course. */
 import { expect, test } from 'vitest'
-import type { Scene, SceneMessage, SceneNode } from '../../../src/core/base/scene.ts'
+import type { Scene, SceneMessage, SceneNode } from '../../../src/core/base/views/scene.ts'
 import { surveyScenes } from '../../../src/teaching/html/figure/tileDiagram/survey.ts'
 import { layOutTiles } from '../../../src/teaching/html/figure/tileDiagram/tileLayout.ts'
 import { tileDiagramHtml } from '../../../src/teaching/html/figure/tileDiagramHtml.ts'

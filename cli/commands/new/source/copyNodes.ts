@@ -1,7 +1,7 @@
 /** Copies the nodes of a protocol out of its source, to be the solution and the types of an exercise. */
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { decodeLeniently } from '../../../../src/core/base/decodeText.ts'
+import { decodeLeniently } from '../../../../src/core/base/formats/decodeText.ts'
 import type { Protocol, RuleOverride } from '../../../../src/core/world/model.ts'
 import { MAX_SOURCE_BYTES } from '../../../../src/host/sandbox/limits.ts'
 import { nameOf, nodesIn, type Syntax } from '../../../../src/host/source/scopes.ts'

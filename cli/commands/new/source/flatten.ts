@@ -1,7 +1,7 @@
 /** Copies some declarations, and everything that they use from other files, into one TypeScript file. */
 
 import { posix } from 'node:path'
-import { capitalize } from '../../../../src/core/base/text.ts'
+import { capitalize } from '../../../../src/core/base/text/text.ts'
 import { importCandidates } from '../../../../src/host/compiler/importCandidates.ts'
 import type { FreeName } from './freeNames.ts'
 import { type Link, SourceModule, type Statement } from './sourceModule.ts'
@@ -199,8 +199,7 @@ export class SourceFiles {
 
   private binding(module: SourceModule | null, name: string): Binding {
     const key = `${module?.file}:${name}`
-    if (!this.bindings.has(key)) this.bindings.set(key, { module, name })
-    return this.bindings.get(key)!
+    return this.bindings.getOrInsert(key, { module, name })
   }
 }
 

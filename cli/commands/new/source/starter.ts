@@ -1,6 +1,6 @@
 /** Writes the starter of an exercise: the types of the protocol's messages, and an empty handler for each. */
 
-import { capitalize } from '../../../../src/core/base/text.ts'
+import { capitalize } from '../../../../src/core/base/text/text.ts'
 import { nameOf, nodesIn, type Syntax, walk } from '../../../../src/host/source/scopes.ts'
 import { key, literal } from '../templates/literal.ts'
 import { type Root, SourceFiles, variableFor } from './flatten.ts'

@@ -1,8 +1,8 @@
 /** The template for an algorithm card, whose lines are what a protocol's handlers do in random runs. */
 
-import type { Algorithm } from '../../../../src/core/base/algorithm.ts'
 import { sameCanonical } from '../../../../src/core/base/canonical.ts'
-import { capitalize } from '../../../../src/core/base/text.ts'
+import { capitalize } from '../../../../src/core/base/text/text.ts'
+import type { Algorithm } from '../../../../src/core/base/views/algorithm.ts'
 import { handlersOf } from '../../../../src/core/node/step.ts'
 import { alternatives } from '../../../../src/core/protocols/index.ts'
 import type { Protocol, RuleOverride } from '../../../../src/core/world/model.ts'

@@ -1,5 +1,4 @@
 /** The file templates for a new course. */
-import { LATEST_RULES } from '../../../../src/lessons/format/courseFolder.ts'
 
 export interface NewCourse {
   readonly id: string
@@ -35,9 +34,6 @@ shuffle: true
 
 # Fails the audit for every problem that readers would see, such as an image that can't be shown.
 strict: true
-
-# The set of rules that the audit enforces. Rules from later releases are only advice until you raise this number.
-rules: ${LATEST_RULES}
 
 # Homework. Each assignment has a due date and lists exercises with their weights:
 # assignments:

@@ -1,14 +1,14 @@
 /** The template for an incident whose suspects are a protocol's faulty variants. */
 
 import { ignoreError } from '../../../../src/core/base/errors.ts'
-import { capitalize, englishList } from '../../../../src/core/base/text.ts'
+import { capitalize, englishList } from '../../../../src/core/base/text/text.ts'
 import type { Body } from '../../../../src/core/node/node.ts'
 import type { ClientRequest, Protocol } from '../../../../src/core/world/model.ts'
 import { makeModel, variant } from '../../../../src/core/world/protocol.ts'
 import { type ProtocolBehavior, probeProtocol } from '../../../../src/exercises/generate/probeProtocol.ts'
 import type { RoleTraffic } from '../../../../src/exercises/generate/recordTraffic.ts'
-import { CheckFailed } from '../../../../src/library/kit/checkFailure.ts'
-import { byHand } from '../../../../src/library/kit/scriptedRun.ts'
+import { CheckFailed } from '../../../../src/library/kit/failure/checkFailure.ts'
+import { byHand } from '../../../../src/library/kit/script/scriptedRun.ts'
 import { UsageProblem } from '../../../errors.ts'
 import { findProof, type Proof } from '../findProofs.ts'
 import type { SearchRequest } from '../searchRequest.ts'

@@ -1,6 +1,6 @@
 /** The template for a short lesson about a protocol: a prediction, a figure and, if possible, a proven claim. */
 
-import { capitalize } from '../../../../src/core/base/text.ts'
+import { capitalize } from '../../../../src/core/base/text/text.ts'
 import { isSearchedByDefault } from '../../../../src/core/world/property.ts'
 import { type Proof, requestLines } from '../findProofs.ts'
 import { flawSetting } from '../flawedAnswers.ts'

@@ -1,6 +1,6 @@
 /** Plans the checks of an exercise that is generated from a protocol, and writes the body of each. */
 
-import { englishList } from '../../../../src/core/base/text.ts'
+import { englishList } from '../../../../src/core/base/text/text.ts'
 import { isFutureJudge } from '../../../../src/core/run/explore/judgeFutures.ts'
 import type { Model } from '../../../../src/core/world/model.ts'
 import type { Call } from '../../../../src/exercises/generate/guidance.ts'
@@ -12,7 +12,7 @@ import {
 } from '../../../../src/exercises/generate/probeProtocol.ts'
 import { isOneClient, type RandomRuns } from '../../../../src/exercises/generate/probeRandomRuns.ts'
 import { MAX_STATES, type Search } from '../../../../src/exercises/generate/probeSearches.ts'
-import { everyRequestAnswered } from '../../../../src/library/kit/progress.ts'
+import { everyRequestAnswered } from '../../../../src/library/kit/script/progress.ts'
 import { type Load, RUN_LIMITS } from '../../../../src/library/kit/underFaults.ts'
 import { key, literal } from './literal.ts'
 

@@ -1,6 +1,6 @@
 /** The template for the specification of an exercise, filled in with what the protocol did in a few runs. */
 
-import { englishList } from '../../../../src/core/base/text.ts'
+import { englishList } from '../../../../src/core/base/text/text.ts'
 import type { ProtocolBehavior } from '../../../../src/exercises/generate/probeProtocol.ts'
 import type { FieldTypes, Input, RoleTraffic } from '../../../../src/exercises/generate/recordTraffic.ts'
 import { key, literal } from './literal.ts'

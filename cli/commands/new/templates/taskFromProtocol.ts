@@ -1,13 +1,13 @@
 /** The template for the task of an exercise that is generated from a protocol. */
 
-import { englishList } from '../../../../src/core/base/text.ts'
+import { englishList } from '../../../../src/core/base/text/text.ts'
 import type { Budgets } from '../../../../src/core/world/budgets.ts'
 import type { Choice } from '../../../../src/core/world/choice.ts'
 import type { FaultKind } from '../../../../src/core/world/tolerance.ts'
 import type { ProbedRequest, ProtocolBehavior } from '../../../../src/exercises/generate/probeProtocol.ts'
 import { ASYNCHRONY } from '../../../../src/exercises/generate/promisedFaults.ts'
 import type { FieldTypes, RoleTraffic } from '../../../../src/exercises/generate/recordTraffic.ts'
-import { everyRequestAnswered } from '../../../../src/library/kit/progress.ts'
+import { everyRequestAnswered } from '../../../../src/library/kit/script/progress.ts'
 import { DELAY_MS, RUN_LIMITS } from '../../../../src/library/kit/underFaults.ts'
 import type { Subject } from './exercise.ts'
 import { literal } from './literal.ts'

@@ -1,7 +1,7 @@
 /** A hook that completes the word at the editor's cursor, as the prompt would after the commands above it. */
 import { useMemo } from 'react'
 import { attempt } from '../../../../src/core/base/errors.ts'
-import type { Line } from '../../../../src/core/base/view.ts'
+import type { Line } from '../../../../src/core/base/views/view.ts'
 import type { Session } from '../../../../src/core/scenario/session.ts'
 import { completeLine, completeTypeScript } from '../../../../src/lessons/run/completion.ts'
 import { declaredIn } from '../../../lines/exchange.ts'

@@ -1,8 +1,8 @@
 /** A hook that binds the keys of the cell editor, while one is open. */
 
 import { useState } from 'react'
-import { t } from '../../../../src/core/base/language.ts'
-import type { Line } from '../../../../src/core/base/view.ts'
+import { t } from '../../../../src/core/base/text/language.ts'
+import type { Line } from '../../../../src/core/base/views/view.ts'
 import { everyAction, useBeforeKeys, useKeys } from '../../../hooks/keys.tsx'
 import { useNavigation } from '../../../hooks/navigation.ts'
 import { boxWidth, editorCursor } from '../../../lines/lesson/editorLines.ts'

@@ -4,7 +4,7 @@ import { translateLine } from '../../../../src/core/scenario/prompt/translateLin
 import { effectOf, findCommand, type Session } from '../../../../src/core/scenario/session.ts'
 import type { Lesson, ScenarioCell } from '../../../../src/lessons/format/lesson.ts'
 import { cellsInEffect } from '../../../../src/lessons/notebook/cellsInEffect.ts'
-import { newSession, SESSION_INPUT } from '../../../course/newSession.ts'
+import { newSession, SESSION_INPUT } from '../../../course/kernels/newSession.ts'
 import { declaredIn } from '../../../lines/exchange.ts'
 import { cellsDownTo } from '../../../lines/lesson/pieces.ts'
 

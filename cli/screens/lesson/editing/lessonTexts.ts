@@ -1,5 +1,5 @@
 /** Makes the figures of a lesson, and the cells and notes that a learner adds to it, editable. */
-import { t } from '../../../../src/core/base/language.ts'
+import { t } from '../../../../src/core/base/text/language.ts'
 import { isRecorded } from '../../../../src/lessons/format/lesson.ts'
 import { isNote, noteMarkdown, noteSource } from '../../../../src/lessons/notebook/notes.ts'
 import { withoutDirectives } from '../../../../src/lessons/run/editedFigures.ts'

@@ -1,5 +1,5 @@
 /** Names the faults and the unusual choices that a run needs. */
-import { counted, type LocalizableText, sentence } from '../../base/localizableText.ts'
+import { counted, type LocalizableText, sentence } from '../../base/text/localizableText.ts'
 import type { ChoiceLabel } from '../choices.ts'
 import { FAULT_KINDS, type FaultKind } from './checkOptions.ts'
 

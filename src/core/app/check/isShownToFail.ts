@@ -1,5 +1,5 @@
 /** Tells whether a file shows that one of its invariants can fail, which no search of correct code can. */
-import { t } from '../../base/language.ts'
+import { t } from '../../base/text/language.ts'
 import { type Check, NEVER_STUCK } from './readCheck.ts'
 
 /** Whether a check names this invariant in `expect`, or has it and expects any violation. No check is run. */

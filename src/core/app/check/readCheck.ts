@@ -1,7 +1,7 @@
 /** Validates the options of `checkApp`, which may never have been type-checked. */
 import { RESERVED_MARKS } from '../../base/app/names.ts'
 import { isRecord } from '../../base/collections.ts'
-import { data, sentence } from '../../base/localizableText.ts'
+import { data, sentence } from '../../base/text/localizableText.ts'
 import { reject, requireKnown } from '../refusal.ts'
 import { requireOptions, requireValid } from '../requireOptions.ts'
 import { type CheckOptions, FAULT_KINDS, type FaultKind, type Faults } from './checkOptions.ts'

@@ -4,7 +4,7 @@
  */
 
 import { isCallee, isSharedSlot, nameChannel } from '../../base/app/names.ts'
-import { data, sentence } from '../../base/localizableText.ts'
+import { data, sentence } from '../../base/text/localizableText.ts'
 import { SETUP } from '../check/readCheck.ts'
 import { HANDSHAKE_DONE } from '../process/clients/handshake.ts'
 import { DISCONNECTED, TIMED_OUT } from '../process/clients/sendCall.ts'

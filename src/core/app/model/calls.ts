@@ -1,6 +1,6 @@
 /** Performs the arrival of a call at its server, which is a simulated server, a `fakeApi` or an `ownService`. */
 import { countCallDepth, findChannelSlot, nameApiSlot, nameCallee } from '../../base/app/names.ts'
-import { data, sentence } from '../../base/localizableText.ts'
+import { data, sentence } from '../../base/text/localizableText.ts'
 import type { Call } from '../process/program.ts'
 import { exceedLimit, reject } from '../refusal.ts'
 import { deliverReplies, leaveInFlight, startActor } from './actors.ts'

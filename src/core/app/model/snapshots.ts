@@ -4,7 +4,7 @@
  */
 
 import { nameProcess, stripReplacements } from '../../base/app/names.ts'
-import { sentence } from '../../base/localizableText.ts'
+import { sentence } from '../../base/text/localizableText.ts'
 import { estimateBytes } from '../../run/intern.ts'
 import { takeOpenedLabels } from '../process/hiddenValues.ts'
 import { LiveProcess } from '../process/liveProcess.ts'

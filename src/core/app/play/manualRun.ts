@@ -1,7 +1,7 @@
 /** A run that is advanced by hand, one named move at a time, with a frame for the player after each. */
 import type { ReplayPath } from '../../base/app/appResult.ts'
 import type { Frame } from '../../base/app/playback.ts'
-import { sentence } from '../../base/localizableText.ts'
+import { sentence } from '../../base/text/localizableText.ts'
 import type { AppModel } from '../model/appModel.ts'
 import { type AppState, FAULT_OF_MOVE } from '../model/state.ts'
 import { Replay, type Successor } from '../replay/replay.ts'

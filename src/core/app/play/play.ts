@@ -1,7 +1,7 @@
 /** Builds the runs that the player shows. Both entry points return plain data, and keep no state between calls. */
 import type { AppResult, ReplayPath } from '../../base/app/appResult.ts'
 import type { NamedMove, Outcome, Playback } from '../../base/app/playback.ts'
-import { joined, type LocalizableText, listed, sentence } from '../../base/localizableText.ts'
+import { joined, type LocalizableText, listed, sentence } from '../../base/text/localizableText.ts'
 import { FAULT_KINDS } from '../check/checkOptions.ts'
 import { countFaults, describeUnusual } from '../check/faultWords.ts'
 import { type App, AppModel, retryAfterRefinement } from '../model/appModel.ts'

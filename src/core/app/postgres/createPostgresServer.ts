@@ -4,7 +4,7 @@
  */
 
 import type { Node } from '@pgsql/types'
-import { sentence } from '../../base/localizableText.ts'
+import { sentence } from '../../base/text/localizableText.ts'
 import { memoize } from '../memoize.ts'
 import { refuse, reject, requireKnown } from '../refusal.ts'
 import { requireOptions, requireValid } from '../requireOptions.ts'

@@ -1,5 +1,5 @@
 /** Takes a statement through the rows that it has found, one at a time, so that it can stop at any of them. */
-import { sentence } from '../../base/localizableText.ts'
+import { sentence } from '../../base/text/localizableText.ts'
 import { refuse } from '../refusal.ts'
 import { listParts } from '../sql/compile/expressionTree.ts'
 import { enter, joinSources, limitOrders, type Match, type Ranking, takeNext } from '../sql/evaluate.ts'

@@ -1,6 +1,6 @@
 /** Runs INSERT, UPDATE and DELETE. Each row is locked, gets a new version, and then enters the unique indexes. */
 
-import { sentence } from '../../base/localizableText.ts'
+import { sentence } from '../../base/text/localizableText.ts'
 import { exceedLimit } from '../refusal.ts'
 import { fail } from '../simulatedServer.ts'
 import { isTrue, type Match, project, type Ranking, rankMatches, runQuery } from '../sql/evaluate.ts'

@@ -1,7 +1,7 @@
 /** The globals and modules of an answer to an exercise. It gets its clients as arguments, and can't declare any. */
 
-import { data, sentence } from '../../base/localizableText.ts'
 import { once } from '../../base/once.ts'
+import { data, sentence } from '../../base/text/localizableText.ts'
 import { isProbed } from './clients/sendCall.ts'
 import { getLoop } from './eventLoop.ts'
 import { API, getClasses, getGlobals, getModules, makeRequire, refuseOthers } from './globals.ts'

@@ -1,5 +1,5 @@
 /** Collects the servers and the checks that an application declares at its top level. */
-import { data, sentence } from '../../base/localizableText.ts'
+import { data, sentence } from '../../base/text/localizableText.ts'
 import type { CheckOptions } from '../check/checkOptions.ts'
 import { type Check, type CheckFunctions, readCheck } from '../check/readCheck.ts'
 import { type EventLoop, getLoop } from './eventLoop.ts'

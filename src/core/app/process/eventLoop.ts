@@ -2,7 +2,7 @@
 
 import { primitives } from '#primitives'
 import { findChannelSlot } from '../../base/app/names.ts'
-import { data, type LocalizableText, sentence } from '../../base/localizableText.ts'
+import { data, type LocalizableText, sentence } from '../../base/text/localizableText.ts'
 import { Refusal } from '../refusal.ts'
 import { formatValue } from './formatValue.ts'
 import { Heap } from './heap.ts'

@@ -1,7 +1,7 @@
 /** The globals and the modules that an application sees. All processes share them, so the sandbox must freeze them. */
 
-import { sentence } from '../../base/localizableText.ts'
 import { once } from '../../base/once.ts'
+import { sentence } from '../../base/text/localizableText.ts'
 import { refuse } from '../refusal.ts'
 import { createRedis, Pipeline, Redis } from './clients/ioredis.ts'
 import { MISSING_EXPORTS, ReplyError } from './clients/ioredisSurface.ts'

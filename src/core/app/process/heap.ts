@@ -116,7 +116,7 @@ function listBuiltInParts(object: object): unknown[] {
   return object instanceof RegExp ? [String(object)] : []
 }
 
-function listEntries(weak: WeakMap<object, unknown> | WeakSet<object>, keys: readonly object[]): unknown[] {
+function listEntries(weak: WeakMap<WeakKey, unknown> | WeakSet<WeakKey>, keys: readonly object[]): unknown[] {
   return keys.filter((key) => weak.has(key)).flatMap((key) => [key, weak instanceof WeakMap && weak.get(key)])
 }
 

@@ -1,5 +1,5 @@
 /** The functions that the compiler inserts into an application. Its own code can't reach them. */
-import { data, sentence } from '../../base/localizableText.ts'
+import { data, sentence } from '../../base/text/localizableText.ts'
 import { type EventLoop, getLoop } from './eventLoop.ts'
 import { formatValue } from './formatValue.ts'
 import { isObject } from './heap.ts'

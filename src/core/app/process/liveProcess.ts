@@ -2,7 +2,7 @@
  * One live copy of an application's modules: a simulated Node process. It can't be copied, so a search stores the
  * events that it has handled, and feeds them to a fresh process when it needs another step from there.
  */
-import { data, sentence } from '../../base/localizableText.ts'
+import { data, sentence } from '../../base/text/localizableText.ts'
 import type { Check } from '../check/readCheck.ts'
 import { reportWorkerError } from './clients/queue.ts'
 import { selectFields } from './clients/remote.ts'

@@ -1,6 +1,6 @@
 /** The boundary between the checker and an application's code. Only text and numbers cross it. */
 import type { AppSite } from '../../base/app/appSite.ts'
-import type { LocalizableText } from '../../base/localizableText.ts'
+import type { LocalizableText } from '../../base/text/localizableText.ts'
 import type { Refusal } from '../refusal.ts'
 import type { Settlement } from './values.ts'
 

@@ -1,5 +1,5 @@
 /** A promise whose callbacks run in the standard order, but on the simulated event loop, which drains synchronously. */
-import { sentence } from '../../base/localizableText.ts'
+import { sentence } from '../../base/text/localizableText.ts'
 import { getLoop, type Job } from './eventLoop.ts'
 import { isObject } from './heap.ts'
 

@@ -1,6 +1,6 @@
 /** Encodes the values that leave a process as text, which can be compared, cached and decoded any number of times. */
 
-import { sentence } from '../../base/localizableText.ts'
+import { sentence } from '../../base/text/localizableText.ts'
 import { refuse, reject } from '../refusal.ts'
 import { EPOCH } from './epoch.ts'
 import { findHiddenLabel, hideDate, hideField } from './hiddenValues.ts'

@@ -1,6 +1,6 @@
 /** A working copy of a queue for one step, with the rules by which its messages move. */
 import { byText, type Json } from '../../base/canonical.ts'
-import { sentence } from '../../base/localizableText.ts'
+import { sentence } from '../../base/text/localizableText.ts'
 import type { Choose } from '../choices.ts'
 import { exceedLimit } from '../refusal.ts'
 import { requireValid } from '../requireOptions.ts'

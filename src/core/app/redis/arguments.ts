@@ -1,7 +1,7 @@
 /** Parses the arguments of commands, with the errors of the real server. */
 import type { Json } from '../../base/canonical.ts'
-import { data, sentence } from '../../base/localizableText.ts'
-import { ellipsize } from '../../base/text.ts'
+import { data, sentence } from '../../base/text/localizableText.ts'
+import { ellipsize } from '../../base/text/text.ts'
 import { refuse } from '../refusal.ts'
 import { requireValid } from '../requireOptions.ts'
 import { fail } from '../simulatedServer.ts'

@@ -1,5 +1,5 @@
 /** The limits of the simulated Redis, which keep every step short and every state small. */
-import { sentence } from '../../base/localizableText.ts'
+import { sentence } from '../../base/text/localizableText.ts'
 import { exceedLimit } from '../refusal.ts'
 
 const LIMITS = {

@@ -1,7 +1,7 @@
 /** Dispatches the commands that read or write data. */
 
-import { data, sentence } from '../../base/localizableText.ts'
 import { ownValue } from '../../base/ownValue.ts'
+import { data, sentence } from '../../base/text/localizableText.ts'
 import { refuse } from '../refusal.ts'
 import { failArity, failCommand, parseInteger, parseWords } from './arguments.ts'
 import type { CommandTable, Definition, RawReply } from './commandTable.ts'

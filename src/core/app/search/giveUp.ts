@@ -1,7 +1,7 @@
 /** Reports a search that has reached a limit: the bound that it completed, and a smaller check that we have seen finish. */
 import type { AppVerdict } from '../../base/app/appResult.ts'
 import { sum } from '../../base/collections.ts'
-import { counted, data, type LocalizableText, listed, sentence } from '../../base/localizableText.ts'
+import { counted, data, type LocalizableText, listed, sentence } from '../../base/text/localizableText.ts'
 import type { SearchLimit } from '../../run/explore/searchLimit.ts'
 import { FAULT_KINDS } from '../check/checkOptions.ts'
 import { AppModel, retryAfterRefinement } from '../model/appModel.ts'

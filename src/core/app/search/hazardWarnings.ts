@@ -1,5 +1,5 @@
 /** Searches a check that has passed again with each of its hazards, and warns of those that make it fail. */
-import { data, joined, sentence } from '../../base/localizableText.ts'
+import { data, joined, sentence } from '../../base/text/localizableText.ts'
 import { listSuccessors } from '../model/applyMove.ts'
 import { hasComparedTimes } from '../model/storedTimes.ts'
 import type { Warning } from '../process/program.ts'

@@ -2,7 +2,7 @@
  * A **hazard** is a kind of move that the model leaves out, although it can happen in production. Many right programs have
  * one, so after a pass we search again with those moves, and warn only if the check then fails.
  */
-import { data, type LocalizableText, sentence } from '../../base/localizableText.ts'
+import { data, type LocalizableText, sentence } from '../../base/text/localizableText.ts'
 import { canCrash } from '../model/processMoves.ts'
 import type { Scheduler } from '../model/scheduler.ts'
 import type { AppState, Move } from '../model/state.ts'

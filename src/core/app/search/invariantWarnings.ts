@@ -1,6 +1,6 @@
 /** Finds the signs that an invariant could never have failed, such as a misspelled key or result. */
 import { SHARED_SLOT } from '../../base/app/names.ts'
-import { data, sentence } from '../../base/localizableText.ts'
+import { data, sentence } from '../../base/text/localizableText.ts'
 import { isShownToFail } from '../check/isShownToFail.ts'
 import { isFaultReply } from '../process/clients/sendCall.ts'
 import type { ChangedVariable } from '../process/moduleMemory.ts'

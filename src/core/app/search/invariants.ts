@@ -1,6 +1,6 @@
 /** Evaluates invariants. Each runs alone on a copy of the committed data, so it may even call the handlers. */
 import { INVARIANT_SLOT, SHARED_SLOT } from '../../base/app/names.ts'
-import { data, sentence } from '../../base/localizableText.ts'
+import { data, sentence } from '../../base/text/localizableText.ts'
 import { startActor } from '../model/actors.ts'
 import { applyMove } from '../model/applyMove.ts'
 import type { AppModel } from '../model/appModel.ts'

@@ -2,7 +2,7 @@
  * Warns about memory that `processes: 'many'` discards with each request, although an instance would keep it for the
  * next one. To tell a cache from a log or a lazily made client, it runs a second request in a used process.
  */
-import { data, listed, sentence } from '../../base/localizableText.ts'
+import { data, listed, sentence } from '../../base/text/localizableText.ts'
 import { listHistory, type Snapshot } from '../model/snapshots.ts'
 import { HANDSHAKE_DONE } from '../process/clients/handshake.ts'
 import { LiveProcess } from '../process/liveProcess.ts'

@@ -1,7 +1,7 @@
 /** Finds likely mistakes in a check's statements, keys and schema that would keep a bug from showing. */
 
-import { data, sentence } from '../../base/localizableText.ts'
-import { nearest } from '../../base/text.ts'
+import { data, sentence } from '../../base/text/localizableText.ts'
+import { nearest } from '../../base/text/text.ts'
 import type { Call, Command, Warning } from '../process/program.ts'
 import { decode, isRejection, readSettlement } from '../process/values.ts'
 import { listTargets, quoteValue } from '../replay/describeCall.ts'

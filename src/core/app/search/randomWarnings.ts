@@ -1,5 +1,5 @@
 /** Warns about `Math.random`, of which the search tries only one value. */
-import { sentence } from '../../base/localizableText.ts'
+import { sentence } from '../../base/text/localizableText.ts'
 import type { Origin, Snapshots } from '../model/snapshots.ts'
 import type { Warning } from '../process/program.ts'
 import type { AppSearch } from './searchApp.ts'

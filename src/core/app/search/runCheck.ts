@@ -2,7 +2,7 @@
 
 import type { AppResult, AppVerdict, PlacedText } from '../../base/app/appResult.ts'
 import { findRootActor } from '../../base/app/names.ts'
-import { data, sentence } from '../../base/localizableText.ts'
+import { data, sentence } from '../../base/text/localizableText.ts'
 import { NEVER_STUCK } from '../check/readCheck.ts'
 import { type App, AppModel, retryAfterRefinement } from '../model/appModel.ts'
 import { EARLY_WAIT } from '../process/eventLoop.ts'

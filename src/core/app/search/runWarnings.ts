@@ -1,5 +1,5 @@
 /** Finds the signs that a check hasn't exercised the code that it was meant to. */
-import { data, type LocalizableText, sentence } from '../../base/localizableText.ts'
+import { data, type LocalizableText, sentence } from '../../base/text/localizableText.ts'
 import { FAULT_KINDS } from '../check/checkOptions.ts'
 import { SETUP } from '../check/readCheck.ts'
 import type { QueryResult } from '../postgres/workingCopy.ts'

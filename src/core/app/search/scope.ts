@@ -8,8 +8,8 @@ import {
   type LocalizableText,
   listed,
   sentence,
-} from '../../base/localizableText.ts'
-import { ellipsize } from '../../base/text.ts'
+} from '../../base/text/localizableText.ts'
+import { ellipsize } from '../../base/text/text.ts'
 import { FAULT_KINDS, type FaultKind } from '../check/checkOptions.ts'
 import { countFaults, describeUnusual } from '../check/faultWords.ts'
 import type { Check } from '../check/readCheck.ts'

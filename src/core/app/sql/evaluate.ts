@@ -1,5 +1,5 @@
 /** Evaluates a query on one snapshot, by nested loops. Locking is left to the server. */
-import { sentence } from '../../base/localizableText.ts'
+import { sentence } from '../../base/text/localizableText.ts'
 import { exceedLimit } from '../refusal.ts'
 import { fail } from '../simulatedServer.ts'
 import { isVolatile, listConjuncts, listParts } from './compile/expressionTree.ts'

@@ -1,5 +1,5 @@
 /** The plan decides in which order conditions are evaluated, and on which rows. That shows only if one fails. */
-import { data, sentence } from '../../base/localizableText.ts'
+import { data, sentence } from '../../base/text/localizableText.ts'
 import { refuse } from '../refusal.ts'
 import { ServerError } from '../simulatedServer.ts'
 import type { Environment } from './plan.ts'

@@ -3,8 +3,8 @@
  * name, so that no clause can be ignored by accident.
  */
 import type { Node } from '@pgsql/types'
-import { sentence } from '../../base/localizableText.ts'
 import { ownValue } from '../../base/ownValue.ts'
+import { sentence } from '../../base/text/localizableText.ts'
 import { exceedLimit, refuse, reject } from '../refusal.ts'
 import { nameConstruct } from './constructNames.ts'
 import { MAX_NESTING } from './limits.ts'

@@ -1,7 +1,7 @@
 /** The result of an application check, as plain data. */
 
-import type { LocalizableText } from '../localizableText.ts'
 import type { SourceLine } from '../sourceLine.ts'
+import type { LocalizableText } from '../text/localizableText.ts'
 import type { Race } from './race.ts'
 
 export interface PlacedText {

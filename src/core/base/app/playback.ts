@@ -1,8 +1,8 @@
 /** One run of an application check as a player needs it: the servers after each step, and what may happen next. */
 
-import type { LocalizableText } from '../localizableText.ts'
 import type { SourceLine } from '../sourceLine.ts'
-import type { View } from '../view.ts'
+import type { LocalizableText } from '../text/localizableText.ts'
+import type { View } from '../views/view.ts'
 import type { ReplayPath } from './appResult.ts'
 import type { Race } from './race.ts'
 

@@ -1,7 +1,7 @@
 /** The record of one run of an application, from which its picture is drawn. Its strings are data, and never translated. */
 
-import type { LocalizableText } from '../localizableText.ts'
 import type { SourceLine } from '../sourceLine.ts'
+import type { LocalizableText } from '../text/localizableText.ts'
 
 export interface Race {
   /** The file of the checks. */

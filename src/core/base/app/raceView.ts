@@ -1,7 +1,7 @@
 /** The picture of a race: lanes at the left, one row for each call, and a bracket at the right. */
 
-import type { LocalizableText } from '../localizableText.ts'
 import type { SourceLine } from '../sourceLine.ts'
+import type { LocalizableText } from '../text/localizableText.ts'
 
 export interface RaceView {
   readonly kind: 'race'

@@ -1,5 +1,5 @@
 /** Words a span of simulated time, in the largest unit that fits. */
-import { data, type LocalizableText, sentence } from '../localizableText.ts'
+import { data, type LocalizableText, sentence } from '../text/localizableText.ts'
 
 const DAY_MS = 86_400_000
 const YEAR_MS = 365 * DAY_MS

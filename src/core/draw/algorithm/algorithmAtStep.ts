@@ -6,7 +6,7 @@ import {
   type LitAlgorithm,
   type LitLine,
   struckLines,
-} from '../../base/algorithm.ts'
+} from '../../base/views/algorithm.ts'
 
 /** A card as one figure shows it. */
 export interface FigureAlgorithm {

@@ -1,6 +1,7 @@
 /** Divides a long card into the parts that it folds into, for every kind of screen. */
-import type { Algorithm } from '../../base/algorithm.ts'
-import { t } from '../../base/language.ts'
+
+import { t } from '../../base/text/language.ts'
+import type { Algorithm } from '../../base/views/algorithm.ts'
 import { type ShownBlock, wholeBlocks } from './algorithmAtStep.ts'
 
 export interface ShownPart {

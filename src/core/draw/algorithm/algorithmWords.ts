@@ -1,8 +1,8 @@
 /** Puts what a figure does to its card into words. */
 
-import type { Algorithm, AlgorithmLine } from '../../base/algorithm.ts'
-import { t, tn } from '../../base/language.ts'
-import { commaList, sentences } from '../../base/phrasing.ts'
+import { t, tn } from '../../base/text/language.ts'
+import { commaList, sentences } from '../../base/text/phrasing.ts'
+import type { Algorithm, AlgorithmLine } from '../../base/views/algorithm.ts'
 import { hasRun, namedText, type ShownBlock, type ShownLine } from './algorithmAtStep.ts'
 
 /** Returns the words that follow the text of a line that is lit without having run. */

@@ -1,5 +1,5 @@
 /** Words and scales the bars of a chart, for the terminal, SVG and screen readers. */
-import type { BarsView } from '../../base/view.ts'
+import type { BarsView } from '../../base/views/view.ts'
 import { sharedFormat } from './sharedFormat.ts'
 
 export type Bar = BarsView['bars'][number]

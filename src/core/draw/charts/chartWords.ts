@@ -1,7 +1,7 @@
 /** Describes bar charts and line charts for a screen reader. Both functions take a translated view. */
-import { say } from '../../base/language.ts'
-import { data, sentence } from '../../base/localizableText.ts'
-import type { BarsView, CurveView } from '../../base/view.ts'
+import { say } from '../../base/text/language.ts'
+import { data, sentence } from '../../base/text/localizableText.ts'
+import type { BarsView, CurveView } from '../../base/views/view.ts'
 import { amountsOf, noteOf } from './barFacts.ts'
 import { axisName, type Series } from './curveLayout.ts'
 import { sharedFormat } from './sharedFormat.ts'

@@ -1,9 +1,9 @@
 /** Chooses the axes of a line chart, and places its lines in the unit square, for the terminal and for SVG. */
 import { extent, pairs } from 'd3-array'
 import { scaleLinear, scaleLog } from 'd3-scale'
-import { say } from '../../base/language.ts'
-import { data, sentence } from '../../base/localizableText.ts'
-import type { Axis, CurveView } from '../../base/view.ts'
+import { say } from '../../base/text/language.ts'
+import { data, sentence } from '../../base/text/localizableText.ts'
+import type { Axis, CurveView } from '../../base/views/view.ts'
 import { shortNumber } from '../chart.ts'
 import { sharedFormat } from './sharedFormat.ts'
 

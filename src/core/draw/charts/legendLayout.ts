@@ -1,7 +1,7 @@
 /** Lays out the legend of a line chart for any width, in columns of a terminal or in pixels. */
-import { say } from '../../base/language.ts'
-import { data, sentence } from '../../base/localizableText.ts'
-import type { CurveView } from '../../base/view.ts'
+import { say } from '../../base/text/language.ts'
+import { data, sentence } from '../../base/text/localizableText.ts'
+import type { CurveView } from '../../base/views/view.ts'
 
 export interface LegendItem {
   readonly row: number

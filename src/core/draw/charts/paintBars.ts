@@ -1,6 +1,6 @@
 /** Draws a bar chart in characters. Labels and notes wrap, because their ends are often what tells them apart. */
-import { say } from '../../base/language.ts'
-import { type BarsView, type Line, plain, type Span, toned } from '../../base/view.ts'
+import { say } from '../../base/text/language.ts'
+import { type BarsView, type Line, plain, type Span, toned } from '../../base/views/view.ts'
 import { lineWidth, mergeCells, textWidth, wrapSpans } from '../wrap.ts'
 import { amountsOf, type Bar, barExtent, groupIndex, headingAbove, noteOf } from './barFacts.ts'
 import { seriesTone } from './seriesColors.ts'

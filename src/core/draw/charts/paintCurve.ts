@@ -1,8 +1,8 @@
 /** Draws a line chart in characters. Each line carries its letter, so that it can be followed without color. */
 import { max } from 'd3-array'
-import { say } from '../../base/language.ts'
-import { sentence } from '../../base/localizableText.ts'
-import { type CurveView, type Line, lineText, plain, type Tone, toned } from '../../base/view.ts'
+import { say } from '../../base/text/language.ts'
+import { sentence } from '../../base/text/localizableText.ts'
+import { type CurveView, type Line, lineText, plain, type Tone, toned } from '../../base/views/view.ts'
 import { Canvas } from '../paint/canvas.ts'
 import { textWidth, wrapSpans } from '../wrap.ts'
 import {

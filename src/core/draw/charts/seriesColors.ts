@@ -1,5 +1,5 @@
 /** Colors the lines of a chart, and its groups of bars, so that a series looks the same in both. */
-import type { Tone } from '../../base/view.ts'
+import type { Tone } from '../../base/views/view.ts'
 
 const TONES: readonly Tone[] = ['accent', 'warn', 'term2', 'good', 'fault', 'term0']
 

@@ -1,5 +1,5 @@
 /** Draws a bar chart as SVG. */
-import type { BarsView } from '../../base/view.ts'
+import type { BarsView } from '../../base/views/view.ts'
 import { type Drawing, fillOf, ROW, round, svgText } from '../svg/svgParts.ts'
 import { amountsOf, type Bar, barExtent, groupIndex, headingAbove, noteOf } from './barFacts.ts'
 import { type Scale, scaleFor } from './curveLayout.ts'

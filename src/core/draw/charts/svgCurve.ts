@@ -1,5 +1,5 @@
 /** Draws a line chart as SVG. Lines differ in their dashes or markers too, so that it can be printed in gray. */
-import type { CurveView } from '../../base/view.ts'
+import type { CurveView } from '../../base/views/view.ts'
 import { type Drawing, ROW, round, svgText } from '../svg/svgParts.ts'
 import { axisName, layOutCurve, type Place, type PlacedLine, type Scale } from './curveLayout.ts'
 import { layOutLegend } from './legendLayout.ts'

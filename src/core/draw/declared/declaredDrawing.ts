@@ -1,6 +1,6 @@
 /** Defines the drawings that an author declares in a `flow` or `lanes` block, for what no run can produce. */
-import type { Hue } from '../../base/scene.ts'
-import type { SpansPicture } from '../../base/statePicture.ts'
+import type { Hue } from '../../base/views/scene.ts'
+import type { SpansPicture } from '../../base/views/statePicture.ts'
 
 export interface DeclaredDrawing {
   readonly id: string

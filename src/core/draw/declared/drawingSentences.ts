@@ -1,8 +1,8 @@
 /** Describes a declared drawing in sentences, for a reader who can't see it. */
 
-import { currentLanguage, t } from '../../base/language.ts'
-import { sentences } from '../../base/phrasing.ts'
-import type { SpansPicture } from '../../base/statePicture.ts'
+import { currentLanguage, t } from '../../base/text/language.ts'
+import { sentences } from '../../base/text/phrasing.ts'
+import type { SpansPicture } from '../../base/views/statePicture.ts'
 import { punctuateSentence } from '../translate/typography.ts'
 import type { DeclaredDrawing, Flow, FlowLabel } from './declaredDrawing.ts'
 

@@ -1,7 +1,7 @@
 /** Lays out a flow in character cells, for both the terminal and SVG. A flow that is too wide is transposed. */
 import { sum } from '../../base/collections.ts'
-import type { Hue } from '../../base/scene.ts'
-import { type Line, lineText, toned } from '../../base/view.ts'
+import type { Hue } from '../../base/views/scene.ts'
+import { type Line, lineText, toned } from '../../base/views/view.ts'
 import { unbreakablePieces } from '../cjk.ts'
 import { widest } from '../pictures/cells.ts'
 import { textWidth, wrapSpans } from '../wrap.ts'

@@ -1,6 +1,6 @@
 /** Renders a declared drawing as text. */
 
-import { type Line, plain, type Tone, toned } from '../../base/view.ts'
+import { type Line, plain, type Tone, toned } from '../../base/views/view.ts'
 import { Canvas } from '../paint/canvas.ts'
 import { hueTone } from '../pictures/cells.ts'
 import { paintPicture } from '../pictures/paintPicture.ts'

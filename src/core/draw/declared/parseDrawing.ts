@@ -1,7 +1,7 @@
 /** Parses a fenced `flow` or `lanes` block. cli/manual/reference/lesson-format.md describes the syntax. */
 import { attempt } from '../../base/errors.ts'
-import type { Hue } from '../../base/scene.ts'
-import type { LaneEvent, LaneSpan, SpansPicture } from '../../base/statePicture.ts'
+import type { Hue } from '../../base/views/scene.ts'
+import type { LaneEvent, LaneSpan, SpansPicture } from '../../base/views/statePicture.ts'
 import type { DeclaredDrawing, Flow, FlowArrow, FlowBox, FlowGroup, FlowLabel } from './declaredDrawing.ts'
 
 /** A code block, as marked parses it. `lang` is everything after the opening fence. */

@@ -1,7 +1,7 @@
 /** Chooses the colors of nodes, values and messages, so that equal terms and equal values look alike. */
-import type { LiveMessage, LiveRecord } from '../../base/liveView.ts'
-import { type Hue, termHue, valueHue } from '../../base/scene.ts'
-import type { Tone } from '../../base/view.ts'
+import type { LiveMessage, LiveRecord } from '../../base/views/liveView.ts'
+import { type Hue, termHue, valueHue } from '../../base/views/scene.ts'
+import type { Tone } from '../../base/views/view.ts'
 import { type NodeState, valueTone } from '../live/liveNodes.ts'
 
 const TONE_HUES: { readonly [tone in Tone]?: Hue } = { good: 'good', fault: 'bad', warn: 'warn' }

@@ -1,5 +1,5 @@
 /** Keeps a reader's place in a figure when a control changes its run. */
-import type { FigureRun } from '../../base/figure.ts'
+import type { FigureRun } from '../../base/views/figure.ts'
 
 interface Stepped extends Pick<FigureRun, 'fork' | 'rest'> {
   readonly steps: readonly unknown[]

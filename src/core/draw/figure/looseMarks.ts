@@ -1,7 +1,7 @@
 /** Finds the marks for which a figure's picture has no row, so that they can be drawn below it. */
-import type { FigureRun } from '../../base/figure.ts'
-import type { Scene } from '../../base/scene.ts'
-import type { NodeMark } from '../../base/statePicture.ts'
+import type { FigureRun } from '../../base/views/figure.ts'
+import type { Scene } from '../../base/views/scene.ts'
+import type { NodeMark } from '../../base/views/statePicture.ts'
 import { hasVariables } from '../shown/variableRows.ts'
 
 /** `name` is empty for a violation that is no node's event. */

@@ -1,6 +1,7 @@
 /** States what a property means, in the current language. */
-import type { FigureProperty } from '../../base/figure.ts'
-import { say } from '../../base/language.ts'
+
+import { say } from '../../base/text/language.ts'
+import type { FigureProperty } from '../../base/views/figure.ts'
 
 /** A description may open with a title, as in `Agreement: no two…`, which the name replaces. */
 export function meaningOf({ says }: Pick<FigureProperty, 'says'>): string {

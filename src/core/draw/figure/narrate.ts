@@ -1,7 +1,8 @@
 /** Turns the facts of a step into sentences in the current language. */
-import type { Fact, Verb } from '../../base/figure.ts'
-import { phrase, say, t } from '../../base/language.ts'
-import { abridgedList, sentences } from '../../base/phrasing.ts'
+
+import { phrase, say, t } from '../../base/text/language.ts'
+import { abridgedList, sentences } from '../../base/text/phrasing.ts'
+import type { Fact, Verb } from '../../base/views/figure.ts'
 
 /** A verb of a node is a clause without its subject. A verb of the network is a whole sentence. */
 const PHRASES: { readonly [verb in Verb]: string } = {

@@ -1,10 +1,17 @@
 /** Reduces a run at one step to the scene that is drawn, with a bound on every list and text. */
 
 import { attempt } from '../../base/errors.ts'
-import type { LiveMessage, LiveNode, LiveRecord, LiveView } from '../../base/liveView.ts'
-import { type LocalizableText, shortened } from '../../base/localizableText.ts'
-import type { Scene, SceneClient, SceneCut, SceneMessage, SceneNode, SceneValue } from '../../base/scene.ts'
-import { ellipsize } from '../../base/text.ts'
+import { type LocalizableText, shortened } from '../../base/text/localizableText.ts'
+import { ellipsize } from '../../base/text/text.ts'
+import type { LiveMessage, LiveNode, LiveRecord, LiveView } from '../../base/views/liveView.ts'
+import type {
+  Scene,
+  SceneClient,
+  SceneCut,
+  SceneMessage,
+  SceneNode,
+  SceneValue,
+} from '../../base/views/scene.ts'
 import type { Body } from '../../node/node.ts'
 import { fateOf, messageDetails } from '../../world/clusterDetails.ts'
 import type { Model } from '../../world/model.ts'

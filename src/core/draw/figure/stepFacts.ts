@@ -1,9 +1,9 @@
 /** Derives what a step did from its choice, its messages, and the difference between the scenes around it. */
 
-import type { Fact, Verb } from '../../base/figure.ts'
-import { data, type LocalizableText, label, prose, shortened } from '../../base/localizableText.ts'
-import type { Scene, SceneNode } from '../../base/scene.ts'
-import { ellipsize } from '../../base/text.ts'
+import { data, type LocalizableText, label, prose, shortened } from '../../base/text/localizableText.ts'
+import { ellipsize } from '../../base/text/text.ts'
+import type { Fact, Verb } from '../../base/views/figure.ts'
+import type { Scene, SceneNode } from '../../base/views/scene.ts'
 import type { Body } from '../../node/node.ts'
 import { choiceFact } from '../../world/choiceFact.ts'
 import { isFaultKind } from '../../world/choiceKinds.ts'

@@ -1,5 +1,5 @@
 /** Gives the grids of a figure's steps the same rows and columns, so that stepping only fills them in. */
-import type { GridPicture, GridRow } from '../../base/statePicture.ts'
+import type { GridPicture, GridRow } from '../../base/views/statePicture.ts'
 
 /** The grid of a long run drops old rows or columns, and all of them together would be too many. */
 const MAX_TRACKS = 10

@@ -1,7 +1,7 @@
 /** Derives what every renderer of an epidemic shows: a crowd's progress, its stragglers, and the axes. */
-import { t } from '../../base/language.ts'
-import { grouped } from '../../base/localizableText.ts'
-import type { Crowd, CrowdsPicture } from '../../base/statePicture.ts'
+import { t } from '../../base/text/language.ts'
+import { grouped } from '../../base/text/localizableText.ts'
+import type { Crowd, CrowdsPicture } from '../../base/views/statePicture.ts'
 
 /** The share of a crowd below which the nodes that lack the update are marked. */
 const STRAGGLERS = 0.02

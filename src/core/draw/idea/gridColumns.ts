@@ -1,5 +1,5 @@
 /** Counts and limits the columns of a grid. */
-import type { GridPicture } from '../../base/statePicture.ts'
+import type { GridPicture } from '../../base/views/statePicture.ts'
 
 export function columnCount({ heads, rows }: GridPicture): number {
   return Math.max(0, heads.length - 1, ...rows.map(({ cells }) => cells.length))

@@ -1,9 +1,9 @@
 /** Describes the pictures of `show idea` for a screen reader. They must be in the reader's language already. */
 
-import { t } from '../../base/language.ts'
-import type { LocalizableText } from '../../base/localizableText.ts'
-import { commaList } from '../../base/phrasing.ts'
-import type { GridPicture, IdeaPicture, StatePicture } from '../../base/statePicture.ts'
+import { t } from '../../base/text/language.ts'
+import type { LocalizableText } from '../../base/text/localizableText.ts'
+import { commaList } from '../../base/text/phrasing.ts'
+import type { GridPicture, IdeaPicture, StatePicture } from '../../base/views/statePicture.ts'
 import { markWord } from '../pictures/nodeMarks.ts'
 import { progressOf } from './crowdFacts.ts'
 

@@ -1,7 +1,7 @@
 /** Lays out epidemics as text: a field of dots for each crowd, above the curves of all. */
-import { t } from '../../base/language.ts'
-import type { CrowdsPicture } from '../../base/statePicture.ts'
-import { type Line, toned } from '../../base/view.ts'
+import { t } from '../../base/text/language.ts'
+import type { CrowdsPicture } from '../../base/views/statePicture.ts'
+import { type Line, toned } from '../../base/views/view.ts'
 import { SERIES_TONES } from '../chart.ts'
 import { beside, cell, groupToFit, widest } from '../pictures/cells.ts'
 import { crowdAxes, progressOf } from './crowdFacts.ts'

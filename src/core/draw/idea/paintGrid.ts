@@ -1,7 +1,7 @@
 /** Lays out a grid of small values as text. */
 
-import type { Chip, GridPicture } from '../../base/statePicture.ts'
-import { type Line, plain, toned } from '../../base/view.ts'
+import type { Chip, GridPicture } from '../../base/views/statePicture.ts'
+import { type Line, plain, toned } from '../../base/views/view.ts'
 import { beside, cell, hueTone, padLine, widest } from '../pictures/cells.ts'
 import { withMarks } from '../pictures/nodeMarks.ts'
 import { wrapSpans } from '../wrap.ts'

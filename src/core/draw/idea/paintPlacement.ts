@@ -1,6 +1,6 @@
 /** Lays out a placement of keys as text: the ring, if there is room, beside a row of dots for each node. */
-import type { PlacementPicture } from '../../base/statePicture.ts'
-import { type Line, type Tone, toned } from '../../base/view.ts'
+import type { PlacementPicture } from '../../base/views/statePicture.ts'
+import { type Line, type Tone, toned } from '../../base/views/view.ts'
 import { Canvas } from '../paint/canvas.ts'
 import { beside, cell, widest } from '../pictures/cells.ts'
 import { mergeCells, textWidth, wrapSpans } from '../wrap.ts'

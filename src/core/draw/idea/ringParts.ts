@@ -1,5 +1,5 @@
 /** Derives what every renderer of a hash ring shows: its arcs, and labels that keep their distance. */
-import type { PlacementPicture } from '../../base/statePicture.ts'
+import type { PlacementPicture } from '../../base/views/statePicture.ts'
 
 type Point = PlacementPicture['points'][number]
 

@@ -1,9 +1,9 @@
 /** Turns a ring chart into a placement, so that a page draws every ring in the same way. */
 
-import { t } from '../../base/language.ts'
-import { data } from '../../base/localizableText.ts'
-import type { PlacementPicture } from '../../base/statePicture.ts'
-import type { RingView } from '../../base/view.ts'
+import { t } from '../../base/text/language.ts'
+import { data } from '../../base/text/localizableText.ts'
+import type { PlacementPicture } from '../../base/views/statePicture.ts'
+import type { RingView } from '../../base/views/view.ts'
 import { ringShares } from '../chart.ts'
 import { percent } from '../paint/paintChart.ts'
 

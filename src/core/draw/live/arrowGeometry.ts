@@ -1,5 +1,5 @@
 /** Computes the columns of the arrows on the board: where each ends, where its head is, and where its label fits. */
-import type { LiveMessage } from '../../base/liveView.ts'
+import type { LiveMessage } from '../../base/views/liveView.ts'
 import type { Places } from './paintTiles.ts'
 
 export interface Arrow extends LiveMessage {

@@ -1,5 +1,5 @@
 /** Collects, step by step, what a live view needs but a single global state doesn't hold. */
-import type { LiveEvent, LiveMessage, LiveView } from '../../base/liveView.ts'
+import type { LiveEvent, LiveMessage, LiveView } from '../../base/views/liveView.ts'
 import { fateOf, messageDetails } from '../../world/clusterDetails.ts'
 import { type StepRecord, sameParcel } from '../../world/draft.ts'
 import type { Model } from '../../world/model.ts'

@@ -1,6 +1,6 @@
 /** Joins the subjects of a live event to the rest of its sentence. */
-import { t } from '../../base/language.ts'
-import type { LiveEvent } from '../../base/liveView.ts'
+import { t } from '../../base/text/language.ts'
+import type { LiveEvent } from '../../base/views/liveView.ts'
 
 /** Returns an event as a sentence without a period, such as `rm1, rm2 are in doubt`. */
 export function eventText({ nodes, says, plural = says, isDetail }: LiveEvent): string {

@@ -1,6 +1,6 @@
 /** Describes each node of a live view, from the picture that the node declares. */
-import type { LiveNode, LiveValue, LiveView } from '../../base/liveView.ts'
-import type { Tone } from '../../base/view.ts'
+import type { LiveNode, LiveValue, LiveView } from '../../base/views/liveView.ts'
+import type { Tone } from '../../base/views/view.ts'
 import { type NodeDetails, nodeDetails } from '../../world/clusterDetails.ts'
 import type { Model } from '../../world/model.ts'
 import { oneWayOf, oneWayText } from '../../world/oneWay.ts'

@@ -1,6 +1,6 @@
 /** Builds the view of a running cluster at any instant of a trace. */
-import { t } from '../../base/language.ts'
-import { type LiveNode, type LiveTimer, type LiveView, roundedTime } from '../../base/liveView.ts'
+import { t } from '../../base/text/language.ts'
+import { type LiveNode, type LiveTimer, type LiveView, roundedTime } from '../../base/views/liveView.ts'
 import { dueInOrder } from '../../run/due.ts'
 import { clusterAt } from '../../world/clusterDetails.ts'
 import { firstToFire } from '../../world/timers.ts'

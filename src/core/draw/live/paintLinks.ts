@@ -1,7 +1,7 @@
 /** Draws the lanes below the tiles, with the partition and an arrow for each message. */
-import { t } from '../../base/language.ts'
-import type { LiveMessage, LiveView } from '../../base/liveView.ts'
-import { type Line, type Tone, termTone, toned } from '../../base/view.ts'
+import { t } from '../../base/text/language.ts'
+import type { LiveMessage, LiveView } from '../../base/views/liveView.ts'
+import { type Line, type Tone, termTone, toned } from '../../base/views/view.ts'
 import type { Canvas } from '../paint/canvas.ts'
 import { cell } from '../pictures/cells.ts'
 import { lineWidth, textWidth } from '../wrap.ts'

@@ -1,7 +1,7 @@
 /** Renders the hash ring, logs and values of a live view's nodes, whose statuses are already on their tiles. */
-import { say, sayLabel } from '../../base/language.ts'
-import type { LiveNode, LiveView } from '../../base/liveView.ts'
-import { type Line, lineText, plain, type RingView, termTone, toned } from '../../base/view.ts'
+import { say, sayLabel } from '../../base/text/language.ts'
+import type { LiveNode, LiveView } from '../../base/views/liveView.ts'
+import { type Line, lineText, plain, type RingView, termTone, toned } from '../../base/views/view.ts'
 import { ringParts } from '../paint/paintChart.ts'
 import { cell, stackBlocks, wallText } from '../pictures/cells.ts'
 import { cutLine, lineWidth, padLine, safeLine, wrapSpans } from '../wrap.ts'

@@ -1,7 +1,7 @@
 /** Lays out the nodes of a live view as a row of tiles, each with its role, term and timer. */
-import { phrase, sayLabel, t } from '../../base/language.ts'
-import type { LiveNode, LiveTimer, LiveView } from '../../base/liveView.ts'
-import { type Line, lineText, type Tone, termTone, toned } from '../../base/view.ts'
+import { phrase, sayLabel, t } from '../../base/text/language.ts'
+import type { LiveNode, LiveTimer, LiveView } from '../../base/views/liveView.ts'
+import { type Line, lineText, type Tone, termTone, toned } from '../../base/views/view.ts'
 import type { Canvas } from '../paint/canvas.ts'
 import { cutLine, lineWidth, padLine, safeLine, textWidth } from '../wrap.ts'
 

@@ -1,5 +1,5 @@
 /** Advances a live run by one frame, at a pace that lets the eye follow both messages and timers. */
-import type { LiveView } from '../../base/liveView.ts'
+import type { LiveView } from '../../base/views/liveView.ts'
 import { dueInOrder } from '../../run/due.ts'
 import { alarmOf, playNext, type Taken } from '../../run/playback.ts'
 import type { Model } from '../../world/model.ts'

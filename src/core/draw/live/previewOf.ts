@@ -1,5 +1,5 @@
 /** Samples a run and its likely future, so that the stage has room for them before they play. */
-import type { Scene } from '../../base/scene.ts'
+import type { Scene } from '../../base/views/scene.ts'
 import { playNext, type Taken } from '../../run/playback.ts'
 import { apply } from '../../world/apply.ts'
 import type { Model } from '../../world/model.ts'

@@ -4,7 +4,7 @@
  * A status is free text, which an instructor's protocol can choose too, so only its grammar tells whether a node
  * "is now waiting" or "becomes leader". This is the only place that looks inside one, always before it is translated.
  */
-import type { LiveNode } from '../../base/liveView.ts'
+import type { LiveNode } from '../../base/views/liveView.ts'
 
 export interface StatusGrammar {
   /** Such as `in doubt`. */

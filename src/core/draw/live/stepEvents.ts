@@ -1,8 +1,15 @@
 /** Tells what one step did, in the short sentences of a live view's list of events. */
 
-import { type LiveEvent, type LiveMessage, roundedTime } from '../../base/liveView.ts'
-import { data, joined, type LocalizableText, label, prose, sentence } from '../../base/localizableText.ts'
-import type { Tone } from '../../base/view.ts'
+import {
+  data,
+  joined,
+  type LocalizableText,
+  label,
+  prose,
+  sentence,
+} from '../../base/text/localizableText.ts'
+import { type LiveEvent, type LiveMessage, roundedTime } from '../../base/views/liveView.ts'
+import type { Tone } from '../../base/views/view.ts'
 import { choiceFact } from '../../world/choiceFact.ts'
 import type { StepRecord } from '../../world/draft.ts'
 import type { Model } from '../../world/model.ts'

@@ -1,6 +1,6 @@
 /** Extends Markdown in the same way for every medium: formulas, folds, footnotes, `<img>` tags and alerts. */
 import type { Token, TokenizerExtension, Tokens } from 'marked'
-import { phrase, t } from '../../base/language.ts'
+import { phrase, t } from '../../base/text/language.ts'
 import { FORMULA_TOKENIZERS } from '../media/formulaSyntax.ts'
 import { CODE_SPAN, FOLD_END, FOLD_START, UNCLOSED_COMMENT } from './htmlTags.ts'
 

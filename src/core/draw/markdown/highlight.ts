@@ -1,7 +1,7 @@
 /** Highlights the syntax of TypeScript and JavaScript, and renders other languages in a single tone. */
 import typescript from 'highlight.js/lib/languages/typescript'
 import { createLowlight } from 'lowlight'
-import type { Line, Span, Tone } from '../../base/view.ts'
+import type { Line, Span, Tone } from '../../base/views/view.ts'
 import { safeText } from '../wrap.ts'
 
 type Grammar = ReturnType<typeof createLowlight>

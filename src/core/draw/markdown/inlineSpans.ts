@@ -2,7 +2,7 @@
 
 import type { Token, Tokens } from 'marked'
 import { attempt } from '../../base/errors.ts'
-import { lineText, type Span, type Tone } from '../../base/view.ts'
+import { lineText, type Span, type Tone } from '../../base/views/view.ts'
 import { joinCjkLines } from '../cjk.ts'
 import type { Formula } from '../media/formulaSyntax.ts'
 import { formulaText } from '../media/formulaText.ts'

@@ -1,5 +1,5 @@
 /** Parses and labels the links from one lesson to another. */
-import { t } from '../../base/language.ts'
+import { t } from '../../base/text/language.ts'
 
 /** The lesson that a link points to, as named by its file. */
 export interface LessonLink {

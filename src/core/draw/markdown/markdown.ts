@@ -2,7 +2,7 @@
 
 import type { Token, Tokens } from 'marked'
 import { sum } from '../../base/collections.ts'
-import { type Line, lineText, type Span } from '../../base/view.ts'
+import { type Line, lineText, type Span } from '../../base/views/view.ts'
 import { unbreakablePieces } from '../cjk.ts'
 import { paintDrawing } from '../declared/paintDrawing.ts'
 import { drawingIn } from '../declared/parseDrawing.ts'

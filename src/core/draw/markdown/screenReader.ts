@@ -1,8 +1,8 @@
 /** Renders Markdown for screen readers. */
 
 import type { Token, Tokens } from 'marked'
-import { t } from '../../base/language.ts'
-import { type Line, lineText, plain } from '../../base/view.ts'
+import { t } from '../../base/text/language.ts'
+import { type Line, lineText, plain } from '../../base/views/view.ts'
 import { drawingSentences, figureName, sentence } from '../declared/drawingSentences.ts'
 import { drawingIn } from '../declared/parseDrawing.ts'
 import { spokenLine } from '../spokenText.ts'

@@ -1,6 +1,6 @@
 /** Shows a hand-typed drawing that is wider than the terminal in windows, because wrapping would scramble it. */
-import { t } from '../../base/language.ts'
-import { type Line, plain, toned } from '../../base/view.ts'
+import { t } from '../../base/text/language.ts'
+import { type Line, plain, toned } from '../../base/views/view.ts'
 import { Canvas } from '../paint/canvas.ts'
 import { widest } from '../pictures/cells.ts'
 import { indentBy, wrapSpans } from '../wrap.ts'

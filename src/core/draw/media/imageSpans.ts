@@ -1,6 +1,6 @@
 /** Shows an image as its description and the path of its file, which terminals with hyperlinks can open. */
-import { t } from '../../base/language.ts'
-import type { Span, Tone } from '../../base/view.ts'
+import { t } from '../../base/text/language.ts'
+import type { Span, Tone } from '../../base/views/view.ts'
 
 /** `href` is relative to `folder`, or else to the lessons. Returns null for an image that can't be shown. */
 type Locate = (href: string, folder?: string) => { readonly path: string; readonly url: string } | null

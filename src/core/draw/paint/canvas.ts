@@ -1,5 +1,5 @@
 /** A grid of character cells on which later drawings cover earlier ones. */
-import type { Line, Tone } from '../../base/view.ts'
+import type { Line, Tone } from '../../base/views/view.ts'
 import { graphemes, safeLine, textWidth } from '../wrap.ts'
 
 export class Canvas {

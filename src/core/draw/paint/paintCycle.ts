@@ -1,6 +1,6 @@
 /** Renders a dependency cycle as character graphics, or as sentences for a screen reader. */
-import wrapAnsi from 'wrap-ansi'
-import type { CycleView, Line, Span, Tone } from '../../base/view.ts'
+import { wrapAnsi } from 'fast-wrap-ansi'
+import type { CycleView, Line, Span, Tone } from '../../base/views/view.ts'
 import { lineWidth, textWidth } from '../wrap.ts'
 
 const GLYPHS = {

@@ -1,7 +1,7 @@
 /** Breaks the long texts of a lab's timeline into several rows. */
 
-import { sayView } from '../../base/language.ts'
-import { lineText, plain, type TimelineRow, type TimelineView } from '../../base/view.ts'
+import { sayView } from '../../base/text/language.ts'
+import { lineText, plain, type TimelineRow, type TimelineView } from '../../base/views/view.ts'
 import { hasCjk } from '../cjk.ts'
 import { textWidth, wrapSpans } from '../wrap.ts'
 

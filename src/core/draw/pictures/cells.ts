@@ -1,7 +1,7 @@
 /** Helpers that the painters share to lay text out in columns. */
-import { sayLabel } from '../../base/language.ts'
-import type { Hue } from '../../base/scene.ts'
-import { type Line, lineText, plain, type Tone, toned } from '../../base/view.ts'
+import { sayLabel } from '../../base/text/language.ts'
+import type { Hue } from '../../base/views/scene.ts'
+import { type Line, lineText, plain, type Tone, toned } from '../../base/views/view.ts'
 import { cutLine, lineWidth, safeLine, textWidth, wrapSpans } from '../wrap.ts'
 
 /** Returns text from a protocol as one styled line of at most `width` columns. */

@@ -1,7 +1,7 @@
 /** Compares fields of the nodes' state at several points of a run. */
 
-import type { FieldsPicture } from '../../base/statePicture.ts'
-import type { Line } from '../../base/view.ts'
+import type { FieldsPicture } from '../../base/views/statePicture.ts'
+import type { Line } from '../../base/views/view.ts'
 import { diskFacts, memoryFacts } from '../state.ts'
 import type { NamedState } from './recordedRun.ts'
 

@@ -7,8 +7,8 @@ import {
   labelAround,
   prose,
   sentence,
-} from '../../base/localizableText.ts'
-import type { LaneSpan } from '../../base/statePicture.ts'
+} from '../../base/text/localizableText.ts'
+import type { LaneSpan } from '../../base/views/statePicture.ts'
 import type { Body } from '../../node/node.ts'
 import { oneWayOf, oneWayText } from '../../world/oneWay.ts'
 import { localUs, trueSpanUs, type World } from '../../world/world.ts'

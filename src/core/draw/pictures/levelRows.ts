@@ -1,6 +1,6 @@
 /** Lays out the levels of a breadth-first search as rows of dots, for the terminal and the website. */
-import { t, tn } from '../../base/language.ts'
-import type { SceneLevels } from '../../base/scene.ts'
+import { t, tn } from '../../base/text/language.ts'
+import type { SceneLevels } from '../../base/views/scene.ts'
 
 export interface LevelRow {
   readonly label: string

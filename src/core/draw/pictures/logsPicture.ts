@@ -1,6 +1,6 @@
 /** Compares the nodes' logs at several points of a run. */
 
-import type { LogCell, LogsPicture, NodeLog } from '../../base/statePicture.ts'
+import type { LogCell, LogsPicture, NodeLog } from '../../base/views/statePicture.ts'
 import type { NodePicture } from '../../node/picture.ts'
 import type { Model } from '../../world/model.ts'
 import type { World } from '../../world/world.ts'

@@ -1,7 +1,7 @@
 /** Lays out fields across steps as a table in which only the changed values stand out. */
-import { say, sayLabel } from '../../base/language.ts'
-import type { FieldsPicture } from '../../base/statePicture.ts'
-import { type Line, plain, type Tone, toned } from '../../base/view.ts'
+import { say, sayLabel } from '../../base/text/language.ts'
+import type { FieldsPicture } from '../../base/views/statePicture.ts'
+import { type Line, plain, type Tone, toned } from '../../base/views/view.ts'
 import { textWidth, wrapSpans } from '../wrap.ts'
 import { beside, cell, groupToFit, stackBlocks, widest } from './cells.ts'
 import { comparedWords, DOWN } from './fieldsPicture.ts'

@@ -1,6 +1,6 @@
 /** Describes a picture of state in words, for a screen reader. */
 
-import { sayLabel, t } from '../../base/language.ts'
+import { sayLabel, t } from '../../base/text/language.ts'
 import {
   counted,
   data,
@@ -9,8 +9,8 @@ import {
   label,
   type Part,
   sentence,
-} from '../../base/localizableText.ts'
-import { andList } from '../../base/phrasing.ts'
+} from '../../base/text/localizableText.ts'
+import { andList } from '../../base/text/phrasing.ts'
 import type {
   FieldsPicture,
   LogsPicture,
@@ -19,7 +19,7 @@ import type {
   StatePicture,
   TreePicture,
   VotesPicture,
-} from '../../base/statePicture.ts'
+} from '../../base/views/statePicture.ts'
 import { entrySentence, MAX_ENTRIES } from '../clusterSentences.ts'
 import { ideaSentences } from '../idea/ideaSentences.ts'
 

@@ -1,6 +1,6 @@
 /** Draws a picture of a whole run without further arguments, for a counterexample or the debugger. */
 
-import type { StatePicture, StatePictureView } from '../../base/statePicture.ts'
+import type { StatePicture, StatePictureView } from '../../base/views/statePicture.ts'
 import { clusterViewOf } from '../clusterView.ts'
 import { followRun } from '../observed/observedTiles.ts'
 import { fieldsPicture, fieldsText } from './fieldsPicture.ts'

@@ -1,7 +1,7 @@
 /** Places a run's intervals and outputs on one time axis. */
 
-import { type LocalizableText, sentence } from '../../base/localizableText.ts'
-import type { SpanLane, SpansPicture } from '../../base/statePicture.ts'
+import { type LocalizableText, sentence } from '../../base/text/localizableText.ts'
+import type { SpanLane, SpansPicture } from '../../base/views/statePicture.ts'
 import { shownOutputs } from '../labels.ts'
 import { type Interval, intervalsOf, type Point } from './intervals.ts'
 import { type RecordedRun, violationOf } from './recordedRun.ts'

@@ -1,6 +1,6 @@
 /** Draws a picture of state as SVG. It follows the text layout, with real lines, dots and boxes. */
-import type { StatePicture } from '../../base/statePicture.ts'
-import type { Span, Tone } from '../../base/view.ts'
+import type { StatePicture } from '../../base/views/statePicture.ts'
+import type { Span, Tone } from '../../base/views/view.ts'
 import { columnsIn, type Drawing, round, svgLines, svgText, textPixels } from '../svg/svgParts.ts'
 import { textWidth } from '../wrap.ts'
 import { paintPicture } from './paintPicture.ts'

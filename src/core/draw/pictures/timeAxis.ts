@@ -1,6 +1,6 @@
 /** Maps the points of a run to columns. Figures have an even axis, and the text of `show spans` moves crowded points apart. */
 import { sum } from '../../base/collections.ts'
-import type { SpansPicture } from '../../base/statePicture.ts'
+import type { SpansPicture } from '../../base/views/statePicture.ts'
 
 export interface TimeAxis {
   /** The column of each point. */

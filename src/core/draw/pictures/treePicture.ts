@@ -1,6 +1,6 @@
 /** Flattens the tree that a protocol declares for a node, folding the branches that agree or repeat. */
 
-import type { TreePicture, TreeRow } from '../../base/statePicture.ts'
+import type { TreePicture, TreeRow } from '../../base/views/statePicture.ts'
 import { judgeState } from '../../run/explore/evaluateProperties.ts'
 import { recipientOf } from '../../world/actors.ts'
 import type { Tree } from '../../world/pictures.ts'

@@ -1,9 +1,9 @@
 /** Chooses the colors, remarks and rounds of a grid of votes, for any medium. */
 
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
-import { t } from '../../base/language.ts'
-import { valueHue } from '../../base/scene.ts'
-import type { Hue, VoteCell, VoteRound, VotesPicture } from '../../base/statePicture.ts'
+import { t } from '../../base/text/language.ts'
+import { valueHue } from '../../base/views/scene.ts'
+import type { Hue, VoteCell, VoteRound, VotesPicture } from '../../base/views/statePicture.ts'
 
 /** A round has the color of its only value. A quorum without values has that of the node that asked for it. */
 export function roundHue({ cells, result, by }: VoteRound): Hue {

@@ -1,5 +1,5 @@
 /** Tallies the votes that a protocol declares for the steps of a run. */
-import type { VoteCell, VoteKind, VoteRound, VotesPicture } from '../../base/statePicture.ts'
+import type { VoteCell, VoteKind, VoteRound, VotesPicture } from '../../base/views/statePicture.ts'
 import type { Model } from '../../world/model.ts'
 import type { Vote } from '../../world/pictures.ts'
 import { callDeclaration, nodeStepOf, PictureProblem, type RecordedRun, violationOf } from './recordedRun.ts'

@@ -2,7 +2,7 @@
 import { findRootActor, shortenActor } from '../../base/app/names.ts'
 import type { RaceEvent } from '../../base/app/race.ts'
 import type { RaceRow, RowPart } from '../../base/app/raceView.ts'
-import { sentence } from '../../base/localizableText.ts'
+import { sentence } from '../../base/text/localizableText.ts'
 import type { DraftRow } from './listRows.ts'
 import type { Send } from './missedWrites.ts'
 

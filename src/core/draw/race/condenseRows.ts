@@ -1,6 +1,6 @@
 /** Saves rows without losing anything: a plain BEGIN joins the next call, and a block that repeats is drawn once. */
 import type { RaceEvent } from '../../base/app/race.ts'
-import { counted, data, sentence } from '../../base/localizableText.ts'
+import { counted, data, sentence } from '../../base/text/localizableText.ts'
 import type { DraftRow } from './listRows.ts'
 
 const MAX_BLOCK = 8

@@ -2,7 +2,7 @@
 import { shortenActor } from '../../base/app/names.ts'
 import type { Race, RaceEvent, Reading } from '../../base/app/race.ts'
 import type { NoteLine, RaceView } from '../../base/app/raceView.ts'
-import { data, joined, type LocalizableText, label, sentence } from '../../base/localizableText.ts'
+import { data, joined, type LocalizableText, label, sentence } from '../../base/text/localizableText.ts'
 import { assignLanes } from './assignLanes.ts'
 import { condenseRows } from './condenseRows.ts'
 import { explainDeadlock } from './explainDeadlock.ts'

@@ -1,6 +1,6 @@
 /** Selects the part of a race's picture that a player shows. */
 import type { RaceRow, RaceView } from '../../base/app/raceView.ts'
-import { counted } from '../../base/localizableText.ts'
+import { counted } from '../../base/text/localizableText.ts'
 import { renderView, type TextOptions } from '../text.ts'
 
 /** Leaves out the later rows, and whatever is said about them. */

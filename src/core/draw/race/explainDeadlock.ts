@@ -1,7 +1,7 @@
 /** Explains a deadlock, which has no stale read for a bracket to mark. */
 import { shortenActor } from '../../base/app/names.ts'
 import type { RaceEvent } from '../../base/app/race.ts'
-import { data, type LocalizableText, sentence } from '../../base/localizableText.ts'
+import { data, type LocalizableText, sentence } from '../../base/text/localizableText.ts'
 import { wordResult } from './resultText.ts'
 
 const MAX_ROWS_LENGTH = 60

@@ -4,8 +4,8 @@ import type { Race, RaceCall, RaceEvent, SlowCall } from '../../base/app/race.ts
 import type { RaceRow, RowPart } from '../../base/app/raceView.ts'
 import { wordDuration } from '../../base/app/wordDuration.ts'
 import { sum } from '../../base/collections.ts'
-import { data, type LocalizableText, label, listed, sentence } from '../../base/localizableText.ts'
 import type { SourceLine } from '../../base/sourceLine.ts'
+import { data, type LocalizableText, label, listed, sentence } from '../../base/text/localizableText.ts'
 import { findLoss, type Send } from './missedWrites.ts'
 import { clip, wordDifference, wordResult } from './resultText.ts'
 

@@ -1,7 +1,7 @@
 /** Renders the picture of a race as character graphics. */
 import type { RaceRow, RaceView } from '../../base/app/raceView.ts'
-import { say } from '../../base/language.ts'
-import { type Line, plain, type Span, toned } from '../../base/view.ts'
+import { say } from '../../base/text/language.ts'
+import { type Line, plain, type Span, toned } from '../../base/views/view.ts'
 import { justify, lineWidth, mergeCells, padLine, safeLine, textWidth, wrapSpans } from '../wrap.ts'
 import { chooseLaneTone, formatCaption, formatPlace, listSpans, SIGN_GLYPHS, showsActor } from './rowSpans.ts'
 

@@ -1,8 +1,8 @@
 /** Describes the picture of a race for a screen reader. */
 import type { RaceRow, RaceView, RowPart } from '../../base/app/raceView.ts'
-import { say } from '../../base/language.ts'
-import { data, joined, type LocalizableText, sentence } from '../../base/localizableText.ts'
-import { lineText } from '../../base/view.ts'
+import { say } from '../../base/text/language.ts'
+import { data, joined, type LocalizableText, sentence } from '../../base/text/localizableText.ts'
+import { lineText } from '../../base/views/view.ts'
 
 export function raceSentences({ rows, files, current, explanation, conclusion }: RaceView): string[] {
   const spoken = rows.map((row, i) => {

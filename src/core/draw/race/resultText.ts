@@ -1,6 +1,13 @@
 /** Words the result of a call, so that clipping never hides how two results differ. */
 import type { CallResult } from '../../base/app/race.ts'
-import { counted, data, joined, type LocalizableText, label, sentence } from '../../base/localizableText.ts'
+import {
+  counted,
+  data,
+  joined,
+  type LocalizableText,
+  label,
+  sentence,
+} from '../../base/text/localizableText.ts'
 import { graphemes } from '../wrap.ts'
 
 type Rows = (CallResult & { kind: 'rows' })['rows']

@@ -9,8 +9,8 @@ import {
   label,
   listed,
   sentence,
-} from '../../base/localizableText.ts'
-import { linesView, type TableCell, type Tone, toned, type View } from '../../base/view.ts'
+} from '../../base/text/localizableText.ts'
+import { linesView, type TableCell, type Tone, toned, type View } from '../../base/views/view.ts'
 import { drawRace } from './drawRace.ts'
 
 /** Returns views that follow each other without a gap. */

@@ -1,8 +1,8 @@
 /** The signs and tones of a race's rows, which the terminal and HTML share. */
 import type { RaceRow, RaceView, RowPart } from '../../base/app/raceView.ts'
-import { say } from '../../base/language.ts'
-import { data, joined, listed, sentence } from '../../base/localizableText.ts'
-import type { Span, Tone } from '../../base/view.ts'
+import { say } from '../../base/text/language.ts'
+import { data, joined, listed, sentence } from '../../base/text/localizableText.ts'
+import type { Span, Tone } from '../../base/views/view.ts'
 
 export const SIGN_GLYPHS: { readonly [sign in RaceRow['sign']]: string } = {
   call: '●',

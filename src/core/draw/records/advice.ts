@@ -1,5 +1,5 @@
 /** Marks the lines of an output that only its author can act on, so that a published notebook can leave them out. */
-import type { Line, View } from '../../base/view.ts'
+import type { Line, View } from '../../base/views/view.ts'
 
 export function adviceView(lines: readonly Line[]): View {
   return { kind: 'lines', lines, advice: [...lines.keys()] }

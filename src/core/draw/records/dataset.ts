@@ -1,5 +1,5 @@
 /** Finds the data behind a chart or a table, and writes it as CSV. */
-import type { Dataset, View } from '../../base/view.ts'
+import type { Dataset, View } from '../../base/views/view.ts'
 import { csvText, spreadsheetText } from './csvText.ts'
 
 type Scalar = Dataset['rows'][number][number]

@@ -1,7 +1,7 @@
 /** Draws a list of records as a chart, warns of what it may misrepresent, and offers the runs behind it. */
 import type { Value } from '../../base/canonical.ts'
-import { data, grouped, sentence } from '../../base/localizableText.ts'
-import { type Line, type OfferedRun, toned, type View } from '../../base/view.ts'
+import { data, grouped, sentence } from '../../base/text/localizableText.ts'
+import { type Line, type OfferedRun, toned, type View } from '../../base/views/view.ts'
 import { adviceView } from './advice.ts'
 import { plotBars } from './plotBars.ts'
 import { plotCdf, plotLines } from './plotLines.ts'

@@ -1,7 +1,14 @@
 /** Turns samples into bars: their medians, or the percentages that are true. */
 import { quantileSorted } from 'd3-array'
-import { data, grouped, joined, type LocalizableText, label, sentence } from '../../base/localizableText.ts'
-import type { BarsView } from '../../base/view.ts'
+import {
+  data,
+  grouped,
+  joined,
+  type LocalizableText,
+  label,
+  sentence,
+} from '../../base/text/localizableText.ts'
+import type { BarsView } from '../../base/views/view.ts'
 import type { Bar } from '../charts/barFacts.ts'
 import type { PlotOptions } from './plotOptions.ts'
 import {

@@ -1,7 +1,7 @@
 /** Turns samples into line charts: their cumulative distributions, or their percentiles against a setting. */
 
-import { data, type LocalizableText, label, sentence } from '../../base/localizableText.ts'
-import type { Axis, CurveView } from '../../base/view.ts'
+import { data, type LocalizableText, label, sentence } from '../../base/text/localizableText.ts'
+import type { Axis, CurveView } from '../../base/views/view.ts'
 import type { Series } from '../charts/curveLayout.ts'
 import type { PlotOptions } from './plotOptions.ts'
 import { cellText } from './recordTable.ts'

@@ -1,7 +1,7 @@
 /** Draws a list of records as a table. */
 import { canonicalText, type Value } from '../../base/canonical.ts'
-import { data, grouped, sentence } from '../../base/localizableText.ts'
-import { type Dataset, type OfferedRun, type TableCell, toned, type View } from '../../base/view.ts'
+import { data, grouped, sentence } from '../../base/text/localizableText.ts'
+import { type Dataset, type OfferedRun, type TableCell, toned, type View } from '../../base/views/view.ts'
 import { adviceView } from './advice.ts'
 
 /** A row of a sweep also has its number in `row`, and the `commands` of its trial. */

@@ -1,6 +1,6 @@
 /** Summarizes the rows behind one bar, one point or one CDF. */
 import { quantileSorted } from 'd3-array'
-import { data, grouped, type LocalizableText, label } from '../../base/localizableText.ts'
+import { data, grouped, type LocalizableText, label } from '../../base/text/localizableText.ts'
 import { sharedFormat } from '../charts/sharedFormat.ts'
 import { cellText, type Row } from './recordTable.ts'
 

@@ -1,6 +1,6 @@
 /** Fits the columns of a text table into a width, by wrapping the cells of the widest ones. */
 import { sum } from '../../base/collections.ts'
-import { type Line, lineText } from '../../base/view.ts'
+import { type Line, lineText } from '../../base/views/view.ts'
 import { beside, padLine, widest } from '../pictures/cells.ts'
 import { cutLine, lineWidth, textWidth, wrapSpans } from '../wrap.ts'
 

@@ -1,10 +1,10 @@
 /** Lays out a figure's table of variables as text. */
 
 import { sum } from '../../base/collections.ts'
-import { t } from '../../base/language.ts'
-import type { Scene } from '../../base/scene.ts'
-import type { NodeMark } from '../../base/statePicture.ts'
-import { type Line, lineText, plain, type Tone, toned } from '../../base/view.ts'
+import { t } from '../../base/text/language.ts'
+import type { Scene } from '../../base/views/scene.ts'
+import type { NodeMark } from '../../base/views/statePicture.ts'
+import { type Line, lineText, plain, type Tone, toned } from '../../base/views/view.ts'
 import { logColumns } from '../live/paintState.ts'
 import { conflictsOf } from '../logChanges.ts'
 import { beside, cell, hueTone, legend, padLine } from '../pictures/cells.ts'

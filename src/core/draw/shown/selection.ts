@@ -1,6 +1,6 @@
 /** Matches the items of a `# Show:` comment with what a run has to show. */
-import type { AlgorithmLine } from '../../base/algorithm.ts'
-import type { FigurePicture, UnknownItem } from '../../base/figure.ts'
+import type { AlgorithmLine } from '../../base/views/algorithm.ts'
+import type { FigurePicture, UnknownItem } from '../../base/views/figure.ts'
 import type { Trace } from '../live/chronicle.ts'
 import { liveNodes } from '../live/liveNodes.ts'
 import { DISK, diskOf, memoryOf } from './variables.ts'

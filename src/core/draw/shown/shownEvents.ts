@@ -1,9 +1,9 @@
 /** Leaves what a figure doesn't show out of its derived narration and its timeline. Faults always stay. */
 
-import type { Fact, FigureStep } from '../../base/figure.ts'
-import { data } from '../../base/localizableText.ts'
-import type { Scene } from '../../base/scene.ts'
-import type { TimelineRow, TimelineView } from '../../base/view.ts'
+import { data } from '../../base/text/localizableText.ts'
+import type { Fact, FigureStep } from '../../base/views/figure.ts'
+import type { Scene } from '../../base/views/scene.ts'
+import type { TimelineRow, TimelineView } from '../../base/views/view.ts'
 import type { Choice, Parcel } from '../../world/choice.ts'
 import type { StepRecord } from '../../world/draft.ts'
 import type { Model } from '../../world/model.ts'

@@ -1,8 +1,8 @@
 /** Reduces a scene to what its figure's author has selected. */
 
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
-import type { Scene, SceneMessage, SceneNode, SceneValue } from '../../base/scene.ts'
-import { ellipsize } from '../../base/text.ts'
+import { ellipsize } from '../../base/text/text.ts'
+import type { Scene, SceneMessage, SceneNode, SceneValue } from '../../base/views/scene.ts'
 import { textHue } from '../figure/hues.ts'
 import { labelOf } from '../labels.ts'
 import type { Trace } from '../live/chronicle.ts'

@@ -1,7 +1,7 @@
 /** Draws the logs in a table of variables, with each entry under its index and above its term, in the usual brackets. */
-import { t } from '../../base/language.ts'
-import type { Scene } from '../../base/scene.ts'
-import { type Line, termTone, toned } from '../../base/view.ts'
+import { t } from '../../base/text/language.ts'
+import type { Scene } from '../../base/views/scene.ts'
+import { type Line, termTone, toned } from '../../base/views/view.ts'
 import { conflictsOf, entryAt } from '../logChanges.ts'
 import { beside, cell, widest } from '../pictures/cells.ts'
 import { trimLine } from './fitColumns.ts'

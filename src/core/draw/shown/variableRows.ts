@@ -1,9 +1,9 @@
 /** Compares two scenes of a figure with `# Show:`, for its table of variables in any medium. */
 
-import { t } from '../../base/language.ts'
-import { andList, commaList, sentences } from '../../base/phrasing.ts'
-import type { Scene, SceneNode, SceneValue } from '../../base/scene.ts'
-import type { NodeMark } from '../../base/statePicture.ts'
+import { t } from '../../base/text/language.ts'
+import { andList, commaList, sentences } from '../../base/text/phrasing.ts'
+import type { Scene, SceneNode, SceneValue } from '../../base/views/scene.ts'
+import type { NodeMark } from '../../base/views/statePicture.ts'
 import { entryAt, logChanges } from '../logChanges.ts'
 import { markWord } from '../pictures/nodeMarks.ts'
 

@@ -1,8 +1,8 @@
 /** Records the events on the lanes of a space-time diagram: faults, picks, timers that had a visible effect, and outputs. */
 
-import { label, sentence, shortened } from '../../base/localizableText.ts'
-import type { Arrow, Note } from '../../base/spaceTime.ts'
-import type { TimelineRow } from '../../base/view.ts'
+import { label, sentence, shortened } from '../../base/text/localizableText.ts'
+import type { Arrow, Note } from '../../base/views/spaceTime.ts'
+import type { TimelineRow } from '../../base/views/view.ts'
 import { actorOf } from '../../world/actors.ts'
 import type { StepRecord } from '../../world/draft.ts'
 import type { World } from '../../world/world.ts'

@@ -7,7 +7,7 @@
  *   concurrent with the write that it misses.
  * - **Steps:** no step of the narration is above an earlier one. In text, a figure's arrow may reach its receiver early.
  */
-import type { Arrow, Note, SpaceTime } from '../../base/spaceTime.ts'
+import type { Arrow, Note, SpaceTime } from '../../base/views/spaceTime.ts'
 
 /** Everything that one lane does at one time. An event with an empty `lane` concerns the whole system. */
 export interface DiagramEvent {

@@ -1,7 +1,7 @@
 /** Draws a space-time diagram as text in which time runs across. Each broadcast is one upright line. */
 
-import type { Arrow, Note, SpaceTime } from '../../base/spaceTime.ts'
-import { type Line, type Tone, termTone, toned } from '../../base/view.ts'
+import type { Arrow, Note, SpaceTime } from '../../base/views/spaceTime.ts'
+import { type Line, type Tone, termTone, toned } from '../../base/views/view.ts'
 import { Canvas } from '../paint/canvas.ts'
 import { withMarks } from '../pictures/nodeMarks.ts'
 import { textWidth } from '../wrap.ts'

@@ -1,7 +1,7 @@
 /** Follows each message of a run from its sender to its fate. */
 
-import { data, shortened } from '../../base/localizableText.ts'
-import type { Arrow, DrawOptions } from '../../base/spaceTime.ts'
+import { data, shortened } from '../../base/text/localizableText.ts'
+import type { Arrow, DrawOptions } from '../../base/views/spaceTime.ts'
 import type { Body } from '../../node/node.ts'
 import type { Choice } from '../../world/choice.ts'
 import { isFaultKind } from '../../world/choiceKinds.ts'

@@ -1,8 +1,8 @@
 /** Records a part of a run as a space-time diagram: its lanes, and the arrows, notes and periods on them. */
 
-import { data, label, sentence } from '../../base/localizableText.ts'
-import type { Scene } from '../../base/scene.ts'
-import type { Arrow, DrawOptions, Note, Period, SpaceTime } from '../../base/spaceTime.ts'
+import { data, label, sentence } from '../../base/text/localizableText.ts'
+import type { Scene } from '../../base/views/scene.ts'
+import type { Arrow, DrawOptions, Note, Period, SpaceTime } from '../../base/views/spaceTime.ts'
 import type { Envelope } from '../../world/world.ts'
 import { sceneAt, withStoppedAsDown } from '../figure/sceneAt.ts'
 import type { Trace } from '../live/chronicle.ts'

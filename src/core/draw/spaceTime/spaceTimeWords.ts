@@ -1,9 +1,9 @@
 /** Words the parts of a space-time diagram in the current language. */
 
-import { sayEvent, t } from '../../base/language.ts'
-import { data, type LocalizableText } from '../../base/localizableText.ts'
-import type { Arrow, Note, SpaceTime } from '../../base/spaceTime.ts'
-import type { Tone } from '../../base/view.ts'
+import { sayEvent, t } from '../../base/text/language.ts'
+import { data, type LocalizableText } from '../../base/text/localizableText.ts'
+import type { Arrow, Note, SpaceTime } from '../../base/views/spaceTime.ts'
+import type { Tone } from '../../base/views/view.ts'
 import { markWord } from '../pictures/nodeMarks.ts'
 
 export const FATE_HUES: { readonly [fate in Arrow['fate']]?: 'bad' | 'warn' } = {

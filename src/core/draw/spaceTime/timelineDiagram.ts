@@ -1,8 +1,8 @@
 /** Converts a timeline, which has a row for each delivery, to a space-time diagram. */
 
-import { data } from '../../base/localizableText.ts'
-import type { Arrow, Note, Period, SpaceTime } from '../../base/spaceTime.ts'
-import type { Mark, TimelineRow, TimelineView } from '../../base/view.ts'
+import { data } from '../../base/text/localizableText.ts'
+import type { Arrow, Note, Period, SpaceTime } from '../../base/views/spaceTime.ts'
+import type { Mark, TimelineRow, TimelineView } from '../../base/views/view.ts'
 
 /** A shorter wait is about as long as a message takes, and doesn't break the time axis. */
 export const MIN_WAIT_MS = 10

@@ -1,9 +1,9 @@
 /** Records the values that a space-time diagram writes on a node's lane, each at the step in which it changes. */
 import { push } from '../../base/collections.ts'
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
-import { data, label, shortened } from '../../base/localizableText.ts'
-import type { Scene, SceneNode } from '../../base/scene.ts'
-import type { Note } from '../../base/spaceTime.ts'
+import { data, label, shortened } from '../../base/text/localizableText.ts'
+import type { Scene, SceneNode } from '../../base/views/scene.ts'
+import type { Note } from '../../base/views/spaceTime.ts'
 import type { Trace } from '../live/chronicle.ts'
 import type { Selection } from '../shown/selection.ts'
 

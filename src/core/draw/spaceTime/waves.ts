@@ -1,5 +1,5 @@
 /** Groups the messages of a space-time diagram into waves, each of which is caused by the one before. */
-import type { Arrow, Note, SpaceTime } from '../../base/spaceTime.ts'
+import type { Arrow, Note, SpaceTime } from '../../base/views/spaceTime.ts'
 
 /** The `lane` of a note that concerns every lane, such as a wait. */
 const WHOLE_SYSTEM = ''

@@ -1,5 +1,5 @@
 /** Draws a cluster picture as SVG. It follows the text layout, and draws each log entry as a box. */
-import type { ClusterView } from '../../base/view.ts'
+import type { ClusterView } from '../../base/views/view.ts'
 import { type ClusterSpan, paintCluster } from '../paint/paintCluster.ts'
 import { textWidth } from '../wrap.ts'
 import { columnsIn, type Drawing, ROW, round, svgLines, svgText, textPixels } from './svgParts.ts'

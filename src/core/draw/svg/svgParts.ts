@@ -1,5 +1,5 @@
 /** Shared primitives for SVG rendering. */
-import { lineText, plain, type Span, type Tone } from '../../base/view.ts'
+import { lineText, plain, type Span, type Tone } from '../../base/views/view.ts'
 import { stripControls } from '../controlCharacters.ts'
 import { lineWidth, textWidth, wrapSpans } from '../wrap.ts'
 

@@ -1,5 +1,5 @@
 /** Renders a timeline as a space-time diagram that needs no stylesheet but `SVG_STYLE`, for exported pictures. */
-import type { TimelineView } from '../../base/view.ts'
+import type { TimelineView } from '../../base/views/view.ts'
 import { diagramSvg } from '../spaceTime/layout/diagramSvg.ts'
 import { layOutDown } from '../spaceTime/layout/layOutDown.ts'
 import { timelineDiagram } from '../spaceTime/timelineDiagram.ts'

@@ -1,6 +1,6 @@
 /** Finds the messages whose place in a timeline would mislead, because a timeline draws each one where it arrives. */
-import { t } from '../../base/language.ts'
-import type { TimelineRow, TimelineView } from '../../base/view.ts'
+import { t } from '../../base/text/language.ts'
+import type { TimelineRow, TimelineView } from '../../base/views/view.ts'
 
 /** Marks each message whose sender has done something else, or has crashed, since it sent the message. */
 export function withEarlierSends(view: TimelineView): TimelineView {

@@ -1,7 +1,7 @@
 /** Describes the effects that a timeline usually leaves out, and inserts their rows where they happened. */
 
-import { counted, type LocalizableText, sentence, shortened } from '../../base/localizableText.ts'
-import type { TimelineRow } from '../../base/view.ts'
+import { counted, type LocalizableText, sentence, shortened } from '../../base/text/localizableText.ts'
+import type { TimelineRow } from '../../base/views/view.ts'
 import { isHiddenField } from '../../node/hiddenField.ts'
 import type { DiskEffect } from '../../world/disk.ts'
 import { brief } from '../state.ts'

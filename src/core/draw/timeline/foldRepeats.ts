@@ -1,7 +1,7 @@
 /** Shortens a long timeline by folding periodic traffic, such as heartbeats, after its first round. */
 
-import { sentence } from '../../base/localizableText.ts'
-import type { TimelineRow, TimelineView } from '../../base/view.ts'
+import { sentence } from '../../base/text/localizableText.ts'
+import type { TimelineRow, TimelineView } from '../../base/views/view.ts'
 import { MARKS } from './marks.ts'
 
 /** The number of rows up to which a timeline is shown in full. */

@@ -1,7 +1,7 @@
 /** Marks a timeline's picks and merges its idle steps. Only screens do so, because recordings must keep their form. */
 
-import { joined, sentence } from '../../base/localizableText.ts'
-import type { TimelineRow, TimelineView, View } from '../../base/view.ts'
+import { joined, sentence } from '../../base/text/localizableText.ts'
+import type { TimelineRow, TimelineView, View } from '../../base/views/view.ts'
 import { handlerOwnerOf } from '../../world/actors.ts'
 import type { StepRecord } from '../../world/draft.ts'
 

@@ -1,5 +1,5 @@
 /** Removes the lanes of a timeline that none of its rows uses. */
-import type { TimelineRow, TimelineView } from '../../base/view.ts'
+import type { TimelineRow, TimelineView } from '../../base/views/view.ts'
 
 export function withInvolvedLanes(view: TimelineView): TimelineView {
   const used = new Set(view.rows.flatMap(lanesOf))

@@ -1,7 +1,7 @@
 /** Keeps the late and duplicated messages of a failure's timeline in view when the rest is folded. */
 
-import { counted, sentence } from '../../base/localizableText.ts'
-import type { TimelineRow, TimelineView } from '../../base/view.ts'
+import { counted, sentence } from '../../base/text/localizableText.ts'
+import type { TimelineRow, TimelineView } from '../../base/views/view.ts'
 
 export function isLateNote(what: TimelineRow['what']): boolean {
   return what.kind === 'note' && what.about === 'late'

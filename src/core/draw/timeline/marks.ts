@@ -1,5 +1,5 @@
 /** How each mark of a timeline looks, in text and in SVG. */
-import type { Mark, Tone } from '../../base/view.ts'
+import type { Mark, Tone } from '../../base/views/view.ts'
 
 interface MarkLook {
   readonly sign: string

@@ -1,6 +1,6 @@
 /** Converts a timeline to Mermaid sequence diagrams. */
 import { count } from '../../base/verdict.ts'
-import type { TimelineRow, TimelineView } from '../../base/view.ts'
+import type { TimelineRow, TimelineView } from '../../base/views/view.ts'
 import { safeLine } from '../wrap.ts'
 
 const ARROWS = { received: '->>', sent: '--)', lost: '--x' } as const

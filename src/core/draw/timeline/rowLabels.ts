@@ -1,5 +1,5 @@
 /** Labels a timeline's row with a time or a number, as text and as data. */
-import type { TimelineRow } from '../../base/view.ts'
+import type { TimelineRow } from '../../base/views/view.ts'
 
 export type RowLabel = Pick<TimelineRow, 'label' | 'labelValue'>
 

@@ -1,8 +1,8 @@
 /** Translates what runs and checks generate. It is stored in English, and marked with what it is made of. */
-import type { GeneratedTranslator, Phrases } from '../../base/language.ts'
-import { fill, type LocalizableText, type Template } from '../../base/localizableText.ts'
-import { commaList } from '../../base/phrasing.ts'
-import { ellipsize } from '../../base/text.ts'
+import type { GeneratedTranslator, Phrases } from '../../base/text/language.ts'
+import { fill, type LocalizableText, type Template } from '../../base/text/localizableText.ts'
+import { commaList } from '../../base/text/phrasing.ts'
+import { ellipsize } from '../../base/text/text.ts'
 import { isData, wordsIn } from './english.ts'
 import { Templates } from './templates.ts'
 import { translateLive, translateScene } from './translateScene.ts'

@@ -1,5 +1,5 @@
 /** Defines a reading, which is one way to translate a text, and the score by which readings compete. */
-import { SLOT } from '../../base/localizableText.ts'
+import { SLOT } from '../../base/text/localizableText.ts'
 
 /** A template with its translation. `{1} read {2}` has the literals `['', ' read ', '']` and the slots `['1', '2']`. */
 export interface Entry {

@@ -13,8 +13,8 @@
  * This file only searches. `reading.ts` has the scores, and `slotRules.ts` decides what a slot may hold. To fix a
  * mistranslation, first try a longer template in the catalog, which outscores the short ones that it covers.
  */
-import type { Phrases } from '../../base/language.ts'
-import { SLOT } from '../../base/localizableText.ts'
+import type { Phrases } from '../../base/text/language.ts'
+import { SLOT } from '../../base/text/localizableText.ts'
 import { isData, isFragment, isWholeClause, lowerFirst, peel, wordsIn } from './english.ts'
 import { asData, type Entry, fillEntry, type Place, type Reading, scoreOfWords } from './reading.ts'
 import { acceptInSlot, mayFillSlot, placeInside, readNumber } from './slotRules.ts'

@@ -1,7 +1,7 @@
 /** Translates lines of text. A listing wraps its paragraphs before they are stored, so they are joined first. */
-import type { Say } from '../../base/language.ts'
-import { data } from '../../base/localizableText.ts'
-import { type Line, lineText, plain, type Span } from '../../base/view.ts'
+import type { Say } from '../../base/text/language.ts'
+import { data } from '../../base/text/localizableText.ts'
+import { type Line, lineText, plain, type Span } from '../../base/views/view.ts'
 import { LISTING_WIDTH, lineWidth, mergeCells, wrapSpans } from '../wrap.ts'
 
 export function translateLines(lines: readonly Line[], say: Say): readonly Line[] {

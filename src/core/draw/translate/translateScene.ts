@@ -1,8 +1,8 @@
 /** Returns a copy of a scene or a live view in another language. A field that isn't named here is data. */
-import type { Say } from '../../base/language.ts'
-import type { LiveNode, LiveView } from '../../base/liveView.ts'
-import { label, type Marking, prose } from '../../base/localizableText.ts'
-import type { Scene } from '../../base/scene.ts'
+import type { Say } from '../../base/text/language.ts'
+import { label, type Marking, prose } from '../../base/text/localizableText.ts'
+import type { LiveNode, LiveView } from '../../base/views/liveView.ts'
+import type { Scene } from '../../base/views/scene.ts'
 import { translatePicture, translateVotes } from './translateView.ts'
 
 export function translateScene(scene: Scene, say: Say): Scene {

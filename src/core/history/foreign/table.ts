@@ -1,6 +1,6 @@
 /** Parses a table of operations, such as a CSV file, into records. */
 import { CsvError, type InfoField, parse } from 'csv-parse/sync'
-import { findHeader, type Header } from '../../base/parseCsv.ts'
+import { findHeader, type Header } from '../../base/formats/parseCsv.ts'
 import { count } from '../../base/verdict.ts'
 import { type Cell, cellReader, type Row, trimCell } from './cells.ts'
 import { type Field, layoutOf } from './fields.ts'

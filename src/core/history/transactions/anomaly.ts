@@ -1,6 +1,6 @@
 /** Names the anomaly that a dependency cycle represents and explains each of its edges. */
 import { CLASSES, type CycleClass, FORBIDDEN } from './cycles.ts'
-import type { Fault, Order, Version } from './evidence.ts'
+import type { DirectAnomaly, Order, Version } from './evidence.ts'
 import { type Edge, externalOrderOf } from './graph.ts'
 import type { Kind, Level } from './levels.ts'
 import { bareText, formatKeyValue, type Transaction, type TransactionModel } from './transaction.ts'
@@ -30,7 +30,7 @@ export interface NamedCycle {
 }
 
 /** The common names of the anomalies that involve no cycle. */
-export const FAULT_NAMES: { readonly [code in Fault['code']]: string } = {
+export const FAULT_NAMES: { readonly [code in DirectAnomaly['code']]: string } = {
   G1a: 'aborted read',
   G1b: 'intermediate read',
   internal: 'a transaction that contradicts itself',

@@ -42,7 +42,7 @@ export interface Evidence {
 }
 
 /** An anomaly that can be detected without ordering transactions. The codes follow Adya's thesis and Elle. */
-export interface Fault {
+export interface DirectAnomaly {
   readonly code: 'G1a' | 'G1b' | 'internal' | 'unwritten' | 'duplicate-elements' | 'incompatible-order'
   readonly why: string
   readonly witness: readonly Transaction[]
@@ -50,11 +50,15 @@ export interface Fault {
 
 /** Thrown to stop collecting evidence when a fault is found or the history turns out to be ambiguous. */
 export class EarlyExit extends Error {
-  constructor(readonly reason: { readonly fault: Fault } | { readonly ambiguity: string }) {
+  constructor(readonly reason: { readonly fault: DirectAnomaly } | { readonly ambiguity: string }) {
     super('fault' in reason ? reason.fault.why : reason.ambiguity)
   }
 }
 
-export function faultError(code: Fault['code'], why: string, ...witness: readonly Transaction[]): EarlyExit {
+export function faultError(
+  code: DirectAnomaly['code'],
+  why: string,
+  ...witness: readonly Transaction[]
+): EarlyExit {
   return new EarlyExit({ fault: { code, why, witness } })
 }

@@ -2,7 +2,6 @@
 
 import { canonicalText } from '../../base/canonical.ts'
 import { catchError } from '../../base/errors.ts'
-import { limitText } from '../../base/verdict.ts'
 import { isUntimedClockRead } from '../../world/allOutcomes.ts'
 import type { Model } from '../../world/model.ts'
 import type { AnyProperty } from '../../world/property.ts'
@@ -196,9 +195,7 @@ function lookAhead(
     if (verdict.kind === 'gaveUp')
       return {
         kind: 'gaveUp',
-        why: readsClock
-          ? READS_CLOCK
-          : `the search of what can still happen stopped: ${limitText(verdict.budget)}`,
+        why: readsClock ? READS_CLOCK : `the search of what can still happen stopped: ${verdict.budget}`,
       }
     if (verdict.kind === 'held' || (judge.kind === 'nonBlocking' && verdict.trace.length > 0)) return HELD
     return { kind: 'broken', why: verdict.why }

@@ -146,6 +146,6 @@ function tooMany({ model, maxRepaired }: FinishedSearch, repaired: boolean): Sea
       : ''
   return {
     reason: 'states',
-    budget: `${maxRepaired} worlds after a ${repaired ? 'repair' : 'loss'}${advice}`,
+    budget: `${maxRepaired} states after a ${repaired ? 'repair' : 'loss'}${advice}`,
   }
 }

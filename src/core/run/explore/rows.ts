@@ -1,5 +1,5 @@
 /** Stores millions of integer rows in chunked typed arrays, indexed by a hash table of fingerprints. */
-import { laneSalts, laneShare } from '../../base/fingerprint.ts'
+import { laneSalts, laneShare } from '../../base/state/fingerprint.ts'
 
 /** The multiplier that mixes a fingerprint's second lane into the table index. */
 const MIX = 0x27d4eb2f

@@ -17,7 +17,7 @@ export class SearchStopped extends Error {
 export const INTERRUPTED: SearchLimit = { reason: 'interrupted', budget: 'stopped by hand' }
 
 export function stateLimit(states: number): SearchLimit {
-  return { reason: 'states', budget: `${states} worlds` }
+  return { reason: 'states', budget: `${states} states` }
 }
 
 export function depthLimit(depth: number): SearchLimit {

@@ -2,7 +2,7 @@
  * Fuzzes a model by executing random runs with swarm-testing fault plans, and shrinks each counterexample.
  */
 
-import { grouped } from '../../base/localizableText.ts'
+import { grouped } from '../../base/text/localizableText.ts'
 import { type Bound, count, type Verdict } from '../../base/verdict.ts'
 import { begin } from '../../world/apply.ts'
 import type { Choice } from '../../world/choice.ts'

@@ -1,6 +1,6 @@
 /** Requires that clients get their results while a majority is connected and nothing else goes wrong. */
 
-import { englishList } from '../../base/text.ts'
+import { englishList } from '../../base/text/text.ts'
 import { count } from '../../base/verdict.ts'
 import type { ShardState } from '../../node/description.ts'
 import type { Body } from '../../node/node.ts'

@@ -14,7 +14,7 @@ import type { LiveCluster } from './liveCluster.ts'
  * - `bridge` leaves one node in touch with two sides, each of which has a majority with it.
  * - `race` is a bridge that holds all messages back until both sides have timed out.
  */
-export type Fault =
+export type EpisodeKind =
   | 'none'
   | 'partition'
   | 'slow'
@@ -28,16 +28,16 @@ export type Fault =
   | 'race'
 
 export interface Episode {
-  readonly fault: Fault
+  readonly fault: EpisodeKind
   /** A largest minority, and a node outside it. */
   readonly outsiders: readonly string[]
   readonly bridge: string
 }
 
 /** Returns the faults of one run's episodes. A run has only a few kinds, so that it can repeat them. */
-export function drawFaults(nodes: number, random: RandomStream): readonly Fault[] {
-  const one = (...faults: Fault[]): Fault => random.choose(faults)
-  const [kinds, most] = random.choose<readonly [readonly Fault[], number]>([
+export function drawFaults(nodes: number, random: RandomStream): readonly EpisodeKind[] {
+  const one = (...faults: EpisodeKind[]): EpisodeKind => random.choose(faults)
+  const [kinds, most] = random.choose<readonly [readonly EpisodeKind[], number]>([
     [['relay'], 14],
     [['relay', 'relay', one('race', 'bridge', 'pause', 'partition')], 12],
     [['mesh', 'mesh', 'mesh', one('relay', 'partition')], 24],
@@ -63,7 +63,7 @@ export function skewClocks(cluster: LiveCluster, random: RandomStream): void {
 
 /** Puts `target` among the outsiders. In a race it is the bridge, because the two sides need to time out. */
 export function drawEpisode(
-  fault: Fault,
+  fault: EpisodeKind,
   names: readonly string[],
   target: string | null,
   random: RandomStream,

@@ -11,25 +11,25 @@ import { playCrowd } from './crowd.ts'
 import { LiveCluster } from './liveCluster.ts'
 import { Recorder } from './recorder.ts'
 import { RetryingClients } from './retryingClients.ts'
-import { Scenes } from './scenes/scenes.ts'
 import { Transitions } from './transitions.ts'
+import { Turns } from './turns/turns.ts'
 import type { Service, Workload } from './workload.ts'
 
 export interface Hunt {
   /** The steps of the run, and the violation of an invariant, if there was one. */
   readonly recorder: Recorder
   readonly stall: Stall | null
-  /** The steps to draw. Empty for a run of scenes, whose pauses are implicit. */
+  /** The steps to draw. Empty for a run of turns, whose pauses are implicit. */
   readonly highlights: readonly StepRecord[]
 }
 
-/** Episodes are longer than scenes, so they still get about a third of the steps. */
-const SCENES_SHARE = 0.87
+/** Episodes are longer than turns, so they still get about a third of the steps. */
+const TURNS_SHARE = 0.87
 const CROWD_SHARE = 0.1
 /** The share in a service with shards, where the other runs are episodes. */
 const TRANSITIONS_SHARE = 0.85
-/** Scenes and transitions have reads of their own, and the closing tour takes as many steps as all of them. */
-const TOUR_AFTER_SCENES = 0.1
+/** Turns and transitions have reads of their own, and the closing tour takes as many steps as all of them. */
+const TOUR_AFTER_TURNS = 0.1
 
 /** The model's seed determines the run. */
 export function hunt(
@@ -48,37 +48,37 @@ export function hunt(
   const workload = service.workload(randomStream(model.options.seed, 'workload'))
   const { needs = [] } = service
   const style = drawStyle(model, service)
-  if (style === 'scenes')
-    return { recorder, stall: playScenes(clients, workload, needs, random), highlights: [] }
+  if (style === 'turns')
+    return { recorder, stall: playTurns(clients, workload, needs, random), highlights: [] }
   if (style === 'episodes') new AimedFaults(clients, workload, random).play()
   if (style === 'transitions') new Transitions(clients, workload, random).play()
   const stall = style === 'crowd' ? playCrowd(clients, workload, random) : null
   const { highlights } = clients.cluster
   if (workload.admins !== undefined)
     return { recorder, stall: stall ?? shardTour(clients, workload, random), highlights }
-  if (style === 'transitions' && !random.chance(TOUR_AFTER_SCENES))
+  if (style === 'transitions' && !random.chance(TOUR_AFTER_TURNS))
     return { recorder, stall: awaitResults(clients, []), highlights: [] }
   return { recorder, stall: stall ?? closingTour(clients, workload, needs, random), highlights }
 }
 
-function drawStyle(model: Model, service: Service): 'episodes' | 'transitions' | 'scenes' | 'crowd' {
+function drawStyle(model: Model, service: Service): 'episodes' | 'transitions' | 'turns' | 'crowd' {
   const { strategy = 'episodes', deduplicates = true } = service
   if (!deduplicates) return 'episodes'
   if (strategy !== 'mixed') return strategy
   const random = randomStream(model.options.seed, 'style')
   if (layoutOf(model).groups.length > 1) return random.chance(TRANSITIONS_SHARE) ? 'transitions' : 'episodes'
   if (model.cluster.names.length === 1) return random.chance(CROWD_SHARE) ? 'crowd' : 'episodes'
-  return random.chance(SCENES_SHARE) ? 'scenes' : 'episodes'
+  return random.chance(TURNS_SHARE) ? 'turns' : 'episodes'
 }
 
-function playScenes(
+function playTurns(
   clients: RetryingClients,
   workload: Workload,
   needs: readonly string[],
   random: RandomStream,
 ): Stall | null {
-  const absent = new Scenes(clients, workload, random).play()
+  const absent = new Turns(clients, workload, random).play()
   const deadline = deadlineAfterBackoff(clients.cluster)
   if (absent?.every((node) => !needs.includes(node))) return confirmStall(clients, workload, absent, deadline)
-  return random.chance(TOUR_AFTER_SCENES) ? closingTour(clients, workload, needs, random, deadline) : null
+  return random.chance(TOUR_AFTER_TURNS) ? closingTour(clients, workload, needs, random, deadline) : null
 }

@@ -14,7 +14,7 @@ import { type LiveCluster, LOST, ON_TIME } from './liveCluster.ts'
 import { changesDisk } from './plan.ts'
 import type { SentMessage } from './recorder.ts'
 import type { RetryingClients } from './retryingClients.ts'
-import { OldMessages } from './scenes/oldMessages.ts'
+import { OldMessages } from './turns/oldMessages.ts'
 import type { Workload } from './workload.ts'
 
 /**

@@ -5,7 +5,7 @@
  * has reached it, directly or not. Each of them could have crashed right after that send, or been cut off, and
  * the server would have acted the same. So an action that only later events justify is wrong in some run.
  */
-import { englishList } from '../../base/text.ts'
+import { englishList } from '../../base/text/text.ts'
 import type { Description } from '../../node/description.ts'
 import type { DiskImage } from '../../node/node.ts'
 import { type Entry, entryAt, type ServerView, ViewReader, valueText } from './serverView.ts'

@@ -2,7 +2,7 @@
  * Checks the invariants that span the groups of a service with shards. A server may lag, so a group's state is
  * that at the highest commit index which any of its servers has shown.
  */
-import { englishList } from '../../base/text.ts'
+import { englishList } from '../../base/text/text.ts'
 import type { ShardState } from '../../node/description.ts'
 import type { Body } from '../../node/node.ts'
 import type { StepRecord } from '../../world/draft.ts'

@@ -1,7 +1,7 @@
 /** Validates that a value read from a file has the shape of a `Choice`. */
 
 import * as v from 'valibot'
-import { objectOf } from '../../base/schema.ts'
+import { objectOf } from '../../base/formats/schema.ts'
 import type { Choice } from '../../world/choice.ts'
 import { CHOICE_KINDS, type FieldType } from '../../world/choiceKinds.ts'
 

@@ -4,12 +4,12 @@
  */
 
 import * as v from 'valibot'
+import { currentChoice } from '../../../migrations/traces/currentChoice.ts'
 import { attempt } from '../../base/errors.ts'
-import { anyObject } from '../../base/schema.ts'
+import { anyObject } from '../../base/formats/schema.ts'
 import type { Model } from '../../world/model.ts'
 import type { World } from '../../world/world.ts'
 import { type Replayed, replay } from '../replay.ts'
-import { currentChoice } from './currentChoice.ts'
 import { firstDifference, stateHash } from './stateHash.ts'
 import type { Story } from './token.ts'
 import { withProgramRead, writtenProgram } from './token.ts'

@@ -1,8 +1,8 @@
 /** The `save`, `load`, `branch` and `replay` commands, which switch between runs. */
 
 import { catchError } from '../../base/errors.ts'
-import { sentence } from '../../base/localizableText.ts'
-import { linesView, toned } from '../../base/view.ts'
+import { sentence } from '../../base/text/localizableText.ts'
+import { linesView, toned } from '../../base/views/view.ts'
 import { storyOf, TokenProblem } from '../../run/trace/token.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import { changedSince, keep, replayRun } from '../replayRun.ts'

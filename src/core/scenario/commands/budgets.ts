@@ -1,9 +1,10 @@
-/** Parses budget settings such as `crashes=1 timeouts=any ticks=6 drift=1/10 traitors=1 lies=2`. */
+/** Parses budget settings such as `crashes=1 timeouts=any ticks=6 drift=1/10 byzantine=1 lies=2`. */
+import { currentSetting } from '../../../migrations/scenario/formerWords.ts'
 import { BudgetProblem, type Budgets } from '../../world/budgets.ts'
 import type { Model } from '../../world/model.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import type { Session } from '../session.ts'
-import { countOf, fractionOf, millisOf, oneOf, releasedName, setting } from '../words.ts'
+import { countOf, fractionOf, millisOf, oneOf, setting } from '../words.ts'
 
 type Read = (value: Word) => Budgets[keyof Budgets]
 
@@ -26,7 +27,7 @@ const WORDS: { readonly [budget in keyof Budgets]-?: readonly [word: string, Rea
   clockSteps: ['clock-steps', countOf],
   clockStepMs: ['clock-step', millisOf],
   badClocks: ['bad-clocks', listOf],
-  traitors: ['traitors', traitorsOf],
+  traitors: ['byzantine', traitorsOf],
   lies: ['lies', countOf],
 }
 
@@ -34,7 +35,7 @@ export const BUDGET_WORDS = Object.values(WORDS).map(([word]) => word)
 
 /** Parses a budget setting and stores it in `into`. Returns false if `name` isn't a budget. */
 export function readBudget(name: string, value: Word, into: Partial<Budgets>): boolean {
-  const found = Object.entries(WORDS).find(([, [word]]) => word === releasedName(name))
+  const found = Object.entries(WORDS).find(([, [word]]) => word === currentSetting(name))
   if (found === undefined) return false
   const [budget, [, read]] = found
   Object.assign(into, { [budget]: read(value) })
@@ -48,7 +49,7 @@ export function budgetNote({ options }: Model, { drops = 0 }: Partial<Budgets>):
     : null
 }
 
-/** Parses the `traitors` setting, which is either a maximum count or a list of node names. */
+/** Parses the `byzantine` setting, which is either a maximum count or a list of node names. */
 export function traitorsOf(value: Word): number | readonly string[] {
   return /^\d/.test(value.text) ? countOf(value) : value.text.split(',')
 }
@@ -67,8 +68,8 @@ export function checkByzantineSettings(
   words: readonly Word[],
   { traitors = 0, lies = 0 }: { readonly traitors?: number | readonly string[]; readonly lies?: number },
 ): void {
-  const given = (name: string) => words.find((word) => releasedName(setting(word)?.name ?? '') === name)
-  const [traitorsWord, liesWord] = [given('traitors'), given('lies')]
+  const given = (name: string) => words.find((word) => currentSetting(setting(word)?.name ?? '') === name)
+  const [traitorsWord, liesWord] = [given('byzantine'), given('lies')]
   if (traitorsWord !== undefined && traitors !== 0 && lies === 0)
     throw new ScenarioProblem(
       traitorsWord.column,
@@ -93,7 +94,7 @@ export function withBudgetErrors<T>(words: readonly Word[], search: () => T): T 
   } catch (error) {
     if (!(error instanceof BudgetProblem)) throw error
     const { budget, message, instead } = error
-    const word = words.find((one) => releasedName(setting(one)?.name ?? '') === wordOf(budget))
+    const word = words.find((one) => currentSetting(setting(one)?.name ?? '') === wordOf(budget))
     const suggestion = instead === null ? null : `${wordOf(instead[0])}=${instead[1]}`
     throw new ScenarioProblem(word?.column ?? words[0]?.column ?? 0, message, suggestion)
   }

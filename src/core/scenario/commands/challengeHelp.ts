@@ -3,8 +3,8 @@
  * provide help.
  */
 
-import { sentence } from '../../base/localizableText.ts'
-import type { View } from '../../base/view.ts'
+import { sentence } from '../../base/text/localizableText.ts'
+import type { View } from '../../base/views/view.ts'
 import { ScenarioProblem } from '../problem.ts'
 import type { Command } from '../session.ts'
 
@@ -15,7 +15,6 @@ export const reset = challengeCommand('reset', 'In a challenge, discards your mo
 /** The output of `help` in a challenge. */
 export const CHALLENGE_HELP: View = {
   kind: 'table',
-  prose: 'descriptions',
   columns: ['move', 'does'],
   rows: (
     [

@@ -2,9 +2,10 @@
  * The `check` command, which checks the current run, and `explore`, which checks every continuation of it.
  */
 
-import { joined, label, sentence } from '../../base/localizableText.ts'
+import { currentSetting } from '../../../migrations/scenario/formerWords.ts'
+import { joined, label, sentence } from '../../base/text/localizableText.ts'
 import type { Verdict } from '../../base/verdict.ts'
-import type { VerdictView, View } from '../../base/view.ts'
+import type { VerdictView, View } from '../../base/views/view.ts'
 import { pictureKinds } from '../../draw/pictures/runPicture.ts'
 import { verdictView } from '../../draw/verdict.ts'
 import { earlyTimer } from '../../run/earlyTimer.ts'
@@ -26,7 +27,7 @@ import { type Command, noted, type Result, type Session } from '../session.ts'
 import { notesOfBudgets, notesOfChecks, notesOfPasses, notesOfRestarts } from '../strictNotes.ts'
 import { notesOfTime, unhandledNotes, untestedField } from '../untested.ts'
 import { positional } from '../warnings.ts'
-import { countOf, endOf, nearest, oneOf, releasedName, setting } from '../words.ts'
+import { countOf, endOf, nearest, oneOf, setting } from '../words.ts'
 import { BUDGET_WORDS, budgetNote, checkByzantineSettings, readBudget, withBudgetErrors } from './budgets.ts'
 import { counterexamplePicture, kindOf } from './showPicture.ts'
 
@@ -72,7 +73,7 @@ export const check: Command = {
   complete: (session, before) => propertyNames(session).filter((name) => !before.includes(name)),
 }
 
-/** Accounts for the properties that have no row. This is a note, because lessons have recorded the table. */
+/** Accounts for the properties that have no row. */
 function otherProperties(unlisted: readonly string[], unchecked: readonly string[]): Partial<Result> {
   const notes = [
     ...(unlisted.length > 0 ? [sentence`also held so far: ${unlisted.join(', ')}`] : []),
@@ -232,13 +233,13 @@ export function readOptions(
     const set = setting(word)
     if (set === null || set.name === 'show' || readBudget(set.name, set.value, budgets)) continue
     if (set.name === 'depth') limits.maxDepth = countOf(set.value)
-    else if (releasedName(set.name) === 'worlds') limits.maxWorlds = countOf(set.value)
+    else if (currentSetting(set.name) === 'states') limits.maxWorlds = countOf(set.value)
     else if (set.name === 'symmetry') limits.symmetry = oneOf(set.value, ['yes', 'no'], 'answer') === 'yes'
     else
       throw new ScenarioProblem(
         word.column,
         sentence`explore has no setting "${set.name}"; it has ${BUDGET_WORDS.join(', ')}, depth, states, symmetry, show`,
-        nearest(set.name, [...BUDGET_WORDS, 'depth', 'states', 'symmetry', 'show', 'worlds', 'byzantine']),
+        nearest(set.name, [...BUDGET_WORDS, 'depth', 'states', 'symmetry', 'show']),
       )
   }
   checkByzantineSettings(session, words, budgets)

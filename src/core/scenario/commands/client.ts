@@ -1,5 +1,5 @@
 /** The `client` command, which gives a client a list of requests to send one at a time. */
-import { sentence } from '../../base/localizableText.ts'
+import { sentence } from '../../base/text/localizableText.ts'
 import { requestBody } from '../../world/protocol.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import { createCluster } from '../replayRun.ts'

@@ -1,6 +1,6 @@
 /** The `pause`, `resume`, `clock` and `delay` commands, which inject timing faults. */
 
-import { sentence } from '../../base/localizableText.ts'
+import { sentence } from '../../base/text/localizableText.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import type { Command } from '../session.ts'
 import { endOf, millisOf, setting } from '../words.ts'

@@ -1,22 +1,13 @@
 /** The `cluster` command, which starts a new run of a protocol. */
 
+import { currentSetting } from '../../../migrations/scenario/formerWords.ts'
 import type { Json } from '../../base/canonical.ts'
-import { data, joined, prose, sentence } from '../../base/localizableText.ts'
+import { data, joined, prose, sentence } from '../../base/text/localizableText.ts'
 import type { Budgets } from '../../world/budgets.ts'
 import { type ModelOptions, type Protocol, type RuleOverride, TIMINGS, WIRES } from '../../world/model.ts'
 import { ProblemInProtocol, ScenarioProblem, type Word } from '../problem.ts'
 import { type Command, NOTHING, noted, type Session } from '../session.ts'
-import {
-  countOf,
-  endOf,
-  listOrNone,
-  millisOf,
-  nearest,
-  oneOf,
-  parseParameter,
-  releasedName,
-  setting,
-} from '../words.ts'
+import { countOf, endOf, listOrNone, millisOf, nearest, oneOf, parseParameter, setting } from '../words.ts'
 import { BUDGET_WORDS, readBudget } from './budgets.ts'
 import { findFaultSetting } from './faultSettings.ts'
 
@@ -24,7 +15,7 @@ import { findFaultSetting } from './faultSettings.ts'
 export const CLUSTER_WORDS: readonly string[] = [
   ...BUDGET_WORDS,
   'seed',
-  'wire',
+  'network',
   'disk',
   'signatures',
   'delay',
@@ -246,8 +237,8 @@ function readOption(
   value: Word,
   options: { -readonly [K in keyof ModelOptions]?: ModelOptions[K] },
 ): boolean {
-  switch (releasedName(name)) {
-    case 'wire':
+  switch (currentSetting(name)) {
+    case 'network':
       options.wire = oneOf(value, WIRES, 'network')
       return true
     case 'timing':
@@ -286,7 +277,8 @@ function rangeOf(word: Word): readonly [number, number] {
 
 /** Throws `ScenarioProblem` if a protocol parameter has the same name as a budget or an option. */
 function checkNotReserved({ name: protocol }: Protocol, name: string, word: Word): void {
-  if (!CLUSTER_WORDS.includes(name)) return
+  // These two are natural names for a protocol's own parameters, which then take precedence.
+  if (!CLUSTER_WORDS.includes(name) || name === 'network' || name === 'byzantine') return
   const kind = BUDGET_WORDS.includes(name) ? 'a search budget' : 'an option of cluster'
   throw new ScenarioProblem(
     word.column,

@@ -1,7 +1,14 @@
 /** The `compare` command, which shows the current run next to a saved one from one node's point of view. */
 
-import { label, sentence } from '../../base/localizableText.ts'
-import { lineText, plain, summaryView, type TableCell, type TimelineRow, type View } from '../../base/view.ts'
+import { label, sentence } from '../../base/text/localizableText.ts'
+import {
+  linesView,
+  lineText,
+  plain,
+  type TableCell,
+  type TimelineRow,
+  type View,
+} from '../../base/views/view.ts'
 import { wrapLine } from '../../draw/text.ts'
 import { timelineOf } from '../../draw/timeline/timeline.ts'
 import { ScenarioProblem } from '../problem.ts'
@@ -30,7 +37,7 @@ export const compare: Command = {
       throw new ScenarioProblem(words[0]!.column, sentence`there is no ${node} in the run saved as ${name}`)
     const { rows, line } = sideBySide(node, eventsOf(other, node), eventsOf(session.current, node))
     const table: View = { kind: 'table', prose: 'laterHeadings', columns: [name, '', 'this run'], rows }
-    return { ...NOTHING, view: { kind: 'stack', views: [table, summaryView(line)] }, note: line }
+    return { ...NOTHING, view: { kind: 'stack', views: [table, linesView(line)] }, note: line }
   },
   complete(session, before) {
     if (before.length === 0) return session.run?.model.cluster.names ?? []

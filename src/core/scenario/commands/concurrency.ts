@@ -1,9 +1,9 @@
 /** The `concurrency` command, which lists the local states that can coexist (Skeen's concurrency sets). */
 
 import { byText } from '../../base/canonical.ts'
-import { counted, data, label, listed, sentence } from '../../base/localizableText.ts'
+import { counted, data, label, listed, sentence } from '../../base/text/localizableText.ts'
 import { visitedStates } from '../../base/verdict.ts'
-import { summaryView, type TableCell, toned } from '../../base/view.ts'
+import { linesView, type TableCell, toned } from '../../base/views/view.ts'
 import { brief } from '../../draw/state.ts'
 import { everyState } from '../../run/explore/everyState.ts'
 import type { Budgets } from '../../world/budgets.ts'
@@ -56,7 +56,7 @@ export const concurrency: Command = {
         kind: 'stack',
         views: [
           { kind: 'table', prose: 'laterHeadings', columns: [field, 'others may be', ''], rows },
-          summaryView(toned('dim', seen)),
+          linesView(toned('dim', seen)),
         ],
       },
     }

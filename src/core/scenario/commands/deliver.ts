@@ -1,5 +1,5 @@
 /** The `deliver` command, which delivers messages in flight. */
-import { sentence } from '../../base/localizableText.ts'
+import { sentence } from '../../base/text/localizableText.ts'
 import { applyNextDue, dueInOrder } from '../../run/due.ts'
 import type { HandlerPath } from '../../world/choice.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'

@@ -1,5 +1,5 @@
 /** The `edit` command. The interactive prompts handle it themselves, so here it only provides help. */
-import { sentence } from '../../base/localizableText.ts'
+import { sentence } from '../../base/text/localizableText.ts'
 import { ScenarioProblem } from '../problem.ts'
 import type { Command } from '../session.ts'
 import { completeCode } from './showCode.ts'

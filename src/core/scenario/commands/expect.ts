@@ -1,9 +1,9 @@
 /** The `expect` command, which asserts what has happened so far and reports the actual events on failure. */
 
-import { sentence } from '../../base/localizableText.ts'
-import { editDistance } from '../../base/text.ts'
+import { sentence } from '../../base/text/localizableText.ts'
+import { editDistance } from '../../base/text/text.ts'
 import { lastFew } from '../../base/verdict.ts'
-import { linesView, toned } from '../../base/view.ts'
+import { linesView, toned } from '../../base/views/view.ts'
 import { bodyText } from '../../world/choice.ts'
 import { type Condition, type EventLog, eventLog, type MessageOrOutput, type Verb } from '../eventLog.ts'
 import { verdictSoFar } from '../judgeSoFar.ts'

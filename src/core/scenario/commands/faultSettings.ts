@@ -1,19 +1,20 @@
 /** Parses the fault settings of `fuzz` and `simulate`, such as `loss=0.1 crashes=2`. */
-import { sentence } from '../../base/localizableText.ts'
+import { currentFaultSetting } from '../../../migrations/scenario/formerWords.ts'
+import { sentence } from '../../base/text/localizableText.ts'
 import type { FaultPlan } from '../../run/simulate/faultPlan.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import type { Session } from '../session.ts'
-import { countOf, probabilityOf, releasedName } from '../words.ts'
+import { countOf, probabilityOf } from '../words.ts'
 import { nodesIn, traitorsOf } from './budgets.ts'
 
 export const FAULT_SETTINGS = [
   'loss',
-  'copies',
+  'dups',
   'inside',
   'crashes',
   'partitions',
   'pauses',
-  'traitors',
+  'byzantine',
   'lies',
   'drift',
   'may-crash',
@@ -38,7 +39,7 @@ export function readFault(session: Session, name: FaultSetting, value: Word, fau
     case 'loss':
       faults.loss = probabilityOf(value)
       return
-    case 'copies':
+    case 'dups':
       faults.duplicate = probabilityOf(value)
       return
     case 'inside':
@@ -51,7 +52,7 @@ export function readFault(session: Session, name: FaultSetting, value: Word, fau
       if (faults[name] > MAX_FAULTS)
         throw new ScenarioProblem(value.column, sentence`a run can have at most ${MAX_FAULTS} ${name}`, '3')
       return
-    case 'traitors': {
+    case 'byzantine': {
       const bound = traitorsOf(value)
       faults.traitors = typeof bound === 'number' ? bound : nodesIn(session, value)
       faults.lies ??= 1
@@ -70,6 +71,5 @@ export function readFault(session: Session, name: FaultSetting, value: Word, fau
 
 /** Returns the fault setting with this name, or null. */
 export function findFaultSetting(name: string): FaultSetting | null {
-  const released = name === 'dups' ? 'copies' : releasedName(name)
-  return FAULT_SETTINGS.find((one) => one === released) ?? null
+  return FAULT_SETTINGS.find((one) => one === currentFaultSetting(name)) ?? null
 }

@@ -1,6 +1,6 @@
 /** The `fuzz` command, which executes random runs and shows a shrunk counterexample for each violation. */
 
-import { counted, joined, type LocalizableText, prose, sentence } from '../../base/localizableText.ts'
+import { counted, joined, type LocalizableText, prose, sentence } from '../../base/text/localizableText.ts'
 import type { Verdict } from '../../base/verdict.ts'
 import { verdictView } from '../../draw/verdict.ts'
 import { dueInOrder } from '../../run/due.ts'
@@ -36,8 +36,7 @@ export const fuzz: Command = {
   name: 'fuzz',
   effect: 'searches',
   usage:
-    'fuzz PROPERTY... [seeds=N] [seed=N] [loss=CHANCE] [dups=CHANCE] [inside=CHANCE] [crashes=N] [partitions=N] [pauses=N] [byzantine=N|NODE,...] [lies=CHANCE] [drift=CHANCE] [delay=TIME] [calm=TIME] [may-crash=NODE,...] [strategy=swarm|rounds] [shrink=true|false|faults] [workers=N]',
-  newerUsage: '[tolerated=yes]',
+    'fuzz PROPERTY... [seeds=N] [seed=N] [loss=CHANCE] [dups=CHANCE] [inside=CHANCE] [crashes=N] [partitions=N] [pauses=N] [byzantine=N|NODE,...] [lies=CHANCE] [drift=CHANCE] [delay=TIME] [calm=TIME] [may-crash=NODE,...] [strategy=swarm|rounds] [shrink=true|false|faults] [workers=N] [tolerated=yes]',
   says: 'Simulates many random runs from the current state, each with its own faults up to these limits (0 disables a fault; inside is the probability of a crash inside a handler). After the last fault, the nodes get 5 s to recover, or the time in calm. A counterexample is shrunk before it is shown, unless shrink=false; shrink=faults removes only faults, which suits a protocol that needs accurate timeouts. With strategy=rounds, each run isolates one leader after another, which finds bugs that need several leader changes. Workers run seeds in parallel and do not affect the result.',
   example: 'fuzz AC1 seeds=500 loss=0.1',
   manualEntries: {

@@ -1,7 +1,7 @@
 /** The `help` command, which lists all commands, or explains a command, a function or a protocol. */
 
-import { data, prose, sentence } from '../../base/localizableText.ts'
-import { linesView, plain, toned, type View } from '../../base/view.ts'
+import { data, prose, sentence } from '../../base/text/localizableText.ts'
+import { linesView, plain, toned, type View } from '../../base/views/view.ts'
 import type { Protocol } from '../../world/model.ts'
 import { FUNCTION_NAMES, functionHelp } from '../functionHelp.ts'
 import { ScenarioProblem } from '../problem.ts'
@@ -21,7 +21,6 @@ export const help: Command = {
     if (words[0] === undefined || words[0].text === 'all') {
       const view: View = {
         kind: 'table',
-        prose: 'descriptions',
         columns: ['command', 'does'],
         rows: commands.map((c) => [{ text: c.name, tone: 'strong' }, { text: c.says }]),
       }

@@ -3,7 +3,7 @@
 import type { Json } from '../../base/canonical.ts'
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { attempt } from '../../base/errors.ts'
-import { sentence } from '../../base/localizableText.ts'
+import { sentence } from '../../base/text/localizableText.ts'
 import { HistoryProblem } from '../../history/history.ts'
 import { EXPECTED_PAIR, type HistoryEvent, historyOfEvents } from '../../history/read.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'

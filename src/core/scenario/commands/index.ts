@@ -2,6 +2,7 @@
 import type { Fault } from '../../world/choiceKinds.ts'
 import type { Command } from '../session.ts'
 import { branch, load, replay, save } from './branches.ts'
+import { byzantine } from './byzantine.ts'
 import { hint, reset, solution } from './challengeHelp.ts'
 import { check, explore } from './checkAndExplore.ts'
 import { client } from './client.ts'
@@ -24,7 +25,6 @@ import { simulate } from './simulate.ts'
 import { situation } from './situation.ts'
 import { back, fire, goto, run, step } from './time.ts'
 import { token } from './token.ts'
-import { traitor } from './traitor.ts'
 import { watch } from './watch.ts'
 
 /** The commands that inject and repair each fault. */
@@ -37,8 +37,8 @@ const FAULT_COMMANDS: { readonly [fault in Fault]: readonly Command[] } = {
   pause: [pause, resume],
   cut: [partition, heal],
   clock: [clock],
-  traitor: [traitor],
-  // The `traitor` command also tells the lies.
+  traitor: [byzantine],
+  // The `byzantine` command also tells the lies.
   lie: [],
 }
 

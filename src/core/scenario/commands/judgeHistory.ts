@@ -1,8 +1,8 @@
 /** The `judge` command, which checks a recorded or manually entered history against consistency models. */
 
 import { catchError } from '../../base/errors.ts'
-import { label, sentence } from '../../base/localizableText.ts'
-import type { TableCell, View } from '../../base/view.ts'
+import { label, sentence } from '../../base/text/localizableText.ts'
+import type { TableCell, View } from '../../base/views/view.ts'
 import { historyView } from '../../draw/history.ts'
 import { CUT_SHORT } from '../../draw/inspect.ts'
 import { type History, HistoryProblem } from '../../history/history.ts'

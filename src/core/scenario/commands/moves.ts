@@ -1,7 +1,7 @@
 /** Lists the possible moves, each with the command that selects it by number. */
 
-import { data, sentence } from '../../base/localizableText.ts'
-import { type Line, linesView, summaryView, toned, type View } from '../../base/view.ts'
+import { data, sentence } from '../../base/text/localizableText.ts'
+import { type Line, linesView, toned, type View } from '../../base/views/view.ts'
 import { labelOf } from '../../draw/labels.ts'
 import { timerLabel } from '../../draw/moveLabels.ts'
 import { lineWidth, padLine } from '../../draw/wrap.ts'
@@ -24,7 +24,7 @@ export function movesView(session: Session): View {
     const isBlocked = apply(model, session.world, move).kind === 'refused'
     return isBlocked ? toned('dim', sentence`${text} (blocked)`) : toned('plain', data(text))
   })
-  if (lines.length === 0) return summaryView(toned('dim', 'No message is in flight, and no timer is armed.'))
+  if (lines.length === 0) return linesView(toned('dim', 'No message is in flight, and no timer is armed.'))
   return linesView(...(lines.length > MAX_SINGLE ? pairLines(lines) : lines))
 }
 

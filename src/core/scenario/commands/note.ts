@@ -1,6 +1,6 @@
 /** Produces a short summary of the steps that a command took. */
 
-import { data, joined, type LocalizableText, prose, sentence } from '../../base/localizableText.ts'
+import { data, joined, type LocalizableText, prose, sentence } from '../../base/text/localizableText.ts'
 import { labelOf, messageLabel, outputLabel } from '../../draw/labels.ts'
 import { brief } from '../../draw/state.ts'
 import { withoutHiddenFields } from '../../node/hiddenField.ts'

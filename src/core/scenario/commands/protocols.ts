@@ -1,7 +1,7 @@
 /** The `protocols` command, which lists the protocols that `cluster` can start. */
 
-import { sentence } from '../../base/localizableText.ts'
-import { linesView, toned, type View } from '../../base/view.ts'
+import { sentence } from '../../base/text/localizableText.ts'
+import { linesView, toned, type View } from '../../base/views/view.ts'
 import type { Protocol } from '../../world/model.ts'
 import { ScenarioProblem } from '../problem.ts'
 import { type Command, NOTHING } from '../session.ts'
@@ -35,7 +35,7 @@ export const protocols: Command = {
         sentence`no protocol mentions "${word.text}"; type protocols for all of them`,
         nearest(word.text, names),
       )
-    const view: View = { kind: 'table', prose: 'descriptions', columns: ['protocol', 'description'], rows }
+    const view: View = { kind: 'table', columns: ['protocol', 'description'], rows }
     return { ...NOTHING, view, note: 'help NAME lists the parameters of a protocol' }
   },
   complete: (session, before) => (before.length === 0 ? session.protocols.map(({ name }) => name) : []),

@@ -1,7 +1,7 @@
 /** The `request` command, which sends a client request to a node. */
 
 import type { Json } from '../../base/canonical.ts'
-import { sentence } from '../../base/localizableText.ts'
+import { sentence } from '../../base/text/localizableText.ts'
 import { requestBody } from '../../world/protocol.ts'
 import { requireHandler } from '../../world/strictModel.ts'
 import { ScenarioProblem } from '../problem.ts'

@@ -1,7 +1,8 @@
 /** The `show` command, which displays one aspect of the current run. */
 
-import { data, label } from '../../base/localizableText.ts'
-import { linesView, plain, type View } from '../../base/view.ts'
+import { currentSetting } from '../../../migrations/scenario/formerWords.ts'
+import { data, label } from '../../base/text/localizableText.ts'
+import { linesView, plain, type View } from '../../base/views/view.ts'
 import { clusterViewOf, clusterWithRing } from '../../draw/clusterView.ts'
 import { brief, stateView, wireView } from '../../draw/state.ts'
 import { withoutHiddenFields } from '../../node/hiddenField.ts'
@@ -32,13 +33,11 @@ const VIEWS: { readonly [what: string]: (session: Session) => View } = {
   history: historyView,
   properties: (session) => ({
     kind: 'table',
-    prose: 'descriptions',
     columns: ['property', 'says'],
     rows: session.current.model.properties.map((p) => [{ text: p.name, tone: 'strong' }, { text: p.says }]),
   }),
   choices: (session) => ({
     kind: 'lines',
-    prose: 'choices',
     lines: choices(session.current.model, session.world, FAULT_FREE).map((one) => plain(choiceSentence(one))),
   }),
   costs: costsView,
@@ -73,7 +72,7 @@ export const show: Command = {
   shorthands: `${PICTURE_HELP} show code NAME inline prints the code as this cluster runs it, and show code NAME steps lists its steps, for Raft with the paper's numbers.`,
   reads: (words) => pictureWords(words) ?? { timeline: 3, code: 3, flaw: 2 }[words[0]?.text ?? ''] ?? 1,
   run(session, words) {
-    const topic = words[0]?.text === 'wire' ? { ...words[0], text: 'network' } : words[0]
+    const topic = words[0] && { ...words[0], text: currentSetting(words[0].text) }
     const what = topic === undefined ? 'timeline' : oneOf(topic, TOPICS, 'thing to show')
     session.current
     const fromMs = what === 'timeline' ? startTimeMs(words) : undefined
@@ -128,7 +127,7 @@ function diskView(session: Session): View {
       ]
     })
   })
-  return { kind: 'table', prose: 'headings', columns: ['node', 'key', 'value', ''], rows }
+  return { kind: 'table', columns: ['node', 'key', 'value', ''], rows }
 }
 
 function historyView(session: Session): View {
@@ -140,7 +139,7 @@ function historyView(session: Session): View {
       { text: op.outcome === 'open' ? 'no response yet' : op.outcome },
       data(op.answer === null ? '' : bodyText(op.answer as never)),
     ])
-  return { kind: 'table', prose: 'headings', columns: ['client', 'asked', 'outcome', 'answer'], rows }
+  return { kind: 'table', columns: ['client', 'asked', 'outcome', 'answer'], rows }
 }
 
 /**
@@ -162,7 +161,6 @@ function costsView(session: Session): View {
   const total = (column: number) => String(rows.reduce((sum, row) => sum + Number(row[column]!.text), 0))
   return {
     kind: 'table',
-    prose: 'headings',
     columns: ['node', 'messages sent', 'forced writes'],
     rows: [...rows, [{ ...label('all'), tone: 'dim' }, { text: total(1) }, { text: total(2) }]],
   }

@@ -1,5 +1,5 @@
 /** The `show code` and `show flaw` commands, which quote the source of the cluster's protocol. */
-import { linesView, type View } from '../../base/view.ts'
+import { linesView, type View } from '../../base/views/view.ts'
 import { handlersOf } from '../../node/step.ts'
 import type { RuleOverride } from '../../world/model.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
@@ -30,7 +30,7 @@ export function variantView(session: Session, [topic, name]: readonly Word[]): V
     kind: 'stack',
     views: [
       linesView(`This cluster uses no faulty rule. To see one, type "show flaw ${first}".`),
-      { kind: 'table', prose: 'descriptions', columns: ['variant', 'bug'], rows },
+      { kind: 'table', columns: ['variant', 'bug'], rows },
     ],
   }
 }

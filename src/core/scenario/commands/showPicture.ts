@@ -1,10 +1,10 @@
 /** The forms of `show` that draw a picture of state, and `explore`'s `show=KIND`. */
 
 import { catchError } from '../../base/errors.ts'
-import { sentence } from '../../base/localizableText.ts'
-import type { StatePicture, StatePictureView } from '../../base/statePicture.ts'
+import { sentence } from '../../base/text/localizableText.ts'
 import type { Verdict } from '../../base/verdict.ts'
-import { linesView, toned, type View } from '../../base/view.ts'
+import type { StatePicture, StatePictureView } from '../../base/views/statePicture.ts'
+import { linesView, toned, type View } from '../../base/views/view.ts'
 import { fieldNames, fieldsPicture } from '../../draw/pictures/fieldsPicture.ts'
 import { logsPicture } from '../../draw/pictures/logsPicture.ts'
 import { type NamedState, PictureProblem, type RecordedRun } from '../../draw/pictures/recordedRun.ts'

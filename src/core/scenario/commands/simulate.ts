@@ -8,8 +8,8 @@ import {
   type LocalizableText,
   prose,
   sentence,
-} from '../../base/localizableText.ts'
-import { plain, summaryView, type View } from '../../base/view.ts'
+} from '../../base/text/localizableText.ts'
+import { linesView, plain, type View } from '../../base/views/view.ts'
 import { dueInOrder } from '../../run/due.ts'
 import { randomRequests } from '../../run/fuzz/swarm.ts'
 import { simulate as simulateModel } from '../../run/simulate/simulate.ts'
@@ -84,7 +84,7 @@ export const simulate: Command = {
       )
     const isAtStart = session.current.moments.length === 0
     for (const choice of run.trace) session.take(choice)
-    const counts = summaryView(
+    const counts = linesView(
       plain(
         summary(
           isAtStart ? run.first.wire.length : 0,

@@ -1,5 +1,5 @@
 /** The `situation` command, which advances to a named state where the protocol is known to be fragile. */
-import { sentence } from '../../base/localizableText.ts'
+import { sentence } from '../../base/text/localizableText.ts'
 import { enter } from '../../world/situation.ts'
 import { ScenarioProblem } from '../problem.ts'
 import { type Command, NOTHING, type Session } from '../session.ts'

@@ -1,5 +1,5 @@
 /** The `run`, `step`, `fire`, `back` and `goto` commands, which move forward and backward in time. */
-import { sentence } from '../../base/localizableText.ts'
+import { sentence } from '../../base/text/localizableText.ts'
 import { applyNextDue } from '../../run/due.ts'
 import { playNext } from '../../run/playback.ts'
 import type { Choice } from '../../world/choice.ts'
@@ -23,8 +23,7 @@ type Scheduler = typeof playNext
 
 export const run: Command = {
   name: 'run',
-  usage: 'run TIME | run until OUTPUT [within TIME]',
-  newerUsage: `[${RANDOM_PICKS}]`,
+  usage: `run TIME | run until OUTPUT [within TIME] [${RANDOM_PICKS}]`,
   says: 'Advances time, delivering messages and firing timers as they become due. Stops after the given time, or at the first output of the given type.',
   shorthands:
     'Without a time, it runs for 500ms. run until reply=TYPE stops when a client receives that reply. When a node makes a random choice, run takes the first option. Add pick=random to draw one from the seed.',

@@ -1,7 +1,7 @@
 /** The `watch` command as text. Without a time, the interactive prompts open the debugger instead. */
 
-import { type LocalizableText, sentence } from '../../base/localizableText.ts'
-import { linesView, plain, toned, type View } from '../../base/view.ts'
+import { type LocalizableText, sentence } from '../../base/text/localizableText.ts'
+import { linesView, plain, toned, type View } from '../../base/views/view.ts'
 import { changeSentences } from '../../draw/clusterSentences.ts'
 import { clusterViewOf, clusterWithRing } from '../../draw/clusterView.ts'
 import { alarmOf, playNext } from '../../run/playback.ts'

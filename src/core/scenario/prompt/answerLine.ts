@@ -4,8 +4,8 @@
  */
 
 import { catchError } from '../../base/errors.ts'
-import { type LocalizableText, sentence } from '../../base/localizableText.ts'
-import { linesView, toned, type View } from '../../base/view.ts'
+import { type LocalizableText, sentence } from '../../base/text/localizableText.ts'
+import { linesView, toned, type View } from '../../base/views/view.ts'
 import { ProblemInProtocol, ScenarioProblem } from '../problem.ts'
 import { findCommand, NOTHING, type Result, type Run, type Session } from '../session.ts'
 import { splitWords, textsOf } from '../words.ts'

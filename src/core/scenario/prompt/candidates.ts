@@ -1,5 +1,5 @@
 /** Lists the lines that a search for offers chooses from, each with its keywords. */
-import { type LocalizableText, prose, sentence } from '../../base/localizableText.ts'
+import { type LocalizableText, prose, sentence } from '../../base/text/localizableText.ts'
 import { examplesOf } from '../examples.ts'
 import type { Offer } from '../problem.ts'
 import { findCommand, type Run, type Session } from '../session.ts'

@@ -2,8 +2,8 @@
 
 import { canonicalText, type Json } from '../../base/canonical.ts'
 import { catchError } from '../../base/errors.ts'
-import { data, prose, sentence } from '../../base/localizableText.ts'
-import { type Line, linesView, plain, toned } from '../../base/view.ts'
+import { data, prose, sentence } from '../../base/text/localizableText.ts'
+import { type Line, linesView, plain, toned } from '../../base/views/view.ts'
 import { parcelOf } from '../../world/choice.ts'
 import { CLUSTER_WORDS } from '../commands/cluster.ts'
 import { noteOf } from '../commands/note.ts'
@@ -20,7 +20,7 @@ export function settingsIn(line: string, { run }: Session): string[] | null {
     .split(/\s+/)
   if (run === null) return null
   const { protocol, cluster } = run.model
-  const names = [...Object.keys(protocol.params ?? {}), ...CLUSTER_WORDS, 'network', 'timing']
+  const names = [...Object.keys(protocol.params ?? {}), ...CLUSTER_WORDS, 'timing']
   const isSetting = (word: string): boolean => {
     const [, name = '', field] = /^([\w-]+)(\.\w+)?=[^=>]/.exec(word) ?? []
     return (field === undefined ? names : ['rule', ...cluster.names]).includes(name)

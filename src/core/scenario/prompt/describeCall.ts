@@ -1,7 +1,7 @@
 /** Says what became of a verb's request: the messages that it caused, and then its reply or what it waits for. */
 import { canonicalText, type Json } from '../../base/canonical.ts'
-import { type LocalizableText, label, sentence } from '../../base/localizableText.ts'
-import { type Line, toned } from '../../base/view.ts'
+import { type LocalizableText, label, sentence } from '../../base/text/localizableText.ts'
+import { type Line, toned } from '../../base/views/view.ts'
 import { pictureOf } from '../../draw/clusterView.ts'
 import type { StepRecord } from '../../world/draft.ts'
 import type { Envelope } from '../../world/world.ts'

@@ -1,6 +1,6 @@
 /** Gives commands that have already been played the rows that a prompt prints, such as those of a notebook's cell. */
-import { data } from '../../base/localizableText.ts'
-import { type Line, toned } from '../../base/view.ts'
+import { data } from '../../base/text/localizableText.ts'
+import { type Line, toned } from '../../base/views/view.ts'
 import { REPLACES_RUN, REWINDS } from '../script.ts'
 import type { Result, Run, Session } from '../session.ts'
 import { describeCall, drawOpenRequest } from './describeCall.ts'

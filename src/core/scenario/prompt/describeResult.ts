@@ -1,6 +1,6 @@
 /** Gives a command of the scenario language the answer that a person at a prompt needs. */
-import { data, type LocalizableText, prose, sentence } from '../../base/localizableText.ts'
-import { type Line, linesView, plain, toned, type View } from '../../base/view.ts'
+import { data, type LocalizableText, prose, sentence } from '../../base/text/localizableText.ts'
+import { type Line, linesView, plain, toned, type View } from '../../base/views/view.ts'
 import { noteOf } from '../commands/note.ts'
 import type { Result, Run, Session } from '../session.ts'
 import { splitWords } from '../words.ts'

@@ -1,6 +1,6 @@
 /** Says what happened in the steps that one line has taken. */
-import { sentence } from '../../base/localizableText.ts'
-import { type Line, toned } from '../../base/view.ts'
+import { sentence } from '../../base/text/localizableText.ts'
+import { type Line, toned } from '../../base/views/view.ts'
 import { dueInOrder } from '../../run/due.ts'
 import type { Run, Session } from '../session.ts'
 import { chooseRows, countRows, drawRows, MAX_ROWS } from './eventRows.ts'

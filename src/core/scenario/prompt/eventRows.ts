@@ -1,8 +1,8 @@
 /** Chooses the few events that tell the most, and lays them out, one to a row. */
 
-import { inEnglish } from '../../base/language.ts'
-import { data, type LocalizableText, sentence } from '../../base/localizableText.ts'
-import { type Line, plain, toned } from '../../base/view.ts'
+import { inEnglish } from '../../base/text/language.ts'
+import { data, type LocalizableText, sentence } from '../../base/text/localizableText.ts'
+import { type Line, plain, toned } from '../../base/views/view.ts'
 import { wrapSpans } from '../../draw/wrap.ts'
 import { fitWords } from './formatBody.ts'
 import { canShareRow, mergeWhere } from './mergeEvents.ts'

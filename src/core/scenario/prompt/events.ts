@@ -1,7 +1,7 @@
 /** Turns the steps of a run into the events that an answer can show. */
 
 import { canonicalText } from '../../base/canonical.ts'
-import { data, sentence } from '../../base/localizableText.ts'
+import { data, sentence } from '../../base/text/localizableText.ts'
 import { labelOf } from '../../draw/labels.ts'
 import type { Body } from '../../node/node.ts'
 import type { StepRecord } from '../../world/draft.ts'

@@ -1,7 +1,7 @@
 /** Lists the bugs that `break` can plant in the current protocol, and finds the one that a line names. */
 
-import { data, prose, sentence } from '../../base/localizableText.ts'
-import { linesView, plain, toned, type View } from '../../base/view.ts'
+import { data, prose, sentence } from '../../base/text/localizableText.ts'
+import { linesView, plain, toned, type View } from '../../base/views/view.ts'
 import type { RuleOverride } from '../../world/model.ts'
 import type { Offer } from '../problem.ts'
 import type { Session } from '../session.ts'

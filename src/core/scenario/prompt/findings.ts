@@ -1,7 +1,7 @@
 /** Answers `find`, and the bare `replay` that goes to the end of what a search has found. */
-import { sentence } from '../../base/localizableText.ts'
-import { ellipsize } from '../../base/text.ts'
-import { linesView, plain, toned, type View } from '../../base/view.ts'
+import { sentence } from '../../base/text/localizableText.ts'
+import { ellipsize } from '../../base/text/text.ts'
+import { linesView, plain, toned, type View } from '../../base/views/view.ts'
 import type { Session } from '../session.ts'
 import { describeSteps } from './describeSteps.ts'
 import { planViolationSearch } from './findViolation.ts'

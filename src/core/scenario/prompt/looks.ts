@@ -1,7 +1,7 @@
 /** Answers the questions that only the prompt has: who leads, and why something happened. */
 
-import { joined, label, sentence } from '../../base/localizableText.ts'
-import { type Line, linesView, plain, toned, type View } from '../../base/view.ts'
+import { joined, label, sentence } from '../../base/text/localizableText.ts'
+import { type Line, linesView, plain, toned, type View } from '../../base/views/view.ts'
 import { leadersOf, pictureOf } from '../../draw/clusterView.ts'
 import type { StepRecord } from '../../world/draft.ts'
 import type { Run } from '../session.ts'

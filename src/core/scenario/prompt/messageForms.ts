@@ -1,7 +1,7 @@
 /** Lists the messages in flight, and finds the ones that a line such as `drop ann->bob` means. */
 import { catchError } from '../../base/errors.ts'
-import { data, sentence } from '../../base/localizableText.ts'
-import { linesView, plain, type TableCell, toned, type View } from '../../base/view.ts'
+import { data, sentence } from '../../base/text/localizableText.ts'
+import { linesView, plain, type TableCell, toned, type View } from '../../base/views/view.ts'
 import { applyNextDue } from '../../run/due.ts'
 import type { Envelope } from '../../world/world.ts'
 import { isMoveNumber, matchingMessages, numberingOrder } from '../commands/messages.ts'

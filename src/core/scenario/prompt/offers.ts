@@ -1,5 +1,5 @@
 /** Chooses the few lines that are worth typing next. Each runs as it stands. */
-import { type LocalizableText, prose, sentence } from '../../base/localizableText.ts'
+import { type LocalizableText, prose, sentence } from '../../base/text/localizableText.ts'
 import { applyNextDue } from '../../run/due.ts'
 import type { Offer } from '../problem.ts'
 import type { Run, Session } from '../session.ts'

@@ -1,8 +1,8 @@
 /** Describes the results that no answer may leave out: the replies that clients got, and violations. */
 
-import { data, prose, sentence } from '../../base/localizableText.ts'
 import type { Operation } from '../../base/operation.ts'
-import { type Line, plain, toned } from '../../base/view.ts'
+import { data, prose, sentence } from '../../base/text/localizableText.ts'
+import { type Line, plain, toned } from '../../base/views/view.ts'
 import type { Body } from '../../node/node.ts'
 import { alarmOf } from '../../run/playback.ts'
 import type { StepRecord } from '../../world/draft.ts'

@@ -1,5 +1,5 @@
 /** Reads a line that uses a verb: `[send] [NODE] VERB [VALUE | FIELD=VALUE]... [at NODE]`. */
-import { type LocalizableText, sentence } from '../../base/localizableText.ts'
+import { type LocalizableText, sentence } from '../../base/text/localizableText.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import type { Run, Session } from '../session.ts'
 import { endOf, setting, textsOf } from '../words.ts'

@@ -1,6 +1,6 @@
 /** Translates a call of a verb into the scenario commands that send its request and wait for the reply. */
 import { canonicalText } from '../../base/canonical.ts'
-import { sentence } from '../../base/localizableText.ts'
+import { sentence } from '../../base/text/localizableText.ts'
 import { applyNextDue } from '../../run/due.ts'
 import type { StepRecord } from '../../world/draft.ts'
 import { awaitedAt } from '../awaitable.ts'

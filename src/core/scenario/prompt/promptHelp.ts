@@ -1,7 +1,8 @@
 /** Explains what a prompt accepts besides commands: the cluster's verbs, and its own few words. */
-import { data, type LocalizableText, prose, sentence } from '../../base/localizableText.ts'
+
 import { ownValue } from '../../base/ownValue.ts'
-import { type Line, linesView, plain, toned, type View } from '../../base/view.ts'
+import { data, type LocalizableText, prose, sentence } from '../../base/text/localizableText.ts'
+import { type Line, linesView, plain, toned, type View } from '../../base/views/view.ts'
 import type { Session } from '../session.ts'
 import { countRows, MAX_ROWS } from './eventRows.ts'
 import { formatValue } from './formatBody.ts'

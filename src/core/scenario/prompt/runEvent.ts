@@ -1,5 +1,5 @@
 /** Defines what one row of an answer stands for. */
-import type { LocalizableText } from '../../base/localizableText.ts'
+import type { LocalizableText } from '../../base/text/localizableText.ts'
 import type { StepRecord } from '../../world/draft.ts'
 
 export interface RunEvent {

@@ -1,7 +1,7 @@
 /** Answers a line that we don't understand with the few that come closest, by searching descriptions and keywords. */
 import { catchError } from '../../base/errors.ts'
-import { sentence } from '../../base/localizableText.ts'
-import { editDistance } from '../../base/text.ts'
+import { sentence } from '../../base/text/localizableText.ts'
+import { editDistance } from '../../base/text/text.ts'
 import { examplesOf } from '../examples.ts'
 import { type Offer, ScenarioProblem } from '../problem.ts'
 import { effectOf, findCommand, type Session } from '../session.ts'

@@ -1,7 +1,8 @@
 /** Finds what a line means that the scenario language rejects. It changes nothing, and only plans. */
-import { prose, sentence } from '../../base/localizableText.ts'
+import { currentSetting } from '../../../migrations/scenario/formerWords.ts'
 import { ownValue } from '../../base/ownValue.ts'
-import { linesView, plain, toned, type View } from '../../base/view.ts'
+import { prose, sentence } from '../../base/text/localizableText.ts'
+import { linesView, plain, toned, type View } from '../../base/views/view.ts'
 import { type Offer, ScenarioProblem, type Word } from '../problem.ts'
 import type { Result, Session } from '../session.ts'
 import { splitWords, textsOf } from '../words.ts'
@@ -136,7 +137,7 @@ function translateLook(session: Session, texts: readonly string[]): Translation 
 /** Two topics have a view that suits a prompt better than the released one. */
 function translateTopic(session: Session, topic: string): Translation {
   const commands = [`show ${topic}`]
-  if (topic === 'network' || topic === 'wire') return { commands, describe: () => showMessages(session) }
+  if (currentSetting(topic ?? '') === 'network') return { commands, describe: () => showMessages(session) }
   if (topic !== 'state') return { commands }
   const run = session.current
   const views = run.model.cluster.names.map((node) => showNode(run, node))

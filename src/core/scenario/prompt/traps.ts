@@ -1,7 +1,8 @@
 /** Recognizes released lines that don't do what they seem to. They keep their meaning, so a screen can only say so. */
-import { type LocalizableText, sentence } from '../../base/localizableText.ts'
+
 import { ownValue } from '../../base/ownValue.ts'
-import type { View } from '../../base/view.ts'
+import { type LocalizableText, sentence } from '../../base/text/localizableText.ts'
+import type { View } from '../../base/views/view.ts'
 import type { Envelope } from '../../world/world.ts'
 import type { Offer } from '../problem.ts'
 import type { Result, Session } from '../session.ts'

@@ -1,8 +1,8 @@
 /** Shows a node's variables, and those that a step has changed. */
 import type { Json, Value } from '../../base/canonical.ts'
-import { data, joined, label, sentence } from '../../base/localizableText.ts'
-import { ellipsize } from '../../base/text.ts'
-import { linesView, plain, toned, type View } from '../../base/view.ts'
+import { data, joined, label, sentence } from '../../base/text/localizableText.ts'
+import { ellipsize } from '../../base/text/text.ts'
+import { linesView, plain, toned, type View } from '../../base/views/view.ts'
 import { pictureOf } from '../../draw/clusterView.ts'
 import { diskFacts, memoryFacts, type StateFact } from '../../draw/state.ts'
 import { withoutHiddenFields } from '../../node/hiddenField.ts'

@@ -1,6 +1,6 @@
 /** Answers a bare `check` on a screen: in one line if all is well, and otherwise with what is violated. */
-import { type LocalizableText, listed, prose, sentence } from '../../base/localizableText.ts'
-import { type Line, linesView, plain, toned, type View } from '../../base/view.ts'
+import { type LocalizableText, listed, prose, sentence } from '../../base/text/localizableText.ts'
+import { type Line, linesView, plain, toned, type View } from '../../base/views/view.ts'
 import { judgeState } from '../../run/explore/evaluateProperties.ts'
 import type { AnyProperty } from '../../world/property.ts'
 import { defaultProperties } from '../../world/protocol.ts'

@@ -1,6 +1,6 @@
 /** Builds the arguments of a predicate, which record what it reads. It only gets copies, so it can't change a node. */
 import type { Value } from '../../base/canonical.ts'
-import { deepCopy } from '../../base/structuralSharing.ts'
+import { deepCopy } from '../../base/state/structuralSharing.ts'
 import { strictCopy, strictPrototype, suggestion } from '../../node/strictData.ts'
 import type { Cluster } from '../property.ts'
 import { fieldsOf, type Mirror, type Read, valueAt } from './mirror.ts'

@@ -1,6 +1,6 @@
 /** Turns a predicate over the nodes' states into an ordinary property, whose fold is a mirror of those states. */
 import { canonicalText, type Value } from '../../base/canonical.ts'
-import { data, joined, type LocalizableText, sentence } from '../../base/localizableText.ts'
+import { data, joined, type LocalizableText, sentence } from '../../base/text/localizableText.ts'
 import { type AnyProperty, type Cluster, type Judge, type Obligation, property } from '../property.ts'
 import { evaluate } from './evaluate.ts'
 import { type Mirror, type Read, type Reading, valueAt } from './mirror.ts'

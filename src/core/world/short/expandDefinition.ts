@@ -1,6 +1,6 @@
 /** Fills in the defaults of a short definition, and turns its predicates into properties. */
 import { isRecord } from '../../base/collections.ts'
-import { editDistance } from '../../base/text.ts'
+import { editDistance } from '../../base/text/text.ts'
 import { bodyText } from '../choice.ts'
 import { stateProperty } from '../invariants/stateProperty.ts'
 import type { Parameter, ProtocolDefinition } from '../model.ts'
@@ -8,7 +8,7 @@ import { checkDefinition, checkRoles } from './checkDefinition.ts'
 import type { ShortDefinition } from './shortDefinition.ts'
 
 /**
- * Any other definition gets no new defaults or errors, because released protocols have that form. A misspelled
+ * Any other definition has the long form, without the short form's defaults and errors. A misspelled
  * `invariants` or `eventually` counts too, so that it is reported.
  */
 export function isShort(definition: { readonly roles?: unknown; readonly strict?: unknown }): boolean {

@@ -1,7 +1,7 @@
 /** Lists the example notebooks that come with the program, and copies one to a workspace. */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { currentLanguage } from '../../../core/base/language.ts'
+import { currentLanguage } from '../../../core/base/text/language.ts'
 import { packageRoot } from '../../../host/files/packageRoot.ts'
 import { tryReadText } from '../../../host/files/tryRead.ts'
 import { createFile } from './markdownFile.ts'

@@ -1,5 +1,5 @@
 /** Builds the output of `show code NAME inline` and `show code NAME steps`. */
-import { type Line, linesView, plain, type Tone, toned, type View } from '../../../core/base/view.ts'
+import { type Line, linesView, plain, type Tone, toned, type View } from '../../../core/base/views/view.ts'
 import { highlight } from '../../../core/draw/markdown/highlight.ts'
 import { wrapSpans } from '../../../core/draw/wrap.ts'
 import type { Section } from '../../../core/protocols/shared/figure.ts'

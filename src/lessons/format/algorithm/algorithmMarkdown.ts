@@ -1,7 +1,7 @@
 /** Writes a card as Markdown. */
 
-import type { Algorithm } from '../../../core/base/algorithm.ts'
-import { t } from '../../../core/base/language.ts'
+import { t } from '../../../core/base/text/language.ts'
+import type { Algorithm } from '../../../core/base/views/algorithm.ts'
 import { namedText, type ShownLine, wholeBlocks } from '../../../core/draw/algorithm/algorithmAtStep.ts'
 import { coreOf, partSentence } from '../../../core/draw/algorithm/algorithmParts.ts'
 import { conventionsNote, footnotesOf } from '../../../core/draw/algorithm/algorithmWords.ts'

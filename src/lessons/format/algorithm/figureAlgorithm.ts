@@ -1,5 +1,5 @@
 /** Decides which card a figure shows, and the lines on which its switches sit. */
-import type { Algorithm } from '../../../core/base/algorithm.ts'
+import type { Algorithm } from '../../../core/base/views/algorithm.ts'
 import type { FigureAlgorithm } from '../../../core/draw/algorithm/algorithmAtStep.ts'
 import { figureSpecOf } from '../figure/figureSpec.ts'
 import { cellsOf, type Lesson, type RunCell } from '../lesson.ts'

@@ -1,7 +1,7 @@
 /** Pairs the figures of a lesson with its algorithm cards, and their controls with the cards' lines. */
-import { formerTexts } from '../../../compat/cards/releasedLines.ts'
-import { type Algorithm, type AlgorithmLine, linesOfVariant } from '../../../core/base/algorithm.ts'
-import { t } from '../../../core/base/language.ts'
+
+import { t } from '../../../core/base/text/language.ts'
+import { type Algorithm, type AlgorithmLine, linesOfVariant } from '../../../core/base/views/algorithm.ts'
 import type { Control } from '../figure/controls.ts'
 import { CORRECT, wordsOf } from '../figure/parseControls.ts'
 import { parseDraw } from '../figure/parseDraw.ts'
@@ -11,10 +11,7 @@ export function algorithmsOf(lesson: Lesson): AlgorithmCell[] {
   return cellsOf(lesson).filter((cell) => cell.kind === 'algorithm')
 }
 
-/**
- * Pairs the author's text of each numbered line of a lesson's cards with a quotation that can stand alone. A line that
- * was reworded after a release is also listed under its former text.
- */
+/** Pairs the author's text of each numbered line of a lesson's cards with a quotation that can stand alone. */
 export function cardQuotations(lesson: Lesson): (readonly [original: string, quotation: string])[] {
   return algorithmsOf(lesson)
     .flatMap(({ algorithm }) => algorithm.blocks)
@@ -22,13 +19,12 @@ export function cardQuotations(lesson: Lesson): (readonly [original: string, quo
       lines.flatMap(({ number, text, original = text }) =>
         number === null
           ? []
-          : [original, ...formerTexts(lesson.id, original)].map(
-              (written) =>
-                [
-                  written,
-                  t('line {number} ({heading}): {text}', { number, heading: heading.text, text }),
-                ] as const,
-            ),
+          : [
+              [
+                original,
+                t('line {number} ({heading}): {text}', { number, heading: heading.text, text }),
+              ] as const,
+            ],
       ),
     )
 }

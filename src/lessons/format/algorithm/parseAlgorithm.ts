@@ -6,7 +6,7 @@ import {
   CALL_VERBS,
   EFFECT_VERBS,
   type Evidence,
-} from '../../../core/base/algorithm.ts'
+} from '../../../core/base/views/algorithm.ts'
 import { nearest } from '../../../core/scenario/words.ts'
 import { CellProblem } from '../cellProblem.ts'
 

@@ -33,7 +33,7 @@ const FREE_TEXT = /^\s*(?:(?:hint|solved|move):|(?:again|options|ask|setup|until
 export function stripCellComments(kind: string, text: string): string {
   const sections = Object.hasOwn(SECTIONS, kind) ? SECTIONS[kind]! : []
   return text
-    .split(/(\n---- *(?:\n|$))/)
+    .split(/(\n----(?: +\d+\.\d+)? *(?:\n|$))/)
     .map((piece, i) => {
       const language = sections[i / 2]
       if (language === undefined) return piece

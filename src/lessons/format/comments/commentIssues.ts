@@ -11,8 +11,7 @@ export function commentIssues(file: string, source: string): LessonIssue[] {
     .filter(({ dialect }) => dialect !== null)
     .slice(0, MAX_PER_FILE)
     .map(({ from, dialect }) =>
-      new IssueReporter(file).since(
-        7,
+      new IssueReporter(file).issue(
         rowAt(text, from) + 1,
         'markdown',
         `this is a comment in the syntax of ${dialect}, so it is left out`,

@@ -1,6 +1,6 @@
 /** Removes an author's comments from a file that is about to be published. */
 import { extname } from 'node:path'
-import { FRONT_MATTER } from '../../../core/base/frontMatter.ts'
+import { FRONT_MATTER } from '../../../core/base/formats/frontMatter.ts'
 import { stripYamlComments } from '../../../core/base/yaml/stripYamlComments.ts'
 import { dropComments, stripComments } from '../../../core/draw/markdown/comments.ts'
 import { lexBlocks } from '../../../core/draw/markdown/lexer.ts'

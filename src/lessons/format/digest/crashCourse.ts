@@ -1,5 +1,5 @@
 /** Lists the topics that interviewers ask about most, in the order for someone who knows none of them. */
-import type { Topic } from '../parsePaths.ts'
+import type { Topic } from '../course/parsePaths.ts'
 
 export const CRASH_COURSE: readonly Topic[] = [
   {

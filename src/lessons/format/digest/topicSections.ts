@@ -1,14 +1,14 @@
 /** Resolves a topic of the crash course into what a learner reads: definitions, sections and interview questions. */
-import { t } from '../../../core/base/language.ts'
-import { originalLesson } from '../course.ts'
+import { t } from '../../../core/base/text/language.ts'
+import { originalLesson } from '../course/course.ts'
+import type { Topic } from '../course/parsePaths.ts'
 import { readGlossary, type Term } from '../glossary.ts'
-import { plainHeading } from '../headings.ts'
+import { termLabel } from '../language/termLabel.ts'
+import { translator } from '../language/translator.ts'
 import type { Lesson, Part } from '../lesson.ts'
 import { exactMinutes } from '../lessonMinutes.ts'
-import { findHeading, sectionParts, takeawaysOf } from '../mainLine.ts'
-import type { Topic } from '../parsePaths.ts'
-import { termLabel } from '../termLabel.ts'
-import { translator } from '../translator.ts'
+import { plainHeading } from '../structure/headings.ts'
+import { findHeading, sectionParts, takeawaysOf } from '../structure/mainLine.ts'
 
 export interface TopicSection {
   /** Identifies the section in a lesson's progress, in every language. */

@@ -1,7 +1,7 @@
 /** Numbers the figures of a lesson, as in `9.4`. The evidence and a learner's own cells have no number. */
 import { displayedNumber } from '../../../core/draw/markdown/lessonLinks.ts'
-import { withoutEvidence } from '../evidence.ts'
 import { isRun, type Lesson } from '../lesson.ts'
+import { withoutEvidence } from '../structure/evidence.ts'
 import { drawingsOf, replaceDrawings } from './drawings.ts'
 
 /** Every figure asks for its number, and finding the drawings means parsing the lesson's prose. */

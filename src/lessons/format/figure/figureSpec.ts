@@ -1,6 +1,6 @@
 /** Collects what the author says about a cell's figure, in the current language. */
 
-import { withCurlyQuotes } from '../../../core/base/phrasing.ts'
+import { withCurlyQuotes } from '../../../core/base/text/phrasing.ts'
 import type { Verdict } from '../../../core/base/verdict.ts'
 import type { RunCell } from '../lesson.ts'
 import { setupOf, shownSource } from '../setup.ts'

@@ -31,7 +31,7 @@ class InvalidControl extends Error {
   }
 }
 
-/** A cell with an invalid control has none, because earlier releases accepted any comment. */
+/** A cell with an invalid control has none, because any comment is valid; `audit` reports it. */
 export function parseControls(
   cell: ScenarioCell,
   lines: FigureComments['controls'],

@@ -1,5 +1,5 @@
 /** Parses a cell's `# Draw:` lines, which choose and arrange its space-time diagram. */
-import type { DrawOptions } from '../../../core/base/spaceTime.ts'
+import type { DrawOptions } from '../../../core/base/views/spaceTime.ts'
 import type { RunCell } from '../lesson.ts'
 import { figureComments } from './figureComments.ts'
 import type { ControlProblem } from './parseControls.ts'
@@ -15,7 +15,7 @@ interface ParsedDraw extends DrawOptions {
   readonly problems: readonly ControlProblem[]
 }
 
-/** An invalid item is left out, because earlier releases accepted any comment. */
+/** An invalid item is left out, because any comment is valid; `audit` reports it. */
 export function parseDraw(cell: RunCell): ParsedDraw {
   let hasAlgorithm = true
   let shape: string | null = null

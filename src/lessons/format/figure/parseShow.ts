@@ -4,7 +4,7 @@ import type { RunCell } from '../lesson.ts'
 import { figureComments } from './figureComments.ts'
 import type { ControlProblem } from './parseControls.ts'
 
-/** An invalid item is left out, because earlier releases accepted any comment. */
+/** An invalid item is left out, because any comment is valid; `audit` reports it. */
 export function parseShow(cell: RunCell): {
   readonly items: readonly ShowItem[]
   readonly problems: readonly ControlProblem[]

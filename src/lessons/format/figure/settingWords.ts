@@ -1,9 +1,9 @@
 /** Names the settings of a figure, and says what happens under them, in the current language. */
 
-import type { FigureRun } from '../../../core/base/figure.ts'
-import { t } from '../../../core/base/language.ts'
-import { andList, sentences } from '../../../core/base/phrasing.ts'
+import { t } from '../../../core/base/text/language.ts'
+import { andList, sentences } from '../../../core/base/text/phrasing.ts'
 import type { Verdict } from '../../../core/base/verdict.ts'
+import type { FigureRun } from '../../../core/base/views/figure.ts'
 import { type FigureAlgorithm, numberOfSwitch } from '../../../core/draw/algorithm/algorithmAtStep.ts'
 import type { RunCell } from '../lesson.ts'
 import { type Control, isInitial, type Setting, settingsOf } from './controls.ts'

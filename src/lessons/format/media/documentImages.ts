@@ -1,6 +1,6 @@
 /** Embeds the images of a lesson or a notebook in a document that has to be one file. */
 import { dirname } from 'node:path'
-import { t } from '../../../core/base/language.ts'
+import { t } from '../../../core/base/text/language.ts'
 import { allTokens, lex } from '../../../core/draw/markdown/lexer.ts'
 import type { Lesson, NotebookFacts } from '../lesson.ts'
 import { dataAddress, embeddedImage, findImage, isSafeDataImage } from './findImage.ts'

@@ -4,9 +4,9 @@ import { extname, join, posix, relative, sep } from 'node:path'
 import { readCourseFile } from '../../../host/files/courseFiles.ts'
 import { packageRoot } from '../../../host/files/packageRoot.ts'
 import { readPublicFile } from '../comments/fileComments.ts'
-import { currentCourse } from '../currentCourse.ts'
-import { percentDecode } from '../headings.ts'
+import { currentCourse } from '../course/currentCourse.ts'
 import { fileLink } from '../pages/fileLink.ts'
+import { percentDecode } from '../structure/headings.ts'
 import { svgHazard } from './svgHazard.ts'
 
 export interface Image {

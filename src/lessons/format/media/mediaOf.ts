@@ -7,8 +7,8 @@ import { isFormula } from '../../../core/draw/media/formulaSyntax.ts'
 import { typeset } from '../../../core/draw/media/typeset.ts'
 import type { Cell, Lesson } from '../lesson.ts'
 import { modelAnswer } from '../modelAnswer.ts'
-import { markdownOf, outlineOf } from '../outline.ts'
 import type { IssueReporter, LessonIssue } from '../rules/lessonIssue.ts'
+import { markdownOf, outlineOf } from '../structure/outline.ts'
 import { findImage, type Image, type ImageProblem } from './findImage.ts'
 import { unsupportedIn } from './unsupportedMarkdown.ts'
 
@@ -32,7 +32,6 @@ export interface MediaProblem extends ImageProblem {
   readonly from: number
   readonly earlier: number
   readonly isMinor?: boolean
-  readonly since?: number
 }
 
 interface Text {
@@ -94,9 +93,7 @@ export function mediaOf(texts: readonly Text[], folder?: string): Media {
   return { images, problems }
 }
 
-/** Reports a problem with the severity that its rule set gives it. */
 export function mediaIssue(report: IssueReporter, line: number, one: MediaProblem): LessonIssue {
-  if (one.since !== undefined) return report.since(one.since, line, one.kind, one.problem, one.remedy)
   return report[one.isMinor ? 'advice' : 'broken'](line, one.kind, one.problem, one.remedy)
 }
 
@@ -107,11 +104,8 @@ export function lineOfProblem({ raw, from, earlier }: MediaProblem, source: stri
     .slice(from - 1)
     .join('\n')
   // In a list or a quote, the lines of a token have lost their margins.
-  const words = raw
-    .trim()
-    .slice(0, 200)
-    .replace(/[^\w\s]/g, '\\$&')
-  const [found] = rest.matchAll(new RegExp(words.replace(/\s+/g, '[\\s>]+'), 'g')).drop(earlier)
+  const words = raw.trim().slice(0, 200).split(/\s+/).map(RegExp.escape)
+  const [found] = rest.matchAll(new RegExp(words.join('[\\s>]+'), 'g')).drop(earlier)
   return from + rest.slice(0, found?.index ?? 0).split('\n').length - 1
 }
 

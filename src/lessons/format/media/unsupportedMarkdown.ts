@@ -12,11 +12,9 @@ export interface Unsupported {
   readonly remedy: string
   /** Whether readers won't miss anything. */
   readonly isMinor?: boolean
-  /** The rule set that introduced the finding, unless it is the first. */
-  readonly since?: number
 }
 
-type Rule = readonly [pattern: RegExp, problem: string, remedy: string, since?: number]
+type Rule = readonly [pattern: RegExp, problem: string, remedy: string]
 
 /** Other names in angle brackets, as in `Promise<Ballot>`, are meant as text. */
 const HTML_RULES: readonly Rule[] = [
@@ -35,27 +33,24 @@ const FOLD_ATTRIBUTES: Rule = [
 
 /** The syntax of other tools. Their comments are never shown, so `commentIssues` names those. */
 const DIALECT_RULES: readonly Rule[] = [
-  [/(?<![\w=])==[^\s=](?:[^=\n]*[^\s=])?==(?![\w=])/, 'this highlight is shown as text', 'write **TEXT**', 7],
+  [/(?<![\w=])==[^\s=](?:[^=\n]*[^\s=])?==(?![\w=])/, 'this highlight is shown as text', 'write **TEXT**'],
   [
     /^(?::{3,} *[\w{].*|(?:!!!|\?\?\?\+?) \w.*|\[![a-z-]+\][+-]?)/im,
     'this callout is shown as text',
     'write a quotation that begins with [!NOTE], or a fold between <details> tags',
-    7,
   ],
-  [/\{\{[<%].*?[>%]\}\}|\{%.*?%\}/, 'this template tag is shown as text', 'write its result in Markdown', 7],
+  [/\{\{[<%].*?[>%]\}\}|\{%.*?%\}/, 'this template tag is shown as text', 'write its result in Markdown'],
   [
     /\{(?:: *)?[#.][a-z][^{}\n]*\}|(?<= )\^[a-z\d-]{4,}$/im,
     'this attribute or block id is shown as text',
     'remove it, and link to a heading by its words',
-    7,
   ],
-  [/\{(\+\+|--|~~).+?\1\}/, 'this tracked change is shown as text', 'accept or reject it', 7],
-  [/\[@[a-z][^[\]\n]*\]/i, 'this citation is shown as text', 'write [TEXT](#source-1), or a footnote', 7],
+  [/\{(\+\+|--|~~).+?\1\}/, 'this tracked change is shown as text', 'accept or reject it'],
+  [/\[@[a-z][^[\]\n]*\]/i, 'this citation is shown as text', 'write [TEXT](#source-1), or a footnote'],
   [
     /(?<![\w)])\^\[[^[\]\n]+\]|(?<=\p{L}{2})\^\[[^[\]\n]+\]/u,
     'this inline footnote is shown as text',
     'write [^NAME], and define it below',
-    7,
   ],
 ]
 
@@ -71,7 +66,6 @@ const TEXT_RULES: readonly Rule[] = [
     /(?<!!)\[\[(?=[^[\]\n]*\p{L})[^[\]\n]+\]\]/u,
     'this wiki link is shown as text',
     'write [TEXT](FILE.md)',
-    3,
   ],
   [
     // Prices and shell variables aren't meant as formulas.
@@ -94,7 +88,6 @@ const SPACED_ADDRESS: Rule = [
   /<https?:\/\/[^\s<>]+ [^<>\n]*>/,
   'this link ends at the first space of its address',
   'write each space as %20',
-  3,
 ]
 
 const ENTITY: Rule = [/&[a-zA-Z]\w+;/, 'the terminal shows this entity as text', 'type the character itself']
@@ -130,10 +123,9 @@ export function unsupportedIn(token: Token, strayLabels: ReadonlySet<string>): U
 function strayFootnotes(text: string, strayLabels: ReadonlySet<string>): Unsupported[] {
   return matches([FOOTNOTE], text).flatMap((one) => {
     if (!strayLabels.has(one.raw)) return []
-    // The first rule set knew only these labels.
     if (/^\[\^\w+\]$/.test(one.raw)) return one
     const isDefinition = text.startsWith(`${one.raw}:`)
-    return isDefinition || !CHARACTER_CLASS.test(one.raw) ? { ...one, since: 3 } : []
+    return isDefinition || !CHARACTER_CLASS.test(one.raw) ? one : []
   })
 }
 
@@ -143,12 +135,11 @@ function unsupportedTag(piece: Token): Unsupported[] {
 }
 
 function matches(rules: readonly Rule[], text: string): Unsupported[] {
-  return rules.flatMap(([pattern, problem, remedy, since]) =>
+  return rules.flatMap(([pattern, problem, remedy]) =>
     Array.from(text.matchAll(new RegExp(pattern, `${pattern.flags}g`)), ([raw]) => ({
       raw,
       problem: `${problem}: ${oneLine(raw)}`,
       remedy,
-      ...(since !== undefined && { since }),
     })),
   )
 }

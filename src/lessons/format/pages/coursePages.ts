@@ -12,8 +12,8 @@ import {
   inNumberOrder,
   readCourseText,
 } from '../../../host/files/courseFiles.ts'
-import { plainHeading } from '../headings.ts'
 import type { LessonIssue } from '../rules/lessonIssue.ts'
+import { plainHeading } from '../structure/headings.ts'
 import { type LinkTargets, PAGES, resolvePageLink } from './pageLinks.ts'
 import { exercisePageName, HOME_PAGE, LIST_PAGES, lessonPageName } from './siteNames.ts'
 

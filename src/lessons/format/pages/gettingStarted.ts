@@ -1,7 +1,7 @@
 /** Writes the students' first page: how to install the program, join the course and hand in work. */
 
-import { t } from '../../../core/base/language.ts'
-import { sentences } from '../../../core/base/phrasing.ts'
+import { t } from '../../../core/base/text/language.ts'
+import { sentences } from '../../../core/base/text/phrasing.ts'
 
 /** The course details that the page uses. A section is omitted if the course has no example for it. */
 export interface FirstSteps {

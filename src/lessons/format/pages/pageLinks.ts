@@ -2,8 +2,8 @@
 
 import { basename, posix } from 'node:path'
 import { suggest } from '../../../core/scenario/words.ts'
-import { anchorOf, headingId, linkableHeadings, percentDecode } from '../headings.ts'
 import type { Lesson } from '../lesson.ts'
+import { anchorOf, headingId, linkableHeadings, percentDecode } from '../structure/headings.ts'
 import { type FileLink, fileLink } from './fileLink.ts'
 import { exercisePageName, HOME_PAGE, LIST_PAGES, lessonPageName, START_PAGE } from './siteNames.ts'
 

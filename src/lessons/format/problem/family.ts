@@ -1,7 +1,7 @@
 /** Defines a `problem` cell: a family of states, a question about two candidates, and its recorded versions. */
 
-import type { LocalizableText } from '../../../core/base/localizableText.ts'
-import type { View } from '../../../core/base/view.ts'
+import type { LocalizableText } from '../../../core/base/text/localizableText.ts'
+import type { View } from '../../../core/base/views/view.ts'
 
 /** The candidates for which the answer is yes, in the order of a problem's options. */
 export const KEYS = ['first', 'second', 'both', 'neither'] as const

@@ -1,5 +1,5 @@
 /** Orders the feedback on an option of a question, so that the learner's own mistake comes first. */
-import { say } from '../../../core/base/language.ts'
+import { say } from '../../../core/base/text/language.ts'
 import { answersOf, type Generated } from './family.ts'
 
 interface Question {

@@ -1,10 +1,10 @@
 /** Reads and writes `problems/NN-slug.json`, in which `audit --update` records the versions of a lesson's problems. */
 import * as v from 'valibot'
 import { attempt } from '../../../core/base/errors.ts'
-import type { LocalizableText } from '../../../core/base/localizableText.ts'
 import { hashText } from '../../../core/base/random.ts'
-import { isValidView } from '../../../core/base/validateView.ts'
-import type { View } from '../../../core/base/view.ts'
+import type { LocalizableText } from '../../../core/base/text/localizableText.ts'
+import { isValidView } from '../../../core/base/views/validateView.ts'
+import type { View } from '../../../core/base/views/view.ts'
 import { withoutChangeMarks } from './changeMarks.ts'
 import { type Family, KEYS, type ScriptRow, type Version } from './family.ts'
 

@@ -1,8 +1,8 @@
 /** Checks a course's assignments against its exercises. */
 
 import { suggest } from '../../../core/scenario/words.ts'
-import type { Assignment } from '../assignments.ts'
-import { COURSE_FILE } from '../courseFolder.ts'
+import type { Assignment } from '../course/assignments.ts'
+import { COURSE_FILE } from '../course/courseFolder.ts'
 import type { LessonIssue } from './lessonIssue.ts'
 
 /** Reports each assigned exercise that is not among the ids in `exercises`. */

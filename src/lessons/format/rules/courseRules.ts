@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs'
 import { join, parse } from 'node:path'
 import { readCourseText } from '../../../host/files/courseFiles.ts'
 import { packageRoot } from '../../../host/files/packageRoot.ts'
-import { type Course, loadLessonsOf } from '../course.ts'
+import { type Course, loadLessonsOf } from '../course/course.ts'
 import {
   COURSE_FILE,
   type CourseFolder,
@@ -13,7 +13,7 @@ import {
   lessonFiles,
   slugOf,
   unlistedLessons,
-} from '../courseFolder.ts'
+} from '../course/courseFolder.ts'
 import { GLOSSARY_FILE, readGlossary, type Term } from '../glossary.ts'
 import { INCIDENTS } from '../incident/incident.ts'
 import { cellsOf, type Lesson } from '../lesson.ts'

@@ -1,5 +1,4 @@
 /** Describes a mistake in a lesson or course that would affect learners. */
-import { followsRules } from '../currentCourse.ts'
 
 export type LessonRule =
   | 'format'
@@ -42,21 +41,13 @@ export interface LessonIssue {
   readonly remedy: string
   /** Whether the issue passes an audit that isn't strict. */
   readonly isAdvice?: boolean
-  /** Set beside `isAdvice` on a problem that earlier releases accepted. */
+  /** Set beside `isAdvice` on a mistake in what readers see, which fails a strict audit. */
   readonly isBroken?: boolean
-  /** Set beside `isAdvice` on an issue that would fail the audit if `course.yaml` named this set of rules. */
-  readonly since?: number
 }
 
 /** A problem is something that readers would see. Any other issue is advice. */
 export function isProblem({ isAdvice, isBroken }: LessonIssue): boolean {
   return isAdvice !== true || isBroken === true
-}
-
-/** Turns an issue into advice, unless the current course follows the rule set `since`. */
-export function underRules(since: number, issue: LessonIssue): LessonIssue {
-  if (followsRules(since) || !isProblem(issue)) return issue
-  return { ...issue, isAdvice: true, isBroken: false, since }
 }
 
 /** Creates the issues of one file. */
@@ -71,18 +62,8 @@ export class IssueReporter {
     return { ...this.issue(line, rule, message, remedy), isAdvice: true }
   }
 
-  /** Reports a problem that earlier releases accepted, and that therefore fails only a strict audit. */
+  /** Reports a mistake in what readers see, which fails only a strict audit. */
   broken(line: number, rule: LessonRule, message: string, remedy: string): LessonIssue {
     return { ...this.advice(line, rule, message, remedy), isBroken: true }
-  }
-
-  /** Like `broken`, but from this rule set on, the problem fails an audit that isn't strict too. */
-  brokenUntil(ruleSet: number, line: number, rule: LessonRule, message: string, remedy: string): LessonIssue {
-    return this[followsRules(ruleSet) ? 'issue' : 'broken'](line, rule, message, remedy)
-  }
-
-  /** Reports a problem that the rule set `since` introduced. In a course with older rules, it is advice. */
-  since(since: number, line: number, rule: LessonRule, message: string, remedy: string): LessonIssue {
-    return underRules(since, this.issue(line, rule, message, remedy))
   }
 }

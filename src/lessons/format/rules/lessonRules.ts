@@ -1,19 +1,19 @@
 /** Statically checks the text of a lesson for mistakes. */
 
-import { type FrontMatter, readFrontMatter } from '../../../core/base/frontMatter.ts'
+import { type FrontMatter, readFrontMatter } from '../../../core/base/formats/frontMatter.ts'
 import { suggest } from '../../../core/scenario/words.ts'
 import { commentIssues } from '../comments/commentIssues.ts'
-import { currentCourse } from '../currentCourse.ts'
-import { splitSource } from '../evidence.ts'
+import { currentCourse } from '../course/currentCourse.ts'
 import { cellsOf, type Lesson } from '../lesson.ts'
 import type { LessonContext } from '../lessonContext.ts'
 import { textsOf } from '../media/mediaOf.ts'
+import { splitSource } from '../structure/evidence.ts'
 import { isTypoOf } from '../typos.ts'
 import { cellAdvice } from './cellRules.ts'
 import { labIssues } from './labRules.ts'
 import { IssueReporter, type LessonIssue } from './lessonIssue.ts'
 import { PointerRules } from './pointerRules.ts'
-import { allowingUnreadText, type Text, tagIssues } from './tagRules.ts'
+import { type Text, tagIssues } from './tagRules.ts'
 import { TextRules } from './textRules.ts'
 
 /** Returns the issues in a lesson, sorted by line. */
@@ -45,7 +45,7 @@ export function lessonIssues(lesson: Lesson, text: string, context: LessonContex
     ...commentIssues(lesson.file, source),
     ...tagIssues(lesson.file, source, separateTexts(lesson, source, front)),
   ]
-  return allowingUnreadText(source, found).sort((a, b) => a.line - b.line)
+  return found.sort((a, b) => a.line - b.line)
 }
 
 function unrecordedProblems({ id, file, parts }: Lesson): LessonIssue[] {

@@ -1,9 +1,9 @@
 /** Checks the paths of a course against its lessons. */
 
 import { suggest } from '../../../core/scenario/words.ts'
-import { COURSE_FILE, type CourseFolder, lessonFiles } from '../courseFolder.ts'
+import { COURSE_FILE, type CourseFolder, lessonFiles } from '../course/courseFolder.ts'
+import { listedLesson, plannedPaths } from '../course/paths.ts'
 import type { Lesson } from '../lesson.ts'
-import { listedLesson, plannedPaths } from '../paths.ts'
 import { IssueReporter, type LessonIssue } from './lessonIssue.ts'
 
 /** Reports unknown and repeated lessons, and advises on lessons that come before their prerequisites. */

@@ -1,10 +1,8 @@
 /** Checks the HTML tags in Markdown. */
 import { type PlacedTag, unbalancedTags } from '../../../core/draw/markdown/balanceTags.ts'
-import { isFoldTag } from '../../../core/draw/markdown/extensions.ts'
 import { UNCLOSED_COMMENT } from '../../../core/draw/markdown/htmlTags.ts'
-import { lexBlocks } from '../../../core/draw/markdown/lexer.ts'
 import { rowAt } from '../../../core/draw/markdown/placeTokens.ts'
-import { IssueReporter, type LessonIssue, underRules } from './lessonIssue.ts'
+import { IssueReporter, type LessonIssue } from './lessonIssue.ts'
 
 /** Markdown that is rendered on its own, with the line of `source` on which it starts at the earliest. */
 export interface Text {
@@ -25,7 +23,7 @@ export function tagIssues(file: string, source: string, texts: readonly Text[]):
         const row = rowAt(markdown, tag.from)
         const words = markdown.split('\n')[row]?.trim() ?? ''
         const found = lines.findIndex((one, i) => i + 1 >= line + row && one.includes(words))
-        return report.since(2, found < 0 ? line : found + 1, 'markdown', ...describe(tag))
+        return report.issue(found < 0 ? line : found + 1, 'markdown', ...describe(tag))
       }),
   )
 }
@@ -41,24 +39,4 @@ function describe({ name, isEnd }: PlacedTag): [message: string, remedy: string]
       'write <details><summary>TITLE</summary>',
     ]
   return [`this <${name}> is never closed, so it is shown as text`, fix(`add </${name}>`)]
-}
-
-/**
- * The first rule set took some Markdown for HTML, and didn't check it: from a fold's tag to the next blank line,
- * and everything after an unclosed comment. Any issue there therefore belongs to the second set.
- */
-export function allowingUnreadText(source: string, issues: readonly LessonIssue[]): LessonIssue[] {
-  const unread = new Set<number>()
-  let line = 1
-  let isBelowTag = false
-  let isBelowComment = false
-  for (const token of issues.length === 0 ? [] : lexBlocks(source)) {
-    isBelowTag &&= token.type !== 'space'
-    isBelowComment ||= token.type === 'paragraph' && token.raw.trimStart().startsWith(UNCLOSED_COMMENT)
-    if (isFoldTag(token)) isBelowTag = true
-    else if (isBelowTag || isBelowComment)
-      for (const row of token.raw.trimEnd().split('\n').keys()) unread.add(line + row)
-    line += rowAt(token.raw, token.raw.length)
-  }
-  return issues.map((issue) => (unread.has(issue.line) ? underRules(2, issue) : issue))
 }

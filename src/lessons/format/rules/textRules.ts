@@ -9,15 +9,16 @@ import { citedSource } from '../../../core/draw/markdown/citations.ts'
 import { lessonLink } from '../../../core/draw/markdown/lessonLinks.ts'
 import { lex, lexBlocks } from '../../../core/draw/markdown/lexer.ts'
 import { placeTokens, rowAt } from '../../../core/draw/markdown/placeTokens.ts'
+import { SEPARATOR } from '../../../core/scenario/recording/separator.ts'
 import { suggest } from '../../../core/scenario/words.ts'
 import { algorithmsOf } from '../algorithm/lessonAlgorithms.ts'
-import { lessonNumber } from '../currentCourse.ts'
+import { lessonNumber } from '../course/currentCourse.ts'
 import { drawingsOf } from '../figure/drawings.ts'
-import { anchorOf, linkableHeadings, percentDecode } from '../headings.ts'
 import { cellsOf, type Lesson } from '../lesson.ts'
 import type { LessonContext } from '../lessonContext.ts'
 import { lessonMedia, lineOfProblem, mediaIssue } from '../media/mediaOf.ts'
 import { CELL_KINDS, isCell, swallowedKind } from '../readCell.ts'
+import { anchorOf, linkableHeadings, percentDecode } from '../structure/headings.ts'
 import { isTypoOf } from '../typos.ts'
 import { IssueReporter, type LessonIssue } from './lessonIssue.ts'
 
@@ -43,8 +44,7 @@ export class TextRules extends IssueReporter {
     for (const { token, line, isNested } of codeBlocks(this.lesson)) {
       const [kind = '', ...words] = (token.lang ?? '').trim().split(/\s+/)
       if (!isNested && kind !== 'ts' && isCell(token.lang ?? '', token.text))
-        yield this.since(
-          2,
+        yield this.issue(
           line,
           'cell kind',
           `this ${kind} is displayed as plain text, because no blank line separates it from the tag above it`,
@@ -105,7 +105,7 @@ export class TextRules extends IssueReporter {
           (one) => !['ts', 'question', 'lab', 'algorithm'].includes(one) && isTypoOf(kind, one),
         )
         const looksLikeCell =
-          /^\w+=/.test(words[0] ?? '') || /^- \[x\]/m.test(token.text) || /^----\s*$/m.test(token.text)
+          /^\w+=/.test(words[0] ?? '') || /^- \[x\]/m.test(token.text) || SEPARATOR.test(token.text)
         if (intended !== undefined || looksLikeCell)
           yield this.issue(
             line,
@@ -154,8 +154,7 @@ export class TextRules extends IssueReporter {
       for (const { 1: number = '', index } of part.markdown.matchAll(/\blesson\s+(\d{2,})\b/gi)) {
         const remedy = 'link to the lesson by its title, as in [Distributed locks](08-locks.md)'
         if (known.some((one) => [one.number, lessonNumber(one)].includes(number)))
-          yield this.since(
-            5,
+          yield this.issue(
             lineAt(index),
             'link',
             `"lesson ${number}" becomes wrong if the course's lessons are reordered`,
@@ -167,7 +166,7 @@ export class TextRules extends IssueReporter {
     }
   }
 
-  /** A missing image in the prose is a broken link. Released courses may have any of the others. */
+  /** A missing image in the prose is a broken link. The other problems fail only a strict audit. */
   *media(text: string): Generator<LessonIssue> {
     const prose = this.lesson.parts.flatMap((part) => (part.kind === 'prose' ? part.markdown : [])).join('')
     for (const one of lessonMedia(this.lesson).problems) {

@@ -1,5 +1,5 @@
 /** Works out which values the coordinator of Fast Paxos can propose after a collision among five acceptors. */
-import { sentence } from '../../../core/base/localizableText.ts'
+import { sentence } from '../../../core/base/text/localizableText.ts'
 import { allOf, namesOf, no, nodesOf, type WorkedProblem, yes } from './workedProblem.ts'
 
 export const afterFastBallot: WorkedProblem = {

@@ -1,5 +1,5 @@
 /** Works out whether a Kafka follower may have to truncate its log after a clean election. */
-import { data, type LocalizableText, sentence } from '../../../core/base/localizableText.ts'
+import { data, type LocalizableText, sentence } from '../../../core/base/text/localizableText.ts'
 import type { Session } from '../../../core/scenario/session.ts'
 import { type Named, namesOf, no, nodesOf, table, type WorkedProblem, yes } from './workedProblem.ts'
 

@@ -1,5 +1,5 @@
 /** Works out whether an OR-set contains tea after it has merged r1's state. */
-import { sentence } from '../../../core/base/localizableText.ts'
+import { sentence } from '../../../core/base/text/localizableText.ts'
 import type { Session } from '../../../core/scenario/session.ts'
 import { allOf, no, nodesOf, shownValue, table, type WorkedProblem, yes } from './workedProblem.ts'
 

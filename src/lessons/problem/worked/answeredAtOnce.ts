@@ -1,5 +1,5 @@
 /** Works out whether a Spanner shard can answer a read without waiting for its pending transaction. */
-import { type LocalizableText, sentence } from '../../../core/base/localizableText.ts'
+import { type LocalizableText, sentence } from '../../../core/base/text/localizableText.ts'
 import type { Reader } from '../../../core/protocols/spanner/spannerReader.ts'
 import { isPrepared, type Shard } from '../../../core/protocols/spanner/spannerShard.ts'
 import type { Session } from '../../../core/scenario/session.ts'

@@ -1,5 +1,5 @@
 /** Works out whether causal broadcast displays a post, given the posts in flight. */
-import { sentence } from '../../../core/base/localizableText.ts'
+import { sentence } from '../../../core/base/text/localizableText.ts'
 import { allOf, no, type WorkedProblem, yes } from './workedProblem.ts'
 
 type Vector = { readonly [author: string]: number }

@@ -1,5 +1,5 @@
 /** Works out whether a Raft server can win an election during joint consensus. All entries have the same term. */
-import { type LocalizableText, sentence } from '../../../core/base/localizableText.ts'
+import { type LocalizableText, sentence } from '../../../core/base/text/localizableText.ts'
 import { compareLogs, type Server } from './raftVoters.ts'
 import { namesOf, no, nodesOf, type WorkedProblem, yes } from './workedProblem.ts'
 

@@ -1,5 +1,5 @@
 /** Works out whether a Raft server that lacks an entry can win an election, and so overwrite it. */
-import { sentence } from '../../../core/base/localizableText.ts'
+import { sentence } from '../../../core/base/text/localizableText.ts'
 import { compareLogs, refusals, type Server, votersFor } from './raftVoters.ts'
 import { namesOf, no, nodesOf, type WorkedProblem, yes } from './workedProblem.ts'
 

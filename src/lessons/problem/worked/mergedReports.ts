@@ -1,5 +1,5 @@
 /** Works out whether a SWIM suspicion survives the merge of three membership lists. */
-import { sentence } from '../../../core/base/localizableText.ts'
+import { sentence } from '../../../core/base/text/localizableText.ts'
 import { no, nodesOf, type WorkedProblem, yes } from './workedProblem.ts'
 
 interface Member {

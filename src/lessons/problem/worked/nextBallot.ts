@@ -1,5 +1,5 @@
 /** Works out which values a new Paxos ballot can choose. */
-import { sentence } from '../../../core/base/localizableText.ts'
+import { sentence } from '../../../core/base/text/localizableText.ts'
 import type { Session } from '../../../core/scenario/session.ts'
 import {
   allOf,

@@ -2,7 +2,7 @@
  * Works out which commands Zab's next epoch can commit if n1 leads it. Of two histories with the same `currentEpoch`,
  * one is a prefix of the other, so only a higher epoch can displace a command.
  */
-import { sentence } from '../../../core/base/localizableText.ts'
+import { sentence } from '../../../core/base/text/localizableText.ts'
 import type { ZabState } from '../../../core/protocols/zookeeper/zabBroadcast.ts'
 import type { Transaction } from '../../../core/protocols/zookeeper/zabRules.ts'
 import { namesOf, no, nodesOf, quorumsWith, table, type WorkedProblem, yes } from './workedProblem.ts'

@@ -1,5 +1,5 @@
 /** Works out what a participant in doubt learns by cooperative termination, under presumed abort. */
-import { type LocalizableText, sentence } from '../../../core/base/localizableText.ts'
+import { type LocalizableText, sentence } from '../../../core/base/text/localizableText.ts'
 import type { Session } from '../../../core/scenario/session.ts'
 import { namesOf, no, shownValue, table, type WorkedProblem, type Working, yes } from './workedProblem.ts'
 

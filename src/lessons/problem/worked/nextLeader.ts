@@ -1,5 +1,5 @@
 /** Works out whether one of five Raft servers can win an election. */
-import { sentence } from '../../../core/base/localizableText.ts'
+import { sentence } from '../../../core/base/text/localizableText.ts'
 import { lastTerm, refusals, type Server, votersFor } from './raftVoters.ts'
 import { namesOf, no, nodesOf, type WorkedProblem, yes } from './workedProblem.ts'
 

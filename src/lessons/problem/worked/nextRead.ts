@@ -1,6 +1,6 @@
 /** Works out which values a read at s1 can return from an ABD register. */
 import { byText } from '../../../core/base/canonical.ts'
-import { sentence } from '../../../core/base/localizableText.ts'
+import { sentence } from '../../../core/base/text/localizableText.ts'
 import { namesOf, no, nodesOf, quorumsWith, table, type WorkedProblem, yes } from './workedProblem.ts'
 
 interface Server {

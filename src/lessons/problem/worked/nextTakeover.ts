@@ -1,5 +1,5 @@
 /** Works out what tm3 can decide when it takes over Paxos Commit. Only ballot 1, the highest so far, can have a No. */
-import { type LocalizableText, sentence } from '../../../core/base/localizableText.ts'
+import { type LocalizableText, sentence } from '../../../core/base/text/localizableText.ts'
 import type { StoredVote } from '../../../core/protocols/commit/paxosCommit.ts'
 import {
   type Named,

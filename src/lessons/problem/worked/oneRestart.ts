@@ -1,5 +1,5 @@
 /** Works out whether a 2PC participant can commit after it, or its coordinator, has restarted. */
-import { type LocalizableText, sentence } from '../../../core/base/localizableText.ts'
+import { type LocalizableText, sentence } from '../../../core/base/text/localizableText.ts'
 import type { Session } from '../../../core/scenario/session.ts'
 import { allOf, no, shownValue, table, type WorkedProblem, yes } from './workedProblem.ts'
 

@@ -1,5 +1,5 @@
 /** Applies Raft's election restriction to the logs of a problem. */
-import { type LocalizableText, sentence } from '../../../core/base/localizableText.ts'
+import { type LocalizableText, sentence } from '../../../core/base/text/localizableText.ts'
 import type { LogState } from '../../../core/protocols/raft/raftReplication.ts'
 import { type Named, namesOf } from './workedProblem.ts'
 

@@ -1,5 +1,5 @@
 /** Works out what a Percolator reader can see of a transfer that has locked its secondary row. */
-import { type LocalizableText, sentence } from '../../../core/base/localizableText.ts'
+import { type LocalizableText, sentence } from '../../../core/base/text/localizableText.ts'
 import { slotsBeforeCrash } from '../../../core/draw/observed/beforeCrash.ts'
 import type { Row } from '../../../core/protocols/timestamps/percolatorRow.ts'
 import type { Session } from '../../../core/scenario/session.ts'

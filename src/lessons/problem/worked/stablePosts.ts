@@ -1,5 +1,5 @@
 /** Works out whether total order broadcast delivers a post, given the messages on the links to dan. */
-import { sentence } from '../../../core/base/localizableText.ts'
+import { sentence } from '../../../core/base/text/localizableText.ts'
 import type { Session } from '../../../core/scenario/session.ts'
 import { no, table, type WorkedProblem, yes } from './workedProblem.ts'
 

@@ -1,5 +1,5 @@
 /** Works out what 3PC's termination protocol can decide, if at most one participant fails. */
-import { type LocalizableText, sentence } from '../../../core/base/localizableText.ts'
+import { type LocalizableText, sentence } from '../../../core/base/text/localizableText.ts'
 import { type Named, namesOf, no, nodesOf, table, type WorkedProblem, yes } from './workedProblem.ts'
 
 interface Node {

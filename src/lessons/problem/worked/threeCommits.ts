@@ -1,5 +1,5 @@
 /** Works out which of three concurrent transactions SSI aborts. */
-import { joined, listed, sentence } from '../../../core/base/localizableText.ts'
+import { joined, listed, sentence } from '../../../core/base/text/localizableText.ts'
 import { type Database, openIn } from '../../../core/protocols/isolation/sessions.ts'
 import { covers, type Range, type Row, rangeText } from '../../../core/protocols/isolation/table.ts'
 import type { Session } from '../../../core/scenario/session.ts'

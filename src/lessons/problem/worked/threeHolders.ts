@@ -1,7 +1,7 @@
 /** Works out whether a store that checks fencing tokens applies a worker's write. */
 
-import { sentence } from '../../../core/base/localizableText.ts'
-import { linesView, plain } from '../../../core/base/view.ts'
+import { sentence } from '../../../core/base/text/localizableText.ts'
+import { linesView, plain } from '../../../core/base/views/view.ts'
 import type { Session } from '../../../core/scenario/session.ts'
 import { no, shownValue, table, type WorkedProblem, yes } from './workedProblem.ts'
 

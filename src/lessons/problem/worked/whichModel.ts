@@ -2,7 +2,7 @@
  * Works out whether a history with two writes satisfies a consistency model. A write and the reads of its value must
  * be adjacent, so an operation on one value that precedes an operation on the other fixes the order of the writes.
  */
-import { type LocalizableText, sentence } from '../../../core/base/localizableText.ts'
+import { type LocalizableText, sentence } from '../../../core/base/text/localizableText.ts'
 import type { HistoryOperation } from '../../../core/history/history.ts'
 import { historyOf } from '../../../core/scenario/commands/judgeHistory.ts'
 import { no, type WorkedProblem, yes } from './workedProblem.ts'

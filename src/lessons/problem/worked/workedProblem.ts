@@ -1,7 +1,7 @@
 /** Defines how a built-in family explains its versions, and the helpers that the families share. */
 
-import { data, type LocalizableText, listed, sentence } from '../../../core/base/localizableText.ts'
-import type { TableCell, View } from '../../../core/base/view.ts'
+import { data, type LocalizableText, listed, sentence } from '../../../core/base/text/localizableText.ts'
+import type { TableCell, View } from '../../../core/base/views/view.ts'
 import { clusterViewOf } from '../../../core/draw/clusterView.ts'
 import type { Body } from '../../../core/node/node.ts'
 import type { Session } from '../../../core/scenario/session.ts'

@@ -1,5 +1,5 @@
 /** Checks that an algorithm card and its protocol have the same handlers, rules, variants and variables. */
-import { type Algorithm, algorithmLines } from '../../../core/base/algorithm.ts'
+import { type Algorithm, algorithmLines } from '../../../core/base/views/algorithm.ts'
 import { handlersOf } from '../../../core/node/step.ts'
 import { nearest } from '../../../core/scenario/words.ts'
 import { begin } from '../../../core/world/apply.ts'
@@ -8,8 +8,8 @@ import { makeModel } from '../../../core/world/protocol.ts'
 import { isAmong } from './handlerCalls.ts'
 import { valueAt } from './matchEvidence.ts'
 
-/** `row` is the distance from the cell's opening fence, and `since` the set of rules that introduced the finding. */
-export type Finding = readonly [row: number, message: string, remedy: string, since?: number]
+/** `row` is the distance from the cell's opening fence. */
+export type Finding = readonly [row: number, message: string, remedy: string]
 
 export function suggestion(name: string, known: readonly string[]): string {
   const near = nearest(name, known)

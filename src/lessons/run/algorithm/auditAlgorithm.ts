@@ -5,9 +5,9 @@ import {
   type AlgorithmLine,
   algorithmLines,
   type Evidence,
-} from '../../../core/base/algorithm.ts'
-import type { FigureRun } from '../../../core/base/figure.ts'
-import { plain } from '../../../core/base/view.ts'
+} from '../../../core/base/views/algorithm.ts'
+import type { FigureRun } from '../../../core/base/views/figure.ts'
+import { plain } from '../../../core/base/views/view.ts'
 import { storyOf } from '../../../core/run/trace/token.ts'
 import type { SessionInput } from '../../../core/scenario/session.ts'
 import type { Protocol } from '../../../core/world/model.ts'
@@ -42,9 +42,7 @@ export function auditAlgorithm(
 ): AlgorithmAudit {
   const report = new IssueReporter(lesson.file)
   const issuesOf = (findings: readonly Finding[]): LessonIssue[] =>
-    findings.map(([row, message, remedy, since = 1]) =>
-      report.since(since, cell.line + row, 'algorithm', message, remedy),
-    )
+    findings.map(([row, message, remedy]) => report.issue(cell.line + row, 'algorithm', message, remedy))
   const { algorithm } = cell
   if (lesson.recordedProtocols?.includes(algorithm.protocol)) return { issues: [], changes: [], output: null }
   const protocol = input.protocols.find(({ name }) => name === algorithm.protocol)
@@ -152,12 +150,7 @@ class Tally {
     const dark = [...this.dark].map((line): Finding => {
       const message = `no run lights "${line.text}"`
       if (this.reached.has(line))
-        return [
-          line.row,
-          message,
-          'no handler of its heading calls its rule. Add evidence, or move the line',
-          6,
-        ]
+        return [line.row, message, 'no handler of its heading calls its rule. Add evidence, or move the line']
       return [
         line.row,
         message,
@@ -194,7 +187,7 @@ class Tally {
           ? ''
           : `add ${call.path} after the bar of "${other.heading.text}" if it runs that block too. Otherwise, `
       const remedy = `${sharing}add a line with "${verb} ${name}", put the lines in the code's order, or omit ${verb}:${name}`
-      this.unexplained.set(message, [block?.heading.row ?? 0, message, remedy, verb === 'arm' ? 2 : 1])
+      this.unexplained.set(message, [block?.heading.row ?? 0, message, remedy])
     }
   }
 

@@ -1,4 +1,6 @@
 /** Lights an algorithm card for the steps of a run: the lines that ran, and those whose rule made a difference. */
+
+import { sameCanonical } from '../../../core/base/canonical.ts'
 import {
   type Algorithm,
   type AlgorithmBlock,
@@ -7,8 +9,7 @@ import {
   type LitLine,
   linesOfVariant,
   ruleOf,
-} from '../../../core/base/algorithm.ts'
-import { sameCanonical } from '../../../core/base/canonical.ts'
+} from '../../../core/base/views/algorithm.ts'
 import type { AnyNode } from '../../../core/node/node.ts'
 import type { Session } from '../../../core/scenario/session.ts'
 import { firstVisible } from '../../../core/world/localOutcome.ts'

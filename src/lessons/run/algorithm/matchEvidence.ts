@@ -1,8 +1,13 @@
 /** Finds the lines of an algorithm card that one handler call ran, by comparing their evidence with what it did. */
 
-import type { Algorithm, AlgorithmBlock, AlgorithmLine, Evidence } from '../../../core/base/algorithm.ts'
 import { canonicalText, sameCanonical } from '../../../core/base/canonical.ts'
 import { ownValue } from '../../../core/base/ownValue.ts'
+import type {
+  Algorithm,
+  AlgorithmBlock,
+  AlgorithmLine,
+  Evidence,
+} from '../../../core/base/views/algorithm.ts'
 import type { Effect } from '../../../core/node/node.ts'
 import { isDiskEffect } from '../../../core/world/disk.ts'
 import { isVisible } from '../../../core/world/localOutcome.ts'

@@ -1,6 +1,7 @@
 /** Fingerprints the source of a card's rules, because no run reveals that a condition no longer fits its line. */
-import { algorithmLines } from '../../../core/base/algorithm.ts'
+
 import { hashText } from '../../../core/base/random.ts'
+import { algorithmLines } from '../../../core/base/views/algorithm.ts'
 import type { ProtocolSource } from '../../code/protocolSource.ts'
 import type { AlgorithmCell } from '../../format/lesson.ts'
 import type { Finding } from './algorithmNames.ts'

@@ -1,6 +1,6 @@
 /** Decides whether a `ts app` block that has loaded has still failed to run. */
 import type { AppResult } from '../../../core/base/app/appResult.ts'
-import { data, sentence } from '../../../core/base/localizableText.ts'
+import { data, sentence } from '../../../core/base/text/localizableText.ts'
 
 /** Returns null if each check has a verdict, whether or not it is the expected one. */
 export function findCheckProblem(checks: readonly AppResult[]): string | null {

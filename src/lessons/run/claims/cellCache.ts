@@ -1,8 +1,10 @@
 /** Caches cell results in a file, so that `claims` reruns only what has changed. */
-import type { PlatformUrl } from '../../../core/base/platformTypes.ts'
+
+import type { PlatformUrl } from '../../../core/base/platform/platformTypes.ts'
 import { ownProtocols } from '../../../host/protocolLoader/ownProtocols.ts'
 import { distrustsBuiltIns } from '../../../host/sandbox/builtInTrust.ts'
 import { cellsOf, isRun } from '../../format/lesson.ts'
+import { recordingOf } from '../matchCell.ts'
 import type { RunOneCell } from './proveClaim.ts'
 import { ResultCache } from './resultCache.ts'
 
@@ -25,7 +27,7 @@ export class CellCache extends ResultCache {
         .flatMap(({ kind, source }) => [kind, source])
       const events = cell.kind === 'scenario' ? cell.occurs : null
       // `audit` runs every handler twice, so it can't use the results of `claims`.
-      const key = [cell.id, cell.expected, events, texts, codes, distrustsBuiltIns()]
+      const key = [cell.id, recordingOf(lesson, cell), events, texts, codes, distrustsBuiltIns()]
       return this.get(
         key,
         () => run(lesson, cell),

@@ -1,6 +1,6 @@
 /** Runs individual lesson cells concurrently on a pool of kernel threads. */
 
-import type { View } from '../../../core/base/view.ts'
+import type { View } from '../../../core/base/views/view.ts'
 import { GAVE_UP } from '../../../core/draw/verdict.ts'
 import type { Lesson, RunCell } from '../../format/lesson.ts'
 import type { Kernel, Outcome } from '../kernel/kernel.ts'
@@ -55,12 +55,12 @@ async function outcomeOf(kernel: Kernel, ask: KernelRequest, cell: RunCell): Pro
   if (ended.kind === 'ended')
     return { status: 'failed', matches: null, verdicts: [], problem: ended.says, limit: null }
   const state = kernel.notebook.cells.find((one) => one.cell.id === cell.id)!
-  const { status, matches, isReworded, verdicts, absent, output } = state
+  const { status, matches, isOutdated, verdicts, absent, output } = state
   const problem = state.problem?.replace(/\n *\^ /, ': ') ?? null
   return {
     status,
     matches,
-    ...(isReworded && { isReworded }),
+    ...(isOutdated && { isOutdated }),
     verdicts,
     ...(absent && { absent }),
     problem,

@@ -5,7 +5,7 @@
 
 import { commands } from '../../../core/scenario/commands/index.ts'
 import { changesRun, effectOf } from '../../../core/scenario/session.ts'
-import { releasedName } from '../../../core/scenario/words.ts'
+import { currentSetting } from '../../../migrations/scenario/formerWords.ts'
 import { wordsOf } from '../../format/figure/parseControls.ts'
 import {
   type ClaimCell,
@@ -27,7 +27,7 @@ interface RuleFlaw {
   readonly cells: readonly string[]
 }
 
-/** The state limit for a search with an injected flaw, unless the cell sets `worlds=` itself. */
+/** The state limit for a search with an injected flaw, unless the cell sets `states=` itself. */
 const MAX_STATES = 1_000_000
 
 /** Returns the properties that hold in one of the claim's cells and are violated in another. */
@@ -152,8 +152,8 @@ function withFlaw(
 function limitSearch(checkWords: readonly string[], flaw: readonly string[], shrink: boolean): string {
   const words = replaceValues(checkWords, flaw).filter((word) => !word.endsWith('='))
   if (checkWords[0] === 'fuzz' && !shrink) words.push('shrink=false')
-  const isSearch = checkWords[0] === 'explore' && !hasName(checkWords, 'worlds=')
-  return [...words, ...(isSearch ? [`worlds=${MAX_STATES}`] : [])].join(' ')
+  const isSearch = checkWords[0] === 'explore' && !hasName(checkWords, 'states=')
+  return [...words, ...(isSearch ? [`states=${MAX_STATES}`] : [])].join(' ')
 }
 
 /** Replaces each `name=value` that the flaw overrides. */
@@ -166,5 +166,5 @@ function hasName(words: readonly string[], word: string): boolean {
 }
 
 function nameOf(word: string): string {
-  return releasedName(word.split('=')[0]!)
+  return currentSetting(word.split('=')[0]!)
 }

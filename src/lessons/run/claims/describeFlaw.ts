@@ -1,7 +1,9 @@
 /** Describes, in one sentence, an injected flaw and the property that it causes a claim's cell to violate. */
+
 import type { Json } from '../../../core/base/canonical.ts'
 import { count } from '../../../core/base/verdict.ts'
 import type { Protocol, RuleOverride } from '../../../core/world/model.ts'
+import { withCurrentName } from '../../../migrations/scenario/formerWords.ts'
 import type { Lesson } from '../../format/lesson.ts'
 import { clusterOf } from './claimFlaws.ts'
 import type { FlawVerdict } from './proveClaim.ts'
@@ -21,7 +23,11 @@ export function describeFlaw(
   { cell, property, flaw }: Pick<FlawVerdict, 'cell' | 'property' | 'flaw'>,
   texts: FlawTexts,
 ): string {
-  const changes = changesOf(clusterOf(lesson, cell), flaw.split(' '), texts)
+  const changes = changesOf(
+    clusterOf(lesson, cell).map(withCurrentName),
+    flaw.split(' ').map(withCurrentName),
+    texts,
+  )
   const breaks = property === null ? 'no longer holds' : `breaks ${property}`
   return `The cell "${cell}" ${breaks} if ${changes.join(', and ')}.`
 }
@@ -43,7 +49,7 @@ function changesOf(cluster: readonly string[], flaw: readonly string[], texts: F
         ]),
     ...(lie === null ? [] : [lie]),
     ...flaw
-      .filter((word) => word.includes('=') && !/^(?:protocol|traitors|lies)=/.test(word))
+      .filter((word) => word.includes('=') && !/^(?:protocol|byzantine|lies)=/.test(word))
       .map((word) => changeText(word, words, protocol, texts.alternatives)),
   ]
 }
@@ -75,9 +81,9 @@ function changeText(
   ].join('')
 }
 
-/** Describes `traitors=b lies=1` as `b may lie once`. Returns null if the flaw adds no Byzantine nodes. */
+/** Describes `byzantine=b lies=1` as `b may lie once`. Returns null if the flaw adds no Byzantine nodes. */
 function lieText(flaw: readonly string[]): string | null {
-  const [traitors, lies] = [valueIn(flaw, 'byzantine') ?? valueIn(flaw, 'traitors'), valueIn(flaw, 'lies')]
+  const [traitors, lies] = [valueIn(flaw, 'byzantine'), valueIn(flaw, 'lies')]
   if (traitors === undefined) return null
   const who = /^\d+$/.test(traitors) ? count(Number(traitors), 'node') : traitors
   return `${who} may lie${lies === undefined ? '' : lies === '1' ? ' once' : ` ${lies} times`}`

@@ -17,8 +17,8 @@ import { contestedProperties, flawedRuns, ruleFlaws } from './claimFlaws.ts'
 
 /** The result of a cell, without its rendered output. */
 export interface CellOutcome
-  extends Pick<CellState, 'status' | 'matches' | 'isReworded' | 'verdicts' | 'absent' | 'problem'> {
-  /** The limit at which a search gave up, such as `1000000 worlds`, or null. */
+  extends Pick<CellState, 'status' | 'matches' | 'isOutdated' | 'verdicts' | 'absent' | 'problem'> {
+  /** The limit at which a search gave up, such as `1000000 states`, or null. */
   readonly limit: string | null
 }
 

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import process from 'node:process'
-import type { PlatformUrl } from '../../../core/base/platformTypes.ts'
+import type { PlatformUrl } from '../../../core/base/platform/platformTypes.ts'
 import { tryReadJson } from '../../../host/files/tryRead.ts'
 
 interface Content {
@@ -42,7 +42,7 @@ export class ResultCache {
   ): Promise<T> {
     const key = hashOf(input)
     if (this.results.has(key)) return this.results.get(key) as T
-    if (!this.running.has(key)) this.running.set(key, compute())
+    this.running.getOrInsertComputed(key, () => compute())
     const result = (await this.running.get(key)) as T
     if (isFinal(result)) this.results.set(key, result)
     return result

@@ -1,6 +1,6 @@
-/** Reports controls, narration and searches that don't do what their author meant. Earlier releases accepted any comment. */
+/** Reports controls, narration and searches that don't do what their author meant. */
 
-import { type FigureRun, worstVerdict } from '../../../core/base/figure.ts'
+import { type FigureRun, worstVerdict } from '../../../core/base/views/figure.ts'
 import { untriedNotes } from '../../../core/run/untriedFaults.ts'
 import type { SessionInput } from '../../../core/scenario/session.ts'
 import { settingKey, settingsOf } from '../../format/figure/controls.ts'
@@ -41,7 +41,7 @@ export function figureIssues(
   return [
     ...failureIssues(lesson, cell, figure, variants),
     ...[...problems, ...showProblems(cell, [figure, ...Object.values(variants)])].map(
-      ({ line, message, remedy }) => report.brokenUntil(6, line, 'figure', message, remedy),
+      ({ line, message, remedy }) => report.issue(line, 'figure', message, remedy),
     ),
     ...[
       ...(hasSettings ? controlAdvice(cell, variants) : []),
@@ -51,7 +51,7 @@ export function figureIssues(
       ...(hasSettings ? variationAdvice(cell, variants) : []),
     ].map(([comment, message, remedy, level = 'broken']) =>
       level === 'showsError'
-        ? report.brokenUntil(6, lineOf(comment), 'figure', message, remedy)
+        ? report.issue(lineOf(comment), 'figure', message, remedy)
         : report[level](lineOf(comment), 'figure', message, remedy),
     ),
     ...untriedNotes(figure.verdicts.flatMap(({ untried }) => untried ?? [])).map(({ text }) =>

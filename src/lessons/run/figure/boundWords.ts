@@ -1,6 +1,6 @@
 /** States the bound of a verdict as sentences, for a reader who doesn't know the budgets' names. */
-import { say, t, tn } from '../../../core/base/language.ts'
-import { andList, sentences } from '../../../core/base/phrasing.ts'
+import { say, t, tn } from '../../../core/base/text/language.ts'
+import { andList, sentences } from '../../../core/base/text/phrasing.ts'
 import type { Bound } from '../../../core/base/verdict.ts'
 
 /** A bound lists its budgets in the terse form that scenarios record. These are the ones that need explaining. */

@@ -1,7 +1,7 @@
 /** Chooses the picture of a figure, from its cell's commands and its `# Show:` and `# Draw:` comments. */
-import { algorithmLines } from '../../../core/base/algorithm.ts'
-import type { FigurePicture, UnknownItem } from '../../../core/base/figure.ts'
-import type { DrawOptions } from '../../../core/base/spaceTime.ts'
+import { algorithmLines } from '../../../core/base/views/algorithm.ts'
+import type { FigurePicture, UnknownItem } from '../../../core/base/views/figure.ts'
+import type { DrawOptions } from '../../../core/base/views/spaceTime.ts'
 import { type Selection, select } from '../../../core/draw/shown/selection.ts'
 import { ideaOf } from '../../../core/ideas/ideaOf.ts'
 import { figureComments } from '../../format/figure/figureComments.ts'

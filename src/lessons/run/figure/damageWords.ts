@@ -1,6 +1,7 @@
 /** Says what went wrong or what held in a figure's run, for the screen and the website. Recorded output keeps its own wording. */
-import type { FigureRun, FigureVerdict } from '../../../core/base/figure.ts'
-import { currentLanguage } from '../../../core/base/language.ts'
+
+import { currentLanguage } from '../../../core/base/text/language.ts'
+import type { FigureRun, FigureVerdict } from '../../../core/base/views/figure.ts'
 import { figureComments } from '../../format/figure/figureComments.ts'
 import { commentsAt, figureText } from '../../format/figure/figureSpec.ts'
 import type { RunCell } from '../../format/lesson.ts'

@@ -1,13 +1,13 @@
 /** Builds the run that a figure plays if its search has found no counterexample. */
-import type { FigureRun } from '../../../core/base/figure.ts'
+
 import { randomStream } from '../../../core/base/random.ts'
+import type { FigureRun } from '../../../core/base/views/figure.ts'
 import { undelivered } from '../../../core/draw/figure/figureSteps.ts'
 import { drawBoot } from '../../../core/run/bootChoices.ts'
 import { applyNextDue, type Due, dueInOrder } from '../../../core/run/due.ts'
 import { earlyTimer } from '../../../core/run/earlyTimer.ts'
 import { judgeState } from '../../../core/run/explore/evaluateProperties.ts'
 import { withDrawnPicks } from '../../../core/run/playback.ts'
-import { currentChoice } from '../../../core/run/trace/currentChoice.ts'
 import { judgeSoFar } from '../../../core/scenario/judgeSoFar.ts'
 import type { Session } from '../../../core/scenario/session.ts'
 import { apply } from '../../../core/world/apply.ts'
@@ -16,6 +16,7 @@ import type { StepRecord } from '../../../core/world/draft.ts'
 import { roundsIn, turnOf } from '../../../core/world/rounds.ts'
 import { isSynchronous } from '../../../core/world/timing.ts'
 import type { World } from '../../../core/world/world.ts'
+import { currentChoice } from '../../../migrations/traces/currentChoice.ts'
 import { take } from './fork.ts'
 import type { PlayedCommand } from './playCell.ts'
 

@@ -1,6 +1,6 @@
 /** Finds the counterexample that a correct rule prevents, so that a figure can show the same schedule succeed. */
 
-import type { FigureRun } from '../../../core/base/figure.ts'
+import type { FigureRun } from '../../../core/base/views/figure.ts'
 import { storyOf } from '../../../core/run/trace/token.ts'
 import { Session } from '../../../core/scenario/session.ts'
 import type { Choice } from '../../../core/world/choice.ts'

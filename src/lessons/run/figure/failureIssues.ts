@@ -1,5 +1,5 @@
 /** Reports the settings in which a figure shows an error, gives up, or shows a pass that it hasn't earned. */
-import type { FigureRun, RunFailure } from '../../../core/base/figure.ts'
+import type { FigureRun, RunFailure } from '../../../core/base/views/figure.ts'
 import { NO_THROW } from '../../../core/run/judgeRun.ts'
 import { isUntimedClockRead } from '../../../core/world/allOutcomes.ts'
 import { settingKey, settingsOf } from '../../format/figure/controls.ts'
@@ -31,7 +31,7 @@ export function failureIssues(
     const report = new IssueReporter(lesson.file)
     // That the output never comes may be the point of a setting.
     if (failure.kind === 'waitExpired') return report.advice(cell.line, 'figure', message, remedy)
-    return report.since(6, cell.line, 'figure', message, remedy)
+    return report.issue(cell.line, 'figure', message, remedy)
   })
 }
 

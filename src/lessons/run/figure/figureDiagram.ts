@@ -1,6 +1,6 @@
 /** Decides whether a figure of the stage is a space-time diagram, or keeps its tiles. */
-import type { FigureRun, UnknownItem } from '../../../core/base/figure.ts'
-import type { DrawOptions, SpaceTime } from '../../../core/base/spaceTime.ts'
+import type { FigureRun, UnknownItem } from '../../../core/base/views/figure.ts'
+import type { DrawOptions, SpaceTime } from '../../../core/base/views/spaceTime.ts'
 import type { Trace } from '../../../core/draw/live/chronicle.ts'
 import { messageTypes } from '../../../core/draw/shown/selection.ts'
 import { recordSpaceTime, type SpaceTimePlan } from '../../../core/draw/spaceTime/recordSpaceTime.ts'

@@ -1,7 +1,7 @@
 /** Keeps the violations that a figure's pictures mark to the properties that its cell is about. */
-import type { FigureRun } from '../../../core/base/figure.ts'
-import type { SpansPicture, StatePicture } from '../../../core/base/statePicture.ts'
-import type { View } from '../../../core/base/view.ts'
+import type { FigureRun } from '../../../core/base/views/figure.ts'
+import type { SpansPicture, StatePicture } from '../../../core/base/views/statePicture.ts'
+import type { View } from '../../../core/base/views/view.ts'
 import type { RecordedRun } from '../../../core/draw/pictures/recordedRun.ts'
 import { spansPicture } from '../../../core/draw/pictures/spansPicture.ts'
 import type { Run } from '../../../core/scenario/session.ts'

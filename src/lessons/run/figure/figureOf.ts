@@ -5,7 +5,7 @@ import {
   type FigureStep,
   type FigureVerdict,
   worstVerdict,
-} from '../../../core/base/figure.ts'
+} from '../../../core/base/views/figure.ts'
 import { figureSteps } from '../../../core/draw/figure/figureSteps.ts'
 import { withReadsAfterCommits } from '../../../core/draw/history.ts'
 import { tokenOf } from '../../../core/run/trace/token.ts'

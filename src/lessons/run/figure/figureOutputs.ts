@@ -1,6 +1,6 @@
 /** Decides which picture a cell's figure has, and which of the cell's outputs that picture replaces. */
-import type { FigurePicture } from '../../../core/base/figure.ts'
-import type { View } from '../../../core/base/view.ts'
+import type { FigurePicture } from '../../../core/base/views/figure.ts'
+import type { View } from '../../../core/base/views/view.ts'
 import { flatViews, type Subject } from './figureSubject.ts'
 import { isCheck } from './figureVerdicts.ts'
 import type { PlayedCommand } from './playCell.ts'

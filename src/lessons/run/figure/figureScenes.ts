@@ -1,8 +1,8 @@
 /** Adds to a figure's scenes what its picture needs, and the marks for faults and for the violation. */
 
-import type { FigurePicture, FigureStep } from '../../../core/base/figure.ts'
-import type { Scene, SceneClient } from '../../../core/base/scene.ts'
-import type { NodeMark, VotesPicture } from '../../../core/base/statePicture.ts'
+import type { FigurePicture, FigureStep } from '../../../core/base/views/figure.ts'
+import type { Scene, SceneClient } from '../../../core/base/views/scene.ts'
+import type { NodeMark, VotesPicture } from '../../../core/base/views/statePicture.ts'
 import { withStoppedAsDown } from '../../../core/draw/figure/sceneAt.ts'
 import { alignGrids } from '../../../core/draw/idea/alignGrids.ts'
 import type { RecordedRun } from '../../../core/draw/pictures/recordedRun.ts'

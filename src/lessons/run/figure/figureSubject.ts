@@ -1,6 +1,6 @@
 /** Selects the run that a figure shows: the cell's counterexample, an example where there is none, or its own run. */
-import type { FigureRun } from '../../../core/base/figure.ts'
-import type { VerdictView, View } from '../../../core/base/view.ts'
+import type { FigureRun } from '../../../core/base/views/figure.ts'
+import type { VerdictView, View } from '../../../core/base/views/view.ts'
 import { storyOf } from '../../../core/run/trace/token.ts'
 import { replayRun } from '../../../core/scenario/replayRun.ts'
 import { effectOf, Session } from '../../../core/scenario/session.ts'

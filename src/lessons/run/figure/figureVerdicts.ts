@@ -1,6 +1,7 @@
 /** Collects the verdicts of a cell's searches and checks, and finds the step at which each violation happens. */
 
 import { lowerBound } from '../../../core/base/collections.ts'
+import type { Verdict } from '../../../core/base/verdict.ts'
 import {
   type FigureCheck,
   type FigureProperty,
@@ -8,8 +9,7 @@ import {
   type FigureVerdict,
   type Judged,
   worstVerdict,
-} from '../../../core/base/figure.ts'
-import { limitText, type Verdict } from '../../../core/base/verdict.ts'
+} from '../../../core/base/views/figure.ts'
 import {
   evaluateProperties,
   MAX_LOOKAHEAD,
@@ -67,7 +67,7 @@ export function figureVerdicts({ model, result }: PlayedCommand): FigureVerdict[
       properties: all.map(({ property }) => propertyOf(model, property)),
       bound: first.bound,
       steps: (first.kind === 'broken' && first.trace.length) || null,
-      why: first.kind === 'broken' ? first.why : first.kind === 'gaveUp' ? limitText(first.budget) : null,
+      why: first.kind === 'broken' ? first.why : first.kind === 'gaveUp' ? first.budget : null,
       isReached: isReached(model, first),
       ...(isUnjudged(first) && { neverAtRest: true }),
       ...(untriedIn(first).length > 0 && { untried: untriedIn(first) }),

@@ -1,9 +1,14 @@
 /** Words the steps and the verdicts of a figure in the current language. */
 
-import type { FigureCheck, FigureProperty, FigureRun, FigureVerdict } from '../../../core/base/figure.ts'
-import { say, t, tn } from '../../../core/base/language.ts'
-import { grouped } from '../../../core/base/localizableText.ts'
-import { sentences, withCurlyQuotes } from '../../../core/base/phrasing.ts'
+import { say, t, tn } from '../../../core/base/text/language.ts'
+import { grouped } from '../../../core/base/text/localizableText.ts'
+import { sentences, withCurlyQuotes } from '../../../core/base/text/phrasing.ts'
+import type {
+  FigureCheck,
+  FigureProperty,
+  FigureRun,
+  FigureVerdict,
+} from '../../../core/base/views/figure.ts'
 import { narrate } from '../../../core/draw/figure/narrate.ts'
 import { untriedNotes } from '../../../core/run/untriedFaults.ts'
 import { figureText } from '../../format/figure/figureSpec.ts'

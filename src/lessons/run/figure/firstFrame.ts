@@ -1,7 +1,7 @@
 /** Finds the first frame of the figure that a prediction hides, which is shown beside the question. */
-import type { FigureRun } from '../../../core/base/figure.ts'
+import type { FigureRun } from '../../../core/base/views/figure.ts'
 import type { Cell, Lesson, ScenarioCell } from '../../format/lesson.ts'
-import { isBlank, outlineOf } from '../../format/outline.ts'
+import { isBlank, outlineOf } from '../../format/structure/outline.ts'
 import { withShownNames } from './shownNames.ts'
 
 /** Returns the scenario that follows a prediction in its section, unless the author has opted out. */

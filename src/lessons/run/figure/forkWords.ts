@@ -1,7 +1,7 @@
 /** Words a figure's fork in the current language. */
 
-import type { FigureRun } from '../../../core/base/figure.ts'
-import { t } from '../../../core/base/language.ts'
+import { t } from '../../../core/base/text/language.ts'
+import type { FigureRun } from '../../../core/base/views/figure.ts'
 import { type FigureAlgorithm, numberOfSwitch } from '../../../core/draw/algorithm/algorithmAtStep.ts'
 import { narrate } from '../../../core/draw/figure/narrate.ts'
 import { figureSpecOf, figureText } from '../../format/figure/figureSpec.ts'

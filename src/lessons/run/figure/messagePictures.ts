@@ -1,8 +1,8 @@
 /** Records the two pictures of a figure's messages over time: its timeline, and its space-time diagram. */
 
-import type { FigureStep } from '../../../core/base/figure.ts'
-import type { SpaceTime } from '../../../core/base/spaceTime.ts'
-import type { TimelineView } from '../../../core/base/view.ts'
+import type { FigureStep } from '../../../core/base/views/figure.ts'
+import type { SpaceTime } from '../../../core/base/views/spaceTime.ts'
+import type { TimelineView } from '../../../core/base/views/view.ts'
 import { shownTimeline } from '../../../core/draw/shown/shownEvents.ts'
 import { foldRepeats } from '../../../core/draw/timeline/foldRepeats.ts'
 import { timelineOf } from '../../../core/draw/timeline/timeline.ts'

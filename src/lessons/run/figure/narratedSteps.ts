@@ -1,5 +1,5 @@
 /** Places the author's `#:` sentences on a run, by finding the step at which each one ends. */
-import type { FigureRun } from '../../../core/base/figure.ts'
+import type { FigureRun } from '../../../core/base/views/figure.ts'
 import type { Setting } from '../../format/figure/controls.ts'
 import { figureComments, type Narration } from '../../format/figure/figureComments.ts'
 import { commentsAt } from '../../format/figure/figureSpec.ts'

@@ -1,5 +1,5 @@
 /** Writes and recognizes the cell of a run that was opened from a chart or a table. Its reader came for the measurement. */
-import type { OfferedRun } from '../../../core/base/view.ts'
+import type { OfferedRun } from '../../../core/base/views/view.ts'
 import type { ScenarioCell } from '../../format/lesson.ts'
 import type { PlayedCommand } from './playCell.ts'
 

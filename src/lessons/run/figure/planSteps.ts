@@ -6,8 +6,8 @@
  * controls has the cell's own value, and any other setting comes with a `Comparison` to that figure.
  */
 
-import type { FigureFork } from '../../../core/base/figure.ts'
 import type { Verdict } from '../../../core/base/verdict.ts'
+import type { FigureFork } from '../../../core/base/views/figure.ts'
 import type { StepPlan } from '../../../core/draw/figure/figureSteps.ts'
 import { storyOf } from '../../../core/run/trace/token.ts'
 import type { StepRecord } from '../../../core/world/draft.ts'

@@ -1,6 +1,6 @@
 /** Plays a lesson's scenario, with its figure and its warnings. */
-import { sentence } from '../../../core/base/localizableText.ts'
-import { linesView, toned, type View } from '../../../core/base/view.ts'
+import { sentence } from '../../../core/base/text/localizableText.ts'
+import { linesView, toned, type View } from '../../../core/base/views/view.ts'
 import { LineProblem } from '../../../core/scenario/play.ts'
 import { describeCommands } from '../../../core/scenario/prompt/describeCommands.ts'
 import { MAX_ROWS } from '../../../core/scenario/prompt/eventRows.ts'

@@ -1,7 +1,8 @@
 /** States properties by what they mean, with their names after them. */
-import type { FigureProperty, FigureRun } from '../../../core/base/figure.ts'
-import { t, tn } from '../../../core/base/language.ts'
-import { andList, commaList } from '../../../core/base/phrasing.ts'
+
+import { t, tn } from '../../../core/base/text/language.ts'
+import { andList, commaList } from '../../../core/base/text/phrasing.ts'
+import type { FigureProperty, FigureRun } from '../../../core/base/views/figure.ts'
 import { meaningOf } from '../../../core/draw/figure/meaningOf.ts'
 
 /** Of a longer list, a figure states only the first two properties, and folds the list away with its commands. */

@@ -1,6 +1,6 @@
 /** Reruns a cell under the settings of its controls, in a session of its own. */
 
-import type { FigureRun } from '../../../core/base/figure.ts'
+import type { FigureRun } from '../../../core/base/views/figure.ts'
 import { type SearchObserver, Session, type SessionInput } from '../../../core/scenario/session.ts'
 import { algorithmFor } from '../../format/algorithm/lessonAlgorithms.ts'
 import { commandsAt } from '../../format/figure/applySetting.ts'

@@ -1,6 +1,5 @@
 /** Finds the searches that gave up or left something unjudged, and the handlers and pictures that threw, in a cell. */
-import type { FigureRun, RunFailure } from '../../../core/base/figure.ts'
-import { limitText } from '../../../core/base/verdict.ts'
+import type { FigureRun, RunFailure } from '../../../core/base/views/figure.ts'
 import { NO_PICTURE, pictureOf } from '../../../core/draw/clusterView.ts'
 import type { RecordedRun } from '../../../core/draw/pictures/recordedRun.ts'
 import { NO_THROW } from '../../../core/run/judgeRun.ts'
@@ -54,5 +53,5 @@ function failuresOf({ view, verdicts, found }: Result): RunFailure[] {
   )
   if (error !== undefined) return [{ kind: 'threw', why: error.why ?? '' }]
   const [budget = ''] = (found ?? []).flatMap((one) => (one.kind === 'gaveUp' ? one.budget : []))
-  return verdicts.some(({ kind }) => kind === 'gaveUp') ? [{ kind: 'gaveUp', why: limitText(budget) }] : []
+  return verdicts.some(({ kind }) => kind === 'gaveUp') ? [{ kind: 'gaveUp', why: budget }] : []
 }

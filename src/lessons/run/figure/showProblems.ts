@@ -1,6 +1,6 @@
 /** Words the mistakes in a cell's `# Show:` and `# Draw:` comments, for its figure and for `audit`. */
-import type { FigureRun, UnknownItem } from '../../../core/base/figure.ts'
-import { toned, type View } from '../../../core/base/view.ts'
+import type { FigureRun, UnknownItem } from '../../../core/base/views/figure.ts'
+import { toned, type View } from '../../../core/base/views/view.ts'
 import { isOnDisk } from '../../../core/draw/shown/selection.ts'
 import { figureSpecOf } from '../../format/figure/figureSpec.ts'
 import type { ControlProblem } from '../../format/figure/parseControls.ts'

@@ -1,6 +1,6 @@
 /** Puts the names after `as` in a figure's `# Show:` and `# Draw:` into the language of its lesson. */
-import type { Fact, FigureRun } from '../../../core/base/figure.ts'
-import type { Scene } from '../../../core/base/scene.ts'
+import type { Fact, FigureRun } from '../../../core/base/views/figure.ts'
+import type { Scene } from '../../../core/base/views/scene.ts'
 import { figureText } from '../../format/figure/figureSpec.ts'
 import { parseShow } from '../../format/figure/parseShow.ts'
 import type { RunCell } from '../../format/lesson.ts'

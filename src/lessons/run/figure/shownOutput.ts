@@ -1,8 +1,9 @@
 /** Presents what a figure's `# Show:` selects in the media that can't play it: speech, Markdown and notebooks. */
-import type { FigureRun } from '../../../core/base/figure.ts'
-import { sayScene } from '../../../core/base/language.ts'
-import type { Scene } from '../../../core/base/scene.ts'
-import type { View } from '../../../core/base/view.ts'
+
+import { sayScene } from '../../../core/base/text/language.ts'
+import type { FigureRun } from '../../../core/base/views/figure.ts'
+import type { Scene } from '../../../core/base/views/scene.ts'
+import type { View } from '../../../core/base/views/view.ts'
 import { stepScenes } from '../../../core/draw/figure/figureSteps.ts'
 import { paintChanges } from '../../../core/draw/shown/paintVariables.ts'
 import { hasVariables, valueHistories } from '../../../core/draw/shown/variableRows.ts'

@@ -1,6 +1,7 @@
 /** Collects the errors that handlers threw in a cell, so that `audit` can report each at its line. */
-import type { FigureStep } from '../../../core/base/figure.ts'
+
 import type { Located } from '../../../core/base/sourceLine.ts'
+import type { FigureStep } from '../../../core/base/views/figure.ts'
 import { NO_THROW } from '../../../core/run/judgeRun.ts'
 import { storyOf } from '../../../core/run/trace/token.ts'
 import { replayRun } from '../../../core/scenario/replayRun.ts'

@@ -1,5 +1,5 @@
 /** Finds what a figure says at its fork about its twin, which is the same cell with one rule switched. */
-import type { Fact, FigureFork, FigureRun } from '../../../core/base/figure.ts'
+import type { Fact, FigureFork, FigureRun } from '../../../core/base/views/figure.ts'
 import { factsAt } from '../../../core/draw/figure/figureSteps.ts'
 import type { Selection } from '../../../core/draw/shown/selection.ts'
 import { storyOf } from '../../../core/run/trace/token.ts'

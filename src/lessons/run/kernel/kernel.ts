@@ -18,9 +18,9 @@
  */
 
 import { Worker } from 'node:worker_threads'
-import { t } from '../../../core/base/language.ts'
-import { sentences } from '../../../core/base/phrasing.ts'
-import type { PlatformUrl } from '../../../core/base/platformTypes.ts'
+import type { PlatformUrl } from '../../../core/base/platform/platformTypes.ts'
+import { t } from '../../../core/base/text/language.ts'
+import { sentences } from '../../../core/base/text/phrasing.ts'
 import { ProblemInProtocol, ScenarioProblem } from '../../../core/scenario/problem.ts'
 import { keep } from '../../../core/scenario/replayRun.ts'
 import type { Progress, SessionInput } from '../../../core/scenario/session.ts'

@@ -1,7 +1,7 @@
 /** Runs many lessons for an export, on one kernel per core. */
 import { availableParallelism, totalmem } from 'node:os'
 import process from 'node:process'
-import type { PlatformUrl } from '../../../core/base/platformTypes.ts'
+import type { PlatformUrl } from '../../../core/base/platform/platformTypes.ts'
 import type { SessionInput } from '../../../core/scenario/session.ts'
 import { spareMemoryMb } from '../../../host/sandbox/memoryLimits.ts'
 import { cellsOf, type Lesson } from '../../format/lesson.ts'

@@ -1,6 +1,6 @@
 /** Carries the current run over to a new version of its protocol, so that its requests needn't be typed again. */
 import { attempt } from '../../../core/base/errors.ts'
-import { t } from '../../../core/base/language.ts'
+import { t } from '../../../core/base/text/language.ts'
 import { keep, replayRun } from '../../../core/scenario/replayRun.ts'
 import { Session, type SessionInput } from '../../../core/scenario/session.ts'
 import type { LessonRun } from '../lessonRun.ts'

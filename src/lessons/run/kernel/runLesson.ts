@@ -1,6 +1,6 @@
 /** Runs the cells of a lesson, for printing, exporting or testing. */
 
-import type { PlatformUrl } from '../../../core/base/platformTypes.ts'
+import type { PlatformUrl } from '../../../core/base/platform/platformTypes.ts'
 import type { Progress, SessionInput } from '../../../core/scenario/session.ts'
 import { CourseFileProblem } from '../../../host/files/courseFiles.ts'
 import { shortage } from '../../../host/sandbox/machineProblem.ts'

@@ -131,7 +131,7 @@ const COSTS = { run: 500, search: 1000, tolerance: 10_000 }
 function costOf(commands: readonly string[], expected: string): number {
   const sum = (text: string, pattern: RegExp) =>
     [...text.matchAll(pattern)].reduce((total, [, n]) => total + Number(n!.replaceAll(',', '')), 0)
-  const states = sum(expected, /([\d,]+) (?:worlds|states)/g)
+  const states = sum(expected, /([\d,]+) states/g)
   const seeds = commands.map((one) =>
     one.startsWith('fuzz') ? sum(one, /seeds=(\d+)/g) || DEFAULT_SEEDS : 0,
   )

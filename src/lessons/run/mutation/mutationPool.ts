@@ -1,6 +1,6 @@
 /** Executes mutation jobs on a few threads, and replaces any thread that a bug takes down. */
 import { Worker } from 'node:worker_threads'
-import type { PlatformUrl } from '../../../core/base/platformTypes.ts'
+import type { PlatformUrl } from '../../../core/base/platform/platformTypes.ts'
 import { GuestWatch } from '../../../host/sandbox/guestWatch.ts'
 import { GUEST_LIMITS } from '../../../host/sandbox/limits.ts'
 import { THREAD_LIMITS } from '../../../host/sandbox/memoryLimits.ts'

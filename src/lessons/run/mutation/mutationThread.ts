@@ -6,7 +6,7 @@
  */
 import { parentPort, workerData } from 'node:worker_threads'
 import { once } from '../../../core/base/once.ts'
-import { linesView } from '../../../core/base/view.ts'
+import { linesView } from '../../../core/base/views/view.ts'
 import { toleratedModel, toleratedRun } from '../../../core/run/fuzz/toleratedRuns.ts'
 import { commands } from '../../../core/scenario/commands/index.ts'
 import type { CodeViewer, SessionInput } from '../../../core/scenario/session.ts'

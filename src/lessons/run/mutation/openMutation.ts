@@ -1,7 +1,7 @@
 /** Sets up the bugs, threads and cache that `mutateLesson` needs. */
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
-import type { PlatformUrl } from '../../../core/base/platformTypes.ts'
+import type { PlatformUrl } from '../../../core/base/platform/platformTypes.ts'
 import { alternatives, protocols } from '../../../core/protocols/index.ts'
 import type { Sources } from '../../../host/protocolLoader/compiledModule.ts'
 import { ResultCache } from '../claims/resultCache.ts'

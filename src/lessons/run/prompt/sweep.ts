@@ -1,7 +1,7 @@
 /** Calls a learner's function for each combination of settings, and collects its results as rows. */
 
 import type { Value } from '../../../core/base/canonical.ts'
-import { grouped } from '../../../core/base/localizableText.ts'
+import { grouped } from '../../../core/base/text/localizableText.ts'
 import { cellText, isRecord, type Row, rowLabel } from '../../../core/draw/records/recordTable.ts'
 import type { GuestFunction } from '../../../host/sandbox/prompt.ts'
 import { types } from '../../../host/sandbox/valueKinds.ts'

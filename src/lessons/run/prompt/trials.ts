@@ -1,5 +1,5 @@
 /** Runs the trials of one cell or line at a time, within limits, and keeps their results for the next. */
-import { grouped } from '../../../core/base/localizableText.ts'
+import { grouped } from '../../../core/base/text/localizableText.ts'
 import type { KnownTrials } from '../../../core/draw/records/plot.ts'
 import { stopAfter } from '../../../core/scenario/measuredEvent.ts'
 import { type Changes, changesOf } from '../../../core/scenario/periods.ts'

@@ -1,6 +1,5 @@
 /** Finds the figure whose diagram a challenge borrows. */
 import type { ShowItem } from '../../../core/draw/shown/selection.ts'
-import { withoutEvidence } from '../../format/evidence.ts'
 import { figureText } from '../../format/figure/figureSpec.ts'
 import { parseDraw } from '../../format/figure/parseDraw.ts'
 import { parseShow } from '../../format/figure/parseShow.ts'
@@ -12,6 +11,7 @@ import {
   type RunCell,
   type ScenarioCell,
 } from '../../format/lesson.ts'
+import { withoutEvidence } from '../../format/structure/evidence.ts'
 import { cellsUsing, clustersIn } from '../cellChanges.ts'
 import type { PuzzleLook } from './puzzle.ts'
 

@@ -1,5 +1,5 @@
 /** Turns a lesson's challenge into a puzzle and its judge. */
-import { say, t } from '../../../core/base/language.ts'
+import { say, t } from '../../../core/base/text/language.ts'
 import { currentViolation } from '../../../core/run/explore/evaluateProperties.ts'
 import type { Choice } from '../../../core/world/choice.ts'
 import { type Fault, isFaultKind } from '../../../core/world/choiceKinds.ts'

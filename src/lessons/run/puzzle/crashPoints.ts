@@ -1,5 +1,5 @@
 /** Describes a handler's effects, and the disks that a power failure between two of them can leave. */
-import { say, sayLabel, t } from '../../../core/base/language.ts'
+import { say, sayLabel, t } from '../../../core/base/text/language.ts'
 import { labelOf, messageLabel } from '../../../core/draw/labels.ts'
 import { brief } from '../../../core/draw/state.ts'
 import type { DiskImage } from '../../../core/node/node.ts'

@@ -1,5 +1,5 @@
 /** Plays a puzzle's solution one move at a time, for a presenter. */
-import { t } from '../../../core/base/language.ts'
+import { t } from '../../../core/base/text/language.ts'
 import type { PuzzlePosition } from './puzzle.ts'
 
 /** Returns the commands to play next, or why there are none. The last move is `solution` itself, which reveals it. */

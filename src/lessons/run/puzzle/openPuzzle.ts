@@ -1,7 +1,7 @@
 /** Plays a learner's moves in a puzzle, and describes the position that they lead to. */
-import { sayScene, t, tn } from '../../../core/base/language.ts'
-import type { Scene, SceneNode } from '../../../core/base/scene.ts'
-import { linesView } from '../../../core/base/view.ts'
+import { sayScene, t, tn } from '../../../core/base/text/language.ts'
+import type { Scene, SceneNode } from '../../../core/base/views/scene.ts'
+import { linesView } from '../../../core/base/views/view.ts'
 import { narrate } from '../../../core/draw/figure/narrate.ts'
 import { sceneAt, sceneWithClocks } from '../../../core/draw/figure/sceneAt.ts'
 import { stepFacts } from '../../../core/draw/figure/stepFacts.ts'

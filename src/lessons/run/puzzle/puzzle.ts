@@ -1,7 +1,7 @@
 /** Defines a puzzle, which a learner solves one move at a time, and the board that both front ends draw. */
-import type { Hue, Scene } from '../../../core/base/scene.ts'
-import type { SpaceTime } from '../../../core/base/spaceTime.ts'
-import type { View } from '../../../core/base/view.ts'
+import type { Hue, Scene } from '../../../core/base/views/scene.ts'
+import type { SpaceTime } from '../../../core/base/views/spaceTime.ts'
+import type { View } from '../../../core/base/views/view.ts'
 import type { ShowItem } from '../../../core/draw/shown/selection.ts'
 import type { Session } from '../../../core/scenario/session.ts'
 import type { Fault } from '../../../core/world/choiceKinds.ts'

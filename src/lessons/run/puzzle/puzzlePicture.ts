@@ -1,6 +1,6 @@
 /** Draws the positions of a puzzle in the look that it has borrowed from a figure. */
-import type { Scene, SceneValue } from '../../../core/base/scene.ts'
-import type { SpaceTime } from '../../../core/base/spaceTime.ts'
+import type { Scene, SceneValue } from '../../../core/base/views/scene.ts'
+import type { SpaceTime } from '../../../core/base/views/spaceTime.ts'
 import { messageTypes, select } from '../../../core/draw/shown/selection.ts'
 import { DISK } from '../../../core/draw/shown/variables.ts'
 import { recordSpaceTime } from '../../../core/draw/spaceTime/recordSpaceTime.ts'

@@ -1,7 +1,7 @@
 /** Announces a solution. A page's script includes this, so it imports nothing of the engine. */
-import { t, tn } from '../../../core/base/language.ts'
-import { withCurlyQuotes } from '../../../core/base/phrasing.ts'
-import { capitalize } from '../../../core/base/text.ts'
+import { t, tn } from '../../../core/base/text/language.ts'
+import { withCurlyQuotes } from '../../../core/base/text/phrasing.ts'
+import { capitalize } from '../../../core/base/text/text.ts'
 import type { PuzzlePosition } from './puzzle.ts'
 
 export function solvedWords({ steps, par, isRevealed }: PuzzlePosition): string {

@@ -1,8 +1,8 @@
 /** Translates what a learner has typed into the text of a notebook's cell, because a file has no short forms. */
 import { attempt, catchError, ignoreError } from '../../../core/base/errors.ts'
-import { sentence } from '../../../core/base/localizableText.ts'
-import { nearest } from '../../../core/base/text.ts'
-import type { View } from '../../../core/base/view.ts'
+import { sentence } from '../../../core/base/text/localizableText.ts'
+import { nearest } from '../../../core/base/text/text.ts'
+import type { View } from '../../../core/base/views/view.ts'
 import { ScenarioProblem } from '../../../core/scenario/problem.ts'
 import { type Audience, answerLine } from '../../../core/scenario/prompt/answerLine.ts'
 import { rememberCounterexample } from '../../../core/scenario/prompt/findings.ts'

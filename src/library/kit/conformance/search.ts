@@ -1,8 +1,8 @@
 /** Searches for a conformance run that breaks a rule, and replays recorded ones. */
 import { type RandomStream, randomStream } from '../../../core/base/random.ts'
 import { startWorkClock } from '../../../host/sandbox/watchdog.ts'
-import { CheckFailed } from '../checkFailure.ts'
 import { currentRun } from '../checkRun.ts'
+import { CheckFailed } from '../failure/checkFailure.ts'
 import { CrashSweep } from './crashSweep.ts'
 import { longRuns } from './longRuns.ts'
 import type { Seed } from './random.ts'

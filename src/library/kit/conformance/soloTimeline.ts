@@ -4,8 +4,8 @@
  */
 
 import { canonicalText } from '../../../core/base/canonical.ts'
-import { data, type LocalizableText, sentence } from '../../../core/base/localizableText.ts'
-import type { Mark, TimelineRow, TimelineView } from '../../../core/base/view.ts'
+import { data, type LocalizableText, sentence } from '../../../core/base/text/localizableText.ts'
+import type { Mark, TimelineRow, TimelineView } from '../../../core/base/views/view.ts'
 import { labelOf } from '../../../core/draw/labels.ts'
 import { NO_LABEL, timeLabel } from '../../../core/draw/timeline/rowLabels.ts'
 import type { Body } from '../../../core/node/node.ts'

@@ -5,7 +5,7 @@
 import type { Json } from '../../../core/base/canonical.ts'
 import type { AnyNode, Body, DiskImage, Message, OperationId } from '../../../core/node/node.ts'
 import type { DiskMode } from '../../../core/world/disk.ts'
-import type { TaskRule } from '../checkFailure.ts'
+import type { TaskRule } from '../failure/checkFailure.ts'
 import type { Random } from './random.ts'
 import type { Shapes } from './shapes.ts'
 

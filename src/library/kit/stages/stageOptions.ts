@@ -1,5 +1,5 @@
 /** The options of `runStage`. */
-import type { TaskRule } from '../checkFailure.ts'
+import type { TaskRule } from '../failure/checkFailure.ts'
 
 /** The options of `runStage`. */
 export interface StageOptions {

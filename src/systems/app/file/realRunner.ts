@@ -2,7 +2,7 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { basename, join } from 'node:path'
 import process from 'node:process'
-import { data, type LocalizableText, sentence } from '../../../core/base/localizableText.ts'
+import { data, type LocalizableText, sentence } from '../../../core/base/text/localizableText.ts'
 import { packageRoot } from '../../../host/files/packageRoot.ts'
 import { MachineProblem } from '../../../host/sandbox/machineProblem.ts'
 import type { RealReply, RealRequest } from './realMessages.ts'

@@ -1,6 +1,6 @@
 /** Schedules the end of a `connect`: in a fixed order, and as a step if other requests in its process could run meanwhile. */
 import { describeCommand } from '../../../core/app/replay/describeCall.ts'
-import { sentence } from '../../../core/base/localizableText.ts'
+import { sentence } from '../../../core/base/text/localizableText.ts'
 import type { Activity } from '../runtime/activity.ts'
 import type { Reply, Server } from '../runtime/call.ts'
 import { getCaller } from '../runtime/caller.ts'

@@ -1,6 +1,6 @@
 /** Decides what becomes of a call on a driver's connection. The three gates share these rules. */
 import { AsyncResource } from 'node:async_hooks'
-import { sentence } from '../../../core/base/localizableText.ts'
+import { sentence } from '../../../core/base/text/localizableText.ts'
 import type { Activity } from '../runtime/activity.ts'
 import type { Server, Session } from '../runtime/call.ts'
 import { getCaller } from '../runtime/caller.ts'

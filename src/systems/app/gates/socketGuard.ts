@@ -4,7 +4,7 @@
  */
 import { Socket as DatagramSocket } from 'node:dgram'
 import { Socket } from 'node:net'
-import { data, sentence } from '../../../core/base/localizableText.ts'
+import { data, sentence } from '../../../core/base/text/localizableText.ts'
 import { HOST } from '../../lab/privateServer.ts'
 import type { Activity } from '../runtime/activity.ts'
 import type { Server } from '../runtime/call.ts'

@@ -5,8 +5,8 @@
  * the server has replied. The caller's promise stays pending until `deliver`.
  */
 import { describeFailure } from '../../../core/app/replay/describeCall.ts'
-import { data, type LocalizableText, sentence } from '../../../core/base/localizableText.ts'
 import type { SourceLine } from '../../../core/base/sourceLine.ts'
+import { data, type LocalizableText, sentence } from '../../../core/base/text/localizableText.ts'
 import { type Call, type Reply, type Session, type Settled, unwrap } from '../runtime/call.ts'
 import { runAsChecker } from '../runtime/caller.ts'
 import type { Actor, Process } from './actor.ts'
@@ -275,7 +275,7 @@ export class CallTable {
     const { session, described, server } = call
     if (session !== null) {
       session.user = actor.name
-      if (!this.sessionNames.has(session)) this.sessionNames.set(session, `${this.sessionNames.size}`)
+      this.sessionNames.getOrInsert(session, `${this.sessionNames.size}`)
     }
     if (call.isRoutine) return
     if (actor.kind !== 'setup' && actor.kind !== 'background') {

@@ -2,7 +2,7 @@
 import { countFaults } from '../../../core/app/check/faultWords.ts'
 import { NEVER_STUCK, SETUP } from '../../../core/app/check/readCheck.ts'
 import type { Race, Reading } from '../../../core/base/app/race.ts'
-import { data, grouped, sentence } from '../../../core/base/localizableText.ts'
+import { data, grouped, sentence } from '../../../core/base/text/localizableText.ts'
 import type { Actor } from './actor.ts'
 import { Actors } from './actors.ts'
 import { CallTable, describeServerClock } from './callTable.ts'

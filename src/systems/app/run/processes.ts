@@ -1,7 +1,7 @@
 /** Creates the processes of a run, loads a copy of the application into each, and disposes of them afterwards. */
 import { formatValue } from '../../../core/app/process/formatValue.ts'
 import { Refusal } from '../../../core/app/refusal.ts'
-import { data, sentence } from '../../../core/base/localizableText.ts'
+import { data, sentence } from '../../../core/base/text/localizableText.ts'
 import { settle } from '../runtime/call.ts'
 import { type Caller, runAs } from '../runtime/caller.ts'
 import { Connections } from '../runtime/connections.ts'

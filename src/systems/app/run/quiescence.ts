@@ -2,7 +2,7 @@
  * Waits after each move until nothing more can happen without another one: every statement has finished or is blocked
  * on a lock, and all of the application's code is waiting for us. This is what makes a schedule repeatable.
  */
-import { data, sentence } from '../../../core/base/localizableText.ts'
+import { data, sentence } from '../../../core/base/text/localizableText.ts'
 import type { Server, Session } from '../runtime/call.ts'
 import { LIMIT_MS } from '../runtime/jobs.ts'
 import { readRealClock, waitAtMost } from '../runtime/realTime.ts'

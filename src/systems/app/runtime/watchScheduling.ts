@@ -1,7 +1,7 @@
 /** Observes the parts of Node's scheduling that a pass must know about, without changing them. */
 import timers from 'node:timers'
 import timerPromises from 'node:timers/promises'
-import { sentence } from '../../../core/base/localizableText.ts'
+import { sentence } from '../../../core/base/text/localizableText.ts'
 import type { Activity } from './activity.ts'
 import { getCaller } from './caller.ts'
 import type { Method } from './patches.ts'

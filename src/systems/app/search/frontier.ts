@@ -44,7 +44,7 @@ export class Frontier {
   add(decision: Decision): void {
     const { preemptions, faults } = decision
     const level = preemptions <= MIN_BOUND ? faults * 10 + preemptions : preemptions * 10_000 + faults
-    if (!this.levels.has(level)) this.levels.set(level, [])
+    this.levels.getOrInsert(level, [])
     this.levels.get(level)!.push(decision)
   }
 

@@ -1,8 +1,8 @@
 /** Runs one check on real servers, and reports its result as plain data. */
 import { Refusal } from '../../../core/app/refusal.ts'
 import type { AppResult } from '../../../core/base/app/appResult.ts'
-import { sentence } from '../../../core/base/localizableText.ts'
 import type { SourceLine } from '../../../core/base/sourceLine.ts'
+import { sentence } from '../../../core/base/text/localizableText.ts'
 import { withGates } from '../gates/withGates.ts'
 import { loadOnce } from '../run/playSchedule.ts'
 import { CheckContext } from '../run/runState.ts'

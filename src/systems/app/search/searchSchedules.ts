@@ -4,7 +4,7 @@
  */
 import { requireKnown } from '../../../core/app/refusal.ts'
 import type { Race } from '../../../core/base/app/race.ts'
-import { data, joined, sentence } from '../../../core/base/localizableText.ts'
+import { data, joined, sentence } from '../../../core/base/text/localizableText.ts'
 import type { Chooser } from '../run/choice.ts'
 import { type Outcome, type PlayOptions, playSchedule, resetServers } from '../run/playSchedule.ts'
 import type { CheckContext } from '../run/runState.ts'

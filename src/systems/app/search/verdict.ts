@@ -12,8 +12,8 @@ import {
   type LocalizableText,
   listed,
   sentence,
-} from '../../../core/base/localizableText.ts'
-import { ellipsize } from '../../../core/base/text.ts'
+} from '../../../core/base/text/localizableText.ts'
+import { ellipsize } from '../../../core/base/text/text.ts'
 import { faultErrors } from '../run/callTable.ts'
 import { describeMissingAwait } from '../run/invariantEvaluator.ts'
 import type { CheckContext } from '../run/runState.ts'

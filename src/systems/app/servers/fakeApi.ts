@@ -5,7 +5,7 @@ import { describeCommand, describeFailure, quoteValue } from '../../../core/app/
 import { requireValid } from '../../../core/app/requireOptions.ts'
 import type { CallResult } from '../../../core/base/app/race.ts'
 import { isRecord } from '../../../core/base/collections.ts'
-import { data, listed, sentence } from '../../../core/base/localizableText.ts'
+import { data, listed, sentence } from '../../../core/base/text/localizableText.ts'
 import { rejectCode, submit } from '../runtime/activity.ts'
 import { type Call, type Reply, type Server, type Settled, settle } from '../runtime/call.ts'
 import { getCaller, runAs } from '../runtime/caller.ts'

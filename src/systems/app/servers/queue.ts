@@ -6,7 +6,7 @@ import { describeCommand, quoteValue } from '../../../core/app/replay/describeCa
 import { requireOptions, requireValid } from '../../../core/app/requireOptions.ts'
 import type { CallResult } from '../../../core/base/app/race.ts'
 import type { Json } from '../../../core/base/canonical.ts'
-import { sentence } from '../../../core/base/localizableText.ts'
+import { sentence } from '../../../core/base/text/localizableText.ts'
 import { rejectCode, submit } from '../runtime/activity.ts'
 import type { Call, Choose, Server, Session } from '../runtime/call.ts'
 import { getCaller } from '../runtime/caller.ts'

@@ -7,7 +7,7 @@ import {
 import { reject, requireKnown } from '../../../core/app/refusal.ts'
 import { requireOptions, requireValid } from '../../../core/app/requireOptions.ts'
 import { adaptDump, findLine, quoteSql } from '../../../core/app/sql/schema/script.ts'
-import { sentence } from '../../../core/base/localizableText.ts'
+import { sentence } from '../../../core/base/text/localizableText.ts'
 import type { Loan } from '../runtime/connections.ts'
 import { lendMysqlPool, lendPgPool, lendRedis } from './clients.ts'
 import { loadMysql, MysqlServer } from './mysqlServer.ts'

@@ -21,9 +21,7 @@ export class Kinds {
   }
 
   load(name: string): ServerKind {
-    const kind = this.#loaded.get(name) ?? this.#compile(this.course.files[name]!)
-    this.#loaded.set(name, kind)
-    return kind
+    return this.#loaded.getOrInsertComputed(name, () => this.#compile(this.course.files[name]!))
   }
 
   #compile(file: string): ServerKind {

@@ -16,7 +16,7 @@ const UNSAFE =
 /** MariaDB and MySQL commit the open transaction before they create a table or change an account. */
 const COMMITS = /^(?:CREATE|SET (?:PASSWORD|DEFAULT ROLE))\b/i
 
-/** Labs from earlier releases rely on this reader, so it must keep accepting every form that it does now. */
+/** Reads the statements that treat a table as keys and values. */
 export class KeyValueReader {
   /** The table in which each key first appeared. In any other table, its register is `KEY of TABLE`. */
   readonly #firstTables = new Map<string, string>()

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Cluster } from '../standalone/cluster/cluster.ts'
 import type { Member } from '../standalone/cluster/member.ts'
 
-export interface Fault {
+export interface ChaosAction {
   readonly action: 'kill' | 'pause' | 'partition'
   /** `leader` is the server that answers requests. */
   readonly target: 'leader' | 'follower' | 'all'
@@ -11,7 +11,7 @@ export interface Fault {
   readonly isLong?: boolean
 }
 
-const REPLICATED: readonly Fault[] = [
+const REPLICATED: readonly ChaosAction[] = [
   { action: 'kill', target: 'leader' },
   { action: 'partition', target: 'leader', isLong: true },
   { action: 'pause', target: 'leader' },
@@ -20,7 +20,7 @@ const REPLICATED: readonly Fault[] = [
   { action: 'partition', target: 'follower' },
 ]
 
-const SINGLE: readonly Fault[] = [
+const SINGLE: readonly ChaosAction[] = [
   { action: 'kill', target: 'all' },
   { action: 'pause', target: 'all' },
 ]
@@ -31,13 +31,17 @@ const FAILOVER_MS = 10_000
 
 export const ROUNDS_PER_CYCLE: number = REPLICATED.length
 
-export function faultOfRound(round: number, servers: number): Fault {
+export function faultOfRound(round: number, servers: number): ChaosAction {
   const faults = servers === 1 ? SINGLE : REPLICATED
   return faults[round % faults.length]!
 }
 
 /** Returns the servers that the fault has struck. */
-export async function inject(cluster: Cluster, { action, target }: Fault, leader: Member): Promise<Member[]> {
+export async function inject(
+  cluster: Cluster,
+  { action, target }: ChaosAction,
+  leader: Member,
+): Promise<Member[]> {
   const followers = cluster.members.filter(
     (member) => member !== leader && cluster.groupOf(member) === cluster.groupOf(leader),
   )

@@ -4,7 +4,7 @@ import type { HistoryOperation } from '../../../core/history/history.ts'
 import { linearizable } from '../../../core/history/linearizable.ts'
 import { awaitAnswer, StoreFailure, throwIfStopped } from '../awaitAnswer.ts'
 import { type Cluster, CONFIG } from '../standalone/cluster/cluster.ts'
-import { type Fault, faultOfRound, inject, reconnect, restartFollowers } from './faults.ts'
+import { type ChaosAction, faultOfRound, inject, reconnect, restartFollowers } from './faults.ts'
 import { keepMoving } from './mover.ts'
 import { STORE_MODEL } from './storeModel.ts'
 import { Workload } from './workload.ts'
@@ -25,7 +25,7 @@ export type ChaosVerdict =
   | { readonly kind: 'broken'; readonly why: string; readonly witness: readonly HistoryOperation[] }
   | { readonly kind: 'gaveUp'; readonly why: string }
 
-export interface InjectedFault extends Pick<Fault, 'action' | 'target'> {
+export interface InjectedFault extends Pick<ChaosAction, 'action' | 'target'> {
   readonly servers: readonly string[]
   /** The old leader, if it stays down while the other servers restart. */
   readonly restartedLast: string | null

@@ -1,7 +1,7 @@
 /** Finds what answers a prediction, for the formats that `foldAnswers` can't serve because they aren't HTML. */
-import { t } from '../../../core/base/language.ts'
+import { t } from '../../../core/base/text/language.ts'
 import { isProblemCell, type Part } from '../../../lessons/format/lesson.ts'
-import { isBlank, outlineOf } from '../../../lessons/format/outline.ts'
+import { isBlank, outlineOf } from '../../../lessons/format/structure/outline.ts'
 import type { ExportInput } from '../exportInput.ts'
 
 /** A cell, or a stretch of one part's prose. */

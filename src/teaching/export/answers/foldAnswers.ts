@@ -1,6 +1,6 @@
 /** Folds what follows a prediction or a challenge, up to the end of its section. */
 
-import { t } from '../../../core/base/language.ts'
+import { t } from '../../../core/base/text/language.ts'
 import type { Cell } from '../../../lessons/format/lesson.ts'
 import { fill } from '../../html/fillHtml.ts'
 

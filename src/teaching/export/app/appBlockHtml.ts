@@ -1,5 +1,5 @@
 /** Renders a `ts app` block: its numbered code, and the result of each check. On a live page, it also carries their runs. */
-import { t } from '../../../core/base/language.ts'
+import { t } from '../../../core/base/text/language.ts'
 import { highlight } from '../../../core/draw/markdown/highlight.ts'
 import { showResult } from '../../../core/draw/race/resultView.ts'
 import { escapeXml } from '../../../core/draw/svg/svgParts.ts'

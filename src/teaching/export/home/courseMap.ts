@@ -1,9 +1,9 @@
 /** Renders the course map of the home page. `src/web/page/marks.ts` adds the learner's progress to it. */
 
-import { t } from '../../../core/base/language.ts'
+import { t } from '../../../core/base/text/language.ts'
 import { escapeXml } from '../../../core/draw/svg/svgParts.ts'
-import { lessonLabel, unitQuestion } from '../../../lessons/format/courseRoute.ts'
-import { exercisesOf } from '../../../lessons/format/exerciseOrder.ts'
+import { lessonLabel, unitQuestion } from '../../../lessons/format/course/courseRoute.ts'
+import { exercisesOf } from '../../../lessons/format/course/exerciseOrder.ts'
 import { type Lesson, runsOfUnits } from '../../../lessons/format/lesson.ts'
 import {
   exercisePageName,

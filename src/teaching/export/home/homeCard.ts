@@ -1,6 +1,6 @@
 /** Renders the figure with which the home page shows what a card and a model checker do. */
 
-import { t } from '../../../core/base/language.ts'
+import { t } from '../../../core/base/text/language.ts'
 import { alternatives, protocols } from '../../../core/protocols/index.ts'
 import { commands } from '../../../core/scenario/commands/index.ts'
 import { figureAlgorithm } from '../../../lessons/format/algorithm/figureAlgorithm.ts'

@@ -1,6 +1,6 @@
 /** Renders the race from the README, with which the home page shows that the checker runs ordinary code. */
 import type { AppResult } from '../../../core/base/app/appResult.ts'
-import { t } from '../../../core/base/language.ts'
+import { t } from '../../../core/base/text/language.ts'
 import { showResult } from '../../../core/draw/race/resultView.ts'
 import { escapeXml } from '../../../core/draw/svg/svgParts.ts'
 import { lessonPageName } from '../../../lessons/format/pages/siteNames.ts'

@@ -1,5 +1,5 @@
 /** Exports a notebook as one HTML file that carries the website's scripts, so that its figures and cells are live. */
-import { currentLanguage, t } from '../../../core/base/language.ts'
+import { currentLanguage, t } from '../../../core/base/text/language.ts'
 import { escapeXml } from '../../../core/draw/svg/svgParts.ts'
 import { stripFile } from '../../../lessons/format/comments/fileComments.ts'
 import { embedderOf } from '../../../lessons/format/media/documentImages.ts'

@@ -1,6 +1,6 @@
 /** Packs the scripts and data that a live page loads on first use into inert elements, for `loadBundle` to unpack. */
 import { gzipSync } from 'node:zlib'
-import { currentLanguage, type Phrases } from '../../../core/base/language.ts'
+import { currentLanguage, type Phrases } from '../../../core/base/text/language.ts'
 import { folderOf } from '../../../core/protocols/index.ts'
 import type { Sources } from '../../../host/protocolLoader/compiledModule.ts'
 import { linkModule } from '../../../host/protocolLoader/linkModule.ts'

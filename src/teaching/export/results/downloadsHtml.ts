@@ -1,6 +1,6 @@
 /** Offers the data and the charts of a cell for download, from a page that is a single file. */
 import { Buffer } from 'node:buffer'
-import { t } from '../../../core/base/language.ts'
+import { t } from '../../../core/base/text/language.ts'
 import { escapeXml } from '../../../core/draw/svg/svgParts.ts'
 import type { Lesson } from '../../../lessons/format/lesson.ts'
 import type { CellState } from '../../../lessons/run/cellState.ts'

@@ -1,6 +1,6 @@
 /** Turns the results of a cell into files: SVG for its pictures, and CSV for the data of its charts and tables. */
 
-import type { View } from '../../../core/base/view.ts'
+import type { View } from '../../../core/base/views/view.ts'
 import { stripControls } from '../../../core/draw/controlCharacters.ts'
 import { dataBehind, datasetCsv } from '../../../core/draw/records/dataset.ts'
 import { isPicture, svgFile } from '../../../core/draw/svg/svg.ts'

@@ -1,6 +1,6 @@
 /** Puts the result of a `ts app` block into words and HTML, for the export and for a block that a reader has run again. */
 import type { Frame, Playback } from '../../../core/base/app/playback.ts'
-import { say } from '../../../core/base/language.ts'
+import { say } from '../../../core/base/text/language.ts'
 import { drawRace } from '../../../core/draw/race/drawRace.ts'
 import { showResult } from '../../../core/draw/race/resultView.ts'
 import { escapeXml } from '../../../core/draw/svg/svgParts.ts'

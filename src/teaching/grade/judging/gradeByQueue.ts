@@ -1,5 +1,5 @@
 /** Distributes answers to the queue's workers, which may run on other machines. */
-import type { PlatformAbortSignal } from '../../../core/base/platformTypes.ts'
+import type { PlatformAbortSignal } from '../../../core/base/platform/platformTypes.ts'
 import type { Task, TaskResult } from '../../../host/queue/task.ts'
 import type { WorkQueue } from '../../../host/queue/workQueue.ts'
 import type { Grade } from './gradeOf.ts'

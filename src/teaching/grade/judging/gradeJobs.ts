@@ -2,7 +2,7 @@
  * Runs grading jobs on local judge processes or through a queue, caches each result, and retries jobs that
  * may have been affected by machine load.
  */
-import type { PlatformAbortSignal } from '../../../core/base/platformTypes.ts'
+import type { PlatformAbortSignal } from '../../../core/base/platform/platformTypes.ts'
 import { mapConcurrently } from '../../../exercises/check/mapConcurrently.ts'
 import type { Exercise } from '../../../exercises/format/exercise.ts'
 import type { WorkQueue } from '../../../host/queue/workQueue.ts'

@@ -1,5 +1,5 @@
 /** Merges the reports from running one answer with several seeds. */
-import { verdictOf } from '../../../exercises/check/results.ts'
+import { verdictOf } from '../../../exercises/check/report/results.ts'
 import type { CheckReport } from '../../../exercises/format/exercise.ts'
 
 /** The report for a graded answer. */

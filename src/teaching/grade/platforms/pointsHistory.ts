@@ -2,8 +2,8 @@
 
 import { join } from 'node:path'
 import * as v from 'valibot'
-import { decodeLeniently } from '../../../core/base/decodeText.ts'
 import { attempt } from '../../../core/base/errors.ts'
+import { decodeLeniently } from '../../../core/base/formats/decodeText.ts'
 import { hasCourseFile, readCourseFile } from '../../../host/files/courseFiles.ts'
 import type { Points, StudentResult } from '../classResult.ts'
 import { parseCsv } from '../reports/csv.ts'

@@ -1,11 +1,11 @@
 /** Counts how many students passed, gave up on, or needed hints for each exercise and check. */
 
-import { fixedId } from '../../../compat/cells/fixedId.ts'
-import { releaseOf } from '../../../compat/cells/migrateProgress.ts'
 import { ownValue } from '../../../core/base/ownValue.ts'
 import type { Exercise } from '../../../exercises/format/exercise.ts'
 import { type ExerciseProgress, hintsSoFar, type Progress } from '../../../learner/workspace/progress.ts'
 import { cellsOf, type Lesson, type PredictCell } from '../../../lessons/format/lesson.ts'
+import { fixedId } from '../../../migrations/cells/fixedId.ts'
+import { releaseOf } from '../../../migrations/cells/migrateProgress.ts'
 import type { Attempt } from './classAttempts.ts'
 
 /** Student counts. A student who gave up and later passed is counted in both `gaveUp` and `passed`. */

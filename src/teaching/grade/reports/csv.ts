@@ -1,7 +1,7 @@
 /** Reads and writes the comma-separated values of grade tables. */
 import { printable } from '../../../core/draw/records/printable.ts'
 
-export { findHeader, parseCsv } from '../../../core/base/parseCsv.ts'
+export { findHeader, parseCsv } from '../../../core/base/formats/parseCsv.ts'
 export { csvText, spreadsheetText } from '../../../core/draw/records/csvText.ts'
 
 /** Like `spreadsheetText`, but escapes only formulas, for a table that a platform will read again. */

@@ -1,6 +1,6 @@
 /** Formats a failed check and its counterexample as plain text. */
 
-import { inEnglish } from '../../../core/base/language.ts'
+import { inEnglish } from '../../../core/base/text/language.ts'
 import { viewText } from '../../../core/draw/text.ts'
 import { withInvolvedLanes } from '../../../core/draw/timeline/involvedLanes.ts'
 import { foldedUpTo } from '../../../core/draw/timeline/lateSteps.ts'

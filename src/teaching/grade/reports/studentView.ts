@@ -1,6 +1,6 @@
 /** Separates the part of a graded answer that its student may see from the results of the private checks. */
 import { count } from '../../../core/base/verdict.ts'
-import { verdictOf } from '../../../exercises/check/results.ts'
+import { verdictOf } from '../../../exercises/check/report/results.ts'
 import type { CheckResult } from '../../../exercises/format/exercise.ts'
 import { isPrivate, pointsIn } from '../../../exercises/format/privateChecks.ts'
 import type { GradedAnswer, Points } from '../classResult.ts'

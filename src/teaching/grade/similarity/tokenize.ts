@@ -53,8 +53,6 @@ export function languageOfFile({ name }: Pick<SourceFile, 'name'>): CodeLanguage
 
 const WORD_OR_SIGN = /[\p{ID_Continue}$]+|\S/uy
 const IDENTIFIER = /^[\p{ID_Start}_$]/u
-/** The solutions of earlier releases converted their settings, and a copy of those is still a copy. */
-const CONFIG_CAST = /\b(?:Number|String)\((\w+\.config(?:\.\w+|\[['"]\w+['"]\]))\)/g
 /** Tokens that can be added or moved without any thought, as in `if (full) { reply(); return }`. */
 const COSMETIC = new Set([';', ',', '{', '}', 'return', 'void'])
 const OPERAND_ENDS = ['name', ')', ']']
@@ -63,7 +61,7 @@ const OPERAND_ENDS = ['name', ')', ']']
 export function tokenize(file: SourceFile): readonly string[] {
   const language = languageOfFile(file) ?? 'typescript'
   const { skipped, string, keywords } = SYNTAX[language]
-  const text = file.text.replace(CONFIG_CAST, '$1')
+  const { text } = file
   let at = 0
   const take = (pattern: RegExp): string | null => {
     pattern.lastIndex = at

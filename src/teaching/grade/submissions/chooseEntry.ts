@@ -1,9 +1,9 @@
 /** Decides which of a student's files is the answer to an exercise, when several could be. */
 
-import { isReleasedStarter } from '../../../compat/starters/releasedStarters.ts'
 import { isSameCode } from '../../../exercises/format/comments.ts'
 import type { SourceFile } from '../../../exercises/format/solution.ts'
 import { isTranslatedCopy } from '../../../exercises/format/translatedCopy.ts'
+import { isReleasedStarter } from '../../../migrations/starters/releasedStarters.ts'
 import { assembleAnswer } from './assembleAnswer.ts'
 import { folderOf, isBackupFolder, isStart, nameOf, stem } from './fileNames.ts'
 import type { SubmittedFile } from './submittedFile.ts'

@@ -2,7 +2,7 @@
  * Packs a store in another language into a single `start.ts` while submissions are sorted out, so that it gets its
  * student and its stages by the same rules as a TypeScript store.
  */
-import { decodeLeniently } from '../../../core/base/decodeText.ts'
+import { decodeLeniently } from '../../../core/base/formats/decodeText.ts'
 import type { SourceFile } from '../../../exercises/format/solution.ts'
 import {
   isSourcePath,

@@ -1,6 +1,6 @@
 /** Reads student submissions from a folder or zip archive, without extracting anything to disk. */
 
-import { decodeLeniently } from '../../../core/base/decodeText.ts'
+import { decodeLeniently } from '../../../core/base/formats/decodeText.ts'
 import { CODE } from './fileNames.ts'
 import { METADATA } from './gradescopeNames.ts'
 import { type ListedFile, listFiles, whyUnreadable } from './listFiles.ts'

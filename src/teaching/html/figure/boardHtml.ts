@@ -1,7 +1,8 @@
 /** Draws a cluster as one table. Unlike a figure, it shows every log entry on a phone, because a problem needs them all. */
-import { statusLetter } from '../../../compat/views/statusTerm.ts'
-import { t } from '../../../core/base/language.ts'
-import type { ClusterView } from '../../../core/base/view.ts'
+
+import { t } from '../../../core/base/text/language.ts'
+import type { ClusterView } from '../../../core/base/views/view.ts'
+import { statusLetter } from '../../../core/draw/statusTerm.ts'
 import { escapeXml } from '../../../core/draw/svg/svgParts.ts'
 import { entryHtml, logKeyHtml } from './logGrid.ts'
 import { tableHtml } from './tableHtml.ts'

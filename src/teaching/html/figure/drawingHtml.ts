@@ -1,6 +1,6 @@
 /** Renders a declared drawing as a figure of a page, or as an SVG file. */
 
-import { lineText } from '../../../core/base/view.ts'
+import { lineText } from '../../../core/base/views/view.ts'
 import type { DeclaredDrawing, Flow } from '../../../core/draw/declared/declaredDrawing.ts'
 import { drawingSentences, figureName } from '../../../core/draw/declared/drawingSentences.ts'
 import { isCorner, type Point } from '../../../core/draw/declared/flowGrid.ts'

@@ -1,7 +1,7 @@
 /** Renders a picture of spans as HTML: labelled bars in lanes, above a time axis. */
 
-import { t, tn } from '../../../core/base/language.ts'
-import type { SpansPicture } from '../../../core/base/statePicture.ts'
+import { t, tn } from '../../../core/base/text/language.ts'
+import type { SpansPicture } from '../../../core/base/views/statePicture.ts'
 import { markWord } from '../../../core/draw/pictures/nodeMarks.ts'
 import { evenAxis, lastReached } from '../../../core/draw/pictures/timeAxis.ts'
 import { withNameFonts } from '../../../core/draw/svg/nameFont.ts'

@@ -1,6 +1,6 @@
 /** Places the bars, events and labels of a picture of spans in rows, so that none of them overlap. */
-import { type Hue, termHue } from '../../../core/base/scene.ts'
-import type { LaneSpan, SpanLane } from '../../../core/base/statePicture.ts'
+import { type Hue, termHue } from '../../../core/base/views/scene.ts'
+import type { LaneSpan, SpanLane } from '../../../core/base/views/statePicture.ts'
 import { countLines, textPixels } from '../../../core/draw/svg/textPixels.ts'
 import { cheapest } from './tileDiagram/geometry.ts'
 

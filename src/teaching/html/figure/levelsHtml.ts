@@ -1,6 +1,6 @@
 /** Draws the levels of a breadth-first search, with a dot for each state. Later levels only reserve their room. */
 
-import type { SceneLevels } from '../../../core/base/scene.ts'
+import type { SceneLevels } from '../../../core/base/views/scene.ts'
 import { levelRows } from '../../../core/draw/pictures/levelRows.ts'
 import { escapeXml } from '../../../core/draw/svg/svgParts.ts'
 import { markHtml } from './markHtml.ts'

@@ -1,9 +1,9 @@
 /** Draws logs as a grid with one row per node and one column per index, for figures and for `show log at`. */
 
-import { t } from '../../../core/base/language.ts'
-import { type CarriedEntries, type Hue, termHue, valueHue } from '../../../core/base/scene.ts'
-import type { NodeMark } from '../../../core/base/statePicture.ts'
-import { ellipsize } from '../../../core/base/text.ts'
+import { t } from '../../../core/base/text/language.ts'
+import { ellipsize } from '../../../core/base/text/text.ts'
+import { type CarriedEntries, type Hue, termHue, valueHue } from '../../../core/base/views/scene.ts'
+import type { NodeMark } from '../../../core/base/views/statePicture.ts'
 import { termName } from '../../../core/draw/shown/variableRows.ts'
 import { nameFont } from '../../../core/draw/svg/nameFont.ts'
 import { escapeXml } from '../../../core/draw/svg/svgParts.ts'

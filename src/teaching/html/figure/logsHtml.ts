@@ -1,10 +1,10 @@
 /** Draws the nodes' logs at one step of a run, with the latest message under the indexes that it carries. */
 
-import { statusLetter } from '../../../compat/views/statusTerm.ts'
-import { t, tn } from '../../../core/base/language.ts'
-import type { Scene, SceneMessage, SceneNode } from '../../../core/base/scene.ts'
+import { t, tn } from '../../../core/base/text/language.ts'
+import type { Scene, SceneMessage, SceneNode } from '../../../core/base/views/scene.ts'
 import { conflictsOf, entryAt } from '../../../core/draw/logChanges.ts'
 import { variableRows } from '../../../core/draw/shown/variableRows.ts'
+import { statusLetter } from '../../../core/draw/statusTerm.ts'
 import { escapeXml } from '../../../core/draw/svg/svgParts.ts'
 import { textPixels } from '../../../core/draw/svg/textPixels.ts'
 import { type GridEntry, type GridLog, logColumns, logGridHtml, logKeyHtml, type Packet } from './logGrid.ts'

@@ -1,6 +1,6 @@
 /** Draws the marks that every kind of picture shares, and reserves the room for what other steps show. */
 
-import type { NodeMark } from '../../../core/base/statePicture.ts'
+import type { NodeMark } from '../../../core/base/views/statePicture.ts'
 import { markWord } from '../../../core/draw/pictures/nodeMarks.ts'
 import { escapeXml } from '../../../core/draw/svg/svgParts.ts'
 

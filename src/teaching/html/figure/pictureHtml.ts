@@ -1,9 +1,15 @@
 /** Draws tables and the pictures of state that have a shared renderer, for lessons and for the player. */
-import { statusHue, statusLetter } from '../../../compat/views/statusTerm.ts'
-import { t } from '../../../core/base/language.ts'
-import type { FieldsPicture, LogsPicture, NodeLog, StatePicture } from '../../../core/base/statePicture.ts'
-import type { Span } from '../../../core/base/view.ts'
+
+import { t } from '../../../core/base/text/language.ts'
+import type {
+  FieldsPicture,
+  LogsPicture,
+  NodeLog,
+  StatePicture,
+} from '../../../core/base/views/statePicture.ts'
+import type { Span } from '../../../core/base/views/view.ts'
 import { comparedWords } from '../../../core/draw/pictures/fieldsPicture.ts'
+import { statusHue, statusLetter } from '../../../core/draw/statusTerm.ts'
 import { escapeXml } from '../../../core/draw/svg/svgParts.ts'
 import { crowdsHtml } from '../idea/crowdsHtml.ts'
 import { gridHtml } from '../idea/gridHtml.ts'

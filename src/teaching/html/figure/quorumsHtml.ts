@@ -1,9 +1,9 @@
 /** Draws rounds by voters, with each quorum as a band and the overlap of two quorums marked. */
 
 import { EMPTY_TEXT } from '../../../core/base/emptyText.ts'
-import { phrase, t } from '../../../core/base/language.ts'
-import { type Scene, valueHue } from '../../../core/base/scene.ts'
-import type { VoteKind, VoteRound, VotesPicture } from '../../../core/base/statePicture.ts'
+import { phrase, t } from '../../../core/base/text/language.ts'
+import { type Scene, valueHue } from '../../../core/base/views/scene.ts'
+import type { VoteKind, VoteRound, VotesPicture } from '../../../core/base/views/statePicture.ts'
 import { roundHue, voteRemark } from '../../../core/draw/pictures/voteMarks.ts'
 import { escapeXml } from '../../../core/draw/svg/svgParts.ts'
 import { markHtml, steadyHtml } from './markHtml.ts'

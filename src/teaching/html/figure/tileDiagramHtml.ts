@@ -1,5 +1,5 @@
 /** Renders the tile diagram for a page without scripts: nodes as tiles, and messages on the links between them. */
-import type { Scene } from '../../../core/base/scene.ts'
+import type { Scene } from '../../../core/base/views/scene.ts'
 import { escapeXml } from '../../../core/draw/svg/svgParts.ts'
 import { clamp } from './tileDiagram/geometry.ts'
 import { placeLabels } from './tileDiagram/placeLabels.ts'

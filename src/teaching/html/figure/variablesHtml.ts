@@ -1,7 +1,7 @@
 /** Draws a figure's table of variables at one step, with what that step has changed. */
 
-import { t } from '../../../core/base/language.ts'
-import type { Scene } from '../../../core/base/scene.ts'
+import { t } from '../../../core/base/text/language.ts'
+import type { Scene } from '../../../core/base/views/scene.ts'
 import { markWord } from '../../../core/draw/pictures/nodeMarks.ts'
 import { cellTexts, type VariableRow, variableRows } from '../../../core/draw/shown/variableRows.ts'
 import { nameFont } from '../../../core/draw/svg/nameFont.ts'

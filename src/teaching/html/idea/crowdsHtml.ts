@@ -1,7 +1,7 @@
 /** Draws epidemics: a field with a dot for each node of a crowd, above the curves of all crowds. */
-import { t } from '../../../core/base/language.ts'
-import { grouped } from '../../../core/base/localizableText.ts'
-import type { Crowd, CrowdsPicture } from '../../../core/base/statePicture.ts'
+import { t } from '../../../core/base/text/language.ts'
+import { grouped } from '../../../core/base/text/localizableText.ts'
+import type { Crowd, CrowdsPicture } from '../../../core/base/views/statePicture.ts'
 import { crowdAxes, hasStragglers, progressOf } from '../../../core/draw/idea/crowdFacts.ts'
 import { escapeXml, round as rounded } from '../../../core/draw/svg/svgParts.ts'
 

@@ -1,7 +1,7 @@
 /** Draws a grid of small values, with the lines that cut its rows. */
 
-import type { LocalizableText } from '../../../core/base/localizableText.ts'
-import type { Chip, GridPicture, GridRow } from '../../../core/base/statePicture.ts'
+import type { LocalizableText } from '../../../core/base/text/localizableText.ts'
+import type { Chip, GridPicture, GridRow } from '../../../core/base/views/statePicture.ts'
 import { columnCount } from '../../../core/draw/idea/gridColumns.ts'
 import { nameFont, withNameFonts } from '../../../core/draw/svg/nameFont.ts'
 import { escapeXml } from '../../../core/draw/svg/svgParts.ts'

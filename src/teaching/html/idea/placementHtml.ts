@@ -1,6 +1,6 @@
 /** Draws a placement of keys: the hash ring, if there is one, and a row of dots for each node. */
-import { t } from '../../../core/base/language.ts'
-import type { PlacementPicture } from '../../../core/base/statePicture.ts'
+import { t } from '../../../core/base/text/language.ts'
+import type { PlacementPicture } from '../../../core/base/views/statePicture.ts'
 import { onCircle, ringArcs, ringLabels } from '../../../core/draw/idea/ringParts.ts'
 import { escapeXml, round } from '../../../core/draw/svg/svgParts.ts'
 

@@ -1,8 +1,8 @@
 /** Draws a tree as nested lists, with lines from each node to its children. */
 
-import { sayLabel } from '../../../core/base/language.ts'
-import { termHue } from '../../../core/base/scene.ts'
-import type { TreePicture, TreeRow } from '../../../core/base/statePicture.ts'
+import { sayLabel } from '../../../core/base/text/language.ts'
+import { termHue } from '../../../core/base/views/scene.ts'
+import type { TreePicture, TreeRow } from '../../../core/base/views/statePicture.ts'
 import { escapeXml } from '../../../core/draw/svg/svgParts.ts'
 import { markHtml } from '../figure/markHtml.ts'
 

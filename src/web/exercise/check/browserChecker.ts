@@ -2,7 +2,7 @@
 
 import type { CompiledAnswer } from '../../../exercises/app/compileWithStages.ts'
 import { inBetterOrder, inOneOrder, type Pass } from '../../../exercises/check/inBetterOrder.ts'
-import { problemOf, Results, skippedResult } from '../../../exercises/check/results.ts'
+import { problemOf, Results, skippedResult } from '../../../exercises/check/report/results.ts'
 import type { CheckReport, CheckResult } from '../../../exercises/format/exercise.ts'
 import { type AnswerTexts, memoryFolder } from '../../../host/compiler/answerFolder.ts'
 import type { BundleResult } from '../../../host/compiler/bundle.ts'

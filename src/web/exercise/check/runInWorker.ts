@@ -1,5 +1,5 @@
 /** Runs the checks in a single-use worker, and ends the worker if it stops responding. */
-import { readCheckMessage } from '../../../exercises/check/readCheckMessage.ts'
+import { readCheckMessage } from '../../../exercises/check/report/readCheckMessage.ts'
 import type { AnswerRequest } from '../../../host/sandbox/answerRequest.ts'
 import type { Ending } from '../../../host/sandbox/ending.ts'
 import type { CheckMessage, RunRequest } from '../../../library/kit/checkMessages.ts'

@@ -76,7 +76,7 @@ async function runChecks(code: string): Promise<void> {
   const runner = {
     config,
     async importFile(_file: string, source: string) {
-      if (source === 'setup') return void (await import('../../../exercises/check/setup.ts'))
+      if (source === 'setup') return void (await import('../../../exercises/check/fork/setup.ts'))
       evaluateBundle(code, { ...vitest })
       send({ kind: 'ready' })
     },

@@ -1,5 +1,5 @@
 /** Translates what a visitor does into steps of the run. */
-import type { LiveView } from '../../../core/base/liveView.ts'
+import type { LiveView } from '../../../core/base/views/liveView.ts'
 import {
   type LiveAction,
   sendRequest,

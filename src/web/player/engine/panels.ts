@@ -1,8 +1,8 @@
 /** Draws the pictures of a run and the output of commands, with the renderers that the lessons use. */
 
-import { say, sayPicture, sayView } from '../../../core/base/language.ts'
-import { ellipsize } from '../../../core/base/text.ts'
-import type { View } from '../../../core/base/view.ts'
+import { say, sayPicture, sayView } from '../../../core/base/text/language.ts'
+import { ellipsize } from '../../../core/base/text/text.ts'
+import type { View } from '../../../core/base/views/view.ts'
 import { runPicture } from '../../../core/draw/pictures/runPicture.ts'
 import { fittedSvg, isPicture, SVG_STYLE } from '../../../core/draw/svg/svg.ts'
 import { columnsIn } from '../../../core/draw/svg/svgParts.ts'

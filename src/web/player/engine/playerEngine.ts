@@ -1,9 +1,9 @@
 /** Answers the player's requests about one session. It runs in a worker, beside the protocols that it plays. */
 
 import { messageOf } from '../../../core/base/errors.ts'
-import { say, sayScene } from '../../../core/base/language.ts'
-import { ellipsize } from '../../../core/base/text.ts'
-import { toned, type View } from '../../../core/base/view.ts'
+import { say, sayScene } from '../../../core/base/text/language.ts'
+import { ellipsize } from '../../../core/base/text/text.ts'
+import { toned, type View } from '../../../core/base/views/view.ts'
 import { previewOf } from '../../../core/draw/live/previewOf.ts'
 import { storyOf } from '../../../core/run/trace/token.ts'
 import { type Offer, ScenarioProblem } from '../../../core/scenario/problem.ts'

@@ -1,5 +1,5 @@
 /** Moves through a recording, and lets the run continue past its end. */
-import type { LiveView } from '../../../core/base/liveView.ts'
+import type { LiveView } from '../../../core/base/views/liveView.ts'
 import { liveViewOf } from '../../../core/draw/live/liveViewOf.ts'
 import { FRAME_MS, playFrame, sliceOf } from '../../../core/draw/live/playFrame.ts'
 import { playNext } from '../../../core/run/playback.ts'

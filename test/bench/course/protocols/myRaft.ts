@@ -3,7 +3,7 @@
  * section 5.2; Ongaro's thesis, section 3.4).
  */
 
-import { type Context, defineNode, defineProtocol, type NodeDisk, property, type StateView } from 'splitbrain'
+import { type Context, defineNode, defineProtocol, type NodeDisk, property } from 'splitbrain'
 import { type CheckQuorumRules, checkQuorum, checkQuorumRules } from './raft/raftCheckQuorum.ts'
 import type {
   Election,
@@ -330,7 +330,7 @@ export const raftElection = defineProtocol({
   label: raftLabel,
 })
 
-export function electionView({ role, currentTerm, votedFor, votes, leader }: ElectionState): StateView {
+export function electionView({ role, currentTerm, votedFor, votes, leader }: ElectionState) {
   const others = role === 'follower' || role === 'leader' ? [] : votes
   return {
     role: role === 'follower' && leader !== null ? `follows ${leader}` : role,

@@ -1,7 +1,7 @@
 /** Tests the name, the shortest cycle and the violated isolation levels of each anomaly. */
 import { describe, expect, test } from 'vitest'
 import type { Json } from '../../../../src/core/base/canonical.ts'
-import { plain } from '../../../../src/core/base/view.ts'
+import { plain } from '../../../../src/core/base/views/view.ts'
 import { cycleView } from '../../../../src/core/draw/cycle.ts'
 import { renderView, viewText } from '../../../../src/core/draw/text.ts'
 import { type History, HistoryProblem } from '../../../../src/core/history/history.ts'

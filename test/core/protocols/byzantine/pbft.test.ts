@@ -7,7 +7,7 @@ import { pbft } from '../../../../src/core/protocols/byzantine/pbft.ts'
 import { fuzz } from '../../../../src/core/run/fuzz/fuzz.ts'
 import { simulate } from '../../../../src/core/run/simulate/simulate.ts'
 import { makeModel } from '../../../../src/core/world/protocol.ts'
-import { byHand } from '../../../../src/library/kit/scriptedRun.ts'
+import { byHand } from '../../../../src/library/kit/script/scriptedRun.ts'
 import { reading } from '../traces.ts'
 
 describe('the quorum', () => {

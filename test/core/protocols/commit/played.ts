@@ -1,5 +1,5 @@
 /** Runs scenario commands in a test. */
-import { newSession } from '../../../../cli/course/newSession.ts'
+import { newSession } from '../../../../cli/course/kernels/newSession.ts'
 import type { Body } from '../../../../src/core/node/node.ts'
 import type { Session } from '../../../../src/core/scenario/session.ts'
 

@@ -13,7 +13,7 @@ import type { Budgets } from '../../../../src/core/world/budgets.ts'
 import type { ModelInput, Protocol } from '../../../../src/core/world/model.ts'
 import { makeModel } from '../../../../src/core/world/protocol.ts'
 import type { World } from '../../../../src/core/world/world.ts'
-import { byHand } from '../../../../src/library/kit/scriptedRun.ts'
+import { byHand } from '../../../../src/library/kit/script/scriptedRun.ts'
 import { reading, searched } from '../traces.ts'
 
 const ANY_TIME = { timeouts: Number.POSITIVE_INFINITY }

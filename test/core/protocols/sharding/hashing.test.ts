@@ -25,7 +25,7 @@ import { commonSlot, crc16, hashTag, keySlot } from '../../../../src/core/protoc
 import { SCHEMES } from '../../../../src/core/protocols/sharding/placementSchemes.ts'
 import { begin } from '../../../../src/core/world/apply.ts'
 import { makeModel } from '../../../../src/core/world/protocol.ts'
-import { byHand } from '../../../../src/library/kit/scriptedRun.ts'
+import { byHand } from '../../../../src/library/kit/script/scriptedRun.ts'
 import { reading, searched } from '../traces.ts'
 
 const named = (n: number) => Array.from({ length: n }, (_, i) => `n${i + 1}`)

@@ -8,7 +8,6 @@ import { replay } from '../../../../cli/commands/trace/replay.ts'
 import { traceText } from '../../../../cli/course/walk.ts'
 import { InvalidFiles } from '../../../../cli/errors.ts'
 import { replay as replayTrace } from '../../../../src/core/run/replay.ts'
-import { currentChoice } from '../../../../src/core/run/trace/currentChoice.ts'
 import {
   firstDifference,
   hasDiverged,
@@ -20,6 +19,7 @@ import { readStory } from '../../../../src/core/run/trace/trace.ts'
 import { begin } from '../../../../src/core/world/apply.ts'
 import type { Choice } from '../../../../src/core/world/choice.ts'
 import { walkedTrace } from '../../../../src/library/kit/trace.ts'
+import { currentChoice } from '../../../../src/migrations/traces/currentChoice.ts'
 import { LOST_COORDINATOR, sessionAfter } from '../../../cli/lostCoordinator.ts'
 import { DEPOSIT, HALF_MESSAGE, RAFT_LOG, WRITE_LEASE } from './releasedTokens.ts'
 import { runCommand } from './runCommand.ts'

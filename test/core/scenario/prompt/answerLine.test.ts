@@ -1,6 +1,6 @@
 /** Tests the prompt's own words and short forms, and that released lines keep their meaning. */
 import { describe, expect, test } from 'vitest'
-import { newSession } from '../../../../cli/course/newSession.ts'
+import { newSession } from '../../../../cli/course/kernels/newSession.ts'
 import { play } from '../../../../src/core/scenario/play.ts'
 import { answerLine } from '../../../../src/core/scenario/prompt/answerLine.ts'
 import { completePrompt } from '../../../../src/core/scenario/prompt/completePrompt.ts'

@@ -1,5 +1,5 @@
 /** Types lines at a prompt, and keeps the commands that a notebook would save for them. */
-import { newSession } from '../../../../cli/course/newSession.ts'
+import { newSession } from '../../../../cli/course/kernels/newSession.ts'
 import { viewText } from '../../../../src/core/draw/text.ts'
 import { ScenarioProblem } from '../../../../src/core/scenario/problem.ts'
 import { type Audience, answerLine } from '../../../../src/core/scenario/prompt/answerLine.ts'

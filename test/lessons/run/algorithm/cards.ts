@@ -1,5 +1,5 @@
 /** Builds small lessons around an algorithm card. */
-import { algorithmLines } from '../../../../src/core/base/algorithm.ts'
+import { algorithmLines } from '../../../../src/core/base/views/algorithm.ts'
 import type { SessionInput } from '../../../../src/core/scenario/session.ts'
 import { algorithmsOf } from '../../../../src/lessons/format/algorithm/lessonAlgorithms.ts'
 import { cellsOf } from '../../../../src/lessons/format/lesson.ts'

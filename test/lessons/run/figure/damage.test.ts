@@ -1,6 +1,6 @@
 /** Tests what a figure's red verdict says, and the options of `# Draw:` that shorten a diagram. */
 import { describe, expect, test } from 'vitest'
-import { SESSION_INPUT } from '../../../../cli/course/newSession.ts'
+import { SESSION_INPUT } from '../../../../cli/course/kernels/newSession.ts'
 import { cellsOf, type ScenarioCell } from '../../../../src/lessons/format/lesson.ts'
 import { parseLesson } from '../../../../src/lessons/format/parseLesson.ts'
 import { damageWords } from '../../../../src/lessons/run/figure/damageWords.ts'

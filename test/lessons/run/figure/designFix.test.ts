@@ -1,6 +1,6 @@
 /** A design's fix is a parameter, and its figure plays the schedule of the counterexample. */
 import { expect, test } from 'vitest'
-import { SESSION_INPUT } from '../../../../cli/course/newSession.ts'
+import { SESSION_INPUT } from '../../../../cli/course/kernels/newSession.ts'
 import { narrate } from '../../../../src/core/draw/figure/narrate.ts'
 import { defineNode } from '../../../../src/core/node/node.ts'
 import { storyOf } from '../../../../src/core/run/trace/token.ts'

@@ -1,6 +1,6 @@
 /** Tests what a cell records for its figure: the steps and their sentences, the controls, and the audit of both. */
 import { afterEach, describe, expect, test } from 'vitest'
-import { setPhrases } from '../../../../src/core/base/language.ts'
+import { setPhrases } from '../../../../src/core/base/text/language.ts'
 import { alternatives, protocols } from '../../../../src/core/protocols/index.ts'
 import { storyOf } from '../../../../src/core/run/trace/token.ts'
 import { commands } from '../../../../src/core/scenario/commands/index.ts'

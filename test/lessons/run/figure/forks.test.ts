@@ -1,7 +1,7 @@
 /** Tests how the settings of a figure share their steps, fork, and take their own captions and sentences. */
 // @module-tag full
 import { describe, expect, test } from 'vitest'
-import type { FigureRun } from '../../../../src/core/base/figure.ts'
+import type { FigureRun } from '../../../../src/core/base/views/figure.ts'
 import { keptStep } from '../../../../src/core/draw/figure/keptStep.ts'
 import { alternatives, protocols } from '../../../../src/core/protocols/index.ts'
 import { storyOf } from '../../../../src/core/run/trace/token.ts'

@@ -1,11 +1,11 @@
 /** Tests what all kinds of picture share in both front ends: their marks, their fixed layout, and no view of the future. */
 // @module-tag full
 import { describe, expect, test } from 'vitest'
-import { newLessonRun } from '../../../../cli/course/newSession.ts'
+import { newLessonRun } from '../../../../cli/course/kernels/newSession.ts'
 import { describeFigure } from '../../../../cli/lines/figure/describeFigure.ts'
 import { pictureLines } from '../../../../cli/lines/figure/pictureLines.ts'
 import { printedLines } from '../../../../cli/lines/lesson/figureCell.ts'
-import { lineText } from '../../../../src/core/base/view.ts'
+import { lineText } from '../../../../src/core/base/views/view.ts'
 import { paintDrawing } from '../../../../src/core/draw/declared/paintDrawing.ts'
 import { parseDrawing } from '../../../../src/core/draw/declared/parseDrawing.ts'
 import { parseLesson } from '../../../../src/lessons/format/parseLesson.ts'

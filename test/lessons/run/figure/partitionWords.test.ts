@@ -1,6 +1,6 @@
 /** A figure's sentence names the sides of a partition, wherever their nodes are in the cluster. */
 import { expect, test } from 'vitest'
-import { SESSION_INPUT } from '../../../../cli/course/newSession.ts'
+import { SESSION_INPUT } from '../../../../cli/course/kernels/newSession.ts'
 import { narrate } from '../../../../src/core/draw/figure/narrate.ts'
 import { cellsOf } from '../../../../src/lessons/format/lesson.ts'
 import { parseNotebook } from '../../../../src/lessons/notebook/parseNotebook.ts'

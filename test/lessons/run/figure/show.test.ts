@@ -2,7 +2,7 @@
 // @module-tag full
 import { describe, expect, test } from 'vitest'
 import { pictureLines } from '../../../../cli/lines/figure/pictureLines.ts'
-import { lineText } from '../../../../src/core/base/view.ts'
+import { lineText } from '../../../../src/core/base/views/view.ts'
 import { variableRows } from '../../../../src/core/draw/shown/variableRows.ts'
 import { viewText } from '../../../../src/core/draw/text.ts'
 import { textWidth } from '../../../../src/core/draw/wrap.ts'

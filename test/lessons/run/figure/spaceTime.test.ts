@@ -2,7 +2,7 @@
 // @module-tag full
 import { describe, expect, test } from 'vitest'
 import { pictureLines } from '../../../../cli/lines/figure/pictureLines.ts'
-import { lineText, type TimelineView } from '../../../../src/core/base/view.ts'
+import { lineText, type TimelineView } from '../../../../src/core/base/views/view.ts'
 import { boundsOf, overlaps } from '../../../../src/core/draw/spaceTime/layout/geometry.ts'
 import { layOutAcross } from '../../../../src/core/draw/spaceTime/layout/layOutAcross.ts'
 import { layOutDown } from '../../../../src/core/draw/spaceTime/layout/layOutDown.ts'

@@ -2,7 +2,7 @@
 // @module-tag full
 
 import { expect, onTestFinished, test } from 'vitest'
-import { NO_LESSON, SESSION_INPUT } from '../../../../cli/course/newSession.ts'
+import { NO_LESSON, SESSION_INPUT } from '../../../../cli/course/kernels/newSession.ts'
 import { kitFile } from '../../../../src/host/files/kitFile.ts'
 import { GUEST_LIMITS } from '../../../../src/host/sandbox/limits.ts'
 import { parseNotebook } from '../../../../src/lessons/notebook/parseNotebook.ts'

@@ -1,7 +1,7 @@
 /** Tests that the feedback on a platform leads with the reason, and that its points add up. */
 import { describe, expect, test } from 'vitest'
 import { sum } from '../../../../src/core/base/collections.ts'
-import { scored } from '../../../../src/exercises/check/results.ts'
+import { scored } from '../../../../src/exercises/check/report/results.ts'
 import type { CheckResult } from '../../../../src/exercises/format/exercise.ts'
 import { type StudentResult, studentsOf } from '../../../../src/teaching/grade/classResult.ts'
 import { classroom50Result } from '../../../../src/teaching/grade/platforms/classroom50.ts'

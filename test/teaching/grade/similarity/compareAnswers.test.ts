@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { gradeLines } from '../../../../cli/commands/grade/gradeLines.ts'
-import { lineText } from '../../../../src/core/base/view.ts'
+import { lineText } from '../../../../src/core/base/views/view.ts'
 import { loadExercise } from '../../../../src/exercises/format/loadExercise.ts'
 import {
   PROJECT_FOLDER,

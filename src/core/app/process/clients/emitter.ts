@@ -1,5 +1,5 @@
 /** The `EventEmitter` that the simulated clients extend. */
-import { data, sentence } from '../../../base/localizableText.ts'
+import { data, sentence } from '../../../base/text/localizableText.ts'
 import { getLoop } from '../eventLoop.ts'
 import { completePrototype } from './surface.ts'
 

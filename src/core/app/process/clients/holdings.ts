@@ -1,5 +1,5 @@
 /** Follows what a PostgreSQL connection holds between statements, as its client can tell. Real checks use it too. */
-import { type LocalizableText, sentence } from '../../../base/localizableText.ts'
+import { type LocalizableText, sentence } from '../../../base/text/localizableText.ts'
 
 const BOUNDARY = /(?:^|;)\s*(?:(BEGIN|START)|COMMIT|END|ABORT|ROLLBACK(?![^;]*\bTO\b))\b/gi
 const SESSION_LOCK = /\bpg_(?:try_)?advisory_(un)?lock(_all)?(?:_shared)?\b/i

@@ -1,5 +1,5 @@
 /** Simulates `pg.Pool`, and declares its server. */
-import { data, sentence } from '../../../base/localizableText.ts'
+import { data, sentence } from '../../../base/text/localizableText.ts'
 import { requireOptions, requireValid } from '../../requireOptions.ts'
 import { declareServer, refuseMore } from '../declarations.ts'
 import { getLoop, type Job } from '../eventLoop.ts'

@@ -1,5 +1,5 @@
 /** Simulates `pg.Client`, which is also what a pool hands out. */
-import { data, sentence } from '../../../base/localizableText.ts'
+import { data, sentence } from '../../../base/text/localizableText.ts'
 import { findOnlyServer } from '../declarations.ts'
 import { getLoop } from '../eventLoop.ts'
 import { SyncPromise } from '../syncPromise.ts'

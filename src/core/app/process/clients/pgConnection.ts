@@ -1,7 +1,7 @@
 /** One connection of `pg`, which the application never sees. It sends the queries of a client or a pool. */
 
 import { nameReplacement } from '../../../base/app/names.ts'
-import { data, sentence } from '../../../base/localizableText.ts'
+import { data, sentence } from '../../../base/text/localizableText.ts'
 import type { SessionSettings } from '../../postgres/statements.ts'
 import type { QueryResult } from '../../postgres/workingCopy.ts'
 import { refuse } from '../../refusal.ts'

@@ -1,5 +1,5 @@
 /** The client of the simulated queue. */
-import { data, sentence } from '../../../base/localizableText.ts'
+import { data, sentence } from '../../../base/text/localizableText.ts'
 import type { Delivery } from '../../queue/broker.ts'
 import { requireOptions, requireValid } from '../../requireOptions.ts'
 import { declareServer, refuseMore } from '../declarations.ts'

@@ -1,6 +1,6 @@
 /** The clients of `fakeApi` and `ownService`, whose methods run in other processes. */
 import { isRecord } from '../../../base/collections.ts'
-import { data, sentence } from '../../../base/localizableText.ts'
+import { data, sentence } from '../../../base/text/localizableText.ts'
 import { requireValid } from '../../requireOptions.ts'
 import { declareServer, getDeclarations, refuseMore } from '../declarations.ts'
 import { getLoop } from '../eventLoop.ts'

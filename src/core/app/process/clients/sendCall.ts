@@ -1,5 +1,5 @@
 /** Sends a client's command to its server. */
-import { data, listed, sentence } from '../../../base/localizableText.ts'
+import { data, listed, sentence } from '../../../base/text/localizableText.ts'
 import { getLoop } from '../eventLoop.ts'
 import type { Call, Command } from '../program.ts'
 import { SyncPromise } from '../syncPromise.ts'

@@ -2,7 +2,7 @@
  * The one rule of the simulated clients: whatever an application reads from one or passes to one is modeled, is harmless,
  * or is reported by name. Something that the code can run on without gets a warning, and anything else is refused.
  */
-import { data, type LocalizableText, sentence } from '../../../base/localizableText.ts'
+import { data, type LocalizableText, sentence } from '../../../base/text/localizableText.ts'
 import { refuse } from '../../refusal.ts'
 import { requireOptions } from '../../requireOptions.ts'
 import { getLoop } from '../eventLoop.ts'

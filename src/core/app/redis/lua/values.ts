@@ -1,5 +1,5 @@
 /** The values of Lua 5.1, with their implicit conversions. */
-import { data, sentence } from '../../../base/localizableText.ts'
+import { data, sentence } from '../../../base/text/localizableText.ts'
 import { refuse } from '../../refusal.ts'
 import { failCommand, refuseValue } from '../arguments.ts'
 

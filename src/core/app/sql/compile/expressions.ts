@@ -1,6 +1,6 @@
 /** Turns an expression of the parse tree into a typed closure. */
 import type { A_Const, A_Expr, BoolExpr, BooleanTest, CaseExpr, MinMaxExpr, Node } from '@pgsql/types'
-import { data, sentence } from '../../../base/localizableText.ts'
+import { data, sentence } from '../../../base/text/localizableText.ts'
 import { refuse } from '../../refusal.ts'
 import { isTrue } from '../evaluate.ts'
 import { readName, readNames, refuseNode, unwrap } from '../parseTree.ts'

@@ -1,6 +1,6 @@
 /** Compiles WITH and FROM. */
 import type { JoinExpr, Node, WithClause } from '@pgsql/types'
-import { sentence } from '../../../base/localizableText.ts'
+import { sentence } from '../../../base/text/localizableText.ts'
 import { refuse, reject } from '../../refusal.ts'
 import { readNames, unwrap } from '../parseTree.ts'
 import type { Output, Source } from '../plan.ts'

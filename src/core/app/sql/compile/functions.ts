@@ -1,6 +1,6 @@
 /** Compiles calls of functions and aggregates. */
 import type { FuncCall, Node } from '@pgsql/types'
-import { sentence } from '../../../base/localizableText.ts'
+import { sentence } from '../../../base/text/localizableText.ts'
 import { refuse, reject } from '../../refusal.ts'
 import { isTrue } from '../evaluate.ts'
 import { readName, unwrap } from '../parseTree.ts'

@@ -2,7 +2,7 @@
  * Decides whether we can match how a nested FOR UPDATE locks. PostgreSQL runs a subquery only as far as its plan needs,
  * and may run it again for each row. We run it first and completely, so we accept it only where every plan does too.
  */
-import { sentence } from '../../../base/localizableText.ts'
+import { sentence } from '../../../base/text/localizableText.ts'
 import { refuse } from '../../refusal.ts'
 import type { Expression, Modification, Query, Statement } from '../plan.ts'
 

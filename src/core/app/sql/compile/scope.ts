@@ -1,6 +1,6 @@
 /** Resolves the names of tables and columns. */
 import type { Node, RangeVar } from '@pgsql/types'
-import { data, sentence } from '../../../base/localizableText.ts'
+import { data, sentence } from '../../../base/text/localizableText.ts'
 import { refuse, reject } from '../../refusal.ts'
 import type { Aggregate, Catalog, Expression, Output, Query, Source, Table } from '../plan.ts'
 import { BOOLEAN } from '../values/types.ts'

@@ -1,6 +1,6 @@
 /** Compiles a SELECT. */
 import type { LockingClause, Node, SelectStmt, SortBy } from '@pgsql/types'
-import { sentence } from '../../../base/localizableText.ts'
+import { sentence } from '../../../base/text/localizableText.ts'
 import { refuse, reject } from '../../refusal.ts'
 import { readInteger, readNames, unwrap } from '../parseTree.ts'
 import type {

@@ -1,6 +1,6 @@
 /** Compiles a statement that reads or writes rows, and works out what the server needs to know about it. */
 import type { Node } from '@pgsql/types'
-import { sentence } from '../../../base/localizableText.ts'
+import { sentence } from '../../../base/text/localizableText.ts'
 import { refuse } from '../../refusal.ts'
 import { unwrap } from '../parseTree.ts'
 import type { Catalog, Expression, Plan, Query, Statement } from '../plan.ts'

@@ -1,6 +1,6 @@
 /** Compiles INSERT, UPDATE and DELETE. */
 import type { DeleteStmt, InsertStmt, Node, OnConflictClause, RangeVar, UpdateStmt } from '@pgsql/types'
-import { sentence } from '../../../base/localizableText.ts'
+import { sentence } from '../../../base/text/localizableText.ts'
 import { Refusal, refuse, reject } from '../../refusal.ts'
 import { unwrap } from '../parseTree.ts'
 import type {

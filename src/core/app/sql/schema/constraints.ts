@@ -1,6 +1,6 @@
 /** Adds constraints and unique indexes to a table, under the names that PostgreSQL would choose. */
 import type { Constraint, IndexStmt, Node } from '@pgsql/types'
-import { sentence } from '../../../base/localizableText.ts'
+import { sentence } from '../../../base/text/localizableText.ts'
 import { refuse, reject } from '../../refusal.ts'
 import { requireType } from '../compile/coerce.ts'
 import { compileIndexKey, compileInSchema } from '../compile/compilation.ts'

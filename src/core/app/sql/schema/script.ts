@@ -1,6 +1,6 @@
 /** Splits a schema into statements, and quotes them in errors. */
 import type { Node } from '@pgsql/types'
-import { data, sentence } from '../../../base/localizableText.ts'
+import { data, sentence } from '../../../base/text/localizableText.ts'
 import { exceedLimit, Refusal, reject } from '../../refusal.ts'
 import { ServerError } from '../../simulatedServer.ts'
 import { MAX_SCHEMA_LENGTH } from '../limits.ts'

@@ -1,5 +1,5 @@
 /** Operations on text, as in a UTF-8 database with the C collation. */
-import { sentence } from '../../../base/localizableText.ts'
+import { sentence } from '../../../base/text/localizableText.ts'
 import { exceedLimit, refuse } from '../../refusal.ts'
 import { fail } from '../../simulatedServer.ts'
 import { MAX_VALUE_LENGTH } from '../limits.ts'

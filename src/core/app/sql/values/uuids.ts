@@ -1,5 +1,5 @@
 /** Generated UUIDs are numbered, so nothing may depend on their digits. Their order is chosen when first needed. */
-import { sentence } from '../../../base/localizableText.ts'
+import { sentence } from '../../../base/text/localizableText.ts'
 import type { Choose } from '../../choices.ts'
 import { refuse } from '../../refusal.ts'
 

@@ -1,5 +1,5 @@
 /** Holds the placed parts of a space-time diagram, and finds room for more. All sizes are in pixels. */
-import type { Arrow, Note, Period } from '../../../base/spaceTime.ts'
+import type { Arrow, Note, Period } from '../../../base/views/spaceTime.ts'
 import { textPixels } from '../../svg/textPixels.ts'
 import { arrowText, noteText } from '../spaceTimeWords.ts'
 import { type Box, crosses, type Point, type Segment } from './geometry.ts'

@@ -1,7 +1,7 @@
 /** Draws a laid-out space-time diagram as it stands after a step. */
 
-import { t } from '../../../base/language.ts'
-import type { Arrow, Note } from '../../../base/spaceTime.ts'
+import { t } from '../../../base/text/language.ts'
+import type { Arrow, Note } from '../../../base/views/spaceTime.ts'
 import { nameFont } from '../../svg/nameFont.ts'
 import { escapeXml } from '../../svg/svgParts.ts'
 import { arrowText, FATE_HUES } from '../spaceTimeWords.ts'

@@ -1,5 +1,5 @@
 /** Measures what every attempt at a downward layout has in common: the lanes, and the labels of each event. */
-import type { Arrow, SpaceTime } from '../../../base/spaceTime.ts'
+import type { Arrow, SpaceTime } from '../../../base/views/spaceTime.ts'
 import { type DiagramEvent, eventsOf, stepAt } from '../events.ts'
 import { DiagramLayout, type Label, noteLabel, textLabel } from './diagramLayout.ts'
 

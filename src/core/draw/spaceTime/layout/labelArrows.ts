@@ -1,5 +1,5 @@
 /** Places the labels of a downward diagram along its arrows, where they cover least. */
-import type { Arrow } from '../../../base/spaceTime.ts'
+import type { Arrow } from '../../../base/views/spaceTime.ts'
 import { arrowText } from '../spaceTimeWords.ts'
 import { type DiagramLayout, type Label, LOOP, textLabel } from './diagramLayout.ts'
 import type { DownPlan } from './downPlan.ts'

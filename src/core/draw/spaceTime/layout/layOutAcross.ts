@@ -1,5 +1,5 @@
 /** Lays out a space-time diagram in which time runs across. Notes stand between the waves of messages. */
-import type { SpaceTime } from '../../../base/spaceTime.ts'
+import type { SpaceTime } from '../../../base/views/spaceTime.ts'
 import { textPixels } from '../../svg/textPixels.ts'
 import { type Heading, momentsOf, type Waves, wavesOf } from '../waves.ts'
 import {

@@ -1,6 +1,6 @@
 /** Lays out a space-time diagram in which time runs down, and adds room wherever its parts collide. */
 import { sum } from '../../../base/collections.ts'
-import type { SpaceTime } from '../../../base/spaceTime.ts'
+import type { SpaceTime } from '../../../base/views/spaceTime.ts'
 import type { DiagramEvent } from '../events.ts'
 import type { DiagramLayout } from './diagramLayout.ts'
 import { DownPlan } from './downPlan.ts'

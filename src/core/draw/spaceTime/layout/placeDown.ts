@@ -1,5 +1,5 @@
 /** Places all parts of a downward diagram, with a given spacing, and reports where they collide. */
-import type { Period } from '../../../base/spaceTime.ts'
+import type { Period } from '../../../base/views/spaceTime.ts'
 import type { DiagramEvent } from '../events.ts'
 import { DiagramLayout, type Label, textLabel } from './diagramLayout.ts'
 import type { DownPlan } from './downPlan.ts'

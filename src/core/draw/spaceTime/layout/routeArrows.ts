@@ -1,5 +1,5 @@
 /** Connects the placed events of a downward diagram with arrows. */
-import type { Arrow } from '../../../base/spaceTime.ts'
+import type { Arrow } from '../../../base/views/spaceTime.ts'
 import type { DiagramEvent } from '../events.ts'
 import { type Path, PHASE_HUES } from './diagramLayout.ts'
 import type { DownPlan } from './downPlan.ts'

@@ -2,7 +2,7 @@
  * Orders the parts of a diagram for text, where an arrow can't slant. A message takes a single row if that keeps the
  * rules in `events.ts`. Otherwise it leaves onto a *rail*, a dotted vertical line, and arrives in a later row.
  */
-import type { Arrow, SpaceTime } from '../../../base/spaceTime.ts'
+import type { Arrow, SpaceTime } from '../../../base/views/spaceTime.ts'
 import { type DiagramEvent, eventsOf, isSpontaneous, stepAt } from '../events.ts'
 
 type Content =

@@ -1,9 +1,9 @@
 /** Draws a space-time diagram as rows of text, with time running down. */
 
-import { say } from '../../../base/language.ts'
-import { commaList } from '../../../base/phrasing.ts'
-import type { Arrow, Note, SpaceTime } from '../../../base/spaceTime.ts'
-import type { Line, Tone } from '../../../base/view.ts'
+import { say } from '../../../base/text/language.ts'
+import { commaList } from '../../../base/text/phrasing.ts'
+import type { Arrow, Note, SpaceTime } from '../../../base/views/spaceTime.ts'
+import type { Line, Tone } from '../../../base/views/view.ts'
 import { markSpan } from '../../pictures/nodeMarks.ts'
 import { MARKS } from '../../timeline/marks.ts'
 import { textWidth } from '../../wrap.ts'

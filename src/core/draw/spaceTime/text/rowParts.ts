@@ -1,5 +1,5 @@
 /** Places the texts and lines within one row of a diagram in text. */
-import { type Line, lineText, plain, type Tone, toned } from '../../../base/view.ts'
+import { type Line, lineText, plain, type Tone, toned } from '../../../base/views/view.ts'
 import { Canvas } from '../../paint/canvas.ts'
 import { cutLine, textWidth } from '../../wrap.ts'
 

@@ -1,7 +1,7 @@
 /** Draws a timeline as a space-time diagram in text, with its own times or step numbers beside the rows. */
 
-import type { Arrow, SpaceTime } from '../../../base/spaceTime.ts'
-import type { Line, TimelineView } from '../../../base/view.ts'
+import type { Arrow, SpaceTime } from '../../../base/views/spaceTime.ts'
+import type { Line, TimelineView } from '../../../base/views/view.ts'
 import { timelineFrame } from '../../paint/paintTimeline.ts'
 import { withEarlierSends, withSendRemark } from '../../timeline/earlierSends.ts'
 import { bareDiagram } from '../timelineDiagram.ts'

@@ -1,7 +1,7 @@
 /** Places a scene's messages and the names of its walls, so that none covers a tile or another label. */
-import { tn } from '../../../../core/base/language.ts'
-import type { Scene, SceneMessage } from '../../../../core/base/scene.ts'
-import { ellipsize } from '../../../../core/base/text.ts'
+import { tn } from '../../../../core/base/text/language.ts'
+import { ellipsize } from '../../../../core/base/text/text.ts'
+import type { Scene, SceneMessage } from '../../../../core/base/views/scene.ts'
 import { textPixels } from '../../../../core/draw/svg/textPixels.ts'
 import {
   type Box,

@@ -1,6 +1,6 @@
 /** Collects what a run ever shows, so that one layout has room for all of its scenes. */
-import { t } from '../../../../core/base/language.ts'
-import type { Scene, SceneNode } from '../../../../core/base/scene.ts'
+import { t } from '../../../../core/base/text/language.ts'
+import type { Scene, SceneNode } from '../../../../core/base/views/scene.ts'
 import { textPixels } from '../../../../core/draw/svg/textPixels.ts'
 
 /** Widths are in pixels. */

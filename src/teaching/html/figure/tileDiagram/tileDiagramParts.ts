@@ -1,6 +1,6 @@
 /** Describes the elements that draw one scene. A page can join them as HTML, or update its elements by key. */
-import { t } from '../../../../core/base/language.ts'
-import type { Scene, SceneMessage, SceneNode } from '../../../../core/base/scene.ts'
+import { t } from '../../../../core/base/text/language.ts'
+import type { Scene, SceneMessage, SceneNode } from '../../../../core/base/views/scene.ts'
 import { escapeXml } from '../../../../core/draw/svg/svgParts.ts'
 import { angleOn, type Box, between, type Curve, type Point, pointOn } from './geometry.ts'
 import type { Label, Labels, Pill } from './placeLabels.ts'

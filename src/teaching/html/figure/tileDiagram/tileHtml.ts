@@ -1,7 +1,7 @@
 /** Renders the inside of a node's tile and of a client's pill. */
 
-import { tn } from '../../../../core/base/language.ts'
-import { type SceneClient, type SceneNode, termHue } from '../../../../core/base/scene.ts'
+import { tn } from '../../../../core/base/text/language.ts'
+import { type SceneClient, type SceneNode, termHue } from '../../../../core/base/views/scene.ts'
 import { nameFont } from '../../../../core/draw/svg/nameFont.ts'
 import { escapeXml } from '../../../../core/draw/svg/svgParts.ts'
 import { textPixels } from '../../../../core/draw/svg/textPixels.ts'

@@ -1,6 +1,6 @@
 /** Finds the walls that show a scene's partition, and the words that explain them. */
-import { t } from '../../../../core/base/language.ts'
-import type { Scene, SceneCut } from '../../../../core/base/scene.ts'
+import { t } from '../../../../core/base/text/language.ts'
+import type { Scene, SceneCut } from '../../../../core/base/views/scene.ts'
 import { type Box, boxAround, clamp, overlaps, type Point, pointOn } from './geometry.ts'
 import { SHARES, type TileLayout } from './tileLayout.ts'
 

@@ -1,5 +1,5 @@
 /** The hidden checks of tickets, in the order of the ladder. */
-import { answer, byHand, defineProtocol, explored, makeModel, property, scenariosOn, simulated } from 'splitbrain'
+import { answer, byHand, defineProtocol, explored, makeModel, property, scenariosOn, simulated } from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 
 /** Judges what is announced, never what the server keeps. */

@@ -1,0 +1,12 @@
+/** Serves `ClusterNode` and `NodeLog`, the released views that have a node's term only at the end of its status. */
+import { type Hue, termHue } from '../base/views/scene.ts'
+
+/** Returns the color of the term in a status such as `leader T2`. */
+export function statusHue(status: string): Hue {
+  return termHue(Number(/\d+$/.exec(status)?.[0] ?? 0))
+}
+
+/** Returns `B` for a status such as `leader B2`. */
+export function statusLetter(status: string): string | undefined {
+  return /\b([A-Za-z])\d+$/.exec(status)?.[1]
+}
