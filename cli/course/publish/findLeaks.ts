@@ -3,7 +3,7 @@
 import { decodeLeniently } from '../../../src/core/base/formats/decodeText.ts'
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
 import { exerciseFolders } from '../../../src/exercises/format/exerciseFolders.ts'
-import { readSolution } from '../../../src/exercises/format/solution.ts'
+import { hasSolution, readSolution } from '../../../src/exercises/format/solution.ts'
 import { COURSE_FILE } from '../../../src/lessons/format/course/courseFolder.ts'
 import { currentCourse } from '../../../src/lessons/format/course/currentCourse.ts'
 import { findCopiesOf, readStarter } from '../../../src/teaching/grade/index.ts'
@@ -23,7 +23,8 @@ export function findUndecided(
     .filter(([name]) => !decided.includes(name) && /\.(?:[cm]?[jt]s|md|txt)$/.test(name))
     .map(([name, bytes]) => ({ name, text: decodeLeniently(bytes) }))
   const answers = texts.map((file) => [file])
-  return assigned.flatMap((exercise) => {
+  // A handout has neither solutions nor private checks.
+  return assigned.filter(hasSolution).flatMap((exercise) => {
     const shares = findCopiesOf(readSolution(exercise), answers, readStarter(exercise))
     const names = exercise.privateChecks?.map(({ name }) => name) ?? []
     return texts.flatMap(({ name, text }, i) => {
