@@ -25,3 +25,8 @@ test("a hook like Vite's can format an asynchronous frame in a locked realm", as
   const awaitError = async () => await createError()
   expect((await awaitError()).stack).toContain('awaitError')
 })
+
+test('our own code can still escape a pattern after the lockdown', () => {
+  lockRealm()
+  expect(new RegExp(RegExp.escape('a.b')).test('axb')).toBe(false)
+})
